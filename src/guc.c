@@ -420,6 +420,10 @@ static const struct
 		"An older tombstone is removed when no concurrent write can still affect it. -1 keeps tombstones forever."},
 };
 
+/* These are read with cvg_latest_setting(). */
+static bool accept_superuser_ddl = false;
+static int	new_schemas = 0;
+
 static const struct
 {
 	const char *name;
@@ -429,6 +433,9 @@ static const struct
 	const char *more;
 }			booleans[] =
 {
+	{"converge.accept_superuser_ddl", &accept_superuser_ddl, PGC_SUSET,
+		"Replicates the DDL of superusers, and runs that of other nodes as a superuser.",
+		"This gives the other nodes full control of this server."},
 	{"converge.auto_repair", &cvg_auto_repair, PGC_SUSET,
 		"Automatically repairs rows that a comparison finds to be lost on a node.",
 		"Only differences that row clocks can decide are repaired. The others are listed in "
@@ -475,6 +482,12 @@ cvg_guc_init(void)
 		{"all", CVG_ACCEPT_ALL, false},
 		{NULL, 0, false}
 	};
+	static const struct config_enum_entry schemas[] = {
+		{"warn", 0, false},
+		{"local", 1, false},
+		{"replicated", 2, false},
+		{NULL, 0, false}
+	};
 	static const struct config_enum_entry places[] = {
 		{"column", CVG_STATES_IN_COLUMN, false},
 		{"outside", CVG_STATES_OUTSIDE, false},
@@ -499,8 +512,12 @@ cvg_guc_init(void)
 							 NULL, assign_max_clock_skew, NULL);
 	DefineCustomEnumVariable("converge.accept_ddl",
 							 "Sets which replicated DDL commands this node runs.",
-							 "\"tables\" runs ALTER TABLE, CREATE INDEX, and DROP INDEX on replicated tables as their owner. \"all\" runs any command as the role that issued it. Commands never run as a superuser.",
+							 "\"tables\" runs ALTER TABLE, CREATE INDEX, and DROP INDEX on replicated tables as their owner. \"all\" runs any command as the role that issued it. A superuser's commands also need converge.accept_superuser_ddl.",
 							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomEnumVariable("converge.new_schemas",
+							 "Sets whether the tables of new schemas are replicated.",
+							 "With \"warn\" they stay local, and each gets a warning.",
+							 &new_schemas, 0, schemas, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.accept_peers",
 							   "Sets the hosts that other nodes can add to converge.peers of this node.",
 							   "This is a list of host names, domains such as \".example.com\", "

@@ -125,6 +125,7 @@ _PG_init(void)
 	cvg_statement_holds_init();
 	cvg_stale_reads_init();
 	cvg_ids_init();
+	cvg_event_triggers_init();
 	cvg_note_handlers_init();
 	cvg_own_steps_init();
 	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */

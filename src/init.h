@@ -27,6 +27,7 @@ extern void cvg_uncaptured_utility(CvgUtility *u);
 
 extern void cvg_position_hook_init(void);
 extern void cvg_copied_init(void);
+extern void cvg_event_triggers_init(void);
 extern void cvg_execstamp_init(void);
 extern void cvg_statement_init(void);
 extern void cvg_token_init(void);

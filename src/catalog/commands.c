@@ -134,6 +134,16 @@ cvg_command_seen(const char *id)
 						   "s", id);
 }
 
+const char *
+cvg_latest_grant(void)
+{
+	const char *id = cvg_trusted_text("SELECT id FROM converge.commands"
+									  " WHERE command COLLATE \"C\" ~* 'grant|owne[rd]'"
+									  " ORDER BY issued_at DESC LIMIT 1", "");
+
+	return id != NULL ? id : "";
+}
+
 void
 cvg_command_note(const char *id, const char *error)
 {

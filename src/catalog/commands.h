@@ -42,6 +42,9 @@ extern List *cvg_commands_like(const char *prefix);
 /* The commands that ran here and are later than stamp, in no particular order. */
 extern List *cvg_commands_after(CvgStamp stamp);
 
+/* The id of the latest command that may have granted a privilege; empty if there is none. */
+extern const char *cvg_latest_grant(void);
+
 /* Record the result; error is NULL on success. */
 extern void cvg_command_note(const char *id, const char *error);
 

@@ -101,6 +101,25 @@ cvg_db_setting(const char *name)
 	return NULL;
 }
 
+const char *
+cvg_latest_setting(const char *name)
+{
+	GucSource	source = cvg_find_option(name)->source;
+	const char *stored = source <= PGC_S_DATABASE ? cvg_db_setting(name) : NULL;
+
+	if (stored != NULL)
+		return stored;
+	return source == PGC_S_DATABASE ? "" : pstrdup(GetConfigOption(name, false, false));
+}
+
+bool
+cvg_latest_setting_is_on(const char *name)
+{
+	bool		on = false;
+
+	return parse_bool(cvg_latest_setting(name), &on) && on;
+}
+
 /* Use a value as if the session had started with it.  Settings of the role or session still win. */
 static void
 use_setting(const char *name, const char *value)

@@ -19,6 +19,13 @@ extern void cvg_db_settings_init(void);
 extern char *cvg_db_setting(const char *name);
 
 /*
+ * The value of one of our settings, with any ALTER DATABASE that has committed since the session
+ * began.  It is spelled as the user has; empty if it was reset.
+ */
+extern const char *cvg_latest_setting(const char *name);
+extern bool cvg_latest_setting_is_on(const char *name);
+
+/*
  * Keep others from changing stored settings until the transaction ends.  False if that needs a
  * wait.
  */

@@ -303,7 +303,8 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		if (relid == root && IsA(event->parsetree, RenameStmt) && ((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
 			cvg_key_columns_changed(relid);
 	}
-	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO)
+	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO ||
+			 event->tag == CMDTAG_CREATE_SCHEMA)
 		cvg_schema_table_made(relid, names_state(event->parsetree));
 }
 
@@ -375,7 +376,9 @@ CVG_FUNCTION(ddl_end)
 
 		if (classid == RelationRelationId)
 			examine_with_children((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
-		else if ((classid == NamespaceRelationId && !IsA(stmt, CreateSchemaStmt)) || classid == TypeRelationId)
+		else if (classid == NamespaceRelationId && IsA(stmt, CreateSchemaStmt))
+			cvg_schema_made((Oid) cvg_sql_int64(i, 2));
+		else if (classid == NamespaceRelationId || classid == TypeRelationId)
 			note_all_definitions(false);
 	}
 	SPI_finish();

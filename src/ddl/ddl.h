@@ -31,7 +31,11 @@ extern bool cvg_session_restores_dump(void);
 /* serial_key.c */
 extern List *cvg_number_new_keys(List *columns);
 
-/* schema_tables.c: replicate a new table, if its schema asks for that. */
+/*
+ * schema_tables.c: replicate a new schema if the node asks for that, and a table if its schema
+ * does.
+ */
+extern void cvg_schema_made(Oid schema);
 extern void cvg_schema_table_made(Oid relid, bool dumped);
 
 #endif							/* CVG_API_DDL_DDL_H */

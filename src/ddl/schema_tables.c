@@ -11,7 +11,7 @@
  *
  * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names
  * to exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is
- * still created, with a WARNING.
+ * still created, with a WARNING.  A new schema joins the list if converge.new_schemas says so.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,15 +21,19 @@
 #include "access/htup_details.h"
 #include "access/twophase.h"
 #include "backend/result_rows.h"
+#include "catalog/db_settings.h"
 #include "catalog/dependency.h"
 #include "catalog/history.h"
 #include "catalog/namespace.h"
+#include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
+#include "commands/dbcommands.h"
 #include "commands/extension.h"
 #include "ddl/ddl.h"
 #include "funcapi.h"
+#include "log/identity.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"
 #include "parser/scansup.h"
@@ -37,6 +41,7 @@
 #include "storage/lock.h"
 #include "utils/acl.h"
 #include "utils/array.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/syscache.h"
 
@@ -278,6 +283,66 @@ CVG_FUNCTION(replicate_schema)
  * ----------------------------------------------------------------
  */
 
+static bool
+new_schemas_are(const char *value)
+{
+	const char *setting = cvg_latest_setting("converge.new_schemas");
+
+	return pg_strcasecmp(setting[0] != '\0' ? setting : "warn", value) == 0;
+}
+
+/*
+ * Will all nodes have what the running command creates?  If DDL is not replicated, they are all
+ * migrated by hand.  A dump is restored on one node.
+ */
+static bool
+is_for_all_nodes(void)
+{
+	const char *stored = cvg_db_setting("converge.replicate_ddl");
+	bool		replicates = cvg_replicate_ddl;
+
+	if (cvg_command_running || cvg_command_may_be_sent())
+		return true;
+	if (!replicates && stored != NULL)
+		(void) parse_bool(stored, &replicates);
+	return !replicates && !cvg_session_restores_dump();
+}
+
+void
+cvg_schema_made(Oid schema)
+{
+	Oid			owner = GetSysCacheOid1(NAMESPACEOID, Anum_pg_namespace_nspowner,
+										ObjectIdGetDatum(schema));
+
+	if (creating_extension || !new_schemas_are("replicated") || cvg_node_name[0] == '\0' ||
+		cvg_name_is_dumped() || !cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
+		return;
+
+	/* a superuser may also create it on each node, for a role whose commands are sent */
+	if (is_for_all_nodes() || (cvg_sends_commands() && !superuser_arg(owner)))
+		cvg_schema_note_write(schema, NIL);
+}
+
+/* The table is in a schema of which nobody has said whether it is replicated. */
+static void
+warn_of_schema(Oid relid)
+{
+	char	   *schema = get_namespace_name(get_rel_namespace(relid));
+
+	if (new_schemas_are("local") || cvg_command_running || !is_for_all_nodes() ||
+		cvg_db_setting("converge.accept_peers") == NULL || cvg_name_is_dumped())
+		return;
+	ereport(WARNING,
+			(errmsg("rows of new table \"%s\" will not be replicated", get_rel_name(relid)),
+			 errdetail("New tables are not replicated in schema \"%s\".", schema),
+			 errhint("Before the table is written to, run this on every node: "
+					 "SELECT converge.replicate_schema(%s, future => true); "
+					 "ALTER DATABASE %s SET converge.new_schemas = replicated; "
+					 "If such tables are meant to stay local, set that parameter to local.",
+					 quote_literal_cstr(schema),
+					 quote_identifier(get_database_name(MyDatabaseId)))));
+}
+
 static void
 replicate_new(void *arg)
 {
@@ -315,7 +380,11 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	wanted = note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
 		!stays_out(relid, note.exclude, &peers);
 	if (!cvg_command_made_table(relid, wanted))
+	{
+		if (!note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)))
+			warn_of_schema(relid);
 		return;
+	}
 	if ((cvg_has_state_column(relid) && dumped) || is_being_restored(relid))
 	{
 		/* its rows, key and triggers are still to come */

@@ -498,9 +498,10 @@ cvg_object_is_temporary(const ObjectAddress *object)
 bool
 cvg_object_is_private(const ObjectAddress *object)
 {
-	return IsSharedRelation(object->classId) || object->classId == ExtensionRelationId ||
-		object->classId == EventTriggerRelationId || object->classId == LargeObjectRelationId ||
-		cvg_object_is_temporary(object) ||
+	if (object->classId == ExtensionRelationId)
+		return object->objectId == get_extension_oid("pg_converge", true);
+	return IsSharedRelation(object->classId) || object->classId == EventTriggerRelationId ||
+		object->classId == LargeObjectRelationId || cvg_object_is_temporary(object) ||
 		object_schema(object) == get_namespace_oid(CVG_SCHEMA, false);
 }
 

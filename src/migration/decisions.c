@@ -23,7 +23,6 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "migration/peer_objects.h"
-#include "migration/rights.h"
 #include "migration/run_command.h"
 #include "migration/run_step.h"
 #include "migration/send_call.h"
@@ -36,8 +35,6 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
-#define SUPERUSER		"Replicated commands never run as a superuser. Use SET ROLE for commands " \
-	"that should be replicated."
 #define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
 
 CVG_FUNCTION(execute_ddl)
@@ -111,7 +108,6 @@ CVG_FUNCTION(settle_migration)
 typedef enum Handling
 {
 	SEND,						/* run it on all nodes */
-	SEND_SINCE_0_3,				/* likewise, unless a node is older or a superuser issues it */
 	KEEP_LOCAL,					/* run it here, with a NOTICE */
 	PASS						/* it changes no definition that the nodes share */
 } Handling;
@@ -121,12 +117,14 @@ typedef struct Decision
 	const char *tag;
 	Handling	handling;
 	const char *why_local;		/* for KEEP_LOCAL */
+	int			minor;			/* for SEND: all nodes must run release 0.minor.0 */
 } Decision;
 
 #define SENT			SEND, NULL
-#define SENT_SINCE_0_3	SEND_SINCE_0_3, NULL
-#define INSTALLED		KEEP_LOCAL, \
-	"Extensions and superuser-only objects must be installed on each node."
+#define SENT_SINCE_0_3	SEND, NULL, 3
+#define SENT_SINCE_0_5	SEND, NULL, 5
+#define PACKAGES		KEEP_LOCAL, "Extensions must be altered on each node."
+#define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
 #define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
 #define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
 #define LINKS			KEEP_LOCAL, "Connections to foreign servers are specific to each node."
@@ -143,8 +141,9 @@ typedef struct Decision
  * looked up again without its ALTER, CREATE or DROP.
  */
 static const Decision decisions[] = {
-	{"ACCESS METHOD", INSTALLED},
+	{"ACCESS METHOD", SENT_SINCE_0_5},
 	{"AGGREGATE", SENT_SINCE_0_3},
+	{"ALTER EXTENSION", PACKAGES},
 	{"ANALYZE", MAINTENANCE},
 	{"BEGIN", SESSION},
 	{"CALL", CONTAINER},
@@ -176,10 +175,10 @@ static const Decision decisions[] = {
 	{"DISCARD TEMP", SESSION},
 	{"DO", CONTAINER},
 	{"DOMAIN", SENT_SINCE_0_3},
-	{"EVENT TRIGGER", INSTALLED},
+	{"EVENT TRIGGER", EVENTS},
 	{"EXECUTE", CONTAINER},
 	{"EXPLAIN", CONTAINER},
-	{"EXTENSION", INSTALLED},
+	{"EXTENSION", SENT_SINCE_0_5},
 	{"FETCH", CONTAINER},
 	{"FOREIGN DATA WRAPPER", LINKS},
 	{"FOREIGN TABLE", LINKS},
@@ -189,7 +188,7 @@ static const Decision decisions[] = {
 	{"IMPORT FOREIGN SCHEMA", LINKS},
 	{"INDEX", SENT},
 	{"INSERT", ROWS},
-	{"LANGUAGE", INSTALLED},
+	{"LANGUAGE", SENT_SINCE_0_5},
 	{"LARGE OBJECT", LARGE_OBJECTS},
 	{"LISTEN", SESSION},
 	{"LOAD", SESSION},
@@ -200,8 +199,8 @@ static const Decision decisions[] = {
 	{"MOVE", CONTAINER},
 	{"NOTIFY", SESSION},
 	{"OPERATOR", SENT_SINCE_0_3},
-	{"OPERATOR CLASS", INSTALLED},
-	{"OPERATOR FAMILY", INSTALLED},
+	{"OPERATOR CLASS", SENT_SINCE_0_5},
+	{"OPERATOR FAMILY", SENT_SINCE_0_5},
 	{"OWNED", SENT_SINCE_0_3},
 	{"POLICY", SENT_SINCE_0_3},
 	{"PREPARE", SESSION},
@@ -243,9 +242,9 @@ static const Decision decisions[] = {
 	{"TABLESPACE", SERVER},
 	{"TEXT SEARCH CONFIGURATION", SENT_SINCE_0_3},
 	{"TEXT SEARCH DICTIONARY", SENT_SINCE_0_3},
-	{"TEXT SEARCH PARSER", INSTALLED},
-	{"TEXT SEARCH TEMPLATE", INSTALLED},
-	{"TRANSFORM", INSTALLED},
+	{"TEXT SEARCH PARSER", SENT_SINCE_0_5},
+	{"TEXT SEARCH TEMPLATE", SENT_SINCE_0_5},
+	{"TRANSFORM", SENT_SINCE_0_5},
 	{"TRIGGER", SENT_SINCE_0_3},
 	{"TRUNCATE TABLE", ROWS},
 	{"TYPE", SENT},
@@ -340,7 +339,7 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
 		return "Such changes of a sequence are replicated only if all nodes run pg_converge 0.5.0 "
 			   "or later.";
-	return superuser() ? SUPERUSER : cvg_peers_objection(false, &hint);
+	return superuser() ? NULL : cvg_peers_objection(false, &hint);
 }
 
 /* Is there a relation of this name in the schema of the given table? */
@@ -363,6 +362,9 @@ why_form_stays(Node *stmt)
 			return why_sequence_stays((AlterSeqStmt *) stmt);
 		case T_AlterTableMoveAllStmt:
 			return "";
+		case T_CommentStmt:
+			/* on a node that has joined, a superuser owns the extension */
+			return ((CommentStmt *) stmt)->objtype == OBJECT_EXTENSION ? "" : NULL;
 		case T_CreateStmt:
 			{
 				const CreateStmt *create = (CreateStmt *) stmt;
@@ -397,13 +399,9 @@ why_local(const Decision *decision, Node *stmt)
 		return why;
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		return REPLICA_ROLE;
-	if (decision->handling == SEND)
-		return NULL;
-	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NUMBERS, NULL))
-		return "Commands of this kind are replicated only if all nodes run pg_converge 0.3.0 or "
-			   "later.";
-	if (superuser() && !cvg_command_runs_as_owner(stmt))
-		return SUPERUSER;
+	if (decision->minor > 0 && !cvg_all_run(cvg_db(), CVG_RELEASE(0, decision->minor, 0), NULL))
+		return psprintf("Commands of this kind are replicated only if all nodes run pg_converge "
+						"0.%d.0 or later.", decision->minor);
 	return NULL;
 }
 
@@ -486,7 +484,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		cvg_run_received(u);
 		return;
 	}
-	if (whole && cvg_replicate_ddl)
+	if (whole && (cvg_replicate_ddl || cvg_sends_nested))
 		decision = find_decision(stmt);
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||

@@ -10,22 +10,28 @@
  *   request: u8 version | slice role | for each object: slice type | slice names | slice arguments
  *   answer:  u8 accept_ddl | u8 RoleStatus | for each object: u8 ObjectStatus
  *
- * Objects are named as for pg_get_object_address().  The answers are advice: a peer that is down,
- * slow or of an older release gives none, and DDL must not depend on its being up.  A session
- * remembers a peer's consent or silence, and the objects that it has, for a short time, so a
- * migration of many commands does not connect for each of them.  A refusal is never remembered.
+ * Objects are named as for pg_get_object_address().  Or the type is one of abilities[], followed by
+ * a plain name and the id of the latest command that may have granted it; a peer that has yet to
+ * run that command cannot tell.
+ *
+ * The answers are advice: a peer that is down, slow or of an older release gives none, and DDL must
+ * not depend on its being up.  A session remembers a peer's consent or silence, and the objects
+ * that it has, for a short time, so a migration of many commands does not connect for each of them.
+ * A refusal is never remembered.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "backend/varlena.h"
+#include "catalog/commands.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "log/attach.h"
 #include "migration/peer_objects.h"
+#include "migration/rights.h"
 #include "peer/conn.h"
 #include "replicate/replicate.h"
 #include "shmem.h"
@@ -42,7 +48,8 @@ typedef enum RoleStatus
 {
 	ROLE_MISSING,
 	ROLE_ORDINARY,
-	ROLE_SUPERUSER
+	ROLE_SUPERUSER,
+	ROLE_ACCEPTED_SUPERUSER		/* with converge.accept_superuser_ddl */
 } RoleStatus;
 
 typedef enum ObjectStatus
@@ -51,6 +58,27 @@ typedef enum ObjectStatus
 	STATUS_FOUND,
 	STATUS_UNKNOWN
 } ObjectStatus;
+
+/*
+ * Each query says whether role $1 has the ability for the object named $2; null if it cannot tell.
+ */
+static const struct
+{
+	const char *type;
+	const char *query;
+}			abilities[] =
+{
+	[CVG_CAN_CREATE_IN_SCHEMA] = {"ability to create in schema",
+		"SELECT has_schema_privilege($1, oid, 'CREATE') FROM pg_namespace WHERE nspname = $2"},
+	[CVG_CAN_CREATE_EXTENSION] = {"ability to create extension",
+		"SELECT EXISTS (SELECT FROM pg_available_extensions e"
+		"   JOIN pg_available_extension_versions v USING (name), pg_roles r"
+		" WHERE name = $2 AND r.oid = $1 AND (v.installed OR v.version = e.default_version"
+		"   AND (r.rolsuper OR v.trusted OR NOT v.superuser)"
+		"   AND has_database_privilege($1, current_database(), 'CREATE')))"},
+	[CVG_CAN_DROP_EXTENSION] = {"ability to drop extension",
+		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"}
+};
 
 /* ----------------------------------------------------------------
  *		Answering
@@ -67,9 +95,22 @@ look_up_object(void *arg)
 						   name[0], name[1], name[2]);
 }
 
+static ObjectStatus
+find_ability(CvgAbility ability, Oid role, const char *name, const char *granted_by)
+{
+	const char *can;
+
+	if (!OidIsValid(role) || (granted_by[0] != '\0' && !cvg_command_was_seen(granted_by)))
+		return STATUS_UNKNOWN;
+	can = cvg_trusted_text(abilities[ability].query, "os", role, name);
+	if (can == NULL)
+		return STATUS_UNKNOWN;
+	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
+}
+
 /* Read one object of a request and look for it.  Keeps no lock. */
 static ObjectStatus
-find_object(CvgReader *request)
+find_object(CvgReader *request, Oid role)
 {
 	char	   *name[3];
 	ErrorData  *error;
@@ -78,6 +119,11 @@ find_object(CvgReader *request)
 		name[i] = cvg_slice_string(cvg_get_slice(request, request->len));
 	if (!cvg_reader_ok(request))
 		return STATUS_UNKNOWN;
+	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
+	{
+		if (strcmp(name[0], abilities[i].type) == 0)
+			return find_ability(i, role, name[1], name[2]);
+	}
 	error = cvg_attempt_undone(look_up_object, name);
 	cvg_attempt_obey(error);
 	if (error == NULL)
@@ -95,6 +141,16 @@ find_object(CvgReader *request)
 	}
 }
 
+static RoleStatus
+role_status(Oid role)
+{
+	if (!OidIsValid(role))
+		return ROLE_MISSING;
+	if (!superuser_arg(role))
+		return ROLE_ORDINARY;
+	return cvg_accepts_superusers() ? ROLE_ACCEPTED_SUPERUSER : ROLE_SUPERUSER;
+}
+
 CVG_FUNCTION(has_objects)
 {
 	CvgReader	request = cvg_reader(PG_GETARG_CVG_SLICE(0));
@@ -108,10 +164,9 @@ CVG_FUNCTION(has_objects)
 	role = get_role_oid(cvg_slice_string(cvg_get_slice(&request, NAMEDATALEN - 1)), true);
 	cvg_varlena_begin(&out);
 	cvg_put_u8(&out, cvg_accept_ddl);
-	cvg_put_u8(&out, !OidIsValid(role) ? ROLE_MISSING :
-			   superuser_arg(role) ? ROLE_SUPERUSER : ROLE_ORDINARY);
+	cvg_put_u8(&out, role_status(role));
 	while (cvg_reader_has_more(&request))
-		cvg_put_u8(&out, find_object(&request));
+		cvg_put_u8(&out, find_object(&request, role));
 	cvg_check_request(cvg_reader_finish(&request, NULL), "list of objects");
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -161,6 +216,15 @@ make_request(List *sought)
 		List	   *args = NIL;
 
 		(void) getObjectIdentityParts(&object->address, &names, &args, false);
+		if (object->ability != CVG_CAN_FIND)
+		{
+			bool		granted = object->ability == CVG_CAN_CREATE_IN_SCHEMA;
+
+			cvg_put_slice(&request, cvg_slice_cstring(abilities[object->ability].type));
+			cvg_put_slice(&request, cvg_slice_cstring(linitial(names)));
+			cvg_put_slice(&request, cvg_slice_cstring(granted ? cvg_latest_grant() : ""));
+			continue;
+		}
 		cvg_put_slice(&request,
 					  cvg_slice_cstring(getObjectTypeDescription(&object->address, false)));
 		foreach_ptr(List, strings, list_make2(names, args))
@@ -225,7 +289,8 @@ ask_about_objects(List *sought)
 static char *
 object_name(const CvgSought *object)
 {
-	return psprintf("%u %s", object->address.classId, getObjectIdentity(&object->address, false));
+	return psprintf("%d %u %u %s", object->ability, GetUserId(), object->address.classId,
+					getObjectIdentity(&object->address, false));
 }
 
 /* Have all peers said lately that they have the object? */
@@ -304,10 +369,22 @@ cvg_peers_seek(List *sought)
 	}
 }
 
-/* The rules of choose_role() in migration/run_command.c, applied to a peer's answer. */
+CvgSought *
+cvg_peers_can(CvgAbility ability, const ObjectAddress *object)
+{
+	CvgSought  *sought = palloc_object(CvgSought);
+
+	*sought = (CvgSought) {*object, ability};
+	cvg_peers_seek(list_make1(sought));
+	return sought;
+}
+
+/* The rules of rights.c, applied to a peer's answer. */
 static char *
 objection(const PeerAnswer *answer, bool as_owner, const char **hint)
 {
+	const char *role = GetUserNameFromId(GetUserId(), false);
+
 	if (!answer->answered || (as_owner && answer->accept != CVG_ACCEPT_OFF))
 		return NULL;
 	if (answer->accept != CVG_ACCEPT_ALL)
@@ -317,12 +394,18 @@ objection(const PeerAnswer *answer, bool as_owner, const char **hint)
 		return psprintf("On node \"%s\", converge.accept_ddl is \"%s\".", answer->name,
 						answer->accept == CVG_ACCEPT_OFF ? "off" : "tables");
 	}
-	if (answer->role == ROLE_ORDINARY)
+	if (answer->role == (superuser() ? ROLE_ACCEPTED_SUPERUSER : ROLE_ORDINARY))
 		return NULL;
-	*hint = "The role must exist on every node, and must not be a superuser.";
-	return psprintf(answer->role == ROLE_MISSING ? "Role \"%s\" does not exist on node \"%s\"." :
-					"Role \"%s\" is a superuser on node \"%s\".",
-					GetUserNameFromId(GetUserId(), false), answer->name);
+	if (superuser() && answer->role == ROLE_SUPERUSER)
+	{
+		*hint = "Turn it on there, too.";
+		return psprintf("On node \"%s\", converge.accept_superuser_ddl is off.", answer->name);
+	}
+	*hint = "The role must exist on every node, and be a superuser on all of them or on none.";
+	if (answer->role == ROLE_MISSING)
+		return psprintf("Role \"%s\" does not exist on node \"%s\".", role, answer->name);
+	return psprintf(superuser() ? "Role \"%s\" is not a superuser on node \"%s\"." :
+					"Role \"%s\" is a superuser on node \"%s\".", role, answer->name);
 }
 
 char *

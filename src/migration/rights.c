@@ -3,10 +3,13 @@
  * rights.c
  *	  The role that a command of another node runs as.
  *
- * It never runs as a superuser.  If converge.accept_ddl is "tables", it may only alter a table that
- * is replicated here, or create or drop an index on one, and it runs as the table's owner.  With
- * "all" it may be anything, and runs as the role with the issuer's name.  If that is a superuser
- * here, whatever "tables" allows still runs, as the owner.
+ * If converge.accept_ddl is "tables", a command may only alter a table that is replicated here, or
+ * create or drop an index on one, and it runs as the table's owner.  With "all" it may be anything,
+ * and runs as the role with the issuer's name.
+ *
+ * Any peer can name any role.  So a command runs as a superuser only if this node has consented,
+ * with converge.accept_superuser_ddl, which nothing but a superuser's own command sets.  Without
+ * that, whatever "tables" allows still runs, as the owner.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,18 +17,42 @@
 
 #include "access/relation.h"
 #include "backend/errors.h"
+#include "catalog/db_settings.h"
 #include "catalog/index.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
 #include "catalog/replicated.h"
+#include "commands/dbcommands.h"
 #include "guc.h"
 #include "migration/rights.h"
 #include "table/relcache.h"
 #include "utils/acl.h"
+#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/syscache.h"
+
+bool
+cvg_accepts_superusers(void)
+{
+	return cvg_latest_setting_is_on("converge.accept_superuser_ddl");
+}
+
+char *
+cvg_consent_command(void)
+{
+	return psprintf("ALTER DATABASE %s SET converge.accept_superuser_ddl = on;",
+					quote_identifier(get_database_name(MyDatabaseId)));
+}
+
+char *
+cvg_superuser_hint(void)
+{
+	return psprintf("Migrate as an ordinary role, after SELECT converge.set_owner('role') on every "
+					"node. Or, to give all nodes superuser rights on one another, "
+					"run this on every node: %s", cvg_consent_command());
+}
 
 /* The table of a DROP INDEX, if all its indexes belong to the same one. */
 static Oid
@@ -96,13 +123,44 @@ owner_of(Oid table)
 	return owner;
 }
 
+Oid
+cvg_command_new_owner(Node *stmt)
+{
+	if (!IsA(stmt, AlterTableStmt) || !OidIsValid(command_table(stmt)) ||
+		!OidIsValid(cvg_registered_root(command_table(stmt))))
+		return InvalidOid;
+	foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+	{
+		Oid			role = cmd->subtype == AT_ChangeOwner ? get_rolespec_oid(cmd->newowner, true) :
+			InvalidOid;
+
+		if (OidIsValid(role) && role != owner_of(command_table(stmt)))
+			return role;
+	}
+	return InvalidOid;
+}
+
 bool
 cvg_command_runs_as_owner(Node *stmt)
 {
 	Oid			table = command_table(stmt);
 	Oid			owner = owner_of(table);
+	Oid			new_owner = cvg_command_new_owner(stmt);
 
-	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table));
+	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table)) &&
+		(!OidIsValid(new_owner) || cvg_member_can_set_role(owner, new_owner));
+}
+
+/* ERROR: this node has not consented. */
+pg_noreturn static void
+refuse_superuser(const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("replicated commands cannot run as a superuser"),
+			 errdetail("%s That requires converge.accept_superuser_ddl on this node.", detail),
+			 errhint("To allow this one command, call converge.run_ddl() after "
+					 "SET converge.accept_superuser_ddl = on.")));
 }
 
 /* Is it a user's replicated table?  The command will lock it again. */
@@ -130,12 +188,8 @@ table_owner(const CvgCommand *command, Oid table)
 	if (!OidIsValid(owner))
 		cvg_report_no_relation(table);
 	if (superuser_arg(owner))
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("replicated commands cannot run as a superuser"),
-				 errdetail("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
-						   get_rel_name(table)),
-				 errhint("Change the owner to a role that is not a superuser.")));
+		refuse_superuser(psprintf("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
+								  get_rel_name(table)));
 	if (OidIsValid(issuer) && !has_privs_of_role(issuer, owner))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
@@ -150,7 +204,8 @@ cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
 	Oid			role = get_role_oid(command->role, true);
 	Oid			table;
 
-	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) && !superuser_arg(role))
+	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) &&
+		(!superuser_arg(role) || cvg_accepts_superusers()))
 		return role;
 	table = command_table(stmt);
 	if (is_replicated(table))
@@ -166,9 +221,5 @@ cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("role \"%s\" does not exist", command->role),
 				 errdetail("The command was issued by this role.")));
-	ereport(ERROR,
-			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-			 errmsg("replicated commands cannot run as a superuser"),
-			 errdetail("The command was issued by role \"%s\".", command->role),
-			 errhint("Use SET ROLE before converge.execute_ddl().")));
+	refuse_superuser(psprintf("The command was issued by role \"%s\".", command->role));
 }

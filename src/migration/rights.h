@@ -12,6 +12,16 @@
 
 #include "catalog/commands.h"
 
+/* Has this node consented to the commands of superusers?  Needs a transaction. */
+extern bool cvg_accepts_superusers(void);
+
+/* The command with which it would, and a hint that also has the safer way. */
+extern char *cvg_consent_command(void);
+extern char *cvg_superuser_hint(void);
+
+/* The role that a command gives a replicated table to, or InvalidOid.  Call before it runs. */
+extern Oid	cvg_command_new_owner(Node *stmt);
+
 /* Can other nodes run it as the owner of a replicated table, whoever has issued it? */
 extern bool cvg_command_runs_as_owner(Node *stmt);
 

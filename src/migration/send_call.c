@@ -23,6 +23,7 @@
 #include "migration/own_steps.h"
 #include "migration/peer_objects.h"
 #include "migration/recreated.h"
+#include "migration/rights.h"
 #include "migration/send_call.h"
 #include "migration/things.h"
 #include "replicate/replicate.h"
@@ -31,11 +32,13 @@
 #include "utils/builtins.h"
 #include "utils/syscache.h"
 
+bool		cvg_sends_nested = false;
+
 bool
 cvg_sends_commands(void)
 {
-	return cvg_replicate_ddl && IsTransactionState() && !XactReadOnly && !cvg_applying &&
-		!cvg_running_command && !cvg_command_running && !creating_extension &&
+	return (cvg_replicate_ddl || cvg_sends_nested) && IsTransactionState() && !XactReadOnly &&
+		!cvg_applying && !cvg_running_command && !cvg_command_running && !creating_extension &&
 		cvg_node_name[0] != '\0' && cvg_extension_exists() && !cvg_name_is_dumped();
 }
 
@@ -67,7 +70,8 @@ send_call(Oid classid, Oid objid, Oid owner, const char *text)
 	const char *id;
 
 	if (!cvg_sends_commands() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
-		!cvg_common_object_exists(classid, objid) || superuser_arg(role))
+		!cvg_common_object_exists(classid, objid) ||
+		(superuser_arg(role) && !cvg_accepts_superusers()))
 		return false;
 	id = cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
 	if (cvg_thing_of(&(ObjectAddress) {classid, objid}, &touch.thing))

@@ -8,15 +8,16 @@
  *
  * - It is sent.  If its text names something that only this node has (a temporary table in a DROP
  *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
- * - It stays on this node, because it concerns or uses objects that the others lack.  The user is
- *   told, unless the command concerns only temporary objects.
+ * - It stays on this node, because it concerns or uses objects that the others lack, or because it
+ *   is a superuser's and the node has not consented to those (rights.c).  The user is told, unless
+ *   the command concerns only temporary objects.
  * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
  *   creates a table that is to be replicated.
  *
  * A command is sent as a row of converge.commands, which must precede the rows that the command
  * writes.  One that may write to an existing table is sent before it runs and verified afterwards;
  * an error rolls the row back.  Any other is decided when its effects are known: at its end, before
- * its new table is replicated, or before an event trigger runs another command.  A command that
+ * its new table is replicated, or before a user's event trigger fires.  A command that
  * runs CONCURRENTLY has several transactions; it is decided in the last one and cannot be refused.
  *
  *-------------------------------------------------------------------------
@@ -27,7 +28,10 @@
 #include "catalog/history.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_extension.h"
+#include "catalog/pg_namespace.h"
 #include "catalog/versions.h"
+#include "commands/defrem.h"
+#include "commands/extension.h"
 #include "ddl/ddl.h"
 #include "log/attach.h"
 #include "migration/command_objects.h"
@@ -40,17 +44,26 @@
 #include "migration/touches.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
+#include "utils/builtins.h"
 
 #define EACH_NODE_HINT \
 	"To run it on each node yourself, set converge.replicate_ddl to off and use plain SQL."
+
+#define NO_CONSENT \
+	"Commands of superusers are replicated only with converge.accept_superuser_ddl."
 
 /* A command that is running in this session. */
 typedef struct Outgoing
 {
 	Node	   *stmt;
 	const char *text;
+	Oid			role;			/* that has issued it, */
+	CvgCommand	session;		/* with these settings */
 	bool		is_explicit;	/* from execute_ddl() */
 	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
+	bool		barred;			/* else they would need a superuser, and this node has not
+								 * consented */
+	bool		gives_table;	/* a replicated table gets another owner */
 	bool		named;			/* statements of its kind name their targets */
 	List	   *targets;		/* those that other nodes have, too */
 	List	   *sources;		/* see cvg_statement_sources() */
@@ -73,25 +86,6 @@ static Outgoing *current = NULL;
  * ----------------------------------------------------------------
  */
 
-/* Send the command, or the given texts in its place, and find out who will not run it. */
-static void
-send_command(Outgoing *c, List *texts, CvgNewTable new_table)
-{
-	ListCell   *lc;
-
-	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
-	for_each_from(lc, texts, 1)
-		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
-	if (superuser() && !c->as_owner)
-	{
-		c->objection = psprintf("Replicated commands never run as a superuser, such as \"%s\".",
-								GetUserNameFromId(GetUserId(), false));
-		c->hint = "Use SET ROLE, and let a role that is not a superuser own the tables.";
-	}
-	else
-		c->objection = cvg_peers_objection(c->as_owner, &c->hint);
-}
-
 static void
 refuse(const char *detail, const char *hint)
 {
@@ -100,6 +94,47 @@ refuse(const char *detail, const char *hint)
 			 errmsg("cannot replicate this command"),
 			 errdetail("%s", detail),
 			 errhint("%s%s%s", hint != NULL ? hint : "", hint != NULL ? " " : "", EACH_NODE_HINT)));
+}
+
+/* Why some node will not run the command, or NULL.  For a superuser's that is an ERROR. */
+static const char *
+find_objection(Outgoing *c)
+{
+	bool		needs_consent = superuser() && !c->as_owner;
+	const char *objection;
+
+	if (c->barred)
+	{
+		c->hint = cvg_superuser_hint();
+		if (cvg_has_other_nodes())
+			refuse(NO_CONSENT, c->hint);
+		return NO_CONSENT;
+	}
+	objection = cvg_peers_objection(c->as_owner, &c->hint);
+	if (objection != NULL && needs_consent && !c->is_explicit)
+		refuse(objection, c->hint);
+	return objection;
+}
+
+/* Send the command, or the given texts in its place, and find out who will not run it. */
+static void
+send_command(Outgoing *c, List *texts, CvgNewTable new_table)
+{
+	ListCell   *lc;
+
+	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
+		c->objection = find_objection(c);
+	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
+	for_each_from(lc, texts, 1)
+		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
+}
+
+/* Keep a command here that the others could only run as a superuser. */
+static void
+keep_superusers_command(Outgoing *c)
+{
+	c->why_local = NO_CONSENT;
+	c->hint = cvg_superuser_hint();
 }
 
 /*
@@ -146,6 +181,13 @@ why_only_here(ObjectAddress *target)
 
 	if (cvg_object_is_private(target))
 		return "";
+	if (target->classId == ExtensionRelationId)
+	{
+		const char *node = cvg_peers_can(CVG_CAN_DROP_EXTENSION, target)->missing_on;
+
+		if (node != NULL)
+			return psprintf("On node \"%s\", another role owns the extension.", node);
+	}
 	doubts = cvg_objects_in_doubt(list_make1(target));
 	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found || !is_lacking(linitial(doubts)))
 		return NULL;
@@ -177,6 +219,16 @@ examine_targets(Outgoing *c)
 	List	   *all = cvg_statement_targets(c->stmt, &c->named);
 	const char *why = "";
 
+	if (c->barred && !c->is_explicit)
+	{
+		c->why_local = c->named ? "" : NULL;
+		foreach_ptr(ObjectAddress, target, all)
+		{
+			if (!cvg_object_is_private(target))
+				keep_superusers_command(c);
+		}
+		return;
+	}
 	foreach_ptr(ObjectAddress, target, all)
 	{
 		const char *why_here = why_only_here(target);
@@ -295,6 +347,47 @@ examine_effects(Outgoing *c)
 	}
 }
 
+/*
+ * Keep a new extension here if a peer cannot install it.  Otherwise send a text that does nothing
+ * where somebody has installed it already.
+ */
+static void
+examine_extension(Outgoing *c, const CreateExtensionStmt *stmt)
+{
+	ObjectAddress address = {ExtensionRelationId, get_extension_oid(stmt->extname, false)};
+	CvgSought  *extension = cvg_peers_can(CVG_CAN_CREATE_EXTENSION, &address);
+
+	if (extension->missing_on != NULL)
+		c->why_local = psprintf("Role \"%s\" cannot install extension \"%s\" on node \"%s\".",
+								GetUserNameFromId(GetUserId(), false), stmt->extname,
+								extension->missing_on);
+	else if (extension->unknown_on != NULL)
+		c->unverified = extension;
+	c->text = psprintf("CREATE EXTENSION IF NOT EXISTS %s", quote_identifier(stmt->extname));
+	foreach_node(DefElem, option, stmt->options)
+	{
+		if (strcmp(option->defname, "cascade") == 0)
+			c->text = psprintf("%s CASCADE", c->text);
+		else
+			c->text = psprintf("%s %s %s", c->text,
+							   strcmp(option->defname, "schema") == 0 ? "SCHEMA" : "VERSION",
+							   quote_identifier(defGetString(option)));
+	}
+}
+
+/* ERROR if a peer would not let the role create this table, whose rows would then wait there. */
+static void
+check_may_create(Oid relid)
+{
+	ObjectAddress schema = {NamespaceRelationId, get_rel_namespace(relid)};
+	const char *node = cvg_peers_can(CVG_CAN_CREATE_IN_SCHEMA, &schema)->missing_on;
+
+	if (node != NULL)
+		refuse(psprintf("On node \"%s\", role \"%s\" cannot create tables in schema \"%s\".", node,
+						GetUserNameFromId(GetUserId(), false), get_namespace_name(schema.objectId)),
+			   "Grant the privilege on that node first.");
+}
+
 static bool
 copies_rows(Node *stmt)
 {
@@ -314,8 +407,14 @@ make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
 	if (c->why_local == NULL && c->id == NULL && copies_rows(c->stmt) &&
 		new_table != CVG_NEW_TABLE_REPLICATED)
 		c->why_local = "The new table is not replicated, so its rows stay on this node.";
+	if (c->why_local == NULL && c->id == NULL && c->barred)
+		keep_superusers_command(c);
+	if (c->why_local == NULL && c->id == NULL && IsA(c->stmt, CreateExtensionStmt))
+		examine_extension(c, (CreateExtensionStmt *) c->stmt);
 	if (c->why_local != NULL)
 		return;
+	if (new_table == CVG_NEW_TABLE_REPLICATED && !c->is_explicit)
+		check_may_create(relid);
 
 	lack = find_lacking(c, c->sources);
 	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || copies_rows(c->stmt)))
@@ -343,9 +442,16 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 }
 
 bool
+cvg_command_is_issued(void)
+{
+	return current != NULL;
+}
+
+bool
 cvg_command_may_be_sent(void)
 {
-	return current != NULL && current->why_local == NULL && current->objection == NULL;
+	return current != NULL && current->why_local == NULL && current->objection == NULL &&
+		!current->barred;
 }
 
 bool
@@ -390,7 +496,7 @@ finish(Outgoing *c)
 
 	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
 	changes_table = cvg_history_changes() != c->definitions;
-	if (changes_table && !cvg_command_is_concurrent(c->stmt))
+	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
 	if (c->id != NULL)
 		cvg_step_touched(c->id, cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects));
@@ -401,7 +507,7 @@ finish(Outgoing *c)
 	if (c->id != NULL && c->unverified != NULL &&
 		(changes_table || c->unverified->address.classId == ExtensionRelationId))
 		warn_of_unverified(c->unverified);
-	if (c->objection != NULL)
+	if (c->id != NULL && c->objection != NULL)
 		ereport(WARNING,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("the other nodes will not run this command"),
@@ -414,7 +520,8 @@ finish(Outgoing *c)
 	else if (c->why_local != NULL && c->why_local[0] != '\0')
 		ereport(NOTICE,
 				(errmsg("command was run on this node only"),
-				 errdetail("%s", c->why_local)));
+				 errdetail("%s", c->why_local),
+				 c->hint != NULL ? errhint("%s", c->hint) : 0));
 }
 
 /* ----------------------------------------------------------------
@@ -422,20 +529,44 @@ finish(Outgoing *c)
  * ----------------------------------------------------------------
  */
 
-/* EXPLAIN ANALYZE fires no event trigger for the table that it creates. */
+/* Replicate the command's new tables, as our event trigger would at its end. */
 static void
-follow_explained(const Outgoing *c)
+follow_new_tables(const Outgoing *c)
 {
 	CommandCounterIncrement();
-	if (c->effects.created != NIL && copies_rows(c->stmt))
+	foreach_ptr(ObjectAddress, object, list_copy(c->effects.created))
 	{
-		foreach_ptr(ObjectAddress, object, list_copy(c->effects.created))
-		{
-			if (object->classId == RelationRelationId &&
-				get_rel_relkind(object->objectId) == RELKIND_RELATION)
-				cvg_schema_table_made(object->objectId, false);
-		}
+		if (object->classId == RelationRelationId && get_rel_name(object->objectId) != NULL &&
+			!get_rel_relispartition(object->objectId) && !cvg_has_state_column(object->objectId))
+			cvg_schema_table_made(object->objectId, false);
 	}
+}
+
+/*
+ * Triggers fire in the order of their names, so ours may not have run yet.  The role and the
+ * settings are already those of the trigger's function.
+ */
+void
+cvg_command_before_trigger(void)
+{
+	Outgoing   *c = current;
+	Oid			role;
+	int			security;
+	int			nest;
+
+	if (c->effects.created == NIL)
+		return;
+	GetUserIdAndSecContext(&role, &security);
+	SetUserIdAndSecContext(c->role, security | SECURITY_LOCAL_USERID_CHANGE);
+	nest = cvg_command_enter(&c->session);
+	if (!c->decided && (IsA(c->stmt, CreateStmt) || copies_rows(c->stmt)))
+		follow_new_tables(c);
+	if (c->id == NULL)
+		decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	if (c->id != NULL && c->objection == NULL)
+		cvg_effects_share(&c->effects, c->stmt);
+	AtEOXact_GUC(false, nest);
+	SetUserIdAndSecContext(role, security);
 }
 
 /* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
@@ -448,13 +579,14 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
 	CvgEffects *outer_effects;
 
-	/* an event trigger runs this command after the outer one, so that one has to be sent first */
-	if (outer != NULL && outer->effects.created != NIL && !copies_rows(outer->stmt))
-		decide(outer, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	c->role = GetUserId();
+	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
 	c->definitions = cvg_history_changes();
 	if (c->why_local == NULL)
 	{
 		c->as_owner = cvg_command_runs_as_owner(c->stmt);
+		c->barred = superuser() && !c->as_owner && !cvg_accepts_superusers();
+		c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
 		c->sources = cvg_statement_sources(c->stmt);
 		examine_targets(c);
 		c->touches = cvg_touches_before(c->stmt, c->targets);
@@ -465,7 +597,11 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
 	}
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
+	{
+		/* later it could not be refused */
 		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
+		c->objection = find_objection(c);
+	}
 	MemoryContextSwitchTo(old);
 
 	current = c;
@@ -476,8 +612,9 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 			cvg_utility_go_on(u);
 		else
 			cvg_command_execute(text, raw);
-		if (explained)
-			follow_explained(c);
+		/* EXPLAIN ANALYZE fires no event trigger for the table that it creates */
+		if (explained && copies_rows(c->stmt))
+			follow_new_tables(c);
 	}
 	PG_FINALLY();
 	{

@@ -20,6 +20,12 @@ extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 /* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */
 extern const char *cvg_send_explicit(const char *text, RawStmt *raw);
 
+/* Is a command running that was issued here, under converge.replicate_ddl or by execute_ddl()? */
+extern bool cvg_command_is_issued(void);
+
+/* A user's event trigger is about to fire for it, and may use what it has created. */
+extern void cvg_command_before_trigger(void);
+
 /* Is the running command one for all nodes, as far as is known yet? */
 extern bool cvg_command_may_be_sent(void);
 

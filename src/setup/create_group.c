@@ -260,11 +260,13 @@ cvg_create_group(const char *args)
 	int			id_shares;
 	char	   *schemas;
 	int			ntables;
+	bool		all_schemas;
 
 	cvg_step_begin();
 	node = cvg_new_node(args);
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
+	all_schemas = cvg_json_get(args, "schemas") == NULL;
 	check_all(&node, args, id_shares);
 	announce_rewrites(args);
 
@@ -297,6 +299,7 @@ cvg_create_group(const char *args)
 
 	/* last, because it locks the settings of all databases */
 	cvg_db_setting_store("converge.default_state", "outside");
+	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
 	cvg_new_node_configure(&node);
 	cvg_own_state_write(node.name, CVG_NODE_ACTIVE);
 	cvg_step_commit();
@@ -304,6 +307,8 @@ cvg_create_group(const char *args)
 
 	cvg_step_begin();
 	cvg_try_own_address(node.name, node.conninfo);
+	if (node.ddl)
+		cvg_warn_of_superusers(NULL);
 	cvg_step_commit();
 
 	ereport(NOTICE,
@@ -311,7 +316,8 @@ cvg_create_group(const char *args)
 						   "created a group with node \"%s\" and %d replicated tables",
 						   ntables, node.name, ntables),
 			 schemas[0] != '\0' ?
-			 errdetail("New tables are replicated in these schemas: %s.", schemas) : 0,
+			 errdetail(all_schemas ? "New tables are replicated in new schemas, and in these: %s." :
+					   "New tables are replicated in these schemas: %s.", schemas) : 0,
 			 errhint("Add nodes with converge.join_group(). Run SELECT * "
 					 "FROM converge.advise() to see which writes can conflict.")));
 }

@@ -616,6 +616,8 @@ warn_of_limits(const Newcomer *j)
 	if (j->witness)
 		return;
 	cvg_name_missing_properties(j->member, j->group);
+	if (j->node.ddl)
+		cvg_warn_of_superusers(j->group);
 	if (!j->node.ddl && cvg_accept_ddl == CVG_ACCEPT_OFF &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0)
 		ereport(WARNING,

@@ -203,4 +203,9 @@ extern void cvg_load_schema(const char *peer, const char *script, const char *gr
 /* Copy or name what the dump lacks, before the rows, whose constraints may need it. */
 extern void cvg_copy_undumped(const char *peer, const char *conninfo);
 
+/* ---- superusers.c ---- */
+
+/* A WARNING if it takes a superuser to migrate here.  group is a member's description, or NULL. */
+extern void cvg_warn_of_superusers(const char *group);
+
 #endif							/* CVG_SETUP_H */

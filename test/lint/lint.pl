@@ -142,7 +142,7 @@ my %layer_of = (
 	(map { ("copy/$_" => 'serve') } qw(missing_rows send send_tables snapshot)),
 	'copy' => 'receive',
 	'migration' => 'schema_history',
-	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions note_handlers statement_holds send_command table_text touches)),
+	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions event_triggers note_handlers statement_holds send_command table_text touches)),
 	(map { ("migration/$_" => 'replicate') } qw(ask_peers barrier key_notes own_steps peer_objects send_call won_columns)),
 	(map { ("migration/$_" => 'table') } qw(holds)),
 	'migration/held_writers' => 'session',
@@ -153,6 +153,7 @@ my %layer_of = (
 	'legacy/text_notes' => 'schema_history',
 	'legacy/download' => 'group',
 	'legacy/transfer' => 'serve',
+	'migration/rights' => 'table',
 	'legacy/readded_columns' => 'schema_history',
 	'legacy/trigger_arguments' => 'replicate',
 );

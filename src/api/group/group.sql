@@ -49,6 +49,12 @@ CREATE FUNCTION converge.remove_peer(name text) RETURNS void
 COMMENT ON FUNCTION converge.remove_peer(text) IS
     'remove an entry from converge.peers of this node; the peer stays a member';
 
+CREATE FUNCTION converge.set_owner(role name) RETURNS int4
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_owner';
+COMMENT ON FUNCTION converge.set_owner(name) IS
+    'give the database, and the objects that superusers own in it, to an ordinary role on this node';
+REVOKE ALL ON FUNCTION converge.set_owner(name) FROM PUBLIC;
+
 REVOKE ALL ON FUNCTION converge.create_group(text, text, boolean, text[], text[], int4, text),
     converge.join_group(text, text, text, boolean, boolean, int4, text), converge.leave_group(),
     converge.add_peer(text, text), converge.remove_peer(text) FROM PUBLIC;

@@ -59,7 +59,11 @@ CREATE VIEW converge.local_tables AS
             AND EXISTS (SELECT FROM converge.nodes n
                 WHERE n.is_local AND n.state = 'active' AND NOT n.witness))
     SELECT c.*, NOT EXISTS (SELECT FROM converge.obstacles(ARRAY[c.relid::regclass]) o
-        WHERE o.refused) AS can_be_replicated
+        WHERE o.refused) AS can_be_replicated,
+        EXISTS (SELECT FROM converge.common_objects o
+            WHERE o.classid = 'pg_class'::regclass AND o.objid = c.relid) AS is_common,
+        (SELECT COALESCE(sum(pg_relation_size(t.relid)), pg_relation_size(c.relid)) > 0
+            FROM pg_partition_tree(c.relid) t) AS has_rows
     FROM candidates c
     WHERE converge.is_application_table(c.relid);
 COMMENT ON VIEW converge.local_tables IS 'internal: tables that stay local, perhaps by mistake';

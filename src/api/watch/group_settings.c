@@ -41,6 +41,14 @@ lower_case(const char *name, char *value)
 	return downcase_identifier(value, strlen(value), false, false);
 }
 
+static char *
+boolean(const char *name, char *value)
+{
+	bool		on = false;
+
+	return pstrdup(parse_bool(value, &on) && on ? "on" : "off");
+}
+
 /* A time in the largest unit that divides it. */
 static char *
 duration(const char *name, char *value)
@@ -138,9 +146,11 @@ static const struct
 }			settings[] =
 {
 	{"converge.accept_ddl", lower_case, true, false},
+	{"converge.accept_superuser_ddl", boolean, false, false},
 	{"converge.default_state", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
 	{"converge.max_clock_skew", duration, true, true},
+	{"converge.new_schemas", lower_case, true, true},
 	{"converge.notify_channels", channel_list, true, true},
 	{"converge.tombstone_retention", duration, true, true},
 	{"converge.topology", topology_list, true, true},

@@ -89,14 +89,14 @@ like(arrives_ok($_, $_, @unsent), $local, 'which is said')
   'ALTER TABLE acme.cache ADD j int', 'DROP TABLE acme.cache CASCADE', 'RESET ROLE; CREATE ROLE reader', 'GRANT SELECT ON bill TO reader';
 
 # --- refused ------------------------------------------------------------------------------------
-$a->sql("$app CREATE EXTENSION citext");
+$a->sql('CREATE EXTENSION citext');
 refused_ok($_, "$app $_", qr/Node "b" does not have extension citext/)
   for 'CREATE TABLE mail (id citext PRIMARY KEY)', 'ALTER TABLE bill ADD mail citext[]', q{CREATE TABLE mail AS SELECT 'a'::citext AS id},
   q{ALTER TABLE bill ALTER percent SET DEFAULT citext_hash('a')}, q{SELECT converge.execute_ddl('ALTER TABLE bill ADD mail citext')};
 $b->sql('CREATE EXTENSION citext');
 arrives_ok('once the peer has the extension', q{CREATE TABLE mail (id citext PRIMARY KEY); INSERT INTO mail VALUES ('A')}, q{SELECT id FROM mail WHERE id = 'a'}, 'A');
 refused_ok('a column of a temporary type', "$app CREATE TEMP TABLE t (); CREATE TABLE odd (id int PRIMARY KEY, v t)", qr/table t, which is temporary/);
-refused_ok('a new table of a superuser', "$on CREATE TABLE top (id int PRIMARY KEY)", qr/never run as a superuser/);
+refused_ok('a new table of a superuser', "$on CREATE TABLE top (id int PRIMARY KEY)", qr/only with converge.accept_superuser_ddl/);
 refused_ok('a local command that drops a column', "$on DROP TYPE temper CASCADE", qr/changes a replicated table/);
 refused_ok('a command that is not captured', "$on SET session_replication_role = replica; ALTER TABLE bill ADD x int", qr/session_replication_role/);
 refused_ok('a role that the peer lacks', "GRANT CREATE ON SCHEMA public TO reader; $on SET ROLE reader; CREATE TABLE theirs (id int)", qr/Role "reader" does not exist on node "b"/);

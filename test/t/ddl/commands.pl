@@ -64,7 +64,7 @@ $a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE x (); CREATE TABLE y ()
 $a->fails_ok(qq{SELECT converge.execute_ddl('$_')}, '0A000', qr/cannot replicate this command/, "not $_")
   for 'DELETE FROM t', 'COMMIT', 'CREATE TABLE x AS SELECT 1 AS i', 'SELECT 1 AS i INTO x';
 $a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABEL t ()')}, '42601', qr/QUERY:  CREATE TABEL t/, 'nor what is no command');
-$a->fails_ok(q{SELECT converge.execute_ddl('VACUUM t')}, '25001', qr/VACUUM cannot be executed from a function/, 'nor what is no part of a transaction');
+$a->fails_ok(q{SET ROLE app; SELECT converge.execute_ddl('VACUUM t')}, '25001', qr/VACUUM cannot be executed from a function/, 'nor what is no part of a transaction');
 $a->fails_ok(q{SET ROLE other; SELECT converge.execute_ddl('CREATE TABLE x ()')}, '42501', qr/permission denied/, 'not everybody may');
 $a->fails_ok(q{SET session_replication_role = replica; SELECT converge.execute_ddl('CREATE TABLE x ()')},
 	'55000', qr/cannot replicate a command in this context/, 'nor while nothing is captured');
@@ -110,8 +110,8 @@ $id = forge('app', 'ALTER TABLE converge.commands ADD x int');
 result_ok($_, $id, qr/^(must be owner of table commands|converge.accept_ddl does not allow)/, 'our tables are not to be altered on ' . $_->name) for $b, $c;
 is($b->sql(q{SELECT count(*) FROM pg_roles WHERE rolname = 'evil'}), '0', 'nothing came of it');
 
-my ($rc, undef, $warning) = $a->try(q{SELECT converge.execute_ddl('CREATE TABLE vain ()')});
-like($warning, qr/WARNING:  the other nodes will not run this command/, 'a superuser is told so');
+$a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE vain ()')}, '55000', qr/only with converge.accept_superuser_ddl/, 'a superuser is refused');
+my ($rc, $warning);
 (undef, undef, $warning) = $a->try(q{SELECT converge.execute_ddl('ALTER TABLE t ADD helped int')});
 unlike($warning, qr/WARNING/, 'unless the owner of a table can do it');
 

@@ -19,14 +19,14 @@ $g->set_peers('c', 'b');
 ok($a->wait_for('SELECT string_agg(node_name, $$ $$ ORDER BY node_name) FROM converge.hints', 'b c'), 'all have heard of one another');
 ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'and run some version');
 is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one has objects of an older version');
-$a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE t ()')}, '55000',
+$a->fails_ok(q{SET converge.accept_superuser_ddl = on; SELECT converge.execute_ddl('CREATE TABLE t ()')}, '55000',
 	qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0.*Node "c" runs an older release/s, 'so nothing may be sent that it cannot read');
 $c->sql('ALTER EXTENSION pg_converge UPDATE');
 ok($_->wait_for(q{SELECT converge.all_run('0.2.0')}), 'after its update all run this one, says ' . $_->name) for $g->nodes;
 is($a->sql(q{SELECT converge.all_run('99.0.0')}), 'f', 'and nobody runs a later one');
 
 $c->set('converge.accept_ddl', 'all');
-$a->sql(q{CREATE ROLE app; SET converge.replicate_ddl = on; CREATE TABLE t (id int)});
+$a->sql(q{CREATE ROLE app; GRANT CREATE ON SCHEMA public TO app; SET converge.replicate_ddl = on; SET ROLE app; CREATE TABLE t (id int)});
 ok($c->wait_for('SELECT count(*) FROM converge.command_results', '1'), 'which reaches it now');
 
 $a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 2000', '2');

@@ -117,7 +117,7 @@ $london->wait_synced;
 migrate('BEGIN; DROP SEQUENCE numbers."a.""b"; CREATE SEQUENCE numbers."a.""b"; COMMIT');
 is(marks('"numbers"."a.""b"') . ' ' . draw('numbers."a.""b"'), '0 1 / 2', 'and go with their sequence');
 
-like(($paris->try('ALTER SEQUENCE used INCREMENT 20'))[2], qr/NOTICE: .*never run as a superuser/s, "a superuser's change stays local");
+like(($paris->try('ALTER SEQUENCE used INCREMENT 20'))[2], qr/NOTICE: .*only with converge.accept_superuser_ddl/s, "a superuser's change stays local");
 like($london->sql("SELECT level, finding FROM converge.diagnostics WHERE code = 'sequence_differs'"), qr/^fail.*"paris", where the increment is 20$/, 'and is found');
 $london->sql('ALTER SEQUENCE used INCREMENT 20');
 

@@ -139,7 +139,7 @@ $a->sql("SELECT converge.repair('t', 'b', 'here')");
 well_ok('there is none');
 
 # --- commands ---------------------------------------------------------------------------------
-$a->sql(q{SELECT converge.execute_ddl('CREATE INDEX made ON t (v)')});
+$a->sql(q{SET converge.accept_superuser_ddl = on; SELECT converge.execute_ddl('CREATE INDEX made ON t (v)')});
 found_ok($b, 'a command of another node that was not run', qr/^fail command: could not run replicated command "CREATE INDEX made ON t \(v\)": .*accept_ddl is off$/m);
 $b->sql('CREATE INDEX made ON t (v)');
 $b->sql($b->sql("SELECT substring(what_to_do FROM 'DELETE .*') FROM converge.check() WHERE subject = 'command'"));

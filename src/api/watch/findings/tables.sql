@@ -58,16 +58,21 @@ GROUP BY f.node_name;
 -- code: table_local
 SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_schemas s
                 UNION SELECT j.relnamespace FROM converge.judged_tables j WHERE j.is_meant)
+            OR bool_or(l.is_common) AND current_setting('converge.new_schemas', true) <> 'local'
         THEN 'warn' ELSE 'ok' END AS level,
     format('schema %s', l.relnamespace::regnamespace) AS subject,
     format('%s not replicated: %s', converge.counted(count(*), 'table is', 'tables are'),
         converge.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
             THEN 'Some cannot be replicated; see converge.advise(). ' END,
+        CASE WHEN bool_or(l.is_common AND l.has_rows)
+            THEN 'The rows of the node that replicates a table replace those with the same keys on '
+                || 'the others, so begin on a node where it is empty, or make the keys distinct. '
+            END,
         'Replicate them on every node, or list them under "exclude" of '
             || 'converge.replicate_schema() with future => true.') AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
-        FILTER (WHERE l.can_be_replicated) AS command
+        FILTER (WHERE l.can_be_replicated AND NOT (l.is_common AND l.has_rows)) AS command
 FROM converge.local_tables l
 WHERE l.name NOT IN (
     SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge.current_facts f)
