@@ -121,6 +121,10 @@ extern CvgApplyCounts cvg_apply_counts(void);
 /* Progress, commit, publish in shared memory.  Returns what was done. */
 extern CvgApplyCounts cvg_apply_commit(void);
 
+/* Run a command that was left to the background, after cvg_apply_begin() and with a snapshot. */
+struct CvgCommand;
+extern void cvg_apply_pending(const struct CvgCommand *command);
+
 /* Retry quarantined changes when it is time.  For the manager, outside a transaction. */
 extern void cvg_retry_changes(CvgDb *db);
 

@@ -341,6 +341,17 @@ cvg_registration_set_key(Oid relid, Oid key_index)
 }
 
 void
+cvg_registration_set_options(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete)
+{
+	cvg_foreach_row(rows, CVG_T_REPLICATED, relid, RowExclusiveLock)
+		cvg_rows_set(&rows, REPLICATED_GRANULARITY, Int16GetDatum(granularity));
+	CommandCounterIncrement();
+	cvg_foreach_row(rows, CVG_T_REPLICATED, relid, RowExclusiveLock)
+		cvg_rows_set(&rows, REPLICATED_ON_DELETE, Int16GetDatum(on_delete));
+	CommandCounterIncrement();
+}
+
+void
 cvg_registrations_follow_keys(void)
 {
 	cvg_foreach_row(rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock)

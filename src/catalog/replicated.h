@@ -97,6 +97,8 @@ extern CvgNamedRegistration *cvg_registrations_named(uint64 *n);
 extern void cvg_registration_insert(Oid relid, const CvgRegistration *reg);
 extern void cvg_registration_remove(Oid relid);
 extern void cvg_registration_set_key(Oid relid, Oid key_index);
+extern void cvg_registration_set_options(Oid relid, CvgGranularity granularity,
+										 CvgOnDelete on_delete);
 
 /* With SPI: update the records of key indexes that REINDEX CONCURRENTLY has replaced. */
 extern void cvg_registrations_follow_keys(void);

@@ -315,7 +315,7 @@ cvg_schema_made(Oid schema)
 										ObjectIdGetDatum(schema));
 
 	if (creating_extension || !new_schemas_are("replicated") || cvg_node_name[0] == '\0' ||
-		cvg_name_is_dumped() || !cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
+		cvg_name_is_dumped())
 		return;
 
 	/* a superuser may also create it on each node, for a role whose commands are sent */

@@ -102,7 +102,7 @@ cvg_row_function(CvgRel *rel, const char *name)
 						get_rel_name(rel->rootid)),
 				 errdetail("Concurrent versions of a whole row are kept only for tables that are "
 						   "replicated by row."),
-				 errhint("Replicate it with granularity => 'row'.")));
+				 errhint("Call converge.set_table_options() with granularity => 'row'.")));
 	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name,
 						  ", jsonb");
 }
@@ -125,7 +125,7 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 										"so not every node knows the whole row for each written "
 										"value.", table),
 				 by_row ? errhint("Use converge.set_strategy('%s', 'function:%s').", table, name) :
-				 errhint("Replicate it with granularity => 'row' and use "
+				 errhint("Call converge.set_table_options() with granularity => 'row', and use "
 						 "converge.set_strategy('%s', 'function:%s').", table, name)));
 	}
 	return check_function(rel, oid, type, name, "");

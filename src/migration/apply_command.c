@@ -30,6 +30,7 @@
 #include "log/changelog.h"
 #include "merge/strategies.h"
 #include "migration/arrival.h"
+#include "migration/background.h"
 #include "migration/notes.h"
 #include "migration/removed_partitions.h"
 #include "migration/rulings.h"
@@ -170,7 +171,8 @@ obey(CvgApply *ap, const char *id)
 	{
 		cvg_check_runs_command(id);
 		cvg_watch_partition_drops();
-		ap->twinned = !cvg_command_arrived(&command);
+		ap->twinned = !cvg_background_take(&command, cvg_command_is_due) &&
+			!cvg_command_arrived(&command);
 		return true;
 	}
 	return false;
@@ -226,4 +228,16 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		adopt_strategies(ap);
 	MemoryContextSwitchTo(old);
 	ap->alone = true;
+}
+
+void
+cvg_apply_pending(const CvgCommand *command)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	cvg_command_is_due(command);
+	CommandCounterIncrement();
+	UpdateActiveSnapshotCommandId();
+	ap->alone = true;
+	cvg_apply_finish_commands(ap);
 }

@@ -23,6 +23,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "migration/peer_objects.h"
+#include "migration/rights.h"
 #include "migration/run_command.h"
 #include "migration/run_step.h"
 #include "migration/send_call.h"
@@ -52,7 +53,7 @@ CVG_FUNCTION(execute_ddl)
 	if (cvg_command_is_concurrent(raw->stmt))
 		ereport(NOTICE,
 				(errmsg("ignoring CONCURRENTLY in a replicated command"),
-				 errdetail("The command runs inside a transaction on all nodes.")));
+				 errdetail("On this node, the command runs inside a transaction.")));
 	cvg_migration_prepare(raw->stmt, command, true);
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
@@ -382,7 +383,7 @@ why_form_stays(Node *stmt)
 					"" : NULL;
 			}
 		case T_RefreshMatViewStmt:
-			/* within the transaction that applies it, it would lock out the view's readers */
+			/* it is maintenance that recurs, and each command that is sent is kept for good */
 			return ((RefreshMatViewStmt *) stmt)->concurrent ?
 				"Materialized views must be refreshed concurrently on each node." : NULL;
 		default:
@@ -494,7 +495,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		return;
 	}
 	/* another node's migration may change the answer while we wait for it */
-	if (why_local(decision, stmt) == NULL)
+	if (why_local(decision, stmt) == NULL && !cvg_command_is_barred(stmt))
 		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
 	cvg_send_statement(u, stmt, why_local(decision, stmt));
 }

@@ -16,6 +16,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "catalog/pending_commands.h"
 #include "catalog/replicated.h"
 #include "core/base/backoff.h"
 #include "migration/holds.h"
@@ -192,6 +193,25 @@ put_hold(CvgDb *db, const CvgMemberSlot *asker, Oid rootid, uint32 name)
 	return true;
 }
 
+/* The migration would wait here for a command in the background, and our writers with it. */
+static bool
+asks_for_busy_table(const CvgMemberSlot *asker)
+{
+	bool		found = false;
+
+	StartTransactionCommand();
+	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	{
+		Oid			rootid = OidIsValid(pending->relid) ? cvg_registered_root(pending->relid) :
+			InvalidOid;
+
+		found |= asker->turn.all_tables ||
+			(OidIsValid(rootid) && cvg_turn_asks_for(&asker->turn, cvg_turn_table_name(rootid)));
+	}
+	CommitTransactionCommand();
+	return found;
+}
+
 static bool
 put_holds(CvgDb *db, const CvgMemberSlot *asker)
 {
@@ -292,7 +312,7 @@ consider(CvgDb *db, const CvgMemberSlot *asker)
 		return CVG_HOLD_HELD;
 	if (state_unlocked(db)->own.running || !cvg_entries_can_come(db, asker))
 		return CVG_HOLD_UNABLE;
-	if (!holding && cvg_applied_of_member(db, asker) >= backlog)
+	if (!holding && cvg_applied_of_member(db, asker) >= backlog && !asks_for_busy_table(asker))
 		holding = put_holds(db, asker);
 	return holding ? CVG_HOLD_HELD : CVG_HOLD_BEHIND;
 }

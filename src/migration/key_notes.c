@@ -18,6 +18,7 @@
 #include "catalog/key_holds.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
+#include "migration/background.h"
 #include "migration/key_notes.h"
 #include "migration/notes.h"
 #include "replicate/replicate.h"
@@ -200,6 +201,7 @@ is_member(const char *node)
 static CvgKeyAnswer
 hold_table(const CvgNote *request, Oid relid, char **keys)
 {
+	cvg_background_check_table(relid, false);
 	*keys = possible_keys(relid);
 	if (request->key_request.if_ready && **keys == '\0')
 		return CVG_KEY_NO_INDEX;

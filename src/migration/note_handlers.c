@@ -16,6 +16,8 @@
 #include "migration/replicated_again.h"
 #include "migration/won_columns.h"
 
+#include "replicate/table_options.h"
+
 /* The kinds that are missing are only looked up later. */
 static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_REQUEST] = cvg_key_request_arrived,
@@ -24,6 +26,8 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_REPLICATED_AGAIN] = cvg_replicated_again_arrived,
 	[CVG_NOTE_RECREATED] = cvg_recreated_arrived,
 	[CVG_NOTE_PARTITION_REMOVED] = cvg_partition_removed_arrived,
+	[CVG_NOTE_OPTIONS] = cvg_options_arrived,
+	[CVG_NOTE_MADE_LOCAL] = cvg_made_local_arrived,
 	[CVG_NOTE_READDED] = cvg_readded_arrived,
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 };

@@ -25,6 +25,8 @@ typedef enum CvgNoteKind
 	CVG_NOTE_RECREATED,			/* recreated.c */
 	CVG_NOTE_DROPPED,
 	CVG_NOTE_PARTITION_REMOVED, /* removed_partitions.c */
+	CVG_NOTE_OPTIONS,			/* replicate/table_options.c */
+	CVG_NOTE_MADE_LOCAL,
 	CVG_NOTE_READDED,			/* legacy/readded_columns.c */
 	CVG_NOTE_MIGRATION,			/* record.c */
 	CVG_NUM_NOTE_KINDS
@@ -94,6 +96,12 @@ typedef struct CvgNote
 			CvgStamp	seen;	/* the issuer had the writes of the note's node up to this */
 			const char *kept;	/* the partitions that cannot have taken later ones */
 		}			partition_removed;
+
+		struct
+		{
+			int64		granularity;	/* a CvgGranularity */
+			int64		on_delete;	/* a CvgOnDelete */
+		}			options;
 
 		struct
 		{

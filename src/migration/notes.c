@@ -68,6 +68,9 @@ static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_DROPPED] = {"dropped"},
 	[CVG_NOTE_PARTITION_REMOVED] = {"partition_removed", {
 		FIELD(partition_removed, seen, INTEGER), FIELD(partition_removed, kept, STRING)}},
+	[CVG_NOTE_OPTIONS] = {"options", {
+		FIELD(options, granularity, INTEGER), FIELD(options, on_delete, INTEGER)}},
+	[CVG_NOTE_MADE_LOCAL] = {"made_local"},
 	[CVG_NOTE_READDED] = {"readded", {
 		FIELD(readded, column, STRING), FIELD(readded, lives, INTEGER),
 		FIELD(readded, had_former, BOOLEAN)}},

@@ -320,7 +320,9 @@ confirm(const CvgSought *object)
 	char	   *name = object_name(object);
 	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
 
-	if (object->found && object->missing_on == NULL && object->unknown_on == NULL)
+	/* peers cannot tell of privileges while a migration that grants some is open */
+	if (object->missing_on == NULL && ((object->found && object->unknown_on == NULL) ||
+									   object->ability == CVG_CAN_CREATE_IN_SCHEMA))
 		confirmed = lappend(confirmed, pstrdup(name));
 	MemoryContextSwitchTo(caller);
 }

@@ -25,6 +25,7 @@
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
+#include "migration/background.h"
 #include "migration/notes.h"
 #include "migration/removed_partitions.h"
 #include "shmem/node_clocks.h"
@@ -74,14 +75,14 @@ may_take_late_rows(Oid relid)
 	return false;
 }
 
-static void
-write_note(Oid root)
+void
+cvg_partition_removed_since(Oid table, CvgStamp seen)
 {
-	CvgDb	   *db = cvg_db();
+	Oid			root = cvg_registered_root(table);
 	StringInfoData kept;
 	CvgNote		note;
 
-	if (cvg_registered_root(root) != root)
+	if (!OidIsValid(root) || !cvg_all_run(cvg_db(), CVG_RELEASE_REMOVED, NULL))
 		return;
 	initStringInfo(&kept);
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
@@ -90,10 +91,18 @@ write_note(Oid root)
 			appendStringInfoString(&kept, partition_word(relid));
 	}
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
-	note.partition_removed.seen = cvg_vclock_get(cvg_stable_clock(db),
-												 cvg_slice_cstring(db->replica_id));
+	note.partition_removed.seen = seen;
 	note.partition_removed.kept = kept.data;
 	cvg_note_write(&note);
+}
+
+static void
+write_note(Oid root)
+{
+	CvgDb	   *db = cvg_db();
+
+	cvg_partition_removed_since(root, cvg_vclock_get(cvg_stable_clock(db),
+													 cvg_slice_cstring(db->replica_id)));
 }
 
 void
@@ -101,7 +110,7 @@ cvg_partition_removed(Oid relid)
 {
 	Oid			root = cvg_command_is_foreign() ? cvg_registered_root(relid) : InvalidOid;
 
-	if (OidIsValid(root) && cvg_all_run(cvg_db(), CVG_RELEASE_REMOVED, NULL))
+	if (OidIsValid(root))
 		cvg_command_leave(write_note, root);
 }
 
@@ -218,6 +227,8 @@ cvg_partition_removed_arrived(const CvgNote *note)
 
 	if (!OidIsValid(root))
 		return NULL;
+	/* the rows that other nodes log again for this note must not reach the old partition here */
+	cvg_background_check_table(root, true);
 	tree = cvg_table_tree(root, AccessShareLock);
 	if (cvg_rel_by_oid(root) == NULL)
 		return NULL;

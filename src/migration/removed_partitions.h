@@ -23,6 +23,9 @@ extern void cvg_watch_partition_drops(void);
  */
 extern void cvg_partition_removed(Oid relid);
 
+/* Write the note now, for a command that arrived when our entry in the stable clock was "seen". */
+extern void cvg_partition_removed_since(Oid table, CvgStamp seen);
+
 /* A CvgNoteHandler: another node has run such a command. */
 extern const char *cvg_partition_removed_arrived(const CvgNote *note);
 

@@ -151,6 +151,12 @@ cvg_command_runs_as_owner(Node *stmt)
 		(!OidIsValid(new_owner) || cvg_member_can_set_role(owner, new_owner));
 }
 
+bool
+cvg_command_is_barred(Node *stmt)
+{
+	return superuser() && !cvg_command_runs_as_owner(stmt) && !cvg_accepts_superusers();
+}
+
 /* ERROR: this node has not consented. */
 pg_noreturn static void
 refuse_superuser(const char *detail)

@@ -25,6 +25,9 @@ extern Oid	cvg_command_new_owner(Node *stmt);
 /* Can other nodes run it as the owner of a replicated table, whoever has issued it? */
 extern bool cvg_command_runs_as_owner(Node *stmt);
 
+/* Would they need a superuser for it, to which this node has not consented? */
+extern bool cvg_command_is_barred(Node *stmt);
+
 /* The role for a command.  accept is a value of converge.accept_ddl; ERROR if that forbids it. */
 extern Oid	cvg_command_role(const CvgCommand *command, Node *stmt, int accept);
 

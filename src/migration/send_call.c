@@ -132,8 +132,8 @@ cvg_announce_unreplicate(Oid relid)
 		!send_table_call(relid, psprintf("SELECT converge.unreplicate(%s)", name)))
 		ereport(NOTICE,
 				(errmsg("replication of table \"%s\" stops on this node only", get_rel_name(relid)),
-				 errhint("To keep the table local, or before replicating it with different "
-						 "options, call converge.unreplicate(%s) on each node.", name)));
+				 errhint("To stop it on all nodes, use converge.make_local(%s). To change options, "
+						 "use converge.set_table_options().", name)));
 }
 
 void

@@ -554,7 +554,7 @@ cvg_command_before_trigger(void)
 	int			security;
 	int			nest;
 
-	if (c->effects.created == NIL)
+	if (c->effects.created == NIL || creating_extension)
 		return;
 	GetUserIdAndSecContext(&role, &security);
 	SetUserIdAndSecContext(c->role, security | SECURITY_LOCAL_USERID_CHANGE);
@@ -585,7 +585,7 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 	if (c->why_local == NULL)
 	{
 		c->as_owner = cvg_command_runs_as_owner(c->stmt);
-		c->barred = superuser() && !c->as_owner && !cvg_accepts_superusers();
+		c->barred = cvg_command_is_barred(c->stmt);
 		c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
 		c->sources = cvg_statement_sources(c->stmt);
 		examine_targets(c);

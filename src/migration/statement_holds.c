@@ -29,6 +29,7 @@
 #include "guc.h"
 #include "init.h"
 #include "log/attach.h"
+#include "migration/background.h"
 #include "migration/command_objects.h"
 #include "migration/held_writers.h"
 #include "migration/run_command.h"
@@ -359,10 +360,15 @@ take_turn(CvgDecided decided, const char *text)
 void
 cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 {
+	/* an index that is missing may be on its way */
+	if (!is_everyday(stmt) ||
+		(IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX))
+		cvg_background_await(stmt, text, !nested);
 	if (is_everyday(stmt))
 		return;
 	take_turn(nested ? CVG_DECIDED_NOW : CVG_DECIDED_BEFORE, text);
 	AcceptInvalidationMessages();
+	cvg_background_await(stmt, text, false);	/* for what has arrived meanwhile */
 	if (cvg_has_turn())
 		hold_tables(tables_to_hold(stmt, !nested && !IsTransactionBlock()));
 }

@@ -213,8 +213,8 @@ cvg_switch_key(Oid relid, Oid index, bool named)
  */
 
 /* Did this transaction create the table, and for this node alone? */
-static bool
-is_private(Oid relid)
+bool
+cvg_table_is_private(Oid relid)
 {
 	return cvg_table_is_new(relid) && !cvg_common_object_exists(RelationRelationId, relid);
 }
@@ -226,7 +226,7 @@ is_private(Oid relid)
 void
 cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 {
-	if (!is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
+	if (!cvg_table_is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
 		!cvg_key_changes_were_missed(relid))
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
 }
@@ -261,7 +261,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
 		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
-	if (is_private(relid) || cvg_key_change_was_missed(relid, columns))
+	if (cvg_table_is_private(relid) || cvg_key_change_was_missed(relid, columns))
 	{
 		cvg_switch_key(relid, index, named);
 		cvg_key_changes_caught_up(relid);

@@ -116,11 +116,19 @@ extern bool cvg_key_is_named(Oid relid);
  */
 extern Oid	cvg_ensure_birth_index(Oid relid);
 
+/* The names of the values of CvgGranularity and CvgOnDelete, up to a NULL. */
+extern const char *const cvg_granularities[];
+extern const char *const cvg_delete_policies[];
+
+/* Stop replicating a table of the current user here.  announce: see cvg_announce_unreplicate(). */
+extern void cvg_unreplicate(Oid relid, bool announce);
+
 /* Forget all that is recorded about a table, except its strategies. */
 extern void cvg_registration_delete(Oid relid);
 
 /* ---- change_key.c ---- */
 
+extern bool cvg_table_is_private(Oid relid);
 extern void cvg_prepare_key_change(Oid relid, bool drops, bool is_sent);
 extern const char *cvg_change_key(Oid relid, Oid index, bool named, bool is_sent);
 pg_noreturn extern void cvg_refuse_key_change(Oid relid, const char *objection);

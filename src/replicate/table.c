@@ -180,13 +180,13 @@ cvg_adopt_partition(Oid relid)
  * ----------------------------------------------------------------
  */
 
-static const char *const granularities[] = {
+const char *const cvg_granularities[] = {
 	[CVG_GRANULARITY_COLUMN] = "column",
 	[CVG_GRANULARITY_ROW] = "row",
 	NULL
 };
 
-static const char *const delete_policies[] = {
+const char *const cvg_delete_policies[] = {
 	[CVG_ON_DELETE_LWW] = "lww",
 	[CVG_ON_DELETE_DELETE_WINS] = "delete_wins",
 	[CVG_ON_DELETE_UPDATE_WINS] = "update_wins",
@@ -207,7 +207,7 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
 				 errmsg("table \"%s\" is already replicated with different options",
 						RelationGetRelationName(rel)),
-				 errhint("Call converge.unreplicate() on every node first.")));
+				 errhint("Use converge.set_table_options() or converge.change_key().")));
 	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
@@ -398,11 +398,11 @@ CVG_FUNCTION(replicate)
 	cvg_check_argument(fcinfo, 2, "granularity");
 	cvg_check_argument(fcinfo, 3, "on_delete");
 	relid = PG_GETARG_OID(0);
-	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), granularities);
-	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
+	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), cvg_granularities);
+	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), cvg_delete_policies);
 	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
 	cvg_refuse_copies(list_make1_oid(relid));
-	cvg_announce_replicate(relid, key, granularities[granularity], delete_policies[on_delete], state);
+	cvg_announce_replicate(relid, key, cvg_granularities[granularity], cvg_delete_policies[on_delete], state);
 	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid)), false))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
@@ -471,9 +471,9 @@ cvg_table_becomes_partition(Oid relid, Oid root)
 	cvg_invalidate_tree(relid);
 }
 
-CVG_FUNCTION(unreplicate)
+void
+cvg_unreplicate(Oid relid, bool announce)
 {
-	Oid			relid = PG_GETARG_OID(0);
 	Relation	rel = cvg_open_own_table(relid, AccessExclusiveLock);
 	CvgRegistration reg = {0};
 	bool		registered = cvg_registration_find(relid, &reg);
@@ -486,7 +486,7 @@ CVG_FUNCTION(unreplicate)
 	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
 	relation_close(rel, NoLock);
 
-	if (registered)
+	if (registered && announce)
 		cvg_announce_unreplicate(relid);
 	take_down(relid, tree, registered ? &reg : NULL);
 	if (cvg_has_state_column(relid))
@@ -494,5 +494,10 @@ CVG_FUNCTION(unreplicate)
 	foreach_oid(member, tree)
 		cvg_states_end(member);
 	cvg_invalidate_tree(relid);
+}
+
+CVG_FUNCTION(unreplicate)
+{
+	cvg_unreplicate(PG_GETARG_OID(0), true);
 	PG_RETURN_VOID();
 }

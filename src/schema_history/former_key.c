@@ -8,11 +8,14 @@
  * reads the log from its start.  Such a change cannot be translated.  It is skipped, and all nodes
  * are asked to send their rows again (replicated_again.h), which they do under the present key.
  *
+ * The same goes for changes under options that the table no longer has (replicate/table_options.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "catalog/history.h"
+#include "migration/notes.h"
 #include "schema_history/former_key.h"
 #include "table/relcache.h"
 
@@ -36,6 +39,21 @@ is_present_key(const CvgRel *rel, const CvgDescriptor *theirs, const CvgPastColu
 	return true;
 }
 
+/* Do their options differ from ours, which all nodes have taken? */
+static bool
+has_former_options(const CvgRel *rel, const CvgDescriptor *theirs)
+{
+	List	   *notes;
+	const CvgNote *last;
+
+	if (theirs->granularity == rel->desc->granularity && theirs->on_delete == rel->desc->on_delete)
+		return false;
+	notes = cvg_notes_about(rel->rootid, CVG_NOTE_OPTIONS);
+	last = notes != NIL ? llast(notes) : NULL;
+	return last != NULL && last->options.granularity == rel->desc->granularity &&
+		last->options.on_delete == rel->desc->on_delete;
+}
+
 /* Does another definition of a replicated table use a key that it has given up here?  Locks it. */
 bool
 cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs)
@@ -46,6 +64,8 @@ cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs)
 
 	if (rel == NULL || rel->desc->hash == theirs->hash)
 		return false;
+	if (has_former_options(rel, theirs))
+		return true;
 	past = cvg_history_columns(rootid, &npast);
 	return npast > 0 && !is_present_key(rel, theirs, past, npast) &&
 		cvg_past_had_key(past, npast, theirs);

@@ -150,8 +150,8 @@ cvg_guarded_check(Oid indexid, char **table_name)
 						RelationGetRelationName(table)),
 				 errdetail("Otherwise a concurrent update could bring back a value that another "
 						   "row has taken."),
-				 errhint("On every node, call converge.unreplicate(), "
-						 "then converge.replicate() with these options.")));
+				 errhint("Call converge.set_table_options(%s, 'column', 'delete_wins').",
+						 quote_literal_cstr(cvg_qualified_name(rel->rootid)))));
 	if (!info->ii_Unique || !index->rd_index->indisvalid || info->ii_ExclusionOps != NULL ||
 		indexid == rel->key_index)
 		ereport(ERROR,

@@ -477,6 +477,7 @@ static Task tasks[] = {
 	{"trim the conflict log", trim_conflicts, 5000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
 	{"compare tables with peers", cvg_comparer_tend, 1000},
+	{"run pending commands", cvg_command_runner_tend, 0},
 	{"record new key indexes", note_key_indexes, 5000},
 	{"recheck quarantined rows", sweep_quarantine, 5000},
 	{"retry quarantined changes", cvg_retry_changes, 0},

@@ -25,6 +25,10 @@ extern void cvg_listener_run(CvgDb *db);
 extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
 
+/* Likewise for the process that runs pending commands. */
+extern void cvg_command_runner_tend(CvgDb *db);
+extern void cvg_command_runner_stop(void);
+
 /*
  * Start a sender for one peer slot if it needs one; tell all its senders to stop, without
  * waiting.

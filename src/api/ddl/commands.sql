@@ -37,6 +37,23 @@ COMMENT ON TABLE converge.command_results IS 'results of replicated commands on 
 COMMENT ON COLUMN converge.command_results.error IS
     'why the command was skipped or failed; null if it succeeded';
 
+-- See src/migration/background.c.
+CREATE TABLE converge.pending_commands (
+    id text PRIMARY KEY,
+    place int8 NOT NULL,
+    queued_at timestamptz NOT NULL,
+    relid oid NOT NULL,
+    names text[] NOT NULL,
+    seen int8 NOT NULL,
+    concurrent bool NOT NULL,
+    detaches bool NOT NULL,
+    new_index oid NOT NULL DEFAULT 0,
+    error text
+);
+COMMENT ON TABLE converge.pending_commands IS
+    'replicated commands that have arrived, and are run in the background on this node';
+COMMENT ON COLUMN converge.pending_commands.error IS 'why the last attempt failed, if it did';
+
 -- Dumped, and so readable by all who may dump the database.
 CREATE TABLE converge.seen_commands (id text PRIMARY KEY);
 COMMENT ON TABLE converge.seen_commands IS

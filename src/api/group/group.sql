@@ -52,7 +52,7 @@ COMMENT ON FUNCTION converge.remove_peer(text) IS
 CREATE FUNCTION converge.set_owner(role name) RETURNS int4
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_owner';
 COMMENT ON FUNCTION converge.set_owner(name) IS
-    'give the database, and the objects that superusers own in it, to an ordinary role on this node';
+    'give the database, and what superusers own in it, to an ordinary role on this node';
 REVOKE ALL ON FUNCTION converge.set_owner(name) FROM PUBLIC;
 
 REVOKE ALL ON FUNCTION converge.create_group(text, text, boolean, text[], text[], int4, text),
@@ -163,7 +163,8 @@ CREATE VIEW converge.group_description AS
             WHERE oid >= 16384 AND relpersistence <> 't'
                 AND relnamespace <> 'converge'::regnamespace) AS locks
     FROM pg_database d,
-        (SELECT ARRAY(SELECT id FROM converge.ddl_commands ORDER BY id) AS commands) c
+        (SELECT ARRAY(SELECT id FROM converge.ddl_commands
+            EXCEPT SELECT id FROM converge.pending_commands ORDER BY id) AS commands) c
     WHERE d.datname = current_database();
 COMMENT ON VIEW converge.group_description IS
     'internal: what a joining node is told about the group';

@@ -63,6 +63,17 @@ CREATE FUNCTION converge.unreplicate("table" regclass) RETURNS void
 COMMENT ON FUNCTION converge.unreplicate(regclass) IS
     'stop replicating a table on this node; its rows and strategies are kept';
 
+CREATE FUNCTION converge.make_local("table" regclass) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'make_local';
+COMMENT ON FUNCTION converge.make_local(regclass) IS
+    'stop replicating a table on all nodes; each keeps the rows that it has';
+
+CREATE FUNCTION converge.set_table_options("table" regclass, granularity text DEFAULT NULL,
+    on_delete text DEFAULT NULL) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_table_options';
+COMMENT ON FUNCTION converge.set_table_options(regclass, text, text) IS
+    'change how conflicts in a replicated table are resolved, on all nodes';
+
 CREATE FUNCTION converge.set_strategy("table" regclass, column_name name, strategy text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_strategy';
 COMMENT ON FUNCTION converge.set_strategy(regclass, name, text) IS

@@ -111,7 +111,7 @@ result_ok($_, $id, qr/^(must be owner of table commands|converge.accept_ddl does
 is($b->sql(q{SELECT count(*) FROM pg_roles WHERE rolname = 'evil'}), '0', 'nothing came of it');
 
 $a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE vain ()')}, '55000', qr/only with converge.accept_superuser_ddl/, 'a superuser is refused');
-my ($rc, $warning);
+my $warning;
 (undef, undef, $warning) = $a->try(q{SELECT converge.execute_ddl('ALTER TABLE t ADD helped int')});
 unlike($warning, qr/WARNING/, 'unless the owner of a table can do it');
 

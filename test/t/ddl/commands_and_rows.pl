@@ -5,8 +5,9 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(local_ddl => 1, names => [qw(a b)], conf => "converge.accept_ddl = all\nconverge.replicate_ddl = on\n");
+my $g = Converge->new_group(names => [qw(a b)], conf => "converge.accept_ddl = all\nconverge.replicate_ddl = on\n");
 my ($a, $b) = $g->nodes;
+$_->set('converge.new_schemas', 'local') for $g->nodes;
 
 $g->all(q{CREATE ROLE app; CREATE SCHEMA shop AUTHORIZATION app; GRANT USAGE ON SCHEMA converge TO app;
 	GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO app; SELECT converge.replicate_schema('shop', future => true)});

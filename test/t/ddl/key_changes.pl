@@ -21,6 +21,7 @@ sub key_ok
 	my ($table, $want, $what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$g->wait_converged;
+	$_->wait_for('SELECT count(*) FROM converge.pending_commands', '0') for $g->nodes;
 	$g->converged_ok("$what: the nodes are equal", $table);
 	my @have = $g->all(qq{SELECT concat_ws(' ', coalesce(key::text, 'none'), state,
 		(SELECT attname FROM pg_attribute WHERE attrelid = "table" AND attname = '_converge'))

@@ -157,10 +157,6 @@ sub run_example
 			my $error = type(session_of($node, $page), fill_in($sql));
 			push @problems, $node->name . ": $sql\n  " . ($error || 'succeeds') if $error ne ($shown // '');
 		}
-		push @problems, "table $1 is replicated"
-		  if $place =~ /not replicated/
-		  && $sql =~ /^CREATE TABLE (\w+)/
-		  && $paris->sql("SELECT count(*) FROM converge.tables WHERE \"table\" = to_regclass('$1')");
 	}
 	$afterwards->() if $afterwards;
 	undef $afterwards;

@@ -11,15 +11,19 @@ my %CLASSES = (
 		add_column => 'ALTER TABLE item ADD extra# int DEFAULT #',
 		renew_column => 'ALTER TABLE item RENAME spare TO spare#; ALTER TABLE item ADD spare text',
 		add_index => 'CREATE INDEX orders_# ON orders (invoice)',
-		add_table => q{CREATE TABLE side# (id serial PRIMARY KEY, n int); SELECT converge.unreplicate('side#');
-			SELECT converge.replicate('side#', on_delete => 'delete_wins');
-			SELECT converge.set_strategy('side#', 'n', 'max'); INSERT INTO side# (n) VALUES (#)},
+		add_table => q{CREATE SCHEMA side#; CREATE EXTENSION IF NOT EXISTS citext;
+			CREATE TABLE side#.t (id serial PRIMARY KEY, n int, name citext);
+			SELECT converge.set_table_options('side#.t', on_delete => 'delete_wins');
+			SELECT converge.set_strategy('side#.t', 'n', 'max'); INSERT INTO side#.t (n) VALUES (#);
+			CREATE TABLE side#.cache (id int PRIMARY KEY); SELECT converge.make_local('side#.cache')},
 		add_partition => 'CREATE TABLE event_# PARTITION OF event FOR VALUES IN (#); INSERT INTO month VALUES (#)' },
 
 	# these change a key
 	key => {
 		key_by_token => 'ALTER TABLE item DROP CONSTRAINT item_pkey, ADD CONSTRAINT item_pkey PRIMARY KEY (token)',
 		key_by_both => 'ALTER TABLE item DROP CONSTRAINT item_pkey, ADD CONSTRAINT item_pkey PRIMARY KEY (id, token)',
+		other_options => q{SELECT converge.set_table_options('item',
+			(ARRAY['row', 'column'])[# % 2 + 1], (ARRAY['lww', 'delete_wins', 'update_wins'])[# % 3 + 1])},
 		first_key => 'CREATE UNIQUE INDEX IF NOT EXISTS audit_token ON audit (token)' },
 
 	# these move rows to which nobody else writes

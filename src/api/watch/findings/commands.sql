@@ -22,3 +22,13 @@ FROM (SELECT error FROM converge.command_results
     UNION SELECT error FROM converge.stuck_entries
     UNION SELECT last_error FROM converge.stat_resync WHERE ended_at IS NULL) e
 WHERE e.error LIKE 'migration "%" conflicts with %';
+
+-- code: ddl_pending
+SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
+    'command' AS subject,
+    format('replicated command "%s" has not finished yet%s',
+        left(regexp_replace(c.command, '\s+', ' ', 'g'), 100), ': ' || p.error) AS finding,
+    'It runs in the background, and waits for older transactions; see pg_stat_activity. '
+        || 'Later commands about its table wait for it.' AS hint,
+    NULL AS command
+FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id;
