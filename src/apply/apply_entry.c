@@ -206,7 +206,7 @@ translate_change(CvgApply *ap, CvgMap *map)
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(ap->row_mcxt);
 	nest = cvg_codec_enter();
-	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twinned)
+	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twin_entry)
 		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, map->translation->to,
 							 ap->header.origin);
 	cvg_translate_change(map->translation, &ap->change, &ap->translated);
@@ -222,7 +222,7 @@ pass_over_change(CvgApply *ap, CvgMap *map)
 	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
 
 	map->passed++;
-	if (cvg_log_conflicts && !ap->joining && !ap->twinned && get_rel_name(map->gone) == NULL)
+	if (cvg_log_conflicts && !ap->joining && !ap->twin_entry && get_rel_name(map->gone) == NULL)
 		cvg_keep_late_values(map->gone, map->theirs, &ap->change, NULL, ap->header.origin);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);
@@ -259,7 +259,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
 			 cvg_descriptor_is_commands((*map)->desc))
 		cvg_apply_command(ap, *map, &ap->change);
-	else if (singly || !cvg_bulk_add(ap, *map, &ap->change, bytes))
+	else if (singly || ap->twin_entry || !cvg_bulk_add(ap, *map, &ap->change, bytes))
 		cvg_apply_change(ap, *map, &ap->change);
 	if (singly)
 		cvg_owner_leave(ap);
@@ -395,7 +395,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	ap->parts_done = 0;
 	ap->parts_seal = 0;
 	ap->rest.len = 0;
-	ap->foreseeing = false;
+	ap->foreseeing = ap->twin_entry = false;
 	for (int i = 0; i < ap->body.ndescriptors && !ap->known; i++)
 		ap->foreseeing |= cvg_descriptor_is_commands(ap->descs[i]);
 	if (ap->body.flags & CVG_BODY_SPILLED)
@@ -411,7 +411,10 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 			return;
 	}
 	if (ap->foreseeing)
+	{
 		(void) cvg_foresee_changes(ap, ap->body.changes);
+		cvg_entry_foreseen(ap);
+	}
 	if (apply_changes(ap, ap->body.changes) != ap->body.changes.len)
 		protocol_error("peer's entry ends in the middle of a change");
 	finish_entry(ap);
@@ -490,7 +493,7 @@ cvg_apply_foresee_part(int part, CvgSlice bytes)
 	read_part(&apply, bytes, cvg_foresee_changes);
 	if (part < apply.body.nparts)
 		return;
-	apply.foreseeing = false;
+	cvg_entry_foreseen(&apply);
 	apply.parts_seal = 0;
 	apply.rest.len = 0;
 }

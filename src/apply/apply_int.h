@@ -85,7 +85,8 @@ typedef struct CvgApply
 	List	   *not_quarantined;	/* ... and to have none */
 	bool		sifting;		/* rows pass through the quarantine: migration/late_rows.c */
 	bool		foreseeing;		/* the current entry has notes, and was not looked through yet */
-	bool		twinned;		/* the last command had been run here already */
+	bool		twin_entry;		/* it is a migration of which something has been run here too */
+	bool		twinned;		/* that is true of the last command */
 	bool		isolated;		/* the change runs in a subtransaction of its own */
 	bool		at_change;		/* any error now is due to "change" */
 	bool		merging;		/* values are being merged */
@@ -233,6 +234,9 @@ extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change
 
 /* Look through changes for notes.  Returns the number of bytes in complete changes. */
 extern size_t cvg_foresee_changes(CvgApply *ap, CvgSlice bytes);
+
+/* That has been done for all of the current entry. */
+extern void cvg_entry_foreseen(CvgApply *ap);
 
 /* Before the commit: do what the entry's commands have put off until its end. */
 extern void cvg_apply_finish_commands(CvgApply *ap);

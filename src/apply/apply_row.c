@@ -20,6 +20,7 @@
 #include "apply/translate.h"
 #include "backend/errors.h"
 #include "catalog/descriptors.h"
+#include "catalog/meta.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/tables.h"
 #include "guc.h"
@@ -289,6 +290,9 @@ conflict_type(RowWork *w)
 
 	if (op == CVG_OP_INSERT && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
 		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
+	if (op == CVG_OP_INSERT && w->at.place == CVG_ROW_ABSENT && w->ap->twin_entry &&
+		!cvg_slice_eq(w->map->theirs->schema, cvg_slice_cstring(CVG_SCHEMA)))
+		return CVG_CT_INSERTED_TWICE;
 	if (op == CVG_OP_INSERT)
 		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
 	if (w->at.place == CVG_ROW_ABSENT)

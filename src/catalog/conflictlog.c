@@ -31,7 +31,8 @@ static const char *const type_names[] = {
 	[CVG_CT_DELETE_MISSING] = "delete_missing",
 	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts",
 	[CVG_CT_COLUMN_DROPPED] = "column_dropped",
-	[CVG_CT_TABLE_DROPPED] = "table_dropped"
+	[CVG_CT_TABLE_DROPPED] = "table_dropped",
+	[CVG_CT_INSERTED_TWICE] = "inserted_twice"
 };
 
 static const char *const decision_names[] = {

@@ -86,8 +86,9 @@ cvg_notes_latest(const char *kind)
 	CvgNoteRow *row =
 		linitial(find_rows("(SELECT $2 AS id, $1 AS kind, "
 						   "jsonb_build_object('latest', jsonb_object_agg(replica, "
-						   "stamp)) AS facts FROM (SELECT split_part(id, ':', 1) AS replica, "
-						   "max(substring(id, '[0-9]{1,18}$')::int8) AS stamp "
+						   "substring(stamp, '[0-9]{1,18}$')::int8)) AS facts "
+						   "FROM (SELECT split_part(id, ':', 1) AS replica, "
+						   "max(lpad(split_part(id, ':', 2), 19, '0') COLLATE \"C\") AS stamp "
 						   "FROM converge.notes WHERE kind = $1 GROUP BY 1) s) latest", kind, ""));
 
 	return row->facts;

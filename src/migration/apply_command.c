@@ -26,6 +26,7 @@
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
+#include "guc.h"
 #include "legacy/text_notes.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
@@ -114,6 +115,14 @@ cvg_foresee_changes(CvgApply *ap, CvgSlice bytes)
 	}
 	MemoryContextSwitchTo(old);
 	return used;
+}
+
+void
+cvg_entry_foreseen(CvgApply *ap)
+{
+	ap->foreseeing = false;
+	cvg_bulk_flush(ap);
+	ap->twin_entry = cvg_accept_ddl != CVG_ACCEPT_OFF && cvg_foreseen_has_twin();
 }
 
 /* Let this node's sessions know what has become outdated.  A resync does not say who wrote what. */

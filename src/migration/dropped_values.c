@@ -19,6 +19,7 @@
 #include "migration/dropped_values.h"
 #include "migration/things.h"
 #include "storage/lmgr.h"
+#include "table/invalid_value.h"
 #include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/rowjson.h"
@@ -146,13 +147,13 @@ put_value(StringInfo json, const CvgColumn *column, CvgValue value)
 	appendStringInfoString(json, ": ");
 	if (value.kind == CVG_VALUE_NULL)
 		appendStringInfoString(json, "null");
-	else if (OidIsValid(type) && type < FirstUnpinnedObjectId)
+	else if (value.kind == CVG_VALUE_BINARY && OidIsValid(type) && type < FirstUnpinnedObjectId)
 	{
 		cvg_codec_init(&codec, type, -1, CurrentMemoryContext);
 		appendStringInfoString(json, cvg_value_json(type, cvg_codec_get(&codec, value, &isnull)));
 	}
 	else if ((value.kind == CVG_VALUE_TEXT || !OidIsValid(type) || type_is_enum(type)) &&
-			 pg_verify_mbstr(PG_UTF8, (const char *) value.bytes.data, (int) value.bytes.len, true))
+			 pg_verifymbstr((const char *) value.bytes.data, (int) value.bytes.len, true))
 		escape_json(json, cvg_slice_string(value.bytes));
 	else
 	{
@@ -178,31 +179,50 @@ is_lost(const CvgDescriptor *desc, const CvgChange *change, const int *to, int i
 						  !(column->flags & CVG_COL_GENERATED));
 }
 
+typedef struct Late
+{
+	CvgConflict conflict;
+	const CvgChange *change;
+	const int  *to;
+} Late;
+
+/* A CvgAttemptFn. */
+static void
+keep_change(void *arg)
+{
+	Late	   *late = arg;
+	const CvgDescriptor *desc = late->conflict.gone;
+	const CvgChange *change = late->change;
+	CvgAsOwner	outer = cvg_as_owner_begin(BOOTSTRAP_SUPERUSERID);
+	StringInfoData json;
+
+	initStringInfo(&json);
+	for (int i = 0; i < change->nkeys; i++)
+		put_value(&json, &desc->columns[desc->keycols[i]], change->keys[i]);
+	late->conflict.key = object_of(&json);
+	for (int i = 0; i < change->ncolumns; i++)
+	{
+		if (is_lost(desc, change, late->to, i) || change->nkeys == 0)
+			put_value(&json, &desc->columns[change->cols[i]], change->values[i]);
+	}
+	late->conflict.remote_row = object_of(&json);
+	cvg_conflict_log(&late->conflict);
+	cvg_as_owner_end(&outer);
+}
+
+/* A value that cannot be read here, as in another encoding, must not stop replication. */
 void
 cvg_keep_late_values(Oid relid, const CvgDescriptor *desc, const CvgChange *change, const int *to,
 					 CvgSlice origin)
 {
-	CvgConflict conflict = {relid, to == NULL ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
-	CVG_CD_KEEP_LOCAL, origin,.remote_state = change->state,.gone = desc};
+	Late		late = {{relid, to == NULL ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
+	CVG_CD_KEEP_LOCAL, origin,.remote_state = change->state,.gone = desc}, change, to};
 	bool		any = false;
-	StringInfoData json;
-	CvgAsOwner	outer;
 
-	for (int i = 0; i < change->ncolumns; i++)
+	for (int i = 0; i < change->ncolumns && change->op != CVG_OP_DELETE; i++)
 		any |= is_lost(desc, change, to, i);
-	if (!any || change->op == CVG_OP_DELETE)
-		return;
-	outer = cvg_as_owner_begin(BOOTSTRAP_SUPERUSERID);
-	initStringInfo(&json);
-	for (int i = 0; i < change->nkeys; i++)
-		put_value(&json, &desc->columns[desc->keycols[i]], change->keys[i]);
-	conflict.key = object_of(&json);
-	for (int i = 0; i < change->ncolumns; i++)
-	{
-		if (is_lost(desc, change, to, i) || change->nkeys == 0)
-			put_value(&json, &desc->columns[change->cols[i]], change->values[i]);
-	}
-	conflict.remote_row = object_of(&json);
-	cvg_conflict_log(&conflict);
-	cvg_as_owner_end(&outer);
+	if (any && cvg_invalid_allowed)
+		(void) cvg_invalid_attempt(keep_change, &late);
+	else if (any)
+		keep_change(&late);
 }

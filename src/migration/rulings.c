@@ -162,6 +162,21 @@ cvg_ruling_on(const char *command)
 	return NULL;
 }
 
+bool
+cvg_foreseen_has_twin(void)
+{
+	Foreseen   *migration = foreseen != NIL ? llast(foreseen) : NULL;
+	bool		found = false;
+
+	if (migration == NULL || migration->steps != NULL ||
+		cvg_command_was_seen(migration->record->id))
+		return false;
+	rule_on_foreseen(migration);
+	for (int i = 0; i < migration->record->migration.nsteps; i++)
+		found |= migration->steps[i].ruling.is_twin;
+	return found;
+}
+
 const CvgArrivedStep *
 cvg_ruling_again(const char *command)
 {

@@ -32,6 +32,9 @@ extern void cvg_foresee_note(const CvgNoteRow *row);
  */
 extern const CvgArrivedStep *cvg_ruling_on(const char *command);
 
+/* Rule on the migration that was foreseen last, unless it has run here: is any of it a twin? */
+extern bool cvg_foreseen_has_twin(void);
+
 /* The note has arrived.  Returns its record, or NULL if it was not foreseen. */
 extern const CvgRecord *cvg_note_has_arrived(const char *id);
 

@@ -94,6 +94,13 @@ no_failure_ok('twins');
 migrate($one, 'ALTER TABLE converted ALTER n TYPE bigint USING n * 100');
 rows_ok('converted', 'n:50000,id:1 n:60000,id:2', 'the same command at a later time is no twin');
 
+my $seed = 'BEGIN; CREATE TABLE tax (id serial PRIMARY KEY, rate int); INSERT INTO tax (rate) VALUES (7); COMMIT';
+apart('SELECT', $seed, $seed);
+$g->wait_converged;
+my $other = $two->sql('SELECT id FROM tax, converge.own_numbers WHERE id % 16 = number');
+like($one->sql(q{SELECT subject, finding FROM converge.diagnostics WHERE code = 'migration_rows_twice'}),
+	qr/^table (public\.)?tax\|node "b" has run the same migration.*: \{"id": $other\}$/, 'check() names the rows that both have inserted');
+
 apart(table('ahead'), 'ALTER TABLE ahead ADD x int DEFAULT 1',
 	'ALTER TABLE ahead ADD x int DEFAULT 1; ALTER TABLE ahead RENAME x TO y');
 rows_ok('ahead', 'n:5,y:1,id:1 n:6,y:1,id:2', 'one node has gone a step further');

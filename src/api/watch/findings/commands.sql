@@ -32,3 +32,19 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
         || 'Later commands about its table wait for it.' AS hint,
     NULL AS command
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id;
+
+-- code: migration_rows_twice
+SELECT 'warn' AS level,
+    format('table %s', l.relid::regclass) AS subject,
+    format('node "%s" has run the same migration, and its rows may double those of this node%s',
+        split_part(l.origin, '~', 1),
+        CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
+            THEN ': ' || converge.some_of(array_agg(coalesce(l.key, l.remote_row)::text)) END)
+        AS finding,
+    'See converge.conflicts (conflict_type "inserted_twice"). Delete the surplus rows on one node, '
+        || format('then dismiss this with DELETE FROM converge.conflict_log WHERE relid = %s '
+            || 'AND conflict_type = %L;', l.relid, 'inserted_twice') AS hint,
+    NULL AS command
+FROM converge.conflict_log l JOIN pg_class c ON c.oid = l.relid
+WHERE l.conflict_type = 'inserted_twice'
+GROUP BY l.relid, l.origin;
