@@ -22,6 +22,7 @@
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
 #include "init.h"
+#include "migration/issue_command.h"
 #include "migration/run_command.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"

@@ -43,9 +43,4 @@ extern bool cvg_key_change_was_missed(Oid relid, const char *columns);
 /* Record that such changes are made up for, if the table has the group's key by now. */
 extern void cvg_key_changes_caught_up(Oid relid);
 
-/* These are CvgNoteHandler functions. */
-extern const char *cvg_key_request_arrived(const CvgNote *request);
-extern const char *cvg_key_release_arrived(const CvgNote *note);
-extern const char *cvg_key_change_arrived(const CvgNote *note);
-
 #endif							/* CVG_MIGRATION_KEY_NOTES_H */

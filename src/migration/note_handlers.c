@@ -9,13 +9,13 @@
 
 #include "init.h"
 #include "legacy/readded_columns.h"
-#include "migration/key_notes.h"
 #include "migration/notes.h"
 #include "migration/recreated.h"
 #include "migration/removed_partitions.h"
 #include "migration/replicated_again.h"
 #include "migration/won_columns.h"
 
+#include "migration/key_handlers.h"
 #include "replicate/table_options.h"
 
 /* The kinds that are missing are only looked up later. */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * send_command.c
- *	  Running a command here, and sending it to the other nodes if they can run it.
+ *	  Whether a command that runs here is sent to the other nodes, stays here, or is refused.
  *
  * A command that fails on another node stops replication once a row depends on it.  So a command
  * has one of three outcomes:
@@ -32,7 +32,6 @@
 #include "catalog/versions.h"
 #include "commands/defrem.h"
 #include "commands/extension.h"
-#include "ddl/ddl.h"
 #include "log/attach.h"
 #include "migration/command_objects.h"
 #include "migration/own_steps.h"
@@ -44,6 +43,7 @@
 #include "migration/touches.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
+#include "tcop/utility.h"
 #include "utils/builtins.h"
 
 #define EACH_NODE_HINT \
@@ -52,34 +52,7 @@
 #define NO_CONSENT \
 	"Commands of superusers are replicated only with converge.accept_superuser_ddl."
 
-/* A command that is running in this session. */
-typedef struct Outgoing
-{
-	Node	   *stmt;
-	const char *text;
-	Oid			role;			/* that has issued it, */
-	CvgCommand	session;		/* with these settings */
-	bool		is_explicit;	/* from execute_ddl() */
-	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
-	bool		barred;			/* else they would need a superuser, and this node has not
-								 * consented */
-	bool		gives_table;	/* a replicated table gets another owner */
-	bool		named;			/* statements of its kind name their targets */
-	List	   *targets;		/* those that other nodes have, too */
-	List	   *sources;		/* see cvg_statement_sources() */
-	CvgEffects	effects;
-	List	   *touches;
-	uint64		definitions;	/* cvg_history_changes() before it ran */
-	bool		decided;
-	const char *id;				/* set once it is sent */
-	const char *why_local;		/* set if it stays here; empty if that goes without saying */
-	const char *objection;		/* set if it is sent, but some node will not run it */
-	const char *hint;
-	CvgSought  *unverified;		/* an object that it uses, and that some node may lack */
-} Outgoing;
-
-/* The innermost such command, or NULL. */
-static Outgoing *current = NULL;
+CvgOutgoing *cvg_outgoing = NULL;
 
 /* ----------------------------------------------------------------
  *		Sending
@@ -98,7 +71,7 @@ refuse(const char *detail, const char *hint)
 
 /* Why some node will not run the command, or NULL.  For a superuser's that is an ERROR. */
 static const char *
-find_objection(Outgoing *c)
+find_objection(CvgOutgoing *c)
 {
 	bool		needs_consent = superuser() && !c->as_owner;
 	const char *objection;
@@ -118,7 +91,7 @@ find_objection(Outgoing *c)
 
 /* Send the command, or the given texts in its place, and find out who will not run it. */
 static void
-send_command(Outgoing *c, List *texts, CvgNewTable new_table)
+send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 {
 	ListCell   *lc;
 
@@ -131,7 +104,7 @@ send_command(Outgoing *c, List *texts, CvgNewTable new_table)
 
 /* Keep a command here that the others could only run as a superuser. */
 static void
-keep_superusers_command(Outgoing *c)
+keep_superusers_command(CvgOutgoing *c)
 {
 	c->why_local = NO_CONSENT;
 	c->hint = cvg_superuser_hint();
@@ -142,7 +115,7 @@ keep_superusers_command(Outgoing *c)
  * execute_ddl() only warns: a node may accept no commands so as to approve each with run_ddl().
  */
 static void
-require_everywhere(const Outgoing *c)
+require_everywhere(const CvgOutgoing *c)
 {
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
@@ -214,7 +187,7 @@ drop_text(const DropStmt *stmt, List *targets)
 
 /* Look up the targets, and keep the command here if the other nodes have none of them. */
 static void
-examine_targets(Outgoing *c)
+examine_targets(CvgOutgoing *c)
 {
 	List	   *all = cvg_statement_targets(c->stmt, &c->named);
 	const char *why = "";
@@ -267,7 +240,7 @@ only_adds(Node *stmt)
 
 /* Must the command be sent before it runs?  A unique index may become the key of its table. */
 static bool
-is_sent_first(const Outgoing *c)
+is_sent_first(const CvgOutgoing *c)
 {
 	if (c->is_explicit)
 		return true;
@@ -276,6 +249,36 @@ is_sent_first(const Outgoing *c)
 	if (IsA(c->stmt, IndexStmt))
 		return c->as_owner && ((IndexStmt *) c->stmt)->unique;
 	return c->named && !only_adds(c->stmt);
+}
+
+bool
+cvg_outgoing_examine(CvgOutgoing *c)
+{
+	c->role = GetUserId();
+	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
+	c->definitions = cvg_history_changes();
+	if (c->why_local != NULL)
+		return false;
+	c->as_owner = cvg_command_runs_as_owner(c->stmt);
+	c->barred = cvg_command_is_barred(c->stmt);
+	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
+	c->sources = cvg_statement_sources(c->stmt);
+	examine_targets(c);
+	c->touches = cvg_touches_before(c->stmt, c->targets);
+	return c->why_local == NULL && is_sent_first(c);
+}
+
+void
+cvg_outgoing_begin(CvgOutgoing *c)
+{
+	if (c->why_local == NULL && is_sent_first(c))
+		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
+	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
+	{
+		/* later it could not be refused */
+		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
+		c->objection = find_objection(c);
+	}
 }
 
 /* ----------------------------------------------------------------
@@ -288,7 +291,7 @@ is_sent_first(const Outgoing *c)
  * some peer has is likely to be on all nodes, except for an extension.
  */
 static CvgSought *
-find_lacking(Outgoing *c, List *objects)
+find_lacking(CvgOutgoing *c, List *objects)
 {
 	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects))
 	{
@@ -314,7 +317,7 @@ warn_of_unverified(const CvgSought *doubt)
 
 /* The command uses an object that some node lacks: keep it here, or refuse it. */
 static void
-handle_lack(Outgoing *c, const CvgSought *lack)
+handle_lack(CvgOutgoing *c, const CvgSought *lack)
 {
 	bool		per_node = lack->address.classId == ExtensionRelationId ||
 		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt) &&
@@ -330,7 +333,7 @@ handle_lack(Outgoing *c, const CvgSought *lack)
 
 /* For a statement that names no target: find out from its effects whether it concerns others. */
 static void
-examine_effects(Outgoing *c)
+examine_effects(CvgOutgoing *c)
 {
 	List	   *made = c->effects.created;
 	List	   *altered = c->effects.altered;
@@ -352,7 +355,7 @@ examine_effects(Outgoing *c)
  * where somebody has installed it already.
  */
 static void
-examine_extension(Outgoing *c, const CreateExtensionStmt *stmt)
+examine_extension(CvgOutgoing *c, const CreateExtensionStmt *stmt)
 {
 	ObjectAddress address = {ExtensionRelationId, get_extension_oid(stmt->extname, false)};
 	CvgSought  *extension = cvg_peers_can(CVG_CAN_CREATE_EXTENSION, &address);
@@ -388,15 +391,15 @@ check_may_create(Oid relid)
 			   "Grant the privilege on that node first.");
 }
 
-static bool
-copies_rows(Node *stmt)
+bool
+cvg_copies_rows(Node *stmt)
 {
 	return IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE;
 }
 
 /* Send the command, keep it here or refuse it.  relid is the table that it has created, if any. */
 static void
-make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
+make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 {
 	CvgSought  *lack;
 	List	   *texts = NIL;
@@ -404,7 +407,7 @@ make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
 	CommandCounterIncrement();
 	if (c->why_local == NULL && c->id == NULL && (!c->named || IsA(c->stmt, IndexStmt)))
 		examine_effects(c);
-	if (c->why_local == NULL && c->id == NULL && copies_rows(c->stmt) &&
+	if (c->why_local == NULL && c->id == NULL && cvg_copies_rows(c->stmt) &&
 		new_table != CVG_NEW_TABLE_REPLICATED)
 		c->why_local = "The new table is not replicated, so its rows stay on this node.";
 	if (c->why_local == NULL && c->id == NULL && c->barred)
@@ -417,7 +420,7 @@ make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
 		check_may_create(relid);
 
 	lack = find_lacking(c, c->sources);
-	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || copies_rows(c->stmt)))
+	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || cvg_copies_rows(c->stmt)))
 		texts = cvg_table_commands(relid);
 	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
 		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
@@ -429,7 +432,7 @@ make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
 
 /* Do that once, in the command's memory: an event trigger's is gone when we tell the user. */
 static void
-decide(Outgoing *c, Oid relid, CvgNewTable new_table)
+decide(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 {
 	MemoryContext caller;
 
@@ -441,23 +444,29 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 	MemoryContextSwitchTo(caller);
 }
 
+void
+cvg_outgoing_decide(CvgOutgoing *c)
+{
+	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+}
+
 bool
 cvg_command_is_issued(void)
 {
-	return current != NULL;
+	return cvg_outgoing != NULL;
 }
 
 bool
 cvg_command_may_be_sent(void)
 {
-	return current != NULL && current->why_local == NULL && current->objection == NULL &&
-		!current->barred;
+	return cvg_outgoing != NULL && cvg_outgoing->why_local == NULL &&
+		cvg_outgoing->objection == NULL && !cvg_outgoing->barred;
 }
 
 bool
 cvg_command_is_sent(void)
 {
-	return current != NULL && current->id != NULL && current->objection == NULL;
+	return cvg_outgoing != NULL && cvg_outgoing->id != NULL && cvg_outgoing->objection == NULL;
 }
 
 bool
@@ -465,20 +474,20 @@ cvg_command_made_table(Oid relid, bool wanted)
 {
 	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
 		return cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
-	if (current == NULL)
+	if (cvg_outgoing == NULL)
 		return wanted;
-	if (IsA(current->stmt, CreateStmt) || copies_rows(current->stmt))
-		decide(current, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
+	if (IsA(cvg_outgoing->stmt, CreateStmt) || cvg_copies_rows(cvg_outgoing->stmt))
+		decide(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
 	else
-		decide(current, InvalidOid, CVG_NEW_TABLE_UNSAID);
+		decide(cvg_outgoing, InvalidOid, CVG_NEW_TABLE_UNSAID);
 	if (wanted)
-		require_everywhere(current);
+		require_everywhere(cvg_outgoing);
 	return wanted;
 }
 
 /* Record what a command that all nodes run has created and dropped. */
 static void
-share_effects(const Outgoing *c)
+share_effects(const CvgOutgoing *c)
 {
 	cvg_effects_share(&c->effects, c->stmt);
 	foreach_ptr(ObjectAddress, object, c->effects.dropped)
@@ -488,13 +497,12 @@ share_effects(const Outgoing *c)
 	}
 }
 
-/* After the command has run: verify the outcome, and tell the user. */
-static void
-finish(Outgoing *c)
+void
+cvg_outgoing_finish(CvgOutgoing *c)
 {
 	bool		changes_table;
 
-	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	cvg_outgoing_decide(c);
 	changes_table = cvg_history_changes() != c->definitions;
 	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
@@ -522,167 +530,4 @@ finish(Outgoing *c)
 				(errmsg("command was run on this node only"),
 				 errdetail("%s", c->why_local),
 				 c->hint != NULL ? errhint("%s", c->hint) : 0));
-}
-
-/* ----------------------------------------------------------------
- *		Running
- * ----------------------------------------------------------------
- */
-
-/* Replicate the command's new tables, as our event trigger would at its end. */
-static void
-follow_new_tables(const Outgoing *c)
-{
-	CommandCounterIncrement();
-	foreach_ptr(ObjectAddress, object, list_copy(c->effects.created))
-	{
-		if (object->classId == RelationRelationId && get_rel_name(object->objectId) != NULL &&
-			!get_rel_relispartition(object->objectId) && !cvg_has_state_column(object->objectId))
-			cvg_schema_table_made(object->objectId, false);
-	}
-}
-
-/*
- * Triggers fire in the order of their names, so ours may not have run yet.  The role and the
- * settings are already those of the trigger's function.
- */
-void
-cvg_command_before_trigger(void)
-{
-	Outgoing   *c = current;
-	Oid			role;
-	int			security;
-	int			nest;
-
-	if (c->effects.created == NIL || creating_extension)
-		return;
-	GetUserIdAndSecContext(&role, &security);
-	SetUserIdAndSecContext(c->role, security | SECURITY_LOCAL_USERID_CHANGE);
-	nest = cvg_command_enter(&c->session);
-	if (!c->decided && (IsA(c->stmt, CreateStmt) || copies_rows(c->stmt)))
-		follow_new_tables(c);
-	if (c->id == NULL)
-		decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
-	if (c->id != NULL && c->objection == NULL)
-		cvg_effects_share(&c->effects, c->stmt);
-	AtEOXact_GUC(false, nest);
-	SetUserIdAndSecContext(role, security);
-}
-
-/* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
-static void
-run(Outgoing *c, CvgUtility *u, RawStmt *raw)
-{
-	Outgoing   *outer = current;
-	bool		explained = u != NULL && IsA(u->statement->utilityStmt, ExplainStmt);
-	const char *text = c->text;
-	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
-	CvgEffects *outer_effects;
-
-	c->role = GetUserId();
-	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
-	c->definitions = cvg_history_changes();
-	if (c->why_local == NULL)
-	{
-		c->as_owner = cvg_command_runs_as_owner(c->stmt);
-		c->barred = cvg_command_is_barred(c->stmt);
-		c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
-		c->sources = cvg_statement_sources(c->stmt);
-		examine_targets(c);
-		c->touches = cvg_touches_before(c->stmt, c->targets);
-	}
-	if (c->why_local == NULL && is_sent_first(c))
-	{
-		cvg_keys_foresee(c->stmt);
-		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
-	}
-	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
-	{
-		/* later it could not be refused */
-		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
-		c->objection = find_objection(c);
-	}
-	MemoryContextSwitchTo(old);
-
-	current = c;
-	outer_effects = cvg_effects_record(&c->effects);
-	PG_TRY();
-	{
-		if (u != NULL)
-			cvg_utility_go_on(u);
-		else
-			cvg_command_execute(text, raw);
-		/* EXPLAIN ANALYZE fires no event trigger for the table that it creates */
-		if (explained && copies_rows(c->stmt))
-			follow_new_tables(c);
-	}
-	PG_FINALLY();
-	{
-		(void) cvg_effects_record(outer_effects);
-		current = outer;
-	}
-	PG_END_TRY();
-	if (cvg_extension_exists())
-		finish(c);
-}
-
-char *
-cvg_own_text(const CvgUtility *u)
-{
-	const char *text = u->text + Max(u->statement->stmt_location, 0);
-	int			len = u->statement->stmt_len;
-
-	while (isspace((unsigned char) *text))
-	{
-		text++;
-		len--;
-	}
-	return len > 0 ? pnstrdup(text, len) : pstrdup(text);
-}
-
-void
-cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
-{
-	/* CONCURRENTLY commits, which frees the transaction's memory */
-	bool		commits = cvg_command_is_concurrent(stmt) && PortalContext != NULL;
-	MemoryContext old = MemoryContextSwitchTo(commits ? PortalContext : CurrentMemoryContext);
-	Outgoing   *c = palloc0_object(Outgoing);
-
-	c->stmt = copyObject(stmt);
-	c->text = cvg_own_text(u);
-	c->why_local = why_local;
-	c->effects.mcxt = CurrentMemoryContext;
-	MemoryContextSwitchTo(old);
-	run(c, u, NULL);
-}
-
-const char *
-cvg_send_explicit(const char *text, RawStmt *raw)
-{
-	Outgoing	c = {.stmt = copyObject(raw->stmt),.text = text,.is_explicit = true};
-
-	c.effects.mcxt = CurrentMemoryContext;
-	run(&c, NULL, raw);
-	return c.id;
-}
-
-void
-cvg_run_received(CvgUtility *u)
-{
-	CvgEffects *effects = palloc0_object(CvgEffects);
-	Node	   *stmt = copyObject(u->statement->utilityStmt);
-	CvgEffects *outer;
-
-	effects->mcxt = CurrentMemoryContext;
-	outer = cvg_effects_record(effects);
-	PG_TRY();
-	{
-		cvg_utility_go_on(u);
-	}
-	PG_FINALLY();
-	{
-		(void) cvg_effects_record(outer);
-	}
-	PG_END_TRY();
-	cvg_effects_share(effects, stmt);
 }

@@ -1,30 +1,60 @@
 /*-------------------------------------------------------------------------
  *
  * send_command.h
- *	  Running a command here, and sending it to the other nodes if they can run it.
+ *	  Whether a command that runs here is sent to the other nodes, stays here, or is refused.
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_MIGRATION_SEND_COMMAND_H
 #define CVG_MIGRATION_SEND_COMMAND_H
 
-#include "backend/utility.h"
+#include "migration/command_objects.h"
+#include "migration/run_command.h"
+
+/* A command that is running in this session. */
+typedef struct CvgOutgoing
+{
+	Node	   *stmt;
+	const char *text;
+	Oid			role;			/* that has issued it, */
+	CvgCommand	session;		/* with these settings */
+	bool		is_explicit;	/* from execute_ddl() */
+	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
+	bool		barred;			/* else they would need a superuser, and this node has not
+								 * consented */
+	bool		gives_table;	/* a replicated table gets another owner */
+	bool		named;			/* statements of its kind name their targets */
+	List	   *targets;		/* those that other nodes have, too */
+	List	   *sources;		/* see cvg_statement_sources() */
+	CvgEffects	effects;
+	List	   *touches;
+	uint64		definitions;	/* cvg_history_changes() before it ran */
+	bool		decided;
+	const char *id;				/* set once it is sent */
+	const char *why_local;		/* set if it stays here; empty if that goes without saying */
+	const char *objection;		/* set if it is sent, but some node will not run it */
+	const char *hint;
+	CvgSought  *unverified;		/* an object that it uses, and that some node may lack */
+} CvgOutgoing;
+
+/* The innermost such command, or NULL. */
+extern CvgOutgoing *cvg_outgoing;
 
 /*
- * Run a utility statement under converge.replicate_ddl.  It is sent if why_local is NULL and
- * nothing speaks against that.  Otherwise why_local is the detail of a NOTICE, or empty for none.
- * ERROR if it cannot be sent and has changed a replicated table.
+ * Its stages, for issue_command.c.  Before it runs: look at it, which returns whether it is sent
+ * first, and then send it if so.  Meanwhile, if need be: decide now.  Afterwards: verify the
+ * outcome, and tell the user.
  */
-extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local);
+extern bool cvg_outgoing_examine(CvgOutgoing *c);
+extern void cvg_outgoing_begin(CvgOutgoing *c);
+extern void cvg_outgoing_decide(CvgOutgoing *c);
+extern void cvg_outgoing_finish(CvgOutgoing *c);
 
-/* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */
-extern const char *cvg_send_explicit(const char *text, RawStmt *raw);
+/* Is it a CREATE TABLE AS? */
+extern bool cvg_copies_rows(Node *stmt);
 
 /* Is a command running that was issued here, under converge.replicate_ddl or by execute_ddl()? */
 extern bool cvg_command_is_issued(void);
-
-/* A user's event trigger is about to fire for it, and may use what it has created. */
-extern void cvg_command_before_trigger(void);
 
 /* Is the running command one for all nodes, as far as is known yet? */
 extern bool cvg_command_may_be_sent(void);
@@ -32,17 +62,11 @@ extern bool cvg_command_may_be_sent(void);
 /* Has the running command been sent, and will the other nodes run it? */
 extern bool cvg_command_is_sent(void);
 
-/* Run a statement of another node's command, and record the objects that it creates. */
-extern void cvg_run_received(CvgUtility *u);
-
 /*
  * Called when the running command has created a table, before it is replicated; "wanted" is what
  * the table's schema asks for on this node.  Returns whether to replicate the table, which for
  * another node's command is what that node did.
  */
 extern bool cvg_command_made_table(Oid relid, bool wanted);
-
-/* This statement's part of the query string. */
-extern char *cvg_own_text(const CvgUtility *u);
 
 #endif							/* CVG_MIGRATION_SEND_COMMAND_H */

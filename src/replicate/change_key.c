@@ -27,7 +27,6 @@
 #include "catalog/pg_class.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
-#include "commands/comment.h"
 #include "commands/tablecmds.h"
 #include "log/attach.h"
 #include "migration/key_notes.h"
@@ -43,50 +42,10 @@
 #include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 
-/* Comments on the state column of a table without a key.  Dumps keep them too. */
-#define UNTIL_KEY	"row states, kept here until the table has a key"
-#define FOR_GOOD	"row states, kept here even if the table gets a key"
-
 /* ----------------------------------------------------------------
  *		On this node
  * ----------------------------------------------------------------
  */
-
-static void
-comment_state_column(Oid relid, const char *comment)
-{
-	CreateComments(relid, RelationRelationId, get_attnum(relid, CVG_STATE_COLUMN), comment);
-	CommandCounterIncrement();
-}
-
-/* Record that the table has the column only because it has no key. */
-void
-cvg_mark_state_column(Oid relid)
-{
-	comment_state_column(relid, UNTIL_KEY);
-}
-
-/* Are the states of a table without a key to go outside when it gets one? */
-static bool
-states_belong_outside(Oid relid)
-{
-	char	   *comment = GetComment(relid, RelationRelationId,
-									 get_attnum(relid, CVG_STATE_COLUMN));
-
-	if (comment != NULL && (strcmp(comment, UNTIL_KEY) == 0 || strcmp(comment, FOR_GOOD) == 0))
-		return strcmp(comment, UNTIL_KEY) == 0;
-	return cvg_default_state == CVG_STATES_OUTSIDE;
-}
-
-/* The columns of a replicated table's key, as cvg_key_names() lists them; empty if it has none. */
-const char *
-cvg_present_key(Oid relid)
-{
-	CvgRegistration reg;
-
-	cvg_check_registered(relid, &reg);
-	return cvg_is_birth_index(reg.key_index) ? "" : cvg_key_names(reg.key_index);
-}
 
 /* Register another index as the key, with all that follows from it. */
 static void
@@ -119,10 +78,10 @@ give_up_key(Oid relid, List *tree)
 	if (cvg_place_of(relid) == CVG_STATES_OUTSIDE)
 	{
 		cvg_add_state_column(relid, false);
-		cvg_mark_state_column(relid);
+		cvg_mark_state_column(relid, false);
 	}
-	else if (states_belong_outside(relid))
-		comment_state_column(relid, FOR_GOOD);
+	else if (cvg_states_belong_outside(relid))
+		cvg_mark_state_column(relid, true);
 	cvg_births_write(births, tree);
 	foreach_oid(member, tree)
 		cvg_states_end(member);
@@ -138,7 +97,7 @@ take_key(Oid relid, List *tree, Oid index)
 
 	set_key(relid, index);
 	cvg_run_command("DROP INDEX %s", cvg_qualified_name(birth_index));
-	if (!states_belong_outside(relid))
+	if (!cvg_states_belong_outside(relid))
 		return;
 	dependents = cvg_state_column_dependents(relid, InvalidOid);
 	if (dependents != NULL)

@@ -133,10 +133,14 @@ extern void cvg_prepare_key_change(Oid relid, bool drops, bool is_sent);
 extern const char *cvg_change_key(Oid relid, Oid index, bool named, bool is_sent);
 pg_noreturn extern void cvg_refuse_key_change(Oid relid, const char *objection);
 extern void cvg_switch_key(Oid relid, Oid index, bool named);
-extern const char *cvg_present_key(Oid relid);
-extern void cvg_mark_state_column(Oid relid);
 
-/* ---- key_barrier.c ---- */
+/* ---- state_column.c ---- */
+
+/* Record whether a table without a key keeps the column when it gets one; and ask the opposite. */
+extern void cvg_mark_state_column(Oid relid, bool for_good);
+extern bool cvg_states_belong_outside(Oid relid);
+
+/* ---- migration/barrier.c ---- */
 
 extern void cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient);
 extern const char *cvg_key_objection(Oid relid, const char *columns, bool needs_table);

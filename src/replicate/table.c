@@ -369,7 +369,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	}
 	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, place, pasts});
 	if (forced_column)
-		cvg_mark_state_column(relid);
+		cvg_mark_state_column(relid, false);
 	if (key != NULL && !cvg_writes_while_joining)	/* join() names every key */
 		cvg_mark_key_named(relid, true);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)

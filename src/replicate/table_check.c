@@ -451,3 +451,12 @@ cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key)
 	return !att->attgenerated && !bms_is_member(att->attnum, key) &&
 		strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0 && cvg_crdt_of_type(att->atttypid) == NULL;
 }
+
+const char *
+cvg_present_key(Oid relid)
+{
+	CvgRegistration reg;
+
+	cvg_check_registered(relid, &reg);
+	return cvg_is_birth_index(reg.key_index) ? "" : cvg_key_names(reg.key_index);
+}

@@ -107,6 +107,9 @@ extern Oid	cvg_choose_key(Relation rel, const char *index_name);
 extern Oid	cvg_unique_key(Relation rel, const char *columns);
 extern char *cvg_key_names(Oid index);
 
+/* The columns of a replicated table's key, as cvg_key_names() lists them; empty if it has none. */
+extern const char *cvg_present_key(Oid relid);
+
 /* Can this index be the key of its table? */
 extern bool cvg_is_fit_key(Relation rel, Oid index);
 
