@@ -43,6 +43,7 @@
 #include "storage/lmgr.h"
 #include "table/user_tables.h"
 #include "utils/fmgroids.h"
+#include "utils/syscache.h"
 
 static ObjectAddress *
 new_address(Oid classid, Oid objid)
@@ -81,13 +82,28 @@ add_object(List *objects, Oid classid, Oid objid)
 static CvgEffects *recording = NULL;
 static object_access_hook_type prev_object_access = NULL;
 
+/* A base type is dropped before its input and output functions, which then have no name. */
+static bool
+has_lost_type(Oid function)
+{
+	Oid		   *types;
+	int			n;
+	bool		lost = false;
+
+	(void) get_func_signature(function, &types, &n);
+	for (int i = 0; i < n; i++)
+		lost |= !SearchSysCacheExists1(TYPEOID, ObjectIdGetDatum(types[i]));
+	return lost;
+}
+
 static void
 record_name(const ObjectAddress *object)
 {
 	MemoryContext old = MemoryContextSwitchTo(recording->mcxt);
 	CvgThing   *thing = palloc_object(CvgThing);
 
-	if (cvg_thing_of(object, thing))
+	if ((object->classId != ProcedureRelationId || !has_lost_type(object->objectId)) &&
+		cvg_thing_of(object, thing))
 		recording->gone = lappend(recording->gone, thing);
 	MemoryContextSwitchTo(old);
 }

@@ -115,6 +115,7 @@ const char *
 cvg_options_arrived(const CvgNote *note)
 {
 	Oid			relid = lock_table_of(note);
+	CvgRegistration reg;
 	CvgAsOwner	outer;
 
 	if (!OidIsValid(relid))
@@ -122,6 +123,11 @@ cvg_options_arrived(const CvgNote *note)
 	if ((uint64) note->options.granularity > CVG_GRANULARITY_ROW ||
 		(uint64) note->options.on_delete > CVG_ON_DELETE_UPDATE_WINS)
 		return "the options of the table are invalid";
+
+	/* both nodes have created the table with them while they were apart, behind no barrier */
+	cvg_check_registered(relid, &reg);
+	if (reg.granularity == note->options.granularity && reg.on_delete == note->options.on_delete)
+		return NULL;
 	outer = become_owner(relid);
 	switch_options(relid, note->options.granularity, note->options.on_delete);
 	cvg_as_owner_end(&outer);

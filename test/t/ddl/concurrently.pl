@@ -62,9 +62,21 @@ $b->as_owner->fails_ok($_, '55P03', qr/has not finished on this node/, "a local 
   for q{SET lock_timeout = '10ms'; DROP INDEX IF EXISTS by_code}, 'BEGIN; INSERT INTO other VALUES (1); ALTER TABLE orders ADD x int';
 $b->as_owner->runs_ok('BEGIN; DROP TABLE IF EXISTS mine CASCADE; CREATE TEMP TABLE mine AS TABLE orders; DROP TABLE mine CASCADE; COMMIT',
 	'temporary tables do not wait');
+my $migrator = $a->server->background_psql('postgres');
+$migrator->query_until(qr/begun/,
+	"SET ROLE $Converge::owner; SET client_min_messages = error;\n\\echo begun\nALTER TABLE orders ADD CONSTRAINT one_code UNIQUE USING INDEX by_code;\n");
+$a->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE query ~ '^ALTER TABLE orders ADD' AND wait_event_type = 'Extension'}, '1');
+goes_on_ok('a migration that needs the index');
+$old->query_safe('COMMIT');
+$migrator->query_safe('SELECT 1');
+$migrator->quit;
+all_ok($indexes, 'one_code', 'it gets it');
+
+$old->query_safe('BEGIN; UPDATE orders SET note = note WHERE id = 2');
 $a->as_owner->sql('CREATE INDEX CONCURRENTLY brief ON orders (note)');
-$a->as_owner->sql('ALTER TABLE orders ADD CONSTRAINT one_code UNIQUE USING INDEX by_code; ALTER INDEX brief RENAME TO gone; DROP INDEX IF EXISTS gone');
-$b->runs_ok(q{SET lock_timeout = '1ms'; INSERT INTO orders VALUES (998, 'b', 998)}, 'a migration that waits for it holds no writers');
+$a->as_owner->sql($_) for 'ALTER INDEX brief RENAME TO gone', 'DROP INDEX IF EXISTS gone';
+$b->wait_for(q{SELECT count(*) FROM converge.pending_commands}, '1');
+await_waiting();
 $old->query_safe('COMMIT');
 all_ok($indexes, 'one_code', 'later commands find their indexes');
 

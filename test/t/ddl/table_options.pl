@@ -93,7 +93,8 @@ $a->fails_ok(q{SELECT converge.set_table_options('t', 'row')}, '55000', qr/Colum
 # --- local tables -------------------------------------------------------------------------------
 $g->wait_converged('t');
 $g->pause;
-$a->fails_ok(q{SELECT converge.set_table_options('t', on_delete => 'lww')}, '55000', qr/Node "[bc]" (is not reachable|did not answer)/, 'options need all nodes');
+$a->fails_ok(q{SET converge.consistency_timeout = '1s'; SELECT converge.set_table_options('t', on_delete => 'lww')},
+	'55000', qr/Node "[bc]" (is not reachable|did not answer)/, 'options need all nodes');
 $a->as_owner->sql(q{BEGIN; CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh VALUES (1); SELECT converge.set_table_options('fresh', 'row'); INSERT INTO fresh VALUES (2); COMMIT});
 $b->sql('INSERT INTO cache VALUES (2)');
 $a->as_owner->sql(q{SELECT converge.make_local('cache'); INSERT INTO cache VALUES (3)});
