@@ -1,5 +1,8 @@
 # Commands that travel: they are run on each node where they stand in the stream,
 # once, with the rights that the node allows, and what fails stops nothing.
+#
+# The nodes are configured by hand, because each goes through the values of converge.accept_ddl on its
+# own, and only execute_ddl() sends.  command_outcomes.pl has the commands of the README's group.
 use strict;
 use warnings;
 use Converge;

@@ -1,4 +1,7 @@
 # replicate_schema(): which tables it takes, and those that come later.
+#
+# The nodes are configured by hand, because create_group() makes this call itself, and leaves neither
+# a schema to call it for nor a sequence to warn of.
 use strict;
 use warnings;
 use Converge;
