@@ -629,7 +629,7 @@ my @model = (
 	[ 'model-quarantined-cached', 'whether rows are quarantined is looked at once per transaction', 'sim -m quarantined-cached -s 83' ],
 	[ 'model-no-wake', 'who changes a row does not ask for whom it is the reason', 'sim -m no-wake -s 1' ],
 	[ 'model-circle-stays', 'nothing is decided anew when a quarantined row leaves a circle', 'sim -m circle-stays -s 215' ],
-	[ 'model-reason-once', 'the reason is not looked at again once it is noted', 'none' ],
+	[ 'model-reason-once', 'a quarantined row looks for its rivals before it notes what it wants', 'sim -m reason-once -s 281' ],
 	[ 'model-not-ahead', 'who takes a value is later than those that waited for it', 'sim -m not-ahead -s 8' ],
 	[ 'model-same-write-ignored', 'a tombstone without a value does not take it from a row with the same dot', 'sim -m same-write-ignored -s 30' ],
 	[ 'model-blind-insert', 'an insert does not look whether a row with its key is quarantined', 'sim -m blind-insert -s 1' ],

@@ -281,13 +281,28 @@ wanting(Txn *t, int hash)
 	return quarantined;
 }
 
+/* Who changes a visible row must find each quarantined row that is being judged by its old value. */
+static void
+check_all_wake(Txn *t, int hash)
+{
+	for (const Txn *other = t->node->txns; other != NULL; other = other->next)
+	{
+		if (other->looked_for[hash] & ~wanting(t, hash))
+			fail(-1, "%s: a row changes unseen by a quarantined one that has just read it",
+				 t->node->name);
+	}
+}
+
 void
 wake_wanting(Txn *t, const Row *row)
 {
 	if (!row->present || !any_quarantined(t) || MUTANT(M_NO_WAKE))
 		return;
 	for (int c = 0; c < unique_columns(); c++)
+	{
+		check_all_wake(t, hash_of(c, row->values[c]));
 		t->noted |= wanting(t, hash_of(c, row->values[c]));
+	}
 }
 
 void
@@ -471,8 +486,13 @@ add_neighbours(CvgVisible *v, int at)
 	give_way();
 	if (!v->rows[at].visible)
 		add_visible(v, &rival.row);
+	for (int c = 0; c < unique_columns() && !v->rows[at].visible; c++)
+		rc->txn->looked_for[hash_of(c, rival.row.values[c])] |= 1u << rival.key;
 	if (!v->rows[at].visible && MUTANT(M_REASON_ONCE))
+	{
+		course_wait(1 + below(20000));	/* long enough for others to write */
 		note_wants(rc->txn, rival.key);
+	}
 	for (int c = 0; c < unique_columns() && v->by_column; c++)
 		want_same |= wanting(rc->txn, hash_of(c, rival.row.values[c]));
 	for (int k = 0; k < w.cfg.nkeys; k++)

@@ -77,7 +77,7 @@ static const struct
 	{"quarantined-cached", ~0u, true},
 	{"no-wake", ~0u, false},
 	{"circle-stays", 1u << F_CUT, false},
-	{"reason-once", ~0u, false},
+	{"reason-once", ~0u, true},
 	{"not-ahead", ~0u, false},
 	{"same-write-ignored", ~0u, false},
 	{"blind-insert", ~0u, true},

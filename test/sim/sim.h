@@ -128,7 +128,7 @@ typedef enum Mutant
 	M_QUARANTINED_CACHED,				/* whether rows are quarantined is looked at once per transaction */
 	M_NO_WAKE,					/* who changes a row does not ask for whom it is the reason */
 	M_CIRCLE_STAYS,				/* ... or not when a quarantined row leaves a circle */
-	M_REASON_ONCE,				/* the reason is not looked at again once it is noted */
+	M_REASON_ONCE,				/* a quarantined row looks for its rivals before it notes what it wants */
 	M_NOT_AHEAD,				/* who takes a value is later than those that waited for it */
 	M_SAME_WRITE_IGNORED,		/* a tombstone without a value does not take it from a row with the same dot */
 	M_BLIND_INSERT,				/* an insert does not look whether a row with its key is quarantined */
@@ -448,6 +448,7 @@ struct Txn
 	Quarantined	   *quarantined;			/* by key; made when needed */
 	uint32		noted;			/* to be looked at before the commit */
 	uint32		reason_of[MAX_KEYS];
+	uint32		looked_for[MAX_KEYS];	/* likewise, whose rivals it has read: for the checks */
 	bool		sweeps;
 	Recheck    *rc;
 	bool		quarantined_known;
