@@ -116,6 +116,9 @@ $g->converged_ok('in the end all have all', 't');
 
 # --- right after a start ------------------------------------------------------------------------------
 # A node that has not read yet which others there are must not take itself for all of them.
+# It has no other way to learn of them: they are not its peers, and do not call.
+$g->set_peers('a');
+$_->pause('a') for $b, $c;
 $a->sql("BEGIN; LOCK TABLE converge.members; PREPARE TRANSACTION 'unread'");
 $a->server->restart;
 $a->wait_ready;
@@ -126,6 +129,8 @@ $early[0]->query_until(qr/begins/, "\\echo begins\nINSERT INTO t VALUES (400, 'e
 $early[1]->query_until(qr/begins/, "\\echo begins\nSELECT count(*) FROM t WHERE id = 202;\n\\echo done\n");
 ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE pid IN ($early) AND wait_event_type = 'Extension'", '2'), 'a write and a read wait until the others are known');
 $a->sql("COMMIT PREPARED 'unread'");
+$g->set_peers('a', 'b', 'c');
+$_->resume('a') for $b, $c;
 like($_->query_until(qr/done/, ''), qr/done/, 'and then for them') for @early;
 is($_->{stderr}, '', 'with success') for @early;
 is($early[0]->query_safe('SELECT cardinality(acknowledged) FROM converge.last_write()'), '3', 'all have it');
