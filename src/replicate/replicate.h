@@ -134,12 +134,6 @@ extern const char *cvg_change_key(Oid relid, Oid index, bool named, bool is_sent
 pg_noreturn extern void cvg_refuse_key_change(Oid relid, const char *objection);
 extern void cvg_switch_key(Oid relid, Oid index, bool named);
 
-/* ---- state_column.c ---- */
-
-/* Record whether a table without a key keeps the column when it gets one; and ask the opposite. */
-extern void cvg_mark_state_column(Oid relid, bool for_good);
-extern bool cvg_states_belong_outside(Oid relid);
-
 /* ---- migration/barrier.c ---- */
 
 extern void cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient);
@@ -219,6 +213,10 @@ pg_noreturn extern void cvg_refuse_outside(Oid relid);
 
 extern char *cvg_state_column_dependents(Oid relid, Oid key_index);
 extern void cvg_check_no_dependents(Oid relid, Oid key_index, const char *what);
+
+/* Record whether a table without a key keeps the column when it gets one; and ask the opposite. */
+extern void cvg_mark_state_column(Oid relid, bool for_good);
+extern bool cvg_states_belong_outside(Oid relid);
 extern bool cvg_inherits_state_column(Oid relid);
 extern bool cvg_uses_state_column(Oid relid);
 extern void cvg_add_state_column(Oid relid, bool filled);
