@@ -19,7 +19,7 @@ SQL
 )
 
 # CREATE VIEW converge.x AS ...;  becomes  x AS (...),  except for those that get a stand-in below.
-stand_ins='tables replicated strategies conflicts own_numbers guards nodes refused_tables seen_statements'
+stand_ins='tables replicated strategies conflicted_columns numbering_columns own_numbers guards nodes refused_tables seen_statements'
 views=$(awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql |
 	awk -v stand_ins="$stand_ins" '
 	/^CREATE VIEW converge\.[a-z_]+ AS/ { name = $3; sub(/^converge\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
@@ -37,7 +37,8 @@ ask "$1" <<SQL
 WITH RECURSIVE tables("table", key, on_delete, granularity) AS (SELECT 0::regclass, 0::regclass, '', '' WHERE false),
 replicated(relid, key_index) AS (SELECT 0::oid, 0::oid WHERE false),
 strategies("table", column_name, strategy) AS (SELECT 0::regclass, ''::name, '' WHERE false),
-conflicts("table", local_row, remote_row) AS (SELECT '', '{}'::jsonb, '{}'::jsonb WHERE false),
+conflicted_columns(relid, name, conflicts, had_arrays, strategy, gives_numbers, updates) AS (SELECT 0::oid, '', 0::int8, false, '', false, '' WHERE false),
+numbering_columns(relid, name) AS (SELECT 0::oid, '' WHERE false),
 own_numbers(total) AS (SELECT 0 WHERE false),
 guards(table_name, index_name) AS (SELECT 'x', 'x' WHERE false),
 nodes(voter) AS (SELECT false),

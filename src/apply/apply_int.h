@@ -70,6 +70,7 @@ typedef struct CvgApply
 	uint64		stable_version; /* of the published one that is in it */
 	bool		pending_set;	/* pending_seq is ahead in shared memory */
 	CvgMap	   *maps;
+	struct CvgTraces *traces;	/* private to apply_losses.c */
 	bool		bulk_off;		/* an insert met a row: no more batches */
 	bool		incomplete;		/* parts of the current entry are still to come */
 	bool		committing;		/* all entries are complete */

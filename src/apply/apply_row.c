@@ -352,11 +352,12 @@ applied(CvgArrival *a, bool refused)
 		type = CVG_CT_MULTIPLE_UNIQUE_CONFLICTS;
 	else
 		type = a->is_insert ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
-	if (type == CVG_CT_NONE || w->ap->sifting)
+	if (w->ap->sifting)
 		return;
-	w->ap->counts.conflicts++;
-	if (cvg_log_conflicts && w->target != NULL)
+	w->ap->counts.conflicts += type != CVG_CT_NONE;
+	if (type != CVG_CT_NONE && cvg_log_conflicts)
 		cvg_values_log_conflict(w, type, refused ? CVG_CD_SET_ASIDE : conflict_decision(w));
+	cvg_losses_note_change(w, refused);
 }
 
 /* ----------------------------------------------------------------

@@ -122,6 +122,13 @@ extern CvgSlice cvg_values_dead_image(RowWork *w);
 /* Compute what a column shows from the state; see cvg_strategy_fold(). */
 extern Datum cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull);
 
+/* Put the valid values of an input into a slot, and mark them in "include". */
+extern void cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool *include);
+
 extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);
+
+/* Record what a conflict has lost, and afterwards take note of any change; apply_losses.c. */
+extern void cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict);
+extern void cvg_losses_note_change(RowWork *w, bool refused);
 
 #endif							/* CVG_APPLY_APPLY_VALUES_H */

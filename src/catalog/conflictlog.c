@@ -13,6 +13,7 @@
 #include "access/table.h"
 #include "backend/varlena.h"
 #include "catalog/conflictlog.h"
+#include "catalog/losses.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
 #include "commands/sequence.h"
@@ -70,6 +71,24 @@ next_id(Relation rel)
 	return Int64GetDatum(nextval_internal(sequence, false));
 }
 
+/* A value whose column or table was dropped is always a loss.  Apply judges the other conflicts. */
+static void
+record_dropped(const CvgConflict *conflict, const char *schema, const char *table)
+{
+	bool		whole = conflict->type == CVG_CT_TABLE_DROPPED;
+
+	(void) cvg_loss_record(&(CvgLoss) {
+		.relid = conflict->relid,
+		.kind = whole ? CVG_LOSS_TABLE_DROPPED : CVG_LOSS_COLUMN_DROPPED,
+		.dropped_table = whole ? quote_qualified_identifier(schema, table) : NULL,
+		.key = conflict->key,
+		.lost = conflict->local_row != (Datum) 0 ? conflict->local_row : conflict->remote_row,
+		.lost_write = {conflict->origin},
+		.local_state = conflict->local_state,
+		.remote_state = conflict->remote_state
+	});
+}
+
 void
 cvg_conflict_log(const CvgConflict *conflict)
 {
@@ -79,11 +98,15 @@ cvg_conflict_log(const CvgConflict *conflict)
 		cvg_slice_string(conflict->gone->schema);
 	bool		isnull;
 
+	if (table == NULL)
+		table = cvg_slice_string(conflict->gone->table);
+	if (conflict->type == CVG_CT_COLUMN_DROPPED || conflict->type == CVG_CT_TABLE_DROPPED)
+		record_dropped(conflict, schema, table);
 	cvg_meta_insert(rel, CVG_ROW(next_id(rel),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 ObjectIdGetDatum(conflict->relid),
 								 CStringGetTextDatum(schema),
-								 CStringGetTextDatum(table != NULL ? table : cvg_slice_string(conflict->gone->table)),
+								 CStringGetTextDatum(table),
 								 CStringGetTextDatum(type_names[conflict->type]),
 								 CStringGetTextDatum(decision_names[conflict->decision]),
 								 conflict->key,

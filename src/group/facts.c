@@ -17,6 +17,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "catalog/losses.h"
 #include "catalog/members.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
@@ -147,6 +148,7 @@ keep(const char *peer_name, const char *about)
 	error_context_stack = &callback;
 	cvg_sql_begin();
 	cvg_peer_facts_write(peer_name, about);
+	cvg_losses_follow_peer(about);
 	cvg_sql_end();
 	error_context_stack = callback.previous;
 }

@@ -8,7 +8,7 @@
  * text and by column name, because it may have another version of the extension.
  *
  * Secrets and jobs stay with the member, which only names them.  The views in undumped.sql decide
- * what is sent.
+ * what is sent.  Afterwards, check() compares digests.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,8 +18,10 @@
 #include "catalog/replicated.h"
 #include "catalog/try_catch.h"
 #include "group/undumped.h"
+#include "storage/lmgr.h"
 #include "table/relrow.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
 bool
@@ -203,4 +205,43 @@ cvg_undumped_take(const char *member, const char *answer)
 				(errmsg("did not copy %s from node \"%s\"", cvg_sql_text(i, 1), member),
 				 errhint("%s", cvg_sql_text(i, 2))));
 	cvg_trusted_end(&caller);
+}
+
+/* ----------------------------------------------------------------
+ *		Comparing
+ * ----------------------------------------------------------------
+ */
+
+/* Peers ask about once a minute, so larger tables are not compared. */
+#define MAX_COMPARED_BYTES	(16 * 1024 * 1024)
+
+/*
+ * Times and OIDs are left out, since they record what has happened on one node.  Returns NULL while
+ * the table is locked.
+ */
+CVG_FUNCTION(extension_digest)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	char	   *columns;
+	char	   *digest;
+	int			nest;
+
+	if (!ConditionalLockRelationOid(relid, AccessShareLock) ||
+		cvg_trusted_sql("SELECT WHERE pg_table_size($1) <= $2", "oi", relid,
+						MAX_COMPARED_BYTES) == 0)
+		PG_RETURN_NULL();
+	columns = cvg_trusted_text("SELECT string_agg(format('%I::text', attname), ', ' "
+							   "ORDER BY attnum) FROM pg_attribute "
+							   "WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND NOT $2 "
+							   "AND atttypid <> ALL ('{timestamp,timestamptz,oid}'::regtype[])",
+							   "ob", relid, PG_GETARG_BOOL(2));
+	nest = cvg_codec_enter();
+	digest = cvg_ask_table(psprintf("SELECT ARRAY[count(*)::text, md5(string_agg(r, '' "
+									"ORDER BY r))] FROM (SELECT NULLIF(ROW(%s)::text, "
+									"'()') COLLATE \"C\" AS r FROM ONLY %s %s\n) t",
+									columns != NULL ? columns : "", cvg_qualified_name(relid),
+									text_to_cstring(PG_GETARG_TEXT_PP(1))),
+						   relid);
+	cvg_codec_leave(nest);
+	return OidInputFunctionCall(F_ARRAY_IN, digest, TEXTOID, -1);
 }

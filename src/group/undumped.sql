@@ -6,8 +6,7 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 -- unless the extension is known to have none.
 CREATE VIEW converge.extension_tables AS
     SELECT t.relid, t.condition,
-        CASE WHEN e.extname IN ('pg_cron', 'pgagent', 'pg_dbms_job')
-                THEN 'Scheduled jobs would run on both nodes.'
+        CASE WHEN has_jobs THEN 'Scheduled jobs would run on both nodes.'
             WHEN c.relrowsecurity OR e.extname !~ '^(postgis|pg_partman$|address_standardizer)'
                 AND NOT EXISTS (SELECT FROM pg_roles r
                     WHERE (r.rolname = SESSION_USER OR NOT r.rolsuper AND r.oid IN (
@@ -16,8 +15,10 @@ CREATE VIEW converge.extension_tables AS
                         AND has_table_privilege(r.oid, c.oid, 'SELECT'))
                 THEN 'They may be secret, since the application cannot read all of them.'
             WHEN pg_table_size(c.oid) > pg_size_bytes('64 MB')
-                THEN 'The table is larger than 64 MB.' END AS withheld
-    FROM pg_extension e, unnest(e.extconfig, e.extcondition) t (relid, condition), pg_class c
+                THEN 'The table is larger than 64 MB.' END AS withheld,
+        has_jobs, e.extversion
+    FROM pg_extension e, unnest(e.extconfig, e.extcondition) t (relid, condition), pg_class c,
+        LATERAL (SELECT e.extname IN ('pg_cron', 'pgagent', 'pg_dbms_job') AS has_jobs) j
     WHERE c.oid = t.relid AND c.relkind = 'r' AND e.extname <> 'pg_converge'
         AND NOT EXISTS (SELECT FROM converge.replicated r WHERE r.relid = c.oid);
 COMMENT ON VIEW converge.extension_tables IS
@@ -46,5 +47,24 @@ CREATE VIEW converge.uncopied_objects AS
 COMMENT ON VIEW converge.uncopied_objects IS
     'internal: what a dump of this database has, and a new node does not get';
 
--- The schema may come with a publication of all tables.
-ALTER TABLE converge.dumped_schema REPLICA IDENTITY FULL;
+CREATE FUNCTION converge.extension_digest(relid oid, condition text, is_secret bool) RETURNS text[]
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'extension_digest';
+COMMENT ON FUNCTION converge.extension_digest(oid, text, bool) IS
+    'internal: the number of rows that an extension would dump, and their hash unless secret';
+REVOKE ALL ON FUNCTION converge.extension_digest(oid, text, bool) FROM PUBLIC;
+
+-- What nodes tell each other of these things.  Of a user mapping that is the names of its options.
+CREATE VIEW converge.undumped_digests AS
+    SELECT 'table' AS kind, t.relid::regclass::text AS name, d[1] AS summary, d[2] AS hash,
+        t.extversion AS version
+    FROM converge.extension_tables t,
+        converge.extension_digest(t.relid, t.condition, t.withheld IS NOT NULL) d
+    WHERE NOT t.has_jobs AND d IS NOT NULL
+    UNION ALL
+    SELECT 'user mapping', format('FOR %s SERVER %I',
+            CASE m.umuser WHEN 0 THEN 'PUBLIC' ELSE m.umuser::regrole::text END, s.srvname),
+        (SELECT COALESCE(string_agg(option_name, ', ' ORDER BY option_name COLLATE "C"), '')
+            FROM pg_options_to_table(m.umoptions)), NULL, NULL
+    FROM pg_user_mapping m JOIN pg_foreign_server s ON s.oid = m.umserver;
+COMMENT ON VIEW converge.undumped_digests IS
+    'internal: configuration of extensions and user mappings, as nodes compare them';

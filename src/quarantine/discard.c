@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * discard.c
- *	  Quarantined rows: how they are shown, and how converge.discard() and converge.unite() end
- *	  them.
+ *	  Quarantined rows: how they are shown, and how converge.discard() ends them.
  *
  * Discarding a row is not a write: on nodes where it is visible, it stays.  It is logged as a
  * delete with the row's unchanged state, which no ordinary delete has.  A node that has the row
@@ -10,12 +9,9 @@
  * ignored, a later write from a node where it is visible brings it back, and it is
  * forgotten like any tombstone.
  *
- * To unite a row with the visible one that is in its way, the caller's ordinary UPDATEs make
- * whatever refers to the first refer to the second, and the first is discarded.
- *
  * Tables that fill themselves, such as a list of tags, often get two rows for one thing; and late
  * rows for a partition that was dropped for its age would wait for ever.  The owner sets a rule
- * for these once, and the manager then calls the same functions in the owner's name.
+ * for these once, and the manager then calls unite() or discard() in the owner's name.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,12 +19,12 @@
 
 #include "access/relation.h"
 #include "catalog/descriptors.h"
-#include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "quarantine/discard.h"
 #include "quarantine/quarantine.h"
 #include "table/relinfo.h"
 #include "table/rowjson.h"
@@ -40,18 +36,35 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-static Datum
-show_image(Relation relation, CvgRel *rel, CvgSlice image)
+static const CvgDescriptor *
+descriptor_of(CvgSlice image)
 {
 	CvgReader	reader = cvg_reader(image);
 
-	return cvg_image_json(relation, rel, image, cvg_descriptor_lookup(cvg_get_u64(&reader)));
+	return cvg_descriptor_lookup(cvg_get_u64(&reader));
 }
 
-static void
-discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
+static Datum
+show_image(Relation relation, CvgRel *rel, CvgSlice image)
 {
-	ItemPointerData tid = row->tid;
+	return cvg_image_json(relation, rel, image, descriptor_of(image));
+}
+
+void
+cvg_quarantined_forget(const CvgQuarantinedRow *row)
+{
+	ItemPointerData tid = row->shelved.tid;
+
+	if (!cvg_shelf_delete(CVG_QUARANTINE, &tid))
+		elog(ERROR, "quarantined row disappeared while it was locked");
+}
+
+void
+cvg_discard(const CvgQuarantinedRow *quarantined)
+{
+	CvgDb	   *db = cvg_db();
+	CvgRel	   *rel = cvg_rel(quarantined->relation);
+	const CvgShelved *row = &quarantined->shelved;
 	CvgStamp	latest = cvg_rowstate_latest(row->state, cvg_slice_cstring(db->replica_id));
 	CvgBuf	   *change;
 	CvgKey		key;
@@ -59,8 +72,7 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 	cvg_key_of_bytes(rel, row->key, &key);
 	(void) cvg_xactlog_stamp(db);
 	cvg_deleters_join(db, rel->rootid);
-	if (!cvg_shelf_delete(CVG_QUARANTINE, &tid))
-		elog(ERROR, "quarantined row disappeared while it was locked");
+	cvg_quarantined_forget(quarantined);
 	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);
 
 	change = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, CVG_OP_DELETE, row->state);
@@ -72,157 +84,72 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 	cvg_xactlog_end();
 }
 
-/*
- * Builds the condition that a visible row w and a quarantined row q have the same value in some
- * unique index.  Plain columns are compared directly, so that the index can be used.
- */
-static const char rivals_query[] =
-"SELECT pg_catalog.string_agg(CASE WHEN i.indexprs IS NULL AND i.indpred IS NULL THEN"
-"   (SELECT pg_catalog.string_agg(pg_catalog.format('w.%1$I = q.%1$I', a.attname), ' AND ')"
-"      FROM pg_catalog.pg_attribute a WHERE a.attrelid = i.indrelid "
-"AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1]))"
-"  ELSE (SELECT pg_catalog.format('(SELECT ROW(%1$s) FROM (SELECT w.*) x "
-"WHERE %2$s) = (SELECT ROW(%1$s) FROM (SELECT q.*) x WHERE %2$s)',"
-"           pg_catalog.string_agg(pg_catalog.pg_get_indexdef(i.indexrelid, n, false), ', ' "
-"ORDER BY n),"
-"           coalesce(pg_catalog.pg_get_expr(i.indpred, i.indrelid), 'true'))"
-"      FROM pg_catalog.generate_series(1, i.indnkeyatts) n) END, ' OR ')"
-"  FROM pg_catalog.pg_index i WHERE i.indrelid = $1 AND i.indisunique AND NOT i.indisprimary";
-
-/*
- * Builds the UPDATEs that redirect references from q to w, for foreign keys and for the columns
- * that were named.
- */
-static const char references_query[] =
-"SELECT pg_catalog.format('UPDATE %s c SET (%s) = (SELECT %s "
-"FROM pg_catalog.jsonb_populate_record(NULL::%s, $2) w) "
-"FROM pg_catalog.jsonb_populate_record(NULL::%4$s, $1) q WHERE %s', r.child::pg_catalog.regclass,"
-"   pg_catalog.string_agg(pg_catalog.quote_ident(r.given), ', ' ORDER BY r.n),"
-"   pg_catalog.string_agg(pg_catalog.format('w.%I', r.wanted), ', ' "
-"ORDER BY r.n), $1::pg_catalog.regclass,"
-"   pg_catalog.string_agg(pg_catalog.format('c.%I = q.%I', r.given, r.wanted), ' AND '))"
-"  FROM (SELECT k.oid::text AS name, k.conrelid AS child, ca.attname AS given, "
-"pa.attname AS wanted, u.n"
-"          FROM pg_catalog.pg_constraint k CROSS JOIN LATERAL ROWS "
-"FROM (pg_catalog.unnest(k.conkey), pg_catalog.unnest(k.confkey)) WITH ORDINALITY u(c, p, n)"
-"          JOIN pg_catalog.pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
-"          JOIN pg_catalog.pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
-"         WHERE k.contype = 'f' AND k.confrelid = $1 AND k.conparentid = 0"
-"        UNION ALL SELECT p.named, p.child, p.given, pa.attname, 1 "
-"FROM (SELECT named, i[pg_catalog.cardinality(i)] AS given,"
-"               (SELECT pg_catalog.string_agg(pg_catalog.quote_ident(x), '.' "
-"ORDER BY n)::pg_catalog.regclass"
-"                  FROM pg_catalog.unnest(i[:pg_catalog.cardinality(i) - 1]) WITH ORDINALITY y(x, "
-"n)) AS child"
-"            FROM pg_catalog.unnest($2) named, pg_catalog.parse_ident(named) i) p, "
-"pg_catalog.pg_index i"
-"          JOIN pg_catalog.pg_attribute pa ON pa.attrelid = i.indrelid AND pa.attnum = i.indkey[0]"
-"         WHERE i.indrelid = $1 AND i.indisprimary AND i.indnkeyatts = 1) r"
-" GROUP BY r.name, r.child";
-
-/* Run a query with one or two arguments. */
-static uint64
-run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
+static CvgQuarantinedRow *
+read_row(Relation relation, CvgRel *rel, CvgShelfScan *scan)
 {
-	Oid			types[2] = {type1, type2};
-	Datum		args[2] = {arg1, arg2};
+	CvgQuarantinedRow *row = palloc_object(CvgQuarantinedRow);
 
-	if (SPI_execute_with_args(query, OidIsValid(type2) ? 2 : 1, types, args, NULL, false, 0) < 0)
-		elog(ERROR, "could not execute query: %s", query);
-	return SPI_processed;
+	row->relation = relation;
+	cvg_shelf_row(scan, &row->shelved);
+	row->key = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->shelved.key) :
+		show_image(relation, rel, row->shelved.image);
+	return row;
 }
 
-/*
- * Redirect what refers to a quarantined row, given as JSON.  Returns how many referring rows were
- * changed.
- */
-static int64
-unite_row(Relation relation, Datum shown, Datum columns)
+List *
+cvg_quarantined_rows(Relation relation, Datum key, int max)
 {
-	const char *table = cvg_qualified_name(RelationGetRelid(relation));
-	char	   *rivals;
-	SPITupleTable *updates;
-	Datum		winner;
-	bool		isnull;
-	int64		moved = 0;
-
-	SPI_connect();
-	(void) cvg_sql(rivals_query, "o", RelationGetRelid(relation));
-	rivals = cvg_sql_text(0, 1);
-	if (rivals == NULL ||
-		run(psprintf("SELECT pg_catalog.to_jsonb(w) FROM %s w, "
-					 "pg_catalog.jsonb_populate_record(NULL::%s, $1) q WHERE %s",
-					 cvg_own_rows(RelationGetRelid(relation)), table, rivals),
-			JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("quarantined row does not conflict with exactly one row of table \"%s\"",
-						RelationGetRelationName(relation)),
-				 errhint("Use converge.discard() to remove the quarantined row without uniting it "
-						 "with another row.")));
-	winner = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	(void) run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID,
-			   columns);
-	updates = SPI_tuptable;
-	for (uint64 i = 0; i < updates->numvals; i++)
-		moved += run(SPI_getvalue(updates->vals[i], updates->tupdesc, 1), JSONBOID, shown, JSONBOID,
-					 winner);
-	SPI_finish();
-	return moved;
-}
-
-/*
- * End the quarantined rows whose key contains this JSON; in a table without a key, whose row does.
- * Unless columns is 0, unite them first.  Returns how many rows were discarded, or how many
- * references were changed.
- */
-static int64
-end_rows(Oid relid, Datum key, Datum columns)
-{
-	Relation	relation = relation_open(relid, RowExclusiveLock);
 	CvgRel	   *rel = cvg_check_replicated(relation);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	List	   *rows = NIL;
-	int64		n = 0;
-	Snapshot	snapshot;
 	CvgShelfScan scan;
 
-	cvg_check_owner_of_all_rows(relid);
-	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
-	cvg_shelf_lock_quarantined(rel->rootid);
-	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
-	while (cvg_shelf_next(&scan))
+	while (list_length(rows) < max && cvg_shelf_next(&scan))
 	{
-		CvgShelved *row = palloc_object(CvgShelved);
-		Datum		shown;
+		CvgQuarantinedRow *row = read_row(relation, rel, &scan);
 
-		cvg_shelf_row(&scan, row);
-		shown = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->key) :
-									   show_image(relation, rel, row->image);
-		if (shown != (Datum) 0 && DatumGetBool(DirectFunctionCall2(jsonb_contains, shown, key)))
+		if (row->key != (Datum) 0 &&
+			(key == (Datum) 0 || DatumGetBool(DirectFunctionCall2(jsonb_contains, row->key, key))))
 			rows = lappend(rows, row);
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
-	foreach_ptr(CvgShelved, row, rows)
-	{
-		n += columns == (Datum) 0 ?
-			1 :
-			unite_row(relation, show_image(relation, rel, row->image), columns);
-		discard_row(cvg_db(), rel, row);
-	}
-	relation_close(relation, NoLock);
-	return n;
+	return rows;
+}
+
+List *
+cvg_quarantined_rows_lock(Relation relation, Datum key)
+{
+	CvgRel	   *rel = cvg_check_replicated(relation);
+
+	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
+	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
+	cvg_shelf_lock_quarantined(rel->rootid);
+	return cvg_quarantined_rows(relation, key, INT_MAX);
+}
+
+CvgRowTexts *
+cvg_quarantined_texts(const CvgQuarantinedRow *row)
+{
+	CvgRel	   *rel = cvg_rel(row->relation);
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgRowTexts *texts = cvg_image_texts(row->relation, rel, row->shelved.image,
+										 descriptor_of(row->shelved.image));
+
+	cvg_as_owner_end(&outer);
+	return texts;
 }
 
 CVG_FUNCTION(discard)
 {
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), (Datum) 0));
-}
+	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
+	List	   *rows = cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
 
-CVG_FUNCTION(unite)
-{
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), PG_GETARG_DATUM(2)));
+	foreach_ptr(CvgQuarantinedRow, row, rows)
+		cvg_discard(row);
+	relation_close(relation, NoLock);
+	PG_RETURN_INT64(list_length(rows));
 }
 
 /* ----------------------------------------------------------------

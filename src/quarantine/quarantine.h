@@ -6,7 +6,7 @@
  * rows.c			apply quarantines a row, or brings one back
  * local_write.c	a local write takes a value that a quarantined row wants
  * sweep.c			the manager looks at quarantined rows again
- * discard.c		showing, discarding and uniting quarantined rows
+ * discard.c		showing and discarding quarantined rows
  * wanted_values.c	the values that a row needs in unique indexes and exclusion constraints
  * counter.c		whether there are any, in shared memory
  * reasons.c		converge.reasons and converge.quarantine_rules

@@ -156,15 +156,16 @@ read_columns(void *arg)
 	}
 }
 
-Datum
-cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
+/* Names and values in turn, as add_column() makes them. */
+static List *
+read_image(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
 {
 	CvgImage   *image = palloc(sizeof(CvgImage));
 	Reading		r = {relation, rel, descriptor, image};
 	int			nest;
 
 	if (bytes.len == 0 || descriptor == NULL)
-		return (Datum) 0;
+		return NIL;
 	if (cvg_image_decode(bytes, image, NULL) != CVG_OK ||
 		(image->ncolumns > 0 && image->cols[image->ncolumns - 1] >= descriptor->ncolumns))
 		ereport(ERROR,
@@ -192,7 +193,30 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 		}
 	}
 	cvg_codec_leave(nest);
-	return build_as_owner(rel, r.members);
+	return r.members;
+}
+
+Datum
+cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
+{
+	return build_as_owner(rel, read_image(relation, rel, bytes, descriptor));
+}
+
+CvgRowTexts *
+cvg_image_texts(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
+{
+	List	   *members = read_image(relation, rel, bytes, descriptor);
+	CvgRowTexts *row = cvg_texts_new(rel->rootid);
+
+	for (int i = 0; i < list_length(members); i += 2)
+	{
+		const Const *name = list_nth(members, i);
+		const Const *value = list_nth(members, i + 1);
+
+		cvg_texts_set(row, TextDatumGetCString(name->constvalue), value->consttype,
+					  value->constvalue, value->constisnull);
+	}
+	return row;
 }
 
 Datum

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "table/relinfo.h"
+#include "table/row_texts.h"
 
 /*
  * Some columns of a row; 0 if none are included.  Runs the types' casts, so call it as the table's
@@ -28,6 +29,10 @@ extern char *cvg_value_json(Oid type, Datum value);
  */
 extern Datum cvg_image_json(Relation relation, CvgRel *rel, CvgSlice image,
 							const CvgDescriptor *descriptor);
+
+/* Those columns as texts.  Call this as the table's owner. */
+extern CvgRowTexts *cvg_image_texts(Relation relation, CvgRel *rel, CvgSlice image,
+									const CvgDescriptor *descriptor);
 
 /* A key as in a change; 0 in a table without a key, or if the key is unreadable. */
 extern Datum cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key);

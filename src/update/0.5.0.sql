@@ -7,6 +7,10 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 --- end
+-- converge.quarantine_commands() has taken their place.
+DROP FUNCTION converge.unite_commands(regclass);
+DROP VIEW converge.duplicate_rows;
+
 -- Earlier releases kept no list of the sequences that they share, and left some out.
 CREATE FUNCTION converge.list_sequences() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'list_sequences';

@@ -35,6 +35,7 @@
 #include "backend/errors.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/conflictlog.h"
+#include "catalog/losses.h"
 #include "catalog/history.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
@@ -385,6 +386,9 @@ trim_conflicts(CvgDb *db)
 		more = cvg_conflicts_trim(oldest, cvg_conflict_limit, CONFLICT_BATCH);
 		cvg_sql_end();
 	} while (more && GetCurrentTimestamp() < enough);
+	cvg_sql_begin();
+	cvg_losses_trim(oldest, cvg_conflict_limit);
+	cvg_sql_end();
 }
 
 /* Record the indexes that took the place of key indexes; see catalog/replicated.c. */

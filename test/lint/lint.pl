@@ -134,6 +134,7 @@ my %layer_of = (
 	'ids/time_ids' => 'replicate',
 	'ids/ids' => 'root',
 	'tombstone' => 'table',
+	'mend' => 'table',
 	'quarantine' => 'table',
 	'quarantine/local_write' => 'capture',
 	'quarantine/rows' => 'apply',

@@ -177,6 +177,8 @@ CREATE TABLE converge.dumped_schema (
     drop_commands text[],
     caught_up bool NOT NULL DEFAULT false
 );
+-- The schema may come with a publication of all tables.
+ALTER TABLE converge.dumped_schema REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.dumped_schema IS 'has a row if the schema of this node comes from a dump';
 COMMENT ON COLUMN converge.dumped_schema.commands IS
     'replicated DDL that the dump includes; null unless loaded by converge.join_group()';

@@ -169,12 +169,15 @@ CREATE VIEW converge.judged_triggers AS
     WHERE NOT g.tgisinternal AND g.tgname !~ '^(~~|!)converge_';
 COMMENT ON VIEW converge.judged_triggers IS 'internal: the triggers of the application';
 
--- Tables in which the application keeps its next id, as Zabbix and JPA's table generators do.
+-- Tables in which the application keeps its next id, as Zabbix and JPA's table generators do.  Not
+-- those whose numbers were seen to go into a unique column besides the key: a duplicate there is
+-- quarantined, and loses nothing.
 CREATE VIEW converge.number_tables AS
     SELECT c.relid, c.attnum, c.name, c.quoted, j.relnamespace, j."table", j.replicated, j.is_meant
     FROM converge.judged_columns c JOIN converge.judged_tables j ON j.relid = c.relid
     WHERE c.atttypid::regtype IN ('int4'::regtype, 'int8'::regtype, 'numeric'::regtype)
         AND NOT c.tied
+        AND (c.relid, c.name) NOT IN (SELECT n.relid, n.name FROM converge.numbering_columns n)
         AND (c.name ~* ('^(next_?(id|val|value|hi|hi_value|no|nr|num|number|key|seq)'
                     || '|seq(uence)?_(id|count|value|next_hi_value))$')
                 AND (SELECT count(*) FROM converge.judged_columns o WHERE o.relid = c.relid) <= 4
@@ -195,17 +198,11 @@ CREATE VIEW converge.column_writes AS
             OR EXISTS (SELECT FROM converge.judged_columns k WHERE k.relid = c.relid AND k.in_key
                 AND s.tail ~ concat('\m', regexp_replace(lower(k.name), '\W', '.', 'g'),
                     '\M"?\s*='))
-        GROUP BY c.relid, c.attnum),
-    overwritten AS (
-        SELECT f."table", e.key AS name, count(*) AS conflicts,
-            bool_or(jsonb_typeof(e.value) = 'array') AS had_arrays
-        FROM converge.conflicts f, jsonb_each(f.local_row) e
-        WHERE f.remote_row -> e.key <> e.value
-        GROUP BY f."table", e.key)
+        GROUP BY c.relid, c.attnum)
     SELECT c.*, COALESCE(u.how, '{}') AS how, COALESCE(o.conflicts, 0) AS conflicts, o.had_arrays
     FROM converge.judged_columns c
         LEFT JOIN updated u ON u.relid = c.relid AND u.attnum = c.attnum
-        LEFT JOIN overwritten o ON o."table" = c."table"::text AND o.name = c.name
+        LEFT JOIN converge.conflicted_columns o ON o.relid = c.relid AND o.name = c.name
     WHERE (u.how IS NOT NULL OR o.conflicts > 0) AND NOT c.in_key AND NOT c.tied
         AND c.typnamespace::regnamespace::text <> 'converge'
         AND c.relid NOT IN (SELECT n.relid FROM converge.number_tables n)
@@ -220,6 +217,7 @@ CREATE VIEW converge.column_meanings AS
             || ' so far' AS detail,
         CASE WHEN c.typname IN ('int2', 'int4', 'int8') AND c.bounded AND '-' = ANY (c.how)
                 THEN 'bounded'
+            WHEN o.gives_numbers THEN 'max'
             WHEN c.typcategory = 'N' AND c.how && '{+,-}' THEN 'counter'
             WHEN c.how && '{greatest}' THEN 'max'
             WHEN c.how && '{least}' THEN 'min'
@@ -233,10 +231,8 @@ CREATE VIEW converge.column_meanings AS
                             AND t.most_common_vals::text ~ '^\{"?\[')
                     THEN 'list' ELSE 'jsonb_merge' END
             WHEN c.typcategory = 'S' AND c.how && '{||,concat}' THEN 'list'
-            -- if no statement tells, it takes both a conflict and a telling name
-            WHEN c.typcategory = 'N' AND c.conflicts > 0 AND c.name
-                    ~* '(^|_)(count|counter|stock|balance|views|likes|hits|visits|votes|points)$'
-                THEN 'counter'
-            WHEN c.conflicts > 0 AND c.typcategory <> 'D' THEN 'siblings' END AS meaning
-    FROM converge.column_writes c;
+            WHEN c.conflicts > 0 THEN COALESCE(o.strategy, 'siblings') END AS meaning,
+        o.updates
+    FROM converge.column_writes c
+        LEFT JOIN converge.conflicted_columns o ON o.relid = c.relid AND o.name = c.name;
 COMMENT ON VIEW converge.column_meanings IS 'internal: how columns should be merged';

@@ -20,7 +20,6 @@
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
-#include "utils/rls.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
@@ -29,9 +28,6 @@
 
 /* The view converge.findings asks nobody, and takes facts up to this age. */
 #define MAX_FACTS_AGE_US	(5 * USECS_PER_SEC)
-
-/* How many calls of converge.unite() one finding shows. */
-#define MAX_UNITE_COMMANDS	10
 
 /* When the running diagnose() began to ask the peers; 0 outside of it. */
 static TimestampTz asked_at = 0;
@@ -108,25 +104,8 @@ CVG_FUNCTION(is_application_table)
 	PG_RETURN_BOOL(result);
 }
 
-/*
- * The commands show keys of rows, so only the table's owner gets them, unless row-level security
- * could hide those rows.  NULL also if the table is locked: check() waits for no migration.
- */
+/* For the SQL objects of 0.4.0, until ALTER EXTENSION UPDATE. */
 CVG_FUNCTION(unite_commands)
 {
-	Oid			relid = PG_GETARG_OID(0);
-	char	   *commands;
-
-	if (!ConditionalLockRelationOid(relid, AccessShareLock) || get_rel_name(relid) == NULL ||
-		!cvg_class_ownercheck(relid, GetUserId()) ||
-		check_enable_rls(relid, InvalidOid, true) == RLS_ENABLED)
-		PG_RETURN_NULL();
-	commands = cvg_trusted_text("SELECT string_agg(format('SELECT converge.unite(%L, %L);',"
-								"    $1::regclass, d.key), ' ' ORDER BY d.key)"
-								"  FROM (SELECT key FROM converge.duplicate_rows WHERE relid = $1"
-								"         ORDER BY since LIMIT $2) d WHERE d.key IS NOT NULL",
-								"oi", relid, MAX_UNITE_COMMANDS);
-	if (commands == NULL)
-		PG_RETURN_NULL();
-	PG_RETURN_TEXT_P(cstring_to_text(commands));
+	PG_RETURN_NULL();
 }

@@ -62,29 +62,10 @@ CREATE VIEW converge.local_tables AS
         WHERE o.refused) AS can_be_replicated,
         EXISTS (SELECT FROM converge.common_objects o
             WHERE o.classid = 'pg_class'::regclass AND o.objid = c.relid) AS is_common,
-        (SELECT COALESCE(sum(pg_relation_size(t.relid)), pg_relation_size(c.relid)) > 0
-            FROM pg_partition_tree(c.relid) t) AS has_rows
+        c.name IN (SELECT converge.tables_filled_twice()) AS is_filled_twice
     FROM candidates c
     WHERE converge.is_application_table(c.relid);
 COMMENT ON VIEW converge.local_tables IS 'internal: tables that stay local, perhaps by mistake';
-
--- converge.unite() needs exactly one visible row with the same unique value.
-CREATE VIEW converge.duplicate_rows AS
-    SELECT q.relid, q.since,
-        COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key
-    FROM converge.quarantine q
-    WHERE q.reason = 'unique'
-        AND EXISTS (SELECT FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid
-            WHERE x.relname = q.detail AND i.indisunique AND NOT i.indisexclusion
-                AND COALESCE(pg_partition_root(i.indrelid), i.indrelid) = q.relid)
-        AND (q.relid, q.keyhash) IN (SELECT r.relid, r.quarantined FROM converge.reasons r
-            GROUP BY r.relid, r.quarantined HAVING count(DISTINCT r.keyhash) = 1);
-COMMENT ON VIEW converge.duplicate_rows IS 'internal: quarantined rows that can be united';
-
-CREATE FUNCTION converge.unite_commands("table" regclass) RETURNS text
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'unite_commands';
-COMMENT ON FUNCTION converge.unite_commands(regclass) IS
-    'internal: calls of converge.unite() for the oldest duplicates, if the caller owns the table';
 
 -- A view, so that users who may not read our tables can see the findings.  The hint follows the
 -- command as a comment, on one line, so that all of what_to_do can be pasted into psql.

@@ -11,6 +11,33 @@ CREATE VIEW converge.replicated_names AS
     WHERE n.nspname <> 'converge' AND NOT c.relispartition;
 COMMENT ON VIEW converge.replicated_names IS 'internal: replicated tables, by their full names';
 
+-- Numbers that a peer has counted up in equal steps, while this node had got as far as the first
+-- of them or further.  Only the node that has written less often can see that, so peers are told.
+CREATE VIEW converge.rising_numbers AS
+    SELECT DISTINCT w.relid, w.name
+    FROM (SELECT c.relid, r.key AS name, r.value::numeric AS there,
+            (c.local_row -> r.key)::numeric AS here,
+            lead(r.value::numeric) OVER run - r.value::numeric AS step,
+            lead(r.value::numeric, 2) OVER run - lead(r.value::numeric) OVER run AS next_step
+        FROM (SELECT * FROM converge.conflict_log ORDER BY id DESC LIMIT 1000) c,
+            -- a peer is waiting for this, so we unpack no large rows
+            jsonb_each(CASE WHEN pg_column_size(c.local_row) + pg_column_size(c.remote_row) < 4000
+                THEN c.remote_row END) r
+        WHERE jsonb_typeof(r.value) = 'number' AND jsonb_typeof(c.local_row -> r.key) = 'number'
+        WINDOW run AS (PARTITION BY c.relid, c.key, c.origin, r.key ORDER BY c.id)) w
+    WHERE w.here >= w.there AND (w.step = 1 OR w.step > 0 AND w.step = w.next_step);
+COMMENT ON VIEW converge.rising_numbers IS 'internal: columns that two nodes were seen to raise';
+
+-- Tables that are not replicated, and have had rows.  We look at the files, which takes no lock.
+CREATE VIEW converge.filled_tables AS
+    SELECT DISTINCT format('%s.%I', t.relnamespace::regnamespace, t.relname) AS name
+    FROM pg_class c JOIN pg_class t ON t.oid = COALESCE(pg_partition_root(c.oid), c.oid)
+    WHERE CASE WHEN c.relkind = 'r' AND c.relpersistence = 'p'
+            AND t.relnamespace::regnamespace::text !~ '^(pg_catalog|information_schema|converge)$'
+            AND t.oid NOT IN (SELECT r.relid FROM converge.replicated r)
+        THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
+COMMENT ON VIEW converge.filled_tables IS 'internal: local tables that may have rows';
+
 CREATE VIEW converge.own_facts AS
     SELECT jsonb_build_object(
         'group_id', COALESCE((SELECT split_part(c, '=', 2)
@@ -34,6 +61,13 @@ CREATE VIEW converge.own_facts AS
         'settings', (SELECT jsonb_object_agg(s.name, jsonb_build_array(s.value, s.is_default))
             FROM converge.group_settings() s WHERE s.is_compared),
         'properties', converge.properties(),
+        'acknowledged', (SELECT COALESCE(jsonb_agg(jsonb_build_object(
+                'name', r.name, 'subject', a.subject, 'clock', a.clock::text)), '[]')
+            FROM converge.acknowledgments a JOIN converge.replicated_names r USING (relid)),
+        'rising', (SELECT COALESCE(jsonb_agg(r.name || '.' || quote_ident(n.name)), '[]')
+            FROM converge.rising_numbers n JOIN converge.replicated_names r USING (relid)),
+        'filled', (SELECT COALESCE(jsonb_agg(t.name), '[]') FROM converge.filled_tables t),
+        'undumped', (SELECT COALESCE(jsonb_agg(d), '[]') FROM converge.undumped_digests d),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
         'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
@@ -153,3 +187,44 @@ CREATE VIEW converge.current_facts AS
         AND (f.heard_at >= converge.facts_valid_since()
             OR f.node_name IN (SELECT s.peer FROM converge.stuck_entries s));
 COMMENT ON VIEW converge.current_facts IS 'internal: what peers have just reported';
+
+-- Everybody may see that something differs, but no hash.  A table counts if both nodes have it.
+CREATE FUNCTION converge.undumped_differences(OUT node_name text, OUT kind text, OUT name text,
+    OUT here text, OUT there text, OUT is_secret bool)
+    RETURNS SETOF record
+    LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    WITH own AS MATERIALIZED (SELECT * FROM converge.undumped_digests)
+    SELECT f.node_name, d.*
+    FROM converge.current_facts f, LATERAL (
+        SELECT kind, name, o.summary, t.summary, o.hash IS NULL AND t.hash IS NULL
+        FROM own o FULL JOIN jsonb_to_recordset(f.about -> 'undumped')
+            t (kind text, name text, summary text, hash text, version text) USING (kind, name)
+        WHERE CASE kind WHEN 'table'
+            THEN o.summary <> t.summary OR o.hash <> t.hash AND o.version = t.version
+            ELSE o.summary IS DISTINCT FROM t.summary END) d
+    WHERE f.about ? 'undumped'
+    $$;
+COMMENT ON FUNCTION converge.undumped_differences() IS
+    'internal: configuration of extensions and user mappings in which peers differ from this node';
+
+-- Replicating such a table would merge rows that have the same key, and lose one of them.  A peer
+-- may have rows if it replicates the table, or has not told us.
+CREATE FUNCTION converge.tables_filled_twice() RETURNS SETOF text
+    LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    WITH peers AS (
+            SELECT f.about FROM converge.stat_get_members() m
+                LEFT JOIN converge.current_facts f USING (node_name)
+            WHERE NOT m.forgotten
+                AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness)),
+        filled AS (SELECT t.name COLLATE "default" FROM converge.filled_tables t
+            UNION ALL SELECT jsonb_array_elements_text(p.about -> 'filled') FROM peers p)
+    SELECT t.name FROM filled t GROUP BY t.name
+    HAVING count(*) > 1 OR EXISTS (SELECT FROM peers p
+        WHERE p.about -> 'filled' IS NULL OR p.about -> 'tables' ? t.name)
+    $$;
+COMMENT ON FUNCTION converge.tables_filled_twice() IS
+    'internal: local tables that may have rows on several nodes';

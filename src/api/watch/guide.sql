@@ -75,9 +75,9 @@ CREATE VIEW converge.help AS
             '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts',
             '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,'
-            'conflicts}'
+            'conflicts,losses,acknowledge}'
         UNION ALL SELECT 5, 'quarantine',
-            '{quarantined_rows,discard,discard_after,unite,unite_always,quarantine_stuck,'
+            '{quarantined_rows,restore,discard,discard_after,unite,unite_always,quarantine_stuck,'
             'quarantined_changes,retry_quarantined}'
         UNION ALL SELECT 6, 'differences',
             '{compare,repair,differences,stat_compare,row_on_nodes,digest,orphans}'

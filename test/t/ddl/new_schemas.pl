@@ -38,8 +38,10 @@ $_->sql('ALTER DATABASE ' . $_->name . ' RESET converge.new_schemas') for $g->no
 my $said = migrate($paris, 'CREATE SCHEMA "Old"; CREATE TABLE "Old".t (id int PRIMARY KEY); INSERT INTO "Old".t VALUES (1)');
 like($said, qr/WARNING:  rows of new table "t" will not be replicated/, 'a group that has not decided gets a warning');
 my $finding = q{SELECT level, command FROM converge.diagnostics WHERE code = 'table_local' AND subject ~ 'Old'};
-is($paris->sql($finding), 'warn|', 'check() has no command that could overwrite rows');
-is($london->sql($finding), q{warn|SELECT converge.replicate('"Old".t');}, 'but one for the node without any');
+$london->sql('INSERT INTO "Old".t VALUES (1)');
+ok($paris->happens($finding, 'warn|'), 'check() has no command that could overwrite rows');
+$london->sql('SET converge.replicate_ddl = off; TRUNCATE "Old".t');
+ok($london->happens($finding, q{warn|SELECT converge.replicate('"Old".t');}), 'but one while only one node has any');
 my ($commands) = $said =~ /every node: (.*;)/;
 $_->sql($commands =~ s/paris/$_->name/er) for $g->nodes;
 migrate($paris, 'CREATE SCHEMA later; CREATE TABLE later.t (id int PRIMARY KEY); INSERT INTO later.t VALUES (2)');

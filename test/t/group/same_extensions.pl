@@ -73,6 +73,19 @@ $b->sql(dump_of($a, '--data-only', "--table=$table"));
 my $named = qr/^(?:vault|feed):|default_tablespace|Name: place; Type: TABLE;|TO courier;/;
 same_dumps_ok($a, $b, 'all else is equal', $named);
 
+$b->sql(<<'SQL');
+SET converge.replicate_ddl = off;
+CREATE TABLE vault (secret text);
+ALTER EXTENSION fuzzystrmatch ADD TABLE vault;
+UPDATE pg_extension SET extconfig = ARRAY['vault'::regclass], extcondition = '{""}' WHERE extname = 'fuzzystrmatch';
+SQL
+my $differing = q{SELECT string_agg(level || ' ' || subject, ', ' ORDER BY subject) FROM converge.diagnostics WHERE code = 'extension_rows_differ'};
+ok($b->happens($differing, 'ok table public.vault'), 'check() counts the rows of a secret table');
+my $rename = q{UPDATE spatial_ref_sys SET auth_name = 'theirs' WHERE srid = 900001};
+$a->sql($rename);
+ok($b->happens("SET ROLE shop; $differing", 'warn table public.spatial_ref_sys, ok table public.vault'), 'and compares those of others');
+$b->sql($rename);
+
 # --- the extensions go on working, on either node -------------------------------------------------
 my $partitions = q{SELECT count(*) FROM pg_partition_tree('reading')};
 my $before = $a->sql($partitions);
@@ -85,6 +98,11 @@ for my $step ([ $a, 6 ], [ $b, 8 ])
 	$_->wait_synced for $a, $b;
 }
 cmp_ok($a->sql($partitions), '>=', $before + 4, 'pg_partman makes partitions');
+$before = $a->sql($partitions);
+$_->sql('UPDATE partman.part_config SET premake = 10; ALTER DATABASE ' . $_->name . ' SET converge.accept_superuser_ddl = on') for $a, $b;
+$a->sql('SET client_min_messages = error; SELECT partman.run_maintenance()');
+$_->wait_synced for $a, $b;
+cmp_ok($b->sql($partitions), '>=', $before + 2, 'also for a superuser, if the nodes consent');
 same_dumps_ok($a, $b, 'and the dumps stay equal', qr/$named|^part_config:/);
 is($b->sql(q{SET client_min_messages = error; SET converge.replicate_ddl = off; SELECT topology.CreateTopology('rails') > 1}),
 	't', 'the sequence of an extension goes on after its rows');

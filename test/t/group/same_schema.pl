@@ -43,8 +43,11 @@ $b->sql('DROP EXTENSION citext; CREATE SCHEMA extensions; CREATE EXTENSION citex
 my $said = $g->join('b', 'a', 'ddl => true');
 unlike($said, qr/sesame/, 'the password of a user mapping is not sent');
 my ($command) = $said =~ /Run (ALTER USER MAPPING .*;)/;
+my $mapping = q{SELECT finding FROM converge.diagnostics WHERE code = 'user_mapping_differs'};
+ok($b->happens($mapping, 'user mapping has the options () on this node, but has the options (password, user) on peer "a"'), 'check() names the options');
 $command =~ s/\.\.\./$_/ for qw(reader sesame);
 $b->sql("SET client_min_messages = warning; $command");
+is($b->sql($mapping), '', 'until they are there');
 same_dumps_ok($a, $b, 'with the printed command, the dumps are equal');
 
 # --- old rows are visible, but not those that the member has in quarantine ------------------------

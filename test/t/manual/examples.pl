@@ -59,6 +59,8 @@ my %before = (
 		$g->wait_converged;
 		apart(map { "INSERT INTO address VALUES ($_, 'ann')" } 1, 2);
 	},
+	"converge.restore('ticket'" => sub { apart(map { "INSERT INTO ticket VALUES ($_, 5)" } 1, 2) },
+	"converge.restore('model'" => sub { apart(map { "INSERT INTO model VALUES ('m', 1, '$_')" } qw(approved trial)) },
 	'SELECT (sibling).address' => sub { apart(map { "UPDATE customer SET address = '$_ Street'" } qw(Main High)) },
 	'INSERT INTO doc VALUES (1, \'{"a"' => sub { $g->pause; $apart = 1 },
 	'SELECT j FROM doc WHERE' => sub { $g->resume; $apart = 0 },

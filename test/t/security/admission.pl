@@ -58,8 +58,8 @@ is($london->sql("SELECT count(*) FROM converge.stat_peers WHERE name = 'rome'"),
 
 # --- functions ---------------------------------------------------------------------------------
 my $ours = "FROM pg_proc p WHERE pronamespace = 'converge'::regnamespace";
-is($paris->sql("SELECT proname, pronargs, 'search_path=pg_catalog, pg_temp' = ANY (proconfig) $ours AND prosecdef"),
-	'scarce_sequences|0|t', 'one function runs with the rights of its owner');
+is($paris->sql("SELECT proname, pronargs, 'search_path=pg_catalog, pg_temp' = ANY (proconfig) $ours AND prosecdef ORDER BY 1"),
+	"scarce_sequences|0|t\ntables_filled_twice|0|t\nundumped_differences|0|t", 'three functions run with the rights of their owner');
 my @calls = split /\n/, $paris->sql(<<"SQL");
 SELECT format('%s converge.%I(%L::bytea)', CASE prokind WHEN 'p' THEN 'CALL' ELSE 'SELECT' END, proname, 'x')
 $ours AND obj_description(oid, 'pg_proc') ~ '^(for peers|peer protocol|internal: tells a peer)' ORDER BY 1

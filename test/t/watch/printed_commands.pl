@@ -110,7 +110,11 @@ sub followed_ok
 	my ($what, $found) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	ok($p->wait_for($codes, $found), "$what: found");
-	paste($_, $what, lines($_, 'SELECT what_to_do FROM converge.check()')) for $p, $q;
+	for my $node ($p, $q)
+	{
+		paste($node, $what, lines($node, 'SELECT what_to_do FROM converge.check()'));
+		$node->wait_synced if $found =~ /data_lost/;
+	}
 	ok($_->wait_for($codes, 'ok in_sync'), "$what: gone on " . $_->name) for $p, $q;
 }
 
@@ -124,7 +128,8 @@ $q->resume('p');
 ok($p->wait_for("SET ROLE shop; SELECT command FROM converge.diagnostics WHERE code = 'rows_quarantined'", qr/^SELECT converge\.unite\(/),
 	'the owner gets the exact unite()');
 is($p->sql("SET ROLE replicator; SELECT command IS NULL FROM converge.diagnostics WHERE code = 'rows_quarantined'"), 't', 'others see no key');
-followed_ok('collisions', qr/^fail ids_collided, warn ids_not_divided, ok in_sync, warn rows_quarantined$/);
+followed_ok('collisions', qr/^warn data_lost, fail ids_collided, warn ids_not_divided, ok in_sync, warn rows_quarantined$/);
+is($q->sql('SELECT name FROM person ORDER BY 1'), "Ann\nBob", 'the row that was overwritten is back');
 
 $q->sql('SELECT converge.own_sequences(3, 16)');
 like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses id share 1/, 'a share that is taken');
@@ -136,6 +141,11 @@ $p->sql('INSERT INTO "Coupon" VALUES (1)');
 like($p->sql('SELECT finding FROM converge.check()'), qr/^1 table is not replicated: public\."Coupon"$/m, 'a table that stays local is named');
 followed_ok('a local table', 'ok in_sync, warn table_local');
 $g->converged_ok('its rows arrive', '"Coupon"');
+
+$_->sql("CREATE TABLE twice (id int PRIMARY KEY, name text); INSERT INTO twice VALUES (1, '" . $_->name . "')") for $p, $q;
+like($p->sql("SELECT what_to_do FROM converge.diagnostics WHERE code = 'table_local'"), qr/^Some may have rows on several nodes/,
+	'no command merges the rows of two nodes');
+$_->sql('DROP TABLE twice') for $p, $q;
 
 $_->sql('CREATE TABLE late (id int PRIMARY KEY)') for $p, $q;
 $q->sql("SELECT converge.replicate('late', on_delete => 'update_wins'); SELECT converge.replicate_schema('public', future => true)");

@@ -7,7 +7,7 @@ use warnings;
 use List::Util qw(uniq);
 
 # The manual leaves these findings to a person, who runs the command that check() prints.
-my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined')};
+my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
 # rows, and the prices that were kept of a dropped column.  A price is the number of its transaction.

@@ -10,7 +10,8 @@ SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     CASE WHEN c.replicated AND (NOT c.is_grouped OR c.meaning = 'siblings')
             AND (c.meaning <> 'counter'
                 OR c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[]))
-        THEN format('SELECT converge.set_strategy(%L, %L, %L);', c."table", c.name, c.meaning)
+        THEN concat_ws(' ', c.updates,
+            format('SELECT converge.set_strategy(%L, %L, %L);', c."table", c.name, c.meaning))
         END AS command
 FROM converge.column_meanings c JOIN (VALUES
     ('counter', 'column is a counter, and one of two concurrent changes is lost'),

@@ -23,3 +23,26 @@ SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT 
 FROM converge.current_facts f, converge.property_differences(f.about -> 'properties') d
 WHERE d.is_compared
 GROUP BY d.kind, d.name, d.subject, d.here, d.there, d.command, d.is_secret, d.missing_role;
+
+-- A table that may be secret can as well hold what belongs to one node.
+-- code: extension_rows_differ
+SELECT CASE WHEN d.is_secret THEN 'ok' ELSE 'warn' END AS level,
+    format('table %s', d.name) AS subject,
+    format('rows of an extension differ on peer "%s": it has %s, and this node has %s',
+        d.node_name, d.there, d.here) AS finding,
+    'They are not replicated. Make the same change on every node.' AS hint,
+    NULL AS command
+FROM converge.undumped_differences() d
+WHERE d.kind = 'table';
+
+-- code: user_mapping_differs
+SELECT 'warn' AS level,
+    format('user mapping %s', d.name) AS subject,
+    format('user mapping %s on this node, but %s on peer "%s"',
+        COALESCE('has the options (' || d.here || ')', 'does not exist'),
+        COALESCE('has the options (' || d.there || ')', 'does not exist'), d.node_name) AS finding,
+    'Options may be secret, and are not copied. Add what is missing with CREATE or ALTER USER '
+        || 'MAPPING.' AS hint,
+    NULL AS command
+FROM converge.undumped_differences() d
+WHERE d.kind = 'user mapping';

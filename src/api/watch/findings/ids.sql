@@ -39,8 +39,8 @@ SELECT 'fail' AS level,
     format('%s because sequences of two nodes generated the same id',
         converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'))
         AS finding,
-    'Give each node its own id share. Restore the lost rows from converge.conflicts '
-        || '(conflict_type "insert_exists"), and check the rows that refer to them.' AS hint,
+    'Give each node its own id share. Then bring back the lost rows with converge.restore(); see '
+        || 'converge.losses.' AS hint,
     (SELECT f.command FROM converge.free_id_share f) AS command
 FROM converge.conflict_log l
 WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remote_row
@@ -58,12 +58,14 @@ SELECT 'fail' AS level,
         converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'),
         CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
             THEN ': ' || converge.some_of(array_agg(DISTINCT l.key::text)) END) AS finding,
-    'Restore the lost rows from converge.conflicts (conflict_type "insert_exists"), check the '
-        || 'rows that refer to them, and raise converge.id_margin.' AS hint,
+    'Bring back the lost rows with converge.restore(); see converge.losses. Raise '
+        || 'converge.id_margin.' AS hint,
     NULL AS command
 FROM converge.conflict_log l
 WHERE l.conflict_type = 'insert_exists'
     AND l.relid IN (SELECT c.relid FROM converge.sequence_columns c WHERE c.in_key)
+    AND NOT EXISTS (SELECT FROM converge.lost_rows r
+        WHERE r.relid = l.relid AND r.key = l.key AND r.acknowledged)
     AND EXISTS (SELECT FROM jsonb_object_keys(converge.vclock_to_jsonb(l.local_clock)) here,
             jsonb_object_keys(converge.vclock_to_jsonb(l.remote_clock)) there
         WHERE here <> there AND (split_part(here, '~', 1) = split_part(there, '~', 1)

@@ -4,13 +4,15 @@
 SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
     converge.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
-    CASE WHEN u.commands IS NOT NULL THEN 'This merges each duplicate into the visible row with '
-            || 'the same unique value. If the rows are unrelated, change that value instead.'
-        ELSE 'See converge.quarantined_rows. A row is restored as soon as it violates no '
-            || 'constraint, and converge.discard() removes it.' END AS hint,
+    CASE WHEN u.commands IS NOT NULL THEN 'This unites rows that look like one thing, and brings '
+            || 'back others with a free value. See converge.quarantined_rows. Afterwards, restart '
+            || 'applications that keep such rows in memory.'
+        ELSE 'See converge.quarantined_rows. A row returns as soon as it violates no constraint. '
+            || 'converge.restore() brings it back with other values, converge.unite() merges it '
+            || 'into the row in its way, and converge.discard() removes it.' END AS hint,
     u.commands AS command
 FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
-    converge.unite_commands(q.relid) AS u (commands);
+    converge.quarantine_commands(q.relid) AS u (commands);
 
 -- code: rows_differ
 SELECT 'fail' AS level,
@@ -28,7 +30,8 @@ SELECT 'warn' AS level,
     format('table %s', o."table") AS subject,
     format('rows violate foreign key "%s": their parent is not in table %s',
         o.foreign_key, o.parent) AS finding,
-    'Insert the parent rows again, or delete the rows that this command lists.' AS hint,
+    'This lists them. Bring back the parents, with converge.restore() if they are quarantined, or '
+        || 'delete the rows if they are no longer needed.' AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
 FROM converge.tables_with_orphans() o;
 

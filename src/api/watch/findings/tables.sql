@@ -47,7 +47,8 @@ SELECT 'fail' AS level,
     string_agg(format('SELECT converge.replicate(%L%s);', l.name,
             (SELECT string_agg(format(', %I => %L', o.key, o.value), '' ORDER BY o.key)
                 FROM jsonb_each_text(f.about -> 'options' -> t.name) o WHERE o.value IS NOT NULL)),
-        ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND f.about ? 'options') AS command
+        ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice
+            AND f.about ? 'options') AS command
 FROM converge.current_facts f,
     LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
         EXCEPT SELECT r.name FROM converge.replicated_names r) t
@@ -65,14 +66,12 @@ SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_sch
         converge.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
             THEN 'Some cannot be replicated; see converge.advise(). ' END,
-        CASE WHEN bool_or(l.is_common AND l.has_rows)
-            THEN 'The rows of the node that replicates a table replace those with the same keys on '
-                || 'the others, so begin on a node where it is empty, or make the keys distinct. '
-            END,
+        CASE WHEN bool_or(l.is_filled_twice) THEN 'Some may have rows on several nodes, and rows '
+            || 'with equal keys would be merged: move them to one node first. ' END,
         'Replicate them on every node, or list them under "exclude" of '
             || 'converge.replicate_schema() with future => true.') AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
-        FILTER (WHERE l.can_be_replicated AND NOT (l.is_common AND l.has_rows)) AS command
+        FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice) AS command
 FROM converge.local_tables l
 WHERE l.name NOT IN (
     SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge.current_facts f)
@@ -85,7 +84,7 @@ SELECT 'warn' AS level,
         AS finding,
     'Add parameter "exclude" if some tables of the schema should stay local.' AS hint,
     CASE WHEN NOT EXISTS (SELECT FROM converge.local_tables l
-            WHERE l.relnamespace = n.oid AND NOT l.can_be_replicated)
+            WHERE l.relnamespace = n.oid AND (NOT l.can_be_replicated OR l.is_filled_twice))
         THEN format('SELECT converge.replicate_schema(%L, future => true);', n.nspname)
         END AS command
 FROM converge.current_facts f JOIN pg_namespace n ON f.about -> 'schemas' ? n.nspname

@@ -1,0 +1,104 @@
+-- What check() and advise() make of the losses that apply has recorded (catalog/losses.h).
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge.acknowledge(INOUT "table" regclass DEFAULT NULL, up_to int8 DEFAULT NULL,
+    OUT kind text, OUT key jsonb, OUT column_name text, OUT lost jsonb, OUT kept jsonb,
+    OUT lost_by text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'acknowledge';
+COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
+    'list the losses that check() reports for a table, or for all that you own, and stop reporting '
+    'them on this node and its peers';
+
+-- The test of the size keeps us from unpacking large values.
+CREATE VIEW converge.number_losses AS
+    SELECT l.* FROM converge.loss_log l
+    WHERE CASE WHEN pg_column_size(l.lost) + pg_column_size(l.kept) < 200
+        THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
+COMMENT ON VIEW converge.number_losses IS 'internal: the losses in which two numbers have met';
+
+-- Numbers that need a strategy.  If we know no more than that both nodes have raised one, we choose
+-- "max", which never shows a value that nobody wrote.
+CREATE VIEW converge.raised_numbers AS
+    WITH columns AS (
+        SELECT l.relid, l.column_name, max(l.strategy) AS strategy,
+            bool_or(NOT l.acknowledged) AS is_open
+        FROM converge.number_losses l
+        GROUP BY l.relid, l.column_name)
+    SELECT c.relid, c.column_name, COALESCE(c.strategy, 'max') AS strategy, c.is_open,
+        c.strategy IS NOT DISTINCT FROM 'max' AS gives_numbers,
+        EXISTS (SELECT FROM converge.strategies s
+            WHERE s."table" = c.relid AND s.column_name = a.attname) AS has_strategy
+    FROM columns c
+        JOIN converge.replicated_names r USING (relid)
+        JOIN pg_attribute a ON a.attrelid = c.relid AND a.attname = c.column_name::name
+    WHERE c.strategy IS NOT NULL
+        OR c.column_name !~ '(^|_)u?id$|Id$'
+            AND NOT EXISTS (SELECT FROM pg_constraint k WHERE k.conrelid = c.relid
+                AND k.contype IN ('f', 'u', 'x') AND a.attnum = ANY (k.conkey))
+            AND ((c.relid, c.column_name) IN (SELECT n.relid, n.name FROM converge.rising_numbers n)
+                OR EXISTS (SELECT FROM converge.peer_facts f
+                    WHERE f.about -> 'rising' ? (r.name || '.' || quote_ident(c.column_name))));
+COMMENT ON VIEW converge.raised_numbers IS 'internal: columns that need "max" or "counter"';
+
+CREATE FUNCTION converge.key_condition(key jsonb) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT string_agg(format('%I = %L', k.key, k.value), ' AND ') FROM jsonb_each_text($1) k
+    $$;
+COMMENT ON FUNCTION converge.key_condition(jsonb) IS 'internal: a key as the text of a condition';
+
+-- For each row: the highest number that was written, and how much a counter lacks at least.  Both
+-- nodes have begun below the lowest value that they wrote, and what one of them added is lost.
+CREATE VIEW converge.lost_numbers AS
+    WITH writes AS (
+        SELECT l.*, (CASE WHEN l.was_here THEN l.lost ELSE l.kept END)::numeric AS here,
+            (CASE WHEN l.was_here THEN l.kept ELSE l.lost END)::numeric AS there
+        FROM converge.number_losses l
+        WHERE l.key IS NOT NULL AND NOT l.acknowledged),
+    meetings AS (
+        SELECT relid, column_name, key, max(GREATEST(here, there)) AS highest,
+            CASE WHEN bool_and(was_raised)
+                THEN CASE WHEN bool_or(was_here) THEN max(here) ELSE max(there) END
+                    - min(LEAST(here, there)) + 1 END AS missing
+        FROM writes GROUP BY relid, column_name, key, stamp_here)
+    SELECT relid, column_name, converge.key_condition(key) AS condition, max(highest) AS highest,
+        sum(missing) AS missing
+    FROM meetings GROUP BY relid, column_name, key;
+COMMENT ON VIEW converge.lost_numbers IS 'internal: what numbers should be after their conflicts';
+
+CREATE FUNCTION converge.number_commands("table" regclass, column_name text) RETURNS text
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'number_commands';
+COMMENT ON FUNCTION converge.number_commands(regclass, text) IS
+    'internal: the UPDATEs that correct a column after its conflicts, if the caller owns the table';
+
+-- Rows from which two nodes have drawn numbers, and the rows that got them, if that is known.
+CREATE VIEW converge.number_sources AS
+    SELECT l.relid, l.column_name, l.key, converge.key_condition(l.key) AS condition,
+        l.numbered_relid, l.numbered_key, GREATEST(l.lost, l.kept)::numeric AS highest
+    FROM converge.number_losses l
+        JOIN pg_attribute a ON a.attrelid = l.relid AND a.attname = l.column_name::name
+    WHERE l.strategy = 'max' AND l.key IS NOT NULL;
+COMMENT ON VIEW converge.number_sources IS 'internal: rows that hold the next number of something';
+
+CREATE VIEW converge.lost_rows AS
+    SELECT l.id, l.relid, l.kind, l.key, COALESCE(l.key, l.lost) AS identity, l.texts, l.lost_by,
+        l.written_at, l.at, l.acknowledged
+    FROM converge.loss_log l WHERE l.texts IS NOT NULL;
+COMMENT ON VIEW converge.lost_rows IS 'internal: the losses that converge.restore() can undo';
+
+-- tools/assess.sh has stand-ins for the next two views.
+CREATE VIEW converge.numbering_columns AS
+    SELECT l.relid, l.column_name AS name FROM converge.loss_log l WHERE l.numbered_relid <> 0;
+COMMENT ON VIEW converge.numbering_columns IS
+    'internal: columns whose numbers were seen to go into a unique index of another table';
+
+CREATE VIEW converge.conflicted_columns AS
+    SELECT l.relid, l.name, l.conflicts, l.had_arrays, n.strategy, n.gives_numbers,
+        CASE WHEN n.is_open THEN converge.number_commands(l.relid, l.name) END AS updates
+    FROM (SELECT "table"::oid AS relid, column_name AS name, count(*) AS conflicts,
+                bool_or(jsonb_typeof(lost) = 'array') AS had_arrays
+            FROM converge.losses WHERE column_name IS NOT NULL GROUP BY 1, 2) l
+        LEFT JOIN converge.raised_numbers n ON n.relid = l.relid AND n.column_name = l.name;
+COMMENT ON VIEW converge.conflicted_columns IS 'internal: columns in which values were lost';

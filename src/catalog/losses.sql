@@ -1,0 +1,68 @@
+-- What merges have probably taken from users.  See losses.h.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE TABLE converge.loss_log (
+    id int8 GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    at timestamptz NOT NULL,
+    written_at timestamptz NOT NULL,
+    stamp_here int8 NOT NULL,
+    relid oid NOT NULL,
+    numbered_relid oid NOT NULL,
+    acknowledged bool NOT NULL,
+    was_here bool NOT NULL,
+    was_raised bool NOT NULL,
+    kind text NOT NULL,
+    key jsonb,
+    column_name text,
+    lost jsonb,
+    kept jsonb,
+    texts text[],
+    lost_by text,
+    clock converge.vclock,
+    strategy text,
+    numbered_key jsonb,
+    dropped_table text
+);
+CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
+COMMENT ON TABLE converge.loss_log IS 'what merges have lost; see the view converge.losses';
+COMMENT ON COLUMN converge.loss_log.written_at IS 'stamp of the lost write, or of a lost insert';
+COMMENT ON COLUMN converge.loss_log.texts IS 'a lost row, as converge.restore() needs it';
+COMMENT ON COLUMN converge.loss_log.clock IS 'covers both writes';
+COMMENT ON COLUMN converge.loss_log.was_here IS 'the lost value was here when the other arrived';
+COMMENT ON COLUMN converge.loss_log.stamp_here IS
+    'stamp of the value that was here; several writes of a peer can meet the same one';
+COMMENT ON COLUMN converge.loss_log.strategy IS 'what a number probably needs: max or counter';
+COMMENT ON COLUMN converge.loss_log.was_raised IS 'both nodes have probably added to a counter';
+COMMENT ON COLUMN converge.loss_log.numbered_relid IS
+    'table in which two rows got the reused number; 0 if it is not known';
+COMMENT ON COLUMN converge.loss_log.numbered_key IS 'key of one of those rows';
+
+CREATE TABLE converge.acknowledgments (
+    relid oid,
+    subject text,
+    clock converge.vclock NOT NULL,
+    PRIMARY KEY (relid, subject)
+);
+COMMENT ON TABLE converge.acknowledgments IS
+    'for each column or kind of loss, a clock that covers what was acknowledged on this node';
+
+CREATE VIEW converge.losses WITH (security_barrier) AS
+    SELECT l.id, l.at, l.relid::regclass AS "table", l.kind, l.key, l.column_name, l.lost, l.kept,
+        l.lost_by, l.acknowledged, l.dropped_table
+    FROM converge.loss_log l LEFT JOIN pg_class c ON c.oid = l.relid
+    WHERE (SELECT r.rolsuper FROM pg_roles r WHERE r.rolname = CURRENT_USER)
+        OR pg_has_role(c.relowner, 'USAGE') AND NOT row_security_active(c.oid);
+COMMENT ON VIEW converge.losses IS
+    'what conflicts have probably lost in tables that you own, unless row-level security applies '
+    'to you';
+COMMENT ON COLUMN converge.losses.kind IS
+    'overwritten, miscounted, number_reused, replaced, deleted, revived, doubled, united, '
+    'column_dropped, or table_dropped';
+COMMENT ON COLUMN converge.losses.dropped_table IS
+    'name of a table that a migration has dropped; only superusers see its losses';
+COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';
+COMMENT ON COLUMN converge.losses.lost IS 'the value or row that was lost';
+COMMENT ON COLUMN converge.losses.kept IS 'the value or row that took its place';
+COMMENT ON COLUMN converge.losses.lost_by IS 'replica id of the node whose write was lost';
+GRANT SELECT ON converge.losses TO PUBLIC;
