@@ -235,6 +235,7 @@ cvg_apply_close_tables(CvgApply *ap)
 
 	cvg_bulk_close(ap);
 	cvg_owner_leave(ap);
+	cvg_quarantine_recheck(ap);
 	cvg_maps_close(ap);
 	ap->header.origin = origin;
 	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
@@ -613,6 +614,7 @@ cvg_apply_commit(void)
 	ap->committing = true;
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_finish_commands(ap);
+	cvg_quarantine_recheck(ap);
 	cvg_maps_close(ap);
 	cvg_progress_write(ap);
 	PopActiveSnapshot();

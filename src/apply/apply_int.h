@@ -132,8 +132,8 @@ extern void cvg_apply_or_quarantine(CvgApply *ap, CvgSlice bytes);
 /* Apply a quarantined change, and remove it; or else note its error, and return false. */
 extern bool cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change);
 
-/* ERROR: an isolated change needs values that a quarantined change has. */
-pg_noreturn extern void cvg_report_base_quarantined(void);
+/* The error of an isolated change that needs values which a quarantined change has. */
+#define ERRCODE_BASE_QUARANTINED	ERRCODE_NO_DATA_FOUND
 
 /* --- apply_context.c --- */
 
@@ -191,7 +191,7 @@ extern void cvg_progress_write(CvgApply *ap);
 extern CvgMap *cvg_map(CvgApply *ap, const CvgDescriptor *desc);
 extern CvgMap *cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, bool fetched);
 
-/* Decide about quarantined rows, count the changes that were passed over, and close all tables. */
+/* Count the changes that were passed over, and close all tables.  cvg_quarantine_recheck() comes first. */
 extern void cvg_maps_close(CvgApply *ap);
 
 /* --- index_order.c --- */
@@ -255,7 +255,7 @@ extern void cvg_bulk_flush(CvgApply *ap);
 /* Flush the batch before its tables are closed. */
 extern void cvg_bulk_close(CvgApply *ap);
 
-/* --- rows.c --- */
+/* --- quarantine/rows.c, claim_ages.c and contest.c --- */
 extern bool cvg_quarantine_any(CvgStore *store);
 
 /* Quarantine target->fresh; the caller has removed it from the table. */

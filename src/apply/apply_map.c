@@ -239,7 +239,6 @@ await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)
 void
 cvg_maps_close(CvgApply *ap)
 {
-	cvg_quarantine_recheck(ap);
 	for (; ap->maps != NULL; ap->maps = ap->maps->next)
 	{
 		if (ap->maps->passed > 0)

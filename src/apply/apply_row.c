@@ -151,6 +151,14 @@ lock_quarantine(CvgArrival *a)
 	cvg_shelf_lock_quarantined(work_of(a)->map->store->relid);
 }
 
+pg_noreturn static void
+report_base_quarantined(void)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_BASE_QUARANTINED),
+			 errmsg("change depends on an earlier change to the row that is quarantined")));
+}
+
 static void
 merge(CvgArrival *a)
 {
@@ -164,7 +172,7 @@ merge(CvgArrival *a)
 
 	/* the peer may have quarantined the same change as we have */
 	if (a->lacks && a->alive && a->fetched && w->ap->isolated)
-		cvg_report_base_quarantined();
+		report_base_quarantined();
 }
 
 static bool
@@ -191,7 +199,7 @@ static bool
 nothing_fetched(RowWork *w)
 {
 	if (w->at.alive && w->ap->isolated)
-		cvg_report_base_quarantined();
+		report_base_quarantined();
 	return false;
 }
 

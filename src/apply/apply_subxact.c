@@ -25,22 +25,11 @@
 #include "table/key_text.h"
 #include "utils/snapmgr.h"
 
-/* The SQLSTATE of cvg_report_base_quarantined(). */
-#define ERRCODE_BASE_QUARANTINED	ERRCODE_NO_DATA_FOUND
-
 typedef struct Attempt
 {
 	CvgApply   *ap;
 	CvgSlice	bytes;
 } Attempt;
-
-void
-cvg_report_base_quarantined(void)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_BASE_QUARANTINED),
-			 errmsg("change depends on an earlier change to the row that is quarantined")));
-}
 
 /* Does the table have quarantined changes?  The answer is kept for the transaction. */
 static bool

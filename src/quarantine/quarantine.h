@@ -3,7 +3,8 @@
  * quarantine.h
  *	  Rows that violate a constraint on this node, and wait in converge.quarantine.
  *
- * rows.c			apply quarantines a row, or brings one back
+ * rows.c			apply quarantines a row, and notes those that may come back
+ * contest.c		apply decides which of them are visible, by the ages in claim_ages.c
  * local_write.c	a local write takes a value that a quarantined row wants
  * sweep.c			the manager looks at quarantined rows again
  * discard.c		showing and discarding quarantined rows
@@ -12,8 +13,9 @@
  * reasons.c		converge.reasons and converge.quarantine_rules
  *
  * core/row/claims.h decides which of two rows is visible.  Quarantined rows are stored and found
- * like tombstones (tombstone/tombstone.h).  rows.c and local_write.c are steps of apply and of
- * capture, and work on their state, so apply/apply_int.h and capture/capture_int.h declare them.
+ * like tombstones (tombstone/tombstone.h).  rows.c, contest.c and local_write.c are steps of apply
+ * and of capture, and work on their state, so apply/apply_int.h and capture/capture_int.h declare
+ * them.
  *
  *-------------------------------------------------------------------------
  */
