@@ -341,8 +341,7 @@ is_contested(const CvgCommand *command)
 {
 	const CvgArrivedStep *arrived = cvg_ruling_on(command->id);
 
-	return arrived != NULL && (arrived->ruling.is_twin || arrived->ruling.has_rivals ||
-							   arrived->ruling.rival != NULL || arrived->conflict != NULL);
+	return arrived != NULL && (arrived->ruling.is_twin || arrived->ruling.has_rivals);
 }
 
 bool

@@ -174,6 +174,7 @@ cvg_command_digest(const char *text)
 	core_YYSTYPE value;
 	YYLTYPE		place;
 	int			token;
+	bool		in_condition = false;	/* IF NOT EXISTS makes no other command of it */
 
 	extra.escape_string_warning = false;
 	while ((token = core_yylex(&value, &place, scanner)) != 0)
@@ -184,7 +185,9 @@ cvg_command_digest(const char *text)
 			word = plain_word(asc_tolower(word, strlen(word)));
 		else if (word[0] == '"' && strcmp(quote_identifier(value.str), value.str) == 0)
 			word = value.str;
-		if (word[0] != '\0')
+		in_condition = strcmp(word, "if") == 0 ||
+			(in_condition && (strcmp(word, "not") == 0 || strcmp(word, "exists") == 0));
+		if (word[0] != '\0' && !in_condition)
 			digest = XXH64(word, strlen(word), digest);
 	}
 	scanner_finish(scanner);

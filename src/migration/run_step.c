@@ -333,11 +333,10 @@ void
 cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accept)
 {
 	Run			run = {command, arrived->record, arrived->step, &arrived->ruling, accept};
-	bool		has_rivals = run.ruling->has_rivals || run.ruling->rival != NULL;
 
 	if (!make_room(&run))
 		return;
-	if (!has_rivals)
+	if (!run.ruling->has_rivals)
 		cvg_command_run_edited(command, accept, edit_statement, &run);
 	else if (run.step->touches[0].kind == CVG_RENAMES)
 		run_rename(&run, &run.step->touches[0], &run.ruling->fates[0]);

@@ -78,6 +78,7 @@ if (defined $library)
 		next if $exported{"pg_finfo_$symbol"};
 		push @extra, $symbol;
 	}
+	push @extra, map { "$_ is not defined" } `nm -u $library` =~ /\b(cvg_\w+)/g;
 	check('the library exports what the server calls, and nothing else', @extra);
 	finish();
 }

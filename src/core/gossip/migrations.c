@@ -426,6 +426,7 @@ note_conflict(CvgRuling *ruling, const Link *rival, const CvgTouch *touch)
 	if (ruling->rival != NULL)
 		return;
 	ruling->rival = rival->step;
+	ruling->has_rivals = true;
 	ruling->about = touch->thing;
 	if (touch->kind == CVG_RENAMES && gives_name(rival->touch))
 		*(is_whole(touch) ? &ruling->about.object : &ruling->about.part) = touch->detail;

@@ -131,7 +131,7 @@ typedef struct CvgTouchFate
 typedef struct CvgRuling
 {
 	bool		is_twin;
-	bool		has_rivals;		/* that change one of its objects */
+	bool		has_rivals;		/* that conflict with it, or change one of its objects */
 	const CvgStep *rival;		/* with which it conflicts, or NULL */
 	CvgThing	about;			/* and about what */
 	CvgTouchFate    *fates;			/* by touch, unless it is a twin */

@@ -102,7 +102,7 @@ like($one->sql(q{SELECT subject, finding FROM converge.diagnostics WHERE code = 
 	qr/^table (public\.)?tax\|node "b" has run the same migration.*: \{"id": $other\}$/, 'check() names the rows that both have inserted');
 
 apart(table('ahead'), 'ALTER TABLE ahead ADD x int DEFAULT 1',
-	'ALTER TABLE ahead ADD x int DEFAULT 1; ALTER TABLE ahead RENAME x TO y');
+	'ALTER TABLE ahead ADD IF NOT EXISTS x int DEFAULT 1; ALTER TABLE ahead RENAME x TO y');
 rows_ok('ahead', 'n:5,y:1,id:1 n:6,y:1,id:2', 'one node has gone a step further');
 
 # --- different migrations that go together ----------------------------------------------------------
@@ -161,6 +161,10 @@ settle_ok(qr/about (column x of )?table public.unseen/, 'a table is dropped and 
 $g->wait_converged;
 both_ok(q{SELECT to_regclass('unseen')}, '', 'the DROP wins');
 both_ok(kept('unseen', 'x'), 'table_dropped 4', 'and the rows are kept');
+
+apart(table('viewed'), 'CREATE VIEW sums AS SELECT sum(n) FROM viewed', 'ALTER TABLE viewed DROP n');
+settle_ok(qr/about column n of table public.viewed/, 'a column is dropped and used');
+rows_ok('viewed', 'id:1 id:2', 'it goes, with its view');
 
 apart(table('indexed'), 'CREATE INDEX namesake ON indexed (n)', 'CREATE INDEX namesake ON indexed (n, id); DELETE FROM indexed WHERE id = 1');
 rows_ok('indexed', 'n:6,id:2', 'replication goes on beside two indexes of one name');
