@@ -28,6 +28,7 @@ CREATE TABLE month (number int PRIMARY KEY);
 CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION BY LIST (month);
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
+CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 INSERT INTO month VALUES (0);
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL

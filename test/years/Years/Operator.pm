@@ -335,6 +335,16 @@ sub do_migrate
 	return (all { $_ } @errors) ? join '; ', @errors : '';
 }
 
+# Make the database so large that it is copied in parts from now on.
+sub do_grow
+{
+	my ($self, $node) = @_;
+	return 'not at work' if !can_admit($node);
+	$self->{site}->sql($node, q{INSERT INTO ballast SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i ON CONFLICT DO NOTHING},
+		user => 'app');
+	return;
+}
+
 # Rows come with their ids, and setval() follows.  As on one server, nobody else inserts meanwhile.
 sub do_import
 {

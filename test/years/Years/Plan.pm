@@ -54,7 +54,7 @@ sub overlapped
 {
 	my ($step, $node, $member) = @_;
 	return $step if chance(0.5);
-	return "$step &", pick("crash $node", "crash $member", (migration('plain') . " $member") x 3);
+	return "grow $member", "$step &", pick("crash $node", "crash $member", (migration('plain') . " $member") x 3);
 }
 
 sub newcomer
