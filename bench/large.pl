@@ -229,7 +229,7 @@ SQL
 		my @loads = map { start_pgbench($_, '-f', $script, '-R', $rate, '-T', $step, '-c', 2) } 'a', 'b';
 		$rounds += (finish_pgbench($_))[1] for @loads;
 		my $theirs = q1('a', "SELECT pg_total_relation_size('accounts') + pg_total_relation_size('jobs')");
-		push @rows, [ sprintf('%.1f', $sample * $step / 60), $rounds,
+		push @rows, [ sprintf('%.3g', $sample * $step / 60), $rounds,
 			map { sprintf '%.1f', $_ / $mb } $theirs, map { size_of('a', $_->[1]) } @kinds ];
 	}
 	return ($step, @rows);

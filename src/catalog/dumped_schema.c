@@ -3,10 +3,10 @@
  * dumped_schema.c
  *	  converge.dumped_schema: the commands that the schema of a joining node includes.
  *
- * The first snapshot is later than the schema, and includes all replicated DDL up to then.
- * So converge.dumped_schema records which commands the dump includes.  If the member's schema
- * changes before the copy, we drop what we have loaded and load it again.  Commands that slip in
- * just before the copy are run right after it, and newer ones wait until then
+ * The first snapshot of a join is later than the dump, and counts as including all replicated DDL
+ * up to then.  So this table records which commands the dump includes.  If the member's schema
+ * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
+ * in just before it are run right after it, and newer ones wait until then
  * (converge.held_commands).
  *
  * For a dump that a user restores we only know the time.  Older commands may be part of it, so they

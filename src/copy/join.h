@@ -37,7 +37,10 @@ extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);
  */
 extern bool cvg_error_is_transient(int sqlerrcode);
 
-/* Copying has failed.  Ends the join, unless a retry may help.  Takes CvgDb.lock. */
+/*
+ * Copying has failed.  Ends the join, unless a retry may help or it keeps its rows.  Takes
+ * CvgDb.lock.
+ */
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
 
 /*

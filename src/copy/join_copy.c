@@ -173,6 +173,10 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	cvg_load_tables(rs, copying);
 	if (!copying->first && beside.len == 0)
 		beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+
+	/* the merge may have failed for lack of a migration, which has been run by hand since */
+	if (cvg_join_get(rs->db).faults > 0)
+		cvg_join_prepare_late_tables(rs);
 	start = receive_rest(rs, copying);
 	pgstat_report_activity(STATE_RUNNING, "join: merging");
 	if (!copying->first)

@@ -36,6 +36,9 @@ extern List *cvg_join_decode_tables(CvgSlice list, const char *peer);
 /* Replicate them as the peer does, in a transaction of its own.  ERROR if one is missing. */
 extern void cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables);
 
+/* Likewise for the empty tables that a user has created here since, and cannot replicate. */
+extern void cvg_join_prepare_late_tables(CvgResync *rs);
+
 /* The users' replicated tables that have pages, in themselves or in a partition. */
 extern List *cvg_join_filled_tables(void);
 

@@ -229,7 +229,7 @@ cvg_join_decode_tables(CvgSlice list, const char *peer)
 }
 
 /* ----------------------------------------------------------------
- *		Their rows
+ *		Tables with and without rows
  * ----------------------------------------------------------------
  */
 
@@ -244,6 +244,41 @@ has_pages(Oid relid)
 	return has;
 }
 
+/* Has it, or one of its partitions? */
+static bool
+tree_has_pages(Oid root)
+{
+	foreach_oid(relid, cvg_table_tree(root, NoLock))
+	{
+		if (has_pages(relid))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_join_prepare_late_tables(CvgResync *rs)
+{
+	List	   *tables = cvg_join_decode_tables(cvg_join_list_tables(rs->conn, rs->peer), rs->peer);
+	StringInfoData missing;
+	bool		any_fresh = false;
+
+	initStringInfo(&missing);
+	cvg_writes_while_joining = cvg_join_names_keys = true;
+	cvg_sql_begin();
+	foreach_ptr(CvgJoinTable, t, tables)
+	{
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+											   cvg_slice_string(t->table));
+
+		if (OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) && !tree_has_pages(relid))
+			(void) prepare_table(rs->peer, rs->replica_id, t, &missing, &any_fresh);
+	}
+	cvg_sql_end();
+	cvg_writes_while_joining = cvg_join_names_keys = false;
+	MemoryContextSwitchTo(rs->mcxt);
+}
+
 List *
 cvg_join_filled_tables(void)
 {
@@ -251,13 +286,8 @@ cvg_join_filled_tables(void)
 
 	foreach_oid(root, cvg_registered_tables())
 	{
-		bool		any = false;
-
-		if (strcmp(get_namespace_name(get_rel_namespace(root)), CVG_SCHEMA) == 0)
-			continue;
-		foreach_oid(relid, cvg_table_tree(root, NoLock))
-			any = any || has_pages(relid);
-		if (any)
+		if (strcmp(get_namespace_name(get_rel_namespace(root)), CVG_SCHEMA) != 0 &&
+			tree_has_pages(root))
 			filled = lappend_oid(filled, root);
 	}
 	return filled;

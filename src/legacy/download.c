@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * download.c
- *	  The snapshot of a peer, received into a file so that a join can resume.
+ *	  The snapshot of a peer of 0.4.0, received into a file so that a join can resume.
  *
  * All bytes of converge.transfer() (legacy/transfer.c) are appended to a temporary file, and the
  * messages are read from there.  The size of the file says where to resume, so the receiver may end

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * transfer.c
- *	  converge.transfer(): a snapshot for a joining node that outlasts a connection.
+ *	  converge.transfer(): a snapshot that outlasts a connection, for a joining node of 0.4.0.
  *
  * A background worker calls converge.snapshot() for the node, and writes the compressed messages
  * to a temporary file.  Whichever backend serves the node at the moment reads them from there.  So

@@ -10,8 +10,8 @@
  *    node as joining.  From then on it takes no writes, also after a restart.
  * 3. Have the member add us to its peers, and reserve an id share.
  * 4. Copy the rows, as join() does.  The join is started before we have peers, since their logs may
- *    hold commands that the schema includes already.  schema_dump.c deals with migrations
- *    meanwhile.
+ *    hold commands that the schema includes already.  catalog/dumped_schema.c deals with
+ *    migrations meanwhile.
  * 5. Move the sequences, refresh materialized views, and record the node as active.
  * 6. Tell all members, and report those that will not connect to us.
  *

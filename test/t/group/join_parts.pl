@@ -185,9 +185,9 @@ like(slurp_file($server{new}->logfile), qr/again from the start.*new replica id/
 # --- many partitions -------------------------------------------------------------------------------
 $server{new}->append_conf('postgresql.conf', "max_locks_per_transaction = 10\nmax_connections = 20");
 leave($node);
+$node = database('many', 'new');
 $server{new}->restart;
 $app->sql(join '', map { "CREATE TABLE parted_$_ PARTITION OF parted FOR VALUES FROM (${_}00) TO (${_}99);" } 4 .. 300);
-$node = database('many', 'new');
 my ($setting) = ($node->try(join_call($node)))[2] =~ /Set (max_locks_per_transaction to \d+), and restart.*Nothing was changed/s;
 ok($setting, 'the setting that many partitions need is named beforehand');
 $server{new}->append_conf('postgresql.conf', $setting =~ s/ to / = /r);

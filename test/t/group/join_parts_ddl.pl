@@ -1,0 +1,53 @@
+# Migrations in the middle of a copy in parts.
+use strict;
+use warnings;
+use Group;
+use Test::More;
+
+my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '300ms'\n");
+
+# A group of one.  Its table "big" holds up each database that has the advisory lock 1.
+sub first_node
+{
+	my ($name, $options) = @_;
+	my $node = $g->database($name, 'OWNER shop');
+	$node->sql(<<'SQL');
+SET ROLE shop;
+CREATE FUNCTION gate(id int) RETURNS bool LANGUAGE sql AS 'SELECT id <> 2000 OR pg_advisory_xact_lock_shared(1) IS NOT NULL';
+CREATE TABLE big (id int PRIMARY KEY CHECK (gate(id)), pad text);
+INSERT INTO big SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i;
+CREATE TABLE item (id int PRIMARY KEY, code text NOT NULL, price int);
+INSERT INTO item SELECT i, 'c' || i, nullif(i, 5) FROM generate_series(1, 10) i;
+SQL
+	$g->create($name, $options);
+	return $node;
+}
+
+# Join, and run the statements on the member while the rows are copied.  Returns what the call says.
+sub join_beside
+{
+	my ($name, $member, $options, @statements) = @_;
+	my $node = $g->database($name, 'OWNER shop');
+	my ($holder, $caller) = map { $g->server->background_psql($name, on_error_stop => 0) } 1, 2;
+	$holder->query_safe('SELECT pg_advisory_lock(1)');
+	$caller->query_until(qr/started/, "\\echo started\n" . $g->join_call($name, $member->name, $options) . ";\n");
+	$node->wait_for("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted", 1);
+	$member->runs_ok("SET ROLE shop; $_", "the member does not wait for the new node: $_") for @statements;
+	$holder->quit;
+	$caller->query('SELECT 1');
+	my $said = $caller->{stderr};
+	$caller->quit;
+	$g->count_in($name);
+	return $said;
+}
+
+# --- migrations that are run on each node ----------------------------------------------------------
+my $first = first_node('third');
+my @migration = ('ALTER TABLE item ADD note text', 'CREATE TABLE late (id int PRIMARY KEY)');
+like(join_beside('fourth', $first, undef, @migration, "UPDATE item SET note = 'new'; INSERT INTO late VALUES (1)"),
+	qr/could not finish copying.*keeps what it has/s, 'without replicated DDL the join waits for the migration');
+$g->node('fourth')->runs_ok("SET ROLE shop; $_", "which can be run on the new node: $_") for @migration;
+$g->node('fourth')->runs_ok($g->join_call('fourth', 'third'), 'then it joins');
+$g->converged_ok('with all rows', 'big', 'item', 'late');
+
+done_testing();
