@@ -6,8 +6,8 @@
  * A command that arrives runs in the transaction that applies its entry.  That is wrong for those
  * that are meant to take long and to block nobody: CREATE INDEX, DROP INDEX and DETACH PARTITION
  * with CONCURRENTLY, which cannot run in a transaction, and VALIDATE CONSTRAINT.  No row needs
- * them, so the entry only adds them to converge.pending_commands, and background_worker.c runs them
- * in that order.
+ * them, so the entry only adds them to converge.pending_commands, and worker/command_runner.c runs
+ * them in that order.
  *
  * A later command may need one, or undo what it needs.  So it waits, and its entry with it, unless
  * it is plainly about something else: it only creates or alters, and its text has none of the names

@@ -165,11 +165,10 @@ static void
 run_at_top_level(void *arg)
 {
 	const Statement *s = arg;
-	PlannedStmt *planned = MemoryContextAllocZero(TopMemoryContext, sizeof(PlannedStmt));
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+	PlannedStmt *planned = makeNode(PlannedStmt);
 	Portal		portal = CreatePortal("", true, true);
 
-	planned->type = T_PlannedStmt;
 	planned->commandType = CMD_UTILITY;
 	planned->utilityStmt = s->stmt;
 	portal->visible = false;

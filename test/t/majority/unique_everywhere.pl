@@ -39,7 +39,7 @@ $paris->fails_ok("SELECT converge.unique_everywhere('users_name')", '55000', qr/
 $_->sql("SELECT converge.replicate('users', on_delete => 'delete_wins')") for $g->nodes;
 $g->all('CREATE TABLE plain (id int PRIMARY KEY, name text UNIQUE)');
 $g->replicate('plain');
-$paris->fails_ok("SELECT converge.unique_everywhere('plain_name_key')", '55000', qr/must use on_delete => 'delete_wins'.*converge\.unreplicate/s, 'a table whose deleted rows come back');
+$paris->fails_ok("SELECT converge.unique_everywhere('plain_name_key')", '55000', qr/must use on_delete => 'delete_wins'.*converge\.set_table_options/s, 'a table whose deleted rows come back');
 $paris->fails_ok("SELECT converge.unique_everywhere('users_pkey')", '42809', qr/is not a secondary unique index/, 'the key');
 $paris->fails_ok("SELECT converge.unique_everywhere('users')", '42809', qr/"users" is not an index/, 'a table');
 $paris->fails_ok("SELECT converge.unique_everywhere('users_kind_key')", '0A000', qr/cannot enforce global uniqueness for values of type kind/, 'a type whose values have other numbers elsewhere');
