@@ -75,7 +75,8 @@ same_dumps_ok($a, $b, 'all else is equal', $named);
 
 $b->sql(<<'SQL');
 SET converge.replicate_ddl = off;
-CREATE TABLE vault (secret text);
+SET client_min_messages = error;
+CREATE UNLOGGED TABLE vault (secret text);
 ALTER EXTENSION fuzzystrmatch ADD TABLE vault;
 UPDATE pg_extension SET extconfig = ARRAY['vault'::regclass], extcondition = '{""}' WHERE extname = 'fuzzystrmatch';
 SQL
