@@ -165,7 +165,8 @@ sub _create
 			# for the triggers that a superuser adds: apply runs them as the owner
 			push @sql, map { "ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT ALL ON $_ TO $owner" } qw(TABLES SEQUENCES) if $exclude;
 			push @sql, "SELECT converge.create_group('$name', '$own', ddl => $ddl" . ($exclude eq 'all' ? ", schemas => '{}')" : ')');
-			push @sql, qq{ALTER DATABASE "$dbname" SET converge.new_schemas = local} if $opt{local_ddl} || $exclude || !$self->{ddl};
+			push @sql, qq{ALTER DATABASE "$dbname" SET converge.new_schemas = local}
+			  if ($opt{local_ddl} || $exclude || !$self->{ddl}) && !$opt{installs};
 			push @sql, sprintf "SELECT converge.replicate_schema('public', '{%s}', future => true)", join ',', @$exclude if ref $exclude;
 		}
 		else
