@@ -81,7 +81,8 @@ CREATE VIEW converge.help AS
             'quarantined_changes,retry_quarantined}'
         UNION ALL SELECT 6, 'differences',
             '{compare,repair,differences,stat_compare,row_on_nodes,digest,orphans}'
-        UNION ALL SELECT 7, 'definitions', '{change_key,execute_ddl,run_ddl,set_owner}'
+        UNION ALL SELECT 7, 'definitions',
+            '{change_key,execute_ddl,run_ddl,settle_migration,pending_commands,set_owner}'
         UNION ALL SELECT 8, 'consistency',
             '{last_write,row_status,staleness,nodes_with,adaptive_level,stat_consistency,'
             'set_copies,owners,ring}'
