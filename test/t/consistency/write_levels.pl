@@ -122,8 +122,6 @@ $_->pause('a') for $b, $c;
 $a->sql("BEGIN; LOCK TABLE converge.members; PREPARE TRANSACTION 'unread'");
 $a->server->restart;
 $a->wait_ready;
-# for the first seconds every use of a table waits, whatever its level; this returns after them
-$a->sql("SELECT converge.all_run('0.2.0')");
 my @early = map { $a->server->background_psql('postgres') } 1, 2;
 my $early = join ',', map { $_->query_safe('SELECT pg_backend_pid()') } @early;
 $_->query_safe(at('all') . "SET converge.read_consistency = 'all'") for @early;
