@@ -58,6 +58,7 @@ bool		cvg_log_conflicts = true;
 int			cvg_conflict_retention_s = 30 * 86400;
 int			cvg_conflict_limit = 100000;
 int			cvg_tombstone_retention_s = 86400;
+int			cvg_pack_states_after_s = 300;
 int			cvg_compare_interval_s = 86400;
 bool		cvg_auto_repair = true;
 bool		cvg_auto_resync = true;
@@ -411,6 +412,9 @@ static const struct
 		"Sets the maximum size of the change log retained for nodes that have not fetched it."},
 	{"converge.max_retry_interval", &cvg_max_retry_interval_ms, 10, 3600000, GUC_UNIT_MS,
 		"Sets the maximum time between attempts to connect to a peer."},
+	{"converge.pack_states_after", &cvg_pack_states_after_s, -1, INT_MAX, GUC_UNIT_S,
+		"Sets the time without a write after which the state of a row is packed.",
+		"-1 disables packing in the background."},
 	{"converge.pull_size", &cvg_pull_size_kb, 16, MAX_PULL_SIZE_KB, GUC_UNIT_KB,
 		"Sets the amount of data to request from a peer at a time."},
 	{"converge.repair_rate", &cvg_repair_rate, 1, 1000000, 0,

@@ -37,6 +37,7 @@ extern int	cvg_max_log_size_mb;
 extern bool cvg_log_conflicts;
 extern int	cvg_conflict_retention_s;
 extern int	cvg_tombstone_retention_s;
+extern int	cvg_pack_states_after_s;
 extern int	cvg_conflict_limit;
 extern int	cvg_compare_interval_s;
 extern bool cvg_auto_repair;

@@ -44,6 +44,7 @@
 #include "shmem/stuck_entry.h"
 #include "shmem/turn_state.h"
 #include "table/crdt_column.h"
+#include "table/states.h"
 #include "tombstone/tombstone.h"
 
 /* 18: name and version of a module can be asked for. */
@@ -111,6 +112,7 @@ _PG_init(void)
 	cvg_turn_init();			/* likewise */
 	cvg_xactlog_init();
 	cvg_deleters_init();
+	cvg_states_init();
 	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
 	RegisterSubXactCallback(cvg_graves_subxact, NULL);
 	cvg_reach_init();

@@ -114,6 +114,12 @@ shmem_startup(void)
 		}
 		init_majority(&cvg_shared->majority, tranche);
 		pg_atomic_init_u64(&cvg_shared->packers, 0);
+		for (int i = 0; i < CVG_STATE_WATCHES; i++)
+		{
+			pg_atomic_init_u64(&cvg_shared->state_watches[i].singles, 0);
+			pg_atomic_init_u64(&cvg_shared->state_watches[i].packs, 0);
+			pg_atomic_init_u64(&cvg_shared->state_watches[i].packer, 0);
+		}
 		pg_atomic_init_u32(&cvg_shared->inflight_used, 0);
 		memset(cvg_shared->inflight, 0, sizeof(CvgInflight) * MaxBackends);
 		for (int i = 0; i < MaxBackends; i++)

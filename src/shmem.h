@@ -205,6 +205,16 @@ typedef struct CvgMajority
 	CvgOwnLease leases[CVG_MAX_LEASES];
 } CvgMajority;
 
+/* What has happened to the row states of some tables, of any database: table/state_watch.h. */
+#define CVG_STATE_WATCHES	256
+
+typedef struct CvgStateWatch
+{
+	pg_atomic_uint64 singles;
+	pg_atomic_uint64 packs;
+	pg_atomic_uint64 packer;
+} CvgStateWatch;
+
 typedef struct CvgShared
 {
 	LWLock		lock;			/* dboid of all slots, launcher fields */
@@ -215,6 +225,7 @@ typedef struct CvgShared
 	CvgFigures	figures[CVG_MAX_DATABASES];
 	CvgMajority majority;
 	pg_atomic_uint64 packers;	/* commits of packs (tombstone/packs.c), counted as in tombstone/deleters.c */
+	CvgStateWatch state_watches[CVG_STATE_WATCHES];
 	pg_atomic_uint32 inflight_used; /* later slots were never used */
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;

@@ -4,8 +4,8 @@
  *	  Request the pages that some changes will need.
  *
  * A change needs a chain of pages, each of which names the next: the levels of the key index, the
- * heap page, and then the levels of every index that gets a new entry.  A row state in
- * converge.states is a second chain.  A search follows its chain as far as the pages are in shared
+ * heap page, and then the levels of every index that gets a new entry.  A row state outside
+ * the table has chains of its own.  A search follows its chain as far as the pages are in shared
  * buffers, requests the first one that is not, and joins a queue.  It continues when all others
  * have had their turn.  So a batch waits once for each link of the longest chain, and not once for
  * each page.  The last page of a chain is only requested.
@@ -26,7 +26,8 @@
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "table/rowhints.h"
-#include "table/states.h"
+#include "table/state_packs.h"
+#include "table/state_singles.h"
 #include "utils/datum.h"
 #include "utils/snapmgr.h"
 
@@ -55,6 +56,7 @@ typedef struct Search
 	CvgPrefetchRel *table;		/* NULL if the search ends with the leaf */
 	NewRow	   *row;			/* of an update, whose search goes on after the heap page */
 	BTScanInsert key;
+	bool		or_next;		/* entries after the key will do, as for a pack of states */
 	BlockNumber block;			/* the next page of the index ... */
 	uint32		level;			/* ... and its level */
 	ItemPointerData tid;		/* valid once the next page is the heap's */
@@ -116,7 +118,7 @@ read_leaf(const Search *search, Page page, ItemPointerData *tids)
 
 	for (OffsetNumber off = find_item(search, page);
 		 off <= PageGetMaxOffsetNumber(page) &&
-		 _bt_compare(search->index->rel, search->key, page, off) == 0;
+		 (search->or_next ? n == 0 : _bt_compare(search->index->rel, search->key, page, off) == 0);
 		 off++)
 	{
 		ItemId		item = PageGetItemId(page, off);
@@ -417,21 +419,41 @@ request_hinted(CvgPrefetchRel *table, CvgHinted what, Oid relid, int64 keyhash)
 		(void) request_page(table, ItemPointerGetBlockNumber(&places[i]));
 }
 
-/* Start the search for a row's entry in converge.states. */
-static void
-search_state(Oid relid, int64 keyhash)
+/* Start a search in one of our tables.  Returns that table, or NULL. */
+static CvgPrefetchRel *
+search_own_table(Oid relid, Oid indexid, const Datum *values, int n, bool or_next)
 {
-	Datum		values[] = {ObjectIdGetDatum(relid), Int64GetDatum(keyhash)};
-	CvgPrefetchRel *table = cvg_prefetch_open_table(cvg_states_table());
-	CvgPrefetchRel *index = table != NULL ? cvg_prefetch_open_index(cvg_states_index()) : NULL;
+	CvgPrefetchRel *table = cvg_prefetch_open_table(relid);
+	CvgPrefetchRel *index = table != NULL ? cvg_prefetch_open_index(indexid) : NULL;
 	Search	   *search;
 
 	if (index == NULL)
-		return;
-	request_hinted(table, CVG_HINTED_STATE, relid, keyhash);
-	search = new_search(index, values, NULL, lengthof(values));
+		return NULL;
+	search = new_search(index, values, NULL, n);
 	search->table = table;
+	search->or_next = or_next;
 	descend(search);
+	return table;
+}
+
+/* Start the searches for a row's state: in converge.states, and in each layer of packs. */
+static void
+search_state(CvgRel *rel, int64 keyhash)
+{
+	Datum		relid = ObjectIdGetDatum(rel->relid);
+	uint32		layers = cvg_state_packs_exist() ? cvg_state_packs_layers(rel, keyhash) : 0;
+	CvgPrefetchRel *singles = search_own_table(cvg_singles_table(), cvg_singles_index(),
+											   (Datum[]) {relid, Int64GetDatum(keyhash)}, 2, false);
+
+	if (singles != NULL)
+		request_hinted(singles, CVG_HINTED_STATE, rel->relid, keyhash);
+	for (int layer = 0; layer < CVG_STATE_LAYERS; layer++)
+	{
+		if (layers >> layer & 1)
+			(void) search_own_table(cvg_state_packs_table(), cvg_state_packs_index(),
+									(Datum[]) {relid, Int16GetDatum(layer), Int64GetDatum(keyhash)},
+									3, true);
+	}
 }
 
 /* Start the search for the row that a change updates or, if "row" is NULL, deletes. */
@@ -481,7 +503,7 @@ cvg_prefetch_batch_add(const CvgDescriptor *desc, const CvgChange *change)
 		search_row(table, &key, keyhash,
 				   change->op == CVG_OP_UPDATE ? decode_row(source, table, change) : NULL);
 	if (table->info->state_attnum == 0)
-		search_state(table->relid, keyhash);
+		search_state(table->info, keyhash);
 }
 
 /* Continue the searches in the order in which their pages were requested, until all have ended. */

@@ -45,12 +45,12 @@ begin_write(CvgTarget *target)
  */
 
 static void
-look_up_state(CvgTarget *target, TupleTableSlot *slot, CvgKey *key)
+look_up_state(CvgTarget *target, CvgKey *key)
 {
-	cvg_key_of_row(target->info, slot, cvg_slice(NULL, 0), key);
-	if (slot != target->found || !target->looked_up)
+	cvg_key_of_row(target->info, target->found, cvg_slice(NULL, 0), key);
+	if (!target->looked_up)
 		cvg_rel_find_entry(target->info, key, NULL, &target->entry);
-	target->looked_up = slot == target->found;
+	target->looked_up = true;
 }
 
 CvgSlice
@@ -60,7 +60,7 @@ cvg_row_state(CvgTarget *target)
 
 	if (target->info->state_attnum != 0)
 		return cvg_rel_state(target->info, target->found);
-	look_up_state(target, target->found, &key);
+	look_up_state(target, &key);
 	return target->entry.state;
 }
 
@@ -71,15 +71,18 @@ cvg_row_set_state(CvgTarget *target, Datum state)
 	target->state = cvg_varlena_slice((struct varlena *) DatumGetPointer(state));
 }
 
-/* After a write, update a state that is outside the table.  old: the row that was replaced or deleted, or NULL. */
+/* After a write, update a state that is outside the table.  The row was in target->found. */
 static void
-write_state(CvgTarget *target, TupleTableSlot *old, bool deleted)
+write_state(CvgTarget *target, bool deleted)
 {
+	bool		found_early = target->looked_up;
 	CvgKey		key;
 
 	if (target->info->state_attnum != 0)
 		return;
-	look_up_state(target, old != NULL ? old : target->fresh, &key);
+	look_up_state(target, &key);
+	if (found_early)
+		cvg_state_confirm(target->info, &key, &target->entry);
 	if (deleted)
 		cvg_state_delete(target->info, &key, &target->entry);
 	else
@@ -148,7 +151,8 @@ cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 		CommandCounterIncrement();
 		return CVG_WRITE_RETRY;
 	}
-	write_state(target, NULL, false);
+	if (target->info->state_attnum == 0)
+		cvg_states_write_rows(target->info, &target->fresh, &target->state, 1);
 	if (target->fires_after)
 		ExecARInsertTriggers(target->estate, target->rri, target->fresh, NIL, NULL);
 	CommandCounterIncrement();
@@ -272,7 +276,7 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 		if (conflict)
 			raise_rival_appeared(target);
 	}
-	write_state(target, target->found, false);
+	write_state(target, false);
 	if (target->fires_after)
 		ExecARUpdateTriggers(target->estate, target->rri, NULL, NULL, &tid, NULL,
 							 target->fresh, recheck, NULL, false);
@@ -294,7 +298,7 @@ cvg_row_delete(CvgTarget *target)
 														 GetActiveSnapshot()));
 	if (result != CVG_WRITE_OK)
 		return result;
-	write_state(target, target->found, true);
+	write_state(target, true);
 	if (target->fires_after)
 		ExecARDeleteTriggers(target->estate, target->rri, &tid, NULL, NULL, false);
 	CommandCounterIncrement();

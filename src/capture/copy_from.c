@@ -10,7 +10,7 @@
  * between them rows are stamped and captured as the triggers do it.
  *
  * The usual table is an ordinary one whose only triggers for inserts are ours and the
- * server's own checks (foreign keys, deferrable constraints), and that has the states of its rows.
+ * server's own checks (foreign keys, deferrable constraints).
  * All else is left to the server, with the triggers: whatever could see that rows come in numbers,
  * options that are not known here, and commands that it is going to refuse.  So is everything where
  * another library has a hook that is to be called after ours.
@@ -42,6 +42,7 @@
 #include "parser/parse_relation.h"
 #include "rewrite/rewriteHandler.h"
 #include "table/relcache.h"
+#include "table/states.h"
 #include "utils/backend_progress.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
@@ -139,13 +140,10 @@ defaults_are_stable(Relation rel)
 static bool
 is_usual(Relation rel)
 {
-	CvgRel	   *info;
-
 	if (rel->rd_rel->relkind != RELKIND_RELATION || rel->rd_rel->relispartition ||
 		!triggers_are_usual(rel->trigdesc))
 		return false;
-	info = cvg_rel(rel);
-	return info != NULL && info->state_attnum != 0 &&
+	return cvg_rel(rel) != NULL &&
 		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) != RLS_ENABLED &&
 		defaults_are_stable(rel);
 }
@@ -223,6 +221,7 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row",
 										   ALLOCSET_DEFAULT_SIZES);
 	AfterTriggerBeginQuery();
+	cvg_states_expect_many();
 	return load;
 }
 
@@ -381,6 +380,11 @@ load(Node *stmt, const char *query_string, QueryCompletion *qc)
 void
 cvg_load_utility(CvgUtility *u)
 {
+	bool		is_copy = IsA(u->statement->utilityStmt, CopyStmt);
+	CommandId	command = GetCurrentCommandId(false);
+
 	if (!cvg_utility_is_last() || !load(u->statement->utilityStmt, u->text, u->completion))
 		cvg_utility_go_on(u);
+	if (is_copy)
+		cvg_states_statement_ends(command);
 }

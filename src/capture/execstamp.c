@@ -53,6 +53,7 @@ typedef struct StampedProjection
 } StampedProjection;
 
 static ExecutorStart_hook_type prev_executor_start = NULL;
+static ExecutorFinish_hook_type prev_executor_finish = NULL;
 static dlist_head standins = DLIST_STATIC_INIT(standins);
 
 static void
@@ -151,6 +152,14 @@ build_projection(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	rri->ri_projectNewInfoValid = true;
 }
 
+/* Is there nothing to put into a row, and nothing to ask, before it is written? */
+static bool
+needs_no_stamp(Relation relation, const CvgRel *info)
+{
+	return info != NULL && info->state_attnum == 0 && !info->desc->merges &&
+		cvg_guards_of(relation) == NULL;
+}
+
 static void
 take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 {
@@ -165,11 +174,10 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 		!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_UPDATE) ||
 		(info = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
-	if (info->state_attnum == 0 && !info->desc->merges &&
-		cvg_guards_of(rri->ri_RelationDesc) == NULL)
+	if (needs_no_stamp(rri->ri_RelationDesc, info))
 	{
-		/* there is nothing to put into the row */
 		rri->ri_TrigDesc->trig_update_before_row = false;
+		cvg_watch_scan(mtstate, rri);
 		return;
 	}
 	old = MemoryContextSwitchTo(estate->es_query_cxt);
@@ -198,6 +206,10 @@ take_over_node(PlanState *node)
 		cvg_uncaptured_check(rri->ri_RelationDesc, rri->ri_TrigDesc);
 		if (mtstate->operation == CMD_UPDATE)
 			take_over(mtstate, rri, i);
+		else if (mtstate->operation == CMD_INSERT && rri->ri_RelationDesc->rd_rel->relkind == RELKIND_RELATION &&
+				 cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_INSERT) &&
+				 needs_no_stamp(rri->ri_RelationDesc, cvg_rel(rri->ri_RelationDesc)))
+			rri->ri_TrigDesc->trig_insert_before_row = false;
 		else if (mtstate->operation == CMD_DELETE && cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
 		{
 			/* before a row is deleted ours has nothing to do, and the server would lock the row for it */
@@ -225,9 +237,23 @@ stamp_executor_start(QueryDesc *queryDesc, int eflags)
 		take_over_node(node);
 }
 
+static void
+stamp_executor_finish(QueryDesc *queryDesc)
+{
+	if (prev_executor_finish)
+		prev_executor_finish(queryDesc);
+	else
+		standard_ExecutorFinish(queryDesc);
+
+	if (queryDesc->operation != CMD_SELECT || queryDesc->plannedstmt->hasModifyingCTE)
+		cvg_states_statement_ends(queryDesc->estate->es_output_cid);
+}
+
 void
 cvg_execstamp_init(void)
 {
+	prev_executor_finish = ExecutorFinish_hook;
+	ExecutorFinish_hook = stamp_executor_finish;
 	prev_executor_start = ExecutorStart_hook;
 	ExecutorStart_hook = stamp_executor_start;
 }

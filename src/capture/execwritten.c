@@ -90,7 +90,7 @@ capture_and_go_on(PlanState *node)
 		 * ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free
 		 * their memory
 		 */
-		if (cvg_waiting_in_order(WRITTEN_EARLY) && !IsSubTransaction())
+		if (cvg_tombstones_in_order(WRITTEN_EARLY) && !IsSubTransaction())
 			cvg_tombstones_write();
 		MemoryContextSwitchTo(old);
 	}
@@ -122,7 +122,11 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 	if (!is_plain(mtstate, scan) ||
 		!cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER,
 							 update ? TRIGGER_TYPE_UPDATE : TRIGGER_TYPE_DELETE) ||
-		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL || rel->state_attnum == 0)
+		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL)
+		return;
+
+	/* without a state in the row, values that merge may have to be written a second time */
+	if (update && rel->state_attnum == 0 && (rel->desc->merges || rel->has_strategies))
 		return;
 
 	/*

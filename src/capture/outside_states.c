@@ -219,6 +219,8 @@ cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	CvgShelved	grave;
 	CvgKey		key;
 
+	if (!rel->desc->merges)
+		return;
 	if (oldslot != NULL)
 	{
 		cvg_crdt_update_columns(rel, oldslot, newslot, false, replaced);

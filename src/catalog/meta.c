@@ -57,6 +57,7 @@ static const char *const table_names[] = {
 	[CVG_T_JOINING] = "joining",
 	[CVG_T_ROSTER] = "roster",
 	[CVG_T_STATES] = "states",
+	[CVG_T_STATE_PACKS] = "state_packs",
 	[CVG_T_PEER_FACTS] = "peer_facts",
 	[CVG_T_FORMER_COLUMNS] = "former_columns",
 	[CVG_T_PLACEMENT] = "placement",
@@ -176,10 +177,13 @@ searched_columns(CvgTable table)
 	static const AttrNumber shelf[] = {1, 2, 0};
 	static const AttrNumber packs[] = {1, 2, 3, 4, 5, 0};
 	static const AttrNumber states[] = {2, 1, 0};
+	static const AttrNumber state_packs[] = {1, 2, 3, 0};
 	static const AttrNumber log[] = {3, 1, 4, 0};	/* origin, seq, part */
 
 	if (table == CVG_T_STATES)
 		return states;
+	if (table == CVG_T_STATE_PACKS)
+		return state_packs;
 	if (table == CVG_T_TOMBSTONE_PACKS)
 		return packs;
 	if (table == CVG_T_TOMBSTONES || table == CVG_T_QUARANTINE)
@@ -412,6 +416,23 @@ cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple)
 		insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing);
 }
 
+TM_Result
+cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexed)
+{
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(rel), &TTSOpsHeapTuple);
+	TU_UpdateIndexes update_indexes;
+	TM_Result	result = cvg_table_tuple_update(rel, tid, ExecStoreHeapTuple(tuple, slot, true),
+												GetCurrentCommandId(true), InvalidSnapshot, &update_indexes);
+
+	*indexed = result == TM_Ok && update_indexes == TU_All;
+	if (result == TM_Ok)
+		*tid = tuple->t_self;
+	if (result == TM_Ok && update_indexes != TU_None)
+		insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing);
+	ExecDropSingleTupleTableSlot(slot);
+	return result;
+}
+
 HeapTuple
 cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot)
 {
@@ -618,11 +639,11 @@ cvg_rows_next_relid(CvgTable table, Oid after)
 	HeapTuple	tuple;
 	bool		isnull;
 
-	ScanKeyInit(&key, 1, BTGreaterStrategyNumber, F_OIDGT, ObjectIdGetDatum(after));
+	ScanKeyInit(&key, searched_columns(table)[0], BTGreaterStrategyNumber, F_OIDGT, ObjectIdGetDatum(after));
 	scan = systable_beginscan_ordered(rel, index, snapshot, 1, &key);
 	tuple = systable_getnext_ordered(scan, ForwardScanDirection);
 	if (HeapTupleIsValid(tuple))
-		result = DatumGetObjectId(heap_getattr(tuple, 1, RelationGetDescr(rel), &isnull));
+		result = DatumGetObjectId(heap_getattr(tuple, searched_columns(table)[0], RelationGetDescr(rel), &isnull));
 	systable_endscan_ordered(scan);
 	UnregisterSnapshot(snapshot);
 	index_close(index, AccessShareLock);

@@ -45,6 +45,7 @@ typedef enum CvgTable
 	CVG_T_JOINING,
 	CVG_T_ROSTER,
 	CVG_T_STATES,
+	CVG_T_STATE_PACKS,
 	CVG_T_PEER_FACTS,
 	CVG_T_FORMER_COLUMNS,
 	CVG_T_PLACEMENT,
@@ -97,6 +98,9 @@ extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);	/* a
 extern void cvg_meta_index_tuple(Relation rel, HeapTuple tuple);
 extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple);
 
+/* Like that, but it is no error if somebody else has changed the row.  Frees the tuple; *tid becomes its place. */
+extern TM_Result cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexed);
+
 /*
  * The arguments values, nulls and ncolumns for a new row, from its Datums in the order of the columns.  A
  * null pointer makes its column null.
@@ -131,7 +135,8 @@ typedef enum CvgLock
 	CVG_LOCK_VOTES,
 	CVG_LOCK_PACKS,				/* packing the tombstones of a table */
 	CVG_LOCK_MEMBERS,
-	CVG_LOCK_MIGRATIONS			/* writing a migration's record, or ruling on one */
+	CVG_LOCK_MIGRATIONS,		/* writing a migration's record, or ruling on one */
+	CVG_LOCK_STATE_PACKS		/* table/state_watch.h */
 } CvgLock;
 
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */

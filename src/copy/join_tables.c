@@ -308,7 +308,7 @@ cvg_join_empty_tables(void)
 	{
 		if (has_pages(relid))
 			cvg_truncate(relid);
-		cvg_states_replace(relid);
+		cvg_states_clear(relid);
 	}
 	cvg_shelves_truncate();
 	cvg_reasons_clear();

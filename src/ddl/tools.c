@@ -3,10 +3,10 @@
  * tools.c
  *	  Keeping tools at work that do not expect our objects.
  *
- * pg_dump reads converge.states, which has the keys of all tables and is not public.  Row security
- * would not help, because pg_dump refuses a table that it applies to.  So for a role without the
- * privilege we redirect pg_dump's statements to the view converge.readable_states.  Any role may
- * query that view, so this gives nobody a right.
+ * pg_dump reads converge.states and converge.state_packs, which have the keys of all tables and are
+ * not public.  Row security would not help, because pg_dump refuses a table that it applies to.  So
+ * for a role without the privilege we redirect pg_dump's statements to a view for each of them.
+ * Any role may query those views, so this gives nobody a right.
  *
  * Tools such as pg_partman copy all indexes of one table to another.  If the first has no key, they
  * include our index on its state column, which the other table may not have.
@@ -26,16 +26,21 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
-#define VIEW		"readable_states"
 #define NO_VIEWS	"restrict_nonsystem_relation_kind"
 
-/* Is it converge.states, which the user may not read?  The view comes with release 0.5.0. */
+static char *
+view_of(const char *table)
+{
+	return psprintf("readable_%s", table);
+}
+
+/* Is it a table of states that the user may not read?  The views come with release 0.5.0. */
 static bool
 needs_view(Oid relid)
 {
-	return cvg_extension_exists() && cvg_states_exist() && relid == cvg_states_table() &&
+	return cvg_extension_exists() && cvg_is_states_table(relid) &&
 		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
-		OidIsValid(get_relname_relid(VIEW, get_rel_namespace(relid)));
+		OidIsValid(get_relname_relid(view_of(get_rel_name(relid)), get_rel_namespace(relid)));
 }
 
 static bool
@@ -45,9 +50,9 @@ name_needs_view(const RangeVar *name)
 		needs_view(RangeVarGetRelid(name, NoLock, true));
 }
 
-/* A query for these columns (String) of the view, or for all. */
+/* A query for these columns (String) of the view of a table, or for all. */
 static RawStmt *
-select_from_view(List *columns)
+select_from_view(const char *table, List *columns)
 {
 	const char *list = NULL;
 
@@ -57,8 +62,8 @@ select_from_view(List *columns)
 
 		list = list != NULL ? psprintf("%s, %s", list, name) : name;
 	}
-	return linitial(pg_parse_query(psprintf("SELECT %s FROM " CVG_SCHEMA "." VIEW,
-											list != NULL ? list : "*")));
+	return linitial(pg_parse_query(psprintf("SELECT %s FROM " CVG_SCHEMA ".%s",
+											list != NULL ? list : "*", view_of(table))));
 }
 
 /* A copy of the statement that we may change; the original may be cached. */
@@ -75,7 +80,7 @@ redirect_copy(CvgUtility *u, CopyStmt *stmt)
 	if (stmt->is_from || !name_needs_view(stmt->relation))
 		return;
 	stmt = own_statement(u);
-	stmt->query = select_from_view(stmt->attlist)->stmt;
+	stmt->query = select_from_view(stmt->relation->relname, stmt->attlist)->stmt;
 	stmt->relation = NULL;
 	stmt->attlist = NIL;
 }
@@ -85,22 +90,27 @@ static void
 redirect_cursor(CvgUtility *u, DeclareCursorStmt *stmt)
 {
 	List	   *tables = castNode(Query, stmt->query)->rtable;
+	RawStmt    *query;
 
 	if (strcmp(stmt->portalname, "_pg_dump_cursor") != 0 || list_length(tables) != 1 ||
 		!needs_view(linitial_node(RangeTblEntry, tables)->relid))
 		return;
 	stmt = own_statement(u);
-	stmt->query = (Node *) parse_analyze_fixedparams(select_from_view(NIL), u->text, NULL, 0, NULL);
+	query = select_from_view(get_rel_name(linitial_node(RangeTblEntry, tables)->relid), NIL);
+	stmt->query = (Node *) parse_analyze_fixedparams(query, u->text, NULL, 0, NULL);
 }
 
 /* For pg_dump --jobs.  Locking a view locks its tables. */
 static void
 redirect_lock(CvgUtility *u, LockStmt *stmt)
 {
+	RangeVar   *name;
+
 	if (stmt->mode != AccessShareLock || !name_needs_view(linitial(stmt->relations)))
 		return;
 	stmt = own_statement(u);
-	linitial_node(RangeVar, stmt->relations)->relname = VIEW;
+	name = linitial_node(RangeVar, stmt->relations);
+	name->relname = view_of(name->relname);
 }
 
 /* Is it the index of a table without a key, for a table that lacks the state column? */

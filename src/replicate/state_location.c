@@ -368,7 +368,7 @@ static bool
 copy_out(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgStateEntry entry = {0};
+	CvgStateEntry entry = {0};	/* there is none yet */
 	CvgKey		key;
 
 	if (state.len == 0)

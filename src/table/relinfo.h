@@ -60,6 +60,7 @@ typedef struct CvgRel
 	Oid			owner;			/* of the root */
 	AttrNumber	state_attnum;	/* of _converge in this relation; 0: states are outside (states.h) */
 	CvgSlice	first_state;	/* then the state of rows without an entry there */
+	struct CvgPackLayers *pack_layers;	/* private to state_packs.c */
 	const CvgDescriptor *desc;	/* of the root, with hash */
 	CvgSlice	desc_bytes;
 	CvgRelColumn *columns;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * states.h
- *	  Row states that are kept beside their table: converge.states.
+ *	  Row states that are kept beside their table.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,20 +10,24 @@
 
 #include "compat.h"
 
-#include "storage/itemptr.h"
 #include "table/relinfo.h"
 #include "table/relkey.h"
+#include "table/state_search.h"
 #include "utils/snapshot.h"
 
 /* What is known of one row. */
 typedef struct CvgStateEntry
 {
 	bool		exists;			/* the row has an entry */
-	ItemPointerData tid;
 	CvgSlice	state;			/* or else the relation's default, which may be empty */
 	bool		ours;			/* this transaction has written it */
-	CommandId	command;		/* and by which command, if so */
+
+	/* private */
+	CvgStoredState stored;
+	uint64		generation;
 } CvgStateEntry;
+
+extern void cvg_states_init(void);
 
 /* ---- tables ---- */
 
@@ -43,7 +47,7 @@ extern void cvg_states_end(Oid relid);
 /* Delete all entries of a relation that has been emptied. */
 extern void cvg_states_clear(Oid relid);
 
-/* Call fn for the state of each entry that has one, as it is stored. */
+/* Call fn for each stored state, which may include former ones of a row. */
 typedef void (*CvgStateFn) (Datum state, void *arg);
 extern void cvg_states_each(Oid relid, CvgStateFn fn, void *arg);
 
@@ -57,31 +61,24 @@ extern void cvg_states_hash_again(CvgRel *rel, bool all);
 /* Is there a row of the table or its partitions that has an entry and no state? */
 extern bool cvg_states_any_new(Oid relid);
 
-/* Does the snapshot see an entry for some row of this relation? */
+/* May the snapshot see an entry for some row of this relation? */
 extern bool cvg_states_any(Oid relid, Snapshot snapshot);
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE.  May everybody read it? */
+/* Can states be kept here?  In a database of 0.1.0, not before ALTER EXTENSION UPDATE. */
 extern bool cvg_states_exist(void);
+
+/* Is it converge.states or converge.state_packs?  May everybody read one of them? */
+extern bool cvg_is_states_table(Oid relid);
 extern bool cvg_states_public(void);
 
 /* Revoke that right.  Call as the superuser, with SPI connected. */
 extern void cvg_states_hide(void);
 
 /*
- * As the superuser, with SPI connected: drop a relation's states, before rows arrive from another
- * node with theirs.
- */
-extern void cvg_states_replace(Oid relid);
-
-/*
  * As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them
  * here any more.
  */
 extern void cvg_states_drop_left(int max);
-
-/* For prefetching: the table, and its index on relation and key hash. */
-extern Oid	cvg_states_table(void);
-extern Oid	cvg_states_index(void);
 
 /* ---- rows ---- */
 
@@ -90,6 +87,12 @@ extern Oid	cvg_states_index(void);
  * changes.
  */
 extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
+
+/*
+ * For whoever found an entry before it had locked the row, and has the lock now: a state can change
+ * without a new version of its row.  If so, this or the write is a serialization failure.
+ */
+extern void cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
 
 /*
  * This transaction must have inserted, updated or locked the row, and found the entry since.  The
@@ -104,5 +107,14 @@ extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entr
  */
 extern void cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states,
 								  int n);
+
+/* Keep even the first states of this transaction in memory, to be packed. */
+extern void cvg_states_expect_many(void);
+
+/*
+ * A statement that began with this command has written its rows.  Store the states in memory,
+ * unless an outer statement is still adding to them.
+ */
+extern void cvg_states_statement_ends(CommandId command);
 
 #endif							/* CVG_TABLE_STATES_H */

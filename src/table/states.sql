@@ -25,7 +25,8 @@ CREATE TABLE converge.states (
     keyhash int8 NOT NULL,
     relid converge.relation NOT NULL,
     key bytea NOT NULL,
-    state converge.row_state
+    state converge.row_state,
+    deleted boolean NOT NULL DEFAULT false
 ) WITH (fillfactor = 80);
 CREATE INDEX states_key_idx ON converge.states (relid, keyhash);
 ALTER TABLE converge.states REPLICA IDENTITY FULL;
@@ -36,7 +37,7 @@ GRANT SELECT ON converge.states TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.states', '');
 
 CREATE VIEW converge.readable_states WITH (security_barrier) AS
-    SELECT s.keyhash, s.relid, s.key, s.state FROM converge.states s
+    SELECT s.keyhash, s.relid, s.key, s.state, s.deleted FROM converge.states s
     WHERE s.relid::pg_catalog.oid OPERATOR(pg_catalog.=) ANY (
         SELECT c.oid FROM pg_catalog.pg_class c
         WHERE pg_catalog.has_schema_privilege(c.relnamespace, 'USAGE')
@@ -46,9 +47,37 @@ COMMENT ON VIEW converge.readable_states IS
     'internal: row states of the tables that the user can read in full, for pg_dump';
 GRANT SELECT ON converge.readable_states TO PUBLIC;
 
+CREATE TABLE converge.state_packs (
+    relid converge.relation NOT NULL,
+    layer int2 NOT NULL,
+    last_hash int8 NOT NULL,
+    first_hash int8 NOT NULL,
+    states int4 NOT NULL,
+    body bytea NOT NULL
+) WITH (toast_tuple_target = 8160);
+CREATE INDEX state_packs_idx ON converge.state_packs (relid, layer, last_hash);
+ALTER TABLE converge.state_packs REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.state_packs IS
+    'row states of large writes and of rows that are seldom written, many per row';
+GRANT SELECT ON converge.state_packs TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.state_packs', '');
+
+CREATE VIEW converge.readable_state_packs WITH (security_barrier) AS
+    SELECT p.relid, p.layer, p.last_hash, p.first_hash, p.states, p.body FROM converge.state_packs p
+    WHERE p.relid::pg_catalog.oid OPERATOR(pg_catalog.=) ANY (
+        SELECT c.oid FROM pg_catalog.pg_class c
+        WHERE pg_catalog.has_schema_privilege(c.relnamespace, 'USAGE')
+            AND pg_catalog.has_table_privilege(c.oid, 'SELECT')
+            AND NOT pg_catalog.row_security_active(c.oid));
+COMMENT ON VIEW converge.readable_state_packs IS
+    'internal: packed row states of the tables that the user can read in full, for pg_dump';
+GRANT SELECT ON converge.readable_state_packs TO PUBLIC;
+
 CREATE FUNCTION converge.load_state() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'load_state';
 COMMENT ON FUNCTION converge.load_state() IS
     'trigger: restores row states from a dump for existing tables that are not replicated yet';
 CREATE TRIGGER load_state BEFORE INSERT ON converge.states
+    FOR EACH ROW EXECUTE FUNCTION converge.load_state();
+CREATE TRIGGER load_state_pack BEFORE INSERT ON converge.state_packs
     FOR EACH ROW EXECUTE FUNCTION converge.load_state();

@@ -198,7 +198,7 @@ begin_survey(Oid relid)
 }
 
 static bool
-survey_key(const CvgBuried *row, void *arg)
+survey_key(const CvgKeyedRow *row, void *arg)
 {
 	Survey	   *survey = arg;
 	uint32		bit = bit_of(row->relid, row->keyhash, survey->nbits);
@@ -253,7 +253,7 @@ cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 	Survey	   *survey = survey_of(relid);
 
 	if (survey != NULL && survey->bits != NULL)
-		(void) survey_key(&(CvgBuried) {keyhash, relid}, survey);
+		(void) survey_key(&(CvgKeyedRow) {keyhash, relid}, survey);
 
 	/* a barrier, whether it is set or not: the row is in before, what follows is after */
 	pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
@@ -322,14 +322,14 @@ begin_learning(CvgGraves *graves)
 }
 
 bool
-cvg_grave_written(const CvgBuried *row, void *arg)
+cvg_grave_written(const CvgKeyedRow *row, void *arg)
 {
 	cvg_grave_note(cvg_db(), row->relid, row->keyhash);
 	return true;
 }
 
 static bool
-learn_key(const CvgBuried *row, void *arg)
+learn_key(const CvgKeyedRow *row, void *arg)
 {
 	cvg_grave_note(arg, row->relid, row->keyhash);
 	learning.rows++;

@@ -114,7 +114,7 @@ typedef struct Pack
 	uint32		epoch;			/* and own.epoch */
 	int			n;
 	Size		len;			/* of the body; a kept copy has room for no more */
-	CvgBuried	rows[CVG_PACK_ROWS];
+	CvgKeyedRow	rows[CVG_PACK_ROWS];
 	uint8		body[PACK_BYTES];
 } Pack;
 
@@ -205,7 +205,7 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r);
 		 pack->n++)
 	{
-		CvgBuried  *row = &pack->rows[pack->n];
+		CvgKeyedRow  *row = &pack->rows[pack->n];
 
 		keyhash += cvg_get_varint(&r);
 		row->relid = pack->name.relid;
@@ -213,7 +213,7 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 		row->key_len = (uint16) cvg_get_varint(&r);
 		row->state_len = (uint16) cvg_get_varint(&r);
 		row->image_len = (uint16) cvg_get_varint(&r);
-		row->bytes = cvg_get_bytes(&r, cvg_buried_size(row)).data;
+		row->bytes = cvg_get_bytes(&r, cvg_keyed_size(row)).data;
 	}
 	if (pack->n != DatumGetInt16(column(tuple, desc, PACK_COUNT)))
 		cvg_reader_fail(&r, CVG_E_TRUNCATED);
@@ -240,7 +240,7 @@ read_head(Pack *pack, HeapTuple tuple, TupleDesc desc)
 }
 
 void
-cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgBuriedFn fn, void *arg)
+cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, void *arg)
 {
 	Pack		pack;
 
@@ -466,7 +466,7 @@ cvg_packs_next(CvgPackScan *s, CvgPacked *out)
 	while (s != NULL && (s->next < s->pack.n || next_pack(s)))
 	{
 		int			i = s->next++;
-		const CvgBuried *row = &s->pack.rows[i];
+		const CvgKeyedRow *row = &s->pack.rows[i];
 
 		if (i < s->pack.n && row->keyhash >= s->first && row->keyhash <= s->last &&
 			!is_taken(&s->pack, i))
@@ -479,7 +479,7 @@ cvg_packs_next(CvgPackScan *s, CvgPacked *out)
 }
 
 bool
-cvg_packs_survey(CvgPackScan *s, int64 most, CvgBuriedFn fn, void *arg)
+cvg_packs_survey(CvgPackScan *s, int64 most, CvgKeyedRowFn fn, void *arg)
 {
 	for (; most > 0; most -= CVG_PACK_ROWS)
 	{
@@ -548,7 +548,7 @@ take_in_hand(const Pack *pack, uint64 calm)
 		own.numbered = lappend(own.numbered, known);
 	}
 	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING &&
-		own.kept_bytes < cvg_tombstone_memory() && list_length(own.kept[name->layer]) < MAX_KEPT)
+		own.kept_bytes < cvg_waiting_memory() && list_length(own.kept[name->layer]) < MAX_KEPT)
 	{
 		known->kept = palloc(size);
 		known->kept->len = pack->len;
@@ -599,7 +599,7 @@ find_in_copy(Pack *pack, const CvgShelfKey *key, CvgPacked *out, bool *certain)
 	for (int i = first_row_from(pack, key->keyhash, pack == own.at_hand ? own.next : 0);
 		 i < pack->n && pack->rows[i].keyhash == key->keyhash; i++)
 	{
-		if (is_taken(pack, i) || !key->matches(cvg_buried_key(&pack->rows[i]), key->arg))
+		if (is_taken(pack, i) || !key->matches(cvg_keyed_key(&pack->rows[i]), key->arg))
 			continue;
 		own.at_hand = pack;
 		own.next = i + 1;
@@ -641,7 +641,7 @@ cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out)
 	bool		found = false;
 
 	while (!found && cvg_packs_next(s, out))
-		found = !(key->others && s->pack.ours) && key->matches(cvg_buried_key(out->row), key->arg);
+		found = !(key->others && s->pack.ours) && key->matches(cvg_keyed_key(out->row), key->arg);
 	if (found)
 	{
 		take_in_hand(&s->pack, snapshot == NULL ? key->calm : 0);
@@ -787,7 +787,7 @@ cvg_packs_begun(Oid relid)
 }
 
 int
-cvg_pack_write(CvgBuried **rows, int n, bool *packed)
+cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
 {
 	PackName	name = {(int64) pg_prng_uint64(&pg_global_prng_state), rows[0]->relid, 0,
 						rows[0]->keyhash};
@@ -797,8 +797,8 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 	cvg_put_u8(&body, PACK_VERSION);
 	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
 	{
-		const CvgBuried *row = rows[i];
-		Size		len = cvg_buried_size(row);
+		const CvgKeyedRow *row = rows[i];
+		Size		len = cvg_keyed_size(row);
 		Size		before = body.len;
 
 		cvg_put_varint(&body, (uint64) row->keyhash - (uint64) name.last);
@@ -857,7 +857,7 @@ delete_passed(CvgPackScan *s, const Pack *kept)
 }
 
 bool
-cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped)
+cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped)
 {
 	static PackName at;			/* of the next one; no table: the sweep has not begun */
 	Snapshot	snapshot;

@@ -15,16 +15,27 @@
 #include "compat.h"
 
 #include "access/htup.h"
-#include "tombstone/pending.h"
+#include "table/waiting_rows.h"
 #include "utils/relcache.h"
 #include "utils/snapshot.h"
 
 #define CVG_PACK_ROWS	64
 
+/* A key whose row is looked for on a shelf. */
+typedef struct CvgShelfKey
+{
+	Oid			relid;
+	int64		keyhash;
+	bool		(*matches) (CvgSlice key, void *arg);	/* is it this one? */
+	void	   *arg;
+	bool		others;			/* skip what this transaction has written */
+	uint64		calm;			/* cvg_deleters_calm() before the search, or 0 */
+} CvgShelfKey;
+
 /* A tombstone in a pack.  Its bytes are good until the next call here. */
 typedef struct CvgPacked
 {
-	const CvgBuried *row;
+	const CvgKeyedRow *row;
 	uint32		pack;			/* a number that the pack has in this transaction */
 	int			index;			/* below CVG_PACK_ROWS */
 } CvgPacked;
@@ -34,7 +45,7 @@ typedef struct CvgPacked
  * Returns how many rows that is about; if *packed is false, the caller has to write them one by
  * one.
  */
-extern int	cvg_pack_write(CvgBuried **rows, int n, bool *packed);
+extern int	cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed);
 
 /* Was the last pack that this transaction wrote one of this table? */
 extern bool cvg_packs_begun(Oid relid);
@@ -78,20 +89,20 @@ extern bool cvg_packs_next(CvgPackScan *scan, CvgPacked *out);
 extern void cvg_packs_end(CvgPackScan *scan);
 
 /* Offer all tombstones in a row of the table to fn, taken ones too. */
-typedef bool (*CvgBuriedFn) (const CvgBuried *row, void *arg);
-extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgBuriedFn fn, void *arg);
+typedef bool (*CvgKeyedRowFn) (const CvgKeyedRow *row, void *arg);
+extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, void *arg);
 
 /*
  * Pass all that a new scan finds to fn.  Gives up and returns false after "most" tombstones, taken
  * ones included.
  */
-extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgBuriedFn fn, void *arg);
+extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgKeyedRowFn fn, void *arg);
 
 /*
  * Go through some more packs, and drop those whose tombstones have all been taken or are forgotten,
  * as fn says.  True at the end; the next call then begins anew.  Adds to *dropped.
  */
-extern bool cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped);
+extern bool cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped);
 
 /* Their table, or NULL. */
 extern Relation cvg_packs_open(void);

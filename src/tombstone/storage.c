@@ -24,10 +24,10 @@
  * detector ends one of them, and apply retries.
  *
  * The tombstone of a live row is not looked for by others before the transaction that deletes
- * the row has ended, for they wait for the row.  So it waits in memory (pending.c), and is written
- * before the commit, or when this process is to change all tombstones of a table.  Many are written
- * as packs (packs.c).  A search looks there first and prefers a single tombstone, so it cannot miss
- * one that replaces a packed one meanwhile.
+ * the row has ended, for they wait for the row.  So it waits in memory (table/waiting_rows.c), and
+ * is written before the commit, or when this process is to change all tombstones of a table.  Many
+ * are written as packs (packs.c).  A search looks there first and prefers a single tombstone, so it
+ * cannot miss one that replaces a packed one meanwhile.
  *
  * A row that was found is known by its tid, which VACUUM FULL and CLUSTER change.  So whoever is
  * given a tid keeps the lock on the shelf until the end of the transaction.
@@ -104,18 +104,19 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 /* A single tombstone takes as long to read as so many packed ones. */
 #define SINGLE_COSTS		4
 
-static CvgBuriedFn tell_written;
+static CvgKeyedRowFn tell_written;
+static CvgWaiting waiting;
 
 static void
-get_buried(const CvgBuried *row, BlockNumber number, OffsetNumber offset, CvgShelved *out)
+get_buried(const CvgKeyedRow *row, BlockNumber number, OffsetNumber offset, CvgShelved *out)
 {
-	Size		len = cvg_buried_size(row);
-	CvgBuried	copy = *row;
+	Size		len = cvg_keyed_size(row);
+	CvgKeyedRow	copy = *row;
 
 	copy.bytes = memcpy(palloc(len), row->bytes, len);
-	*out = (CvgShelved) {.key = cvg_buried_key(&copy),
-						.state = cvg_buried_state(&copy),
-						.image = cvg_buried_image(&copy)};
+	*out = (CvgShelved) {.key = cvg_keyed_key(&copy),
+						.state = cvg_keyed_state(&copy),
+						.image = cvg_keyed_image(&copy)};
 	ItemPointerSet(&out->tid, number, offset);
 }
 
@@ -132,6 +133,18 @@ cvg_tombstone_waits(ItemPointer tid)
 }
 
 bool
+cvg_tombstone_put_off(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image)
+{
+	return cvg_waiting_add(&waiting, relid, keyhash, key, state, image);
+}
+
+bool
+cvg_tombstones_in_order(int n)
+{
+	return cvg_waiting_in_order(&waiting, n);
+}
+
+bool
 cvg_tombstone_is_row(ItemPointer tid)
 {
 	return ItemPointerGetOffsetNumberNoCheck(tid) < PACKED_OFFSET;
@@ -140,12 +153,12 @@ cvg_tombstone_is_row(ItemPointer tid)
 bool
 cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain)
 {
-	int			i = cvg_waiting_find(key);
+	int			i = cvg_waiting_find(&waiting, key->relid, key->keyhash, key->matches, key->arg);
 	CvgPacked	packed;
 
 	*certain = true;
 	if (i >= 0)
-		get_buried(cvg_waiting_get(i), i, WAITING_OFFSET, out);
+		get_buried(cvg_waiting_get(&waiting, i), i, WAITING_OFFSET, out);
 	else if (cvg_packed_at_hand(key, &packed, certain))
 		get_packed(&packed, out);
 	else
@@ -154,16 +167,16 @@ cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain)
 }
 
 static HeapTuple
-form_row(Relation rel, const CvgBuried *row)
+form_row(Relation rel, const CvgKeyedRow *row)
 {
 	Datum		values[SHELF_IMAGE];
 	bool		nulls[SHELF_IMAGE] = {0};
 
 	values[SHELF_RELID - 1] = ObjectIdGetDatum(row->relid);
 	values[SHELF_KEYHASH - 1] = Int64GetDatum(row->keyhash);
-	values[SHELF_KEY - 1] = cvg_varlena_copy(cvg_buried_key(row));
-	values[SHELF_STATE - 1] = cvg_varlena_copy(cvg_buried_state(row));
-	values[SHELF_IMAGE - 1] = cvg_varlena_copy(cvg_buried_image(row));
+	values[SHELF_KEY - 1] = cvg_varlena_copy(cvg_keyed_key(row));
+	values[SHELF_STATE - 1] = cvg_varlena_copy(cvg_keyed_state(row));
+	values[SHELF_IMAGE - 1] = cvg_varlena_copy(cvg_keyed_image(row));
 	return cvg_meta_form_tuple(rel, values, nulls, SHELF_IMAGE);
 }
 
@@ -172,7 +185,7 @@ form_row(Relation rel, const CvgBuried *row)
  * were.
  */
 static int
-write_some(Relation rel, CvgBuried **rows, int n, bool packing)
+write_some(Relation rel, CvgKeyedRow **rows, int n, bool packing)
 {
 	HeapTuple	tuples[WRITTEN_AT_ONCE];
 	bool		packed = false;
@@ -184,7 +197,7 @@ write_some(Relation rel, CvgBuried **rows, int n, bool packing)
 	{
 		done += packing ? cvg_pack_write(rows + done, n - done, &packed) : 1;
 		while (!packed && singles < done)
-			bytes += cvg_buried_size(rows[singles++]);
+			bytes += cvg_keyed_size(rows[singles++]);
 	}
 	for (int i = 0; i < singles; i++)
 		tuples[i] = form_row(rel, rows[i]);
@@ -199,14 +212,14 @@ void
 cvg_tombstones_write(void)
 {
 	int			n;
-	CvgBuried **rows = cvg_waiting_all(&n);
+	CvgKeyedRow **rows = cvg_waiting_all(&waiting, &n);
 	MemoryContext context;
 	MemoryContext old;
 	Relation	rel;
 
 	if (n == 0)
 	{
-		cvg_waiting_written();
+		cvg_waiting_written(&waiting);
 		return;
 	}
 	cvg_packs_distrust_copies();
@@ -224,7 +237,7 @@ cvg_tombstones_write(void)
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(context);
 	table_close(rel, NoLock);
-	cvg_waiting_written();
+	cvg_waiting_written(&waiting);
 	CommandCounterIncrement();
 }
 
@@ -233,18 +246,18 @@ shelves_xact_callback(XactEvent event, void *arg)
 {
 	if (event != XACT_EVENT_PRE_COMMIT)
 		return;
-	if (cvg_waiting_any() && cvg_extension_exists())
+	if (cvg_waiting_any(&waiting) && cvg_extension_exists())
 		cvg_tombstones_write();
 	cvg_packs_commit();
 }
 
 void
-cvg_shelves_init(CvgBuriedFn written)
+cvg_shelves_init(CvgKeyedRowFn written)
 {
 	tell_written = written;
 	RegisterSubXactCallback(cvg_packs_subxact, NULL);
 	RegisterXactCallback(shelves_xact_callback, NULL);
-	RegisterSubXactCallback(cvg_waiting_subxact, NULL);
+	RegisterSubXactCallback(cvg_waiting_subxact, &waiting);
 }
 
 /* ----------------------------------------------------------------
@@ -451,7 +464,7 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 	TM_Result	result;
 
 	if (cvg_tombstone_waits(tid))
-		return cvg_waiting_take(ItemPointerGetBlockNumberNoCheck(tid));
+		return cvg_waiting_take(&waiting, ItemPointerGetBlockNumberNoCheck(tid));
 	if (!cvg_tombstone_is_row(tid))
 		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid),
 							   ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);
@@ -569,7 +582,7 @@ cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snaps
 	CvgShelfScan s;
 	bool		found;
 
-	if (shelf == CVG_TOMBSTONES && cvg_waiting_has(relid, first, last))
+	if (shelf == CVG_TOMBSTONES && cvg_waiting_has(&waiting, relid, first, last))
 		return true;
 	InitDirtySnapshot(dirty);
 	cvg_shelf_begin(&s, shelf, relid, first, last, snapshot != NULL ? snapshot : &dirty);
@@ -579,10 +592,10 @@ cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snaps
 }
 
 bool
-cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *arg)
+cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgKeyedRowFn fn, void *arg)
 {
 	CvgShelfScan s;
-	CvgBuried	place;
+	CvgKeyedRow	place;
 	bool		complete;
 
 	cvg_shelf_begin(&s, CVG_TOMBSTONES, relid, first, PG_INT64_MAX, SnapshotSelf);
@@ -600,7 +613,7 @@ cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *
 bool
 cvg_tombstones_none(void)
 {
-	bool		none = !cvg_waiting_any();
+	bool		none = !cvg_waiting_any(&waiting);
 
 	for (int packs = 0; packs <= 1 && none; packs++)
 	{
@@ -680,7 +693,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		TupleDesc	desc = RelationGetDescr(rows.rel);
 		CvgShelved	row;
 		CvgBuf		image;
-		CvgBuried	place;
+		CvgKeyedRow	place;
 
 		MemoryContextReset(mcxt);
 		MemoryContextSwitchTo(mcxt);
@@ -723,7 +736,7 @@ cvg_tombstones_open(bool packs)
 typedef struct BlockReader
 {
 	bool		packs;
-	CvgBuriedFn fn;
+	CvgKeyedRowFn fn;
 	void	   *arg;
 } BlockReader;
 
@@ -731,7 +744,7 @@ static bool
 read_buried(HeapTuple tuple, TupleDesc desc, void *arg)
 {
 	const BlockReader *reader = arg;
-	CvgBuried	place;
+	CvgKeyedRow	place;
 
 	if (reader->packs)
 		cvg_pack_read(tuple, desc, reader->fn, reader->arg);
@@ -745,7 +758,7 @@ read_buried(HeapTuple tuple, TupleDesc desc, void *arg)
 
 void
 cvg_tombstones_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
-						  CvgBuriedFn fn, void *arg)
+						  CvgKeyedRowFn fn, void *arg)
 {
 	BlockReader reader = {RelationGetRelid(rel) != cvg_table_oid(CVG_T_TOMBSTONES), fn, arg};
 	SnapshotData dirty;

@@ -6,8 +6,9 @@
  *
  * Both are tables (relid oid, keyhash int8, key bytea, state row_state, image bytea)
  * with an index (relid, keyhash); relid is the root's.  Who knows the key of a row
- * uses tombstone/tombstone.h.  The tombstones of large transactions are first in memory (pending.h)
- * and then in packs (packs.h); the functions here find them in all three places.
+ * uses tombstone/tombstone.h.  The tombstones of large transactions are first in memory
+ * (table/waiting_rows.h) and then in packs (packs.h); the functions here find them in all three
+ * places.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,6 +64,13 @@ extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key
  */
 extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);
 
+/* Keep a tombstone in memory until the commit.  False if there is no room. */
+extern bool cvg_tombstone_put_off(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state,
+								  CvgSlice image);
+
+/* Are at least n in memory, which came in the order of their hashes? */
+extern bool cvg_tombstones_in_order(int n);
+
 /* Is it one of this transaction that has not been written yet? */
 extern bool cvg_tombstone_waits(ItemPointer tid);
 
@@ -73,7 +81,7 @@ extern bool cvg_tombstone_is_row(ItemPointer tid);
 extern void cvg_tombstones_write(void);
 
 /* written hears of each tombstone once it is in a table. */
-extern void cvg_shelves_init(CvgBuriedFn written);
+extern void cvg_shelves_init(CvgKeyedRowFn written);
 
 /*
  * Delete a row that was found; waits for others.  False when another
@@ -116,7 +124,7 @@ extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Sn
  * Pass the hashes of a table's written tombstones, committed or ours, to fn, from the hash "first"
  * on.  Gives up and returns false after the work of reading "most" packed ones.
  */
-extern bool cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *arg);
+extern bool cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgKeyedRowFn fn, void *arg);
 
 /* Are there no tombstones at all?  False says nothing. */
 extern bool cvg_tombstones_none(void);
@@ -142,7 +150,7 @@ extern void cvg_shelves_forget(Oid relid);
 /* The table of single tombstones, or that of packs, for which it may be NULL. */
 extern Relation cvg_tombstones_open(bool packs);
 extern void cvg_tombstones_read_block(Relation rel, BlockNumber block,
-									  BufferAccessStrategy strategy, CvgBuriedFn fn, void *arg);
+									  BufferAccessStrategy strategy, CvgKeyedRowFn fn, void *arg);
 
 /* ---- with SPI connected, as the superuser ---- */
 

@@ -121,7 +121,7 @@ cvg_shelf_insert(CvgShelf shelf, CvgRel *rel, const CvgKey *key, CvgSlice state,
 void
 cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice image, int64 changes)
 {
-	if (changes < FEW_CHANGES || !cvg_waiting_add(rel->rootid, cvg_key_hash(rel, key), key->bytes, state, image))
+	if (changes < FEW_CHANGES || !cvg_tombstone_put_off(rel->rootid, cvg_key_hash(rel, key), key->bytes, state, image))
 	{
 		/* a subtransaction would free no memory by that, and its rollback would have them all written again */
 		if (!IsSubTransaction())

@@ -6,7 +6,6 @@
  * tombstone.c	finding and adding tombstones by the keys of a replicated table
  * storage.c	converge.tombstones, and converge.quarantine, which has the same form
  * packs.c		converge.tombstone_packs: the tombstones of large transactions
- * pending.c	tombstones of the current transaction that are not stored yet
  * filter.c		a filter in shared memory that says which keys have none
  * deleters.c	which transactions are writing tombstones
  *
@@ -91,7 +90,7 @@ extern void cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKe
  * been done yet.
  */
 extern void cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash);
-extern bool cvg_grave_written(const CvgBuried *row, void *arg);	/* a CvgBuriedFn that calls it */
+extern bool cvg_grave_written(const CvgKeyedRow *row, void *arg);	/* a CvgKeyedRowFn that calls it */
 
 /*
  * May the key have one?  False covers all that were noted before, committed or not.

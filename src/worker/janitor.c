@@ -57,6 +57,7 @@
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "shmem/stamps.h"
+#include "table/state_packer.h"
 #include "table/states.h"
 #include "tombstone/tombstone.h"
 #include "utils/inval.h"
@@ -158,9 +159,9 @@ advance_stable(CvgDb *db)
  */
 
 static bool
-is_forgotten(const CvgBuried *row, void *db)
+is_forgotten(const CvgKeyedRow *row, void *db)
 {
-	return cvg_tombstone_forgotten(db, row->relid, row->keyhash, cvg_buried_state(row));
+	return cvg_tombstone_forgotten(db, row->relid, row->keyhash, cvg_keyed_state(row));
 }
 
 static int
@@ -486,6 +487,7 @@ static Task tasks[] = {
 	{"recheck quarantined rows", sweep_quarantine, 5000},
 	{"retry quarantined changes", cvg_retry_changes, 0},
 	{"remove quarantined rows", end_quarantined, 5000},
+	{"pack row states", cvg_pack_states, 1000},
 	{"remove row states of former tables", drop_row_states, 5000},
 	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
 	{"release unused leases", cvg_own_leases_tend, 5000},

@@ -845,7 +845,7 @@ sub plain_content
 sub keep_rows
 {
 	my ($self, $table, $copy) = @_;
-	$self->sql("CREATE TABLE $copy AS SELECT * FROM $table; CREATE TABLE ${copy}_states AS SELECT * FROM converge.states WHERE relid = '$table'::regclass");
+	$self->sql("CREATE TABLE $copy AS SELECT * FROM $table; CREATE TABLE ${copy}_states AS SELECT id, converge.state(x) FROM $table x");
 	return;
 }
 
@@ -853,9 +853,11 @@ sub put_back
 {
 	my ($self, $table, $copy, @ids) = @_;
 	my $ids = join ', ', @ids;
-	my $entries = "WHERE key IN (SELECT '\\x11'::bytea || int4send(id) FROM unnest(ARRAY[$ids]) id)";
-	$self->sql("SET session_replication_role = replica; DELETE FROM $table WHERE id IN ($ids); INSERT INTO $table SELECT * FROM $copy WHERE id IN ($ids);"
-		  . " DELETE FROM converge.states $entries AND relid = '$table'::regclass; INSERT INTO converge.states SELECT * FROM ${copy}_states $entries");
+	my $of_table = "converge.states WHERE relid = '$table'::regclass";
+	$self->sql("SET session_replication_role = replica; DELETE FROM $table WHERE id IN ($ids); INSERT INTO $table SELECT * FROM $copy WHERE id IN ($ids);
+		DELETE FROM $of_table AND keyhash IN ($ids);
+		INSERT INTO converge.states SELECT id, relid, '\\x11'::bytea || int4send(id), c.state, c.state IS NULL
+		FROM unnest(ARRAY[$ids]) id LEFT JOIN ${copy}_states c USING (id), (SELECT relid FROM $of_table AND key = '') outside");
 	return;
 }
 

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', conf => "converge.pack_states_after = -1\n");
 my ($a, $b) = $g->nodes;
 
 sub replicate
@@ -156,16 +156,19 @@ sub entries_ok
 	$g->converged_ok($what, 'h');
 	return is($a->sql("SELECT count(*) - (SELECT count(*) FROM h) FROM converge.states WHERE relid = 'h'::regclass AND key <> ''"), '0', 'with an entry for each row');
 }
-entries_ok('rows in order', 'INSERT INTO h SELECT i, 0 FROM generate_series(1, 1000) i');
+
+# One statement would pack their states.
+sub singly { my ($range) = @_; return "DO 'BEGIN FOR i IN $range LOOP INSERT INTO h VALUES (i, 0); END LOOP; END'" }
+entries_ok('rows in order', singly('1 .. 1000'));
 my $scans = $a->sql(q{SELECT pg_stat_force_next_flush(); SELECT pg_stat_get_numscans('converge.states_key_idx'::regclass)});
 $a->sql('UPDATE h SET v = v + 1 WHERE id BETWEEN 101 AND 900');
 $scans = $a->sql(q{SELECT pg_stat_get_numscans('converge.states_key_idx'::regclass)}) - $scans;
 cmp_ok($scans, '<', 100, 'entries are mostly found without their index');
 entries_ok('the table of entries has another file', 'DELETE FROM h WHERE id % 3 = 0', 'VACUUM FULL converge.states');
-entries_ok('other entries take their places', 'DELETE FROM h WHERE id % 3 = 1', 'VACUUM converge.states', 'INSERT INTO h SELECT i, 0 FROM generate_series(3000, 2000, -1) i');
-entries_ok('the places are gone', 'DELETE FROM h WHERE id > 500', 'VACUUM converge.states', 'INSERT INTO h SELECT i, 0 FROM generate_series(2500, 2600) i');
-entries_ok('some were never committed', 'BEGIN; INSERT INTO h SELECT i, 0 FROM generate_series(4000, 4100) i; ROLLBACK',
-	'BEGIN; SAVEPOINT s; INSERT INTO h SELECT i, 0 FROM generate_series(4000, 4050) i; UPDATE h SET v = 0; ROLLBACK TO s; INSERT INTO h SELECT i, 0 FROM generate_series(4050, 4000, -1) i; COMMIT');
+entries_ok('other entries take their places', 'DELETE FROM h WHERE id % 3 = 1', 'VACUUM converge.states', singly('REVERSE 3000 .. 2000'));
+entries_ok('the places are gone', 'DELETE FROM h WHERE id > 500', 'VACUUM converge.states', singly('2500 .. 2600'));
+entries_ok('some were never committed', 'BEGIN; ' . singly('4000 .. 4100') . '; ROLLBACK',
+	'BEGIN; SAVEPOINT s; ' . singly('4000 .. 4050') . '; UPDATE h SET v = 0; ROLLBACK TO s; ' . singly('REVERSE 4050 .. 4000') . '; COMMIT');
 
 # --- a default that differs for each row -------------------------------------------------------
 $g->all('ALTER TABLE t ADD u uuid DEFAULT gen_random_uuid()');

@@ -30,7 +30,7 @@ sub start
 	for my $name (grep { !$self->{server}{$_} } @names)
 	{
 		my $conf = $name eq 'plain' ? "shared_preload_libraries = ''\n"
-		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\n";
+		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n";
 		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
 		$self->{server}{$name}->start;
 		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');

@@ -23,6 +23,7 @@ jit = off
 statement_timeout = 0
 lock_timeout = 0
 converge.connect_timeout = '10s'
+converge.pack_states_after = 0
 CONF
 
 # new(work, templates, bin, proxy, application)

@@ -1,0 +1,432 @@
+/*-------------------------------------------------------------------------
+ *
+ * state_pack.c
+ *	  The keys and states of many rows in a few bytes each.
+ *
+ * Rows that were written at about the same time differ only in the low bytes of their stamps, and
+ * neighbouring numbers in their last byte.  So a pack has a few forms.  A form is the key and state
+ * of some row, with a mask of the bytes in which others differ from it, and a row is the number of
+ * its form and those bytes.  Unlike a general compressor, this lets a search read a single row.
+ *
+ * Version 1:
+ *
+ *	  u8 version | varint rows | varint forms | u8 width of a hash | form* |
+ *	  hash* | number of a form* | varying bytes*
+ *
+ *	  form: varint key length | varint state length | mask | key | state
+ *
+ * A hash is stored as its distance from the first one.  The numbers of forms have as many bytes as
+ * the largest needs, so none if there is one form.  Both have their low bytes first, and so have
+ * the bits of a mask.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/row/state_pack.h"
+
+#include "port/pg_bitutils.h"
+
+#define PACK_VERSION	1
+
+/* At most: version, counts and width; the two lengths in a form. */
+#define HEAD_BYTES		8
+#define FORM_HEAD_BYTES 4
+
+/* The latest forms that a row is compared with. */
+#define FORMS_TRIED		32
+
+/* Bounds the lengths in a pack that is read. */
+#define MAX_LENGTH		(1 << 28)
+
+typedef struct CvgPackForm
+{
+	uint32		key_len;
+	uint32		state_len;
+	const uint8 *bytes;
+	const uint8 *mask;
+	uint32		nvarying;
+} CvgPackForm;
+
+static inline uint32
+length_of(const CvgPackForm *form)
+{
+	return form->key_len + form->state_len;
+}
+
+static inline uint32
+mask_length(const CvgPackForm *form)
+{
+	return (length_of(form) + 7) / 8;
+}
+
+/* The bytes that a number needs. */
+static inline int
+width_of(uint64 v)
+{
+	return v == 0 ? 0 : pg_leftmost_one_pos64(v) / 8 + 1;
+}
+
+static inline uint64
+get_fixed(const uint8 *array, int width, int i)
+{
+	uint64		v = 0;
+
+	for (int k = 0; k < width; k++)
+		v |= (uint64) array[(size_t) i * width + k] << (8 * k);
+	return v;
+}
+
+static inline void
+put_fixed(CvgBuf *out, int width, uint64 v)
+{
+	for (int k = 0; k < width; k++)
+		cvg_put_u8(out, (uint8) (v >> (8 * k)));
+}
+
+/* ----------------------------------------------------------------
+ *		Writing
+ * ----------------------------------------------------------------
+ */
+
+/* A form while rows are added. */
+typedef struct Draft
+{
+	CvgPackForm form;
+	uint8	   *varies;			/* 0 or 1 for each byte */
+	size_t		nrows;
+} Draft;
+
+typedef struct Plan
+{
+	Draft	   *drafts;
+	int			ndrafts;
+	int			max_drafts;
+	int		   *row_forms;
+	int			n;
+	int			max;
+	size_t		size;			/* of the forms and the varying bytes */
+} Plan;
+
+/* In how many more bytes would the rows of a form vary with this one? */
+static inline size_t
+count_new(const Draft *draft, const uint8 *bytes)
+{
+	size_t		n = 0;
+
+	for (uint32 i = 0; i < length_of(&draft->form); i++)
+		n += (bytes[i] != draft->form.bytes[i]) & ~draft->varies[i];
+	return n;
+}
+
+/*
+ * The form for a row, which may be the next new one.  *growth is what that adds to the pack.  A
+ * row's own varying bytes are no reason for a new form, since most would vary there, too.
+ */
+static int
+choose_form(const Plan *plan, const CvgPackRow *row, size_t *growth, bool *widens)
+{
+	size_t		len = (size_t) row->key_len + row->state_len;
+	size_t		new_form = FORM_HEAD_BYTES + (len + 7) / 8 + len;
+	int			best = plan->ndrafts;
+
+	*growth = new_form;
+	*widens = false;
+	for (int i = plan->ndrafts - 1; i >= Max(plan->ndrafts - FORMS_TRIED, 0); i--)
+	{
+		const Draft *draft = &plan->drafts[i];
+		size_t		more;
+		size_t		cost;
+
+		if (draft->form.key_len != row->key_len || draft->form.state_len != row->state_len)
+			continue;
+		more = count_new(draft, row->bytes);
+		cost = more * (draft->nrows + 1) + draft->form.nvarying;
+		if (more * draft->nrows > new_form || (best < plan->ndrafts && cost >= *growth))
+			continue;
+		best = i;
+		*growth = cost;
+		*widens = more > 0;
+		if (more == 0)
+			break;
+	}
+	return best;
+}
+
+static void
+add_row(Plan *plan, const CvgPackRow *row, int form, bool widens)
+{
+	Draft	   *draft;
+
+	if (form == plan->ndrafts)
+		*CVG_PUSH(plan->drafts, plan->ndrafts, plan->max_drafts) =
+			(Draft) {{row->key_len, row->state_len, row->bytes},
+					 palloc0((size_t) row->key_len + row->state_len + 1)};
+	draft = &plan->drafts[form];
+	for (uint32 i = 0; widens && i < length_of(&draft->form); i++)
+	{
+		if (draft->varies[i] || row->bytes[i] == draft->form.bytes[i])
+			continue;
+		draft->varies[i] = 1;
+		draft->form.nvarying++;
+	}
+	draft->nrows++;
+	*CVG_PUSH(plan->row_forms, plan->n, plan->max) = form;
+}
+
+static inline uint64
+distance(const CvgPackRow *rows, int i)
+{
+	return (uint64) rows[i].keyhash - (uint64) rows[0].keyhash;
+}
+
+/* Give forms to as many rows as fit, and to no more than "most". */
+static void
+make_plan(Plan *plan, const CvgPackRow *rows, int n, int most)
+{
+	*plan = (Plan) {.size = HEAD_BYTES};
+	for (int i = 0; i < n; i++)
+	{
+		size_t		growth;
+		bool		widens;
+		int			form = choose_form(plan, &rows[i], &growth, &widens);
+		size_t		width = width_of(distance(rows, i)) + width_of(Max(form, plan->ndrafts - 1));
+
+		if (i > 0 && rows[i].keyhash != rows[i - 1].keyhash &&
+			(i >= most || plan->size + growth + width * (i + 1) > CVG_STATE_PACK_BYTES))
+			break;
+		add_row(plan, &rows[i], form, widens);
+		plan->size += growth;
+	}
+}
+
+static void
+free_plan(Plan *plan)
+{
+	for (int i = 0; i < plan->ndrafts; i++)
+		pfree(plan->drafts[i].varies);
+	pfree(plan->drafts);
+	pfree(plan->row_forms);
+}
+
+static void
+put_form(const Draft *draft, CvgBuf *out)
+{
+	uint32		len = length_of(&draft->form);
+
+	cvg_put_varint(out, draft->form.key_len);
+	cvg_put_varint(out, draft->form.state_len);
+	for (uint32 at = 0; at < len; at += 8)
+	{
+		uint8		bits = 0;
+
+		for (uint32 i = at; i < Min(at + 8, len); i++)
+			bits |= draft->varies[i] << (i - at);
+		cvg_put_u8(out, bits);
+	}
+	cvg_put_bytes(out, draft->form.bytes, len);
+}
+
+static void
+put_varying(const Draft *draft, const uint8 *bytes, CvgBuf *out)
+{
+	uint8	   *p;
+
+	cvg_buf_reserve(out, draft->form.nvarying + 1);
+	p = out->data + out->len;
+	for (uint32 i = 0, len = length_of(&draft->form); i < len; i++)
+	{
+		*p = bytes[i];
+		p += draft->varies[i];
+	}
+	out->len += draft->form.nvarying;
+}
+
+int
+cvg_state_pack_write(const CvgPackRow *rows, int n, CvgBuf *out)
+{
+	Plan		plan;
+	int			hash_width;
+
+	make_plan(&plan, rows, n, CVG_STATE_PACK_ROWS);
+	if (plan.n < n && n - plan.n < plan.n / 2)
+	{
+		free_plan(&plan);
+		make_plan(&plan, rows, n, n / 2);
+	}
+	n = plan.n;
+	hash_width = width_of(distance(rows, n - 1));
+	cvg_put_u8(out, PACK_VERSION);
+	cvg_put_varint(out, n);
+	cvg_put_varint(out, plan.ndrafts);
+	cvg_put_u8(out, hash_width);
+	for (int i = 0; i < plan.ndrafts; i++)
+		put_form(&plan.drafts[i], out);
+	for (int i = 0; i < n; i++)
+		put_fixed(out, hash_width, distance(rows, i));
+	for (int i = 0; i < n; i++)
+		put_fixed(out, width_of(plan.ndrafts - 1), plan.row_forms[i]);
+	for (int i = 0; i < n; i++)
+		put_varying(&plan.drafts[plan.row_forms[i]], rows[i].bytes, out);
+	free_plan(&plan);
+	return n;
+}
+
+int
+cvg_pack_rows_settle(CvgPackRow *rows, int n)
+{
+	int			kept = 0;
+
+	for (int i = 0; i < n;)
+	{
+		int			start = kept;
+		int64		keyhash = rows[i].keyhash;
+
+		for (; i < n && rows[i].keyhash == keyhash; i++)
+		{
+			int			k = start;
+
+			while (k < kept &&
+				   !cvg_slice_eq(cvg_pack_row_key(&rows[k]), cvg_pack_row_key(&rows[i])))
+				k++;
+			if (k == kept)
+				rows[kept++] = rows[i];
+		}
+
+		/* keys with other bytes may be equal, like 1.0 and 1.00 */
+		while (kept > start && rows[kept - 1].state_len == 0)
+			kept--;
+	}
+	return kept;
+}
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+static void
+get_form(CvgReader *r, CvgPackForm *form)
+{
+	form->key_len = (uint32) cvg_get_varint_max(r, MAX_LENGTH);
+	form->state_len = (uint32) cvg_get_varint_max(r, MAX_LENGTH);
+	form->mask = cvg_get_bytes(r, mask_length(form)).data;
+	form->bytes = cvg_get_bytes(r, length_of(form)).data;
+	form->nvarying = 0;
+	if (!cvg_reader_ok(r) || length_of(form) == 0)
+		return;
+	form->nvarying = (uint32) pg_popcount((const char *) form->mask, (int) mask_length(form));
+
+	/* no bit may lie beyond the end */
+	cvg_reader_fail_if(r, form->mask[mask_length(form) - 1] >> ((length_of(form) - 1) % 8) > 1,
+					   CVG_E_MALFORMED);
+}
+
+/* Returns the number of all varying bytes. */
+static uint64
+find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
+{
+	uint64		size = 0;
+
+	if (nforms == 1)
+		return (uint64) pack->n * pack->forms[0].nvarying;
+	pack->starts = palloc(sizeof(uint32) * pack->n);
+	for (int i = 0; i < pack->n && cvg_reader_ok(r); i++)
+	{
+		uint64		form = get_fixed(pack->row_forms, pack->form_width, i);
+
+		pack->starts[i] = (uint32) size;
+		if (form < nforms)
+			size += pack->forms[form].nvarying;
+		else
+			cvg_reader_fail(r, CVG_E_MALFORMED);
+	}
+	return size;
+}
+
+CvgStatus
+cvg_state_pack_open(CvgSlice bytes, int64 first, int64 last, CvgStatePack *pack)
+{
+	CvgReader	r = cvg_reader(bytes);
+	int			nforms;
+
+	*pack = (CvgStatePack) {.first = first};
+	cvg_get_version(&r, PACK_VERSION);
+	pack->n = (int) cvg_get_varint_max(&r, Min(bytes.len, MAX_LENGTH));
+	nforms = (int) cvg_get_varint_max(&r, pack->n);
+	pack->hash_width = (int) cvg_get_varint_max(&r, sizeof(int64));
+	cvg_reader_fail_if(&r, nforms == 0, CVG_E_MALFORMED);
+	if (cvg_reader_ok(&r))
+	{
+		pack->form_width = width_of(nforms - 1);
+		pack->forms = palloc(sizeof(CvgPackForm) * nforms);
+		for (int i = 0; i < nforms; i++)
+			get_form(&r, &pack->forms[i]);
+		pack->hashes = cvg_get_bytes(&r, (size_t) pack->n * pack->hash_width).data;
+		pack->row_forms = cvg_get_bytes(&r, (size_t) pack->n * pack->form_width).data;
+	}
+	if (cvg_reader_ok(&r))
+	{
+		cvg_reader_fail_if(&r,
+						   cvg_state_pack_hash(pack, 0) != first ||
+							   cvg_state_pack_hash(pack, pack->n - 1) != last,
+						   CVG_E_MALFORMED);
+		pack->varying = cvg_get_bytes(&r, find_starts(&r, pack, nforms)).data;
+	}
+	if (cvg_reader_finish(&r, NULL) != CVG_OK)
+		cvg_state_pack_close(pack);
+	return r.status;
+}
+
+void
+cvg_state_pack_close(CvgStatePack *pack)
+{
+	if (pack->forms != NULL)
+		pfree(pack->forms);
+	if (pack->starts != NULL)
+		pfree(pack->starts);
+	*pack = (CvgStatePack) {0};
+}
+
+int64
+cvg_state_pack_hash(const CvgStatePack *pack, int i)
+{
+	return (int64) ((uint64) pack->first + get_fixed(pack->hashes, pack->hash_width, i));
+}
+
+int
+cvg_state_pack_seek(const CvgStatePack *pack, int64 keyhash)
+{
+	uint64		guess = (uint64) keyhash - (uint64) pack->first;
+	int			low = 0;
+	int			high = pack->n;
+
+	/* most numbers have no gaps */
+	if (guess > 0 && guess < pack->n && cvg_state_pack_hash(pack, (int) guess) == keyhash &&
+		cvg_state_pack_hash(pack, (int) guess - 1) < keyhash)
+		return (int) guess;
+	while (low < high)
+	{
+		int			middle = low + (high - low) / 2;
+
+		if (cvg_state_pack_hash(pack, middle) < keyhash)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+CvgPackRow
+cvg_state_pack_row(const CvgStatePack *pack, int i)
+{
+	const CvgPackForm *form = &pack->forms[get_fixed(pack->row_forms, pack->form_width, i)];
+	const uint8 *varying = pack->varying +
+		(pack->starts != NULL ? pack->starts[i] : (size_t) i * form->nvarying);
+	uint8	   *bytes = memcpy(palloc(length_of(form)), form->bytes, length_of(form));
+
+	for (uint32 at = 0; at < mask_length(form); at++)
+	{
+		for (uint32 bits = form->mask[at]; bits != 0; bits &= bits - 1)
+			bytes[at * 8 + pg_rightmost_one_pos32(bits)] = *varying++;
+	}
+	return (CvgPackRow) {cvg_state_pack_hash(pack, i), bytes, form->key_len, form->state_len};
+}
