@@ -10,8 +10,9 @@ use POSIX ();
 use Socket qw(AF_UNIX PF_UNSPEC SOCK_STREAM);
 use Time::HiRes qw(time);
 
-# The bytes that one connection can have under way in one direction, like TCP's window.
-my $window = 4 << 20;
+# The bytes that one connection can have under way in one direction, like TCP's window.  It is that
+# of a well-tuned host: a smaller one would hold back only the systems that do not compress.
+my $window = 64 << 20;
 
 # A thin line takes bytes for this many seconds ahead, in pieces that last as long.
 my $piece_s = 0.02;

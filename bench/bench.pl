@@ -440,10 +440,13 @@ if (wanted('memory'))
 {
 	my $file = copy_file($large);
 	make_table('m', 'id int PRIMARY KEY, n int, t text');
+	my $pid = q1('b', "SELECT pid FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge receiver%' LIMIT 1");
+
+	# the receiver forgets how large it was in earlier measurements
+	system("echo 5 >/proc/$pid/clear_refs") == 0 or die "could not reset the peak memory of the receiver\n";
 	my %mib = (plain => [ (copy('plain', 'm', $file))[1] ], pg_converge => [ (copy('a', 'm', $file))[1] ]);
 	$ours->synced;
 	$table->medians("COPY of ${\ ($large / 1000) } k rows, memory of the backend at its largest, MiB", '%.0f', \%mib);
-	my $pid = q1('b', "SELECT pid FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge receiver%' LIMIT 1");
 	$table->medians('    the same of the receiver, MiB', '%.0f', { pg_converge => [ peak(scalar `cat /proc/$pid/status`) ] });
 	unlink $file;
 }

@@ -205,19 +205,21 @@ sub restart
 	return;
 }
 
+# The table has ten times the size of shared_buffers and of the disk's cache.  With fewer rows its
+# index and its row states would stay in memory.
 sub slow_disk
 {
-	my ($rows, $limit) = (100_000, 16);
+	my ($rows, $limit) = (300_000, 25);
 	my $update = script('cold', "\\set k random(1, $rows)\nUPDATE cold SET n = n + 1 WHERE id = :k;\n");
-	make_table('cold', '(id int PRIMARY KEY, n int, pad text) WITH (fillfactor = 25)');
+	make_table('cold', '(id int PRIMARY KEY, n int, pad text) WITH (fillfactor = 30)');
 	my $figures = in_turn(sub {
 		my ($pair) = @_;
 		my @disks = map { SlowDisk->new($work, $_) } $pair->here, $pair->there;
 		q1($pair->here, "INSERT INTO cold SELECT i, 0, repeat('x', 400) FROM generate_series(1, $rows) i");
 		$pair->synced;
 		q1($_, 'VACUUM cold') for $pair->here, $pair->there;
-		restart($pair, '-c shared_buffers=16MB', @disks);
-		$_->slow(1000, 16) for @disks;
+		restart($pair, '-c shared_buffers=32MB', @disks);
+		$_->slow(1000, 32) for @disks;
 		my $start = time;
 		my (undef, $written) = pgbench($pair->here, '-c', 32, '-T', 10, '-f', $update);
 		q1($pair->here, 'INSERT INTO cold VALUES (0, 0)');
@@ -376,7 +378,7 @@ Written by `make bench-far BENCH=--results`; do not edit.
 
 ${\ Table::markdown(\@head, @rows) }
 All servers and lines run on one machine, with fsync = off. Delays are round trips. The lines and the slow disk are simulated: a line loses no packets
-and has no slow start, and the disk serves any number of reads at once. pg_converge, set up as in the README, replicates in both directions, the others in one. The subscription
+and has no slow start and a window of 64 MB, and the disk serves any number of reads at once. pg_converge, set up as in the README, replicates in both directions, the others in one. The subscription
 has `binary = true` and no `streaming`, which would not begin below `logical_decoding_work_mem`. A commit that waits is at level `all`, or has the
 subscriber as its synchronous standby. Each figure is from one run; an empty cell was not measured.
 
