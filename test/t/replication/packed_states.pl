@@ -112,6 +112,12 @@ $a->server->wait_for_catchup($standby);
 is($standby->safe_psql('postgres', states($_)), $a->sql(states($_)), "a standby has the states of $_") for qw(t u);
 $standby->stop;
 
+$g->all('CREATE TABLE slow_ints (id bigserial PRIMARY KEY); CREATE TABLE slow_uuids (id uuid PRIMARY KEY DEFAULT gen_random_uuid())');
+$a->sql('DO $$ BEGIN FOR i IN 1 .. 2000 LOOP INSERT INTO slow_ints DEFAULT VALUES; INSERT INTO slow_uuids DEFAULT VALUES; COMMIT; END LOOP; END $$');
+settled(qw(slow_ints slow_uuids));
+cmp_ok($a->sql($bytes . of('slow_ints')), '<=', 12, 'rows that were inserted one by one are packed later');
+cmp_ok($a->sql($bytes . of('slow_uuids')), '<=', 30, 'with uuids too');
+
 # --- a state is packed between the moment when apply reads it and its write -------------------------------
 $g->all('CREATE TABLE moved (id int PRIMARY KEY, v int, w int)');
 $b->sql("SELECT converge.move_state('moved', 'column')");
@@ -208,7 +214,7 @@ $b->sql("SELECT converge.move_state('t', 'outside')");
 $g->converged_ok('states change places', 't');
 is($a->sql(packed('t')), 0, 'out of packs');
 cmp_ok($b->sql(singles('t')), '<', 32, 'and into them');
-$g->all('DROP TABLE u, e, n, moved');
+$g->all('DROP TABLE u, e, n, moved, slow_ints, slow_uuids');
 ok($a->wait_for('SELECT count(*) FROM converge.state_packs', '0'), 'the packs of dropped tables go');
 
 done_testing();
