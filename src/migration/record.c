@@ -18,7 +18,11 @@
 #include "migration/record.h"
 #include "utils/json.h"
 
-#define HEX		"%016" INT64_MODIFIER "x"
+static char *
+hex(uint64 hash)
+{
+	return psprintf("%016llx", (unsigned long long) hash);
+}
 
 /* ----------------------------------------------------------------
  *		Keys
@@ -35,7 +39,7 @@ typedef struct Keys
 static void
 add_key(Keys *keys, char letter, uint64 key)
 {
-	*CVG_PUSH(keys->texts, keys->n, keys->size) = psprintf("%c" HEX, letter, key);
+	*CVG_PUSH(keys->texts, keys->n, keys->size) = psprintf("%c%s", letter, hex(key));
 }
 
 /* CvgKeyFns: a key of a record, and those of the records that are related to it by that key. */
@@ -87,17 +91,17 @@ put_string(StringInfo json, const char *name, const char *value)
 static void
 put_step(StringInfo json, const CvgStep *step)
 {
-	appendStringInfo(json, "{\"digest\": \"" HEX "\", \"identity\": \"" HEX "\"", step->digest,
-					 step->identity);
+	appendStringInfo(json, "{\"digest\": \"%s\", \"identity\": \"%s\"", hex(step->digest),
+					 hex(step->identity));
 	put_string(json, "command", step->command);
 	put_string(json, "text", step->text);
 	appendStringInfoString(json, ", \"touches\": [");
 	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 	{
 		appendStringInfo(json, "%s{\"kind\": \"%c\", \"element\": %d, \"number\": %d, "
-						 "\"object_id\": \"" HEX "\", \"part_id\": \"" HEX "\"",
+						 "\"object_id\": \"%s\", \"part_id\": \"%s\"",
 						 touch > step->touches ? ", " : "", (char) touch->kind, touch->element,
-						 touch->number, touch->object_id, touch->part_id);
+						 touch->number, hex(touch->object_id), hex(touch->part_id));
 		put_string(json, "object", touch->thing.object);
 		put_string(json, "part", touch->thing.part);
 		put_string(json, "detail", touch->detail);
