@@ -63,6 +63,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_held_writers_utility,	/* waits for migrations of other nodes */
 	cvg_statement_holds_utility,	/* has other nodes hold what a migration locks */
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
+	cvg_resync_utility,			/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,			/* follows commands that move a sequence */
 	cvg_keys_utility,			/* follows commands that change a key */
 	cvg_guard_utility,			/* refuses what would put the log out of order */

@@ -14,6 +14,7 @@
 
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
 extern void cvg_held_writers_utility(CvgUtility *u);
 extern void cvg_statement_holds_utility(CvgUtility *u);

@@ -115,6 +115,12 @@ extern void cvg_apply_resyncing(void);
  */
 extern void cvg_apply_resync_may_quarantine(const CvgEntryHeader *entry, CvgSlice horizons);
 
+/*
+ * After cvg_apply_rows(): decide about quarantined rows and close all tables, as the commit would.
+ * commands: first do what these have put off.
+ */
+extern void cvg_apply_settle(bool commands);
+
 /* What the open transaction has done so far. */
 extern CvgApplyCounts cvg_apply_counts(void);
 

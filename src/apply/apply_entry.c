@@ -545,7 +545,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
-	cvg_rows_are_live = inserts.len == 0 && !ap->resyncing; /* see copy/snapshot.c */
+	cvg_rows_are_live = inserts.len == 0; /* see copy/snapshot.c */
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;
@@ -576,6 +576,19 @@ cvg_apply_resyncing(void)
 {
 	apply.resyncing = true;
 	cvg_progress_mark(&apply, cvg_slice_cstring(apply.peer));
+}
+
+void
+cvg_apply_settle(bool commands)
+{
+	if (!apply.joining)
+		return;					/* nothing was applied */
+	PushActiveSnapshot(GetTransactionSnapshot());
+	if (commands)
+		cvg_apply_finish_commands(&apply);
+	cvg_apply_close_tables(&apply);
+	PopActiveSnapshot();
+	CommandCounterIncrement();
 }
 
 CvgApplyCounts

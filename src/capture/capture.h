@@ -12,6 +12,7 @@
 
 #include "commands/trigger.h"
 #include "shmem.h"
+#include "table/detached.h"
 #include "table/relinfo.h"
 
 /*
@@ -25,9 +26,6 @@
 
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
-
-/* Each table of a detached partition has this one. */
-#define CVG_TRIGGER_DELETED		"~~converge_deleted"
 
 /* NULL if there is no trigger of that name. */
 static inline Trigger *

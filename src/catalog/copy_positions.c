@@ -141,15 +141,6 @@ cvg_copied_table_write(const CvgCopiedTable *table)
 }
 
 /* It is not known which table those in the spool belong to. */
-void
-cvg_copied_tables_resend(Oid root)
-{
-	if (cvg_copying_exists())
-		(void) cvg_trusted_sql("UPDATE converge.copy_positions SET complete = false"
-							   " WHERE $1 = 0 OR relid = 0 OR relid = ANY ($2)", "oO", root,
-							   OidIsValid(root) ? cvg_table_tree(root, NoLock) : NIL);
-}
-
 List *
 cvg_copied_tables(bool only_unfinished)
 {

@@ -63,12 +63,6 @@ extern void cvg_copied_table_add(const CvgCopyLeaf *leaf);
 extern CvgCopiedTable *cvg_copied_table_read(uint64 id);
 extern void cvg_copied_table_write(const CvgCopiedTable *table);
 
-/*
- * Have the resync of a join send all rows of a replicated table, or of all tables if it is
- * InvalidOid.  Does nothing unless a copy in parts is under way.
- */
-extern void cvg_copied_tables_resend(Oid root);
-
 /* The tables (CvgCopiedTable *), the largest first. */
 extern List *cvg_copied_tables(bool only_unfinished);
 

@@ -65,9 +65,11 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_COMMANDS,			/* 'R', each with one row of converge.commands */
 	CVG_SPOOL_TABLES,			/* 'D' and 'U' */
 	CVG_SPOOL_CENSUS,			/* 'K' */
-	CVG_SPOOL_ROWS,				/* 'S' and 'R' */
-	CVG_SPOOL_RETRIES,			/* ids of commands that failed before the rows were merged */
+	CVG_SPOOL_ROWS,				/* 'S', 'R', 'L' and 'A' */
+	CVG_SPOOL_RETRIES,			/* written by 0.4.0 only */
 	CVG_SPOOL_CENSUS_BASE,		/* clock known | clock progress, when rows were counted */
+	CVG_SPOOL_WHOLE,			/* the tables that are copied whole: copy/resync_whole.c */
+	CVG_SPOOL_PROMISES,			/* 'H', of the last answer */
 	CVG_SPOOL_ALL
 } CvgSpoolPass;
 

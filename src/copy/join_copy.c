@@ -187,7 +187,6 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	}
 	if (rs->row.stage != CVG_RESYNC_DONE)
 		cvg_resync_merge(rs);
-	cvg_resync_retry_commands(rs);
 	cvg_join_set_counts(rs->db, cvg_join_get(rs->db).rows + rs->row.rows_merged,
 						cvg_join_get(rs->db).bytes + rs->row.bytes_received);
 	cvg_sql_begin();

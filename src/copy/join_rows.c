@@ -481,8 +481,14 @@ take_pass(Taking *t, CvgSpoolPass pass)
 			cvg_apply_stable(segment.stable);
 		else if (letter == CVG_MESSAGE_DESCRIPTOR)
 			take_descriptor(t, &r);
-		else if (letter == CVG_MESSAGE_ROWS)
+		else if (letter == CVG_MESSAGE_ROWS || letter == CVG_MESSAGE_LIVE_ROWS)
+		{
+			CvgReader	head = r;
+
+			if (letter == CVG_MESSAGE_LIVE_ROWS)
+				(void) cvg_apply_rows(cvg_get_u64(&head), cvg_slice(NULL, 0));
 			take_rows(t, &r, message.len);
+		}
 		MemoryContextSwitchTo(t->mcxt);
 		MemoryContextReset(t->mcxt);
 	}

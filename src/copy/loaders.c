@@ -261,15 +261,18 @@ take_head(Loader *l, CvgReader *r)
 	}
 }
 
-/* A message without rows says that those of the next one are visible on the peer. */
+/* The rows are visible on the peer. */
 static int64
 spool_rows(Loader *l, CvgSlice message, CvgReader *r)
 {
 	CvgSpooledRow row;
+	CvgBuf		live = cvg_new_buf();
 	int64		n = 0;
 
-	cvg_spool_add(&l->rs->row, CVG_SPOOL_ROWS, 0, cvg_slice(message.data, r->pos));
-	cvg_spool_add(&l->rs->row, CVG_SPOOL_ROWS, 0, message);
+	cvg_put_u8(&live, CVG_MESSAGE_LIVE_ROWS);
+	cvg_put_bytes(&live, message.data + 1, message.len - 1);
+	cvg_spool_add(&l->rs->row, CVG_SPOOL_ROWS, 0, cvg_buf_slice(&live));
+	cvg_buf_free(&live);
 	while (cvg_resync_next_row(r, &row))
 		n++;
 	check_form(l, r, true);

@@ -38,6 +38,7 @@
 #include "serve/serve.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
+#include "table/detached.h"
 #include "table/rowscan.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"
@@ -61,7 +62,7 @@
 /* The columns of the sort, from 0. */
 enum
 {
-	ITEM_POSITION, ITEM_DESCRIPTOR, ITEM_CHANGE, ITEM_COLUMNS
+	ITEM_POSITION, ITEM_DESCRIPTOR, ITEM_LETTER, ITEM_CHANGE, ITEM_COLUMNS
 };
 
 typedef enum Stage
@@ -91,6 +92,7 @@ typedef struct Answer
 	CvgSlice	horizon;
 	int64	   *pending;		/* by origin slot: what own entries may depend on */
 	int			npending;
+	List	   *whole;			/* OIDs of the tables that are sent whole */
 	CvgRowScan *scan;
 	CvgCensus  *census;			/* NULL: none was asked for */
 
@@ -101,10 +103,16 @@ typedef struct Answer
 	CvgStamp	position;		/* of the last row that was queued */
 } Answer;
 
-/* The rows of one description in the chunk at hand. */
-typedef struct RowsMessage
+typedef struct RowsKind
 {
 	uint64		descriptor;
+	uint64		letter;			/* as wide, so that there is no padding */
+} RowsKind;
+
+/* The rows of one kind in the chunk at hand. */
+typedef struct RowsMessage
+{
+	RowsKind	kind;
 	CvgBuf		message;
 } RowsMessage;
 
@@ -223,6 +231,29 @@ queue_unapplied(Answer *a)
 	}
 }
 
+/* Promise those of the tables that are wanted whole which are replicated here. */
+static void
+queue_promises(Answer *a)
+{
+	CvgReader	r = cvg_reader(a->req.whole_tables);
+
+	while (cvg_reader_has_more(&r))
+	{
+		CvgSlice	schema = cvg_get_object_name(&r);
+		CvgSlice	table = cvg_get_numbered_name(&r);
+		Oid			relid = cvg_history_oid(schema, table);
+		CvgBuf		buf;
+
+		if (!OidIsValid(relid))
+			continue;
+		a->whole = lappend_oid(a->whole, relid);
+		buf = cvg_message_begin(CVG_MESSAGE_PROMISE);
+		cvg_put_slice(&buf, schema);
+		cvg_put_slice(&buf, table);
+		cvg_message_put(&a->ready, &buf);
+	}
+}
+
 /* A CvgTableFn.  Strategies travel in descriptions, and may have been set without any row. */
 static void
 begin_table(CvgRel *root, void *arg)
@@ -257,9 +288,18 @@ static bool
 is_held(Answer *a, const CvgScannedRow *row)
 {
 	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
+		!list_member_oid(a->whole, row->info->rootid) &&
 		bsearch(&row->info->relid, a->complete, a->ncomplete, sizeof(Oid), oid_cmp) != NULL &&
 		cvg_copy_is_held(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
 						 row->state, a->start.progress);
+}
+
+static int
+letter_of(const Answer *a, const CvgScannedRow *row)
+{
+	if (!a->req.extended || row->place != CVG_ROW_LIVE)
+		return CVG_MESSAGE_ROWS;
+	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
 }
 
 /* Add the row at hand to the sort, if the peer needs it.  "outer" is to own the sort's files. */
@@ -271,7 +311,9 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 
 	/* discarding is no write, so no clock says whether the peer has heard of it */
 	bool		discarded = dead && cvg_rowstate_alive(row->state, policy);
-	CvgStamp	position = discarded ? PG_INT64_MAX : cvg_resync_position(row->state, a->req.known);
+	CvgSlice	known = list_member_oid(a->whole, row->info->rootid) ? a->req.whole_known :
+		a->req.known;
+	CvgStamp	position = discarded ? PG_INT64_MAX : cvg_resync_position(row->state, known);
 	CvgBuf		item;
 
 	if (position == 0 || (dead && !discarded && !cvg_newcomer_needs(&a->start, row->state, policy)))
@@ -286,6 +328,7 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 	memset(a->in->tts_isnull, 0, sizeof(bool) * ITEM_COLUMNS);
 	a->in->tts_values[ITEM_POSITION] = Int64GetDatum(position);
 	a->in->tts_values[ITEM_DESCRIPTOR] = UInt64GetDatum(row->descriptor);
+	a->in->tts_values[ITEM_LETTER] = Int64GetDatum(letter_of(a, row));
 	a->in->tts_values[ITEM_CHANGE] = cvg_varlena_finish(&item);
 	CurrentResourceOwner = outer;
 	tuplesort_puttupleslot(a->sort, a->in);
@@ -376,20 +419,21 @@ read_rows(Answer *a)
 static size_t
 add_item(Answer *a, HTAB *groups)
 {
-	uint64		descriptor;
+	RowsKind	kind;
 	CvgSlice	change;
 	RowsMessage	   *group;
 	bool		found;
 
 	slot_getallattrs(a->out);
 	a->position = DatumGetInt64(a->out->tts_values[ITEM_POSITION]);
-	descriptor = DatumGetUInt64(a->out->tts_values[ITEM_DESCRIPTOR]);
+	kind.descriptor = DatumGetUInt64(a->out->tts_values[ITEM_DESCRIPTOR]);
+	kind.letter = DatumGetUInt64(a->out->tts_values[ITEM_LETTER]);
 	change = cvg_datum_slice(a->out->tts_values[ITEM_CHANGE]);
-	group = hash_search(groups, &descriptor, HASH_ENTER, &found);
+	group = hash_search(groups, &kind, HASH_ENTER, &found);
 	if (!found)
 	{
-		group->message = cvg_message_begin(CVG_MESSAGE_ROWS);
-		cvg_put_u64(&group->message, descriptor);
+		group->message = cvg_message_begin((char) kind.letter);
+		cvg_put_u64(&group->message, kind.descriptor);
 	}
 	cvg_put_bytes(&group->message, change.data, change.len);
 	return change.len;
@@ -399,7 +443,7 @@ add_item(Answer *a, HTAB *groups)
 static void
 queue_chunk(Answer *a)
 {
-	HTAB	   *groups = CVG_HASH_CREATE("pg_converge rows to send", uint64, RowsMessage,
+	HTAB	   *groups = CVG_HASH_CREATE("pg_converge rows to send", RowsKind, RowsMessage,
 										 CurrentMemoryContext);
 	CvgStamp	before = a->position;
 	HASH_SEQ_STATUS each;
@@ -440,6 +484,7 @@ begin_answer(Answer *a, CvgSlice request)
 {
 	ResourceOwner outer = CurrentResourceOwner;
 	CvgStatus	status = cvg_resync_request_decode(request, &a->req);
+	List	   *detached;
 	int			nest;
 
 	if (status != CVG_OK)
@@ -452,13 +497,16 @@ begin_answer(Answer *a, CvgSlice request)
 	CurrentResourceOwner = a->reading = ResourceOwnerCreate(outer, "pg_converge missing rows");
 	nest = cvg_limit_lock_waits();
 	cvg_row_scan_lock(cvg_registered_tables());
+	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
 	cvg_change_quarantine_check_empty(a->db);
 	queue_unapplied(a);
+	queue_promises(a);
 	if (a->req.census.len > 0)
 		a->census = cvg_census_begin(a->req.census, queue_keys, a);
 	a->scan = cvg_row_scan_begin(cvg_registered_tables(), a->snapshot, begin_table, a);
+	cvg_row_scan_add_detached(a->scan, detached);
 	CurrentResourceOwner = outer;
 	return a;
 }

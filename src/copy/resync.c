@@ -219,8 +219,6 @@ load_spool(CvgResync *rs)
 static void
 end_spool(CvgResync *rs)
 {
-	if (rs->row.stage == CVG_RESYNC_DONE)
-		cvg_resync_retry_commands(rs);
 	cvg_sql_begin();
 	drop_spool(&rs->row);
 	cvg_sql_end();

@@ -64,14 +64,9 @@ extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
 
 /*
  * Run the spool's commands, merge its rows and take over its progress (resync_merge.c).  Switches
- * to rs->mcxt, and does not switch back.
+ * to rs->mcxt, and does not switch back.  If it finds that the spool lacks something, it sets the
+ * stage back, and raises a serialization failure.
  */
 extern void cvg_resync_merge(CvgResync *rs);
-
-/*
- * After that: run the commands again that failed for lack of the rows.  Switches to rs->mcxt, and
- * does not switch back.
- */
-extern void cvg_resync_retry_commands(CvgResync *rs);
 
 #endif							/* CVG_COPY_RESYNC_H */

@@ -131,7 +131,7 @@ get_table(CvgReader *r)
 	Table		table = {InvalidOid};
 
 	table.tally.schema = cvg_slice_copy(cvg_get_object_name(r));
-	table.tally.name = cvg_slice_copy(cvg_get_object_name(r));
+	table.tally.name = cvg_slice_copy(cvg_get_numbered_name(r));
 	table.key_form = cvg_get_u64(r);
 	table.tally.born_until = (CvgStamp) cvg_get_u64(r);
 	table.tally.nbuckets = (int) cvg_get_varint_max(r, MAX_BUCKETS);

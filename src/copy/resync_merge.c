@@ -3,11 +3,11 @@
  * resync_merge.c
  *	  The second half of a resync: merging the spool.
  *
- * Commands come first, each in a transaction of its own as when it comes through the log, since
- * the rows have the definitions that the peer has now.  A command may also need the rows, as SET
- * NOT NULL after a backfill does; those that fail are run once more after the merge.
+ * Commands come first, since the rows have the definitions that the peer has now.  That is so for
+ * each snapshot of the spool: its rows follow the commands that it has.  resync_commands.c has what
+ * it takes for commands to do without the rows that they were written for.
  *
- * All rows are merged in one transaction, which also takes over the progress.  It locks all origins
+ * Commands and rows are one transaction, which also takes over the progress.  It locks all origins
  * of the snapshot first, so no other receiver applies their entries meanwhile.  Rows come in the
  * order of their latest writes, so those that are written often are locked last, and briefly.
  * If it loses a lock conflict it is repeated from the spool, and like a large entry it gives way
@@ -30,16 +30,19 @@
 #include "catalog/try_catch.h"
 #include "common/pg_prng.h"
 #include "copy/resync.h"
+#include "copy/resync_bystanders.h"
 #include "copy/resync_census.h"
+#include "copy/resync_commands.h"
+#include "copy/resync_detached.h"
 #include "core/base/backoff.h"
 #include "core/gossip/census.h"
 #include "core/gossip/incarnation.h"
+#include "executor/instrument.h"
 #include "guc.h"
 #include "legacy/text_notes.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"
-#include "migration/arrival.h"
 #include "migration/notes.h"
 #include "migration/run_command.h"
 #include "peer/worker_main.h"
@@ -65,7 +68,14 @@ typedef struct Merge
 	CvgResync  *rs;
 	CvgJoinStart start;			/* of the last snapshot */
 	MemoryContext mcxt;			/* reset before each message */
-	CvgSlice	message;		/* the command at hand */
+	CvgReplay	replay;			/* of the attempt at hand */
+	CvgSpoolCursor commands;	/* after the last one that it has run */
+	bool		all_run;		/* there are no more */
+	CvgSpoolCursor ahead;		/* in the rows that a join has spooled before the first snapshot */
+	List	   *detached;		/* see cvg_detached_open() */
+	bool		again;			/* it was rolled back, to be made with what it has found out */
+	bool		has_looked;		/* an attempt has looked for bystanders, */
+	List	   *bystanders;		/* whose rows of the first snapshot precede the commands */
 	bool		renewed;		/* a table was replicated anew, so rows may be absent for that */
 	int			timeouts;		/* that the transaction at hand has had */
 	int64		priority_since; /* when it lost its first deadlock, or 0 */
@@ -85,15 +95,30 @@ next_message(Merge *m, CvgSpoolCursor *cursor, CvgSlice *message)
 	return cvg_spool_next(cursor, message);
 }
 
-/* Apply an 'R' message, and return the number of rows of the transaction so far. */
-static int64
-apply_message(CvgSlice message)
+/* The hash of the description that a message with rows goes by. */
+static uint64
+descriptor_of(CvgSlice message)
 {
 	CvgReader	r = cvg_reader(message);
-	uint64		descriptor;
 
 	(void) cvg_get_u8(&r);
-	descriptor = cvg_get_u64(&r);
+	return cvg_get_u64(&r);
+}
+
+/* Apply a message with rows, and return the number of rows of the transaction so far. */
+static int64
+apply_message(Merge *m, CvgSlice message)
+{
+	CvgReader	r = cvg_reader(message);
+	uint8		letter = cvg_get_u8(&r);
+	uint64		descriptor = cvg_get_u64(&r);
+
+	if (letter == CVG_MESSAGE_DETACHED && !cvg_detached_open(descriptor, m->rs->peer, &m->detached))
+		return cvg_apply_counts().rows;
+
+	/* a constraint that is NOT VALID does not concern rows that are visible at the peer */
+	if (letter != CVG_MESSAGE_ROWS)
+		(void) cvg_apply_rows(descriptor, cvg_slice(NULL, 0));
 	return cvg_apply_rows(descriptor, cvg_reader_rest(r));
 }
 
@@ -189,28 +214,9 @@ run_transaction(Merge *m, CvgAttemptFn fn)
  * ----------------------------------------------------------------
  */
 
-/* Run fn for each message of a pass, each time in a transaction that it begins and commits. */
-static void
-each_message(Merge *m, CvgSpoolPass pass, CvgAttemptFn fn)
-{
-	CvgSpoolCursor cursor = {m->rs->peer, pass};
-
-	for (;;)
-	{
-		bool		found;
-
-		cvg_sql_begin();
-		found = next_message(m, &cursor, &m->message);
-		cvg_sql_end();
-		if (!found)
-			return;
-		run_transaction(m, fn);
-	}
-}
-
-/* The id of the command in an 'R' message that has been applied. */
+/* The id of the command or note in a message. */
 static char *
-command_id(CvgSlice message)
+command_id(Merge *m, CvgSlice message)
 {
 	CvgChange  *change = palloc(sizeof(CvgChange));
 	CvgReader	r = cvg_reader(message);
@@ -218,57 +224,59 @@ command_id(CvgSlice message)
 
 	(void) cvg_get_u8(&r);
 	desc = cvg_descriptor_lookup(cvg_get_u64(&r));
-	if (cvg_change_decode(&r, &desc, 1, change, NULL) != CVG_OK)
-		elog(ERROR, "could not decode a change that was decoded before");
+	if (cvg_change_decode(&r, &desc, 1, change, NULL) != CVG_OK || change->nkeys != 1)
+		cvg_check_message(CVG_E_MALFORMED, m->rs->peer, "command");
 	return cvg_slice_string(change->keys[0].bytes);
 }
 
-/* A CvgAttemptFn.  A command that has come before is not run again. */
-static void
-run_command(void *arg)
+static bool
+is_replicated_again(const char *id)
 {
-	Merge	   *m = arg;
-	CvgResyncRow row = m->rs->row;
 	CvgCommand	command;
 	CvgNote		note;
-	char	   *id;
+	bool		is_note = cvg_command_find(id, &command) ? cvg_text_note_read(&command, &note) :
+		cvg_note_find(id, &note);
 
-	cvg_apply_begin();
-	cvg_apply_resyncing();
-	(void) apply_message(m->message);
-	id = command_id(m->message);
-	if (cvg_command_find(id, &command) ? cvg_text_note_read(&command, &note) :
-		cvg_note_find(id, &note))
-		m->renewed |= note.kind == CVG_NOTE_REPLICATED_AGAIN;
-	if (cvg_command_failure() != NULL && cvg_accept_ddl != CVG_ACCEPT_OFF)
-	{
-		cvg_spool_add(&row, CVG_SPOOL_RETRIES, 0, cvg_slice_cstring(id));
-		cvg_resync_write(&row);
-	}
-	(void) cvg_apply_commit();
-	m->rs->row = row;
+	return is_note && note.kind == CVG_NOTE_REPLICATED_AGAIN;
 }
 
-/* A CvgAttemptFn.  Somebody may have run the command by hand meanwhile. */
+/* The record of a migration follows its commands, and is needed before them. */
 static void
-retry_command(void *arg)
+foresee_migrations(Merge *m)
 {
-	Merge	   *m = arg;
-	CvgCommand	command;
-	bool		due;
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgSlice	message;
 
-	cvg_apply_begin();
-	PushActiveSnapshot(GetTransactionSnapshot());
-	due = cvg_command_find(cvg_slice_string(m->message), &command);
-	foreach_ptr(CvgCommand, done, cvg_commands_after(0))
-		due = due && strcmp(done->id, command.id) != 0;
-	if (due)
+	while (next_message(m, &cursor, &message))
 	{
-		cvg_command_is_due(&command);
-		(void) cvg_command_finish();
+		CvgReader	r = cvg_reader(message);
+
+		(void) cvg_get_bytes(&r, 1 + sizeof(uint64));
+		cvg_apply_foresee_rows(descriptor_of(message), cvg_reader_rest(r));
 	}
-	PopActiveSnapshot();
-	(void) cvg_apply_commit();
+}
+
+/* Run the next commands, up to a stamp.  One that has come before is not run again. */
+static void
+run_commands(Merge *m, CvgStamp until)
+{
+	CvgSpoolCursor next = m->commands;
+	CvgSlice	message;
+
+	while (next_message(m, &next, &message))
+	{
+		char	   *id = command_id(m, message);
+
+		if (next.stamp > until)
+			return;
+		cvg_detached_close(&m->detached);
+		cvg_replay_command(&m->replay, id, &next);
+		(void) apply_message(m, message);
+		cvg_replay_command(&m->replay, NULL, NULL);
+		m->renewed |= is_replicated_again(id);
+		m->commands = next;
+	}
+	m->all_run = true;
 }
 
 /* ----------------------------------------------------------------
@@ -297,7 +305,7 @@ static void
 check_unapplied(Merge *m, CvgReader *r)
 {
 	CvgSlice	schema = cvg_get_object_name(r);
-	CvgSlice	table = cvg_get_object_name(r);
+	CvgSlice	table = cvg_get_numbered_name(r);
 	Oid			relid;
 
 	cvg_check_message(cvg_reader_finish(r, NULL), m->rs->peer, "table");
@@ -313,30 +321,39 @@ check_unapplied(Merge *m, CvgReader *r)
 						 "or converge.resync() with another peer.")));
 }
 
-/* A CvgAttemptFn: adopt strategies, which needs closed tables, and make the origins known. */
+/* Adopt strategies, which needs closed tables.  "last": no command is still to be run. */
 static void
-prepare_tables(void *arg)
+prepare_tables(Merge *m, bool last)
 {
-	Merge	   *m = arg;
 	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_TABLES};
 	CvgSlice	message;
 
-	cvg_apply_begin();
 	while (next_message(m, &cursor, &message))
 	{
 		CvgReader	r = cvg_reader(message);
-		CvgSlice	bytes;
+		uint8		letter = cvg_get_u8(&r);
+		CvgSlice	bytes = cvg_reader_rest(r);
 		uint32		seal = 0;
 
-		if (cvg_get_u8(&r) == CVG_MESSAGE_UNAPPLIED)
-		{
+		if (letter == CVG_MESSAGE_UNAPPLIED && last)
 			check_unapplied(m, &r);
-			continue;
-		}
-		bytes = cvg_reader_rest(r);
-		if (cvg_unseal(&bytes, &seal, NULL) == CVG_OK && cvg_strategies_news(bytes))
+		if (letter == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK &&
+			cvg_strategies_news(bytes))
 			cvg_strategies_adopt(bytes);
 	}
+}
+
+/* A CvgAttemptFn: do ahead what would keep others waiting until the merge ends. */
+static void
+prepare_merge(void *arg)
+{
+	Merge	   *m = arg;
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgSlice	message;
+
+	cvg_apply_begin();
+	if (!next_message(m, &cursor, &message))
+		prepare_tables(m, true);
 	cvg_vclock_foreach(entry, m->start.progress)
 		(void) cvg_origin_id(m->rs->db, entry.id);
 	cvg_vclock_foreach(entry, m->start.stable)
@@ -452,7 +469,7 @@ merge_message(CvgBuf *message, void *arg)
 {
 	Merge	   *m = arg;
 	CvgResync  *rs = m->rs;
-	int64		rows = apply_message(cvg_buf_slice(message));
+	int64		rows = apply_message(m, cvg_buf_slice(message));
 
 	cvg_buf_free(message);
 	check_stable(m);
@@ -483,23 +500,134 @@ remove_forgotten(Merge *m)
 	cvg_census_remove(census, m->start.stable, merge_message, m);
 }
 
-/* Merge an 'R' message, less the rows that may have been deleted and forgotten here since. */
+/*
+ * Merge a message with rows, less those that may have been deleted and forgotten here since.  After
+ * a request for whole tables there are none (cvg_whole_check_stable()).
+ */
 static void
-merge_rows(Merge *m, CvgSlice message)
+merge_rows(Merge *m, CvgSlice message, int64 number)
 {
 	CvgReader	r = cvg_reader(message);
 	CvgSlice	head = cvg_get_bytes(&r, 1 + sizeof(uint64));
 	CvgBuf		kept = cvg_new_buf();
+	bool		all = m->replay.whole.asked_at != 0 && number > m->replay.whole.asked_at;
 	CvgSpooledRow row;
 
 	cvg_put_bytes(&kept, head.data, head.len);
 	while (cvg_resync_next_row(&r, &row))
 	{
-		if (row.discarded || cvg_resync_merges(row.state, m->stable))
+		if ((all || row.discarded || cvg_resync_merges(row.state, m->stable)) &&
+			!cvg_replay_skips(&m->replay, descriptor_of(message), row.state))
 			cvg_put_bytes(&kept, row.bytes.data, row.bytes.len);
 	}
 	cvg_check_message(r.status, m->rs->peer, "row");
-	merge_message(&kept, m);
+	if (kept.len > head.len)
+		merge_message(&kept, m);
+}
+
+/*
+ * Merge the rows of the snapshot at the cursor: those of bystanders, or else the others.  Leaves
+ * the cursor before the next snapshot.
+ */
+static void
+merge_segment(Merge *m, CvgSpoolCursor *cursor, List *bystanders, bool theirs)
+{
+	CvgSpoolCursor next = *cursor;
+	CvgSlice	message;
+
+	while (next_message(m, &next, &message) && message.data[0] != CVG_MESSAGE_START)
+	{
+		*cursor = next;
+		if (cvg_is_bystander(bystanders, descriptor_of(message)) == theirs &&
+			!cvg_replay_may_lack(&m->replay))
+			merge_rows(m, message, cursor->number);
+	}
+}
+
+/*
+ * After the first commands: is it worth running them again, after the rows of other tables?  Their
+ * WAL says how much work they were.  A census has to come before all rows, and a join has no users.
+ */
+static bool
+finds_bystanders(Merge *m, uint64 wal_bytes)
+{
+	CvgSpoolCursor census = {m->rs->peer, CVG_SPOOL_CENSUS};
+	CvgSlice	message;
+
+	if (m->has_looked || m->commands.number == 0 || m->rs->sent_ahead.len > 0)
+		return false;
+	m->has_looked = true;
+	if (wal_bytes < (uint64) m->rs->row.bytes_received && !next_message(m, &census, &message))
+		m->bystanders = cvg_bystanders_find(m->rs->peer, m->rs->mcxt);
+	return m->bystanders != NIL;
+}
+
+/* Run the commands of the snapshot that begins at the cursor, and merge its rows. */
+static void
+merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List *bystanders)
+{
+	bool		is_last = cvg_slice_eq(start->progress, m->start.progress);
+	CvgSpoolCursor early = *cursor;
+	uint64		wal_bytes = pgWalUsage.wal_bytes;
+
+	if (bystanders != NIL)
+	{
+		cvg_apply_stable(start->stable);
+		merge_segment(m, &early, bystanders, true);
+		cvg_apply_settle(false);
+	}
+	if (!m->all_run)
+	{
+		run_commands(m, is_last ? PG_INT64_MAX : start->latest);
+		m->again |= finds_bystanders(m, pgWalUsage.wal_bytes - wal_bytes);
+		if (m->again && !cvg_replay_may_lack(&m->replay))
+			return;
+		if (!cvg_replay_may_lack(&m->replay))
+			prepare_tables(m, m->all_run);
+		if (!cvg_replay_may_lack(&m->replay) && m->all_run)
+			remove_forgotten(m);
+	}
+	if (m->all_run && cvg_replay_may_lack(&m->replay))
+		return;
+
+	/* a later snapshot's stable clock may cover a tombstone that these rows know nothing of */
+	merge_segment(m, &m->ahead, NIL, false);
+	cvg_apply_stable(start->stable);
+	merge_segment(m, cursor, bystanders, false);
+}
+
+/* All commands and rows of the spool.  Returns false if the transaction has to be rolled back. */
+static bool
+merge_spool(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_ROWS};
+	List	   *bystanders = m->bystanders = cvg_bystanders_confirm(m->bystanders);
+	CvgSlice	message;
+
+	cvg_replay_begin(&m->replay, m->rs->peer, m->stable);
+	foresee_migrations(m);
+	while (next_message(m, &cursor, &message))
+	{
+		CvgJoinStart start;
+
+		if (message.data[0] != CVG_MESSAGE_START)
+			continue;
+		MemoryContextSwitchTo(TopTransactionContext);
+		cvg_check_message(cvg_join_start_decode(cvg_slice_copy(message), &start, NULL), m->rs->peer,
+						  "start of its rows");
+		merge_snapshot(m, &cursor, &start, bystanders);
+		bystanders = NIL;
+
+		/* what the replay lacks is known only after the last command */
+		if (cvg_replay_may_lack(&m->replay) ? m->all_run : m->again)
+			break;
+	}
+	m->again |= cvg_replay_lacks(&m->replay);
+	if (m->again)
+		return false;
+	cvg_detached_close(&m->detached);
+	cvg_replay_finish(&m->replay);
+	return true;
 }
 
 /* The transaction of the merge. */
@@ -507,9 +635,7 @@ static void
 merge_all(Merge *m)
 {
 	CvgResyncRow row = m->rs->row;
-	CvgSpoolCursor cursor = {row.peer, CVG_SPOOL_ROWS};
 	CvgApplyCounts counts;
-	CvgSlice	message;
 
 	cvg_apply_begin();
 	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
@@ -526,16 +652,10 @@ merge_all(Merge *m)
 	m->stable_version = cvg_stable_version(m->rs->db);
 	m->stable = cvg_stable_clock(m->rs->db);
 	cvg_apply_stable(m->stable);
-	remove_forgotten(m);
-	while (next_message(m, &cursor, &message))
+	if (!merge_spool(m))
 	{
-		CvgJoinStart segment;
-
-		/* a later snapshot's stable clock may cover a tombstone that these rows know nothing of */
-		if (cvg_join_start_decode(message, &segment, NULL) == CVG_OK)
-			cvg_apply_stable(segment.stable);
-		else
-			merge_rows(m, message);
+		cvg_worker_recover();
+		return;
 	}
 	counts = cvg_apply_counts();
 	row.stage = CVG_RESYNC_DONE;
@@ -552,6 +672,12 @@ attempt_merge(void *arg)
 {
 	Merge	   *m = arg;
 
+	MemoryContextReset(m->replay.mcxt);
+	m->replay = (CvgReplay) {m->rs->db, &m->start, m->replay.mcxt};
+	m->commands = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_COMMANDS};
+	m->ahead = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_ROWS};
+	m->all_run = m->again = false;
+	m->detached = NIL;
 	PG_TRY();
 	{
 		merge_all(m);
@@ -559,26 +685,37 @@ attempt_merge(void *arg)
 	PG_CATCH();
 	{
 		MemoryContextSwitchTo(m->mcxt);
+		cvg_replay_command(&m->replay, NULL, NULL);
 		cvg_apply_error_site(&m->site);
 		PG_RE_THROW();
 	}
 	PG_END_TRY();
 }
 
-static Merge
-begin_merge(CvgResync *rs)
+/* A CvgAttemptFn: provide what a merge has found to be lacking. */
+static void
+provide(void *arg)
 {
-	Merge		m = {rs};
+	Merge	   *m = arg;
+	CvgResync  *rs = m->rs;
 
-	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
-	return m;
+	cvg_sql_begin();
+	(void) cvg_resync_read(rs->peer, rs->mcxt, &rs->row);
+	if (cvg_replay_provide(&m->replay, &rs->row))
+	{
+		rs->row.stage = CVG_RESYNC_RECEIVING;
+		cvg_resync_write(&rs->row);
+	}
+	cvg_sql_end();
 }
 
 void
 cvg_resync_merge(CvgResync *rs)
 {
-	Merge		m = begin_merge(rs);
+	Merge		m = {rs};
 
+	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
+	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
 	cvg_check_message(cvg_join_start_decode(rs->row.start, &m.start, NULL), rs->peer,
 					  "start of its rows");
 	if (m.start.latest > cvg_latest_stamp())
@@ -589,23 +726,20 @@ cvg_resync_merge(CvgResync *rs)
 						   "converge.max_clock_skew allows."),
 				 errhint("Correct the system clocks. The resync will be retried.")));
 	cvg_stamp_observe(rs->db, m.start.latest);
-	each_message(&m, CVG_SPOOL_COMMANDS, run_command);
-	run_transaction(&m, prepare_tables);
-	run_transaction(&m, attempt_merge);
+	run_transaction(&m, prepare_merge);
+	do
+	{
+		run_transaction(&m, attempt_merge);
+		if (m.again)
+			run_transaction(&m, provide);
+	} while (m.again && rs->row.stage == CVG_RESYNC_MERGING);
 	MemoryContextSwitchTo(rs->mcxt);
 	if (rs->row.stage != CVG_RESYNC_DONE)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 m.again ? errmsg("resync with peer \"%s\" has to copy tables whole", rs->peer) :
 				 errmsg("resync with peer \"%s\" has to compare keys again", rs->peer),
+				 m.again ? errdetail("A migration has changed keys, or has moved rows.") :
 				 errdetail("Another peer has meanwhile sent old rows, "
 						   "which might have been deleted since.")));
-}
-
-void
-cvg_resync_retry_commands(CvgResync *rs)
-{
-	Merge		m = begin_merge(rs);
-
-	each_message(&m, CVG_SPOOL_RETRIES, retry_command);
-	MemoryContextSwitchTo(rs->mcxt);
 }

@@ -23,6 +23,7 @@
 #include "copy/join.h"
 #include "copy/resync.h"
 #include "copy/resync_census.h"
+#include "copy/resync_whole.h"
 #include "core/base/compress.h"
 #include "core/gossip/bulk_copy.h"
 #include "core/gossip/census.h"
@@ -42,6 +43,7 @@ typedef struct Transfer
 	CvgSlice	known;			/* as in the request */
 	bool		census;			/* the request has one */
 	CvgCensusBase base;			/* what we had before the request */
+	CvgWhole	whole;			/* as in the request */
 	CvgJoinStart start;
 	int64		rows_before;	/* that earlier transfers have received */
 	uint64		messages;
@@ -122,6 +124,7 @@ take_start(Transfer *t, CvgSlice message)
 						   "converge.tombstone_retention."),
 				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
 	replace_census(t);
+	cvg_spool_delete(rs->peer, CVG_SPOOL_PROMISES);
 	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);
 }
 
@@ -155,7 +158,8 @@ take_rows(Transfer *t, CvgSlice message)
 	cvg_put_bytes(&kept, head.data, head.len);
 	while (cvg_resync_next_row(&r, &row))
 	{
-		if (!row.discarded && cvg_rowstate_covered(row.state, t->known))
+		/* a peer that can be asked has left these out, unless their table is wanted whole */
+		if (!t->rs->prepared && !row.discarded && cvg_rowstate_covered(row.state, t->known))
 			continue;
 		t->row->rows_received++;
 		cvg_put_bytes(&kept, row.bytes.data, row.bytes.len);
@@ -179,6 +183,7 @@ take_checkpoint(Transfer *t, CvgStamp position)
 
 	cvg_check_message(cvg_resync_resume(t->known, t->start.horizon, position, &known), rs->peer,
 					  "checkpoint");
+	cvg_whole_checkpoint(&t->whole, t->row, t->start.horizon, position);
 	t->row->known = cvg_buf_slice(&known);
 	commit_spool(t);
 	t->row->known = t->known;
@@ -208,6 +213,9 @@ take_message(Transfer *t, CvgSlice message)
 		case CVG_MESSAGE_UNAPPLIED:
 			cvg_spool_add(t->row, CVG_SPOOL_TABLES, 0, message);
 			break;
+		case CVG_MESSAGE_PROMISE:
+			cvg_spool_add(t->row, CVG_SPOOL_PROMISES, 0, message);
+			break;
 		case CVG_MESSAGE_KEYS:
 			cvg_check_message(t->census ? CVG_OK : CVG_E_MALFORMED, peer, "message");
 			cvg_spool_add(t->row, CVG_SPOOL_CENSUS, 0, message);
@@ -217,6 +225,8 @@ take_message(Transfer *t, CvgSlice message)
 			commit_spool(t);
 			break;
 		case CVG_MESSAGE_ROWS:
+		case CVG_MESSAGE_LIVE_ROWS:
+		case CVG_MESSAGE_DETACHED:
 			take_rows(t, message);
 			break;
 		case CVG_MESSAGE_CHECKPOINT:
@@ -265,6 +275,12 @@ send_request(Transfer *t)
 	{
 		if (t->census)
 			req.census = cvg_census_request(rs->db);
+
+		/* that function came with the same release; a join copies no local tables */
+		req.extended = cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)",
+											 ANSWER_MS);
+		req.detached = req.extended && rs->sent_ahead.len == 0;
+		cvg_whole_put_request(&t->whole, &req);
 		cvg_resync_request_encode(&req, &buf);
 		if (rs->sent_ahead.len > 0)
 			ask_for_rest(rs, cvg_buf_slice(&buf));
@@ -293,6 +309,8 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	MemoryContextSwitchTo(rs->mcxt);
 	t.base = read_base(rs->db);
 	cvg_sql_begin();
+	MemoryContextSwitchTo(rs->mcxt);
+	t.whole = cvg_whole_read(rs->peer);
 	t.census = needs_census(&t, bounds->progress, bounds->stable);
 	commit_spool(&t);
 	send_request(&t);

@@ -106,7 +106,7 @@ run(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgRecord *r
 	int			nleft = cvg_command_left();
 	ErrorData  *error = cvg_attempt(attempt_command, &attempt);
 
-	if (error != NULL && record != NULL && cvg_command_is_accepted(command))
+	if (error != NULL && cvg_command_is_accepted(command))
 	{
 		int			nest = cvg_command_enter(command);
 

@@ -345,7 +345,7 @@ is_contested(const CvgCommand *command)
 }
 
 bool
-cvg_background_take(const CvgCommand *command, CvgRunFn run)
+cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 {
 	Arrival		a = {command,.pending = {command->id}};
 	MemoryContextCallback *callback;
@@ -359,7 +359,10 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run)
 	cvg_attempt_obey(error);
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
-	if (!belongs_in_background(a.stmt) || is_contested(command))
+
+	/* the rows that a resync brings are those of a partition that has left its table */
+	if (!belongs_in_background(a.stmt) || is_contested(command) ||
+		(resyncing && cvg_concurrent_detach(a.stmt) != NULL))
 	{
 		make_way_for(a.stmt, command->text, command->id);
 		return false;

@@ -28,7 +28,7 @@ extern bool cvg_is_detaching(Oid relid);
  * "run" is for a command that this transaction has left to the background, and then needs.
  */
 typedef void (*CvgRunFn) (const CvgCommand *command);
-extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run);
+extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing);
 
 /*
  * That ERROR for a note about a table.  With "routing", only until a partition takes no more rows.

@@ -98,6 +98,24 @@ move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 	return m.moved;
 }
 
+/* A CvgRowFn. */
+static bool
+stop_at_once(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	return false;
+}
+
+/* An index is also built from the rows that its transaction has deleted. */
+static void
+shed_moved_rows(Oid rootid)
+{
+	cvg_foreach_leaf(leaf, cvg_table_tree(rootid, AccessExclusiveLock), NoLock)
+	{
+		if (cvg_rel_each_row(cvg_rel(leaf), leaf, stop_at_once, NULL))
+			cvg_shed_deleted_rows(leaf);
+	}
+}
+
 /* Store a quarantined row again, with what keeps it out. */
 static void
 give_reason(CvgApply *ap, CvgStore *store, CvgShelved *row)
@@ -176,6 +194,9 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	List	   *emptied = NIL;
 	Oid			rootid;
 
+	/* without a record nobody knows which rows are late */
+	if (record == NULL && !ap->resyncing)
+		return error;
 	while (error != NULL && OidIsValid(rootid = blamed_table(stmt, error)))
 	{
 		bool		again = list_member_oid(sifted, rootid);
@@ -186,8 +207,13 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 			emptied = lappend_oid(emptied, rootid);
 		else
 			sifted = lappend_oid(sifted, rootid);
-		if (move_rows(ap, rootid, again ? NULL : &record->seen) > 0)
+		if (move_rows(ap, rootid, again || record == NULL ? NULL : &record->seen) > 0)
 			error = cvg_attempt(fn, arg);
+		if (again && error != NULL && IsA(stmt, IndexStmt))
+		{
+			shed_moved_rows(rootid);
+			error = cvg_attempt(fn, arg);
+		}
 	}
 	if (sifted != NIL)
 		bring_back(ap, sifted);

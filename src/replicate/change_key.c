@@ -32,6 +32,7 @@
 #include "migration/key_notes.h"
 #include "quarantine/quarantine.h"
 #include "replicate/replicate.h"
+#include "schema_history/former_key.h"
 #include "schema_history/history.h"
 #include "storage/lmgr.h"
 #include "table/relog.h"
@@ -130,6 +131,8 @@ identify_rows_anew(Oid relid, Oid index)
 
 	cvg_foreach_relation(member, tree, NoLock)
 		CheckTableNotInUse(member, "ALTER TABLE");
+	if (cvg_tombstones_end_hook != NULL)
+		cvg_tombstones_end_hook(relid);
 	if (has_quarantined_rows(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -35,6 +35,7 @@
 #include "migration/notes.h"
 #include "replicate/replicate.h"
 #include "replicate/table_options.h"
+#include "schema_history/former_key.h"
 #include "schema_history/history.h"
 #include "storage/lmgr.h"
 #include "table/guarded.h"
@@ -95,6 +96,8 @@ switch_options(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete)
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
+	if (cvg_tombstones_end_hook != NULL)
+		cvg_tombstones_end_hook(relid);
 	cvg_tombstones_write();
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);

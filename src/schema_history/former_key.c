@@ -19,6 +19,8 @@
 #include "schema_history/former_key.h"
 #include "table/relcache.h"
 
+void		(*cvg_tombstones_end_hook) (Oid rootid) = NULL;
+
 /* Do their key columns mean ours, in the same order?  They may have been renamed since. */
 static bool
 is_present_key(const CvgRel *rel, const CvgDescriptor *theirs, const CvgPastColumn *past, int npast)

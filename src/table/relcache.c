@@ -502,6 +502,8 @@ cvg_rel_restored(Relation relation, const Trigger *trigger)
 		cvg_key_named(rootid, trigger->tgargs, trigger->tgnargs) :
 		cvg_primary_key(root);
 	table_close(root, NoLock);
+	if (!OidIsValid(reg.key_index) && !cvg_states_outside(relid, NULL))
+		reg.key_index = cvg_birth_index(rootid);
 	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
 }
 

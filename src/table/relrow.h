@@ -103,6 +103,9 @@ extern bool cvg_has_rows(Oid relid, const char *condition);
  */
 extern void cvg_truncate(Oid relid);
 
+/* Rid a table that is empty for us, and locked exclusively, of its deleted rows. */
+extern void cvg_shed_deleted_rows(Relation rel);
+
 /* ---- earlier_columns.c ---- */
 
 /*

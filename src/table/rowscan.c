@@ -13,6 +13,7 @@
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "storage/lmgr.h"
+#include "table/detached.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
@@ -32,6 +33,7 @@ struct CvgRowScan
 	int			ntables;
 	Oid		   *tables;			/* ascending */
 	int			next_table;
+	List	   *detached;		/* that are read too */
 	List	   *leaves;			/* what is left of the current table's partitions */
 
 	/* row.place says which of these is being read; CVG_ROW_ABSENT after the end */
@@ -76,6 +78,13 @@ cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table, void
 	return scan;
 }
 
+void
+cvg_row_scan_add_detached(CvgRowScan *scan, List *tables)
+{
+	scan->detached = tables;
+	scan->leaves = list_copy(tables);
+}
+
 /* Go on to the next table, and list its partitions unless it is not replicated any more. */
 static void
 next_table(CvgRowScan *scan)
@@ -99,7 +108,8 @@ open_rows(CvgRowScan *scan, Oid relid)
 {
 	scan->rel = table_open(relid, NoLock);
 	scan->slot = table_slot_create(scan->rel, NULL);
-	scan->row.info = cvg_rel(scan->rel);
+	scan->row.info = cvg_rel_or_detached(scan->rel);
+	scan->row.detached = cvg_rel(scan->rel) == NULL;
 	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
 }
 
@@ -130,7 +140,8 @@ open_relation(CvgRowScan *scan)
 			return false;
 		relid = linitial_oid(scan->leaves);
 		scan->leaves = list_delete_first(scan->leaves);
-		if (get_rel_relkind(relid) == RELKIND_RELATION && cvg_rel_by_oid(relid) != NULL)
+		if (get_rel_relkind(relid) == RELKIND_RELATION &&
+			(cvg_rel_by_oid(relid) != NULL || list_member_oid(scan->detached, relid)))
 		{
 			open_rows(scan, relid);
 			scan->heap = cvg_table_beginscan(scan->rel, scan->snapshot);
@@ -148,6 +159,7 @@ read_live(CvgRowScan *scan)
 	if (scan->rel == NULL && !open_relation(scan))
 	{
 		row->place = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
+		row->detached = false;
 		return false;
 	}
 	if (!table_scan_getnextslot(scan->heap, ForwardScanDirection, scan->slot))

@@ -23,6 +23,7 @@ typedef struct CvgRowScan CvgRowScan;
 typedef struct CvgScannedRow
 {
 	CvgRowPlace place;
+	bool		detached;		/* it is live, but in a table that is not replicated */
 	CvgRel	   *info;			/* its partition if it is live, otherwise its table */
 	CvgSlice	state;
 	uint64		descriptor;		/* hash of the description that its values go by */
@@ -43,6 +44,9 @@ extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableF
 
 /* Begin a scan of the live rows of one locked heap relation, in their order, from a block on. */
 extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block);
+
+/* Before its first row: have it also read these, which cvg_detached_tables() has locked. */
+extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
 
 /*
  * The next row, or NULL after the last, when all is closed again but for the locks.  Rows that were

@@ -39,6 +39,17 @@ replace_files(Relation rel)
 	pgstat_count_truncate(rel);
 }
 
+void
+cvg_shed_deleted_rows(Relation rel)
+{
+	CvgAsOwner	outer = cvg_as_owner_of(rel);
+
+	CheckTableNotInUse(rel, "TRUNCATE");
+	replace_files(rel);
+	cvg_as_owner_end(&outer);
+	CommandCounterIncrement();
+}
+
 /* Tell logical decoding. */
 static void
 log_logically(Relation rel)

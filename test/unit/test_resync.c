@@ -116,6 +116,48 @@ test_progress(void)
 	CHECK(!cvg_resync_advances(&start, ID("a"), ID("a"), 0, &reached), "our own");
 }
 
+static bool
+has_seen(const char *here, const char *expected)
+{
+	CvgJoinStart start = {.latest = 90,.progress = clock_of("{a:3,b:5}"),
+	.horizon = clock_of("{a:30,b:80}"),.stable = clock_of("{c:10}")};
+	CvgBuf		seen = cvg_new_buf();
+
+	return cvg_resync_seen(&start, clock_of(here), &seen) == CVG_OK &&
+		cvg_slice_eq(gen_take(&seen), clock_of(expected));
+}
+
+static void
+test_seen(void)
+{
+	CHECK(has_seen("{a:3,b:1}", "{a:90,b:90,c:10}"), "the peer has all that we have");
+	CHECK(has_seen("{a:4,b:1}", "{a:30,b:80,c:10}"), "it lacks an entry of ours");
+	CHECK(has_seen("{a:3,d:1}", "{a:30,b:80,c:10}"), "or one that may have moved from a to d");
+}
+
+static void
+test_request(void)
+{
+	static const char names[] = "\6public\3t\0002";
+	CvgResyncRequest req = {clock_of("{a:7}"),.whole_known = clock_of("{a:2}"),
+	.whole_tables = cvg_slice(names, sizeof(names) - 1)};
+	CvgResyncRequest read;
+	CvgBuf		older = cvg_new_buf();
+	CvgBuf		newer = cvg_new_buf();
+	CvgSlice	bytes;
+
+	cvg_resync_request_encode(&req, &older);
+	CHECK(cvg_resync_request_decode(gen_take(&older), &read) == CVG_OK);
+	CHECK(!read.extended && !read.detached && read.whole_tables.len == 0, "as 0.4.0 asks");
+	req.extended = req.detached = true;
+	cvg_resync_request_encode(&req, &newer);
+	bytes = gen_take(&newer);
+	CHECK(cvg_resync_request_decode(bytes, &read) == CVG_OK, "the second table of its name");
+	CHECK(read.detached && cvg_slice_eq(read.whole_known, req.whole_known) &&
+		  cvg_slice_eq(read.whole_tables, req.whole_tables));
+	CHECK(cvg_resync_request_decode(cvg_slice(bytes.data, bytes.len - 1), &read) != CVG_OK);
+}
+
 int
 main(void)
 {
@@ -123,5 +165,7 @@ main(void)
 	test_snapshot();
 	test_rows();
 	test_progress();
+	test_seen();
+	test_request();
 	return unit_done();
 }

@@ -7,6 +7,8 @@
  */
 #include "core/gossip/resync.h"
 
+#include "core/gossip/tables.h"
+
 /* ----------------------------------------------------------------
  *		When to begin
  * ----------------------------------------------------------------
@@ -128,6 +130,34 @@ cvg_resync_merges(CvgSlice state, CvgSlice stable)
 	return !cvg_rowstate_covered(state, stable);
 }
 
+/* All origins count: an entry that has moved to a later replica id keeps the dots of the former. */
+CvgStatus
+cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out)
+{
+	CvgOrder	order = cvg_vclock_compare(here, start->progress);
+	CvgClockEntry *entries =
+		palloc(sizeof(CvgClockEntry) * (cvg_vclock_count(start->progress) + 1));
+	CvgBuf		applied = cvg_new_buf();
+	CvgBuf		told = cvg_new_buf();
+	CvgStatus	status;
+	int			n = 0;
+
+	cvg_vclock_foreach(entry, start->progress)
+	{
+		if (order == CVG_BEFORE || order == CVG_EQUAL)
+			entries[n++] = (CvgClockEntry) {entry.id, start->latest};
+	}
+	status = cvg_vclock_from_entries(entries, n, &applied);
+	if (status == CVG_OK)
+		status = cvg_vclock_join(start->horizon, start->stable, &told);
+	if (status == CVG_OK)
+		status = cvg_vclock_join(cvg_buf_slice(&told), cvg_buf_slice(&applied), out);
+	cvg_buf_free(&applied);
+	cvg_buf_free(&told);
+	pfree(entries);
+	return status;
+}
+
 bool
 cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgSlice self,
 					int64 here, CvgReached *reached)
@@ -176,6 +206,11 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_clock(out, req->known);
 	cvg_put_slice(out, req->census);
 	cvg_put_u8(out, req->compress);
+	if (!req->extended)
+		return;
+	cvg_put_u8(out, req->detached);
+	cvg_put_clock(out, req->whole_known);
+	cvg_put_bytes(out, req->whole_tables.data, req->whole_tables.len);
 }
 
 CvgStatus
@@ -187,6 +222,15 @@ cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 	req->known = cvg_get_clock(&r);
 	req->census = cvg_get_slice(&r, bytes.len);
 	req->compress = cvg_get_u8(&r) != 0;
+	req->extended = cvg_reader_has_more(&r);
+	req->detached = req->extended && cvg_get_u8(&r) != 0;
+	req->whole_known = req->extended ? cvg_get_clock(&r) : req->known;
+	req->whole_tables = cvg_reader_rest(r);
+	while (cvg_reader_has_more(&r))
+	{
+		(void) cvg_get_object_name(&r);
+		(void) cvg_get_numbered_name(&r);
+	}
 	return cvg_reader_finish(&r, NULL);
 }
 

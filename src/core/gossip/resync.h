@@ -121,6 +121,12 @@ extern CvgStatus cvg_resync_resume(CvgSlice known, CvgSlice horizon, CvgStamp po
 extern bool cvg_resync_merges(CvgSlice state, CvgSlice stable);
 
 /*
+ * Append a clock such that the snapshot has every write of ours that it covers.  "here" is our
+ * progress.  Horizons lag behind entries, which need not matter if the peer has all of those.
+ */
+extern CvgStatus cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out);
+
+/*
  * Does the merge advance an origin that is applied up to "here"?  Then set *reached; the log has
  * nothing up to its seq.  Other links may have brought more than the snapshot has.
  */
@@ -138,11 +144,20 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  *	 'U' unapplied	 slice schema | slice table: the peer has skipped changes to that table
  *	 'K' keys		 resync_census.h
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
+ *
+ * A request to 0.5.0 or later goes on with: u8 detached | clock whole_known | (slice schema | slice
+ * table)*.  For these tables that clock takes the place of "known".  Its answer also has:
+ *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
+ *	 'L' live rows	 as 'R', with rows that are visible at the peer
+ *	 'A' detached	 as 'R', with rows of a partition that was detached, under its own name
  */
 #define CVG_MESSAGE_WORKING		'W'
 #define CVG_MESSAGE_CHECKPOINT	'C'
 #define CVG_MESSAGE_UNAPPLIED	'U'
 #define CVG_MESSAGE_KEYS		'K'
+#define CVG_MESSAGE_PROMISE		'H'
+#define CVG_MESSAGE_LIVE_ROWS	'L'
+#define CVG_MESSAGE_DETACHED	'A'
 
 #define CVG_RESYNC_VERSION		1
 
@@ -151,6 +166,10 @@ typedef struct CvgResyncRequest
 	CvgSlice	known;
 	CvgSlice	census;			/* empty: none */
 	bool		compress;		/* messages may be frames (core/base/compress.h) */
+	bool		extended;		/* it has the rest */
+	bool		detached;		/* rows of detached partitions are wanted */
+	CvgSlice	whole_known;
+	CvgSlice	whole_tables;	/* their names; validated */
 } CvgResyncRequest;
 
 extern void cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out);

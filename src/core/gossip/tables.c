@@ -9,6 +9,8 @@
  */
 #include "core/gossip/tables.h"
 
+#include "core/gossip/entry.h"
+
 int
 cvg_past_name_number(const CvgPastName *names, int n, uint32 id)
 {
@@ -74,4 +76,13 @@ cvg_name_number(CvgSlice *name)
 		number = number * 10 + (uint8) (name->data[i] - '0') % 10;
 	name->len = end - name->data;
 	return Max(number, 1);
+}
+
+CvgSlice
+cvg_get_numbered_name(CvgReader *r)
+{
+	CvgSlice	name = cvg_get_slice(r, CVG_MAX_NAME);
+
+	cvg_reader_fail_if(r, name.len == 0 || name.data[0] == '\0', CVG_E_MALFORMED);
+	return name;
 }

@@ -46,4 +46,7 @@ extern const CvgPastName *cvg_past_name_find(const CvgPastName *names, int n, ui
 extern CvgSlice cvg_numbered_name(CvgSlice name, int number);
 extern int	cvg_name_number(CvgSlice *name);
 
+/* Read a name that may have such a number. */
+extern CvgSlice cvg_get_numbered_name(CvgReader *r);
+
 #endif							/* CVG_CORE_GOSSIP_TABLES_H */

@@ -13,11 +13,7 @@ use Years::Migrations;
 # the words of a step, and the steps before it.
 our %SWITCHES = (
 	migration_on_two_nodes => sub { $_[0][0] eq 'migrate' && @{ $_[0] } > 3 },
-	moving_busy_rows => sub { migrates($_[0], 'busy') },
-	resync_across_moved_rows => sub {
-		my ($step, @before) = @_;
-		return $step->[0] eq 'age' && any { migrates($_, qw(busy quiet key)) } @before;
-	});
+	moving_busy_rows => sub { migrates($_[0], 'busy') });
 
 sub migrates
 {
