@@ -78,9 +78,15 @@ CREATE VIEW converge.current_findings AS
 COMMENT ON VIEW converge.current_findings IS 'internal: all findings, without asking the peers';
 GRANT SELECT ON converge.current_findings TO PUBLIC;
 
+-- By its estimates the server would JIT-compile the findings, which takes seconds.
+CREATE FUNCTION converge.list_findings() RETURNS SETOF converge.current_findings
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off
+    AS $$ SELECT * FROM converge.current_findings $$;
+COMMENT ON FUNCTION converge.list_findings() IS 'internal: see the view converge.findings';
+
 CREATE VIEW converge.findings AS
     SELECT f.level, f.subject, f.finding COLLATE "C" AS finding, f.what_to_do
-    FROM converge.current_findings f;
+    FROM converge.list_findings() f;
 COMMENT ON VIEW converge.findings IS
     'findings of converge.check() without the summary row, and without contacting the peers';
 GRANT SELECT ON converge.findings TO PUBLIC;
