@@ -177,7 +177,10 @@ texts_of(RowWork *w, bool here, bool there)
  * ----------------------------------------------------------------
  */
 
-/* NULL in a copy or a resync, where rows do not come by transaction. */
+/*
+ * NULL in a copy or a resync, where rows do not come by transaction.  The traces are not in
+ * ap->xact_mcxt, which lasts for only one change while that is applied in isolation.
+ */
 static CvgTraces *
 traces_of(CvgApply *ap)
 {
@@ -186,7 +189,7 @@ traces_of(CvgApply *ap)
 	if (ap->joining || ap->resyncing)
 		return NULL;
 	if (t == NULL)
-		t = ap->traces = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgTraces));
+		t = ap->traces = MemoryContextAllocZero(TopTransactionContext, sizeof(CvgTraces));
 	if (t->origin != ap->origin || t->seq != ap->header.seq)
 	{
 		if (t->mcxt != NULL)
@@ -201,7 +204,7 @@ static MemoryContext
 enter_traces(CvgApply *ap)
 {
 	if (ap->traces->mcxt == NULL)
-		ap->traces->mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge traces of an entry",
+		ap->traces->mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge traces",
 												 ALLOCSET_SMALL_SIZES);
 	return MemoryContextSwitchTo(ap->traces->mcxt);
 }
