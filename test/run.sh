@@ -271,7 +271,7 @@ run_years()
 	fi
 	cd "$CVG_SRC"
 	as_user perl test/years/run.pl --work "$CVG_WORK" --bin "$CVG_BIN" --seed "${SEED:-1}" --histories "$histories" \
-		--on "${ON:-}" --reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} \
+		--reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} \
 		${PATIENCE:+--patience "$PATIENCE"} "${scripts[@]}"
 }
 

@@ -5,7 +5,6 @@
 #	--seed N        the first history (1)
 #	--histories N   how many (10)
 #	--steps N       the length of each (14)
-#	--on LIST       switches of Plan.pm to turn on, or "all"
 #	--reduce N      seconds for making a failure smaller (600)
 #	--patience N    seconds to wait for the nodes in the end (120)
 #	FILE...         scripts to run first: one step a line
@@ -26,14 +25,8 @@ use Years::Operator;
 use Years::Plan;
 use Years::Site;
 
-my %opt = (seed => 1, histories => 10, steps => 14, on => '', reduce => 600, patience => 120);
-GetOptions(\%opt, qw(work=s bin=s seed=i histories=i steps=i on=s reduce=i patience=i)) or exit 2;
-my %off = map { $_ => 0 } keys %Years::Plan::SWITCHES;
-for my $name (lc($opt{on}) =~ /\w+/g)
-{
-	die "there is no switch \"$name\"; there are: all @{[ sort keys %Years::Plan::SWITCHES ]}\n" if $name ne 'all' && !$Years::Plan::SWITCHES{$name};
-	delete @off{ $name eq 'all' ? keys %off : $name };
-}
+my %opt = (seed => 1, histories => 10, steps => 14, reduce => 600, patience => 120);
+GetOptions(\%opt, qw(work=s bin=s seed=i histories=i steps=i reduce=i patience=i)) or exit 2;
 my $servers = "$opt{work}/years";
 my ($passed, $failed, %done) = (0, 0);
 $| = 1;
@@ -125,9 +118,8 @@ for my $path (@ARGV)
 }
 for my $seed ($opt{seed} .. $opt{seed} + $opt{histories} - 1)
 {
-	test("seed-$seed", $seed, Years::Plan::without_switched_off(\%off, Years::Plan::steps($seed, $opt{steps})));
+	test("seed-$seed", $seed, Years::Plan::steps($seed, $opt{steps}));
 }
 print '# steps carried out: ', join(', ', map { "$_ $done{$_}" } sort keys %done), "\n";
-print "# skipped in part: $_ is switched off, $off{$_} steps\n" for $opt{histories} ? sort keys %off : ();
 print "$passed passed, $failed failed\n";
 exit($failed ? 1 : 0);

@@ -5,21 +5,9 @@ package Years::Plan;
 
 use strict;
 use warnings;
-use List::Util qw(any shuffle);
+use List::Util qw(shuffle);
 use Worlds::Kinds qw(chance pick);
 use Years::Migrations;
-
-# Steps that are known to go wrong, by the name that switches them off.  Each function is given
-# the words of a step, and the steps before it.
-our %SWITCHES = (
-	migration_on_two_nodes => sub { $_[0][0] eq 'migrate' && @{ $_[0] } > 3 },
-	moving_busy_rows => sub { migrates($_[0], 'busy') });
-
-sub migrates
-{
-	my ($step, @classes) = @_;
-	return $step->[0] eq 'migrate' && any { $_ eq $step->[1] } Years::Migrations::names(@classes);
-}
 
 sub migration { my (@classes) = @_; return 'migrate ' . pick(Years::Migrations::names(@classes)) }
 
@@ -95,19 +83,6 @@ sub steps
 
 	# the first nodes have a backup from their first day
 	return (map { "backup $_" } grep { "@steps" =~ /restore $_\b/ } qw(n1 n2 n3)), @steps;
-}
-
-# The steps without those that the keys of %$off name; its values count what was left out.
-sub without_switched_off
-{
-	my ($off, @steps) = @_;
-	my @kept;
-	for my $step (map { [split] } @steps)
-	{
-		my ($name) = grep { $SWITCHES{$_}->($step, @kept) } sort keys %$off;
-		$name ? $off->{$name}++ : push @kept, $step;
-	}
-	return map { "@$_" } @kept;
 }
 
 1;
