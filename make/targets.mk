@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo bench bench-far bench-large bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo bench bench-far bench-large bench-types bench-levels bench-without bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -98,6 +98,9 @@ bench-without:
 
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh
+
+bench-sizing:
+	@ROWS="$(ROWS)" bash bench/sizing.sh
 
 coverage:
 	@bash tools/coverage.sh
