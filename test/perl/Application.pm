@@ -128,7 +128,7 @@ sub at_once
 	my @nodes = $g->nodes;
 	my $single;
 	$g->fault('delay', @$_, 150) for [qw(x y)], [qw(y x)];
-	for my $round (0 .. $ENV{ROUNDS} // 10)
+	for my $round (0 .. $ENV{ROUNDS} // (($ENV{TIER} // '') eq 'long' ? 10 : 1))
 	{
 		my $drops = $nodes[0]->sql(q{SELECT format('DROP TABLE %I CASCADE;', tablename) FROM pg_tables WHERE schemaname = 'public'
 			UNION ALL SELECT DISTINCT format('DROP TYPE %s;', enumtypid::regtype) FROM pg_enum});
