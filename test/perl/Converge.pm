@@ -845,7 +845,7 @@ sub plain_content
 sub keep_rows
 {
 	my ($self, $table, $copy) = @_;
-	$self->sql("CREATE TABLE $copy AS SELECT * FROM $table; CREATE TABLE ${copy}_states AS SELECT id, converge.state(x) FROM $table x");
+	$self->sql("CREATE TABLE $copy AS SELECT * FROM $table; CREATE TABLE ${copy}_states AS SELECT id, converge.state(x.*) FROM $table x");
 	return;
 }
 

@@ -255,6 +255,7 @@ CREATE TABLE parted_1 PARTITION OF parted DEFAULT;
 SELECT converge.replicate('parted');
 SELECT converge.set_strategy('parted', 'n', 'counter'), converge.set_strategy('parted', 'notes', 'union'), converge.set_strategy('parted', 'spots', 'union');
 SQL
+$b->wait_for(q{SELECT count(*) FROM converge.strategies WHERE "table" = 'parted'::regclass}, '3');
 concurrently(q{INSERT INTO parted VALUES (1, 5, '{1,2,NULL}', '{"(1,1)"}')}, q{INSERT INTO parted VALUES (1, 6, '{2,3}', '{"(1,1)","(2,2)"}')}, 'elements without an equality');
 $g->converged_ok('are merged', 'parted');
 reads('SELECT n, notes, spots FROM parted', '11|{1,2,NULL,3}|{"(1,1)","(2,2)"}', 'by their bytes');

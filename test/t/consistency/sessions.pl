@@ -178,7 +178,7 @@ $a->fails_ok("SELECT converge.nodes_with('1;{a')", '22P02', qr/invalid session t
 $a->fails_ok("SET converge.session_guarantees = 'reads'", '22023', qr/Unrecognized guarantee "reads"\. Available values: read_your_writes/, 'an unknown guarantee');
 $a->fails_ok("SET converge.read_consistency = 'any'", '22023', qr/invalid value/, 'a statement sees what its node has in any case');
 is($a->sql("SELECT string_agg(boot_val, ',' ORDER BY name) FROM pg_settings WHERE name ~ '^converge.*(consistency|guarantees|session_token|stale|topology)'"),
-	'1000,-1,one,,,wait,,one', 'by default nobody waits for anything');
+	'1000,one,-1,one,,,wait,,one', 'by default nobody waits for anything');
 is($a->sql(q{SET converge.session_guarantees = "Read_Your_Writes", monotonic_reads; SELECT 1}), '1', 'a list, in any case');
 $_->quit for $holder, $reader;
 
