@@ -105,7 +105,8 @@ $old->query_safe('COMMIT');
 is($own, $a->sql(states('t', 'WHERE id BETWEEN 101 AND 700')), 'and it sees its own states');
 settled(@tables);
 $g->converged_ok('an open transaction has held up nothing', @tables);
-ok($a->wait_for('SELECT (' . packed('u') . ') = count(*) FROM u', 't'), 'nothing is left of deleted rows and earlier states');
+ok($a->wait_for('SELECT abs((' . packed('u') . ') - count(*)) <= (' . singles('u') . ') FROM u', 't'),
+	'nothing is left of deleted rows and earlier states, but for the few that are not worth a rewrite');
 $a->sql('INSERT INTO n SELECT i, 1 FROM generate_series(1, 10) i; UPDATE n SET v = 2');
 $g->converged_ok('keys that are spelled in two ways', 'n');
 $a->server->wait_for_catchup($standby);
