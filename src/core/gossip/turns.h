@@ -48,7 +48,7 @@ typedef struct CvgTurn
 	/* its own request for holds */
 	CvgStamp	asked;			/* when a table was last added; 0: there is none */
 	int64		all_tables;		/* 1: not only those that are listed */
-	int			ntables;
+	int64		ntables;
 	uint32		tables[CVG_TURN_TABLES];	/* hashes of their names */
 
 	/* its answer to another node's, which is named by its "asked" */
