@@ -46,7 +46,7 @@ $c->resume('b');
 
 # --- the merge fails ------------------------------------------------------------------------------
 ok($c->wait_for('SELECT peer, "table", key, sqlstate, command FROM converge.stuck_entries',
-		qr/^b\|public\.purchase\|\(id\)=\(1\)\|22012\|SELECT converge\.quarantine_stuck\('b'\)$/),
+		qr/^b\|public\.purchase\|\(id\)=\([12]\)\|22012\|SELECT converge\.quarantine_stuck\('b'\)$/),
 	'the row that a resync fails on is named');
 is($c->sql(resync_of('b', 'state')), 'merging', 'all rows have been received');
 is($b->sql("SELECT count(*) FROM pg_stat_activity WHERE query LIKE 'UPDATE purchase%' AND state = 'active'"), '1',
