@@ -293,38 +293,68 @@ free_past(Past *p)
 	pfree(p->valid);
 }
 
-void
-cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
-			  const CvgPastColumn **then)
+/* Did our table ever have exactly this definition? */
+static bool
+find_moment(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 {
 	CvgStamp	at = PG_INT64_MAX;
 	bool		equal = false;
-	Past		p = prepare_past(past, npast);
 
 	while (at > 0 && !equal)
 	{
 		CvgStamp	before = 0;
 
-		set_moment(&p, at);
-		equal = is_equal(&p, theirs, then);
+		set_moment(p, at);
+		equal = is_equal(p, theirs, then);
 		/* go back to just before the latest change */
-		for (int i = 0; i < npast; i++)
+		for (int i = 0; i < p->n; i++)
 		{
-			if (past[i].since <= at && past[i].since > before)
-				before = past[i].since;
+			if (p->records[i].since <= at && p->records[i].since > before)
+				before = p->records[i].since;
 		}
 		at = before - 1;
 	}
+	return equal;
+}
+
+/* A node writes no numbers while it knows of a member that has not said its release yet. */
+static void
+find_without_numbers(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
+{
+	const CvgPastColumn **found = palloc(sizeof(CvgPastColumn *) * theirs->ncolumns);
+	bool		numbered = false;
+
+	for (int i = 0; i < theirs->ncolumns; i++)
+		numbered |= theirs->columns[i].number > 1;
+	for (int i = 0; i < p->n; i++)
+		p->number[i] = 1;
+	if (!numbered && find_moment(p, theirs, found))
+		memcpy(then, found, sizeof(CvgPastColumn *) * theirs->ncolumns);
+	pfree(found);
+}
+
+void
+cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
+			  const CvgPastColumn **then)
+{
+	Past		p = prepare_past(past, npast);
+	bool		equal = find_moment(&p, theirs, then);
+	bool		doubled = false;
+
 	for (int i = 0; i < theirs->ncolumns && !equal; i++)
 	{
 		then[i] = find_column(&p, &theirs->columns[i]);
 		/* two of their columns are never one of ours */
 		for (int j = 0; j < i && then[i] != NULL; j++)
 		{
-			if (then[j] != NULL && then[j]->attnum == then[i]->attnum)
-				then[i] = NULL;
+			if (then[j] == NULL || then[j]->attnum != then[i]->attnum)
+				continue;
+			then[i] = NULL;
+			doubled = true;
 		}
 	}
+	if (doubled)
+		find_without_numbers(&p, theirs, then);
 	free_past(&p);
 }
 
