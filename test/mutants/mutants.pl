@@ -494,7 +494,7 @@ my @mutants = (
 	[ 'key-barriers-cross', 'two nodes change a key at once', 'src/core/gossip/key_barrier.c',
 		'own == 0 || hold <= own', 'own == 0', 'key_barrier -s 2' ],
 	[ 'turn-unheard', 'a node migrates before the others have heard its ticket', 'src/core/gossip/turns.c',
-		'member->heard < own->ticket', 'false', 'turns -s 1' ],
+		'member->heard < own->ticket', 'false', 'turns -s 14' ],
 	[ 'turn-before-arrival', 'a node migrates before the last migration has arrived', 'src/core/gossip/turns.c',
 		'applied < member->migrated ?', 'false ?', 'turns -s 1' ],
 	[ 'hold-before-rows', 'a migration goes on without the rows from before its hold', 'src/core/gossip/turns.c',
@@ -506,11 +506,11 @@ my @mutants = (
 	[ 'twin-runs', 'a migration that two nodes have run is run again', 'src/core/gossip/migrations.c',
 		'ruling.is_twin |= step->ntouches > 0', 'ruling.is_twin |= false', 'migrations -s 1' ],
 	[ 'twin-by-words', 'commands with the same words are twins, whatever they began on', 'src/core/gossip/migrations.c',
-		'hash_number(sum, step->digest)', 'hash_number(0, step->digest)', 'migrations -s 1' ],
+		'hash_number(sum, step->digest)', 'hash_number(0, step->digest)', 'migrations -s 6' ],
 	[ 'earlier-overwrites', 'an earlier command replaces what a later one has set', 'src/core/gossip/migrations.c',
-		'else if (sets_same(touch, other))', 'else if (false)', 'migrations -s 1' ],
+		'else if (sets_same(touch, other))', 'else if (false)', 'migrations -s 128' ],
 	[ 'both-keep-name', 'neither of two things with one name gives way', 'src/core/gossip/migrations.c',
-		'!ousts(self, other) || is_dropped', 'true || is_dropped', 'migrations -s 1' ],
+		'!ousts(self, other) || is_dropped', 'true || is_dropped', 'migrations -s 9' ],
 
 	# --- leases, and the voters that decide about them
 	[ 'half-agrees', 'half of the voters decide', 'src/core/majority/vote.c',
