@@ -87,7 +87,7 @@ level()
 		f=1
 	fi
 	if [ "$f" -gt 0 ]; then
-		{ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:)|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
+		{ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:|die: |with sql|last )|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
 			awk -v name="$name" 'NR <= 20 { print "# " name ": " substr($0, 1, 200) }' >>"$CVG_WORK/remarks"
 	fi
 	sed -nE "s/^# (skipped( in part)?: )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"

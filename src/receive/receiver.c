@@ -127,6 +127,17 @@ slot_wants(Receiver *r)
 		strcmp(r->slot->name, r->name) == 0;
 }
 
+static bool
+is_wanted(Receiver *r)
+{
+	bool		wanted;
+
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	wanted = slot_wants(r);
+	LWLockRelease(&r->db->lock);
+	return wanted;
+}
+
 /* A failure that has not been noted yet; the caller has CvgDb.lock. */
 static void
 enter_failure(Receiver *r, const char *text, bool invalid)
@@ -735,13 +746,8 @@ greet(Receiver *r)
 static bool
 may_go_on(Receiver *r)
 {
-	bool		wanted;
-
 	(void) cvg_worker_reload();
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	wanted = slot_wants(r);
-	LWLockRelease(&r->db->lock);
-	if (!wanted)
+	if (!is_wanted(r))
 		return false;
 	r->asking = true;
 	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &r->asked_about))
@@ -774,6 +780,9 @@ exchange(Receiver *r)
 				receive_response(r);
 				continue;
 			case CVG_RECEIVE_CHECK:
+				/* what arrives after peer_pause() is not applied, however late the manager is */
+				if (!is_wanted(r))
+					return;
 				check_peer(r);
 				break;
 			case CVG_RECEIVE_APPLY:

@@ -46,6 +46,9 @@ my $proxy_number = 0;
 	*PostgreSQL::Test::Cluster::BAIL_OUT = sub { die "@_\n" };
 }
 
+# Before PostgreSQL 16, only the log of a test says why it has died.
+$SIG{__DIE__} ||= sub { diag "die: $_[0]" if !($^S // 1) };
+
 # The time limit of a session that stays open is one of each query, not of all of them.
 {
 	no warnings 'redefine';

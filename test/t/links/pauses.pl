@@ -67,4 +67,13 @@ $g->fault('heal', 'a', 'b');
 is($a->sql("SELECT converge.join('b')"), 't', 'who joins the peer does not wait for the end of a pause');
 is($a->sql('SELECT count(*) FROM t'), '2', 'and has its rows');
 
+# peer_pause() holds from its commit on, though it is the manager that stops receivers.
+$a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'streaming');
+my $manager = $a->freeze($a->worker_pids('manager'));
+$a->sql("SELECT converge.peer_pause('b')");
+$b->sql('INSERT INTO t VALUES (3)');
+$a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'b'", 'paused');
+is($a->sql('SELECT count(*) FROM t'), '2', 'what is written after peer_pause() is not applied');
+$a->thaw($manager);
+
 done_testing();

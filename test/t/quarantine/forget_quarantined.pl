@@ -53,12 +53,10 @@ for my $round (1 .. $rounds)
 # it keeps what it can still meet, and no more
 $g->all('CREATE TABLE queue (id int PRIMARY KEY)');
 $g->replicate('queue');
-$a->sql("SELECT converge.peer_pause('b')");
-$b->sql("SELECT converge.peer_pause('a')");
+$g->pause;
 $a->sql('INSERT INTO u VALUES (2000, 2000)');
 $b->sql('INSERT INTO u VALUES (2001, 2000)');
-$a->sql("SELECT converge.peer_resume('b')");
-$b->sql("SELECT converge.peer_resume('a')");
+$g->resume;
 ok($_->wait_for('SELECT count(*) FROM converge.quarantine WHERE reason = \'unique\'', qr/^[1-9]/), 'a row is quarantined on ' . $_->name) for $a, $b;
 $a->sql('INSERT INTO queue SELECT generate_series(1, 100)');
 $a->sql('DELETE FROM queue');
