@@ -91,6 +91,21 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 }
 
 /*
+ * The state of a row whose key has no past, as most have not; or an empty one if it has an entry.
+ */
+static CvgSlice
+try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
+{
+	CvgSlice	none = {NULL, 0};
+	CvgSlice	state;
+
+	if (w->rel->has_strategies || !cvg_states_few())
+		return none;
+	state = cvg_write_insert(w, none, none, slot, NULL);
+	return cvg_state_add(w->rel, key, state) ? state : none;
+}
+
+/*
  * A row begins to exist, over whatever there was of its key: a tombstone, a quarantined
  * row, which stays for those who quarantined it, or an entry whose row went without our
  * hearing of it.
@@ -104,16 +119,13 @@ row_begins(const CvgWriter *w, TupleTableSlot **slot)
 	CvgSlice	image = {NULL, 0};
 	CvgReplaced replaced;
 	CvgKey		key;
-	CvgSlice	state;
+	CvgSlice	state = {NULL, 0};
 	bool		seen;
 
 	cvg_key_of_row(w->rel, *slot, old, &key);
-	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if (entry.exists)
-		old = entry.state;
 	if (take_tombstone(w, &key, &other, &seen))
 	{
-		old = cvg_join_states(w->rel, old, other.state);
+		old = other.state;
 		image = other.image;
 		if (!seen)
 			take_values(w, image, slot);
@@ -124,10 +136,18 @@ row_begins(const CvgWriter *w, TupleTableSlot **slot)
 		image = other.image;
 		take_values(w, image, slot);
 	}
-	cvg_replaced_init(&replaced, w->rel);
-	state = cvg_write_insert(w, old, image, *slot, &replaced);
-	replace_values(w, &replaced, slot);
-	cvg_state_write(w->rel, &key, &entry, state);
+	if (old.len == 0)
+		state = try_first_state(w, &key, *slot);
+	if (state.len == 0)
+	{
+		cvg_rel_find_entry(w->rel, &key, NULL, &entry);
+		if (entry.exists)
+			old = cvg_join_states(w->rel, entry.state, old);
+		cvg_replaced_init(&replaced, w->rel);
+		state = cvg_write_insert(w, old, image, *slot, &replaced);
+		replace_values(w, &replaced, slot);
+		cvg_state_write(w->rel, &key, &entry, state);
+	}
 	cvg_log_inserted(w, *slot, state);
 	return state;
 }

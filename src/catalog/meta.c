@@ -191,6 +191,20 @@ searched_columns(CvgTable table)
 	return table >= CVG_T_LOG_0 ? log : first;
 }
 
+/* If an index can be searched by these columns, return their number, else 0. */
+static int
+serves_search(Relation index, const AttrNumber *columns)
+{
+	Form_pg_index form = index->rd_index;
+	int			n = 0;
+
+	if (!form->indisvalid || index->rd_rel->relam != BTREE_AM_OID || !is_plain_index(index))
+		return 0;
+	while (n < form->indnkeyatts && columns[n] != 0 && form->indkey.values[n] == columns[n])
+		n++;
+	return columns[n] == 0 ? n : 0;
+}
+
 /* The first valid index by which we can search the table. */
 static Oid
 find_index(CvgTable table)
@@ -201,11 +215,8 @@ find_index(CvgTable table)
 	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
-		Form_pg_index form = index->rd_index;
-		bool		serves = form->indisvalid && index->rd_rel->relam == BTREE_AM_OID && is_plain_index(index);
+		bool		serves = serves_search(index, columns) > 0;
 
-		for (int i = 0; serves && columns[i] != 0; i++)
-			serves = i < form->indnkeyatts && form->indkey.values[i] == columns[i];
 		index_close(index, AccessShareLock);
 		if (serves)
 		{
@@ -288,8 +299,8 @@ cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns)
 #define UNIQUE_CHECK(index)	((index)->rd_index->indisunique ? UNIQUE_CHECK_YES : UNIQUE_CHECK_NO)
 
 /* A plain index needs no executor state. */
-static void
-insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
+static bool
+insert_plain_entry(Relation rel, Relation index, HeapTuple tuple, IndexUniqueCheck check)
 {
 	static IndexInfo info = {.type = T_IndexInfo};
 	Datum		values[INDEX_MAX_KEYS];
@@ -298,7 +309,7 @@ insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
 	for (int i = 0; i < index->rd_index->indnatts; i++)
 		values[i] = heap_getattr(tuple, index->rd_index->indkey.values[i],
 								 RelationGetDescr(rel), &nulls[i]);
-	index_insert(index, values, nulls, &tuple->t_self, rel, UNIQUE_CHECK(index), false, &info);
+	return index_insert(index, values, nulls, &tuple->t_self, rel, check, false, &info);
 }
 
 /* Insert into an index of any kind that an administrator has added. */
@@ -323,11 +334,16 @@ insert_other_entry(Relation rel, Relation index, HeapTuple tuple)
 	FreeExecutorState(estate);
 }
 
-/* Insert the index entries for tuples just stored; see the file header. */
-static void
-insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizing)
+/*
+ * Insert the index entries for tuples just stored; see the file header.  Returns true if an index of
+ * just the "probed" columns had no live row like the last one.  A btree can tell, unique or not.
+ */
+static bool
+insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizing,
+					 const AttrNumber *probed)
 {
 	List	   *indexes = RelationGetIndexList(rel);
+	bool		alone = false;
 
 	foreach_oid(indexid, indexes)
 	{
@@ -337,34 +353,52 @@ insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizi
 
 		for (int i = 0; wanted && i < n; i++)
 		{
-			if (plain)
-				insert_plain_entry(rel, index, tuples[i]);
+			if (probed != NULL && !index->rd_index->indisunique &&
+				serves_search(index, probed) == index->rd_index->indnkeyatts)
+				alone = insert_plain_entry(rel, index, tuples[i], UNIQUE_CHECK_PARTIAL);
+			else if (plain)
+				(void) insert_plain_entry(rel, index, tuples[i], UNIQUE_CHECK(index));
 			else
 				insert_other_entry(rel, index, tuples[i]);
 		}
 		index_close(index, NoLock);
 	}
 	list_free(indexes);
+	return alone;
 }
 
 void
 cvg_meta_index_tuple(Relation rel, HeapTuple tuple)
 {
-	insert_index_entries(rel, &tuple, 1, false);
+	(void) insert_index_entries(rel, &tuple, 1, false, NULL);
 }
 
 /* Storing into a table that has a TOAST table needs a snapshot, and there is none at PRE_COMMIT or between entries. */
-void
-cvg_meta_insert_tuple(Relation rel, HeapTuple tuple)
+static bool
+insert_tuple(Relation rel, HeapTuple tuple, const AttrNumber *probed)
 {
 	bool		pushed = !HaveRegisteredOrActiveSnapshot();
+	bool		alone;
 
 	if (pushed)
 		PushActiveSnapshot(GetTransactionSnapshot());
 	simple_heap_insert(rel, tuple);
-	insert_index_entries(rel, &tuple, 1, false);
+	alone = insert_index_entries(rel, &tuple, 1, false, probed);
 	if (pushed)
 		PopActiveSnapshot();
+	return alone;
+}
+
+void
+cvg_meta_insert_tuple(Relation rel, HeapTuple tuple)
+{
+	(void) insert_tuple(rel, tuple, NULL);
+}
+
+bool
+cvg_meta_insert_probing(CvgTable table, Relation rel, HeapTuple tuple)
+{
+	return insert_tuple(rel, tuple, searched_columns(table));
 }
 
 void
@@ -387,7 +421,7 @@ cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n)
 		tuples[i]->t_self = slots[i]->tts_tid;
 		ExecDropSingleTupleTableSlot(slots[i]);
 	}
-	insert_index_entries(rel, tuples, n, false);
+	(void) insert_index_entries(rel, tuples, n, false, NULL);
 	if (pushed)
 		PopActiveSnapshot();
 	pfree(slots);
@@ -413,7 +447,7 @@ cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple)
 	TU_UpdateIndexes update_indexes = cvg_simple_heap_update(rel, tid, tuple);
 
 	if (update_indexes != TU_None)
-		insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing);
+		(void) insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing, NULL);
 }
 
 TM_Result
@@ -428,7 +462,7 @@ cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexe
 	if (result == TM_Ok)
 		*tid = tuple->t_self;
 	if (result == TM_Ok && update_indexes != TU_None)
-		insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing);
+		(void) insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing, NULL);
 	ExecDropSingleTupleTableSlot(slot);
 	return result;
 }

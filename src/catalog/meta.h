@@ -98,7 +98,10 @@ extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);	/* a
 extern void cvg_meta_index_tuple(Relation rel, HeapTuple tuple);
 extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple);
 
-/* Like that, but it is no error if somebody else has changed the row.  Frees the tuple; *tid becomes its place. */
+/* Insert a row.  False if another one, committed or not, may be equal in the searched columns. */
+extern bool cvg_meta_insert_probing(CvgTable table, Relation rel, HeapTuple tuple);
+
+/* Like cvg_meta_update_tuple(), but it is no error if somebody else has changed the row.  Frees the tuple; *tid becomes its place. */
 extern TM_Result cvg_meta_try_update(Relation rel, ItemPointer tid, HeapTuple tuple, bool *indexed);
 
 /*

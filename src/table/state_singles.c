@@ -363,34 +363,66 @@ prepare_change(const CvgStoredState *entry)
 		CommandCounterIncrement();
 }
 
-bool
-cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
+static void
+note_indexed(const CvgStateKey *key, const ItemPointerData *tid)
+{
+	cvg_state_changed(key->relid, CVG_SINGLE_STATES);
+	cvg_hint_note(CVG_HINTED_STATE, key->relid, key->keyhash, tid);
+}
+
+static CvgStoredState
+just_stored(ItemPointerData tid, CvgSlice state, bool deleted)
+{
+	return (CvgStoredState) {tid, state, deleted, false, true, GetCurrentCommandId(false)};
+}
+
+static bool
+insert_entry(const CvgStateKey *key, CvgSlice state, bool deleted, bool probe, CvgStoredState *at)
 {
 	Relation	states = table_open(cvg_singles_table(), RowExclusiveLock);
 	HeapTuple	tuple = form_entry(states, key->relid, key->keyhash, key->bytes, state, deleted);
-	ItemPointerData tid = at->tid;
-	bool		indexed = true;
-	bool		done = true;
+	bool		alone = false;
 
-	if (ItemPointerIsValid(&tid))
-	{
-		prepare_change(at);
-		done = cvg_meta_try_update(states, &tid, tuple, &indexed) == TM_Ok;
-	}
+	if (probe)
+		alone = cvg_meta_insert_probing(CVG_T_STATES, states, tuple);
 	else
-	{
 		cvg_meta_insert_tuple(states, tuple);
-		tid = tuple->t_self;
-		heap_freetuple(tuple);
+	*at = just_stored(tuple->t_self, state, deleted);
+	heap_freetuple(tuple);
+	table_close(states, NoLock);
+	note_indexed(key, &at->tid);
+	return alone;
+}
+
+bool
+cvg_single_add(const CvgStateKey *key, CvgSlice state, CvgStoredState *at)
+{
+	return insert_entry(key, state, false, true, at);
+}
+
+bool
+cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
+{
+	ItemPointerData tid = at->tid;
+	Relation	states;
+	HeapTuple	tuple;
+	bool		indexed = true;
+	bool		done;
+
+	if (!ItemPointerIsValid(&tid))
+	{
+		(void) insert_entry(key, state, deleted, false, at);
+		return true;
 	}
+	states = table_open(cvg_singles_table(), RowExclusiveLock);
+	tuple = form_entry(states, key->relid, key->keyhash, key->bytes, state, deleted);
+	prepare_change(at);
+	done = cvg_meta_try_update(states, &tid, tuple, &indexed) == TM_Ok;
 	table_close(states, NoLock);
 	if (indexed)
-	{
-		cvg_state_changed(key->relid, CVG_SINGLE_STATES);
-		cvg_hint_note(CVG_HINTED_STATE, key->relid, key->keyhash, &tid);
-	}
+		note_indexed(key, &tid);
 	if (done)
-		*at = (CvgStoredState) {tid, state, deleted, false, true, GetCurrentCommandId(false)};
+		*at = just_stored(tid, state, deleted);
 	return done;
 }
 

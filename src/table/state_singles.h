@@ -31,6 +31,9 @@ extern bool cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE 
 extern bool cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state,
 						   bool deleted);
 
+/* Insert an entry without a search, as *at.  False if its key may have had one already. */
+extern bool cvg_single_add(const CvgStateKey *key, CvgSlice state, CvgStoredState *at);
+
 /* Delete the entry that was found.  False if somebody else has changed it. */
 extern bool cvg_single_delete(const CvgStoredState *at);
 

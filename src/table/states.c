@@ -385,6 +385,31 @@ cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice s
 	write_if_ripe();
 }
 
+bool
+cvg_states_few(void)
+{
+	return own.writes < FEW_WRITES;
+}
+
+bool
+cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state)
+{
+	CvgStateKey wanted = key_of(rel, key);
+	CvgStoredState added;
+	CvgStoredState packed;
+
+	Assert(cvg_states_few() && !cvg_waiting_any(&waiting));
+	own.writes++;
+
+	/* in the order of find_stored() */
+	if (cvg_single_add(&wanted, state, &added) &&
+		!(cvg_state_packs_exist() && cvg_packed_state_find(&wanted, NULL, false, &packed) &&
+		  !packed.deleted))
+		return true;
+	(void) cvg_single_delete(&added);
+	return false;
+}
+
 /* False if the entry is not where it was found. */
 static bool
 remove_entry(const CvgStateKey *key, CvgStoredState *at)

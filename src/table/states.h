@@ -102,6 +102,14 @@ extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry
 extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
 
 /*
+ * Store the state of a row that this transaction has just inserted, without a search for its entry.
+ * False, with nothing changed, if it may have one.  Only while cvg_states_few() holds: searches of
+ * a large transaction cost little anyway.
+ */
+extern bool cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state);
+extern bool cvg_states_few(void);
+
+/*
  * Store the states of rows that this transaction has just inserted into one relation.  A row that
  * has the relation's default gets no entry.  The relation's indexes are not used.
  */

@@ -324,20 +324,27 @@ get_form(CvgReader *r, CvgPackForm *form)
 static uint64
 find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
 {
+	const CvgPackForm *forms = pack->forms;
+	const uint8 *row_forms = pack->row_forms;
+	int			width = pack->form_width;
+	int			n = pack->n;
+	uint32	   *starts;
 	uint64		size = 0;
 
 	if (nforms == 1)
-		return (uint64) pack->n * pack->forms[0].nvarying;
-	pack->starts = palloc(sizeof(uint32) * pack->n);
-	for (int i = 0; i < pack->n && cvg_reader_ok(r); i++)
+		return (uint64) n * forms[0].nvarying;
+	pack->starts = starts = palloc(sizeof(uint32) * n);
+	for (int i = 0; i < n; i++)
 	{
-		uint64		form = get_fixed(pack->row_forms, pack->form_width, i);
+		uint64		form = width == 1 ? row_forms[i] : get_fixed(row_forms, width, i);
 
-		pack->starts[i] = (uint32) size;
-		if (form < nforms)
-			size += pack->forms[form].nvarying;
-		else
+		if (form >= nforms)
+		{
 			cvg_reader_fail(r, CVG_E_MALFORMED);
+			break;
+		}
+		starts[i] = (uint32) size;
+		size += forms[form].nvarying;
 	}
 	return size;
 }

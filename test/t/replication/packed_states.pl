@@ -58,6 +58,17 @@ cmp_ok($a->sql(singles('t')), '>=', 500, 'then states are stored one by one');
 $a->sql('UPDATE t SET v = 2 WHERE id = 9000; DELETE FROM t WHERE id IN (1, 9001, 9002); INSERT INTO t VALUES (9002, 3, 3); UPDATE t SET id = 20000 WHERE id = 9003');
 $g->converged_ok('as are those of single rows', 't');
 
+# An insert stores its state without a search, and has to notice if the key has one.
+$a->sql('INSERT INTO t VALUES (9950, 0, 0) ON CONFLICT (id) DO UPDATE SET v = 3');
+$b->sql('UPDATE t SET w = 3 WHERE id IN (9950, 9960); UPDATE t SET w = 3 WHERE id > 9900');
+$g->wait_converged;
+for my $id (9950, 9960)
+{
+	$a->sql("SET session_replication_role = replica; DELETE FROM t WHERE id = $id; RESET session_replication_role; INSERT INTO t VALUES ($id, 4, 4)");
+	is($a->sql(singles('t') . " AND keyhash = $id"), 1, "row $id, which went unnoticed and is inserted again, has one entry");
+}
+$g->converged_ok('and goes on from its state, single or packed', 't');
+
 # --- savepoints, and what a transaction sees of its own -------------------------------------------------
 $a->sql('BEGIN; ' . fill(11001, 11500) . '; SAVEPOINT s; UPDATE t SET v = 9 WHERE id > 9500; DELETE FROM t WHERE id > 11200; SAVEPOINT inside; TRUNCATE t; '
 	  . fill(1, 300) . '; RELEASE inside; ROLLBACK TO s; UPDATE t SET w = 9 WHERE id > 9800; COMMIT');
