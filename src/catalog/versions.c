@@ -9,7 +9,11 @@
  * older than any release we ask about, and that is passed on as well.
  *
  * The releases are kept in shared memory, and in converge.member_versions across restarts, so an
- * absent node counts with its last known release.  An unknown node counts as old.
+ * absent node counts with its last known release.
+ *
+ * A node that has not said its release counts as old, except in a group with an id.  All members of
+ * that have run 0.5.0, and so does a newcomer until it says otherwise.  Else each join, and each
+ * peer that is not up yet, would take the whole group back to the forms and rules of 0.1.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +24,7 @@
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "backend/wait_event.h"
+#include "catalog/db_settings.h"
 #include "catalog/members.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
@@ -29,6 +34,7 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "commands/extension.h"
+#include "core/gossip/group_id.h"
 #include "miscadmin.h"
 #include "parser/parse_func.h"
 #include "shmem/manager_state.h"
@@ -87,6 +93,45 @@ cvg_members_known_soon(CvgDb *db)
 	return cvg_members_are_read(db);
 }
 
+static int
+presumed_release(bool has_id)
+{
+	return has_id ? CVG_RELEASE_GROUP_ID : 0;
+}
+
+static bool
+group_has_id(void)
+{
+	const char *id = cvg_db_setting("converge.group_id");
+
+	return id != NULL && cvg_group_id_is_final(id);
+}
+
+void
+cvg_versions_note_id(CvgDb *db)
+{
+	cvg_standing(db)->has_id = group_has_id();
+}
+
+static int
+release_of(const CvgDb *db, const CvgMemberSlot *m)
+{
+	return m->release_at != 0 ? m->release : presumed_release(cvg_standing(db)->has_id);
+}
+
+bool
+cvg_versions_settled(CvgDb *db)
+{
+	int			library = cvg_release_parse(CVG_VERSION);
+	bool		settled = cvg_members_are_read(db);
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		settled &= !cvg_member_votes(m) || m->release >= library;
+	LWLockRelease(&db->lock);
+	return settled;
+}
+
 bool
 cvg_members_run(CvgDb *db, int release, char *laggard)
 {
@@ -104,7 +149,7 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 	{
 		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
 
-		found = cvg_member_votes(slot) && slot->release < release;
+		found = cvg_member_votes(slot) && release_of(db, slot) < release;
 		if (found && laggard != NULL)
 			strlcpy(laggard, slot->node_name, CVG_NAME_LEN);
 	}
@@ -119,13 +164,15 @@ saved_members_run(int release, char *laggard)
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n;
 	const CvgMemberRow *members = cvg_member_rows(&n);
+	int			presumed = presumed_release(group_has_id());
 	bool		all = true;
 
 	for (uint64 i = 0; i < n && all; i++)
 	{
-		all = members[i].forgotten ||
-			cvg_sql("SELECT FROM converge.member_versions WHERE node_name = $1 AND release >= $2",
-					"si", members[i].node_name, release) > 0;
+		bool		said = cvg_sql("SELECT release::int8 FROM converge.member_versions "
+								   "WHERE node_name = $1", "s", members[i].node_name) > 0;
+
+		all = members[i].forgotten || (said ? cvg_sql_int64(0, 1) : presumed) >= release;
 		if (!all && laggard != NULL)
 			strlcpy(laggard, members[i].node_name, CVG_NAME_LEN);
 	}
@@ -161,7 +208,7 @@ cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
 	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
 		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n && all; m++)
 	{
-		all = !cvg_member_counts(m) || m->expected || m->release >= release;
+		all = !cvg_member_counts(m) || m->expected || release_of(db, m) >= release;
 		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
 	}
 	LWLockRelease(&db->lock);
@@ -262,6 +309,7 @@ cvg_versions_load(CvgDb *db)
 
 		cvg_versions_absorb(db, &runs, 1);
 	}
+	cvg_versions_note_id(db);
 }
 
 void

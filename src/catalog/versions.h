@@ -40,6 +40,9 @@
 /* The first release with converge.notes, and in which nodes take turns to migrate. */
 #define CVG_RELEASE_MIGRATIONS	CVG_RELEASE(0, 5, 0)
 
+/* The first release in which a group has an id. */
+#define CVG_RELEASE_GROUP_ID	CVG_RELEASE(0, 5, 0)
+
 /*
  * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is
  * set to one that is older or unknown.  Removed members do not count; an absent one counts with its
@@ -63,6 +66,12 @@ extern bool cvg_members_known_soon(CvgDb *db);
 
 /* Like cvg_all_run(), but ignores this node and needs no transaction.  Takes CvgDb.lock. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
+
+/* Has every member said that it runs this library's release, or a later one?  Takes CvgDb.lock. */
+extern bool cvg_versions_settled(CvgDb *db);
+
+/* Look whether the group has an id.  Needs a transaction. */
+extern void cvg_versions_note_id(CvgDb *db);
 
 /*
  * ERROR unless the current role may connect as a peer.  Newer protocol functions use this, so that

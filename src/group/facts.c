@@ -76,7 +76,7 @@ static void
 ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
 	TimestampTz now = GetCurrentTimestamp();
-	bool		complete = cvg_members_run(db, cvg_release_parse(CVG_VERSION), NULL);
+	bool		complete = cvg_versions_settled(db);
 	CvgRuns		old = {cvg_slice_cstring(peer_name)};
 	CvgRuns    *runs = &old;
 	int			n = 1;

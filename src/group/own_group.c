@@ -17,6 +17,7 @@
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
+#include "catalog/versions.h"
 #include "common/pg_prng.h"
 #include "core/gossip/group_id.h"
 #include "group/membership_calls.h"
@@ -62,6 +63,7 @@ next_id(const char *theirs, bool may_propose)
 static void
 update_id(const char *theirs, bool may_propose)
 {
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	const char *id = NULL;
 
 	if (next_id(theirs, may_propose) != NULL && cvg_db_settings_lock(false))
@@ -76,6 +78,8 @@ update_id(const char *theirs, bool may_propose)
 	id = cvg_db_setting("converge.group_id");
 	if (id != NULL)
 		SetConfigOption("converge.group_id", id, PGC_SUSET, PGC_S_DATABASE);
+	if (db != NULL)
+		cvg_versions_note_id(db);
 }
 
 void

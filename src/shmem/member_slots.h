@@ -84,6 +84,7 @@ typedef struct CvgStanding
 {
 	volatile bool leaving;		/* writes are refused: setup/leave_group.c */
 	volatile bool witness;		/* as converge.roster says */
+	volatile bool has_id;		/* the group has a final id: catalog/versions.c */
 } CvgStanding;
 
 /* A replica id that a member had, and may be back with; see group/former_incarnations.c. */

@@ -85,7 +85,9 @@ note_sources(CvgRel *rel, Relation root)
 	}
 }
 
-/* Also false for a moment whenever a member appears that has not yet said which release it runs. */
+/*
+ * Among nodes that are configured by hand, also false while a new member has not said its release.
+ */
 static bool
 members_read_numbers(void)
 {

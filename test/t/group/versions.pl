@@ -35,6 +35,21 @@ $a->server->restart;
 ok($a->wait_for(q{SELECT converge.all_run('0.2.0')}), 'what others run is known after a restart, while they are away');
 $b->server->start;
 
+# --- in a group with an id, a newcomer takes nobody back to older forms ---------------------------
+SKIP:
+{
+	skip 'groups by hand have no id', 3 if Converge::by_hand();
+	my $group = Converge->new_group(names => [qw(p q)]);
+	my ($p, $q) = $group->nodes;
+	$group->all('CREATE TABLE t (id int PRIMARY KEY, v text); ALTER TABLE t RENAME v TO former; ALTER TABLE t ADD v text');
+	$p->sql(sprintf "SELECT converge.add_peer('later', 'host=%s port=1 user=replicator')", $p->server->host);
+	$p->wait_for("SELECT count(*) FROM converge.stat_peers WHERE name = 'later' AND state = 'failed'", '1');
+	is($p->sql("SELECT converge.all_run('0.5.0')"), 't', 'a peer that is not up yet counts as up to date');
+	$p->sql("INSERT INTO t VALUES (1, 'first', 'second'); UPDATE t SET v = 'third'");
+	$group->converged_ok('so a column has the same unit on all nodes', 't');
+	is($q->sql('TABLE t'), '1|first|third', 'and its value');
+}
+
 # --- input --------------------------------------------------------------------
 $a->fails_ok(q{SELECT converge.all_run('new')}, '22023', qr/invalid version: "new"/, 'a version is three numbers');
 $a->fails_ok(q{SET ROLE app; SELECT converge.versions('\x0100')}, '42501', qr/permission denied/, 'only peers may tell');
