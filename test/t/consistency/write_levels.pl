@@ -122,6 +122,9 @@ $_->pause('a') for $b, $c;
 $a->sql("BEGIN; LOCK TABLE converge.members; PREPARE TRANSACTION 'unread'");
 $a->server->restart;
 $a->wait_ready;
+# for the first five seconds every use of a table waits, whatever its level
+my $ready_at = $a->sql('SELECT clock_timestamp()');
+$a->wait_for("SELECT clock_timestamp() > timestamptz '$ready_at' + '5 s'");
 my @early = map { $a->server->background_psql('postgres') } 1, 2;
 my $early = join ',', map { $_->query_safe('SELECT pg_backend_pid()') } @early;
 $_->query_safe(at('all') . "SET converge.read_consistency = 'all'") for @early;

@@ -66,7 +66,8 @@ $g->fault('truncate', 'b', 'a', 2_000_000);
 $a->thaw($worker);
 ends_ok('it ends after another break');
 is($g->fault('pending', 'b', 'a'), 0, 'which has happened');
-is($b->sql('SELECT rows FROM converge.stat_join'), 8000 + $b->sql('SELECT count(*) FROM converge.commands'), 'the rows were those of the first snapshot');
+is($b->sql('SELECT rows FROM converge.stat_join'), 8000 + $b->sql('SELECT count(*) + (SELECT count(*) FROM converge.notes) FROM converge.commands'),
+	'the rows were those of the first snapshot');
 cmp_ok($g->fault('count', 'b', 'a') - $before, '<', 1.25 * $noise, 'little was sent twice');
 
 # --- it starts over ----------------------------------------------------------------------------

@@ -33,9 +33,9 @@ ok($_->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0
 is($a->sql("SELECT forgotten, kept_entries FROM converge.hints WHERE node_name = 'w'"), 'f|0', 'no log is kept for it');
 is($a->sql(q{SELECT string_agg(node, '') FROM converge.row_on_nodes('t', (SELECT jsonb_build_object('id', min(id)) FROM t))}), 'ab',
 	'it is not asked for rows');
-$a->sql("CREATE SCHEMA site; CREATE TABLE site.login (id serial PRIMARY KEY, name text UNIQUE);
-	SELECT converge.set_table_options('site.login', on_delete => 'delete_wins')");
-$b->wait_for("SELECT on_delete FROM converge.tables WHERE relid = to_regclass('site.login')", 'delete_wins');
+$_->sql('CREATE SCHEMA site; CREATE TABLE site.login (id serial PRIMARY KEY, name text UNIQUE)') for $a, $b;
+$a->sql("SELECT converge.set_table_options('site.login', on_delete => 'delete_wins')");
+$b->wait_for("SELECT on_delete FROM converge.tables WHERE \"table\" = 'site.login'::regclass", 'delete_wins');
 $a->sql("SELECT converge.unique_everywhere('site.login_name_key')");
 $b->sql("INSERT INTO site.login (name) VALUES ('bob')");
 $a->fails_ok("INSERT INTO site.login (name) VALUES ('bob')", '23505', qr/in use on node "b"/, 'an index is guarded with its vote');
