@@ -1,4 +1,4 @@
-# Migrations in the middle of a copy in parts.
+# Migrations and a change of a key in the middle of a copy in parts, with and without replicated DDL.
 use strict;
 use warnings;
 use Group;
@@ -49,5 +49,22 @@ like(join_beside('fourth', $first, undef, @migration, "UPDATE item SET note = 'n
 $g->node('fourth')->runs_ok("SET ROLE shop; $_", "which can be run on the new node: $_") for @migration;
 $g->node('fourth')->runs_ok($g->join_call('fourth', 'third'), 'then it joins');
 $g->converged_ok('with all rows', 'big', 'item', 'late');
+
+# --- commands that travel --------------------------------------------------------------------------
+$g->count_out($_) for $g->names;
+$first = first_node('first', 'ddl => true');
+like(
+	join_beside(
+		'second', $first, 'ddl => true',
+		'UPDATE item SET price = 0 WHERE price IS NULL',
+		'ALTER TABLE item ALTER price SET NOT NULL',
+		'DELETE FROM item WHERE id = 3',
+		'ALTER TABLE item DROP CONSTRAINT item_pkey, ADD PRIMARY KEY (code)',
+		"DELETE FROM item WHERE code = 'c4'",
+		'ALTER TABLE item ALTER price TYPE int8 USING price * 100'),
+	qr/has joined the group/, 'a node joins across a new key and converted values');
+$g->node('second')->sql("UPDATE item SET price = price + 1 WHERE code = 'c1'");
+$g->converged_ok('and has the same rows', 'big', 'item');
+is($g->node('second')->sql('SELECT converge.definitions()'), $first->sql('SELECT converge.definitions()'), 'and definitions');
 
 done_testing();
