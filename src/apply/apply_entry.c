@@ -19,7 +19,6 @@
 #include "apply/apply_int.h"
 #include "apply/lookahead.h"
 #include "apply/prefetch.h"
-#include "apply/translate.h"
 #include "backend/errors.h"
 #include "catalog/descriptors.h"
 #include "catalog/origins.h"
@@ -29,85 +28,15 @@
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
-#include "migration/dropped_values.h"
 #include "port/pg_bswap.h"
 #include "shmem/origin_slots.h"
 #include "shmem/stamps.h"
-#include "storage/lock.h"
-#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-
-/* Applying this many rows again is cheaper than a wait with a deadlock check. */
-#define CHEAP_ROWS		100
 
 /* ERROR: the peer has sent something that it must not.  The arguments are those of errmsg(). */
 #define protocol_error(...) \
 	ereport(ERROR, (errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg(__VA_ARGS__)))
-
-static CvgApply apply;
-
-bool
-cvg_apply_is_awaited(void)
-{
-	TransactionId xid = GetTopTransactionIdIfAny();
-	LOCKTAG		tag;
-
-	if (apply.alone)
-		return true;
-	if (!TransactionIdIsValid(xid))
-		return false;
-	SET_LOCKTAG_TRANSACTION(tag, xid);
-	return LockHasWaiters(&tag, ExclusiveLock, false);
-}
-
-/*
- * An entry is about to wait for a row of a local transaction.  If the entries before it are
- * complete and somebody waits for them, or soon may, it is better to commit them first, at the
- * cost of applying them again.  The waiter may be the very transaction that has the row: where
- * many write a few rows, waits in one direction soon meet waits in the other.
- */
-static void
-give_way(void)
-{
-	/* at the commit the current entry is counted already */
-	if (apply.counts.entries > (apply.committing ? 1 : 0) &&
-		(apply.counts.rows <= CHEAP_ROWS || cvg_apply_is_awaited()))
-		ereport(ERROR,
-				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("canceling apply due to conflict with a local transaction")));
-}
-
-void
-cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
-{
-	/* the settings of cvg_codec_enter(), so that it has nothing to change; defaults are kept */
-	static const char *const settings[][2] = {
-		{"search_path", "pg_catalog, pg_temp"},
-		{"datestyle", "ISO"},
-		{"intervalstyle", "postgres"},
-		{"extra_float_digits", "1"},
-		{"bytea_output", "hex"},
-		{"quote_all_identifiers", "off"},
-		{"array_nulls", "on"},
-		{"xmloption", "content"},
-		{"lc_monetary", "C"},
-		{"timezone", "UTC"},
-		{"client_encoding", "UTF8"},
-	};
-	static bool done = false;
-
-	cvg_before_row_wait = give_way;
-	apply.fetch = fetch;
-	apply.given_up = given_up;
-	apply.fetch_arg = arg;
-	apply.peer = peer;
-	if (done)
-		return;
-	done = true;
-	for (int i = 0; i < lengthof(settings); i++)
-		SetConfigOption(settings[i][0], settings[i][1], PGC_SUSET, PGC_S_SESSION);
-}
 
 /* ----------------------------------------------------------------
  *		Entries
@@ -117,7 +46,7 @@ cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *p
 void
 cvg_apply_begin(void)
 {
-	CvgApply   *ap = &apply;
+	CvgApply   *ap = cvg_apply_state();
 
 	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
 	cvg_apply_context(NULL, NULL);
@@ -137,25 +66,6 @@ cvg_apply_begin(void)
 	cvg_lookahead_clear();
 	cvg_ids_entry_stamp = 0;
 	cvg_applying = true;
-}
-
-CvgApply *
-cvg_apply_state(void)
-{
-	return &apply;
-}
-
-void
-cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
-{
-	apply.mode = mode;
-	apply.stuck_on = sqlerrcode;
-}
-
-void
-cvg_apply_error_site(CvgErrorSite *site)
-{
-	cvg_context_error_site(&apply, site);
 }
 
 /* Everything the entry refers to by hash must be known by now. */
@@ -193,79 +103,6 @@ check_stamps(CvgApply *ap)
 				 errdetail("Its timestamp is %s, which is further ahead than "
 						   "converge.max_clock_skew allows.",
 						   timestamptz_to_str(stamp))));
-}
-
-/* Translate the current change, which was written with another definition of its table. */
-static const CvgChange *
-translate_change(CvgApply *ap, CvgMap *map)
-{
-	MemoryContext old;
-	int			nest;
-
-	cvg_bulk_flush(ap);
-	cvg_owner_enter(ap, map->store);
-	old = MemoryContextSwitchTo(ap->row_mcxt);
-	nest = cvg_codec_enter();
-	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twin_entry)
-		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, map->translation->to,
-							 ap->header.origin);
-	cvg_translate_change(map->translation, &ap->change, &ap->translated);
-	cvg_codec_leave(nest);
-	MemoryContextSwitchTo(old);
-	return &ap->translated;
-}
-
-/* The table of the current change is not replicated any more. */
-static void
-pass_over_change(CvgApply *ap, CvgMap *map)
-{
-	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
-
-	map->passed++;
-	if (cvg_log_conflicts && !ap->joining && !ap->twin_entry && get_rel_name(map->gone) == NULL)
-		cvg_keep_late_values(map->gone, map->theirs, &ap->change, NULL, ap->header.origin);
-	MemoryContextSwitchTo(old);
-	MemoryContextReset(ap->row_mcxt);
-}
-
-void
-cvg_apply_close_tables(CvgApply *ap)
-{
-	CvgSlice	origin = ap->header.origin;
-
-	cvg_bulk_close(ap);
-	cvg_owner_leave(ap);
-	cvg_quarantine_recheck(ap);
-	cvg_maps_close(ap);
-	ap->header.origin = origin;
-	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
-}
-
-void
-cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
-{
-	CvgMap	  **map = &ap->entry_maps[ap->change.descriptor];
-	bool		singly = ap->mode == CVG_APPLY_ROW_BY_ROW || ap->isolated;
-
-	if (*map == NULL && ap->owner_of != NULL && ap->owner_of->runs_code)
-		cvg_owner_leave(ap);	/* its settings are not meant for another table */
-	ap->at_change = true;
-	if (*map == NULL)
-		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
-	ap->at_change = singly;
-	if (OidIsValid((*map)->gone))
-		pass_over_change(ap, *map);
-	else if ((*map)->translation != NULL)
-		cvg_apply_change(ap, *map, translate_change(ap, *map));
-	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
-			 cvg_descriptor_is_commands((*map)->desc))
-		cvg_apply_command(ap, *map, &ap->change);
-	else if (singly || ap->twin_entry || !cvg_bulk_add(ap, *map, &ap->change, bytes))
-		cvg_apply_change(ap, *map, &ap->change);
-	if (singly)
-		cvg_owner_leave(ap);
-	ap->at_change = ap->isolated;
-	cvg_apply_context(NULL, NULL);
 }
 
 static void
@@ -322,7 +159,7 @@ begin_context(ErrorContextCallback *callback)
 {
 	*callback = (ErrorContextCallback) {.previous = error_context_stack,
 									   .callback = cvg_apply_error_context,
-									   .arg = &apply};
+									   .arg = cvg_apply_state()};
 	error_context_stack = callback;
 }
 
@@ -424,7 +261,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 CvgVerdict
 cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
 {
-	CvgApply   *ap = &apply;
+	CvgApply   *ap = cvg_apply_state();
 	ErrorContextCallback callback;
 	CvgVerdict	verdict;
 
@@ -449,13 +286,14 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 CvgVerdict
 cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
 {
+	CvgApply   *ap = cvg_apply_state();
 	CvgBody		decoded;
 	CvgAdmission admission;
 
-	apply.db = db;
-	apply.norigins = 0;
+	ap->db = db;
+	ap->norigins = 0;
 	decode_body(header, body, &decoded);
-	admission = cvg_progress_admission(&apply, NULL);
+	admission = cvg_progress_admission(ap, NULL);
 	return cvg_admission_look(&admission, header, decoded.deps, missing);
 }
 
@@ -485,24 +323,26 @@ read_part(CvgApply *ap, CvgSlice bytes, size_t (*fn) (CvgApply *ap, CvgSlice byt
 bool
 cvg_apply_wants_foresight(void)
 {
-	return apply.foreseeing;
+	return cvg_apply_state()->foreseeing;
 }
 
 void
 cvg_apply_foresee_part(int part, CvgSlice bytes)
 {
-	read_part(&apply, bytes, cvg_foresee_changes);
-	if (part < apply.body.nparts)
+	CvgApply   *ap = cvg_apply_state();
+
+	read_part(ap, bytes, cvg_foresee_changes);
+	if (part < ap->body.nparts)
 		return;
-	cvg_entry_foreseen(&apply);
-	apply.parts_seal = 0;
-	apply.rest.len = 0;
+	cvg_entry_foreseen(ap);
+	ap->parts_seal = 0;
+	ap->rest.len = 0;
 }
 
 void
 cvg_apply_part(int part, CvgSlice bytes)
 {
-	CvgApply   *ap = &apply;
+	CvgApply   *ap = cvg_apply_state();
 	ErrorContextCallback callback;
 
 	begin_context(&callback);
@@ -530,7 +370,7 @@ cvg_apply_part(int part, CvgSlice bytes)
 int64
 cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 {
-	CvgApply   *ap = &apply;
+	CvgApply   *ap = cvg_apply_state();
 	ErrorContextCallback callback;
 	uint64		hash = pg_hton64(descriptor);
 
@@ -554,39 +394,46 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 void
 cvg_apply_check_table(uint64 descriptor)
 {
+	CvgApply   *ap = cvg_apply_state();
+
 	(void) cvg_apply_rows(descriptor, cvg_slice("", 0));
 	cvg_rows_are_live = false;
 	PushActiveSnapshot(GetTransactionSnapshot());
-	(void) cvg_map(&apply, apply.descs[0]);
+	(void) cvg_map(ap, ap->descs[0]);
 	PopActiveSnapshot();
 }
 
 void
 cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
 {
+	CvgApply   *ap = cvg_apply_state();
 	uint64		hash = pg_hton64(descriptor);
 
-	apply.body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash};
-	look_up_descriptors(&apply);
-	(void) cvg_foresee_changes(&apply, inserts);
+	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash};
+	look_up_descriptors(ap);
+	(void) cvg_foresee_changes(ap, inserts);
 }
 
 void
 cvg_apply_resyncing(void)
 {
-	apply.resyncing = true;
-	cvg_progress_mark(&apply, cvg_slice_cstring(apply.peer));
+	CvgApply   *ap = cvg_apply_state();
+
+	ap->resyncing = true;
+	cvg_progress_mark(ap, cvg_slice_cstring(ap->peer));
 }
 
 void
 cvg_apply_settle(bool commands)
 {
-	if (!apply.joining)
+	CvgApply   *ap = cvg_apply_state();
+
+	if (!ap->joining)
 		return;					/* nothing was applied */
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (commands)
-		cvg_apply_finish_commands(&apply);
-	cvg_apply_close_tables(&apply);
+		cvg_apply_finish_commands(ap);
+	cvg_apply_close_tables(ap);
 	PopActiveSnapshot();
 	CommandCounterIncrement();
 }
@@ -594,32 +441,34 @@ cvg_apply_settle(bool commands)
 CvgApplyCounts
 cvg_apply_counts(void)
 {
-	return apply.counts;
+	return cvg_apply_state()->counts;
 }
 
 void
 cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice bytes)
 {
-	cvg_log_insert(apply.db, cvg_origin_id(apply.db, header->origin), header->seq, part,
-				   header->prev_seq, header->stamp, 0, bytes);
+	CvgApply   *ap = cvg_apply_state();
+
+	cvg_log_insert(ap->db, cvg_origin_id(ap->db, header->origin),
+				   header->seq, part, header->prev_seq, header->stamp, 0, bytes);
 }
 
 void
 cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor)
 {
-	cvg_progress_take_over(&apply, origin, reached, floor);
+	cvg_progress_take_over(cvg_apply_state(), origin, reached, floor);
 }
 
 void
 cvg_apply_stable(CvgSlice stable)
 {
-	cvg_progress_join_stable(&apply, stable, cvg_latest_stamp());
+	cvg_progress_join_stable(cvg_apply_state(), stable, cvg_latest_stamp());
 }
 
 CvgApplyCounts
 cvg_apply_commit(void)
 {
-	CvgApply   *ap = &apply;
+	CvgApply   *ap = cvg_apply_state();
 
 	if (ap->incomplete)
 		protocol_error("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",

@@ -112,7 +112,7 @@ typedef struct CvgApply
 	CvgChange	translated;		/* that change in our definition of the table */
 } CvgApply;
 
-/* --- apply_entry.c --- */
+/* --- apply_state.c, apply_dispatch.c, apply_close.c --- */
 
 /* The state of this process. */
 extern CvgApply *cvg_apply_state(void);

@@ -104,7 +104,7 @@ extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice ol
 /* Make the tombstone and log the delete, unless the row had no state. */
 extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
-/* --- execstamp.c, execwritten.c --- */
+/* --- standins.c --- */
 
 /*
  * The first member of the state of a function that stands in front of one of the executor's.  The
@@ -124,6 +124,8 @@ extern void *cvg_standin_find(const void *node);
 /* Is ours of this name the only row trigger for an event, and does it fire? */
 extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing,
 								int16 event);
+
+/* --- execwritten.c --- */
 
 /*
  * The executor has been started for an UPDATE or DELETE of this table, and no BEFORE ROW trigger

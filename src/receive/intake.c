@@ -14,7 +14,7 @@
  *
  * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
- * (give_way() in apply_entry.c).  Neither side then holds a row for longer than one transaction takes.
+ * (give_way() in apply_state.c).  Neither side then holds a row for longer than one transaction takes.
  *
  * A large entry is never held in memory.  Its parts are stored on disk as they arrive (peer/part_store.h), and
  * applied from there, so no row is locked while they travel.

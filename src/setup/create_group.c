@@ -264,6 +264,7 @@ cvg_create_group(const char *args)
 
 	cvg_step_begin();
 	node = cvg_new_node(args);
+	cvg_check_exchange(&node);
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
 	all_schemas = cvg_json_get(args, "schemas") == NULL;

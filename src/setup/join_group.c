@@ -674,6 +674,8 @@ cvg_join_group(const char *args)
 
 	cvg_step_begin();
 	j.node = cvg_new_node(args);
+	if (!cvg_joins_as_copy(j.node.name))
+		cvg_check_exchange(&j.node);
 	j.member_conninfo = cvg_trimmed(cvg_json_get(args, "member_conninfo"));
 	j.witness = cvg_argument_is_true(args, "witness");
 	id_share = cvg_json_get(args, "id_share");

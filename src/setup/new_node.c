@@ -158,12 +158,17 @@ cvg_new_node(const char *args)
 		node.role = cvg_conninfo_user(node.conninfo);
 		check_role(&node);
 	}
-	if (!cvg_exchange && !cvg_joins_as_copy(node.name))
-		cvg_obstacle(&node, "Parameter converge.exchange is off on this server.");
 	if (cvg_trusted_sql("SELECT FROM pg_database WHERE datname = current_database()"
 						" AND datistemplate", "") > 0)
 		cvg_obstacle(&node, "A template database cannot be a node.");
 	return node;
+}
+
+void
+cvg_check_exchange(CvgNewNode *node)
+{
+	if (!cvg_exchange)
+		cvg_obstacle(node, "Parameter converge.exchange is off on this server.");
 }
 
 void

@@ -9,8 +9,7 @@
  * must not be one that the client could roll back, or that has changes which the worker could not
  * see.
  *
- * Canceling the caller cancels the worker.  An advisory lock lets one worker run in a database at a
- * time.
+ * Canceling the caller cancels the worker, whose side is in task_worker.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,16 +19,15 @@
 
 #include "access/xact.h"
 #include "catalog/db_settings.h"
-#include "catalog/node.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "funcapi.h"
 #include "libpq/pqformat.h"
 #include "libpq/pqmq.h"
-#include "mb/pg_wchar.h"
 #include "peer/worker_main.h"
 #include "setup/setup.h"
+#include "setup/task_order.h"
 #include "storage/ipc.h"
 #include "storage/lock.h"
 #include "storage/proc.h"
@@ -42,17 +40,8 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-#define QUEUE_SIZE		16384
 #define LOOK_MS			500		/* between two looks at whether the worker waits for its caller */
 #define STOP_MS			10000	/* for a canceled worker to clean up */
-#define MESSAGE_DONE	'Z'
-
-/* The shared segment has the queue, followed by this. */
-typedef struct Order
-{
-	CvgGroupTask task;
-	char		args[FLEXIBLE_ARRAY_MEMBER];
-} Order;
 
 typedef struct Run
 {
@@ -61,11 +50,6 @@ typedef struct Run
 	shm_mq_handle *queue;
 	BackgroundWorkerHandle *worker;
 } Run;
-
-/* ----------------------------------------------------------------
- *		The caller
- * ----------------------------------------------------------------
- */
 
 /* Has this transaction written anything, or may the client roll it back? */
 static bool
@@ -116,13 +100,13 @@ start_worker(Run *run, CvgGroupTask task, const char *args)
 	BackgroundWorker worker;
 	dsm_handle	handle;
 	shm_mq	   *queue;
-	Order	   *order;
+	CvgTaskOrder	   *order;
 
-	run->segment = dsm_create(QUEUE_SIZE + sizeof(Order) + strlen(args) + 1, 0);
-	queue = shm_mq_create(dsm_segment_address(run->segment), QUEUE_SIZE);
-	order = (Order *) ((char *) queue + QUEUE_SIZE);
+	run->segment = dsm_create(CVG_TASK_QUEUE_SIZE + sizeof(CvgTaskOrder) + strlen(args) + 1, 0);
+	queue = shm_mq_create(dsm_segment_address(run->segment), CVG_TASK_QUEUE_SIZE);
+	order = (CvgTaskOrder *) ((char *) queue + CVG_TASK_QUEUE_SIZE);
 	order->task = task;
-	memcpy((char *) order + offsetof(Order, args), args, strlen(args) + 1);
+	memcpy((char *) order + offsetof(CvgTaskOrder, args), args, strlen(args) + 1);
 	shm_mq_set_receiver(queue, MyProc);
 
 	cvg_worker_init(&worker, "cvg_group_main", "setup", run->function, MyDatabaseId);
@@ -206,7 +190,7 @@ relay_messages(Run *run, FunctionCallInfo fcinfo, bool *done)
 		initStringInfo(&message);
 		appendBinaryStringInfo(&message, data, (int) len);
 		type = (char) pq_getmsgbyte(&message);
-		*done |= type == MESSAGE_DONE;
+		*done |= type == CVG_TASK_DONE;
 		if (type != 'E' && type != 'N')
 			continue;
 		pq_parse_errornotice(&message, &edata);
@@ -254,104 +238,4 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("background worker of converge.%s() exited unexpectedly", run.function),
 				 errhint("See the server log, and call the function again.")));
-}
-
-/* ----------------------------------------------------------------
- *		The worker
- * ----------------------------------------------------------------
- */
-
-static void (*undo_task) (void) = NULL;
-
-/* Switches to TopMemoryContext, and does not switch back. */
-void
-cvg_step_begin(void)
-{
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
-	PushActiveSnapshot(GetTransactionSnapshot());
-	MemoryContextSwitchTo(TopMemoryContext);
-}
-
-/* Switches to TopMemoryContext, and does not switch back. */
-void
-cvg_step_commit(void)
-{
-	PopActiveSnapshot();
-	CommitTransactionCommand();
-	MemoryContextSwitchTo(TopMemoryContext);
-}
-
-void
-cvg_step_on_failure(void (*undo) (void))
-{
-	undo_task = undo;
-}
-
-/* Take the lock that is held until this process exits. */
-static void
-exclude_other_workers(void)
-{
-	cvg_step_begin();
-	if (LockAcquire(&(LOCKTAG) {.locktag_field1 = MyDatabaseId,
-					.locktag_field2 = cvg_node_table(),.locktag_field4 = 1000,
-					.locktag_type = LOCKTAG_ADVISORY,.locktag_lockmethodid = USER_LOCKMETHOD},
-					ExclusiveLock, true, true) == LOCKACQUIRE_NOT_AVAIL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("another session is changing the membership of this database"),
-				 errhint("Wait for that session to finish, or cancel it.")));
-	cvg_step_commit();
-}
-
-static void
-run_task(const Order *order)
-{
-	static void (*const tasks[]) (const char *) = {
-		[CVG_TASK_CREATE] = cvg_create_group,
-		[CVG_TASK_JOIN] = cvg_join_group,
-		[CVG_TASK_LEAVE] = cvg_leave_group,
-		[CVG_TASK_ID_SHARE] = cvg_join_id_share
-	};
-
-	exclude_other_workers();
-	tasks[order->task] (order->args);
-	pq_putemptymessage(MESSAGE_DONE);
-}
-
-void
-cvg_group_main(Datum arg)
-{
-	dsm_handle	handle;
-	dsm_segment *segment;
-	shm_mq	   *queue;
-
-	memcpy(&handle, MyBgworkerEntry->bgw_extra, sizeof(handle));
-	segment = dsm_attach(handle);
-	if (segment == NULL)
-		proc_exit(0);			/* the caller has given up already */
-	queue = dsm_segment_address(segment);
-	shm_mq_set_sender(queue, MyProc);
-	pq_redirect_to_shm_mq(segment, shm_mq_attach(queue, segment, NULL));
-	cvg_worker_start(DatumGetObjectId(arg));
-	cvg_worker_session(false);
-	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
-	cvg_worker_set("client_min_messages", "notice");
-	cvg_worker_set("converge.replicate_ddl", "off");
-	PG_TRY();
-	{
-		run_task((const Order *) ((char *) queue + QUEUE_SIZE));
-	}
-	PG_CATCH();
-	{
-		HOLD_INTERRUPTS();
-		EmitErrorReport();
-		cvg_worker_recover();
-		RESUME_INTERRUPTS();
-		MemoryContextSwitchTo(TopMemoryContext);
-		if (undo_task != NULL)
-			undo_task();
-	}
-	PG_END_TRY();
-	proc_exit(0);
 }

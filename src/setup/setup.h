@@ -34,13 +34,18 @@ typedef enum CvgGroupTask
  */
 extern void cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task);
 
+/* ---- task_worker.c ---- */
+
 extern PGDLLEXPORT void cvg_group_main(Datum arg);
+
+/* ---- steps.c ---- */
 
 extern void cvg_step_begin(void);
 extern void cvg_step_commit(void);
 
 /* Have a function called outside a transaction if the task fails or is canceled.  NULL: none. */
 extern void cvg_step_on_failure(void (*undo) (void));
+extern void cvg_steps_undo(void);
 
 /* ---- the tasks, called outside a transaction ---- */
 
@@ -63,6 +68,9 @@ typedef struct CvgNewNode
 
 /* Read the arguments that both have, and note what is wrong with them or with this server. */
 extern CvgNewNode cvg_new_node(const char *args);
+
+/* Note it as an obstacle if converge.exchange is off. */
+extern void cvg_check_exchange(CvgNewNode *node);
 
 extern void cvg_obstacle(CvgNewNode *node, const char *format,...) pg_attribute_printf(2, 3);
 

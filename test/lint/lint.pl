@@ -229,6 +229,7 @@ for my $file (@c)
 # where they came from, as one line.
 sub circles
 {
+	my %needs = @_;
 	my (%seen, %low, @stack, %on, @found);
 	my $visit;
 	$visit = sub {
@@ -251,7 +252,15 @@ sub circles
 }
 
 check('includes follow the layers', @direction);
-check('no files need one another in a circle', circles());
+check('no files need one another in a circle', circles(%needs));
+
+# The same by their calls, which also tells apart the files behind one header.  A map has values of
+# any type, maps included.
+my (%defined_in, %calls);
+my %code = map { $_ => $text{$_} =~ s{/\*.*?\*/|"(?:[^"\\\n]|\\.)*"}{}gsr } grep { /\.c$/ && !m{^src/core/crdt/} } @c;
+for my $file (keys %code) { $defined_in{$_} = $file for $code{$file} =~ /^(cvg_\w+)\(/mg }
+for my $file (keys %code) { $calls{$file}{$_} = 1 for map { $defined_in{$_} // () } $code{$file} =~ /\b(cvg_\w+)/g }
+check('no files call one another in a circle', circles(%calls));
 check('src/core knows nothing of the backend', @core_backend);
 check('only src/peer/conn*.c include libpq', @libpq);
 check('only src/compat.h and src/init.c know server versions', @version);
