@@ -8,7 +8,9 @@
  * its node had not seen go into the quarantine, the command runs, and the usual look at quarantined
  * rows brings back those that fit.  That is the code that decides on the other side, too.
  *
- * In a resync, rows that the node had seen may be outdated here.  If need be, all rows are moved.
+ * If that is not enough, all rows are moved.  In a resync, rows that the node had seen may be
+ * outdated here.  And an index is also built from the rows that its transaction has deleted, which
+ * only an empty table can get rid of.
  *
  *-------------------------------------------------------------------------
  */
@@ -105,7 +107,6 @@ stop_at_once(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return false;
 }
 
-/* An index is also built from the rows that its transaction has deleted. */
 static void
 shed_moved_rows(Oid rootid)
 {
@@ -192,6 +193,7 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	CvgApply   *ap = cvg_apply_state();
 	List	   *sifted = NIL;
 	List	   *emptied = NIL;
+	int64		moved = 0;
 	Oid			rootid;
 
 	/* without a record nobody knows which rows are late */
@@ -201,15 +203,16 @@ cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 	{
 		bool		again = list_member_oid(sifted, rootid);
 
-		if (again && (!ap->resyncing || list_member_oid(emptied, rootid)))
+		if (again && ((!ap->resyncing && moved == 0) || list_member_oid(emptied, rootid)))
 			break;
 		if (again)
 			emptied = lappend_oid(emptied, rootid);
 		else
 			sifted = lappend_oid(sifted, rootid);
-		if (move_rows(ap, rootid, again || record == NULL ? NULL : &record->seen) > 0)
+		moved = move_rows(ap, rootid, again || record == NULL ? NULL : &record->seen);
+		if (moved > 0)
 			error = cvg_attempt(fn, arg);
-		if (again && error != NULL && IsA(stmt, IndexStmt))
+		if (again && error != NULL)
 		{
 			shed_moved_rows(rootid);
 			error = cvg_attempt(fn, arg);

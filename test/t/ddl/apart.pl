@@ -130,6 +130,13 @@ no_failure_ok('late rows');
 migrate($one, 'ALTER TABLE strict ALTER n DROP NOT NULL');
 $_->wait_for('SELECT count(*) FROM strict', '4') for $g->nodes;
 
+apart(table('divided') . table('exclusive'),
+	'CREATE INDEX ON divided ((60 / n)); ALTER TABLE exclusive ADD EXCLUDE ((60 / n) WITH =)',
+	'INSERT INTO divided VALUES (3, 0), (4, 4); INSERT INTO exclusive VALUES (3, 0), (4, 4)');
+rows_ok($_, 'n:5,id:1 n:6,id:2 n:4,id:4', "a late row of $_ fails the expression of a new index") for qw(divided exclusive);
+both_ok(q{SELECT count(*) FROM converge.quarantined_rows WHERE "table"::text IN ('divided', 'exclusive')}, 2, 'and is quarantined');
+no_failure_ok('new indexes');
+
 apart(table('narrow') . table('dropped'), 'ALTER TABLE narrow DROP n; DROP TABLE dropped',
 	'UPDATE narrow SET n = 77 WHERE id = 1; INSERT INTO dropped VALUES (3, 88)');
 rows_ok('narrow', 'id:1 id:2', 'a column is dropped on both');
