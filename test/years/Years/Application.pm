@@ -28,6 +28,7 @@ CREATE TABLE month (number int PRIMARY KEY);
 CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION BY LIST (month);
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
 CREATE TABLE rate (id int PRIMARY KEY, value int, note text);
+CREATE TABLE seat (name text PRIMARY KEY, token text NOT NULL);
 CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 INSERT INTO month VALUES (0);
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
@@ -56,6 +57,10 @@ my %TRANSACTIONS = (
 	# nodes that are apart take the same address
 	sign_up => q{INSERT INTO mark VALUES (@, # / 30);
 		INSERT INTO person (email) VALUES (# / 30) ON CONFLICT (email) DO NOTHING RETURNING 'person', id},
+
+	# and book the same seat
+	book => q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 30, @) ON CONFLICT DO NOTHING RETURNING name)
+		INSERT INTO mark VALUES (@, (TABLE taken))},
 	import => q{INSERT INTO mark VALUES (@);
 		INSERT INTO item (id, token, price) SELECT (SELECT coalesce(max(id), 0) FROM item) + i, @ || '.' || i, # FROM generate_series(1, 40) i;
 		SELECT setval('item_id_seq', max(id)) FROM item; SELECT 'item', id FROM item WHERE starts_with(token, @ || '.')});
@@ -91,7 +96,7 @@ sub work
 {
 	my ($self, $lab, @nodes) = @_;
 	$self->collect($_) for sort keys %{ $self->{running} };
-	$self->begin($lab, $_, pick(qw(order order order cancel stock stock reprice sign_up))) for grep { !$self->{running}{ $_->{name} } } @nodes;
+	$self->begin($lab, $_, pick(qw(order order order cancel stock stock reprice sign_up book))) for grep { !$self->{running}{ $_->{name} } } @nodes;
 	return;
 }
 

@@ -11,8 +11,10 @@ my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
 # rows, and the prices that were kept of a dropped column.  A price is the number of its transaction.
+# And the bookings of a seat that are reported as lost.
 my $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
-	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'};
+	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'
+	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
 
 # What an application has to expect: a transaction to be retried, or a node that is leaving.
 my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
@@ -35,7 +37,7 @@ sub verdict
 	$site->{open} = 0;
 	$site->wait_for(60, sub { $self->{application}->is_idle }) or push @wrong, [ 'writes', 'a transaction does not end' ];
 	push @wrong, $self->eventually($_) for qw(check rows schemas options);
-	push @wrong, map { [ $_, $self->$_ ] } qw(ledger ids refusals crashes);
+	push @wrong, map { [ $_, $self->$_ ] } qw(ledger losses ids refusals crashes);
 	return grep { @$_ > 1 } @wrong;
 }
 
@@ -182,6 +184,17 @@ sub ledger
 	return (map { "lost: $_->{kind} $_->{token}" } grep { $_->{status} eq 'ok' && !$_->{at_risk} && !exists $about{ $_->{token} } } @entries),
 	  (map { "refused, but committed: $_->{token}" } grep { $_->{status} eq 'error' } @there),
 	  map { ($surplus{$_} < 0 ? 'missing: ' : 'not written: ') . $_ } grep { $surplus{$_} } sort keys %surplus;
+}
+
+# Whoever has booked a seat has it, or some node reports the loss.
+sub losses
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my ($node) = $site->with_tables;
+	my %booking = map { $_->{token} => 1 } grep { $_->{kind} eq 'book' } $self->{application}->ledger;
+	return map { "booking $_ is gone without a report" } grep { $booking{$_} && !$self->{late}{"seat $_"} }
+	  $site->column($node, 'SELECT token FROM mark WHERE about IS NOT NULL EXCEPT SELECT token FROM seat');
 }
 
 # Also the ids of transactions that were lost with a disk count: somebody has that invoice.
