@@ -117,8 +117,12 @@ my $conflicts = value($history[-1][0], 'converge_link_conflicts_total');
 $g->pause;
 $_->sql("UPDATE t SET v = '" . $_->name . "' WHERE id < 100") for $g->nodes;
 $g->resume;
-push @history, [ scrape_until('99 conflicts', sub { ($_[0]->('converge_link_conflicts_total') // 0) >= $conflicts + 99 && $_[0]->('converge_link_up') == 1 }),
-	['ConvergeConflictsJump'] ];
+my $lost = 'converge_finding_count{code="data_lost"';
+push @history, [ scrape_until('99 conflicts', sub { ($_[0]->('converge_link_conflicts_total') // 0) >= $conflicts + 99 && $_[0]->('converge_link_up') == 1 && $_[0]->($lost) }),
+	[ 'ConvergeConflictsJump', 'ConvergeCheckWarns' ] ];
+$g->wait_converged('t');
+$g->all('SELECT count(*) FROM converge.acknowledge()');
+scrape_until('the losses are acknowledged', sub { !$_[0]->($lost) });
 
 $g->pause;
 $paris->sql("INSERT INTO names VALUES (1, 'one')");
