@@ -127,8 +127,9 @@ my ($rc, $out, $err) = $paris->try(join "\n", map { "$_\n;RESET ALL;" } @stateme
 is($rc, 0, 'every statement that it shows can be run') or diag $err;
 
 # --- what a node says is filled in ----------------------------------------------------------
-$g->all('CREATE TABLE seats (id int PRIMARY KEY, free int DEFAULT 0 CHECK (free >= 0))');
+$g->all('CREATE TABLE seats (id int PRIMARY KEY, free int DEFAULT 0 CHECK (free >= 0), looks int)');
 $g->all('CREATE FUNCTION book(int) RETURNS void LANGUAGE sql AS $$ UPDATE seats SET free = free - 1 WHERE id = $1 $$');
+$g->all('CREATE FUNCTION look(int) RETURNS void LANGUAGE sql AS $$ UPDATE seats SET looks = looks + 1 WHERE id = $1 $$');
 $g->replicate('seats');
 $paris->wait_for('SELECT count(p99_ms) FROM converge.stat_convergence WHERE origin = \'everywhere\'', 1);
 $paris->sql("INSERT INTO converge.found_differences (relid, peer, key, kind) VALUES ('seats'::regclass, 'london', '', 'content')");
