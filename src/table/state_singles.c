@@ -11,7 +11,8 @@
  * next hashes in the index into memory.  It does not look at the table: entries that are dead or
  * uncommitted count as well.  A survey holds until somebody adds to the index (state_watch.h), and
  * for a snapshot that is older than it, for good.  If it did not reach the end, or has spared less
- * than it cost, the next one comes later and reads more.
+ * than it cost, the next one comes later and reads more.  A search that finds nothing in the index
+ * is a survey of one hash, which serves apply: that looks again once it has locked the row.
  *
  *-------------------------------------------------------------------------
  */
@@ -75,6 +76,7 @@ typedef struct Survey
 
 static Survey surveys[SURVEYS];
 static bool any_survey = false;
+static Survey last_search;
 
 bool
 cvg_singles_exist(void)
@@ -148,7 +150,7 @@ cvg_singles_forget(void)
 {
 	if (any_survey)
 		memset(surveys, 0, sizeof(surveys));
-	any_survey = false;
+	any_survey = last_search.holds = false;
 }
 
 /* Read up to "most" hashes. */
@@ -212,9 +214,8 @@ still_holds(const Survey *s, Snapshot snapshot)
 }
 
 static bool
-is_known_absent(const CvgStateKey *key, Snapshot snapshot)
+is_known_absent(Survey *s, const CvgStateKey *key, Snapshot snapshot)
 {
-	Survey	   *s = &surveys[key->relid % SURVEYS];
 	int			low = 0;
 	int			high = s->n;
 
@@ -295,6 +296,10 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	ScanKeyData keys[2];
 	IndexScanDesc scan;
 	bool		found = false;
+	Survey		search = {wanted->relid,.from = wanted->keyhash,.until = wanted->keyhash};
+
+	search.holds = cvg_shared != NULL && wanted->bytes.len > 0;
+	search.changes = cvg_state_changes(cvg_state_watch_of(wanted->relid), CVG_SINGLE_STATES);
 
 	/* by columns of the index */
 	ScanKeyInit(&keys[0], 1, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(wanted->relid));
@@ -305,6 +310,7 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	{
 		ItemPointerData place = scan->xs_heaptid;
 
+		search.holds = false;
 		cvg_prune_if_full(scan, length);
 		if (!index_fetch_heap(scan, slot))
 			continue;
@@ -317,6 +323,7 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	ExecDropSingleTupleTableSlot(slot);
 	index_endscan(scan);
 	index_close(index, AccessShareLock);
+	last_search = search;
 	return found;
 }
 
@@ -326,7 +333,8 @@ cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode, Cv
 	Relation	states;
 	bool		found;
 
-	if (is_known_absent(key, snapshot))
+	if (is_known_absent(&surveys[key->relid % SURVEYS], key, snapshot) ||
+		(snapshot == NULL && is_known_absent(&last_search, key, NULL)))
 		return false;
 	states = table_open(cvg_singles_table(), lockmode);
 	found = (snapshot == NULL && find_by_hints(states, key, out)) ||
