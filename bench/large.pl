@@ -237,37 +237,48 @@ SQL
 
 # --- main --------------------------------------------------------------------------
 
-my $load = Table::load();
+# The sections of the page by their titles.  One that is not measured now stays as it is.
+my @titles = ('The first two nodes', 'Updates and deletes');
+my %section;
+if (open my $old, '<', "$FindBin::Bin/RESULTS-large.md")
+{
+	local $/ = undef;
+	%section = readline($old) =~ /^## ([^\n]*)\n\n(.*?)\n*(?=^## |\z)/msg;
+	close $old;
+}
+
+sub write_section
+{
+	my ($title, $options, $load, $text, @table) = @_;
+	Table::print_rows(@table);
+	$section{$title} = join "\n", $text, Table::markdown(@table),
+	  "Measured with `make bench-large BENCH=\"$options --results\"`:\n", Table::environment('a', '', $load);
+	return;
+}
+
 ctl($_, 'start') for @servers;
-my $page = '';
 if (@sizes)
 {
+	my $load = Table::load();
 	my @table = ([ 'figure', 'pg_dump and psql', 'subscription', 'pg_converge', 'of pg_dump and psql' ], map { copies($_) } @sizes);
-	Table::print_rows(@table);
-	$page .= <<"PAGE" . Table::markdown(@table) . "\n";
-## The first two nodes
-
+	write_section($titles[0], "--rows $sizes --minutes 0", $load, <<"PAGE", @table);
 `create_group()` runs beside one writer. The copy is `join_group()`, the output of `pg_dump` piped into `psql`, or the first copy of a
 subscription with `binary = true` into a table that has its indexes. WAL, disk and memory are those of the new server. All servers
 have shared_buffers = 256MB, fsync = off and default autovacuum, and share the same cores.
-
 PAGE
 }
 if ($minutes > 0)
 {
+	my $load = Table::load();
 	my ($step, @rows) = updates();
 	my @table = ([ 'minutes', 'rounds', 'the two tables, MB', map { "$_->[0], MB" } @kinds ], @rows);
-	Table::print_rows(@table);
-	$page .= <<"PAGE" . Table::markdown(@table) . "\n";
-## Updates and deletes
-
+	write_section($titles[1], "--rows 0 --minutes $minutes", $load, <<"PAGE", @table);
 Each of two nodes does $rate rounds a second: it updates one of 100,000 rows, inserts a row with a new key, and deletes it.
 Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day. Sizes are those of the first node.
-
 PAGE
 }
 exit if !$results;
 open my $out, '>', $results or die "$results: $!\n";
-print $out "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=\"--rows $sizes --minutes $minutes --results\"`; do not edit.\n\n",
-  $page, Table::environment('a', '', $load), "\n";
+print $out "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=--results`; do not edit.\n",
+  map { "\n## $_\n\n" . $section{$_} =~ s/\n*\z/\n/r } grep { $section{$_} } @titles;
 close $out or die "$results: $!\n";

@@ -7,7 +7,7 @@
 #
 # --rows has the sizes of the table, 1000000,10000000 unless told; 0 leaves that part out.
 # --minutes is the length of the updates, 60 unless told; 0 leaves them out.
-# --results writes the tables to bench/RESULTS-large.md too.
+# --results writes the tables to bench/RESULTS-large.md too; a part that is left out stays as it is.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
