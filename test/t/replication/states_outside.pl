@@ -160,10 +160,10 @@ sub entries_ok
 # One statement would pack their states.
 sub singly { my ($range) = @_; return "DO 'BEGIN FOR i IN $range LOOP INSERT INTO h VALUES (i, 0); END LOOP; END'" }
 entries_ok('rows in order', singly('1 .. 1000'));
-my $scans = $a->sql(q{SELECT pg_stat_force_next_flush(); SELECT pg_stat_get_numscans('converge.states_key_idx'::regclass)});
-$a->sql('UPDATE h SET v = v + 1 WHERE id BETWEEN 101 AND 900');
-$scans = $a->sql(q{SELECT pg_stat_get_numscans('converge.states_key_idx'::regclass)}) - $scans;
-cmp_ok($scans, '<', 100, 'entries are mostly found without their index');
+my $scans = q{SELECT pg_stat_get_xact_numscans('converge.states_key_idx'::regclass)};
+my ($scans_before, $scans_after) = split /\n/, $a->sql("BEGIN; $scans; UPDATE h SET v = v + 1 WHERE id BETWEEN 101 AND 900; $scans; COMMIT");
+note 'searches of the index: ', $scans_after - $scans_before;
+cmp_ok($scans_after - $scans_before, '<', 100, 'entries are mostly found without their index');
 entries_ok('the table of entries has another file', 'DELETE FROM h WHERE id % 3 = 0', 'VACUUM FULL converge.states');
 entries_ok('other entries take their places', 'DELETE FROM h WHERE id % 3 = 1', 'VACUUM converge.states', singly('REVERSE 3000 .. 2000'));
 entries_ok('the places are gone', 'DELETE FROM h WHERE id > 500', 'VACUUM converge.states', singly('2500 .. 2600'));
