@@ -100,7 +100,7 @@ start_worker(Run *run, CvgGroupTask task, const char *args)
 	BackgroundWorker worker;
 	dsm_handle	handle;
 	shm_mq	   *queue;
-	CvgTaskOrder	   *order;
+	CvgTaskOrder *order;
 
 	run->segment = dsm_create(CVG_TASK_QUEUE_SIZE + sizeof(CvgTaskOrder) + strlen(args) + 1, 0);
 	queue = shm_mq_create(dsm_segment_address(run->segment), CVG_TASK_QUEUE_SIZE);
