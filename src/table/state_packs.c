@@ -743,7 +743,8 @@ cvg_state_packs_drop_left(int max)
 				   "WHERE p.relid::oid > t.relid) FROM t WHERE t.relid IS NOT NULL) "
 				   "DELETE FROM converge.state_packs WHERE ctid = ANY (ARRAY("
 				   "SELECT ctid FROM converge.state_packs WHERE relid::oid = (SELECT relid FROM t "
-				   "WHERE NOT EXISTS (SELECT FROM pg_class c WHERE c.oid = t.relid) LIMIT 1) "
+				   "WHERE relid IS NOT NULL "
+				   "AND NOT EXISTS (SELECT FROM pg_class c WHERE c.oid = t.relid) LIMIT 1) "
 				   "LIMIT $1))", "i", max);
 }
 
