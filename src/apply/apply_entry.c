@@ -76,6 +76,7 @@ look_up_descriptors(CvgApply *ap)
 
 	ap->descs = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgDescriptor *) * n);
 	ap->entry_maps = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap *) * n);
+	ap->has_commands = false;
 	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		uint64		hash = cvg_body_hash(&ap->body, i);
@@ -84,6 +85,7 @@ look_up_descriptors(CvgApply *ap)
 		if (ap->descs[i] == NULL)
 			protocol_error("peer did not send table description %016llx",
 						   (unsigned long long) hash);
+		ap->has_commands |= cvg_descriptor_is_commands(ap->descs[i]);
 	}
 }
 
@@ -217,6 +219,22 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 	return found;
 }
 
+/* An entry that brings new strategies has to be the first of its transaction. */
+static CvgVerdict
+begin_entry(CvgApply *ap)
+{
+	bool		adopt;
+
+	look_up_descriptors(ap);
+	adopt = cvg_entry_has_new_strategies(ap);
+	if (adopt && ap->counts.entries > 0)
+		return CVG_BUSY;
+	cvg_progress_enter(ap);
+	if (adopt)
+		cvg_entry_adopt_strategies(ap);
+	return CVG_ADMIT;
+}
+
 static void
 apply_admitted(CvgApply *ap, CvgSlice bytes)
 {
@@ -226,16 +244,14 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
 	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
 				bytes);
-	look_up_descriptors(ap);
 	ap->known = came_back(ap->db, &ap->header) ||
 		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
 	ap->changes_done = 0;
 	ap->parts_done = 0;
 	ap->parts_seal = 0;
 	ap->rest.len = 0;
-	ap->foreseeing = ap->twin_entry = false;
-	for (int i = 0; i < ap->body.ndescriptors && !ap->known; i++)
-		ap->foreseeing |= cvg_descriptor_is_commands(ap->descs[i]);
+	ap->twin_entry = false;
+	ap->foreseeing = ap->has_commands && !ap->known;
 	if (ap->body.flags & CVG_BODY_SPILLED)
 	{
 		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
@@ -272,6 +288,8 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
 	verdict = cvg_progress_admit(ap, missing);
+	if (verdict == CVG_ADMIT)
+		verdict = begin_entry(ap);
 	if (verdict == CVG_ADMIT)
 	{
 		PushActiveSnapshot(GetTransactionSnapshot());

@@ -85,6 +85,7 @@ typedef struct CvgApply
 	List	   *quarantined;	/* descriptors whose tables are known to have some, ... */
 	List	   *not_quarantined;	/* ... and to have none */
 	bool		sifting;		/* rows pass through the quarantine: migration/late_rows.c */
+	bool		has_commands;	/* or notes */
 	bool		foreseeing;		/* the current entry has notes, and was not looked through yet */
 	bool		twin_entry;		/* it is a migration of which something has been run here too */
 	bool		twinned;		/* that is true of the last command */
@@ -160,8 +161,11 @@ extern void cvg_apply_error_context(void *ap);
 /* --- apply_progress.c --- */
 extern void cvg_progress_begin(CvgApply *ap);
 
-/* Decide about the current entry.  On CVG_ADMIT its origin is locked, and ap->origin is set. */
+/* Decide about the current entry.  On CVG_ADMIT its origin is locked. */
 extern CvgVerdict cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing);
+
+/* The admitted entry is applied in this transaction: set ap->origin. */
+extern void cvg_progress_enter(CvgApply *ap);
 
 /* What the core needs for that decision.  origin: the entry's, if this transaction has applied some of it. */
 extern CvgAdmission cvg_progress_admission(CvgApply *ap, const CvgApplyOrigin *origin);
@@ -227,6 +231,12 @@ extern void cvg_row_settle_grave(CvgApply *ap, CvgStore *store, CvgShelved *grav
 /* Find the target of a stored row and fill its fresh slot, defaults included.  False if the image is empty. */
 extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 							   CvgSlice state, CvgSlice image, CvgTarget **target);
+
+/* --- apply_strategies.c --- */
+
+/* Do the entry's descriptors have newer strategies than ours?  To adopt them, close all tables. */
+extern bool cvg_entry_has_new_strategies(CvgApply *ap);
+extern void cvg_entry_adopt_strategies(CvgApply *ap);
 
 /* --- apply_command.c --- */
 

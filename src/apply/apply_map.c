@@ -84,14 +84,11 @@ check_options(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 		raise_setting_differs(theirs, "key", hint);
 }
 
-/*
- * A descriptor with new strategies was ignored while the table was not replicated here.  The error
- * ends the connection, and the next one starts with that descriptor.
- */
+/* The table was replicated here only after the entry had begun.  The next attempt adopts them. */
 static void
 check_strategies(CvgRel *rel, const CvgDescriptor *theirs)
 {
-	if (cvg_strategies_differ(theirs, rel))
+	if (cvg_strategies_differ(theirs, rel, CVG_COLUMNS_ALIKE))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("merge strategies of table \"%.*s.%.*s\" were set while it was not replicated on this node",

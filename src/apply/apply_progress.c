@@ -294,19 +294,21 @@ mark(CvgApply *ap, CvgSlice node)
 CvgVerdict
 cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing)
 {
-	CvgApplyOrigin *origin = find_origin(ap, ap->header.origin);
-	CvgAdmission a = cvg_progress_admission(ap, origin);
-	CvgVerdict	verdict;
+	CvgAdmission a = cvg_progress_admission(ap, find_origin(ap, ap->header.origin));
 
 	/* a transaction that is marked as another node's has to commit first */
 	if (ap->marked.data != NULL && !cvg_slice_eq(ap->marked, node_of(ap->header.origin)))
 		return CVG_BUSY;
-	verdict = cvg_admission_decide(&a, &ap->header, ap->body.deps, missing);
-	if (verdict != CVG_ADMIT)
-		return verdict;
+	return cvg_admission_decide(&a, &ap->header, ap->body.deps, missing);
+}
+
+void
+cvg_progress_enter(CvgApply *ap)
+{
+	CvgApplyOrigin *origin = find_origin(ap, ap->header.origin);
+
 	ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
 	cvg_progress_mark(ap, ap->origin->replica_id);
-	return verdict;
 }
 
 void

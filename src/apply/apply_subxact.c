@@ -229,8 +229,7 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 				 errmsg("quarantined change " INT64_FORMAT " is damaged", change->id)));
 
 	/* they were ignored if the table was not replicated here */
-	if (cvg_strategies_news(cvg_descriptor_bytes(change->descriptor)))
-		cvg_strategies_adopt(cvg_descriptor_bytes(change->descriptor));
+	cvg_strategies_adopt(desc, CVG_COLUMNS_BY_NAME);
 }
 
 bool

@@ -91,8 +91,7 @@ take_descriptor(Taking *t, CvgReader *r)
 
 	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->peer, "table description");
 	cvg_descriptor_store(bytes);
-	if (cvg_strategies_news(bytes))
-		cvg_strategies_adopt(bytes);
+	cvg_strategies_adopt(cvg_descriptor_lookup(cvg_descriptor_hash(bytes)), CVG_COLUMNS_BY_NAME);
 }
 
 static void

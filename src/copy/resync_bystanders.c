@@ -83,10 +83,10 @@ cvg_bystanders_find(const char *peer, MemoryContext mcxt)
 		MemoryContext old;
 		CvgRel	   *rel;
 
-		if (message.data[0] == CVG_MESSAGE_DESCRIPTOR &&
-			cvg_unseal(&bytes, &seal, NULL) == CVG_OK && !cvg_strategies_news(bytes))
+		if (message.data[0] == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK)
 			desc = cvg_descriptor_lookup(cvg_descriptor_hash(bytes));
-		if (desc == NULL || (rel = bystander_of(desc)) == NULL)
+		if (desc == NULL || cvg_strategies_news(desc, CVG_COLUMNS_BY_NAME) ||
+			(rel = bystander_of(desc)) == NULL)
 			continue;
 		old = MemoryContextSwitchTo(mcxt);
 		bystanders = lappend(bystanders, palloc_object(Bystander));

@@ -334,12 +334,13 @@ prepare_tables(Merge *m, bool last)
 		uint8		letter = cvg_get_u8(&r);
 		CvgSlice	bytes = cvg_reader_rest(r);
 		uint32		seal = 0;
+		CvgDescriptor desc;
 
 		if (letter == CVG_MESSAGE_UNAPPLIED && last)
 			check_unapplied(m, &r);
 		if (letter == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK &&
-			cvg_strategies_news(bytes))
-			cvg_strategies_adopt(bytes);
+			cvg_descriptor_decode(bytes, &desc, NULL) == CVG_OK)
+			cvg_strategies_adopt(&desc, last ? CVG_COLUMNS_BY_NAME : CVG_COLUMNS_ALIKE);
 	}
 }
 

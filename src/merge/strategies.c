@@ -5,10 +5,10 @@
  *
  * A column's strategy is a last-write-wins register: it carries who set it,
  * and when.  A table's descriptor has all of them, so they reach a node before
- * the first change that was recorded under them.  The node compares each
- * descriptor that it receives with its own, and adopts what is newer before it
- * applies anything else.  set_strategy() logs an entry with nothing but the
- * descriptor.
+ * the first change that was recorded under them.  The node compares the
+ * descriptors of an entry with its own, and adopts what is newer before it
+ * applies the entry (apply/apply_strategies.c).  set_strategy() logs an entry
+ * with nothing but the descriptor.
  *
  * No node waits for another, or needs to reach one.  Merging states does not
  * depend on strategies (core/row/rowcell.h); only what a row with several
@@ -16,9 +16,7 @@
  * writers out meanwhile, and later ones use the new strategy.
  *
  * A node that does not replicate the table keeps what it knew, and adopts
- * nothing.  A descriptor is sent only once per connection.  So if a change
- * later refers to one with news (apply_map.c), the connection is dropped, and
- * the next one begins with the descriptor.
+ * nothing until it does and an entry names the table again.
  *
  * Nodes know a column by its name, and so does our catalog; the local column
  * number tells a renamed column from a dropped one.  A node that renames a
@@ -55,6 +53,8 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "utils/typcache.h"
+
+static void fold_tree(List *tree, bool adopted);
 
 static void
 write_row(Oid relid, const char *column, CvgSlice strategy, CvgSlice set_by, CvgStamp set_at)
@@ -159,13 +159,39 @@ cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind)
 	return n == 1;
 }
 
+static bool
+fits_unit(CvgRel *rel, int column, CvgSlice text)
+{
+	CvgStrategy *s = cvg_strategy_known(text, rel->columns[column].codec.base, CurrentMemoryContext);
+
+	return rel->columns[column].unit >= 0 && cvg_strategy_fits_unit(rel, column, s->kind);
+}
+
 /* Does a column's strategy still fit it? */
 static bool
 still_fits(CvgRel *rel, int column)
 {
-	return rel->columns[column].unit >= 0 &&
-		cvg_strategy_fits_unit(rel, column, rel->columns[column].strategy->kind) &&
-		fits_type(rel, rel->desc->columns[column].strategy, rel->columns[column].codec.type);
+	CvgSlice	text = rel->desc->columns[column].strategy;
+
+	return fits_unit(rel, column, text) && fits_type(rel, text, rel->columns[column].codec.type);
+}
+
+/*
+ * A command of another node is not refused for a strategy.  That node had replaced it, or has not
+ * heard of it and will not adopt it.
+ */
+static bool
+gives_way(Oid relid, const char *column)
+{
+	List	   *tree;
+
+	if (!cvg_applying)
+		return false;
+	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
+	cvg_strategies_delete(relid, column);
+	invalidate(tree);
+	fold_tree(tree, true);
+	return true;
 }
 
 void
@@ -181,6 +207,8 @@ cvg_strategies_check_units(Relation root)
 			cvg_strategy_fits_unit(rel, i, rel->columns[i].strategy->kind))
 			continue;
 		name = get_attname(rel->relid, rel->columns[i].attnum, false);
+		if (gives_way(rel->relid, name))
+			continue;
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot be merged together with other columns",
@@ -246,7 +274,7 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 	if (at < 0 || rel->columns[at].unit < 0 || !rel->has_strategies)
 		return;
 	if (rel->columns[at].strategy != NULL &&
-		!fits_type(rel, rel->desc->columns[at].strategy, type))
+		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(relid, column))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which cannot be used for type %s",
@@ -545,19 +573,48 @@ cvg_strategies_revive(Relation root)
 	invalidate(tree);
 }
 
+/* Has our column ever been what theirs is? */
+static bool
+was_like(CvgRel *rel, int column, const CvgColumn *theirs)
+{
+	int			n = 0;
+	CvgPastColumn *past = cvg_history_has_columns() ? cvg_history_columns(rel->rootid, &n) : NULL;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (past[i].attnum == rel->columns[column].attnum &&
+			Max(past[i].number, 1) == theirs->number && cvg_slice_eq(past[i].name, theirs->name) &&
+			cvg_slice_eq(past[i].type_name, theirs->type_name))
+			return true;
+	}
+	return false;
+}
+
 /* Does column i of another node's descriptor have a newer strategy than our column of that name? */
 static bool
-is_news(const CvgDescriptor *their_desc, int i, const CvgDescriptor *our_desc)
+is_news(const CvgDescriptor *their_desc, int i, CvgRel *rel, CvgWhichColumns which)
 {
 	const CvgColumn *theirs = &their_desc->columns[i];
-	int			at = cvg_descriptor_column_near(our_desc, theirs->name, i);
-	const CvgColumn *ours = at < 0 ? NULL : &our_desc->columns[at];
+	int			at = cvg_descriptor_column_near(rel->desc, theirs->name, i);
+	const CvgColumn *ours = at < 0 ? NULL : &rel->desc->columns[at];
 
 	if (ours == NULL || !(theirs->flags & CVG_COL_STRATEGY) || ours->keypos > 0 ||
 		(ours->flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
 		return false;
-	return !(ours->flags & CVG_COL_STRATEGY) ||
-		cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) > 0;
+	if ((ours->flags & CVG_COL_STRATEGY) &&
+		cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) <= 0)
+		return false;
+	if (!fits_unit(rel, at, theirs->strategy))
+		return false;
+	if (theirs->number == ours->number && cvg_slice_eq(theirs->type_name, ours->type_name))
+		return true;
+
+	/* it was set by a node that had yet to see our column change */
+	if (was_like(rel, at, theirs))
+		return fits_type(rel, theirs->strategy, rel->columns[at].codec.type);
+
+	/* a column that had the name before ours passes nothing on */
+	return which == CVG_COLUMNS_BY_NAME && theirs->number >= ours->number;
 }
 
 /* Our table that a descriptor is about, or InvalidOid. */
@@ -568,30 +625,24 @@ described_table(const CvgDescriptor *theirs)
 }
 
 bool
-cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours)
+cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours, CvgWhichColumns which)
 {
 	if (ours == NULL || ours->desc->hash == theirs->hash)
 		return false;
 	for (int i = 0; i < theirs->ncolumns; i++)
 	{
-		if (is_news(theirs, i, ours->desc))
+		if (is_news(theirs, i, ours, which))
 			return true;
 	}
 	return false;
 }
 
 bool
-cvg_strategies_news(CvgSlice bytes)
+cvg_strategies_news(const CvgDescriptor *theirs, CvgWhichColumns which)
 {
-	CvgDescriptor theirs;
-	bool		strategies = false;
-	Oid			relid;
+	Oid			relid = theirs->has_strategies ? described_table(theirs) : InvalidOid;
 
-	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK)
-		return false;
-	for (int i = 0; i < theirs.ncolumns; i++)
-		strategies |= (theirs.columns[i].flags & CVG_COL_STRATEGY) != 0;
-	return strategies && OidIsValid(relid = described_table(&theirs)) && cvg_strategies_differ(&theirs, cvg_rel_by_oid(relid));
+	return OidIsValid(relid) && cvg_strategies_differ(theirs, cvg_rel_by_oid(relid), which);
 }
 
 static void
@@ -613,27 +664,25 @@ adopt_column(Oid relid, const CvgColumn *col)
 }
 
 void
-cvg_strategies_adopt(CvgSlice bytes)
+cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which)
 {
-	CvgDescriptor theirs;
-	CvgDescriptor ours;
 	CvgRel	   *rel;
 	Oid			relid;
 	List	   *tree;
 
-	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK || !OidIsValid(relid = described_table(&theirs)))
+	if (!cvg_strategies_news(theirs, which) || !OidIsValid(relid = described_table(theirs)))
 		return;
 	LockRelationOid(relid, ShareRowExclusiveLock);
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	rel = cvg_rel_by_oid(relid);
-	if (!cvg_strategies_differ(&theirs, rel))
+	if (!cvg_strategies_differ(theirs, rel, which))
 		return;
-	(void) cvg_descriptor_decode(rel->desc_bytes, &ours, NULL);
-	for (int i = 0; i < theirs.ncolumns; i++)
+	for (int i = 0; i < theirs->ncolumns; i++)
 	{
-		if (is_news(&theirs, i, &ours))
-			adopt_column(relid, &theirs.columns[i]);
+		if (is_news(theirs, i, rel, which))
+			adopt_column(relid, &theirs->columns[i]);
 	}
 	invalidate(tree);
 	fold_tree(tree, true);
+	CommandCounterIncrement();
 }

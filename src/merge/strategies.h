@@ -46,15 +46,23 @@ extern void cvg_strategies_follow(Relation root);
  */
 extern void cvg_strategies_revive(Relation root);
 
-/*
- * Set the strategy of some columns (a list of names), or adopt those of another
- * node's descriptor that are newer.  Both recompute what rows show.
- * cvg_strategies_news() tells whether there is anything to adopt, and so does
- * cvg_strategies_differ() for a decoded descriptor and our table (or NULL).
- */
+/* Set the strategy of some columns (a list of names), and recompute what rows show. */
 extern void cvg_strategy_set(Relation rel, List *columns, const char *strategy);
-extern bool cvg_strategies_news(CvgSlice descriptor);
-extern bool cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours);
-extern void cvg_strategies_adopt(CvgSlice descriptor);
+
+/* Which of our columns is meant by a column in another node's descriptor. */
+typedef enum CvgWhichColumns
+{
+	CVG_COLUMNS_BY_NAME,
+	CVG_COLUMNS_ALIKE			/* not one that commands have yet to make like theirs */
+} CvgWhichColumns;
+
+/*
+ * Adopt the strategies of another node's descriptor that are newer, and recompute what rows show.
+ * cvg_strategies_news() tells whether there are any, and so does
+ * cvg_strategies_differ() for a table that the caller has at hand (or NULL).
+ */
+extern void cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which);
+extern bool cvg_strategies_news(const CvgDescriptor *theirs, CvgWhichColumns which);
+extern bool cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours, CvgWhichColumns which);
 
 #endif							/* CVG_MERGE_STRATEGIES_H */

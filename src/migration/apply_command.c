@@ -23,13 +23,11 @@
 
 #include "access/xact.h"
 #include "apply/apply_int.h"
-#include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
 #include "guc.h"
 #include "legacy/text_notes.h"
 #include "log/changelog.h"
-#include "merge/strategies.h"
 #include "migration/arrival.h"
 #include "migration/background.h"
 #include "migration/notes.h"
@@ -47,22 +45,6 @@ close_tables(CvgApply *ap)
 {
 	cvg_apply_close_tables(ap);
 	cvg_log_flush();
-}
-
-/*
- * The table may be new here, and its strategies may be in descriptors that were ignored
- * while it did not exist (core/gossip/entry.h: the entry names them all).
- */
-static void
-adopt_strategies(CvgApply *ap)
-{
-	for (int i = 0; i < ap->body.ndescriptors; i++)
-	{
-		CvgSlice	bytes = cvg_descriptor_bytes(ap->descs[i]->hash);
-
-		if (cvg_strategies_news(bytes))
-			cvg_strategies_adopt(bytes);
-	}
 }
 
 /* A row of converge.notes, from the change that inserts it; false if a column is missing. */
@@ -163,8 +145,8 @@ obey_note(CvgApply *ap, const CvgNote *note)
 		cvg_command_seen(note->id);
 }
 
-/* Do what a row of converge.commands or converge.notes says; false if no command was run. */
-static bool
+/* Do what a row of converge.commands or converge.notes says. */
+static void
 obey(CvgApply *ap, const char *id)
 {
 	CvgCommand	command;
@@ -172,7 +154,7 @@ obey(CvgApply *ap, const char *id)
 	bool		is_command;
 
 	if (cvg_command_was_seen(id))
-		return false;
+		return;
 	is_command = cvg_command_find(id, &command);
 	if (is_command ? cvg_text_note_read(&command, &note) : cvg_note_find(id, &note))
 		obey_note(ap, &note);
@@ -182,9 +164,7 @@ obey(CvgApply *ap, const char *id)
 		cvg_watch_partition_drops();
 		ap->twinned = !cvg_background_take(&command, cvg_command_is_due, ap->resyncing) &&
 			!cvg_command_arrived(&command);
-		return true;
 	}
-	return false;
 }
 
 void
@@ -214,7 +194,6 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 {
 	MemoryContext old;
 	char	   *id;
-	bool		ran;
 
 	cvg_apply_context(change, map);
 	if (ap->counts.entries > 0)
@@ -230,11 +209,10 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	UpdateActiveSnapshotCommandId();
 
 	old = MemoryContextSwitchTo(ap->xact_mcxt);
-	ran = obey(ap, id);
+	obey(ap, id);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
-	if (ran)
-		adopt_strategies(ap);
+	cvg_entry_adopt_strategies(ap);
 	MemoryContextSwitchTo(old);
 	ap->alone = true;
 }

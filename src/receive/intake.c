@@ -34,7 +34,6 @@
 #include "guc.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
-#include "merge/strategies.h"
 #include "peer/conn.h"
 #include "peer/worker_main.h"
 #include "receive/intake.h"
@@ -350,19 +349,6 @@ begin_transaction(CvgIntake *it)
 	cvg_pass_done(it->pass, GetCurrentTimestamp());
 }
 
-static CvgVerdict
-learn_descriptor(CvgIntake *it, CvgSlice bytes)
-{
-	cvg_descriptor_store(bytes);
-	if (cvg_strategies_news(bytes))
-	{
-		if (!cvg_pass_is_first(it->pass))
-			return CVG_BUSY;	/* tables are open as they were */
-		cvg_strategies_adopt(bytes);
-	}
-	return CVG_COVERED;
-}
-
 /* The slot of the part store that has all parts of a large entry, or -1. */
 static int
 stored_parts(CvgIntake *it, const CvgUnit *u)
@@ -412,10 +398,10 @@ try_unit(CvgIntake *it)
 {
 	const CvgUnit *u = &it->pass->units[it->pass->at];
 	CvgClockEntry missing;
-	CvgVerdict	verdict;
+	CvgVerdict	verdict = CVG_COVERED;
 
 	if (u->is_descriptor)
-		verdict = learn_descriptor(it, u->bytes);
+		cvg_descriptor_store(u->bytes);
 	else
 	{
 		bool		stuck = u->header.seq == it->stuck.seq &&

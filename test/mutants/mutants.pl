@@ -81,7 +81,9 @@ my @mutants = (
 	[ 'reinsert-loses-value', 'a row inserted again does not go on from the values of the deleted one', 'src/capture/stamp.c',
 		'cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);', 'cvg_crdt_insert_columns(w->rel, slot, cvg_slice(NULL, 0), false, replaced);', 'types/crdt_columns SETUP=hand' ],
 	[ 'strategy-any-news', 'an older setting of a strategy replaces a newer one', 'src/merge/strategies.c',
-		'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) > 0;', 'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) != 0;', 'conflicts/strategies SETUP=hand' ],
+		'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) <= 0)', 'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) == 0)', 'conflicts/strategies SETUP=hand' ],
+	[ 'strategy-before-its-column', 'a strategy is adopted before the commands of its entry have made its column', 'src/apply/apply_strategies.c',
+		'ap->has_commands ? CVG_COLUMNS_ALIKE : CVG_COLUMNS_BY_NAME', 'CVG_COLUMNS_BY_NAME', 'conflicts/strategies_in_order' ],
 
 	[ 'hidden-leaf-shown', 'jsonb_merge: what is within an object stays when the object was replaced by a value', 'src/core/row/leaves.c',
 		'return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;', 'return chosen;', 'test_leaves' ],

@@ -90,7 +90,7 @@ try_it(bool may_be_busy)
 	CvgVerdict	verdict = decide(ours, pass.at, &missing);
 
 	CHECK(u->state == CVG_UNIT_NEW, "nothing is tried twice in a transaction");
-	if (verdict == CVG_ADMIT && may_be_busy && !cvg_pass_is_first(&pass))
+	if (verdict == CVG_ADMIT && may_be_busy && pass.nentries > 0)
 		verdict = CVG_BUSY;
 	if (verdict == CVG_ADMIT)
 		ours[origin_of(u)] = u->header.seq;

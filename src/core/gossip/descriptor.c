@@ -176,6 +176,7 @@ cvg_descriptor_decode(CvgSlice bytes, CvgDescriptor *desc, CvgError *err)
 	{
 		get_column(&r, &desc->columns[i]);
 		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
+		desc->has_strategies |= (desc->columns[i].flags & CVG_COL_STRATEGY) != 0;
 		names[i] = desc->columns[i].name;
 	}
 	cvg_reader_fail(&r, find_key(desc));

@@ -107,6 +107,7 @@ typedef struct CvgDescriptor
 	CvgSlice	table;
 	int			number;			/* which table of this name: the first is 1 */
 	bool		merges;			/* has CVG_COL_MERGED columns */
+	bool		has_strategies; /* set by decode */
 	int			ncolumns;
 	CvgColumn  *columns;		/* palloc'ed by decode */
 	int			nkeys;

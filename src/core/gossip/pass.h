@@ -202,13 +202,6 @@ cvg_pass_ends_large(const CvgPass *p)
 	return p->nunits > 0 && p->units[p->nunits - 1].nparts > 0;
 }
 
-/* Is nothing applied in the open transaction yet? */
-static inline bool
-cvg_pass_is_first(const CvgPass *p)
-{
-	return p->nentries == 0;
-}
-
 /* Is the open transaction for one entry only? */
 static inline bool
 cvg_pass_is_single(const CvgPass *p)

@@ -60,7 +60,7 @@ typedef enum CvgVerdict
 	CVG_WAIT_DEPS,				/* a dependency is not applied here yet */
 	CVG_WAIT_CLOCK,				/* stamped too far in the future: hold back */
 	CVG_FORKED,					/* its origin has two histories */
-	CVG_BUSY					/* its origin is locked, and this transaction may not wait */
+	CVG_BUSY					/* it has to wait for a lock, which this transaction may not */
 } CvgVerdict;
 
 typedef struct CvgAdmission

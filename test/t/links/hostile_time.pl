@@ -9,7 +9,7 @@ use Test::More;
 my $h = Hostile->new(
 	tables => 'CREATE TABLE s (id int PRIMARY KEY, n int);',
 	replicate => ['s'],
-	write => "INSERT INTO t VALUES (1000, 'of b'); SELECT converge.set_strategy('s', 'n', 'max'); INSERT INTO s VALUES (1, 1)");
+	write => "BEGIN; INSERT INTO t VALUES (1000, 'of b'); SELECT converge.set_strategy('s', 'n', 'max'); COMMIT; INSERT INTO s VALUES (1, 1)");
 my ($g, $a, $b, $c, $hostile) = @$h{qw(g a b c hostile)};
 my @before = @{ $h->{before} };
 my @entries = Hostile::take_apart($h->{entries});
@@ -79,7 +79,18 @@ clock_of_a_ok('a row of a time to come');
 	my $instead = Hostile::varint($b->sql("SELECT extract(epoch FROM set_at - '2000-01-01 00:00 UTC') * 1000000 FROM converge.strategies") + $five_hours);
 	my @told = map { my $m = substr pack('H*', $_), 1, -4; $m =~ s/\Q$set\E/$instead/; unpack 'H*', 'D' . Hostile::sealed($m) } @before;
 	isnt("@told", "@before", 'a table description says when a strategy was set');
-	$h->refused('a strategy of a time to come', qr/strategy of column "n" has a timestamp in the future/, [ @told, $h->{entries}, $h->{head} ]);
+
+	# an entry names a description by its hash
+	my ($at) = grep { $told[$_] ne $before[$_] } 0 .. $#told;
+	$h->serve([ @told, $h->{head} ]);
+	my ($new, $old) = map {
+		my $hash = sprintf q{SELECT encode(int8send(hash), 'hex') FROM converge.descriptors WHERE body = '\x%s'}, substr $_, 2, -8;
+		$a->wait_for($hash, qr/./);
+		pack 'H*', $a->sql($hash);
+	} $told[$at], $before[$at];
+	my @naming = map { +{ %$_, body => $_->{body} =~ s/\Q$old\E/$new/r } } @entries;
+	$h->refused('a strategy of a time to come', qr/strategy of column "n" has a timestamp in the future/,
+		[ @told, Hostile::put_together(@naming), $h->{head} ]);
 	is($a->sql('SELECT count(*) FROM converge.strategies WHERE set_at > now()'), '0', 'it is not set');
 	clock_of_a_ok('a strategy of a time to come');
 }

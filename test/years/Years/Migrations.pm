@@ -16,6 +16,7 @@ my %CLASSES = (
 			SELECT converge.set_table_options('side#.t', on_delete => 'delete_wins');
 			SELECT converge.set_strategy('side#.t', 'n', 'max'); INSERT INTO side#.t (n) VALUES (#);
 			CREATE TABLE side#.cache (id int PRIMARY KEY); SELECT converge.make_local('side#.cache')},
+		add_counter => q{ALTER TABLE tally ADD views# int; SELECT converge.set_strategy('tally', 'views#', 'counter')},
 		add_partition => 'CREATE TABLE event_# PARTITION OF event FOR VALUES IN (#); INSERT INTO month VALUES (#)' },
 
 	# these change a key
