@@ -91,6 +91,12 @@ rows_ok('converted', 'n:500,id:1 n:600,id:2', 'a conversion in other words is ma
 rows_ok('replaced', 'n:500,id:1 n:600,id:2', 'a column that both have replaced');
 no_failure_ok('twins');
 
+$replace = 'BEGIN; ' . $replace =~ s/replaced/refilled/gr . ' COMMIT;';
+apart(table('refilled'), "$replace UPDATE refilled SET n = 77 WHERE id = 1", $replace);
+rows_ok('refilled', 'n:500,id:1 n:600,id:2', 'the UPDATE of the later twin wins over a write between the two');
+both_ok(q{SELECT concat_ws(' ', key, column_name, lost, kept) FROM converge.losses WHERE "table"::text = 'refilled'},
+	'{"id": 1} n 77 500', 'which is reported as a loss');
+
 migrate($one, 'ALTER TABLE converted ALTER n TYPE bigint USING n * 100');
 rows_ok('converted', 'n:50000,id:1 n:60000,id:2', 'the same command at a later time is no twin');
 

@@ -10,10 +10,12 @@ use List::Util qw(uniq);
 my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
-# rows, and the prices that were kept of a dropped column.  A price is the number of its transaction.
-# And the bookings of a seat that are reported as lost.
+# rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price is
+# the number of its transaction.  And the bookings of a seat that are reported as lost.
 my $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
 	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'
+	UNION SELECT concat('price ', lost) FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
+		AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
 	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
 
 # What an application has to expect: a transaction to be retried, or a node that is leaving.
