@@ -225,7 +225,7 @@ run_hand()
 {
 	export SETUP=hand
 	run_isolation
-	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies quarantine/quarantine.pl crdt_columns
+	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies.pl quarantine/quarantine.pl crdt_columns
 		replication/shapes big_transactions replication/crash compare/compare.pl log/resync.pl
 		resync_restored two_nodes replication/checks large_and_wide prefetch
 		keys_used_again ddl/ddl ddl/migrations partitions_missing types_change identity/dumps
