@@ -141,6 +141,15 @@ test_random(void)
 	(void) round_trip();
 }
 
+/* Seven rows have each hash, so a full pack would end among them. */
+static void
+test_equal_hashes(void)
+{
+	for (int i = 0; i < MAX_ROWS; i++)
+		add_row(i / 7, cvg_slice(&i, sizeof(i)), cvg_slice("s", 1));
+	(void) round_trip();
+}
+
 /* The bytes for a row, of so many that were written this many microseconds apart. */
 static double
 usual_size(bool uuids, int64 apart, int nwriters, int updated_of_10)
@@ -219,6 +228,7 @@ main(void)
 {
 	unit_start(unit_env_seed());
 	test_sizes();
+	test_equal_hashes();
 	for (int i = 0; i < unit_env_cases(2000) / 10; i++)
 	{
 		test_random();
