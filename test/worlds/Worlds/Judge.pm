@@ -210,7 +210,8 @@ sub migrate
 {
 	my ($self, $item) = @_;
 	my ($servers, $first) = ($self->{servers}, $self->present($item->{first}));
-	$servers->run($first, 'SET converge.replicate_ddl = on') if $item->{travels};
+	# a session that repeats another node's command without having looked since is taken for its twin
+	$servers->run($first, 'SET converge.replicate_ddl = on; SELECT FROM pg_catalog.pg_class LIMIT 0') if $item->{travels};
 	my @sql = $self->statements($item, $first);
 	my @came = $self->run_there($first, $item);
 	$servers->run($first, 'SET converge.replicate_ddl = off') if $item->{travels};
