@@ -245,7 +245,7 @@ my @mutants = (
 	[ 'tombstone-dropped', 'every tombstone counts as forgotten', 'src/capture/write.c',
 		'!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))', 'grave->state.len == 0)', 'conflicts/paused_war SETUP=hand' ],
 	[ 'insert-looks-once', 'an insert that had to wait does not look for a tombstone again', 'src/capture/capture.c',
-		'if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))', 'if (!*known)', 'insert_after_delete.spec' ],
+		'if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))', 'if (!*known)', 'insert_after_delete.spec SETUP=hand' ],
 	[ 'later-dot-knows', 'a new row counts as written over every delete of an earlier stamp', 'src/core/row/arrival.c',
 		'known = known || cvg_rowstate_knows(i->state, i->found);', 'known = true;', 'sim -s 19' ],
 	[ 'grave-replaced-unseen', 'a batch of inserts takes away tombstones that their writer had not seen', 'src/core/row/arrival.c',
