@@ -35,6 +35,15 @@ INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL
 our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter'); INSERT INTO tally VALUES (1, 0, 0)};
 
+# What was written to items while a migration went on without the node: the tokens of quarantined
+# rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price is
+# the number of its transaction.  And the bookings of a seat that are reported as lost.
+our $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
+	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'
+	UNION SELECT concat('price ', lost) FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
+		AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
+	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
+
 # In these statements, @ is the token and # the number of the transaction.  The last one returns
 # pairs of a sequence and an id.
 my %TRANSACTIONS = (

@@ -5,18 +5,10 @@ package Years::Judge;
 use strict;
 use warnings;
 use List::Util qw(uniq);
+use Years::Application;
 
 # The manual leaves these findings to a person, who runs the command that check() prints.
 my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
-
-# What was written to items while a migration went on without the node: the tokens of quarantined
-# rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price is
-# the number of its transaction.  And the bookings of a seat that are reported as lost.
-my $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
-	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'
-	UNION SELECT concat('price ', lost) FROM converge.losses WHERE "table"::text = 'item' AND column_name = 'price'
-		AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
-	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
 
 # What an application has to expect: a transaction to be retried, or a node that is leaving.
 my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
@@ -24,7 +16,8 @@ my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
 sub new
 {
 	my ($class, $site, $patience) = @_;
-	return bless { site => $site, application => $site->{application}, patience => $patience }, $class;
+	return bless { site => $site, application => $site->{application}, patience => $patience,
+		late => { map { $_ => 1 } @{ $site->{reported_and_lost} } } }, $class;
 }
 
 # Returns pairs of a check's name and its lines, for those that fail.
@@ -75,7 +68,7 @@ sub check
 	my @lines;
 	for my $node ($site->members)
 	{
-		$self->{late}{$_} = 1 for $site->column($node, $LATE);
+		$self->{late}{$_} = 1 for $site->column($node, $Years::Application::LATE);
 		my $found = $site->sql($node, "SELECT d::text, code, level, CASE WHEN $DECISIONS THEN command END FROM converge.diagnostics d");
 		for (@{ $found->{results}[0] })
 		{

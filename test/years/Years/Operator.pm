@@ -61,7 +61,7 @@ sub can_admit { my ($node) = @_; return at_work($node) && $node->{kind} eq 'full
 
 # --- outages --------------------------------------------------------------------------
 
-# Note the transactions and the last migration that a node has, and see that they are on its disk.
+# Note the transactions, the last migration and the reports that a node has, and see that they are on its disk.
 sub take_stock
 {
 	my ($self, $node) = @_;
@@ -69,6 +69,7 @@ sub take_stock
 	my ($marks, $version) = @{ $self->{site}->sql($node, q{SELECT token FROM mark;
 		SELECT coalesce(max(version), 0) FROM schema_migrations; SELECT pg_logical_emit_message(true, 'flush', '')})->{results} };
 	@$node{qw(marks version)} = ([ map { @$_ } @$marks ], $version->[0][0]);
+	$node->{reports} = [ $self->{site}->column($node, $Years::Application::LATE) ];
 	$self->{version} = max($self->{version}, $node->{version});
 	return;
 }
@@ -187,7 +188,7 @@ sub is_needed
 	return any { ($_->{office} // $_->{owes} eq 'join' && $_->{member} || 0) == $node } $self->{site}->present;
 }
 
-# Stop a node and destroy its data.  Transactions that no other node has may be lost with it.
+# Stop a node and destroy its data.  Transactions and reports that no other node has may be lost with it.
 sub destroy
 {
 	my ($self, $node) = @_;
@@ -199,6 +200,7 @@ sub destroy
 	$site->{application}->work($site);
 	$self->take_stock($_) for @others;
 	$site->{application}->only_safe(map { @{ $_->{marks} } } @others);
+	push @{ $site->{reported_and_lost} }, @{ delete $node->{reports} // [] };
 	remove_tree($node->{data});
 	return;
 }
