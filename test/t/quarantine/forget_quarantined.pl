@@ -63,7 +63,9 @@ $a->sql('DELETE FROM queue');
 $g->converged_ok('a queue is worked off', 'queue');
 ok($_->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 'queue'::regclass", '0'), 'what was deleted there is forgotten on ' . $_->name) for $a, $b;
 
-$a->sql('DELETE FROM u');
+# of several rows that wait for one code, each delete brings back one
+Converge::wait_until('no row waits for a code',
+	sub { $a->sql('DELETE FROM u; SELECT count(*) FROM converge.quarantine') eq '0' });
 $g->converged_ok('all is deleted', 'u');
 ok($_->wait_for('SELECT count(*) FROM converge.quarantine', '0'), 'nothing is quarantined any more on ' . $_->name) for $a, $b;
 ok($_->wait_for('SELECT count(*) FROM converge.tombstones', '0'), 'and what was deleted is forgotten on ' . $_->name) for $a, $b;
