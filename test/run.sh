@@ -228,7 +228,7 @@ run_hand()
 	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies.pl quarantine/quarantine.pl crdt_columns
 		replication/shapes big_transactions replication/crash compare/compare.pl log/resync.pl
 		resync_restored two_nodes replication/checks large_and_wide prefetch
-		keys_used_again ddl/ddl ddl/migrations partitions_missing types_change identity/dumps
+		keys_used_again ddl/ddl ddl/columns_again.pl tables_again ddl/migrations partitions_missing types_change identity/dumps
 		applications/feeds manual/moving _upgrade after_large_deletes} run_tap
 }
 

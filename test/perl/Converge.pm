@@ -722,7 +722,15 @@ sub wait_for
 	return 1;
 }
 
-# The same for what need not happen: false on a timeout.
+# Until the node has tried a peer that never answers.  Among nodes by hand that may be an old one.
+sub wait_unanswered
+{
+	my ($self, $peer) = @_;
+	return $self->wait_for("SELECT converge.all_run('0.3.0') FROM converge.stat_peers WHERE name = '$peer' AND errors > 0",
+		Converge::by_hand() ? 'f' : 't');
+}
+
+# Like wait_for(), for what need not happen: false on a timeout.
 sub happens
 {
 	my ($self, @what) = @_;

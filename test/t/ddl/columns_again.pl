@@ -66,7 +66,7 @@ is($a->sql('SELECT count(*), min(v), max(v), min(w) FROM t'), '8|3|12|100', 'and
 
 # --- a node learns a table's history from its peers even while it does not know what all of them run ---
 $b->set('converge.peers', 'a=' . $g->conninfo('b', 'a') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
-ok($b->wait_for(q{SELECT NOT converge.all_run('0.3.0')}), 'a peer has never answered');
+ok($b->wait_unanswered('absent'), 'a peer has never answered');
 $a->sql("CREATE TABLE late (id int PRIMARY KEY, name text); SELECT converge.replicate('late')");
 $a->sql("INSERT INTO late VALUES (1, 'before')");
 $a->sql("ALTER TABLE late RENAME name TO title; INSERT INTO late VALUES (2, 'after')");

@@ -48,7 +48,7 @@ $g->converged_ok('its rows are no old copy of those of the former', 'ord', 'ord_
 # --- a node that reads the logs from their beginning: it knows of the past by a dump, or has to ask
 # A member that has never answered may be old, but the numbers that tables have are told all the same.
 $a->set('converge.peers', 'b=' . $g->conninfo('a', 'b') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
-ok($a->wait_for(q{SELECT converge.all_run('0.3.0')}, 'f'), 'nothing is known of one member');
+ok($a->wait_unanswered('absent'), 'nothing is known of one member');
 for my $options ([], ['--no-security-labels'])
 {
 	my $name = 'late' . @$options;

@@ -116,7 +116,7 @@ is($a->sql('SELECT j2 FROM reborn WHERE id = 1'), '{"new": 1}', 'nor has a docum
 
 # --- for a while there is a member that has not said what it runs -------------------------------------
 $a->set('converge.peers', 'b=' . $b->conninfo . ', later=' . $b->conninfo . '_later');
-ok($a->wait_for(q{SELECT NOT converge.all_run('0.3.0')}), 'a new member may be an old one');
+ok($a->wait_unanswered('later'), 'there is a new member');
 my $session = $a->server->background_psql('postgres');
 $session->query_safe(q{SELECT converge.digest('e')});
 $g->set_peers('a', 'b');
