@@ -10,10 +10,13 @@
  */
 #include "compat.h"
 
+#include "access/xact.h"
+#include "catalog/db_settings.h"
 #include "core/gossip/group_id.h"
 #include "guc.h"
 #include "peer/same_group.h"
 #include "shmem/member_slots.h"
+#include "utils/inval.h"
 
 bool
 cvg_may_be_stranger(const char *peer, const char *group_id)
@@ -30,6 +33,12 @@ cvg_may_be_stranger(const char *peer, const char *group_id)
 void
 cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 {
+	/* this node may have met the peer, and taken its id, since our statement began */
+	if (stranger && IsTransactionState())
+	{
+		AcceptInvalidationMessages();
+		cvg_db_settings_follow();
+	}
 	if (cvg_group_meet(cvg_group_id, group_id, stranger) == CVG_GROUP_REFUSE)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
