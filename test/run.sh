@@ -203,7 +203,8 @@ run_tap()
 	fi
 	# shellcheck disable=SC2013,SC2086
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
-		cvg_has_commit "${CVG_RELEASES[$release]}" || continue
+		# the tests that upgrade need a private installation
+		[ -z "${IN_PLACE:-}" ] && cvg_has_commit "${CVG_RELEASES[$release]}" || continue
 		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || return 1
 	done
 	# shellcheck disable=SC2086
