@@ -255,7 +255,9 @@ is($copy->sql("SELECT count(*) FROM converge.states WHERE relid = 't'::regclass"
 # --- rows that one transaction writes twice take no memory ------------------------------------------
 $g->all('CREATE TABLE twice (id int PRIMARY KEY, n int)');
 replicate('twice');
-cmp_ok($a->sql(q{BEGIN; INSERT INTO twice SELECT generate_series(1, 10000); UPDATE twice SET n = 1; DELETE FROM twice WHERE id > 5000;
+# the states of small transactions are not packed at once
+$a->sql('DO $$ BEGIN FOR i IN 0 .. 249 LOOP INSERT INTO twice SELECT -20 * i - generate_series(1, 20); COMMIT; END LOOP; END $$');
+cmp_ok($a->sql(q{BEGIN; INSERT INTO twice SELECT generate_series(1, 10000); UPDATE twice SET n = 1; DELETE FROM twice WHERE abs(id) > 1000;
 	SELECT sum(total_bytes) FROM pg_backend_memory_contexts WHERE name = 'Combo CIDs'; COMMIT}), '<', 100_000, 'few combo command ids are needed');
 $g->converged_ok('and the rows arrive', 'twice');
 
