@@ -224,7 +224,7 @@ my @mutants = (
 	[ 'incarnation-kept', 'a restored backup goes on with its old replica id', 'src/log/identity.c',
 		'if (node->where.file_id != here.file_id)', 'if (false)', 'identity/identity SETUP=hand' ],
 	[ 'old-incarnation-unserved', 'entries of an earlier incarnation have no predecessor', 'src/serve/answer.c',
-		'range->own || row->prev_seq == 0)', 'range->own)', 'identity/identity SETUP=hand' ],
+		'range->own || row->prev_seq == 0)', 'range->own)', 'identity/former_entries' ],
 
 	[ 'past-all-certain', 'a new incarnation leaves all of its log to the old one, though entries may be missing in it', 'src/core/gossip/incarnation.h',
 		'return Max(floor, confirmed);', 'return PG_INT64_MAX;', 'test_incarnation' ],
