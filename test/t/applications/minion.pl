@@ -58,9 +58,10 @@ $tokyo->wait_ready;
 
 # A job that was running when its node died is for people, as with one server: was it done?
 ok($london->wait_for("SELECT count(*) FILTER (WHERE state = 'finished') >= 14 FROM minion_jobs WHERE args->>0 LIKE 'killed %'"), 'and one job at most was interrupted');
-if ($london->sql("SELECT count(*) FROM minion_jobs WHERE state = 'active'"))
+my $restart = $tokyo->sql('SELECT pg_postmaster_start_time()');
+if (my $task = $london->sql("SELECT args->>0 FROM minion_jobs j JOIN minion_workers w ON w.id = j.worker
+	WHERE state = 'active' AND w.pid = $workers[2]{KIDS}[0]{PID} AND j.started < '$restart'"))
 {
-	my $task = $london->sql("SELECT args->>0 FROM minion_jobs WHERE state = 'active'");
 	my $ran = $tokyo->sql("SELECT count(*) FROM ran WHERE task = '$task'");
 	$london->sql("UPDATE minion_jobs SET state = '" . ($ran ? 'finished' : 'inactive') . "' WHERE args->>0 = '$task'");
 }
