@@ -171,6 +171,7 @@ while (%left)
 	my @later = grep { !$at_once{$_} } @levels;
 	for my $name (@{ $cut->{side} }) { $g->cut($name, $_) for @{ $cut->{other} } }
 	start_client($writer, '100s', map { put_script($writer, $key, $_) } puts($cut, $key))->finish;
+	is(join(', ', grep { / done (?!00000 t$)/ } read_history()), '', "$writer: the owners on its side confirm its puts");
 	start_client($reader, '100s', map { get_script($reader, $key, $_) } sort keys %at_once)->finish;
 	my @waiting = map { start_client($reader, '100s', get_script($reader, $key, $_)) } @later;
 	ok( $g->node($reader)->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%look(%' AND wait_event_type = 'Extension'", scalar @waiting),
