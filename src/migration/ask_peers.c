@@ -11,6 +11,7 @@
 
 #include "access/relation.h"
 #include "catalog/history.h"
+#include "catalog/origins.h"
 #include "catalog/roster.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
@@ -27,6 +28,7 @@
 #include "shmem/join_state.h"
 #include "shmem/peer_slots.h"
 #include "utils/builtins.h"
+#include "utils/snapmgr.h"
 
 #define DIGEST_MS		600000	/* for the rows of all tables */
 
@@ -226,7 +228,7 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  * reused.  So it asks the peers for their history of the table (schema_history/history.c), and for
  * who has which columns (legacy/readded_columns.c).  A peer that cannot be asked is skipped, since
  * it may be the next to be set up.  One that was unreachable just now is not even tried, since that
- * could take long.
+ * could take long.  If none answers, a new node cannot tell whether it is the first, and says so.
  *
  * The answer has these two parts for each table.  They are empty if the table is missing or has
  * never changed. ----------------------------------------------------------------
@@ -260,6 +262,21 @@ is_out_of_reach(const char *peer)
 	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
 
 	return slot.failures > 0 && !slot.greeted;
+}
+
+/* Has this node written or applied anything?  Then it has witnessed the past. */
+static bool
+has_entries(void)
+{
+	CvgProgressRow *rows;
+	int			n = cvg_progress_read(GetActiveSnapshot(), &rows);
+
+	for (int i = 0; i < n; i++)
+	{
+		if (rows[i].reached.seq > 0)
+			return true;
+	}
+	return false;
 }
 
 CvgPasts *
@@ -304,6 +321,13 @@ cvg_past_ask(List *relids)
 		if (cvg_reader_finish(&r, NULL) == CVG_OK)
 			pasts->n++;
 	}
+	if (pasts->relids != NIL && pasts->n == 0 && !has_entries())
+		ereport(NOTICE,
+				(errmsg("could not ask any peer about earlier names of tables and columns"),
+				 errdetail("If the group has reused a name, this node can apply old changes to the "
+						   "wrong table or column."),
+				 errhint("To add a node to an existing group, load a member's schema with pg_dump "
+						 "into an empty database, and call converge.join().")));
 	return pasts;
 }
 

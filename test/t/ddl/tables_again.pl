@@ -69,4 +69,27 @@ for my $options ([], ['--no-security-labels'])
 	$late->server->stop;
 }
 
+# --- one that cannot ask is told so, and what to do
+my $server = Converge::new_server('alone');
+$server->start;
+Converge::create_roles($server);
+my $alone = Converge::Node->new('alone', $server, 'postgres');
+$alone->set('converge.node_name', 'alone');
+$alone->set('converge.peers', 'a=host=' . PostgreSQL::Test::Utils::tempdir_short());
+$alone->sql(join ';', 'CREATE EXTENSION pg_converge', map { "CREATE TABLE $_ (id int PRIMARY KEY, v text)" } qw(ord ord_old older));
+$alone->wait_ready;
+like(($alone->try("SELECT converge.replicate_schema('public')"))[2],
+	qr/NOTICE:  could not ask any peer about earlier names.*call converge\.join\(\)/s, 'a node whose peers do not answer says what it risks');
+$alone->sql('CREATE DATABASE again');
+my $again = Converge::Node->new('again', $server, 'again');
+my $schema = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
+command_ok([ 'pg_dump', '--schema-only', '-f', $schema, '-d', $a->connstr ], 'the schema of a member');
+$server->psql('again', undef, extra_params => [ '-f', $schema ], on_error_stop => 0);
+$again->set('converge.node_name', 'again');
+$again->set('converge.peers', 'a=' . $a->connstr =~ s/'//gr);
+$again->wait_ready;
+$again->sql("SELECT converge.join('a')");
+ok($again->wait_for("SELECT (SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord), (SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord_old)",
+		'1OLD 2OLDER 4OLD|1new 3new 4new'), 'and the hint puts each row into its table');
+
 done_testing();
