@@ -68,7 +68,7 @@ sub check
 	my @lines;
 	for my $node ($site->members)
 	{
-		$self->{late}{$_} = 1 for $site->column($node, $Years::Application::LATE);
+		$self->{late}{$_} = 1 for $node->{kind} eq 'witness' ? () : $site->column($node, $Years::Application::LATE);
 		my $found = $site->sql($node, "SELECT d::text, code, level, CASE WHEN $DECISIONS THEN command END FROM converge.diagnostics d");
 		for (@{ $found->{results}[0] })
 		{
