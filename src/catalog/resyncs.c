@@ -70,10 +70,21 @@ cvg_resync_read(const char *peer, MemoryContext mcxt, CvgResyncRow *row)
 	return found;
 }
 
+/* A cancellation that commits while the DELETE waits for it makes the INSERT fail instead. */
 void
 cvg_resync_write(const CvgResyncRow *row)
 {
-	(void) cvg_trusted_sql("DELETE FROM converge.resyncs WHERE peer = $1", "s", row->peer);
+	uint64		canceled = cvg_trusted_sql("WITH old AS (DELETE FROM converge.resyncs "
+										   "WHERE peer = $1 RETURNING state, started_at) "
+										   "SELECT FROM old "
+										   "WHERE state = 'canceled' AND started_at = $2",
+										   "st", row->peer, row->started_at);
+
+	if (canceled > 0 && row->stage != CVG_RESYNC_CANCELED)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("resync with peer \"%s\" was canceled", row->peer),
+				 errdetail("It starts over if it is still needed.")));
 	(void) cvg_trusted_sql("INSERT INTO converge.resyncs "
 						   "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, "
 						   "CASE WHEN $15 THEN clock_timestamp() END)",

@@ -55,6 +55,11 @@ extern bool cvg_resyncs_exist(void);
 
 /* Read a peer's row into mcxt; false if there is none. */
 extern bool cvg_resync_read(const char *peer, MemoryContext mcxt, CvgResyncRow *row);
+
+/*
+ * Whoever drops the spool of an unfinished resync marks it as canceled, in the same transaction.
+ * Then it is an ERROR to write any other stage, so no merge commits with a part of its rows.
+ */
 extern void cvg_resync_write(const CvgResyncRow *row);
 
 extern const char *cvg_resync_reason_name(CvgResyncReason reason);

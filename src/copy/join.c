@@ -117,12 +117,19 @@ cvg_join_drop_parts(const char *peer)
 	}
 }
 
+/*
+ * Once the rows are here, the spool is the receiver's again.  It drops what the copy has left, and
+ * may have begun a resync by now.
+ */
 static void
 end_join(CvgDb *db, const char *error)
 {
 	cvg_download_discard();
 	cvg_sql_begin();
-	cvg_join_drop_parts(cvg_db_join_unlocked(db)->peer);
+	if (error != NULL)
+		cvg_join_drop_parts(cvg_db_join_unlocked(db)->peer);
+	else if (cvg_copying_exists())
+		cvg_copying_end();
 	cvg_joining_end(error);
 	cvg_sql_end();
 	set_state(db, CVG_JOIN_NONE);

@@ -427,6 +427,10 @@ my @mutants = (
 		'reached->seq > here;', 'reached->seq != here;', 'test_resync' ],
 
 	# --- a copy in parts
+	[ 'join-drops-later-spool', 'the end of a join drops the spool of a resync that has begun since', 'src/copy/join.c',
+		"if (error != NULL)\n\t\tcvg_join_drop_parts", "if (true)\n\t\tcvg_join_drop_parts", 'group/join_then_resync' ],
+	[ 'canceled-resync-goes-on', 'a resync whose spool was dropped merges what is left', 'src/catalog/resyncs.c',
+		'canceled > 0 && row->stage', 'canceled > 1 && row->stage', 'group/join_then_resync' ],
 	[ 'ahead-unsettled', 'rows that were written during a copy are sent ahead', 'src/core/gossip/bulk_copy.c',
 		'>= next_xid - basis->xid', '>= 0', 'bulk_copy -s 8' ],
 	[ 'ahead-xid-circle', 'a row becomes settled when transaction ids come round', 'src/core/gossip/bulk_copy.c',
