@@ -112,6 +112,13 @@ cvg_loss_retract(int64 id)
 	(void) cvg_trusted_sql("DELETE FROM converge.loss_log WHERE id = $1", "l", id);
 }
 
+bool
+cvg_losses_are_open(void)
+{
+	return cvg_losses_exist() &&
+		cvg_trusted_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1", "") > 0;
+}
+
 /*
  * The clock of the node is taken first, so that we see all losses among the writes that it covers.
  */

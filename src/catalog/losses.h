@@ -69,6 +69,9 @@ extern int64 cvg_loss_record(const CvgLoss *loss);
 /* Delete a record of the current transaction, which has turned out to be no loss. */
 extern void cvg_loss_retract(int64 id);
 
+/* Is there a record that nobody has acknowledged? */
+extern bool cvg_losses_are_open(void);
+
 /* Call the following as the superuser, with SPI connected. */
 
 /*

@@ -14,6 +14,7 @@
 
 #include "backend/wait_event.h"
 #include "catalog/db_settings.h"
+#include "catalog/losses.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "group/membership_calls.h"
@@ -136,6 +137,18 @@ ask_to_be_forgotten(CvgDb *db, List *contacts)
 	}
 }
 
+/* A node that has got a row already merged, by a resync, has no record of what the merge lost. */
+static void
+warn_of_losses(CvgDb *db)
+{
+	if (cvg_losses_are_open())
+		ereport(WARNING,
+				(errmsg("node \"%s\" has recorded losses that nobody has acknowledged",
+						db->node_name),
+				 errdetail("The other nodes may have no record of them."),
+				 errhint("Look at converge.losses before you drop this database.")));
+}
+
 void
 cvg_leave_group(const char *args)
 {
@@ -150,6 +163,8 @@ cvg_leave_group(const char *args)
 	has_left = cvg_own_state() == CVG_NODE_LEFT;
 	if (!has_left)
 		cvg_check_may_leave(db, contacts);
+	else if (contacts == NIL)
+		warn_of_losses(db);
 	cvg_step_commit();
 	if (has_left && contacts == NIL)
 	{
@@ -180,6 +195,7 @@ cvg_leave_group(const char *args)
 	cvg_db_setting_store("converge.peers", "");
 	cvg_db_setting_store("converge.accept_peers", "");
 	cvg_db_settings_announce();
+	warn_of_losses(db);
 	cvg_step_commit();
 	ereport(NOTICE,
 			(errmsg("node \"%s\" has left its group", db->node_name),

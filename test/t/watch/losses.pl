@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Gaps;
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
@@ -167,5 +168,23 @@ $p->sql("INSERT INTO setting (name) SELECT i FROM generate_series(1, 50) i");
 apart(map { "UPDATE person SET name = '$_' WHERE id = 1; UPDATE setting SET value = '$_'" } qw(x y));
 $g->node('a')->set('converge.conflict_limit', 10);
 ok($p->happens(q{SELECT "table", count(*) FROM converge.losses GROUP BY 1 ORDER BY 2}, "person|1\nsetting|9"), 'at the limit, frequent losses do not push out a rare one');
+
+# --- a node leaves with the only record ----------------------------------------------------------------------
+my ($staying, $leaving) = $g->nodes;
+$_->sql('SELECT FROM converge.acknowledge()') for $g->nodes;
+$g->pause;
+$_->sql("INSERT INTO session VALUES (0, '${\ $_->name }')") for $q, $p;
+$leaving->resume('a');
+$leaving->wait_for($open, qr/^session\|replaced\|[^\n]*\z/);
+cut_log($leaving);
+$staying->resume('b');
+my $leave = 'SELECT converge.leave_group()';
+my $warning = qr/WARNING:  node "b" has recorded losses that nobody has acknowledged.*Look at converge\.losses/s;
+like(($leaving->try($leave))[2], $warning, 'a node that leaves warns of its losses');
+is($staying->sql($open), '', 'of which one that got the merged row knows nothing');
+like(($leaving->try($leave))[2], $warning, 'so does a call that is repeated');
+like($leaving->sql($open), qr/"token": "b"/, 'they can still be read');
+$leaving->sql('SELECT FROM converge.acknowledge()');
+unlike(($leaving->try($leave))[2], qr/WARNING/, 'and acknowledged');
 
 done_testing();

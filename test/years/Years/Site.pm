@@ -13,6 +13,7 @@ use strict;
 use warnings;
 use parent 'Torture::Lab';
 use Time::HiRes qw(time);
+use Years::Application;
 
 my $CONF = <<'CONF';
 fsync = off
@@ -108,6 +109,8 @@ sub pursue
 		return;
 	}
 	$node->{gone} = $node->{owes} eq 'leave';
+	push @{ $self->{reported_and_lost} }, $self->column($node, $Years::Application::LATE)
+	  if $node->{gone} && $node->{kind} ne 'witness' && @{ $answer->{warnings} };
 	@$node{qw(owes refusal)} = ('', undef);
 	$self->stop($node, 'fast') if $node->{gone};
 	return;
