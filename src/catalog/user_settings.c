@@ -272,6 +272,7 @@ get_profile(Oid role, Oid schema)
 	MemoryContextCallback *at_end;
 	MemoryContext old;
 	Profile    *profile;
+	List	   *settings;
 
 	foreach_ptr(Profile, known, profiles)
 	{
@@ -283,10 +284,11 @@ get_profile(Oid role, Oid schema)
 	at_end->func = forget_profiles;
 	MemoryContextRegisterResetCallback(TopTransactionContext, at_end);
 
+	settings = session_settings(role);
 	profile = palloc_object(Profile);
-	*profile = (Profile) {role, schema,.settings = session_settings(role)};
-	make_path(profile, strVal(linitial_node(DefElem, profile->settings)->arg));
-	profile->settings = list_delete_first(profile->settings);
+	*profile = (Profile) {role, schema};
+	make_path(profile, strVal(linitial_node(DefElem, settings)->arg));
+	profile->settings = list_delete_first(settings);
 	if (invalidations == before)
 		profiles = lappend(profiles, profile);
 	MemoryContextSwitchTo(old);

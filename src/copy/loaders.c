@@ -190,6 +190,8 @@ check_form(const Loader *l, CvgReader *r, bool right)
 {
 	cvg_reader_fail_if(r, !right, CVG_E_MALFORMED);
 	cvg_check_message(cvg_reader_finish(r, NULL), l->peer, "message");
+	if (!right)
+		pg_unreachable();
 }
 
 static void

@@ -173,11 +173,10 @@ cvg_command_digest(const char *text)
 	core_yyscan_t scanner = scanner_init(text, &extra, &ScanKeywords, ScanKeywordTokens);
 	core_YYSTYPE value;
 	YYLTYPE		place;
-	int			token;
 	bool		in_condition = false;	/* IF NOT EXISTS makes no other command of it */
 
 	extra.escape_string_warning = false;
-	while ((token = core_yylex(&value, &place, scanner)) != 0)
+	while (core_yylex(&value, &place, scanner) != 0)
 	{
 		const char *word = extra.scanbuf + place;
 

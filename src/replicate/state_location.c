@@ -589,10 +589,11 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 CVG_FUNCTION(state)
 {
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);
-	HeapTupleHeader row = type_is_rowtype(type) ? PG_GETARG_HEAPTUPLEHEADER(0) : NULL;
-	Oid			relid = cvg_table_of_row(row != NULL ? HeapTupleHeaderGetTypeId(row) : type,
+	Oid			relid = cvg_table_of_row(!type_is_rowtype(type) ? type :
+										 HeapTupleHeaderGetTypeId(PG_GETARG_HEAPTUPLEHEADER(0)),
 										 "Call it with the table's name or alias, "
 										 "as in SELECT converge.state(t) FROM my_table AS t.");
+	HeapTupleHeader row = PG_GETARG_HEAPTUPLEHEADER(0);
 	Relation	rel = relation_open(relid, AccessShareLock);
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)),
 													&TTSOpsHeapTuple);
