@@ -19,6 +19,7 @@ CREATE TABLE converge.copying (
     resumed_at timestamptz,
     work_before int8
 );
+ALTER TABLE converge.copying REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.copying IS 'has a row while a join copies a large database in parts';
 COMMENT ON COLUMN converge.copying.basis IS 'description of the first snapshot of the peer';
 COMMENT ON COLUMN converge.copying.first IS 'rows go straight into the tables, which were empty';

@@ -25,6 +25,9 @@ $server->start;
 Converge::create_roles($server);
 my $b = Converge::Node->new('b', $server, 'postgres');
 $b->sql('ALTER DATABASE postgres OWNER TO application; CREATE EXTENSION pg_converge');
+
+# A publication of all tables has those in which a copy keeps its progress, too.
+$b->sql('SET client_min_messages = error; CREATE PUBLICATION everything FOR ALL TABLES');
 my ($holder, $caller) = map { $server->background_psql('postgres', on_error_stop => 0) } 1, 2;
 $holder->query_safe('SELECT pg_advisory_lock(i) FROM generate_series(1, 4) i');
 
