@@ -27,7 +27,10 @@ sub create_extension
 	my ($data) = @_;
 	# or its objects get the OIDs of built-in ones, which pg_dump leaves out
 	$run->('pg_resetwal', '-o', 16384, $data);
-	IPC::Run::run([ qw(postgres --single -F -c exit_on_error=on -c shared_preload_libraries=pg_converge -D), $data, 'postgres' ],
+
+	# IPC::Run remembers where it has found a name, but the installation may be another one now
+	chomp(my $bin = `pg_config --bindir`);
+	IPC::Run::run([ "$bin/postgres", qw(--single -F -c exit_on_error=on -c shared_preload_libraries=pg_converge -D), $data, 'postgres' ],
 		'<', \"CREATE EXTENSION pg_converge\n", '>&', \my $said)
 	  and return;
 	die "CREATE EXTENSION has failed: $said\n";
