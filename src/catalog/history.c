@@ -130,6 +130,28 @@ cvg_history_counts(void)
 	return db != NULL && cvg_history_has_columns() && cvg_all_run(db, CVG_RELEASE_NUMBERS, NULL);
 }
 
+bool
+cvg_history_has_numbers(Oid rootid)
+{
+	CvgPastName *names;
+	CvgPastColumn *columns;
+	int			n;
+
+	if (!cvg_history_has_columns())
+		return false;
+	for (n = cvg_history_names(rootid, &names); n > 0; n--)
+	{
+		if (abs(names[n - 1].number) > 1)
+			return true;
+	}
+	for (columns = cvg_history_columns(rootid, &n); n > 0; n--)
+	{
+		if (columns[n - 1].number > 1)
+			return true;
+	}
+	return false;
+}
+
 void
 cvg_history_raise_number(Oid rootid, const char *column, int number)
 {

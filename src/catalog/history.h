@@ -33,6 +33,12 @@ extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
 extern bool cvg_history_counts(void);
 
 /*
+ * Has this table, or a column of it, got a number above 1?  Then it is described with its numbers
+ * even while a new member may be too old for them, since without them it would be another table.
+ */
+extern bool cvg_history_has_numbers(Oid rootid);
+
+/*
  * Adopt a column's number among those that had its name from a node that has had the table longer,
  * if it is higher.
  */

@@ -238,7 +238,8 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 	TupleDesc	tupdesc = RelationGetDescr(root);
 	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
 	bool		members = members_read_numbers();
-	bool		counts = members && cvg_history_counts();
+	bool		counts = (members && cvg_history_counts()) ||
+		cvg_history_has_numbers(RelationGetRelid(root));
 	int			npast = 0;
 	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(root), &npast) : NULL;
 

@@ -49,6 +49,9 @@ $g->converged_ok('its rows are no old copy of those of the former', 'ord', 'ord_
 # A member that has never answered may be old, but the numbers that tables have are told all the same.
 $a->set('converge.peers', 'b=' . $g->conninfo('a', 'b') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
 ok($a->wait_unanswered('absent'), 'nothing is known of one member');
+$a->sql("INSERT INTO ord VALUES (5, 'meanwhile')");
+ok($b->happens('SELECT v FROM ord WHERE id = 5', 'meanwhile'), 'what is written meanwhile gets into its table');
+$a->sql('DELETE FROM ord WHERE id = 5');
 for my $options ([], ['--no-security-labels'])
 {
 	my $name = 'late' . @$options;
