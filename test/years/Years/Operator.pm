@@ -115,8 +115,12 @@ sub do_mend
 	$site->start($_) for $site->present;
 	for my $node (grep { $_->{was_paused} } $site->members)
 	{
-		$site->wait_for($self->{patience}, sub { !$node->{up} || !$self->try($node, 'SELECT converge.peer_resume(name) FROM converge.stat_peers') })
-		  or die "$node->{name} cannot resume its links\n";
+		# a node that has just started lists no peers yet
+		my $resumed = sub {
+			$site->value($node, 'SELECT name FROM converge.stat_peers')
+			  && !$self->try($node, 'SELECT converge.peer_resume(name) FROM converge.stat_peers');
+		};
+		$site->wait_for($self->{patience}, sub { !$node->{up} || $resumed->() }) or die "$node->{name} cannot resume its links\n";
 	}
 	$self->{troubled} = 0;
 	return;
