@@ -40,6 +40,11 @@ use Time::HiRes qw(time);
 our $owner = 'application';
 my $proxy_number = 0;
 
+# CVG_INSTALLS names installations of several versions.  The first node of a group has the oldest,
+# since the others read its schema with their pg_dump.  All other servers take the rest in turn.
+my %version_of = map { $_ => `$_/bin/pg_config --version` =~ /(\d+)/ } split ' ', $ENV{CVG_INSTALLS} // '';
+my ($oldest_install, @installs) = sort { $version_of{$a} <=> $version_of{$b} || $a cmp $b } keys %version_of;
+
 # A server that crashed fails its own test file and not the whole run.
 {
 	no warnings 'redefine';
@@ -110,8 +115,9 @@ sub new_group
 		my $dbname = $opt{one_server} ? "db_$name" : $self->{dbname};
 		if (!$server || !$opt{one_server})
 		{
+			my $install = $opt{installs} ? $opt{installs}{$name} : $server ? undef : $oldest_install;
 			$server = new_server($opt{one_server} ? "server_$name" : $name, %opt, extension => !$self->{by_hand},
-				$opt{installs} ? (cluster => { install_path => $opt{installs}{$name} }) : ());
+				$opt{installs} || $install ? (cluster => { install_path => $install }) : ());
 			$server->start;
 			create_roles($server) if !$self->{by_hand};
 		}
@@ -216,10 +222,7 @@ sub _await_links
 	return;
 }
 
-# A server with the library loaded and nothing else of ours.  CVG_INSTALLS names
-# installations to take in turn: then the nodes are of different versions.
-my @installs = split ' ', $ENV{CVG_INSTALLS} // '';
-
+# A server with the library loaded and nothing else of ours.
 sub new_server
 {
 	my ($name, %opt) = @_;
