@@ -56,7 +56,7 @@ export_server()
 }
 
 # run NAME FILES VERSION...: the first node of a test is of the first version
-# named, the second of the second, ... and around.
+# named, the second of the second, ... and around.  But the oldest founds a group.
 passed=0 failed=0
 run()
 {
@@ -99,7 +99,7 @@ esac
 tests='two_nodes topologies conflicts/conflicts paused_war value_types shapes replication/down
 	quarantine/quarantine ddl/ddl crdt_columns explained_keys row_function types/sets strategies maps
 	random_merge random_types document forget_quarantined group/join.pl leases pg_upgrade'
-# Those that two nodes show best: with each version as the first node.
+# Those that two nodes show best: with each version on one of them.
 pairs='value_types crdt_columns strategies'
 
 versions=("$@")

@@ -40,10 +40,17 @@ use Time::HiRes qw(time);
 our $owner = 'application';
 my $proxy_number = 0;
 
-# CVG_INSTALLS names installations of several versions.  The first node of a group has the oldest,
-# since the others read its schema with their pg_dump.  All other servers take the rest in turn.
-my %version_of = map { $_ => `$_/bin/pg_config --version` =~ /(\d+)/ } split ' ', $ENV{CVG_INSTALLS} // '';
-my ($oldest_install, @installs) = sort { $version_of{$a} <=> $version_of{$b} || $a cmp $b } keys %version_of;
+# CVG_INSTALLS names installations to take in turn: then the nodes are of different versions.
+my @installs = split ' ', $ENV{CVG_INSTALLS} // '';
+
+# The founder of a group is next.  The others read its schema with a pg_dump that must not be older.
+sub oldest_install_first
+{
+	my %version = map { $_ => `$_/bin/pg_config --version` =~ /(\d+)/ } @installs;
+	my ($oldest) = sort { $version{$a} <=> $version{$b} } @installs;
+	@installs = ($oldest // (), grep { $_ ne $oldest } @installs);
+	return;
+}
 
 # A server that crashed fails its own test file and not the whole run.
 {
@@ -110,14 +117,14 @@ sub new_group
 	$self->{ddl} = !$self->{by_hand} && ($opt{ddl} // 1);
 
 	my $server;
+	oldest_install_first() if !$self->{by_hand};
 	for my $name (@{ $self->{names} })
 	{
 		my $dbname = $opt{one_server} ? "db_$name" : $self->{dbname};
 		if (!$server || !$opt{one_server})
 		{
-			my $install = $opt{installs} ? $opt{installs}{$name} : $server ? undef : $oldest_install;
 			$server = new_server($opt{one_server} ? "server_$name" : $name, %opt, extension => !$self->{by_hand},
-				$opt{installs} || $install ? (cluster => { install_path => $install }) : ());
+				$opt{installs} ? (cluster => { install_path => $opt{installs}{$name} }) : ());
 			$server->start;
 			create_roles($server) if !$self->{by_hand};
 		}
