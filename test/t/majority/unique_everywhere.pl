@@ -160,9 +160,13 @@ $paris->fails_ok("INSERT INTO users (name) VALUES ('jim')", '23505', qr/in use o
 $two = session($london);
 begin($two, "BEGIN; INSERT INTO users (name) VALUES ('kim')");
 end($two);
+
+# or one of its dying processes may still tell the others that another has rolled back
+$g->cut('london');
 $london->kill9;
 $paris->runs_ok("INSERT INTO users (name) VALUES ('leo')", 'two of three voters decide');
 $tokyo->fails_ok("$short INSERT INTO users (name) VALUES ('kim')", '40001', qr/could not reserve a unique value due to a concurrent transaction.*"london"/s, 'what a node was taking when it went away stays blocked');
+$g->heal('london');
 $london->start;
 $london->wait_ready;
 $tokyo->runs_ok("INSERT INTO users (name) VALUES ('kim')", 'until it is back');
