@@ -264,9 +264,9 @@ is_out_of_reach(const char *peer)
 	return slot.failures > 0 && !slot.greeted;
 }
 
-/* Has this node written or applied anything?  Then it has witnessed the past. */
+/* A node that has applied entries has witnessed the past.  Its own writes tell it nothing. */
 static bool
-has_entries(void)
+has_applied_entries(void)
 {
 	CvgProgressRow *rows;
 	int			n = cvg_progress_read(GetActiveSnapshot(), &rows);
@@ -321,7 +321,7 @@ cvg_past_ask(List *relids)
 		if (cvg_reader_finish(&r, NULL) == CVG_OK)
 			pasts->n++;
 	}
-	if (pasts->relids != NIL && pasts->n == 0 && !has_entries())
+	if (pasts->relids != NIL && pasts->n == 0 && !has_applied_entries())
 		ereport(NOTICE,
 				(errmsg("could not ask any peer about earlier names of tables and columns"),
 				 errdetail("If the group has reused a name, this node can apply old changes to the "
