@@ -110,10 +110,11 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 	const char *text = state == CVG_NODE_JOINING ? "joining" :
 		state == CVG_NODE_LEFT ? "left" : "active";
 
+	/* a witness that leaves stays one: it has no tables for the entries of a full node */
 	lock_roster();
-	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, witness)"
+	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, witness)"
 						   " VALUES ($1, $2, $3) ON CONFLICT (node_name)"
-						   " DO UPDATE SET state = $2, witness = $3",
+						   " DO UPDATE SET state = $2, witness = $3 OR ($2 = 'left' AND r.witness)",
 						   "ssb", name, text, state == CVG_NODE_WITNESS);
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_ROSTER));
 }

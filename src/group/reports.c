@@ -705,11 +705,12 @@ cvg_members_mark_witnesses(CvgDb *db)
 {
 	List	   *witnesses = cvg_roster_witnesses();
 	bool		changed = false;
+	bool		own = false;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_standing(db)->witness = false;
 	foreach_ptr(char, name, witnesses)
-		cvg_standing(db)->witness |= strcmp(name, db->node_name) == 0;
+		own |= strcmp(name, db->node_name) == 0;
+	cvg_standing(db)->witness = own;	/* in one step: readers take no lock */
 	for (CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
 		bool		witness = false;

@@ -93,6 +93,7 @@ typedef struct Receiver
 	CvgAsked	asked_about;
 	bool		asking;			/* that waits behind what the stream has in flight */
 	CvgConn    *fetch;			/* second connection, once it is needed */
+	bool		witness;		/* this node was one when we began */
 	bool		failed;			/* the last exchange ended with an error */
 	CvgReceive	loop;			/* what is next */
 	bool		follows;		/* the peer has converge.follow() */
@@ -747,13 +748,13 @@ static bool
 may_go_on(Receiver *r)
 {
 	(void) cvg_worker_reload();
-	if (!is_wanted(r))
+	if (!is_wanted(r) || cvg_standing(r->db)->witness != r->witness)
 		return false;
 	r->asking = true;
 	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &r->asked_about))
 		cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
 	r->asking = false;
-	if (cvg_standing(r->db)->witness)
+	if (r->witness)
 		return true;
 	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
 							&r->lack, &r->loop.pass.blocks);
@@ -814,6 +815,7 @@ run(Receiver *r)
 	bool		invalid;
 
 	LWLockAcquire(&r->db->lock, LW_SHARED);
+	r->witness = cvg_standing(r->db)->witness;
 	r->failed = r->slot->failures > 0;
 	invalid = r->failed && r->slot->invalid;
 	LWLockRelease(&r->db->lock);
@@ -825,7 +827,7 @@ run(Receiver *r)
 			return;
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
 	}
-	if (cvg_standing(r->db)->witness)
+	if (r->witness)
 	{
 		for (connect_to_peer(r); may_go_on(r);)
 			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
