@@ -12,7 +12,7 @@
 #include "catalog/sql.h"
 #include "core/gossip/topology.h"
 #include "group/membership_calls.h"
-#include "majority/vote.h"
+#include "majority/listing.h"
 #include "setup/setup.h"
 #include "shmem/member_slots.h"
 
@@ -45,7 +45,7 @@ check_data_and_vote(CvgDb *db)
 						db->node_name),
 				 errhint("To stop using pg_converge, call converge.unreplicate() for each table, "
 						 "and drop the extension.")));
-	if (cvg_is_voter(db->node_name))
+	if (cvg_is_still_voter(db, db->node_name))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" cannot leave while it is a voter", db->node_name),

@@ -18,7 +18,7 @@
 #include "core/gossip/wire.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/vote.h"
+#include "majority/listing.h"
 #include "shmem/manager_state.h"
 #include "shmem/member_slots.h"
 #include "shmem/node_clocks.h"
@@ -222,12 +222,12 @@ CVG_FUNCTION(forget_peer)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("cannot forget the local node")));
-	if (cvg_is_voter(name))
+	cvg_await_members(db);
+	if (cvg_is_still_voter(db, name))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("cannot forget node \"%s\" while it is a voter", name),
 				 errhint("Choose other voters with converge.set_voters() first. If a majority of the voters is permanently lost, empty converge.votes on all remaining nodes instead.")));
-	cvg_await_members(db);
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
 	warn_of_loss(db, name);
