@@ -31,6 +31,7 @@
 #include "utils/builtins.h"
 
 #define LOOK_MS			50
+#define SHORT_WAIT_MS	1000
 #define FIRST_NOTICE_MS	2000
 #define NOTICE_MS		30000
 
@@ -80,25 +81,26 @@ is_time_for_notice(int64 waited_ms)
 	return waited_ms % NOTICE_MS == FIRST_NOTICE_MS;
 }
 
-/*
- * Wait until every member has all that this node has.  That includes entries of other origins, of
- * which this may be the last copy.  Call outside a transaction.
- */
 static void
-hand_over(CvgDb *db)
+await_writers(CvgDb *db)
 {
-	StringInfoData lagging;
-	CvgSlice	entries;
-	int64		waited = 0;
-
-	for (; has_writers(db); waited += LOOK_MS)
+	for (int64 waited = 0; has_writers(db); waited += LOOK_MS)
 	{
 		if (is_time_for_notice(waited))
 			ereport(NOTICE, (errmsg("waiting for open transactions on this node to finish")));
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 	}
+}
+
+/* Wait until every member has all that this node has now.  Returns for how many milliseconds. */
+static int64
+await_copies(CvgDb *db)
+{
+	StringInfoData lagging;
+	CvgSlice	entries = cvg_progress_clock(db);
+	int64		waited = 0;
+
 	initStringInfo(&lagging);
-	entries = cvg_progress_clock(db);
 	(void) cvg_kick(db);
 	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
 	{
@@ -110,6 +112,22 @@ hand_over(CvgDb *db)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 		list_lagging(db, entries, &lagging);
 	}
+	return waited;
+}
+
+/*
+ * Entries of other origins keep arriving while we wait, and if their origin is lost meanwhile, this
+ * may be the last copy.  So a long wait is followed by another one.  What counts as long doubles,
+ * or a busy group on slow lines would never let us go.  Call outside a transaction.
+ */
+static void
+hand_over(CvgDb *db)
+{
+	int64		short_ms = SHORT_WAIT_MS;
+
+	await_writers(db);
+	while (await_copies(db) > short_ms)
+		short_ms *= 2;
 }
 
 static void

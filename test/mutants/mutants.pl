@@ -426,6 +426,10 @@ my @mutants = (
 	[ 'resync-sets-back', 'progress that other links have made during a resync is set back', 'src/core/gossip/resync.c',
 		'reached->seq > here;', 'reached->seq != here;', 'test_resync' ],
 
+	# --- leaving a group
+	[ 'leave-waits-once', 'a node leaves with what has arrived while it waited', 'src/setup/leave_group.c',
+		'await_copies(db) > short_ms', 'await_copies(db) < 0', 'group/leave_slowly' ],
+
 	# --- a copy in parts
 	[ 'join-drops-later-spool', 'the end of a join drops the spool of a resync that has begun since', 'src/copy/join.c',
 		"if (error != NULL)\n\t\tcvg_join_drop_parts", "if (true)\n\t\tcvg_join_drop_parts", 'group/join_then_resync' ],

@@ -1,0 +1,50 @@
+# What happens while a node leaves: another one is lost, or the leaving witness hears from the members.
+use strict;
+use warnings;
+use Group;
+use PostgreSQL::Test::Utils;
+use Test::More;
+
+my $g = Group->new(conf => "converge.max_retry_interval = '1s'\n");
+my ($lost, $leaver, $slow, $witness) = map { $g->database($_) } qw(lost leaver slow witness);
+$lost->sql(join ';', map { "CREATE TABLE $_ (id int PRIMARY KEY)" } qw(early late));
+$g->create('lost');
+$g->join($_, 'lost') for qw(leaver slow);
+
+# --- a witness that has missed a change of the voters
+$g->join('witness', 'lost', 'witness => true');
+$g->take_down('witness');
+ok($lost->wait_for("SELECT converge.set_voters('{slow}')", ''), 'the other voters choose one');
+$g->bring_up('witness');
+ok($witness->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", '3'), 'the witness is linked to all');
+$witness->fails_ok("SELECT converge.forget_peer('leaver')", '55006', qr/is connected/, 'it does not take a former voter for one');
+$witness->runs_ok('SELECT converge.leave_group()', 'it leaves');
+is($witness->sql('SELECT witness FROM converge.nodes WHERE is_local'), 't', 'and does not become a node that wants rows');
+ok($_->wait_for('SELECT count(*) FROM converge.nodes', '3'), $_->name . ' forgets it') for $lost, $leaver, $slow;
+
+# --- the node that leaves gets a row while it waits, and then has the only copy
+$leaver->sql('INSERT INTO early VALUES (0)');
+$g->converged_ok('all know its origin', 'early');
+my %lock = map { $_ => $g->server->background_psql('slow') } qw(early late);
+$lock{$_}->query_safe("BEGIN; LOCK $_ IN SHARE MODE") for keys %lock;
+$leaver->sql('INSERT INTO early VALUES (1)');
+my $call = $g->server->background_psql('leaver');
+my $says = sub { pump_until($call->{run}, $call->{timeout}, \$call->{stderr}, $_[0]) };
+$call->query_until(qr/started/, "\\echo started\nSELECT converge.leave_group();\n");
+ok($says->(qr/to catch up: "slow"/), 'a node that leaves waits for a slow one');
+
+$lost->sql('INSERT INTO late VALUES (1)');
+$leaver->wait_for('TABLE late', '1');
+$g->take_down('lost');
+$call->{stderr} = '';
+$lock{early}->quit;
+ok($slow->wait_for('SELECT count(*) FROM early', '2'), 'which gets all that there was when the call began');
+$says->(qr/to catch up|has left/);
+like($call->{stderr}, qr/to catch up: "slow"/, 'the node stays for the row that has come since');
+
+$lock{late}->quit;
+ok($says->(qr/has left its group/), 'and then leaves');
+is($slow->sql('TABLE late'), '1', 'the row has outlived both nodes');
+$call->quit;
+
+done_testing();
