@@ -15,9 +15,11 @@
 #include "catalog/pg_authid.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
+#include "log/attach.h"
 #include "mb/pg_wchar.h"
 #include "migration/dropped_values.h"
 #include "migration/things.h"
+#include "shmem/turn_state.h"
 #include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/relcache.h"
@@ -54,10 +56,11 @@ typedef struct Keeping
 	const CvgRecord *dropper;
 } Keeping;
 
+/* A node that was waited for goes on writing, too, if it restarts or loses its link. */
 static bool
 is_unseen(const CvgRecord *dropper, CvgDot dot)
 {
-	return dropper == NULL ||
+	return dropper == NULL || dot.stamp > dropper->migration.stamp ||
 		(dot.stamp > cvg_vclock_get(dropper->seen, dot.replica) &&
 		 list_member(dropper->absent,
 					 makeString(cvg_command_author(cvg_slice_string(dot.replica)))));
@@ -105,6 +108,19 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Then there is nothing to keep, and a DROP need not read the table. */
+static bool
+all_were_held(Oid relid, const CvgRecord *dropper)
+{
+	CvgHold		hold;
+	CvgMemberSlot member;
+
+	/* a hold that began after the commit, by that node's clock, follows one that had ended */
+	return dropper->absent == NIL && cvg_hold_of(relid, &hold) == CVG_HOLD_QUIET &&
+		cvg_member_get(cvg_db(), hold.node, &member) &&
+		hold.since + member.clock_ahead - member.clock_error < dropper->migration.stamp;
+}
+
 void
 cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 {
@@ -112,8 +128,8 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 	const char *column = cvg_thing_column(thing);
 	List	   *tree;
 
-	if ((dropper != NULL && dropper->absent == NIL) || !OidIsValid(relid) ||
-		!cvg_registration_find(relid, NULL))
+	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL) ||
+		(dropper != NULL && all_were_held(relid, dropper)))
 		return;
 	tree = cvg_lock_for_migration(relid);
 	cvg_foreach_leaf(leaf, tree, NoLock)

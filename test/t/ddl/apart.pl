@@ -149,6 +149,19 @@ rows_ok('narrow', 'id:1 id:2', 'a column is dropped on both');
 both_ok(kept('narrow', 'n'), 'column_dropped 77', 'its late value is kept');
 both_ok(kept('dropped', 'n'), 'table_dropped 88', 'and the late row of a dropped table');
 
+migrate($one, table('held') . table('held_whole'));
+$g->wait_converged;
+my $dropper = $one->server->background_psql($one->dbname, extra_params => [ "--dbname=" . $one->as_owner->connstr ]);
+$dropper->query_safe('BEGIN; ALTER TABLE held DROP n; DROP TABLE held_whole');
+$g->pause;
+$dropper->query_safe('COMMIT');
+$dropper->quit;
+$two->sql('UPDATE held SET n = 77 WHERE id = 1; INSERT INTO held_whole VALUES (3, 88)');
+$g->resume;
+$g->wait_converged;
+both_ok(kept('held', 'n'), 'column_dropped 77', 'a node that is cut off after it has held its writers keeps its value');
+both_ok(kept('held_whole', 'n'), 'table_dropped 88', 'and its row');
+
 # --- conflicts --------------------------------------------------------------------------------------
 apart(table('clash'), 'ALTER TABLE clash ADD x int; UPDATE clash SET x = 1; INSERT INTO clash VALUES (3, 7, 3)',
 	q{ALTER TABLE clash ADD x text; UPDATE clash SET x = 'b' WHERE id = 2});
