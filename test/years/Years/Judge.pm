@@ -16,8 +16,7 @@ my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
 sub new
 {
 	my ($class, $site, $patience) = @_;
-	return bless { site => $site, application => $site->{application}, patience => $patience,
-		late => { map { $_ => 1 } @{ $site->{reported_and_lost} } } }, $class;
+	return bless { site => $site, application => $site->{application}, patience => $patience, late => {} }, $class;
 }
 
 # Returns pairs of a check's name and its lines, for those that fail.
@@ -27,6 +26,7 @@ sub verdict
 	my $site = $self->{site};
 	$self->{version} = $version;
 	my @wrong = $self->eventually('calls');
+	$self->{late}{$_} = 1 for @{ $site->{reported_and_lost} };    # a node may have left only now
 	$self->{first_late} = $self->{application}->ledger;
 	push @wrong, $self->eventually('writes');
 	$site->{open} = 0;
