@@ -252,7 +252,7 @@ sub built_release
 {
 	my ($release) = @_;
 	my $dir = "$ENV{TESTDIR}/../releases/$release";
-	plan skip_all => "the commit of release $release is not in this clone" unless -d $dir;
+	plan skip_all => "release $release needs its commit in the clone, and a server that can be copied" unless -d $dir;
 	return $dir;
 }
 

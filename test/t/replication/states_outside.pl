@@ -151,6 +151,7 @@ sub entries_ok
 {
 	my ($what, @sql) = @_;
 	$a->sql($_) for @sql;
+	$g->wait_converged('h');    # or b would bring deleted rows back, with packed states
 	$a->sql('UPDATE h SET v = v + 1');
 	$b->sql('UPDATE h SET v = v + 1');
 	$g->converged_ok($what, 'h');
