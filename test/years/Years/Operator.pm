@@ -113,7 +113,7 @@ sub do_mend
 	my $site = $self->{site};
 	$site->heal_network;
 	$site->start($_) for $site->present;
-	for my $node (grep { $_->{was_paused} } $site->members)
+	for my $node (grep { $_->{was_paused} } $site->present)
 	{
 		# a node that has just started lists no peers yet
 		my $resumed = sub {
@@ -275,7 +275,7 @@ sub do_clone
 	if (my $why = $self->do_backup($original, 'clone')) { return $why }
 	$site->let_time_pass;
 	my $node = $site->add_node(substr $name, 1);
-	%$node = (%$node, kind => 'full', owes => 'join', member => $member);
+	%$node = (%$node, kind => 'full', owes => 'join', member => $member, was_paused => $original->{was_paused});
 	$site->run_root('mv', "$original->{dir}/clone", $node->{data});
 	$site->first_start($node);
 	return $self->await_call($node);
