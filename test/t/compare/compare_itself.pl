@@ -73,13 +73,20 @@ $g->converged_ok('a table with a large value', 'slow');
 my ($holder, $altering, $comparing) = map { $_->server->background_psql($_->dbname) } $b, $b, $a;
 my $toast = $b->sql("SELECT reltoastrelid::regclass FROM pg_class WHERE relname = 'slow'");
 $holder->query_safe("BEGIN; REINDEX INDEX ${toast}_index");
+
+# The peer looks for commands after one second, and waits for a lock for two.  So the server keeps the time.
+sub when_waiting
+{
+	my ($session, $relation, $for, $sql) = @_;
+	return $session->query_until(qr/begins/, "\\echo begins\n" . qq{DO \$\$ BEGIN
+		WHILE NOT EXISTS (SELECT FROM pg_locks WHERE relation = '$relation'::regclass AND waitstart < clock_timestamp() - interval '$for')
+		LOOP PERFORM pg_sleep(0.01); END LOOP; END \$\$; $sql;\n});
+}
+when_waiting($altering, "${toast}_index", '0', 'BEGIN; LOCK TABLE slow; COMMIT');
+when_waiting($holder, 'slow', '1 s', 'ROLLBACK');
 $comparing->query_until(qr/begins/, "\\set ON_ERROR_STOP 0\n\\echo begins\nSELECT count(*) FROM converge.compare('slow', 'b');\n");
-ok($b->wait_for("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query_start < now() - interval '1.5 s'", '1'), 'the peer is held up at it');
-$altering->query_until(qr/begins/, "\\echo begins\nBEGIN; LOCK TABLE slow; COMMIT;\n");
-ok($b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'slow'::regclass AND NOT granted", '1'), 'and a command waits');
-$holder->query_safe('ROLLBACK');
 $comparing->query('SELECT 1');
-like($comparing->{stderr}, qr/canceling comparison .* another command is waiting/, 'but not for the whole comparison');
+like($comparing->{stderr}, qr/canceling comparison .* another command is waiting/, 'a command does not wait for the whole comparison');
 $_->quit for $holder, $altering, $comparing;
 
 done_testing();
