@@ -80,7 +80,7 @@ sub when_waiting
 	my ($session, $relation, $for, $sql) = @_;
 	return $session->query_until(qr/begins/, "\\echo begins\n" . qq{DO \$\$ BEGIN
 		WHILE NOT EXISTS (SELECT FROM pg_locks WHERE relation = '$relation'::regclass AND waitstart < clock_timestamp() - interval '$for')
-		LOOP PERFORM pg_sleep(0.01); END LOOP; END \$\$; $sql;\n});
+		LOOP END LOOP; END \$\$; $sql;\n});
 }
 when_waiting($altering, "${toast}_index", '0', 'BEGIN; LOCK TABLE slow; COMMIT');
 when_waiting($holder, 'slow', '1 s', 'ROLLBACK');
