@@ -63,6 +63,20 @@ $a->sql('DELETE FROM queue');
 $g->converged_ok('a queue is worked off', 'queue');
 ok($_->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 'queue'::regclass", '0'), 'what was deleted there is forgotten on ' . $_->name) for $a, $b;
 
+# Only a race leaves a tombstone beside a quarantined row of its key.  They are matched by the hash
+# of the key, so one that is given that hash stands in for it.
+$g->pause;
+$a->sql('INSERT INTO u VALUES (3000, 3000), (3001, 3001)');
+$a->sql("DELETE FROM u WHERE id = $_") for 3000, 3001;
+my $twin = $a->sql(<<'SQL');
+UPDATE converge.tombstones SET keyhash = (SELECT min(keyhash) FROM converge.quarantine)
+	WHERE ctid = (SELECT min(ctid) FROM converge.tombstones t WHERE keyhash NOT IN (SELECT keyhash FROM converge.quarantine))
+	RETURNING key
+SQL
+$g->resume;
+$a->wait_for("SELECT count(*) FROM converge.tombstones WHERE keyhash NOT IN (SELECT keyhash FROM converge.quarantine)", '0');
+is($a->sql("SELECT count(*) FROM converge.tombstones WHERE key = '$twin'"), '1', 'a tombstone stays while a row of its key is quarantined');
+
 # of several rows that wait for one code, each delete brings back one
 Converge::wait_until('no row waits for a code',
 	sub { $a->sql('DELETE FROM u; SELECT count(*) FROM converge.quarantine') eq '0' });
