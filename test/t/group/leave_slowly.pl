@@ -1,4 +1,4 @@
-# What happens while a node leaves: another one is lost, or the leaving witness hears from the members.
+# Leaving takes time: a witness has missed a change of the voters, or a row arrives during the wait.
 use strict;
 use warnings;
 use Group;
