@@ -7,7 +7,8 @@
  * up to then.  So this table records which commands the dump includes.  If the member's schema
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
  * in just before it are run right after it, and newer ones wait until then
- * (converge.held_commands).
+ * (converge.held_commands).  A snapshot can also lack commands of the dump, if the member has been
+ * restored in between.  It is then refused, and we load the schema again.
  *
  * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
  * wait for join(), which skips them.
@@ -43,6 +44,14 @@ cvg_schema_is_outdated(const char *group)
 {
 	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE drop_commands IS NOT NULL"
 						   " AND version <> $1::jsonb ->> 'schema_version'", "s", group) > 0;
+}
+
+char *
+cvg_schema_surplus_command(void)
+{
+	return cvg_trusted_text("SELECT min(id) FROM (SELECT unnest(commands)"
+							"   FROM converge.dumped_schema"
+							"   EXCEPT SELECT id FROM converge.ddl_commands) c (id)", "");
 }
 
 bool

@@ -22,6 +22,9 @@ extern char *cvg_schema_drop_script(void);
 /* Did we load the schema, and has the peer's changed since? */
 extern bool cvg_schema_is_outdated(const char *group);
 
+/* With the first snapshot: the id of a command that the schema includes and it lacks, or NULL. */
+extern char *cvg_schema_surplus_command(void);
+
 /* Has cvg_schema_catch_up() committed? */
 extern bool cvg_schema_is_caught_up(void);
 

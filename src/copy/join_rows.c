@@ -19,8 +19,10 @@
 #include "backend/errors.h"
 #include "catalog/commands.h"
 #include "catalog/descriptors.h"
+#include "catalog/dumped_schema.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
+#include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "copy/join.h"
 #include "copy/join_steps.h"
@@ -382,12 +384,30 @@ take_answer(Taking *t)
 		cvg_check_message(CVG_E_TRUNCATED, t->peer, "end of its rows");
 }
 
+/* ERROR if our schema is ahead of the snapshot: the log would bring its commands a second time. */
+static void
+check_schema(Taking *t)
+{
+	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
+
+	if (id == NULL)
+		return;
+	cvg_download_discard();
+	cvg_join_note_schema_ahead(t->db);
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("peer \"%s\" lacks command \"%s\", which the schema of this node includes",
+					t->peer, id),
+			 errdetail("The peer is behind the node that the schema came from, or was restored.")));
+}
+
 /* Record that the commands among the rows have run, and store what comes besides rows. */
 static void
 take_extras(Taking *t)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 
+	check_schema(t);
 	cvg_commands_note_all();
 	cvg_beside_take(t->peer, t->beside);
 	cvg_trusted_end(&caller);

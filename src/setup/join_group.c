@@ -416,7 +416,10 @@ start_copy(Newcomer *j)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 }
 
-/* Can a migration be why the copy has failed?  Call outside a transaction. */
+/*
+ * Can a migration be why the copy has failed?  A member that had lost one may have it back by now.
+ * Call outside a transaction.
+ */
 static bool
 schema_has_changed(Newcomer *j)
 {
@@ -424,7 +427,7 @@ schema_has_changed(Newcomer *j)
 
 	cvg_step_begin();
 	ask_description(j);
-	changed = cvg_schema_is_outdated(j->group);
+	changed = cvg_schema_is_outdated(j->group) || cvg_join_get(j->db).schema_ahead;
 	cvg_step_commit();
 	return changed;
 }

@@ -52,6 +52,14 @@ cvg_join_keep_rows(CvgDb *db)
 }
 
 void
+cvg_join_note_schema_ahead(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_join(db)->schema_ahead = true;
+	LWLockRelease(&db->lock);
+}
+
+void
 cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes)
 {
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);

@@ -31,6 +31,7 @@ typedef struct CvgJoin
 	int64		rows;
 	int64		bytes;
 	char		error[CVG_ERROR_LEN];	/* why it has ended without success; or "" */
+	bool		schema_ahead;	/* the peer's snapshot lacked a command of our schema */
 	bool		keeps_rows;		/* tables are partly filled, so no error ends it */
 	int			faults;			/* errors since its last progress that would have ended it */
 	char		replica_id[CVG_NAME_LEN];	/* catching up: the peer's when it gave its rows, */
@@ -78,6 +79,9 @@ extern CvgJoin cvg_join_begin_fencing(CvgDb *db, const char *peer);
 
 /* From now on no error ends the join.  Also forgets its faults.  Takes CvgDb.lock. */
 extern void cvg_join_keep_rows(CvgDb *db);
+
+/* Record why the copy is about to fail.  Takes CvgDb.lock. */
+extern void cvg_join_note_schema_ahead(CvgDb *db);
 
 /* Set what has been copied so far.  Takes CvgDb.lock. */
 extern void cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes);

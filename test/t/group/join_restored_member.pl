@@ -1,0 +1,58 @@
+# The member of a join is restored from a backup between the copy of its schema and that of its rows,
+# and so loses a migration that the schema includes.  The migration then comes from a third node.
+use strict;
+use warnings;
+use Converge;
+use File::Path qw(rmtree);
+use PostgreSQL::Test::RecursiveCopy;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)], dbname => 'shop');
+my ($a, $b, $c) = $g->nodes;
+$a->as_owner->sql('CREATE TABLE t (id int PRIMARY KEY, pad text)');
+
+# A small database comes with its first snapshot, and a large one in parts after it.
+for my $case ([ small => 1 ], [ large => 2400 ])
+{
+	my ($size, $rows) = @$case;
+	$a->as_owner->sql("INSERT INTO t SELECT i, repeat('x', 1900) FROM generate_series(1, $rows) i ON CONFLICT DO NOTHING");
+	$g->converged_ok("a $size database", 't');
+
+	$a->pause('c');
+	$a->server->stop;
+	$a->server->backup_fs_cold($size);
+	$a->start;
+	$a->wait_ready;
+	$a->resume('c');
+	$c->as_owner->sql("CREATE SCHEMA $size; CREATE TABLE $size.u (id int PRIMARY KEY); INSERT INTO $size.u VALUES (1)");
+	$_->wait_for("SELECT count(*) FROM converge.tables WHERE \"table\" = to_regclass('$size.u')", '1') for $a, $b;
+
+	# b loses its database, and its join is held once it has the schema
+	$b->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE); CREATE DATABASE shop OWNER application');
+	$b->server->safe_psql('shop', 'CREATE EXTENSION IF NOT EXISTS pg_converge');
+	my ($holder, $caller) = map { $b->server->background_psql('shop', on_error_stop => 0) } 1, 2;
+	$holder->query_safe('BEGIN; LOCK converge.own_numbers IN SHARE MODE');
+	$caller->query_until(qr/started/, sprintf "\\echo started\nSELECT converge.join_group('b', '%s user=replicator', '%s user=replicator', ddl => true);\n",
+		$b->conninfo, $a->conninfo);
+	$b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.own_numbers'::regclass AND NOT granted", '1');
+
+	$a->server->stop;
+	rmtree $a->server->data_dir;
+	PostgreSQL::Test::RecursiveCopy::copypath($a->server->backup_dir . "/$size", $a->server->data_dir);
+	chmod 0700, $a->server->data_dir;
+	$a->start;
+	$a->wait_ready;
+	is($a->sql("SELECT to_regnamespace('$size')"), '', 'the member has lost the migration');
+
+	$holder->quit;
+	$caller->query('SELECT 1');
+	like($caller->{stderr}, qr/copying the schema.*copying the schema.*has joined the group/s, 'the new node loads the schema again');
+	$caller->quit;
+	$a->resume('c');
+	$_->wait_for("SELECT count(*) FROM pg_tables WHERE schemaname = '$size'", '1') for $a, $b;
+	$b->as_owner->sql("INSERT INTO $size.u VALUES (2)");
+	$g->converged_ok('the migration reaches both, and its table is replicated', 't', "$size.u");
+	is($b->sql("SELECT count(*) FROM converge.diagnostics WHERE code = 'ddl_failed'"), '0', 'no command has failed');
+}
+
+done_testing();
