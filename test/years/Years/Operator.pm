@@ -281,7 +281,13 @@ sub do_clone
 	return $self->await_call($node);
 }
 
-sub do_witness { my ($self, $name, $member) = @_; return $self->do_join($name, $member, 'witness') }
+# The first witness makes all nodes voters, also one that is waiting to leave.
+sub do_witness
+{
+	my ($self, $name, $member) = @_;
+	$_->{drafted} = 1 for grep { $_->{owes} eq 'leave' } $self->{site}->present;
+	return $self->do_join($name, $member, 'witness');
+}
 
 sub do_inbound
 {

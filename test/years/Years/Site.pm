@@ -6,6 +6,7 @@
 #	gone      it has left, or is lost for good
 #	kind      full, witness or inbound; an inbound node has an office
 #	owes      the call that it has yet to finish: join, leave, or sync after a restore
+#	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
 package Years::Site;
 
@@ -99,10 +100,12 @@ sub pursue
 	if (!$node->{call})
 	{
 		return if !$node->{up} || time < ($node->{next_try} // 0);
-		$node->{call} = ($self->connect($node) // return)->start($self->owed_call($node));
+		$node->{call} = ($self->connect($node) // return)->start($node->{advised} // $self->owed_call($node));
 	}
 	my $answer = $node->{call}->poll or return;
 	delete $node->{call};
+	return if delete $node->{advised};
+	($node->{advised}) = ($answer->{advice} // '') =~ /(SELECT converge\.set_voters\(.*\));/ if $node->{drafted};
 	if ($answer->{status} ne 'ok' || ($answer->{results}[0][0][0] // '') eq 'f')
 	{
 		@$node{qw(refusal next_try)} = (join(' ', $answer->{message} || 'false', $answer->{advice} // ()), time + 1);
