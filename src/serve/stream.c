@@ -31,6 +31,7 @@
 #include "serve/requester.h"
 #include "shmem/latency_stats.h"
 #include "shmem/report_requests.h"
+#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
 /* With no deadline, we still look at this interval whether we are wanted. */
@@ -83,13 +84,43 @@ typedef struct Call
  * ----------------------------------------------------------------
  */
 
+/*
+ * The part that was read last.  A large one takes many answers, and is kept from one to the next.
+ */
+static struct
+{
+	MemoryContext mcxt;
+	const Transfer *transfer;	/* NULL: there is none */
+	int64		part;
+	CvgSlice	bytes;
+}			kept;
+
+static void
+drop_kept_part(void)
+{
+	kept.transfer = NULL;
+	if (kept.mcxt != NULL)
+		MemoryContextReset(kept.mcxt);
+}
+
+static CvgSlice
+read_logged_part(const Transfer *t, int64 part)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgSlice	bytes = {0};
+	bool		found = cvg_log_read_part(t->origin, t->spill_key, (int) part, snapshot, &bytes);
+
+	UnregisterSnapshot(snapshot);
+	if (!found)
+		cvg_report_missing_part((int) part, t->seq);
+	return bytes;
+}
+
 /* The argument of read_part(). */
 typedef struct Reading
 {
 	CvgDb	   *db;
 	Transfer   *transfer;
-	int64		part;			/* that was read last, */
-	CvgSlice	bytes;			/* in the caller's memory context */
 } Reading;
 
 /* A CvgPartSource.read. */
@@ -98,22 +129,21 @@ read_part(int64 part, void *arg)
 {
 	Reading    *r = arg;
 	Transfer   *t = r->transfer;
-	Snapshot	snapshot;
-	bool		found;
+	MemoryContext old;
 
-	if (part == r->part)
-		return r->bytes;
-	if (r->bytes.len > 0)
-		pfree((char *) r->bytes.data - VARHDRSZ);
-	r->part = part;
-	if (t->serial != 0)
-		return r->bytes = cvg_open_spill_read(r->db, t->serial, part, &t->cursor);
-	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	found = cvg_log_read_part(t->origin, t->spill_key, (int) part, snapshot, &r->bytes);
-	UnregisterSnapshot(snapshot);
-	if (!found)
-		cvg_report_missing_part((int) part, t->seq);
-	return r->bytes;
+	if (kept.transfer == t && kept.part == part)
+		return kept.bytes;
+	drop_kept_part();
+	if (kept.mcxt == NULL)
+		kept.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge part being sent",
+										  ALLOCSET_DEFAULT_SIZES);
+	old = MemoryContextSwitchTo(kept.mcxt);
+	kept.bytes = t->serial != 0 ? cvg_open_spill_read(r->db, t->serial, part, &t->cursor) :
+		read_logged_part(t, part);
+	MemoryContextSwitchTo(old);
+	kept.transfer = kept.bytes.len > 0 ? t : NULL;
+	kept.part = part;
+	return kept.bytes;
 }
 
 /* Find the slot for a transfer, which no other one has from now on. */
@@ -122,6 +152,7 @@ begin_transfer(CvgDb *db, Transfer *t)
 {
 	Reading		reading = {db, t};
 
+	drop_kept_part();
 	t->slot = cvg_parts_choose(&stream.slots, &(CvgPartSource) {t->nparts, read_part, &reading});
 	for (int i = 0; i <= CVG_OPEN_SPILLS; i++)
 	{
@@ -150,6 +181,8 @@ send_parts(Call *c, Transfer *t)
 		buf = cvg_new_buf();
 	}
 	cvg_buf_free(&buf);
+	if (cvg_held_reaches(&stream.slots.held[t->slot], kept.part))
+		drop_kept_part();
 	return m->bytes - before;
 }
 
@@ -248,6 +281,8 @@ begin_answer(Call *c)
 	c->answering = room && (cvg_answer_look(a) || (cvg_flight_is_idle(f) && send_running(c)));
 	if (c->answering)
 		return true;
+	if (cvg_flight_is_idle(f))
+		drop_kept_part();		/* its transaction may have rolled back */
 	if (!cvg_answer_is_urgent(a, f->since != 0) && cvg_boot_clock() < f->deadline)
 		return false;
 	end_answer(c, !room);

@@ -435,6 +435,8 @@ my @mutants = (
 		"if (error != NULL)\n\t\tcvg_join_drop_parts", "if (true)\n\t\tcvg_join_drop_parts", 'group/join_then_resync' ],
 	[ 'schema-ahead-of-rows', 'a join takes rows that are older than its schema', 'src/copy/join_rows.c',
 		"\tcheck_schema(t);\n", "\t(void) check_schema;\n", 'group/join_restored_member' ],
+	[ 'part-read-for-each-answer', 'a large part is read again for each piece that is sent', 'src/serve/stream.c',
+		'if (cvg_held_reaches(&stream.slots.held[t->slot], kept.part))', 'if (true)', 'links/large_value' ],
 	[ 'canceled-resync-goes-on', 'a resync whose spool was dropped merges what is left', 'src/catalog/resyncs.c',
 		'canceled > 0 && row->stage', 'canceled > 1 && row->stage', 'group/join_then_resync' ],
 	[ 'ahead-unsettled', 'rows that were written during a copy are sent ahead', 'src/core/gossip/bulk_copy.c',
