@@ -60,6 +60,7 @@ typedef struct Newcomer
 	CvgNewNode	node;
 	bool		witness;
 	bool		is_copy;		/* of a member's files */
+	bool		resumed;		/* an earlier call has made it a node */
 	int			id_share;		/* that the user has chosen, or 0 */
 	char	   *member;			/* name of the member that we join through */
 	char	   *member_conninfo;
@@ -99,7 +100,7 @@ ask_admission(const Newcomer *j, bool dry_run)
 										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run,
 										  cvg_conninfo_inbound_role(j->node.conninfo, role),
-										  cvg_own_state() == CVG_NODE_JOINING);
+										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
 
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
@@ -217,6 +218,26 @@ check_requirements(Newcomer *j)
 }
 
 /*
+ * Find out whether a node that has the name and the kind that were asked for has joined, or is to
+ * go on.  A witness has its state from the start, and becomes a voter last.
+ */
+static bool
+has_joined(Newcomer *j)
+{
+	bool		knows_member;
+
+	ask_description(j);
+	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
+								   "s", j->member) > 0;
+	if (j->witness && knows_member)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE is_local AND voter", "") ==
+			0;
+	else if (j->witness)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
+	return knows_member && !j->resumed;
+}
+
+/*
  * Check the arguments, this database and the member.  Returns false if the node has joined already.
  */
 static bool
@@ -234,18 +255,15 @@ check_all(Newcomer *j)
 		problem = "leads to this database. Give the node's own address first, then a member's.";
 	if (problem != NULL)
 		cvg_obstacle(&j->node, "The member's address %s", problem);
-	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) && problem == NULL)
-	{
-		ask_description(j);
-		if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1", "s", j->member) > 0)
-			return false;
-	}
+	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) &&
+		problem == NULL && has_joined(j))
+		return false;
 	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
 		cvg_obstacle(&j->node,
 					 "This database has already started to join as node \"%s\". Use that name, or "
 					 "start again with a new database.",
 					 cvg_node_name);
-	else if (state != CVG_NODE_JOINING && !j->is_copy &&
+	else if (state != CVG_NODE_JOINING && !j->is_copy && !j->resumed &&
 			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
 		cvg_obstacle(
 			&j->node,
