@@ -230,8 +230,8 @@ has_joined(Newcomer *j)
 	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
 								   "s", j->member) > 0;
 	if (j->witness && knows_member)
-		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE is_local AND voter", "") ==
-			0;
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes"
+									 " WHERE is_local AND voter", "") == 0;
 	else if (j->witness)
 		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
 	return knows_member && !j->resumed;
