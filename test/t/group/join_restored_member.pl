@@ -9,12 +9,13 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b c)], dbname => 'shop');
 my ($a, $b, $c) = $g->nodes;
+my $join = sprintf "SELECT converge.join_group('b', '%s user=replicator', '%s user=replicator', ddl => true)", $b->conninfo, $a->conninfo;
 $a->as_owner->sql('CREATE TABLE t (id int PRIMARY KEY, pad text)');
 
 # A small database comes with its first snapshot, and a large one in parts after it.
-for my $case ([ small => 1 ], [ large => 2400 ])
+for my $case ([ small => 1 ], [ tiny => 1, 'the user loads the schema' ], [ large => 2400 ])
 {
-	my ($size, $rows) = @$case;
+	my ($size, $rows, $users_schema) = @$case;
 	$a->as_owner->sql("INSERT INTO t SELECT i, repeat('x', 1900) FROM generate_series(1, $rows) i ON CONFLICT DO NOTHING");
 	$g->converged_ok("a $size database", 't');
 
@@ -29,11 +30,16 @@ for my $case ([ small => 1 ], [ large => 2400 ])
 
 	# b loses its database, and its join is held once it has the schema
 	$b->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE); CREATE DATABASE shop OWNER application');
+	if ($users_schema)
+	{
+		my $dump = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
+		$a->server->command_ok([ 'pg_dump', '--schema-only', '-f', $dump, 'shop' ], 'the user dumps the schema');
+		$b->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, 'shop' ], 'and loads it');
+	}
 	$b->server->safe_psql('shop', 'CREATE EXTENSION IF NOT EXISTS pg_converge');
 	my ($holder, $caller) = map { $b->server->background_psql('shop', on_error_stop => 0) } 1, 2;
 	$holder->query_safe('BEGIN; LOCK converge.own_numbers IN SHARE MODE');
-	$caller->query_until(qr/started/, sprintf "\\echo started\nSELECT converge.join_group('b', '%s user=replicator', '%s user=replicator', ddl => true);\n",
-		$b->conninfo, $a->conninfo);
+	$caller->query_until(qr/started/, "\\echo started\n$join;\n");
 	$b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.own_numbers'::regclass AND NOT granted", '1');
 
 	$a->server->stop;
@@ -46,10 +52,19 @@ for my $case ([ small => 1 ], [ large => 2400 ])
 
 	$holder->quit;
 	$caller->query('SELECT 1');
-	like($caller->{stderr}, qr/copying the schema.*copying the schema.*has joined the group/s, 'the new node loads the schema again');
+	if ($users_schema)
+	{
+		like($caller->{stderr}, qr/ERROR:  could not copy data.*peer "a" lacks command "[^"]+", which the schema of this node includes/s,
+			'a schema that the user has loaded is not replaced');
+	}
+	else
+	{
+		like($caller->{stderr}, qr/copying the schema.*copying the schema.*has joined the group/s, 'the new node loads the schema again');
+	}
 	$caller->quit;
 	$a->resume('c');
 	$_->wait_for("SELECT count(*) FROM pg_tables WHERE schemaname = '$size'", '1') for $a, $b;
+	like(($b->try($join))[2], qr/has joined the group/, 'it succeeds when the member has the migration back') if $users_schema;
 	$b->as_owner->sql("INSERT INTO $size.u VALUES (2)");
 	$g->converged_ok('the migration reaches both, and its table is replicated', 't', "$size.u");
 	is($b->sql("SELECT count(*) FROM converge.diagnostics WHERE code = 'ddl_failed'"), '0', 'no command has failed');
