@@ -15,8 +15,8 @@ INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql
 
 # What leads from one release to the next one is made from their install scripts,
 # and src/update/ has what no comparison can know.
-UPDATE_SQL = $(EXTENSION)--0.1.0--0.2.0.sql $(EXTENSION)--0.2.0--0.3.0.sql \
-	$(EXTENSION)--0.3.0--0.4.0.sql $(EXTENSION)--0.4.0--0.5.0.sql
+UPDATES = 0.1.0--0.2.0 0.2.0--0.3.0 0.3.0--0.4.0 0.4.0--0.5.0 0.5.0--0.6.0
+UPDATE_SQL = $(UPDATES:%=$(EXTENSION)--%.sql)
 
 DATA = $(wildcard sql/$(EXTENSION)--*.sql)
 DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
@@ -57,10 +57,10 @@ endif
 $(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/watch/*/*.sql) make/sql_parts.mk $(EXTENSION).control
 	awk -v templates=$(SQL_TEMPLATES) -f $(SQL_TEMPLATES)/expand.awk $(SQL_PARTS) > $@ || { rm -f $@; exit 1; }
 
-$(EXTENSION)--0.1.0--0.2.0.sql: src/update/0.2.0.sql sql/$(EXTENSION)--0.1.0.sql sql/$(EXTENSION)--0.2.0.sql
-$(EXTENSION)--0.2.0--0.3.0.sql: src/update/0.3.0.sql sql/$(EXTENSION)--0.2.0.sql sql/$(EXTENSION)--0.3.0.sql
-$(EXTENSION)--0.3.0--0.4.0.sql: src/update/0.4.0.sql sql/$(EXTENSION)--0.3.0.sql sql/$(EXTENSION)--0.4.0.sql
-$(EXTENSION)--0.4.0--0.5.0.sql: src/update/0.5.0.sql sql/$(EXTENSION)--0.4.0.sql $(INSTALL_SQL)
+# An update from OLD to NEW is made of NEW's steps by hand, and the install scripts of both.
+install_script = $(if $(filter $(EXTVERSION),$(1)),,sql/)$(EXTENSION)--$(1).sql
+update_sources = src/update/$(word 2,$(1)).sql $(foreach release,$(1),$(call install_script,$(release)))
+$(foreach update,$(UPDATES),$(eval $(EXTENSION)--$(update).sql: $(call update_sources,$(subst --, ,$(update)))))
 $(UPDATE_SQL): src/update/update.awk
 	awk -f src/update/update.awk $(filter %.sql,$^) > $@ || { rm -f $@; exit 1; }
 

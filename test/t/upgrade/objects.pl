@@ -67,7 +67,7 @@ sub objects
 
 my @new = objects('new', 'CREATE EXTENSION pg_converge');
 cmp_ok(scalar(@new), '>', 500, 'a new database has all objects');
-for my $old ('0.1.0', '0.2.0', '0.3.0', '0.4.0')
+for my $old ('0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0')
 {
 	my @updated = objects('updated_' . $old =~ tr/.//dr,
 		"CREATE EXTENSION pg_converge VERSION '$old'", 'ALTER EXTENSION pg_converge UPDATE');
