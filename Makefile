@@ -14,7 +14,7 @@ SQL_TEMPLATES = src/types/templates
 INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql
 
 # What leads from one release to the next one is made from their install scripts,
-# and src/update/ has what no comparison can know.
+# and src/upgrade/scripts/ has what no comparison can know.
 UPDATES = 0.1.0--0.2.0 0.2.0--0.3.0 0.3.0--0.4.0 0.4.0--0.5.0 0.5.0--0.6.0
 UPDATE_SQL = $(UPDATES:%=$(EXTENSION)--%.sql)
 
@@ -59,10 +59,10 @@ $(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/watch/*/*.sql
 
 # An update from OLD to NEW is made of NEW's steps by hand, and the install scripts of both.
 install_script = $(if $(filter $(EXTVERSION),$(1)),,sql/)$(EXTENSION)--$(1).sql
-update_sources = src/update/$(word 2,$(1)).sql $(foreach release,$(1),$(call install_script,$(release)))
+update_sources = src/upgrade/scripts/$(word 2,$(1)).sql $(foreach release,$(1),$(call install_script,$(release)))
 $(foreach update,$(UPDATES),$(eval $(EXTENSION)--$(update).sql: $(call update_sources,$(subst --, ,$(update)))))
-$(UPDATE_SQL): src/update/update.awk
-	awk -f src/update/update.awk $(filter %.sql,$^) > $@ || { rm -f $@; exit 1; }
+$(UPDATE_SQL): src/upgrade/scripts/update.awk
+	awk -f src/upgrade/scripts/update.awk $(filter %.sql,$^) > $@ || { rm -f $@; exit 1; }
 
 # The compiler notes beside each object which headers it has read.  (The server's "autodepend" goes
 # by base names, and some of ours are used in two folders.)

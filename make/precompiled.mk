@@ -2,10 +2,13 @@
 # their time goes into the server's headers, which compat.h gathers: the compiler takes compat.h.gch
 # in their place.
 
-$(OBJS): | src/compat.h.gch
+# releases up to 0.5.0 have it directly in src/
+COMPAT = $(wildcard src/node/compat.h src/compat.h)
 
-src/compat.h.gch: src/compat.h
+$(OBJS): | $(COMPAT).gch
+
+$(COMPAT).gch: $(COMPAT)
 	$(CC) $(CFLAGS) $(filter-out -MMD -MP,$(CPPFLAGS)) -x c-header $< -o $@
 
 # with a precompiled header, the compiler no longer says that it has read this one
-$(OBJS): src/compat.h
+$(OBJS): $(COMPAT)

@@ -8,9 +8,9 @@
 #ifndef CVG_INIT_H
 #define CVG_INIT_H
 
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/utility.h"
+#include "node/backend/utility.h"
 
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);

@@ -5,7 +5,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "core/crdt/cart.h"
 #include "types/crdt_type.h"

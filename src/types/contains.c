@@ -10,7 +10,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/gin.h"
 #include "access/stratnum.h"

@@ -8,10 +8,10 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/errors.h"
 #include "core/crdt/bcounter.h"
+#include "node/backend/errors.h"
 #include "types/crdt_type.h"
 
 /* At most this many holders of rights are named in an error message. */

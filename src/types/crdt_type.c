@@ -12,7 +12,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/htup_details.h"
 #include "catalog/namespace.h"
@@ -22,8 +22,8 @@
 #include "utils/syscache.h"
 #include "utils/tuplestore.h"
 
-#include "backend/errors.h"
 #include "core/crdt/ormap.h"
+#include "node/backend/errors.h"
 #include "types/crdt_type.h"
 
 const CvgCrdtOps *

@@ -17,7 +17,7 @@
 #ifndef CVG_TYPES_CRDT_TYPE_H
 #define CVG_TYPES_CRDT_TYPE_H
 
-#include "compat.h"
+#include "node/compat.h"
 
 #include "funcapi.h"
 #include "utils/array.h"

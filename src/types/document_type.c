@@ -21,7 +21,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "utils/expandeddatum.h"
 #include "utils/memutils.h"

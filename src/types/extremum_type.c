@@ -5,7 +5,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "utils/numeric.h"
 #include "utils/timestamp.h"

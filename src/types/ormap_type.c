@@ -10,14 +10,14 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "catalog/pg_type.h"
 #include "utils/builtins.h"
 
-#include "backend/errors.h"
 #include "core/crdt/counter.h"
 #include "core/crdt/ormap.h"
+#include "node/backend/errors.h"
 #include "types/crdt_type.h"
 
 CVG_CRDT_TYPE(ormap);

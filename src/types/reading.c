@@ -14,7 +14,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"

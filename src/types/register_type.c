@@ -6,7 +6,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "core/crdt/register.h"
 #include "types/crdt_type.h"

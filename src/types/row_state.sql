@@ -47,7 +47,7 @@ COMMENT ON CAST (converge.row_state AS converge.vclock) IS
 	'row clock';
 
 -- An INSERT without a column list may put anything here.  These let it get as far as the error
--- that says so (src/ddl/column_lists.c).
+-- that says so (src/schema/ddl/column_lists.c).
 CREATE CAST (bigint AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (boolean AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (date AS converge.row_state) WITH INOUT AS ASSIGNMENT;

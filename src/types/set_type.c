@@ -8,7 +8,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "catalog/pg_type.h"
 

@@ -5,13 +5,13 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "libpq/pqformat.h"
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 
-#include "backend/errors.h"
+#include "node/backend/errors.h"
 #include "types/types.h"
 
 /* At most this much of bad input is quoted in an error message. */

@@ -9,14 +9,14 @@
 #ifndef CVG_TYPES_TYPES_H
 #define CVG_TYPES_TYPES_H
 
-#include "compat.h"
+#include "node/compat.h"
 
 #include "lib/stringinfo.h"
 #include "nodes/nodes.h"
 #include "utils/fmgrprotos.h"
 
-#include "backend/varlena.h"
 #include "core/base/buf.h"
+#include "node/backend/varlena.h"
 
 #define PG_GETARG_CVG_SLICE(n)	cvg_datum_slice(PG_GETARG_DATUM(n))
 

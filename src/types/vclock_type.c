@@ -12,15 +12,15 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 #include "utils/jsonb.h"
 #include "utils/numeric.h"
 
-#include "backend/errors.h"
 #include "core/base/vclock.h"
+#include "node/backend/errors.h"
 #include "types/types.h"
 
 #define TYPE_NAME "converge.vclock"

@@ -3,7 +3,7 @@
  * conninfo in double quotes, is read as the same list.
  */
 #include "fuzz.h"
-#include "core/gossip/peers.h"
+#include "core/members/peers.h"
 
 static void
 write_list(CvgBuf *out, const CvgPeerSpec *peers, int npeers)

@@ -87,78 +87,27 @@ my @c = files(qr/\.[ch]$/, 'src');
 my %text = map { $_ => slurp($_) } @c;
 
 # --- layers -------------------------------------------------------------
-# Each folder below src/, and what of our own it may include besides itself.
-# Headers directly in src/ are open to all but core.
-my @core = qw(core/base core/crdt core/row core/gossip core/majority);
-my %may = (
-	'core/base' => [qw()],
-	'core/row' => [qw(core/base)],
-	'core/gossip' => [qw(core/base core/row)],
-	'core/majority' => [qw(core/base)],
-	'catalog' => [qw(core/base core/gossip core/majority core/row)],
-	'log' => [qw(catalog core/base core/gossip)],
-	'core/crdt' => [qw(core/base)],
-	'types' => [qw(core/base core/crdt core/row)],
-	'table' => [qw(catalog core/base core/crdt core/gossip core/row log types)],
-	'merge' => [qw(catalog core/gossip core/row log table)],
-	'schema_history' => [qw(catalog core/base core/crdt core/gossip core/row log table types)],
-	'capture' => [qw(catalog core/row log majority merge schema_history session table)],
-	'peer' => [qw(catalog core/base core/gossip)],
-	'session' => [qw(catalog core/base core/gossip log table)],
-	'compare' => [qw(capture catalog core/gossip log peer table types)],
-	'monitor' => [qw(catalog core/base core/gossip log session)],
-	'replicate' => [qw(capture catalog core/base core/gossip log merge schema_history peer session table types)],
-	'ddl' => [qw(capture catalog core/base log merge replicate schema_history serve session table)],
-	'setup' => [qw(capture catalog core/base core/gossip group log majority peer session table)],
-	'api/compare' => [qw(catalog log table)],
-	'api/replicate' => [qw(catalog log merge replicate session table types)],
-	'api/node' => [qw(catalog core/base core/gossip group log majority table)],
-	'api/group' => [qw(catalog group majority session setup table)],
-	'api/watch' => [qw(catalog core/base core/gossip log monitor session)],
-	'apply' => [qw(catalog core/base core/gossip core/row log merge schema_history table)],
-	'group' => [qw(apply catalog core/base core/gossip log merge schema_history peer table types)],
-	'serve' => [qw(catalog core/base core/gossip group log schema_history peer table types)],
-	'worker' => [qw(apply catalog core/base core/gossip group log majority peer schema_history serve table)],
-	'receive' => [qw(apply catalog core/base core/gossip group log merge schema_history peer table)],
-	'majority' => [qw(catalog core/base core/gossip core/majority group log peer serve session table)],
-	'api/majority' => [qw(catalog core/base core/majority log majority peer table)],
-	'root' => [qw(core/base core/gossip core/majority peer)],
-);
+# The folders below src/, from the bottom up.  A file may use its own folder and those before it.
+my @folders = qw(core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
+  node types storage replication schema group api);
 
-# Some folders gather a subject.  Each of their files is in the layer named here.
-my %layer_of = (
-	'backend' => 'root',
-	'shmem' => 'root',
-	'ids' => 'table',
-	'ids/adopt' => 'replicate',
-	'ids/commands' => 'ddl',
-	'ids/time_ids' => 'replicate',
-	'ids/ids' => 'root',
-	'tombstone' => 'table',
-	'mend' => 'table',
-	'quarantine' => 'table',
-	'quarantine/local_write' => 'capture',
-	(map { ("quarantine/$_" => 'apply') } qw(claim_ages contest rows rows_int)),
-	'quarantine/sweep' => 'apply',
-	(map { ("copy/$_" => 'group') } qw(join join_extras resync_census)),
-	(map { ("copy/$_" => 'serve') } qw(missing_rows send send_tables snapshot)),
-	'copy' => 'receive',
-	'migration' => 'schema_history',
-	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions event_triggers issue_command note_handlers statement_holds send_command table_text touches)),
-	(map { ("migration/$_" => 'replicate') } qw(ask_peers barrier key_handlers key_notes own_steps peer_objects send_call won_columns)),
-	(map { ("migration/$_" => 'table') } qw(holds)),
-	'migration/held_writers' => 'session',
-	'migration/turn' => 'session',
-	'migration/stale_reads' => 'log',
-	(map { ("migration/$_" => 'apply') } qw(apply_command arrival late_rows)),
-	'legacy/overtaken_commands' => 'schema_history',
-	'legacy/text_notes' => 'schema_history',
-	'legacy/download' => 'group',
-	'legacy/transfer' => 'serve',
-	'migration/rights' => 'table',
-	'legacy/readded_columns' => 'schema_history',
-	'legacy/trigger_arguments' => 'replicate',
-);
+# The place of a file in that order.  "upgrade" stands beside the others: like init.c it may use
+# all of them, and it is open to those that deal with other nodes.
+my %place = map { $folders[$_] => $_ } 0 .. $#folders;
+
+sub folder
+{
+	my ($file) = @_;
+	return $file =~ m{^src/(core/\w+|\w+)/} ? $1 : $file;
+}
+
+sub is_upward
+{
+	my ($from, $to) = map { folder($_) } @_;
+	return 0 if $from eq 'upgrade' || $from =~ m{^src/init\.[ch]$};
+	return $from =~ /^core/ if $to eq 'src/init.h';
+	return ($place{$from} // 0) < ($place{ $to eq 'upgrade' ? 'replication' : $to } // 0);
+}
 
 my @core_server = (
 	qr{^postgres(_fe)?\.h$}, qr{^common/}, qr{^lib/(stringinfo|simplehash)\.h$},
@@ -169,14 +118,6 @@ my $shimmed = join '|', qw(index_beginscan table_beginscan heap_delete table_tup
   simple_table_tuple_update ExecInsertIndexTuples ExecBRUpdateTriggers ExecBRDeleteTriggers EvalPlanQualInit
   pushJsonbValue CreateWaitEventSet FuncnameGetCandidates PQsetNoticeReceiver getIdentitySequence
   pg_attribute_noreturn);
-
-# The layer of a file below src/: its folder, or "root" for one that is directly there.
-sub folder
-{
-	my ($file) = @_;
-	my $folder = $file =~ m{^((?:core|api)/\w+|\w+)/} ? $1 : 'root';
-	return $layer_of{ $file =~ s/\.h$//r } // $layer_of{$folder} // $folder;
-}
 
 # A .c file and its header count as one, unless the header only declares functions of other files.
 sub unit
@@ -189,23 +130,54 @@ sub unit
 }
 my %unit = map { $_ => unit($_) } @c;
 
+# What each file calls, as $calls{file}{other file}{function}.
+my (%defined_in, %calls);
+my %code = map { $_ => $text{$_} =~ s{/\*.*?\*/|"(?:[^"\\\n]|\\.)*"}{}gsr =~ s/^extern [^;]*;//mgr } @c;
+for my $file (grep { /\.c$/ } @c)
+{
+	$defined_in{$_} = $file
+	  for $code{$file} =~ /^(?|(cvg_\w+)\(|(?!static|typedef)\w[\w \t*]*?\b(cvg_\w+)(?:\[.*\])?\s*[=;])/mg;
+}
+for my $file (@c)
+{
+	$calls{$file}{ $defined_in{$_} }{$_} = 1 for grep { $defined_in{$_} } $code{$file} =~ /\b(cvg_\w+)/g;
+}
+
+# Calls that run upwards are listed.  They also excuse an include from the subfolder that they lead to.
+my $upward_list = 'test/lint/upward_calls.txt';
+
+sub listed_calls
+{
+	my ($list) = @_;
+	return map { my ($file, @functions) = split; map { "src/$file $_" } @functions } grep { !/^(#|$)/ } split /\n/, $list;
+}
+
+my (%upward, %excused);
+my %listed = map { $_ => 1 } listed_calls(slurp($upward_list));
+for my $file (@c)
+{
+	for my $to (grep { is_upward($file, $_) } keys %{ $calls{$file} })
+	{
+		$upward{"$file $_"} = $to for keys %{ $calls{$file}{$to} };
+		$excused{ $file =~ s/\.[ch]$//r }{ $to =~ s{/[^/]+$}{}r } = 1;
+	}
+}
+
 my (@direction, @core_backend, @libpq, @version, @unshimmed, %needs);
 for my $file (@c)
 {
-	my ($module) = $file =~ m{^src/(.+)\.[ch]$};
-	my $layer = folder($module);
-	my %allowed = map { $_ => 1 } $layer, 'root', @{ $may{$layer} // [] };
-	push @direction, "$file is in a folder that is not in the table" if !$may{$layer};
+	my $layer = folder($file);
+	push @direction, "$file is in none of the folders"
+	  if !defined $place{$layer} && $layer ne 'upgrade' && $file !~ m{^src/init\.[ch]$};
 	while ($text{$file} =~ /^\s*#\s*include\s+(["<])([^">]+)[">]/mg)
 	{
 		my ($quote, $name) = ($1, $2);
 		if ($quote eq '"' && -e "src/$name")
 		{
-			my $to = folder($name);
 			push @direction, "$file includes $name"
-			  if ($to eq 'root' ? $layer =~ /^core/ : !$allowed{$to}) && $module ne 'init';
-			push @direction, "$file includes $name instead of tombstone/tombstone.h"
-			  if $name =~ m{^tombstone/(?!tombstone\.h)} && $module !~ m{^tombstone/};
+			  if is_upward($file, "src/$name") && !$excused{ $file =~ s/\.[ch]$//r }{ "src/$name" =~ s{/[^/]+$}{}r };
+			push @direction, "$file includes $name instead of storage/tombstone/tombstone.h"
+			  if $name =~ m{^storage/tombstone/(?!tombstone\.h)} && $file !~ m{^src/storage/tombstone/};
 			$needs{ $unit{$file} }{ $unit{"src/$name"} } = 1;
 		}
 		elsif ($quote eq '"')
@@ -214,15 +186,15 @@ for my $file (@c)
 			  if $layer =~ /^core/ && !grep { $name =~ $_ } @core_server;
 			push @libpq, "$file includes $name"
 			  if $name =~ m{^(libpq-fe|libpq-events|libpq/libpq-be-fe-helpers)\.h$}
-			  && $file !~ m{^src/peer/conn(ect|info|_duplex)?\.[ch]$};
+			  && $file !~ m{^src/node/peer/conn(ect|info|_duplex)?\.[ch]$};
 		}
 	}
 	push @core_backend, "$file:$1"
 	  if $layer =~ /^core/
 	  && $text{$file} =~ /\b(ereport|elog|GetCurrentTimestamp|SPI_\w+)\s*\(/;
 	push @version, $file
-	  if $text{$file} =~ /PG_VERSION_NUM|PG_MAJORVERSION/ && $file !~ m{^src/(compat\.h|init\.c)$};
-	push @unshimmed, "$file: $1" if $file ne 'src/compat.h' && $text{$file} =~ /\b($shimmed)\s*\(/;
+	  if $text{$file} =~ /PG_VERSION_NUM|PG_MAJORVERSION/ && $file !~ m{^src/(node/compat\.h|init\.c)$};
+	push @unshimmed, "$file: $1" if $file ne 'src/node/compat.h' && $text{$file} =~ /\b($shimmed)\s*\(/;
 }
 
 # Files that need one another, each a .c with its header: all that lead back to
@@ -251,27 +223,36 @@ sub circles
 	return @found;
 }
 
-check('includes follow the layers', @direction);
+check('includes follow the order of the folders', @direction);
+check("calls follow the order of the folders, but for those in $upward_list",
+	map { "$_ ($upward{$_})" } grep { !$listed{$_} } sort keys %upward);
+check("$upward_list has no call that is gone", grep { !$upward{$_} } sort keys %listed);
+check("$upward_list only gets shorter",
+	grep { listed_calls(scalar `git show $_:$upward_list`) < keys %listed }
+	  split ' ', -e '.git' ? `git log --format=%h --diff-filter=AM -- $upward_list` : '');
 check('no files need one another in a circle', circles(%needs));
 
-# The same by their calls, which also tells apart the files behind one header.  A map has values of
-# any type, maps included.
-my (%defined_in, %calls);
-my %code = map { $_ => $text{$_} =~ s{/\*.*?\*/|"(?:[^"\\\n]|\\.)*"}{}gsr } grep { /\.c$/ && !m{^src/core/crdt/} } @c;
-for my $file (keys %code) { $defined_in{$_} = $file for $code{$file} =~ /^(cvg_\w+)\(/mg }
-for my $file (keys %code) { $calls{$file}{$_} = 1 for map { $defined_in{$_} // () } $code{$file} =~ /\b(cvg_\w+)/g }
-check('no files call one another in a circle', circles(%calls));
+# Calls also tell apart the files behind one header.  A map has values of any type, maps included.
+my %callers;
+for my $file (grep { /\.c$/ && !m{^src/core/crdt/} } @c)
+{
+	for my $to (keys %{ $calls{$file} })
+	{
+		$callers{$file}{$to} = 1 if grep { $code{$to} =~ /^$_\(/m } keys %{ $calls{$file}{$to} };
+	}
+}
+check('no files call one another in a circle', circles(%callers));
 check('src/core knows nothing of the backend', @core_backend);
-check('only src/peer/conn*.c include libpq', @libpq);
-check('only src/compat.h and src/init.c know server versions', @version);
-check('what differs between server versions is called by its name in src/compat.h', @unshimmed);
+check('only src/node/peer/conn*.c include libpq', @libpq);
+check('only src/node/compat.h and src/init.c know server versions', @version);
+check('what differs between server versions is called by its name in src/node/compat.h', @unshimmed);
 
 # --- tables of the extension --------------------------------------------
-# One file in C, with its header, names a table: by the enum of catalog/meta.h, or in
+# One file in C, with its header, names a table: by the enum of node/catalog/meta.h, or in
 # the text of a statement.  The others call its functions.
 my (%table, %known_to, @shared);
 $table{$_} = 1 for map { slurp($_) =~ /^CREATE TABLE converge\.(\w+)/mg } files(qr/\.sql$/, 'src');
-for my $file (grep { !m{^src/catalog/meta\.} } @c)
+for my $file (grep { !m{^src/node/catalog/meta\.} } @c)
 {
 	my $code = $text{$file} =~ s{/\*.*?\*/}{}gsr;
 	my @names = map { lc } $code =~ /\bCVG_T_(\w+)/g;
@@ -346,7 +327,7 @@ for my $file (@all)
 		# the pause of a loop that looks again, in a specification, is no sleep; nor is one that keeps a pace
 		push @sleeps, "$file:$n"
 		  if !($file =~ /\.spec$/ && $line =~ /^\s*PERFORM pg_sleep\(0\.05\);$/)
-		  && !($file eq 'src/peer/worker_main.c' && $line =~ /^\s*pg_usleep\(\(long\) us\);$/)
+		  && !($file eq 'src/node/peer/worker_main.c' && $line =~ /^\s*pg_usleep\(\(long\) us\);$/)
 		  && $file =~ m{^(src|sql|test)/}
 		  && $line =~ /\bpg_usleep\(|\busleep\s*\(|pg_sleep\(|^\s*sleep\s*\(?\s*\d/;
 		push @blank, "$file:$n" if $line =~ /[ \t]+$/ && $file !~ m{^sql/|expected/|\.md$};
@@ -434,7 +415,7 @@ check('CHANGELOG.md starts with the version of the control file',
 
 # --- documentation ------------------------------------------------------
 my $readme = slurp('README.md') . join '', map { slurp($_) } files(qr/\.md$/, 'docs');
-my $guc = join '', map { $text{$_} // '' } qw(src/guc.c src/session/token.c);
+my $guc = join '', map { $text{$_} // '' } qw(src/node/guc.c src/replication/session/token.c);
 my @settings = $guc =~ /"(converge\.[a-z_]+)"/g;
 my %seen;
 check('README.md explains every setting',
@@ -455,7 +436,7 @@ check('README.md names every commented function and view',
 # Headings get their names as GitHub gives them.
 my @lost;
 my $files = join "\n", '', files(qr/./, qw(src test tools bench examples debian)), '';
-for my $page ('README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', files(qr/\.md$/, qw(docs bench test)))
+for my $page ('README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', files(qr/\.md$/, qw(docs bench test src)))
 {
 	my ($folder) = $page =~ m{^(.*/)?};
 	my ($text) = slurp($page) =~ s/^```.*?^```//gmsr;

@@ -1,5 +1,5 @@
 /*
- * bulk_copy.c: a table is copied in parts, as core/gossip/bulk_copy.h and resync.h decide.
+ * bulk_copy.c: a table is copied in parts, as core/copy/bulk_copy.h and resync.h decide.
  *
  * The peer has a heap with row versions and their transaction ids.  Between any two requests rows
  * are written, move without a write, go to the quarantine and back, or get another state in place;
@@ -9,8 +9,8 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/bulk_copy.h"
-#include "core/gossip/resync.h"
+#include "core/copy/bulk_copy.h"
+#include "core/copy/resync.h"
 #include "core/row/arrival.h"
 
 #define NKEYS		8

@@ -2,7 +2,7 @@
  * census.c: a node is restored from a backup that is older than the tombstones, and resyncs.
  *
  * Three nodes write, apply and forget.  One is then set back, under a new replica id, and merges
- * the rows of a peer, as core/gossip/census.h and resync.h decide.  Between its request, the peer's
+ * the rows of a peer, as core/copy/census.h and resync.h decide.  Between its request, the peer's
  * snapshot and the merge, all nodes go on writing, another link brings entries, and transfers break
  * off.  Afterwards it must have the very rows that applying every entry would have given it.
  *
@@ -11,8 +11,8 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/census.h"
-#include "core/gossip/resync.h"
+#include "core/copy/census.h"
+#include "core/copy/resync.h"
 
 #define NNODES		3
 #define PEER		0

@@ -8,7 +8,7 @@
  * while another member has taken the new one.
  */
 #include "sim.h"
-#include "core/gossip/quorum.h"
+#include "core/members/quorum.h"
 
 /* Is this very entry, and not another one of its number, on the member's disk? */
 static bool

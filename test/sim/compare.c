@@ -211,7 +211,7 @@ damage(Scene *s, Damage what, Copy *it)
 		it->grave.len = 0;
 }
 
-/* As compare/differences.c; a peer does not tell of a tombstone beside a row. */
+/* As api/compare/differences.c; a peer does not tell of a tombstone beside a row. */
 static CvgSight
 sight_of_copy(const Scene *s, const Copy *copy, bool here)
 {
@@ -247,7 +247,7 @@ tell_all(Scene *s, const Copy *from)
 	}
 }
 
-/* As capture/rewrite_row.c. */
+/* As replication/capture/rewrite_row.c. */
 static void
 write_copy(Scene *s, Copy *copy, CvgSlice over)
 {

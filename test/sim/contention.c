@@ -2,7 +2,7 @@
  * contention.c: large and small entries against local transactions, under a load that never ends.
  *
  * One node with row locks.  Clients lock two rows, the lower one first, so they never deadlock with
- * each other.  Receivers drive core/gossip/pass.h and contention.h, and lock the rows of their
+ * each other.  Receivers drive core/stream/pass.h and contention.h, and lock the rows of their
  * entries in any order.  As in the server, the victim of a deadlock is whoever checks: a client
  * does once in a wait, and again when it is asked to.
  *
@@ -15,7 +15,7 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/contention.h"
+#include "core/stream/contention.h"
 
 #define MAX_ROWS		120
 #define MAX_CLIENTS		12
@@ -294,7 +294,7 @@ give_up(Receiver *r)
 	r->txn.busy_until = w.now + (r->pass.step == CVG_PASS_PAUSE ? r->pass.wait_ms * MS : 0);
 }
 
-/* What receive/lock_wait.c does while the receiver waits for a row. */
+/* What replication/receive/lock_wait.c does while the receiver waits for a row. */
 static void
 wait_step(Receiver *r)
 {

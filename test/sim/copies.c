@@ -2,7 +2,7 @@
  * copies.c: nodes call replicate() for a table that has rows, while the others write to it.
  *
  * The first node replicates the table with its rows.  The others begin with a copy of what some
- * node had, or with no rows, and core/gossip/copies.h decides what becomes of them.  Others come
+ * node had, or with no rows, and core/copy/copies.h decides what becomes of them.  Others come
  * between all its steps.  Nodes are linked in a mesh or a tree, peers fail to answer, clocks
  * differ, and transactions stay open for a while.
  *
@@ -13,7 +13,7 @@
 #include "seeds.h"
 
 #include "../unit/cell.h"
-#include "core/gossip/copies.h"
+#include "core/copy/copies.h"
 #include "course.h"
 
 #define NODES		4
@@ -309,7 +309,7 @@ log_rows(Node *node)
 	commit(node);
 }
 
-/* As replicate/stale_copies.c: each row becomes what it is at the peer by now. */
+/* As schema/replicate/stale_copies.c: each row becomes what it is at the peer by now. */
 static void
 adopt_rows(Node *node, const Node *peer)
 {

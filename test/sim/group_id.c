@@ -7,7 +7,7 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/group_id.h"
+#include "core/members/group_id.h"
 
 #define NODES		4
 #define STEPS		60
@@ -29,7 +29,7 @@ draw(int n, const char *suffix)
 	snprintf(nodes[n].id, ID_SIZE, "%016x%015x%x%s", below(1000), n, n == replaced, suffix);
 }
 
-/* Node n gets the facts of node m: group/own_group.c. */
+/* Node n gets the facts of node m: group/members/own_group.c. */
 static void
 hear(int n, int m)
 {

@@ -1,14 +1,14 @@
 /*
  * id_shares.c: nodes join at the same time, through different members, and each takes an id share.
  *
- * The model has what core/gossip/id_shares.h relies on: rosters that spread slowly, members that
+ * The model has what core/members/id_shares.h relies on: rosters that spread slowly, members that
  * grant a number once, and messages that fail.  Newcomers become members and deal numbers
  * themselves, and members leave.  What must hold: no two nodes have the same share; and when all
  * answer, every newcomer gets one while there are enough.
  */
 #include "seeds.h"
 
-#include "core/gossip/id_shares.h"
+#include "core/members/id_shares.h"
 
 #define NODES		8
 #define STEPS		400
@@ -132,7 +132,7 @@ leave(int n)
 	nodes[heir].view.rows[n].removed = true;
 }
 
-/* ---- newcomers: setup/id_share.c ---- */
+/* ---- newcomers: group/setup/id_share.c ---- */
 
 /* One holder for each answer that names a node's number, or the node without one. */
 static int

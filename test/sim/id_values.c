@@ -1,14 +1,14 @@
 /*
  * id_values.c: nodes draw from one sequence while they import, fail over and are restored.
  *
- * The model has what core/gossip/id_values.h relies on: marks that are written with the draws,
+ * The model has what core/schema/id_values.h relies on: marks that are written with the draws,
  * entries that arrive late, and a tail that is lost with its node.  No node gets further than the
  * margin ahead of its standby, or of its entries that have left it.  An import reaches all nodes
  * before they draw again.  What must hold: no id is used twice.
  */
 #include "seeds.h"
 
-#include "core/gossip/id_values.h"
+#include "core/schema/id_values.h"
 
 #define NODES		3
 #define STEPS		300

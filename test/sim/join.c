@@ -1,10 +1,10 @@
 /*
  * join.c: a new node takes over one snapshot of another, with its progress, S and the end of its
- * log, and then catches up.  core/gossip/newcomer.h decides; others come between all steps.
+ * log, and then catches up.  core/copy/newcomer.h decides; others come between all steps.
  */
 #include "sim.h"
 
-#include "core/gossip/newcomer.h"
+#include "core/copy/newcomer.h"
 
 /* By then everybody who is connected has heard of the new node. */
 #define HEARD			(400 * MS)

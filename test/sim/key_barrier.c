@@ -1,13 +1,13 @@
 /*
  * key_barrier.c: nodes change the key of a table while all of them write to it.
  *
- * The model has what core/gossip/key_barrier.h relies on: logs with dependencies, horizons, table
+ * The model has what core/schema/key_barrier.h relies on: logs with dependencies, horizons, table
  * locks, and transactions that stay open, abort, or are lost with their node.  What must hold: no
  * node gets a change under another key than it has; and in the end all can write.
  */
 #include "seeds.h"
 
-#include "core/gossip/key_barrier.h"
+#include "core/schema/key_barrier.h"
 
 #define NODES		3
 #define ENTRIES		600

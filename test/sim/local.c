@@ -274,7 +274,7 @@ columns_to_log(int key, int columns)
 	return w.cfg.granularity[key] == CVG_GRANULARITY_ROW ? ALL_COLUMNS : columns;
 }
 
-/* See quarantine/local_write.c: others have waited for what was written. */
+/* See replication/quarantine/local_write.c: others have waited for what was written. */
 static void
 overtake(Txn *t, int key)
 {

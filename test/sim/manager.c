@@ -4,8 +4,8 @@
  */
 #include "sim.h"
 
-#include "core/gossip/horizon.h"
-#include "core/gossip/progress.h"
+#include "core/log/horizon.h"
+#include "core/log/progress.h"
 
 #define SEGMENT_ENTRIES	12
 

@@ -1,8 +1,8 @@
 /*
  * migrate.c: nodes are migrated one after the other while all of them write.
  *
- * Each node has one table, its history as schema_history/history.c notes it, and the changes of the
- * others, which it reads by core/gossip/columns.h.  Two lists of commands about different names are
+ * Each node has one table, its history as schema/history/history.c notes it, and the changes of the
+ * others, which it reads by core/schema/columns.h.  Two lists of commands about different names are
  * run by all, each list in its order, and at moments of each node's own.  A node may begin with a
  * dump of another one.  What must hold: a value gets into the column that it was written to,
  * whatever that is called by then, and has become there what it became where it was written;
@@ -10,7 +10,7 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/columns.h"
+#include "core/schema/columns.h"
 
 #define NODES		4
 #define LISTS		2

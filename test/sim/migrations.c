@@ -2,7 +2,7 @@
  * migrations.c: nodes migrate while they are apart, and then exchange what they have done.
  *
  * A schema has a few tables, with columns, and indexes on these.  Commands go by names, and fail as
- * they would on a server.  They arrive as core/gossip/migrations.h rules, with a person's consent
+ * they would on a server.  They arrive as core/schema/migrations.h rules, with a person's consent
  * to every conflict.  There are three kinds of histories:
  *
  * - All nodes run the first so many steps of one plan, cut into transactions as each likes.  All
@@ -13,7 +13,7 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/migrations.h"
+#include "core/schema/migrations.h"
 
 #define NODES		3
 #define TABLES		12

@@ -4,8 +4,8 @@
  */
 #include "sim.h"
 
-#include "core/gossip/horizon.h"
-#include "core/gossip/membership.h"
+#include "core/log/horizon.h"
+#include "core/members/membership.h"
 
 /* May something still come from that node, by its log or by a resync? */
 static bool

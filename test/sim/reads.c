@@ -1,6 +1,6 @@
 /*
- * reads.c: statements that ask other nodes, and sessions that move: session/read_wait.c,
- * group/reports.c.
+ * reads.c: statements that ask other nodes, and sessions that move:
+ * replication/session/read_wait.c, group/members/reports.c.
  *
  * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from
  * another node.  It must see all that this one saw, and all that had reached a quorum when it asked
@@ -8,9 +8,9 @@
  */
 #include "sim.h"
 
-#include "core/gossip/horizon.h"
-#include "core/gossip/quorum.h"
-#include "core/gossip/token.h"
+#include "core/log/horizon.h"
+#include "core/members/quorum.h"
+#include "core/members/token.h"
 
 #define LATELY			(1500 * MS)
 #define PATIENCE		(1 * SECOND)
@@ -63,7 +63,7 @@ reads_reset(void)
 	memset(&reads, 0, sizeof(reads));
 }
 
-/* ---- questions and answers: group/reports.c ---- */
+/* ---- questions and answers: group/members/reports.c ---- */
 
 /* Runs a release without them. */
 bool

@@ -1,14 +1,14 @@
 /*
- * receiver.c: carries out what core/gossip/receive.h says, as the server's receiver
+ * receiver.c: carries out what core/stream/receive.h says, as the server's receiver
  * does: requests to a peer, and apply transactions.
  */
 #include "sim.h"
 
 #include "core/base/backoff.h"
-#include "core/gossip/fetch_ahead.h"
-#include "core/gossip/flight.h"
-#include "core/gossip/progress.h"
-#include "core/gossip/receive.h"
+#include "core/log/progress.h"
+#include "core/stream/fetch_ahead.h"
+#include "core/stream/flight.h"
+#include "core/stream/receive.h"
 
 #define HEARTBEAT		(500 * MS)
 #define ANSWER			(1 * SECOND)

@@ -1,14 +1,14 @@
 /*
  * resync.c: a node merges the state of a peer when no log has what it lacks, and logs are cut at
- * any point.  core/gossip/resync.h decides; others come between all steps.
+ * any point.  core/copy/resync.h decides; others come between all steps.
  *
  * One process per node stands for the receivers' part in it.  A transfer breaks off when the peer
  * cannot be reached, has crashed, or by chance; the spool survives that and crashes of the node.
  */
 #include "sim.h"
 
-#include "core/gossip/newcomer.h"
-#include "core/gossip/resync.h"
+#include "core/copy/newcomer.h"
+#include "core/copy/resync.h"
 
 #define HEARTBEAT		(500 * MS)
 

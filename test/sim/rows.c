@@ -770,7 +770,7 @@ new_work(Txn *t, int key, CvgSlice state)
 	return rw;
 }
 
-/* As a batch of inserts does (apply/apply_bulk.c), in half of the histories that have packs. */
+/* As a batch of inserts does (replication/apply/apply_bulk.c), in half of the histories that have packs. */
 static void
 clear_key(RowWork *rw)
 {

@@ -1,11 +1,11 @@
 /*
- * server.c: converge.hello(), pull(), follow() and stream(), as in src/serve; and the
+ * server.c: converge.hello(), pull(), follow() and stream(), as in src/replication/serve; and the
  * network between receivers and them.
  */
 #include "sim.h"
 
-#include "core/gossip/flight.h"
-#include "core/gossip/pace.h"
+#include "core/stream/flight.h"
+#include "core/stream/pace.h"
 
 /* Entries of one origin that are still to be sent. */
 typedef struct Range

@@ -17,7 +17,7 @@
  *	course.c		shipped code that waits
  *	rows.c			applying one change
  *	quarantined.c			rows that exclude each other
- *	receiver.c		requests, apply transactions, as core/gossip/receive.h says
+ *	receiver.c		requests, apply transactions, as core/stream/receive.h says
  *	server.c		answers, reports
  *	manager.c		start, identity, stable clock, cutting the log
  *	former.c		a replica id that is taken back
@@ -46,14 +46,14 @@
 #include <inttypes.h>
 
 #include "core/base/vclock.h"
+#include "core/copy/difference.h"
 #include "core/crdt/counter.h"
-#include "core/gossip/difference.h"
-#include "core/gossip/entry.h"
-#include "core/gossip/heard.h"
-#include "core/gossip/incarnation.h"
-#include "core/gossip/membership.h"
-#include "core/gossip/progress.h"
-#include "core/gossip/wire.h"
+#include "core/log/entry.h"
+#include "core/log/incarnation.h"
+#include "core/log/progress.h"
+#include "core/log/wire.h"
+#include "core/members/heard.h"
+#include "core/members/membership.h"
 #include "core/row/rowstate.h"
 #include "course.h"
 
@@ -624,7 +624,7 @@ struct Node
 	Spool	   *spools[MAX_NODES];	/* by peer; on disk */
 	Db		   *backup;
 	int			backup_boot;
-	CvgStamp	saved_stamp;	/* see shmem/saved_stamps.h; 0: none */
+	CvgStamp	saved_stamp;	/* see node/shmem/saved_stamps.h; 0: none */
 	CvgStamp	saved_ceiling;
 	int64		took_back_at;	/* a former replica id */
 	Db		   *copying;		/* a copy of the disk is wanted, */

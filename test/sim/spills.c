@@ -1,6 +1,6 @@
 /*
- * spills.c: the parts of large transactions, as log/xactlog.c writes them and log/open_spills.c
- * shows them to the processes that serve peers.
+ * spills.c: the parts of large transactions, as storage/log/xactlog.c writes them and
+ * storage/log/open_spills.c shows them to the processes that serve peers.
  *
  * An entry of the model has all its changes in its body.  Its parts only stand for their bulk: they
  * must arrive before it, exactly as they were at the commit.  They are sealed like real ones, and

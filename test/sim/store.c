@@ -147,7 +147,7 @@ txn_set_tomb(Txn *t, int key, const Row *row)
 	t->tomb_set |= 1u << key;
 }
 
-/* In every other history, half of the tombstones of live rows go into packs (tombstone/packs.c). */
+/* In every other history, half of the tombstones of live rows go into packs (storage/tombstone/packs.c). */
 void
 txn_may_pack(Txn *t, int key)
 {

@@ -2,15 +2,15 @@
  * tables.c: tables are made, renamed and dropped on one node after the other while all of them
  * write.
  *
- * Each node notes the names of its tables as catalog/history.c does, and reads what the others
- * write by core/gossip/tables.h.  Commands are run by all in one order, at moments of each node's
+ * Each node notes the names of its tables as node/catalog/history.c does, and reads what the others
+ * write by core/schema/tables.h.  Commands are run by all in one order, at moments of each node's
  * own.  A node may begin with a dump of another one.  What must hold: a row gets into the table
  * that it was written to, whatever that is called by then; nothing waits for ever.  Names of a
  * table that is dropped are not given to another one here.
  */
 #include "seeds.h"
 
-#include "core/gossip/tables.h"
+#include "core/schema/tables.h"
 
 #define NODES		4
 #define COMMANDS	14

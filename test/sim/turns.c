@@ -2,7 +2,7 @@
  * turns.c: nodes that can talk migrate at random moments, while all of them write.
  *
  * A node has a log of entries, and knows of the others only from their reports, which are late and
- * may be lost.  Its steps are those of core/gossip/turns.h.  What must hold is what holds on one
+ * may be lost.  Its steps are those of core/schema/turns.h.  What must hold is what holds on one
  * server:
  *
  * - No two migrations run at once, and each has all earlier ones.
@@ -12,7 +12,7 @@
  */
 #include "seeds.h"
 
-#include "core/gossip/turns.h"
+#include "core/schema/turns.h"
 
 #define NODES		3
 #define STEPS		3000

@@ -1,5 +1,5 @@
 /*
- * witness.c: a member that has no copy of the data (group/witness.c).
+ * witness.c: a member that has no copy of the data (group/members/witness.c).
  *
  * It neither writes nor requests entries.  The others link to it as to any peer, and pass its
  * reports on.  Its Node runs but does not "exist", so no check looks for rows there and no fault

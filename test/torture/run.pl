@@ -338,7 +338,7 @@ my %final = (
 my $log_sql = "SELECT o.replica_id, l.seq || '.' || coalesce(l.part, 0), md5(l.body), CASE WHEN l.spill < 0 THEN encode(l.body, 'hex') END "
   . 'FROM converge.log l JOIN converge.origins o ON o.id = l.origin ORDER BY 1, l.seq, coalesce(l.part, 0)';
 
-# The entries in a row of the log, which may be a batch of them (src/log/batch.c): [origin, seq.part, digest]
+# The entries in a row of the log, which may be a batch of them (src/storage/log/batch.c): [origin, seq.part, digest]
 sub entries_of
 {
 	my ($origin, $number, $digest, $batch) = @_;

@@ -9,8 +9,8 @@
 
 #include "unit.h"
 #include "cell.h"
-#include "core/gossip/entry.h"
-#include "core/gossip/wire.h"
+#include "core/log/entry.h"
+#include "core/log/wire.h"
 
 static void **gen_arena = NULL;
 static int	gen_used = 0;

@@ -8,7 +8,7 @@
 #define CVG_RECODE_H
 
 #include "gen.h"
-#include "core/gossip/facts.h"
+#include "core/members/facts.h"
 
 typedef CvgStatus (*RecodeFn) (CvgSlice in, CvgBuf *out);
 

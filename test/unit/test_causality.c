@@ -2,10 +2,10 @@
  * Admission of entries and the stable clock.
  */
 #include "recode.h"
-#include "core/gossip/horizon.h"
-#include "core/gossip/membership.h"
-#include "core/gossip/newcomer.h"
-#include "core/gossip/progress.h"
+#include "core/log/horizon.h"
+#include "core/members/membership.h"
+#include "core/copy/newcomer.h"
+#include "core/log/progress.h"
 
 /* The progress that the callbacks answer from; calls are counted. */
 static CvgSlice progress_clock;

@@ -1,8 +1,8 @@
 /*
- * Which of our columns are meant by a definition that has no numbers: core/gossip/columns.h.
+ * Which of our columns are meant by a definition that has no numbers: core/schema/columns.h.
  */
 #include "unit.h"
-#include "core/gossip/columns.h"
+#include "core/schema/columns.h"
 
 /* Column 1 was renamed from "spare" to "old", and column 2 has taken its name. */
 static void

@@ -1,9 +1,9 @@
 /*
- * Where two nodes differ: core/gossip/difference.h, core/gossip/sums.h.
+ * Where two nodes differ: core/copy/difference.h, core/copy/sums.h.
  */
 #include "recode.h"
-#include "core/gossip/difference.h"
-#include "core/gossip/sums.h"
+#include "core/copy/difference.h"
+#include "core/copy/sums.h"
 
 static CvgBuf kept[200];
 static int	nkept = 0;

@@ -1,8 +1,8 @@
 /*
- * How many rows are fetched ahead, and for which entries: core/gossip/fetch_ahead.h.
+ * How many rows are fetched ahead, and for which entries: core/stream/fetch_ahead.h.
  */
 #include "unit.h"
-#include "core/gossip/fetch_ahead.h"
+#include "core/stream/fetch_ahead.h"
 
 static void
 test_limit(void)

@@ -1,9 +1,9 @@
 /*
  * Which of our reports a member has heard, and how old what is here of it is:
- * core/gossip/heard.h.
+ * core/members/heard.h.
  */
 #include "unit.h"
-#include "core/gossip/heard.h"
+#include "core/members/heard.h"
 
 static CvgMarks marks;
 

@@ -1,11 +1,11 @@
 /*
- * Which id share a joining node takes: core/gossip/id_shares.h.
+ * Which id share a joining node takes: core/members/id_shares.h.
  *
  * Newcomers reserve numbers one message at a time, interleaved at random, and each reaches only
  * some members.  No two may end with the same number.  Without the rule, two must.
  */
 #include "unit.h"
-#include "core/gossip/id_shares.h"
+#include "core/members/id_shares.h"
 
 #define TOTAL		16
 #define MAX_MEMBERS	6

@@ -1,8 +1,8 @@
 /*
- * Which values of a sequence a node may draw: core/gossip/id_values.h.
+ * Which values of a sequence a node may draw: core/schema/id_values.h.
  */
 #include "unit.h"
-#include "core/gossip/id_values.h"
+#include "core/schema/id_values.h"
 
 #define MARGIN	250000
 

@@ -2,8 +2,8 @@
  * Where the certain past of a former self ends, and what is made of the rest.
  */
 #include "recode.h"
-#include "core/gossip/entry.h"
-#include "core/gossip/incarnation.h"
+#include "core/log/entry.h"
+#include "core/log/incarnation.h"
 
 static void
 test_certain(void)

@@ -1,9 +1,9 @@
 /*
- * Lag control (core/gossip/lag_control.h), with a simulation of sessions that commit as fast as
+ * Lag control (core/stream/lag_control.h), with a simulation of sessions that commit as fast as
  * they may and a member that applies at a fixed rate.
  */
 #include "unit.h"
-#include "core/gossip/lag_control.h"
+#include "core/stream/lag_control.h"
 
 #define MS			INT64CONST(1000)
 #define SECOND		(1000 * MS)

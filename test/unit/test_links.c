@@ -1,11 +1,11 @@
 /*
  * What a receiver asks of whom, what blocks an origin, what does not come, and
- * how much it tries at once: core/gossip/links.h, pass.h, receive.h and pace.h.
+ * how much it tries at once: core/stream/links.h, pass.h, receive.h and pace.h.
  */
 #include "recode.h"
-#include "core/gossip/links.h"
-#include "core/gossip/pace.h"
-#include "core/gossip/receive.h"
+#include "core/stream/links.h"
+#include "core/stream/pace.h"
+#include "core/stream/receive.h"
 
 #define NOW		INT64CONST(1000000)
 #define HEALTHY	INT64CONST(1000)

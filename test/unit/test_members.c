@@ -1,10 +1,10 @@
 /*
  * What a node decides from the reports of the others, and about its log:
- * core/gossip/membership.h, core/gossip/progress.h.
+ * core/members/membership.h, core/log/progress.h.
  */
 #include "recode.h"
-#include "core/gossip/membership.h"
-#include "core/gossip/progress.h"
+#include "core/members/membership.h"
+#include "core/log/progress.h"
 
 static CvgBuf clocks[100];
 static int	nclocks = 0;

@@ -1,10 +1,10 @@
 /*
- * From an answer to local transactions: core/gossip/pass.h, driven over a few origins
+ * From an answer to local transactions: core/stream/pass.h, driven over a few origins
  * while others commit, locks are refused and transactions fail.
  */
 #include "unit.h"
 
-#include "core/gossip/pass.h"
+#include "core/stream/pass.h"
 
 #define NORIGINS	4
 #define NUNITS		12

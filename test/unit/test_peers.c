@@ -2,7 +2,7 @@
  * The list in converge.peers.
  */
 #include "recode.h"
-#include "core/gossip/peers.h"
+#include "core/members/peers.h"
 
 static CvgPeerSpec *peers = NULL;
 static int	npeers = 0;

@@ -1,9 +1,9 @@
 /*
- * Levels of consistency and datacenters: core/gossip/quorum.h.  All memberships
+ * Levels of consistency and datacenters: core/members/quorum.h.  All memberships
  * of up to 7 nodes in up to 3 datacenters, and who of them has something.
  */
 #include "unit.h"
-#include "core/gossip/quorum.h"
+#include "core/members/quorum.h"
 
 #define MAX_NODES		7
 #define DATACENTERS		3

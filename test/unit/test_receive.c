@@ -1,9 +1,9 @@
 /*
- * The loop of a receiver, step by step: core/gossip/receive.h.
+ * The loop of a receiver, step by step: core/stream/receive.h.
  */
 #include "unit.h"
 
-#include "core/gossip/receive.h"
+#include "core/stream/receive.h"
 
 #define NOW			INT64CONST(1000000)
 #define HEARTBEAT	500

@@ -1,8 +1,8 @@
 /*
- * When a resync begins, which snapshot it takes, and which rows it sends: core/gossip/resync.h.
+ * When a resync begins, which snapshot it takes, and which rows it sends: core/copy/resync.h.
  */
 #include "recode.h"
-#include "core/gossip/resync.h"
+#include "core/copy/resync.h"
 
 #define ID(text)	cvg_slice_cstring(text)
 

@@ -1,8 +1,8 @@
 /*
- * Which nodes answer for a key: core/gossip/ring.h.
+ * Which nodes answer for a key: core/members/ring.h.
  */
 #include "unit.h"
-#include "core/gossip/ring.h"
+#include "core/members/ring.h"
 
 #include <math.h>
 

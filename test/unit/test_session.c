@@ -1,10 +1,10 @@
 /*
  * What a session takes along as text, and when it goes on waiting for others:
- * core/gossip/token.h, core/gossip/quorum.h.
+ * core/members/token.h, core/members/quorum.h.
  */
 #include "unit.h"
-#include "core/gossip/quorum.h"
-#include "core/gossip/token.h"
+#include "core/members/quorum.h"
+#include "core/members/token.h"
 
 static CvgBuf wrote;
 static CvgBuf seen;

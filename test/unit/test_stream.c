@@ -8,7 +8,7 @@
 #include <zstd.h>
 
 #include "core/base/compress.h"
-#include "core/gossip/flight.h"
+#include "core/stream/flight.h"
 
 #define NPARTS		6
 #define PART_SIZE	300

@@ -1,9 +1,9 @@
 /*
- * Who may leave a group: core/gossip/topology.h.
+ * Who may leave a group: core/members/topology.h.
  */
 #include "unit.h"
 
-#include "core/gossip/topology.h"
+#include "core/members/topology.h"
 
 #define MAX_NODES	4
 

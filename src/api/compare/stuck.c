@@ -8,19 +8,19 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/xact.h"
-#include "backend/result_rows.h"
-#include "backend/wait_event.h"
-#include "catalog/change_quarantine.h"
 #include "catalog/pg_authid.h"
-#include "log/attach.h"
-#include "log/identity.h"
-#include "shmem/manager_state.h"
-#include "shmem/peer_slots.h"
-#include "shmem/stuck_entry.h"
-#include "table/key_text.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/stuck_entry.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "storage/table/key_text.h"
 #include "utils/builtins.h"
 
 #define POLL_MS				200

@@ -16,7 +16,7 @@ COMMENT ON COLUMN converge.commands.settings IS
     'settings that affect the meaning of the command, as name=value';
 @replicated_table table=commands keys=1
 
--- Likewise replicated.  The kinds and their facts are in migration/note_kinds.h.
+-- Likewise replicated.  The kinds and their facts are in schema/notes/note_kinds.h.
 CREATE TABLE converge.notes (
     id text PRIMARY KEY,
     kind text NOT NULL,
@@ -37,7 +37,7 @@ COMMENT ON TABLE converge.command_results IS 'results of replicated commands on 
 COMMENT ON COLUMN converge.command_results.error IS
     'why the command was skipped or failed; null if it succeeded';
 
--- See src/migration/background.c.
+-- See src/schema/run/background.c.
 CREATE TABLE converge.pending_commands (
     id text PRIMARY KEY,
     place int8 NOT NULL,

@@ -5,23 +5,23 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
-#include "catalog/db_settings.h"
-#include "catalog/roster.h"
-#include "catalog/sql.h"
 #include "funcapi.h"
-#include "group/peer_list.h"
-#include "guc.h"
-#include "majority/vote.h"
-#include "session/read_wait.h"
-#include "setup/setup.h"
-#include "shmem/join_state.h"
-#include "shmem/latency_stats.h"
-#include "shmem/member_slots.h"
-#include "shmem/origin_slots.h"
-#include "table/user_tables.h"
+#include "group/majority/vote.h"
+#include "group/members/peer_list.h"
+#include "group/setup/setup.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "replication/session/read_wait.h"
+#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
 /*

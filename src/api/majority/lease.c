@@ -5,17 +5,17 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
-#include "catalog/sql.h"
-#include "catalog/versions.h"
 #include "funcapi.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "majority/listing.h"
-#include "majority/vote_request.h"
+#include "group/majority/listing.h"
+#include "group/majority/vote_request.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "storage/log/attach.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

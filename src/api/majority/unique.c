@@ -6,21 +6,21 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/errors.h"
 #include "catalog/index.h"
-#include "catalog/versions.h"
-#include "catalog/votes.h"
 #include "commands/trigger.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "log/identity.h"
-#include "majority/vote.h"
-#include "majority/vote_request.h"
-#include "table/guarded.h"
-#include "table/user_tables.h"
-#include "tombstone/tombstone.h"
+#include "group/majority/vote.h"
+#include "group/majority/vote_request.h"
+#include "node/backend/errors.h"
+#include "node/catalog/versions.h"
+#include "node/catalog/votes.h"
+#include "node/guc.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "storage/table/guarded.h"
+#include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
 

@@ -5,12 +5,12 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
 #include "catalog/pg_authid.h"
-#include "group/duplicates.h"
+#include "group/members/duplicates.h"
 #include "miscadmin.h"
+#include "node/backend/result_rows.h"
 #include "utils/acl.h"
 
 CVG_FUNCTION(duplicate_nodes)

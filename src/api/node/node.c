@@ -3,30 +3,30 @@
  * node.c
  *	  SQL functions that describe this node, manage its peers, and control access to it.
  *
- * What peer_pause() and peer_resume() write (catalog/members.h) takes effect in shared memory at commit.
+ * What peer_pause() and peer_resume() write (node/catalog/members.h) takes effect in shared memory at commit.
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/xact.h"
-#include "backend/result_rows.h"
-#include "backend/varlena.h"
-#include "catalog/members.h"
-#include "catalog/sql.h"
-#include "catalog/versions.h"
-#include "core/gossip/wire.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "majority/listing.h"
-#include "shmem/manager_state.h"
-#include "shmem/member_slots.h"
-#include "shmem/node_clocks.h"
-#include "shmem/origin_slots.h"
-#include "shmem/own_commits.h"
-#include "shmem/peer_slots.h"
-#include "shmem/stamps.h"
-#include "table/user_tables.h"
+#include "core/log/wire.h"
+#include "group/majority/listing.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/members.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/stamps.h"
+#include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"

@@ -2,21 +2,21 @@
  *
  * resync.c
  *	  resync() and stat_get_resync(): start merging a peer's rows, and show the progress.  The
- *	  peer's receiver does the work (copy/resync.c).
+ *	  peer's receiver does the work (group/copy/resync.c).
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
-#include "backend/wait_event.h"
-#include "catalog/release_snapshot.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "log/xactlog.h"
-#include "shmem/manager_state.h"
-#include "shmem/peer_slots.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/release_snapshot.h"
+#include "node/guc.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/peer_slots.h"
 #include "storage/condition_variable.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
 #include "utils/builtins.h"
 
 typedef enum Outcome

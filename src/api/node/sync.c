@@ -14,23 +14,23 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/xlog.h"
-#include "backend/result_rows.h"
-#include "backend/wait_event.h"
-#include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
-#include "guc.h"
 #include "lib/stringinfo.h"
-#include "log/attach.h"
-#include "log/xactlog.h"
-#include "shmem/manager_state.h"
-#include "shmem/member_slots.h"
-#include "shmem/origin_slots.h"
-#include "shmem/own_commits.h"
-#include "shmem/peer_slots.h"
-#include "shmem/report_requests.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/release_snapshot.h"
+#include "node/guc.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
 #include "utils/timestamp.h"
 
 /* Are we in touch with a node? */

@@ -11,16 +11,16 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/relation.h"
-#include "backend/result_rows.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
-#include "catalog/sql.h"
 #include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/sql.h"
 #include "nodes/parsenodes.h"
-#include "table/user_tables.h"
+#include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 

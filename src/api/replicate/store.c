@@ -7,34 +7,35 @@
  * statements with the caller's privileges.  The type merges a value that is written back, so
  * concurrent values that the writer has not seen are kept.
  *
- * All nodes keep all rows.  A key's owners (log/commit_wait.h) are the nodes that must confirm a
- * put and that a get asks.  Their number is in converge.placement, an ordinary replicated table.
+ * All nodes keep all rows.  A key's owners (storage/log/commit_wait.h) are the nodes that must
+ * confirm a put and that a get asks.  Their number is in converge.placement, an ordinary replicated
+ * table.
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/xact.h"
-#include "backend/errors.h"
-#include "backend/relcache_watch.h"
-#include "backend/result_rows.h"
-#include "backend/varlena.h"
-#include "catalog/history.h"
 #include "catalog/pg_type.h"
-#include "catalog/versions.h"
-#include "catalog/votes.h"
 #include "common/pg_prng.h"
 #include "executor/spi.h"
 #include "funcapi.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "log/commit_wait.h"
-#include "log/xactlog.h"
-#include "replicate/replicate.h"
-#include "session/read_wait.h"
-#include "shmem/member_slots.h"
-#include "shmem/read_repairs.h"
-#include "table/typeform.h"
+#include "node/backend/errors.h"
+#include "node/backend/relcache_watch.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/history.h"
+#include "node/catalog/versions.h"
+#include "node/catalog/votes.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/read_repairs.h"
+#include "replication/session/read_wait.h"
+#include "schema/replicate/replicate.h"
+#include "storage/log/attach.h"
+#include "storage/log/commit_wait.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"

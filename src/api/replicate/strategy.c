@@ -8,16 +8,16 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/relation.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
-#include "merge/merge_function.h"
-#include "merge/strategies.h"
-#include "merge/strategy.h"
-#include "table/relinfo.h"
-#include "table/user_tables.h"
+#include "storage/merge/merge_function.h"
+#include "storage/merge/strategies.h"
+#include "storage/merge/strategy.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
 /* ----------------------------------------------------------------

@@ -9,14 +9,14 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include "access/xact.h"
-#include "backend/result_rows.h"
-#include "catalog/replicated.h"
-#include "catalog/sql.h"
+#include "api/monitor/sync_status.h"
 #include "funcapi.h"
-#include "monitor/sync_status.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"

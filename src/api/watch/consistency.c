@@ -5,18 +5,18 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/errors.h"
-#include "backend/result_rows.h"
-#include "core/gossip/token.h"
+#include "core/members/token.h"
 #include "funcapi.h"
-#include "guc.h"
-#include "log/attach.h"
-#include "log/commit_wait.h"
-#include "session/read_wait.h"
-#include "shmem/member_slots.h"
-#include "shmem/origin_slots.h"
+#include "node/backend/errors.h"
+#include "node/backend/result_rows.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "replication/session/read_wait.h"
+#include "storage/log/attach.h"
+#include "storage/log/commit_wait.h"
 #include "utils/builtins.h"
 
 /* The session's last write, and the nodes that have and have not confirmed it. */

@@ -1,4 +1,4 @@
--- What nodes tell each other about themselves (src/group/facts.c), for converge.check().
+-- What nodes tell each other about themselves (src/group/members/facts.c), for converge.check().
 
 -- A view resolves its names when it is created, so with this path they need no schema.
 SET LOCAL search_path = pg_catalog, pg_temp;

@@ -9,12 +9,12 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
-#include "catalog/sql.h"
-#include "core/gossip/quorum.h"
+#include "core/members/quorum.h"
 #include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/sql.h"
 #include "parser/scansup.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"

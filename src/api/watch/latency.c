@@ -1,21 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * latency.c
- *	  SQL functions for how long changes take: measurements (src/shmem/latency_stats.h) and
+ *	  SQL functions for how long changes take: measurements (src/node/shmem/latency_stats.h) and
  *	  estimates.
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
 #include <math.h>
 
-#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
-#include "log/attach.h"
-#include "shmem/member_slots.h"
-#include "shmem/origin_slots.h"
-#include "shmem/peer_slots.h"
+#include "node/backend/result_rows.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "storage/log/attach.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

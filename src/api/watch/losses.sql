@@ -1,4 +1,4 @@
--- What check() and advise() make of the losses that apply has recorded (catalog/losses.h).
+-- What check() and advise() make of the losses that apply has recorded (node/catalog/losses.h).
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

@@ -7,17 +7,17 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
 #include "catalog/pg_authid.h"
-#include "log/ownlog.h"
-#include "session/read_wait.h"
-#include "shmem/latency_stats.h"
-#include "shmem/member_slots.h"
-#include "shmem/origin_slots.h"
-#include "shmem/own_commits.h"
-#include "shmem/peer_slots.h"
+#include "node/backend/result_rows.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
+#include "replication/session/read_wait.h"
+#include "storage/log/ownlog.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

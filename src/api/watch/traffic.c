@@ -5,11 +5,11 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "compat.h"
+#include "node/compat.h"
 
-#include "backend/result_rows.h"
-#include "shmem.h"
-#include "shmem/peer_slots.h"
+#include "node/backend/result_rows.h"
+#include "node/shmem.h"
+#include "node/shmem/peer_slots.h"
 
 CVG_FUNCTION(stat_get_traffic)
 {

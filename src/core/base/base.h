@@ -54,7 +54,7 @@ cvg_hlc_observe(CvgStamp last, CvgStamp seen)
 
 /*
  * Outcome of a core function that can fail.  cvg_status_message() has the
- * text; the SQL layer maps it to an SQLSTATE (src/backend/errors.h).
+ * text; the SQL layer maps it to an SQLSTATE (src/node/backend/errors.h).
  */
 typedef enum CvgStatus
 {

@@ -11,7 +11,7 @@
  * recorded one after the other, so one sees the other.
  *
  * A transaction need not announce its end.  Its node answers when asked, and its horizon implies
- * the answer (gossip/horizon.h), so an abort or crash frees a place without any message having to
+ * the answer (log/horizon.h), so an abort or crash frees a place without any message having to
  * arrive.
  *
  * Two simultaneous bids may each reach some voter first.  Then the older one goes ahead: when

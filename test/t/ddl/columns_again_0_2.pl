@@ -1,4 +1,4 @@
-# ddl/columns_again.pl with the SQL objects of 0.2.0, which cannot number their columns (src/legacy/readded_columns.c).
+# ddl/columns_again.pl with the SQL objects of 0.2.0, which cannot number their columns (src/upgrade/legacy/readded_columns.c).
 use strict;
 use warnings;
 use Converge;

@@ -8,7 +8,7 @@ chomp(my $include = `$ENV{CVG_BIN}/pg_config --includedir-server`);
 my $list = slurp_file("$include/tcop/cmdtaglist.h");
 my @tags = $list =~ /^PG_CMDTAG\(\w+, "([A-Z ]+)",/mg;
 my @ddl = $list =~ /^PG_CMDTAG\(\w+, "([A-Z ]+)", true,/mg;
-my $source = slurp_file("$ENV{TESTDIR}/src/migration/decisions.c");
+my $source = slurp_file("$ENV{TESTDIR}/src/schema/send/decisions.c");
 my @known = $source =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
 my %decision = $source =~ /^\t\{"([A-Z ]+)", (\w+)\}/mg;
 my %passes = map { $_ => 1 } $source =~ /^#define (\w+)\s+PASS,/mg;

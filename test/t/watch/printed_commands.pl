@@ -170,7 +170,7 @@ is($p->sql("SELECT level, command IS NULL FROM converge.diagnostics WHERE code =
 
 # --- the manual has every code ---------------------------------------------------------------------------
 my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/watch/findings/*.sql";
-my @codes = ($source =~ /^-- code: (\w+)$/mg, slurp_file("$ENV{TESTDIR}/src/monitor/sync_status.c") =~ /"(\w+)", "(?:converged|syncing|stalled|partitioned)"/g);
+my @codes = ($source =~ /^-- code: (\w+)$/mg, slurp_file("$ENV{TESTDIR}/src/api/monitor/sync_status.c") =~ /"(\w+)", "(?:converged|syncing|stalled|partitioned)"/g);
 is_deeply([ sort +(slurp_file("$ENV{TESTDIR}/docs/findings.md") =~ /^\| `(\w+)` \| (?:ok|warn|fail)/mg) ], [ sort @codes ],
 	'docs/findings.md explains each code');
 

@@ -1,0 +1,531 @@
+/*-------------------------------------------------------------------------
+ *
+ * repair.c
+ *	  SQL functions that compare a table with a peer and mend what differs: repair(), compare(),
+ *	  row_on_nodes(), digest().
+ *
+ * differences.c finds the rows, and core/copy/difference.h decides what is done about each.  If
+ * the clocks prove that a write was lost, the node that has it logs the row again for all nodes
+ * (storage/table/relog.h).  Otherwise one version is written anew
+ * (replication/capture/rewrite_row.c) or deleted, and only on this node, because a peer lets us do
+ * no more than read.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "api/compare/differences.h"
+#include "catalog/pg_type.h"
+#include "core/members/peers.h"
+#include "executor/spi.h"
+#include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/comparisons.h"
+#include "node/catalog/conflictlog.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "replication/capture/capture.h"
+#include "storage/log/attach.h"
+#include "storage/table/lookup.h"
+#include "storage/table/relog.h"
+#include "storage/table/rowhash.h"
+#include "storage/table/rowjson.h"
+#include "utils/acl.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rls.h"
+#include "utils/snapmgr.h"
+
+#define PATIENCE_MS		10000
+
+/* A row that differs, and what is done about it. */
+typedef struct Mend
+{
+	int			what;			/* CVG_MEND_*; 0 if the user has to choose */
+	CvgSlice	key;
+	CvgSlice	over;			/* its state at the peer, or empty */
+	bool		by_hand;		/* it has no clock here */
+} Mend;
+
+#define CAN_MEND(m)		((m)->what != 0 && (m)->what != CVG_MEND_THERE)
+
+/* One call of a function that compares. */
+typedef struct Call
+{
+	CvgComparison c;			/* first, so that its callbacks find the rest */
+	FunctionCallInfo fcinfo;
+	MemoryContext mcxt;
+	CvgKeep		keep;
+	bool		writes;			/* may rows be mended? */
+	List	   *mends;
+
+	/* for row_on_nodes(): the row as it was last seen on the current node, or all null */
+	NullableDatum live;
+	NullableDatum json;
+	NullableDatum clock;
+} Call;
+
+/* For a function whose first arguments are the table and the peer. */
+static Call
+begin_call(FunctionCallInfo fcinfo, void (*found) (CvgComparison *, const CvgDifferingRow *))
+{
+	CvgComparison c = {PG_GETARG_OID(0),.patience_ms = PATIENCE_MS,.found = found};
+
+	cvg_check_argument(fcinfo, 1, "peer");
+	c.peer = text_to_cstring(PG_GETARG_TEXT_PP(1));
+	return (Call) {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN};
+}
+
+/* Decide what to do about a difference. */
+static void
+note_difference(CvgComparison *c, const CvgDifferingRow *row)
+{
+	Call	   *call = (Call *) c;
+	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
+	Mend	   *m = palloc_object(Mend);
+
+	*m = (Mend) {cvg_row_mend(row->difference, &row->here, &row->there, call->keep),
+	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
+	call->mends = lappend(call->mends, m);
+	if (call->writes && (m->what & CVG_MEND_ASK))
+		c->again = lappend(c->again, &m->key);
+	MemoryContextSwitchTo(old);
+}
+
+typedef struct Place
+{
+	Oid			leaf;
+	ItemPointerData tid;
+} Place;
+
+/* A CvgLockedRowFn. */
+static void
+note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+	Place	   *place = arg;
+
+	place->leaf = RelationGetRelid(leaf);
+	place->tid = slot->tts_tid;
+}
+
+/*
+ * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the
+ * owner's rights.  A row without a clock gets one first, or no other node would hear of the delete.
+ */
+static bool
+remove_row(CvgRel *info, const Mend *row)
+{
+	bool		is_owner = GetUserId() == info->owner;
+	CvgAsOwner	outer;
+	Place		place;
+
+	if (row->by_hand && !cvg_write_anew(info, row->key, row->over))
+		return false;
+	if (!cvg_row_lock(info, row->key, note_place, &place))
+		return false;
+	if (!is_owner)
+	{
+		outer = cvg_as_owner_of_all_rows(info->owner);
+		cvg_pin_user_settings(&outer.nest, get_rel_namespace(info->rootid));
+	}
+	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
+					cvg_qualified_name(place.leaf), ItemPointerGetBlockNumber(&place.tid),
+					ItemPointerGetOffsetNumber(&place.tid));
+	if (!is_owner)
+		cvg_as_owner_end(&outer);
+	return true;
+}
+
+/* Mend the rows that need a write here.  Returns their number. */
+static int64
+mend_here(const Call *call, CvgRel *info)
+{
+	List	   *mends = call->writes ? call->mends : NIL;
+	int64		rows = 0;
+
+	foreach_ptr(Mend, m, mends)
+	{
+		if (m->what & CVG_MEND_SAY)
+			rows += cvg_relog_row(info, m->key);
+	}
+	foreach_ptr(Mend, m, mends)
+	{
+		if (m->what & CVG_MEND_REMOVE)
+			rows += remove_row(info, m);
+		else if (m->what & CVG_MEND_WRITE)
+			rows += cvg_write_anew(info, m->key, m->over);
+	}
+	return rows;
+}
+
+/*
+ * Tell about the rows that stay as they are.  All other findings of the automatic comparison are
+ * out of date.
+ */
+static void
+settle_rest(const Call *call)
+{
+	int64		left = 0;
+	int64		elsewhere = 0;
+	StringInfoData keys;		/* the elements of a bytea[] */
+
+	initStringInfo(&keys);
+	foreach_ptr(Mend, m, call->mends)
+	{
+		if (CAN_MEND(m))
+			continue;
+		left += m->what == 0;
+		elsewhere += m->what != 0;
+		appendStringInfoString(&keys, keys.len > 0 ? ",\\\\x" : "\\\\x");
+		for (size_t i = 0; i < m->key.len; i++)
+			appendStringInfo(&keys, "%02x", m->key.data[i]);
+	}
+	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data),
+						  left + elsewhere);
+	if (left > 0)
+		ereport(
+			NOTICE,
+			(errmsg_plural(INT64_FORMAT
+						   " row differs, and row clocks cannot determine which version is correct",
+						   INT64_FORMAT
+						   " rows differ, and row clocks cannot determine which version is correct",
+						   (unsigned long) left, left),
+			 errhint("Inspect them with converge.compare(), "
+					 "then call converge.repair() with keep => 'here' or 'there'.")));
+	if (elsewhere > 0)
+		ereport(NOTICE,
+				(errmsg_plural(INT64_FORMAT " row must be repaired on peer \"%s\"",
+							   INT64_FORMAT " rows must be repaired on peer \"%s\"",
+							   (unsigned long) elsewhere, elsewhere, call->c.peer),
+				 errhint("Call converge.repair() on that node, with this node as the peer.")));
+}
+
+static CvgKeep
+parse_keep(const char *text)
+{
+	if (pg_strcasecmp(text, "known") == 0)
+		return CVG_KEEP_KNOWN;
+	if (pg_strcasecmp(text, "here") == 0)
+		return CVG_KEEP_HERE;
+	if (pg_strcasecmp(text, "there") == 0)
+		return CVG_KEEP_THERE;
+	ereport(ERROR,
+			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+			 errmsg("invalid value for parameter \"keep\": \"%s\"", text),
+			 errhint("Available values: known, here, there.")));
+}
+
+CVG_FUNCTION(repair)
+{
+	Call		call = begin_call(fcinfo, note_difference);
+	int64		rows;
+
+	call.keep = parse_keep(text_to_cstring(PG_GETARG_TEXT_PP(2)));
+	call.writes = true;
+	cvg_compare(&call.c);
+	rows = call.c.logged + mend_here(&call, call.c.info);
+	settle_rest(&call);
+	PG_RETURN_INT64(rows);
+}
+
+/* ----------------------------------------------------------------
+ *		compare(), and compare_rows() for automatic comparisons
+ * ----------------------------------------------------------------
+ */
+
+/* Call as the table's owner. */
+static NullableDatum
+row_column(Relation rel, CvgRel *info, const CvgFetchAnswer *row)
+{
+	const CvgDescriptor *desc = row->found == 1 ? cvg_answer_descriptor(row) : NULL;
+
+	return cvg_col_pointer(desc != NULL ? cvg_image_json(rel, info, row->image, desc) : (Datum) 0);
+}
+
+static NullableDatum
+clock_column(const CvgFetchAnswer *row)
+{
+	NullableDatum column;
+
+	column.value = cvg_state_clock(row->state, &column.isnull);
+	return column;
+}
+
+/* What users call a difference.  There are two names if each side has lost something. */
+static List *
+kinds(CvgDifference difference)
+{
+	if (difference == CVG_LOST_BOTH)
+		return list_make2("lost_here", "lost_there");
+	if (difference == CVG_GONE || difference == CVG_DIFFERS_CONTENT)
+		return list_make1(difference == CVG_GONE ? "gone" : "content");
+	return list_make1(difference == CVG_LOST_SECOND ? "lost_there" : "lost_here");
+}
+
+static void
+put_difference(CvgComparison *c, const CvgDifferingRow *row)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
+	Datum		key = cvg_key_json(c->rel, c->info, row->key);
+	NullableDatum here = row_column(c->rel, c->info, row->row_here);
+	NullableDatum there = row_column(c->rel, c->info, row->row_there);
+
+	cvg_as_owner_end(&outer);
+	foreach_ptr(char, kind, kinds(row->difference))
+		cvg_put_row(((Call *) c)->fcinfo, cvg_col_pointer(key), cvg_col_text(kind), here, there,
+					clock_column(row->row_here), clock_column(row->row_there));
+}
+
+CVG_FUNCTION(compare)
+{
+	Call		call = begin_call(fcinfo, put_difference);
+
+	InitMaterializedSRF(fcinfo, 0);
+	cvg_compare(&call.c);
+	return (Datum) 0;
+}
+
+/*
+ * The last column says whether the row can be mended.  An error while mending also discards the
+ * result.
+ */
+static void
+put_finding(CvgComparison *c, const CvgDifferingRow *row)
+{
+	Call	   *call = (Call *) c;
+
+	note_difference(c, row);
+	foreach_ptr(char, kind, kinds(row->difference))
+		cvg_put_row(call->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
+					clock_column(row->row_here), clock_column(row->row_there),
+					cvg_col_bool(CAN_MEND((Mend *) llast(call->mends))));
+}
+
+CVG_FUNCTION(compare_rows)
+{
+	Call		call = begin_call(fcinfo, put_finding);
+	Datum	   *keys;
+
+	InitMaterializedSRF(fcinfo, 0);
+	if (!PG_ARGISNULL(2))
+	{
+		deconstruct_array(PG_GETARG_ARRAYTYPE_P(2), BYTEAOID, -1, false, TYPALIGN_INT, &keys, NULL,
+						  &call.c.nkeys);
+		if (call.c.nkeys == 0)
+			return (Datum) 0;
+		call.c.keys = palloc_array(CvgSlice, call.c.nkeys);
+		for (int i = 0; i < call.c.nkeys; i++)
+			call.c.keys[i] = cvg_datum_slice(keys[i]);
+	}
+	call.c.gives_way = true;
+	call.writes = PG_GETARG_BOOL(3);
+	cvg_compare(&call.c);
+	(void) mend_here(&call, call.c.info);
+	return (Datum) 0;
+}
+
+/* ----------------------------------------------------------------
+ *		row_on_nodes()
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Changes that take longer to arrive are shown as they are.  A node learns its horizon within a
+ * heartbeat, and without that nothing proves that a row was lost.
+ */
+#define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
+
+/*
+ * A query that reads the key columns from $1, a JSON object, or the bare value if the key has one
+ * column.
+ */
+static char *
+key_query(Relation rel, const CvgRel *info)
+{
+	const char *name = NULL;
+	StringInfoData columns;
+
+	initStringInfo(&columns);
+	for (int i = 0; i < info->desc->nkeys; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
+											  info->columns[info->desc->keycols[i]].attnum - 1);
+
+		name = NameStr(att->attname);
+		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(name),
+						 format_type_extended(att->atttypid, att->atttypmod,
+											  FORMAT_TYPE_TYPEMOD_GIVEN |
+												  FORMAT_TYPE_FORCE_QUALIFY));
+	}
+	return psprintf("SELECT k.* FROM pg_catalog.jsonb_to_record(CASE WHEN %s "
+					"OR pg_catalog.jsonb_typeof($1) OPERATOR(pg_catalog.=) 'object' THEN $1 "
+					"ELSE pg_catalog.jsonb_build_object(%s, $1) END) AS k(%s)",
+					info->desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(name),
+					columns.data);
+}
+
+/* Encode a key given as JSON the way that changes do. */
+static CvgSlice
+read_key(Relation rel, CvgRel *info, Datum json)
+{
+	Oid			type = JSONBOID;
+	CvgAsOwner	outer;
+	CvgBuf		key = cvg_new_buf();	/* outlives SPI_finish() */
+	int			nest;
+
+	if (info->desc->flags & CVG_DESC_KEYLESS)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot look up a row of table \"%s\" because the table has no key",
+						RelationGetRelationName(rel)),
+				 errhint("See converge.compare().")));
+	outer = cvg_as_owner_begin(info->owner);
+	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
+	SPI_connect();
+	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
+		SPI_OK_SELECT)
+		elog(ERROR, "could not read a key");
+	nest = cvg_codec_enter();
+	for (int i = 0; i < info->desc->nkeys; i++)
+	{
+		CvgRelColumn *col = &info->columns[info->desc->keycols[i]];
+		bool		isnull;
+		Datum		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1,
+										  &isnull);
+
+		if (isnull)
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+					 errmsg("key has no value for column \"%s\"",
+							get_attname(info->relid, col->attnum, false)),
+					 errhint("Specify the key as a JSON object that contains all key columns.")));
+		cvg_codec_put(&col->codec, value, false, &key);
+	}
+	cvg_codec_leave(nest);
+	SPI_finish();
+	cvg_as_owner_end(&outer);
+	return cvg_buf_slice(&key);
+}
+
+static void
+see_row(CvgComparison *c, const CvgFetchAnswer *row)
+{
+	Call	   *call = (Call *) c;
+	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
+	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
+
+	call->live = cvg_col_bool(row->found == 1);
+	call->json = row_column(c->rel, c->info, row);
+	call->clock = clock_column(row);
+	cvg_as_owner_end(&outer);
+	MemoryContextSwitchTo(old);
+}
+
+/* Add the row as a peer has it.  A peer that cannot be asked gets nulls and a WARNING. */
+static void
+put_peer(Call *call, const char *peer)
+{
+	ErrorData  *error;
+
+	call->c.peer = peer;
+	call->c.again = NIL;
+	call->live = call->json = call->clock = cvg_col_if(false, 0);
+	error = cvg_attempt(cvg_compare, &call->c);
+	if (error != NULL && (error->sqlerrcode == ERRCODE_QUERY_CANCELED || call->live.isnull))
+		ereport(error->sqlerrcode == ERRCODE_QUERY_CANCELED ? ERROR : WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("%s", error->message),
+				 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
+				 error->hint != NULL ? errhint("%s", error->hint) : 0));
+	cvg_put_row(call->fcinfo, cvg_col_text(peer), call->live, call->json, call->clock);
+}
+
+/*
+ * Show one row as each node has it, and repair what the clocks prove.  Writes here come after the
+ * last peer was asked, because a transaction that has written cannot compare rows.
+ */
+CVG_FUNCTION(row_on_nodes)
+{
+	CvgDb	   *db = cvg_db();
+	Relation	rel = cvg_open_to_compare(PG_GETARG_OID(0));
+	CvgSlice	key = read_key(rel, cvg_rel(rel), PG_GETARG_DATUM(1));
+	CvgComparison c = {PG_GETARG_OID(0),.keys = &key,.nkeys = 1,.patience_ms = ROW_PATIENCE_MS,
+	.found = note_difference,.looked = see_row,.rel = rel,.info = cvg_rel(rel)};
+	Call		call = {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN,.writes = !XactReadOnly};
+	CvgFetchAnswer here = {0};
+	CvgFetchAnswer beside = {0};
+	CvgPeerSpec *peers;
+	int			npeers = cvg_peers_now(&peers);
+	int			nest;
+
+	InitMaterializedSRF(fcinfo, 0);
+	nest = cvg_codec_enter();
+	cvg_row_lookup_with(c.info, key, &here, &beside);
+	cvg_codec_leave(nest);
+	see_row(&call.c, &here);
+	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);
+	for (int i = 0; i < npeers; i++)
+	{
+		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
+			put_peer(&call, peers[i].name);
+	}
+	(void) mend_here(&call, cvg_rel(rel));
+	table_close(rel, NoLock);
+	return (Datum) 0;
+}
+
+/* ----------------------------------------------------------------
+ *		digest()
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A short text that is equal on two nodes exactly when a table's rows are, barring a 128-bit
+ * collision.  It is the sum of the rows' hashes (storage/table/rowhash.h), so it does not depend on
+ * their order, nor on indexes, layout or collations.  The whole table is read with one snapshot,
+ * with the caller's rights.
+ */
+typedef struct Digest
+{
+	uint64		low;
+	uint64		high;
+	int64		rows;
+} Digest;
+
+/* A CvgRowHashFn. */
+static void
+add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
+{
+	Digest	   *digest = arg;
+
+	digest->low += hash.low64;
+	digest->high += hash.high64 + (digest->low < hash.low64 ? 1 : 0);
+	digest->rows++;
+}
+
+CVG_FUNCTION(converge_digest)
+{
+	Relation	rel = table_open(PG_GETARG_OID(0), AccessShareLock);
+	AclResult	acl = pg_class_aclcheck(RelationGetRelid(rel), GetUserId(), ACL_SELECT);
+	Digest		digest = {0, 0, 0};
+
+	if (acl != ACLCHECK_OK)
+		aclcheck_error(acl, get_relkind_objtype(rel->rd_rel->relkind),
+					   RelationGetRelationName(rel));
+	if (check_enable_rls(RelationGetRelid(rel), InvalidOid, false) == RLS_ENABLED)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("cannot compute the digest of table \"%s\" because row-level security "
+						"hides rows from the current user",
+						RelationGetRelationName(rel))));
+	(void) cvg_check_replicated(rel);
+	cvg_rows_hash(rel, GetActiveSnapshot(), false, add_row, &digest);
+	table_close(rel, NoLock);
+	PG_RETURN_TEXT_P(
+		cstring_to_text(psprintf("%016llx%016llx:%lld", (unsigned long long) digest.high,
+								 (unsigned long long) digest.low, (long long) digest.rows)));
+}

@@ -1,0 +1,357 @@
+/*-------------------------------------------------------------------------
+ *
+ * sync_status.c
+ *	  Is everything in sync?  The single answer behind converge.check() and sync_status().
+ *
+ * Silence proves nothing, so the answer is yes only if every member has reported recently, has all
+ * our commits, and we have all of its own.  That is never true while others keep writing.  So a
+ * caller with "patience" gets an answer about what was committed when it asked: members are asked
+ * as in sync.c, and those with a direct link must have answered since.  So must a peer whose link
+ * is down, through others.
+ *
+ * At any one moment, entries in transit look like stuck ones.  The members' slots record when they
+ * last made progress (node/shmem/latency_stats.c).
+ *
+ * A patient caller also waits for the peers' facts (group/members/facts.c) from after they have
+ * applied those commits, so that the facts include any table that came with them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xlog.h"
+#include "api/monitor/sync_status.h"
+#include "node/backend/result_rows.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "replication/session/read_wait.h"
+#include "storage/condition_variable.h"
+#include "storage/log/identity.h"
+#include "utils/timestamp.h"
+
+/* Without progress for a heartbeat plus this long, a member is stalled. */
+#define STALLED_MS	10000
+
+/* We hear nothing of an answer until it has arrived: allow for 128 kbit/s, up to a minute. */
+#define TRAVEL_MS(bytes)	((int) Min((bytes) / 16, 60000))
+
+/* Facts normally take one round trip, but a busy or older peer may need this long. */
+#define FACTS_MS	3000
+
+typedef struct Question
+{
+	int64		ours[CVG_MAX_ORIGINS];	/* what was committed here when it was asked */
+	int			norigins;
+	uint64		kick;			/* members must answer after this; 0 if they were not asked */
+	TimestampTz asked_at;
+} Question;
+
+typedef struct Verdict
+{
+	int			members;
+	CvgNames	silent;			/* not heard from lately */
+	CvgNames	stalled;		/* changes are missing on one side, without progress */
+	CvgNames	syncing;		/* there is progress, or the member has not answered yet */
+	int64		here;			/* at least so many transactions are missing here ... */
+	int64		there;			/* ... and at the others */
+	TimestampTz heard_at;		/* the oldest of their reports; 0 if one has none */
+} Verdict;
+
+/*
+ * Is the member's answer to the question still missing?  Only one that is connected to us, in
+ * either direction, can answer.  If our link to it is down, it may have died a moment ago, and we
+ * want a report that came after the question.  The caller holds db->lock.
+ */
+static bool
+owes_answer(CvgDb *db, const CvgMemberSlot *m, const Question *q)
+{
+	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
+
+	if (q->kick == 0)
+		return false;
+	if ((peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0)
+		return m->heard.kick < q->kick;
+	return peer != NULL && peer->state != CVG_PEER_PAUSED && m->received_at < q->asked_at;
+}
+
+static void
+look_around(CvgDb *db, const Question *q, Verdict *v)
+{
+	int			limit_ms = cvg_heartbeat_interval_ms + STALLED_MS;
+	TimestampTz now;
+
+	memset(v, 0, sizeof(*v));
+	LWLockAcquire(&db->lock, LW_SHARED);
+	now = GetCurrentTimestamp();	/* under the lock, so it is later than all times there */
+	cvg_foreach_member(m, db)
+	{
+		CvgGap		gap;
+
+		if (!cvg_member_counts(m))
+			continue;
+		gap = cvg_figures_gap(db, m, q->norigins == cvg_db_origins(db)->n ? q->ours : NULL);
+		if (cvg_standing(db)->witness)
+			gap.here = gap.there = 0;
+		v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
+		v->here += gap.here;
+		v->there += gap.there;
+		if (!cvg_reported_lately(m->received_at))
+			cvg_names_add(&v->silent, m->node_name);
+		else if ((gap.there > 0 &&
+				  cvg_has_passed(m->took_at, now, limit_ms + TRAVEL_MS(m->large_answer))) ||
+				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
+			cvg_names_add(&v->stalled, m->node_name);
+		else if (gap.there > 0 || gap.here > 0 || owes_answer(db, m, q))
+			cvg_names_add(&v->syncing, m->node_name);
+	}
+	LWLockRelease(&db->lock);
+}
+
+/* Has each peer that answers been asked for facts since then? */
+static bool
+have_facts(CvgDb *db, TimestampTz since)
+{
+	bool		all = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		const CvgPeerSlot *p = &cvg_db_peers(db)->slots[i];
+
+		all &= !p->in_use || p->state != CVG_PEER_STREAMING || p->facts_heard >= since;
+	}
+	LWLockRelease(&db->lock);
+	return all;
+}
+
+/* Wait briefly for news.  False if the deadline, which was at most limit_ms away, has come. */
+static bool
+await_news(CvgDb *db, TimestampTz deadline, int64 limit_ms)
+{
+	int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), limit_ms);
+
+	if (left > 0)
+		ConditionVariableTimedSleep(&db->changed, Min(left, 20), cvg_wait_event(CVG_WAIT_SYNC));
+	return left > 0;
+}
+
+/*
+ * Have each streaming receiver ask its peer for facts, and wait until all have stored the answers.
+ * Only a snapshot that is taken afterwards sees them.  The caller holds no LWLock.
+ */
+static void
+refresh_facts(CvgDb *db, int timeout_ms)
+{
+	TimestampTz since = GetCurrentTimestamp();
+
+	cvg_figures(db)->facts_wanted_at = since;
+	(void) cvg_ask_loudly(db);
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (!have_facts(db, since) && await_news(db, since + timeout_ms * (int64) 1000, timeout_ms))
+		;
+	ConditionVariableCancelSleep();
+}
+
+/* Poll until there is nothing to wait for, or patience runs out. */
+static void
+find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
+{
+	TimestampTz since = GetCurrentTimestamp();
+	Question	q = {.asked_at = since};
+
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	q.norigins = cvg_db_origins(db)->n;
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		q.ours[i] = cvg_db_origins(db)->slots[i].id == db->origin ?
+			cvg_db_commits(db)->last_committed_seq :
+			cvg_db_origins(db)->slots[i].seq;
+	LWLockRelease(&db->lock);
+	LWLockRelease(&db->commit_lock);
+	q.kick = patience_us > 0 ? cvg_kick(db) : 0;
+	ConditionVariablePrepareToSleep(&db->changed);
+	do
+		look_around(db, &q, v);
+	while (v->syncing.n > 0 && await_news(db, since + patience_us, patience_us / 1000 + 1));
+	ConditionVariableCancelSleep();
+	if (patience_us > 0)
+		refresh_facts(db, FACTS_MS);
+}
+
+/* ----------------------------------------------------------------
+ *		In words
+ * ----------------------------------------------------------------
+ */
+
+/* node "a", or nodes "a", "b" and "c" */
+static char *
+list_nodes(const CvgNames *list)
+{
+	StringInfoData s;
+
+	initStringInfo(&s);
+	appendStringInfoString(&s, list->n == 1 ? "node " : "nodes ");
+	for (int i = 0; i < list->n; i++)
+		appendStringInfo(&s, "%s\"%s\"", i == 0 ? "" : i == list->n - 1 ? " and " : ", ",
+						 list->names[i]);
+	return s.data;
+}
+
+static char *
+describe_lag(const Verdict *v)
+{
+	char	   *here = psprintf(INT64_FORMAT " %s not applied on this node", v->here,
+								v->here == 1 ? "transaction is" : "transactions are");
+	char	   *there = psprintf(INT64_FORMAT " %s not applied on other nodes", v->there,
+								 v->there == 1 ? "transaction is" : "transactions are");
+
+	if (v->here > 0 && v->there > 0)
+		return psprintf("%s, and %s", here, there);
+	return v->here > 0 ? here : there;
+}
+
+static CvgSyncFinding
+in_words(const Verdict *v)
+{
+	if (v->members == 0)
+		return (CvgSyncFinding) {
+			"no_peers", "partitioned", "no other node is known, so nothing is replicated",
+			"Add a node with converge.join_group(), or set converge.peers on all nodes."
+		};
+	if (v->silent.n > 0)
+		return (CvgSyncFinding) {
+			"node_unreachable", "partitioned",
+			psprintf("%s %s unreachable", list_nodes(&v->silent), v->silent.n == 1 ? "is" : "are"),
+			"Check that it is running, and see last_error in converge.stat_peers on both sides. "
+			"If it is permanently gone, remove it with converge.forget_peer()."
+		};
+	if (v->stalled.n > 0)
+		return (CvgSyncFinding) {
+			"replication_stalled", "stalled",
+			psprintf("replication with %s is stalled: %s", list_nodes(&v->stalled),
+					 describe_lag(v)),
+			"See state, last_error and blocked_by in converge.stat_peers on both sides."};
+	if (v->syncing.n > 0)
+		return (CvgSyncFinding) {
+			"replication_lag", "syncing",
+			v->here + v->there == 0 ? psprintf("no answer yet from %s", list_nodes(&v->syncing)) :
+			psprintf("replication with %s lags: %s", list_nodes(&v->syncing), describe_lag(v)),
+			"If this lasts, see state and lag_entries in converge.stat_peers."
+		};
+	return (CvgSyncFinding) {
+		"in_sync", "converged", psprintf("all %d nodes are in sync", v->members + 1)
+	};
+}
+
+/* Fills *v, which is zeroed and stays so if this database is no running node. */
+static CvgSyncFinding
+judge(int64 patience_us, Verdict *v)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	if (RecoveryInProgress() && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
+		return (CvgSyncFinding) {
+			"standby", "stalled",
+			psprintf("this server is a standby of node \"%s\"", cvg_node_name),
+			"Call converge.check() on the primary. A standby has no links until it is promoted."
+		};
+	if (cvg_name_is_dumped())
+		return (CvgSyncFinding) {
+			"node_name_copied", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
+		};
+	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
+		return (CvgSyncFinding) {
+			"not_running", "stalled", "pg_converge is not running in this database",
+			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
+			"already, see the server log."
+		};
+	find_verdict(db, patience_us, v);
+	return in_words(v);
+}
+
+CvgSyncFinding
+cvg_sync_finding(int64 patience_us)
+{
+	return judge(patience_us, palloc0_object(Verdict));
+}
+
+CVG_FUNCTION(sync_verdict)
+{
+	Verdict    *v = palloc0_object(Verdict);
+	CvgSyncFinding words = judge(cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
+
+	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding),
+						  cvg_col_text(words.hint), cvg_col(Int32GetDatum(v->members)),
+						  cvg_col_names(&v->silent),
+						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
+						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->here)),
+						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->there)),
+						  cvg_col_time(v->heard_at));
+}
+
+/* ----------------------------------------------------------------
+ *		Should clients come here?
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The health check for load balancers.  It uses only the members' recent reports.  A silent member
+ * does not count against this node, or one failure would make all nodes unready; but a node that
+ * hears nobody is not ready.  A max_lag of -1 allows any lag.  The caller holds db->lock.
+ */
+static bool
+keeps_up(CvgDb *db, int64 max_lag)
+{
+	bool		alone = true;
+	bool		heard = false;
+
+	cvg_foreach_member(m, db)
+	{
+		int64		age;
+
+		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
+		if (!cvg_member_counts(m))
+			continue;
+		alone = false;
+		if (!cvg_reported_lately(m->received_at))
+			continue;
+		heard = true;
+		age = cvg_member_staleness(db, m);
+		if (max_lag >= 0 && (age < 0 || age > max_lag))
+			return false;
+	}
+	return alone || heard;
+}
+
+CVG_FUNCTION(ready)
+{
+	int64		max_lag = -1;
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	bool		ready;
+
+	if (!PG_ARGISNULL(0))
+	{
+		max_lag = cvg_interval_us(PG_GETARG_INTERVAL_P(0));
+		if (max_lag < 0)
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
+	}
+	if (db == NULL || !db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange ||
+		!cvg_writes_reach_group(db))
+		PG_RETURN_BOOL(false);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
+	LWLockRelease(&db->lock);
+	PG_RETURN_BOOL(ready);
+}

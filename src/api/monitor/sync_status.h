@@ -1,0 +1,30 @@
+/*-------------------------------------------------------------------------
+ *
+ * sync_status.h
+ *	  Whether the nodes are in sync, for other SQL functions.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SYNC_STATUS_H
+#define CVG_SYNC_STATUS_H
+
+#include "node/compat.h"
+
+#include "node/shmem.h"
+
+/* The first line of converge.check().  Strings are constant, or in the current memory context. */
+typedef struct CvgSyncFinding
+{
+	const char *code;			/* see docs/findings.md */
+	const char *state;			/* converged, syncing, stalled or partitioned */
+	const char *finding;
+	const char *hint;			/* NULL if there is nothing to do */
+} CvgSyncFinding;
+
+/*
+ * Wait up to patience_us for the members to confirm all that is committed now, then have the
+ * peers' facts refreshed.  The caller holds no LWLock.
+ */
+extern CvgSyncFinding cvg_sync_finding(int64 patience_us);
+
+#endif							/* CVG_SYNC_STATUS_H */

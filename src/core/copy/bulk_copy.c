@@ -1,0 +1,184 @@
+/*-------------------------------------------------------------------------
+ *
+ * bulk_copy.c
+ *	  Copying a large database table by table, from as many snapshots as it takes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/copy/bulk_copy.h"
+
+#include "core/log/entry.h"
+
+/* Smaller ids are not those of transactions. */
+#define FIRST_NORMAL_XID	3
+
+/* ----------------------------------------------------------------
+ *		The node that sends
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A frozen row keeps its xmin, which comes round again.  Such a row stops being settled and is sent
+ * once more.  What matters is that none ever becomes settled.
+ */
+bool
+cvg_copy_is_settled(const CvgCopyBasis *basis, uint32 xmin, uint64 next_xid)
+{
+	return xmin < FIRST_NORMAL_XID ||
+		(uint32) (xmin - (uint32) basis->xid) >= next_xid - basis->xid;
+}
+
+int64
+cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file)
+{
+	return position->file == file ? position->row : 0;
+}
+
+/*
+ * Both tests are needed.  A row that comes back from quarantine has a new version and an old state,
+ * and a state that is kept outside can change without its row.  Dots of a replica id without any
+ * entry have come with a dump, and no clock ever covers them.
+ */
+bool
+cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice state, CvgSlice progress)
+{
+	CvgBuf		clock;
+	bool		held = true;
+
+	if (!settled || cvg_rowstate_covered(state, basis->known))
+		return settled;
+	clock = cvg_new_buf();
+	cvg_rowstate_clock(state, &clock);
+	cvg_vclock_foreach(dot, cvg_buf_slice(&clock))
+		held &= dot.value <= cvg_vclock_get(basis->known, dot.id) ||
+			cvg_vclock_get(progress, dot.id) == 0;
+	cvg_buf_free(&clock);
+	return held;
+}
+
+/* ----------------------------------------------------------------
+ *		The node that joins
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_copy_is_first(const CvgCopyBasis *basis, CvgSlice self, CvgSlice progress, CvgSlice stable)
+{
+	cvg_vclock_foreach(entry, progress)
+	{
+		if (entry.value > 0 && !cvg_slice_eq(entry.id, self))
+			return false;
+	}
+	cvg_vclock_foreach(entry, stable)
+	{
+		if (!cvg_slice_eq(entry.id, self) || cvg_vclock_get(basis->progress, self) > 0)
+			return false;
+	}
+	return true;
+}
+
+/*
+ * The peer has been set back, or its stable clock covers entries that the basis lacks.  One of them
+ * may have deleted a row that was sent ahead, unless it is ours: we take no writes.
+ */
+bool
+cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self, const CvgJoinStart *start)
+{
+	cvg_vclock_foreach(entry, start->stable)
+	{
+		if (entry.value > cvg_vclock_get(basis->known, entry.id) && !cvg_slice_eq(entry.id, self) &&
+			cvg_vclock_get(start->progress, entry.id) > cvg_vclock_get(basis->progress, entry.id))
+			return true;
+	}
+	return !cvg_vclock_covered(basis->progress, start->progress);
+}
+
+/* ----------------------------------------------------------------
+ *		Messages
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_put_basis(CvgBuf *out, const CvgCopyBasis *basis)
+{
+	cvg_put_u64(out, basis->xid);
+	cvg_put_clock(out, basis->known);
+	cvg_put_clock(out, basis->progress);
+}
+
+CvgCopyBasis
+cvg_get_basis(CvgReader *r)
+{
+	CvgCopyBasis basis;
+
+	basis.xid = cvg_get_u64(r);
+	basis.known = cvg_get_clock(r);
+	basis.progress = cvg_get_clock(r);
+	return basis;
+}
+
+void
+cvg_put_position(CvgBuf *out, const CvgCopyPosition *position)
+{
+	cvg_put_varint(out, position->id);
+	cvg_put_u64(out, position->file);
+	cvg_put_varint(out, (uint64) position->row);
+}
+
+CvgCopyPosition
+cvg_get_position(CvgReader *r)
+{
+	CvgCopyPosition position;
+
+	position.id = cvg_get_varint_max(r, PG_UINT32_MAX);
+	position.file = cvg_get_u64(r);
+	position.row = cvg_get_int64(r);
+	return position;
+}
+
+void
+cvg_put_leaf(CvgBuf *out, const CvgCopyLeaf *leaf)
+{
+	cvg_put_varint(out, leaf->id);
+	cvg_put_slice(out, leaf->schema);
+	cvg_put_slice(out, leaf->name);
+	cvg_put_u64(out, leaf->descriptor);
+	cvg_put_slice(out, leaf->first_state);
+	cvg_put_varint(out, (uint64) leaf->bytes);
+}
+
+CvgCopyLeaf
+cvg_get_leaf(CvgReader *r)
+{
+	CvgCopyLeaf leaf;
+
+	leaf.id = cvg_get_varint_max(r, PG_UINT32_MAX);
+	leaf.schema = cvg_get_object_name(r);
+	leaf.name = cvg_get_object_name(r);
+	leaf.descriptor = cvg_get_u64(r);
+	leaf.first_state = cvg_get_slice(r, r->len);
+	if (leaf.first_state.len > 0)
+		cvg_reader_validate(r, leaf.first_state, cvg_rowstate_validate);
+	leaf.bytes = (int64) cvg_get_varint_max(r, PG_INT64_MAX >> 12);
+	return leaf;
+}
+
+void
+cvg_put_mark(CvgBuf *out, const CvgCopyMark *mark)
+{
+	cvg_put_position(out, &mark->position);
+	cvg_put_u8(out, mark->outcome);
+	cvg_put_varint(out, (uint64) mark->share);
+}
+
+CvgCopyMark
+cvg_get_mark(CvgReader *r)
+{
+	CvgCopyMark mark;
+
+	mark.position = cvg_get_position(r);
+	mark.outcome = cvg_get_u8(r);
+	cvg_reader_fail_if(r, mark.outcome > CVG_COPY_REFUSED, CVG_E_MALFORMED);
+	mark.share = (int) cvg_get_varint_max(r, CVG_COPY_WHOLE);
+	return mark;
+}

@@ -1,0 +1,150 @@
+/*-------------------------------------------------------------------------
+ *
+ * difference.c
+ *	  Deciding whether two nodes differ in a row, and how to repair it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/copy/difference.h"
+
+static bool
+is_absent(const CvgSight *sight, const CvgSight *other)
+{
+	return sight->state.len == 0 ||
+		(sight->deleted && (cvg_rowstate_covered(sight->state, sight->stable) ||
+							cvg_rowstate_covered(sight->state, other->stable)));
+}
+
+/*
+ * Could the node that has nothing have deleted the other's row and forgotten it?  Yes, if its own
+ * stable clock covers the row.  The other's stable clock may be newer, and counts only if the
+ * tombstone can be this row's.  It cannot if the row contains it: the row was written over it, and
+ * is on its way.  A row that was read last may also have been inserted after the tombstone was
+ * forgotten there, so in that case the tombstone must contain the row.
+ */
+static bool
+may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_last)
+{
+	CvgOrder	order;
+
+	if (cvg_rowstate_covered(other->state, absent->stable))
+		return true;
+	if (absent->state.len == 0 || !cvg_rowstate_covered(other->state, other->stable))
+		return false;
+	order = cvg_rowstate_compare(absent->state, other->state);
+	return order == CVG_AFTER || order == CVG_EQUAL || (order == CVG_CONCURRENT && !row_was_last);
+}
+
+typedef enum Lack
+{
+	LACKS_NOTHING, LACKS_YET, LACKS_FOR_GOOD
+} Lack;
+
+/* Does a node with this horizon lack writes that another state has?  Either state may be empty. */
+static Lack
+lacks(CvgSlice horizon, CvgSlice state, CvgSlice other)
+{
+	Lack		result = LACKS_NOTHING;
+	CvgBuf		clock = cvg_new_buf();
+
+	cvg_rowstate_clock(other, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
+	{
+		if (result != LACKS_YET && cvg_rowstate_latest(state, entry.id) < entry.value)
+			result = cvg_vclock_get(horizon, entry.id) < entry.value ? LACKS_YET : LACKS_FOR_GOOD;
+	}
+	cvg_buf_free(&clock);
+	return result;
+}
+
+static bool
+is_live(const CvgSight *sight)
+{
+	return sight->by_hand || (sight->state.len > 0 && !sight->deleted);
+}
+
+/* One node's row has no clock; but a write of the other may be on its way to it. */
+static CvgDifference
+difference_by_hand(const CvgSight *it, const CvgSight *other, CvgDifference lost_by_other)
+{
+	if (!other->by_hand && !is_absent(other, it) &&
+		!cvg_rowstate_covered(other->state, it->horizon))
+		return CVG_DIFFERS_YET;
+	return is_live(other) ? CVG_DIFFERS_NOT : lost_by_other;
+}
+
+CvgDifference
+cvg_row_difference(const CvgSight *first, const CvgSight *second)
+{
+	bool		none_first = is_absent(first, second);
+	bool		none_second = is_absent(second, first);
+	CvgSlice	a = none_first ? cvg_slice(NULL, 0) : first->state;
+	CvgSlice	b = none_second ? cvg_slice(NULL, 0) : second->state;
+	Lack		at_first;
+	Lack		at_second;
+
+	if (first->by_hand)
+		return difference_by_hand(first, second, CVG_LOST_SECOND);
+	if (second->by_hand)
+		return difference_by_hand(second, first, CVG_LOST_FIRST);
+	if (none_first && none_second)
+		return CVG_DIFFERS_NOT;
+	if (none_first && may_be_forgotten(first, second, true))
+		return CVG_GONE;
+	if (none_second && may_be_forgotten(second, first, false))
+		return CVG_DIFFERS_YET;
+	at_first = lacks(first->horizon, a, b);
+	at_second = lacks(second->horizon, b, a);
+	if (at_first == LACKS_YET || at_second == LACKS_YET)
+		return CVG_DIFFERS_YET;
+	if (at_first == LACKS_FOR_GOOD)
+		return at_second == LACKS_FOR_GOOD ? CVG_LOST_BOTH : CVG_LOST_FIRST;
+	return at_second == LACKS_FOR_GOOD ? CVG_LOST_SECOND : CVG_DIFFERS_NOT;
+}
+
+/* What can be mended without asking a person. */
+static int
+mend_known(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep)
+{
+	if (here->by_hand)
+	{
+		if (difference != CVG_LOST_SECOND)
+			return 0;
+		if (here->deleted)
+			return CVG_MEND_WRITE;
+		return keep == CVG_KEEP_PROVEN || there->deleted ? 0 : CVG_MEND_WRITE;
+	}
+	if (there->by_hand)
+		return keep == CVG_KEEP_PROVEN || difference != CVG_LOST_FIRST ? 0 : CVG_MEND_THERE;
+	if (here->deleted && is_live(there) && there->vague)
+		return 0;
+	switch (difference)
+	{
+		case CVG_LOST_FIRST:
+			return CVG_MEND_ASK;
+		case CVG_LOST_SECOND:
+			return CVG_MEND_SAY;
+		case CVG_LOST_BOTH:
+			return CVG_MEND_SAY | CVG_MEND_ASK;
+		default:
+			return 0;
+	}
+}
+
+int
+cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep)
+{
+	bool		is_here = keep == CVG_KEEP_HERE;
+	const CvgSight *kept = is_here ? here : there;
+
+	if (keep == CVG_KEEP_PROVEN || keep == CVG_KEEP_KNOWN || (!is_live(here) && !is_live(there)))
+		return mend_known(difference, here, there, keep);
+
+	/* the other side lacks what this one has, and has nothing else */
+	if (!here->by_hand && !there->by_hand && kept->state.len > 0 &&
+		difference == (is_here ? CVG_LOST_SECOND : CVG_LOST_FIRST))
+		return is_here ? CVG_MEND_SAY : CVG_MEND_ASK;
+	if (is_live(kept))
+		return is_here ? CVG_MEND_WRITE : CVG_MEND_THERE;
+	return is_here ? CVG_MEND_THERE : CVG_MEND_REMOVE;
+}

@@ -1,0 +1,79 @@
+/*-------------------------------------------------------------------------
+ *
+ * sums.h
+ *	  Where two copies of a table differ, without sending them.
+ *
+ * Each row has a hash, and belongs to one of 65,536 leaves by the hash of its key.  A leaf is the
+ * sum of its rows' hashes, so their order does not matter, and 128 leaves form a group.  The node
+ * that compares asks for the total, then for the leaves of the groups that differ, then for the
+ * rows of the leaves that differ, and last for the contents of those rows.  Sums are computed on
+ * request, so writes pay nothing for them.
+ *
+ * The total comes with one byte of each group's sum.  So equal tables cost less than a kilobyte,
+ * and ten different rows in a million take four round trips.  One differing group in 256 has the
+ * same byte on both sides.  Then the groups that were found do not explain the difference of the
+ * totals, and the others are requested too.
+ *
+ * converge.digests(): u8 version | u8 what | slice schema | slice table |
+ * varint n | n varints, or n slices.  Answers:
+ *	  'T' total		 u64 sum | varint rows | u64 hash of the columns | a byte of each group
+ *	  'L' leaves	 of the groups named: 128 u64 each
+ *	  'R' rows		 of the leaves named, in any number of messages: (u64 hash | slice key)*
+ *	  'K' keys		 of each key named what there is of it, in any number of messages: first
+ *					 u8 unsettled | clock horizon; then (u8 found | slice state | slice image |
+ *					 slice descriptor)*, the descriptor empty if it is that of the row before; and
+ *					 last clock stable
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CORE_COPY_SUMS_H
+#define CVG_CORE_COPY_SUMS_H
+
+#include "core/log/wire.h"
+
+#define CVG_SUM_GROUPS	512
+#define CVG_SUM_SPREAD	128		/* leaves of a group */
+#define CVG_SUM_LEAVES	(CVG_SUM_GROUPS * CVG_SUM_SPREAD)
+
+typedef struct CvgSums
+{
+	int64		rows;
+	uint64		leaves[CVG_SUM_LEAVES];
+} CvgSums;
+
+extern int	cvg_sums_leaf(CvgSlice key);
+extern void cvg_sums_add(CvgSums *sums, CvgSlice key, uint64 hash);
+
+/* The sum of all leaves, and of those of a group; its byte is the lowest one. */
+extern uint64 cvg_sums_total(const CvgSums *sums);
+extern uint64 cvg_sums_group(const CvgSums *sums, int group);
+
+typedef enum CvgSumsWhat
+{
+	CVG_SUMS_TOTAL = 'T',
+	CVG_SUMS_LEAVES = 'L',
+	CVG_SUMS_ROWS = 'R',
+	CVG_SUMS_KEYS = 'K'
+} CvgSumsWhat;
+
+typedef struct CvgSumsRequest
+{
+	CvgSumsWhat what;
+	CvgSlice	schema;
+	CvgSlice	table;
+	int			n;
+	int		   *places;			/* of groups or leaves, ascending; palloc'ed by decode */
+	CvgSlice   *keys;			/* with CVG_SUMS_KEYS */
+} CvgSumsRequest;
+
+extern void cvg_sums_request_encode(const CvgSumsRequest *req, CvgBuf *out);
+extern CvgStatus cvg_sums_request_decode(CvgSlice bytes, CvgSumsRequest *req, CvgError *err);
+
+/*
+ * What there is of one row.  One that was written while triggers were off has no state.
+ * *descriptor is that of the row before in the message, empty at first.
+ */
+extern void cvg_sums_put_row(const CvgFetchAnswer *row, CvgSlice *descriptor, CvgBuf *out);
+extern void cvg_sums_get_row(CvgReader *r, CvgSlice *descriptor, CvgFetchAnswer *row);
+
+#endif							/* CVG_CORE_COPY_SUMS_H */

@@ -1,0 +1,158 @@
+/*-------------------------------------------------------------------------
+ *
+ * heard.c
+ *	  Knowing whether a member has answered a question, and how old our copy of its data is.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/members/heard.h"
+
+CvgSlice
+cvg_echo_id(CvgSlice node_name, char *buffer)
+{
+	size_t		len = Min(node_name.len, CVG_MAX_REPLICA_ID - 1);
+
+	buffer[0] = '~';
+	memcpy(buffer + 1, node_name.data, len);
+	buffer[len + 1] = '\0';
+	return cvg_slice(buffer, len + 1);
+}
+
+CvgStamp
+cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id)
+{
+	char		id[CVG_MAX_REPLICA_ID + 1];
+
+	return Max(cvg_vclock_get(horizon, cvg_echo_id(node_name, id)),
+			   cvg_vclock_get(horizon, replica_id));
+}
+
+bool
+cvg_poll_answered(CvgPoll poll, const CvgHeard *heard)
+{
+	return heard->kick >= poll.kick || heard->ours >= poll.stamp;
+}
+
+bool
+cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins)
+{
+	/* it names origins that we have never heard of */
+	if ((member->flags & CVG_REPORT_PARTIAL) != 0)
+		return false;
+	for (int i = 0; i < norigins; i++)
+	{
+		if (member->progress[i] > applied[i])
+			return false;
+	}
+	return true;
+}
+
+bool
+cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied, int norigins)
+{
+	return cvg_poll_answered(poll, member->heard) && cvg_report_is_here(member, applied, norigins);
+}
+
+bool
+cvg_needs_echoes(bool is_there, bool pulls)
+{
+	return is_there && !pulls;
+}
+
+/*
+ * A question goes to all.  An answer goes to the node that asked if we serve it, and else to all.
+ */
+CvgNews
+cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
+			   uint64 pulls, int nmembers)
+{
+	CvgNews		news = {.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)};
+
+	for (int i = 0; i < nmembers; i++)
+	{
+		if (i != x && asks[i] > CVG_ASKS_NOTHING && before[i] < asks[i] && now[i] >= asks[i])
+			news.members |= UINT64CONST(1) << i;
+	}
+	news.all |= (news.members & ~pulls) != 0;
+	return news;
+}
+
+void
+cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap)
+{
+	int			last = (marks->next + CVG_MARKS - 1) % CVG_MARKS;
+
+	if (marks->marks[last].at != 0 && at - marks->marks[last].at < gap)
+		return;
+	marks->marks[marks->next].stamp = stamp;
+	marks->marks[marks->next].at = at;
+	marks->next = (marks->next + 1) % CVG_MARKS;
+}
+
+int64
+cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
+{
+	CvgStamp	latest = 0;
+	int64		at = 0;
+
+	for (int i = 0; i < CVG_MARKS; i++)
+	{
+		if (marks->marks[i].stamp <= heard && marks->marks[i].stamp > latest)
+		{
+			latest = marks->marks[i].stamp;
+			at = marks->marks[i].at;
+		}
+	}
+	return at;
+}
+
+/*
+ * An earlier answer stays until it is covered: from a member that always has more, we would never
+ * have all of the latest one.
+ */
+static void
+note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
+{
+	/* a node that passed it on may have left out the member's own entries */
+	if ((report->flags & CVG_REPORT_PARTIAL) != 0)
+		return;
+	if (heard->answered_at != 0 && heard->answered_seq <= here)
+	{
+		heard->fresh_at = Max(heard->fresh_at, heard->answered_at);
+		heard->answered_at = 0;
+	}
+	if (heard->answered_at == 0)
+	{
+		heard->answered_at = sent_at;
+		heard->answered_seq = cvg_vclock_get(report->progress, report->replica_id);
+	}
+}
+
+bool
+cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks,
+			   int64 here)
+{
+	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
+
+	heard->kick = Max(heard->kick, reply.kick);
+	if (reply.heard > reply.last)
+		heard->outdated = reply.heard;
+	if (reply.heard > Max(heard->ours, heard->outdated))
+	{
+		heard->ours = reply.heard;
+		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));
+	}
+	if (reply.sent_at != 0)
+		note_answer(heard, report, reply.sent_at, here);
+	return news;
+}
+
+int64
+cvg_heard_age(const CvgHeard *heard, int64 here, int64 now)
+{
+	int64		fresh = heard->fresh_at;
+
+	if (heard->answered_seq <= here)
+		fresh = Max(fresh, heard->answered_at);
+	return fresh == 0 ? -1 : now - fresh;
+}

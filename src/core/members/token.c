@@ -1,0 +1,82 @@
+/*-------------------------------------------------------------------------
+ *
+ * token.c
+ *	  What a session has written and may have seen, as text.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/members/token.h"
+
+/* Parse the clock between two offsets of the text. */
+static CvgStatus
+parse_clock(const char *text, size_t from, size_t to, CvgBuf *clock, CvgError *err)
+{
+	char	   *part = cvg_slice_string(cvg_slice(text + from, to - from));
+	CvgError	inner = {CVG_OK, 0};
+	CvgStatus	status = cvg_vclock_parse(part, clock, &inner);
+
+	pfree(part);
+	return status == CVG_OK ? CVG_OK : cvg_fail(err, status, from + inner.offset);
+}
+
+CvgStatus
+cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, CvgError *err)
+{
+	size_t		start = strspn(text, " \t\r\n");
+	size_t		version = strspn(text + start, "0123456789");
+	size_t		middle;
+	CvgStatus	status;
+
+	if (text[start] == '\0')
+	{
+		cvg_vclock_empty(wrote);
+		cvg_vclock_empty(seen);
+		return CVG_OK;
+	}
+	if (version == 0 || text[start + version] != ';')
+		return cvg_fail(err, CVG_E_SYNTAX, start + version);
+	if (version != 1 || text[start] != '1')
+		return cvg_fail(err, CVG_E_VERSION, start);
+	start += 2;
+	middle = start + strcspn(text + start, ";");
+	if (text[middle] != ';')
+		return cvg_fail(err, CVG_E_SYNTAX, middle);
+	status = parse_clock(text, start, middle, wrote, err);
+	if (status == CVG_OK)
+		status = parse_clock(text, middle + 1, strlen(text), seen, err);
+	return status;
+}
+
+void
+cvg_token_print(CvgSlice wrote, CvgSlice seen, CvgBuf *out)
+{
+	if (cvg_vclock_count(wrote) == 0 && cvg_vclock_count(seen) == 0)
+		return;
+	cvg_put_bytes(out, "1;", 2);
+	cvg_vclock_print(wrote, out);
+	cvg_put_u8(out, ';');
+	cvg_vclock_print(seen, out);
+}
+
+CvgStatus
+cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlice seen, CvgBuf *out)
+{
+	int			wants_wrote = (reads ? CVG_READ_YOUR_WRITES : 0) |
+		(writes ? CVG_MONOTONIC_WRITES : 0);
+	int			wants_seen = (reads ? CVG_MONOTONIC_READS : 0) |
+		(writes ? CVG_WRITES_FOLLOW_READS : 0);
+
+	return cvg_vclock_join((guarantees & wants_wrote) != 0 ? wrote : cvg_slice(NULL, 0),
+						   (guarantees & wants_seen) != 0 ? seen : cvg_slice(NULL, 0), out);
+}
+
+bool
+cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg)
+{
+	cvg_vclock_foreach(entry, clock)
+	{
+		if (progress(entry.id, arg) < entry.value)
+			return false;
+	}
+	return true;
+}

@@ -1,0 +1,528 @@
+/*-------------------------------------------------------------------------
+ *
+ * migrations.c
+ *	  What becomes of migrations that were run without knowledge of each other.
+ *
+ * The hashes in this file are part of what is sent, and must stay as they are.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/schema/migrations.h"
+
+#include <xxhash.h>
+
+#include "port/pg_bswap.h"
+
+/* An index is lost with its column, and a comment with the index.  Nothing goes much deeper. */
+#define MAX_DEPTH	4
+
+/*
+ * A step under one of its keys: the id or the new name of what a touch is about, its digest or
+ * its identity.
+ */
+typedef struct Link
+{
+	uint64		key;
+	const CvgStep *step;
+	const CvgTouch *touch;		/* NULL under the last two */
+	struct Link *next;			/* in its bucket */
+} Link;
+
+struct CvgKnown
+{
+	int			nlinks;
+	int			nbuckets;
+	Link	  **buckets;
+};
+
+/* ----------------------------------------------------------------
+ *		Finding steps
+ * ----------------------------------------------------------------
+ */
+
+static uint64
+hash_name(const char *name, uint64 seed)
+{
+	return XXH64(name, strlen(name), seed);
+}
+
+static uint64
+hash_number(uint64 number, uint64 seed)
+{
+	number = pg_hton64(number);
+	return XXH64(&number, sizeof(number), seed);
+}
+
+static bool
+is_whole(const CvgTouch *touch)
+{
+	return touch->thing.part[0] == '\0';
+}
+
+static bool
+gives_name(const CvgTouch *touch)
+{
+	return touch->kind == CVG_MAKES || touch->kind == CVG_RENAMES;
+}
+
+/* The last name of the thing after the touch. */
+static const char *
+name_given(const CvgTouch *touch)
+{
+	return touch->kind == CVG_RENAMES ? touch->detail :
+		is_whole(touch) ? touch->thing.object : touch->thing.part;
+}
+
+/* The key of that name.  Until a known step gives a thing its name, this is also the thing's id. */
+static uint64
+name_key(const CvgTouch *touch)
+{
+	return hash_name(name_given(touch), is_whole(touch) ? 0 : touch->object_id);
+}
+
+static uint64
+thing_id(const CvgTouch *touch)
+{
+	return is_whole(touch) ? touch->object_id : touch->part_id;
+}
+
+static const Link *
+skip_to_key(const Link *link, uint64 key)
+{
+	while (link != NULL && link->key != key)
+		link = link->next;
+	return link;
+}
+
+#define foreach_link(link, known, wanted) \
+	for (const Link *link = skip_to_key((known)->buckets[(wanted) % (known)->nbuckets], wanted); \
+		 link != NULL; link = skip_to_key(link->next, link->key))
+
+/* The touches of an object and its parts.  The key of a name can be the same. */
+#define foreach_touch(link, known, id) \
+	foreach_link(link, known, id) \
+		if (link->touch != NULL && link->touch->object_id == link->key)
+
+#define foreach_giver(link, known, key_of_name) \
+	foreach_link(link, known, key_of_name) \
+		if (link->touch != NULL && gives_name(link->touch) && name_key(link->touch) == link->key)
+
+static void
+put_link(CvgKnown *known, Link *link)
+{
+	Link	  **bucket = &known->buckets[link->key % known->nbuckets];
+
+	link->next = *bucket;
+	*bucket = link;
+}
+
+static void
+add_link(CvgKnown *known, uint64 key, const CvgStep *step, const CvgTouch *touch)
+{
+	Link	   *link = palloc(sizeof(Link));
+
+	if (known->nlinks++ == known->nbuckets)
+	{
+		Link	  **old = known->buckets;
+		int			nold = known->nbuckets;
+
+		known->nbuckets *= 4;
+		known->buckets = palloc0(sizeof(Link *) * known->nbuckets);
+		for (int i = 0; i < nold; i++)
+		{
+			for (Link *next, *moved = old[i]; moved != NULL; moved = next)
+			{
+				next = moved->next;
+				put_link(known, moved);
+			}
+		}
+		pfree(old);
+	}
+	*link = (Link) {key, step, touch};
+	put_link(known, link);
+}
+
+CvgKnown *
+cvg_known_new(void)
+{
+	CvgKnown   *known = palloc0(sizeof(CvgKnown));
+
+	known->nbuckets = 16;
+	known->buckets = palloc0(sizeof(Link *) * known->nbuckets);
+	return known;
+}
+
+void
+cvg_known_add(CvgKnown *known, const CvgStep *step)
+{
+	add_link(known, step->digest, step, NULL);
+	add_link(known, step->identity, step, NULL);
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		add_link(known, touch->object_id, step, touch);
+		if (gives_name(touch) && name_key(touch) != touch->object_id)
+			add_link(known, name_key(touch), step, touch);
+	}
+}
+
+void
+cvg_step_keys(const CvgStep *step, CvgKeyFn fn, void *arg)
+{
+	if (step->ntouches > 0)
+		fn(step->digest, true, arg);
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		fn(hash_name(touch->thing.object, 0), touch->kind != CVG_USES, arg);
+		if (touch->kind == CVG_RENAMES && is_whole(touch))
+			fn(name_key(touch), true, arg);
+		if (touch->object_id != 0)
+			fn(touch->object_id, touch->kind != CVG_USES, arg);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Order
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_later(const CvgStep *a, const CvgStep *b)
+{
+	if (a->migration == b->migration)
+		return a > b;
+	if (a->migration->stamp != b->migration->stamp)
+		return a->migration->stamp > b->migration->stamp;
+	return cvg_slice_cmp(a->migration->origin, b->migration->origin) > 0;
+}
+
+/* Did the node of one step have the other step, or a twin of it? */
+static bool
+has_seen(const CvgKnown *known, const CvgStep *step, const CvgStep *other)
+{
+	foreach_link(twin, known, other->identity)
+	{
+		const CvgMigration *its = twin->step->migration;
+
+		if (twin->step->identity == other->identity &&
+			(its == step->migration ? twin->step < step :
+			 its->stamp <= cvg_vclock_get(step->migration->base, its->origin)))
+			return true;
+	}
+	return false;
+}
+
+static bool
+are_rivals(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
+{
+	return a->identity != b->identity && !has_seen(known, a, b) && !has_seen(known, b, a);
+}
+
+/* Which of two steps counts, if both give a name to the same thing? */
+static bool
+supersedes(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
+{
+	return are_rivals(known, a, b) ? is_later(a, b) :
+		a->identity != b->identity && has_seen(known, a, b);
+}
+
+/* Which of two things keeps a name that rivals have given them? */
+static bool
+ousts(const Link *a, const Link *b)
+{
+	return a->touch->kind != b->touch->kind ? a->touch->kind == CVG_RENAMES :
+		is_later(a->step, b->step);
+}
+
+/* ----------------------------------------------------------------
+ *		On the migrating node
+ * ----------------------------------------------------------------
+ */
+
+/* The id of what has the name with this key.  Of rivals, that is the one which was not ousted. */
+static uint64
+look_up_id(const CvgKnown *known, uint64 key)
+{
+	const Link *last = NULL;
+
+	foreach_giver(link, known, key)
+	{
+		if (last == NULL || (are_rivals(known, link->step, last->step) ? ousts(link, last) :
+							 supersedes(known, link->step, last->step)))
+			last = link;
+	}
+	return last != NULL ? thing_id(last->touch) : key;
+}
+
+static bool
+defines(const CvgTouch *touch)
+{
+	return touch->kind != CVG_USES &&
+		(touch->kind != CVG_SETS || strcmp(touch->detail, CVG_PROPERTY_TYPE) == 0);
+}
+
+static bool
+sets_same(const CvgTouch *a, const CvgTouch *b)
+{
+	return a->kind == CVG_SETS && b->kind == CVG_SETS && strcmp(a->detail, b->detail) == 0;
+}
+
+/* Add the identity of a step to a sum, once for all its twins. */
+static void
+count_step(const CvgKnown *known, const CvgStep *step, uint64 *sum)
+{
+	foreach_link(twin, known, step->identity)
+	{
+		if (twin->step->identity == step->identity && is_later(twin->step, step))
+			return;
+	}
+	*sum += step->identity;
+}
+
+/* Look up the ids of a touch, and return a hash of the steps that have defined its thing. */
+static uint64
+number_touch(const CvgKnown *known, CvgTouch *touch)
+{
+	uint64		sum = 0;
+
+	touch->object_id = look_up_id(known, hash_name(touch->thing.object, 0));
+	if (!is_whole(touch))
+		touch->part_id = look_up_id(known, hash_name(touch->thing.part, touch->object_id));
+	foreach_touch(link, known, touch->object_id)
+	{
+		if (link->touch->part_id == touch->part_id &&
+			(defines(link->touch) || sets_same(link->touch, touch)))
+			count_step(known, link->step, &sum);
+	}
+	return hash_number(sum, thing_id(touch));
+}
+
+void
+cvg_step_number(CvgKnown *known, CvgStep *step)
+{
+	uint64		sum = 0;
+
+	foreach_link(link, known, step->digest)
+		count_step(known, link->step, &sum);
+	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		uint64		definition = number_touch(known, touch);
+
+		sum += touch->element != CVG_BY_THE_WAY ? definition : 0;
+	}
+	step->identity = hash_number(sum, step->digest);
+	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		if (touch->kind == CVG_MAKES)
+			*(is_whole(touch) ? &touch->object_id : &touch->part_id) =
+				hash_name(name_given(touch), step->identity);
+	}
+	cvg_known_add(known, step);
+}
+
+/* ----------------------------------------------------------------
+ *		What is left of a thing
+ * ----------------------------------------------------------------
+ */
+
+/* Is the first touch about the same thing as the second, or about the object that has it? */
+static bool
+covers(const CvgTouch *a, const CvgTouch *b)
+{
+	return a->object_id == b->object_id && (is_whole(a) || a->part_id == b->part_id);
+}
+
+/* A rival of a step that gives the same name to another thing; with stronger, one that ousts it. */
+static const Link *
+find_namesake(const CvgKnown *known, const Link *giver, bool stronger)
+{
+	foreach_giver(other, known, name_key(giver->touch))
+	{
+		if (thing_id(other->touch) != thing_id(giver->touch) &&
+			(!stronger || ousts(other, giver)) && are_rivals(known, giver->step, other->step))
+			return other;
+	}
+	return NULL;
+}
+
+static bool is_lost(const CvgKnown *known, const CvgTouch *touch, int depth);
+
+/* Has a rival dropped what this touch of a step is about? */
+static const Link *
+find_drop(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch)
+{
+	foreach_touch(link, known, touch->object_id)
+	{
+		if (link->touch->kind == CVG_DROPS && covers(link->touch, touch) &&
+			are_rivals(known, step, link->step))
+			return link;
+	}
+	return NULL;
+}
+
+/* Has something gone that the step needed for what it makes? */
+static bool
+lacks_base(const CvgKnown *known, const CvgStep *step, int depth)
+{
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		if (touch->kind == CVG_USES && depth < MAX_DEPTH &&
+			(find_drop(known, step, touch) != NULL || is_lost(known, touch, depth + 1)))
+			return true;
+	}
+	return false;
+}
+
+/* Was the thing, or its object, ousted; or lost with something that it depends on? */
+static bool
+is_lost(const CvgKnown *known, const CvgTouch *touch, int depth)
+{
+	foreach_touch(link, known, touch->object_id)
+	{
+		if (gives_name(link->touch) && covers(link->touch, touch) &&
+			(find_namesake(known, link, true) != NULL ||
+			 (link->touch->kind == CVG_MAKES && lacks_base(known, link->step, depth))))
+			return true;
+	}
+	return false;
+}
+
+static bool
+is_dropped(const CvgKnown *known, const CvgTouch *touch)
+{
+	foreach_touch(link, known, touch->object_id)
+	{
+		if (link->touch->kind == CVG_DROPS && covers(link->touch, touch))
+			return true;
+	}
+	return false;
+}
+
+/* What the thing of a touch is called after all known steps. */
+static CvgThing
+present_names(const CvgKnown *known, const CvgTouch *touch)
+{
+	const Link *last[2] = {NULL, NULL};	/* of the part, and of the object */
+
+	foreach_touch(link, known, touch->object_id)
+	{
+		const Link **best = &last[is_whole(link->touch)];
+
+		if (gives_name(link->touch) && covers(link->touch, touch) &&
+			(*best == NULL || supersedes(known, link->step, (*best)->step)))
+			*best = link;
+	}
+	return (CvgThing) {last[1] != NULL ? name_given(last[1]->touch) : touch->thing.object,
+	last[0] != NULL ? name_given(last[0]->touch) : touch->thing.part};
+}
+
+/* ----------------------------------------------------------------
+ *		On the other nodes
+ * ----------------------------------------------------------------
+ */
+
+static void
+note_conflict(CvgRuling *ruling, const Link *rival, const CvgTouch *touch)
+{
+	if (ruling->rival != NULL)
+		return;
+	ruling->rival = rival->step;
+	ruling->has_rivals = true;
+	ruling->about = touch->thing;
+	if (touch->kind == CVG_RENAMES && gives_name(rival->touch))
+		*(is_whole(touch) ? &ruling->about.object : &ruling->about.part) = touch->detail;
+}
+
+static bool
+sets_type(const CvgTouch *touch)
+{
+	return touch->kind == CVG_CONVERTS || (touch->kind == CVG_SETS && defines(touch));
+}
+
+/* Hold a touch against one of a rival on the same object, where neither thing was dropped. */
+static void
+meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTouchFate *fate,
+		   CvgRuling *ruling)
+{
+	const CvgTouch *other = rival->touch;
+
+	if (touch->kind == CVG_DROPS && covers(touch, other) && other->kind != CVG_DROPS)
+	{
+		note_conflict(ruling, rival, touch);
+		fate->cascade = true;
+	}
+	else if (touch->part_id != other->part_id)
+		return;
+	else if (sets_same(touch, other))
+		fate->skip |= is_later(rival->step, step);
+	else if (sets_type(touch) && sets_type(other))
+	{
+		note_conflict(ruling, rival, touch);
+		fate->skip |= is_later(rival->step, step);
+		fate->converted |= other->kind == CVG_CONVERTS;
+		fate->values_differ = true;
+	}
+}
+
+/* The touch gives a name, which a rival may have given to another thing. */
+static void
+meet_namesakes(const CvgKnown *known, const Link *self, CvgTouchFate *fate, CvgRuling *ruling)
+{
+	const Link *stronger = find_namesake(known, self, true);
+	int			room = 0;
+
+	foreach_giver(other, known, name_key(self->touch))
+	{
+		if (thing_id(other->touch) == thing_id(self->touch) ||
+			!are_rivals(known, self->step, other->step))
+			continue;
+		note_conflict(ruling, other, self->touch);
+		if (!ousts(self, other) || is_dropped(known, other->touch) ||
+			is_lost(known, other->touch, 0))
+			continue;
+		*CVG_PUSH(fate->ousted, fate->nousted, room) = present_names(known, other->touch);
+	}
+	fate->skip = fate->yields = stronger != NULL;
+	fate->loses = stronger != NULL && self->touch->kind == CVG_RENAMES;
+}
+
+static CvgTouchFate
+rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch, CvgRuling *ruling)
+{
+	const Link *drop = find_drop(known, step, touch);
+	CvgTouchFate		fate = {.now = present_names(known, touch)};
+	bool		is_gone = drop != NULL ||
+		(strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 && is_lost(known, touch, 0));
+
+	if (drop != NULL && touch->kind != CVG_DROPS)
+		note_conflict(ruling, drop, touch);
+	if (gives_name(touch))
+		meet_namesakes(known, &(Link) {0, step, touch}, &fate, ruling);
+	fate.loses &= !is_gone;
+	foreach_touch(link, known, touch->object_id)
+	{
+		if (!are_rivals(known, step, link->step))
+			continue;
+		ruling->has_rivals |= link->touch->kind != CVG_USES;
+		if (!is_gone)
+			meet_rival(step, touch, link, &fate, ruling);
+	}
+	fate.skip |= is_gone;
+	return fate;
+}
+
+CvgRuling
+cvg_step_rule(CvgKnown *known, const CvgStep *step)
+{
+	CvgRuling	ruling = {0};
+
+	foreach_link(link, known, step->identity)
+		ruling.is_twin |= step->ntouches > 0 && link->step->identity == step->identity;
+	if (!ruling.is_twin)
+		ruling.fates = palloc(sizeof(CvgTouchFate) * Max(step->ntouches, 1));
+	for (int i = 0; i < step->ntouches && !ruling.is_twin; i++)
+		ruling.fates[i] = rule_on_touch(known, step, &step->touches[i], &ruling);
+	cvg_known_add(known, step);
+	for (int i = 0; i < step->ntouches && !ruling.is_twin; i++)
+		ruling.fates[i].then = present_names(known, &step->touches[i]);
+	return ruling;
+}

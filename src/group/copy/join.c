@@ -1,0 +1,327 @@
+/*-------------------------------------------------------------------------
+ *
+ * join.c
+ *	  Joining a group by copying all replicated rows of a peer: the steps, and what ends a join.
+ *
+ * The manager starts each step when the previous one is done:
+ *	fencing		 Transactions that have written here end, new ones are refused, and the receivers
+ *				 exit, so that nothing else advances progress.
+ *	copying		 Only the receiver for that peer runs.  It replicates the tables that the peer
+ *				 replicates, and takes its rows and its progress (join_copy.c).
+ *	catching up	 All receivers run, but nothing may be written here until
+ *				 core/copy/newcomer.h allows it.
+ *
+ * Nothing that only this node has is lost: the peer answers only when it has all our entries, and
+ * its progress must cover ours.
+ *
+ * A join in progress is recorded in the catalog (node/catalog/node.h).  After a crash, that record
+ * is read with the node's identity, without which nobody writes (storage/log/identity.c).
+ *
+ * An error that a retry cannot mend ends the join, with the rows as they were before.  That is not
+ * possible once a first copy has begun to fill the tables.  It is then retried like a link that is
+ * stuck, and the node stays fenced.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "core/copy/newcomer.h"
+#include "group/copy/join.h"
+#include "group/members/reports.h"
+#include "node/catalog/copy_positions.h"
+#include "node/catalog/node.h"
+#include "node/catalog/resyncs.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_past.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "node/shmem/stamps.h"
+#include "storage/table/invalid_value.h"
+#include "upgrade/legacy/download.h"
+#include "utils/timestamp.h"
+
+/* This long after its greeting, all members have heard of a new member, even over several links. */
+#define HEARD_MS		1000
+
+/*
+ * Go to the next step.  Receivers that failed before may try again at once, since the reason
+ * may be gone.
+ */
+static void
+set_state(CvgDb *db, CvgJoinState state)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_join(db)->state = state;
+	for (int n = 0; n < CVG_MAX_PEERS; n++)
+		cvg_db_peers(db)->slots[n].retry_at = 0;
+	LWLockRelease(&db->lock);
+	cvg_tell_all(db);
+}
+
+/*
+ * Go on once the receivers, and all transactions that may write to replicated tables, have ended.
+ */
+static void
+begin_copying(CvgDb *db)
+{
+	bool		gone = true;
+	CvgCopying	copying;
+
+	pg_memory_barrier();
+	for (int i = 0; i < cvg_inflight_used(); i++)
+	{
+		CvgInflight *slot = &cvg_shared->inflight[i];
+
+		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == db - cvg_shared->db)
+			return;
+	}
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		gone &= cvg_db_peers(db)->slots[i].pid == 0;
+	LWLockRelease(&db->lock);
+	if (!gone)
+		return;
+	cvg_download_discard();
+	cvg_sql_begin();
+	if (!cvg_copying_read(&copying))
+	{
+		copying.first = false;
+		cvg_joining_begin(cvg_db_join_unlocked(db)->peer);
+	}
+	cvg_sql_end();
+	if (copying.first)
+		cvg_join_keep_rows(db);
+	set_state(db, CVG_JOIN_COPYING);
+}
+
+void
+cvg_join_drop_parts(const char *peer)
+{
+	CvgCopying	copying;
+	CvgResyncRow row;
+
+	if (!cvg_copying_read(&copying))
+		return;
+	cvg_copying_end();
+	cvg_spool_delete(peer, CVG_SPOOL_ALL);
+	if (cvg_resync_read(peer, CurrentMemoryContext, &row) && row.stage < CVG_RESYNC_DONE)
+	{
+		row.stage = CVG_RESYNC_CANCELED;
+		cvg_resync_write(&row);
+	}
+}
+
+/*
+ * Once the rows are here, the spool is the receiver's again.  It drops what the copy has left, and
+ * may have begun a resync by now.
+ */
+static void
+end_join(CvgDb *db, const char *error)
+{
+	cvg_download_discard();
+	cvg_sql_begin();
+	if (error != NULL)
+		cvg_join_drop_parts(cvg_db_join_unlocked(db)->peer);
+	else if (cvg_copying_exists())
+		cvg_copying_end();
+	cvg_joining_end(error);
+	cvg_sql_end();
+	set_state(db, CVG_JOIN_NONE);
+}
+
+/* Has the receiver committed the rows, or given up? */
+static void
+look_at_copy(CvgDb *db)
+{
+	char		error[CVG_ERROR_LEN];
+	CvgJoining	joining;
+	bool		copied;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	strlcpy(error, cvg_db_join(db)->error, CVG_ERROR_LEN);
+	LWLockRelease(&db->lock);
+	if (error[0] != '\0')
+	{
+		end_join(db, error);
+		return;
+	}
+	cvg_sql_begin();
+	copied = cvg_joining_read(&joining) && joining.copied;
+	if (copied)
+	{
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		cvg_db_join(db)->last_seq = joining.last_seq;
+		strlcpy(cvg_db_join(db)->replica_id, joining.replica_id, CVG_NAME_LEN);
+		LWLockRelease(&db->lock);
+	}
+	cvg_sql_end();
+	if (copied)
+		set_state(db, CVG_JOIN_CATCHING_UP);
+}
+
+/*
+ * If the peer has a new replica id by now, its last entries come under that one, and its
+ * report says how many we need.
+ */
+static bool
+has_source(void *arg)
+{
+	CvgDb	   *db = arg;
+	const CvgOriginSlot *peer;
+	bool		has = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	peer = cvg_origin_slot_by_name(db, cvg_slice_cstring(cvg_db_join(db)->replica_id));
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		if (cvg_db_members(db)->slots[i].in_use &&
+			strcmp(cvg_db_members(db)->slots[i].replica_id, cvg_db_join(db)->replica_id) == 0)
+			has = (peer != NULL ? peer->seq : 0) >= cvg_db_join(db)->last_seq;
+	}
+	LWLockRelease(&db->lock);
+	return has;
+}
+
+static uint64
+kick_members(void *db)
+{
+	return cvg_kick(db);
+}
+
+static bool
+covers_members(void *db, uint64 kick)
+{
+	return cvg_covers_members(db, kick);
+}
+
+/* A CvgAttemptFn. */
+static void
+set_sequences(void *arg)
+{
+	const CvgOwnNumbers *own = arg;
+
+	(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", own->number, own->total);
+}
+
+/* This node may have got its number before it had any rows, or given out ids in a former life. */
+void
+cvg_join_follow_rows(void)
+{
+	CvgOwnNumbers own;
+	ErrorData  *error = NULL;
+
+	cvg_sql_begin();
+	own = cvg_own_numbers();
+	if (own.number != 0)
+		error = cvg_attempt(set_sequences, &own);
+	cvg_sql_end();
+	if (error != NULL)
+		ereport(WARNING,
+				(errmsg("sequences might generate ids that are already in use"),
+				 errdetail_internal("%s", error->message),
+				 errhint("Call converge.own_sequences(%d, %d).", own.number, own.total)));
+}
+
+static void
+catch_up(CvgDb *db)
+{
+	static const CvgCatchUpOps ops = {kick_members, has_source, covers_members};
+
+	if (!cvg_newcomer_catch_up(&ops, db,
+							   cvg_has_passed(cvg_db_join_unlocked(db)->greeted_at,
+											  GetCurrentTimestamp(), HEARD_MS),
+							   &cvg_db_join_unlocked(db)->kick))
+		return;
+	cvg_join_follow_rows();
+	end_join(db, NULL);
+	ereport(LOG,
+			(errmsg("pg_converge: node \"%s\" has joined after copying " INT64_FORMAT
+					" rows from peer \"%s\"",
+					db->node_name, cvg_db_join_unlocked(db)->rows,
+					cvg_db_join_unlocked(db)->peer)));
+}
+
+bool
+cvg_join_tend(CvgDb *db)
+{
+	CvgJoinState state = cvg_join_state(db);
+
+	if (state == CVG_JOIN_FENCING)
+		begin_copying(db);
+	else if (state == CVG_JOIN_COPYING)
+		look_at_copy(db);
+	else if (state == CVG_JOIN_CATCHING_UP)
+		catch_up(db);
+
+	/* while rows are copied, the receiver wakes us */
+	return cvg_join_state(db) == CVG_JOIN_FENCING || cvg_join_state(db) == CVG_JOIN_CATCHING_UP;
+}
+
+bool
+cvg_join_blocks_peer(const CvgDb *db, const char *peer)
+{
+	return cvg_join_state(db) == CVG_JOIN_FENCING ||
+		(cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) != 0);
+}
+
+bool
+cvg_join_is_due(CvgDb *db, const char *peer)
+{
+	bool		due;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	due = cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) == 0;
+	LWLockRelease(&db->lock);
+	return due;
+}
+
+void
+cvg_check_end(const char *peer, CvgSlice message, uint64 messages)
+{
+	CvgReader	r = cvg_reader(message);
+
+	(void) cvg_get_u8(&r);
+	if (cvg_get_varint(&r) != messages || cvg_reader_finish(&r, NULL) != CVG_OK)
+		cvg_check_message(CVG_E_TRUNCATED, peer, "end of its rows");
+}
+
+bool
+cvg_error_is_transient(int sqlerrcode)
+{
+	switch (ERRCODE_TO_CATEGORY(sqlerrcode))
+	{
+		case ERRCODE_CONNECTION_EXCEPTION:
+		case ERRCODE_TRANSACTION_ROLLBACK:
+		case ERRCODE_INSUFFICIENT_RESOURCES:
+		case ERRCODE_OPERATOR_INTERVENTION:
+			return true;
+		default:
+			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+				(cvg_invalid_error(sqlerrcode) && !cvg_invalid_allowed);
+	}
+}
+
+void
+cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
+{
+	if (cvg_error_is_transient(sqlerrcode))
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+
+	/* a node that has just learned of a lost past tries again with its next replica id */
+	if (cvg_join_state(db) == CVG_JOIN_COPYING && cvg_db_past(db)->claimed_seq == 0)
+	{
+		if (cvg_db_join(db)->keeps_rows)
+			cvg_db_join(db)->faults++;
+		else
+			strlcpy(cvg_db_join(db)->error, text, CVG_ERROR_LEN);
+	}
+	LWLockRelease(&db->lock);
+	cvg_wake_manager(db);
+}

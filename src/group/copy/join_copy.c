@@ -1,0 +1,258 @@
+/*-------------------------------------------------------------------------
+ *
+ * join_copy.c
+ *	  A receiver's part in a join: copying the rows of its peer.
+ *
+ * core/copy/bulk_copy.h has the rules.  Each step is committed, and the next receiver goes on
+ * from there, after an error or a restart of either server:
+ *
+ * 1. Take the first snapshot (join_rows.c).  For a small database that is all.
+ * 2. Run the commands between the dump of the schema and that snapshot, and match the peer's tables
+ *    with ours.  From here on no definition changes until step 5.
+ * 3. Receive the settled rows of each table, from its position on (loaders.c).  In a first copy
+ *    they go into the tables, and otherwise into the spool.
+ * 4. Receive a resync from an empty clock, less those rows.
+ * 5. Merge it as any resync, with the migrations that the peer has had meanwhile.  A node that had
+ *    rows replaces them with the spool instead.
+ *
+ * The node has no progress from the peer before step 5, so nobody relies on its rows.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/copy/join.h"
+#include "group/copy/join_copy.h"
+#include "group/copy/join_steps.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/node.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/manager_state.h"
+#include "pgstat.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/invalid_value.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+/* Begin and commit a transaction, and stay in rs->mcxt. */
+static void
+begin_step(CvgResync *rs)
+{
+	cvg_sql_begin();
+	MemoryContextSwitchTo(rs->mcxt);
+}
+
+static void
+commit_step(CvgResync *rs)
+{
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+}
+
+/* Read the copy in parts and its resync; false if there is none. */
+static bool
+read_copy(CvgResync *rs, CvgCopying *copying)
+{
+	bool		found;
+
+	begin_step(rs);
+	found = cvg_copying_read(copying);
+	if (found && !cvg_resync_read(rs->peer, rs->mcxt, &rs->row))
+		rs->row = (CvgResyncRow) {rs->peer, CVG_RESYNC_CANCELED};
+	commit_step(rs);
+	return found;
+}
+
+/* Can it go on?  Another replica id may stand for another past, with other transaction ids. */
+static bool
+can_go_on(const CvgResync *rs)
+{
+	return rs->row.stage == CVG_RESYNC_DONE ||
+		(rs->row.stage != CVG_RESYNC_CANCELED &&
+		 strcmp(rs->row.peer_replica_id, rs->replica_id) == 0 &&
+		 strcmp(rs->row.own_replica_id, rs->db->replica_id) == 0);
+}
+
+/* Record that the copy has to start over.  Its workers look at that when they start. */
+static void
+cancel_copy(CvgResync *rs, const char *detail)
+{
+	ereport(LOG,
+			(errmsg("copying the rows of peer \"%s\" again from the start", rs->peer),
+			 errdetail_internal("%s", detail)));
+	rs->row.stage = CVG_RESYNC_CANCELED;
+	begin_step(rs);
+	cvg_resync_write(&rs->row);
+	commit_step(rs);
+}
+
+/* Take back what a copy has done.  A first copy stays recorded, with its definitions. */
+static void
+undo_copy(CvgResync *rs, const CvgCopying *copying)
+{
+	List	   *tables;
+
+	if (rs->row.stage != CVG_RESYNC_CANCELED)
+		cancel_copy(rs, "One of the two nodes has a new replica id.");
+	cvg_loaders_await();
+	begin_step(rs);
+	tables = cvg_copied_tables(false);
+	if (!copying->first)
+		cvg_join_drop_parts(rs->peer);
+	commit_step(rs);
+	foreach_ptr(CvgCopiedTable, table, copying->first ? tables : NIL)
+	{
+		cvg_sql_begin();
+		cvg_load_undo(table);
+		commit_step(rs);
+	}
+}
+
+static void
+place_tables(CvgResync *rs, CvgCopying *copying)
+{
+	cvg_sql_begin();
+	cvg_writes_while_joining = true;
+	cvg_schema_catch_up(cvg_accept_ddl == CVG_ACCEPT_ALL);
+	cvg_writes_while_joining = false;
+	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
+	{
+		cvg_load_place(table);
+		cvg_copied_table_write(table);
+	}
+	copying->placed = true;
+	cvg_copying_write(copying);
+	commit_step(rs);
+}
+
+/* Fill the spool with all that was not sent ahead.  ERROR, to be retried, if that is not enough. */
+static CvgJoinStart
+receive_rest(CvgResync *rs, const CvgCopying *copying)
+{
+	CvgBuf		ahead = cvg_new_buf();
+	CvgJoinStart start;
+
+	cvg_put_basis(&ahead, &copying->basis);
+	begin_step(rs);
+	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
+	{
+		if (table->complete)
+			cvg_put_varint(&ahead, table->leaf.id);
+	}
+	commit_step(rs);
+	rs->sent_ahead = cvg_buf_slice(&ahead);
+	rs->prepared = true;
+	pgstat_report_activity(STATE_RUNNING, "join: receiving later changes");
+	if (rs->row.stage == CVG_RESYNC_RECEIVING)
+		cvg_resync_receive(rs, &(CvgLogBounds) {0});
+	cvg_check_message(cvg_join_start_decode(rs->row.start, &start, NULL), rs->peer,
+					  "start of its rows");
+	if (rs->row.stage != CVG_RESYNC_DONE &&
+		cvg_copy_is_outdated(&copying->basis, cvg_slice_cstring(rs->db->replica_id), &start))
+	{
+		cancel_copy(rs, "The peer has lost changes, or removed tombstones, since the copy began.");
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("rows that were copied from peer \"%s\" are outdated", rs->peer),
+				 errdetail("The join starts over.")));
+	}
+	return start;
+}
+
+/* Steps 2 to 5.  "beside" is empty unless this process has asked for it in step 1. */
+static void
+copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
+{
+	CvgJoinStart start;
+
+	cvg_invalid_allowed = false;
+	if (copying->first && !copying->placed)
+		place_tables(rs, copying);
+	cvg_load_tables(rs, copying);
+	if (!copying->first && beside.len == 0)
+		beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+
+	/* the merge may have failed for lack of a migration, which has been run by hand since */
+	if (cvg_join_get(rs->db).faults > 0)
+		cvg_join_prepare_late_tables(rs);
+	start = receive_rest(rs, copying);
+	pgstat_report_activity(STATE_RUNNING, "join: merging");
+	if (!copying->first)
+	{
+		cvg_invalid_allowed = invalid;
+		cvg_join_take_spool(rs, beside);
+		return;
+	}
+	if (rs->row.stage != CVG_RESYNC_DONE)
+		cvg_resync_merge(rs);
+	cvg_join_set_counts(rs->db, cvg_join_get(rs->db).rows + rs->row.rows_merged,
+						cvg_join_get(rs->db).bytes + rs->row.bytes_received);
+	cvg_sql_begin();
+	cvg_analyze_filled_tables();
+	cvg_joining_copied(rs->row.peer_replica_id, start.last_seq);
+	commit_step(rs);
+}
+
+/* Returns whether the copy was in parts. */
+static bool
+copy_rows(CvgResync *rs, bool invalid)
+{
+	CvgCopying	copying;
+	bool		found = read_copy(rs, &copying);
+	CvgSlice	beside = {0};
+	bool		updated;
+
+	begin_step(rs);
+	updated = cvg_copying_exists();
+	commit_step(rs);
+	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",
+													CVG_JOIN_ANSWER_MS)))
+	{
+		cvg_join_take_older(rs);
+		return false;
+	}
+	if (!found || !can_go_on(rs))
+	{
+		if (found)
+		{
+			undo_copy(rs, &copying);
+			cvg_conn_prepare(rs->conn, "converge.copy_start", CVG_JOIN_ANSWER_MS);
+		}
+		if (!cvg_join_take_start(rs, found && copying.first, &beside))
+			return false;
+		(void) read_copy(rs, &copying);
+	}
+	copy_parts(rs, &copying, beside, invalid);
+	return true;
+}
+
+bool
+cvg_join_copy(CvgResync *rs, bool invalid)
+{
+	MemoryContext old = CurrentMemoryContext;
+	bool		in_parts;
+
+	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+	cvg_db_join(rs->db)->greeted_at = GetCurrentTimestamp();
+	LWLockRelease(&rs->db->lock);
+
+	if (!cvg_conn_try_prepare(rs->conn, "converge.snapshot", CVG_JOIN_ANSWER_MS))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot copy data from peer \"%s\" because it runs an older release",
+						rs->peer),
+				 errhint("Upgrade the peer and run ALTER EXTENSION pg_converge UPDATE on it, "
+						 "or join through another peer.")));
+	rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge join", ALLOCSET_DEFAULT_SIZES);
+	MemoryContextSwitchTo(rs->mcxt);
+	cvg_invalid_allowed = invalid;
+	in_parts = copy_rows(rs, invalid);
+	cvg_invalid_allowed = cvg_writes_while_joining = false;
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(rs->mcxt);
+	rs->mcxt = NULL;
+	cvg_wake_manager(rs->db);
+	return !in_parts;
+}

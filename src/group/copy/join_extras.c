@@ -1,0 +1,256 @@
+/*-------------------------------------------------------------------------
+ *
+ * join_extras.c
+ *	  What a joining node needs from its peer besides replicated rows.
+ *
+ * It needs the list of schemas whose future tables are replicated.  Otherwise it would lack the
+ * next such table, and stop at its first row.  It also needs the bookkeeping tables of migration
+ * tools.  These are local to each node, but a new node's definitions come from a dump, and an
+ * application that finds the tables empty takes the database for a new one.  Tables that already
+ * have rows are left alone.
+ *
+ * The request of converge.beside() is the byte 1.  The answer is the byte 1; the schemas, each with
+ * its excluded names; and the tables, each with its rows in JSON.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/namespace.h"
+#include "core/base/buf.h"
+#include "group/copy/join.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "storage/table/relinfo.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+#define FORMAT		1
+
+/* A user's table, opened for queries that run as its owner. */
+typedef struct UsersTable
+{
+	char	   *name;			/* quoted */
+	Relation	rel;
+	CvgAsOwner	outer;
+} UsersTable;
+
+static UsersTable
+open_table(Oid relid, LOCKMODE lockmode)
+{
+	UsersTable	t = {.rel = relation_open(relid, lockmode)};
+
+	t.name = cvg_qualified_name(relid);
+	t.outer = cvg_as_owner_begin(t.rel->rd_rel->relowner);
+	return t;
+}
+
+static void
+close_table(UsersTable *t)
+{
+	cvg_as_owner_end(&t->outer);
+	relation_close(t->rel, NoLock);
+}
+
+/* ----------------------------------------------------------------
+ *		The peer's side
+ * ----------------------------------------------------------------
+ */
+
+static void
+put_text(CvgBuf *out, const char *text)
+{
+	cvg_put_slice(out, text != NULL ? cvg_slice_cstring(text) : cvg_slice(NULL, 0));
+}
+
+static void
+put_schemas(CvgBuf *out)
+{
+	List	   *schemas = cvg_schemas_noted();
+
+	cvg_put_varint(out, list_length(schemas));
+	foreach_ptr(char, schema, schemas)
+	{
+		CvgSchemaNote note = cvg_schema_note(get_namespace_oid(schema, false));
+
+		put_text(out, schema);
+		cvg_put_varint(out, list_length(note.exclude));
+		foreach_ptr(char, name, note.exclude)
+			put_text(out, name);
+	}
+}
+
+/* The tables of migration tools that are not replicated, with their rows. */
+static void
+put_tables(CvgBuf *out)
+{
+	uint64		n = cvg_sql("SELECT oid FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'"
+							" AND NOT relispartition AND oid >= 16384", "");
+	List	   *tables = NIL;
+
+	for (uint64 i = 0; i < n; i++)
+	{
+		Oid			relid = (Oid) cvg_sql_int64(i, 1);
+
+		if (cvg_is_migration_table(relid) && !cvg_registration_find(relid, NULL))
+			tables = lappend_oid(tables, relid);
+	}
+	cvg_put_varint(out, list_length(tables));
+	foreach_oid(relid, tables)
+	{
+		UsersTable	t = open_table(relid, AccessShareLock);
+
+		put_text(out, get_namespace_name(get_rel_namespace(relid)));
+		put_text(out, get_rel_name(relid));
+		(void) cvg_sql(psprintf("SELECT pg_catalog.json_agg(\"~row\") FROM ONLY %s \"~row\"",
+								t.name),
+					   "");
+		put_text(out, cvg_sql_text(0, 1));
+		close_table(&t);
+	}
+}
+
+CVG_FUNCTION(beside)
+{
+	int			nest = cvg_limit_lock_waits();
+	CvgTrusted	caller;
+	CvgBuf		out;
+
+	cvg_check_peer("beside");
+	cvg_varlena_begin(&out);
+	cvg_put_u8(&out, FORMAT);
+	caller = cvg_trusted_begin();
+	put_schemas(&out);
+	put_tables(&out);
+	cvg_trusted_end(&caller);
+	AtEOXact_GUC(true, nest);
+	PG_RETURN_DATUM(cvg_varlena_finish(&out));
+}
+
+/* ----------------------------------------------------------------
+ *		The joining side
+ * ----------------------------------------------------------------
+ */
+
+CvgSlice
+cvg_beside_ask(CvgConn *conn, int timeout_ms)
+{
+	static const char request[] = {FORMAT};
+
+	if (!cvg_conn_try_prepare(conn, "converge.beside", timeout_ms))
+		return cvg_slice(NULL, 0);
+	return cvg_conn_call(conn, "converge.beside", cvg_slice(request, sizeof(request)), timeout_ms);
+}
+
+static char *
+get_text(CvgReader *r)
+{
+	return cvg_slice_string(cvg_get_slice(r, r->len));
+}
+
+static void
+take_schema(CvgReader *r)
+{
+	char	   *name = get_text(r);
+	uint64		n = cvg_get_varint_max(r, r->len);
+	List	   *exclude = NIL;
+	Oid			schema;
+
+	for (uint64 i = 0; i < n && cvg_reader_ok(r); i++)
+		exclude = lappend(exclude, get_text(r));
+	if (!cvg_reader_ok(r))
+		return;
+	schema = get_namespace_oid(name, true);
+	if (OidIsValid(schema) && !cvg_schema_note(schema).found)
+		cvg_schema_note_write(schema, exclude);
+}
+
+/* Fill a table, unless it has rows. */
+static void
+take_rows(Oid relid, const char *rows)
+{
+	UsersTable	t = open_table(relid, RowExclusiveLock);
+	TupleDesc	desc = RelationGetDescr(t.rel);
+	bool		empty = cvg_sql(psprintf("SELECT FROM %s LIMIT 1", t.name), "") == 0;
+	StringInfoData columns;
+
+	initStringInfo(&columns);
+	for (int i = 0; i < desc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(desc, i);
+
+		if (!att->attisdropped && !att->attgenerated)
+			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "",
+							 quote_identifier(NameStr(att->attname)));
+	}
+	if (empty)
+		(void) cvg_sql(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s"
+								" FROM pg_catalog.json_populate_recordset(NULL::%s, "
+								"$1::pg_catalog.json)",
+								t.name, columns.data, columns.data, t.name), "s", rows);
+
+	/* the tool's next note must not reuse the number of one that was copied */
+	for (int i = 0; i < desc->natts && empty; i++)
+	{
+		const char *name = NameStr(TupleDescAttr(desc, i)->attname);
+		const char *column = quote_identifier(name);
+
+		if (!TupleDescAttr(desc, i)->attisdropped &&
+			cvg_sql("SELECT WHERE pg_catalog.pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
+					t.name, name) > 0)
+			(void)
+				cvg_sql(psprintf("SELECT pg_catalog.setval(pg_catalog.pg_get_serial_sequence($1, "
+								 "$2), pg_catalog.max(%s))"
+								 " FROM %s HAVING pg_catalog.max(%s) IS NOT NULL",
+								 column, t.name, column),
+						"ss", t.name, name);
+	}
+	close_table(&t);
+}
+
+static void
+take_table(CvgReader *r, const char *peer)
+{
+	char	   *schema = get_text(r);
+	char	   *table = get_text(r);
+	char	   *rows = get_text(r);
+	Oid			relid;
+
+	if (!cvg_reader_ok(r) || rows[0] == '\0')
+		return;
+	relid = cvg_relation_named(schema, table);
+	if (!OidIsValid(relid) || get_rel_relkind(relid) != RELKIND_RELATION)
+		ereport(WARNING,
+				(errmsg("table \"%s\", in which peer \"%s\" records its migrations, "
+						"does not exist on this node",
+						table, peer),
+				 errhint("Create it with the rows from that node before starting an application on "
+						 "this node.")));
+	else if (!cvg_registration_find(relid, NULL))
+		take_rows(relid, rows);
+}
+
+void
+cvg_beside_take(const char *peer, CvgSlice answer)
+{
+	CvgReader	r;
+	uint64		n;
+
+	if (answer.len == 0)
+		return;
+	r = cvg_reader(answer);
+	cvg_get_version(&r, FORMAT);
+	n = cvg_get_varint_max(&r, answer.len);
+	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
+		take_schema(&r);
+	n = cvg_get_varint_max(&r, answer.len);
+	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
+		take_table(&r, peer);
+	if (cvg_reader_finish(&r, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid list of migration tables", peer)));
+}

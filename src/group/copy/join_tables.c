@@ -1,0 +1,339 @@
+/*-------------------------------------------------------------------------
+ *
+ * join_tables.c
+ *	  Making the tables of a joining node ready for the rows of its peer.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "group/copy/join.h"
+#include "group/copy/join_steps.h"
+#include "node/catalog/history.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/stamps.h"
+#include "schema/history/history.h"
+#include "storage/bufmgr.h"
+#include "storage/lmgr.h"
+#include "storage/log/xactlog.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/table/relrow.h"
+#include "storage/table/states.h"
+#include "storage/tombstone/tombstone.h"
+#include "upgrade/legacy/readded_columns.h"
+#include "utils/builtins.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+
+bool
+cvg_join_receive(CvgConn *conn, const char *peer, CvgDecompressor *decompressor, CvgSlice *message)
+{
+	if (!cvg_conn_recv(conn, CVG_JOIN_ANSWER_MS, message))
+		return false;
+	if (cvg_is_frame(*message))
+		cvg_check_message(cvg_decompress(decompressor, *message, message), peer,
+						  "compressed message");
+	return true;
+}
+
+void
+cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_join_request_encode(&(CvgJoinRequest) {tables, last_seq}, &buf);
+	cvg_conn_send(conn, "converge.snapshot", cvg_buf_slice(&buf), CVG_JOIN_ANSWER_MS);
+	cvg_buf_free(&buf);
+}
+
+/*
+ * Lock tables exclusively, without ever waiting for one while holding another.  Readers, such as
+ * converge.check(), take them in any order, and would deadlock with us.
+ */
+static void
+lock_tables(List *relids)
+{
+	int			n = list_length(relids);
+	int			first = 0;
+
+	while (relids != NIL)
+	{
+		int			held = 1;
+
+		LockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
+		while (held < n &&
+			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n),
+										  AccessExclusiveLock))
+			held++;
+		if (held == n)
+			return;
+		for (; held > 0; held--, first = (first + 1) % n)
+			UnlockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
+	}
+}
+
+/* Lock the listed tables that are about to be replicated here, with their partitions. */
+static void
+lock_new_tables(List *tables)
+{
+	List	   *relids = NIL;
+
+	foreach_ptr(CvgJoinTable, t, tables)
+	{
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+											   cvg_slice_string(t->table));
+
+		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
+			relids = list_concat(relids, cvg_table_tree(relid, NoLock));
+	}
+	lock_tables(relids);
+}
+
+/*
+ * Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here.
+ * *any_fresh is set if it was not replicated before.
+ */
+static Oid
+prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing,
+			  bool *any_fresh)
+{
+	static const char *const granularities[] = {"column", "row"};
+	static const char *const policies[] = {"lww", "delete_wins", "update_wins"};
+	char	   *schema = cvg_slice_string(t->schema);
+	char	   *table = cvg_slice_string(t->table);
+	char	   *key = t->key_index.len > 0 ? cvg_slice_string(t->key_index) : NULL;
+	char	   *name = quote_qualified_identifier(schema, table);
+	Oid			relid;
+	bool		fresh;
+
+	if (strcmp(schema, CVG_SCHEMA) == 0)
+		return InvalidOid;		/* converge.commands: it is always there */
+	(void) cvg_sql("SELECT pg_catalog.to_regclass($1)::pg_catalog.int8", "s", name);
+	relid = (Oid) cvg_sql_int64(0, 1);
+	if (!OidIsValid(relid))
+	{
+		appendStringInfo(missing, "%s%s", missing->len > 0 ? ", " : "", name);
+		return InvalidOid;
+	}
+	fresh = !cvg_registration_find(relid, NULL);
+	*any_fresh |= fresh;
+	if (fresh)
+		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, "
+					   "$3, $4)", "ssss",
+					   name, key, granularities[t->granularity], policies[t->on_delete]);
+	relid = cvg_replicated_oid(t->schema, t->table);
+	if (fresh && !cvg_history_told(relid, t->history))
+		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
+	if (cvg_history_counts())
+		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
+	else
+		cvg_readded_told(relid, peer, replica_id, t->readded);
+	return relid;
+}
+
+/* The peer does not replicate this table, so its rows would not come back. */
+static void
+check_unlisted(const char *peer, Oid relid)
+{
+	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 &&
+		cvg_has_rows(relid, "true"))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" is not empty on this node, "
+						"and peer \"%s\" does not replicate it",
+						get_rel_name(relid), peer),
+				 errhint("Joining would empty the table. "
+						 "Call converge.replicate() for it on the peer, "
+						 "or converge.unreplicate() on this node.")));
+}
+
+void
+cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
+{
+	MemoryContext old = CurrentMemoryContext;
+	StringInfoData missing;
+	List	   *listed = NIL;
+	bool		any_fresh = false;
+
+	cvg_writes_while_joining = cvg_join_names_keys = true;
+	cvg_sql_begin();
+	lock_new_tables(tables);
+	initStringInfo(&missing);
+	foreach_ptr(CvgJoinTable, table, tables)
+		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing, &any_fresh));
+	if (missing.len > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_TABLE),
+				 errmsg("tables of peer \"%s\" do not exist on this node: %s", peer, missing.data),
+				 errhint("Load the output of pg_dump --schema-only for the peer's database, "
+						 "and call converge.join() again.")));
+	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
+		check_unlisted(peer, relid);
+	cvg_sql_end();
+	cvg_join_names_keys = false;
+
+	/* replicate() has left the sequences to us, and the tables stay replicated if the join fails */
+	if (any_fresh)
+		cvg_join_follow_rows();
+	MemoryContextSwitchTo(old);
+}
+
+CvgSlice
+cvg_join_list_tables(CvgConn *conn, const char *peer)
+{
+	CvgBuf		list = cvg_new_buf();
+	uint64		n = 0;
+	CvgSlice	message;
+	bool		ended = false;
+
+	cvg_join_ask_snapshot(conn, true, 0);
+	while (cvg_conn_recv(conn, CVG_JOIN_ANSWER_MS, &message))
+	{
+		CvgJoinTable table;
+
+		if (message.len > 0 && message.data[0] == CVG_MESSAGE_END)
+		{
+			cvg_check_end(peer, message, n);
+			ended = true;
+			continue;
+		}
+		cvg_check_message(cvg_join_table_decode(message, &table, NULL), peer, "list of tables");
+		cvg_put_slice(&list, message);
+		n++;
+	}
+	if (!ended)
+		cvg_check_message(CVG_E_TRUNCATED, peer, "list of tables");
+	return cvg_buf_slice(&list);
+}
+
+List *
+cvg_join_decode_tables(CvgSlice list, const char *peer)
+{
+	CvgReader	r = cvg_reader(list);
+	List	   *tables = NIL;
+
+	while (cvg_reader_has_more(&r))
+	{
+		CvgJoinTable *table = palloc_object(CvgJoinTable);
+
+		cvg_check_message(cvg_join_table_decode(cvg_get_slice(&r, r.len), table, NULL),
+						  peer, "list of tables");
+		tables = lappend(tables, table);
+	}
+	return tables;
+}
+
+/* ----------------------------------------------------------------
+ *		Tables with and without rows
+ * ----------------------------------------------------------------
+ */
+
+static bool
+has_pages(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		has = rel->rd_rel->relkind == RELKIND_RELATION &&
+		RelationGetNumberOfBlocks(rel) > 0;
+
+	table_close(rel, AccessShareLock);
+	return has;
+}
+
+/* Has it, or one of its partitions? */
+static bool
+tree_has_pages(Oid root)
+{
+	foreach_oid(relid, cvg_table_tree(root, NoLock))
+	{
+		if (has_pages(relid))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_join_prepare_late_tables(CvgResync *rs)
+{
+	List	   *tables = cvg_join_decode_tables(cvg_join_list_tables(rs->conn, rs->peer), rs->peer);
+	StringInfoData missing;
+	bool		any_fresh = false;
+
+	initStringInfo(&missing);
+	cvg_writes_while_joining = cvg_join_names_keys = true;
+	cvg_sql_begin();
+	foreach_ptr(CvgJoinTable, t, tables)
+	{
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+											   cvg_slice_string(t->table));
+
+		if (OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) && !tree_has_pages(relid))
+			(void) prepare_table(rs->peer, rs->replica_id, t, &missing, &any_fresh);
+	}
+	cvg_sql_end();
+	cvg_writes_while_joining = cvg_join_names_keys = false;
+	MemoryContextSwitchTo(rs->mcxt);
+}
+
+List *
+cvg_join_filled_tables(void)
+{
+	List	   *filled = NIL;
+
+	foreach_oid(root, cvg_registered_tables())
+	{
+		if (strcmp(get_namespace_name(get_rel_namespace(root)), CVG_SCHEMA) != 0 &&
+			tree_has_pages(root))
+			filled = lappend_oid(filled, root);
+	}
+	return filled;
+}
+
+void
+cvg_join_empty_tables(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	List	   *relids = NIL;
+
+	foreach_oid(root, cvg_registered_tables())
+		relids = list_concat(relids, cvg_table_tree(root, NoLock));
+	list_sort(relids, list_oid_cmp);
+	list_deduplicate_oid(relids);
+	lock_tables(list_concat(cvg_shelves_tables(), relids));
+	foreach_oid(relid, relids)
+	{
+		if (has_pages(relid))
+			cvg_truncate(relid);
+		cvg_states_clear(relid);
+	}
+	cvg_shelves_truncate();
+	cvg_reasons_clear();
+	cvg_trusted_end(&caller);
+}
+
+Oid
+cvg_join_leaf_here(const CvgCopyLeaf *leaf)
+{
+	Oid			relid = cvg_relation_named(cvg_slice_string(leaf->schema),
+										   cvg_slice_string(leaf->name));
+
+	return get_rel_relkind(relid) == RELKIND_RELATION && OidIsValid(cvg_registered_root(relid)) ?
+		relid : InvalidOid;
+}
+
+/* A stamp in the future is left to the rows, which are refused with it. */
+void
+cvg_join_take_first_state(Oid relid, CvgSlice state)
+{
+	if (!OidIsValid(relid) || !cvg_states_outside(relid, NULL))
+		return;
+	if (state.len > 0 && cvg_rowstate_last_dot(state).stamp > cvg_latest_stamp())
+		state.len = 0;
+	cvg_states_begin(relid, state);
+	CacheInvalidateRelcacheByRelid(relid);
+	CommandCounterIncrement();
+}

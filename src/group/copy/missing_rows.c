@@ -1,0 +1,595 @@
+/*-------------------------------------------------------------------------
+ *
+ * missing_rows.c
+ *	  converge.log_bounds() and missing_rows(): what a peer needs to catch up without the log.
+ *	  copy_rest() leaves out the rows that a joining node has got ahead (core/copy/bulk_copy.h).
+ *
+ * core/copy/resync.h has the rules and the messages.  An answer has two stages.  First all
+ * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by
+ * their position.  Then the snapshot and the locks are released, and the sorted rows are sent.  So
+ * a slow link holds back neither VACUUM nor DDL here.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/transam.h"
+#include "access/xlog.h"
+#include "catalog/pg_operator_d.h"
+#include "catalog/pg_type_d.h"
+#include "core/base/backoff.h"
+#include "core/copy/newcomer.h"
+#include "core/copy/resync.h"
+#include "executor/executor.h"
+#include "funcapi.h"
+#include "group/copy/resync_census.h"
+#include "group/copy/send.h"
+#include "node/backend/varlena.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/history.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/release_snapshot.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "replication/serve/requester.h"
+#include "replication/serve/serve.h"
+#include "storage/log/changelog.h"
+#include "storage/table/detached.h"
+#include "storage/table/rowscan.h"
+#include "utils/builtins.h"
+#include "utils/hsearch.h"
+#include "utils/resowner.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+#include "utils/tuplesort.h"
+
+/* Rows between two checkpoints; a broken link loses about this much. */
+#define CHUNK_BYTES		(64 * 1024)
+
+/* While tables are read, the peer hears from us at this interval. */
+#define WORKING_MS		1000
+
+/*
+ * How often to try for an exact snapshot.  After that its rows may be a few own entries ahead of
+ * its progress, like a row that is fetched; those entries follow at once.
+ */
+#define SNAPSHOT_TRIES	2000
+
+/* The columns of the sort, from 0. */
+enum
+{
+	ITEM_POSITION, ITEM_DESCRIPTOR, ITEM_LETTER, ITEM_CHANGE, ITEM_COLUMNS
+};
+
+typedef enum Stage
+{
+	READ_ROWS,
+	READ_KEYS,					/* for the census */
+	SEND_ROWS,
+	SENT
+} Stage;
+
+typedef struct Answer
+{
+	CvgDb	   *db;
+	CvgResyncRequest req;
+	CvgCopyBasis basis;			/* of copy_rest(), */
+	Oid		   *complete;		/* and the relations that it names, ascending */
+	int			ncomplete;
+	CvgJoinStart start;
+	Stage		stage;
+	CvgMessages ready;
+	uint64		messages;		/* how many were sent */
+
+	/* while tables are read */
+	ResourceOwner reading;		/* has the snapshot and the locks */
+	Snapshot	snapshot;
+	uint64		next_xid;		/* after it was taken */
+	CvgSlice	horizon;
+	int64	   *pending;		/* by origin slot: what own entries may depend on */
+	int			npending;
+	List	   *whole;			/* OIDs of the tables that are sent whole */
+	CvgRowScan *scan;
+	CvgCensus  *census;			/* NULL: none was asked for */
+
+	Tuplesortstate *sort;
+	TupleTableSlot *in;
+	TupleTableSlot *out;
+	int64		nrows;
+	CvgStamp	position;		/* of the last row that was queued */
+} Answer;
+
+typedef struct RowsKind
+{
+	uint64		descriptor;
+	uint64		letter;			/* as wide, so that there is no padding */
+} RowsKind;
+
+/* The rows of one kind in the chunk at hand. */
+typedef struct RowsMessage
+{
+	RowsKind	kind;
+	CvgBuf		message;
+} RowsMessage;
+
+/* ----------------------------------------------------------------
+ *		The snapshot: see CvgResyncSource
+ * ----------------------------------------------------------------
+ */
+
+static void
+read_horizon(void *arg)
+{
+	Answer	   *a = arg;
+
+	a->horizon = cvg_send_horizon(a->db);
+}
+
+static int64
+read_watermark(void *arg)
+{
+	return cvg_log_own_watermark(((Answer *) arg)->db);
+}
+
+static void
+take_snapshot(void *arg)
+{
+	Answer	   *a = arg;
+
+	UnregisterSnapshot(a->snapshot);
+	a->snapshot = RegisterSnapshot(GetLatestSnapshot());
+	a->next_xid = U64FromFullTransactionId(ReadNextFullTransactionId());
+	LWLockAcquire(&a->db->lock, LW_SHARED);
+	for (a->npending = 0; a->npending < cvg_db_origins(a->db)->n; a->npending++)
+	{
+		const CvgOriginSlot *slot = &cvg_db_origins(a->db)->slots[a->npending];
+
+		a->pending[a->npending] = slot->id != a->db->origin ? slot->pending_seq : 0;
+	}
+	LWLockRelease(&a->db->lock);
+}
+
+static int64
+count_after(void *arg, int64 watermark, int64 *last)
+{
+	Answer	   *a = arg;
+	CvgLogScan *scan = cvg_log_scan_begin(a->db->origin, watermark + 1, PG_INT64_MAX, a->snapshot);
+	CvgLogRow	row;
+	int64		n;
+
+	for (n = 0; cvg_log_scan_next(scan, &row); n++)
+		*last = row.seq;
+	cvg_log_scan_end(scan);
+	return n;
+}
+
+static bool
+has_dependencies(void *arg)
+{
+	Answer	   *a = arg;
+	CvgProgressRow *rows;
+	int			nrows = cvg_progress_read(a->snapshot, &rows);
+	bool		has = true;
+
+	LWLockAcquire(&a->db->lock, LW_SHARED);
+	for (int i = 0; i < a->npending; i++)
+	{
+		int64		shown = 0;
+
+		for (int k = 0; k < nrows; k++)
+			shown = rows[k].origin == cvg_db_origins(a->db)->slots[i].id ? rows[k].reached.seq :
+																		   shown;
+		has &= shown >= a->pending[i];
+	}
+	LWLockRelease(&a->db->lock);
+	pfree(rows);
+	return has;
+}
+
+/* Take the snapshot, make it durable, and queue its description. */
+static void
+queue_start(Answer *a)
+{
+	static const CvgResyncSource source = {
+		read_horizon, read_watermark, take_snapshot, count_after, has_dependencies
+	};
+	CvgBuf		horizon = cvg_new_buf();
+	CvgBuf		buf = cvg_new_buf();
+	int64		until;
+
+	a->pending = palloc(sizeof(int64) * CVG_MAX_ORIGINS);
+	for (int i = 1; !cvg_resync_snapshot(&source, a, &until) && i < SNAPSHOT_TRIES; i++)
+		(void) cvg_wait_latch(1, CVG_WAIT_PULL);
+	cvg_snapshot_describe(a->db, a->snapshot, until, &a->start);
+	if (cvg_vclock_join(a->start.horizon, a->horizon, &horizon) == CVG_OK)
+		a->start.horizon = cvg_buf_slice(&horizon);
+	XLogFlush(cvg_log_message("pg_converge", "", 0));
+	cvg_join_start_encode(&a->start, &buf);
+	cvg_message_put(&a->ready, &buf);
+}
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+/* Our progress covers changes to these tables, but our rows do not have them. */
+static void
+queue_unapplied(Answer *a)
+{
+	foreach_ptr(CvgPastName, name, cvg_history_passed_tables())
+	{
+		CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_UNAPPLIED);
+
+		cvg_put_slice(&buf, name->schema);
+		cvg_put_slice(&buf, cvg_numbered_name(name->table, Max(name->number, 1)));
+		cvg_message_put(&a->ready, &buf);
+	}
+}
+
+/* Promise those of the tables that are wanted whole which are replicated here. */
+static void
+queue_promises(Answer *a)
+{
+	CvgReader	r = cvg_reader(a->req.whole_tables);
+
+	while (cvg_reader_has_more(&r))
+	{
+		CvgSlice	schema = cvg_get_object_name(&r);
+		CvgSlice	table = cvg_get_numbered_name(&r);
+		Oid			relid = cvg_history_oid(schema, table);
+		CvgBuf		buf;
+
+		if (!OidIsValid(relid))
+			continue;
+		a->whole = lappend_oid(a->whole, relid);
+		buf = cvg_message_begin(CVG_MESSAGE_PROMISE);
+		cvg_put_slice(&buf, schema);
+		cvg_put_slice(&buf, table);
+		cvg_message_put(&a->ready, &buf);
+	}
+}
+
+/* A CvgTableFn.  Strategies travel in descriptions, and may have been set without any row. */
+static void
+begin_table(CvgRel *root, void *arg)
+{
+	for (int i = 0; i < root->desc->ncolumns; i++)
+	{
+		if (root->desc->columns[i].flags & CVG_COL_STRATEGY)
+			cvg_message_put_described(&((Answer *) arg)->ready, root, root->desc->hash);
+	}
+}
+
+static void
+begin_sort(Answer *a)
+{
+	TupleDesc	desc = CreateTemplateTupleDesc(ITEM_COLUMNS);
+	AttrNumber	key = ITEM_POSITION + 1;
+	Oid			less = Int8LessOperator;
+	Oid			collation = InvalidOid;
+	bool		nulls_first = false;
+
+	for (int i = 0; i < ITEM_COLUMNS; i++)
+		TupleDescInitEntry(desc, i + 1, NULL, i == ITEM_CHANGE ? BYTEAOID : INT8OID, -1, 0);
+	desc = BlessTupleDesc(desc);
+	a->in = MakeSingleTupleTableSlot(desc, &TTSOpsVirtual);
+	a->out = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
+	a->sort = tuplesort_begin_heap(desc, 1, &key, &less, &collation, &nulls_first,
+								   maintenance_work_mem, NULL, TUPLESORT_NONE);
+}
+
+/* Has the row at hand been sent ahead? */
+static bool
+is_held(Answer *a, const CvgScannedRow *row)
+{
+	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
+		!list_member_oid(a->whole, row->info->rootid) &&
+		bsearch(&row->info->relid, a->complete, a->ncomplete, sizeof(Oid), oid_cmp) != NULL &&
+		cvg_copy_is_held(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
+						 row->state, a->start.progress);
+}
+
+static int
+letter_of(const Answer *a, const CvgScannedRow *row)
+{
+	if (!a->req.extended || row->place != CVG_ROW_LIVE)
+		return CVG_MESSAGE_ROWS;
+	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
+}
+
+/* Add the row at hand to the sort, if the peer needs it.  "outer" is to own the sort's files. */
+static void
+sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
+{
+	CvgOnDelete policy = row->info->desc->on_delete;
+	bool		dead = row->place == CVG_ROW_TOMBSTONE;
+
+	/* discarding is no write, so no clock says whether the peer has heard of it */
+	bool		discarded = dead && cvg_rowstate_alive(row->state, policy);
+	CvgSlice	known = list_member_oid(a->whole, row->info->rootid) ? a->req.whole_known :
+		a->req.known;
+	CvgStamp	position = discarded ? PG_INT64_MAX : cvg_resync_position(row->state, known);
+	CvgBuf		item;
+
+	if (position == 0 || (dead && !discarded && !cvg_newcomer_needs(&a->start, row->state, policy)))
+		return;
+	cvg_message_put_described(&a->ready, row->info, row->descriptor);
+	cvg_varlena_begin(&item);
+	if (discarded)
+		cvg_row_scan_put_delete(a->scan, row->state, 0, &item);
+	else
+		cvg_row_scan_put_insert(a->scan, &item);
+	ExecStoreAllNullTuple(a->in);
+	memset(a->in->tts_isnull, 0, sizeof(bool) * ITEM_COLUMNS);
+	a->in->tts_values[ITEM_POSITION] = Int64GetDatum(position);
+	a->in->tts_values[ITEM_DESCRIPTOR] = UInt64GetDatum(row->descriptor);
+	a->in->tts_values[ITEM_LETTER] = Int64GetDatum(letter_of(a, row));
+	a->in->tts_values[ITEM_CHANGE] = cvg_varlena_finish(&item);
+	CurrentResourceOwner = outer;
+	tuplesort_puttupleslot(a->sort, a->in);
+	CurrentResourceOwner = a->reading;
+	cvg_buf_free(&item);
+	a->nrows++;
+}
+
+static void
+queue_working(Answer *a)
+{
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_WORKING);
+
+	cvg_put_varint(&buf, (uint64) a->nrows);
+	cvg_message_put(&a->ready, &buf);
+}
+
+/* A CvgCensusFn. */
+static void
+queue_keys(CvgBuf *message, void *arg)
+{
+	cvg_message_put(&((Answer *) arg)->ready, message);
+}
+
+/* A scan has ended: begin the census' second one if it needs that, or else go on to sending. */
+static void
+end_scan(Answer *a)
+{
+	MemoryContext old = MemoryContextSwitchTo(a->ready.mcxt);
+	List	   *differing = a->census != NULL ? cvg_census_end_scan(a->census) : NIL;
+
+	a->stage = differing != NIL ? READ_KEYS : SEND_ROWS;
+	if (differing != NIL)
+		a->scan = cvg_row_scan_begin(differing, a->snapshot, NULL, NULL);
+	MemoryContextSwitchTo(old);
+}
+
+/* Release the snapshot and the locks.  Nothing was written under them. */
+static void
+end_reading(Answer *a)
+{
+	UnregisterSnapshotFromOwner(a->snapshot, a->reading);
+	ResourceOwnerRelease(a->reading, RESOURCE_RELEASE_BEFORE_LOCKS, false, false);
+	ResourceOwnerRelease(a->reading, RESOURCE_RELEASE_LOCKS, false, false);
+	ResourceOwnerRelease(a->reading, RESOURCE_RELEASE_AFTER_LOCKS, false, false);
+	ResourceOwnerDelete(a->reading);
+}
+
+/* Read rows for a while. */
+static void
+read_rows(Answer *a)
+{
+	ResourceOwner outer = CurrentResourceOwner;
+	TimestampTz began = GetCurrentTimestamp();
+	int			nest = cvg_codec_enter();
+	CvgScannedRow *row;
+
+	cvg_lift_temp_file_limit(&nest);
+	cvg_requester->flush();
+	CurrentResourceOwner = a->reading;
+	for (uint64 n = 1; (row = cvg_row_scan_next(a->scan)) != NULL; n++)
+	{
+		if (a->census != NULL)
+			cvg_census_count(a->census, a->scan, row);
+		if (a->stage == READ_ROWS && !is_held(a, row))
+			sort_row(a, row, outer);
+		if (n % 256 == 0 && cvg_has_passed(began, GetCurrentTimestamp(), WORKING_MS))
+			break;
+	}
+	if (row == NULL)
+		end_scan(a);
+	CurrentResourceOwner = outer;
+	queue_working(a);
+	if (a->stage == SEND_ROWS)
+	{
+		end_reading(a);
+		tuplesort_performsort(a->sort);
+	}
+	cvg_codec_leave(nest);
+}
+
+/* ----------------------------------------------------------------
+ *		Sending
+ * ----------------------------------------------------------------
+ */
+
+/* Add the item that the sort has returned to the message of its description; returns its size. */
+static size_t
+add_item(Answer *a, HTAB *groups)
+{
+	RowsKind	kind;
+	CvgSlice	change;
+	RowsMessage	   *group;
+	bool		found;
+
+	slot_getallattrs(a->out);
+	a->position = DatumGetInt64(a->out->tts_values[ITEM_POSITION]);
+	kind.descriptor = DatumGetUInt64(a->out->tts_values[ITEM_DESCRIPTOR]);
+	kind.letter = DatumGetUInt64(a->out->tts_values[ITEM_LETTER]);
+	change = cvg_datum_slice(a->out->tts_values[ITEM_CHANGE]);
+	group = hash_search(groups, &kind, HASH_ENTER, &found);
+	if (!found)
+	{
+		group->message = cvg_message_begin((char) kind.letter);
+		cvg_put_u64(&group->message, kind.descriptor);
+	}
+	cvg_put_bytes(&group->message, change.data, change.len);
+	return change.len;
+}
+
+/* Queue a chunk of rows, and after it a checkpoint or the end. */
+static void
+queue_chunk(Answer *a)
+{
+	HTAB	   *groups = CVG_HASH_CREATE("pg_converge rows to send", RowsKind, RowsMessage,
+										 CurrentMemoryContext);
+	CvgStamp	before = a->position;
+	HASH_SEQ_STATUS each;
+	RowsMessage	   *group;
+	CvgBuf		buf;
+	size_t		bytes = 0;
+
+	while (bytes < CHUNK_BYTES && tuplesort_gettupleslot(a->sort, true, false, a->out, NULL))
+		bytes += add_item(a, groups);
+	hash_seq_init(&each, groups);
+	while ((group = hash_seq_search(&each)) != NULL)
+		cvg_message_put(&a->ready, &group->message);
+	if (bytes < CHUNK_BYTES)
+	{
+		buf = cvg_message_begin(CVG_MESSAGE_END);
+		cvg_put_varint(&buf, a->messages + a->ready.n);
+		cvg_message_put(&a->ready, &buf);
+		tuplesort_end(a->sort);
+		a->stage = SENT;
+	}
+	else if (a->position > before)
+	{
+		/* more rows may have the position of the last one */
+		buf = cvg_message_begin(CVG_MESSAGE_CHECKPOINT);
+		cvg_put_u64(&buf, (uint64) (a->position - 1));
+		cvg_message_put(&a->ready, &buf);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		The functions
+ * ----------------------------------------------------------------
+ */
+
+/* Called in the memory context that lives as long as the answer. */
+static Answer *
+begin_answer(Answer *a, CvgSlice request)
+{
+	ResourceOwner outer = CurrentResourceOwner;
+	CvgStatus	status = cvg_resync_request_decode(request, &a->req);
+	List	   *detached;
+	int			nest;
+
+	if (status != CVG_OK)
+		cvg_report_bad_request("request for missing rows", status, CVG_PROTOCOL_VERSION);
+	a->ready.mcxt = CurrentMemoryContext;
+	a->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64,
+										   CurrentMemoryContext);
+	begin_sort(a);
+
+	CurrentResourceOwner = a->reading = ResourceOwnerCreate(outer, "pg_converge missing rows");
+	nest = cvg_limit_lock_waits();
+	cvg_row_scan_lock(cvg_registered_tables());
+	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
+	AtEOXact_GUC(true, nest);
+	queue_start(a);
+	cvg_change_quarantine_check_empty(a->db);
+	queue_unapplied(a);
+	queue_promises(a);
+	if (a->req.census.len > 0)
+		a->census = cvg_census_begin(a->req.census, queue_keys, a);
+	a->scan = cvg_row_scan_begin(cvg_registered_tables(), a->snapshot, begin_table, a);
+	cvg_row_scan_add_detached(a->scan, detached);
+	CurrentResourceOwner = outer;
+	return a;
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_missing_rows(CvgSlice request)
+{
+	Answer	   *a = palloc0_object(Answer);
+
+	a->db = cvg_send_begin_call("missing_rows");
+	return begin_answer(a, request);
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_copy_rest(CvgSlice request)
+{
+	Answer	   *a = palloc0_object(Answer);
+	CvgReader	r = cvg_reader(request);
+	CvgSlice	inner;
+	int			max = 0;
+
+	a->db = cvg_send_begin_call("copy_rest");
+	cvg_get_version(&r, CVG_COPY_VERSION);
+	inner = cvg_get_slice(&r, r.len);
+	a->basis = cvg_get_basis(&r);
+	while (cvg_reader_has_more(&r))
+	{
+		a->complete = cvg_array_reserve(a->complete, a->ncomplete, &max, 1, sizeof(Oid));
+		a->complete[a->ncomplete++] = (Oid) cvg_get_varint_max(&r, PG_UINT32_MAX);
+	}
+	cvg_check_request(cvg_reader_finish(&r, NULL), "request for the rest of a copy");
+	if (a->ncomplete > 0)
+		qsort(a->complete, a->ncomplete, sizeof(Oid), oid_cmp);
+	return begin_answer(a, inner);
+}
+
+/* A CvgSendNextFn. */
+static bytea *
+next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
+{
+	Answer	   *a = arg;
+	bytea	   *message;
+
+	while ((message = cvg_message_take(&a->ready)) == NULL && a->stage != SENT)
+		(a->stage == SEND_ROWS ? queue_chunk : read_rows) (a);
+	if (a->stage >= SEND_ROWS)
+		cvg_snapshot_give_back(fcinfo);
+	a->messages++;
+	*compress = a->req.compress;
+	return message;
+}
+
+CVG_FUNCTION(missing_rows)
+{
+	return cvg_send_answer(fcinfo, begin_missing_rows, next_message);
+}
+
+CVG_FUNCTION(copy_rest)
+{
+	return cvg_send_answer(fcinfo, begin_copy_rest, next_message);
+}
+
+/* The floors are read last, so an entry that is above its floor can be served. */
+CVG_FUNCTION(log_bounds)
+{
+	CvgDb	   *db = cvg_send_begin_call("log_bounds");
+	CvgLogBounds bounds = {.progress = cvg_progress_clock(db),.stable = cvg_stable_clock(db)};
+	CvgClockEntry *floors = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
+	int			n = 0;
+	CvgBuf		out;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_vclock_foreach(entry, bounds.progress)
+	{
+		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
+
+		floors[n++] = (CvgClockEntry) {entry.id, slot != NULL ? slot->floor : 0};
+	}
+	LWLockRelease(&db->lock);
+	bounds.floor = cvg_make_clock(floors, n);
+	cvg_varlena_begin(&out);
+	cvg_log_bounds_encode(&bounds, &out);
+	PG_RETURN_DATUM(cvg_varlena_finish(&out));
+}

@@ -1,0 +1,449 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync.c
+ *	  When a receiver merges its peer's rows instead of applying entries.
+ *
+ * A healthy link pays nothing for this.  Only after an error, or while entries do not come, is the
+ * peer asked which entries its log still has.  A log that has them but cannot deliver them, because
+ * it is damaged, counts as having none.  core/copy/resync.h decides how long to wait for other
+ * links.  One resync runs at a time, since it usually closes the gaps of the other links too.
+ *
+ * Each step leaves the spool and converge.resyncs in a state from which the next receiver goes on,
+ * after an error or a crash.  A spool is dropped when the gap has closed by other means.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "group/copy/join.h"
+#include "group/copy/resync.h"
+#include "node/backend/errors.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "pgstat.h"
+#include "storage/log/identity.h"
+#include "utils/memutils.h"
+
+#define ANSWER_MS		10000
+
+/* After this many errors in a row, the cause is in the log and not on the way here. */
+#define DAMAGE_FAULTS	3
+
+/* They are forgotten when a link has worked for this many heartbeats. */
+#define HEALTHY_LOOKS	10
+
+static int64
+heartbeat_us(void)
+{
+	return cvg_heartbeat_interval_ms * INT64CONST(1000);
+}
+
+/* ----------------------------------------------------------------
+ *		Is there a gap?
+ * ----------------------------------------------------------------
+ */
+
+/* Find out which of the functions that a resync can use the peer has, and prepare them. */
+static void
+prepare(CvgResync *rs)
+{
+	if (rs->prepared || rs->all_rows)
+		return;
+	rs->prepared = cvg_conn_try_prepare(rs->conn, "converge.log_bounds", ANSWER_MS);
+	if (rs->prepared)
+		cvg_conn_prepare(rs->conn, "converge.missing_rows", ANSWER_MS);
+	else
+		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", ANSWER_MS);
+}
+
+/* Ask for the bounds of the peer's log.  An older release cannot say where it begins. */
+static CvgLogBounds
+ask_bounds(CvgResync *rs, CvgSlice theirs)
+{
+	static const uint8 request[] = {CVG_RESYNC_VERSION};
+	CvgLogBounds bounds = {theirs};
+
+	prepare(rs);
+	if (rs->prepared)
+	{
+		CvgSlice	answer = cvg_conn_call(rs->conn, "converge.log_bounds",
+										   cvg_slice(request, sizeof(request)), ANSWER_MS);
+
+		cvg_check_message(cvg_log_bounds_decode(answer, &bounds), rs->peer, "bounds of its log");
+	}
+	return bounds;
+}
+
+/* Has the peer sent entries that do not follow ours, or kept back some for a long time? */
+static bool
+withholds_entries(const CvgLack *lack, const CvgBlocks *blocks)
+{
+	for (const CvgBlocked *b = blocks->items; b < blocks->items + blocks->n; b++)
+	{
+		if (b->why == CVG_WAIT_GAP && b->until != 0)
+			return true;
+	}
+	return lack->said && lack->there > lack->here;
+}
+
+/* Update the gap of this link, and return whether there is one.  "broken": its log is of no use. */
+static bool
+find_gap(CvgResync *rs, CvgResyncState *state, CvgLogBounds bounds, bool broken,
+		 CvgResyncReason *reason)
+{
+	CvgSlice	self = cvg_slice_cstring(rs->db->replica_id);
+	int64		now = cvg_boot_clock();
+	CvgLogGap		gap = state->gap;
+
+	*reason = CVG_RESYNC_GAP;
+	if (!cvg_gap_look(&gap, &bounds, self, cvg_intake_progress, rs->db, now) && broken)
+	{
+		gap = state->gap;
+		bounds.floor = bounds.progress;
+		(void) cvg_gap_look(&gap, &bounds, self, cvg_intake_progress, rs->db, now);
+		if (rs->prepared || (state->faults > 0 && !state->removed))
+			*reason = CVG_RESYNC_DAMAGE;
+	}
+	state->gap = gap;
+	return gap.origin[0] != '\0';
+}
+
+/* Have the other links had their chance to close the gap?  Under db->lock. */
+static bool
+gap_is_final(CvgResync *rs, const CvgLogGap *gap)
+{
+	CvgDb	   *db = rs->db;
+	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(gap->origin));
+	CvgGapRival rivals[CVG_MAX_PEERS];
+	int			n = 0;
+
+	for (CvgPeerSlot *slot = cvg_db_peers(db)->slots;
+		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
+	{
+		const CvgMemberSlot *member;
+
+		if (!slot->in_use || slot == rs->slot)
+			continue;
+		member = cvg_member_slot(db, cvg_slice_cstring(slot->name));
+		rivals[n++] = (CvgGapRival) {
+			.connected = slot->state == CVG_PEER_STREAMING,
+			.has_gap = cvg_resync_state(db, slot)->gap.origin[0] != '\0',
+			.has_more = member != NULL &&
+			(origin != NULL ? member->progress[cvg_origin_index(db, origin)] > gap->here :
+			 (member->flags & CVG_REPORT_PARTIAL) != 0),
+		};
+	}
+	return cvg_gap_is_final(gap, rivals, n, heartbeat_us(), cvg_boot_clock());
+}
+
+/* Publish the gap.  If "wanted", become the receiver that runs a resync, unless it is too early. */
+static bool
+take_turn(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool requested)
+{
+	CvgDb	   *db = rs->db;
+	CvgResyncState *state;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	state = cvg_resync_state(db, rs->slot);
+	state->gap = *gap;
+	rs->running = requested || (wanted && gap_is_final(rs, gap));
+	for (CvgPeerSlot *slot = cvg_db_peers(db)->slots;
+		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
+	{
+		if (slot != rs->slot && slot->in_use && cvg_resync_runs(db, slot))
+			rs->running = false;
+	}
+	if (rs->running)
+	{
+		state->pid = MyProcPid;
+		state->rows_merged = 0;
+		rs->request = state->requested;
+	}
+	LWLockRelease(&db->lock);
+	return rs->running;
+}
+
+/* ----------------------------------------------------------------
+ *		The spool
+ * ----------------------------------------------------------------
+ */
+
+/* Delete a spool, and mark its resync as canceled unless it is done.  In a transaction. */
+static void
+drop_spool(CvgResyncRow *row)
+{
+	cvg_spool_delete(row->peer, CVG_SPOOL_ALL);
+	if (row->stage >= CVG_RESYNC_DONE)
+		return;
+	row->stage = CVG_RESYNC_CANCELED;
+	cvg_resync_write(row);
+}
+
+/*
+ * Read this peer's unfinished resync, if there is one.  Those of nodes that are no peers any more
+ * are dropped.  Returns false if the extension has not been updated yet.  Switches to rs->mcxt, and
+ * does not switch back.
+ */
+static bool
+load_spool(CvgResync *rs)
+{
+	bool		exists;
+
+	rs->has_spool = false;
+	cvg_sql_begin();
+	exists = cvg_resyncs_exist();
+	foreach_ptr(char, peer, exists ? cvg_resyncs_unfinished() : NIL)
+	{
+		CvgResyncRow other;
+
+		if (strcmp(peer, rs->peer) == 0)
+			rs->has_spool = cvg_resync_read(peer, rs->mcxt, &rs->row);
+		else if (cvg_peer_conninfo(peer, true) == NULL &&
+				 cvg_resync_read(peer, CurrentMemoryContext, &other))
+			drop_spool(&other);
+	}
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+	return exists;
+}
+
+/*
+ * Finish with this peer's spool, whether it was merged or not.  Switches to rs->mcxt, and does not
+ * switch back.
+ */
+static void
+end_spool(CvgResync *rs)
+{
+	cvg_sql_begin();
+	drop_spool(&rs->row);
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+	rs->has_spool = false;
+}
+
+/* Can the spool still be merged?  A new replica id may stand for another past. */
+static bool
+spool_is_valid(CvgResync *rs)
+{
+	return rs->row.stage < CVG_RESYNC_DONE &&
+		strcmp(rs->row.peer_replica_id, rs->replica_id) == 0 &&
+		strcmp(rs->row.own_replica_id, rs->db->replica_id) == 0;
+}
+
+static void
+begin_spool(CvgResync *rs, CvgResyncReason reason)
+{
+	CvgBuf		known = cvg_new_buf();
+
+	if (cvg_vclock_join(cvg_visible_clock(rs->db), cvg_stable_clock(rs->db), &known) != CVG_OK)
+		cvg_report_stable_too_large();
+	rs->row = (CvgResyncRow) {
+		.peer = rs->peer,
+		.reason = reason,
+		.peer_replica_id = rs->replica_id,
+		.own_replica_id = pstrdup(rs->db->replica_id),
+		.known = cvg_buf_slice(&known),
+		.started_at = GetCurrentTimestamp(),
+	};
+	ereport(LOG,
+			(errmsg("starting a resync with peer \"%s\"", rs->peer),
+			 errdetail("Reason: %s.", cvg_resync_reason_name(reason))));
+}
+
+/* ----------------------------------------------------------------
+ *		Running it
+ * ----------------------------------------------------------------
+ */
+
+static void
+run(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
+{
+	CvgResyncState *state;
+
+	if (!rs->has_spool)
+		begin_spool(rs, reason);
+
+	/* the caller of converge.resync() is to get what the peer has now */
+	if (requested)
+	{
+		rs->row.stage = CVG_RESYNC_RECEIVING;
+		rs->row.reason = CVG_RESYNC_REQUESTED;
+	}
+	pgstat_report_activity(STATE_RUNNING, "resync: receiving");
+	if (rs->row.stage == CVG_RESYNC_RECEIVING)
+		cvg_resync_receive(rs, bounds);
+	pgstat_report_activity(STATE_RUNNING, "resync: merging");
+	cvg_resync_merge(rs);
+	end_spool(rs);
+	ereport(LOG,
+			(errmsg("finished the resync with peer \"%s\"", rs->peer),
+			 errdetail("Rows merged: " INT64_FORMAT ". Conflicts: " INT64_FORMAT ".",
+					   rs->row.rows_merged, rs->row.conflicts)));
+
+	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+	state = cvg_resync_state(rs->db, rs->slot);
+	*state = (CvgResyncState) {.requested = state->requested,
+	.answered = rs->request,.succeeded = rs->request};
+
+	/* the other links may work now, and need not wait for their next try */
+	for (CvgPeerSlot *slot = cvg_db_peers(rs->db)->slots;
+		 slot < cvg_db_peers(rs->db)->slots + CVG_MAX_PEERS; slot++)
+	{
+		if (slot->in_use && slot->greeted)
+			slot->retry_at = 0;
+	}
+	rs->slot->failures = 0;
+	LWLockRelease(&rs->db->lock);
+	cvg_tell_all(rs->db);
+}
+
+/* Something may be wrong with the peer's log, or there is a spool or a request: find out. */
+static bool
+look(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool broken)
+{
+	bool		requested = state->requested != state->answered;
+	CvgResyncReason reason;
+	CvgLogBounds bounds;
+	bool		gap;
+
+	if (!load_spool(rs))
+		return false;
+	if (rs->has_spool && !spool_is_valid(rs))
+		end_spool(rs);
+	if (!suspect && !requested && !rs->has_spool)
+		return take_turn(rs, &(CvgLogGap) {0}, false, false);
+
+	bounds = ask_bounds(rs, theirs);
+
+	/* the errors that began this resync may have been forgotten since */
+	broken |= rs->has_spool && rs->row.rows_received > 0 &&
+		(rs->row.reason == CVG_RESYNC_DAMAGE || !rs->prepared);
+	gap = find_gap(rs, state, bounds, broken, &reason);
+	if (!gap && !requested && rs->has_spool)
+		end_spool(rs);
+	gap &= cvg_auto_resync || (rs->has_spool && rs->row.reason == CVG_RESYNC_REQUESTED);
+	gap &= rs->prepared || rs->all_rows;
+	if (!take_turn(rs, &state->gap, gap, requested))
+		return false;
+	run(rs, reason, requested, &bounds);
+	return true;
+}
+
+bool
+cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBlocks *blocks)
+{
+	int64		now = cvg_boot_clock();
+	CvgResyncState *shared;
+	CvgResyncState state;
+	MemoryContext old;
+	bool		broken;
+	bool		suspect;
+	bool		ran;
+
+	LWLockAcquire(&rs->db->lock, LW_SHARED);
+	state = *cvg_resync_state(rs->db, rs->slot);
+	LWLockRelease(&rs->db->lock);
+	if (rs->looks > 0 && now - rs->looked_at < heartbeat_us() && state.requested == rs->request)
+		return false;
+	rs->looked_at = now;
+	rs->request = state.requested;
+	if (++rs->looks == HEALTHY_LOOKS)
+	{
+		LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+		shared = cvg_resync_state(rs->db, rs->slot);
+		shared->faults = state.faults = 0;
+		shared->suspect = false;
+		LWLockRelease(&rs->db->lock);
+	}
+
+	broken = withholds_entries(lack, blocks) || (rs->looks == 1 && state.faults >= DAMAGE_FAULTS);
+	suspect = broken ||
+		(rs->looks == 1 ? state.suspect :
+						  lack->origin[0] != '\0' &&
+				 cvg_has_passed(lack->since, GetCurrentTimestamp(), cvg_heartbeat_interval_ms));
+	if (rs->looks > 1 && !suspect && !rs->has_spool && state.requested == state.answered &&
+		state.gap.origin[0] == '\0')
+		return false;
+
+	if (rs->mcxt == NULL)
+		rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge resync",
+										 ALLOCSET_DEFAULT_SIZES);
+	MemoryContextReset(rs->mcxt);
+	old = MemoryContextSwitchTo(rs->mcxt);
+	ran = look(rs, &state, theirs, suspect || state.gap.origin[0] != '\0', broken);
+	MemoryContextSwitchTo(old);
+	return ran;
+}
+
+/* ----------------------------------------------------------------
+ *		Errors
+ * ----------------------------------------------------------------
+ */
+
+/* Older releases have no SQLSTATE of their own for this. */
+static bool
+says_removed(const ErrorData *error)
+{
+	return error->sqlerrcode == ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE &&
+		strstr(error->message, "were removed from the log") != NULL;
+}
+
+/* Is it what an entry causes that the peer cannot read, or that is not what its seals say? */
+static bool
+says_damaged(const ErrorData *error)
+{
+	switch (error->sqlerrcode)
+	{
+		case ERRCODE_PROTOCOL_VIOLATION:
+			return true;
+		case ERRCODE_DATA_CORRUPTED:
+			return strncmp(error->message, "peer \"", 6) == 0;
+		case ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE:
+			return strstr(error->message, "is not in the log") != NULL ||
+				strstr(error->message, "no longer has all entries") != NULL;
+		default:
+			return false;
+	}
+}
+
+void
+cvg_resync_failed(CvgResync *rs, const ErrorData *error)
+{
+	CvgPeerSlot *slot = rs->slot;
+	CvgResyncState *state;
+
+	if (rs->db == NULL)
+		return;					/* the peer has not been greeted */
+	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+	state = cvg_resync_state(rs->db, slot);
+	state->suspect = true;
+	if (rs->running)
+	{
+		state->pid = 0;
+		if (!cvg_error_is_transient(error->sqlerrcode))
+		{
+			/* unless rows have come, the log gets another chance */
+			state->answered = rs->request;
+			state->faults = 0;
+		}
+	}
+	else if (says_removed(error) || says_damaged(error))
+	{
+		state->faults = state->entries == slot->entries ? Min(state->faults + 1, DAMAGE_FAULTS) : 1;
+		state->entries = slot->entries;
+		state->removed = says_removed(error);
+		if (state->removed)
+			state->faults = DAMAGE_FAULTS;
+
+		/* the backoff has grown during the outage, but now there is something to be done */
+		if (cvg_auto_resync)
+			slot->retry_at = Min(slot->retry_at, GetCurrentTimestamp() + heartbeat_us());
+	}
+	LWLockRelease(&rs->db->lock);
+	cvg_tell_all(rs->db);
+}

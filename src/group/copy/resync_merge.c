@@ -1,0 +1,746 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync_merge.c
+ *	  The second half of a resync: merging the spool.
+ *
+ * Commands come first, since the rows have the definitions that the peer has now.  That is so for
+ * each snapshot of the spool: its rows follow the commands that it has.  resync_commands.c has what
+ * it takes for commands to do without the rows that they were written for.
+ *
+ * Commands and rows are one transaction, which also takes over the progress.  It locks all origins
+ * of the snapshot first, so no other receiver applies their entries meanwhile.  Rows come in the
+ * order of their latest writes, so those that are written often are locked last, and briefly.
+ * If it loses a lock conflict it is repeated from the spool, and like a large entry it gives way
+ * less each time (core/stream/contention.h).
+ *
+ * In converge.stuck_entries the merge appears as the last entry that it stands for.  So
+ * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "common/pg_prng.h"
+#include "core/base/backoff.h"
+#include "core/copy/census.h"
+#include "core/log/incarnation.h"
+#include "executor/instrument.h"
+#include "group/copy/resync.h"
+#include "group/copy/resync_bystanders.h"
+#include "group/copy/resync_census.h"
+#include "group/copy/resync_commands.h"
+#include "group/copy/resync_detached.h"
+#include "mb/pg_wchar.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/stamps.h"
+#include "replication/apply/apply.h"
+#include "replication/receive/intake.h"
+#include "replication/receive/lock_wait.h"
+#include "schema/notes/notes.h"
+#include "schema/run/run_command.h"
+#include "storage/log/identity.h"
+#include "storage/merge/strategies.h"
+#include "storage/table/invalid_value.h"
+#include "upgrade/legacy/text_notes.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+
+/* The merge waits twice as long after each timeout, up to this many times. */
+#define LOCK_TIMEOUT_MS	500
+#define MAX_DOUBLINGS	7
+
+#define RETRY_BASE_MS	10
+#define RETRY_MAX_MS	5000
+
+typedef struct Merge
+{
+	CvgResync  *rs;
+	CvgJoinStart start;			/* of the last snapshot */
+	MemoryContext mcxt;			/* reset before each message */
+	CvgReplay	replay;			/* of the attempt at hand */
+	CvgSpoolCursor commands;	/* after the last one that it has run */
+	bool		all_run;		/* there are no more */
+	CvgSpoolCursor ahead;		/* in the rows that a join has spooled before the first snapshot */
+	List	   *detached;		/* see cvg_detached_open() */
+	bool		again;			/* it was rolled back, to be made with what it has found out */
+	bool		has_looked;		/* an attempt has looked for bystanders, */
+	List	   *bystanders;		/* whose rows of the first snapshot precede the commands */
+	bool		renewed;		/* a table was replicated anew, so rows may be absent for that */
+	int			timeouts;		/* that the transaction at hand has had */
+	int64		priority_since; /* when it lost its first deadlock, or 0 */
+	CvgSlice	stable;			/* ours when the transaction began, */
+	uint64		stable_version; /* and its version */
+	CvgEntryHeader entry;		/* the last one that the merge stands for; seq 0: none */
+	CvgErrorSite site;			/* of the merge's latest error */
+} Merge;
+
+/* Read the next message of a pass, and switch to its memory context.  In a transaction. */
+static bool
+next_message(Merge *m, CvgSpoolCursor *cursor, CvgSlice *message)
+{
+	MemoryContextSwitchTo(m->mcxt);
+	MemoryContextReset(m->mcxt);
+	CHECK_FOR_INTERRUPTS();
+	return cvg_spool_next(cursor, message);
+}
+
+/* The hash of the description that a message with rows goes by. */
+static uint64
+descriptor_of(CvgSlice message)
+{
+	CvgReader	r = cvg_reader(message);
+
+	(void) cvg_get_u8(&r);
+	return cvg_get_u64(&r);
+}
+
+/* Apply a message with rows, and return the number of rows of the transaction so far. */
+static int64
+apply_message(Merge *m, CvgSlice message)
+{
+	CvgReader	r = cvg_reader(message);
+	uint8		letter = cvg_get_u8(&r);
+	uint64		descriptor = cvg_get_u64(&r);
+
+	if (letter == CVG_MESSAGE_DETACHED && !cvg_detached_open(descriptor, m->rs->peer, &m->detached))
+		return cvg_apply_counts().rows;
+
+	/* a constraint that is NOT VALID does not concern rows that are visible at the peer */
+	if (letter != CVG_MESSAGE_ROWS)
+		(void) cvg_apply_rows(descriptor, cvg_slice(NULL, 0));
+	return cvg_apply_rows(descriptor, cvg_reader_rest(r));
+}
+
+static bool
+is_lock_conflict(int sqlerrcode)
+{
+	return ERRCODE_TO_CATEGORY(sqlerrcode) == ERRCODE_TRANSACTION_ROLLBACK ||
+		sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || sqlerrcode == ERRCODE_OBJECT_IN_USE;
+}
+
+/* Show a failure of the merge in converge.stuck_entries, which also decides how to try it next. */
+static void
+note_stuck(Merge *m, const ErrorData *error)
+{
+	CvgResync  *rs = m->rs;
+	const char *context = error->context != NULL ? error->context : "";
+	CvgStuckEntry stuck = {
+		.seq = m->entry.seq,
+		.stamp = m->entry.stamp,
+		.site = m->site,
+		.sqlerrcode = error->sqlerrcode,
+	};
+
+	if (m->entry.seq == 0)
+		return;
+	strlcpy(stuck.peer, rs->peer, CVG_NAME_LEN);
+	cvg_id_copy(stuck.origin, m->entry.origin);
+	cvg_error_text(error, stuck.error);
+	memcpy(stuck.context, context, pg_mbcliplen(context, (int) strlen(context), CVG_ERROR_LEN - 1));
+	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
+		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
+		stuck.site.movable = false;
+	cvg_stuck_note(rs->db, cvg_peer_index(rs->db, rs->slot), &stuck);
+}
+
+/* Run a transaction until it succeeds.  Errors other than lock conflicts are thrown on. */
+static void
+run_transaction(Merge *m, CvgAttemptFn fn)
+{
+	CvgResync  *rs = m->rs;
+
+	cvg_invalid_allowed = false;
+	m->timeouts = 0;
+	m->priority_since = 0;
+	for (int retries = 1;; retries++)
+	{
+		char		text[CVG_ERROR_LEN];
+		CvgAwaitedLock awaited;
+		ErrorData  *error;
+
+		MemoryContextSwitchTo(rs->mcxt);
+		cvg_lock_wait_set_timeout(LOCK_TIMEOUT_MS);
+		cvg_lock_wait_begin(rs->db, cvg_peer_index(rs->db, rs->slot));
+		error = cvg_worker_attempt(fn, m);
+		cvg_lock_wait_end();
+		if (error == NULL)
+			return;
+
+		/* a value that does not fit here sends its row to the quarantine at the next try */
+		if (cvg_invalid_error(error->sqlerrcode) && !cvg_invalid_allowed)
+		{
+			cvg_invalid_allowed = true;
+			continue;
+		}
+		note_stuck(m, error);
+		if (!is_lock_conflict(error->sqlerrcode))
+			ReThrowError(error);
+		awaited = cvg_lock_wait_awaited();
+		if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+			m->timeouts++;
+		else
+			awaited.mode = NoLock;
+		if (error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED && m->priority_since == 0)
+			m->priority_since = cvg_boot_clock();
+		cvg_error_text(error, text);
+		FreeErrorData(error);
+		LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+		strlcpy(rs->slot->last_error, text, CVG_ERROR_LEN);
+		rs->slot->last_error_at = GetCurrentTimestamp();
+		rs->slot->retries++;
+		cvg_resync_state(rs->db, rs->slot)->rows_merged = 0;
+		LWLockRelease(&rs->db->lock);
+		cvg_lock_wait_for_release(&awaited);
+		cvg_worker_rest(1000 * cvg_backoff_ms(retries, RETRY_BASE_MS, RETRY_MAX_MS,
+											  pg_prng_uint32(&pg_global_prng_state)),
+						CVG_WAIT_RECEIVER_BACKOFF);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Commands
+ * ----------------------------------------------------------------
+ */
+
+/* The id of the command or note in a message. */
+static char *
+command_id(Merge *m, CvgSlice message)
+{
+	CvgChange  *change = palloc(sizeof(CvgChange));
+	CvgReader	r = cvg_reader(message);
+	const CvgDescriptor *desc;
+
+	(void) cvg_get_u8(&r);
+	desc = cvg_descriptor_lookup(cvg_get_u64(&r));
+	if (cvg_change_decode(&r, &desc, 1, change, NULL) != CVG_OK || change->nkeys != 1)
+		cvg_check_message(CVG_E_MALFORMED, m->rs->peer, "command");
+	return cvg_slice_string(change->keys[0].bytes);
+}
+
+static bool
+is_replicated_again(const char *id)
+{
+	CvgCommand	command;
+	CvgNote		note;
+	bool		is_note = cvg_command_find(id, &command) ? cvg_text_note_read(&command, &note) :
+		cvg_note_find(id, &note);
+
+	return is_note && note.kind == CVG_NOTE_REPLICATED_AGAIN;
+}
+
+/* The record of a migration follows its commands, and is needed before them. */
+static void
+foresee_migrations(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgSlice	message;
+
+	while (next_message(m, &cursor, &message))
+	{
+		CvgReader	r = cvg_reader(message);
+
+		(void) cvg_get_bytes(&r, 1 + sizeof(uint64));
+		cvg_apply_foresee_rows(descriptor_of(message), cvg_reader_rest(r));
+	}
+}
+
+/* Run the next commands, up to a stamp.  One that has come before is not run again. */
+static void
+run_commands(Merge *m, CvgStamp until)
+{
+	CvgSpoolCursor next = m->commands;
+	CvgSlice	message;
+
+	while (next_message(m, &next, &message))
+	{
+		char	   *id = command_id(m, message);
+
+		if (next.stamp > until)
+			return;
+		cvg_detached_close(&m->detached);
+		cvg_replay_command(&m->replay, id, &next);
+		(void) apply_message(m, message);
+		cvg_replay_command(&m->replay, NULL, NULL);
+		m->renewed |= is_replicated_again(id);
+		m->commands = next;
+	}
+	m->all_run = true;
+}
+
+/* ----------------------------------------------------------------
+ *		Before the rows
+ * ----------------------------------------------------------------
+ */
+
+/* Would we take over the progress of a node other than the peer? */
+static bool
+advances_third_node(Merge *m)
+{
+	CvgDb	   *db = m->rs->db;
+
+	cvg_vclock_foreach(entry, m->start.progress)
+	{
+		if (entry.value > cvg_intake_progress(entry.id, db) &&
+			!cvg_is_incarnation(entry.id, cvg_slice_cstring(m->rs->peer)) &&
+			!cvg_is_incarnation(entry.id, cvg_slice_cstring(db->node_name)))
+			return true;
+	}
+	return false;
+}
+
+/* ERROR if the peer has skipped changes of other nodes to a table that is replicated here. */
+static void
+check_unapplied(Merge *m, CvgReader *r)
+{
+	CvgSlice	schema = cvg_get_object_name(r);
+	CvgSlice	table = cvg_get_numbered_name(r);
+	Oid			relid;
+
+	cvg_check_message(cvg_reader_finish(r, NULL), m->rs->peer, "table");
+	relid = cvg_history_oid(schema, table);
+	if (OidIsValid(relid) && advances_third_node(m))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table %s is replicated on this node, but no longer on peer \"%s\"",
+						cvg_qualified_name(relid), m->rs->peer),
+				 errdetail("A resync with that peer would lose the changes that other nodes have "
+						   "made to the table."),
+				 errhint("Call converge.unreplicate() for it on this node, "
+						 "or converge.resync() with another peer.")));
+}
+
+/* Adopt strategies, which needs closed tables.  "last": no command is still to be run. */
+static void
+prepare_tables(Merge *m, bool last)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_TABLES};
+	CvgSlice	message;
+
+	while (next_message(m, &cursor, &message))
+	{
+		CvgReader	r = cvg_reader(message);
+		uint8		letter = cvg_get_u8(&r);
+		CvgSlice	bytes = cvg_reader_rest(r);
+		uint32		seal = 0;
+		CvgDescriptor desc;
+
+		if (letter == CVG_MESSAGE_UNAPPLIED && last)
+			check_unapplied(m, &r);
+		if (letter == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK &&
+			cvg_descriptor_decode(bytes, &desc, NULL) == CVG_OK)
+			cvg_strategies_adopt(&desc, last ? CVG_COLUMNS_BY_NAME : CVG_COLUMNS_ALIKE);
+	}
+}
+
+/* A CvgAttemptFn: do ahead what would keep others waiting until the merge ends. */
+static void
+prepare_merge(void *arg)
+{
+	Merge	   *m = arg;
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgSlice	message;
+
+	cvg_apply_begin();
+	if (!next_message(m, &cursor, &message))
+		prepare_tables(m, true);
+	cvg_vclock_foreach(entry, m->start.progress)
+		(void) cvg_origin_id(m->rs->db, entry.id);
+	cvg_vclock_foreach(entry, m->start.stable)
+		(void) cvg_origin_id(m->rs->db, entry.id);
+	(void) cvg_apply_commit();
+}
+
+/* ----------------------------------------------------------------
+ *		The rows
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Let failing rows be quarantined, if that was ordered or their table has such changes already.
+ * Call when the origins are locked.
+ */
+static void
+allow_quarantine(Merge *m)
+{
+	CvgDb	   *db = m->rs->db;
+	CvgSlice	visible = cvg_visible_clock(db);
+	CvgClockEntry *horizons = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
+	CvgStuckEntry stuck;
+	int			n = 0;
+
+	if (m->entry.seq == 0)
+		return;
+	cvg_vclock_foreach(entry, m->start.progress)
+	{
+		if (!cvg_slice_eq(entry.id, cvg_slice_cstring(db->replica_id)))
+			horizons[n++] = (CvgClockEntry) {entry.id, Max(cvg_vclock_get(visible, entry.id), 1)};
+	}
+	cvg_apply_resync_may_quarantine(&m->entry, cvg_make_clock(horizons, n));
+	if (cvg_stuck_get(db, cvg_peer_index(db, m->rs->slot), &stuck) && stuck.seq == m->entry.seq &&
+		cvg_slice_eq(m->entry.origin, cvg_slice_cstring(stuck.origin)))
+		cvg_apply_set_mode(stuck.mode, stuck.sqlerrcode);
+}
+
+/* Whoever has one of these locks never waits for another, so waiting for all is safe. */
+static void
+lock_origins(Merge *m)
+{
+	cvg_vclock_foreach(entry, m->start.progress)
+		(void) cvg_lock(CVG_LOCK_ORIGIN, (uint32) cvg_origin_id(m->rs->db, entry.id), true);
+}
+
+/* Have other links brought rows that the census should have counted?  The origins are locked. */
+static bool
+census_is_outdated(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_CENSUS_BASE};
+	CvgCensusBase base;
+	CvgSlice	message;
+	CvgReader	r;
+
+	if (!cvg_spool_next(&cursor, &message))
+		return false;
+	r = cvg_reader(message);
+	base.known = cvg_get_clock(&r);
+	base.progress = cvg_get_clock(&r);
+	return !cvg_reader_ok(&r) ||
+		cvg_census_outdated(&base, cvg_progress_clock(m->rs->db), m->start.progress,
+							m->start.stable);
+}
+
+/* Have the transfer go on from its last checkpoint, with a new request. */
+static void
+reopen_spool(CvgResync *rs)
+{
+	(void) cvg_resync_read(rs->peer, rs->mcxt, &rs->row);
+	rs->row.stage = CVG_RESYNC_RECEIVING;
+	cvg_resync_write(&rs->row);
+}
+
+/* Take over the progress of the origins that the snapshot has more of. */
+static void
+take_progress(Merge *m)
+{
+	CvgDb	   *db = m->rs->db;
+	CvgSlice	self = cvg_slice_cstring(db->replica_id);
+
+	m->entry.seq = 0;
+	cvg_vclock_foreach(entry, m->start.progress)
+	{
+		CvgReached	reached;
+
+		if (!cvg_resync_advances(&m->start, entry.id, self, cvg_intake_progress(entry.id, db),
+								 &reached))
+			continue;
+		cvg_apply_taken_over(entry.id, &reached, reached.seq);
+		if (m->entry.seq == 0 || reached.stamp > m->entry.stamp)
+			m->entry =
+				(CvgEntryHeader) {.origin = entry.id,.seq = reached.seq,.stamp = reached.stamp};
+	}
+}
+
+/*
+ * ERROR, to be retried, if our stable clock has grown: the tombstone of a row that was just merged
+ * may have been dropped before.  That is rare, since the clock waits for the entries that we lack.
+ */
+static void
+check_stable(Merge *m)
+{
+	if (cvg_stable_version(m->rs->db) != m->stable_version)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("tombstones were removed while a resync was merging rows")));
+}
+
+/* A CvgCensusFn. */
+static void
+merge_message(CvgBuf *message, void *arg)
+{
+	Merge	   *m = arg;
+	CvgResync  *rs = m->rs;
+	int64		rows = apply_message(m, cvg_buf_slice(message));
+
+	cvg_buf_free(message);
+	check_stable(m);
+	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
+	cvg_resync_state(rs->db, rs->slot)->rows_merged = rows;
+	LWLockRelease(&rs->db->lock);
+}
+
+/* Delete the rows that a census has found the peer to have deleted and forgotten. */
+static void
+remove_forgotten(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_CENSUS};
+	CvgCensus  *census = NULL;
+	CvgSlice	message;
+
+	while (!m->renewed && next_message(m, &cursor, &message))
+	{
+		MemoryContextSwitchTo(TopTransactionContext);
+		if (census == NULL)
+			census = cvg_census_new(cvg_slice_cstring(m->rs->db->replica_id));
+		cvg_census_take(census, message, m->rs->peer);
+	}
+	if (census == NULL)
+		return;
+	MemoryContextSwitchTo(TopTransactionContext);
+	cvg_apply_stable(m->start.stable);
+	cvg_census_remove(census, m->start.stable, merge_message, m);
+}
+
+/*
+ * Merge a message with rows, less those that may have been deleted and forgotten here since.  After
+ * a request for whole tables there are none (cvg_whole_check_stable()).
+ */
+static void
+merge_rows(Merge *m, CvgSlice message, int64 number)
+{
+	CvgReader	r = cvg_reader(message);
+	CvgSlice	head = cvg_get_bytes(&r, 1 + sizeof(uint64));
+	CvgBuf		kept = cvg_new_buf();
+	bool		all = m->replay.whole.asked_at != 0 && number > m->replay.whole.asked_at;
+	CvgSpooledRow row;
+
+	cvg_put_bytes(&kept, head.data, head.len);
+	while (cvg_resync_next_row(&r, &row))
+	{
+		if ((all || row.discarded || cvg_resync_merges(row.state, m->stable)) &&
+			!cvg_replay_skips(&m->replay, descriptor_of(message), row.state))
+			cvg_put_bytes(&kept, row.bytes.data, row.bytes.len);
+	}
+	cvg_check_message(r.status, m->rs->peer, "row");
+	if (kept.len > head.len)
+		merge_message(&kept, m);
+}
+
+/*
+ * Merge the rows of the snapshot at the cursor: those of bystanders, or else the others.  Leaves
+ * the cursor before the next snapshot.
+ */
+static void
+merge_segment(Merge *m, CvgSpoolCursor *cursor, List *bystanders, bool theirs)
+{
+	CvgSpoolCursor next = *cursor;
+	CvgSlice	message;
+
+	while (next_message(m, &next, &message) && message.data[0] != CVG_MESSAGE_START)
+	{
+		*cursor = next;
+		if (cvg_is_bystander(bystanders, descriptor_of(message)) == theirs &&
+			!cvg_replay_may_lack(&m->replay))
+			merge_rows(m, message, cursor->number);
+	}
+}
+
+/*
+ * After the first commands: is it worth running them again, after the rows of other tables?  Their
+ * WAL says how much work they were.  A census has to come before all rows, and a join has no users.
+ */
+static bool
+finds_bystanders(Merge *m, uint64 wal_bytes)
+{
+	CvgSpoolCursor census = {m->rs->peer, CVG_SPOOL_CENSUS};
+	CvgSlice	message;
+
+	if (m->has_looked || m->commands.number == 0 || m->rs->sent_ahead.len > 0)
+		return false;
+	m->has_looked = true;
+	if (wal_bytes < (uint64) m->rs->row.bytes_received && !next_message(m, &census, &message))
+		m->bystanders = cvg_bystanders_find(m->rs->peer, m->rs->mcxt);
+	return m->bystanders != NIL;
+}
+
+/* Run the commands of the snapshot that begins at the cursor, and merge its rows. */
+static void
+merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List *bystanders)
+{
+	bool		is_last = cvg_slice_eq(start->progress, m->start.progress);
+	CvgSpoolCursor early = *cursor;
+	uint64		wal_bytes = pgWalUsage.wal_bytes;
+
+	if (bystanders != NIL)
+	{
+		cvg_apply_stable(start->stable);
+		merge_segment(m, &early, bystanders, true);
+		cvg_apply_settle(false);
+	}
+	if (!m->all_run)
+	{
+		run_commands(m, is_last ? PG_INT64_MAX : start->latest);
+		m->again |= finds_bystanders(m, pgWalUsage.wal_bytes - wal_bytes);
+		if (m->again && !cvg_replay_may_lack(&m->replay))
+			return;
+		if (!cvg_replay_may_lack(&m->replay))
+			prepare_tables(m, m->all_run);
+		if (!cvg_replay_may_lack(&m->replay) && m->all_run)
+			remove_forgotten(m);
+	}
+	if (m->all_run && cvg_replay_may_lack(&m->replay))
+		return;
+
+	/* a later snapshot's stable clock may cover a tombstone that these rows know nothing of */
+	merge_segment(m, &m->ahead, NIL, false);
+	cvg_apply_stable(start->stable);
+	merge_segment(m, cursor, bystanders, false);
+}
+
+/* All commands and rows of the spool.  Returns false if the transaction has to be rolled back. */
+static bool
+merge_spool(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_ROWS};
+	List	   *bystanders = m->bystanders = cvg_bystanders_confirm(m->bystanders);
+	CvgSlice	message;
+
+	cvg_replay_begin(&m->replay, m->rs->peer, m->stable);
+	foresee_migrations(m);
+	while (next_message(m, &cursor, &message))
+	{
+		CvgJoinStart start;
+
+		if (message.data[0] != CVG_MESSAGE_START)
+			continue;
+		MemoryContextSwitchTo(TopTransactionContext);
+		cvg_check_message(cvg_join_start_decode(cvg_slice_copy(message), &start, NULL), m->rs->peer,
+						  "start of its rows");
+		merge_snapshot(m, &cursor, &start, bystanders);
+		bystanders = NIL;
+
+		/* what the replay lacks is known only after the last command */
+		if (cvg_replay_may_lack(&m->replay) ? m->all_run : m->again)
+			break;
+	}
+	m->again |= cvg_replay_lacks(&m->replay);
+	if (m->again)
+		return false;
+	cvg_detached_close(&m->detached);
+	cvg_replay_finish(&m->replay);
+	return true;
+}
+
+/* The transaction of the merge. */
+static void
+merge_all(Merge *m)
+{
+	CvgResyncRow row = m->rs->row;
+	CvgApplyCounts counts;
+
+	cvg_apply_begin();
+	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
+	lock_origins(m);
+	if (census_is_outdated(m))
+	{
+		reopen_spool(m->rs);
+		(void) cvg_apply_commit();
+		return;
+	}
+	take_progress(m);
+	allow_quarantine(m);
+	cvg_apply_resyncing();
+	m->stable_version = cvg_stable_version(m->rs->db);
+	m->stable = cvg_stable_clock(m->rs->db);
+	cvg_apply_stable(m->stable);
+	if (!merge_spool(m))
+	{
+		cvg_worker_recover();
+		return;
+	}
+	counts = cvg_apply_counts();
+	row.stage = CVG_RESYNC_DONE;
+	row.rows_merged = counts.rows;
+	row.conflicts = counts.conflicts;
+	cvg_resync_write(&row);
+	(void) cvg_apply_commit();
+	m->rs->row = row;
+}
+
+/* A CvgAttemptFn.  Which row an error is about can be told only before the abort. */
+static void
+attempt_merge(void *arg)
+{
+	Merge	   *m = arg;
+
+	MemoryContextReset(m->replay.mcxt);
+	m->replay = (CvgReplay) {m->rs->db, &m->start, m->replay.mcxt};
+	m->commands = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_COMMANDS};
+	m->ahead = (CvgSpoolCursor) {m->rs->peer, CVG_SPOOL_ROWS};
+	m->all_run = m->again = false;
+	m->detached = NIL;
+	PG_TRY();
+	{
+		merge_all(m);
+	}
+	PG_CATCH();
+	{
+		MemoryContextSwitchTo(m->mcxt);
+		cvg_replay_command(&m->replay, NULL, NULL);
+		cvg_apply_error_site(&m->site);
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
+}
+
+/* A CvgAttemptFn: provide what a merge has found to be lacking. */
+static void
+provide(void *arg)
+{
+	Merge	   *m = arg;
+	CvgResync  *rs = m->rs;
+
+	cvg_sql_begin();
+	(void) cvg_resync_read(rs->peer, rs->mcxt, &rs->row);
+	if (cvg_replay_provide(&m->replay, &rs->row))
+	{
+		rs->row.stage = CVG_RESYNC_RECEIVING;
+		cvg_resync_write(&rs->row);
+	}
+	cvg_sql_end();
+}
+
+void
+cvg_resync_merge(CvgResync *rs)
+{
+	Merge		m = {rs};
+
+	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
+	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
+	cvg_check_message(cvg_join_start_decode(rs->row.start, &m.start, NULL), rs->peer,
+					  "start of its rows");
+	if (m.start.latest > cvg_latest_stamp())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("rows of peer \"%s\" have timestamps in the future", rs->peer),
+				 errdetail("The clock of the peer or of another node is further ahead than "
+						   "converge.max_clock_skew allows."),
+				 errhint("Correct the system clocks. The resync will be retried.")));
+	cvg_stamp_observe(rs->db, m.start.latest);
+	run_transaction(&m, prepare_merge);
+	do
+	{
+		run_transaction(&m, attempt_merge);
+		if (m.again)
+			run_transaction(&m, provide);
+	} while (m.again && rs->row.stage == CVG_RESYNC_MERGING);
+	MemoryContextSwitchTo(rs->mcxt);
+	if (rs->row.stage != CVG_RESYNC_DONE)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 m.again ? errmsg("resync with peer \"%s\" has to copy tables whole", rs->peer) :
+				 errmsg("resync with peer \"%s\" has to compare keys again", rs->peer),
+				 m.again ? errdetail("A migration has changed keys, or has moved rows.") :
+				 errdetail("Another peer has meanwhile sent old rows, "
+						   "which might have been deleted since.")));
+}

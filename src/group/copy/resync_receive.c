@@ -1,0 +1,334 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync_receive.c
+ *	  The first half of a resync: storing the peer's rows in the spool.
+ *
+ * No replicated table is locked meanwhile.  Each checkpoint is committed with the clock for the
+ * next request, so a transfer that is interrupted goes on from there, with a later snapshot.
+ *
+ * A peer of an older release can only send all its rows, as for a join.  Those that we have are
+ * dropped as they arrive, and there are no checkpoints.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/compress.h"
+#include "core/copy/bulk_copy.h"
+#include "core/copy/census.h"
+#include "group/copy/join.h"
+#include "group/copy/resync.h"
+#include "group/copy/resync_census.h"
+#include "group/copy/resync_whole.h"
+#include "node/backend/errors.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/peer_slots.h"
+#include "replication/apply/apply.h"
+#include "storage/log/identity.h"
+#include "utils/memutils.h"
+
+/* The peer sends nothing while it sorts the rows.  A dead link is noticed by its keepalives. */
+#define ANSWER_MS		(15 * 60 * 1000)
+
+typedef struct Transfer
+{
+	CvgResync  *rs;
+	CvgResyncRow *row;
+	CvgSlice	known;			/* as in the request */
+	bool		census;			/* the request has one */
+	CvgCensusBase base;			/* what we had before the request */
+	CvgWhole	whole;			/* as in the request */
+	CvgJoinStart start;
+	int64		rows_before;	/* that earlier transfers have received */
+	uint64		messages;
+	bool		ended;
+} Transfer;
+
+static CvgCensusBase
+read_base(CvgDb *db)
+{
+	CvgBuf		known = cvg_new_buf();
+
+	if (cvg_vclock_join(cvg_visible_clock(db), cvg_stable_clock(db), &known) != CVG_OK)
+		cvg_report_stable_too_large();
+	return (CvgCensusBase) {cvg_buf_slice(&known), cvg_progress_clock(db)};
+}
+
+/* With SPI. */
+static bool
+needs_census(Transfer *t, CvgSlice progress, CvgSlice stable)
+{
+	CvgDb	   *db = t->rs->db;
+	CvgCensusBase now = read_base(db);
+
+	/* a join has a rule of its own: cvg_copy_is_outdated() */
+	return t->rs->sent_ahead.len == 0 &&
+		cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
+}
+
+/* Only the census of the last request counts. */
+static void
+replace_census(Transfer *t)
+{
+	CvgBuf		base = cvg_new_buf();
+
+	cvg_spool_delete(t->rs->peer, CVG_SPOOL_CENSUS);
+	cvg_spool_delete(t->rs->peer, CVG_SPOOL_CENSUS_BASE);
+	if (!t->census)
+		return;
+	cvg_put_clock(&base, t->base.known);
+	cvg_put_clock(&base, t->base.progress);
+	cvg_spool_add(t->row, CVG_SPOOL_CENSUS_BASE, 0, cvg_buf_slice(&base));
+}
+
+/* Commit what has been spooled, and begin the next transaction. */
+static void
+commit_spool(Transfer *t)
+{
+	cvg_resync_write(t->row);
+	cvg_sql_end();
+	cvg_sql_begin();
+}
+
+static void
+take_start(Transfer *t, CvgSlice message)
+{
+	CvgResync  *rs = t->rs;
+	MemoryContext old = MemoryContextSwitchTo(rs->mcxt);
+	int64		claimed;
+
+	t->row->start = cvg_slice_copy(message);
+	MemoryContextSwitchTo(old);
+	cvg_check_message(cvg_join_start_decode(t->row->start, &t->start, NULL), rs->peer,
+					  "start of its rows");
+	if (cvg_note_claim(rs->db, t->start.progress, &claimed))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("resync with peer \"%s\" is waiting for this node to switch to a new "
+						"replica id",
+						rs->peer)));
+	if (!t->census && needs_census(t, t->start.progress, t->start.stable))
+		ereport(ERROR,
+				(errcode(rs->prepared ? ERRCODE_T_R_SERIALIZATION_FAILURE :
+										ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" has removed tombstones of deletes that this node has not "
+						"applied",
+						rs->peer),
+				 errdetail("This node was restored from a backup older than "
+						   "converge.tombstone_retention."),
+				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
+	replace_census(t);
+	cvg_spool_delete(rs->peer, CVG_SPOOL_PROMISES);
+	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);
+}
+
+static void
+take_descriptor(Transfer *t, CvgSlice message)
+{
+	CvgSlice	bytes = cvg_slice(message.data + 1, message.len - 1);
+	uint32		seal = 0;
+
+	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->rs->peer, "table description");
+	cvg_descriptor_store(bytes);
+	cvg_spool_add(t->row, CVG_SPOOL_TABLES, 0, message);
+}
+
+/* Spool the rows that we lack.  Commands are kept apart, each by itself. */
+static void
+take_rows(Transfer *t, CvgSlice message)
+{
+	CvgReader	r = cvg_reader(message);
+	CvgSlice	head = cvg_get_bytes(&r, 1 + sizeof(uint64));
+	CvgReader	hash = cvg_reader(head);
+	CvgBuf		kept = cvg_new_buf();
+	const CvgDescriptor *desc;
+	CvgSpooledRow row;
+	bool		commands;
+
+	(void) cvg_get_u8(&hash);
+	desc = cvg_descriptor_lookup(cvg_get_u64(&hash));
+	cvg_check_message(desc != NULL ? r.status : CVG_E_MALFORMED, t->rs->peer, "row");
+	commands = desc != NULL && cvg_descriptor_is_commands(desc);
+	cvg_put_bytes(&kept, head.data, head.len);
+	while (cvg_resync_next_row(&r, &row))
+	{
+		/* a peer that can be asked has left these out, unless their table is wanted whole */
+		if (!t->rs->prepared && !row.discarded && cvg_rowstate_covered(row.state, t->known))
+			continue;
+		t->row->rows_received++;
+		cvg_put_bytes(&kept, row.bytes.data, row.bytes.len);
+		if (!commands)
+			continue;
+		cvg_spool_add(t->row, CVG_SPOOL_COMMANDS, cvg_rowstate_born_at(row.state),
+					  cvg_buf_slice(&kept));
+		kept.len = head.len;
+	}
+	cvg_check_message(r.status, t->rs->peer, "row");
+	if (kept.len > head.len)
+		cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, cvg_buf_slice(&kept));
+	t->row->rows_total = Max(t->row->rows_total, t->row->rows_received);
+}
+
+static void
+take_checkpoint(Transfer *t, CvgStamp position)
+{
+	CvgResync  *rs = t->rs;
+	CvgBuf		known = cvg_new_buf();
+
+	cvg_check_message(cvg_resync_resume(t->known, t->start.horizon, position, &known), rs->peer,
+					  "checkpoint");
+	cvg_whole_checkpoint(&t->whole, t->row, t->start.horizon, position);
+	t->row->known = cvg_buf_slice(&known);
+	commit_spool(t);
+	t->row->known = t->known;
+
+	/* if the link breaks now, it has not failed in vain, and is tried again soon */
+	cvg_peer_note_data(rs->db, rs->slot);
+}
+
+static void
+take_message(Transfer *t, CvgSlice message)
+{
+	const char *peer = t->rs->peer;
+	CvgReader	r = cvg_reader(message);
+	uint8		letter = cvg_get_u8(&r);
+
+	if ((letter == CVG_MESSAGE_START) != (t->messages == 0))
+		cvg_check_message(CVG_E_MALFORMED, peer, "message");
+	t->row->bytes_received += message.len;
+	switch (letter)
+	{
+		case CVG_MESSAGE_START:
+			take_start(t, message);
+			break;
+		case CVG_MESSAGE_DESCRIPTOR:
+			take_descriptor(t, message);
+			break;
+		case CVG_MESSAGE_UNAPPLIED:
+			cvg_spool_add(t->row, CVG_SPOOL_TABLES, 0, message);
+			break;
+		case CVG_MESSAGE_PROMISE:
+			cvg_spool_add(t->row, CVG_SPOOL_PROMISES, 0, message);
+			break;
+		case CVG_MESSAGE_KEYS:
+			cvg_check_message(t->census ? CVG_OK : CVG_E_MALFORMED, peer, "message");
+			cvg_spool_add(t->row, CVG_SPOOL_CENSUS, 0, message);
+			break;
+		case CVG_MESSAGE_WORKING:
+			t->row->rows_total = t->rows_before + (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 4);
+			commit_spool(t);
+			break;
+		case CVG_MESSAGE_ROWS:
+		case CVG_MESSAGE_LIVE_ROWS:
+		case CVG_MESSAGE_DETACHED:
+			take_rows(t, message);
+			break;
+		case CVG_MESSAGE_CHECKPOINT:
+			take_checkpoint(t, (CvgStamp) cvg_get_u64(&r));
+			break;
+		case CVG_MESSAGE_END:
+			cvg_check_end(peer, message, t->messages);
+			t->ended = true;
+			break;
+
+			/* only from an older peer, whose log follows its rows and is not needed */
+		case CVG_MESSAGE_TABLE:
+		case CVG_MESSAGE_ENTRIES:
+			cvg_check_message(t->rs->prepared ? CVG_E_MALFORMED : CVG_OK, peer, "message");
+			t->ended = letter == CVG_MESSAGE_ENTRIES;
+			break;
+		default:
+			cvg_check_message(CVG_E_MALFORMED, peer, "message");
+	}
+	cvg_check_message(r.status, peer, "message");
+	t->messages++;
+}
+
+/* Send the request of a resync that completes a join. */
+static void
+ask_for_rest(CvgResync *rs, CvgSlice request)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, CVG_COPY_VERSION);
+	cvg_put_slice(&buf, request);
+	cvg_put_bytes(&buf, rs->sent_ahead.data, rs->sent_ahead.len);
+	cvg_conn_prepare(rs->conn, "converge.copy_rest", ANSWER_MS);
+	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), ANSWER_MS);
+}
+
+/* In a transaction. */
+static void
+send_request(Transfer *t)
+{
+	CvgResync  *rs = t->rs;
+	CvgResyncRequest req = {t->known,.compress = cvg_compression};
+	CvgBuf		buf = cvg_new_buf();
+
+	if (rs->prepared)
+	{
+		if (t->census)
+			req.census = cvg_census_request(rs->db);
+
+		/* that function came with the same release; a join copies no local tables */
+		req.extended = cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)",
+											 ANSWER_MS);
+		req.detached = req.extended && rs->sent_ahead.len == 0;
+		cvg_whole_put_request(&t->whole, &req);
+		cvg_resync_request_encode(&req, &buf);
+		if (rs->sent_ahead.len > 0)
+			ask_for_rest(rs, cvg_buf_slice(&buf));
+		else
+			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
+		return;
+	}
+	if (!rs->all_rows)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" runs a release that is too old for a resync", rs->peer),
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+	cvg_join_request_encode(&(CvgJoinRequest) {0}, &buf);
+	cvg_conn_send(rs->conn, "converge.snapshot", cvg_buf_slice(&buf), ANSWER_MS);
+}
+
+void
+cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
+{
+	Transfer	t = {rs, &rs->row, rs->row.known,.rows_before = rs->row.rows_received};
+	MemoryContext mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message",
+											   ALLOCSET_DEFAULT_SIZES);
+	CvgDecompressor decompressor = {0};
+	CvgSlice	message;
+
+	MemoryContextSwitchTo(rs->mcxt);
+	t.base = read_base(rs->db);
+	cvg_sql_begin();
+	MemoryContextSwitchTo(rs->mcxt);
+	t.whole = cvg_whole_read(rs->peer);
+	t.census = needs_census(&t, bounds->progress, bounds->stable);
+	commit_spool(&t);
+	send_request(&t);
+	commit_spool(&t);
+	while (!t.ended)
+	{
+		MemoryContextSwitchTo(mcxt);
+		MemoryContextReset(mcxt);
+		if (!cvg_conn_recv(rs->conn, ANSWER_MS, &message))
+			cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+		if (cvg_is_frame(message))
+			cvg_check_message(cvg_decompress(&decompressor, message, &message), rs->peer,
+							  "compressed message");
+		take_message(&t, message);
+	}
+	cvg_decompressor_free(&decompressor);
+	rs->row.stage = CVG_RESYNC_MERGING;
+	take_checkpoint(&t, PG_INT64_MAX);
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+}

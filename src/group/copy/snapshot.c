@@ -1,0 +1,687 @@
+/*-------------------------------------------------------------------------
+ *
+ * snapshot.c
+ *	  converge.copy_start() and snapshot(): the first snapshot for a node that joins.
+ *
+ * Everything comes from one snapshot: rows, tombstones, the progress of each origin, the
+ * stable clock, and the end of the log that not every member has yet.  The receiver
+ * (join_rows.c) applies it like one very long entry.  core/copy/newcomer.h decides what
+ * belongs to it.
+ *
+ * Of a large database copy_start() sends only the list of tables and the rows of our own schema.
+ * The rest is copied in parts (core/copy/bulk_copy.h).  snapshot() always sends all rows, for
+ * older nodes; it also lists the definitions of the tables.
+ *
+ * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
+ * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
+ * rows from it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/transam.h"
+#include "access/xlog.h"
+#include "core/base/backoff.h"
+#include "core/copy/newcomer.h"
+#include "core/log/wire.h"
+#include "group/copy/send.h"
+#include "group/members/reports.h"
+#include "node/backend/errors.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/log_tables.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/stamps.h"
+#include "replication/serve/request.h"
+#include "replication/serve/serve.h"
+#include "schema/history/history.h"
+#include "storage/bufmgr.h"
+#include "storage/log/changelog.h"
+#include "storage/log/identity.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
+#include "storage/table/rowscan.h"
+#include "storage/tombstone/tombstone.h"
+#include "upgrade/legacy/readded_columns.h"
+#include "utils/hsearch.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+/* A message is sent once it has reached this size. */
+#define MESSAGE_BYTES	(64 * 1024)
+
+/* A database up to this size is sent at once, and again if the connection breaks. */
+#define AT_ONCE_BYTES	(4 * 1024 * 1024)
+
+/* How long we wait for entries of the newcomer that we lack. */
+#define ENTRIES_MS		10000
+
+/* What is sent next. */
+typedef enum Phase
+{
+	SEND_ROWS,					/* live, deleted and quarantined */
+	SEND_LOG,
+	SEND_END,
+	SENT
+} Phase;
+
+/* Entries of one origin that some member lacks. */
+typedef struct Tail
+{
+	int32		origin;
+	char		replica_id[CVG_NAME_LEN];
+	int64		after;
+	int64		until;
+} Tail;
+
+typedef struct Copy
+{
+	CvgDb	   *db;
+	CvgJoinStart start;
+	Snapshot	snapshot;
+	Phase		phase;
+	bool		compress;
+	uint64		messages;		/* how many were sent */
+	CvgMessages ready;
+
+	CvgRowScan *rows;
+
+	int			ntails;
+	int			tail;
+	Tail		tails[CVG_MAX_ORIGINS];
+} Copy;
+
+static void
+queue_table(Copy *copy, const CvgJoinTable *table)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_join_table_encode(table, &buf);
+	cvg_message_put(&copy->ready, &buf);
+}
+
+/* Queue a message about each replicated table. */
+static void
+list_tables(Copy *copy)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+	const CvgNamedRegistration *named = cvg_registrations_named(&n);
+
+	for (uint64 i = 0; i < n; i++)
+	{
+		CvgJoinTable table = {0};
+
+		table.schema = cvg_slice_cstring(named[i].schema);
+		table.table = cvg_slice_cstring(named[i].table);
+		table.on_delete = named[i].on_delete;
+		table.granularity = named[i].granularity;
+		if (named[i].key_index != NULL)
+			table.key_index = cvg_slice_cstring(named[i].key_index);
+		table.history = cvg_history_tell(named[i].relid);
+		table.readded = cvg_readded_tell(named[i].relid);
+		queue_table(copy, &table);
+	}
+	cvg_trusted_end(&caller);
+}
+
+/* ----------------------------------------------------------------
+ *		What the snapshot has of each origin
+ * ----------------------------------------------------------------
+ */
+
+/* The last of our entries up to the watermark, which may be a hole itself. */
+static int64
+last_entry(int32 origin, Snapshot snapshot, int64 watermark, int64 floor, int64 *last_seq,
+		   CvgStamp *stamp)
+{
+	int64		found = 0;
+
+	*last_seq = cvg_log_last(origin, snapshot, stamp);
+	if (*last_seq <= watermark)
+		return *last_seq;
+	for (int64 step = 64; found == 0 && watermark - step / 2 > floor; step *= 16)
+	{
+		CvgLogScan *scan = cvg_log_scan_begin(origin, Max(watermark - step, floor) + 1,
+											  watermark, snapshot);
+		CvgLogRow	row;
+
+		while (cvg_log_scan_next(scan, &row))
+		{
+			found = row.seq;
+			*stamp = row.stamp;
+		}
+		cvg_log_scan_end(scan);
+	}
+	if (found == 0)
+		*stamp = 0;
+	return found;
+}
+
+/* The entries of the clocks in the first message. */
+typedef struct Clocks
+{
+	int			n;
+	CvgClockEntry progress[CVG_MAX_ORIGINS];
+	CvgClockEntry stamps[CVG_MAX_ORIGINS];
+	CvgClockEntry horizon[CVG_MAX_ORIGINS];
+	CvgClockEntry floor[CVG_MAX_ORIGINS];
+} Clocks;
+
+static void
+add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
+{
+	CvgSlice	id = cvg_slice_cstring(pstrdup(origin->replica_id));
+	int64		acknowledged = cvg_members_acknowledged(members, nmembers, id);
+	int			i = clocks->n++;
+
+	clocks->progress[i] = (CvgClockEntry) {id, origin->seq};
+	clocks->stamps[i] = (CvgClockEntry) {id, origin->stamp};
+	clocks->horizon[i] = (CvgClockEntry) {id, origin->horizon};
+	clocks->floor[i] =
+		(CvgClockEntry) {id, cvg_newcomer_log_after(acknowledged, origin->floor, origin->seq)};
+}
+
+void
+cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStart *start)
+{
+	CvgOriginSlot *origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
+	Clocks	   *clocks = palloc0(sizeof(Clocks));
+	CvgNodeRow	node;
+	int			nmembers;
+	CvgMember  *members = cvg_members_known(db, &nmembers);
+	int			nothers = 0;
+	int			norigins;
+	CvgProgressRow *rows;
+	int			nrows = cvg_progress_read(snapshot, &rows);
+
+	/* the newcomer does not count among those who may lack entries */
+	for (int i = 0; i < nmembers; i++)
+	{
+		if (!cvg_slice_eq(members[i].report.node_name, cvg_slice_cstring(cvg_serving.node_name)))
+			members[nothers++] = members[i];
+	}
+	norigins = cvg_origins_copy(db, origins);
+	for (int i = 0; i < norigins; i++)
+	{
+		CvgOriginSlot *origin = &origins[i];
+
+		/* converge.progress says how much of it is in the rows */
+		origin->seq = 0;
+		for (const CvgProgressRow *row = rows; row < rows + nrows; row++)
+		{
+			if (row->origin != origin->id)
+				continue;
+			origin->seq = row->reached.seq;
+			origin->stamp = row->reached.stamp;
+			origin->horizon = row->reached.horizon;
+			origin->floor = Max(origin->floor, row->floor);
+		}
+		if (origin->id == db->origin)
+		{
+			origin->seq = last_entry(db->origin, snapshot, watermark, origin->floor,
+									 &start->last_seq, &origin->stamp);
+			origin->seq = Max(origin->seq, origin->floor);
+			origin->horizon = 0;	/* it comes with our next report */
+		}
+		if (origin->seq > 0 || origin->horizon > 0)
+			add_origin(clocks, origin, members, nothers);
+	}
+	start->progress = cvg_make_clock(clocks->progress, clocks->n);
+	start->stamps = cvg_make_clock(clocks->stamps, clocks->n);
+	start->horizon = cvg_make_clock(clocks->horizon, clocks->n);
+	start->floor = cvg_make_clock(clocks->floor, clocks->n);
+	if (!cvg_node_read(snapshot, &node))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("table \"converge.node\" is empty")));
+	start->stable = node.stable;
+	start->latest = cvg_last_stamp(db);
+}
+
+/* Describe the snapshot, and list the entries that come along. */
+static void
+describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
+{
+	Copy	   *copy = arg;
+
+	cvg_snapshot_describe(copy->db, copy->snapshot, watermark, start);
+	cvg_vclock_foreach(entry, start->progress)
+	{
+		Tail	   *tail = &copy->tails[copy->ntails];
+
+		tail->origin = cvg_origin_id(copy->db, entry.id);
+		cvg_id_copy(tail->replica_id, entry.id);
+		tail->after = cvg_vclock_get(start->floor, entry.id);
+		tail->until = entry.value;
+		if (tail->after < tail->until)
+			copy->ntails++;
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Rows
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A CvgTableFn.  Send the table's history again: it may have changed since the tables were listed,
+ * and a name may mean another column now.  Its description has its strategies.
+ */
+static void
+begin_table(CvgRel *root, void *arg)
+{
+	Copy	   *copy = arg;
+	CvgJoinTable table = {0};
+
+	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(root->relid)));
+	table.table = cvg_slice_cstring(get_rel_name(root->relid));
+	table.history = cvg_history_tell(root->relid);
+	queue_table(copy, &table);
+	cvg_message_put_described(&copy->ready, root, root->desc->hash);
+}
+
+static void
+end_rows(Copy *copy, CvgBuf *out)
+{
+	if (out->len > 0)
+		cvg_message_put(&copy->ready, out);
+	*out = cvg_new_buf();
+}
+
+/*
+ * A message without rows says that those of the next one are visible here.  Older nodes ignore it.
+ */
+static void
+announce_live_rows(Copy *copy, uint64 descriptor)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
+	cvg_put_u64(&buf, descriptor);
+	cvg_message_put(&copy->ready, &buf);
+}
+
+/* Queue some rows, each with the description that it was made with; false after the last. */
+static bool
+queue_rows(Copy *copy)
+{
+	CvgBuf		buf = cvg_new_buf();
+	int			announced = 0;
+	uint64		descriptor = 0;
+	bool		live = false;
+	CvgScannedRow *row = NULL;
+
+	while (buf.len < MESSAGE_BYTES && (row = cvg_row_scan_next(copy->rows)) != NULL)
+	{
+		if (row->place == CVG_ROW_TOMBSTONE &&
+			!cvg_newcomer_needs(&copy->start, row->state, row->info->desc->on_delete))
+			continue;
+		if (row->descriptor != descriptor || live != (row->place == CVG_ROW_LIVE))
+		{
+			end_rows(copy, &buf);
+			descriptor = row->descriptor;
+			live = row->place == CVG_ROW_LIVE;
+			cvg_message_put_described(&copy->ready, row->info, descriptor);
+			if (live)
+			{
+				announce_live_rows(copy, descriptor);
+				announced++;
+			}
+			cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
+			cvg_put_u64(&buf, descriptor);
+		}
+		cvg_row_scan_put_insert(copy->rows, &buf);
+		if (copy->ready.n > announced)
+			break;
+	}
+	end_rows(copy, &buf);
+	return row != NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		What there is to copy
+ * ----------------------------------------------------------------
+ */
+
+/* The size of a relation with its TOAST table. */
+static int64
+size_of(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	int64		bytes = (int64) RelationGetNumberOfBlocks(rel) * BLCKSZ;
+
+	if (bytes > 0 && OidIsValid(rel->rd_rel->reltoastrelid))
+		bytes += size_of(rel->rd_rel->reltoastrelid);
+	table_close(rel, AccessShareLock);
+	return bytes;
+}
+
+/* Queue a message about a table or partition, unless it is empty.  Returns its size. */
+static int64
+queue_leaf(Copy *copy, Oid relid)
+{
+	CvgRel	   *info = get_rel_relkind(relid) == RELKIND_RELATION ? cvg_rel_by_oid(relid) : NULL;
+	CvgCopyLeaf leaf = {relid,.bytes = info != NULL ? size_of(relid) : 0};
+	CvgBuf		buf;
+
+	if (leaf.bytes == 0)
+		return 0;
+	leaf.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
+	leaf.name = cvg_slice_cstring(get_rel_name(relid));
+	leaf.descriptor = info->desc->hash;
+	leaf.first_state = cvg_rel_move_units(info, info->first_state, info->moves, info->nlive);
+	buf = cvg_message_begin(CVG_MESSAGE_LEAF);
+	cvg_put_leaf(&buf, &leaf);
+	cvg_message_put(&copy->ready, &buf);
+	return leaf.bytes;
+}
+
+/* Describe the users' tables, and return their size.  *own gets the tables of our schema. */
+static int64
+queue_leaves(Copy *copy, List **own)
+{
+	int			nest = cvg_codec_enter();
+	int64		bytes = 0;
+
+	foreach_oid(root, cvg_registered_tables())
+	{
+		List	   *tree = cvg_table_tree(root, AccessShareLock);
+		CvgRel	   *info = cvg_rel_by_oid(root);
+
+		if (info == NULL)
+			continue;
+		if (cvg_slice_eq(info->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
+		{
+			*own = lappend_oid(*own, root);
+			continue;
+		}
+		begin_table(info, copy);
+		foreach_oid(relid, tree)
+			bytes += queue_leaf(copy, relid);
+	}
+	cvg_codec_leave(nest);
+	return bytes;
+}
+
+/* At most this much would be sent besides the rows of tables. */
+static int64
+other_bytes(const Copy *copy)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	int64		bytes = 0;
+
+	foreach_oid(relid, cvg_shelves_tables())
+		bytes += size_of(relid);
+	for (int i = 0; i < CVG_LOG_SEGMENTS && copy->ntails > 0; i++)
+		bytes += cvg_log_segment_size(i);
+	cvg_trusted_end(&caller);
+	return bytes;
+}
+
+/* A transaction id of a current snapshot, with its epoch. */
+static uint64
+full_xid(TransactionId xid)
+{
+	uint64		next = U64FromFullTransactionId(ReadNextFullTransactionId());
+
+	return next - (uint32) ((uint32) next - xid);
+}
+
+/* ----------------------------------------------------------------
+ *		The end of the log
+ * ----------------------------------------------------------------
+ */
+
+static void
+queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
+{
+	CvgEntryHeader header = cvg_log_header(row, tail->replica_id);
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
+	CvgBody		body;
+
+	if (row->prev_seq == 0)
+		header.prev_seq = tail->after;
+	cvg_message_read_entry(&header, row->body, &body);
+	cvg_message_add_entry(&copy->ready, &header, row->body, &body, &buf);
+	cvg_message_put(&copy->ready, &buf);
+	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, body.nparts};
+	tail->after = row->seq;
+}
+
+/*
+ * Queue a part of a large entry, or a few more entries of an origin; false when all origins are
+ * done.
+ */
+static bool
+queue_log(Copy *copy)
+{
+	Tail	   *tail = &copy->tails[copy->tail];
+	int64		begin;
+	CvgLogScan *scan;
+	CvgLogRow	row;
+	bool		more = true;
+
+	if (cvg_message_has_parts(&copy->ready))
+	{
+		cvg_message_put_part(&copy->ready, copy->snapshot);
+		return true;
+	}
+	if (copy->tail == copy->ntails)
+		return false;
+	begin = tail->after;
+	scan = cvg_log_scan_begin(tail->origin, begin + 1, tail->until, copy->snapshot);
+	while (copy->ready.n < 64 && !cvg_message_has_parts(&copy->ready) &&
+		   (more = cvg_log_scan_next(scan, &row)))
+		queue_entry(copy, tail, &row);
+	cvg_log_scan_end(scan);
+	if (cvg_request_floor(copy->db, tail->origin) > begin)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("change log was truncated while it was being sent"),
+				 errhint("The join will be retried. Increase converge.max_log_size until the node "
+						 "has joined.")));
+	if (!more)
+		copy->tail++;
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		The functions
+ * ----------------------------------------------------------------
+ */
+
+/* Wait until we have the asker's own entries, which would be lost when it takes our rows. */
+static void
+await_entries(CvgDb *db, int64 last_seq)
+{
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), ENTRIES_MS);
+	CvgSlice	asker = cvg_slice_cstring(cvg_serving.replica_id);
+	int64		seq;
+
+	ConditionVariablePrepareToSleep(&db->changed);
+	while ((seq = cvg_intake_progress(asker, db)) < last_seq)
+	{
+		if (cvg_has_come(deadline, GetCurrentTimestamp(), ENTRIES_MS))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("node \"%s\" does not have all entries of node \"%s\"", db->node_name,
+							cvg_serving.node_name),
+					 errdetail("It has entries up to " INT64_FORMAT
+							   ", but the latest is " INT64_FORMAT ".",
+							   seq, last_seq),
+					 errhint("Check that \"%s\" is in converge.peers of node \"%s\", "
+							 "and see converge.stat_peers on that node.",
+							 cvg_serving.node_name, db->node_name)));
+		(void) ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_PULL));
+	}
+	ConditionVariableCancelSleep();
+}
+
+static int64
+read_watermark(void *arg)
+{
+	return cvg_log_own_watermark(((Copy *) arg)->db);
+}
+
+static void
+take_snapshot(void *arg)
+{
+	((Copy *) arg)->snapshot = RegisterSnapshot(GetLatestSnapshot());
+}
+
+static void
+flush_all(void *arg)
+{
+	XLogFlush(cvg_log_message("pg_converge", "", 0));
+}
+
+/* Check the caller.  The result is in the current context, which lasts as long as the answer. */
+static Copy *
+begin_copy(const char *function)
+{
+	Copy	   *copy = palloc0(sizeof(Copy));
+
+	copy->db = cvg_send_begin_call(function);
+	copy->ready.mcxt = CurrentMemoryContext;
+	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64,
+											  uint64, CurrentMemoryContext);
+	return copy;
+}
+
+/* Take the snapshot and queue its description.  Returns up to where it has all writes. */
+static CvgSlice
+queue_start(Copy *copy, int64 last_seq)
+{
+	static const CvgHandoverOps ops = {read_watermark, take_snapshot, describe_snapshot, flush_all};
+	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	horizon;
+
+	await_entries(copy->db, last_seq);
+	cvg_row_scan_lock(cvg_registered_tables());
+	horizon = cvg_send_horizon(copy->db);
+	cvg_handover_begin(&ops, copy, &copy->start);
+	cvg_change_quarantine_check_empty(copy->db);
+	cvg_join_start_encode(&copy->start, &buf);
+	cvg_message_put(&copy->ready, &buf);
+	return horizon;
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_snapshot(CvgSlice request)
+{
+	CvgJoinRequest req;
+	CvgStatus	status = cvg_join_request_decode(request, &req, NULL);
+	Copy	   *copy;
+
+	cvg_check_peer("snapshot");
+	if (status != CVG_OK)
+		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
+	copy = begin_copy("snapshot");
+	if (req.tables)
+	{
+		take_snapshot(copy);
+		list_tables(copy);
+		copy->phase = SEND_END;
+		return copy;
+	}
+	(void) queue_start(copy, req.last_seq);
+	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
+	return copy;
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_copy_start(CvgSlice request)
+{
+	Copy	   *copy = begin_copy("copy_start");
+	CvgReader	r = cvg_reader(request);
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_BASIS);
+	CvgBuf		known = cvg_new_buf();
+	List	   *own = NIL;
+	int64		last_seq;
+	CvgSlice	horizon;
+	bool		in_parts;
+
+	cvg_get_version(&r, CVG_COPY_VERSION);
+	last_seq = cvg_get_int64(&r);
+	copy->compress = cvg_get_u8(&r) != 0;
+	cvg_check_request(cvg_reader_finish(&r, NULL), "request for a copy");
+	horizon = queue_start(copy, last_seq);
+	if (cvg_vclock_join(horizon, copy->start.stable, &known) != CVG_OK)
+		cvg_report_stable_too_large();
+	in_parts = queue_leaves(copy, &own) + other_bytes(copy) > AT_ONCE_BYTES;
+	cvg_put_u8(&buf, in_parts);
+	cvg_put_basis(&buf, &(CvgCopyBasis) {full_xid(copy->snapshot->xmin), cvg_buf_slice(&known),
+										 copy->start.progress});
+	cvg_message_put(&copy->ready, &buf);
+	if (in_parts)
+		copy->ntails = 0;
+	copy->rows = cvg_row_scan_begin(in_parts ? own : cvg_registered_tables(), copy->snapshot,
+									begin_table, copy);
+	return copy;
+}
+
+static void
+queue_end(Copy *copy)
+{
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_END);
+
+	cvg_put_varint(&buf, copy->messages);
+	cvg_message_put(&copy->ready, &buf);
+	UnregisterSnapshot(copy->snapshot);
+}
+
+/* Queue what comes next, in the order in which it is needed. */
+static void
+go_on(Copy *copy)
+{
+	int			nest = cvg_codec_enter();
+	bool		more = false;
+
+	CHECK_FOR_INTERRUPTS();
+	if (copy->phase == SEND_ROWS)
+		more = queue_rows(copy);
+	else if (copy->phase == SEND_LOG)
+		more = queue_log(copy);
+	else
+		queue_end(copy);
+	if (!more)
+		copy->phase++;
+	cvg_codec_leave(nest);
+}
+
+/* A CvgSendNextFn. */
+static bytea *
+next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
+{
+	Copy	   *copy = arg;
+	bytea	   *message;
+
+	while ((message = cvg_message_take(&copy->ready)) == NULL && copy->phase != SENT)
+		go_on(copy);
+	copy->messages++;
+	*compress = copy->compress;
+	return message;
+}
+
+CVG_FUNCTION(snapshot)
+{
+	return cvg_send_answer(fcinfo, begin_snapshot, next_message);
+}
+
+CVG_FUNCTION(copy_start)
+{
+	return cvg_send_answer(fcinfo, begin_copy_start, next_message);
+}

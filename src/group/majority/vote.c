@@ -1,0 +1,337 @@
+/*-------------------------------------------------------------------------
+ *
+ * vote.c
+ *	  This node as a voter: converge.vote().
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/namespace.h"
+#include "group/majority/unique_values.h"
+#include "group/majority/vote.h"
+#include "group/majority/vote_request.h"
+#include "group/members/duplicates.h"
+#include "group/members/witness.h"
+#include "node/backend/errors.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/catalog/votes.h"
+#include "node/guc.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/own_commits.h"
+#include "replication/serve/smart_stop.h"
+#include "replication/session/read_wait.h"
+#include "storage/log/attach.h"
+#include "storage/table/guarded.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+/* This node's current identity as a voter; palloc'ed. */
+static CvgVoterSelf
+voter_self(CvgDb *db)
+{
+	const CvgMajority *m = &cvg_shared->majority;
+	char	   *replica_id = palloc(CVG_NAME_LEN);
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	/* a node that is changing its identity has none */
+	strlcpy(replica_id, db->ready ? db->replica_id : "", CVG_NAME_LEN);
+	LWLockRelease(&db->lock);
+	return (CvgVoterSelf) {replica_id, cvg_boot_clock(), m->started_at, m->start};
+}
+
+bool
+cvg_is_voter(const char *node_name)
+{
+	CvgVoteStore store = cvg_votes();
+	CvgSlice	next = cvg_vote_value(store.get(store.arg, CVG_VOTE_SUCCESSOR));
+	CvgSlice	value = next.len > 0 ? next : cvg_vote_value(store.get(store.arg, CVG_VOTE_SET));
+	CvgElectorate voters = {0};
+
+	return value.len > 0 && cvg_electorate_decode(value, &voters) == CVG_OK &&
+		cvg_electorate_find(&voters, node_name) != NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Starting to guard an index
+ *
+ * The requesting node records the index in a replicated table, so nodes that join later
+ * know of it before they take writes.  Once a member has that row, it briefly locks out
+ * writers: transactions that did not bid have then ended, and all later ones bid.  It
+ * answers with its last entry.  When all members have all these entries, every index
+ * contains every value that was taken without a bid.
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_guard_put(const char *table, const char *index, const char *definition, CvgBuf *out)
+{
+	cvg_put_slice(out, cvg_slice_cstring(table));
+	cvg_put_slice(out, cvg_slice_cstring(index));
+	cvg_put_slice(out, cvg_slice_cstring(definition));
+}
+
+static char *
+next_part(CvgReader *r)
+{
+	CvgSlice	part = cvg_get_slice(r, CVG_GUARD_LEN);
+
+	if (!cvg_reader_ok(r))
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid request to guard an index")));
+	return cvg_slice_string(part);
+}
+
+/* Check that the same index exists here, and lock its table against writers. */
+static void
+check_index(const char *table, const char *index, const char *definition)
+{
+	RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(table));
+	char	   *table_here;
+	Oid			indexid;
+
+	(void) RangeVarGetRelid(name, ShareRowExclusiveLock, false);
+	name->relname = pstrdup(index);
+	indexid = RangeVarGetRelid(name, NoLock, false);
+	if (strcmp(cvg_guarded_check(indexid, &table_here), definition) != 0 ||
+		strcmp(table_here, table) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("index \"%s\" has a different definition on this node", index)));
+}
+
+static bool
+is_noted(const char *table, const char *index, const char *definition)
+{
+	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(table))
+	{
+		if (strcmp(row->index, index) == 0 && strcmp(row->definition, definition) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* ERROR if the index is missing here, or defined differently. */
+static void
+guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
+{
+	CvgReader	r = cvg_reader(req->value);
+	char	   *table;
+	char	   *index;
+	char	   *definition;
+	CvgClockEntry last;
+	bool		ours = strcmp(req->asker, req->voter) == 0;
+	bool		behind;
+
+	table = next_part(&r);
+	index = next_part(&r);
+	definition = next_part(&r);
+	if (cvg_standing(db)->witness)
+	{
+		cvg_vote_say_clock(cvg_make_clock(&last, 0), out);	/* it has no tables, and no entries */
+		return;
+	}
+	LWLockAcquire(&db->lock, LW_SHARED);
+	behind = !cvg_clock_is_here(db, req->list);
+	LWLockRelease(&db->lock);
+	if (!behind)
+		check_index(table, index, definition);
+	if (behind || (!ours && !is_noted(table, index, definition)))
+	{
+		cvg_vote_say(CVG_VOTE_REFUSED, out);
+		return;
+	}
+	if (ours)
+		cvg_guard_add(table, index, definition);
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id),
+						   cvg_db_commits(db)->last_committed_seq};
+	LWLockRelease(&db->commit_lock);
+	cvg_vote_say_clock(cvg_make_clock(&last, 1), out);
+}
+
+/* ----------------------------------------------------------------
+ *		Requests
+ * ----------------------------------------------------------------
+ */
+
+static void
+drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
+{
+	bool		mine = strcmp(req->voter, self->replica_id) == 0;
+
+	if (mine)
+		cvg_own_lease_drop(req->name + 1, req->age);
+	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, out);
+}
+
+/* Tell another node the state of one of our bids that is in its way. */
+static void
+answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
+{
+	CvgReader	r = cvg_reader(req->list);
+	CvgBid		asker;
+	CvgBidWord	word;
+	int64		last_seq;
+
+	cvg_get_bid(&r, &asker);
+	if (strcmp(req->voter, self->replica_id) != 0 || !cvg_reader_ok(&r))
+	{
+		cvg_vote_say(CVG_VOTE_OTHER_LIFE, out);
+		return;
+	}
+	word = cvg_places_answer(db, req->age, &asker, &last_seq);
+	cvg_vote_say_bid(word, last_seq, out);
+}
+
+CvgSlice
+cvg_vote_here(CvgDb *db, CvgSlice request)
+{
+	CvgVoteStore store = cvg_votes();
+	CvgVoterSelf self;
+	CvgVoteRequest req;
+	CvgBuf		out = cvg_new_buf();
+
+	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
+	cvg_duplicate_check_vote(db, cvg_slice_cstring(req.asker));
+	/* three kinds of requests do not concern the durable state of a voter */
+	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD &&
+		cvg_vote_may_write(&store, &req))
+		cvg_votes_lock();
+	self = voter_self(db);		/* read the clock after waiting for the lock */
+	if (req.kind == CVG_VOTE_DROP)
+		drop_lease(&self, &req, &out);
+	else if (req.kind == CVG_VOTE_RIVAL)
+		answer_rival(db, &self, &req, &out);
+	else if (req.kind == CVG_VOTE_GUARD)
+		guard_here(db, &req, &out);
+	else
+	{
+		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
+
+		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_LIFE)
+			cvg_mend_voters(db);
+	}
+	return cvg_buf_slice(&out);
+}
+
+CVG_FUNCTION(vote)
+{
+	CvgDb	   *db = cvg_db();
+	CvgTrusted	caller;
+	CvgSlice	bytes;
+	Datum		answer;
+	int			nest;
+
+	cvg_check_peer("vote");
+	cvg_smart_stop_mark();
+	if (!cvg_manager_wanted(db))
+		cvg_end_peer_session();
+	/* flush at commit whatever the database's setting, so that the answer is durable */
+	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
+							 GUC_ACTION_LOCAL, true, 0, false);
+	nest = cvg_limit_lock_waits();
+	caller = cvg_trusted_begin();
+	bytes = cvg_vote_here(db, cvg_datum_slice(PG_GETARG_DATUM(0)));
+	MemoryContextSwitchTo(caller.mcxt);
+	answer = cvg_varlena_copy(bytes);
+	cvg_trusted_end(&caller);
+	AtEOXact_GUC(true, nest);
+	PG_RETURN_DATUM(answer);
+}
+
+/* ----------------------------------------------------------------
+ *		Forgetting bids
+ *
+ * A voter could forget a bid as soon as it has the bid's rows, but later bidders would then
+ * need those rows too.  To keep slightly lagging nodes from waiting, it waits until all
+ * members have them, though no longer than the log is kept for an absent node.
+ * ----------------------------------------------------------------
+ */
+
+/* What this node had at one point in time. */
+static struct
+{
+	TimestampTz at;				/* 0: none */
+	CvgSlice	stamps;			/* writes up to these stamps were applied */
+	CvgSlice	entries;		/* they are in entries up to these */
+	MemoryContext mcxt;			/* holds both */
+}			mark;
+
+static void
+set_mark(CvgDb *db)
+{
+	MemoryContext old;
+
+	if (mark.mcxt == NULL)
+		mark.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids",
+										  ALLOCSET_SMALL_SIZES);
+	mark.at = 0;
+	MemoryContextReset(mark.mcxt);
+	old = MemoryContextSwitchTo(mark.mcxt);
+	mark.stamps = cvg_visible_clock(db);
+	mark.entries = cvg_progress_clock(db);
+	if (cvg_standing(db)->witness)
+		cvg_witness_clocks(db, &mark.stamps, &mark.entries);
+	mark.at = GetCurrentTimestamp();
+	MemoryContextSwitchTo(old);
+}
+
+static bool
+all_have_it(CvgDb *db)
+{
+	bool		all = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
+		all = !cvg_member_counts(&cvg_db_members(db)->slots[i]) ||
+			cvg_clock_is_there(db, &cvg_db_members(db)->slots[i], mark.entries);
+	LWLockRelease(&db->lock);
+	return all;
+}
+
+/*
+ * Forget the bids that the mark covers.  The note that they are forgotten commits before they are
+ * deleted.
+ */
+static void
+forget_bids(CvgDb *db)
+{
+	CvgVoteStore store = cvg_votes();
+	CvgVoterSelf self;
+	CvgBid	   *oldest;
+	int			n;
+
+	cvg_sql_begin();
+	n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
+	if (n > 0)
+	{
+		cvg_votes_lock();
+		self = voter_self(db);
+		cvg_vote_forget(&self, &store, mark.entries);
+		cvg_sql_end();
+		cvg_sql_begin();
+		n = cvg_bids_oldest(&oldest);
+	}
+	for (int i = 0; i < n; i++)
+		cvg_bids_drop(oldest[i].replica_id,
+					  cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
+	cvg_sql_end();
+}
+
+void
+cvg_bids_tend(CvgDb *db)
+{
+	if (mark.at != 0 && !all_have_it(db) &&
+		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(),
+									Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
+		return;
+	if (mark.at != 0)
+		forget_bids(db);
+	set_mark(db);
+}

@@ -1,0 +1,292 @@
+/*-------------------------------------------------------------------------
+ *
+ * facts.c
+ *	  What a receiver periodically asks its peer: who runs which release, and the peer's tables,
+ *	  peers and clock.
+ *
+ * converge.versions() and converge.facts() are separate calls because the messages of 0.1.0 have no
+ * room for more; a peer of 0.1.0 has neither.  Releases are kept by node/catalog/versions.c.  Facts
+ * go to converge.peer_facts, where converge.check() compares them with ours, and clocks go to the
+ * members' slots.
+ *
+ * An error ends the link like any other.  So the time of a request for facts is first noted in
+ * shared memory: the next receiver gets on with the changes, and asks again when that is due.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "core/base/backoff.h"
+#include "core/members/facts.h"
+#include "core/stream/relay.h"
+#include "group/members/membership_calls.h"
+#include "group/members/own_group.h"
+#include "group/members/reports.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/members.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/peer/inbound.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/stamps.h"
+#include "storage/condition_variable.h"
+#include "storage/log/attach.h"
+#include "types/types.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+#define ANSWER_MS	10000
+
+/* A peer is asked once in so many heartbeats, or on demand, but no sooner than this gap. */
+#define IDLE_HEARTBEATS 60
+#define WANTED_GAP_MS	50
+
+/* A peer that has not asked us for entries for so many heartbeats may be unable to connect. */
+#define RELAY_HEARTBEATS 4
+
+/* A question makes the stream run dry for a round trip, so in a backlog it is put off this long. */
+#define BACKLOG_HEARTBEATS 10
+
+/* ----------------------------------------------------------------
+ *		Asking
+ * ----------------------------------------------------------------
+ */
+
+static CvgSlice
+own_knowledge(CvgDb *db)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	CvgSlice	known;
+
+	SetCurrentStatementStartTimestamp();
+	StartTransactionCommand();
+	MemoryContextSwitchTo(mcxt);
+	known = cvg_versions_known(db);
+	CommitTransactionCommand();
+	MemoryContextSwitchTo(mcxt);
+	return known;
+}
+
+/* Ask at every heartbeat while some node runs an older or unknown release. */
+static void
+ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
+{
+	TimestampTz now = GetCurrentTimestamp();
+	bool		complete = cvg_versions_settled(db);
+	CvgRuns		old = {cvg_slice_cstring(peer_name)};
+	CvgRuns    *runs = &old;
+	int			n = 1;
+
+	if (!cvg_has_passed(asked->versions_at, now,
+						cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
+		return;
+	asked->versions_at = now;
+	old.stamp = cvg_stamp_draw(db);
+	asked->has_versions = asked->has_versions ||
+		cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
+	if (asked->has_versions)
+	{
+		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS);
+
+		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
+						  "list of versions");
+	}
+	cvg_versions_absorb(db, runs, n);
+}
+
+/* Ask a peer that does not pull from us whether it wants us to dial it (node/peer/inbound.c). */
+static void
+ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
+{
+	static const uint8 request[] = {CVG_RELAY_VERSION};
+	TimestampTz now = GetCurrentTimestamp();
+	int64		interval_ms = cvg_heartbeat_interval_ms * (int64) RELAY_HEARTBEATS;
+	const CvgMemberSlot *member;
+	bool		due;
+	CvgReader	r;
+	bool		wanted;
+
+	if (!cvg_has_passed(asked->relay_at, now, interval_ms))
+		return;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
+	due = member != NULL && member->release >= CVG_RELEASE_INBOUND &&
+		(member->server_pid == 0 ||
+		 cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
+	LWLockRelease(&db->lock);
+	if (!due || cvg_dial_is_wanted(db, peer_name))
+		return;
+	asked->relay_at = now;
+	asked->has_relay = asked->has_relay ||
+		cvg_conn_try_prepare(conn, "converge.wants_relay", ANSWER_MS);
+	if (!asked->has_relay)
+		return;
+	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)),
+								 ANSWER_MS));
+	cvg_get_version(&r, CVG_RELAY_VERSION);
+	wanted = cvg_get_u8(&r) != 0;
+	cvg_check_message(cvg_reader_finish(&r, NULL), peer_name, "answer");
+	if (wanted)
+		cvg_dial_set_wanted(db, peer_name, true);
+}
+
+static void
+facts_error_context(void *arg)
+{
+	errcontext("reading the status reported by peer \"%s\"", (const char *) arg);
+}
+
+static void
+keep(const char *peer_name, const char *about)
+{
+	ErrorContextCallback callback = {error_context_stack, facts_error_context, (void *) peer_name};
+
+	error_context_stack = &callback;
+	cvg_sql_begin();
+	cvg_peer_facts_write(peer_name, about);
+	cvg_losses_follow_peer(about);
+	cvg_sql_end();
+	error_context_stack = callback.previous;
+}
+
+static void
+ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
+{
+	CvgFacts	facts;
+	CvgBuf		request = cvg_new_buf();
+	TimestampTz asked_at;
+	CvgSlice	answer;
+	TimestampTz heard_at;
+	CvgClockOf	there;
+	char	   *about;
+
+	cvg_facts_request_encode(&request);
+	asked_at = GetCurrentTimestamp();
+	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), ANSWER_MS);
+	heard_at = GetCurrentTimestamp();
+	cvg_check_message(cvg_facts_decode(answer, &facts, NULL), peer_name, "answer");
+	there = cvg_facts_clock(&facts, asked_at, heard_at);
+	there.node_name = cvg_slice_cstring(peer_name);
+	cvg_member_note_clock(db, &there);
+	for (int i = 0; i < facts.nclocks; i++)
+	{
+		facts.clocks[i].ahead += there.ahead;
+		facts.clocks[i].error += there.error;
+		cvg_member_note_clock(db, &facts.clocks[i]);
+	}
+	about = cvg_slice_string(facts.about);
+	if (cvg_shares_data_with(peer_name))
+		keep(peer_name, about);
+	cvg_group_id_agree(about);
+}
+
+bool
+cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked)
+{
+	return cvg_figures(db)->facts_wanted_at > peer->facts_at ||
+		cvg_has_passed(asked->looked_at, GetCurrentTimestamp(),
+					   cvg_heartbeat_interval_ms * (int64) BACKLOG_HEARTBEATS);
+}
+
+void
+cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
+				   MemoryContext scratch)
+{
+	MemoryContext old = MemoryContextSwitchTo(scratch);
+	TimestampTz now = GetCurrentTimestamp();
+
+	asked->looked_at = now;
+	ask_versions(conn, db, peer->name, asked);
+	ask_relay(conn, db, peer->name, asked);
+	if (cvg_has_passed(peer->facts_at, now, cvg_figures(db)->facts_wanted_at > peer->facts_at ?
+					   WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS))
+	{
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		peer->facts_at = now;
+		LWLockRelease(&db->lock);
+		asked->has_roster = asked->has_roster ||
+			cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+		if (asked->has_roster)
+			cvg_roster_exchange(conn, db);
+		asked->has_facts = asked->has_facts ||
+			cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+		if (asked->has_facts)
+			ask_facts(conn, db, pstrdup(peer->name));
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		peer->facts_heard = now;
+		LWLockRelease(&db->lock);
+		ConditionVariableBroadcast(&db->changed);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(scratch);
+}
+
+/* ----------------------------------------------------------------
+ *		Answering
+ * ----------------------------------------------------------------
+ */
+
+/* The other members' clocks as we measured them, allowing for drift since then. */
+static CvgClockOf *
+known_clocks(CvgDb *db, TimestampTz now, int *n)
+{
+	CvgClockOf *clocks = palloc(sizeof(CvgClockOf) * CVG_MAX_MEMBERS);
+
+	*n = 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
+
+		if (!cvg_member_counts(m) || m->clock_at == 0)
+			continue;
+		clocks[*n].node_name = cvg_slice_cstring(pstrdup(m->node_name));
+		clocks[*n].ahead = m->clock_ahead;
+		clocks[(*n)++].error = m->clock_error + Max(now - m->clock_at, 0) / CVG_CLOCK_DRIFT;
+	}
+	LWLockRelease(&db->lock);
+	return clocks;
+}
+
+CVG_FUNCTION(facts)
+{
+	CvgDb	   *db = cvg_db();
+	CvgFacts	facts = {.received = GetCurrentTimestamp()};
+	CvgTrusted	caller;
+	CvgBuf		buf;
+	int			nest;
+
+	cvg_check_peer("facts");
+	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), NULL), "request for facts");
+	nest = cvg_limit_lock_waits();
+	caller = cvg_trusted_begin();
+	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
+				   "pg_catalog.jsonb_build_object('definitions', "
+				   "$1::pg_catalog.jsonb))::pg_catalog.text FROM converge.own_facts",
+				   "s", cvg_own_definitions());
+	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
+	cvg_trusted_end(&caller);
+	AtEOXact_GUC(true, nest);
+	facts.clocks = known_clocks(db, facts.received, &facts.nclocks);
+	facts.sent = GetCurrentTimestamp();
+	cvg_varlena_begin(&buf);
+	cvg_facts_encode(&facts, &buf);
+	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+}
+
+CVG_FUNCTION(versions)
+{
+	CvgDb	   *db = cvg_db();
+	CvgRuns    *runs;
+	int			n;
+
+	cvg_check_peer("versions");
+	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL),
+					  "list of versions");
+	cvg_versions_absorb(db, runs, n);
+	PG_RETURN_DATUM(cvg_varlena_copy(cvg_versions_known(db)));
+}

@@ -1,0 +1,647 @@
+/*-------------------------------------------------------------------------
+ *
+ * membership_calls.c
+ *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
+ *
+ * A request has an "action" and the "name" of the node that asks.  Readers ignore keys that they do
+ * not know.
+ *
+ * identify  Which database are you?  Works before the database has a node name.  With "as_member",
+ *           fails unless the node that asks would be served.
+ * describe  All that a newcomer needs to know: converge.group_description.
+ * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
+ * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
+ *           address or password is reported at once.  With "dry_run" nothing is changed.
+ * reserve   Keep this id share for me (core/members/id_shares.h).
+ * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
+ *           asks for facts, so members that were down during a join catch up.
+ * forget    I am leaving, and you have all my transactions.
+ * hold      I am changing a key: do not finish joining before that (core/schema/key_barrier.h).
+ * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
+ *           the last of them.
+ *
+ * Each node is the authority on its own row of the roster, and stamps it whenever it tells it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "access/xlog.h"
+#include "core/base/backoff.h"
+#include "group/members/membership_calls.h"
+#include "group/members/obituaries.h"
+#include "group/members/peer_list.h"
+#include "group/members/reports.h"
+#include "group/members/undumped.h"
+#include "mb/pg_wchar.h"
+#include "node/backend/varlena.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/members.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/peer/conninfo.h"
+#include "node/peer/inbound.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "node/shmem/stamps.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "utils/builtins.h"
+#include "utils/json.h"
+
+#define FUNCTION	"converge.membership"
+#define ANSWER_MS	60000
+
+/* How long the news may take that another member has admitted a node. */
+#define NEWS_MS		3000
+
+/* ----------------------------------------------------------------
+ *		Asking
+ * ----------------------------------------------------------------
+ */
+
+char *
+cvg_json_get(const char *object, const char *key)
+{
+	return cvg_trusted_text("SELECT $1::jsonb ->> $2", "ss", object, key);
+}
+
+List *
+cvg_json_rows(const char *query, const char *json)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql(query, "s", json);
+	List	   *rows = NIL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		char	  **row = palloc(sizeof(char *) * SPI_tuptable->tupdesc->natts);
+
+		for (int k = 0; k < SPI_tuptable->tupdesc->natts; k++)
+			row[k] = cvg_sql_text(i, k + 1);
+		rows = lappend(rows, row);
+	}
+	cvg_trusted_end(&caller);
+	return rows;
+}
+
+char *
+cvg_database_identity(void)
+{
+	return psprintf(UINT64_FORMAT "/" INT64_FORMAT "/%u", GetSystemIdentifier(), PgStartTime,
+					MyDatabaseId);
+}
+
+char *
+cvg_membership_request(const char *action, const char *name, const char *fields)
+{
+	return cvg_trusted_text("SELECT jsonb_build_object('action', $1, 'name', $2)"
+							" || coalesce($3::jsonb, '{}')", "sss", action, name, fields);
+}
+
+/* Bytes from another node as text. */
+static char *
+checked_text(CvgSlice bytes)
+{
+	(void) pg_verifymbstr((const char *) bytes.data, (int) bytes.len, false);
+	return cvg_slice_string(bytes);
+}
+
+typedef struct Call
+{
+	const char *peer;
+	const char *conninfo;
+	const char *request;
+	CvgConn    *conn;
+	char	   *answer;
+} Call;
+
+/* A CvgAttemptFn.  The caller closes the connection. */
+static void
+make_call(void *arg)
+{
+	Call	   *call = arg;
+	CvgConn    *conn = call->conn = cvg_conn_open(call->peer, call->conninfo,
+												  "pg_converge membership",
+												  cvg_connect_timeout_s * 1000);
+	const char *encoding = cvg_conn_encoding(conn);
+
+	if (encoding != NULL && strcmp(encoding, GetDatabaseEncodingName()) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
+						call->peer, encoding, GetDatabaseEncodingName()),
+				 errhint("Create the new database with the encoding of the group.")));
+	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", call->peer),
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+	call->answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(call->request),
+											  ANSWER_MS));
+}
+
+char *
+cvg_membership_ask(const char *peer, const char *conninfo, const char *request, ErrorData **error)
+{
+	Call		call = {peer, conninfo, request};
+	ErrorData  *failure = cvg_attempt(make_call, &call);
+
+	cvg_conn_close(call.conn);
+
+	/* not cvg_attempt_obey(): a peer that shuts down reports an error of the same class */
+	if (failure != NULL && (error == NULL || failure->sqlerrcode == ERRCODE_QUERY_CANCELED))
+		ReThrowError(failure);
+	if (error != NULL)
+		*error = failure;
+	return call.answer;
+}
+
+char *
+cvg_gossip_request(CvgDb *db)
+{
+	char	   *own = cvg_peer_list_find(db->node_name);
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('roster', $1::jsonb,"
+										  " 'location', $2)", "ss", cvg_roster_read(db),
+										  own != NULL ? cvg_conninfo_location(own) : NULL);
+
+	return cvg_membership_request("gossip", db->node_name, fields);
+}
+
+/* Store the roster in a request or answer, and mark the witnesses that it names. */
+static void
+take_roster(CvgDb *db, const char *message)
+{
+	cvg_roster_merge(db, cvg_json_get(message, "roster"));
+	cvg_members_mark_witnesses(db);
+}
+
+void
+cvg_roster_exchange(CvgConn *conn, CvgDb *db)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	char	   *request = NULL;
+	char	   *answer;
+
+	cvg_sql_begin();
+	if (cvg_roster_exists())
+		request = MemoryContextStrdup(mcxt, cvg_gossip_request(db));
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+	if (request == NULL)
+		return;
+	answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
+	cvg_sql_begin();
+	take_roster(db, answer);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}
+
+/* ----------------------------------------------------------------
+ *		Answering
+ * ----------------------------------------------------------------
+ */
+
+pg_noreturn static void
+report_invalid_request(const char *key)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_PROTOCOL_VIOLATION),
+			 errmsg("invalid membership request"),
+			 errdetail("Key \"%s\" is missing or invalid.", key)));
+}
+
+static char *
+required(const char *request, const char *key)
+{
+	char	   *value = cvg_json_get(request, key);
+
+	if (value == NULL)
+		report_invalid_request(key);
+	return value;
+}
+
+static bool
+is_true(const char *request, const char *key)
+{
+	char	   *value = cvg_json_get(request, key);
+
+	return value != NULL && strcmp(value, "true") == 0;
+}
+
+/* The members that we have heard of, each with whether it is forgotten.  Takes db->lock. */
+static char *
+members_object(CvgDb *db)
+{
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(db, &nmembers);
+	int			nremoved;
+	CvgObituary *removed = cvg_obituaries_get(db, &nremoved);
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
+	{
+		/* node names need no escapes */
+		if (!m->expected)
+			appendStringInfo(&out, "%s\"%s\":%s", out.len > 0 ? "," : "", m->node_name,
+							 cvg_member_votes(m) ? "false" : "true");
+	}
+	for (int i = 0; i < nremoved; i++)
+		appendStringInfo(&out, "%s\"%s\":true", out.len > 0 ? "," : "", removed[i].node_name);
+	pfree(members);
+	return psprintf("{%s}", out.data);
+}
+
+/* The replica ids under which members were last heard of.  Takes db->lock. */
+static char *
+replica_ids_object(CvgDb *db)
+{
+	int			n;
+	CvgMemberSlot *members = cvg_members_get(db, &n);
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (const CvgMemberSlot *m = members; m < members + n; m++)
+	{
+		if (!m->expected && m->replica_id[0] != '\0')
+			appendStringInfo(&out, "%s\"%s\":\"%s\"", out.len > 0 ? "," : "", m->node_name,
+							 m->replica_id);
+	}
+	pfree(members);
+	return psprintf("{%s}", out.data);
+}
+
+char *
+cvg_own_view(CvgDb *db)
+{
+	StringInfoData locations;
+	StringInfoData links;
+	char	   *group_id = pstrdup(cvg_group_id);	/* a query may replace the setting */
+
+	initStringInfo(&locations);
+	initStringInfo(&links);
+	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
+	{
+		char	   *location = cvg_conninfo_location(peer->conninfo);
+		CvgPeerSlot link = cvg_peer_get(db, peer->name);
+
+		appendStringInfoString(&locations, locations.len > 0 ? "," : "");
+		escape_json(&locations, peer->name);
+		appendStringInfoChar(&locations, ':');
+		escape_json(&locations, location != NULL ? location : "");
+		if (link.greeted)
+			appendStringInfo(&links, "%s\"%s\"", links.len > 0 ? "," : "", peer->name);
+	}
+	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
+							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
+							" 'quarantined', $6, 'group_id', $7)", "sssssbs", db->node_name,
+							cvg_roster_read(db), psprintf("{%s}", locations.data),
+							members_object(db), psprintf("[%s]", links.data),
+							cvg_change_quarantine_count(NULL, 0) > 0, group_id);
+}
+
+typedef enum Acquaintance
+{
+	STRANGER,
+	MEMBER,
+	FORGOTTEN
+} Acquaintance;
+
+static Acquaintance
+acquaintance(CvgDb *db, const char *name)
+{
+	const CvgMemberSlot *member;
+	Acquaintance known = STRANGER;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	if (member != NULL && !member->expected)
+		known = cvg_member_votes(member) ? MEMBER : FORGOTTEN;
+	else if (cvg_obituary_find(db, cvg_slice_cstring(name)) != NULL)
+		known = FORGOTTEN;
+	LWLockRelease(&db->lock);
+	return known;
+}
+
+void
+cvg_check_admitted(CvgDb *db, const char *name)
+{
+	TimestampTz deadline;
+
+	if (acquaintance(db, name) != STRANGER || cvg_peer_list_admits(name))
+		return;
+	cvg_await_members(db);
+	(void) cvg_kick(db);
+	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), NEWS_MS);
+	while (acquaintance(db, name) == STRANGER)
+	{
+		if (cvg_has_come(deadline, GetCurrentTimestamp(), NEWS_MS))
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION),
+					 errmsg("node \"%s\" has not admitted node \"%s\"", db->node_name, name),
+					 errdetail("It is not in converge.peers there, no member has told of it, and "
+							   "converge.accept_peers does not cover its address."),
+					 errhint("To admit it, call converge.add_peer() with its address on node "
+							 "\"%s\".", db->node_name)));
+		(void) cvg_wait_latch(50, CVG_WAIT_PULL);
+	}
+}
+
+pg_noreturn static void
+report_name_taken(const char *name, bool forgotten, const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_DUPLICATE_OBJECT),
+			 forgotten ? errmsg("node name \"%s\" belongs to a node that was removed", name) :
+			 errmsg("node name \"%s\" is already in use", name),
+			 detail != NULL ? errdetail_internal("%s", detail) : 0,
+			 forgotten ? errhint("Choose another name.") :
+			 errhint("Choose another name. To replace a lost node at a new address, first call "
+					 "converge.add_peer() with that address on the members.")));
+}
+
+/* How we may connect to a newcomer that is not in converge.peers; ERROR if we may not. */
+static char *
+agreed_conninfo(CvgDb *db, const char *name, const char *location)
+{
+	char	   *shown = cvg_peer_list_conninfo(location != NULL ? location : "host=...");
+
+	if (location == NULL || !cvg_peer_list_accepts(location, false))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("node \"%s\" is not configured to connect to the address of node \"%s\"",
+						db->node_name, name),
+				 errdetail("The host does not match converge.accept_peers on that node."),
+				 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
+						 db->node_name, quote_literal_cstr(name), quote_literal_cstr(shown))));
+	return shown;
+}
+
+/* A newcomer that only dials out is not in converge.peers. */
+pg_noreturn static void
+report_inbound_unlisted(CvgDb *db, const char *name)
+{
+	char	   *entry = cvg_conninfo_inbound(GetUserNameFromId(GetUserId(), false));
+
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("node \"%s\" is not configured to accept node \"%s\" as an inbound peer",
+					db->node_name, name),
+			 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
+					 db->node_name, quote_literal_cstr(name), quote_literal_cstr(entry))));
+}
+
+/*
+ * ERROR unless the connection string leads to the newcomer's database.  An inbound one leads
+ * nowhere before the newcomer has joined, so it is enough that the caller has its role.
+ */
+static void
+check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *request)
+{
+	char		role[NAMEDATALEN];
+	ErrorData  *error;
+	char	   *answer = cvg_membership_ask(name, conninfo,
+											cvg_membership_request("identify", db->node_name, NULL),
+											&error);
+	char	   *cause = error == NULL ? NULL :
+		error->detail != NULL ? error->detail :
+										error->message;
+
+	if (answer != NULL && strcmp(required(answer, "database"), required(request, "database")) == 0)
+		return;
+	if (answer == NULL && cvg_conninfo_inbound_role(conninfo, role))
+	{
+		cvg_inbound_check_role(db, name, role);
+		return;
+	}
+	if (acquaintance(db, name) == MEMBER)
+		report_name_taken(name, false, cause);
+	ereport(ERROR,
+			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+			 errmsg("could not connect back to node \"%s\"", name),
+			 cause != NULL ? errdetail_internal("%s", cause) :
+			 errdetail("Its address points to a different database."),
+			 errhint("Check the new node's own address, its listen_addresses and pg_hba.conf, "
+					 "and the password file of node \"%s\".", db->node_name)));
+}
+
+/*
+ * A member's name can be taken by the database that its entry in converge.peers leads to.  That is
+ * a join that is tried again, or a node that has lost its disk.  A join that is tried
+ * again may also be known here only by gossip, from the member that it has tried first.
+ */
+static void
+admit(CvgDb *db, const char *name, const char *request)
+{
+	char	   *listed = cvg_peer_list_find(name);
+	char	   *location = cvg_json_get(request, "location");
+	char	   *conninfo = listed;
+	Acquaintance known = acquaintance(db, name);
+
+	if (known == FORGOTTEN || (known == MEMBER && listed == NULL && !is_true(request, "joining")))
+		report_name_taken(name, known == FORGOTTEN, NULL);
+	if (listed == NULL && is_true(request, "inbound"))
+		report_inbound_unlisted(db, name);
+	if (listed == NULL)
+		conninfo = agreed_conninfo(db, name,
+								   location != NULL ? cvg_conninfo_location(location) : NULL);
+	check_leads_back(db, name, conninfo, request);
+	if (is_true(request, "dry_run"))
+		return;
+	(void) cvg_db_settings_lock(true);
+	if (listed == NULL && cvg_peer_list_find(name) != NULL)
+		report_name_taken(name, false, NULL);
+	if (listed == NULL)
+		cvg_peer_list_set(name, conninfo);
+	cvg_roster_expect(name, is_true(request, "witness"));
+	cvg_roster_note_listed(name);
+}
+
+/*
+ * Add a member that has told its location to converge.peers, if we have agreed to that.  During
+ * join_group() the list is that function's.
+ */
+static void
+learn_location(CvgDb *db, const char *name, const char *told)
+{
+	char	   *location = told != NULL ? cvg_conninfo_location(told) : NULL;
+
+	if (location == NULL || cvg_own_state() == CVG_NODE_JOINING || cvg_roster_was_listed(name))
+		return;
+	if (cvg_peer_list_find(name) == NULL)
+	{
+		if (!cvg_peer_list_accepts(location, false) || !cvg_db_settings_lock(false) ||
+			list_length(cvg_peer_list()) >= CVG_MAX_PEERS)
+			return;
+		if (cvg_peer_list_find(name) == NULL)
+			cvg_peer_list_set(name, cvg_peer_list_conninfo(location));
+		ereport(LOG,
+				(errmsg("pg_converge: node \"%s\" was added to converge.peers", name),
+				 errdetail("Its address is %s.", location)));
+	}
+	cvg_roster_note_listed(name);
+}
+
+/* Forget a member at its own request. */
+static void
+forget(CvgDb *db, const char *name, const char *request)
+{
+	char	   *replica_id = required(request, "replica_id");
+	int64		last_seq = pg_strtoint64(required(request, "last_seq"));
+
+	if (!cvg_is_incarnation(cvg_slice_cstring(replica_id), cvg_slice_cstring(name)))
+		report_invalid_request("replica_id");
+	if (cvg_intake_progress(cvg_slice_cstring(replica_id), db) < last_seq &&
+		!cvg_standing(db)->witness)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("node \"%s\" has not applied all transactions of node \"%s\"",
+						db->node_name, name)));
+	cvg_member_rows_lock();
+	cvg_member_row_write(&(CvgMemberRow) {name, replica_id, true});
+
+	/* the manager reads the row when the list changes, or else within a few seconds */
+	if (cvg_db_setting("converge.peers") != NULL && cvg_peer_list_find(name) != NULL)
+		cvg_peer_list_set(name, NULL);
+}
+
+static char *
+with_field(const char *object, const char *key, const char *json)
+{
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object($2, $3::jsonb)", "sss",
+							object, key, json);
+}
+
+static char *
+reserve(CvgDb *db, const char *name, const char *request)
+{
+	int			number = pg_strtoint32(required(request, "number"));
+	int			total = pg_strtoint32(required(request, "total"));
+	bool		granted;
+
+	if (number < 1 || number > total)
+		report_invalid_request("number");
+	granted = cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
+	return with_field(cvg_own_view(db), "granted", granted ? "true" : "false");
+}
+
+/*
+ * The next node sees our role and address, which it may trust further than the caller's.  So gossip
+ * is replaced by our own, and the caller can only reserve a number, as it can here.
+ */
+static char *
+forward(CvgDb *db, const char *request)
+{
+	List	   *route = cvg_json_rows("SELECT jsonb_array_elements_text($1::jsonb)",
+									  required(request, "route"));
+	char	   *next = route != NIL ? ((char **) linitial(route))[0] : NULL;
+	char	   *conninfo = next != NULL ? cvg_peer_list_find(next) : NULL;
+	char	   *passed = required(request, "request");
+
+	if (conninfo == NULL || list_length(route) > CVG_MAX_HOPS)
+		report_invalid_request("route");
+	if (list_length(route) > 1)
+		passed = cvg_trusted_text("SELECT $1::jsonb #- '{route, 0}'", "s", request);
+	else if (strcmp(required(passed, "action"), "gossip") == 0)
+		passed = cvg_gossip_request(db);
+	else if (strcmp(required(passed, "action"), "reserve") != 0)
+		report_invalid_request("request");
+	return cvg_membership_ask(next, conninfo, passed, NULL);
+}
+
+/* The hold of a node that is not known as a member would count as over. */
+static char *
+hold_join(CvgDb *db, const char *name, const char *request)
+{
+	CvgStamp	stamp = pg_strtoint64(required(request, "stamp"));
+
+	if (cvg_own_state_lock() != CVG_NODE_JOINING || acquaintance(db, name) != MEMBER ||
+		stamp > cvg_latest_stamp())
+		return "{}";
+	cvg_key_hold_add(CVG_HOLD_ON_JOIN, name, stamp);
+	return psprintf("{\"held\": \"%s\"}", db->node_name);
+}
+
+/* Carry out a request to this node as a member, and return the answer. */
+static char *
+answer_as_member(const char *action, const char *name, const char *request)
+{
+	CvgDb	   *db;
+
+	if (cvg_node_name[0] == '\0' || !cvg_exchange || cvg_own_state() == CVG_NODE_LEFT)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("database is not a member of a group"),
+				 !cvg_exchange ? errdetail("Its converge.exchange is off.") :
+					 cvg_node_name[0] == '\0' ?
+								 errhint("Call converge.create_group() in that database first.") :
+								 errdetail("It has left its group.")));
+	db = cvg_db();
+	cvg_await_members(db);
+	if (strcmp(name, db->node_name) == 0)
+		report_name_taken(name, false, NULL);
+	if (strcmp(action, "describe") == 0)
+		return with_field(with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db)),
+						  "group",
+						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
+										   ""));
+	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())
+		return cvg_undumped_describe();
+	if (strcmp(action, "reserve") == 0)
+		return reserve(db, name, request);
+	if (strcmp(action, "forward") == 0)
+		return forward(db, request);
+	if (strcmp(action, "hold") == 0)
+		return hold_join(db, name, request);
+	if (strcmp(action, "admit") == 0)
+		admit(db, name, request);
+	else if (strcmp(action, "forget") == 0)
+		forget(db, name, request);
+	else if (strcmp(action, "gossip") != 0)
+		report_invalid_request("action");
+	else if (acquaintance(db, name) == MEMBER)
+	{
+		learn_location(db, name, cvg_json_get(request, "location"));
+		take_roster(db, request);
+	}
+	return cvg_own_view(db);
+}
+
+CVG_FUNCTION(membership)
+{
+	char	   *request;
+	char	   *action;
+	char	   *name;
+	char	   *answer;
+
+	cvg_check_peer("membership");
+	request = checked_text(cvg_datum_slice(PG_GETARG_DATUM(0)));
+	action = required(request, "action");
+	name = required(request, "name");
+	if (cvg_node_name_problem(name) != NULL)
+		report_invalid_request("name");
+
+	/* a reservation must survive a crash once it is granted */
+	if (synchronous_commit == SYNCHRONOUS_COMMIT_OFF)
+		(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
+								 GUC_ACTION_LOCAL, true, 0, false);
+	if (strcmp(action, "identify") == 0)
+	{
+		if (is_true(request, "as_member"))
+			cvg_check_admitted(cvg_db(), name);
+		answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
+	}
+	else
+		answer = answer_as_member(action, name, request);
+	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(answer)));
+}

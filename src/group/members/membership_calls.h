@@ -1,0 +1,66 @@
+/*-------------------------------------------------------------------------
+ *
+ * membership_calls.h
+ *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
+ *
+ * Requests and answers are JSON objects, passed around as text.  Unless noted otherwise, the
+ * functions need a transaction, and allocate their results in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_GROUP_MEMBERSHIP_CALLS_H
+#define CVG_GROUP_MEMBERSHIP_CALLS_H
+
+#include "node/compat.h"
+
+#include "node/peer/conn.h"
+#include "node/shmem.h"
+
+/* How often a request may be forwarded.  Each time takes a connection. */
+#define CVG_MAX_HOPS	8
+
+/* A member of a JSON object as text; NULL if it is missing or null. */
+extern char *cvg_json_get(const char *object, const char *key);
+
+/* For loops over rows of text: the foreach_ptr() of PostgreSQL 17 and later takes no "char *". */
+typedef char *CvgTextColumn;
+
+/* The rows of a query about a JSON value, $1.  Each is an array of its columns as text. */
+extern List *cvg_json_rows(const char *query, const char *json);
+
+/* Identifies this database among all that exist. */
+extern char *cvg_database_identity(void);
+
+/* A request.  fields is a JSON object, or NULL. */
+extern char *cvg_membership_request(const char *action, const char *name, const char *fields);
+
+/*
+ * Connect to a node and send it a request.  If that fails, returns NULL and sets *error, or raises
+ * the error if error is NULL.
+ */
+extern char *cvg_membership_ask(const char *peer, const char *conninfo, const char *request,
+								ErrorData **error);
+
+/*
+ * What every answer has: our "name", the "roster", the "members", and the locations of our "peers".
+ * Since 0.5.0 also the "group_id", the peers to which our "links" work, and whether we have
+ * "quarantined" changes.
+ */
+extern char *cvg_own_view(CvgDb *db);
+
+/*
+ * ERROR unless this node serves a caller of that name: a member, or one that it may admit.  The
+ * name is the caller's word, so this keeps nodes out of the group, but not the peers' role away
+ * from the rows.
+ */
+extern void cvg_check_admitted(CvgDb *db, const char *name);
+
+/* The request "gossip", which tells our roster and location. */
+extern char *cvg_gossip_request(CvgDb *db);
+
+/*
+ * For a receiver, between two requests and outside a transaction: exchange rosters with its peer.
+ */
+extern void cvg_roster_exchange(CvgConn *conn, CvgDb *db);
+
+#endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

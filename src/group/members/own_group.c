@@ -1,0 +1,113 @@
+/*-------------------------------------------------------------------------
+ *
+ * own_group.c
+ *	  Getting and keeping converge.group_id.
+ *
+ * The id is a setting of the database, so a connection can ask for it without another round trip,
+ * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
+ * They do not wait for that lock; the next facts bring another chance.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "common/pg_prng.h"
+#include "core/members/group_id.h"
+#include "group/members/membership_calls.h"
+#include "group/members/own_group.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "utils/timestamp.h"
+
+char *
+cvg_group_id_draw(void)
+{
+	return psprintf("%016llx%016llx", (unsigned long long) GetCurrentTimestamp(),
+					(unsigned long long) pg_prng_uint64(&pg_global_prng_state));
+}
+
+/* Have all other members told us this proposal?  Witnesses tell nothing, and propose nothing. */
+static bool
+is_agreed(const char *proposal)
+{
+	uint64		n = cvg_sql("SELECT group_id FROM converge.group_ids", "");
+	const char **told = palloc(sizeof(char *) * n);
+
+	for (uint64 i = 0; i < n; i++)
+		told[i] = cvg_sql_text(i, 1);
+	return cvg_group_has_agreed(proposal, told, (int) n);
+}
+
+/* The id that this node should change to, or NULL.  Strangers were refused when we connected. */
+static const char *
+next_id(const char *theirs, bool may_propose)
+{
+	const char *stored = cvg_db_setting("converge.group_id");
+	const char *ours = stored != NULL ? stored : "";
+
+	if (cvg_group_meet(ours, theirs, false) == CVG_GROUP_ADOPT)
+		return theirs;
+	if (!may_propose || cvg_group_id_is_final(ours))
+		return NULL;
+	if (ours[0] == '\0')
+		return psprintf("%s" CVG_GROUP_PROPOSED, cvg_group_id_draw());
+	return is_agreed(ours) ? pnstrdup(ours, CVG_GROUP_ID_DIGITS) : NULL;
+}
+
+static void
+update_id(const char *theirs, bool may_propose)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	const char *id = NULL;
+
+	if (next_id(theirs, may_propose) != NULL && cvg_db_settings_lock(false))
+		id = next_id(theirs, may_propose);
+	if (id != NULL)
+	{
+		/* others act on what they see, so a crash must not take it back */
+		ForceSyncCommit();
+		cvg_db_setting_store("converge.group_id", id);
+		cvg_db_settings_announce();
+	}
+	id = cvg_db_setting("converge.group_id");
+	if (id != NULL)
+		SetConfigOption("converge.group_id", id, PGC_SUSET, PGC_S_DATABASE);
+	if (db != NULL)
+		cvg_versions_note_id(db);
+}
+
+void
+cvg_group_id_learn(const char *theirs)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	if (cvg_group_meet(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
+		return;
+	cvg_sql_begin();
+	update_id(theirs, false);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}
+
+void
+cvg_group_id_agree(const char *facts)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	const char *theirs;
+
+	if (cvg_group_id_is_final(cvg_group_id))
+		return;
+	cvg_sql_begin();
+	theirs = cvg_json_get(facts, "group_id");
+	if (theirs != NULL)
+		update_id(theirs, cvg_own_state() == CVG_NODE_ACTIVE &&
+				  OidIsValid(cvg_relation_named(CVG_SCHEMA, "group_ids")));
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}

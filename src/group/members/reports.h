@@ -1,0 +1,155 @@
+/*-------------------------------------------------------------------------
+ *
+ * reports.h
+ *	  What we know of the other nodes: their reports, their former replica ids, and facts about them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_GROUP_REPORTS_H
+#define CVG_GROUP_REPORTS_H
+
+#include "node/compat.h"
+
+#include "common/hashfn.h"
+#include "core/members/facts.h"
+#include "core/members/membership.h"
+#include "node/peer/conn.h"
+#include "node/shmem.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "storage/log/former_identity.h"
+
+/* ---- reports.c ---- */
+
+/*
+ * Take in a report, direct or passed on.  fresh_kick is a value of cvg_kicks() that the report is known to be
+ * younger than, or 0.  sent_at is when we sent the message that it answers, or 0 if it was passed on.
+ */
+extern void cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick,
+							  int64 sent_at);
+
+/*
+ * Make a node that greets us a member; ERROR if it was removed.  progress and past come from its greeting.
+ * link, unless NULL, is the slot of our receiver for it, which may apply its changes from now on.
+ */
+extern void cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
+							 CvgSlice progress, CvgSlice past, CvgPeerSlot *link);
+
+/* Keep a greeting's past for the life of the process, replacing that of an earlier greeting. */
+extern void cvg_member_keep_past(CvgSlice *kept, CvgSlice past);
+
+/* How far the clock of a member is ahead of ours. */
+extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
+
+/*
+ * The request to converge.hello() or its answer, palloc'ed: with our own report, or
+ * with only what is given here.  past: as in CvgHello.
+ */
+extern CvgSlice cvg_member_own_greeting(CvgDb *db);
+extern CvgSlice cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past);
+
+/* A number that changes when this member must be told something at once; member may be NULL. */
+extern uint64 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member);
+
+/* Which reports of other members were passed on over one connection; zero at its start. */
+typedef struct CvgPassedOn
+{
+	TimestampTz at;
+	uint64		told;			/* cvg_echoes_told() as of then */
+	uint64		obituaries;		/* CvgObituaries.version as of then */
+	int64		generation[CVG_MAX_MEMBERS];	/* by member slot, plus 1 */
+} CvgPassedOn;
+
+/*
+ * The reports to send to a node, palloc'ed.  Ours comes first.  From time to time it is followed by those
+ * of other members that were not passed on yet.
+ */
+extern CvgReport *cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports);
+
+/*
+ * For the manager.  The first, in a transaction, loads converge.members, where forget_peer() leaves its
+ * mark.  The second saves what is new, in its own transaction.
+ */
+extern void cvg_members_load(CvgDb *db);
+extern void cvg_members_save(CvgDb *db);
+
+/* Mark those members, and this node, that the roster lists as witnesses.  Needs a transaction; takes db->lock. */
+extern void cvg_members_mark_witnesses(CvgDb *db);
+
+/* For noticing changes within a process; not for anything stored or sent. */
+static inline uint64
+cvg_hash_string(const char *s)
+{
+	return hash_bytes_extended((const unsigned char *) s, (int) strlen(s), 0);
+}
+
+/* Manager: make a configured peer a member before it was ever heard of. */
+extern void cvg_member_expect(CvgDb *db, const char *node_name);
+
+/* Merge the stable clock that the reports prove with the known one, palloc'ed.  Returns whether it grew. */
+extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);
+
+/* All members with their latest reports, except witnesses that were not removed; palloc'ed. */
+extern CvgMember *cvg_members_known(CvgDb *db, int *nmembers);
+
+/* Have we applied all that the linked members had when they answered this cvg_kick()? */
+extern bool cvg_covers_members(CvgDb *db, uint64 kick);
+
+/* ---- former_incarnations.c ---- */
+
+/*
+ * A member is about to get this replica id.  Keep the log for its old id, and drop what was
+ * kept for the new one.  Under db->lock.
+ */
+extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later);
+
+/*
+ * The highest seq of an origin, given by its index, that all former incarnations other than itself have;
+ * PG_INT64_MAX if there are none.  Takes CvgDb.lock.
+ */
+extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
+
+/*
+ * For the manager: load them at startup, and save changes, dropping those that have expired.  These start
+ * their own transactions.
+ */
+extern void cvg_formers_load(CvgDb *db);
+extern void cvg_formers_save(CvgDb *db);
+
+/* A clock from an array that is indexed like the origins; palloc'ed.  Under db->lock, or of a copy. */
+extern CvgSlice cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *values);
+
+/* ---- retired_replicas.c ---- */
+
+/*
+ * Is this replica id gone for good, with no member holding entries of it that we lack?  A former incarnation
+ * may come back as long as the log keeps something for it.  A removed member is gone when all know of it.
+ * Only what members say after the kick counts, which the caller makes once it has seen the id.
+ */
+extern bool cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick);
+
+/* A CvgAskMembersFn: does nobody need a former replica id of this node? */
+extern bool cvg_members_let_take_back(const CvgFormerQuestion *question);
+
+/* ---- facts.c ---- */
+
+/* What a receiver has asked over one connection; zero at its start. */
+typedef struct CvgAsked
+{
+	bool		has_versions;	/* the peer has the function, and it is prepared */
+	bool		has_facts;
+	bool		has_roster;
+	TimestampTz versions_at;
+	bool		has_relay;
+	TimestampTz relay_at;
+	TimestampTz looked_at;		/* whether any question is due */
+} CvgAsked;
+
+/* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset.  Takes CvgDb.lock. */
+extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
+
+/* Should that be done even while the peer has a backlog to send?  Takes no lock. */
+extern bool cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked);
+
+#endif							/* CVG_GROUP_REPORTS_H */

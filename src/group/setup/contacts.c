@@ -1,0 +1,134 @@
+/*-------------------------------------------------------------------------
+ *
+ * contacts.c
+ *	  The other nodes that a joining or leaving node calls.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/members/membership_calls.h"
+#include "group/members/peer_list.h"
+#include "group/setup/setup.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+
+List *
+cvg_contacts_add(List *contacts, const char *name, const char *conninfo)
+{
+	CvgContact *added = palloc0_object(CvgContact);
+	int			place = 0;
+
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (strcmp(contact->name, name) == 0)
+			return contacts;
+		place += strcmp(contact->name, name) < 0;
+	}
+	added->name = pstrdup(name);
+	added->conninfo = pstrdup(conninfo);
+	return list_insert_nth(contacts, place, added);
+}
+
+List *
+cvg_contacts(void)
+{
+	List	   *contacts = NIL;
+
+	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
+	{
+		if (strcmp(peer->name, cvg_node_name) != 0)
+			contacts = cvg_contacts_add(contacts, peer->name, peer->conninfo);
+	}
+	return contacts;
+}
+
+bool
+cvg_contact_ask(CvgContact *contact, const char *request)
+{
+	char	   *name;
+
+	if (contact->via != NULL)
+	{
+		char	   *fields = psprintf("{\"route\": %s, \"request\": %s}", contact->route, request);
+
+		request = cvg_membership_request("forward", cvg_node_name, fields);
+	}
+	contact->answer = cvg_membership_ask(contact->via != NULL ? contact->via : contact->name,
+										 contact->conninfo, request, &contact->error);
+	name = contact->answer != NULL ? cvg_json_get(contact->answer, "name") : NULL;
+
+	/* an address that leads to another node must not speak for this one */
+	if (name == NULL || strcmp(name, contact->name) != 0)
+		contact->answer = NULL;
+	return contact->answer != NULL;
+}
+
+int
+cvg_contacts_ask(List *contacts, const char *request)
+{
+	int			n = 0;
+
+	foreach_ptr(CvgContact, contact, contacts)
+		n += cvg_contact_ask(contact, request);
+	return n;
+}
+
+static bool
+has_contact(List *contacts, const char *name)
+{
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (strcmp(contact->name, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Append those peers of a contact that are not in the list yet, and answer through it. */
+static List *
+reach_through(const CvgContact *relay, List *reached, const char *request)
+{
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT l FROM jsonb_array_elements_text($1::jsonb -> 'links') l"
+							  " WHERE l IS NOT NULL", relay->answer))
+	{
+		CvgContact *contact;
+
+		if (strcmp(row[0], cvg_node_name) == 0 || has_contact(reached, row[0]))
+			continue;
+		contact = palloc0_object(CvgContact);
+		contact->name = row[0];
+		contact->conninfo = relay->conninfo;
+		contact->via = relay->via != NULL ? relay->via : relay->name;
+		contact->route = cvg_trusted_text("SELECT coalesce($1::jsonb, '[]') || to_jsonb($2)", "ss",
+										  relay->route, row[0]);
+		if (cvg_contact_ask(contact, request))
+			reached = lappend(reached, contact);
+	}
+	return reached;
+}
+
+/* A list_sort_comparator. */
+static int
+compare_names(const ListCell *a, const ListCell *b)
+{
+	return strcmp(((CvgContact *) lfirst(a))->name, ((CvgContact *) lfirst(b))->name);
+}
+
+List *
+cvg_contacts_reach(CvgDb *db, List *contacts)
+{
+	char	   *request = cvg_gossip_request(db);
+	List	   *reached = NIL;
+
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (cvg_contact_ask(contact, request))
+			reached = lappend(reached, contact);
+	}
+	for (int i = 0; i < Min(list_length(reached), CVG_MAX_MEMBERS); i++)
+		reached = reach_through(list_nth(reached, i), reached, request);
+	list_sort(reached, compare_names);
+	return reached;
+}

@@ -1,0 +1,264 @@
+/*-------------------------------------------------------------------------
+ *
+ * dump_script.c
+ *	  Running the script that pg_dump has written.
+ *
+ * The statements run one by one, so that an error quotes its statement and not the whole script.
+ * Unlike psql we cannot go on after an error, so we skip those that are known not to fit this
+ * server.  Code in a definition runs as the object's owner (storage/table/owner_calls.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "commands/defrem.h"
+#include "commands/tablespace.h"
+#include "group/setup/dump_script.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/sql.h"
+#include "storage/table/owner_calls.h"
+#include "tcop/tcopprot.h"
+#include "utils/builtins.h"
+
+#define OWNER_FIELD			"; Owner: "
+#define TABLESPACE_FIELD	"; Tablespace: "
+
+typedef struct Statement
+{
+	Node	   *tree;
+	char	   *text;
+	char	   *owner;			/* of the object that it belongs to, if that has one */
+	Oid			grantor;		/* who has passed on this privilege, if not the owner */
+} Statement;
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+/* Blank out the psql commands \restrict and \unrestrict, which enclose the script with one key. */
+static void
+remove_restrict(char *script)
+{
+	char	   *begin = strstr(script, "\n\\restrict ");
+	char	   *first_statement = strstr(script, "\nSET ");
+	char	   *end;
+	size_t		len;
+
+	if (begin == NULL || first_statement == NULL || begin > first_statement)
+		return;
+	len = strcspn(++begin, "\n");
+	end = strstr(begin, psprintf("\n\\un%.*s\n", (int) len - 1, begin + 1));
+	memset(begin, ' ', len);
+	if (end != NULL)
+		memset(end + 1, ' ', len + 2);
+}
+
+/*
+ * The role at the end of "-- Name: ...; Owner: ...".  The names before it are chosen by users, and
+ * may contain anything but a line end.
+ */
+static char *
+owner_in_header(char *line)
+{
+	char	   *name = NULL;
+	char	   *end;
+
+	while ((line = strstr(line, OWNER_FIELD)) != NULL)
+		name = line += strlen(OWNER_FIELD);
+	if (name == NULL || name[0] == '\0' || strcmp(name, "-") == 0)
+		return NULL;
+	if ((end = strstr(name, TABLESPACE_FIELD)) != NULL)
+		*end = '\0';
+	return name;
+}
+
+/* Skip the comments before a statement.  If they begin another object, set *owner. */
+static const char *
+skip_header(const char *text, char **owner)
+{
+	for (text += strspn(text, "; \n"); strncmp(text, "--", 2) == 0; text += strspn(text, " \n"))
+	{
+		size_t		len = strcspn(text, "\n");
+
+		if (strncmp(text, "-- Name: ", strlen("-- Name: ")) == 0)
+			*owner = owner_in_header(pnstrdup(text, len));
+		text += len;
+	}
+	return text;
+}
+
+/* If the statement sets this parameter: the value, which is empty for RESET.  Otherwise NULL. */
+static const char *
+value_set(Node *tree, const char *name)
+{
+	VariableSetStmt *set = (VariableSetStmt *) tree;
+
+	if (!IsA(tree, VariableSetStmt) || set->name == NULL || strcmp(set->name, name) != 0)
+		return NULL;
+	return set->args != NIL ? ExtractSetVariableArgs(set) : "";
+}
+
+/* A background worker cannot RESET SESSION AUTHORIZATION, so we change the user ourselves. */
+static List *
+read_statements(const char *script)
+{
+	List	   *statements = NIL;
+	Statement	next = {0};
+	const char *end = script;
+
+	foreach_node(RawStmt, raw, pg_parse_query(script))
+	{
+		const char *start = skip_header(end, &next.owner);
+		const char *user = value_set(raw->stmt, "session_authorization");
+
+		end = script + (raw->stmt_len > 0 ? raw->stmt_location + raw->stmt_len : strlen(script));
+		next.tree = raw->stmt;
+		next.text = pnstrdup(start, end - start);
+		if (user != NULL)
+			next.grantor = user[0] != '\0' ? get_role_oid(user, false) : InvalidOid;
+		else
+			statements = lappend(statements, memcpy(palloc(sizeof(next)), &next, sizeof(next)));
+	}
+	return statements;
+}
+
+/*
+ * A dump has the privileges last.  Move those of schemas to where all schemas exist, because the
+ * owners' code needs them, and because they tell which schemas it may search.
+ */
+static List *
+grant_schemas_early(List *statements)
+{
+	List	   *result = NIL;
+	int			place = 0;
+
+	foreach_ptr(Statement, statement, statements)
+	{
+		Node	   *tree = statement->tree;
+
+		if (IsA(tree, GrantStmt) && ((GrantStmt *) tree)->objtype == OBJECT_SCHEMA)
+			result = list_insert_nth(result, place++, statement);
+		else
+			result = lappend(result, statement);
+		if (IsA(tree, CreateSchemaStmt) || IsA(tree, CreateExtensionStmt) ||
+			(IsA(tree, AlterOwnerStmt) && ((AlterOwnerStmt *) tree)->objectType == OBJECT_SCHEMA))
+			place = list_length(result);
+	}
+	return result;
+}
+
+/* ----------------------------------------------------------------
+ *		What does not fit this server
+ * ----------------------------------------------------------------
+ */
+
+/* The dump's IF NOT EXISTS would let this pass, and names that use the schema would fail later. */
+static void
+check_extension(const CreateExtensionStmt *stmt)
+{
+	char	   *here = cvg_trusted_text("SELECT nspname FROM pg_extension e, pg_namespace n"
+										" WHERE n.oid = extnamespace AND extname = $1",
+										"s", stmt->extname);
+
+	foreach_node(DefElem, option, stmt->options)
+	{
+		if (here != NULL && strcmp(option->defname, "schema") == 0 &&
+			strcmp(defGetString(option), here) != 0)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("extension \"%s\" is in schema \"%s\" here, but in schema \"%s\" on "
+							"the member", stmt->extname, here, defGetString(option)),
+					 errhint("Run DROP EXTENSION %s, and call join_group() again.",
+							 quote_identifier(stmt->extname))));
+	}
+}
+
+/* Does it let a role use pg_converge that only the member has, such as one of its own peers? */
+static bool
+is_for_missing_role(const GrantStmt *stmt)
+{
+	RoleSpec   *grantee = linitial(stmt->grantees);
+	Node	   *object = linitial(stmt->objects);
+	const char *schema = NULL;
+
+	if (IsA(object, ObjectWithArgs))
+		schema = strVal(linitial(((ObjectWithArgs *) object)->objname));
+	else if (IsA(object, RangeVar))
+		schema = ((RangeVar *) object)->schemaname;
+	return schema != NULL && strcmp(schema, CVG_SCHEMA) == 0 &&
+		grantee->roletype == ROLESPEC_CSTRING && !OidIsValid(get_role_oid(grantee->rolename, true));
+}
+
+/* Adapt a statement, and return whether to run it.  *lacking collects names of tablespaces. */
+static bool
+fit_statement(Statement *statement, List **lacking)
+{
+	Node	   *tree = statement->tree;
+	const char *tablespace = value_set(tree, "default_tablespace");
+
+	if (IsA(tree, CreateSchemaStmt))
+		return !OidIsValid(get_namespace_oid(((CreateSchemaStmt *) tree)->schemaname, true));
+	if (IsA(tree, GrantStmt))
+		return !is_for_missing_role((GrantStmt *) tree);
+	if (IsA(tree, CreateExtensionStmt))
+		check_extension((CreateExtensionStmt *) tree);
+	if (tablespace != NULL && tablespace[0] != '\0' &&
+		!OidIsValid(get_tablespace_oid(tablespace, true)))
+	{
+		*lacking = list_append_unique(*lacking, makeString(pstrdup(tablespace)));
+		statement->text = "SET default_tablespace = ''";
+	}
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Running
+ * ----------------------------------------------------------------
+ */
+
+static void
+execute_statement(void *arg)
+{
+	const Statement *statement = arg;
+	Oid			user;
+	int			security;
+
+	GetUserIdAndSecContext(&user, &security);
+	if (OidIsValid(statement->grantor))
+		SetUserIdAndSecContext(statement->grantor, security | SECURITY_LOCAL_USERID_CHANGE);
+	if (SPI_execute(statement->text, false, 0) < 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("could not execute a statement of the schema dump"),
+				 errdetail_internal("%s", statement->text),
+				 errhint(CVG_LOAD_BY_HAND_HINT)));
+	SetUserIdAndSecContext(user, security);
+}
+
+void
+cvg_run_dump_script(char *script)
+{
+	int			nest = NewGUCNestLevel();
+	List	   *lacking = NIL;
+
+	remove_restrict(script);
+	SPI_connect();
+	foreach_ptr(Statement, statement, grant_schemas_early(read_statements(script)))
+	{
+		if (!fit_statement(statement, &lacking))
+			continue;
+		if (statement->owner != NULL)
+			cvg_define_for_owner(statement->owner, execute_statement, statement);
+		else
+			execute_statement(statement);
+	}
+	foreach_node(String, name, lacking)
+		ereport(WARNING,
+				(errmsg("tablespace \"%s\" does not exist on this server, so the default one is "
+						"used", strVal(name)),
+				 errhint("To move a table, run CREATE TABLESPACE %1$s LOCATION '...'; and "
+						 "ALTER TABLE ... SET TABLESPACE %1$s;", quote_identifier(strVal(name)))));
+	SPI_finish();
+	AtEOXact_GUC(false, nest);
+}

@@ -1,0 +1,756 @@
+/*-------------------------------------------------------------------------
+ *
+ * join_group.c
+ *	  join_group(): make an empty database a node of the group that a member belongs to.
+ *
+ * 1. Ask the member about the group, and check all that can be checked, including that the member
+ *    can log in here.  Nothing is changed but the grant that this takes.  Then copy the properties
+ *    of the database, on which the schema and the code in it may rely.
+ * 2. In one transaction: load the schema, name the node, take the group's settings, and record the
+ *    node as joining.  From then on it takes no writes, also after a restart.
+ * 3. Have the member add us to its peers, and reserve an id share.
+ * 4. Copy the rows, as join() does.  The join is started before we have peers, since their logs may
+ *    hold commands that the schema includes already.  node/catalog/dumped_schema.c deals with
+ *    migrations meanwhile.
+ * 5. Move the sequences, refresh materialized views, and record the node as active.
+ * 6. Tell all members, and report those that will not connect to us.
+ *
+ * Each step notices if it was done before, so the call can be repeated after any failure.  A copy
+ * of a member's files has the schema and the rows already: see physical_copy.c.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/twophase.h"
+#include "commands/dbcommands.h"
+#include "core/members/group_id.h"
+#include "group/members/membership_calls.h"
+#include "group/members/peer_list.h"
+#include "group/setup/owner_code.h"
+#include "group/setup/setup.h"
+#include "group/setup/start_join.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/node.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/peer/conninfo.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/peer_slots.h"
+#include "schema/ids/ids.h"
+#include "storage/lock.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "utils/builtins.h"
+
+#define LOOK_MS			20
+#define HOLD_MS			200		/* between two looks at a hold on the join */
+#define LINKS_MS		30000	/* for the first answers of all peers */
+#define VOTER_TRIES		3
+#define SCHEMA_TRIES	5		/* while migrations change the schema of the member */
+
+typedef struct Newcomer
+{
+	CvgNewNode	node;
+	bool		witness;
+	bool		is_copy;		/* of a member's files */
+	bool		resumed;		/* an earlier call has made it a node */
+	int			id_share;		/* that the user has chosen, or 0 */
+	char	   *member;			/* name of the member that we join through */
+	char	   *member_conninfo;
+	char	   *answer;			/* its answer to "describe" ... */
+	char	   *group;			/* ... and converge.group_description in that */
+	CvgDb	   *db;
+} Newcomer;
+
+/* ----------------------------------------------------------------
+ *		Checks
+ * ----------------------------------------------------------------
+ */
+
+static void
+ask_description(Newcomer *j)
+{
+	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
+
+	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
+								   cvg_membership_request("describe", j->node.name, NULL), NULL);
+	j->member = cvg_json_get(j->answer, "name");
+	j->group = cvg_json_get(j->answer, "group");
+	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL ||
+		cvg_trusted_sql("SELECT WHERE jsonb_strip_nulls($1::jsonb) ?& '{tables, ddl, commands,"
+						" sequences, schema_version, knows_witnesses}'", "s", j->group) == 0)
+		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
+}
+
+/* Ask the member to add this node to its peers, or only whether it would. */
+static void
+ask_admission(const Newcomer *j, bool dry_run)
+{
+	char		role[NAMEDATALEN];
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
+										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
+										  "'joining', $6)",
+										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
+										  cvg_database_identity(), j->witness, dry_run,
+										  cvg_conninfo_inbound_role(j->node.conninfo, role),
+										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
+
+	(void) cvg_membership_ask(j->member, j->member_conninfo,
+							  cvg_membership_request("admit", j->node.name, fields), NULL);
+}
+
+/* Those of the group's tables that exist here, by their qualified names. */
+static List *
+tables_here(const Newcomer *j)
+{
+	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> "
+						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
+}
+
+/* Is the schema still to be loaded?  A group without tables may have other objects. */
+static bool
+needs_schema(const Newcomer *j)
+{
+	if (tables_here(j) != NIL)
+		return false;
+	return strcmp(cvg_json_get(j->group, "tables"), "[]") != 0 ||
+		cvg_trusted_sql("SELECT FROM (SELECT classid, objid FROM pg_depend"
+						"   WHERE refclassid = 'pg_namespace'::regclass AND objid >= 16384"
+						"     AND classid <> 'pg_extension'::regclass"
+						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
+						"     AND nspname !~ '^(pg_|converge$|public$)'"
+						"     AND oid NOT IN (SELECT extnamespace FROM pg_extension)"
+						"   EXCEPT SELECT classid, objid FROM pg_depend "
+						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
+}
+
+/* The tables stay locked, so that they are still empty when writes begin to be refused. */
+static void
+check_tables_empty(Newcomer *j)
+{
+	foreach_ptr(CvgTextColumn, row, tables_here(j))
+	{
+		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
+		if (cvg_owner_finds_rows(row[0]))
+			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
+						 row[0]);
+	}
+}
+
+/*
+ * All tables are created in one transaction, and replicated in another, which takes half as many
+ * locks.  Half as many again as the lock table is made for fit into the server's spare memory.
+ */
+static void
+check_lock_space(Newcomer *j)
+{
+	char	   *locks = cvg_json_get(j->group, "locks");
+	int64		needed = locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0;
+	int64		sessions = MaxBackends + max_prepared_xacts;
+	int64		room = max_locks_per_xact * sessions;
+
+	if (needed > room + room / 2)
+		cvg_obstacle(&j->node,
+					 "The tables of the group require about " INT64_FORMAT " locks at once. "
+					 "Set max_locks_per_transaction to " INT64_FORMAT ", and restart the server.",
+					 needed, (int64) TYPEALIGN(64, needed / sessions + 1));
+}
+
+static void
+check_requirements(Newcomer *j)
+{
+	char	   *state = cvg_json_get(j->group, "state");
+	char	   *twin = cvg_trusted_text("SELECT min(n) FROM (SELECT $1::jsonb ->> 'name' UNION"
+										"   SELECT key FROM jsonb_each($1::jsonb -> 'members')"
+										"   WHERE value = 'false') m (n)"
+										" WHERE lower(n) = lower($2) HAVING every(n <> $2)",
+										"ss", j->answer, j->node.name);
+
+	if (state == NULL || strcmp(state, "active") != 0)
+		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
+					 state != NULL ? state : "not active");
+	if (twin != NULL)
+		cvg_obstacle(&j->node, "Node name \"%s\" differs only in case from that of node \"%s\".",
+					 j->node.name, twin);
+	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
+		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
+	if (j->is_copy)
+		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
+	if (j->witness || j->is_copy || cvg_own_state() == CVG_NODE_JOINING)
+		return;
+	check_lock_space(j);
+	check_tables_empty(j);
+	cvg_check_locale(&j->node, j->group, !needs_schema(j));
+	if (!needs_schema(j))
+	{
+		foreach_ptr(CvgTextColumn, row,
+					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
+								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
+			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
+						 row[0]);
+		return;
+	}
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT r, quote_ident(r)"
+							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
+							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
+							  j->group))
+	{
+		if (j->node.role == NULL || strcmp(row[0], j->node.role) != 0)
+			cvg_obstacle(
+				&j->node,
+				"Role \"%s\", which owns or has privileges on objects of the group, does not "
+				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
+				row[0], row[1], j->member);
+	}
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
+							  " WHERE e NOT IN (SELECT name FROM pg_available_extensions)"
+							  " ORDER BY 1", j->group))
+		cvg_obstacle(&j->node, "Extension \"%s\" is not installed on this server.", row[0]);
+}
+
+/*
+ * Find out whether a node that has the name and the kind that were asked for has joined, or is to
+ * go on.  A witness has its state from the start, and becomes a voter last.
+ */
+static bool
+has_joined(Newcomer *j)
+{
+	bool		knows_member;
+
+	ask_description(j);
+	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
+								   "s", j->member) > 0;
+	if (j->witness && knows_member)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes"
+									 " WHERE is_local AND voter", "") == 0;
+	else if (j->witness)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
+	return knows_member && !j->resumed;
+}
+
+/*
+ * Check the arguments, this database and the member.  Returns false if the node has joined already.
+ */
+static bool
+check_all(Newcomer *j)
+{
+	CvgNodeState state = cvg_own_state();
+	bool		same_name = strcmp(cvg_node_name, j->node.name) == 0;
+	const char *problem = cvg_address_problem(j->member_conninfo);
+	char		role[NAMEDATALEN];
+
+	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
+		problem = "is inbound. Join through a member that accepts connections.";
+	if (problem == NULL && (state == CVG_NODE_UNLISTED || j->is_copy) &&
+		cvg_try_address("member", j->member_conninfo).is_self)
+		problem = "leads to this database. Give the node's own address first, then a member's.";
+	if (problem != NULL)
+		cvg_obstacle(&j->node, "The member's address %s", problem);
+	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) &&
+		problem == NULL && has_joined(j))
+		return false;
+	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
+		cvg_obstacle(&j->node,
+					 "This database has already started to join as node \"%s\". Use that name, or "
+					 "start again with a new database.",
+					 cvg_node_name);
+	else if (state != CVG_NODE_JOINING && !j->is_copy && !j->resumed &&
+			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
+		cvg_obstacle(
+			&j->node,
+			"This database is or was node \"%s\" of a group. A node must join with a new database.",
+			cvg_node_name);
+	else if (cvg_node_name[0] != '\0' && !same_name && !j->is_copy)
+		cvg_obstacle(&j->node,
+					 "This database already has the node name \"%s\". Use that name, or reset "
+					 "converge.node_name.",
+					 cvg_node_name);
+	if (problem == NULL && cvg_node_name_problem(j->node.name) == NULL)
+	{
+		ask_description(j);
+		check_requirements(j);
+	}
+	cvg_refuse_if_obstacles(&j->node, "join the group");
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Becoming a node
+ * ----------------------------------------------------------------
+ */
+
+/* The member's word counts only for the settings that we would tell a newcomer ourselves. */
+static void
+take_settings(const Newcomer *j)
+{
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
+							  "s JOIN converge.group_settings() own ON own.name = s.key"
+							  " WHERE own.is_copied AND s.value <> own.value", j->group))
+		cvg_new_node_set(row[0], row[1]);
+}
+
+static const char stored_settings_query[] =
+"SELECT ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting, pg_database d"
+"   WHERE setdatabase = d.oid AND datname = current_database() AND setrole = 0)";
+
+/* Load a dump during which the member's schema did not change, so that we know what it includes. */
+static void
+copy_schema(Newcomer *j)
+{
+	ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
+	for (int tries = 0; tries < SCHEMA_TRIES; tries++)
+	{
+		char	   *version = cvg_json_get(j->group, "schema_version");
+		char	   *script = cvg_dump_schema(j->member, j->member_conninfo);
+
+		ask_description(j);
+		if (strcmp(version, cvg_json_get(j->group, "schema_version")) == 0)
+		{
+			char	   *before = cvg_trusted_text(stored_settings_query, "");
+
+			cvg_load_schema(j->member, script, j->group);
+
+			/* the scripts of some extensions change the search_path of the database */
+			if (strcmp(before, cvg_trusted_text(stored_settings_query, "")) != 0)
+				cvg_copy_properties(&j->node, j->member, j->group);
+			return;
+		}
+		pfree(script);
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+			 errmsg("could not copy the schema of node \"%s\" because it keeps changing",
+					j->member),
+			 errhint("Call converge.join_group() again after the migration has finished.")));
+}
+
+static void
+become_node(Newcomer *j)
+{
+	char	   *group_id;
+
+	cvg_step_begin();
+	if (cvg_own_state() != CVG_NODE_JOINING && j->is_copy)
+		cvg_copy_leave_original();
+	else if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
+	{
+		check_tables_empty(j);
+		cvg_refuse_if_obstacles(&j->node, "join the group");
+		if (needs_schema(j))
+			copy_schema(j);
+		else
+			cvg_load_schema(j->member, NULL, j->group);
+	}
+	take_settings(j);
+	group_id = cvg_json_get(j->answer, "group_id");
+	if (group_id != NULL && cvg_group_meet(cvg_group_id, group_id, false) == CVG_GROUP_ADOPT)
+		cvg_new_node_set("converge.group_id", group_id);
+	cvg_new_node_set("converge.node_name", j->node.name);
+	cvg_new_node_configure(&j->node);
+	cvg_own_state_write(j->node.name, j->witness ? CVG_NODE_WITNESS : CVG_NODE_JOINING);
+	cvg_step_commit();
+	if (j->is_copy)
+		cvg_copy_await_identity();
+}
+
+/*
+ * Should we link to a peer of the member?  A node behind NAT has a login of its own, and may have
+ * no route to the others, so it takes only links that work.
+ */
+static bool
+should_link(const Newcomer *j, const char *name, const char *location)
+{
+	char		role[NAMEDATALEN];
+	CvgContact	contact = {pstrdup(name), cvg_conninfo_combine(location, j->member_conninfo)};
+
+	return cvg_peer_list_accepts(location, true) &&
+		(!cvg_conninfo_inbound_role(j->node.conninfo, role) ||
+		 (strcmp(name, j->member) != 0 && cvg_contact_ask(&contact, cvg_gossip_request(j->db))));
+}
+
+/* The member, our own peers, and those of the member's peers that we should link to. */
+static List *
+known_nodes(const Newcomer *j)
+{
+	List	   *contacts = cvg_contacts_add(NIL, j->member, j->member_conninfo);
+
+	foreach_ptr(CvgContact, contact, cvg_contacts())
+		contacts = cvg_contacts_add(contacts, contact->name, contact->conninfo);
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT key, value FROM jsonb_each_text($1::jsonb -> 'peers')"
+							  " WHERE $1::jsonb -> 'members' ->> key IS DISTINCT FROM 'true'",
+							  j->answer))
+	{
+		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
+
+		if (strcmp(row[0], j->node.name) != 0 && cvg_node_name_problem(row[0]) == NULL &&
+			location != NULL && should_link(j, row[0], location) &&
+			list_length(contacts) < CVG_MAX_PEERS - 1)
+			contacts = cvg_contacts_add(contacts, row[0],
+										cvg_conninfo_combine(location, j->member_conninfo));
+	}
+	return contacts;
+}
+
+/* The member comes first, as the model for the logins of later peers. */
+static void
+store_peers(const Newcomer *j, List *contacts)
+{
+	contacts = lcons(linitial(cvg_contacts_add(NIL, j->member, j->member_conninfo)),
+					 list_copy(contacts));
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		char	   *stored = cvg_peer_list_find(contact->name);
+
+		if (stored == NULL || strcmp(stored, contact->conninfo) != 0)
+			cvg_peer_list_set(contact->name, contact->conninfo);
+	}
+}
+
+/* Start the copy, unless an earlier call has left one running.  Call outside a transaction. */
+static void
+start_copy(Newcomer *j)
+{
+	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
+		return;
+	cvg_step_begin();
+	if (cvg_schema_is_outdated(j->group))
+		copy_schema(j);
+	cvg_copy_undumped(j->member, j->member_conninfo);
+	cvg_step_commit();
+	ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));
+	cvg_join_request(j->db, j->member);
+	while (cvg_join_state(j->db) == CVG_JOIN_FENCING)
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+}
+
+/*
+ * Can a migration be why the copy has failed?  A member that had lost one may have it back by now.
+ * Call outside a transaction.
+ */
+static bool
+schema_has_changed(Newcomer *j)
+{
+	bool		changed;
+
+	cvg_step_begin();
+	ask_description(j);
+	changed = cvg_schema_is_outdated(j->group) || cvg_join_get(j->db).schema_ahead;
+	cvg_step_commit();
+	return changed;
+}
+
+/*
+ * Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a
+ * transaction.
+ */
+static void
+copy_rows(Newcomer *j, List *contacts)
+{
+	bool		copied;
+
+	cvg_step_begin();
+	copied = cvg_schema_is_caught_up() ||
+		cvg_trusted_sql("SELECT FROM converge.stat_join WHERE state = 'done'", "") > 0;
+	cvg_step_commit();
+	for (int tries = 1; !copied; tries++)
+	{
+		start_copy(j);
+		cvg_step_begin();
+		store_peers(j, contacts);
+		cvg_step_commit();
+		copied = cvg_join_await_rows(j->db);
+		if (!copied && (tries == SCHEMA_TRIES || !schema_has_changed(j)))
+			cvg_join_await(j->db, j->member, NULL); /* reports the error */
+	}
+	cvg_step_begin();
+	cvg_writes_while_joining = true;
+	cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
+	cvg_writes_while_joining = false;
+	cvg_step_commit();
+	cvg_join_await(j->db, j->member, NULL);
+}
+
+/* ----------------------------------------------------------------
+ *		After the rows
+ * ----------------------------------------------------------------
+ */
+
+/* A view fails until those that it reads are populated, so repeat while any succeeds. */
+static void
+refresh_views(const Newcomer *j)
+{
+	List	   *views = cvg_json_rows("SELECT c.oid::regclass, NULL FROM pg_class c"
+									  " WHERE c.relkind = 'm' AND c.oid IN (SELECT to_regclass(v)"
+									  "   FROM jsonb_array_elements_text($1::jsonb -> 'views') v)"
+									  " ORDER BY c.oid", j->group);
+
+	foreach_ptr(CvgTextColumn, row, views)
+		(void) cvg_trusted_sql(psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA", row[0]), "");
+	for (int before = list_length(views) + 1; views != NIL && list_length(views) < before;)
+	{
+		List	   *failed = NIL;
+
+		before = list_length(views);
+		foreach_ptr(CvgTextColumn, row, views)
+		{
+			ErrorData  *error = cvg_attempt(cvg_refresh_as_owner, row[0]);
+
+			cvg_attempt_obey(error);
+			if (error == NULL)
+				ereport(NOTICE, (errmsg("refreshed materialized view %s", row[0])));
+			else
+			{
+				row[1] = error->message;
+				failed = lappend(failed, row);
+			}
+		}
+		views = failed;
+	}
+	foreach_ptr(CvgTextColumn, row, views)
+		ereport(WARNING,
+				(errmsg("could not refresh materialized view %s: %s", row[0], row[1]),
+				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));
+}
+
+/* Take writes, after the key changes that have not waited for us.  Call outside a transaction. */
+static void
+become_active(const Newcomer *j)
+{
+	for (bool told = false;; told = true)
+	{
+		const char *holder;
+		bool		any;
+
+		cvg_step_begin();
+		(void) cvg_own_state_lock();
+		holder = cvg_key_holder(CVG_HOLD_ON_JOIN, &any);
+		if (holder == NULL)
+			break;
+		cvg_step_commit();
+		if (!told)
+			ereport(NOTICE,
+					(errmsg("waiting for node \"%s\" to finish changing a key", holder),
+					 errhint("If that takes long, see converge.check().")));
+		(void) cvg_wait_latch(HOLD_MS, CVG_WAIT_SYNC);
+	}
+	cvg_key_holds_forget(CVG_HOLD_ON_JOIN);
+	cvg_ids_joined(cvg_json_get(j->group, "sequences"));
+	cvg_own_state_write(j->node.name, CVG_NODE_ACTIVE);
+	cvg_step_commit();
+}
+
+/* A CvgAttemptFn.  The first voters are all nodes. */
+static void
+add_to_voters(void *arg)
+{
+	(void) cvg_trusted_sql("SELECT converge.set_voters(array_agg(node_name)) FROM converge.nodes"
+						   " WHERE voter OR node_name = $1"
+						   "   OR NOT EXISTS (SELECT FROM converge.nodes WHERE voter)",
+						   "s", cvg_node_name);
+}
+
+static void
+become_voter(void)
+{
+	ErrorData  *error = NULL;
+
+	for (int i = 0; i < VOTER_TRIES && (i == 0 || error != NULL); i++)
+	{
+		error = cvg_attempt(add_to_voters, NULL);
+		cvg_attempt_obey(error);
+	}
+	if (error != NULL)
+		ereport(WARNING,
+				(errmsg("could not make this witness a voter: %s", error->message),
+				 errhint("When all nodes are up, call converge.set_voters() with their names.")));
+	else
+		ereport(NOTICE,
+				(errmsg("voters are now %s",
+						cvg_trusted_text("SELECT string_agg(v, ', ' ORDER BY v)"
+										 " FROM converge.voters() v", ""))));
+}
+
+/* Has our link to each of these nodes been answered, or failed?  Takes db->lock. */
+static bool
+links_are_tried(CvgDb *db, List *contacts)
+{
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		CvgPeerSlot link = cvg_peer_get(db, contact->name);
+
+		if (link.last_contact == 0 && link.failures == 0 && !link.paused)
+			return false;
+	}
+	return true;
+}
+
+/* A node listens to our gossip once we have greeted it.  Call outside a transaction. */
+static void
+await_links(const Newcomer *j, List *contacts)
+{
+	for (int waited = 0; waited < LINKS_MS && !links_are_tried(j->db, contacts); waited += LOOK_MS)
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+}
+
+/* Tell the members our state and address, and name the links that must be added by hand. */
+static void
+tell_members(Newcomer *j, List *contacts)
+{
+	char	   *request = cvg_gossip_request(j->db);
+
+	(void) cvg_contacts_ask(contacts, request);
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (contact->answer == NULL)
+			ereport(NOTICE,
+					(errmsg("could not reach node \"%s\", which will learn of this node later",
+							contact->name),
+					 contact->error != NULL && contact->error->detail != NULL ?
+					 errdetail_internal("%s", contact->error->detail) : 0));
+		else if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss",
+								 contact->answer, j->node.name) == 0)
+			ereport(WARNING,
+					(errmsg("node \"%s\" is not configured to connect to this node", contact->name),
+					 errdetail("It receives the changes of this node only through other nodes."),
+					 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s);", contact->name,
+							 quote_literal_cstr(j->node.name),
+							 quote_literal_cstr(j->node.conninfo))));
+		if (contact->answer != NULL)
+			cvg_roster_merge(j->db, cvg_json_get(contact->answer, "roster"));
+	}
+}
+
+static void
+warn_of_limits(const Newcomer *j)
+{
+	if (j->witness)
+		return;
+	cvg_name_missing_properties(j->member, j->group);
+	if (j->node.ddl)
+		cvg_warn_of_superusers(j->group);
+	if (!j->node.ddl && cvg_accept_ddl == CVG_ACCEPT_OFF &&
+		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0)
+		ereport(WARNING,
+				(errmsg("node \"%s\" replicates DDL, but this node does not accept it",
+						j->member),
+				 errdetail("Replication to this node stops at each migration until the migration "
+						   "is run on this node."),
+				 errhint("Pass ddl => true, or run ALTER DATABASE %s "
+						 "SET converge.accept_ddl = 'all';",
+						 quote_identifier(get_database_name(MyDatabaseId)))));
+	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
+		ereport(WARNING,
+				(errmsg("group has no id shares, so its nodes can generate the same ids"),
+				 errhint("Call converge.own_sequences() on every node, "
+						 "each with its own number.")));
+}
+
+/* Ask for the peers once more: of two nodes that join at once, the later then finds the other. */
+static void
+finish(Newcomer *j)
+{
+	List	   *contacts;
+
+	cvg_step_begin();
+	ask_description(j);
+	contacts = known_nodes(j);
+	store_peers(j, contacts);
+	cvg_step_commit();
+	await_links(j, contacts);
+
+	cvg_step_begin();
+	tell_members(j, contacts);
+	warn_of_limits(j);
+	cvg_step_commit();
+	if (j->witness)
+	{
+		cvg_step_begin();
+		cvg_db_settings_follow();
+		become_voter();
+		cvg_step_commit();
+	}
+	ereport(NOTICE,
+			(j->witness ? errmsg("node \"%s\" has joined the group as a witness", j->node.name) :
+			 errmsg("node \"%s\" has joined the group", j->node.name)));
+}
+
+void
+cvg_join_group(const char *args)
+{
+	Newcomer	j = {0};
+	List	   *contacts;
+	char	   *id_share;
+	bool		is_new;
+
+	cvg_step_begin();
+	j.node = cvg_new_node(args);
+	if (!cvg_joins_as_copy(j.node.name))
+		cvg_check_exchange(&j.node);
+	j.member_conninfo = cvg_trimmed(cvg_json_get(args, "member_conninfo"));
+	j.witness = cvg_argument_is_true(args, "witness");
+	id_share = cvg_json_get(args, "id_share");
+	j.id_share = id_share != NULL ? atoi(id_share) : 0;
+	j.is_copy = !j.witness && cvg_joins_as_copy(j.node.name);
+	if (cvg_own_state() == CVG_NODE_UNLISTED && !j.is_copy && cvg_group_id[0] != '\0')
+		cvg_new_node_set("converge.group_id", "");	/* it has come with a dump */
+	is_new = check_all(&j);
+	if (is_new)
+		(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", j.node.role);
+	cvg_step_commit();
+	if (!is_new)
+	{
+		ereport(NOTICE, (errmsg("node \"%s\" has already joined, skipping", j.node.name)));
+		return;
+	}
+	cvg_step_begin();
+	ask_admission(&j, true);
+	if (!j.witness && !j.is_copy && cvg_own_state() != CVG_NODE_JOINING)
+		cvg_copy_properties(&j.node, j.member, j.group);
+	cvg_step_commit();
+
+	become_node(&j);
+
+	cvg_step_begin();
+	j.db = cvg_db();
+	cvg_await_members(j.db);
+	ask_admission(&j, false);
+	ask_description(&j);
+	contacts = known_nodes(&j);
+	if (!j.witness)
+		cvg_take_id_share(j.db, contacts, j.id_share);
+	if (j.witness || j.is_copy)
+		store_peers(&j, contacts);
+	cvg_step_commit();
+
+	if (j.is_copy)
+	{
+		cvg_copy_catch_up(j.db, j.member);
+		become_active(&j);
+	}
+	else if (!j.witness)
+	{
+		copy_rows(&j, contacts);
+		cvg_step_begin();
+		refresh_views(&j);
+		cvg_step_commit();
+		become_active(&j);
+	}
+	finish(&j);
+}
+
+CVG_FUNCTION(join_group)
+{
+	cvg_group_run(fcinfo, CVG_TASK_JOIN);
+	PG_RETURN_VOID();
+}

@@ -1,0 +1,228 @@
+/*-------------------------------------------------------------------------
+ *
+ * leave_group.c
+ *	  leave_group(): take this node out of its group without losing a write.
+ *
+ * While the node waits for the others, it refuses writes by a flag in shared memory, so a call that
+ * is canceled, or a crash, leaves it a full member.  Only when the others have everything does it
+ * record that it has left, and ask them to forget it.  One member that does so is enough: gossip
+ * tells the rest.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/members/membership_calls.h"
+#include "group/members/peer_list.h"
+#include "group/setup/setup.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/report_requests.h"
+#include "replication/session/read_wait.h"
+#include "storage/ipc.h"
+#include "storage/log/attach.h"
+#include "utils/builtins.h"
+
+#define LOOK_MS			50
+#define SHORT_WAIT_MS	1000
+#define FIRST_NOTICE_MS	2000
+#define NOTICE_MS		30000
+
+/* Take writes again unless the node has left.  Runs however the worker exits. */
+static void
+stay(int code, Datum arg)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	if (db != NULL)
+		cvg_standing(db)->leaving = false;
+}
+
+/* Has a transaction begun to write to replicated tables, and not ended yet? */
+static bool
+has_writers(CvgDb *db)
+{
+	pg_memory_barrier();
+	for (int i = cvg_inflight_used() - 1; i >= 0; i--)
+	{
+		CvgInflight *slot = &cvg_shared->inflight[i];
+
+		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && &cvg_shared->db[slot->db] == db)
+			return true;
+	}
+	return false;
+}
+
+/* List the members that lack some of these entries.  Takes db->lock. */
+static void
+list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
+{
+	resetStringInfo(names);
+	enlargeStringInfo(names, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 4));
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		if (cvg_member_counts(m) && !cvg_clock_is_there(db, m, entries))
+			appendStringInfo(names, "%s\"%s\"", names->len > 0 ? ", " : "", m->node_name);
+	}
+	LWLockRelease(&db->lock);
+}
+
+static bool
+is_time_for_notice(int64 waited_ms)
+{
+	return waited_ms % NOTICE_MS == FIRST_NOTICE_MS;
+}
+
+static void
+await_writers(CvgDb *db)
+{
+	for (int64 waited = 0; has_writers(db); waited += LOOK_MS)
+	{
+		if (is_time_for_notice(waited))
+			ereport(NOTICE, (errmsg("waiting for open transactions on this node to finish")));
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	}
+}
+
+/* Wait until every member has all that this node has now.  Returns for how many milliseconds. */
+static int64
+await_copies(CvgDb *db)
+{
+	StringInfoData lagging;
+	CvgSlice	entries = cvg_progress_clock(db);
+	int64		waited = 0;
+
+	initStringInfo(&lagging);
+	(void) cvg_kick(db);
+	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
+	{
+		if (is_time_for_notice(waited))
+			ereport(NOTICE,
+					(errmsg("waiting for these nodes to catch up: %s", lagging.data),
+					 errhint("If a node is permanently lost, call converge.forget_peer() for it. "
+							 "Cancel this statement to stay in the group.")));
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+		list_lagging(db, entries, &lagging);
+	}
+	return waited;
+}
+
+/*
+ * Entries of other origins keep arriving while we wait, and if their origin is lost meanwhile, this
+ * may be the last copy.  So a long wait is followed by another one.  What counts as long doubles,
+ * or a busy group on slow lines would never let us go.  Call outside a transaction.
+ */
+static void
+hand_over(CvgDb *db)
+{
+	int64		short_ms = SHORT_WAIT_MS;
+
+	await_writers(db);
+	while (await_copies(db) > short_ms)
+		short_ms *= 2;
+}
+
+static void
+ask_to_be_forgotten(CvgDb *db, List *contacts)
+{
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('replica_id', $1,"
+										  " 'last_seq', $2)", "sl",
+										  db->replica_id, cvg_committed_seq(db));
+
+	if (cvg_contacts_ask(contacts, cvg_membership_request("forget", db->node_name, fields)) == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+				 errmsg("could not notify any member that node \"%s\" has left", db->node_name),
+				 errdetail("The members have all of its changes, and it no longer accepts writes."),
+				 errhint("Call converge.leave_group() again.")));
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss", contact->answer,
+							db->node_name) > 0)
+			ereport(WARNING,
+					(errmsg("node \"%s\" still lists this node as a peer", contact->name),
+					 errhint("On node \"%s\", edit converge.peers, or run SELECT "
+							 "converge.remove_peer(%s);",
+							 contact->name, quote_literal_cstr(db->node_name))));
+	}
+}
+
+/* A node that has got a row already merged, by a resync, has no record of what the merge lost. */
+static void
+warn_of_losses(CvgDb *db)
+{
+	if (cvg_losses_are_open())
+		ereport(WARNING,
+				(errmsg("node \"%s\" has recorded losses that nobody has acknowledged",
+						db->node_name),
+				 errdetail("The other nodes may have no record of them."),
+				 errhint("Look at converge.losses before you drop this database.")));
+}
+
+void
+cvg_leave_group(const char *args)
+{
+	CvgDb	   *db;
+	List	   *contacts;
+	bool		has_left;
+
+	cvg_step_begin();
+	db = cvg_db();
+	cvg_await_members(db);
+	contacts = cvg_contacts();
+	has_left = cvg_own_state() == CVG_NODE_LEFT;
+	if (!has_left)
+		cvg_check_may_leave(db, contacts);
+	else if (contacts == NIL)
+		warn_of_losses(db);
+	cvg_step_commit();
+	if (has_left && contacts == NIL)
+	{
+		ereport(NOTICE, (errmsg("node \"%s\" has already left, skipping", db->node_name)));
+		return;
+	}
+
+	if (!has_left)
+	{
+		before_shmem_exit(stay, (Datum) 0);
+		cvg_standing(db)->leaving = true;
+		hand_over(db);
+
+		/* our last changes may be quarantined by now, or another node may be leaving, too */
+		cvg_step_begin();
+		cvg_check_may_leave(db, contacts);
+
+		/* the flag stays set, for transactions that have read the node's state already */
+		cvg_own_state_write(db->node_name, CVG_NODE_LEFT);
+		HOLD_INTERRUPTS();
+		cvg_step_commit();
+		cancel_before_shmem_exit(stay, (Datum) 0);
+		RESUME_INTERRUPTS();
+	}
+
+	cvg_step_begin();
+	ask_to_be_forgotten(db, contacts);
+	cvg_db_setting_store("converge.peers", "");
+	cvg_db_setting_store("converge.accept_peers", "");
+	cvg_db_settings_announce();
+	warn_of_losses(db);
+	cvg_step_commit();
+	ereport(NOTICE,
+			(errmsg("node \"%s\" has left its group", db->node_name),
+			 errdetail("The other nodes have all of its changes. Its replicated tables can still "
+					   "be read.")));
+}
+
+CVG_FUNCTION(leave_group)
+{
+	cvg_group_run(fcinfo, CVG_TASK_LEAVE);
+	PG_RETURN_VOID();
+}

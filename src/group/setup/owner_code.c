@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * owner_code.c
+ *	  Running the code of users with their own rights while a node is set up.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/setup/owner_code.h"
+#include "storage/table/relrow.h"
+
+bool
+cvg_owner_finds_rows(const char *name)
+{
+	return cvg_has_rows(atooid(cvg_trusted_text("SELECT $1::regclass::oid", "s", name)), "true");
+}
+
+void
+cvg_refresh_as_owner(void *name)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	CvgAsOwner	outer;
+
+	(void) cvg_sql("SELECT relowner::int8, relnamespace::int8 FROM pg_class"
+				   " WHERE oid = $1::regclass", "s", (char *) name);
+	outer = cvg_as_owner_begin((Oid) cvg_sql_int64(0, 1));
+	cvg_pin_user_settings(&outer.nest, (Oid) cvg_sql_int64(0, 2));
+	cvg_pin_setting(&outer.nest, false, "row_security", "on");
+	(void) cvg_sql(psprintf("REFRESH MATERIALIZED VIEW %s", (char *) name), "");
+	cvg_as_owner_end(&outer);
+	cvg_trusted_end(&caller);
+}

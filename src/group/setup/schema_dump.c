@@ -1,0 +1,228 @@
+/*-------------------------------------------------------------------------
+ *
+ * schema_dump.c
+ *	  Copying the schema of a member with this server's pg_dump.
+ *
+ * pg_dump connects as the peers' role.  That role can read no table, but a dump of the schema only
+ * needs to lock them, which members allow (sessions.c).  The script is run in one transaction
+ * (dump_script.c).  What that role cannot dump is the subject of group/members/undumped.c, and
+ * migrations meanwhile are that of node/catalog/dumped_schema.c.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <unistd.h>
+
+#include "catalog/objectaccess.h"
+#include "group/members/membership_calls.h"
+#include "group/members/undumped.h"
+#include "group/setup/dump_script.h"
+#include "group/setup/setup.h"
+#include "mb/pg_wchar.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "storage/fd.h"
+#include "utils/builtins.h"
+
+/* The commands that drop the objects in $1, except those that go with another object. */
+static const char drop_commands_query[] =
+"SELECT coalesce(array_agg(format('DROP %s IF EXISTS %s CASCADE', replace(i.type, '-', ' '),"
+"     i.identity) ORDER BY o.place DESC), '{}')"
+" FROM unnest($1::text[]) WITH ORDINALITY o (address, place),"
+"   LATERAL (SELECT split_part(address, '/', 1)::oid, split_part(address, '/', 2)::oid)"
+"     a (classid, objid),"
+"   pg_identify_object(a.classid, a.objid, 0) i"
+" WHERE i.identity IS NOT NULL AND i.type NOT IN ('default acl', 'user mapping', 'toast table')"
+"   AND i.schema IS DISTINCT FROM 'converge'"
+"   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = a.classid AND d.objid = a.objid"
+"     AND d.objsubid = 0 AND d.deptype IN ('a', 'i', 'e'))";
+
+static object_access_hook_type next_object_access = NULL;
+
+/* The objects that the script has created so far, each as "classid/objid", with commas between. */
+static StringInfoData created;
+
+/* Append a space and a word that the shell takes literally. */
+static void
+append_word(StringInfo command, const char *word)
+{
+	appendStringInfoString(command, " '");
+	for (const char *c = word; *c != '\0'; c++)
+	{
+		if (*c == '\'')
+			appendStringInfoString(command, "'\\''");
+		else
+			appendStringInfoChar(command, *c);
+	}
+	appendStringInfoChar(command, '\'');
+}
+
+static char *
+dump_command(const char *conninfo, const char *error_file)
+{
+	char		program[MAXPGPATH];
+	StringInfoData command;
+
+	strlcpy(program, my_exec_path, sizeof(program));
+	get_parent_directory(program);
+	strlcat(program, "/pg_dump", sizeof(program));
+	if (access(program, X_OK) != 0)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not execute \"%s\": %m", program),
+				 errhint("Install the client programs of this server's version. "
+						 CVG_LOAD_BY_HAND_HINT)));
+	initStringInfo(&command);
+	appendStringInfo(&command, "PGCONNECT_TIMEOUT=%d exec", cvg_connect_timeout_s);
+	append_word(&command, program);
+
+	/* even with --schema-only it would read the sequences that extensions have marked for dumps */
+	appendStringInfoString(&command, " --schema-only --no-password --exclude-schema=converge"
+						   " --no-subscriptions '--exclude-table-data=*.*'");
+	append_word(&command, psprintf("--encoding=%s", GetDatabaseEncodingName()));
+	append_word(&command, psprintf("--dbname=%s", conninfo));
+	appendStringInfoString(&command, " 2>");
+	append_word(&command, error_file);
+	return command.data;
+}
+
+/* Read a descriptor to its end, handling interrupts. */
+static void
+read_all(int fd, StringInfo text)
+{
+	for (ssize_t n = 1; n != 0;)
+	{
+		int			events =
+			WaitLatchOrSocket(MyLatch, WL_LATCH_SET | WL_SOCKET_READABLE | WL_EXIT_ON_PM_DEATH, fd,
+							  -1, cvg_wait_event(CVG_WAIT_CONNECT));
+
+		ResetLatch(MyLatch);
+		CHECK_FOR_INTERRUPTS();
+		if ((events & WL_SOCKET_READABLE) == 0)
+			continue;
+		enlargeStringInfo(text, BLCKSZ);
+		n = read(fd, text->data + text->len, BLCKSZ);
+		if (n < 0 && errno != EINTR)
+			ereport(ERROR,
+					(errcode_for_file_access(),
+					 errmsg("could not read the output of pg_dump: %m")));
+		text->len += Max(n, 0);
+		text->data[text->len] = '\0';
+	}
+}
+
+char *
+cvg_dump_schema(const char *peer, const char *conninfo)
+{
+	File		errors = OpenTemporaryFile(false);
+	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, FilePathName(errors)), PG_BINARY_R);
+	char		message[2048] = {0};
+	StringInfoData script;
+	int			status;
+
+	if (pipe == NULL)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not execute pg_dump: %m")));
+	initStringInfo(&script);
+	read_all(fileno(pipe), &script);
+	status = ClosePipeStream(pipe);
+	CHECK_FOR_INTERRUPTS();
+	(void) FileRead(errors, message, sizeof(message) - 1, 0, PG_WAIT_EXTENSION);
+	FileClose(errors);
+	message[pg_encoding_verifymbstr(GetDatabaseEncoding(), message, strlen(message))] = '\0';
+	if (status != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_EXTERNAL_ROUTINE_EXCEPTION),
+				 errmsg("could not dump the schema of peer \"%s\"", peer),
+				 errdetail_internal("%s", message[0] != '\0' ? pchomp(message) :
+									wait_result_to_str(status)),
+				 errhint(CVG_LOAD_BY_HAND_HINT)));
+	(void) pg_verifymbstr(script.data, script.len, false);
+	return script.data;
+}
+
+static void
+load_error_context(void *arg)
+{
+	errcontext("loading the schema of peer \"%s\"", (const char *) arg);
+}
+
+static void
+note_created(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (next_object_access != NULL)
+		next_object_access(access, classid, objid, subid, arg);
+	if (access == OAT_POST_CREATE && subid == 0)
+		appendStringInfo(&created, "%s%u/%u", created.len > 0 ? "," : "", classid, objid);
+}
+
+/* Run a dump, and return the array of commands that drop its objects. */
+static char *
+run_dump(const char *peer, char *script)
+{
+	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
+
+	initStringInfo(&created);
+	error_context_stack = &callback;
+	next_object_access = object_access_hook;
+	object_access_hook = note_created;
+	PG_TRY();
+	{
+		cvg_run_dump_script(script);
+	}
+	PG_FINALLY();
+	{
+		object_access_hook = next_object_access;
+	}
+	PG_END_TRY();
+	error_context_stack = callback.previous;
+	return cvg_trusted_text(drop_commands_query, "s", psprintf("{%s}", created.data));
+}
+
+/* Drop what an earlier call has loaded.  The tables have no rows but those of other nodes. */
+static void
+drop_loaded_schema(void)
+{
+	char	   *script = cvg_schema_drop_script();
+
+	if (script != NULL)
+		cvg_run_dump_script(psprintf("SET client_min_messages = warning;"
+									 "SELECT converge.unreplicate(\"table\")"
+									 " FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
+									 "   FROM converge.tables)) \"table\"; %s", script));
+}
+
+void
+cvg_load_schema(const char *peer, const char *script, const char *group)
+{
+	char	   *drop_commands = NULL;
+
+	if (script != NULL)
+	{
+		drop_loaded_schema();
+		drop_commands = run_dump(peer, pstrdup(script));
+	}
+	cvg_schema_note_load(group, drop_commands);
+}
+
+void
+cvg_copy_undumped(const char *peer, const char *conninfo)
+{
+	ErrorData  *error;
+	char	   *answer;
+
+	if (!cvg_undumped_exists())
+		return;
+	answer = cvg_membership_ask(peer, conninfo,
+								cvg_membership_request("undumped", cvg_node_name, NULL), &error);
+
+	/* an older release does not know the request */
+	if (error != NULL && error->sqlerrcode != ERRCODE_PROTOCOL_VIOLATION)
+		ReThrowError(error);
+	cvg_undumped_take(peer, answer);
+}

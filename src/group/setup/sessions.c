@@ -1,0 +1,142 @@
+/*-------------------------------------------------------------------------
+ *
+ * sessions.c
+ *	  What forming a group means for ordinary sessions.
+ *
+ * - They pick up the settings that create_group() and its like have stored
+ *   (node/catalog/db_settings.c).
+ * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
+ *   writes.  We refuse them here.
+ * - The role of the peers may lock any table in ACCESS SHARE mode.  That is all that pg_dump needs
+ *   for the schema, and it does not let the role read anything.
+ * - A session that restores the schema of a node without its data is noticed (schema_dump.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/transam.h"
+#include "access/xact.h"
+#include "catalog/pg_authid.h"
+#include "catalog/pg_type.h"
+#include "group/setup/setup.h"
+#include "init.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/roster.h"
+#include "replication/capture/capture.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+static ExecutorStart_hook_type next_executor_start = NULL;
+
+/* ERROR if the table is one of the application's, and this node is joining. */
+static void
+check_write(Oid relid)
+{
+	if (relid >= FirstNormalObjectId && get_rel_persistence(relid) != RELPERSISTENCE_TEMP &&
+		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true))
+		cvg_check_takes_writes(NULL);
+}
+
+/* Our workers fill the tables of a joining node. */
+static bool
+refuses_all_writes(void)
+{
+	return MyBackendType != B_BG_WORKER && cvg_own_state() == CVG_NODE_JOINING;
+}
+
+static void
+group_executor_start(QueryDesc *query, int eflags)
+{
+	const PlannedStmt *plan = query->plannedstmt;
+
+	if (MyBackendType != B_BG_WORKER)
+		cvg_db_settings_follow();
+	if ((plan->commandType != CMD_SELECT || plan->hasModifyingCTE) &&
+		(eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
+	{
+		foreach_node(RangeTblEntry, rte, plan->rtable)
+		{
+			if (rte->rtekind == RTE_RELATION && rte->rellockmode == RowExclusiveLock)
+				check_write(rte->relid);
+		}
+	}
+	next_executor_start(query, eflags);
+}
+
+static bool
+is_peer_role(void)
+{
+	Oid			argtypes[1] = {BYTEAOID};
+	Oid			hello;
+
+	if (superuser() || !cvg_extension_exists())
+		return false;
+	hello = GetSysCacheOid3(PROCNAMEARGSNSP, Anum_pg_proc_oid, CStringGetDatum("hello"),
+							PointerGetDatum(buildoidvector(argtypes, 1)),
+							ObjectIdGetDatum(get_namespace_oid(CVG_SCHEMA, false)));
+	return OidIsValid(hello) && cvg_function_aclcheck(hello, GetUserId()) == ACLCHECK_OK;
+}
+
+/* Run LOCK TABLE without checking privileges.  An error restores the user, too. */
+static void
+lock_for_peer(CvgUtility *u)
+{
+	Oid			user;
+	int			security;
+
+	GetUserIdAndSecContext(&user, &security);
+	SetUserIdAndSecContext(BOOTSTRAP_SUPERUSERID, security | SECURITY_LOCAL_USERID_CHANGE);
+	cvg_utility_go_on(u);
+	SetUserIdAndSecContext(user, security);
+}
+
+/*
+ * Only a dump has a statement that creates our trigger.  A full one has filled our tables before.
+ */
+static bool
+restores_schema_alone(const CvgUtility *u)
+{
+	static bool restores_data = false;
+	Node	   *stmt = u->statement->utilityStmt;
+
+	if (u->context != PROCESS_UTILITY_TOPLEVEL || IsBinaryUpgrade)
+		return false;
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from)
+	{
+		const char *schema = ((CopyStmt *) stmt)->relation->schemaname;
+
+		restores_data |= schema != NULL && strcmp(schema, CVG_SCHEMA) == 0;
+	}
+	return !restores_data && IsA(stmt, CreateTrigStmt) &&
+		strcmp(((CreateTrigStmt *) stmt)->trigname, CVG_TRIGGER_CAPTURE) == 0;
+}
+
+void
+cvg_group_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	bool		restoring = restores_schema_alone(u);
+
+	if (MyBackendType != B_BG_WORKER)
+		cvg_db_settings_follow();
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
+		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
+	if (IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock && is_peer_role())
+		lock_for_peer(u);
+	else
+		cvg_utility_go_on(u);
+	if (restoring && cvg_roster_exists())
+		cvg_schema_note_restore();
+}
+
+void
+cvg_group_sessions_init(void)
+{
+	cvg_db_settings_init();
+	next_executor_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
+	ExecutorStart_hook = group_executor_start;
+}

@@ -1,0 +1,91 @@
+/*-------------------------------------------------------------------------
+ *
+ * task_worker.c
+ *	  The background worker that runner.c starts.
+ *
+ * An advisory lock lets one of them run in a database at a time.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/setup/task_order.h"
+#include "libpq/pqformat.h"
+#include "libpq/pqmq.h"
+#include "mb/pg_wchar.h"
+#include "miscadmin.h"
+#include "node/catalog/node.h"
+#include "node/catalog/try_catch.h"
+#include "node/peer/worker_main.h"
+#include "storage/ipc.h"
+#include "storage/lock.h"
+#include "storage/proc.h"
+#include "storage/shm_mq.h"
+#include "utils/memutils.h"
+
+/* Take the lock that is held until this process exits. */
+static void
+exclude_other_workers(void)
+{
+	cvg_step_begin();
+	if (LockAcquire(&(LOCKTAG) {.locktag_field1 = MyDatabaseId,
+					.locktag_field2 = cvg_node_table(),.locktag_field4 = 1000,
+					.locktag_type = LOCKTAG_ADVISORY,.locktag_lockmethodid = USER_LOCKMETHOD},
+					ExclusiveLock, true, true) == LOCKACQUIRE_NOT_AVAIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("another session is changing the membership of this database"),
+				 errhint("Wait for that session to finish, or cancel it.")));
+	cvg_step_commit();
+}
+
+static void
+run_task(const CvgTaskOrder *order)
+{
+	static void (*const tasks[]) (const char *) = {
+		[CVG_TASK_CREATE] = cvg_create_group,
+		[CVG_TASK_JOIN] = cvg_join_group,
+		[CVG_TASK_LEAVE] = cvg_leave_group,
+		[CVG_TASK_ID_SHARE] = cvg_join_id_share
+	};
+
+	exclude_other_workers();
+	tasks[order->task] (order->args);
+	pq_putemptymessage(CVG_TASK_DONE);
+}
+
+void
+cvg_group_main(Datum arg)
+{
+	dsm_handle	handle;
+	dsm_segment *segment;
+	shm_mq	   *queue;
+
+	memcpy(&handle, MyBgworkerEntry->bgw_extra, sizeof(handle));
+	segment = dsm_attach(handle);
+	if (segment == NULL)
+		proc_exit(0);			/* the caller has given up already */
+	queue = dsm_segment_address(segment);
+	shm_mq_set_sender(queue, MyProc);
+	pq_redirect_to_shm_mq(segment, shm_mq_attach(queue, segment, NULL));
+	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_session(false);
+	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
+	cvg_worker_set("client_min_messages", "notice");
+	cvg_worker_set("converge.replicate_ddl", "off");
+	PG_TRY();
+	{
+		run_task((const CvgTaskOrder *) ((char *) queue + CVG_TASK_QUEUE_SIZE));
+	}
+	PG_CATCH();
+	{
+		HOLD_INTERRUPTS();
+		EmitErrorReport();
+		cvg_worker_recover();
+		RESUME_INTERRUPTS();
+		MemoryContextSwitchTo(TopMemoryContext);
+		cvg_steps_undo();
+	}
+	PG_END_TRY();
+	proc_exit(0);
+}

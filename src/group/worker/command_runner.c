@@ -1,0 +1,357 @@
+/*-------------------------------------------------------------------------
+ *
+ * command_runner.c
+ *	  The process that runs commands of other nodes beside replication (schema/run/background.c).
+ *
+ * The manager starts one for each attempt at the first pending command.  A command with
+ * CONCURRENTLY commits several times, and its row of converge.pending_commands is removed by the
+ * last of these transactions.  So after a crash or an error the command is still pending, and the
+ * next attempt deals with what the earlier ones have left:
+ *
+ * - An invalid index is dropped.  The transaction that creates it also records its OID.
+ * - A partition that is half detached is finalized.
+ * - An index that is half dropped needs nothing: the command can be repeated.
+ *
+ * Rows that were written here before a unique index arrived may violate it.  They must be
+ * quarantined in the transaction that creates the index, so then the command is run like any other
+ * one.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/objectaccess.h"
+#include "core/base/backoff.h"
+#include "group/worker/workers.h"
+#include "node/catalog/pending_commands.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/manager_state.h"
+#include "pgstat.h"
+#include "replication/apply/apply.h"
+#include "schema/notes/removed_partitions.h"
+#include "schema/run/background.h"
+#include "schema/run/rights.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/owner_calls.h"
+#include "storage/table/user_tables.h"
+#include "tcop/pquery.h"
+#include "tcop/utility.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+#define RETRY_BASE_MS	500
+#define RETRY_MAX_MS	60000
+
+/* ----------------------------------------------------------------
+ *		Manager
+ * ----------------------------------------------------------------
+ */
+
+static BackgroundWorkerHandle *worker = NULL;
+
+/* The command that was last tried, how often, and when it may be tried again. */
+static char *tried_id = NULL;
+static int	tries = 0;
+static TimestampTz retry_at = 0;
+
+/* In a transaction. */
+static void
+start_worker(CvgDb *db, const CvgPending *pending)
+{
+	if (tried_id == NULL || strcmp(tried_id, pending->id) != 0)
+	{
+		if (tried_id != NULL)
+			pfree(tried_id);
+		tried_id = MemoryContextStrdup(TopMemoryContext, pending->id);
+		tries = 0;
+	}
+	else if (!cvg_has_come(retry_at, GetCurrentTimestamp(), RETRY_MAX_MS))
+		return;
+	retry_at = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
+										   cvg_backoff_ms(++tries, RETRY_BASE_MS, RETRY_MAX_MS, 0));
+	if (!cvg_worker_launch("cvg_command_runner_main", "command runner", db->node_name, MyDatabaseId,
+						   NULL, &worker))
+		cvg_pending_update(pending, "no background worker slot is free; increase "
+						   "max_worker_processes");
+}
+
+/* Whoever adds a command gives the manager an order, so an idle node does not look. */
+void
+cvg_command_runner_tend(CvgDb *db)
+{
+	static bool any = true;
+	static uint32 orders_seen = 0;
+	uint32		orders = cvg_orders_given(db);
+	List	   *pending;
+	pid_t		pid;
+
+	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
+	{
+		pfree(worker);
+		worker = NULL;
+	}
+	if (worker != NULL || (!any && orders == orders_seen))
+		return;
+	cvg_sql_begin();
+	pending = cvg_pending_all();
+	any = pending != NIL;
+	if (any)
+		start_worker(db, linitial(pending));
+	cvg_sql_end();
+	orders_seen = orders;
+}
+
+void
+cvg_command_runner_stop(void)
+{
+	if (worker != NULL)
+		TerminateBackgroundWorker(worker);
+}
+
+/* ----------------------------------------------------------------
+ *		Commands with several transactions
+ * ----------------------------------------------------------------
+ */
+
+/* The one command of this process; all in TopMemoryContext. */
+static CvgPending job;
+static CvgCommand command;
+
+static bool is_first_transaction = false;	/* of that command */
+static Oid	created = InvalidOid;	/* the index that it has created */
+static object_access_hook_type next_object_access = NULL;
+
+static void
+note_index(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (next_object_access != NULL)
+		next_object_access(access, classid, objid, subid, arg);
+	if (is_first_transaction && access == OAT_POST_CREATE && classid == RelationRelationId &&
+		subid == 0 && !OidIsValid(created))
+		created = objid;
+}
+
+/*
+ * No transaction can begin in a security-restricted operation.  In the later ones the server
+ * restricts what it runs for an index, and cvg_define_for_owner() all other functions of users.
+ */
+static void
+follow_transaction(XactEvent event, void *arg)
+{
+	if (!is_first_transaction)
+		return;
+	if (event == XACT_EVENT_PRE_COMMIT && OidIsValid(created))
+	{
+		job.new_index = created;
+		cvg_pending_update(&job, NULL);
+	}
+	else if (event == XACT_EVENT_COMMIT)
+		SetUserIdAndSecContext(GetUserId(), 0);
+	is_first_transaction = event == XACT_EVENT_PRE_COMMIT;
+}
+
+typedef struct Statement
+{
+	const char *text;
+	Node	   *stmt;
+} Statement;
+
+/* Run a statement as if a client had sent it.  It ends in another transaction than it began in. */
+static void
+run_at_top_level(void *arg)
+{
+	const Statement *s = arg;
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+	PlannedStmt *planned = makeNode(PlannedStmt);
+	Portal		portal = CreatePortal("", true, true);
+
+	planned->commandType = CMD_UTILITY;
+	planned->utilityStmt = s->stmt;
+	portal->visible = false;
+	PortalDefineQuery(portal, NULL, s->text, CreateCommandTag(s->stmt), list_make1(planned), NULL);
+	pgstat_report_activity(STATE_RUNNING, s->text);
+	PortalStart(portal, NULL, 0, InvalidSnapshot);
+	(void) cvg_portal_run(portal, None_Receiver);
+	PortalDrop(portal, false);
+	MemoryContextSwitchTo(old);
+}
+
+static void
+begin_transaction(void)
+{
+	SetCurrentStatementStartTimestamp();
+	StartTransactionCommand();
+	MemoryContextSwitchTo(TopMemoryContext);
+}
+
+/* A CvgAttemptFn: drop the index that an earlier attempt has left. */
+static void
+drop_invalid_index(void *arg)
+{
+	begin_transaction();
+	if (cvg_trusted_sql("SELECT FROM pg_index WHERE indexrelid = $1 AND NOT indisvalid", "o",
+						job.new_index) > 0)
+	{
+		char	   *text = psprintf("DROP INDEX CONCURRENTLY %s",
+									cvg_qualified_name(job.new_index));
+
+		cvg_running_command = true;
+		run_at_top_level(&(Statement) {text, cvg_command_parse(text)->stmt});
+		cvg_running_command = false;
+	}
+	CommitTransactionCommand();
+}
+
+/* Take the command's settings for good, since a commit would undo those of cvg_command_enter(). */
+static void
+adopt_settings(void)
+{
+	char	   *settings[CVG_COMMAND_SETTINGS];
+	int			nest = cvg_command_enter(&command);
+
+	cvg_command_settings(settings, CVG_NEW_TABLE_UNSAID);
+	AtEOXact_GUC(false, nest);
+	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
+	{
+		char	   *value = strchr(settings[i], '=');
+
+		if (value != NULL)
+			SetConfigOption(pnstrdup(settings[i], value - settings[i]), value + 1, PGC_SUSET,
+							PGC_S_SESSION);
+	}
+}
+
+/* A CvgAttemptFn. */
+static void
+run_concurrently(void *arg)
+{
+	Statement	s = {command.text};
+	AlterTableCmd *detach;
+	Oid			role;
+
+	begin_transaction();
+	adopt_settings();
+	CommitTransactionCommand();
+
+	begin_transaction();
+	s.stmt = cvg_command_parse(command.text)->stmt;
+	role = cvg_command_role(&command, s.stmt, cvg_accept_ddl);
+	if ((detach = cvg_concurrent_detach(s.stmt)) != NULL)
+	{
+		bool		begun = cvg_is_detaching(job.relid);
+
+		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
+		castNode(PartitionCmd, detach->def)->concurrent = !begun;
+	}
+	is_first_transaction = cvg_applying = cvg_command_running = true;
+	SetUserIdAndSecContext(role, SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	if (superuser())
+		run_at_top_level(&s);
+	else
+		cvg_define_for_owner(GetUserNameFromId(role, false), run_at_top_level, &s);
+	is_first_transaction = cvg_command_running = false;
+	SetUserIdAndSecContext(GetSessionUserId(), 0);
+
+	PushActiveSnapshot(GetTransactionSnapshot());
+	if (detach != NULL)
+		cvg_partition_removed_since(job.relid, job.seen);
+	cvg_pending_remove(job.id);
+	cvg_command_note(job.id, NULL);
+	PopActiveSnapshot();
+	CommitTransactionCommand();
+}
+
+/* ----------------------------------------------------------------
+ *		Worker
+ * ----------------------------------------------------------------
+ */
+
+/* A CvgAttemptFn: run the command in one transaction, as a receiver does. */
+static void
+run_plainly(void *arg)
+{
+	pgstat_report_activity(STATE_RUNNING, command.text);
+	cvg_apply_begin();
+	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_apply_pending(&command);
+	cvg_pending_remove(job.id);
+	PopActiveSnapshot();
+	(void) cvg_apply_commit();
+}
+
+static ErrorData *
+attempt(CvgAttemptFn fn)
+{
+	ErrorData  *error;
+
+	MemoryContextSwitchTo(TopMemoryContext);
+	error = cvg_worker_attempt(fn, NULL);
+	cvg_command_running = cvg_running_command = false;
+	SetUserIdAndSecContext(GetSessionUserId(), 0);
+	SetConfigOption("search_path", "", PGC_SUSET, PGC_S_SESSION);
+	return error;
+}
+
+/* Record the failure, or leave the command for another attempt. */
+static void
+handle_error(const ErrorData *error)
+{
+	const char *text = error->detail == NULL ? error->message :
+		psprintf("%s: %s", error->message, error->detail);
+	bool		again = attempt(drop_invalid_index) != NULL || cvg_command_may_retry(error);
+
+	if (job.concurrent &&
+		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_INTEGRITY_CONSTRAINT_VIOLATION)
+	{
+		job.concurrent = false;
+		again = true;
+	}
+	ereport(error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ? DEBUG1 : LOG,
+			(errmsg("could not apply replicated command \"%s\": %s", job.id, text),
+			 again ? errdetail("It will be tried again.") : 0));
+	cvg_sql_begin();
+	if (again)
+		cvg_pending_update(&job, text);
+	else
+	{
+		cvg_pending_remove(job.id);
+		cvg_command_note(job.id, text);
+	}
+	cvg_sql_end();
+}
+
+PGDLLEXPORT void cvg_command_runner_main(Datum arg);
+
+void
+cvg_command_runner_main(Datum arg)
+{
+	List	   *pending;
+	ErrorData  *error;
+
+	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_session(false);
+	begin_transaction();
+	pending = cvg_pending_all();
+	if (pending != NIL)
+	{
+		job = *(CvgPending *) linitial(pending);
+		if (!cvg_command_find(job.id, &command))
+			cvg_pending_remove(job.id);
+	}
+	CommitTransactionCommand();
+	if (command.id == NULL)
+		return;
+
+	next_object_access = object_access_hook;
+	object_access_hook = note_index;
+	RegisterXactCallback(follow_transaction, NULL);
+	error = attempt(drop_invalid_index);
+	if (error == NULL)
+		error = attempt(job.concurrent ? run_concurrently : run_plainly);
+	if (error != NULL)
+		handle_error(error);
+}

@@ -1,0 +1,268 @@
+/*-------------------------------------------------------------------------
+ *
+ * compare_worker.c
+ *	  The worker that automatically compares tables with peers.
+ *
+ * Each table is compared once per converge.compare_interval, with the peer it last differed from or
+ * else a random one.  A new table waits a whole interval.  Differences that the clocks explain are
+ * rechecked and repaired in batches; the rest stay in converge.differences.  The worker also
+ * compares a sample of the rows that store_get() has read (shmem.h).
+ *
+ * The manager starts the worker when there is work, and it exits when none is left.  Between
+ * transactions it sleeps nineteen times as long as it and the peer have worked, and it yields to
+ * commands that wait for the table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "common/pg_prng.h"
+#include "core/base/backoff.h"
+#include "group/worker/workers.h"
+#include "node/catalog/comparisons.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/read_repairs.h"
+#include "pgstat.h"
+#include "portability/instr_time.h"
+#include "utils/builtins.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+#define SLEEP_FACTOR	(2 * 19)	/* the peer works as long as we do */
+#define LOOK_MAX_S		60		/* longest delay for a table that is due */
+#define BATCH_ROWS		1000	/* repaired in one transaction at most */
+
+typedef struct Job
+{
+	Oid			relid;
+	char	   *table;			/* its name, for messages */
+	char		peer[CVG_NAME_LEN];
+} Job;
+
+static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
+
+/* ----------------------------------------------------------------
+ *		Manager
+ * ----------------------------------------------------------------
+ */
+
+/* Choose a peer that can compare, preferring "wanted"; false if there is none. */
+static bool
+choose_peer(CvgDb *db, const char *wanted, char *name)
+{
+	int			n = 0;
+
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
+		return false;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
+		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
+		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
+
+		if (!peer->in_use || peer->state != CVG_PEER_STREAMING ||
+			member == NULL || member->witness || member->release < CVG_RELEASE_AGAIN)
+			continue;
+		if (is_wanted || pg_prng_uint32(&pg_global_prng_state) % ++n == 0)
+			strlcpy(name, peer->name, CVG_NAME_LEN);
+		if (is_wanted)
+			break;
+	}
+	LWLockRelease(&db->lock);
+	return name[0] != '\0';
+}
+
+static void
+start_worker(CvgDb *db)
+{
+	static bool complained = false;
+
+	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL,
+						  &worker) ||
+		complained)
+		return;
+	complained = true;
+	ereport(LOG,
+			(errcode(ERRCODE_INSUFFICIENT_RESOURCES),
+			 errmsg("no background worker slot is free to compare tables"),
+			 errhint("Increase max_worker_processes.")));
+}
+
+void
+cvg_comparer_tend(CvgDb *db)
+{
+	static TimestampTz looked_at = 0;
+	TimestampTz now = GetCurrentTimestamp();
+	char		peer[CVG_NAME_LEN] = "";
+	pid_t		pid;
+	bool		due;
+
+	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
+	{
+		pfree(worker);
+		worker = NULL;
+	}
+	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
+		return;
+	if (cvg_read_repairs_wait(db))
+		start_worker(db);
+	else if (cvg_compare_interval_s > 0 &&
+			 cvg_has_passed(looked_at, now, Min(cvg_compare_interval_s, LOOK_MAX_S) * 1000) &&
+			 choose_peer(db, NULL, peer))
+	{
+		looked_at = now;
+		cvg_sql_begin();
+		due = cvg_comparison_is_due(cvg_compare_interval_s);
+		cvg_sql_end();
+		if (due)
+			start_worker(db);
+	}
+}
+
+void
+cvg_comparer_stop(void)
+{
+	if (worker != NULL)
+		TerminateBackgroundWorker(worker);
+}
+
+/* ----------------------------------------------------------------
+ *		Worker
+ * ----------------------------------------------------------------
+ */
+
+/* Compare a table, and repair what can be repaired. */
+static void
+do_job(void *arg)
+{
+	const Job  *job = arg;
+	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
+	CvgCompared found;
+	bool		more;
+
+	cvg_sql_begin();
+	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
+	cvg_sql_end();
+	more = cvg_auto_repair && found.known > 0;
+	if (found.rows > 0)
+		ereport(WARNING,
+				(errmsg_plural("table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " row",
+							   "table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " rows",
+							   (unsigned long) found.rows, job->table, job->peer, found.rows),
+				 more ? errdetail("Row clocks determine the correct version for " INT64_FORMAT
+								  " of them, which will be repaired.",
+								  found.known) :
+						0,
+				 errhint("See converge.differences and converge.repair().")));
+	while (more)
+	{
+		cvg_sql_begin();
+		more = cvg_comparison_repair(job->relid, job->peer, batch);
+		cvg_sql_end();
+		if (more)
+			(void) cvg_wait_latch(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
+	}
+}
+
+/* Compare the table that has waited longest; false if there is nothing to do. */
+static bool
+compare_next_table(CvgDb *db, MemoryContext mcxt)
+{
+	Job			job = {0};
+	CvgDueTable due;
+	ErrorData  *error;
+
+	if (cvg_compare_interval_s == 0)
+		return false;
+	cvg_sql_begin();
+	if (cvg_comparison_next(cvg_compare_interval_s, &due) && choose_peer(db, due.peer, job.peer))
+	{
+		job.relid = due.relid;
+		job.table = MemoryContextStrdup(mcxt, due.table);
+	}
+	cvg_sql_end();
+	if (job.table == NULL)
+		return false;
+
+	/* an error is recorded in converge.stat_compare, and the table is tried again later */
+	MemoryContextSwitchTo(mcxt);
+	error = cvg_worker_attempt(do_job, &job);
+	if (error != NULL)
+	{
+		cvg_sql_begin();
+		cvg_comparison_failed(job.relid, job.peer, error->message);
+		cvg_sql_end();
+	}
+	return true;
+}
+
+/* Compare a row that store_get() has read. */
+static void
+compare_row(void *arg)
+{
+	const CvgReadRepair *r = arg;
+	char		hex[2 * CVG_READ_KEY_LEN + 1];
+
+	hex[hex_encode((const char *) r->key, r->len, hex)] = '\0';
+	cvg_sql_begin();
+	cvg_comparison_of_row(r->relid, r->peer, hex, cvg_auto_repair);
+	cvg_sql_end();
+}
+
+/*
+ * Compare at most one queue's worth of rows, since it may refill as fast.  False if it was empty.
+ */
+static bool
+compare_read_rows(CvgDb *db)
+{
+	CvgReadRepair r;
+	int			n = 0;
+
+	while (n < CVG_READ_REPAIRS && cvg_read_repair_take(db, &r))
+	{
+		/* if the table or the peer is gone, skip the row */
+		(void) cvg_worker_attempt(compare_row, &r);
+		n++;
+	}
+	return n > 0;
+}
+
+void
+cvg_comparer_main(Datum arg)
+{
+	MemoryContext mcxt;
+	CvgDb	   *db;
+
+	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_session(false);
+	db = cvg_db_find(MyDatabaseId);
+	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge comparer", ALLOCSET_DEFAULT_SIZES);
+	while (db != NULL && db->dboid == MyDatabaseId && cvg_manager_pid(db) != 0 && cvg_exchange &&
+		   cvg_join_state(db) == CVG_JOIN_NONE)
+	{
+		instr_time	started;
+		instr_time	took;
+
+		INSTR_TIME_SET_CURRENT(started);
+		MemoryContextSwitchTo(mcxt);
+		if (!compare_read_rows(db) && !compare_next_table(db, mcxt))
+			break;
+		MemoryContextReset(mcxt);
+		pgstat_report_stat(true);
+		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
+		INSTR_TIME_SET_CURRENT(took);
+		INSTR_TIME_SUBTRACT(took, started);
+		(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR,
+							  CVG_WAIT_COMPARER);
+		(void) cvg_worker_reload();
+	}
+}

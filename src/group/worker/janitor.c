@@ -1,0 +1,545 @@
+/*-------------------------------------------------------------------------
+ *
+ * janitor.c
+ *	  The manager's housekeeping: members, stable clock, tombstones, log, conflicts, quarantine.
+ *
+ * Every task is its own transaction, and may be cut off by a crash at any point.  A task that fails is
+ * logged and retried with backoff.  This is the only place where the manager continues after an error,
+ * because a bad row in one table must not end the exchange with all peers.
+ *
+ * The log is a ring of segments.  We move on when the current one exceeds converge.log_segment_size and
+ * the next may be emptied: all members have acknowledged its contents, or they are older than
+ * converge.max_hint_age, or the log exceeds converge.max_log_size.  Otherwise the current one keeps
+ * growing, as it also does for a while after each switch and after the manager starts
+ * (cvg_log_may_turn()).
+ *	- Nobody should be writing to the segment being emptied, which was left seven switches ago.  Our lock
+ *	  waits for a straggler, and we look at the contents again under it.  lock_timeout keeps others from
+ *	  queueing behind us for long.
+ *	- A spilled transaction of ours has its parts in the segment that was current at its commit, but its
+ *	  entry may be in the next one.  The entry decides when the parts may go.
+ *	- Readers must not mistake removed entries for ones that never existed.  So the floors in shared memory
+ *	  are raised before TRUNCATE, and readers check the floor after reading.  If truncation fails, they stay
+ *	  raised until the next start, which merely refuses entries that are still there.
+ *	- The stored floors and TRUNCATE are one transaction.
+ *
+ * The stable clock is committed before it is published, but asynchronously.  Whatever relies on it comes
+ * later in the WAL, and so cannot survive a crash that the clock does not.  New members are saved before
+ * it is computed.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "common/pg_prng.h"
+#include "core/base/backoff.h"
+#include "core/log/incarnation.h"
+#include "core/log/progress.h"
+#include "group/majority/vote.h"
+#include "group/majority/vote_request.h"
+#include "group/members/reports.h"
+#include "group/worker/workers.h"
+#include "node/backend/errors.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/conflictlog.h"
+#include "node/catalog/history.h"
+#include "node/catalog/log_tables.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/stamps.h"
+#include "replication/apply/apply.h"
+#include "storage/log/changelog.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/table/state_packer.h"
+#include "storage/table/states.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/inval.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+#define TOMBSTONE_BATCH		2000
+#define TOMBSTONE_BUDGET_MS 300
+#define CONFLICT_BATCH		5000
+#define STATE_BATCH			20000
+#define CONFLICT_BUDGET_MS	1000
+
+/*
+ * The stable clock moves with time.  Advancing it takes a commit, so we do that this many times per
+ * tombstone retention, and at least at this interval.
+ */
+#define STABLE_STEPS		100
+#define STABLE_INTERVAL_MAX_S	60
+
+#define RETRY_BASE_MS		1000
+#define RETRY_MAX_MS		300000
+
+#define SEGMENT_LOCK_TIMEOUT	"200ms"
+
+StaticAssertDecl((CVG_LOG_SEGMENTS - 1) * CVG_LOG_TURN_US > CVG_NOTE_LAG_US,
+				 "the log keeps what is not noted as confirmed");
+
+typedef struct Task
+{
+	const char *what;			/* completes the message "could not ..." */
+	void		(*run) (CvgDb *db);
+	int			interval_ms;
+	TimestampTz due;
+	int			failures;
+} Task;
+
+/* Position of the sweep over tombstones. */
+static struct
+{
+	uint64		version;		/* of the stable clock when the sweep began */
+	bool		done;
+	bool		in_packs;		/* single tombstones are done, and packs follow */
+	Oid			relid;
+	int64		keyhash;
+}			sweep;
+
+/* ----------------------------------------------------------------
+ *		Stable clock
+ * ----------------------------------------------------------------
+ */
+
+/* Merge the clock into the slots, which applied entries may have advanced meanwhile. */
+static void
+publish_stable(CvgDb *db, CvgSlice stable)
+{
+	bool		grew = false;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		grew |= cvg_stable_raise(db, i, cvg_vclock_get(stable, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id)));
+	/* before unlocking: a writer that relies on the new clock must announce it in its entry */
+	if (grew)
+		cvg_stable_version_bump(db);
+	LWLockRelease(&db->lock);
+}
+
+static void
+advance_stable(CvgDb *db)
+{
+	static uint64 saved_version = 0;
+	static TimestampTz advanced_at = 0;
+	uint64		version = cvg_stable_version(db);
+	TimestampTz now = GetCurrentTimestamp();
+	CvgSlice	stable;
+	CvgStamp	limit;
+
+	if (cvg_tombstone_retention_s < 0 ||
+		!cvg_has_passed(advanced_at, now,
+						Min(cvg_tombstone_retention_s / STABLE_STEPS, STABLE_INTERVAL_MAX_S) * 1000))
+		return;
+	advanced_at = now;
+	limit = cvg_believed_time(db) - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
+	/* applied entries may also have advanced it */
+	if (!cvg_members_stable(db, limit, &stable) && version == saved_version)
+		return;
+	cvg_sql_begin();
+	cvg_sql("SET LOCAL synchronous_commit = off", "");
+	cvg_node_join_stable(stable);
+	cvg_sql_end();
+	publish_stable(db, stable);
+	saved_version = version;
+}
+
+/* ----------------------------------------------------------------
+ *		Tombstones
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_forgotten(const CvgKeyedRow *row, void *db)
+{
+	return cvg_tombstone_forgotten(db, row->relid, row->keyhash, cvg_keyed_state(row));
+}
+
+static int
+drop_pack_batch(CvgDb *db)
+{
+	int			dropped = 0;
+
+	cvg_sql_begin();
+	sweep.done = cvg_packs_sweep(is_forgotten, db, &dropped);
+	cvg_sql_end();
+	return dropped;
+}
+
+/*
+ * Process the next batch, and return how many were dropped.  Rows with the same key hash as a batch's last
+ * row may be missed until the next sweep.
+ */
+static int
+drop_tombstone_batch(CvgDb *db)
+{
+	const CvgTombstone *rows;
+	int			dropped = 0;
+	uint64		n;
+
+	cvg_sql_begin();
+	rows = cvg_tombstones_after(sweep.relid, sweep.relid == InvalidOid ? PG_INT64_MIN : sweep.keyhash,
+								TOMBSTONE_BATCH, &n);
+	for (uint64 i = 0; i < n; i++)
+	{
+		ItemPointerData tid = rows[i].tid;
+
+		if (cvg_tombstone_forgotten(db, rows[i].relid, rows[i].keyhash, rows[i].state) && cvg_shelf_delete(CVG_TOMBSTONES, &tid))
+			dropped++;
+	}
+	sweep.in_packs = n < TOMBSTONE_BATCH;
+	if (!sweep.in_packs)
+	{
+		sweep.relid = rows[n - 1].relid;
+		sweep.keyhash = rows[n - 1].keyhash;
+	}
+	cvg_sql_end();
+	return dropped + (sweep.in_packs ? drop_pack_batch(db) : 0);
+}
+
+/*
+ * Continue the sweep with one batch, and with more for a while if that pays.  After it ends, another
+ * begins when the stable clock has grown.
+ */
+static void
+drop_tombstones(CvgDb *db)
+{
+	uint64		version = cvg_stable_version(db);
+	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TOMBSTONE_BUDGET_MS);
+
+	/* a quarantined change may yet meet any of them */
+	if ((sweep.done && sweep.version == version) || cvg_change_quarantine_any(db))
+		return;
+	if (sweep.done || (sweep.relid == InvalidOid && !sweep.in_packs))
+	{
+		memset(&sweep, 0, sizeof(sweep));
+		sweep.version = version;
+	}
+	while ((sweep.in_packs ? drop_pack_batch(db) : drop_tombstone_batch(db)) > TOMBSTONE_BATCH / 2 && !sweep.done &&
+		   GetCurrentTimestamp() < enough)
+		CHECK_FOR_INTERRUPTS();
+}
+
+/* ----------------------------------------------------------------
+ *		The log
+ * ----------------------------------------------------------------
+ */
+
+/* What a segment holds of one origin. */
+typedef struct Held
+{
+	int			index;			/* of its slot */
+	int32		origin;
+	CvgSlice	replica_id;
+	CvgHeld		held;
+} Held;
+
+/* Fill held[] for each origin that has anything in a segment, and return their number. */
+static int
+look_at_segment(CvgDb *db, int segment, Held *held)
+{
+	int			norigins;
+	int32		ids[CVG_MAX_ORIGINS];
+	int			n = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	norigins = cvg_db_origins(db)->n;
+	for (int i = 0; i < norigins; i++)
+		ids[i] = cvg_db_origins(db)->slots[i].id;
+	LWLockRelease(&db->lock);
+
+	for (int i = 0; i < norigins; i++)
+	{
+		Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+		CvgHeld		entries = {0};
+		CvgHeld		parts = {0};
+
+		entries.last = cvg_log_segment_last(segment, ids[i], snapshot, &entries.stamp);
+		UnregisterSnapshot(snapshot);
+		/* our own entries elsewhere, also those of a former replica id, may have their parts in this segment */
+		parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
+		if (entries.last > 0 || parts.last > 0)
+			held[n++] = (Held) {i, ids[i], cvg_slice_cstring(cvg_db_origins_unlocked(db)->slots[i].replica_id), parts.last > entries.last ? parts : entries};
+	}
+	return n;
+}
+
+/* Do all members have what the segment holds, or must it go anyway?  *laggards names those that lack some. */
+static bool
+may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
+{
+	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
+	CvgHeld    *parts = palloc(sizeof(CvgHeld) * Max(n, 1));
+	int			nmembers;
+	CvgMember  *members = cvg_members_known(db, &nmembers);
+
+	for (int i = 0; i < n; i++)
+	{
+		parts[i] = held[i].held;
+		parts[i].acknowledged = Min(cvg_members_acknowledged(members, nmembers, held[i].replica_id),
+									cvg_formers_acknowledged(db, held[i].index));
+	}
+	laggards[0] = '\0';
+	for (int i = 0; i < nmembers; i++)
+	{
+		bool		lacks = false;
+		size_t		len = strlen(laggards);
+
+		for (int k = 0; k < n && !lacks; k++)
+			lacks = cvg_member_lacks(&members[i], held[k].replica_id, held[k].held.last);
+		if (lacks)
+			snprintf(laggards + len, CVG_ERROR_LEN - len, "%s\"%.*s\"", len > 0 ? ", " : "",
+					 CVG_SLICE_ARGS(members[i].report.node_name));
+	}
+	return cvg_log_may_go(parts, n, oldest, too_large);
+}
+
+/* Empty a segment if that is allowed, and name the members that lack some of it. */
+static bool
+empty_segment(CvgDb *db, int segment, bool too_large, char *laggards)
+{
+	Held	   *held = palloc(sizeof(Held) * CVG_MAX_ORIGINS);
+	int			n = look_at_segment(db, segment, held);
+
+	/* look without the lock first, so as not to block readers in vain */
+	if (!may_empty(db, held, n, too_large, laggards))
+		return false;
+	cvg_sql("SET LOCAL lock_timeout = '" SEGMENT_LOCK_TIMEOUT "'", "");
+	cvg_log_segment_lock(segment);
+	n = look_at_segment(db, segment, held);
+	if (!may_empty(db, held, n, too_large, laggards))
+		return false;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < n; i++)
+		cvg_db_origins(db)->slots[held[i].index].floor = Max(cvg_db_origins(db)->slots[held[i].index].floor, held[i].held.last);
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < n; i++)
+		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
+	cvg_log_segment_truncate(segment);
+	return true;
+}
+
+/* Switch to the next segment when it is time. */
+static void
+rotate_log(CvgDb *db)
+{
+	static TimestampTz turned_at = 0;
+	int			current = cvg_current_segment(db);
+	int			next = (current + 1) % CVG_LOG_SEGMENTS;
+	int64		size = 0;
+	bool		too_large;
+	bool		ready;
+	char		laggards[CVG_ERROR_LEN] = "";
+
+	if (!cvg_log_may_turn(&turned_at, GetCurrentTimestamp(), CVG_LOG_TURN_US))
+		return;
+	cvg_sql_begin();
+	ready = cvg_log_segment_size(current) >= (int64) cvg_log_segment_size_mb * 1024 * 1024;
+	for (int i = 0; ready && i < CVG_LOG_SEGMENTS; i++)
+		size += cvg_log_segment_size(i);
+	too_large = size > (int64) cvg_max_log_size_mb * 1024 * 1024;
+	ready = ready && (cvg_log_segment_is_empty(next) || empty_segment(db, next, too_large, laggards));
+	if (ready)
+		cvg_node_write_segment(next);
+	cvg_sql_end();
+	if (!ready)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_current_segment_set(db, next);
+	LWLockRelease(&db->lock);
+	turned_at = GetCurrentTimestamp();
+	if (laggards[0] != '\0')
+		ereport(WARNING,
+				(errmsg("removed changes from the log that some nodes have not fetched: %s", laggards),
+				 too_large ?
+				 errdetail("The log is larger than converge.max_log_size (%d MB).", cvg_max_log_size_mb) :
+				 errdetail("They are older than converge.max_hint_age (%d s).", cvg_max_hint_age_s),
+				 errhint("A node that cannot get them from other nodes will resync when it "
+						 "returns. If it is permanently gone, call converge.forget_peer().")));
+}
+
+/* ----------------------------------------------------------------
+ *		Conflicts and quarantine
+ * ----------------------------------------------------------------
+ */
+
+/* Delete conflicts that are too old or too many, in batches. */
+static void
+trim_conflicts(CvgDb *db)
+{
+	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), CONFLICT_BUDGET_MS);
+	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
+	bool		more;
+
+	do
+	{
+		CHECK_FOR_INTERRUPTS();
+		cvg_sql_begin();
+		more = cvg_conflicts_trim(oldest, cvg_conflict_limit, CONFLICT_BATCH);
+		cvg_sql_end();
+	} while (more && GetCurrentTimestamp() < enough);
+	cvg_sql_begin();
+	cvg_losses_trim(oldest, cvg_conflict_limit);
+	cvg_sql_end();
+}
+
+/* Record the indexes that took the place of key indexes; see node/catalog/replicated.c. */
+static void
+note_key_indexes(CvgDb *db)
+{
+	cvg_sql_begin();
+	cvg_registrations_follow_keys();
+	cvg_sql_end();
+}
+
+static void
+sweep_quarantine(CvgDb *db)
+{
+	cvg_quarantine_sweep();		/* makes its own transactions */
+}
+
+/* End quarantined rows by the rules that the tables' owners have set (storage/quarantine/discard.c). */
+static void
+end_quarantined(CvgDb *db)
+{
+	if (cvg_quarantine_was_empty(db, cvg_quarantine_version(db)))
+		return;
+	cvg_sql_begin();
+
+	/* the rules go by now(), which must not be a leap that is in doubt */
+	if (cvg_quarantine_rules_any() && GetCurrentTransactionStartTimestamp() <= cvg_believed_time(db))
+		(void) cvg_sql("SELECT converge.end_quarantined()", "");
+	cvg_sql_end();
+}
+
+/* Are there still quarantined rows?  See storage/quarantine/counter.c. */
+static void
+look_for_quarantine(CvgDb *db)
+{
+	uint64		quarantined = cvg_quarantine_version(db);
+	bool		empty;
+
+	if (cvg_quarantine_was_empty(db, quarantined))
+		return;
+	pg_memory_barrier();
+	StartTransactionCommand();
+	empty = !cvg_shelf_any(CVG_QUARANTINE);
+	CommitTransactionCommand();
+	if (empty)
+		cvg_quarantine_found_empty(db, quarantined);
+}
+
+/* Delete a batch of the states of one table that no longer keeps them outside. */
+static void
+drop_row_states(CvgDb *db)
+{
+	cvg_sql_begin();
+	cvg_states_drop_left(STATE_BATCH);
+	cvg_sql_end();
+}
+
+/* Once all members can read numbers, make sessions describe their tables again (core/schema/columns.h). */
+static void
+begin_to_count(CvgDb *db)
+{
+	static bool counts = false;
+
+	if (counts)
+		return;
+	StartTransactionCommand();
+	counts = cvg_history_counts();
+	if (counts)
+	{
+		cvg_history_count_tables();
+		CacheInvalidateRelcacheAll();
+	}
+	CommitTransactionCommand();
+}
+
+/* ----------------------------------------------------------------
+ *		Tasks
+ * ----------------------------------------------------------------
+ */
+
+static Task tasks[] = {
+	{"check the system clock", cvg_wall_clock_check, 0},
+	{"save the list of members", cvg_members_save, 1000},
+	{"save the state of former members", cvg_formers_save, 1000},
+	{"advance the stable clock", advance_stable, 1000},
+	{"describe tables with numbers", begin_to_count, 1000},
+	{"remove old tombstones", drop_tombstones, 1000},
+	{"build the tombstone filter", cvg_graves_learn, 500},
+	{"switch to the next log segment", rotate_log, 2000},
+	{"trim the conflict log", trim_conflicts, 5000},
+	{"look for quarantined rows", look_for_quarantine, 1000},
+	{"compare tables with peers", cvg_comparer_tend, 1000},
+	{"run pending commands", cvg_command_runner_tend, 0},
+	{"record new key indexes", note_key_indexes, 5000},
+	{"recheck quarantined rows", sweep_quarantine, 5000},
+	{"retry quarantined changes", cvg_retry_changes, 0},
+	{"remove quarantined rows", end_quarantined, 5000},
+	{"pack row states", cvg_pack_states, 1000},
+	{"remove row states of former tables", drop_row_states, 5000},
+	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
+	{"release unused leases", cvg_own_leases_tend, 5000},
+};
+
+/*
+ * Run a task, turning an error into a log message and a later retry.  An
+ * interrupt is not an error (FATAL does not come here).
+ */
+static void
+run_task(CvgDb *db, Task *task, MemoryContext mcxt)
+{
+	MemoryContextSwitchTo(mcxt);
+	PG_TRY();
+	{
+		task->run(db);
+		task->failures = 0;
+		task->due = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), task->interval_ms);
+	}
+	PG_CATCH();
+	{
+		ErrorData  *edata;
+
+		MemoryContextSwitchTo(mcxt);
+		edata = CopyErrorData();
+		cvg_worker_recover();
+		task->failures++;
+		task->due = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
+												cvg_backoff_ms(task->failures, RETRY_BASE_MS, RETRY_MAX_MS,
+															   pg_prng_uint32(&pg_global_prng_state)));
+		/* readers that hold the segment for a moment are nothing to report */
+		ereport(edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ? DEBUG1 : WARNING,
+				(errcode(edata->sqlerrcode),
+				 errmsg("could not %s: %s", task->what, edata->message),
+				 edata->detail != NULL ? errdetail_internal("%s", edata->detail) : 0));
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_janitor_run(CvgDb *db)
+{
+	MemoryContext mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge janitor",
+											   ALLOCSET_DEFAULT_SIZES);
+
+	for (int i = 0; i < lengthof(tasks); i++)
+	{
+		CHECK_FOR_INTERRUPTS();
+		if (cvg_has_come(tasks[i].due, GetCurrentTimestamp(), tasks[i].failures > 0 ? RETRY_MAX_MS : tasks[i].interval_ms))
+			run_task(db, &tasks[i], mcxt);
+		MemoryContextReset(mcxt);
+	}
+	MemoryContextSwitchTo(TopMemoryContext);
+	MemoryContextDelete(mcxt);
+}

@@ -1,0 +1,223 @@
+/*-------------------------------------------------------------------------
+ *
+ * notify.c
+ *	  NOTIFY across nodes, through the table converge.notices.
+ *
+ * There is no hook for NOTIFY, and it mostly comes from pg_notify() in triggers.  So the manager
+ * listens on converge.notify_channels like any client.  It is notified after the transaction
+ * commits, so what it then writes follows that transaction on every node.  Having no client, it
+ * intercepts the server's messages.  It ignores notifications from receivers, which came from other
+ * nodes.
+ *
+ * converge.notices is an ordinary replicated table with one row per node and channel, so its rows
+ * never conflict or pile up.  A trigger repeats the notifications wherever a row arrives.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+/* as in replication/serve/messages.c */
+#undef ENABLE_GSS
+#undef USE_OPENSSL
+#undef USE_SSL
+
+#include "access/htup_details.h"
+#include "commands/async.h"
+#include "commands/trigger.h"
+#include "group/worker/workers.h"
+#include "libpq/libpq.h"
+#include "mb/pg_wchar.h"
+#include "node/backend/errors.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/peer_slots.h"
+#include "port/pg_bswap.h"
+#include "tcop/dest.h"
+#include "tcop/tcopprot.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/varlena.h"
+
+/* How many receivers we remember: one that has exited may still have notifications queued. */
+#define RECEIVERS_KEPT	(CVG_MAX_PEERS * 4)
+
+/* Columns of converge.notices. */
+enum
+{
+	NOTICES_NODE_NAME = 1,
+	NOTICES_CHANNEL,
+	NOTICES_PAYLOADS
+};
+
+typedef struct Channel
+{
+	const char *name;
+	ArrayBuildState *payloads;
+} Channel;
+
+static pid_t receivers[RECEIVERS_KEPT];
+static int	next_receiver = 0;
+static List *heard = NIL;		/* of Channel, in heard_mcxt */
+static MemoryContext heard_mcxt = NULL;
+
+static bool
+is_receiver(pid_t pid)
+{
+	for (int i = 0; i < RECEIVERS_KEPT; i++)
+	{
+		if (receivers[i] == pid)
+			return true;
+	}
+	return false;
+}
+
+static void
+add_payload(const char *name, const char *payload)
+{
+	Channel    *channel = NULL;
+
+	foreach_ptr(Channel, known, heard)
+	{
+		if (strcmp(known->name, name) == 0)
+			channel = known;
+	}
+	if (channel == NULL)
+	{
+		channel = palloc0_object(Channel);
+		channel->name = pstrdup(name);
+		heard = lappend(heard, channel);
+	}
+	channel->payloads = accumArrayResult(channel->payloads, CStringGetTextDatum(payload), false,
+										 TEXTOID, heard_mcxt);
+}
+
+/* Intercept a notification meant for the client: process id, channel and payload. */
+static int
+take_message(char type, const char *body, size_t len)
+{
+	MemoryContext old;
+	uint32		pid;
+
+	if (type != 'A' || len < sizeof(pid))
+		return 0;
+	memcpy(&pid, body, sizeof(pid));
+	if (is_receiver((pid_t) pg_ntoh32(pid)))
+		return 0;
+	old = MemoryContextSwitchTo(heard_mcxt);
+	body += sizeof(pid);
+	add_payload(body, body + strlen(body) + 1);
+	MemoryContextSwitchTo(old);
+	return 0;
+}
+
+static void
+hear(void)
+{
+	static const PQcommMethods to_us = {.putmessage = take_message};
+	const PQcommMethods *methods = PqCommMethods;
+	CommandDest dest = whereToSendOutput;
+
+	PqCommMethods = &to_us;
+	whereToSendOutput = DestRemote;
+	PG_TRY();
+	{
+		ProcessNotifyInterrupt(false);
+	}
+	PG_FINALLY();
+	{
+		PqCommMethods = methods;
+		whereToSendOutput = dest;
+	}
+	PG_END_TRY();
+}
+
+/* Switches to TopMemoryContext, and does not switch back. */
+void
+cvg_listener_start(void)
+{
+	char	   *names = pstrdup(cvg_notify_channels);
+	List	   *channels;
+
+	/* the check hook has validated the list */
+	if (!SplitIdentifierString(names, ',', &channels) || channels == NIL)
+		return;
+	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices",
+									   ALLOCSET_SMALL_SIZES);
+	StartTransactionCommand();
+	/* the server converts payloads to it */
+	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
+	foreach_ptr(char, channel, channels)
+		Async_Listen(channel);
+	CommitTransactionCommand();
+	MemoryContextSwitchTo(TopMemoryContext);
+}
+
+static void
+send_notices(const char *node_name, const Channel *channel)
+{
+	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
+				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) "
+				   "ON CONFLICT (node_name, channel) DO UPDATE "
+				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at",
+				   "sss", node_name, channel->name,
+				   OidOutputFunctionCall(F_ARRAY_OUT,
+										 makeArrayResult(channel->payloads, CurrentMemoryContext)));
+}
+
+void
+cvg_listener_run(CvgDb *db)
+{
+	if (heard_mcxt == NULL)
+		return;
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		pid_t		pid = cvg_db_peers_unlocked(db)->slots[i].pid;
+
+		if (pid != 0 && !is_receiver(pid))
+			receivers[next_receiver++ % RECEIVERS_KEPT] = pid;
+	}
+	if (!notifyInterruptPending)
+		return;
+	hear();
+	if (heard != NIL && cvg_join_state(db) == CVG_JOIN_NONE)
+	{
+		cvg_sql_begin();
+		if (cvg_all_run(db, CVG_RELEASE_NOTICES, NULL))
+		{
+			foreach_ptr(Channel, channel, heard)
+				send_notices(db->node_name, channel);
+		}
+		cvg_sql_end();
+	}
+	heard = NIL;
+	MemoryContextReset(heard_mcxt);
+}
+
+CVG_FUNCTION(notice_arrived)
+{
+	TriggerData *event = (TriggerData *) fcinfo->context;
+	TupleDesc	desc;
+	HeapTuple	tuple;
+	char	   *channel;
+	Datum	   *payloads;
+	int			n;
+	bool		isnull;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_FOR_ROW(event->tg_event) ||
+		TRIGGER_FIRED_BY_DELETE(event->tg_event))
+		cvg_report_not_trigger("notice_arrived");
+	desc = RelationGetDescr(event->tg_relation);
+	tuple = TRIGGER_FIRED_BY_UPDATE(event->tg_event) ? event->tg_newtuple : event->tg_trigtuple;
+	channel = TextDatumGetCString(heap_getattr(tuple, NOTICES_CHANNEL, desc, &isnull));
+	deconstruct_array(DatumGetArrayTypeP(heap_getattr(tuple, NOTICES_PAYLOADS, desc, &isnull)),
+					  TEXTOID, -1, false, TYPALIGN_INT, &payloads, NULL, &n);
+	for (int i = 0; i < n; i++)
+		Async_Notify(channel, TextDatumGetCString(payloads[i]));
+	return PointerGetDatum(NULL);
+}

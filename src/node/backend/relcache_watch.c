@@ -1,0 +1,30 @@
+/*-------------------------------------------------------------------------
+ *
+ * relcache_watch.c
+ *	  Hearing of invalidated relations.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/backend/relcache_watch.h"
+
+static RelcacheCallbackFunction callbacks[16];
+static int	ncallbacks = 0;
+
+static void
+call_all(Datum arg, Oid relid)
+{
+	for (int i = 0; i < ncallbacks; i++)
+		callbacks[i] (arg, relid);
+}
+
+void
+cvg_watch_relcache(RelcacheCallbackFunction callback)
+{
+	if (ncallbacks == lengthof(callbacks))
+		elog(FATAL, "too many relcache callbacks");
+	if (ncallbacks == 0)
+		CacheRegisterRelcacheCallback(call_all, (Datum) 0);
+	callbacks[ncallbacks++] = callback;
+}

@@ -1,0 +1,18 @@
+/*-------------------------------------------------------------------------
+ *
+ * relcache_watch.h
+ *	  Hearing of invalidated relations.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_BACKEND_RELCACHE_WATCH_H
+#define CVG_BACKEND_RELCACHE_WATCH_H
+
+#include "node/compat.h"
+
+#include "utils/inval.h"
+
+/* Like CacheRegisterRelcacheCallback(), of which the server allows ten for all its libraries. */
+extern void cvg_watch_relcache(RelcacheCallbackFunction callback);
+
+#endif							/* CVG_BACKEND_RELCACHE_WATCH_H */

@@ -1,0 +1,56 @@
+/*-------------------------------------------------------------------------
+ *
+ * utility.c
+ *	  Utility statements on their way to the server.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/backend/utility.h"
+
+static const CvgUtilityStep *first_step = NULL;
+static ProcessUtility_hook_type next_hook = NULL;
+
+void
+cvg_utility_go_on(CvgUtility *u)
+{
+	if (*u->next != NULL)
+	{
+		CvgUtilityStep step = *u->next++;
+
+		step(u);
+		return;
+	}
+	(next_hook != NULL ? next_hook : standard_ProcessUtility)(u->statement, u->text,
+															  u->read_only_tree, u->context,
+															  u->params, u->environment, u->dest,
+															  u->completion);
+	u->statement = NULL;
+	u->text = NULL;
+}
+
+bool
+cvg_utility_is_last(void)
+{
+	return next_hook == NULL;
+}
+
+static void
+utility(PlannedStmt *statement, const char *text, bool read_only_tree,
+		ProcessUtilityContext context, ParamListInfo params, QueryEnvironment *environment,
+		DestReceiver *dest, QueryCompletion *completion)
+{
+	CvgUtility	u = {statement, text, read_only_tree, context, params,
+					 environment, dest, completion, first_step};
+
+	cvg_utility_go_on(&u);
+}
+
+void
+cvg_utility_init(const CvgUtilityStep *steps)
+{
+	first_step = steps;
+	next_hook = ProcessUtility_hook;
+	ProcessUtility_hook = utility;
+}

@@ -1,0 +1,240 @@
+/*-------------------------------------------------------------------------
+ *
+ * commands.c
+ *	  Replicated DDL: converge.commands, and its local results in seen_commands and command_results.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/objectaddress.h"
+#include "catalog/pg_type.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/notes.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
+
+/* The settings as the text of an array. */
+static char *
+settings_text(const CvgCommand *command)
+{
+	List	   *settings = NIL;
+
+	for (int i = 0; i < CVG_COMMAND_SETTINGS && command->settings[i] != NULL; i++)
+		settings = lappend(settings, command->settings[i]);
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(settings)));
+}
+
+void
+cvg_command_write(const CvgCommand *command)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.commands (id, command, role, settings, issued_at) "
+						   "VALUES ($1, $2, $3, $4::text[], clock_timestamp())", "ssss",
+						   command->id, command->text, command->role, settings_text(command));
+}
+
+/* The condition refers to arg as $1.  It sees the latest rows, whatever the isolation level. */
+static List *
+find_commands(const char *condition, const char *arg)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	const char *columns = "id, command, role";
+	List	   *commands = NIL;
+	uint64		n;
+
+	for (int i = 1; i <= CVG_COMMAND_SETTINGS; i++)
+		columns = psprintf("%s, settings[%d]", columns, i);
+	CommandCounterIncrement();
+	PushActiveSnapshot(GetLatestSnapshot());
+	if (SPI_execute_with_args(psprintf("SELECT %s FROM converge.commands WHERE %s", columns,
+									   condition),
+							  1, (Oid[]) {TEXTOID}, (Datum[]) {CStringGetTextDatum(arg)}, NULL,
+							  true,
+							  0) != SPI_OK_SELECT)
+		elog(ERROR, "could not read converge.commands");
+	PopActiveSnapshot();
+	n = SPI_processed;
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 row = 0; row < n; row++)
+	{
+		CvgCommand *command = palloc(sizeof(CvgCommand));
+
+		command->id = cvg_sql_text(row, 1);
+		command->text = cvg_sql_text(row, 2);
+		command->role = cvg_sql_text(row, 3);
+		for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
+		{
+			char	   *setting = cvg_sql_text(row, 4 + i);
+
+			command->settings[i] = setting != NULL ? setting : pstrdup("");
+		}
+		commands = lappend(commands, command);
+	}
+	cvg_trusted_end(&caller);
+	return commands;
+}
+
+bool
+cvg_command_find(const char *id, CvgCommand *command)
+{
+	List	   *found = find_commands("id = $1", id);
+
+	if (found != NIL)
+		*command = *(CvgCommand *) linitial(found);
+	return found != NIL;
+}
+
+List *
+cvg_commands_like(const char *prefix)
+{
+	return find_commands("command OPERATOR(pg_catalog.^@) $1", prefix);
+}
+
+/* Ids end with ":" and a stamp.  Notes about tables start with "-- " and are skipped. */
+List *
+cvg_commands_after(CvgStamp stamp)
+{
+	return find_commands("pg_catalog.substring(id, '[0-9]{1,18}$')::pg_catalog.int8 "
+						 "OPERATOR(pg_catalog.>) $1::pg_catalog.int8 "
+						 "AND NOT command OPERATOR(pg_catalog.^@) '-- ' AND EXISTS (SELECT "
+						 "FROM converge.command_results r "
+						 "WHERE r.id OPERATOR(pg_catalog.=) commands.id AND r.error IS NULL)",
+						 psprintf(INT64_FORMAT, stamp));
+}
+
+char *
+cvg_command_author(const char *id)
+{
+	return pnstrdup(id, strcspn(id, "~:"));
+}
+
+CvgStamp
+cvg_command_stamp(const char *id)
+{
+	const char *colon = strrchr(id, ':');
+
+	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
+}
+
+bool
+cvg_command_was_seen(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
+}
+
+void
+cvg_command_seen(const char *id)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
+						   "s", id);
+}
+
+const char *
+cvg_latest_grant(void)
+{
+	const char *id = cvg_trusted_text("SELECT id FROM converge.commands"
+									  " WHERE command COLLATE \"C\" ~* 'grant|owne[rd]'"
+									  " ORDER BY issued_at DESC LIMIT 1", "");
+
+	return id != NULL ? id : "";
+}
+
+void
+cvg_command_note(const char *id, const char *error)
+{
+	cvg_command_seen(id);
+	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
+						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
+						   "SET done_at = excluded.done_at, error = excluded.error",
+						   "ss", id, error);
+}
+
+bool
+cvg_command_has_failed(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.command_results "
+						   "WHERE id = $1 AND error IS NOT NULL",
+						   "s", id) > 0;
+}
+
+void
+cvg_command_settle(const char *id)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.settled_commands "
+						   "VALUES ($1) ON CONFLICT DO NOTHING",
+						   "s", id);
+}
+
+bool
+cvg_command_is_settled(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.settled_commands WHERE id = $1", "s", id) > 0;
+}
+
+void
+cvg_commands_note_all(void)
+{
+	(void) cvg_sql(psprintf("INSERT INTO converge.seen_commands SELECT id FROM converge.commands "
+							"UNION ALL %s ON CONFLICT DO NOTHING", cvg_note_ids_query()), "");
+	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() "
+				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
+}
+
+/* ----------------------------------------------------------------
+ *		Objects that all nodes have
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_common_objects_known(void)
+{
+	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "common_objects"));
+}
+
+bool
+cvg_common_object_exists(Oid classid, Oid objid)
+{
+	return cvg_common_objects_known() &&
+		cvg_trusted_sql("SELECT FROM converge.common_objects WHERE objid = $2 AND classid = $1",
+						"oo", classid, objid) > 0;
+}
+
+/* Run a statement with the objects' catalogs as $1, their OIDs as $2, and a flag as $3. */
+static void
+objects_sql(const char *query, List *objects, bool flag)
+{
+	List	   *classes = NIL;
+	List	   *oids = NIL;
+
+	if (objects == NIL || !cvg_common_objects_known())
+		return;
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		classes = lappend_oid(classes, object->classId);
+		oids = lappend_oid(oids, object->objectId);
+	}
+	(void) cvg_trusted_sql(query, "OOb", classes, oids, flag);
+}
+
+void
+cvg_common_objects_add(List *objects, bool with_dependents)
+{
+	objects_sql("WITH given AS (SELECT * FROM unnest($1, $2) u(classid, objid)) "
+				"INSERT INTO converge.common_objects SELECT * FROM (TABLE given UNION "
+				"SELECT d.classid, d.objid FROM given g JOIN pg_depend d "
+				"ON d.refclassid = g.classid AND d.refobjid = g.objid WHERE $3) o "
+				"WHERE NOT EXISTS (SELECT FROM converge.common_objects c "
+				"WHERE c.objid = o.objid AND c.classid = o.classid)", objects, with_dependents);
+}
+
+void
+cvg_common_objects_remove(List *objects)
+{
+	objects_sql("DELETE FROM converge.common_objects WHERE objid = ANY ($2) "
+				"AND (classid, objid) IN (SELECT * FROM unnest($1, $2))", objects, false);
+}

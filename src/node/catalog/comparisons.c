@@ -1,0 +1,139 @@
+/*-------------------------------------------------------------------------
+ *
+ * comparisons.c
+ *	  Automatic comparisons with peers (converge.comparisons) and their findings
+ *	  (found_differences).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/comparisons.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "utils/array.h"
+#include "utils/timestamp.h"
+
+/* The most findings kept from one comparison. */
+#define MAX_FINDINGS	10000
+
+/* After a failure, the table is due again after this fraction of the interval. */
+#define RETRY_PART		24
+
+#define DUE	"c.compared_at + pg_catalog.make_interval(secs => $1) <= pg_catalog.now() AND " \
+	"(c.tried_at IS NULL OR c.tried_at + pg_catalog.make_interval(secs => $1 / " \
+	CppAsString2(RETRY_PART) ") <= pg_catalog.now())"
+
+bool
+cvg_comparison_is_due(int interval_s)
+{
+	List	   *tables = cvg_registered_tables();
+
+	if (!cvg_table_exists(CVG_T_COMPARISONS))
+		return false;
+	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
+			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
+	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
+}
+
+bool
+cvg_comparison_next(int interval_s, CvgDueTable *due)
+{
+	if (cvg_sql("SELECT c.relid::pg_catalog.int8, c.relid::pg_catalog.regclass::pg_catalog.text, "
+				"(SELECT d.peer FROM converge.found_differences d WHERE d.relid = c.relid LIMIT 1) "
+				"FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid = c.relid "
+				"WHERE " DUE " ORDER BY c.compared_at LIMIT 1", "i", interval_s) == 0)
+		return false;
+	due->relid = (Oid) cvg_sql_int64(0, 1);
+	due->table = cvg_sql_text(0, 2);
+	due->peer = cvg_sql_text(0, 3);
+	return true;
+}
+
+CvgCompared
+cvg_comparison_make(Oid relid, const char *peer, bool repair)
+{
+	TimestampTz started_at = GetCurrentTimestamp();
+	CvgCompared found;
+
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
+			peer);
+	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
+			"$2, NULL, false)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
+			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
+			"there_clock, NOT mended FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
+			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
+			"os", relid, peer);
+	found = (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
+	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, "
+			"differences = $3, seconds = $4 / 1e6, "
+			"compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
+			"WHERE relid = $1",
+			"osllb", relid, peer, found.rows, GetCurrentTimestamp() - started_at,
+			repair && found.known > MAX_FINDINGS);
+	return found;
+}
+
+void
+cvg_comparison_failed(Oid relid, const char *peer, const char *message)
+{
+	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = pg_catalog.now(), "
+			"last_error = $3 WHERE relid = $1",
+			"oss", relid, peer, message);
+}
+
+static void
+count_repaired(Oid relid, int64 rows)
+{
+	cvg_sql("UPDATE converge.comparisons SET repaired = repaired + $2 WHERE relid = $1", "ol",
+			relid, rows);
+}
+
+bool
+cvg_comparison_repair(Oid relid, const char *peer, int max)
+{
+	cvg_sql("WITH b AS (DELETE FROM converge.found_differences WHERE ctid = ANY (ARRAY("
+			"SELECT ctid FROM converge.found_differences "
+			"WHERE relid = $1 AND peer = $2 AND NOT tried LIMIT $3)) "
+			"RETURNING key), r AS MATERIALIZED (SELECT * "
+			"FROM converge.compare_rows($1::pg_catalog.regclass, $2, "
+			"(SELECT COALESCE(pg_catalog.array_agg(DISTINCT key), '{}') "
+			"FROM b), true)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
+			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
+			"there_clock, true FROM r WHERE NOT mended) SELECT (SELECT pg_catalog.count(*) "
+			"FROM b), (SELECT pg_catalog.count(*) FROM r WHERE mended)",
+			"osi", relid, peer, max);
+	if (cvg_sql_int64(0, 1) == 0)
+		return false;
+	count_repaired(relid, cvg_sql_int64(0, 2));
+	return true;
+}
+
+void
+cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
+{
+	cvg_sql("WITH r AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
+			"$2, ARRAY[pg_catalog.decode($3, 'hex')], $4)), "
+			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, "
+			"there_clock, tried) SELECT $1, $2, key, kind, here_clock, there_clock, $4 FROM r "
+			"WHERE NOT mended AND NOT EXISTS (SELECT FROM converge.found_differences d "
+			"WHERE d.relid = $1 AND d.peer = $2 AND d.key = r.key)) SELECT pg_catalog.count(*) "
+			"FROM r WHERE mended", "ossb", relid, peer, key, repair);
+	if (cvg_sql_int64(0, 1) > 0)
+		count_repaired(relid, 1);
+}
+
+void
+cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n)
+{
+	if (!cvg_table_exists(CVG_T_COMPARISONS))
+		return;
+	cvg_trusted_sql("DELETE FROM converge.found_differences "
+					"WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",
+					"oss", relid, peer, keys);
+	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 "
+					"WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
+}

@@ -1,0 +1,146 @@
+/*-------------------------------------------------------------------------
+ *
+ * conflictlog.c
+ *	  converge.conflict_log: how conflicts were resolved.
+ *
+ * The record is written by the transaction that resolves the conflict, so it exists exactly once even if
+ * applying is retried.  We avoid SPI because, with hot rows, every other change can be a conflict.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "commands/sequence.h"
+#include "core/row/rowstate.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/conflictlog.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/sql.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/timestamp.h"
+
+static const char *const type_names[] = {
+	[CVG_CT_INSERT_EXISTS] = "insert_exists",
+	[CVG_CT_UPDATE_ORIGIN_DIFFERS] = "update_origin_differs",
+	[CVG_CT_UPDATE_EXISTS] = "update_exists",
+	[CVG_CT_UPDATE_MISSING] = "update_missing",
+	[CVG_CT_UPDATE_DELETED] = "update_deleted",
+	[CVG_CT_DELETE_ORIGIN_DIFFERS] = "delete_origin_differs",
+	[CVG_CT_DELETE_MISSING] = "delete_missing",
+	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts",
+	[CVG_CT_COLUMN_DROPPED] = "column_dropped",
+	[CVG_CT_TABLE_DROPPED] = "table_dropped",
+	[CVG_CT_INSERTED_TWICE] = "inserted_twice"
+};
+
+static const char *const decision_names[] = {
+	[CVG_CD_APPLY_REMOTE] = "apply_remote",
+	[CVG_CD_KEEP_LOCAL] = "keep_local",
+	[CVG_CD_MERGE] = "merge",
+	[CVG_CD_SET_ASIDE] = "set_aside"
+};
+
+Datum
+cvg_state_clock(CvgSlice state, bool *isnull)
+{
+	CvgBuf		buf;
+
+	*isnull = state.len == 0;
+	if (*isnull)
+		return (Datum) 0;
+	cvg_varlena_begin(&buf);
+	cvg_rowstate_clock(state, &buf);
+	return cvg_varlena_finish(&buf);
+}
+
+/* Next value of the column id; its sequence is looked up once. */
+static Datum
+next_id(Relation rel)
+{
+	static Oid	table = InvalidOid;
+	static Oid	sequence = InvalidOid;
+
+	if (table != RelationGetRelid(rel))
+	{
+		sequence = cvg_identity_sequence(rel, 1);
+		table = RelationGetRelid(rel);
+	}
+	return Int64GetDatum(nextval_internal(sequence, false));
+}
+
+/* A value whose column or table was dropped is always a loss.  Apply judges the other conflicts. */
+static void
+record_dropped(const CvgConflict *conflict, const char *schema, const char *table)
+{
+	bool		whole = conflict->type == CVG_CT_TABLE_DROPPED;
+
+	(void) cvg_loss_record(&(CvgLoss) {
+		.relid = conflict->relid,
+		.kind = whole ? CVG_LOSS_TABLE_DROPPED : CVG_LOSS_COLUMN_DROPPED,
+		.dropped_table = whole ? quote_qualified_identifier(schema, table) : NULL,
+		.key = conflict->key,
+		.lost = conflict->local_row != (Datum) 0 ? conflict->local_row : conflict->remote_row,
+		.lost_write = {conflict->origin},
+		.local_state = conflict->local_state,
+		.remote_state = conflict->remote_state
+	});
+}
+
+void
+cvg_conflict_log(const CvgConflict *conflict)
+{
+	Relation	rel = table_open(cvg_table_oid(CVG_T_CONFLICT_LOG), RowExclusiveLock);
+	char	   *table = get_rel_name(conflict->relid);
+	char	   *schema = table != NULL ? get_namespace_name(get_rel_namespace(conflict->relid)) :
+		cvg_slice_string(conflict->gone->schema);
+	bool		isnull;
+
+	if (table == NULL)
+		table = cvg_slice_string(conflict->gone->table);
+	if (conflict->type == CVG_CT_COLUMN_DROPPED || conflict->type == CVG_CT_TABLE_DROPPED)
+		record_dropped(conflict, schema, table);
+	cvg_meta_insert(rel, CVG_ROW(next_id(rel),
+								 TimestampTzGetDatum(GetCurrentTimestamp()),
+								 ObjectIdGetDatum(conflict->relid),
+								 CStringGetTextDatum(schema),
+								 CStringGetTextDatum(table),
+								 CStringGetTextDatum(type_names[conflict->type]),
+								 CStringGetTextDatum(decision_names[conflict->decision]),
+								 conflict->key,
+								 conflict->local_row,
+								 conflict->remote_row,
+								 cvg_state_clock(conflict->local_state, &isnull),
+								 cvg_state_clock(conflict->remote_state, &isnull),
+								 cvg_varlena_copy(conflict->origin)));
+	table_close(rel, NoLock);
+}
+
+uint64
+cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
+{
+	return cvg_sql(psprintf("SELECT at, pg_catalog.format(': a write from %%s (%%s) %%s conflicted with %%s on this node: %%s', origin,"
+							" conflict_type, COALESCE(remote_row::text, 'nothing'), COALESCE(local_row::text, 'no row'), decision)"
+							" FROM converge.conflict_log WHERE relid = $1 AND %s ORDER BY at, id",
+							equal != NULL ? "jsonb_hash_extended(key, 0) IN (jsonb_hash_extended($2::jsonb, 0), jsonb_hash_extended($3::jsonb, 0))"
+							" AND key IN ($2::jsonb, $3::jsonb)" :
+							"(COALESCE(key, local_row) @> $2::jsonb OR COALESCE(key, remote_row) @> $2::jsonb)"),
+				   "oss", relid, key, equal != NULL ? equal : key);
+}
+
+bool
+cvg_conflicts_trim(TimestampTz oldest, int limit, int max)
+{
+	bool		more;
+
+	more = cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
+				   "(SELECT id FROM converge.conflict_log ORDER BY id LIMIT $2) AND at < $1",
+				   "ti", oldest, max) == max;
+	more |= cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
+					"(SELECT id FROM converge.conflict_log WHERE id <= "
+					"(SELECT pg_catalog.max(id) FROM converge.conflict_log) - $1 "
+					"ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
+	return more;
+}

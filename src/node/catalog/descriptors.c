@@ -1,0 +1,155 @@
+/*-------------------------------------------------------------------------
+ *
+ * descriptors.c
+ *	  converge.descriptors: table descriptions that log entries refer to.
+ *
+ * The cache may keep a descriptor whose row was rolled back, or went with a dropped extension.  So
+ * after either, we check the table again before we rely on it.  Two transactions may both insert
+ * the same descriptor: the index is not unique, and a duplicate is harmless.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/meta.h"
+#include "utils/fmgroids.h"
+#include "utils/hsearch.h"
+
+/* Columns. */
+enum
+{
+	DESCRIPTOR_HASH = 1,
+	DESCRIPTOR_BODY
+};
+
+typedef struct DescriptorEntry
+{
+	uint64		hash;			/* key */
+	CvgDescriptor *desc;
+	CvgSlice	bytes;
+	uint64		stored_in;		/* the generation in which the table was known to have it */
+} DescriptorEntry;
+
+static HTAB *descriptors = NULL;
+static MemoryContext descriptors_context = NULL;
+static Oid	descriptors_table = InvalidOid;
+static uint64 generation = 0;	/* incremented when rows may have vanished */
+static bool stored_in_xact = false;
+
+static void
+descriptors_xact_callback(XactEvent event, void *arg)
+{
+	if (event == XACT_EVENT_ABORT && stored_in_xact)
+		generation++;
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+		stored_in_xact = false;
+}
+
+static void
+descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
+							 SubTransactionId parentSubid, void *arg)
+{
+	if (event == SUBXACT_EVENT_ABORT_SUB && stored_in_xact)
+		generation++;
+}
+
+/* The bytes of a descriptor in the table; empty if it is not there. */
+static CvgSlice
+read_descriptor(uint64 hash)
+{
+	ScanKeyData key;
+
+	ScanKeyInit(&key, DESCRIPTOR_HASH, BTEqualStrategyNumber, F_INT8EQ,
+				Int64GetDatum((int64) hash));
+	return cvg_rows_lookup(CVG_T_DESCRIPTORS, &key, DESCRIPTOR_BODY);
+}
+
+/* The cache entry of a descriptor; NULL if neither the cache nor the table has it. */
+static DescriptorEntry *
+find_descriptor(uint64 hash)
+{
+	Oid			table = cvg_table_oid(CVG_T_DESCRIPTORS);
+	DescriptorEntry *entry;
+	CvgDescriptor *desc;
+	CvgSlice	bytes;
+	MemoryContext old;
+
+	if (descriptors == NULL)
+	{
+		RegisterXactCallback(descriptors_xact_callback, NULL);
+		RegisterSubXactCallback(descriptors_subxact_callback, NULL);
+		descriptors_context = AllocSetContextCreate(CacheMemoryContext, "pg_converge descriptors",
+													ALLOCSET_SMALL_SIZES);
+		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry,
+									  TopMemoryContext);
+	}
+	if (table != descriptors_table)
+		generation++;
+	descriptors_table = table;
+	entry = hash_search(descriptors, &hash, HASH_FIND, NULL);
+	if (entry != NULL)
+		return entry;
+	bytes = read_descriptor(hash);
+	if (bytes.len == 0)
+		return NULL;
+
+	old = MemoryContextSwitchTo(descriptors_context);
+	bytes = cvg_slice_copy(bytes);
+	desc = palloc0(sizeof(CvgDescriptor));
+	if (cvg_descriptor_decode(bytes, desc, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("table description %016llx in converge.descriptors is damaged",
+						(unsigned long long) hash)));
+	MemoryContextSwitchTo(old);
+	entry = hash_search(descriptors, &hash, HASH_ENTER, NULL);
+	*entry = (DescriptorEntry) {hash, desc, bytes, generation};
+	return entry;
+}
+
+const CvgDescriptor *
+cvg_descriptor_lookup(uint64 hash)
+{
+	DescriptorEntry *entry = find_descriptor(hash);
+
+	return entry ? entry->desc : NULL;
+}
+
+CvgSlice
+cvg_descriptor_bytes(uint64 hash)
+{
+	DescriptorEntry *entry = find_descriptor(hash);
+
+	return entry ? entry->bytes : cvg_slice(NULL, 0);
+}
+
+void
+cvg_descriptor_store(CvgSlice bytes)
+{
+	uint64		hash = cvg_descriptor_hash(bytes);
+	DescriptorEntry *entry = find_descriptor(hash);
+	CvgDescriptor check;
+	CvgError	err;
+
+	if (entry != NULL && (entry->stored_in == generation || read_descriptor(hash).len > 0))
+	{
+		entry->stored_in = generation;
+		return;
+	}
+	if (entry == NULL && cvg_descriptor_decode(bytes, &check, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid table description: %s", cvg_status_message(err.status)),
+				 errdetail("The error is at byte %zu.", err.offset)));
+	stored_in_xact = true;
+	cvg_rows_add(CVG_T_DESCRIPTORS, CVG_ROW(Int64GetDatum((int64) hash), cvg_varlena_copy(bytes)));
+
+	/* cache it now, so that it is still known after a rollback */
+	entry = find_descriptor(hash);
+	if (entry == NULL)
+		elog(ERROR, "could not find the table description that was just stored");
+	entry->stored_in = generation;
+}

@@ -1,0 +1,175 @@
+/*-------------------------------------------------------------------------
+ *
+ * dump.c
+ *	  Security labels that carry our metadata through pg_dump.
+ *
+ * Our tables refer to users' tables by OID, which means nothing in another database.  So a column's
+ * strategy is also kept in a security label, which pg_dump includes even for a single table and
+ * which follows a rename.  replicate() reads it if the table has no strategies.
+ *
+ * Peers' logs may hold entries older than the dump, which use columns and names that the dump no
+ * longer has.  A table's label records those (schema/history/history.c), and a type's label its
+ * former members (storage/table/typeform.c).
+ *
+ * The labels cannot be restored without the extension, so they are dropped with it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/indexing.h"
+#include "catalog/objectaddress.h"
+#include "catalog/pg_seclabel.h"
+#include "catalog/pg_type.h"
+#include "commands/extension.h"
+#include "commands/seclabel.h"
+#include "node/backend/errors.h"
+#include "node/catalog/dump.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "utils/builtins.h"
+
+#define PROVIDER	"pg_converge"
+#define HISTORY		"history "
+
+/* "stamp replica-id strategy" */
+static bool
+parse_label(const char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *set_at)
+{
+	char	   *replica;
+	char	   *rest;
+
+	*set_at = strtoll(label, &replica, 10);
+	rest = *replica == ' ' ? strchr(replica + 1, ' ') : NULL;
+	if (*set_at <= 0 || rest == NULL || rest[1] == '\0')
+		return false;
+	*set_by = cvg_slice(replica + 1, rest - replica - 1);
+	*strategy = cvg_slice_cstring(rest + 1);
+	return cvg_replica_id_valid(*set_by);
+}
+
+/* "history " and bytes in hexadecimal digits */
+static bool
+parse_history(const char *label, CvgSlice *bytes)
+{
+	size_t		skip = strlen(HISTORY);
+	size_t		len = strlen(label);
+	char	   *out;
+
+	if (strncmp(label, HISTORY, skip) != 0 || (len - skip) % 2 != 0 ||
+		strspn(label + skip, "0123456789abcdef") != len - skip)
+		return false;
+	out = palloc(len / 2);
+	*bytes = cvg_slice(out, hex_decode(label + skip, len - skip, out));
+	return true;
+}
+
+/* Only restoring a dump may set them by SQL; we maintain those of replicated tables ourselves. */
+static void
+check_label(const ObjectAddress *object, const char *label)
+{
+	CvgSlice	bytes;
+	CvgSlice	set_by;
+	CvgStamp	set_at;
+	bool		valid = label == NULL ||
+		(object->objectSubId == 0 ? parse_history(label, &bytes) :
+									parse_label(label, &bytes, &set_by, &set_at));
+
+	if (creating_extension || (object->classId == TypeRelationId && valid))
+		return;
+	if (object->classId != RelationRelationId || !valid ||
+		(cvg_extension_exists() && OidIsValid(cvg_registered_root(object->objectId))))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("security labels of pg_converge can only be set by restoring a dump"),
+				 errhint("Use converge.set_strategy().")));
+}
+
+static void
+forget_labels(void)
+{
+	Relation	rel = table_open(SecLabelRelationId, RowExclusiveLock);
+	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, NULL, 0, NULL);
+	HeapTuple	tuple;
+
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		bool		isnull;
+		Datum		provider = heap_getattr(tuple, Anum_pg_seclabel_provider, RelationGetDescr(rel),
+											&isnull);
+
+		if (strcmp(TextDatumGetCString(provider), PROVIDER) == 0)
+			CatalogTupleDelete(rel, &tuple->t_self);
+	}
+	systable_endscan(scan);
+	table_close(rel, RowExclusiveLock);
+}
+
+/*
+ * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other
+ * providers' way, we register only when a command names us, as dumps do.  Our labels go when the
+ * extension is dropped.
+ */
+void
+cvg_dump_utility(CvgUtility *u)
+{
+	static bool registered = false;
+	Node	   *stmt = u->statement->utilityStmt;
+	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) &&
+		IsTransactionState() && cvg_extension_exists();
+
+	if (IsA(stmt, SecLabelStmt) && ((SecLabelStmt *) stmt)->provider != NULL &&
+		strcmp(((SecLabelStmt *) stmt)->provider, PROVIDER) == 0 && !registered)
+	{
+		register_label_provider(PROVIDER, check_label);
+		registered = true;
+	}
+	cvg_utility_go_on(u);
+	if (!may_drop_us)
+		return;
+	CommandCounterIncrement();
+	if (!cvg_extension_exists())
+		forget_labels();
+}
+
+void
+cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by, CvgStamp set_at)
+{
+	ObjectAddress column = {RelationRelationId, relid, attnum};
+
+	SetSecurityLabel(&column, PROVIDER,
+					 psprintf(INT64_FORMAT " %.*s %.*s", set_at, CVG_SLICE_ARGS(set_by),
+							  CVG_SLICE_ARGS(strategy)));
+}
+
+bool
+cvg_dump_read_label(Oid relid, AttrNumber attnum, CvgSlice *strategy, CvgSlice *set_by,
+					CvgStamp *set_at)
+{
+	ObjectAddress column = {RelationRelationId, relid, attnum};
+	char	   *label = GetSecurityLabel(&column, PROVIDER);
+
+	return label != NULL && parse_label(label, strategy, set_by, set_at);
+}
+
+void
+cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes)
+{
+	ObjectAddress address = {catalog, object, 0};
+	char	   *hex = palloc0(bytes.len * 2 + 1);
+
+	(void) hex_encode((const char *) bytes.data, bytes.len, hex);
+	SetSecurityLabel(&address, PROVIDER, psprintf(HISTORY "%s", hex));
+}
+
+bool
+cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes)
+{
+	ObjectAddress address = {catalog, object, 0};
+	char	   *label = GetSecurityLabel(&address, PROVIDER);
+
+	return label != NULL && parse_history(label, bytes);
+}

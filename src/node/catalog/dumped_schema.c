@@ -1,0 +1,104 @@
+/*-------------------------------------------------------------------------
+ *
+ * dumped_schema.c
+ *	  converge.dumped_schema: the commands that the schema of a joining node includes.
+ *
+ * The first snapshot of a join is later than the dump, and counts as including all replicated DDL
+ * up to then.  So this table records which commands the dump includes.  If the member's schema
+ * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
+ * in just before it are run right after it, and newer ones wait until then
+ * (converge.held_commands).  A snapshot can also lack commands of the dump, if the member has been
+ * restored in between.  It is then refused, and we load the schema again.
+ *
+ * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
+ * wait for join(), which skips them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/commands.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+
+void
+cvg_schema_note_load(const char *group, const char *drop_commands)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.dumped_schema", "");
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (version, commands, drop_commands)"
+						   " SELECT schema_version, commands, $2::text[]"
+						   " FROM jsonb_to_record($1::jsonb) g (schema_version text,"
+						   "   commands text[])", "ss", group, drop_commands);
+}
+
+char *
+cvg_schema_drop_script(void)
+{
+	return cvg_trusted_text("SELECT array_to_string(drop_commands, ';')"
+							" FROM converge.dumped_schema", "");
+}
+
+bool
+cvg_schema_is_outdated(const char *group)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE drop_commands IS NOT NULL"
+						   " AND version <> $1::jsonb ->> 'schema_version'", "s", group) > 0;
+}
+
+char *
+cvg_schema_surplus_command(void)
+{
+	return cvg_trusted_text("SELECT min(id) FROM (SELECT unnest(commands)"
+							"   FROM converge.dumped_schema"
+							"   EXCEPT SELECT id FROM converge.ddl_commands) c (id)", "");
+}
+
+bool
+cvg_schema_is_caught_up(void)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE caught_up", "") > 0;
+}
+
+/* A CvgAttemptFn. */
+static void
+run_command(void *id)
+{
+	(void) cvg_trusted_sql("SELECT converge.run_ddl($1)", "s", (char *) id);
+}
+
+void
+cvg_schema_catch_up(bool run)
+{
+	char	   *id;
+
+	if (cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE commands IS NOT NULL", "") == 0)
+		return;
+	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
+	{
+		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
+		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
+
+		cvg_attempt_obey(error);
+		if (!run || error != NULL)
+		{
+			cvg_command_note(id, cause);
+			ereport(WARNING,
+					(errmsg("could not execute a command that was issued during the join: %s",
+							cause),
+					 errhint("See converge.check().")));
+		}
+		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
+							   "s", id);
+	}
+	(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
+						   " SET caught_up = true, commands = '{}', drop_commands = NULL", "");
+}
+
+void
+cvg_schema_note_restore(void)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
+						   " SELECT now() FROM converge.fresh_database"
+						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
+}

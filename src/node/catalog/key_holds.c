@@ -1,0 +1,166 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_holds.c
+ *	  converge.key_holds: tables that take no writes while another node changes their key.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/versions.h"
+#include "node/shmem.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/node_clocks.h"
+#include "node/shmem/origin_slots.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+
+enum
+{
+	HOLD_RELID = 1,
+	HOLD_NODE,
+	HOLD_STAMP
+};
+
+/* A barrier that all members have answered with a hold. */
+typedef struct Completed
+{
+	Oid			rootid;
+	CvgStamp	stamp;
+	MemoryContextCallback forget;
+} Completed;
+
+/* Those of this transaction, in TopTransactionContext. */
+static List *completed = NIL;
+
+static void
+forget_completed(void *arg)
+{
+	completed = NIL;
+}
+
+void
+cvg_key_barrier_completed(Oid rootid, CvgStamp stamp)
+{
+	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
+	Completed  *barrier = palloc_object(Completed);
+
+	*barrier = (Completed) {rootid, stamp, {.func = forget_completed}};
+	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
+	completed = lappend(completed, barrier);
+	MemoryContextSwitchTo(caller);
+}
+
+CvgStamp
+cvg_key_barrier_stamp(Oid rootid)
+{
+	foreach_ptr(Completed, barrier, completed)
+	{
+		if (barrier->rootid == rootid)
+			return barrier->stamp;
+	}
+	return 0;
+}
+
+/* Is a hold over?  Its node may have had several replica ids since; the latest horizon counts. */
+static bool
+is_over(const char *node, CvgStamp stamp)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgStamp	horizon;
+	bool		is_member;
+
+	if (db == NULL || !cvg_members_known_soon(db))
+		return false;
+	horizon = cvg_horizon_of_node(db, node, &is_member);
+	return cvg_key_hold_is_over(stamp, horizon, is_member);
+}
+
+void
+cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
+{
+	cvg_key_hold_remove(rootid, node, stamp);
+	cvg_rows_add(CVG_T_KEY_HOLDS,
+				 CVG_ROW(ObjectIdGetDatum(rootid), CStringGetTextDatum(node),
+						 Int64GetDatum(stamp)));
+}
+
+void
+cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp)
+{
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, rootid, RowExclusiveLock)
+	{
+		const char *holder = cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE));
+		CvgStamp	since = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+
+		if ((since == stamp && strcmp(holder, node) == 0) || is_over(holder, since))
+			cvg_rows_delete(&rows);
+	}
+	CommandCounterIncrement();
+}
+
+void
+cvg_key_holds_forget(Oid rootid)
+{
+	if (cvg_table_exists(CVG_T_KEY_HOLDS))
+		cvg_rows_delete_all(CVG_T_KEY_HOLDS, rootid);
+}
+
+bool
+cvg_key_holds_any(Oid rootid)
+{
+	return cvg_rows_any(CVG_T_KEY_HOLDS, rootid);
+}
+
+const char *
+cvg_key_holder(Oid rootid, bool *any)
+{
+	const char *found = NULL;
+
+	*any = false;
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, rootid, AccessShareLock)
+	{
+		const char *holder = cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE));
+		CvgStamp	since = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+
+		if (is_over(holder, since))
+			continue;
+		*any = true;
+		if (cvg_key_hold_binds(since, cvg_key_barrier_stamp(rootid)))
+			found = holder;
+	}
+	return found;
+}
+
+/* A writer cannot wait: the change of the key needs the lock that it has on the table. */
+bool
+cvg_key_holds_check(Oid rootid)
+{
+	bool		any;
+	const char *holder = cvg_key_holder(rootid, &any);
+
+	if (holder != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("cannot modify table \"%s\" while node \"%s\" is changing its key",
+						get_rel_name(rootid), holder),
+				 errdetail("The table is writable again when this node has applied the end of that "
+						   "node's migration."),
+				 errhint("Retry the transaction. If that node is permanently lost, "
+						 "remove it with converge.forget_peer().")));
+	return any;
+}
+
+CVG_FUNCTION(key_holder)
+{
+	bool		any;
+	const char *holder = cvg_key_holder(PG_GETARG_OID(0), &any);
+
+	if (holder == NULL)
+		PG_RETURN_NULL();
+	PG_RETURN_TEXT_P(cstring_to_text(holder));
+}

@@ -1,0 +1,188 @@
+/*-------------------------------------------------------------------------
+ *
+ * losses.c
+ *	  What merges have probably taken from users.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "commands/sequence.h"
+#include "core/row/rowstate.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/shmem/node_clocks.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/timestamp.h"
+
+/* What is acknowledged separately within a table. */
+#define SUBJECT		"COALESCE(column_name, kind)"
+
+static const char *const kind_names[] = {
+	[CVG_LOSS_OVERWRITTEN] = "overwritten",
+	[CVG_LOSS_MISCOUNTED] = "miscounted",
+	[CVG_LOSS_NUMBER_REUSED] = "number_reused",
+	[CVG_LOSS_REPLACED] = "replaced",
+	[CVG_LOSS_DELETED] = "deleted",
+	[CVG_LOSS_REVIVED] = "revived",
+	[CVG_LOSS_DOUBLED] = "doubled",
+	[CVG_LOSS_UNITED] = "united",
+	[CVG_LOSS_COLUMN_DROPPED] = "column_dropped",
+	[CVG_LOSS_TABLE_DROPPED] = "table_dropped"
+};
+
+bool
+cvg_losses_exist(void)
+{
+	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "loss_log"));
+}
+
+static Datum
+text_or_null(const char *value)
+{
+	return value != NULL ? CStringGetTextDatum(value) : (Datum) 0;
+}
+
+static CvgSlice
+clock_of(CvgSlice state)
+{
+	CvgBuf		clock = cvg_new_buf();
+
+	cvg_rowstate_clock(state, &clock);
+	return cvg_buf_slice(&clock);
+}
+
+/* The clock that covers both states; 0 if there is none. */
+static Datum
+joined_clock(CvgSlice a, CvgSlice b)
+{
+	CvgBuf		both = cvg_new_buf();
+
+	if (a.len == 0 && b.len == 0)
+		return (Datum) 0;
+	if (cvg_vclock_join(clock_of(a.len > 0 ? a : b), clock_of(b.len > 0 ? b : a), &both) != CVG_OK)
+		return (Datum) 0;
+	return cvg_varlena_copy(cvg_buf_slice(&both));
+}
+
+/* We avoid SPI because, with hot rows, every other change can be a loss. */
+int64
+cvg_loss_record(const CvgLoss *loss)
+{
+	CvgSlice	writer = loss->lost_write.replica;
+	Relation	rel;
+	int64		id;
+
+	if (!cvg_losses_exist())
+		return 0;
+	rel = table_open(cvg_relation_named(CVG_SCHEMA, "loss_log"), RowExclusiveLock);
+	id = nextval_internal(cvg_relation_named(CVG_SCHEMA, "loss_log_id_seq"), false);
+	cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(id),
+								 TimestampTzGetDatum(GetCurrentTimestamp()),
+								 Int64GetDatum(loss->lost_write.stamp),
+								 Int64GetDatum(loss->stamp_here),
+								 ObjectIdGetDatum(loss->relid),
+								 ObjectIdGetDatum(loss->numbered_relid),
+								 BoolGetDatum(loss->acknowledged),
+								 BoolGetDatum(loss->was_here),
+								 BoolGetDatum(loss->was_raised),
+								 CStringGetTextDatum(kind_names[loss->kind]),
+								 loss->key,
+								 text_or_null(loss->column),
+								 loss->lost,
+								 loss->kept,
+								 loss->texts,
+								 writer.len > 0 ? cvg_varlena_copy(writer) : (Datum) 0,
+								 joined_clock(loss->local_state, loss->remote_state),
+								 text_or_null(loss->strategy),
+								 loss->numbered_key,
+								 text_or_null(loss->dropped_table)));
+	table_close(rel, NoLock);
+	return id;
+}
+
+void
+cvg_loss_retract(int64 id)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.loss_log WHERE id = $1", "l", id);
+}
+
+bool
+cvg_losses_are_open(void)
+{
+	return cvg_losses_exist() &&
+		cvg_trusted_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1", "") > 0;
+}
+
+/*
+ * The clock of the node is taken first, so that we see all losses among the writes that it covers.
+ */
+uint64
+cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
+{
+	Datum		visible = cvg_varlena_copy(cvg_visible_clock(db));
+	Oid			output;
+	bool		is_varlena;
+
+	getTypeOutputInfo(get_atttype(cvg_relation_named(CVG_SCHEMA, "acknowledgments"), 3), &output,
+					  &is_varlena);
+	return cvg_sql("WITH seen AS (UPDATE converge.loss_log SET acknowledged = true"
+				   "     WHERE relid = ANY ($1) AND id BETWEEN $2 AND $3 AND NOT acknowledged"
+				   "     RETURNING *, " SUBJECT " AS subject),"
+				   "   told AS (INSERT INTO converge.acknowledgments AS a"
+				   "     SELECT relid, subject, converge.merge(converge.merge(clock),"
+				   "       CASE WHEN (relid, subject) IN (SELECT relid, " SUBJECT
+				   "           FROM converge.loss_log WHERE NOT acknowledged"
+				   "           AND id NOT BETWEEN $2 AND $3)"
+				   "         THEN converge.merge(clock) ELSE $4::converge.vclock END)"
+				   "     FROM seen WHERE clock IS NOT NULL GROUP BY relid, subject"
+				   "     ON CONFLICT (relid, subject)"
+				   "     DO UPDATE SET clock = converge.merge(a.clock, excluded.clock))"
+				   " SELECT relid::regclass, kind, key, column_name, lost, kept, lost_by"
+				   " FROM seen ORDER BY id", "Olls", relids, first, last,
+				   OidOutputFunctionCall(output, visible));
+}
+
+/* A receiver calls this, and must not wait for somebody who is acknowledging here. */
+void
+cvg_losses_follow_peer(const char *facts)
+{
+	if (cvg_losses_exist())
+		(void) cvg_sql("UPDATE converge.loss_log SET acknowledged = true WHERE id IN ("
+					   "  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
+					   "      a (name text, subject text, clock converge.vclock)"
+					   "    JOIN converge.replicated_names r USING (name)"
+					   "    JOIN converge.loss_log l ON l.relid = r.relid AND a.subject = " SUBJECT
+					   "  WHERE NOT l.acknowledged AND converge.vclock_le(l.clock, a.clock)"
+					   "  FOR UPDATE OF l SKIP LOCKED)", "s", facts);
+}
+
+/*
+ * At the limit, the most frequent losses give way first, so that one hot column hides no other.
+ * That takes a sort, so the table may grow by a tenth in between.
+ */
+void
+cvg_losses_trim(TimestampTz oldest, int limit)
+{
+	if (!cvg_losses_exist())
+		return;
+	(void) cvg_sql("DELETE FROM converge.loss_log WHERE id IN ("
+				   "  SELECT id FROM converge.loss_log WHERE at < $1"
+				   "    AND (acknowledged"
+				   "      OR dropped_table IS NULL AND relid NOT IN (SELECT oid FROM pg_class))"
+				   "  FOR UPDATE SKIP LOCKED)", "t", oldest);
+	if (cvg_sql("SELECT FROM converge.loss_log HAVING max(id) - min(id) >= $1", "i", limit) == 0 ||
+		cvg_sql("SELECT FROM converge.loss_log HAVING count(*) > 1.1 * $1", "i", limit) == 0)
+		return;
+	(void) cvg_sql("DELETE FROM converge.loss_log WHERE id IN ("
+				   "  SELECT id FROM converge.loss_log WHERE id IN ("
+				   "    SELECT id FROM converge.loss_log ORDER BY acknowledged, row_number() OVER"
+				   "      (PARTITION BY relid, kind, column_name, acknowledged ORDER BY id DESC)"
+				   "    OFFSET $1)"
+				   "  FOR UPDATE SKIP LOCKED)", "i", limit);
+}

@@ -1,0 +1,185 @@
+/*-------------------------------------------------------------------------
+ *
+ * members.c
+ *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/buf.h"
+#include "core/base/vclock.h"
+#include "node/backend/relcache_watch.h"
+#include "node/catalog/members.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/sql.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+/* Needs SPI. */
+CvgMemberRow *
+cvg_member_rows(uint64 *n)
+{
+	CvgMemberRow *rows;
+
+	*n = cvg_sql("SELECT node_name, replica_id, forgotten FROM converge.members", "");
+	rows = palloc(sizeof(CvgMemberRow) * (*n + 1));
+	for (uint64 i = 0; i < *n; i++)
+		rows[i] = (CvgMemberRow) {cvg_sql_text(i, 1), cvg_sql_text(i, 2), cvg_sql_bool(i, 3)};
+	return rows;
+}
+
+void
+cvg_member_rows_lock(void)
+{
+	/* a stronger lock on the table would wait for VACUUM and ANALYZE */
+	(void) cvg_trusted_sql("LOCK converge.members IN ROW EXCLUSIVE MODE", "");
+	(void) cvg_lock(CVG_LOCK_MEMBERS, 0, true);
+}
+
+void
+cvg_member_row_write(const CvgMemberRow *member)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.members AS m (node_name, replica_id, forgotten) "
+						   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
+						   "replica_id = excluded.replica_id, forgotten = excluded.forgotten "
+						   "WHERE m.replica_id <> excluded.replica_id "
+						   "OR (excluded.forgotten AND NOT m.forgotten)",
+						   "ssb", member->node_name, member->replica_id, member->forgotten);
+}
+
+/* Needs SPI. */
+CvgFormerRow *
+cvg_former_rows(uint64 *n)
+{
+	CvgFormerRow *rows;
+
+	*n = cvg_table_exists(CVG_T_FORMER_MEMBERS) ?
+		cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "") :
+		0;
+	rows = palloc(sizeof(CvgFormerRow) * (*n + 1));
+	for (uint64 i = 0; i < *n; i++)
+		rows[i] = (CvgFormerRow) {cvg_sql_text(i, 1), cvg_sql_text(i, 2), cvg_sql_bytes(i, 3),
+								 cvg_sql_int64(i, 4)};
+	return rows;
+}
+
+void
+cvg_former_rows_write(const CvgFormerRow *rows, int n)
+{
+	if (!cvg_table_exists(CVG_T_FORMER_MEMBERS))
+		return;
+	cvg_sql("DELETE FROM converge.former_members", "");
+	for (int i = 0; i < n; i++)
+	{
+		CvgBuf		text = cvg_new_buf();
+
+		cvg_vclock_print(rows[i].progress, &text);
+		cvg_put_u8(&text, 0);
+		cvg_sql("INSERT INTO converge.former_members (replica_id, node_name, progress, since) "
+				"VALUES ($1, $2, $3::converge.vclock, $4)", "ssst",
+				rows[i].replica_id, rows[i].node_name, (char *) text.data, rows[i].since);
+	}
+}
+
+/* Needs SPI. */
+List *
+cvg_peer_state_paused(void)
+{
+	uint64		n = cvg_sql("SELECT name FROM converge.peer_state WHERE paused", "");
+	List	   *names = NIL;
+
+	for (uint64 i = 0; i < n; i++)
+		names = lappend(names, cvg_sql_text(i, 1));
+	return names;
+}
+
+void
+cvg_peer_state_write(const char *peer, bool paused)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.peer_state AS p (name, paused) VALUES ($1, $2) "
+						   "ON CONFLICT (name) DO UPDATE SET paused = EXCLUDED.paused",
+						   "sb", peer, paused);
+}
+
+/* ----------------------------------------------------------------
+ *		Facts
+ * ----------------------------------------------------------------
+ */
+
+/* Cached until a table or function changes, because there may be thousands of tables. */
+static char *definitions = NULL;
+static uint64 definitions_of = 0;	/* value of "changes" when cached */
+static uint64 changes = 1;
+
+static void
+forget_definitions_of_table(Datum arg, Oid relid)
+{
+	changes++;
+}
+
+static void
+forget_definitions(Datum arg, int cacheid, uint32 hash)
+{
+	changes++;
+}
+
+/* Does peer_facts track definitions?  Not before ALTER EXTENSION UPDATE. */
+static bool
+knows_definitions(void)
+{
+	return get_attnum(cvg_table_oid(CVG_T_PEER_FACTS), "settled") != InvalidAttrNumber;
+}
+
+const char *
+cvg_own_definitions(void)
+{
+	static bool registered = false;
+	uint64		now = changes;
+
+	if (!knows_definitions())
+		return "null";
+	if (!registered)
+	{
+		cvg_watch_relcache(forget_definitions_of_table);
+		CacheRegisterSyscacheCallback(PROCOID, forget_definitions, 0);
+		registered = true;
+	}
+	if (definitions_of != now)
+	{
+		char	   *old = definitions;
+
+		(void) cvg_sql("SELECT converge.definitions()::pg_catalog.text", "");
+		definitions = MemoryContextStrdup(TopMemoryContext, cvg_sql_text(0, 1));
+		definitions_of = now;
+		if (old != NULL)
+			pfree(old);
+	}
+	return definitions;
+}
+
+void
+cvg_peer_facts_write(const char *node_name, const char *about)
+{
+	if (!cvg_table_exists(CVG_T_PEER_FACTS))
+		return;
+	if (knows_definitions())
+		(void)
+			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "
+					"settled_since) VALUES ($1, pg_catalog.clock_timestamp(), "
+					"$2::pg_catalog.jsonb, pg_catalog.md5(pg_catalog.concat($2::pg_catalog.jsonb "
+					"OPERATOR(pg_catalog.->) 'definitions', $3)), pg_catalog.clock_timestamp()) "
+					"ON CONFLICT (node_name) DO UPDATE "
+					"SET heard_at = excluded.heard_at, about = excluded.about, "
+					"settled = excluded.settled, settled_since = CASE WHEN f.settled "
+					"OPERATOR(pg_catalog.=) excluded.settled THEN f.settled_since ELSE "
+					"excluded.settled_since END",
+					"sss", node_name, about, cvg_own_definitions());
+	else
+		(void) cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about) "
+					   "VALUES ($1, pg_catalog.clock_timestamp(), $2::pg_catalog.jsonb) "
+					   "ON CONFLICT (node_name) DO UPDATE "
+					   "SET heard_at = excluded.heard_at, about = excluded.about",
+					   "ss", node_name, about);
+}

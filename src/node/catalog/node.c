@@ -1,0 +1,232 @@
+/*-------------------------------------------------------------------------
+ *
+ * node.c
+ *	  This node's tables: converge.node (its identity, in one row), own_numbers and joining.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "core/base/vclock.h"
+#include "node/backend/errors.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/join_state.h"
+#include "utils/builtins.h"
+#include "utils/inval.h"
+
+enum
+{
+	NODE_SINGLETON = 1,
+	NODE_REPLICA_ID,
+	NODE_NODE_NAME,
+	NODE_ORIGIN,
+	NODE_SYSTEM_IDENTIFIER,
+	NODE_TIMELINE,
+	NODE_DATABASE_OID,
+	NODE_FILE_ID,
+	NODE_STAMP_CEILING,
+	NODE_LOG_SEGMENT,
+	NODE_STABLE,
+	NODE_SINCE,
+	NODE_CONFIRMED_SEQ
+};
+
+/* A NULL snapshot reads the latest version; a NULL row only tests for existence. */
+bool
+cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
+{
+	CvgRows		rows;
+	bool		found;
+
+	cvg_rows_read(&rows, CVG_T_NODE, snapshot);
+	found = cvg_rows_next(&rows);
+	if (found && row != NULL)
+	{
+		strlcpy(row->replica_id, TextDatumGetCString(cvg_rows_get(&rows, NODE_REPLICA_ID)),
+				CVG_NAME_LEN);
+		strlcpy(row->node_name, TextDatumGetCString(cvg_rows_get(&rows, NODE_NODE_NAME)),
+				CVG_NAME_LEN);
+		row->origin = DatumGetInt32(cvg_rows_get(&rows, NODE_ORIGIN));
+		row->where.system_identifier = DatumGetInt64(cvg_rows_get(&rows, NODE_SYSTEM_IDENTIFIER));
+		row->where.timeline = DatumGetInt32(cvg_rows_get(&rows, NODE_TIMELINE));
+		row->where.database_oid = DatumGetObjectId(cvg_rows_get(&rows, NODE_DATABASE_OID));
+		row->where.file_id = DatumGetInt64(cvg_rows_get(&rows, NODE_FILE_ID));
+		row->stamp_ceiling = DatumGetInt64(cvg_rows_get(&rows, NODE_STAMP_CEILING));
+		row->log_segment = DatumGetInt32(cvg_rows_get(&rows, NODE_LOG_SEGMENT));
+		row->stable = cvg_datum_slice_copy(cvg_rows_get(&rows, NODE_STABLE));
+		row->confirmed_seq = DatumGetInt64(cvg_rows_get(&rows, NODE_CONFIRMED_SEQ));
+	}
+	cvg_rows_end(&rows);
+	return found;
+}
+
+void
+cvg_node_join_stable(CvgSlice clock)
+{
+	Relation	rel = table_open(cvg_table_oid(CVG_T_NODE), RowExclusiveLock);
+	TupleTableSlot *slot = table_slot_create(rel, NULL);
+	CvgRows		row = {.rel = rel,.tuple = cvg_meta_lock_row(rel, InvalidOid, NULL, slot)};
+	CvgBuf		joined;
+
+	if (row.tuple == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("table \"converge.node\" is empty")));
+	cvg_varlena_begin(&joined);
+	if (cvg_vclock_join(cvg_datum_slice(cvg_rows_get(&row, NODE_STABLE)), clock, &joined) != CVG_OK)
+		cvg_report_stable_too_large();
+	cvg_rows_set(&row, NODE_STABLE, cvg_varlena_finish(&joined));
+	ExecDropSingleTupleTableSlot(slot);
+	table_close(rel, NoLock);
+}
+
+void
+cvg_node_write(const CvgNodeRow *row, bool exists)
+{
+	const char *statement = exists ?
+		"UPDATE converge.node SET replica_id = $1, node_name = $2, "
+		"origin = $3, system_identifier = $4, timeline = $5, "
+		"database_oid = $6, file_id = $7, stamp_ceiling = $8, "
+		"since = pg_catalog.now(), confirmed_seq = 0" :
+		"INSERT INTO converge.node VALUES "
+		"(true, $1, $2, $3, $4, $5, $6, $7, $8, 0, '{}', pg_catalog.now(), 0)";
+
+	cvg_sql(statement, "ssilioll", row->replica_id, row->node_name, row->origin,
+			row->where.system_identifier, row->where.timeline, row->where.database_oid,
+			row->where.file_id, row->stamp_ceiling);
+}
+
+void
+cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq)
+{
+	cvg_sql("UPDATE converge.node SET stamp_ceiling = $1, confirmed_seq = $2", "ll",
+			ceiling, confirmed_seq);
+}
+
+void
+cvg_node_write_segment(int segment)
+{
+	cvg_sql("UPDATE converge.node SET log_segment = $1", "i", segment);
+}
+
+TimestampTz
+cvg_node_since(void)
+{
+	return cvg_sql("SELECT since FROM converge.node", "") > 0 ? cvg_sql_int64(0, 1) : 0;
+}
+
+Oid
+cvg_node_table(void)
+{
+	return cvg_table_oid(CVG_T_NODE);
+}
+
+/* ----------------------------------------------------------------
+ *		Its numbers
+ * ----------------------------------------------------------------
+ */
+
+static uint64 numbers_version = 0;	/* cvg_meta_version when they were read */
+
+bool
+cvg_own_numbers_exist(void)
+{
+	return cvg_table_exists(CVG_T_OWN_NUMBERS);
+}
+
+CvgOwnNumbers
+cvg_own_numbers(void)
+{
+	static CvgOwnNumbers numbers;
+	uint64		version = cvg_meta_version;
+	CvgTrusted	caller;
+
+	if (numbers_version == version)
+		return numbers;
+	memset(&numbers, 0, sizeof(numbers));
+	if (!cvg_extension_exists() || !cvg_own_numbers_exist())
+		return numbers;
+	caller = cvg_trusted_begin();
+	if (cvg_sql("SELECT number::int8, total::int8 FROM converge.own_numbers WHERE node_name = $1",
+				"s", cvg_node_name) > 0)
+		numbers = (CvgOwnNumbers) {(int32) cvg_sql_int64(0, 1), (int32) cvg_sql_int64(0, 2)};
+	cvg_trusted_end(&caller);
+	numbers_version = version;
+	return numbers;
+}
+
+void
+cvg_own_numbers_forget(void)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.own_numbers", "");
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
+	numbers_version = 0;
+}
+
+void
+cvg_own_numbers_write(CvgOwnNumbers own)
+{
+	(void) cvg_sql("DELETE FROM converge.own_numbers", "");
+	(void) cvg_sql("INSERT INTO converge.own_numbers (node_name, number, total) "
+				   "VALUES ($1, $2, $3)",
+				   "sii", cvg_node_name, own.number, own.total);
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
+	numbers_version = 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Joining
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_joining_read(CvgJoining *joining)
+{
+	if (!cvg_table_exists(CVG_T_JOINING) ||
+		cvg_sql("SELECT peer, state OPERATOR(pg_catalog.=) 'catching up', last_seq, replica_id "
+				"FROM converge.joining WHERE ended_at IS NULL", "") == 0)
+		return false;
+	joining->peer = cvg_sql_text(0, 1);
+	joining->copied = cvg_sql_bool(0, 2);
+	joining->last_seq = cvg_sql_int64(0, 3);
+	joining->replica_id = cvg_sql_text(0, 4);
+	return true;
+}
+
+void
+cvg_joining_begin(const char *peer)
+{
+	(void) cvg_sql("DELETE FROM converge.joining", "");
+	(void) cvg_sql("INSERT INTO converge.joining (peer, state) VALUES ($1, 'copying')", "s", peer);
+}
+
+void
+cvg_joining_copied(const char *replica_id, int64 last_seq)
+{
+	(void) cvg_sql("UPDATE converge.joining SET state = 'catching up', replica_id = $1, "
+				   "last_seq = $2", "sl",
+				   replica_id, last_seq);
+}
+
+void
+cvg_joining_end(const char *error)
+{
+	(void) cvg_sql("UPDATE converge.joining SET state = $1, last_error = $2, "
+				   "ended_at = pg_catalog.now()", "ss",
+				   error == NULL ? "done" : "failed", error);
+}
+
+void
+cvg_joining_refuse_compare(CvgDb *db)
+{
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot compare this node with others while it is joining"),
+				 errhint("Wait until converge.stat_join shows that the join has finished.")));
+}

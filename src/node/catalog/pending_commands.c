@@ -1,0 +1,94 @@
+/*-------------------------------------------------------------------------
+ *
+ * pending_commands.c
+ *	  converge.pending_commands: the commands that wait to be run in the background.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/objectaddress.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/pending_commands.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
+
+bool
+cvg_pending_exists(void)
+{
+	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "pending_commands"));
+}
+
+/* The query has a row for each name.  It sees the latest rows, whatever the isolation level. */
+List *
+cvg_pending_all(void)
+{
+	List	   *all = NIL;
+	CvgPending *last = NULL;
+	CvgTrusted	caller;
+
+	if (!cvg_pending_exists())
+		return NIL;
+	caller = cvg_trusted_begin();
+	CommandCounterIncrement();
+	PushActiveSnapshot(GetLatestSnapshot());
+	if (SPI_execute("SELECT id, relid, seen, concurrent, new_index, p.xmin::text::int8, name,"
+					"   detaches"
+					" FROM converge.pending_commands p LEFT JOIN unnest(names) name ON true"
+					" ORDER BY place, id", true, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not read converge.pending_commands");
+	PopActiveSnapshot();
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < SPI_processed; i++)
+	{
+		if (last == NULL || strcmp(last->id, cvg_sql_text(i, 1)) != 0)
+		{
+			last = palloc_object(CvgPending);
+			*last = (CvgPending) {
+				.id = cvg_sql_text(i, 1),
+				.relid = (Oid) cvg_sql_int64(i, 2),
+				.seen = cvg_sql_int64(i, 3),
+				.concurrent = cvg_sql_bool(i, 4),
+				.detaches = cvg_sql_bool(i, 8),
+				.new_index = (Oid) cvg_sql_int64(i, 5),
+				.is_uncommitted =
+					TransactionIdIsCurrentTransactionId((TransactionId) cvg_sql_int64(i, 6))
+			};
+			all = lappend(all, last);
+		}
+		if (cvg_sql_text(i, 7) != NULL)
+			last->names = lappend(last->names, cvg_sql_text(i, 7));
+	}
+	cvg_trusted_end(&caller);
+	return all;
+}
+
+void
+cvg_pending_add(const CvgPending *pending)
+{
+	Datum		names = PointerGetDatum(strlist_to_textarray(pending->names));
+
+	(void) cvg_trusted_sql("INSERT INTO converge.pending_commands"
+						   " SELECT $1, coalesce(max(place), 0) + 1, clock_timestamp(), $2,"
+						   "   $3::text[], $4, $5, $6"
+						   " FROM converge.pending_commands ON CONFLICT DO NOTHING", "soslbb",
+						   pending->id, pending->relid, OidOutputFunctionCall(F_ARRAY_OUT, names),
+						   pending->seen, pending->concurrent, pending->detaches);
+}
+
+void
+cvg_pending_update(const CvgPending *pending, const char *error)
+{
+	(void) cvg_trusted_sql("UPDATE converge.pending_commands"
+						   " SET concurrent = $2, new_index = $3, error = $4 WHERE id = $1", "sbos",
+						   pending->id, pending->concurrent, pending->new_index, error);
+}
+
+void
+cvg_pending_remove(const char *id)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.pending_commands WHERE id = $1", "s", id);
+}

@@ -1,0 +1,291 @@
+/*-------------------------------------------------------------------------
+ *
+ * roster.c
+ *	  converge.roster: the state and id share of each node, and whether it is a witness.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/meta.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/stamps.h"
+#include "utils/inval.h"
+
+enum
+{
+	ROSTER_NODE_NAME = 1,
+	ROSTER_STATE,
+	ROSTER_WITNESS
+};
+
+/* The rows in $1 that are newer than ours and say something else; $2 is this node. */
+#define NEWS \
+	"SELECT n.* FROM jsonb_to_recordset($1::jsonb) n (node_name text, state text, witness bool," \
+	"     voter bool, number int4, total int4, stamp int8)" \
+	"   LEFT JOIN converge.roster r USING (node_name)" \
+	" WHERE n.node_name <> $2 AND n.stamp > coalesce(r.stamp, 0) AND n.stamp <= $3" \
+	"   AND n.state IS NOT NULL AND n.witness IS NOT NULL" \
+	"   AND (n.state, n.witness, n.voter, coalesce(n.number, r.number), coalesce(n.total, " \
+	"r.total))" \
+	"       IS DISTINCT FROM (r.state, r.witness, r.voter, r.number, r.total)"
+
+/* Writers take turns, so that they neither deadlock nor reserve a number twice. */
+static void
+lock_roster(void)
+{
+	(void) cvg_lock(CVG_LOCK_MEMBERS, 1, true);
+}
+
+bool
+cvg_roster_exists(void)
+{
+	return cvg_extension_exists() && cvg_table_exists(CVG_T_ROSTER);
+}
+
+static bool
+has_text(const CvgRows *rows, AttrNumber attnum, const char *text)
+{
+	return cvg_slice_eq(cvg_rows_get_text(rows, attnum), cvg_slice_cstring(text));
+}
+
+static CvgNodeState
+read_own_state(void)
+{
+	CvgNodeState state = CVG_NODE_UNLISTED;
+	CvgRows		rows;
+
+	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
+	while (cvg_rows_next(&rows))
+	{
+		if (!has_text(&rows, ROSTER_NODE_NAME, cvg_node_name))
+			continue;
+		if (has_text(&rows, ROSTER_STATE, "left"))
+			state = CVG_NODE_LEFT;
+		else if (has_text(&rows, ROSTER_STATE, "joining"))
+			state = CVG_NODE_JOINING;
+		else if (DatumGetBool(cvg_rows_get(&rows, ROSTER_WITNESS)))
+			state = CVG_NODE_WITNESS;
+		else
+			state = CVG_NODE_ACTIVE;
+	}
+	cvg_rows_end(&rows);
+	return state;
+}
+
+CvgNodeState
+cvg_own_state(void)
+{
+	static CvgNodeState state;
+	static uint64 state_version = 0;
+	uint64		version = cvg_meta_version;
+
+	if (cvg_node_name[0] == '\0')
+		return CVG_NODE_UNLISTED;
+	if (likely(state_version == version))
+		return state;
+	if (!cvg_extension_exists())
+		return CVG_NODE_UNLISTED;
+	state = cvg_table_exists(CVG_T_ROSTER) ? read_own_state() : CVG_NODE_UNLISTED;
+	state_version = version;
+	return state;
+}
+
+CvgNodeState
+cvg_own_state_lock(void)
+{
+	lock_roster();
+	return read_own_state();
+}
+
+void
+cvg_own_state_write(const char *name, CvgNodeState state)
+{
+	const char *text = state == CVG_NODE_JOINING ? "joining" :
+		state == CVG_NODE_LEFT ? "left" : "active";
+
+	/* a witness that leaves stays one: it has no tables for the entries of a full node */
+	lock_roster();
+	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, witness)"
+						   " VALUES ($1, $2, $3) ON CONFLICT (node_name)"
+						   " DO UPDATE SET state = $2, witness = $3 OR ($2 = 'left' AND r.witness)",
+						   "ssb", name, text, state == CVG_NODE_WITNESS);
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_ROSTER));
+}
+
+void
+cvg_check_takes_writes(CvgDb *db)
+{
+	CvgNodeState state = cvg_own_state();
+
+	if (state == CVG_NODE_JOINING)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot write on node \"%s\" before it has joined its group",
+						cvg_node_name),
+				 errhint("Wait for converge.join_group() to finish, "
+						 "or call it again if it has failed.")));
+	if (state == CVG_NODE_WITNESS)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot replicate changes from node \"%s\" because it is a witness",
+						cvg_node_name),
+				 errhint("Write on another node.")));
+	if (state == CVG_NODE_LEFT || (db != NULL && cvg_standing(db)->leaving))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 state == CVG_NODE_LEFT ?
+					 errmsg("cannot write on node \"%s\" because it has left its group",
+							cvg_node_name) :
+					 errmsg("cannot write on node \"%s\" because it is leaving its group",
+							cvg_node_name),
+				 errhint("Write on another node.")));
+}
+
+bool
+cvg_writes_reach_group(CvgDb *db)
+{
+	CvgNodeState state = cvg_own_state();
+	int64		last_seq = cvg_committed_seq(db);
+	bool		any_up = false;
+	bool		fetched = false;
+	int			own;
+
+	if ((state != CVG_NODE_UNLISTED && state != CVG_NODE_ACTIVE) || cvg_standing(db)->leaving)
+		return false;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	own = cvg_own_slot(db);
+	cvg_foreach_member(m, db)
+	{
+		if (!cvg_member_counts(m) || !cvg_reported_lately(m->received_at))
+			continue;
+		any_up = true;
+		fetched |= own < 0 || m->progress[own] >= last_seq || m->server_pid != 0 ||
+			cvg_reported_lately(m->pulled_at);
+	}
+	LWLockRelease(&db->lock);
+	return fetched || !any_up;
+}
+
+void
+cvg_check_runs_command(const char *id)
+{
+	if (cvg_roster_exists() &&
+		cvg_trusted_sql("SELECT FROM converge.held_commands WHERE id = $1", "s", id) > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot run replicated DDL before this node has joined"),
+				 errdetail("Its schema was loaded from a dump, "
+						   "which might already include the command."),
+				 cvg_own_state() == CVG_NODE_JOINING ?
+				 errhint("Wait for converge.join_group() to finish, "
+						 "or call it again if it has failed.") :
+				 errhint("Call converge.join(). If the dump is older than all replicated DDL, "
+						 "delete the row of converge.dumped_schema instead.")));
+}
+
+char *
+cvg_roster_read(CvgDb *db)
+{
+	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT node_name, state, witness, voter,"
+							" number, total, coalesce(stamp, $1) AS stamp"
+							" FROM converge.roster_now) r", "l", cvg_stamp_draw(db));
+}
+
+/* A node that is joining has no number of its own yet, which must not erase its reservation. */
+void
+cvg_roster_merge(CvgDb *db, const char *rows)
+{
+	if (cvg_trusted_sql(NEWS, "ssl", rows, db->node_name, cvg_latest_stamp()) == 0)
+		return;
+	lock_roster();
+	(void) cvg_trusted_sql("INSERT INTO converge.roster AS o"
+						   " (node_name, state, witness, voter, number, total, stamp) " NEWS
+						   " ON CONFLICT (node_name) DO UPDATE SET state = excluded.state,"
+						   " witness = excluded.witness, voter = excluded.voter,"
+						   " number = coalesce(excluded.number, o.number),"
+						   " total = coalesce(excluded.total, o.total), stamp = excluded.stamp",
+						   "ssl", rows, db->node_name, cvg_latest_stamp());
+}
+
+bool
+cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp)
+{
+	lock_roster();
+	if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $2 AND node_name <> $1"
+						" AND node_name NOT IN (SELECT node_name FROM converge.stat_get_members()"
+						"   WHERE forgotten)", "si", name, number) > 0)
+		return false;
+	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, number, total, "
+						   "stamp) VALUES ($1, 'joining', $2, $3, $4) ON CONFLICT (node_name)"
+						   " DO UPDATE SET number = $2, total = $3, stamp = greatest(r.stamp, $4)",
+						   "siil", name, number, total, Min(stamp, cvg_latest_stamp()));
+	return true;
+}
+
+void
+cvg_roster_expect(const char *name, bool witness)
+{
+	lock_roster();
+	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, witness)"
+						   " VALUES ($1, 'joining', $2) ON CONFLICT (node_name) DO NOTHING",
+						   "sb", name, witness);
+}
+
+bool
+cvg_shares_data_with(const char *name)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	const CvgMemberSlot *member;
+	bool		shares;
+
+	if (db == NULL)
+		return true;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	shares = !cvg_standing(db)->witness && (member == NULL || !member->witness);
+	LWLockRelease(&db->lock);
+	return shares;
+}
+
+List *
+cvg_roster_witnesses(void)
+{
+	List	   *names = NIL;
+	CvgRows		rows;
+
+	if (!cvg_roster_exists())
+		return NIL;
+	cvg_rows_read(&rows, CVG_T_ROSTER, NULL);
+	while (cvg_rows_next(&rows))
+	{
+		if (DatumGetBool(cvg_rows_get(&rows, ROSTER_WITNESS)))
+			names = lappend(names, cvg_slice_string(cvg_rows_get_text(&rows, ROSTER_NODE_NAME)));
+	}
+	cvg_rows_end(&rows);
+	return names;
+}
+
+bool
+cvg_roster_was_listed(const char *name)
+{
+	return cvg_trusted_sql("SELECT FROM converge.roster WHERE node_name = $1 AND was_listed",
+						   "s", name) > 0;
+}
+
+void
+cvg_roster_note_listed(const char *name)
+{
+	if (cvg_roster_was_listed(name))
+		return;
+	lock_roster();
+	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, was_listed)"
+						   " VALUES ($1, 'active', true) ON CONFLICT (node_name)"
+						   " DO UPDATE SET was_listed = true", "s", name);
+}

@@ -1,0 +1,95 @@
+/*-------------------------------------------------------------------------
+ *
+ * try_catch.c
+ *	  Catching an error and carrying on.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/try_catch.h"
+#include "utils/resowner.h"
+#include "utils/timeout.h"
+
+static ErrorData *
+attempt(CvgAttemptFn fn, void *arg, bool keep)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	ResourceOwner owner = CurrentResourceOwner;
+	ErrorData  *volatile error = NULL;
+
+	BeginInternalSubTransaction(NULL);
+	MemoryContextSwitchTo(mcxt);
+	PG_TRY();
+	{
+		fn(arg);
+		if (keep)
+			ReleaseCurrentSubTransaction();
+		else
+			RollbackAndReleaseCurrentSubTransaction();
+	}
+	PG_CATCH();
+	{
+		MemoryContextSwitchTo(mcxt);
+		error = CopyErrorData();
+		FlushErrorState();
+		RollbackAndReleaseCurrentSubTransaction();
+	}
+	PG_END_TRY();
+	MemoryContextSwitchTo(mcxt);
+	CurrentResourceOwner = owner;
+	return error;
+}
+
+ErrorData *
+cvg_attempt(CvgAttemptFn fn, void *arg)
+{
+	return attempt(fn, arg, true);
+}
+
+void
+cvg_attempt_obey(ErrorData *error)
+{
+	if (error != NULL && ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
+		ReThrowError(error);
+}
+
+ErrorData *
+cvg_attempt_undone(CvgAttemptFn fn, void *arg)
+{
+	return attempt(fn, arg, false);
+}
+
+void
+cvg_worker_recover(void)
+{
+	HOLD_INTERRUPTS();
+	disable_all_timeouts(false);	/* first, or another could fire */
+	QueryCancelPending = false;
+	FlushErrorState();
+	AbortOutOfAnyTransaction();
+	LWLockReleaseAll();			/* outside a transaction nobody has done that */
+	RESUME_INTERRUPTS();
+}
+
+ErrorData *
+cvg_worker_attempt(CvgAttemptFn fn, void *arg)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	ErrorData  *volatile error = NULL;
+
+	PG_TRY();
+	{
+		fn(arg);
+	}
+	PG_CATCH();
+	{
+		MemoryContextSwitchTo(mcxt);
+		error = CopyErrorData();
+		cvg_worker_recover();
+	}
+	PG_END_TRY();
+	MemoryContextSwitchTo(mcxt);
+	return error;
+}

@@ -1,0 +1,362 @@
+/*-------------------------------------------------------------------------
+ *
+ * versions.c
+ *	  Which release of pg_converge each member runs.
+ *
+ * Entries pass unchanged through nodes of every release, so no node may write what a member cannot
+ * read.  Receivers call converge.versions() on their peers, which answer for themselves and for the
+ * nodes they know, so indirectly connected nodes learn it too.  A peer without that function is
+ * older than any release we ask about, and that is passed on as well.
+ *
+ * The releases are kept in shared memory, and in converge.member_versions across restarts, so an
+ * absent node counts with its last known release.
+ *
+ * A node that has not said its release counts as old, except in a group with an id.  All members of
+ * that have run 0.5.0, and so does a newcomer until it says otherwise.  Else each join, and each
+ * peer that is not up yet, would take the whole group back to the forms and rules of 0.1.0.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "access/xlog.h"
+#include "catalog/objectaddress.h"
+#include "catalog/pg_extension.h"
+#include "catalog/pg_type.h"
+#include "commands/extension.h"
+#include "core/members/group_id.h"
+#include "miscadmin.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/members.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/stamps.h"
+#include "parser/parse_func.h"
+#include "utils/builtins.h"
+
+/* After this, sessions go on without the manager. */
+#define MANAGER_START_US	(5 * USECS_PER_SEC)
+
+/*
+ * The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension
+ * has another.
+ */
+static Oid	up_to_date = InvalidOid;
+
+/* The older of the library and its SQL objects.  Needs a transaction. */
+static int
+own_release(void)
+{
+	int			library = cvg_release_parse(CVG_VERSION);
+	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
+	HeapTuple	tuple = get_catalog_object_by_oid(rel, Anum_pg_extension_oid,
+												  get_extension_oid("pg_converge", true));
+	int			release = 0;
+	bool		committed = false;
+
+	if (HeapTupleIsValid(tuple))
+	{
+		bool		isnull;
+		char	   *installed = TextDatumGetCString(
+			heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull));
+
+		release = Max(Min(library, cvg_release_parse(installed)), 0);
+		committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	}
+	table_close(rel, AccessShareLock);
+	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() :
+																			 InvalidOid;
+	return release;
+}
+
+bool
+cvg_members_known_soon(CvgDb *db)
+{
+	int64		until = cvg_db_reset_at(db) + MANAGER_START_US;
+
+	if (likely(cvg_members_are_read(db)) || cvg_manager_pid(db) == MyProcPid ||
+		RecoveryInProgress())
+		return cvg_members_are_read(db);
+
+	/* a slot that is not ready may be that of a manager which is about to find no extension */
+	while (!cvg_members_are_read(db) && db->ready && cvg_manager_wanted(db) &&
+		   cvg_boot_clock() < until)
+		(void) cvg_wait_latch(10, CVG_WAIT_ATTACH);
+	return cvg_members_are_read(db);
+}
+
+static int
+presumed_release(bool has_id)
+{
+	return has_id ? CVG_RELEASE_GROUP_ID : 0;
+}
+
+static bool
+group_has_id(void)
+{
+	const char *id = cvg_db_setting("converge.group_id");
+
+	return id != NULL && cvg_group_id_is_final(id);
+}
+
+void
+cvg_versions_note_id(CvgDb *db)
+{
+	cvg_standing(db)->has_id = group_has_id();
+}
+
+static int
+release_of(const CvgDb *db, const CvgMemberSlot *m)
+{
+	return m->release_at != 0 ? m->release : presumed_release(cvg_standing(db)->has_id);
+}
+
+bool
+cvg_versions_settled(CvgDb *db)
+{
+	int			library = cvg_release_parse(CVG_VERSION);
+	bool		settled = cvg_members_are_read(db);
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		settled &= !cvg_member_votes(m) || m->release >= library;
+	LWLockRelease(&db->lock);
+	return settled;
+}
+
+bool
+cvg_members_run(CvgDb *db, int release, char *laggard)
+{
+	bool		found = false;
+
+	/* no member in sight does not mean that there is none */
+	if (!cvg_members_known_soon(db))
+	{
+		if (laggard != NULL)
+			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
+		return false;
+	}
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
+	{
+		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
+
+		found = cvg_member_votes(slot) && release_of(db, slot) < release;
+		if (found && laggard != NULL)
+			strlcpy(laggard, slot->node_name, CVG_NAME_LEN);
+	}
+	LWLockRelease(&db->lock);
+	return !found;
+}
+
+/* Without a manager, go by what the last one has saved. */
+static bool
+saved_members_run(int release, char *laggard)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+	const CvgMemberRow *members = cvg_member_rows(&n);
+	int			presumed = presumed_release(group_has_id());
+	bool		all = true;
+
+	for (uint64 i = 0; i < n && all; i++)
+	{
+		bool		said = cvg_sql("SELECT release::int8 FROM converge.member_versions "
+								   "WHERE node_name = $1", "s", members[i].node_name) > 0;
+
+		all = members[i].forgotten || (said ? cvg_sql_int64(0, 1) : presumed) >= release;
+		if (!all && laggard != NULL)
+			strlcpy(laggard, members[i].node_name, CVG_NAME_LEN);
+	}
+	cvg_trusted_end(&caller);
+	return all;
+}
+
+bool
+cvg_all_run(CvgDb *db, int release, char *laggard)
+{
+	bool		known = cvg_extension_exists() && cvg_node_table() == up_to_date;
+
+	if ((known ? cvg_release_parse(CVG_VERSION) : own_release()) < release)
+	{
+		if (laggard != NULL)
+			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
+		return false;
+	}
+	if (!cvg_members_known_soon(db) && db->ready && cvg_table_exists(CVG_T_MEMBER_VERSIONS))
+		return saved_members_run(release, laggard);
+	return cvg_members_run(db, release, laggard);
+}
+
+bool
+cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
+{
+	bool		all = cvg_all_run(db, release, laggard);
+
+	if (all || !cvg_members_are_read(db) || strcmp(laggard, db->node_name) == 0)
+		return all;
+	all = true;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
+		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n && all; m++)
+	{
+		all = !cvg_member_counts(m) || m->expected || release_of(db, m) >= release;
+		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
+	}
+	LWLockRelease(&db->lock);
+	return all;
+}
+
+void
+cvg_require_release(CvgDb *db, int release, const char *what)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	if (!cvg_all_run(db, release, laggard))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("%s until all nodes run pg_converge %d.%d.%d or later", what,
+						release / 1000000, release / 1000 % 1000, release % 1000),
+				 errdetail("Node \"%s\" runs an older release or has not been in contact.",
+						   laggard),
+				 errhint("Run ALTER EXTENSION pg_converge UPDATE on that node, "
+						 "or call converge.forget_peer() if it is permanently gone.")));
+}
+
+/* ----------------------------------------------------------------
+ *		Passing on
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Copy the known releases into CVG_MAX_MEMBERS + 1 elements, and return their number.  The first
+ * names this node.
+ */
+static int
+copy_known(CvgDb *db, CvgRuns *runs)
+{
+	int			n = 1;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	runs[0] = (CvgRuns) {cvg_slice_cstring(pstrdup(db->node_name))};
+	cvg_foreach_member(m, db)
+	{
+		if (m->in_use && m->release_at != 0)
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,
+								  .stamp = m->release_at};
+	}
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+CvgSlice
+cvg_versions_known(CvgDb *db)
+{
+	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
+	int			n = copy_known(db, runs);
+	CvgBuf		out = cvg_new_buf();
+
+	runs[0].release = own_release();
+	runs[0].stamp = cvg_stamp_draw(db);
+	cvg_versions_encode(runs, n, &out);
+	return cvg_buf_slice(&out);
+}
+
+/*
+ * Nodes that are not members here yet are skipped; we will hear of them again.  Takes CvgDb.lock.
+ */
+void
+cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
+{
+	CvgStamp	latest = cvg_latest_stamp();
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < n; i++)
+	{
+		CvgMemberSlot *slot = cvg_member_slot(db, runs[i].node_name);
+
+		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
+			continue;
+		slot->release = runs[i].release;
+		slot->release_at = runs[i].stamp;
+	}
+	LWLockRelease(&db->lock);
+}
+
+/* ----------------------------------------------------------------
+ *		On disk
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_versions_load(CvgDb *db)
+{
+	uint64		n = !cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? 0 :
+		cvg_sql("SELECT node_name, release::int8, heard_at FROM converge.member_versions", "");
+
+	for (uint64 i = 0; i < n; i++)
+	{
+		CvgRuns		runs = {cvg_slice_cstring(cvg_sql_text(i, 1)),
+							.release = (int) cvg_sql_int64(i, 2),.stamp = cvg_sql_int64(i, 3)};
+
+		cvg_versions_absorb(db, &runs, 1);
+	}
+	cvg_versions_note_id(db);
+}
+
+void
+cvg_versions_save(CvgDb *db)
+{
+	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
+	int			n = cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? copy_known(db, runs) : 0;
+
+	for (int i = 1; i < n; i++)
+		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "
+					   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
+					   "release = excluded.release, heard_at = excluded.heard_at "
+					   "WHERE m.release <> excluded.release",
+					   "sil", cvg_slice_string(runs[i].node_name), runs[i].release, runs[i].stamp);
+}
+
+/* A role that may call converge.hello() may call the rest of the protocol. */
+void
+cvg_check_peer(const char *function)
+{
+	Oid			argtypes[1] = {BYTEAOID};
+	Oid			hello = LookupFuncName(cvg_name_list("converge.hello"), 1, argtypes, false);
+
+	if (cvg_function_aclcheck(hello, GetUserId()) != ACLCHECK_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("permission denied for function %s", function),
+				 errhint("This function is reserved for peers. "
+						 "Use converge.grant_peer() to let a role connect as a peer.")));
+}
+
+void
+cvg_check_request(CvgStatus status, const char *what)
+{
+	if (status != CVG_OK)
+		ereport(ERROR,
+				(errcode(status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED :
+												   ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid %s", what),
+				 errdetail("Reason: %s.", cvg_status_message(status))));
+}
+
+int
+cvg_limit_lock_waits(void)
+{
+	int			nest = 0;
+
+	cvg_pin_setting(&nest, false, "lock_timeout", "2s");
+	return nest;
+}

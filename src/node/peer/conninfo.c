@@ -1,0 +1,216 @@
+/*-------------------------------------------------------------------------
+ *
+ * conninfo.c
+ *	  Checking connection strings, taking them apart and putting them together.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "lib/stringinfo.h"
+#include "libpq-fe.h"
+#include "node/peer/conninfo.h"
+#include "parser/scansup.h"
+
+#define INBOUND		"inbound"
+
+/* What follows the word "inbound" at the start of a connection string; NULL if it is not there. */
+static const char *
+after_inbound(const char *conninfo)
+{
+	size_t		len = strlen(INBOUND);
+
+	if (pg_strncasecmp(conninfo, INBOUND, len) != 0)
+		return NULL;
+	return conninfo[len] == '\0' || scanner_isspace(conninfo[len]) ? conninfo + len : NULL;
+}
+
+bool
+cvg_conninfo_inbound_role(const char *conninfo, char *role)
+{
+	const char *rest = after_inbound(conninfo);
+	PQconninfoOption *options = rest != NULL ? PQconninfoParse(rest, NULL) : NULL;
+	bool		others = false;
+
+	role[0] = '\0';
+	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
+	{
+		if (opt->val == NULL)
+			continue;
+		if (strcmp(opt->keyword, "user") == 0 && strlen(opt->val) < NAMEDATALEN)
+			strlcpy(role, opt->val, NAMEDATALEN);
+		else
+			others = true;
+	}
+	PQconninfoFree(options);
+	return role[0] != '\0' && !others;
+}
+
+static const char *const location_keywords[] = {
+	"host", "hostaddr", "port", "dbname", "target_session_attrs"
+};
+
+static bool
+is_location(const char *keyword)
+{
+	for (int i = 0; i < lengthof(location_keywords); i++)
+	{
+		if (strcmp(keyword, location_keywords[i]) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Copy one value out of libpq's options, and free them. */
+static char *
+take_option(PQconninfoOption *options, const char *keyword)
+{
+	char	   *value = NULL;
+
+	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
+	{
+		if (strcmp(opt->keyword, keyword) == 0 && opt->val != NULL && opt->val[0] != '\0')
+			value = pstrdup(opt->val);
+	}
+	PQconninfoFree(options);
+	return value;
+}
+
+char *
+cvg_conninfo_option(const char *conninfo, const char *keyword)
+{
+	return take_option(PQconninfoParse(conninfo, NULL), keyword);
+}
+
+char *
+cvg_conninfo_user(const char *conninfo)
+{
+	const char *inbound = after_inbound(conninfo);
+	char	   *user = cvg_conninfo_option(inbound != NULL ? inbound : conninfo, "user");
+
+	if (user != NULL || cvg_conninfo_option(conninfo, "service") != NULL)
+		return user;
+	return take_option(PQconndefaults(), "user");
+}
+
+/* Append keyword=value, quoted if necessary. */
+static void
+append_option(StringInfo out, const char *keyword, const char *value)
+{
+	const char *quote = strpbrk(value, " \t\n\v\f\r'\\") != NULL ? "'" : "";
+
+	appendStringInfo(out, "%s%s=%s", out->len > 0 ? " " : "", keyword, quote);
+	for (const char *c = value; *c != '\0'; c++)
+	{
+		if (*c == '\'' || *c == '\\')
+			appendStringInfoChar(out, '\\');
+		appendStringInfoChar(out, *c);
+	}
+	appendStringInfoString(out, quote);
+}
+
+/* Append the location of a connection string, or its login. */
+static void
+append_part(StringInfo out, const char *conninfo, bool location)
+{
+	PQconninfoOption *options = PQconninfoParse(conninfo, NULL);
+
+	for (int i = 0; location && i < lengthof(location_keywords); i++)
+	{
+		char	   *value = cvg_conninfo_option(conninfo, location_keywords[i]);
+
+		if (value != NULL)
+			append_option(out, location_keywords[i], value);
+	}
+	for (PQconninfoOption *opt = options; !location && opt != NULL && opt->keyword != NULL; opt++)
+	{
+		if (!is_location(opt->keyword) && opt->val != NULL && opt->val[0] != '\0')
+			append_option(out, opt->keyword, opt->val);
+	}
+	PQconninfoFree(options);
+}
+
+char *
+cvg_conninfo_location(const char *conninfo)
+{
+	StringInfoData out;
+
+	if (cvg_conninfo_option(conninfo, "service") != NULL &&
+		cvg_conninfo_option(conninfo, "host") == NULL)
+		return NULL;
+	initStringInfo(&out);
+	append_part(&out, conninfo, true);
+	return out.len > 0 ? out.data : NULL;
+}
+
+char *
+cvg_conninfo_inbound(const char *role)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	appendStringInfoString(&out, INBOUND);
+	append_option(&out, "user", role);
+	return out.data;
+}
+
+char *
+cvg_conninfo_combine(const char *location, const char *login)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	append_part(&out, location, true);
+	append_part(&out, login, false);
+	return out.data;
+}
+
+char *
+cvg_conninfo_problem(const char *conninfo)
+{
+	char	   *message = NULL;
+	PQconninfoOption *options = PQconninfoParse(conninfo, &message);
+	char	   *problem = message != NULL ? pchomp(message) : pstrdup("out of memory");
+	char	   *quoted = strchr(problem, '"');
+	bool		valid = options != NULL;
+
+	PQconninfoFree(options);
+	PQfreemem(message);
+	if (valid)
+		return NULL;
+
+	/* libpq quotes the offending text, which may be a password unless it is a keyword */
+	if (quoted != NULL && strncmp(problem, "missing \"=\"", 11) == 0)
+		return pstrdup("a word is not followed by \"=\"; a value with spaces needs single quotes");
+	if (quoted != NULL && strncmp(problem, "invalid connection option", 25) != 0)
+	{
+		while (quoted > problem && strchr(" :", quoted[-1]) != NULL)
+			quoted--;
+		*quoted = '\0';
+	}
+	return problem;
+}
+
+CvgConninfoCheck
+cvg_conninfo_check(const char *conninfo)
+{
+	PQconninfoOption *options;
+	CvgConninfoCheck result;
+	char		role[NAMEDATALEN];
+
+	if (after_inbound(conninfo) != NULL)
+		return cvg_conninfo_inbound_role(conninfo, role) ? CVG_CONNINFO_OK :
+														   CVG_CONNINFO_BAD_INBOUND;
+	options = PQconninfoParse(conninfo, NULL);
+	result = options != NULL ? CVG_CONNINFO_OK : CVG_CONNINFO_INVALID;
+	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
+	{
+		/* libpq marks password-like options, except for the SCRAM keys of newer versions */
+		if (opt->val != NULL && opt->val[0] != '\0' &&
+			(opt->dispchar[0] == '*' || strcmp(opt->keyword, "scram_client_key") == 0 ||
+			 strcmp(opt->keyword, "scram_server_key") == 0))
+			result = CVG_CONNINFO_PASSWORD;
+	}
+	PQconninfoFree(options);
+	return result;
+}

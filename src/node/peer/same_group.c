@@ -1,0 +1,49 @@
+/*-------------------------------------------------------------------------
+ *
+ * same_group.c
+ *	  Refusing connections to the nodes of another group.
+ *
+ * The node that connects does this, before it calls anything.  So it covers all that nodes ask one
+ * another, and the other end learns nothing.  It guards against mistakes; roles keep others out.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "core/members/group_id.h"
+#include "node/catalog/db_settings.h"
+#include "node/guc.h"
+#include "node/peer/same_group.h"
+#include "node/shmem/member_slots.h"
+#include "utils/inval.h"
+
+bool
+cvg_may_be_stranger(const char *peer, const char *group_id)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgMemberSlot member;
+
+	if (cvg_group_meet(cvg_group_id, group_id, true) ==
+		cvg_group_meet(cvg_group_id, group_id, false))
+		return false;
+	return db != NULL && cvg_member_get(db, peer, &member) && !member.expected;
+}
+
+void
+cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
+{
+	/* this node may have met the peer, and taken its id, since our statement began */
+	if (stranger && IsTransactionState())
+	{
+		AcceptInvalidationMessages();
+		cvg_db_settings_follow();
+	}
+	if (cvg_group_meet(cvg_group_id, group_id, stranger) == CVG_GROUP_REFUSE)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" belongs to a different group", peer),
+				 errdetail("Its converge.group_id is not that of this node."),
+				 errhint("Check its address. A node that has lost its data must call "
+						 "converge.join_group() in a new database, not converge.create_group().")));
+}

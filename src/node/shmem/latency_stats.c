@@ -1,0 +1,187 @@
+/*-------------------------------------------------------------------------
+ *
+ * latency_stats.c
+ *	  Measuring how long changes take to arrive.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+
+void
+cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
+{
+	CvgFigures *f = cvg_figures(db);
+
+	f->probe_at = at;
+	f->probe_origin = db->origin;
+	pg_write_barrier();
+	pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
+}
+
+/*
+ * Do all members have our entry seq?  False if there are no members.  The caller holds CvgDb.lock.
+ */
+static bool
+is_everywhere(CvgDb *db, int64 seq)
+{
+	int			own = cvg_own_slot(db);
+	bool		any = false;
+
+	for (int i = 0; i < cvg_db_members(db)->n && own >= 0; i++)
+	{
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
+
+		if (!cvg_member_counts(m))
+			continue;
+		if (m->progress[own] < seq)
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+/* The caller holds CvgDb.lock. */
+static void
+end_watch(CvgDb *db, TimestampTz now)
+{
+	CvgFigures *f = cvg_figures(db);
+	int64		seq = (int64) pg_atomic_read_u64(&f->probe_seq);
+
+	if (seq == 0)
+		return;
+	pg_read_barrier();
+	if (f->probe_origin == db->origin)
+	{
+		if (!is_everywhere(db, seq))
+			return;
+		cvg_histogram_add(&f->everywhere, now - f->probe_at);
+	}
+	/* otherwise it was written under a former replica id; watch the next one */
+	pg_atomic_write_u64(&f->probe_seq, 0);
+}
+
+CvgGap
+cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
+{
+	CvgGap		gap = {0};
+
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
+		int64		here = cvg_db_origins(db)->slots[i].id == db->origin ?
+			cvg_db_commits_unlocked(db)->last_committed_seq :
+			cvg_db_origins(db)->slots[i].seq;
+		int64		there = member->progress[i];
+
+		/* its own entries: those that it has just announced, too */
+		if (strcmp(cvg_db_origins(db)->slots[i].replica_id, member->replica_id) == 0)
+			there = Max(there, member->last_seq);
+		gap.there += Max((ours != NULL ? ours[i] : here) - there, 0);
+		if (cvg_db_origins(db)->slots[i].id != db->origin)
+			gap.here += Max(there - here, 0);
+		gap.sum_there += member->progress[i];
+		gap.sum_here += here;
+	}
+	if (cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id)) == NULL)
+		gap.here += member->last_seq;	/* nothing of it has come yet */
+	return gap;
+}
+
+void
+cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
+{
+	CvgGap		gap = cvg_figures_gap(db, member, NULL);
+
+	/* does anything move?  See api/monitor/sync_status.c */
+	if (gap.there == 0 || gap.sum_there > member->taken)
+		member->took_at = now;
+	if (gap.there == 0)
+		member->large_answer = 0;
+	if (gap.here == 0 || gap.sum_here > member->given)
+		member->gave_at = now;
+	member->taken = gap.sum_there;
+	member->given = gap.sum_here;
+	end_watch(db, now);
+}
+
+/* The member that writes under this replica id now.  The caller holds CvgDb.lock. */
+static const CvgMemberSlot *
+member_of(CvgDb *db, CvgSlice origin)
+{
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
+	{
+		if (cvg_db_members(db)->slots[i].in_use &&
+			cvg_slice_eq(cvg_slice_cstring(cvg_db_members(db)->slots[i].replica_id), origin))
+			return &cvg_db_members(db)->slots[i];
+	}
+	return NULL;
+}
+
+/* How far a member's clock is from ours. */
+static CvgClockOf
+clock_of(const CvgMemberSlot *m)
+{
+	return (CvgClockOf) {.ahead = m->clock_ahead,.error = m->clock_error};
+}
+
+TimestampTz
+cvg_figures_sent(CvgDb *db, const char *peer_name, CvgStamp there, TimestampTz now)
+{
+	const CvgMemberSlot *m = cvg_member_slot(db, cvg_slice_cstring(peer_name));
+	CvgClockOf	clock;
+
+	if (there == 0 || m == NULL || m->clock_at == 0)
+		return now;
+	clock = clock_of(m);
+	return cvg_clock_ours(&clock, there);
+}
+
+CvgOriginFigures
+cvg_figures_of(CvgDb *db, CvgSlice origin)
+{
+	CvgOriginSlot *slot = cvg_origin_slot_by_name(db, origin);
+	const CvgMemberSlot *m = member_of(db, origin);
+	CvgOriginFigures of = {0};
+
+	if (slot == NULL || m == NULL || m->clock_at == 0)
+		return of;
+	of.delays = &cvg_figures(db)->here[cvg_origin_index(db, slot)];
+	of.clock = clock_of(m);
+	return of;
+}
+
+void
+cvg_figures_applied(CvgOriginFigures *of, CvgStamp stamp, TimestampTz sent, TimestampTz now)
+{
+	if (of->delays != NULL)
+		cvg_histogram_add(of->delays, cvg_clock_age(&of->clock, stamp, sent, now));
+}
+
+void
+cvg_figures_large_answer(CvgDb *db, const char *node_name, int64 bytes)
+{
+	CvgMemberSlot *member;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	member = cvg_member_slot(db, cvg_slice_cstring(node_name));
+	if (member != NULL)
+		member->large_answer = bytes;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it)
+{
+	CvgMemberSlot *member;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	member = cvg_member_slot(db, cvg_slice_cstring(node_name));
+	if (member != NULL)
+		*(to_it ? &member->took_at : &member->gave_at) = GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+}

@@ -1,0 +1,206 @@
+/*-------------------------------------------------------------------------
+ *
+ * manager_state.c
+ *	  Whether the manager of a database runs, and the orders that sessions give it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+
+typedef struct ManagerState
+{
+	uint32		orders;			/* never reset, like the next: a session may be waiting */
+	uint32		orders_followed;
+	pid_t		pid;
+	Latch	   *latch;			/* valid while pid <> 0 */
+	bool		unwanted;
+	bool		members_read;
+	int64		reset_at;
+	TimestampTz restart_asked_at;
+} ManagerState;
+
+static void
+reset_manager(void *state)
+{
+	((ManagerState *) state)->reset_at = cvg_boot_clock();
+}
+
+CvgDbArea	cvg_manager_area = {
+	"pg_converge managers", sizeof(ManagerState), offsetof(ManagerState, pid), reset_manager
+};
+
+/* The caller holds CvgDb.lock. */
+static ManagerState *
+state_of(CvgDb *db)
+{
+	Assert(LWLockHeldByMe(&db->lock));
+	return cvg_db_area(&cvg_manager_area, db);
+}
+
+/* For single words, without the lock. */
+static volatile ManagerState *
+peek(const CvgDb *db)
+{
+	return cvg_db_area(&cvg_manager_area, db);
+}
+
+void
+cvg_orders_give_locked(CvgDb *db)
+{
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
+	state_of(db)->orders++;
+}
+
+bool
+cvg_manager_register(CvgDb *db)
+{
+	bool		taken;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	taken = state_of(db)->pid == 0 && !state_of(db)->unwanted;
+	if (taken)
+	{
+		state_of(db)->pid = MyProcPid;
+		state_of(db)->latch = MyLatch;
+	}
+	LWLockRelease(&db->lock);
+	return taken;
+}
+
+void
+cvg_manager_unregister(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if (state_of(db)->pid == MyProcPid)
+	{
+		state_of(db)->pid = 0;
+		state_of(db)->latch = NULL;
+	}
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_wake_manager(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_SHARED);
+	if (state_of(db)->pid != 0 && state_of(db)->latch != NULL)
+		SetLatch(state_of(db)->latch);
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_manager_runs(CvgDb *db, bool *wanted)
+{
+	bool		running;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	running = state_of(db)->pid != 0;
+	*wanted = !state_of(db)->unwanted;
+	LWLockRelease(&db->lock);
+	return running;
+}
+
+void
+cvg_manager_set_wanted(CvgDb *db, bool wanted)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	state_of(db)->unwanted = !wanted;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_manager_ask_restart(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	state_of(db)->restart_asked_at = GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+}
+
+TimestampTz
+cvg_manager_restart_asked_at(CvgDb *db)
+{
+	TimestampTz at;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	at = state_of(db)->restart_asked_at;
+	LWLockRelease(&db->lock);
+	return at;
+}
+
+void
+cvg_members_set_read(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	state_of(db)->members_read = true;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_orders_give(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_orders_give_locked(db);
+	LWLockRelease(&db->lock);
+}
+
+pid_t
+cvg_manager_pid(const CvgDb *db)
+{
+	return peek(db)->pid;
+}
+
+bool
+cvg_manager_wanted(const CvgDb *db)
+{
+	return !peek(db)->unwanted;
+}
+
+bool
+cvg_members_are_read(const CvgDb *db)
+{
+	return peek(db)->members_read;
+}
+
+int64
+cvg_db_reset_at(const CvgDb *db)
+{
+	return peek(db)->reset_at;
+}
+
+uint32
+cvg_orders_given(const CvgDb *db)
+{
+	return peek(db)->orders;
+}
+
+uint32
+cvg_orders_followed(const CvgDb *db)
+{
+	return peek(db)->orders_followed;
+}
+
+void
+cvg_orders_set_followed(CvgDb *db, uint32 orders)
+{
+	peek(db)->orders_followed = orders;
+}
+
+bool
+cvg_db_has_processes(CvgDb *db)
+{
+	bool		found;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	found = cvg_manager_pid(db) != 0 || cvg_asker(db)->pid != 0;
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		found |= cvg_db_peers(db)->slots[i].pid != 0;
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		found |= cvg_db_members(db)->slots[i].in_use &&
+			cvg_db_members(db)->slots[i].server_pid != 0;
+	LWLockRelease(&db->lock);
+	return found;
+}

@@ -1,0 +1,90 @@
+/*-------------------------------------------------------------------------
+ *
+ * peer_slots.c
+ *	  The state of the link to each entry of converge.peers.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/peer_slots.h"
+
+CvgDbArea	cvg_peers_area = {"pg_converge peers", sizeof(CvgPeerTable)};
+
+CvgPeerSlot *
+cvg_peer_slot(CvgDb *db, const char *name)
+{
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		if (cvg_db_peers(db)->slots[i].in_use && strcmp(cvg_db_peers(db)->slots[i].name, name) == 0)
+			return &cvg_db_peers(db)->slots[i];
+	}
+	return NULL;
+}
+
+CvgPeerSlot
+cvg_peer_get(CvgDb *db, const char *name)
+{
+	const CvgPeerSlot *slot;
+	CvgPeerSlot copy;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	slot = cvg_peer_slot(db, name);
+	copy = slot != NULL ? *slot : (CvgPeerSlot) {0};
+	LWLockRelease(&db->lock);
+	return copy;
+}
+
+CvgPeerSlot
+cvg_peer_get_at(CvgDb *db, int i)
+{
+	CvgPeerSlot copy;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	copy = cvg_db_peers(db)->slots[i];
+	LWLockRelease(&db->lock);
+	return copy;
+}
+
+int
+cvg_peer_find(CvgDb *db, const char *name)
+{
+	const CvgPeerSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	slot = cvg_peer_slot(db, name);
+	LWLockRelease(&db->lock);
+	return slot != NULL ? cvg_peer_index(db, slot) : -1;
+}
+
+void
+cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route)
+{
+	CvgPeerSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot = cvg_peer_slot(db, name);
+	if (slot != NULL)
+		slot->route = route;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_peer_note_data(CvgDb *db, CvgPeerSlot *slot)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot->failures = 0;
+	slot->heard_at = GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_peer_note_witness_contact(CvgDb *db, CvgPeerSlot *slot)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot->state = CVG_PEER_STREAMING;
+	slot->failures = 0;
+	slot->last_contact = slot->heard_at = GetCurrentTimestamp();
+	slot->head_seq = 0;
+	LWLockRelease(&db->lock);
+}

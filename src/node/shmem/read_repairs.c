@@ -1,0 +1,63 @@
+/*-------------------------------------------------------------------------
+ *
+ * read_repairs.c
+ *	  Keys of rows that were read, and are to be compared with those of a peer.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/read_repairs.h"
+
+typedef struct ReadRepairs
+{
+	int			n;
+	CvgReadRepair slots[CVG_READ_REPAIRS];
+} ReadRepairs;
+
+CvgDbArea	cvg_read_repairs_area = {"pg_converge read repairs", sizeof(ReadRepairs)};
+
+/* The caller holds CvgDb.lock. */
+static ReadRepairs *
+repairs_of(CvgDb *db)
+{
+	Assert(LWLockHeldByMe(&db->lock));
+	return cvg_db_area(&cvg_read_repairs_area, db);
+}
+
+void
+cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key)
+{
+	if (key.len > CVG_READ_KEY_LEN)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if (repairs_of(db)->n < CVG_READ_REPAIRS)
+	{
+		CvgReadRepair *r = &repairs_of(db)->slots[repairs_of(db)->n++];
+
+		r->relid = relid;
+		strlcpy(r->peer, peer, CVG_NAME_LEN);
+		r->len = (int) key.len;
+		memcpy(r->key, key.data, key.len);
+	}
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_read_repair_take(CvgDb *db, CvgReadRepair *out)
+{
+	bool		taken;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	taken = repairs_of(db)->n > 0;
+	if (taken)
+		*out = repairs_of(db)->slots[--repairs_of(db)->n];
+	LWLockRelease(&db->lock);
+	return taken;
+}
+
+bool
+cvg_read_repairs_wait(const CvgDb *db)
+{
+	return ((ReadRepairs *) cvg_db_area(&cvg_read_repairs_area, db))->n > 0;
+}

@@ -1,0 +1,175 @@
+/*-------------------------------------------------------------------------
+ *
+ * stamps.c
+ *	  The node's hybrid logical clock, from which stamps are drawn.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/wall_clock.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/stamps.h"
+#include "storage/spin.h"
+
+typedef struct Stamps
+{
+	pg_atomic_uint64 hlc;		/* last stamp drawn or seen */
+	pg_atomic_uint64 ceiling;
+	slock_t		wall_lock;
+	CvgWallClock wall;			/* under wall_lock, which may be taken under any other */
+} Stamps;
+
+static void
+reset_stamps(void *state)
+{
+	SpinLockInit(&((Stamps *) state)->wall_lock);
+}
+
+CvgDbArea	cvg_stamps_area = {"pg_converge stamps", sizeof(Stamps), 0, reset_stamps};
+
+static inline Stamps *
+stamps_of(CvgDb *db)
+{
+	return cvg_db_area(&cvg_stamps_area, db);
+}
+
+CvgStamp
+cvg_last_stamp(CvgDb *db)
+{
+	return (CvgStamp) pg_atomic_read_u64(&stamps_of(db)->hlc);
+}
+
+CvgStamp
+cvg_stamp_ceiling(CvgDb *db)
+{
+	return (CvgStamp) pg_atomic_read_u64(&stamps_of(db)->ceiling);
+}
+
+void
+cvg_stamp_ceiling_set(CvgDb *db, CvgStamp ceiling)
+{
+	pg_atomic_write_u64(&stamps_of(db)->ceiling, (uint64) ceiling);
+}
+
+static CvgClockReading
+read_clocks(CvgDb *db, TimestampTz now)
+{
+	return (CvgClockReading) {now, cvg_boot_clock(),
+							 (CvgStamp) pg_atomic_read_u64(&stamps_of(db)->hlc),
+							 cvg_max_clock_skew_ms * INT64CONST(1000)};
+}
+
+/* The time to draw from when the wall clock says "now".  Any lock may be held. */
+static TimestampTz
+time_for_stamps(CvgDb *db, TimestampTz now, bool for_write)
+{
+	CvgClockReading reading;
+
+	if (cvg_wall_is_near(now, (CvgStamp) pg_atomic_read_u64(&stamps_of(db)->hlc),
+						 cvg_max_clock_skew_ms * INT64CONST(1000)))
+		return now;
+	reading = read_clocks(db, now);
+	SpinLockAcquire(&stamps_of(db)->wall_lock);
+	now = cvg_wall_time(&stamps_of(db)->wall, &reading, for_write);
+	SpinLockRelease(&stamps_of(db)->wall_lock);
+	return now;
+}
+
+TimestampTz
+cvg_believed_time(CvgDb *db)
+{
+	return time_for_stamps(db, GetCurrentTimestamp(), false);
+}
+
+/* A peer has sent an answer at this time of its clock. */
+void
+cvg_wall_clock_heard(CvgDb *db, TimestampTz peer_time)
+{
+	CvgClockReading reading = read_clocks(db, GetCurrentTimestamp());
+
+	SpinLockAcquire(&stamps_of(db)->wall_lock);
+	cvg_wall_heard(&stamps_of(db)->wall, &reading, peer_time);
+	SpinLockRelease(&stamps_of(db)->wall_lock);
+}
+
+/* Follow the wall clock or doubt it, and log a leap.  Takes CvgDb.lock. */
+void
+cvg_wall_clock_check(CvgDb *db)
+{
+	CvgStamp	peers_stamp = 0;
+	bool		alone = true;
+	CvgClockReading reading;
+	CvgWallClock before;
+	CvgWallClock after;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
+	{
+		if (!cvg_member_counts(&cvg_db_members(db)->slots[i]))
+			continue;
+		peers_stamp = Max(peers_stamp, cvg_db_members(db)->slots[i].generation);
+		alone = false;
+	}
+	LWLockRelease(&db->lock);
+
+	reading = read_clocks(db, GetCurrentTimestamp());
+	SpinLockAcquire(&stamps_of(db)->wall_lock);
+	before = stamps_of(db)->wall;
+	cvg_wall_check(&stamps_of(db)->wall, &reading, peers_stamp, alone);
+	after = stamps_of(db)->wall;
+	SpinLockRelease(&stamps_of(db)->wall_lock);
+	if (after.believed && after.doubted && !before.doubted)
+		ereport(WARNING,
+				(errmsg("system clock has jumped ahead by " INT64_FORMAT " s",
+						(after.doubted_offset - after.offset) / USECS_PER_SEC),
+				 errdetail("Node \"%s\" ignores the jump in the timestamps of its writes until its "
+						   "peers confirm the new time.",
+						   db->node_name)));
+}
+
+static CvgStamp
+draw_stamps(CvgDb *db, TimestampTz now, int n)
+{
+	uint64		last = pg_atomic_read_u64(&stamps_of(db)->hlc);
+
+	for (;;)
+	{
+		CvgStamp	next = cvg_hlc_next((CvgStamp) last, now);
+
+		if (pg_atomic_compare_exchange_u64(&stamps_of(db)->hlc, &last,
+										   (uint64) (next + n - 1)))
+			return next;
+	}
+}
+
+CvgStamp
+cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
+{
+	return draw_stamps(db, time_for_stamps(db, now, true), n);
+}
+
+CvgStamp
+cvg_stamp_draw(CvgDb *db)
+{
+	return draw_stamps(db, cvg_believed_time(db), 1);
+}
+
+void
+cvg_stamp_observe(CvgDb *db, CvgStamp seen)
+{
+	uint64		last = pg_atomic_read_u64(&stamps_of(db)->hlc);
+
+	while (cvg_hlc_observe((CvgStamp) last, seen) != (CvgStamp) last)
+	{
+		if (pg_atomic_compare_exchange_u64(&stamps_of(db)->hlc, &last, (uint64) seen))
+			return;
+	}
+}
+
+CvgStamp
+cvg_latest_stamp(void)
+{
+	return GetCurrentTimestamp() + cvg_max_clock_skew_ms * INT64CONST(1000);
+}

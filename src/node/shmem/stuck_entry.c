@@ -1,0 +1,160 @@
+/*-------------------------------------------------------------------------
+ *
+ * stuck_entry.c
+ *	  The entry that a link cannot apply, in shared memory.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/manager_state.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/stuck_entry.h"
+
+typedef struct StuckLink
+{
+	CvgStuckEntry entry;		/* under CvgDb.lock */
+	volatile int64 priority_since;
+} StuckLink;
+
+static CvgDbArea area = {"pg_converge stuck entries", CVG_MAX_PEERS * sizeof(StuckLink)};
+
+/* Request the shared memory; called from _PG_init(). */
+void
+cvg_stuck_init(void)
+{
+	cvg_db_area_add(&area);
+}
+
+static StuckLink *
+link_of(CvgDb *db, int peer)
+{
+	return (StuckLink *) cvg_db_area(&area, db) + peer;
+}
+
+static CvgStuckEntry *
+entry_of(CvgDb *db, int peer)
+{
+	Assert(LWLockHeldByMe(&db->lock));
+	return &link_of(db, peer)->entry;
+}
+
+static bool
+is_same_entry(const CvgStuckEntry *a, const CvgStuckEntry *b)
+{
+	return a->seq == b->seq && strcmp(a->origin, b->origin) == 0 && strcmp(a->peer, b->peer) == 0;
+}
+
+/*
+ * How to apply an entry that has just failed.  Row by row, a trigger that looks at several rows
+ * may fail though it need not, so that is only done every other time.
+ */
+static CvgApplyMode
+next_mode(const CvgStuckEntry *entry, CvgApplyMode last)
+{
+	if (last == CVG_APPLY_QUARANTINE)
+		return last;
+	if (entry->site.merging && entry->sqlerrcode == ERRCODE_PROGRAM_LIMIT_EXCEEDED)
+		return CVG_APPLY_QUARANTINE_LIMIT;
+	if (entry->site.movable && entry->site.op == 0 && last != CVG_APPLY_ROW_BY_ROW &&
+		ERRCODE_TO_CATEGORY(entry->sqlerrcode) != ERRCODE_TRANSACTION_ROLLBACK)
+		return CVG_APPLY_ROW_BY_ROW;
+	return last == CVG_APPLY_ROW_BY_ROW ? CVG_APPLY_NORMAL : last;
+}
+
+void
+cvg_stuck_note(CvgDb *db, int peer, const CvgStuckEntry *entry)
+{
+	CvgStuckEntry next = *entry;
+	CvgStuckEntry *last;
+	bool		again;
+
+	next.since = GetCurrentTimestamp();
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	last = entry_of(db, peer);
+	again = is_same_entry(last, entry);
+	if (again)
+		next.since = last->since;
+	next.attempts = again ? last->attempts + 1 : 1;
+
+	/* an earlier attempt may have found the row */
+	if (again && entry->site.op == 0 && entry->sqlerrcode == last->sqlerrcode &&
+		strcmp(entry->site.table, last->site.table) == 0)
+		next.site = last->site;
+	next.mode = next_mode(&next, again ? last->mode : CVG_APPLY_NORMAL);
+	*last = next;
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out)
+{
+	const CvgStuckEntry *entry;
+	bool		stuck;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	entry = entry_of(db, peer);
+	stuck = entry->seq != 0 && cvg_db_peers(db)->slots[peer].in_use &&
+		strcmp(cvg_db_peers(db)->slots[peer].name, entry->peer) == 0;
+	if (stuck)
+	{
+		const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(entry->origin));
+
+		stuck = origin == NULL || origin->seq < entry->seq;
+	}
+	if (stuck)
+		*out = *entry;
+	LWLockRelease(&db->lock);
+	return stuck;
+}
+
+void
+cvg_stuck_retry_now(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int peer = 0; peer < CVG_MAX_PEERS; peer++)
+		cvg_db_peers(db)->slots[peer].retry_at = 0;
+	LWLockRelease(&db->lock);
+	cvg_wake_manager(db);
+}
+
+void
+cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
+{
+	CvgStuckEntry *current;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	current = entry_of(db, peer);
+	if (is_same_entry(current, entry))
+	{
+		current->mode = CVG_APPLY_QUARANTINE;
+		cvg_db_peers(db)->slots[peer].retry_at = 0;
+	}
+	LWLockRelease(&db->lock);
+	cvg_wake_manager(db);
+}
+
+void
+cvg_stuck_set_priority(CvgDb *db, int peer, int64 since)
+{
+	link_of(db, peer)->priority_since = since;
+}
+
+int64
+cvg_stuck_priority_of(CvgDb *db, pid_t pid)
+{
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		if (cvg_db_peers_unlocked(db)->slots[i].pid == pid)
+			return link_of(db, i)->priority_since;
+	}
+	return 0;
+}
+
+const char *
+cvg_op_name(CvgOp op)
+{
+	return op == CVG_OP_INSERT ? "INSERT" : op == CVG_OP_UPDATE ? "UPDATE" :
+		op == CVG_OP_DELETE ? "DELETE" : NULL;
+}

@@ -1,0 +1,267 @@
+/*-------------------------------------------------------------------------
+ *
+ * apply_bulk.c
+ *	  Many inserts into one table at once.
+ *
+ * During a load almost no row exists here yet.  So rows are inserted without looking for them
+ * first, many per page visit, and the unique indexes report if one did exist or another row is in
+ * its way.  In that case, or if a local transaction has buried one meanwhile (storage/tombstone/deleters.c), the
+ * whole batch is deleted again and applied row by row (apply_row.c); deleting our own new rows needs
+ * no subtransaction.  The transaction then makes no more batches, because conflicts seldom come alone.
+ *
+ * A reload inserts the keys that a large transaction has deleted.  Such a tombstone is taken away
+ * as the row joins the batch (cvg_insert_replaces), and is not missed if the batch fails.
+ *
+ * A batch is open only while inserts into one table follow each other, and is
+ * written before anything else is applied.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/row/arrival.h"
+#include "node/backend/varlena.h"
+#include "replication/apply/apply_int.h"
+#include "replication/apply/prefetch.h"
+#include "storage/table/relrow.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/snapmgr.h"
+
+/* Entries with fewer changes are not worth it. */
+#define MIN_CHANGES		32
+#define MAX_ROWS		1000
+#define MAX_BYTES		(256 * 1024)
+
+/* The open batch. */
+typedef struct Bulk
+{
+	CvgTarget  *target;			/* NULL: none is open */
+	CvgMap	   *map;
+	MemoryContext mcxt;			/* values of the rows */
+	uint64		calm;			/* cvg_deleters_calm() before the shelf was looked at */
+	bool		shelf_empty;	/* no batch of the transaction has seen a tombstone of any table */
+	size_t		bytes;
+	int			n;
+	CvgSlice	changes[MAX_ROWS];	/* encoded, to apply them another way */
+	TupleTableSlot *slots[MAX_ROWS];
+	CvgSlice	states[MAX_ROWS];	/* of the rows */
+	int			nslots;			/* made for this target, */
+	MemoryContext slots_mcxt;	/* in here */
+} Bulk;
+
+static Bulk bulk;
+
+void
+cvg_bulk_begin(void)
+{
+	bulk.target = NULL;
+	bulk.n = 0;
+	bulk.nslots = 0;
+	bulk.shelf_empty = true;
+	bulk.mcxt = bulk.slots_mcxt = NULL;
+}
+
+/* May this change go into a batch? */
+static bool
+is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
+{
+	return !ap->bulk_off && !cvg_invalid_allowed &&
+		change->op == CVG_OP_INSERT &&
+		ap->body.nchanges >= MIN_CHANGES &&
+		map->store->info->desc->nkeys > 0 &&
+		!cvg_quarantine_any(map->store) &&
+		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
+}
+
+/* A slot for the next row.  Those of the last target go: rows may come to partitions in turn. */
+static TupleTableSlot *
+next_slot(CvgApply *ap)
+{
+	if (bulk.slots_mcxt == NULL)
+		bulk.slots_mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk slots", ALLOCSET_DEFAULT_SIZES);
+	else if (bulk.nslots == 0)
+		MemoryContextReset(bulk.slots_mcxt);
+	if (bulk.n >= bulk.nslots)
+	{
+		MemoryContext old = MemoryContextSwitchTo(bulk.slots_mcxt);
+
+		/* copy the descriptor: a thousand pins on the table's own would make each further pin slow */
+		TupleDesc	desc = bulk.nslots > 0 ? bulk.slots[0]->tts_tupleDescriptor :
+			CreateTupleDescCopyConstr(RelationGetDescr(bulk.target->rel));
+
+		bulk.slots[bulk.nslots++] = MakeSingleTupleTableSlot(desc, &TTSOpsVirtual);
+		MemoryContextSwitchTo(old);
+	}
+	return bulk.slots[bulk.n];
+}
+
+/* Lay the change's row out in a slot. */
+static void
+fill_slot(CvgMap *map, CvgTarget *target, const CvgChange *change, TupleTableSlot *slot)
+{
+	CvgRel	   *rel = target->info;
+
+	ExecStoreAllNullTuple(slot);
+	for (int i = 0; !map->complete && i < rel->desc->ncolumns; i++)
+		cvg_row_set_default(target, slot, i, change->state);
+	for (int i = 0; i < change->ncolumns; i++)
+	{
+		CvgRelColumn *col = &rel->columns[map->local[change->cols[i]]];
+
+		slot->tts_values[col->attnum - 1] =
+			cvg_codec_get(&col->codec, change->values[i], &slot->tts_isnull[col->attnum - 1]);
+	}
+	cvg_rel_set_state(rel, slot, cvg_varlena_copy(change->state));
+}
+
+/* Apply the batch's changes one by one. */
+static void
+apply_singly(CvgApply *ap)
+{
+	static CvgChange again;		/* large */
+
+	ap->bulk_off = true;
+	for (int i = 0; i < bulk.n; i++)
+	{
+		CvgReader	reader = cvg_reader(bulk.changes[i]);
+
+		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &again, NULL) != CVG_OK)
+			elog(ERROR, "could not decode a change that was decoded before");
+		cvg_apply_change(ap, bulk.map, &again);
+	}
+}
+
+/* Has a local transaction buried one of the rows since the batch began? */
+static bool
+any_buried(void *ap)
+{
+	CvgRel	   *rel = bulk.target->info;
+
+	if (cvg_deleters_still_calm(((CvgApply *) ap)->db, rel->rootid, bulk.calm))
+		return false;
+	for (int i = 0; i < bulk.n; i++)
+	{
+		CvgShelved	grave;
+		CvgKey		key;
+
+		cvg_key_of_row(rel, bulk.slots[i], cvg_slice(NULL, 0), &key);
+		if (cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_bulk_flush(CvgApply *ap)
+{
+	MemoryContext old;
+	CvgReadSample sample;
+	bool		ok;
+
+	if (bulk.n == 0)
+		return;
+	cvg_apply_context(NULL, NULL);
+	cvg_owner_enter(ap, bulk.map->store);
+	old = MemoryContextSwitchTo(bulk.mcxt);
+	cvg_read_sample_begin(&sample, bulk.n);
+	ok = cvg_rows_insert(bulk.target, bulk.slots, bulk.states, bulk.n, any_buried, ap);
+	cvg_read_sample_end(&sample);
+	MemoryContextSwitchTo(old);
+	if (ok)
+		ap->counts.rows += bulk.n;
+	else
+		apply_singly(ap);
+	bulk.n = 0;
+	UpdateActiveSnapshotCommandId();
+	MemoryContextReset(bulk.mcxt);
+}
+
+void
+cvg_bulk_close(CvgApply *ap)
+{
+	cvg_bulk_flush(ap);
+	bulk.target = NULL;
+	bulk.nslots = 0;
+}
+
+/* Take the key's tombstone away, if it has one.  False if it has to be merged with the change. */
+static bool
+clear_key(CvgMap *map, const CvgChange *change, const CvgKey *key)
+{
+	CvgRel	   *rel = map->store->info;
+	CvgShelved	grave;
+
+	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
+		return true;
+	return map->complete && !cvg_tombstone_is_row(&grave.tid) &&
+		cvg_insert_replaces(change->state, grave.state, rel->desc->on_delete) && cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+}
+
+/* Called in the batch's memory context.  False if the row does not belong in this batch. */
+static bool
+add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
+{
+	CvgKey		key;
+	CvgTarget  *target;
+
+	if (bulk.n == 0)
+	{
+		bulk.calm = cvg_deleters_calm(ap->db, map->store->info->rootid);
+		bulk.shelf_empty = bulk.shelf_empty && cvg_tombstones_none();
+	}
+	if (map->store->plain == NULL || !bulk.shelf_empty)
+		cvg_key_of_bytes(map->store->info, change->key, &key);
+	target = cvg_store_route(map->store, key.values, NULL);
+	if (bulk.n > 0 && (target != bulk.target || map != bulk.map))
+		return false;
+	if (bulk.n == 0)
+	{
+		if (!target->has_unique || target->rri->ri_TrigDesc != NULL)
+		{
+			ap->bulk_off = true;
+			return false;
+		}
+		if (bulk.target != target)
+			bulk.nslots = 0;
+		bulk.target = target;
+		bulk.map = map;
+		bulk.bytes = 0;
+	}
+	if (!bulk.shelf_empty && !clear_key(map, change, &key))
+		return false;
+	fill_slot(map, target, change, next_slot(ap));
+	bulk.states[bulk.n] = change->state;
+	bulk.changes[bulk.n++] = bytes;
+	bulk.bytes += bytes.len;
+	return true;
+}
+
+bool
+cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
+{
+	MemoryContext old;
+	bool		taken;
+	int			nest;
+
+	if (!is_eligible(ap, map, change))
+	{
+		cvg_bulk_flush(ap);
+		return false;
+	}
+	if (bulk.mcxt == NULL)
+		bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert", ALLOCSET_DEFAULT_SIZES);
+	cvg_apply_context(change, map);
+	cvg_owner_enter(ap, map->store);
+	old = MemoryContextSwitchTo(bulk.mcxt);
+	nest = cvg_rel_codec_enter(map->store->info);
+	taken = add_row(ap, map, change, bytes);
+	cvg_codec_leave(nest);
+	MemoryContextSwitchTo(old);
+	if (bulk.n == 0)
+		MemoryContextReset(bulk.mcxt);	/* it may hold a tombstone with a large row */
+
+	/* a change that goes another way must find the rows before it */
+	if (!taken || bulk.n >= MAX_ROWS || bulk.bytes >= MAX_BYTES)
+		cvg_bulk_flush(ap);
+	return taken;
+}

@@ -1,0 +1,75 @@
+/*-------------------------------------------------------------------------
+ *
+ * apply_dispatch.c
+ *	  Which way a decoded change takes: as a command, in a batch, alone, or none.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/descriptors.h"
+#include "node/guc.h"
+#include "replication/apply/apply_int.h"
+#include "replication/apply/translate.h"
+#include "schema/run/dropped_values.h"
+#include "utils/lsyscache.h"
+
+/* Translate the current change, which was written with another definition of its table. */
+static const CvgChange *
+translate_change(CvgApply *ap, CvgMap *map)
+{
+	MemoryContext old;
+	int			nest;
+
+	cvg_bulk_flush(ap);
+	cvg_owner_enter(ap, map->store);
+	old = MemoryContextSwitchTo(ap->row_mcxt);
+	nest = cvg_codec_enter();
+	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twin_entry)
+		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, map->translation->to,
+							 ap->header.origin);
+	cvg_translate_change(map->translation, &ap->change, &ap->translated);
+	cvg_codec_leave(nest);
+	MemoryContextSwitchTo(old);
+	return &ap->translated;
+}
+
+/* The table of the current change is not replicated any more. */
+static void
+pass_over_change(CvgApply *ap, CvgMap *map)
+{
+	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+
+	map->passed++;
+	if (cvg_log_conflicts && !ap->joining && !ap->twin_entry && get_rel_name(map->gone) == NULL)
+		cvg_keep_late_values(map->gone, map->theirs, &ap->change, NULL, ap->header.origin);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(ap->row_mcxt);
+}
+
+void
+cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
+{
+	CvgMap	  **map = &ap->entry_maps[ap->change.descriptor];
+	bool		singly = ap->mode == CVG_APPLY_ROW_BY_ROW || ap->isolated;
+
+	if (*map == NULL && ap->owner_of != NULL && ap->owner_of->runs_code)
+		cvg_owner_leave(ap);	/* its settings are not meant for another table */
+	ap->at_change = true;
+	if (*map == NULL)
+		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
+	ap->at_change = singly;
+	if (OidIsValid((*map)->gone))
+		pass_over_change(ap, *map);
+	else if ((*map)->translation != NULL)
+		cvg_apply_change(ap, *map, translate_change(ap, *map));
+	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
+			 cvg_descriptor_is_commands((*map)->desc))
+		cvg_apply_command(ap, *map, &ap->change);
+	else if (singly || ap->twin_entry || !cvg_bulk_add(ap, *map, &ap->change, bytes))
+		cvg_apply_change(ap, *map, &ap->change);
+	if (singly)
+		cvg_owner_leave(ap);
+	ap->at_change = ap->isolated;
+	cvg_apply_context(NULL, NULL);
+}

@@ -1,0 +1,504 @@
+/*-------------------------------------------------------------------------
+ *
+ * apply_entry.c
+ *	  Apply other origins' entries: the transaction and the entry.
+ *
+ * Atomicity.  All changes of an entry, its log row and its progress are in
+ * one local transaction, which holds one or more entries.  An error leaves
+ * nothing behind; a crash repeats whole transactions, and what is repeated
+ * is recognized by progress or, for single changes, by the rows' own clocks.
+ *
+ * Concurrency.  See apply_progress.c for origins, apply_row.c for rows.  The
+ * transaction is READ COMMITTED whatever the database's default is.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "core/log/incarnation.h"
+#include "node/backend/errors.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/origins.h"
+#include "node/guc.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/stamps.h"
+#include "port/pg_bswap.h"
+#include "replication/apply/apply_int.h"
+#include "replication/apply/lookahead.h"
+#include "replication/apply/prefetch.h"
+#include "schema/ids/ids.h"
+#include "storage/log/attach.h"
+#include "storage/log/changelog.h"
+#include "storage/log/xactlog.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+/* ERROR: the peer has sent something that it must not.  The arguments are those of errmsg(). */
+#define protocol_error(...) \
+	ereport(ERROR, (errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg(__VA_ARGS__)))
+
+/* ----------------------------------------------------------------
+ *		Entries
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_apply_begin(void)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
+	cvg_apply_context(NULL, NULL);
+	StartTransactionCommand();
+	XactIsoLevel = XACT_READ_COMMITTED;
+	XactReadOnly = false;
+	ap->db = cvg_db();
+	ap->xact_mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge apply",
+										  ALLOCSET_DEFAULT_SIZES);
+	ap->row_mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge apply row",
+										 ALLOCSET_DEFAULT_SIZES);
+	ap->any_quarantined = cvg_change_quarantine_any(ap->db);
+	cvg_open_stores = NULL;
+	cvg_rows_are_live = false;
+	cvg_progress_begin(ap);
+	cvg_bulk_begin();
+	cvg_lookahead_clear();
+	cvg_ids_entry_stamp = 0;
+	cvg_applying = true;
+}
+
+/* Everything the entry refers to by hash must be known by now. */
+static void
+look_up_descriptors(CvgApply *ap)
+{
+	int			n = Max(ap->body.ndescriptors, 1);
+
+	ap->descs = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgDescriptor *) * n);
+	ap->entry_maps = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap *) * n);
+	ap->has_commands = false;
+	for (int i = 0; i < ap->body.ndescriptors; i++)
+	{
+		uint64		hash = cvg_body_hash(&ap->body, i);
+
+		ap->descs[i] = cvg_descriptor_lookup(hash);
+		if (ap->descs[i] == NULL)
+			protocol_error("peer did not send table description %016llx",
+						   (unsigned long long) hash);
+		ap->has_commands |= cvg_descriptor_is_commands(ap->descs[i]);
+	}
+}
+
+/*
+ * The entry's own stamp is the largest in it, and admission has checked that one.  A row
+ * stamped in the future would win for ever, and later writers would have to exceed its stamp.
+ */
+static void
+check_stamps(CvgApply *ap)
+{
+	CvgStamp	stamp = cvg_rowstate_last_dot(ap->change.state).stamp;
+
+	if (stamp > ap->latest)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("row received from peer has a timestamp in the future"),
+				 errdetail("Its timestamp is %s, which is further ahead than "
+						   "converge.max_clock_skew allows.",
+						   timestamptz_to_str(stamp))));
+}
+
+static void
+apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
+{
+	CvgError	err;
+	CvgReadSample sample;
+
+	if (!ap->known && cvg_prefetch_is_due())
+	{
+		cvg_bulk_flush(ap);		/* use the pages of the last batch while they are cached */
+		ap->unread = cvg_reader_rest(*reader);
+		cvg_prefetch();
+	}
+	if (cvg_change_decode(reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) != CVG_OK)
+		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
+	check_stamps(ap);
+	ap->changes_done++;
+	ap->changes_ever++;
+	if (ap->known)
+		return;
+	ap->unread = cvg_reader_rest(*reader);
+	cvg_read_sample_begin(&sample, 1);
+	if (cvg_change_may_be_quarantined(ap))
+		cvg_apply_or_quarantine(ap, bytes);
+	else
+		cvg_apply_decoded(ap, bytes);
+	cvg_read_sample_end(&sample);
+}
+
+/* Apply all complete changes in these bytes; returns how many bytes that was. */
+static size_t
+apply_changes(CvgApply *ap, CvgSlice bytes)
+{
+	CvgReader	reader = cvg_reader(bytes);
+
+	while (!cvg_reader_at_end(&reader))
+	{
+		CvgSlice	left = cvg_reader_rest(reader);
+		size_t		size = cvg_change_size(left);
+
+		if (size == 0 || size > left.len)
+			break;
+		apply_next_change(ap, &reader, cvg_slice(left.data, size));
+	}
+	cvg_bulk_flush(ap);
+	cvg_owner_leave(ap);
+	ap->unread = cvg_slice(NULL, 0);
+	return reader.pos;
+}
+
+static void
+begin_context(ErrorContextCallback *callback)
+{
+	*callback = (ErrorContextCallback) {.previous = error_context_stack,
+									   .callback = cvg_apply_error_context,
+									   .arg = cvg_apply_state()};
+	error_context_stack = callback;
+}
+
+/* The entry is applied: its progress counts within this transaction. */
+static void
+finish_entry(CvgApply *ap)
+{
+	if (ap->changes_done != ap->body.nchanges || ap->rest.len > 0)
+		protocol_error("peer's entry has " UINT64_FORMAT " changes instead of " UINT64_FORMAT,
+					   ap->changes_done, ap->body.nchanges);
+	if (ap->parts_seal != ap->body.parts_seal)
+		protocol_error("parts of a peer's entry belong to a different entry");
+	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body,
+					  cvg_slice_cstring(ap->db->replica_id));
+	ap->counts.entries++;
+	ap->incomplete = false;
+}
+
+static void
+decode_body(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body)
+{
+	CvgError	err;
+
+	if (cvg_sealed_body_decode(header, bytes, body, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid entry from a peer: %s", cvg_status_message(err.status)),
+				 errdetail("The error is at byte %zu.", err.offset)));
+}
+
+/* Was this entry applied here?  Entries that have left the log were acknowledged by all. */
+static bool
+has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
+{
+	CvgDb	   *db = arg;
+	CvgOriginSlot slot = cvg_origin_get_by_name(db, origin);
+	CvgStamp	here;
+
+	if (slot.id == 0)
+		return false;
+	return cvg_log_find(slot.id, seq, &here) ? here == stamp : seq <= slot.floor;
+}
+
+/* Is it an entry of one of our former replica ids that we have moved to a later one? */
+static bool
+came_back(CvgDb *db, const CvgEntryHeader *header)
+{
+	int32		ids[CVG_MAX_ORIGINS];
+	CvgStamp	stamp;
+	bool		found = false;
+	int			n = cvg_origins_moved_to(db, header->origin, header->seq, ids);
+
+	for (int i = 0; i < n && !found; i++)
+		found = cvg_log_find(ids[i], header->seq, &stamp) && stamp == header->stamp;
+	return found;
+}
+
+/* An entry that brings new strategies has to be the first of its transaction. */
+static CvgVerdict
+begin_entry(CvgApply *ap)
+{
+	bool		adopt;
+
+	look_up_descriptors(ap);
+	adopt = cvg_entry_has_new_strategies(ap);
+	if (adopt && ap->counts.entries > 0)
+		return CVG_BUSY;
+	cvg_progress_enter(ap);
+	if (adopt)
+		cvg_entry_adopt_strategies(ap);
+	return CVG_ADMIT;
+}
+
+static void
+apply_admitted(CvgApply *ap, CvgSlice bytes)
+{
+	cvg_stamp_observe(ap->db, ap->header.stamp);
+	/* our clock may have been set back since the entry was admitted */
+	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
+	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
+	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
+				bytes);
+	ap->known = came_back(ap->db, &ap->header) ||
+		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
+	ap->changes_done = 0;
+	ap->parts_done = 0;
+	ap->parts_seal = 0;
+	ap->rest.len = 0;
+	ap->twin_entry = false;
+	ap->foreseeing = ap->has_commands && !ap->known;
+	if (ap->body.flags & CVG_BODY_SPILLED)
+	{
+		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
+
+		ap->header.origin = ap->origin->replica_id;
+		decode_body(&ap->header, cvg_slice_copy(bytes), &ap->body);
+		cvg_buf_init(&ap->rest);
+		ap->incomplete = true;
+		MemoryContextSwitchTo(old);
+		if (ap->body.nparts > 0)
+			return;
+	}
+	if (ap->foreseeing)
+	{
+		(void) cvg_foresee_changes(ap, ap->body.changes);
+		cvg_entry_foreseen(ap);
+	}
+	if (apply_changes(ap, ap->body.changes) != ap->body.changes.len)
+		protocol_error("peer's entry ends in the middle of a change");
+	finish_entry(ap);
+}
+
+CvgVerdict
+cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
+{
+	CvgApply   *ap = cvg_apply_state();
+	ErrorContextCallback callback;
+	CvgVerdict	verdict;
+
+	if (ap->incomplete)
+		protocol_error("peer did not send all parts of an entry");
+	ap->header = *header;
+	cvg_ids_entry_stamp = header->stamp;
+	begin_context(&callback);
+	decode_body(header, body, &ap->body);
+	verdict = cvg_progress_admit(ap, missing);
+	if (verdict == CVG_ADMIT)
+		verdict = begin_entry(ap);
+	if (verdict == CVG_ADMIT)
+	{
+		PushActiveSnapshot(GetTransactionSnapshot());
+		apply_admitted(ap, body);
+		PopActiveSnapshot();
+	}
+	cvg_lookahead_clear();
+	error_context_stack = callback.previous;
+	return verdict;
+}
+
+CvgVerdict
+cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
+{
+	CvgApply   *ap = cvg_apply_state();
+	CvgBody		decoded;
+	CvgAdmission admission;
+
+	ap->db = db;
+	ap->norigins = 0;
+	decode_body(header, body, &decoded);
+	admission = cvg_progress_admission(ap, NULL);
+	return cvg_admission_look(&admission, header, decoded.deps, missing);
+}
+
+/* Call fn for the changes that a part completes. */
+static void
+read_part(CvgApply *ap, CvgSlice bytes, size_t (*fn) (CvgApply *ap, CvgSlice bytes))
+{
+	CvgError	err;
+	size_t		used;
+
+	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
+		protocol_error("invalid part of a peer's entry: %s", cvg_status_message(err.status));
+	if (ap->rest.len > 0)
+	{
+		cvg_put_bytes(&ap->rest, bytes.data, bytes.len);
+		used = fn(ap, cvg_buf_slice(&ap->rest));
+		memmove(ap->rest.data, ap->rest.data + used, ap->rest.len - used);
+		ap->rest.len -= used;
+	}
+	else
+	{
+		used = fn(ap, bytes);
+		cvg_put_bytes(&ap->rest, bytes.data + used, bytes.len - used);
+	}
+}
+
+bool
+cvg_apply_wants_foresight(void)
+{
+	return cvg_apply_state()->foreseeing;
+}
+
+void
+cvg_apply_foresee_part(int part, CvgSlice bytes)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	read_part(ap, bytes, cvg_foresee_changes);
+	if (part < ap->body.nparts)
+		return;
+	cvg_entry_foreseen(ap);
+	ap->parts_seal = 0;
+	ap->rest.len = 0;
+}
+
+void
+cvg_apply_part(int part, CvgSlice bytes)
+{
+	CvgApply   *ap = cvg_apply_state();
+	ErrorContextCallback callback;
+
+	begin_context(&callback);
+	if (!ap->incomplete || part != ap->parts_done + 1)
+		protocol_error("part %d of a peer's entry arrived out of order", part);
+	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_apply_log_only(&ap->header, part, bytes);
+	read_part(ap, bytes, apply_changes);
+	ap->parts_done = part;
+	PopActiveSnapshot();
+	if (part == ap->body.nparts)
+		finish_entry(ap);
+	error_context_stack = callback.previous;
+}
+
+/* ----------------------------------------------------------------
+ *		Joining
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Rows of a snapshot have no origin.  Such a row is known here when all the writes in its
+ * state are, not just the peer's latest.
+ */
+int64
+cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
+{
+	CvgApply   *ap = cvg_apply_state();
+	ErrorContextCallback callback;
+	uint64		hash = pg_hton64(descriptor);
+
+	ap->header = (CvgEntryHeader) {0};
+	ap->body =
+		(CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash,.nchanges = PG_INT32_MAX};
+	ap->latest = cvg_latest_stamp();
+	ap->known = false;
+	ap->joining = true;
+	begin_context(&callback);
+	look_up_descriptors(ap);
+	PushActiveSnapshot(GetTransactionSnapshot());
+	if (apply_changes(ap, inserts) != inserts.len)
+		protocol_error("data from peer ends in the middle of a row");
+	cvg_rows_are_live = inserts.len == 0; /* see group/copy/snapshot.c */
+	PopActiveSnapshot();
+	error_context_stack = callback.previous;
+	return ap->counts.rows;
+}
+
+void
+cvg_apply_check_table(uint64 descriptor)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	(void) cvg_apply_rows(descriptor, cvg_slice("", 0));
+	cvg_rows_are_live = false;
+	PushActiveSnapshot(GetTransactionSnapshot());
+	(void) cvg_map(ap, ap->descs[0]);
+	PopActiveSnapshot();
+}
+
+void
+cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
+{
+	CvgApply   *ap = cvg_apply_state();
+	uint64		hash = pg_hton64(descriptor);
+
+	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash};
+	look_up_descriptors(ap);
+	(void) cvg_foresee_changes(ap, inserts);
+}
+
+void
+cvg_apply_resyncing(void)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	ap->resyncing = true;
+	cvg_progress_mark(ap, cvg_slice_cstring(ap->peer));
+}
+
+void
+cvg_apply_settle(bool commands)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	if (!ap->joining)
+		return;					/* nothing was applied */
+	PushActiveSnapshot(GetTransactionSnapshot());
+	if (commands)
+		cvg_apply_finish_commands(ap);
+	cvg_apply_close_tables(ap);
+	PopActiveSnapshot();
+	CommandCounterIncrement();
+}
+
+CvgApplyCounts
+cvg_apply_counts(void)
+{
+	return cvg_apply_state()->counts;
+}
+
+void
+cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice bytes)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	cvg_log_insert(ap->db, cvg_origin_id(ap->db, header->origin),
+				   header->seq, part, header->prev_seq, header->stamp, 0, bytes);
+}
+
+void
+cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor)
+{
+	cvg_progress_take_over(cvg_apply_state(), origin, reached, floor);
+}
+
+void
+cvg_apply_stable(CvgSlice stable)
+{
+	cvg_progress_join_stable(cvg_apply_state(), stable, cvg_latest_stamp());
+}
+
+CvgApplyCounts
+cvg_apply_commit(void)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	if (ap->incomplete)
+		protocol_error("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",
+					   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
+	ap->committing = true;
+	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_apply_finish_commands(ap);
+	cvg_quarantine_recheck(ap);
+	cvg_maps_close(ap);
+	cvg_progress_write(ap);
+	PopActiveSnapshot();
+	CommitTransactionCommand();
+	cvg_applying = false;
+	return ap->counts;
+}

@@ -1,0 +1,146 @@
+/*-------------------------------------------------------------------------
+ *
+ * prefetch.c
+ *	  Read pages ahead of apply while it waits for the disk.
+ *
+ * The sessions of a peer read pages in parallel, and one process here applies what they wrote.  If
+ * it reads one page at a time from a disk that takes a millisecond, it falls behind for good.  So
+ * the pages of a batch of changes are requested together before the first of them is applied
+ * (prefetch_pages.c).  That is only a hint to the operating system: apply does the same as without.
+ *
+ * Looking up each row twice is wasted where pages come from the kernel's cache, so this is done
+ * only while reads really wait.  Some of the changes that read pages are measured: time that has
+ * passed and was not CPU time counts as waiting.  One such sample can be due to the scheduler, so
+ * it takes three in close succession.  Prefetching hides the waits, so it stops after a while, and
+ * the next slow sample starts it again.
+ *
+ * Like the server's prefetching in recovery, it is off if maintenance_io_concurrency is 0.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <time.h>
+
+#include "executor/instrument.h"
+#include "node/shmem.h"
+#include "replication/apply/lookahead.h"
+#include "replication/apply/prefetch.h"
+#include "replication/apply/prefetch_pages.h"
+
+/* Changes in a batch, and from the start of prefetching until it is tried without. */
+#define BATCH_CHANGES		128
+#define STRETCH_CHANGES		(128 * BATCH_CHANGES)
+
+/* One change in this many is measured, if pages have been read since the last one. */
+#define SAMPLE_EVERY		8
+
+/* A read from the kernel's cache takes a few microseconds, and one from a local SSD a hundred. */
+#define SLOW_READ_US		50
+
+/* A slow sample adds to the score, and any other takes one off. */
+#define SCORE_SLOW			32
+#define SCORE_TO_START		(SCORE_SLOW * 5 / 2)
+
+typedef struct Prefetcher
+{
+	int			score;
+	int			unsampled;		/* changes since the last sample */
+	int64		blocks;			/* that had been read by then */
+	int			stretch;		/* changes until prefetching stops; 0: it is off */
+	int			covered;		/* changes that are left of the batch */
+	uint64		last_entry;		/* the entry in which the batch ends */
+	MemoryContext mcxt;			/* reset after each batch */
+} Prefetcher;
+
+static Prefetcher prefetcher;
+
+/* Microseconds that have passed without this process running, from an arbitrary start. */
+static int64
+idle_time(void)
+{
+	struct timespec cpu = {0};
+
+	(void) clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &cpu);
+	return cvg_boot_clock() - (cpu.tv_sec * USECS_PER_SEC + cpu.tv_nsec / 1000);
+}
+
+/* Start to measure these changes, if it is their turn. */
+void
+cvg_read_sample_begin(CvgReadSample *sample, int changes)
+{
+	Prefetcher *p = &prefetcher;
+
+	sample->changes = 0;
+	if (p->stretch > 0 || (p->unsampled += changes) < SAMPLE_EVERY)
+		return;
+	p->unsampled = 0;
+	if (changes == 1 && p->blocks == pgBufferUsage.shared_blks_read)
+	{
+		p->score = Max(p->score - 1, 0);
+		return;
+	}
+	p->blocks = pgBufferUsage.shared_blks_read;
+	*sample = (CvgReadSample) {changes, p->blocks, idle_time()};
+}
+
+/* Count the sample, and start prefetching if that was enough. */
+void
+cvg_read_sample_end(const CvgReadSample *sample)
+{
+	Prefetcher *p = &prefetcher;
+	int64		reads;
+
+	if (sample->changes == 0)
+		return;
+
+	/* a batch of inserts counts like the samples that it would have given one by one */
+	reads = Min(pgBufferUsage.shared_blks_read - sample->blocks, sample->changes);
+	if (reads > 0 && idle_time() - sample->idle_us >= SLOW_READ_US * reads)
+		p->score += SCORE_SLOW * (int) Max(reads / SAMPLE_EVERY, 1);
+	else
+		p->score = Max(p->score - 1, 0);
+	if (p->score < SCORE_TO_START)
+		return;
+	p->score = SCORE_TO_START - 1;
+	if (maintenance_io_concurrency == 0)
+		return;
+	p->stretch = STRETCH_CHANGES;
+	p->covered = 0;
+	elog(DEBUG1, "apply is waiting for reads, and prefetches pages for the next %d changes",
+		 STRETCH_CHANGES);
+}
+
+/* A batch ends early if some of its entries were not applied. */
+bool
+cvg_prefetch_is_due(void)
+{
+	Prefetcher *p = &prefetcher;
+
+	if (likely(p->stretch == 0))
+		return false;
+	p->stretch--;
+	return --p->covered <= 0 || cvg_lookahead_entry_number() > p->last_entry;
+}
+
+/* Prefetch for one batch, in a memory context of its own. */
+void
+cvg_prefetch(void)
+{
+	Prefetcher *p = &prefetcher;
+	MemoryContext old;
+	CvgLookahead *ahead;
+
+	if (p->mcxt == NULL)
+		p->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge prefetch",
+										ALLOCSET_DEFAULT_SIZES);
+	old = MemoryContextSwitchTo(p->mcxt);
+	ahead = cvg_lookahead_begin();
+	cvg_prefetch_batch_begin();
+	for (p->covered = 0; p->covered < BATCH_CHANGES && cvg_lookahead_next(ahead); p->covered++)
+		cvg_prefetch_batch_add(ahead->desc, &ahead->change);
+	cvg_prefetch_batch_finish();
+	p->last_entry = ahead->entry_number;
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(p->mcxt);
+}

@@ -1,0 +1,97 @@
+/*-------------------------------------------------------------------------
+ *
+ * capture.h
+ *	  Row triggers that stamp and capture, and what happens at commit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_CAPTURE_CAPTURE_H
+#define CVG_CAPTURE_CAPTURE_H
+
+#include "node/compat.h"
+
+#include "commands/trigger.h"
+#include "node/shmem.h"
+#include "storage/table/detached.h"
+#include "storage/table/relinfo.h"
+
+/*
+ * Names of our row triggers, which fire in byte order of their names: the stamp
+ * must come after every user trigger, because it is for the row that is stored;
+ * the capture before them, because what they change in turn must come after it in
+ * the log.
+ */
+#define CVG_TRIGGER_STAMP		"~~converge_stamp"
+#define CVG_TRIGGER_CAPTURE		"!converge_capture"
+
+/* And of the one that fires for TRUNCATE. */
+#define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
+
+/* NULL if there is no trigger of that name. */
+static inline Trigger *
+cvg_find_trigger(const TriggerDesc *desc, const char *name)
+{
+	for (int i = 0; desc != NULL && i < desc->numtriggers; i++)
+	{
+		if (strcmp(desc->triggers[i].tgname, name) == 0)
+			return &desc->triggers[i];
+	}
+	return NULL;
+}
+
+/* Does a trigger fire in this session?  As the server decides it. */
+static inline bool
+cvg_trigger_fires(const Trigger *trigger)
+{
+	char		wanted = SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ?
+		TRIGGER_FIRES_ON_REPLICA : TRIGGER_FIRES_ON_ORIGIN;
+
+	return trigger->tgenabled == wanted || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
+}
+
+/*
+ * Put the state into a new row version, as the trigger does: newslot holds
+ * values only, which this may replace with others in the current context.
+ * oldslot is NULL if the row will be inserted.
+ */
+extern void cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
+
+/* What the AFTER ROW trigger does.  oldslot is NULL for an insert, and newslot for a delete. */
+extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
+
+/*
+ * Log every row of a table as an insert.  attached: as a partition, whose rows may
+ * have been deleted elsewhere since it was detached.
+ */
+extern void cvg_capture_table(Relation rel, bool attached);
+
+/* --- restored_tables.c --- */
+
+/* The arguments of our triggers on a replicated table, as SQL: the columns of its key, unless that is the primary one. */
+extern const char *cvg_key_arguments(Oid relid);
+
+/* For finding the states of a relation that is restored or detached.  NULL if its key is not known. */
+extern CvgRel *cvg_restored_rel(Relation relation);
+
+/* --- preexisting_rows.c --- */
+
+/*
+ * Have the present rows of these tables reach other nodes by a copy, and not through the log.  The
+ * transaction must go on to replicate the tables, and then call this with NIL.
+ */
+extern void cvg_leave_rows_unlogged(List *tables);
+extern bool cvg_rows_stay_unlogged(const CvgRel *rel);
+
+/*
+ * After an entry whose command has replicated a table or attached a partition: log the
+ * rows that were there before and that it has not brought.  They get this state.
+ */
+extern void cvg_capture_left_over(Oid relid, CvgSlice state);
+
+/* Write a row anew as it is.  over: its state at a peer, or empty.  False if there is no such row. */
+extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
+
+/* Write one column of all rows anew as it is.  The caller's lock keeps writers out. */
+extern void cvg_write_column_anew(Oid rootid, AttrNumber attnum);
+
+#endif							/* CVG_CAPTURE_CAPTURE_H */

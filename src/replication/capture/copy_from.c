@@ -1,0 +1,390 @@
+/*-------------------------------------------------------------------------
+ *
+ * copy_from.c
+ *	  COPY FROM into a replicated table, many rows at once.
+ *
+ * Where a BEFORE ROW trigger fires, as ours does, the server copies row by row, and
+ * it queues every row for the AFTER ROW trigger, to fetch it again at the end.
+ * That is twice the cost of the load itself.  So rows for the usual table are
+ * put into it here: the server's functions read the input, insert and check, and
+ * between them rows are stamped and captured as the triggers do it.
+ *
+ * The usual table is an ordinary one whose only triggers for inserts are ours and the
+ * server's own checks (foreign keys, deferrable constraints).
+ * All else is left to the server, with the triggers: whatever could see that rows come in numbers,
+ * options that are not known here, and commands that it is going to refuse.  So is everything where
+ * another library has a hook that is to be called after ours.
+ *
+ * Each batch is a command of its own, since a row that turns out to have a tombstone
+ * is written once more (capture.c).  No user code runs that could see a part of the load:
+ * volatile defaults are left to the server too.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/heapam.h"
+#include "access/table.h"
+#include "access/tableam.h"
+#include "access/xact.h"
+#include "catalog/pg_trigger.h"
+#include "commands/copy.h"
+#include "commands/copyfrom_internal.h"
+#include "commands/progress.h"
+#include "commands/trigger.h"
+#include "executor/executor.h"
+#include "executor/nodeModifyTable.h"
+#include "init.h"
+#include "optimizer/optimizer.h"
+#include "parser/parse_node.h"
+#include "parser/parse_relation.h"
+#include "replication/capture/capture.h"
+#include "rewrite/rewriteHandler.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/relcache.h"
+#include "storage/table/states.h"
+#include "utils/backend_progress.h"
+#include "utils/fmgroids.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/rls.h"
+
+#define BATCH_ROWS		1000
+#define BATCH_BYTES		(512 * 1024)
+
+typedef struct Load
+{
+	Relation	rel;
+	TupleDesc	desc;			/* a copy: a thousand pins on the table's would make each further
+								 * one slow */
+	CvgRel	   *info;
+	CopyFromState input;
+	EState	   *estate;			/* its memory per tuple is that of a batch */
+	ResultRelInfo *rri;
+	BulkInsertState place;
+	MemoryContext row_mcxt;
+	int			n;
+	int			nslots;			/* made so far */
+	TupleTableSlot *slots[BATCH_ROWS];
+	uint64		lines[BATCH_ROWS];	/* for messages */
+} Load;
+
+/* ----------------------------------------------------------------
+ *		Is it for us?
+ * ----------------------------------------------------------------
+ */
+
+static bool
+options_are_known(List *options)
+{
+	static const char *const known[] = {
+		"format", "delimiter", "null", "header", "quote", "escape", "encoding",
+		"force_not_null", "force_null"
+	};
+
+	foreach_node(DefElem, option, options)
+	{
+		bool		found = false;
+
+		for (int i = 0; i < lengthof(known) && !found; i++)
+			found = strcmp(option->defname, known[i]) == 0;
+		if (!found)
+			return false;
+	}
+	return true;
+}
+
+/* What the server checks of an inserted row when the statement ends, or later. */
+static bool
+is_check(const Trigger *trigger)
+{
+	return trigger->tgfoid == F_RI_FKEY_CHECK_INS || trigger->tgfoid == F_UNIQUE_KEY_RECHECK;
+}
+
+/* Ours fire, and no others that are the user's. */
+static bool
+triggers_are_usual(const TriggerDesc *desc)
+{
+	int			ours = 0;
+
+	for (int i = 0; desc != NULL && i < desc->numtriggers; i++)
+	{
+		const Trigger *trigger = &desc->triggers[i];
+
+		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_check(trigger))
+			continue;
+		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0 &&
+			strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
+			return false;
+		ours += cvg_trigger_fires(trigger) ? 1 : 0;
+	}
+	return ours == 2;
+}
+
+static bool
+defaults_are_stable(Relation rel)
+{
+	TupleDesc	desc = RelationGetDescr(rel);
+
+	for (int i = 0; i < desc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(desc, i);
+
+		if (!att->attisdropped && !att->attgenerated &&
+			contain_volatile_functions_not_nextval(build_column_default(rel, i + 1)))
+			return false;
+	}
+	return true;
+}
+
+static bool
+is_usual(Relation rel)
+{
+	if (rel->rd_rel->relkind != RELKIND_RELATION || rel->rd_rel->relispartition ||
+		!triggers_are_usual(rel->trigdesc))
+		return false;
+	return cvg_rel(rel) != NULL &&
+		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) != RLS_ENABLED &&
+		defaults_are_stable(rel);
+}
+
+/* As far as the statement itself tells. */
+static bool
+may_be_for_us(const CopyStmt *copy)
+{
+	return copy->is_from && copy->relation != NULL && copy->whereClause == NULL &&
+		!copy->is_program && (copy->filename == NULL || superuser()) &&
+		options_are_known(copy->options) &&
+		!XactReadOnly && !IsInParallelMode() && !cvg_applying;
+}
+
+/* ----------------------------------------------------------------
+ *		Loading
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * In our copy of the triggers, leave the server's checks.  The others stay in it, for what is
+ * queued when a row is written once more is looked up here, too.
+ */
+static void
+keep_checks(TriggerDesc *desc)
+{
+	desc->trig_insert_after_row = false;
+	for (int i = 0; i < desc->numtriggers; i++)
+	{
+		Trigger    *trigger = &desc->triggers[i];
+
+		if (strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0)
+			trigger->tgenabled = TRIGGER_DISABLED;
+		desc->trig_insert_after_row |= is_check(trigger) && TRIGGER_FOR_INSERT(trigger->tgtype);
+	}
+}
+
+/* As COPY does it: what it has to say about privileges is said here. */
+static Bitmapset *
+check_privileges(ParseState *pstate, Relation rel, List *attlist)
+{
+	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL,
+															 false, false);
+	Bitmapset  *columns = NULL;
+	ListCell   *lc;
+
+	foreach(lc, CopyGetAttnums(RelationGetDescr(rel), rel, attlist))
+		columns = bms_add_member(columns, lfirst_int(lc) - FirstLowInvalidHeapAttributeNumber);
+	cvg_check_insert_privileges(pstate, item, columns);
+	return columns;
+}
+
+static Load *
+begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
+{
+	Load	   *load = palloc0(sizeof(Load));
+	ParseState *pstate = make_parsestate(NULL);
+	Bitmapset  *columns;
+
+	pstate->p_sourcetext = query_string;
+	columns = check_privileges(pstate, rel, copy->attlist);
+	load->rel = rel;
+	load->desc = CreateTupleDescCopyConstr(RelationGetDescr(rel));
+	load->info = cvg_rel(rel);
+	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist,
+								copy->options);
+	load->estate = cvg_create_estate(rel);
+	cvg_set_updated_cols(load->estate, columns);
+	load->rri = makeNode(ResultRelInfo);
+	InitResultRelInfo(load->rri, rel, 1, NULL, 0);
+	keep_checks(load->rri->ri_TrigDesc);
+	load->estate->es_opened_result_relations = list_make1(load->rri);
+	ExecOpenIndices(load->rri, false);
+	load->place = GetBulkInsertState();
+	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row",
+										   ALLOCSET_DEFAULT_SIZES);
+	AfterTriggerBeginQuery();
+	cvg_states_expect_many();
+	return load;
+}
+
+static TupleTableSlot *
+next_slot(Load *load)
+{
+	if (load->n == load->nslots)
+		load->slots[load->nslots++] = MakeSingleTupleTableSlot(load->desc, &TTSOpsVirtual);
+	return ExecClearTuple(load->slots[load->n]);
+}
+
+/* Read, stamp and check the next row; false at the end. */
+static bool
+read_row(Load *load)
+{
+	TupleTableSlot *slot = next_slot(load);
+	TupleConstr *constr = RelationGetDescr(load->rel)->constr;
+	MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(load->estate));
+	bool		found = NextCopyFrom(load->input, GetPerTupleExprContext(load->estate),
+									 slot->tts_values, slot->tts_isnull);
+
+	if (found)
+	{
+		ExecStoreVirtualTuple(slot);
+		slot->tts_tableOid = RelationGetRelid(load->rel);
+		cvg_stamp(load->rel, NULL, slot);
+		if (constr != NULL && constr->has_generated_stored)
+			ExecComputeStoredGenerated(load->rri, load->estate, slot, CMD_INSERT);
+		if (constr != NULL)
+			ExecConstraints(load->rri, slot, load->estate);
+		load->lines[load->n++] = load->input->cur_lineno;
+	}
+	MemoryContextSwitchTo(old);
+	return found;
+}
+
+static void
+index_row(Load *load, TupleTableSlot *slot)
+{
+	List	   *recheck = NIL;
+
+	if (load->rri->ri_NumIndices > 0)
+		recheck = cvg_insert_index_tuples(load->rri, slot, load->estate, false, false, NULL, NIL,
+										  false);
+	ExecARInsertTriggers(load->estate, load->rri, slot, recheck, NULL);
+	list_free(recheck);
+}
+
+/* All rows are in: what they do not know of goes into them, and they into the log. */
+static void
+capture_rows(Load *load)
+{
+	int			nestlevel = cvg_rel_codec_enter(load->info);
+
+	for (int i = 0; i < load->n; i++)
+	{
+		MemoryContext old = MemoryContextSwitchTo(load->row_mcxt);
+
+		load->input->cur_lineno = load->lines[i];
+		cvg_capture(load->rel, NULL, load->slots[i]);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(load->row_mcxt);
+	}
+	cvg_codec_leave(nestlevel);
+}
+
+static void
+write_rows(Load *load)
+{
+	uint64		line = load->input->cur_lineno;
+	MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(load->estate));
+
+	/* what goes wrong now is not about the line that was read last */
+	load->input->line_buf_valid = false;
+	table_multi_insert(load->rel, load->slots, load->n, GetCurrentCommandId(true), 0, load->place);
+	for (int i = 0; i < load->n; i++)
+	{
+		load->input->cur_lineno = load->lines[i];
+		index_row(load, load->slots[i]);
+	}
+	MemoryContextSwitchTo(old);
+	capture_rows(load);
+	CommandCounterIncrement();
+	for (int i = 0; i < load->n; i++)
+		ExecClearTuple(load->slots[i]);
+	load->n = 0;
+	load->input->cur_lineno = line;
+	ResetPerTupleExprContext(load->estate);
+}
+
+static uint64
+load_all(Load *load)
+{
+	uint64		rows = 0;
+	ErrorContextCallback callback = {
+		.callback = CopyFromErrorCallback,.arg = load->input,.previous = error_context_stack
+	};
+
+	error_context_stack = &callback;
+	while (read_row(load))
+	{
+		CHECK_FOR_INTERRUPTS();
+		pgstat_progress_update_param(PROGRESS_COPY_TUPLES_PROCESSED, ++rows);
+		if (load->n == BATCH_ROWS ||
+			MemoryContextMemAllocated(GetPerTupleMemoryContext(load->estate), false) > BATCH_BYTES)
+			write_rows(load);
+	}
+	if (load->n > 0)
+		write_rows(load);
+	error_context_stack = callback.previous;
+	return rows;
+}
+
+static void
+end_load(Load *load)
+{
+	FreeBulkInsertState(load->place);
+	AfterTriggerEndQuery(load->estate);
+	for (int i = 0; i < load->nslots; i++)
+		ExecDropSingleTupleTableSlot(load->slots[i]);
+	ExecCloseIndices(load->rri);
+	ExecResetTupleTable(load->estate->es_tupleTable, false);
+	FreeExecutorState(load->estate);
+	MemoryContextDelete(load->row_mcxt);
+	EndCopyFrom(load->input);
+	pfree(load);
+}
+
+/* False: the server shall do it. */
+static bool
+load(Node *stmt, const char *query_string, QueryCompletion *qc)
+{
+	const CopyStmt *copy = (const CopyStmt *) stmt;
+	Relation	rel;
+	bool		usual;
+
+	if (!IsA(stmt, CopyStmt) || !may_be_for_us(copy))
+		return false;
+	rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
+	if (rel == NULL)
+		return false;
+	usual = is_usual(rel);
+	if (usual)
+	{
+		Load	   *state = begin_load(copy, rel, query_string);
+		uint64		rows = load_all(state);
+
+		end_load(state);
+		if (qc != NULL)
+			SetQueryCompletion(qc, CMDTAG_COPY, rows);
+	}
+	table_close(rel, NoLock);
+	return usual;
+}
+
+void
+cvg_load_utility(CvgUtility *u)
+{
+	bool		is_copy = IsA(u->statement->utilityStmt, CopyStmt);
+	CommandId	command = GetCurrentCommandId(false);
+
+	if (!cvg_utility_is_last() || !load(u->statement->utilityStmt, u->text, u->completion))
+		cvg_utility_go_on(u);
+	if (is_copy)
+		cvg_states_statement_ends(command);
+}

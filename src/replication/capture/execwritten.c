@@ -1,0 +1,145 @@
+/*-------------------------------------------------------------------------
+ *
+ * execwritten.c
+ *	  Capturing the rows of a plain UPDATE or DELETE without triggers.
+ *
+ * For an AFTER ROW trigger the server fetches each row again and queues an event, which costs as
+ * much as a DELETE itself.  Where ours is the only such trigger and the rows come straight from a
+ * scan of the table, we stand in front of that scan instead.  When it is asked for the next row and
+ * the statement's count has gone up, the row that it still holds has been written, and is captured
+ * there and then.
+ *
+ * If somebody else updated the row meanwhile, the server has written over a later version (READ
+ * COMMITTED).  An UPDATE has that one at hand.  For a DELETE the scanned one leads to it, as our
+ * snapshot keeps all versions in between.
+ *
+ * The trigger remains for everything else: joins, partitions, RETURNING (whose caller may stop
+ * after any row), WITH queries that write, tables with other row triggers, those of foreign keys
+ * included, and updates under row security, through a view with a check, or of a table with guarded
+ * indexes, which asks for many values at once.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/tableam.h"
+#include "catalog/pg_trigger.h"
+#include "executor/executor.h"
+#include "replication/capture/capture.h"
+#include "replication/capture/capture_int.h"
+#include "storage/table/guarded.h"
+#include "storage/table/relcache.h"
+#include "utils/rel.h"
+#include "utils/snapmgr.h"
+
+/*
+ * Tombstones that are written together while the statement runs: enough to be packed, few enough to
+ * stay in the CPU's cache.
+ */
+#define WRITTEN_EARLY	(16 * CVG_PACK_ROWS)
+
+/* A scan that we stand in front of; lives as long as the query. */
+typedef struct WatchedScan
+{
+	CvgStandIn	standin;
+	ExecProcNodeMtd next_row;	/* the scan's own function */
+	ResultRelInfo *updated;		/* NULL: it is a DELETE */
+	uint64		captured;
+} WatchedScan;
+
+static void
+capture_deleted(Relation relation, TupleTableSlot *scanned)
+{
+	TupleTableSlot *slot = scanned;
+
+	while (!cvg_is_replaced_here(slot))
+	{
+		ItemPointerData tid = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data->t_ctid;
+		bool		is_last = ItemPointerEquals(&tid, &slot->tts_tid);
+
+		if (slot == scanned)
+			slot = table_slot_create(relation, NULL);
+		if (is_last || !table_tuple_fetch_row_version(relation, &tid, SnapshotAny, slot))
+			elog(ERROR, "deleted row of table \"%s\" was not found",
+				 RelationGetRelationName(relation));
+	}
+	cvg_capture(relation, slot, NULL);
+	if (slot != scanned)
+		ExecDropSingleTupleTableSlot(slot);
+}
+
+static TupleTableSlot *
+capture_and_go_on(PlanState *node)
+{
+	WatchedScan *watched = cvg_standin_find(node);
+	ScanState  *scan = (ScanState *) node;
+
+	if (watched->captured != node->state->es_processed)
+	{
+		/* the server resets this context for each row */
+		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(node->state));
+
+		watched->captured = node->state->es_processed;
+		if (watched->updated != NULL)
+			cvg_capture(scan->ss_currentRelation, watched->updated->ri_oldTupleSlot,
+						watched->updated->ri_newTupleSlot);
+		else
+			capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
+
+		/*
+		 * ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free
+		 * their memory
+		 */
+		if (cvg_tombstones_in_order(WRITTEN_EARLY) && !IsSubTransaction())
+			cvg_tombstones_write();
+		MemoryContextSwitchTo(old);
+	}
+	return watched->next_row(node);
+}
+
+/* Does the statement do nothing but write what a scan of the table finds? */
+static bool
+is_plain(ModifyTableState *mtstate, PlanState *scan)
+{
+	EState	   *estate = mtstate->ps.state;
+	ResultRelInfo *rri = mtstate->resultRelInfo;
+
+	return mtstate->mt_nrels == 1 && mtstate->canSetTag && rri->ri_projectReturning == NULL &&
+		!estate->es_plannedstmt->hasModifyingCTE &&
+		(IsA(scan, SeqScanState) || IsA(scan, IndexScanState) || IsA(scan, BitmapHeapScanState)) &&
+		((Scan *) scan->plan)->scanrelid == rri->ri_RangeTableIndex &&
+		TTS_IS_BUFFERTUPLE(((ScanState *) scan)->ss_ScanTupleSlot);
+}
+
+void
+cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
+{
+	PlanState  *scan = outerPlanState(mtstate);
+	bool		update = mtstate->operation == CMD_UPDATE;
+	WatchedScan *watched;
+	CvgRel	   *rel;
+
+	if (!is_plain(mtstate, scan) ||
+		!cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER,
+							 update ? TRIGGER_TYPE_UPDATE : TRIGGER_TYPE_DELETE) ||
+		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL)
+		return;
+
+	/* without a state in the row, values that merge may have to be written a second time */
+	if (update && rel->state_attnum == 0 && (rel->desc->merges || rel->has_strategies))
+		return;
+
+	/*
+	 * a row that goes to another partition counts, too; and the check of a view may write the row
+	 * again
+	 */
+	if (update &&
+		(mtstate->rootResultRelInfo != rri || rri->ri_WithCheckOptions != NIL ||
+		 cvg_guards_of(rri->ri_RelationDesc) != NULL))
+		return;
+	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
+	watched->next_row = scan->ExecProcNodeReal;
+	watched->updated = update ? rri : NULL;
+	ExecSetExecProcNode(scan, capture_and_go_on);
+	rri->ri_TrigDesc->trig_update_after_row = rri->ri_TrigDesc->trig_delete_after_row = false;
+}

@@ -1,0 +1,466 @@
+/*-------------------------------------------------------------------------
+ *
+ * write.c
+ *	  The steps that all local writes share: the row's new state, its tombstone, and its change in
+ *	  the log.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/tableam.h"
+#include "node/backend/errors.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/stamps.h"
+#include "replication/capture/capture.h"
+#include "replication/capture/capture_int.h"
+#include "schema/turns/held_writers.h"
+#include "storage/log/identity.h"
+#include "storage/log/xactlog.h"
+#include "storage/merge/strategy.h"
+#include "storage/table/crdt_column.h"
+#include "storage/table/relcache.h"
+#include "storage/table/restamp.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+#include "utils/snapmgr.h"
+
+CvgRel *
+cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
+{
+	TriggerData *trigdata = (TriggerData *) fcinfo->context;
+	CvgRel	   *rel;
+
+	if (!CALLED_AS_TRIGGER(fcinfo))
+		cvg_report_not_trigger(function);
+	rel = cvg_rel(trigdata->tg_relation);
+	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
+		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
+								  "It was restored from a dump. "
+								  "Call converge.replicate(), "
+								  "or converge.unreplicate() to make it an ordinary table.");
+	return rel;
+}
+
+bool
+cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot)
+{
+	for (int i = 0; i < rel->desc->nkeys; i++)
+	{
+		if (!cvg_slot_same(oldslot, newslot, rel->columns[rel->desc->keycols[i]].attnum))
+			return true;
+	}
+	return false;
+}
+
+/* ----------------------------------------------------------------
+ *		States
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_check_state(CvgStatus status, CvgRel *rel)
+{
+	if (status == CVG_OK)
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_DATA_CORRUPTED),
+			 errmsg("column \"%s\" of a row of table \"%s\" is damaged: %s",
+					CVG_STATE_COLUMN, get_rel_name(rel->relid),
+					cvg_status_message(status))));
+}
+
+CvgSlice
+cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b)
+{
+	CvgBuf		both;
+
+	if (a.len == 0 || b.len == 0)
+		return a.len == 0 ? b : a;
+	cvg_buf_init(&both);
+	cvg_check_state(cvg_rowstate_merge(a, b, &both), rel);
+	return cvg_buf_slice(&both);
+}
+
+static CvgStamp
+draw_stamp(void *db)
+{
+	return cvg_xactlog_stamp(db);
+}
+
+static void
+observe_stamp(void *db, CvgStamp seen)
+{
+	cvg_stamp_observe(db, seen);
+}
+
+static CvgSlice
+write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
+{
+	CvgStamper	stamper = {cvg_writer_id(w), draw_stamp, observe_stamp, w->db};
+	CvgBuf		state = cvg_new_buf();
+
+	cvg_check_state(cvg_rowstate_write(write, old, &stamper, &state), w->rel);
+	return cvg_buf_slice(&state);
+}
+
+/*
+ * Like write_state(), for a table whose columns have or had strategies, which say how the write is
+ * recorded.
+ */
+static CvgSlice
+write_recorded(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice image,
+			   TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *shown,
+			   CvgReplaced *replaced)
+{
+	int			nestlevel = cvg_rel_codec_enter(w->rel);
+	CvgRecorded rec;
+	CvgSlice	state;
+
+	cvg_strategy_record(w->rel, old, image, cvg_writer_id(w), oldslot, newslot, write->units,
+						write->nunits, &rec);
+	write->units = rec.units;
+	write->nunits = rec.nunits;
+	write->cells = rec.cells;
+	write->ncells = rec.ncells;
+	state = write_state(w, write, old);
+	cvg_strategy_show_counts(w->rel, state, shown, replaced);
+	cvg_codec_leave(nestlevel);
+	return state;
+}
+
+CvgSlice
+cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
+				 CvgReplaced *replaced)
+{
+	CvgLocalWrite write = {CVG_OP_INSERT};
+
+	/*
+	 * a delete that wins over writes it has not seen keeps them out of the next row of that key,
+	 * too
+	 */
+	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
+		cvg_rowstate_ever_deleted(old) && cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
+	if (w->rel->has_strategies)
+		return write_recorded(w, &write, old, image, NULL, slot, slot, replaced);
+	return write_state(w, &write, old);
+}
+
+/*
+ * Collect the ids of the units that have a changed column, in ascending order, and return their
+ * number.
+ */
+static int
+changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uint32 *units)
+{
+	bool		changed[CVG_MAX_UNITS];
+	int			n = 0;
+
+	memset(changed, false, rel->nunits * sizeof(bool));
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		CvgRelColumn *col = &rel->columns[i];
+
+		if (col->unit >= 0 && !changed[col->unit])
+			changed[col->unit] = !cvg_slot_same(oldslot, newslot, col->attnum);
+	}
+	for (int i = 0; i < rel->nunits; i++)
+	{
+		if (changed[i])
+			units[n++] = rel->units[i];
+	}
+	return n;
+}
+
+CvgSlice
+cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+				 TupleTableSlot *shown, CvgReplaced *replaced)
+{
+	uint32		units[CVG_MAX_UNITS];
+	CvgLocalWrite write = {CVG_OP_UPDATE, false, units,
+						   changed_units(w->rel, oldslot, newslot, units)};
+
+	if (cvg_rewriting.mode != CVG_REWRITE_NONE)
+		write.nunits = cvg_strategy_add_kept(w->rel, old, units, write.nunits);
+	if (w->rel->has_strategies)
+		return write_recorded(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot, shown,
+							  replaced);
+	return write_state(w, &write, old);
+}
+
+/* ----------------------------------------------------------------
+ *		Rows with other values
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced)
+{
+	for (int i = 0; i < replaced->n; i++)
+	{
+		slot->tts_values[replaced->attnums[i] - 1] = replaced->values[i];
+		slot->tts_isnull[replaced->attnums[i] - 1] = replaced->nulls[i];
+	}
+}
+
+TupleTableSlot *
+cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced)
+{
+	TupleTableSlot *copy = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(relation)),
+													&TTSOpsVirtual);
+
+	cvg_set_values(ExecCopySlot(copy, slot), replaced);
+	return copy;
+}
+
+/*
+ * The server skips the foreign key checks of a row version that has been replaced, so we run them
+ * for its successor.  Checks that can be deferred, and those of a load, are only queued
+ * (restamp.c).
+ */
+static void
+check_references(Relation relation, TupleTableSlot *slot)
+{
+	TupleTableSlot *row = NULL;
+
+	for (int i = 0; relation->trigdesc != NULL && i < relation->trigdesc->numtriggers; i++)
+	{
+		LOCAL_FCINFO(fcinfo, 0);
+		TriggerData trigdata = {T_TriggerData, TRIGGER_EVENT_INSERT | TRIGGER_EVENT_ROW, relation};
+		FmgrInfo	function;
+
+		trigdata.tg_trigger = &relation->trigdesc->triggers[i];
+		if (trigdata.tg_trigger->tgfoid != F_RI_FKEY_CHECK_INS ||
+			trigdata.tg_trigger->tgdeferrable || !cvg_trigger_fires(trigdata.tg_trigger))
+			continue;
+		if (row == NULL)
+		{
+			row = table_slot_create(relation, NULL);
+			(void) table_tuple_fetch_row_version(relation, &slot->tts_tid, SnapshotSelf, row);
+		}
+		trigdata.tg_trigslot = row;
+		trigdata.tg_trigtuple = ExecFetchSlotHeapTuple(row, false, NULL);
+		fmgr_info(F_RI_FKEY_CHECK_INS, &function);
+		InitFunctionCallInfoData(*fcinfo, &function, 0, InvalidOid, (Node *) &trigdata, NULL);
+		(void) FunctionCallInvoke(fcinfo);
+	}
+	if (row != NULL)
+		ExecDropSingleTupleTableSlot(row);
+}
+
+void
+cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, TupleTableSlot **slot)
+{
+	CvgRestamp *restamp = cvg_restamp_begin(w->relation, w->rel->state_attnum, true);
+
+	cvg_restamp_row(restamp, *slot, state, replaced);
+	*slot = cvg_restamp_end_with(restamp);
+	if (!w->loading)
+		check_references(w->relation, *slot);
+}
+
+/* ----------------------------------------------------------------
+ *		Changes in the log
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * old is the row's state before the write, which deltas build on.  The key is taken from the slot
+ * if it is NULL.
+ */
+static CvgBuf *
+begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTableSlot *slot,
+			 const CvgKey *key)
+{
+	CvgRel	   *rel = w->rel;
+	CvgBuf	   *out;
+
+	if (unlikely(rel->has_holds) && !cvg_applying)
+		rel->has_holds = cvg_holds_check(rel->rootid);
+	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
+	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
+		cvg_rel_put_key(rel, slot, out);
+	else
+		cvg_put_bytes(out, key->bytes.data, key->bytes.len);
+	if (rel->desc->merges && op != CVG_OP_INSERT)
+		cvg_change_back(out, cvg_rowstate_latest(state, cvg_writer_id(w)),
+						cvg_rowstate_latest(old, cvg_writer_id(w)));
+	return out;
+}
+
+/*
+ * Does a change carry this column?  An insert (take_unit is NULL) has all of them.  An update has
+ * those of the units that it wrote, and those that merge and differ from oldslot's.
+ */
+static bool
+takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
+			 const bool *take_unit)
+{
+	CvgRelColumn *col = &rel->columns[i];
+
+	if (rel->desc->columns[i].flags & CVG_COL_GENERATED)
+		return false;
+	if (take_unit == NULL)
+		return true;
+	if (oldslot != NULL &&
+		(col->crdt != NULL ||
+		 (col->strategy != NULL && col->strategy->kind == CVG_STRATEGY_JSONB_MERGE)))
+		return !cvg_slot_same(slot, oldslot, col->attnum);
+	return col->unit >= 0 ? take_unit[col->unit] : col->crdt != NULL;
+}
+
+static void
+put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *out,
+			const bool *take_unit)
+{
+	int			taken[MaxTupleAttributeNumber];
+	int			n = 0;
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		if (takes_column(rel, i, slot, oldslot, take_unit))
+			taken[n++] = i;
+	}
+	cvg_change_columns(out, n);
+	for (int i = 0; i < n; i++)
+	{
+		CvgRelColumn *col = &rel->columns[taken[i]];
+		bool		isnull;
+		Datum		value;
+
+		cvg_put_varint(out, taken[i]);
+		if (take_unit != NULL && col->crdt != NULL)
+		{
+			cvg_crdt_put_delta(rel, taken[i], oldslot, slot, out);
+			continue;
+		}
+		value = slot_getattr(slot, col->attnum, &isnull);
+		cvg_codec_put(&col->codec, value, isnull, out);
+	}
+}
+
+void
+cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+{
+	put_columns(w->rel, slot, NULL,
+				begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, NULL), NULL);
+	cvg_xactlog_end();
+}
+
+void
+cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *slot,
+				CvgSlice written, CvgSlice state)
+{
+	bool		take[CVG_MAX_UNITS];
+
+	(void) cvg_rowstate_written(written, cvg_writer_id(w), w->rel->units, w->rel->nunits, take);
+	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL),
+				take);
+	cvg_xactlog_end();
+}
+
+/* ----------------------------------------------------------------
+ *		Deleted and quarantined rows
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave)
+{
+	if (cvg_tombstone_waits(&grave->tid) ||
+		!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))
+		return true;
+	cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid);
+	return false;
+}
+
+bool
+cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
+{
+	return cvg_shelf_find(CVG_TOMBSTONES, w->rel, key, NULL, out) &&
+		cvg_tombstone_counts(w, key, out);
+}
+
+bool
+cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
+{
+	CvgRel	   *rel = w->rel;
+	CvgKey		unreadable;
+
+	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined))
+		return false;
+	if (cvg_shelf_find(CVG_QUARANTINE, rel, key, NULL, out))
+		return true;
+	unreadable.bytes = cvg_rel_unreadable_key(rel, key->bytes);
+	return cvg_shelf_find(CVG_QUARANTINE, rel, &unreadable, NULL, out) ||
+		(cvg_shelf_find(CVG_TOMBSTONES, rel, &unreadable, NULL, out) &&
+		 !cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &unreadable), out->state));
+}
+
+/*
+ * A row that this transaction has inserted may be deleted before its insert is captured.  The
+ * tombstone that it was written over is then still there, and is merged into the new one.
+ */
+static void
+take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSlot **slot)
+{
+	CvgRel	   *rel = w->rel;
+	CvgShelved	grave;
+	CvgReplaced replaced;
+
+	if ((rel->desc->flags & CVG_DESC_KEYLESS) ||
+		!cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
+		!(cvg_rowstate_ever_deleted(*state) || cvg_deleters_since_look(w->db, rel->rootid)))
+		return;
+	while (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
+	{
+		if (!cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid) ||
+			cvg_rowstate_knows(*state, grave.state))
+			continue;
+		*state = cvg_join_states(rel, *state, grave.state);
+		cvg_replaced_init(&replaced, rel);
+		if (rel->desc->merges)
+			cvg_crdt_insert_columns(rel, *slot, grave.image, true, &replaced);
+		*slot = cvg_with_values(w->relation, *slot, &replaced);
+	}
+}
+
+CvgSlice
+cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key)
+{
+	CvgRel	   *rel = w->rel;
+	CvgLocalWrite write = {CVG_OP_DELETE};
+	CvgSlice	state;
+	CvgBuf		image = cvg_new_buf();
+
+	/* what this delete has seen must not show in a row that is inserted without knowing of it */
+	write.marked = (rel->has_strategies || rel->desc->merges) &&
+		cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
+	take_graves(w, key, &old, &slot);
+	if (write.marked && rel->desc->merges)
+		write.undone = cvg_crdt_undone(rel, slot);
+	state = write_state(w, &write, old);
+	cvg_deleters_join(w->db, rel->rootid);
+	cvg_rel_put_image(rel, slot, NULL, &image);
+	cvg_tombstone_insert(rel, key, state, cvg_buf_slice(&image), cvg_xactlog_changes());
+	return state;
+}
+
+void
+cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
+{
+	CvgKey		key;
+
+	if (old.len == 0)
+		return;
+	cvg_key_of_row(w->rel, slot, old, &key);
+	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, cvg_entomb(w, slot, old, &key), slot,
+									&key),
+					   0);
+	cvg_xactlog_end();
+}

@@ -1,0 +1,343 @@
+/*-------------------------------------------------------------------------
+ *
+ * fetching.c
+ *	  What apply asks peers for: a whole row, and whether a table is still replicated anywhere.
+ *
+ * A row is as it is there now.  A column of it may have been dropped and added again since the
+ * entries that are here (upgrade/legacy/readded_columns.h), and neither its old value may be taken
+ * for one of the new column, nor its new one be passed over: the row's clock covers it.  So where
+ * that is possible the peer is asked before and after, and for the row again if it was migrated in
+ * between.
+ *
+ * Rows of other tables are fetched in batches (core/stream/fetch_ahead.h), as calls in a pipeline,
+ * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
+ * of the transaction.  It has rows only of tables that were asked for a moment ago: a request for
+ * one that the peer has dropped would fail, although apply never needed it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "common/hashfn.h"
+#include "core/base/buf.h"
+#include "core/members/peers.h"
+#include "core/schema/tables.h"
+#include "core/stream/fetch_ahead.h"
+#include "node/catalog/history.h"
+#include "node/guc.h"
+#include "node/peer/conn.h"
+#include "node/shmem/peer_slots.h"
+#include "replication/apply/lookahead.h"
+#include "replication/receive/fetching.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relinfo.h"
+#include "upgrade/legacy/readded_columns.h"
+
+#define ANSWER_MS	10000
+#define LIFE_MS		3000
+
+/* How many changes are searched for rows to fetch ahead. */
+#define MAX_CHANGES_AHEAD	(16 * CVG_FETCH_AHEAD_MAX)
+
+typedef struct FetchedRow
+{
+	CvgSlice	request;
+	CvgSlice	answer;			/* empty if there was no room for it */
+	bool		used;
+} FetchedRow;
+
+/* The rows of the latest round trip. */
+typedef struct Batch
+{
+	MemoryContext mcxt;			/* reset for each batch */
+	CvgSlice	received;		/* the entries that may use it */
+	int			nrows;			/* the first is the one that was needed */
+	FetchedRow	rows[1 + CVG_FETCH_AHEAD_MAX];
+	CvgFetchRound round;
+	uint64		fetched_at;		/* a number of a change; 0: there was no batch yet */
+	List	   *tables;			/* table_hash() of those that rows were needed of lately */
+} Batch;
+
+static Batch batch;
+
+/* Those of 0.1.0 cannot. */
+static bool
+can_tell(CvgConn *conn)
+{
+	return cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", ANSWER_MS);
+}
+
+void
+cvg_fetching_begin(CvgConn *conn)
+{
+	cvg_conn_prepare(conn, "converge.fetch", ANSWER_MS);
+	if (can_tell(conn))
+		cvg_conn_prepare(conn, "converge.holds", ANSWER_MS);
+}
+
+/* The argument of converge.fetch(), palloc'ed. */
+static CvgSlice
+encode_request(const CvgFetchRequest *req)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_fetch_request_encode(req, &buf);
+	return cvg_buf_slice(&buf);
+}
+
+static CvgSlice
+fetch(CvgConn *conn, const CvgFetchRequest *req)
+{
+	return cvg_conn_call(conn, "converge.fetch", encode_request(req), ANSWER_MS);
+}
+
+/* A hash of the table that a request names. */
+static int
+table_hash(const CvgFetchRequest *req)
+{
+	return (int) hash_combine(hash_bytes(req->schema.data, (int) req->schema.len),
+							  hash_bytes(req->table.data, (int) req->table.len));
+}
+
+/* The row of the batch that answers a request, or NULL. */
+static FetchedRow *
+find_in_batch(CvgSlice request)
+{
+	for (int i = 0; i < batch.nrows; i++)
+	{
+		if (cvg_slice_eq(batch.rows[i].request, request))
+			return &batch.rows[i];
+	}
+	return NULL;
+}
+
+/* Add the rows of coming changes to the batch.  Called in the batch's memory context. */
+static void
+add_coming_rows(void)
+{
+	CvgLookahead *ahead = cvg_lookahead_begin();
+	const CvgDescriptor *desc = NULL;
+	CvgFetchRequest req = {0};
+	bool		wanted = false;
+
+	for (int i = 0; i < MAX_CHANGES_AHEAD && batch.nrows <= batch.round.limit; i++)
+	{
+		CvgSlice	request;
+
+		if (!cvg_lookahead_next(ahead))
+			break;
+		if (ahead->change.op == CVG_OP_INSERT)
+			continue;
+		if (ahead->desc != desc)
+		{
+			desc = ahead->desc;
+			req.schema = desc->schema;
+			req.table = cvg_numbered_name(desc->table, desc->number);
+			wanted = list_member_int(batch.tables, table_hash(&req));
+		}
+		if (!wanted)
+			continue;
+		req.key = ahead->change.key;
+		if (desc->flags & CVG_DESC_KEYLESS)
+		{
+			CvgBuf		birth = cvg_new_buf();
+
+			cvg_rowstate_birth_bytes(ahead->change.state, &birth);
+			req.key = cvg_buf_slice(&birth);
+		}
+		request = encode_request(&req);
+		batch.received = cvg_fetch_ahead_received(batch.received, ahead->header);
+		if (find_in_batch(request) == NULL)
+			batch.rows[batch.nrows++] = (FetchedRow) {request};
+	}
+}
+
+/* Send all requests of the batch, and read the answers into the current memory context. */
+static void
+exchange_batch(CvgConn *conn, const char *peer)
+{
+	CvgFetchRound *round = &batch.round;
+	int64		start = cvg_boot_clock();
+	int64		first_call = 0;
+	int64		bytes = 0;
+	int64		call;
+	CvgSlice	answer;
+
+	for (int i = 0; i < batch.nrows; i++)
+		first_call = cvg_conn_queue(conn, "converge.fetch", batch.rows[i].request, ANSWER_MS) - i;
+	for (int i = 0; i < batch.nrows; i++)
+	{
+		if (!cvg_conn_next(conn, ANSWER_MS, &answer, &call) || call != first_call + i)
+			cvg_report_bad_answer(peer, NULL);
+		bytes += answer.len;
+		if (i == 0)
+			round->first_us = cvg_boot_clock() - start;
+		if (i == 0 || bytes <= CVG_FETCH_AHEAD_BYTES)
+			batch.rows[i].answer = answer;
+		else
+			pfree(unconstify(uint8 *, answer.data));
+	}
+	if (cvg_conn_next(conn, ANSWER_MS, &answer, &call))
+		cvg_report_bad_answer(peer, NULL);
+	round->extra = batch.nrows - 1;
+	round->extra_us = cvg_boot_clock() - start - round->first_us;
+	round->row_bytes = bytes / batch.nrows;
+	elog(DEBUG1, "fetched %d rows from peer \"%s\" in one round trip", batch.nrows, peer);
+}
+
+/* Replace the batch with one that begins with this request. */
+static void
+fetch_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
+{
+	uint64		now = cvg_lookahead_change_number();
+	int			limit = 0;
+	MemoryContext old;
+
+	/* a retry counts its changes again, so the gap is never negative */
+	if (batch.fetched_at > 0)
+		limit = cvg_fetch_ahead_limit(&batch.round, now - batch.fetched_at);
+	if (batch.mcxt == NULL)
+		batch.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge fetched rows",
+										   ALLOCSET_DEFAULT_SIZES);
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	if (limit == 0)
+	{
+		list_free(batch.tables);
+		batch.tables = NIL;
+	}
+	batch.tables = list_append_unique_int(batch.tables, table_hash(req));
+
+	MemoryContextReset(batch.mcxt);
+	MemoryContextSwitchTo(batch.mcxt);
+	batch.fetched_at = now;
+	batch.round = (CvgFetchRound) {.limit = limit};
+	batch.received = cvg_fetch_ahead_received(cvg_slice(NULL, 0), cvg_lookahead_current());
+	batch.rows[0] = (FetchedRow) {.request = encode_request(req),.used = true};
+	batch.nrows = 1;
+	add_coming_rows();
+	exchange_batch(conn, peer);
+	MemoryContextSwitchTo(old);
+}
+
+/* Get a row from the batch, or with a new one.  The answer is palloc'ed. */
+static CvgSlice
+fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
+{
+	FetchedRow *row = find_in_batch(encode_request(req));
+
+	if (row == NULL || row->answer.len == 0 ||
+		!cvg_fetch_ahead_serves(batch.received, cvg_lookahead_current()))
+	{
+		fetch_batch(conn, peer, req);
+		row = &batch.rows[0];
+	}
+	batch.round.used += !row->used;
+	row->used = true;
+	return cvg_slice_copy(row->answer);
+}
+
+/* Does the peer have other columns than we knew? */
+static bool
+see_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
+			const CvgFetchRequest *req)
+{
+	CvgBuf		buf;
+	CvgReader	r;
+	CvgSlice	told;
+
+	if (!can_tell(conn))
+		return false;
+	cvg_buf_init(&buf);
+	cvg_put_u8(&buf, CVG_ASK_PAST);
+	cvg_put_slice(&buf, req->schema);
+	cvg_put_slice(&buf, req->table);
+	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), ANSWER_MS));
+	(void) cvg_get_u8(&r);
+	(void) cvg_get_slice(&r, r.len);
+	told = cvg_get_slice(&r, r.len);
+	if (cvg_reader_finish(&r, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid list of columns", peer)));
+	return cvg_readded_seen(relid, peer, replica, told);
+}
+
+CvgSlice
+cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const CvgFetchRequest *req)
+{
+	Oid			relid = cvg_history_oid(req->schema, req->table);
+	CvgRel	   *rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
+	CvgSlice	replica = cvg_slice_cstring(replica_id);
+	CvgSlice	answer;
+
+	if (rel != NULL && !rel->has_former && cvg_lookahead_current() != NULL &&
+		cvg_conn_can_queue(conn))
+		return fetch_in_batch(conn, peer, req);
+	if (rel == NULL || !rel->has_former)
+		return fetch(conn, req);
+	(void) see_columns(conn, peer, replica, relid, req);
+	do
+		answer = fetch(conn, req);
+	while (see_columns(conn, peer, replica, relid, req));
+	return answer;
+}
+
+/* ----------------------------------------------------------------
+ *		Is a table still replicated anywhere?
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_paused(CvgDb *db, const char *peer)
+{
+	return cvg_peer_get(db, peer).paused;
+}
+
+/* One of 0.2.0 does not understand the question, and its error is no answer either. */
+static CvgStamp
+ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
+{
+	ErrorData  *error;
+	CvgReader	r;
+	CvgStamp	answer;
+
+	if (is_paused(db, peer->name))
+		return CVG_LIFE_UNKNOWN;
+	r = cvg_reader(cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver",
+								"converge.holds", question, LIFE_MS, &error));
+	(void) cvg_get_u8(&r);
+	answer = cvg_get_int64(&r);
+	return cvg_reader_finish(&r, NULL) == CVG_OK ? answer : CVG_LIFE_UNKNOWN;
+}
+
+/*
+ * Somebody may have replicated a table by mistake, or dropped it since.  The node it comes from has
+ * to say so, and no other peer that answers may have it.  Who is out of reach does not count: a
+ * node that has it, and that nobody hears of, would hold up all tables of this one.
+ */
+CvgStamp
+cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
+{
+	CvgStamp	since = CVG_LIFE_UNKNOWN;
+	bool		replicated = false;
+	CvgPeerSpec *specs;
+	int			nspecs = cvg_peers_now(&specs);
+	CvgBuf		question = cvg_new_buf();
+
+	cvg_put_u8(&question, CVG_ASK_LIFE);
+	cvg_put_slice(&question, schema);
+	cvg_put_slice(&question, table);
+	for (int i = 0; i < nspecs; i++)
+	{
+		if (strcmp(specs[i].name, peer) == 0)
+			since = ask(db, &specs[i], cvg_buf_slice(&question));
+	}
+	replicated = since == CVG_LIFE_REPLICATED;
+	for (int i = 0; i < nspecs && since != CVG_LIFE_UNKNOWN && !replicated; i++)
+	{
+		if (strcmp(specs[i].name, peer) != 0 && strcmp(specs[i].name, cvg_node_name) != 0)
+			replicated = ask(db, &specs[i], cvg_buf_slice(&question)) == CVG_LIFE_REPLICATED;
+	}
+	cvg_peers_free(specs, nspecs);
+	return replicated ? CVG_LIFE_UNKNOWN : since;
+}

@@ -1,0 +1,47 @@
+/*-------------------------------------------------------------------------
+ *
+ * link_states.c
+ *	  The state of all links, from which core/stream/links.h decides whom to ask for what.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "replication/receive/link_states.h"
+#include "utils/timestamp.h"
+
+/* A link is healthy if it brought a response within the heartbeat and this. */
+#define HEALTHY_MS			5000
+
+CvgLinks
+cvg_link_states(CvgDb *db, int asked)
+{
+	CvgLink    *items = palloc0(sizeof(CvgLink) * CVG_MAX_PEERS);
+	char		(*names)[CVG_NAME_LEN] = palloc(CVG_MAX_PEERS * CVG_NAME_LEN);
+	CvgLinks	links = {items, CVG_MAX_PEERS, asked, GetCurrentTimestamp(),
+	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
+		const CvgMemberSlot *member = NULL;
+
+		items[i].starting = peer->in_use && !peer->paused && peer->failures == 0 &&
+			peer->state != CVG_PEER_STREAMING;
+		if (items[i].starting)
+			member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
+		strlcpy(names[i], member != NULL ? member->replica_id : peer->replica_id, CVG_NAME_LEN);
+		items[i].replica_id = cvg_slice_cstring(names[i]);
+		items[i].streaming = peer->in_use && peer->state == CVG_PEER_STREAMING;
+		items[i].last_contact = peer->last_contact;
+		if (items[i].streaming)
+			items[i].worked_at = Max(peer->worked_at, peer->connected_at);
+	}
+	links.age = links.now - cvg_db_peers(db)->slots[asked].connected_at;
+	LWLockRelease(&db->lock);
+	return links;
+}

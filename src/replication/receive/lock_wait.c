@@ -1,0 +1,192 @@
+/*-------------------------------------------------------------------------
+ *
+ * lock_wait.c
+ *	  How a receiver waits for the locks of local transactions.
+ *
+ * A wait can begin anywhere in the executor or in a trigger, and the server calls no hook while it
+ * lasts.  So a timer looks at our PGPROC.  Its handler takes no locks, and all that it reads is
+ * only a hint: a wrong one costs a needless deadlock check, or one more attempt.
+ *
+ * The victim of a deadlock is the process that runs the check, and a backend does that once for
+ * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c).  One with
+ * priority never does.  It asks the others to check again, as the startup process of a standby
+ * does, because the cycle may have closed after their only check.  They then fail with the
+ * ordinary "deadlock detected", and only if there is one.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/peer/worker_main.h"
+#include "replication/receive/lock_wait.h"
+#include "storage/lmgr.h"
+#include "utils/timeout.h"
+
+#define TICK_MS				10
+
+/* A wait of so many ticks may end in a lock timeout. */
+#define LONG_WAIT_TICKS		4
+
+/* Shared with the timer's handler, which runs only between begin and end. */
+static struct
+{
+	CvgDb	   *db;
+	int			peer;
+	int64		priority_since;
+	CvgAwaitedLock current;
+	uint32		ticks;			/* of the current wait; 0 if there is none */
+	CvgAwaitedLock awaited;
+}			watch;
+
+static TimeoutId timer = MAX_TIMEOUTS;
+static int	lock_timeout_ms = 0;
+
+/* Ask a process to check for a deadlock, if it waits for a lock and may be our victim. */
+static void
+request_check(PGPROC *proc)
+{
+	pid_t		pid = proc->pid;
+
+	if (proc != MyProc && pid != 0 && proc->waitLock != NULL && proc->databaseId == MyDatabaseId &&
+		cvg_contention_outranks(watch.priority_since, cvg_stuck_priority_of(watch.db, pid)))
+		cvg_request_deadlock_check(proc, pid);
+}
+
+/*
+ * Have a cycle that includes us broken by somebody else.  Mostly we wait for a transaction, whose
+ * backend is then in any such cycle.  Otherwise all that wait are asked.
+ */
+static void
+request_checks(const LOCKTAG *tag)
+{
+	for (int i = 0; i < MaxBackends && tag->locktag_type == LOCKTAG_TRANSACTION; i++)
+	{
+		PGPROC	   *proc = &ProcGlobal->allProcs[i];
+
+		if (proc->xid == tag->locktag_field1)
+		{
+			request_check(proc);
+			return;
+		}
+	}
+	for (int i = 0; i < MaxBackends; i++)
+		request_check(&ProcGlobal->allProcs[i]);
+}
+
+/* The timer's signal handler. */
+static void
+look_at_wait(void)
+{
+	/* the timer still runs while a FATAL error ends the process */
+	const LOCK *lock = MyProc != NULL ? ((volatile PGPROC *) MyProc)->waitLock : NULL;
+	LOCKTAG		tag;
+
+	/* only while we sleep in the lock manager do we hold no spinlock that signalling may need */
+	if (lock == NULL || (MyProc->wait_event_info & 0xFF000000) != PG_WAIT_LOCK)
+	{
+		watch.ticks = 0;
+		return;
+	}
+	tag = lock->tag;
+	if (memcmp(&tag, &watch.current.tag, sizeof(tag)) != 0)
+		watch.ticks = 0;
+	watch.current = (CvgAwaitedLock) {tag, MyProc->waitLockMode};
+	if (++watch.ticks == LONG_WAIT_TICKS)
+		watch.awaited = watch.current;
+
+	/* a check locks the whole lock table, so they get rarer: at ticks 1, 2, 4, 8 and so on */
+	if (watch.priority_since != 0 && (watch.ticks & (watch.ticks - 1)) == 0)
+		request_checks(&tag);
+}
+
+void
+cvg_lock_wait_begin(CvgDb *db, int peer)
+{
+	if (timer == MAX_TIMEOUTS)
+		timer = RegisterTimeout(USER_TIMEOUT, look_at_wait);
+	memset(&watch, 0, sizeof(watch));
+	watch.db = db;
+	watch.peer = peer;
+	cvg_stuck_set_priority(db, peer, 0);
+	cvg_worker_watch_locks(true);
+	enable_timeout_every(timer, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TICK_MS),
+						 TICK_MS);
+}
+
+/* Set a setting in milliseconds until the end of the transaction. */
+static void
+set_local(const char *name, int ms)
+{
+	char		value[16];
+
+	snprintf(value, sizeof(value), "%d", ms);
+	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0,
+							 false);
+}
+
+void
+cvg_lock_wait_insist(int timeout_ms, int64 priority_since)
+{
+	if (timeout_ms != LockTimeout)
+		set_local("lock_timeout", timeout_ms);
+	if (priority_since == 0 || watch.priority_since != 0)
+		return;
+	cvg_worker_watch_locks(false);
+	set_local("deadlock_timeout", INT_MAX);
+	cvg_stuck_set_priority(watch.db, watch.peer, priority_since);
+	watch.priority_since = priority_since;
+}
+
+void
+cvg_lock_wait_end(void)
+{
+	if (watch.db == NULL)
+		return;
+	disable_timeout(timer, false);
+	cvg_worker_watch_locks(false);
+	cvg_stuck_set_priority(watch.db, watch.peer, 0);
+}
+
+void
+cvg_lock_wait_set_timeout(int ms)
+{
+	char		value[16];
+
+	if (ms == lock_timeout_ms)
+		return;
+	lock_timeout_ms = ms;
+	snprintf(value, sizeof(value), "%d", ms);
+	cvg_worker_set("lock_timeout", value);
+}
+
+CvgAwaitedLock
+cvg_lock_wait_awaited(void)
+{
+	return watch.awaited;
+}
+
+/*
+ * This is a real wait in the lock manager, so pg_blocking_pids() names the holders.  A request
+ * for a strong lock on a table would make its users queue behind us; we wait for the holders'
+ * transactions instead.
+ */
+void
+cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
+{
+	MemoryContext caller = CurrentMemoryContext;
+	LockTagType type = lock->tag.locktag_type;
+
+	if (lock->mode == NoLock)
+		return;
+	cvg_lock_wait_set_timeout(0);
+	StartTransactionCommand();
+	if (type == LOCKTAG_TRANSACTION)
+		XactLockTableWait(lock->tag.locktag_field1, NULL, NULL, XLTW_None);
+	else if ((type == LOCKTAG_RELATION || type == LOCKTAG_OBJECT) && lock->mode > RowExclusiveLock)
+		WaitForLockers(lock->tag, lock->mode, false);
+	else
+		(void) LockAcquire(&lock->tag, lock->mode, false, false);
+	CommitTransactionCommand();
+	MemoryContextSwitchTo(caller);
+}

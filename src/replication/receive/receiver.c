@@ -1,0 +1,891 @@
+/*-------------------------------------------------------------------------
+ *
+ * receiver.c
+ *	  The process that gets a peer's entries and applies them.
+ *
+ * core/stream/receive.h decides what to do next; this file does it and reports the outcome.
+ *
+ * Durability.  Commits here are asynchronous.  Before every report, including the progress in a request, we flush
+ * all the commits that it covers (cvg_member_own_report).  So a crash loses only commits that nobody was told of,
+ * and those are sent again.
+ *
+ * Errors.  Any error that intake.c does not retry ends the process.  It is noted in the peer's slot and logged, and
+ * the manager starts another process after a pause that grows with each failure in a row.  So nothing needs to be
+ * cleaned up.  Applying a whole response resets the count of failures.  We own the peer's slot from when we enter
+ * our pid until we clear it at exit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "common/pg_prng.h"
+#include "core/base/backoff.h"
+#include "core/log/wire.h"
+#include "core/members/peers.h"
+#include "core/stream/links.h"
+#include "core/stream/receive.h"
+#include "group/copy/join.h"
+#include "group/copy/join_copy.h"
+#include "group/copy/resync.h"
+#include "group/members/own_group.h"
+#include "group/members/reports.h"
+#include "group/members/witness.h"
+#include "mb/pg_wchar.h"
+#include "node/guc.h"
+#include "node/peer/conn.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "pgstat.h"
+#include "replication/apply/apply.h"
+#include "replication/receive/fetching.h"
+#include "replication/receive/intake.h"
+#include "replication/receive/link_states.h"
+#include "replication/receive/stream.h"
+#include "storage/ipc.h"
+#include "storage/log/identity.h"
+#include "storage/table/invalid_value.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+#define RETRY_BASE_MS		200
+#define JOIN_WAIT_MS		20		/* a join ends when all have answered, and not all of them may ask us */
+
+/* Beyond the long poll, a peer that is alive says something within this. */
+#define ANSWER_MS			10000
+
+/* An answer may be longer than what was asked for by one entry. */
+#define RESPONSE_SLACK_KB	(16 * 1024)
+
+/*
+ * So many heartbeats, a minute by default, something may be lacking before the
+ * DBA is told.
+ */
+#define LACK_HEARTBEATS		60
+
+/* A repeated error is logged only once in this many times. */
+#define LOG_EVERY			20
+
+/* The end of an answer. */
+typedef struct Head
+{
+	CvgHead		head;
+	CvgSentRequest request;		/* that it answers */
+} Head;
+
+typedef struct Receiver
+{
+	CvgDb	   *db;
+	Oid			dboid;
+	int			index;			/* of our slot */
+	CvgPeerSlot *slot;
+	char		name[CVG_NAME_LEN];
+	char	   *conninfo;
+	char	   *application_name;
+	char		replica_id[CVG_NAME_LEN];	/* the peer's */
+	CvgSlice	past;			/* what it brings along, as it greeted */
+	CvgConn    *conn;
+	CvgAsked	asked_about;
+	bool		asking;			/* that waits behind what the stream has in flight */
+	CvgConn    *fetch;			/* second connection, once it is needed */
+	bool		witness;		/* this node was one when we began */
+	bool		failed;			/* the last exchange ended with an error */
+	CvgReceive	loop;			/* what is next */
+	bool		follows;		/* the peer has converge.follow() */
+	CvgIntake	intake;
+	CvgPassedOn passed;
+	MemoryContext request_mcxt; /* one request */
+	CvgSentRequest request;		/* the last one */
+	CvgStream	stream;			/* if loop.streams */
+	CvgLack		lack;			/* what the peer should send and does not */
+	List	   *heads;			/* of the answers at hand, in the intake's memory, */
+	CvgHead		head;			/* and the last of them */
+	CvgSlice	greeted_with;	/* the peer's progress in its greeting */
+	CvgResync	resync;
+} Receiver;
+
+static Receiver receiver;		/* for the exit callback too */
+
+static char ended_by[CVG_ERROR_LEN];	/* see see_fatal() */
+static emit_log_hook_type next_log_hook = NULL;
+
+/* ----------------------------------------------------------------
+ *		The peer's slot
+ * ----------------------------------------------------------------
+ */
+
+/* Is the slot still this peer's, and the manager running?  The caller holds CvgDb.lock. */
+static bool
+slot_wants(Receiver *r)
+{
+	return r->db->dboid == r->dboid && r->db->ready &&
+		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused &&
+		strcmp(r->slot->name, r->name) == 0;
+}
+
+static bool
+is_wanted(Receiver *r)
+{
+	bool		wanted;
+
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	wanted = slot_wants(r);
+	LWLockRelease(&r->db->lock);
+	return wanted;
+}
+
+/* A failure that has not been noted yet; the caller has CvgDb.lock. */
+static void
+enter_failure(Receiver *r, const char *text, bool invalid)
+{
+	TimestampTz now = GetCurrentTimestamp();
+
+	strlcpy(r->slot->last_error, text, CVG_ERROR_LEN);
+	r->slot->last_error_at = now;
+	r->slot->state = CVG_PEER_FAILED;
+	r->slot->failures++;
+	r->slot->errors++;
+	r->slot->invalid = invalid;
+	r->slot->retry_at = TimestampTzPlusMilliseconds(now,
+													cvg_backoff_ms(r->slot->failures, RETRY_BASE_MS,
+																   Max(cvg_max_retry_interval_ms, RETRY_BASE_MS),
+																   pg_prng_uint32(&pg_global_prng_state)));
+}
+
+static void
+receiver_exit(int code, Datum arg)
+{
+	Receiver   *r = &receiver;
+
+	if (r->db->dboid != r->dboid)
+		return;
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	if (r->slot->pid == MyProcPid)
+	{
+		/* "greeted" stays: being ended from outside says nothing of whether the peer can be reached */
+		if (ended_by[0] != '\0' && !r->slot->stopping && slot_wants(r))
+			enter_failure(r, ended_by, false);
+		r->slot->pid = 0;
+		r->slot->admitted = false;
+		r->slot->waits = false;
+		if (r->slot->state != CVG_PEER_FAILED)
+			r->slot->state = CVG_PEER_OFF;
+	}
+	LWLockRelease(&r->db->lock);
+}
+
+static bool
+take_slot(Receiver *r)
+{
+	bool		taken = false;
+
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+
+	/* a join may have found no receiver since this one was launched */
+	if (slot_wants(r) && r->slot->pid == 0 && !cvg_join_blocks_peer(r->db, r->name))
+	{
+		r->slot->pid = MyProcPid;
+		r->slot->stopping = false;
+		r->slot->state = CVG_PEER_CONNECTING;
+		taken = true;
+	}
+	LWLockRelease(&r->db->lock);
+	if (taken)
+		before_shmem_exit(receiver_exit, (Datum) 0);
+	return taken;
+}
+
+/* Show that the peer has answered, and how far it is, before applying, which may take long or fail. */
+static void
+note_head(Receiver *r)
+{
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	r->slot->state = CVG_PEER_STREAMING;
+	r->slot->heard_at = GetCurrentTimestamp();
+	r->slot->head_seq = cvg_vclock_get(r->head.progress, cvg_slice_cstring(r->replica_id));
+	LWLockRelease(&r->db->lock);
+}
+
+/*
+ * Note an error in the slot, and say whether it should be logged too: what
+ * repeats itself, as when a peer is down for days, is logged now and then.
+ */
+static bool
+note_failure(Receiver *r, ErrorData *edata)
+{
+	char		text[CVG_ERROR_LEN];
+	bool		news;
+
+	cvg_error_text(edata, text);
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	news = strcmp(r->slot->last_error, text) != 0 ||
+		r->slot->failures % LOG_EVERY == 0;
+	enter_failure(r, text, cvg_invalid_error(edata->sqlerrcode));
+	r->slot->greeted = r->replica_id[0] != '\0';
+	LWLockRelease(&r->db->lock);
+	return news;
+}
+
+/* A FATAL error, as from pg_terminate_backend(), cannot be caught.  Keep its text for receiver_exit(). */
+static void
+see_fatal(ErrorData *edata)
+{
+	if (edata->elevel == FATAL)
+		cvg_error_text(edata, ended_by);
+	if (next_log_hook != NULL)
+		next_log_hook(edata);
+}
+
+/* ----------------------------------------------------------------
+ *		Connecting
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_brought(CvgSlice origin, void *arg)
+{
+	Receiver   *r = arg;
+	CvgLinks	links = cvg_link_states(r->db, r->index);
+
+	return cvg_links_bring(&links, origin);
+}
+
+/*
+ * A busy server accepts connections in turn, and a client that gives up and retries only makes the queue longer.
+ * So after failures we wait longer, by at most converge.max_retry_interval.
+ */
+static int
+patience(Receiver *r)
+{
+	int64		timeout_ms = cvg_connect_timeout_s * INT64CONST(1000);
+	int			failures = cvg_peer_get_at(r->db, r->index).failures;
+
+	return (int) (timeout_ms + Min(timeout_ms * failures, cvg_max_retry_interval_ms));
+}
+
+/*
+ * The peer knows more entries of ours than we do: we come from a backup.  The
+ * manager ends us and goes on under another replica id.
+ */
+static void
+check_claim(Receiver *r, CvgSlice progress)
+{
+	int64		claimed;
+
+	if (!cvg_note_claim(r->db, progress, &claimed))
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("peer has entry " INT64_FORMAT " of this node, which this node has lost",
+					claimed),
+			 errdetail("This database was restored to an earlier state."),
+			 errhint("The node switches to a new replica id automatically.")));
+}
+
+/* ERROR if the replica id is ours, or that of a peer that is connected. */
+static void
+check_duplicate(Receiver *r, const CvgHello *hello)
+{
+	char		other[CVG_NAME_LEN] = "";
+
+	if (cvg_slice_eq(hello->replica_id, cvg_slice_cstring(r->db->replica_id)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" has the same replica id as this node", r->name),
+				 errhint("Give each node its own converge.node_name.")));
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot *p = &cvg_db_peers(r->db)->slots[i];
+
+		if (i != r->index && p->in_use && p->state == CVG_PEER_STREAMING &&
+			cvg_slice_eq(hello->replica_id, cvg_slice_cstring(p->replica_id)))
+			strlcpy(other, p->name, CVG_NAME_LEN);
+	}
+	LWLockRelease(&r->db->lock);
+	if (other[0] != '\0')
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("replica id \"%.*s\" of peer \"%s\" is in use by peer \"%s\"",
+						(int) hello->replica_id.len, (const char *) hello->replica_id.data,
+						r->name, other),
+				 errhint("Give each node its own converge.node_name and its own entry in converge.peers.")));
+}
+
+/*
+ * Names, identities and text inside of values that merge travel as they are
+ * stored, so characters must be the same bytes here and there.
+ */
+static void
+check_encoding(Receiver *r)
+{
+	const char *theirs = cvg_conn_encoding(r->conn);
+
+	if (theirs != NULL && strcmp(theirs, GetDatabaseEncodingName()) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("database of peer \"%s\" has encoding %s, but this database has %s",
+						r->name, theirs, GetDatabaseEncodingName()),
+				 errhint("All nodes must use the same encoding. Create one of the databases again.")));
+}
+
+static void
+check_hello(Receiver *r, const CvgHello *hello)
+{
+	int64		skew_us = hello->now - GetCurrentTimestamp();
+
+	check_encoding(r);
+	check_duplicate(r, hello);
+	if (!cvg_slice_eq(hello->node_name, cvg_slice_cstring(r->name)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" identifies itself as node \"%.*s\"", r->name,
+						(int) hello->node_name.len, (const char *) hello->node_name.data),
+				 errhint("Use its converge.node_name in converge.peers, or correct the connection string.")));
+	if (Max(skew_us, -skew_us) > (int64) cvg_max_clock_skew_ms * 1000)
+		ereport(WARNING,
+				(errmsg("clock of peer \"%s\" is %.3f s %s the local clock", r->name,
+						(double) Max(skew_us, -skew_us) / USECS_PER_SEC,
+						skew_us > 0 ? "ahead of" : "behind"),
+				 errhint("Check the clocks of both servers; see converge.max_clock_skew.")));
+	check_claim(r, hello->progress);
+}
+
+/* The argument of converge.hello(), as of now. */
+static CvgSlice
+greeting(void *arg)
+{
+	return cvg_member_own_greeting(((Receiver *) arg)->db);
+}
+
+static void
+say_hello(Receiver *r)
+{
+	CvgHello	hello = {0};
+	CvgError	err;
+	CvgSlice	answer;
+	CvgSlice	ours;
+	TimestampTz asked_at;
+	TimestampTz heard_at;
+	CvgClockOf	clock;
+
+	cvg_conn_prepare(r->conn, "converge.hello", ANSWER_MS);
+	ours = greeting(r);
+	asked_at = GetCurrentTimestamp();
+	answer = cvg_conn_call(r->conn, "converge.hello", ours, ANSWER_MS);
+	heard_at = GetCurrentTimestamp();
+	cvg_conn_greet(r->conn, greeting, r);
+	if (cvg_hello_decode(answer, &hello, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid handshake", r->name),
+				 err.status == CVG_E_VERSION ?
+				 errdetail("The peer uses protocol version %u, but this node uses version %u.",
+						   hello.protocol, CVG_PROTOCOL_VERSION) :
+				 errdetail("Reason: %s.", cvg_status_message(err.status))));
+	check_hello(r, &hello);
+	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
+					 hello.past, r->slot);
+	cvg_member_keep_past(&r->past, hello.past);
+	cvg_member_keep_past(&r->greeted_with, hello.progress);
+	clock = cvg_facts_clock(&(CvgFacts) {.received = hello.now,.sent = hello.now}, asked_at, heard_at);
+	clock.node_name = hello.node_name;
+	cvg_member_note_clock(r->db, &clock);
+
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	cvg_id_copy(r->replica_id, hello.replica_id);
+	strlcpy(r->slot->replica_id, r->replica_id, CVG_NAME_LEN);
+	r->slot->connected_at = r->slot->heard_at = GetCurrentTimestamp();
+	r->slot->head_seq = hello.last_seq;
+
+	/* before it answered for the first time the peer was just not ready yet: no news now */
+	if (r->slot->last_contact == 0 && !r->slot->greeted)
+	{
+		r->slot->last_error[0] = '\0';
+		r->slot->last_error_at = 0;
+		r->slot->errors = 0;
+	}
+	r->slot->greeted = true;
+	LWLockRelease(&r->db->lock);
+}
+
+static void
+connect_to_peer(Receiver *r)
+{
+	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
+
+	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
+	say_hello(r);
+	cvg_group_id_learn(cvg_conn_group_id(r->conn));
+	r->stream = (CvgStream) {r->conn, r->name};
+	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", ANSWER_MS);
+	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", ANSWER_MS);
+	if (!r->follows)
+		cvg_conn_prepare(r->conn, "converge.pull", ANSWER_MS);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(r->request_mcxt);
+
+	/* in a row of failures the error is what matters */
+	ereport(r->failed ? DEBUG1 : LOG,
+			(errmsg("connected to peer \"%s\", replica id \"%s\"", r->name, r->replica_id)));
+}
+
+/* ----------------------------------------------------------------
+ *		Fetching single rows, for apply
+ * ----------------------------------------------------------------
+ */
+
+static CvgSlice
+fetch_row(const CvgFetchRequest *req, void *arg)
+{
+	Receiver   *r = arg;
+	CvgSlice	answer;
+
+	r->intake.fetching = true;
+	if (r->fetch == NULL)
+	{
+		r->fetch = cvg_conn_open(r->name, r->conninfo, r->application_name, cvg_connect_timeout_s * 1000);
+		cvg_fetching_begin(r->fetch);
+	}
+	answer = cvg_fetch_row(r->fetch, r->name, r->replica_id, req);
+	r->intake.fetching = false;
+	return answer;
+}
+
+/* A CvgGivenUpFn. */
+static CvgStamp
+given_up(CvgSlice schema, CvgSlice table, void *arg)
+{
+	const Receiver *r = arg;
+
+	return cvg_given_up(r->db, r->name, schema, table);
+}
+
+/* ----------------------------------------------------------------
+ *		Requests
+ * ----------------------------------------------------------------
+ */
+
+static void
+list_exceptions(Receiver *r, CvgRequest *req)
+{
+	CvgLinks	links = cvg_link_states(r->db, r->index);
+
+	req->want = CVG_WANT_EXCEPT;
+	req->except = palloc(sizeof(CvgSlice) * (CVG_MAX_PEERS + CVG_MAX_BLOCKED));
+	req->nexcept = cvg_links_except(&links, &r->loop.pass.blocks, req->except);
+}
+
+/* Stamp of the peer's own entry at this progress, if it is the latest here. */
+static CvgStamp
+anchor_stamp(Receiver *r, CvgSlice progress)
+{
+	CvgSlice	id = cvg_slice_cstring(r->replica_id);
+	CvgOriginSlot slot = cvg_origin_get_by_name(r->db, id);
+
+	return slot.seq == cvg_vclock_get(progress, id) ? slot.stamp : 0;
+}
+
+static void
+send_to_stream(Receiver *r, CvgRequest *req)
+{
+	req->restart = r->loop.restart;
+	for (int i = 0; i < CVG_PART_SLOTS; i++)
+		req->held[i] = r->intake.parts.slots[i].head.held;
+	cvg_stream_request(&r->stream, req, &r->request, ANSWER_MS);
+}
+
+static void
+send_to_older(Receiver *r, CvgRequest *req)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	if (r->loop.ahead)
+		req->position = cvg_intake_position(&r->intake);
+	req->parts = cvg_intake_parts(&r->intake);
+	(r->follows ? cvg_follow_encode : cvg_request_encode) (req, &buf);
+	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
+				  cvg_buf_slice(&buf), ANSWER_MS);
+}
+
+static void
+send_request(Receiver *r)
+{
+	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
+	CvgRequest	req = {0};
+
+	cvg_intake_unblock(&r->intake);
+	r->request = (CvgSentRequest) {r->loop.requests + 1, cvg_kicks(r->db), cvg_boot_clock()};
+	req.protocol = CVG_PROTOCOL_VERSION;
+	req.boot_id = r->db->boot_id;
+	req.max_bytes = (int64) cvg_pull_size_kb * 1024;
+	req.wait_ms = cvg_request_wait_ms(&r->loop.pass.blocks, cvg_heartbeat_interval_ms);
+	if (cvg_join_state(r->db) != CVG_JOIN_NONE)
+		req.wait_ms = Min(req.wait_ms, JOIN_WAIT_MS);
+	req.reports = cvg_member_reports(r->db, r->name, &r->passed, &req.nreports);
+	req.replica_id = req.reports[0].replica_id;
+	req.progress = req.reports[0].progress;
+	req.anchor_stamp = anchor_stamp(r, req.progress);
+	list_exceptions(r, &req);
+	(r->loop.streams ? send_to_stream : send_to_older) (r, &req);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(r->request_mcxt);
+}
+
+/* ----------------------------------------------------------------
+ *		Responses
+ * ----------------------------------------------------------------
+ */
+
+/* It may have got another replica id, or been forgotten, since it greeted. */
+static void
+check_peer(Receiver *r)
+{
+	foreach_ptr(Head, h, r->heads)
+	{
+		if (h->head.nreports < 1 ||
+			!cvg_slice_eq(h->head.reports[0].replica_id, cvg_slice_cstring(r->replica_id)))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("peer \"%s\" has switched to a new replica id", r->name)));
+	}
+	note_head(r);
+	check_claim(r, r->head.progress);
+	cvg_member_admit(r->db, cvg_slice_cstring(r->name), r->head.reports[0].replica_id,
+					 r->head.progress, r->past, NULL);
+}
+
+/* Wait for the next message; false at the end of an older peer's response. */
+static bool
+next_message(Receiver *r, CvgArrival *arrival)
+{
+	int			timeout_ms = cvg_heartbeat_interval_ms + ANSWER_MS;
+
+	if (r->loop.streams)
+		return cvg_stream_next(&r->stream, timeout_ms, arrival);
+	if (!cvg_conn_recv(r->conn, timeout_ms, &arrival->message))
+		return false;
+	arrival->size = arrival->message.len;
+	arrival->request = r->request;
+	return true;
+}
+
+/* Read an answer from its first message, if there is any, to its head.  *bytes grows by its size. */
+static void
+receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
+{
+	Head	   *h = palloc(sizeof(Head));
+
+	for (; any; any = next_message(r, arrival))
+	{
+		CvgSlice	message = arrival->message;
+		bool		stale = r->loop.streams && !cvg_receive_takes(&r->loop, arrival->request.number);
+
+		if (message.len == 0)
+			cvg_report_bad_answer(r->name, NULL);
+		if (cvg_is_head(message))
+			break;
+
+		/* a peer must not fill our memory; an entry says how many parts an older peer may send */
+		*bytes += message.data[0] == CVG_MESSAGE_PART ? 0 : message.len;
+		if (*bytes > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
+			cvg_report_bad_answer(r->name, psprintf("The response is much longer than the requested %d kB.", cvg_pull_size_kb));
+		if (!cvg_intake_add(&r->intake, message, arrival->size, stale))
+			r->loop.restart = true;
+	}
+	if (!any)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an incomplete response", r->name)));
+	*bytes += arrival->message.len;
+	cvg_check_message(cvg_head_decode(arrival->message, &h->head, NULL), r->name, "answer");
+	h->request = arrival->request;
+	r->heads = lappend(r->heads, h);
+	r->head = h->head;
+}
+
+/* An older peer's answer has come. */
+static void
+end_older_answer(Receiver *r)
+{
+	int64		timeout_us = (cvg_heartbeat_interval_ms + ANSWER_MS) * INT64CONST(1000);
+	CvgArrival	extra;
+
+	if (!r->head.goes_on && next_message(r, &extra))
+		cvg_report_bad_answer(r->name, NULL);
+
+	/* a peer that never ends its answers would never hear how far we are */
+	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->request.at > timeout_us))
+		cvg_report_bad_answer(r->name, "The response is longer than requested.");
+	if (r->intake.next_part > 1)
+		cvg_report_bad_answer(r->name, "Parts of a large transaction are missing.");
+}
+
+/* Read an answer, and of a stream also those that have piled up behind it. */
+static void
+receive_response(Receiver *r)
+{
+	CvgArrival	arrival;
+	int64		bytes = 0;
+	bool		goes_on;
+
+	cvg_intake_reset(&r->intake);
+	r->heads = NIL;
+	MemoryContextSwitchTo(r->intake.mcxt);
+	receive_answer(r, &arrival, next_message(r, &arrival), &bytes);
+	goes_on = r->head.goes_on;
+	if (!r->loop.streams)
+		end_older_answer(r);
+	while (r->loop.streams && bytes < cvg_pull_size_kb * INT64CONST(1024) &&
+		   !cvg_pass_ends_large(&r->loop.pass) && cvg_stream_next(&r->stream, 0, &arrival))
+	{
+		receive_answer(r, &arrival, true, &bytes);
+		goes_on &= r->head.goes_on;
+	}
+	r->intake.sent_at = r->head.now;
+	cvg_receive_answered(&r->loop, r->head.more, goes_on);
+}
+
+/* Say once, in the log, what does not come, and why that matters. */
+static void
+warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
+{
+	char	   *age = psprintf("%d s", (int) (LACK_HEARTBEATS * cvg_heartbeat_interval_ms / 1000));
+	bool		has = lack->there > lack->here;
+
+	ereport(WARNING,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("peer \"%s\": %s", r->name, text),
+			 has ? errdetail("The peer has applied them up to entry " INT64_FORMAT ", but has sent none for %s.",
+							 lack->there, age) :
+			 errdetail("The peer does not have them either, and none has arrived for %s.", age),
+			 errhint("They are fetched automatically from any connected node that has them in its log. Otherwise this node resyncs with a peer that has applied them. If converge.auto_resync is off, call converge.resync() or converge.join().")));
+}
+
+/*
+ * The peer has nothing more to send.  Is something lacking?  It may have cut
+ * its log, or what an entry of its depends on may be lost.
+ */
+static void
+check_lack(Receiver *r)
+{
+	CvgLinks	links = cvg_link_states(r->db, r->index);
+	CvgLack    *lack = &r->lack;
+	int64		limit = LACK_HEARTBEATS * cvg_heartbeat_interval_ms * INT64CONST(1000);
+	char		text[CVG_ERROR_LEN];
+
+	if (!cvg_lack_look(lack, &links, &r->loop.pass.blocks, r->head.progress,
+					   cvg_slice_cstring(r->db->replica_id), cvg_intake_progress, r->db, limit))
+		return;
+	if (lack->waiter[0] != '\0')
+		snprintf(text, sizeof(text),
+				 "entry " INT64_FORMAT " of replica id \"%s\" is waiting for entries of replica id \"%s\" after " INT64_FORMAT " up to " INT64_FORMAT ", which have not arrived",
+				 lack->waiter_seq, lack->waiter, lack->origin, lack->here, lack->needed);
+	else
+		snprintf(text, sizeof(text),
+				 "entries of replica id \"%s\" after " INT64_FORMAT " are no longer in its log",
+				 lack->origin, lack->here);
+	cvg_intake_note_problem(&r->intake, text);
+	if (!lack->said)
+		warn_of_lack(r, lack, text);
+	lack->said = true;
+}
+
+/* The response is applied: learn what its head says. */
+static void
+take_head(Receiver *r)
+{
+	MemoryContextSwitchTo(r->intake.mcxt);
+	foreach_ptr(Head, h, r->heads)
+	{
+		for (int i = 0; i < h->head.nreports; i++)
+			cvg_member_absorb(r->db, &h->head.reports[i], i == 0 ? h->request.kick : 0,
+							  i == 0 ? h->request.at : 0);
+	}
+
+	/* the response is applied to its end: all is well */
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	r->slot->failures = 0;
+	r->slot->last_contact = GetCurrentTimestamp();
+	LWLockRelease(&r->db->lock);
+
+	pgstat_report_activity(STATE_IDLE, NULL);
+	pgstat_report_stat(false);
+}
+
+/* A CvgConnInputFn: a message takes long to arrive.  After an error it is probably the same again. */
+static void
+note_input(void *arg)
+{
+	Receiver   *r = arg;
+
+	if ((r->loop.step == CVG_RECEIVE_HEAR || r->asking) && r->slot->failures == 0)
+		cvg_intake_note_work(&r->intake, true);
+}
+
+static void
+greet(Receiver *r)
+{
+	connect_to_peer(r);
+	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
+	r->loop.pass.rules.is_brought = is_brought;
+	r->loop.pass.rules.receiver = r;
+	cvg_conn_watch_input(r->conn, note_input, r);
+	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
+	r->resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};
+}
+
+/*
+ * Between an answer and the next request is the moment for settings, for a resync, and to stop.
+ * After a resync the manager starts a new process, since all that this one waits for is outdated.
+ */
+static bool
+may_go_on(Receiver *r)
+{
+	(void) cvg_worker_reload();
+	if (!is_wanted(r) || cvg_standing(r->db)->witness != r->witness)
+		return false;
+	r->asking = true;
+	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &r->asked_about))
+		cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
+	r->asking = false;
+	if (r->witness)
+		return true;
+	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
+							&r->lack, &r->loop.pass.blocks);
+}
+
+/* Carry out what the loop says, until nobody wants this link any more. */
+static void
+exchange(Receiver *r)
+{
+	for (;;)
+	{
+		CHECK_FOR_INTERRUPTS();
+		switch (r->loop.step)
+		{
+			case CVG_RECEIVE_GREET:
+				greet(r);
+				break;
+			case CVG_RECEIVE_ASK:
+				if (!r->loop.ahead && !may_go_on(r))
+					return;
+				send_request(r);
+				break;
+			case CVG_RECEIVE_HEAR:
+				receive_response(r);
+				continue;
+			case CVG_RECEIVE_CHECK:
+				/* what arrives after peer_pause() is not applied, however late the manager is */
+				if (!is_wanted(r))
+					return;
+				check_peer(r);
+				break;
+			case CVG_RECEIVE_APPLY:
+				pgstat_report_activity(STATE_RUNNING, "applying");
+				cvg_intake_apply(&r->intake);
+				break;
+			case CVG_RECEIVE_TAKE:
+				take_head(r);
+				break;
+			case CVG_RECEIVE_PAUSE:
+				cvg_worker_rest(r->loop.wait_us, CVG_WAIT_RECEIVER_BACKOFF);
+				break;
+			case CVG_RECEIVE_LACK:
+				check_lack(r);
+				break;
+		}
+		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Main
+ * ----------------------------------------------------------------
+ */
+
+static void
+run(Receiver *r)
+{
+	bool		invalid;
+
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	r->witness = cvg_standing(r->db)->witness;
+	r->failed = r->slot->failures > 0;
+	invalid = r->failed && r->slot->invalid;
+	LWLockRelease(&r->db->lock);
+	cvg_receive_init(&r->loop, r->failed);
+	if (cvg_join_is_due(r->db, r->name))
+	{
+		greet(r);
+		if (!cvg_join_copy(&r->resync, invalid))
+			return;
+		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
+	}
+	if (r->witness)
+	{
+		for (connect_to_peer(r); may_go_on(r);)
+			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
+		return;
+	}
+	exchange(r);
+}
+
+/* Note the error and end; the manager starts another. */
+static void
+end_with_error(Receiver *r)
+{
+	ErrorData  *edata;
+
+	HOLD_INTERRUPTS();
+	MemoryContextSwitchTo(TopMemoryContext);
+	edata = CopyErrorData();
+	if (note_failure(r, edata))
+		EmitErrorReport();
+	cvg_join_failed(r->db, edata->sqlerrcode, r->slot->last_error);
+	cvg_resync_failed(&r->resync, edata);
+	FlushErrorState();
+	AbortOutOfAnyTransaction();
+	RESUME_INTERRUPTS();
+	proc_exit(0);
+}
+
+void
+cvg_receiver_main(Datum arg)
+{
+	Receiver   *r = &receiver;
+	CvgReceiverArg ra;
+
+	r->dboid = DatumGetObjectId(arg);
+	memcpy(&ra, MyBgworkerEntry->bgw_extra, sizeof(ra));
+	cvg_worker_start(r->dboid);
+	cvg_worker_session(true);
+	r->db = cvg_db_find(r->dboid);
+	r->index = ra.slot;
+	strlcpy(r->name, ra.name, CVG_NAME_LEN);
+	if (r->db != NULL)
+		r->slot = &cvg_db_peers_unlocked(r->db)->slots[r->index];
+	r->conninfo = cvg_peer_conninfo(r->name, true);
+	if (r->conninfo == NULL || r->db == NULL || !take_slot(r))
+		proc_exit(0);
+	r->application_name = psprintf("pg_converge receiver %s", r->db->node_name);
+	r->request_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge request",
+											ALLOCSET_DEFAULT_SIZES);
+	next_log_hook = emit_log_hook;
+	emit_log_hook = see_fatal;
+	PG_TRY();
+	{
+		run(r);
+	}
+	PG_CATCH();
+	{
+		end_with_error(r);
+	}
+	PG_END_TRY();
+	proc_exit(0);
+}

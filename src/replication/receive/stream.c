@@ -1,0 +1,53 @@
+/*-------------------------------------------------------------------------
+ *
+ * stream.c
+ *	  The receiver's end of converge.stream(): requests out, unpacked messages in.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/backend/varlena.h"
+#include "node/guc.h"
+#include "replication/receive/stream.h"
+
+void
+cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, int timeout_ms)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	req->compress = cvg_compression;
+	req->heard = s->heard;
+	cvg_window_request(&s->window, s->taken, cvg_pull_size_kb * INT64CONST(1024), sent->at, req);
+	s->taken = 0;
+	cvg_stream_encode(req, &buf);
+	s->last_call = cvg_conn_queue_open(s->conn, "converge.stream", cvg_buf_slice(&buf), timeout_ms);
+	s->sent[s->last_call % lengthof(s->sent)] = *sent;
+	cvg_buf_free(&buf);
+}
+
+bool
+cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
+{
+	CvgSlice	row;
+	int64		call;
+
+	if (!cvg_conn_next(s->conn, timeout_ms, &row, &call))
+		return false;
+	if (s->last_call - call >= lengthof(s->sent))
+		cvg_report_bad_answer(s->peer, "The response is longer than requested.");
+	*arrival = (CvgArrival) {row, row.len, s->sent[call % lengthof(s->sent)]};
+	if (cvg_is_frame(row))
+	{
+		CvgStatus	status = cvg_decompress(&s->decompressor, row, &arrival->message);
+
+		if (status == CVG_E_LIMIT)
+			cvg_report_bad_answer(s->peer, psprintf("A compressed message needs more than %d MB.",
+													CVG_MAX_FRAME / (1024 * 1024)));
+		cvg_check_message(status, s->peer, "compressed message");
+		pfree(unconstify(uint8 *, row.data));
+	}
+	s->taken += (int64) arrival->message.len;
+	s->heard += cvg_is_head(arrival->message);
+	return true;
+}

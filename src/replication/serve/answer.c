@@ -1,0 +1,469 @@
+/*-------------------------------------------------------------------------
+ *
+ * answer.c
+ *	  The answers to a peer's request for entries: which entries, and in which order.
+ *
+ * Rows are made one by one, so a response is never held in memory as a whole.  Each row comes from
+ * a scan of its own with a fresh snapshot, and the statement's snapshot is given back whenever we
+ * wait or return a row.  So a slow reader holds back nothing.
+ *
+ * What may be sent.  Our own entries go up to the watermark, which is read and flushed before the
+ * snapshot is taken.  Entries of other origins go up to their committed progress here, after those
+ * commits are flushed: apply commits asynchronously, and we must not hand out what a crash could
+ * take from us.
+ *
+ * Our own entries have no stored prev_seq, including those of earlier incarnations.  It is the
+ * entry sent before, or the requester's position, which request.c has found in our history.
+ *
+ * Entries of several origins are sent in the order of their stamps, so causes come before their
+ * effects.  Sent origin by origin, an entry could depend on one that comes only with a later
+ * response.
+ *
+ * The log may be cut while we read.  The janitor raises the floor before it truncates, and we check
+ * the floor after each scan: a scan that began above it is complete.  Asking for an own entry below
+ * the floor is an error.  For other origins we just stop, and the requester sees from our progress
+ * that something is missing.
+ *
+ * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out
+ * when the requester's time is up, or at once after a kick.  Applying an entry wakes only the
+ * backends whose peer asks us for that origin (CvgMemberTable.wants).  In a full mesh none does, so
+ * a commit costs in proportion to the number of nodes and not to its square.
+ *
+ * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load
+ * answers are a few milliseconds apart, and committing sessions need not wake us.  There is no
+ * delay for the first entry after a pause, for a backlog, or while a commit waits for other nodes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "access/xlog.h"
+#include "core/base/backoff.h"
+#include "core/log/progress.h"
+#include "core/stream/pace.h"
+#include "node/backend/varlena.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/release_snapshot.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/report_requests.h"
+#include "replication/serve/answer.h"
+#include "replication/serve/request.h"
+#include "replication/serve/smart_stop.h"
+#include "storage/log/attach.h"
+#include "storage/log/changelog.h"
+#include "storage/log/commit_wait.h"
+#include "utils/hsearch.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+/* Responses with fewer entries than this are kept apart. */
+#define PACE_ENTRIES	64
+
+/* Entries of one origin that are still to be sent. */
+typedef struct Range
+{
+	int			index;			/* of its slot */
+	int32		origin;
+	char		replica_id[CVG_NAME_LEN];
+	bool		own;
+	int64		next;			/* seq to look from */
+	int64		until;			/* last seq that may be sent */
+	int64		prev;			/* own: entry before the next one */
+	CvgStamp	stamp;			/* the next entry is not stamped below */
+} Range;
+
+/* A backend makes one answer at a time. */
+static Range ranges[CVG_MAX_ORIGINS];
+
+/* By origin slot: the last entry that was sent since the last restart, or 0. */
+static int64 sent[CVG_MAX_ORIGINS];
+
+/* ----------------------------------------------------------------
+ *		What there is to send
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_excepted(const CvgRequest *req, CvgSlice id)
+{
+	if (cvg_slice_eq(id, req->replica_id))
+		return true;
+	for (int i = 0; i < req->nexcept; i++)
+	{
+		if (cvg_slice_eq(id, req->except[i]))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Find the origins to send.  Doing this once per request keeps the wait cheap, however many nodes
+ * there are.
+ */
+static void
+list_wanted(CvgAnswer *a)
+{
+	CvgDb	   *db = a->db;
+
+	a->wants = PG_UINT64_MAX;	/* those still to come, too */
+	LWLockAcquire(&db->lock, LW_SHARED);
+	a->norigins = cvg_db_origins(db)->n;
+	for (int i = 0; i < a->norigins; i++)
+	{
+		if (i < CVG_OWN_BITS &&
+			is_excepted(&a->req, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id)))
+			a->wants &= ~cvg_origin_bit(i);
+	}
+	LWLockRelease(&db->lock);
+}
+
+/* Is the i-th origin wanted?  The caller has CvgDb.lock. */
+static bool
+is_wanted(const CvgAnswer *a, int i)
+{
+	if (i < Min(a->norigins, CVG_OWN_BITS))
+		return (a->wants & cvg_origin_bit(i)) != 0;
+	return !is_excepted(&a->req, cvg_slice_cstring(cvg_db_origins(a->db)->slots[i].replica_id));
+}
+
+/* What the requester has of the i-th origin, and this name. */
+static int64
+position_of(const CvgAnswer *a, int i, CvgSlice id)
+{
+	return Max(Max(cvg_vclock_get(a->req.progress, id), cvg_vclock_get(a->req.position, id)),
+			   i >= 0 ? sent[i] : 0);
+}
+
+static int64
+own_position(const CvgAnswer *a)
+{
+	return position_of(a, cvg_own_slot(a->db), cvg_slice_cstring(a->db->replica_id));
+}
+
+static void
+add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
+		  int64 next, int64 until)
+{
+	Range	   *range = &ranges[a->nranges];
+
+	if (next > until)
+		return;
+	*range = (Range) {cvg_origin_index(a->db, slot), slot->id,.own = own,
+					 .next = next,.until = until,.prev = position};
+	strlcpy(range->replica_id, slot->replica_id, CVG_NAME_LEN);
+	a->nranges++;
+}
+
+/* First own seq after a position that may have an entry. */
+static int64
+skip_holes(int64 position)
+{
+	if (position >= cvg_serving.holes_from && position < cvg_serving.holes_until)
+		return cvg_serving.holes_until + 1;
+	return position + 1;
+}
+
+/* Fill in the ranges; returns the position to flush to before they are sent. */
+static XLogRecPtr
+find_ranges(CvgAnswer *a, int64 watermark)
+{
+	CvgDb	   *db = a->db;
+	XLogRecPtr	lsn = InvalidXLogRecPtr;
+
+	a->nranges = 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
+		int64		position;
+
+		if (slot->uncommitted != 0 || !is_wanted(a, i))
+			continue;
+		position = position_of(a, i, cvg_slice_cstring(slot->replica_id));
+		if (slot->id == db->origin)
+			add_range(a, slot, true, position, skip_holes(position), watermark);
+		else if (a->req.want != CVG_WANT_OWN && cvg_floor_serves(slot->floor, position))
+		{
+			add_range(a, slot, false, position, position + 1, slot->seq);
+			lsn = cvg_db_origins(db)->apply_lsn;
+		}
+	}
+	LWLockRelease(&db->lock);
+	return lsn;
+}
+
+/*
+ * The range whose next entry may have the smallest stamp, NULL at the end; *limit
+ * is how far it may go before another one's turn comes.
+ */
+static Range *
+next_range(CvgAnswer *a, CvgStamp *limit)
+{
+	Range	   *best = NULL;
+
+	*limit = PG_INT64_MAX;
+	for (int i = 0; i < a->nranges; i++)
+	{
+		Range	   *range = &ranges[i];
+
+		if (range->next > range->until)
+			continue;
+		if (best == NULL)
+			best = range;
+		else if (range->stamp < best->stamp)
+		{
+			*limit = Min(*limit, best->stamp);
+			best = range;
+		}
+		else
+			*limit = Min(*limit, range->stamp);
+	}
+	return best;
+}
+
+/*
+ * Add an entry of a range to a message; false if it should be the last one
+ * there.
+ */
+static bool
+add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
+{
+	CvgEntryHeader header = cvg_log_header(row, range->replica_id);
+	CvgParts	parts = {header, range->origin, row->spill_key};
+	CvgBody		body;
+
+	if (range->own || row->prev_seq == 0)
+		header.prev_seq = parts.header.prev_seq = range->prev;
+	cvg_message_read_entry(&header, row->body, &body);
+	parts.n = body.nparts;
+	if (parts.n > 0 && a->parts_are_sent != NULL && !a->parts_are_sent(a, &parts, &body))
+	{
+		a->more = true;
+		return false;
+	}
+	cvg_message_add_entry(&a->messages, &header, row->body, &body, out);
+	range->prev = sent[range->index] = row->seq;
+	range->next = row->seq + 1;
+	range->stamp = row->stamp + 1;
+	if (range->own)
+		a->last_own = (CvgSent) {range->origin, row->seq, row->stamp};
+
+	/*
+	 * a response ends with a spilled entry, which keeps the requester busy; its parts follow if
+	 * they were asked for
+	 */
+	a->more |= parts.n > 0;
+	if (parts.n > 0 && a->parts_are_sent == NULL &&
+		cvg_vclock_get(a->req.parts, header.origin) == header.seq)
+		a->messages.parts = parts;
+	return out->len < CVG_MESSAGE_BYTES && parts.n == 0;
+}
+
+/*
+ * Add entries of a range to a message, up to the size of one, and up to a
+ * stamp.  Nothing is added if the log was cut below us meanwhile.
+ */
+static void
+fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgLogScan *scan = range->own ?
+		cvg_log_scan_begin_own(a->db, range->origin, range->next, range->until, snapshot) :
+		cvg_log_scan_begin(range->origin, range->next, range->until, snapshot);
+	int64		begin = range->prev;
+	size_t		start = out->len;
+	CvgLogRow	row;
+	bool		exhausted = true;
+
+	while (exhausted && cvg_log_scan_next(scan, &row))
+	{
+		if (row.stamp <= limit)
+			exhausted = add_entry(a, range, &row, out);
+		else
+		{
+			range->next = row.seq;
+			range->stamp = row.stamp;
+			exhausted = false;
+		}
+	}
+	cvg_log_scan_end(scan);
+	UnregisterSnapshot(snapshot);
+
+	if (!cvg_floor_serves(cvg_request_floor(a->db, range->origin), begin))
+	{
+		sent[range->index] = begin;
+		if (range->own)
+			cvg_request_removed(a->db, begin);
+		out->len = start;
+		a->messages.parts.n = 0;
+		a->more = false;
+		exhausted = true;
+	}
+	if (exhausted)
+		range->next = range->until + 1;
+}
+
+bool
+cvg_answer_add_entries(CvgAnswer *a)
+{
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
+	Range	   *range;
+	CvgStamp	limit;
+	bool		any;
+
+	while (buf.len < CVG_MESSAGE_BYTES && !a->more && (range = next_range(a, &limit)) != NULL)
+		fill_from_range(a, range, limit, &buf);
+	any = buf.len > 1;
+	if (any)
+		cvg_message_put(&a->messages, &buf);
+	else
+		cvg_buf_free(&buf);
+	return any;
+}
+
+bool
+cvg_answer_has_more(CvgAnswer *a)
+{
+	CvgStamp	limit;
+
+	return a->more || next_range(a, &limit) != NULL;
+}
+
+bool
+cvg_answer_is_urgent(CvgAnswer *a, bool have)
+{
+	CvgDb	   *db = a->db;
+
+	return cvg_kicks(db) != cvg_serving.kick ||
+		cvg_echoes_told(db, &cvg_db_members_unlocked(db)->slots[cvg_serving.member]) !=
+		cvg_serving.passed.told ||
+		(have && cvg_commits_wait(db));
+}
+
+void
+cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
+{
+	CvgHead		head = {GetCurrentTimestamp(), more, goes_on};
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_request_sent(&a->last_own);
+	if (a->messages.bytes > 0)
+		cvg_serving.sent_at = head.now;
+	if (!goes_on)
+	{
+		cvg_serving.kick = cvg_kicks(a->db);
+		cvg_serving.head_at = cvg_boot_clock();
+	}
+	head.reports = cvg_member_reports(a->db, cvg_serving.node_name, &cvg_serving.passed,
+									  &head.nreports);
+	head.progress = head.reports[0].progress;
+	cvg_head_encode(&head, &buf);
+	cvg_message_put(&a->messages, &buf);
+	a->messages.bytes = a->last_own.seq = a->nranges = 0;
+	a->more = false;
+}
+
+/* ----------------------------------------------------------------
+ *		Beginning an answer
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_answer_wants_own(const CvgAnswer *a)
+{
+	return !is_excepted(&a->req, cvg_slice_cstring(a->db->replica_id));
+}
+
+bool
+cvg_answer_look(CvgAnswer *a)
+{
+	int64		watermark = cvg_log_own_watermark(a->db);
+	XLogRecPtr	lsn = find_ranges(a, watermark);
+
+	if (a->nranges == 0)
+		return false;
+	if (!XLogRecPtrIsInvalid(lsn))
+		XLogFlush(lsn);
+	if (cvg_answer_add_entries(a) || a->more)
+		return true;
+
+	/* all seqs that we looked at are holes: not to be looked at again */
+	if (cvg_answer_wants_own(a))
+	{
+		cvg_serving.holes_from = own_position(a);
+		cvg_serving.holes_until = Max(watermark, cvg_serving.holes_from);
+	}
+	a->nranges = 0;
+	return false;
+}
+
+void
+cvg_answer_pace(CvgAnswer *a)
+{
+	CvgDb	   *db = a->db;
+	long		left = cvg_left_ms(cvg_serving.sent_at + cvg_serving.gap_us, GetCurrentTimestamp(),
+								   CVG_GAP_MAX_US / 1000);
+
+	if (left == 0 || cvg_answer_is_urgent(a, true) ||
+		cvg_log_own_watermark(db) - own_position(a) >= PACE_ENTRIES)
+		return;
+	cvg_snapshot_give_back(a->call);
+	ConditionVariablePrepareToSleep(&db->hurry);
+	if (!cvg_answer_is_urgent(a, true))
+		(void) ConditionVariableTimedSleep(&db->hurry, left, cvg_wait_event(CVG_WAIT_PULL));
+	ConditionVariableCancelSleep();
+}
+
+/* Descriptors sent on this connection; none if a response was cut off. */
+static void
+prepare_descriptors(void)
+{
+	CvgServing *s = &cvg_serving;
+
+	if (s->descriptors != NULL && s->responding)
+	{
+		hash_destroy(s->descriptors);
+		s->descriptors = NULL;
+	}
+	if (s->descriptors == NULL)
+		s->descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64,
+										 TopMemoryContext);
+	s->responding = true;
+}
+
+void
+cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDecoder decode)
+{
+	CvgSlice	request = cvg_datum_slice_copy(call->args[0].value);
+	CvgStatus	status;
+
+	a->db = cvg_db();
+	a->call = call;
+	a->messages.mcxt = CurrentMemoryContext;
+	cvg_smart_stop_mark();
+	cvg_check_serving(a->db, true);
+	status = decode(request, &a->req, NULL);
+	if (status != CVG_OK)
+		cvg_report_bad_request("request", status, a->req.protocol);
+	a->own_origin = a->db->origin;
+	cvg_request_check(a->db, &a->req);
+	list_wanted(a);
+	prepare_descriptors();
+	a->messages.descriptors = cvg_serving.descriptors;
+}
+
+/* log_min_duration_statement and its like measure from this time. */
+void
+cvg_answer_end(void)
+{
+	SetCurrentStatementStartTimestamp();
+}
+
+void
+cvg_answer_restart(void)
+{
+	memset(sent, 0, sizeof(sent));
+}

@@ -1,0 +1,276 @@
+/*-------------------------------------------------------------------------
+ *
+ * relay.c
+ *	  converge.relay(): the session of an inbound peer, lent to a process that wants to call it.
+ *
+ * The procedure puts the connection into COPY BOTH mode, and passes packets between it and two
+ * queues in shared memory without looking at them (see node/peer/inbound.c).  It waits for both
+ * directions at once, and holds at most one packet of each.  It never returns: the session ends
+ * when either side goes.
+ *
+ * It is a procedure so that it can commit.  It therefore holds no snapshot and no lock, and does
+ * not show as a long transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+/* libpq.h would need the headers of GSSAPI and OpenSSL, for a structure that we do not look at. */
+#undef ENABLE_GSS
+#undef USE_OPENSSL
+#undef USE_SSL
+
+#include "core/stream/relay.h"
+#include "executor/spi.h"
+#include "libpq/libpq.h"
+#include "libpq/pqformat.h"
+#include "node/backend/varlena.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/versions.h"
+#include "node/peer/inbound.h"
+#include "replication/serve/serve.h"
+#include "replication/serve/smart_stop.h"
+#include "storage/ipc.h"
+#include "storage/log/attach.h"
+#include "storage/shm_mq.h"
+#include "tcop/tcopprot.h"
+
+/* Messages of the frontend/backend protocol. */
+#define COPY_BOTH_RESPONSE	'W'
+#define COPY_DATA			'd'
+
+typedef struct Relay
+{
+	CvgDb	   *db;
+	char		peer[CVG_NAME_LEN];
+	char		role[NAMEDATALEN];
+	shm_mq_handle *from_peer;
+	shm_mq_handle *to_peer;
+	StringInfoData packet;		/* from the peer */
+	bool		holding;		/* it did not fit into the queue yet */
+	bool		abandoned;		/* at the last heartbeat it was neither offered nor in use */
+} Relay;
+
+/* ERROR unless the node is an inbound peer, and the current role is the one named for it. */
+static void
+check_inbound(Relay *r)
+{
+	if (!cvg_inbound_role(r->db, r->peer, r->role))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("node \"%s\" is not an inbound peer of node \"%s\"",
+						r->peer, r->db->node_name)));
+	cvg_inbound_check_role(r->db, r->peer, r->role);
+}
+
+/* Called when we leave the segment, however the session ends. */
+static void
+withdraw_offer(dsm_segment *segment, Datum arg)
+{
+	Relay	   *r = (Relay *) DatumGetPointer(arg);
+
+	(void) cvg_inbound_is_offered(r->db, r->peer, true);
+}
+
+/* Create the queues and offer them.  They outlast transactions. */
+static void
+offer_queues(Relay *r)
+{
+	dsm_segment *segment = dsm_create(2 * CVG_RELAY_QUEUE_BYTES, 0);
+	char	   *queues = dsm_segment_address(segment);
+	shm_mq	   *from_peer = shm_mq_create(queues, CVG_RELAY_QUEUE_BYTES);
+	shm_mq	   *to_peer = shm_mq_create(queues + CVG_RELAY_QUEUE_BYTES, CVG_RELAY_QUEUE_BYTES);
+
+	shm_mq_set_sender(from_peer, MyProc);
+	shm_mq_set_receiver(to_peer, MyProc);
+	r->from_peer = shm_mq_attach(from_peer, segment, NULL);
+	r->to_peer = shm_mq_attach(to_peer, segment, NULL);
+	on_dsm_detach(segment, withdraw_offer, PointerGetDatum(r));
+	dsm_pin_mapping(segment);
+	cvg_inbound_offer(r->db, r->peer, dsm_segment_handle(segment));
+}
+
+/* End the session without a message, as when a client has disconnected. */
+static void
+end_session(void)
+{
+	whereToSendOutput = DestNone;
+	proc_exit(0);
+}
+
+/* Read a packet into r->packet, if one has begun to arrive. */
+static bool
+read_packet(Relay *r)
+{
+	unsigned char type;
+	int			result;
+
+	pq_startmsgread();
+	result = pq_getbyte_if_available(&type);
+	if (result == 0)
+	{
+		pq_endmsgread();
+		return false;
+	}
+	if (result < 0 || type != COPY_DATA || pq_getmessage(&r->packet, 5 + CVG_PACKET_BYTES) != 0)
+		end_session();
+	return true;
+}
+
+/* Pass on a packet from the peer; false if there is none, or no room for it. */
+static bool
+pass_from_peer(Relay *r)
+{
+	shm_mq_result result;
+
+	if (!r->holding && !read_packet(r))
+		return false;
+	result = shm_mq_send(r->from_peer, r->packet.len, r->packet.data, true, true);
+	if (result == SHM_MQ_DETACHED)
+		end_session();
+	r->holding = result == SHM_MQ_WOULD_BLOCK;
+	return !r->holding;
+}
+
+/* Pass on a packet to the peer; false if there is none, or no room for it. */
+static bool
+pass_to_peer(Relay *r)
+{
+	shm_mq_result result;
+	Size		len;
+	void	   *data;
+
+	if (pq_flush_if_writable() != 0)
+		end_session();
+	if (pq_is_send_pending())
+		return false;
+	result = shm_mq_receive(r->to_peer, &len, &data, true);
+	if (result == SHM_MQ_DETACHED)
+		end_session();
+	if (result == SHM_MQ_SUCCESS)
+		pq_putmessage_noblock(COPY_DATA, data, len);
+	return result == SHM_MQ_SUCCESS;
+}
+
+/* Wait until a packet may be passed on in either direction. */
+static void
+await_work(const Relay *r, long timeout_ms)
+{
+	uint32		events = (r->holding ? 0 : WL_SOCKET_READABLE) |
+		(pq_is_send_pending() ? WL_SOCKET_WRITEABLE : 0);
+	WaitEvent	event = {0};
+
+	if (events == 0)
+	{
+		(void) cvg_wait_latch(timeout_ms, CVG_WAIT_RELAY);
+		return;
+	}
+	ModifyWaitEvent(FeBeWaitSet, FeBeWaitSetSocketPos, events, NULL);
+	(void) WaitEventSetWait(FeBeWaitSet, timeout_ms, &event, 1, cvg_wait_event(CVG_WAIT_RELAY));
+	if (event.events & WL_POSTMASTER_DEATH)
+		proc_exit(1);
+	if (event.events & WL_LATCH_SET)
+		ResetLatch(MyLatch);
+}
+
+/*
+ * Send a heartbeat and begin a new transaction.  End the session if the peer may not be here any
+ * more, if a newer connection has replaced this one, or if whoever took it has failed to attach.
+ */
+static void
+heartbeat(Relay *r)
+{
+	char		role[NAMEDATALEN];
+	bool		abandoned = !cvg_inbound_is_offered(r->db, r->peer, false) &&
+		shm_mq_get_receiver(shm_mq_get_queue(r->from_peer)) == NULL;
+
+	if ((abandoned && r->abandoned) || !cvg_inbound_role(r->db, r->peer, role) ||
+		strcmp(role, r->role) != 0)
+		end_session();
+	r->abandoned = abandoned;
+	if (!pq_is_send_pending())
+		pq_putmessage_noblock(COPY_DATA, &(char) {CVG_PACKET_HEARTBEAT}, 1);
+	cvg_check_peer("relay");
+	SPI_commit();
+	cvg_smart_stop_mark();
+}
+
+/* Pass packets on until the session ends. */
+static void
+run_relay(Relay *r)
+{
+	int64		heartbeat_at = 0;
+
+	for (;;)
+	{
+		int64		now = cvg_boot_clock();
+		bool		passed;
+
+		CHECK_FOR_INTERRUPTS();
+		if (now >= heartbeat_at)
+		{
+			heartbeat(r);
+			heartbeat_at = now + CVG_RELAY_HEARTBEAT_MS * 1000;
+		}
+		passed = pass_to_peer(r);
+		passed |= pass_from_peer(r);
+		if (!passed)
+			await_work(r, (long) (heartbeat_at - now) / 1000 + 1);
+	}
+}
+
+CVG_FUNCTION(relay)
+{
+	static Relay relay;			/* static, because withdraw_offer() needs it at exit */
+	Relay	   *r = &relay;
+	CvgReader	request = cvg_reader(PG_ARGISNULL(0) ? cvg_slice_cstring("") :
+									 cvg_datum_slice(PG_GETARG_DATUM(0)));
+	CvgSlice	peer;
+	StringInfoData response;
+
+	*r = (Relay) {cvg_db()};
+	cvg_check_peer("relay");
+	cvg_smart_stop_mark();
+	cvg_get_version(&request, CVG_RELAY_VERSION);
+	peer = cvg_get_replica_id(&request);
+	cvg_check_request(cvg_reader_finish(&request, NULL), "request for a relay");
+	cvg_id_copy(r->peer, peer);
+	cvg_check_serving(r->db, true);
+	check_inbound(r);
+	if (whereToSendOutput != DestRemote || fcinfo->context == NULL ||
+		!IsA(fcinfo->context, CallContext) || ((CallContext *) fcinfo->context)->atomic)
+		ereport(ERROR,
+				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
+				 errmsg("converge.relay() must be called by a client, outside a transaction")));
+
+	/* unanswered heartbeats show that the line is broken */
+	SetConfigOption("tcp_user_timeout", CppAsString2(CVG_RELAY_SILENCE_MS),
+					PGC_USERSET, PGC_S_SESSION);
+	SPI_connect_ext(SPI_OPT_NONATOMIC);
+	initStringInfo(&r->packet);
+	pq_beginmessage(&response, COPY_BOTH_RESPONSE);
+	pq_sendbyte(&response, 1);	/* binary, */
+	pq_sendint16(&response, 0); /* without columns */
+	pq_endmessage(&response);
+
+	/* after an error, such as a cancel, the queues must not stay behind with the session */
+	ExitOnAnyError = true;
+	offer_queues(r);
+	run_relay(r);
+	PG_RETURN_VOID();
+}
+
+CVG_FUNCTION(wants_relay)
+{
+	CvgDb	   *db = cvg_db();
+	CvgReader	request = cvg_reader(cvg_datum_slice(PG_GETARG_DATUM(0)));
+	char		role[NAMEDATALEN];
+	uint8		answer[2] = {CVG_RELAY_VERSION};
+
+	cvg_check_peer("wants_relay");
+	cvg_get_version(&request, CVG_RELAY_VERSION);
+	cvg_check_request(cvg_reader_finish(&request, NULL), "question about a relay");
+	cvg_check_greeted("wants_relay");
+	answer[1] = cvg_inbound_role(db, cvg_serving.node_name, role);
+	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice(answer, sizeof(answer))));
+}

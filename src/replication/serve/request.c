@@ -1,0 +1,158 @@
+/*-------------------------------------------------------------------------
+ *
+ * request.c
+ *	  What a peer says when it asks for entries: who it is, and what it has.
+ *
+ * The last entry that it has of ours must be in our history, or one of us was restored from an
+ * older state.  We look that entry up and compare its stamp, unless we have just sent it on this
+ * connection.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/log/incarnation.h"
+#include "core/log/progress.h"
+#include "core/stream/pace.h"
+#include "group/members/duplicates.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_past.h"
+#include "replication/serve/request.h"
+#include "replication/serve/serve.h"
+#include "storage/log/acks.h"
+#include "storage/log/changelog.h"
+#include "upgrade/legacy/transfer.h"
+#include "utils/timestamp.h"
+
+int64
+cvg_request_floor(CvgDb *db, int32 origin)
+{
+	return cvg_origin_get(db, origin).floor;
+}
+
+void
+cvg_request_removed(CvgDb *db, int64 position)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("requested entries were removed from the log of node \"%s\"", db->node_name),
+			 errdetail("The log begins after entry " INT64_FORMAT
+					   ", but entries after " INT64_FORMAT " were requested.",
+					   cvg_request_floor(db, db->origin), position),
+			 errhint("The requesting node will resync. "
+					 "If converge.auto_resync is off on that node, "
+					 "call converge.resync() or converge.join() on it.")));
+}
+
+/* Was the last own entry of an answer, or of one shortly before, this one? */
+static bool
+was_sent(int32 origin, int64 seq, CvgStamp stamp)
+{
+	for (int i = 0; i < CVG_SENT_KEPT; i++)
+	{
+		const CvgSent *sent = &cvg_serving.sent[i];
+
+		if (sent->seq == seq && sent->stamp == stamp && sent->origin == origin)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_request_sent(const CvgSent *sent)
+{
+	if (sent->seq == 0)
+		return;
+	cvg_serving.sent[cvg_serving.next_sent] = *sent;
+	cvg_serving.next_sent = (cvg_serving.next_sent + 1) % CVG_SENT_KEPT;
+}
+
+/*
+ * Is the requester's last entry of ours in our history?  If not, we were set back
+ * to an older state, and the manager has to know.
+ */
+static void
+verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
+{
+	int32		origin = db->origin;
+	CvgStamp	stamp = 0;
+	bool		found;
+	bool		same;
+	int64		floor = cvg_request_floor(db, origin);
+
+	if (!cvg_floor_serves(floor, progress))
+		cvg_request_removed(db, progress);
+	if (progress == 0 || progress == floor ||
+		(progress == cvg_serving.verified_seq && db->origin == cvg_serving.verified_origin))
+		return;
+	same = was_sent(origin, progress, req->anchor_stamp);
+	if (!same)
+	{
+		found = cvg_log_find(origin, progress, &stamp);
+		same = cvg_past_is_shared(found, stamp, req->anchor_stamp);
+	}
+	if (!same && cvg_request_floor(db, origin) <= progress)
+	{
+		cvg_note_fork(db, origin, progress);
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("history has diverged: node \"%s\" has a different entry " INT64_FORMAT
+						" than the requesting node",
+						db->node_name, progress),
+				 errdetail("The node was restored to an earlier state and has written other "
+						   "entries since."),
+				 errhint("It switches to a new replica id automatically.")));
+	}
+	cvg_serving.verified_seq = req->anchor_stamp != 0 ? progress : 0;
+	cvg_serving.verified_origin = origin;
+}
+
+void
+cvg_request_check(CvgDb *db, const CvgRequest *req)
+{
+	CvgServing *s = &cvg_serving;
+	int64		progress = cvg_vclock_get(req->progress, cvg_slice_cstring(db->replica_id));
+
+	cvg_check_greeted("pull");
+	if (!cvg_slice_eq(req->replica_id, cvg_slice_cstring(s->replica_id)) ||
+		req->boot_id != s->boot_id || req->nreports < 1 ||
+		!cvg_slice_eq(req->reports[0].replica_id, req->replica_id))
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("requesting node does not match the handshake of this connection")));
+	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
+	cvg_transfer_cancel(db, s->node_name);	/* it is not copying rows any more */
+	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
+					 s->past, NULL);
+	cvg_check_claim(db, req->progress);
+	verify_history(db, req, progress);
+}
+
+/* The acknowledgement, and what else the requester reports. */
+void
+cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at)
+{
+	CvgServing *s = &cvg_serving;
+	CvgMemberSlot *slot;
+	int			served = 0;
+
+	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
+	for (int i = 0; i < req->nreports; i++)
+		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if (s->verified_origin == db->origin)
+		cvg_db_past(db)->confirmed_seq = Max(cvg_db_past(db)->confirmed_seq, s->verified_seq);
+	slot = &cvg_db_members(db)->slots[s->member];
+	if (slot->in_use && strcmp(slot->node_name, s->node_name) == 0)
+	{
+		slot->pulled_at = GetCurrentTimestamp();
+		slot->server_pid = MyProcPid;
+		slot->boot_id = s->boot_id;
+		cvg_db_members(db)->wants[s->member] = wants;
+	}
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		served += cvg_db_members(db)->wants[i] != 0;
+	LWLockRelease(&db->lock);
+	s->gap_us = cvg_answer_gap_us(served);
+}

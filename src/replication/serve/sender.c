@@ -1,0 +1,314 @@
+/*-------------------------------------------------------------------------
+ *
+ * sender.c
+ *	  The process that serves a peer over a connection which this node has opened.
+ *
+ * It stands in for the backend that the peer would get if it could connect to us (see
+ * node/peer/inbound.c).  It dials, waits until a process there takes the connection, and answers
+ * that process's calls until the connection is closed or a call fails.
+ *
+ * The peer can call nothing but the functions of the protocol.  They run as the role that our own
+ * connection string names, and only if that role may connect as a peer here, too.  So this node's
+ * administrator has to agree, just as for a peer that connects.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/stream/relay.h"
+#include "mb/pg_wchar.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/peer/conn_duplex.h"
+#include "node/peer/inbound.h"
+#include "node/peer/worker_main.h"
+#include "replication/serve/requester.h"
+#include "replication/serve/sender.h"
+#include "replication/serve/worker_call.h"
+#include "storage/ipc.h"
+#include "utils/builtins.h"
+#include "utils/memutils.h"
+
+/* Passed to a sender in bgw_extra. */
+typedef struct SenderArg
+{
+	char		peer[CVG_NAME_LEN];
+	bool		quiet;
+} SenderArg;
+
+typedef struct Sender
+{
+	CvgDb	   *db;
+	SenderArg	arg;
+	CvgDuplex  *duplex;
+	List	   *functions;		/* names of those that may be called */
+	CvgBuf		packet;			/* that is being sent */
+	CvgBuf		incoming;		/* the next call, or its beginning */
+	bool		has_call;		/* it is complete */
+	bool		connected;
+	bool		taken;
+	ErrorData  *error;			/* that has ended the calls */
+} Sender;
+
+static Sender sender;			/* static, because a CvgRequester has no argument */
+
+bool
+cvg_sender_launch(const char *peer, bool quiet, BackgroundWorkerHandle **handle)
+{
+	SenderArg	arg = {.quiet = quiet};
+
+	strlcpy(arg.peer, peer, CVG_NAME_LEN);
+	return cvg_worker_launch_with("cvg_sender_main", "sender", peer, MyDatabaseId,
+								  &arg, sizeof(arg), handle);
+}
+
+/* ----------------------------------------------------------------
+ *		Messages
+ * ----------------------------------------------------------------
+ */
+
+static void
+send_message(Sender *s, uint8 letter, CvgSlice bytes)
+{
+	bool		last = false;
+
+	while (!last)
+	{
+		last = cvg_packet_next(letter, &bytes, &s->packet);
+		cvg_duplex_send(s->duplex, cvg_buf_slice(&s->packet));
+	}
+}
+
+/* A CvgCallRowFn. */
+static void
+send_row(CvgSlice row, void *arg)
+{
+	send_message(arg, CVG_PACKET_ROW, row);
+}
+
+/* Take in the packets that have arrived, up to the end of a call; true if there is one. */
+static bool
+receive_call(Sender *s)
+{
+	CvgSlice	packet;
+
+	while (!s->has_call && cvg_duplex_receive(s->duplex, &packet))
+	{
+		uint8		letter = cvg_packet_add(&s->incoming, packet);
+
+		if (letter == CVG_PACKET_CALL)
+			s->has_call = true;
+		else if (letter == CVG_PACKET_TAKEN && !s->taken)
+		{
+			s->taken = true;
+			cvg_dial_set_spare(s->db, s->arg.peer, CVG_SPARE_TAKEN);
+		}
+		else if (letter != CVG_PACKET_PIECE && letter != CVG_PACKET_HEARTBEAT)
+			ereport(ERROR,
+					(errcode(ERRCODE_PROTOCOL_VIOLATION),
+					 errmsg("peer \"%s\" sent an invalid packet", s->arg.peer)));
+	}
+	return s->has_call;
+}
+
+/* CvgRequester.flush: rows are sent at once anyway. */
+static void
+flush_rows(void)
+{
+}
+
+/* CvgRequester.wait. */
+static bool
+wait_for_call(long timeout_ms)
+{
+	if (receive_call(&sender))
+		return true;
+	cvg_duplex_wait(sender.duplex, timeout_ms);
+	return receive_call(&sender);
+}
+
+/* ----------------------------------------------------------------
+ *		Connecting
+ * ----------------------------------------------------------------
+ */
+
+/* The role of our connection, as it is here.  ERROR unless it may be a peer.  SPI is connected. */
+static Oid
+consenting_role(const Sender *s)
+{
+	const char *name = cvg_duplex_user(s->duplex);
+	Oid			role = get_role_oid(name, true);
+
+	if (!OidIsValid(role) ||
+		cvg_sql("SELECT WHERE pg_catalog.has_function_privilege($1, "
+				"'converge.hello(pg_catalog.bytea)', 'EXECUTE')", "o", role) == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("permission denied to send changes to peer \"%s\"", s->arg.peer),
+				 errdetail("This node is an inbound peer of that node and connects as role \"%s\". "
+						   "That role must also be a peer role on this node.", name),
+				 errhint("%s SELECT converge.grant_peer(%s);",
+						 OidIsValid(role) ? "Run" : "Create the role on this node, and run",
+						 quote_literal_cstr(name))));
+	return role;
+}
+
+/*
+ * List the functions of the protocol in s->functions.  They are those of our schema, where only
+ * superusers can create any, that have the form f(request bytea) and return bytea.
+ */
+static void
+list_functions(Sender *s)
+{
+	uint64		n = cvg_sql("SELECT 'converge.' || proname FROM pg_proc"
+							" WHERE pronamespace = 'converge'::regnamespace AND prokind = 'f'"
+							" AND proname ~ '^[a-z0-9_]+$'"
+							" AND proargnames = '{request}' AND pronargs = 1"
+							" AND proargtypes[0] = 'bytea'::regtype"
+							" AND prorettype = 'bytea'::regtype", "");
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+	for (uint64 i = 0; i < n; i++)
+		s->functions = lappend(s->functions, pstrdup(cvg_sql_text(i, 1)));
+	MemoryContextSwitchTo(old);
+}
+
+/*
+ * Connect, take on the role, and offer the connection to the peer's processes.  Switches to
+ * TopMemoryContext, and does not switch back.
+ */
+static void
+dial(Sender *s)
+{
+	CvgBuf		buf = cvg_new_buf();
+	Oid			role;
+
+	s->duplex = cvg_duplex_open(s->arg.peer, cvg_peer_conninfo(s->arg.peer, false),
+								psprintf("pg_converge sender %s", s->db->node_name));
+	cvg_sql_begin();
+	role = consenting_role(s);
+	list_functions(s);
+	cvg_sql_end();
+	MemoryContextSwitchTo(TopMemoryContext);
+	cvg_worker_become(role);
+
+	cvg_put_u8(&buf, CVG_RELAY_VERSION);
+	cvg_put_slice(&buf, cvg_slice_cstring(s->db->node_name));
+	cvg_duplex_begin(s->duplex, cvg_buf_slice(&buf));
+	cvg_buf_reset(&buf);
+	cvg_put_slice(&buf, cvg_slice_cstring(GetDatabaseEncodingName()));
+	foreach_ptr(char, name, s->functions)
+		cvg_put_slice(&buf, cvg_slice_cstring(name));
+	send_message(s, CVG_PACKET_OPEN, cvg_buf_slice(&buf));
+	s->connected = true;
+	cvg_dial_set_spare(s->db, s->arg.peer, CVG_SPARE_WAITING);
+}
+
+/* ----------------------------------------------------------------
+ *		Calls
+ * ----------------------------------------------------------------
+ */
+
+/* Our own copy of the name of a function that may be called; ERROR for any other. */
+static const char *
+find_function(const Sender *s, CvgSlice wanted)
+{
+	foreach_ptr(char, name, s->functions)
+	{
+		if (cvg_slice_eq(wanted, cvg_slice_cstring(name)))
+			return name;
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_UNDEFINED_FUNCTION),
+			 errmsg("peer \"%s\" called a function that is not part of the peer protocol",
+					s->arg.peer)));
+	return NULL;
+}
+
+/* Answer the call that has arrived.  The next one may arrive meanwhile. */
+static void
+answer_call(Sender *s)
+{
+	CvgBuf		call = s->incoming;
+	CvgReader	r = cvg_reader(cvg_buf_slice(&call));
+	const char *function = find_function(s, cvg_get_slice(&r, r.len));
+
+	s->incoming = cvg_new_buf();
+	s->has_call = false;
+	cvg_worker_call(function, cvg_get_bytes(&r, r.len - r.pos), send_row, s);
+	send_message(s, CVG_PACKET_END, cvg_slice_cstring(""));
+	cvg_buf_free(&call);
+}
+
+/* A CvgAttemptFn: dial, and answer calls until an error. */
+static void
+serve_calls(void *arg)
+{
+	static const CvgRequester requester = {flush_rows, wait_for_call};
+	Sender	   *s = arg;
+
+	dial(s);
+	cvg_requester = &requester;
+	for (;;)
+	{
+		bool		called = wait_for_call(CVG_RELAY_HEARTBEAT_MS);
+
+		(void) cvg_worker_reload();
+		if (called)
+			answer_call(s);
+	}
+}
+
+/*
+ * A CvgAttemptFn: tell the caller why its call has failed.  Then wait until it closes the
+ * connection, since closing it here could discard what was not read yet.
+ */
+static void
+send_error(void *arg)
+{
+	Sender	   *s = arg;
+	const char *texts[] = {unpack_sql_state(s->error->sqlerrcode), s->error->message,
+	s->error->detail, s->error->hint};
+	int64		until = cvg_boot_clock() + CVG_RELAY_SILENCE_MS * INT64CONST(1000);
+	CvgBuf		buf = cvg_new_buf();
+
+	for (int i = 0; i < lengthof(texts); i++)
+		cvg_put_slice(&buf, cvg_slice_cstring(texts[i] != NULL ? texts[i] : ""));
+	send_message(s, CVG_PACKET_ERROR, cvg_buf_slice(&buf));
+	while (cvg_boot_clock() < until)
+		cvg_duplex_wait(s->duplex, CVG_RELAY_HEARTBEAT_MS);
+}
+
+void
+cvg_sender_main(Datum arg)
+{
+	Sender	   *s = &sender;
+	bool		call_failed;
+
+	memcpy(&s->arg, MyBgworkerEntry->bgw_extra, sizeof(s->arg));
+	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_session(false);
+	s->db = cvg_db_find(MyDatabaseId);
+	if (s->db == NULL)
+		proc_exit(0);
+	MemoryContextSwitchTo(TopMemoryContext);
+	s->packet = cvg_new_buf();
+	s->incoming = cvg_new_buf();
+	s->error = cvg_worker_attempt(serve_calls, s);
+
+	/* the peer says so if we are not inbound there any more */
+	if (!s->connected && s->error->sqlerrcode == ERRCODE_UNDEFINED_OBJECT)
+	{
+		cvg_dial_set_wanted(s->db, s->arg.peer, false);
+		s->arg.quiet = false;
+	}
+
+	/* every connection ends by being closed, so that is no news */
+	call_failed = s->connected && !cvg_duplex_is_broken(s->duplex);
+	s->error->elevel = call_failed || !(s->connected || s->arg.quiet) ? LOG : DEBUG1;
+	ThrowErrorData(s->error);
+	if (call_failed)
+		(void) cvg_worker_attempt(send_error, s);
+	proc_exit(0);
+}

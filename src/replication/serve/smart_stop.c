@@ -1,0 +1,149 @@
+/*-------------------------------------------------------------------------
+ *
+ * smart_stop.c
+ *	  Keeping a smart shutdown of the server from waiting for peers.
+ *
+ * A smart shutdown accepts no new clients, and waits until the others have
+ * disconnected.  To the server a peer's session is a client that never does.  So we
+ * end these sessions, but last: whatever other clients still commit reaches the
+ * peers.  The peers reconnect when the server is back, as after any shutdown.
+ *
+ * Only the postmaster knows of a smart shutdown.  It notes it in postmaster.pid
+ * for pg_ctl, and that is where we look.
+ *
+ * A session counts as a peer's from its first call of the protocol until it
+ * ends a transaction without one: a pooler may have given it to somebody else.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <signal.h>
+
+#include "access/xact.h"
+#include "node/shmem.h"
+#include "node/shmem/member_slots.h"
+#include "replication/serve/smart_stop.h"
+#include "storage/ipc.h"
+#include "storage/proc.h"
+#include "storage/procarray.h"
+#include "utils/backend_status.h"
+#include "utils/pidfile.h"
+
+/* In the data directory, which is our working directory. */
+#define LOCK_FILE	"postmaster.pid"
+
+static bool marked = false;		/* in shared memory, too */
+static bool called = false;		/* in this transaction */
+
+static void
+unmark(int code, Datum arg)
+{
+	if (marked)
+		cvg_my_inflight()->peer_pid = 0;
+	marked = false;
+}
+
+static void
+forget_unless_called(XactEvent event, void *arg)
+{
+	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT)
+		return;
+	if (!called)
+		unmark(0, (Datum) 0);
+	called = false;
+}
+
+void
+cvg_smart_stop_mark(void)
+{
+	static bool registered = false;
+
+	if (!registered)
+	{
+		before_shmem_exit(unmark, (Datum) 0);
+		RegisterXactCallback(forget_unless_called, NULL);
+	}
+	registered = called = marked = true;
+	cvg_my_inflight()->peer_pid = MyProcPid;
+}
+
+/* Read the status that the postmaster has recorded. */
+static bool
+server_is_stopping(void)
+{
+	char		line[MAXPGPATH];
+	FILE	   *file = fopen(LOCK_FILE, "r");
+	bool		stopping = false;
+
+	if (file == NULL)
+		return false;
+	for (int i = 1; fgets(line, sizeof(line), file) != NULL; i++)
+	{
+		if (i == LOCK_FILE_LINE_PM_STATUS)
+			stopping = strncmp(line, PM_STATUS_STOPPING, strlen(PM_STATUS_STOPPING)) == 0;
+	}
+	fclose(file);
+	return stopping;
+}
+
+static bool
+serves_peer(int pid)
+{
+	for (int i = 0; i < cvg_inflight_used(); i++)
+	{
+		if (cvg_shared->inflight[i].peer_pid == pid)
+			return true;
+	}
+	return false;
+}
+
+/* Is it a session that pulls?  Those end by themselves. */
+static bool
+pulls(const CvgDb *db, int pid)
+{
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		if (cvg_db_members_unlocked(db)->slots[i].in_use &&
+			cvg_db_members_unlocked(db)->slots[i].server_pid == pid)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_end_askers(Oid dboid)
+{
+	CvgDb	   *db = cvg_db_find(dboid);
+
+	for (int i = 0; db != NULL && i < cvg_inflight_used(); i++)
+	{
+		int			pid = cvg_shared->inflight[i].peer_pid;
+		PGPROC	   *proc = pid == 0 ? NULL : BackendPidGetProc(pid);
+
+		if (proc != NULL && proc->databaseId == dboid && !pulls(db, pid))
+			(void) kill(pid, SIGTERM);
+	}
+}
+
+void
+cvg_smart_stop_look(void)
+{
+	List	   *pids = NIL;
+
+	if (!server_is_stopping())
+		return;
+	pgstat_clear_backend_activity_snapshot();
+	for (int i = 1; i <= pgstat_fetch_stat_numbackends(); i++)
+	{
+		PgBackendStatus *entry = cvg_backend_status(i);
+
+		if (entry == NULL || entry->st_backendType != B_BACKEND)
+			continue;
+		if (!serves_peer(entry->st_procpid))
+			return;				/* another client is still there */
+		pids = lappend_int(pids, entry->st_procpid);
+	}
+	for (int i = 0; i < list_length(pids); i++)
+		(void) kill(list_nth_int(pids, i), SIGTERM);
+}

@@ -1,0 +1,420 @@
+/*-------------------------------------------------------------------------
+ *
+ * stream.c
+ *	  converge.stream(): answers that do not wait for requests.
+ *
+ * The peer calls the function again and again without waiting for results (libpq's pipeline mode).
+ * Each call takes in one request, and then sends answers until the next call has arrived.  All that
+ * says where the stream is belongs to the session, so the next call goes on at once.  Being
+ * ordinary statements, the calls keep no transaction open for long.
+ *
+ * core/stream/flight.h decides how much may be sent, and answer.c which entries.  The parts of a
+ * large entry are sent before it (core/log/parts.h).  When there is nothing else to do, so are
+ * those of transactions that are still running.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/compress.h"
+#include "core/stream/flight.h"
+#include "node/backend/errors.h"
+#include "node/backend/varlena.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/release_snapshot.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/report_requests.h"
+#include "replication/serve/answer.h"
+#include "replication/serve/request.h"
+#include "replication/serve/requester.h"
+#include "storage/log/changelog.h"
+#include "storage/log/open_spills.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+
+/* With no deadline, we still look at this interval whether we are wanted. */
+#define IDLE_MS		10000
+
+/* On a thin line an answer of this size takes seconds. */
+#define LARGE_ANSWER	(64 * 1024)
+
+/* A transaction whose parts are being sent. */
+typedef struct Transfer
+{
+	int			slot;			/* of the receiver */
+	int64		nparts;			/* 0: there is none */
+
+	/* a committed entry: what cvg_log_read_part() needs, ... */
+	int32		origin;
+	int64		spill_key;
+	int64		seq;
+
+	/* ... or a running transaction */
+	uint64		serial;
+	CvgSpillCursor cursor;
+	int64		sent;			/* bytes */
+} Transfer;
+
+/* The stream of this session; zeroed at each greeting. */
+static struct
+{
+	CvgFlight	flight;
+	CvgPartSlots slots;
+	Transfer	entry;
+	Transfer	running[CVG_OPEN_SPILLS];
+	bool		more;			/* as the last answer said */
+}			stream;
+
+static CvgCompressor compressor;
+
+/* One call. */
+typedef struct Call
+{
+	CvgAnswer	answer;
+	bool		answering;		/* an answer has begun */
+	bool		blocked;		/* it has come to stream.entry, whose parts go first */
+	int64		part_bytes;		/* in this answer */
+	bool		ended;
+} Call;
+
+/* ----------------------------------------------------------------
+ *		Parts
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The part that was read last.  A large one takes many answers, and is kept from one to the next.
+ */
+static struct
+{
+	MemoryContext mcxt;
+	const Transfer *transfer;	/* NULL: there is none */
+	int64		part;
+	CvgSlice	bytes;
+}			kept;
+
+static void
+drop_kept_part(void)
+{
+	kept.transfer = NULL;
+	if (kept.mcxt != NULL)
+		MemoryContextReset(kept.mcxt);
+}
+
+static CvgSlice
+read_logged_part(const Transfer *t, int64 part)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgSlice	bytes = {0};
+	bool		found = cvg_log_read_part(t->origin, t->spill_key, (int) part, snapshot, &bytes);
+
+	UnregisterSnapshot(snapshot);
+	if (!found)
+		cvg_report_missing_part((int) part, t->seq);
+	return bytes;
+}
+
+/* The argument of read_part(). */
+typedef struct Reading
+{
+	CvgDb	   *db;
+	Transfer   *transfer;
+} Reading;
+
+/* A CvgPartSource.read. */
+static CvgSlice
+read_part(int64 part, void *arg)
+{
+	Reading    *r = arg;
+	Transfer   *t = r->transfer;
+	MemoryContext old;
+
+	if (kept.transfer == t && kept.part == part)
+		return kept.bytes;
+	drop_kept_part();
+	if (kept.mcxt == NULL)
+		kept.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge part being sent",
+										  ALLOCSET_DEFAULT_SIZES);
+	old = MemoryContextSwitchTo(kept.mcxt);
+	kept.bytes = t->serial != 0 ? cvg_open_spill_read(r->db, t->serial, part, &t->cursor) :
+		read_logged_part(t, part);
+	MemoryContextSwitchTo(old);
+	kept.transfer = kept.bytes.len > 0 ? t : NULL;
+	kept.part = part;
+	return kept.bytes;
+}
+
+/* Find the slot for a transfer, which no other one has from now on. */
+static void
+begin_transfer(CvgDb *db, Transfer *t)
+{
+	Reading		reading = {db, t};
+
+	drop_kept_part();
+	t->slot = cvg_parts_choose(&stream.slots, &(CvgPartSource) {t->nparts, read_part, &reading});
+	for (int i = 0; i <= CVG_OPEN_SPILLS; i++)
+	{
+		Transfer   *other = i < CVG_OPEN_SPILLS ? &stream.running[i] : &stream.entry;
+
+		/* a running one keeps its serial number, so that it does not begin again */
+		if (other != t && other->slot == t->slot)
+			other->nparts = 0;
+	}
+}
+
+/* Queue messages of parts until the answer is full.  Returns their size. */
+static int64
+send_parts(Call *c, Transfer *t)
+{
+	CvgMessages *m = &c->answer.messages;
+	Reading		reading = {c->answer.db, t};
+	CvgPartSource source = {t->nparts, read_part, &reading};
+	int64		before = m->bytes;
+	CvgBuf		buf = cvg_new_buf();
+
+	while ((m->bytes == before || m->bytes < c->answer.req.max_bytes) &&
+		   cvg_parts_send(&stream.slots, t->slot, &source, CVG_MESSAGE_BYTES, &buf))
+	{
+		cvg_message_put(m, &buf);
+		buf = cvg_new_buf();
+	}
+	cvg_buf_free(&buf);
+	if (cvg_held_reaches(&stream.slots.held[t->slot], kept.part))
+		drop_kept_part();
+	return m->bytes - before;
+}
+
+/* A CvgAnswer.parts_are_sent. */
+static bool
+parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
+{
+	Transfer   *t = &stream.entry;
+	CvgHeldParts *held;
+
+	if (t->nparts == 0 || t->origin != parts->origin || t->seq != parts->header.seq)
+	{
+		*t = (Transfer) {0, parts->n, parts->origin, parts->spill_key, parts->header.seq};
+		begin_transfer(a->db, t);
+	}
+	held = &stream.slots.held[t->slot];
+	((Call *) a)->blocked = !cvg_held_reaches(held, t->nparts);
+	if (((Call *) a)->blocked)
+		return false;
+	if (!cvg_held_completes(held, body))
+		cvg_report_damaged_entry(&parts->header, "its parts belong to a different entry");
+
+	/* the receiver empties the slot when it has applied the entry, or else restarts the stream */
+	*held = (CvgHeldParts) {0};
+	t->nparts = 0;
+	return true;
+}
+
+/* Queue parts of a running transaction; false if there are none to send. */
+static bool
+send_running(Call *c)
+{
+	CvgOpenSpill spills[CVG_OPEN_SPILLS];
+
+	if (!cvg_answer_wants_own(&c->answer))
+		return false;
+	cvg_open_spills(c->answer.db, spills);
+	for (int i = 0; i < CVG_OPEN_SPILLS; i++)
+	{
+		Transfer   *t = &stream.running[i];
+		int64		bytes;
+
+		if (spills[i].nparts == 0)
+			continue;
+		if (t->serial != spills[i].serial)
+		{
+			*t = (Transfer) {.nparts = spills[i].nparts,.serial = spills[i].serial};
+			begin_transfer(c->answer.db, t);
+		}
+
+		/* what may roll back must not fill the peer's disk */
+		if (t->nparts == 0 || t->sent >= cvg_max_log_size_mb * INT64CONST(1024) * 1024)
+			continue;
+		t->nparts = spills[i].nparts;
+		bytes = send_parts(c, t);
+		t->sent += bytes;
+		c->part_bytes += bytes;
+		if (bytes > 0)
+			return true;
+	}
+	return false;
+}
+
+/* ----------------------------------------------------------------
+ *		Answers
+ * ----------------------------------------------------------------
+ */
+
+/* Queue the head.  "full": there may be entries that the window has no room for. */
+static void
+end_answer(Call *c, bool full)
+{
+	CvgAnswer  *a = &c->answer;
+	CvgFlightMark mark = {a->messages.bytes, c->part_bytes,
+	cvg_kicks(a->db), cvg_boot_clock()};
+	bool		ask;
+
+	stream.more = full || cvg_answer_has_more(a);
+	ask = stream.more || a->db->origin != a->own_origin || cvg_answer_is_urgent(a, true);
+	cvg_answer_put_head(a, stream.more,
+						cvg_flight_answered(&stream.flight, mark, ask, cvg_serving.gap_us));
+	c->answering = c->blocked = false;
+	c->part_bytes = 0;
+}
+
+/* Begin an answer if there is something to send, or a reason to say that there is not. */
+static bool
+begin_answer(Call *c)
+{
+	CvgAnswer  *a = &c->answer;
+	CvgFlight  *f = &stream.flight;
+	bool		room = cvg_flight_has_room(f);
+
+	if (!cvg_flight_may_answer(f))
+		return false;
+	c->answering = room && (cvg_answer_look(a) || (cvg_flight_is_idle(f) && send_running(c)));
+	if (c->answering)
+		return true;
+	if (cvg_flight_is_idle(f))
+		drop_kept_part();		/* its transaction may have rolled back */
+	if (!cvg_answer_is_urgent(a, f->since != 0) && cvg_boot_clock() < f->deadline)
+		return false;
+	end_answer(c, !room);
+	return true;
+}
+
+/* Between two answers: wait until there is one to give, or the next call has arrived. */
+static void
+await_answer(Call *c)
+{
+	CvgDb	   *db = c->answer.db;
+	CvgFlight  *f = &stream.flight;
+
+	cvg_requester->flush();
+	if (!stream.more)
+		cvg_answer_pace(&c->answer);
+	c->ended = cvg_requester->wait(0);
+	while (!c->ended)
+	{
+		int64		left_us = IDLE_MS * INT64CONST(1000);
+
+		/*
+		 * Get into the queue: for the first time, after a wakeup, or after a scan has used another
+		 * condition variable.  To prepare again would not do.  In 15 that hands our wakeup on to
+		 * the next in the queue, and the senders would wake one another for ever.
+		 */
+		(void) ConditionVariableTimedSleep(&db->news, 0, cvg_wait_event(CVG_WAIT_PULL));
+		cvg_check_serving(db, false);
+		if (begin_answer(c))
+			break;
+		if (cvg_flight_may_answer(f))
+			left_us = Min(left_us, Max(f->deadline - cvg_boot_clock(), 0));
+		cvg_snapshot_give_back(c->answer.call);
+		c->ended = cvg_requester->wait((long) ((left_us + 999) / 1000));
+	}
+	ConditionVariableCancelSleep();
+}
+
+/* Queue what comes next. */
+static void
+go_on(Call *c)
+{
+	CvgAnswer  *a = &c->answer;
+
+	if (!c->answering)
+		await_answer(c);
+	else if (c->blocked)
+	{
+		c->part_bytes += send_parts(c, &stream.entry);
+		end_answer(c, false);
+	}
+	else if (a->more || a->messages.bytes >= a->req.max_bytes ||
+			 (!cvg_answer_add_entries(a) && !c->blocked))
+		end_answer(c, false);
+}
+
+/* ----------------------------------------------------------------
+ *		The function
+ * ----------------------------------------------------------------
+ */
+
+/* In the multi-call memory context. */
+static Call *
+begin_call(FunctionCallInfo fcinfo)
+{
+	Call	   *c = palloc0(sizeof(Call));
+	CvgAnswer  *a = &c->answer;
+	const CvgFlightMark *heard;
+	int64		part_bytes;
+
+	cvg_check_peer("stream");
+	cvg_answer_begin(a, fcinfo, cvg_stream_decode);
+	a->parts_are_sent = parts_are_sent;
+
+	/* the peer counts on nothing that an earlier stream, or a call that has failed, has sent */
+	if (!cvg_serving.streaming)
+	{
+		memset(&stream, 0, sizeof(stream));
+		compressor.begun = false;
+	}
+	part_bytes = cvg_flight_heard(&stream.flight)->part_bytes;
+	if ((!cvg_serving.streaming && !a->req.restart) ||
+		!cvg_flight_request(&stream.flight, &a->req, cvg_boot_clock()))
+		cvg_report_bad_request("request", CVG_E_MALFORMED, CVG_PROTOCOL_VERSION);
+	cvg_serving.streaming = false;
+	if (a->req.restart)
+	{
+		cvg_answer_restart();
+		memcpy(stream.slots.held, a->req.held, sizeof(a->req.held));
+		memset(stream.running, 0, sizeof(stream.running));
+		stream.entry.nparts = 0;
+	}
+	heard = cvg_flight_heard(&stream.flight);
+	cvg_request_take(a->db, &a->req, a->wants, heard->kick, heard->at);
+	if (heard->part_bytes > part_bytes)
+		cvg_figures_moved(a->db, cvg_serving.node_name, true);
+	return c;
+}
+
+CVG_FUNCTION(converge_stream)
+{
+	FuncCallContext *funcctx;
+	Call	   *c;
+	bytea	   *message;
+
+	if (SRF_IS_FIRSTCALL())
+	{
+		MemoryContext old;
+
+		funcctx = SRF_FIRSTCALL_INIT();
+		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
+		funcctx->user_fctx = begin_call(fcinfo);
+		MemoryContextSwitchTo(old);
+	}
+	funcctx = SRF_PERCALL_SETUP();
+	c = funcctx->user_fctx;
+	c->answer.call = fcinfo;
+	while ((message = cvg_message_take(&c->answer.messages)) == NULL && !c->ended)
+		go_on(c);
+
+	/* the client may take its time to read it */
+	cvg_snapshot_give_back(fcinfo);
+	if (message == NULL)
+	{
+		cvg_serving.streaming = true;
+		cvg_serving.responding = false;
+		cvg_answer_end();
+		SRF_RETURN_DONE(funcctx);
+	}
+	if (c->answer.messages.bytes >= LARGE_ANSWER)
+		cvg_figures_large_answer(c->answer.db, cvg_serving.node_name, c->answer.messages.bytes);
+	if (c->answer.req.compress)
+		message = cvg_message_compress(&compressor, message);
+	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
+}

@@ -1,0 +1,468 @@
+/*-------------------------------------------------------------------------
+ *
+ * read_wait.c
+ *	  What a statement is to see before it begins, and the wait for it.
+ *
+ * Other nodes are asked by a kick (cvg_ask()): all that pull from us are answered at
+ * once, and their next request begins with a newer report.  So any number of sessions
+ * share one round, and none needs a connection or message of its own.  Members that do not
+ * pull from us hear the question from others, who pass the answers on (core/members/heard.h).
+ *
+ * A member counts when it has answered and we have applied all that it had, of
+ * every origin.  A commit that reached enough nodes is then seen by all who ask enough.
+ *
+ * Every wait ends.  Apply may need a lock that our transaction holds, and the deadlock
+ * detector does not know that we wait for apply.  So we follow whom the receivers wait
+ * for, and give up at once if that leads back to us.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "lib/stringinfo.h"
+#include "node/backend/errors.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/origins.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "replication/session/read_wait.h"
+#include "storage/log/attach.h"
+#include "storage/proc.h"
+#include "storage/procarray.h"
+#include "utils/array.h"
+#include "utils/fmgrprotos.h"
+#include "utils/timestamp.h"
+
+/* Nobody tells us that a receiver waits for a lock, or has heard of somebody through others. */
+#define LOOK_AGAIN_MS	20
+
+/* The longest chain of waiting processes that we follow. */
+#define MAX_WAITERS		64
+
+/* What is here, by origin, indexed like the origin slots. */
+typedef struct Applied
+{
+	CvgDb	   *db;
+	int64		seq[CVG_MAX_ORIGINS];
+} Applied;
+
+/* One wait. */
+typedef struct Wait
+{
+	CvgDb	   *db;
+	CvgWants	wants;
+	bool		fixed;			/* applied is as a snapshot shows it */
+	Applied		applied;
+	CvgPoll		poll;			/* zero: nobody is asked */
+	/* the result of the last look */
+	bool		answered;		/* by enough nodes, */
+	bool		level;			/* and we have what they had */
+	bool		clock;
+	int64		staleness_us;	/* of the worst; -1: never heard of */
+} Wait;
+
+/* ----------------------------------------------------------------
+ *		What there is.  All under CvgDb.lock.
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * All our own entries count as applied, and so do those that were moved from a former replica id.
+ * Others may know of more if this machine was set back and has not noticed yet.  (An entry is
+ * numbered before anybody hears of it, so commit_lock is not needed.)  fixed: the other origins
+ * stay as read_fixed() found them.
+ */
+static void
+read_applied(CvgDb *db, Applied *applied, bool fixed)
+{
+	applied->db = db;
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
+
+		if (!fixed)
+			applied->seq[i] = origin->seq;
+		applied->seq[i] = origin->id == db->origin ? cvg_db_commits_unlocked(db)->last_seq :
+													 Max(applied->seq[i], origin->moved_seq);
+	}
+}
+
+/* A CvgProgressFn.  The caller holds CvgDb.lock. */
+static int64
+applied_of(CvgSlice replica_id, void *arg)
+{
+	const Applied *applied = arg;
+	const CvgOriginSlot *slot = cvg_origin_slot_by_name(applied->db, replica_id);
+
+	return slot != NULL ? applied->seq[cvg_origin_index(applied->db, slot)] : 0;
+}
+
+bool
+cvg_clock_is_here(CvgDb *db, CvgSlice clock)
+{
+	Applied		applied;
+
+	read_applied(db, &applied, false);
+	return cvg_clock_is_applied(clock, applied_of, &applied);
+}
+
+bool
+cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock)
+{
+	Applied		there = {db};
+
+	memcpy(there.seq, member->progress, sizeof(int64) * cvg_db_origins(db)->n);
+	return cvg_clock_is_applied(clock, applied_of, &there);
+}
+
+/* The caller holds CvgDb.lock. */
+static bool
+has_answered(CvgDb *db, const CvgMemberSlot *member, const void *arg)
+{
+	const Wait *w = arg;
+
+	return cvg_poll_answered(w->poll, &member->heard);
+}
+
+/* A CvgHasFn.  The caller holds CvgDb.lock. */
+static bool
+is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
+{
+	const Wait *w = arg;
+
+	return w->poll.kick != 0 &&
+		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress},
+						w->applied.seq, cvg_db_origins(db)->n);
+}
+
+/* The caller holds CvgDb.lock. */
+static int64
+staleness_of(Applied *applied, const CvgMemberSlot *member)
+{
+	return cvg_heard_age(&member->heard, applied_of(cvg_slice_cstring(member->replica_id), applied),
+						 cvg_boot_clock());
+}
+
+int64
+cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member)
+{
+	Applied		applied;
+
+	read_applied(db, &applied, false);
+	return staleness_of(&applied, member);
+}
+
+/*
+ * The age of the stalest member's data.  A member whose answer to this very wait is covered
+ * counts as fresh, however tight the limit.
+ * The caller holds CvgDb.lock.
+ */
+static int64
+worst_staleness(Wait *w)
+{
+	CvgDb	   *db = w->db;
+	int64		worst = 0;
+
+	for (int i = 0; i < cvg_db_members(db)->n && worst >= 0; i++)
+	{
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
+		int64		age;
+
+		if (!cvg_member_counts(m) || is_seen(db, m, w))
+			continue;
+		age = staleness_of(&w->applied, m);
+		worst = age < 0 ? -1 : Max(worst, age);
+	}
+	return worst;
+}
+
+/* ----------------------------------------------------------------
+ *		Looking
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_fresh(const Wait *w)
+{
+	return w->wants.max_staleness_ms < 0 ||
+		(w->staleness_us >= 0 && w->staleness_us <= w->wants.max_staleness_ms * INT64CONST(1000));
+}
+
+/* This node alone is enough, unless others have to be asked for a key. */
+static bool
+is_local(const CvgWants *wants)
+{
+	return wants->level <= CVG_LEVEL_ONE && wants->owners == NULL;
+}
+
+static bool
+suffice(Wait *w, CvgHasFn has)
+{
+	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
+	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
+	int			n = cvg_voters(w->db, has, w, voters, members);
+
+	return w->wants.owners == NULL ? cvg_level_reached(w->wants.level, voters, n) :
+		cvg_owners_reached(w->db, w->wants.level, w->wants.owners, voters, members, n);
+}
+
+static bool
+look(Wait *w)
+{
+	LWLockAcquire(&w->db->lock, LW_SHARED);
+	read_applied(w->db, &w->applied, w->fixed);
+	w->answered = w->level = is_local(&w->wants);
+	if (!w->level && w->poll.kick != 0)
+	{
+		w->answered = suffice(w, has_answered);
+		w->level = suffice(w, is_seen);
+	}
+	w->clock = cvg_clock_is_applied(w->wants.clock, applied_of, &w->applied);
+	w->staleness_us = w->wants.max_staleness_ms < 0 ? 0 : worst_staleness(w);
+	LWLockRelease(&w->db->lock);
+	return w->level && w->clock && is_fresh(w);
+}
+
+/*
+ * Read progress as a snapshot shows it.  Our own commits are in it if they came before the
+ * statement.
+ */
+static void
+read_fixed(Wait *w, Snapshot snapshot)
+{
+	CvgProgressRow *rows;
+	int			n = cvg_progress_read(snapshot, &rows);
+
+	LWLockAcquire(&w->db->lock, LW_SHARED);
+	for (int i = 0; i < n; i++)
+	{
+		CvgOriginSlot *slot = cvg_origin_slot(w->db, rows[i].origin);
+
+		if (slot != NULL)
+			w->applied.seq[cvg_origin_index(w->db, slot)] = rows[i].reached.seq;
+	}
+	LWLockRelease(&w->db->lock);
+	w->fixed = true;
+	pfree(rows);
+}
+
+/*
+ * Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile
+ * does no harm.
+ */
+bool
+cvg_apply_waits_for_us(CvgDb *db)
+{
+	int			receivers[CVG_MAX_PEERS];
+	List	   *pids = NIL;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		receivers[i] = cvg_db_peers(db)->slots[i].in_use ? cvg_db_peers(db)->slots[i].pid : 0;
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		PGPROC	   *proc = receivers[i] != 0 ? BackendPidGetProc(receivers[i]) : NULL;
+
+		if (proc != NULL && proc->waitLock != NULL)
+			pids = list_append_unique_int(pids, receivers[i]);
+	}
+	for (int i = 0; i < Min(list_length(pids), MAX_WAITERS); i++)
+	{
+		ArrayType  *blockers = DatumGetArrayTypeP(
+			DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(list_nth_int(pids, i))));
+		int32	   *items = (int32 *) ARR_DATA_PTR(blockers);
+		int			nitems = ArrayGetNItems(ARR_NDIM(blockers), ARR_DIMS(blockers));
+
+		for (int k = 0; k < nitems; k++)
+		{
+			if (items[k] == MyProcPid && !list_member_int(pids, MyProcPid))
+				return true;
+			pids = list_append_unique_int(pids, items[k]);
+		}
+	}
+	return false;
+}
+
+/* ----------------------------------------------------------------
+ *		Errors
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * List the members that we have not caught up with: for each the reason, or else how stale its data
+ * is.
+ */
+static char *
+list_unseen(Wait *w, bool staleness)
+{
+	StringInfoData list;
+
+	/* room for everything: no allocation under the lock */
+	initStringInfo(&list);
+	enlargeStringInfo(&list, (CVG_MAX_MEMBERS + 1) * (CVG_NAME_LEN + 64));
+	LWLockAcquire(&w->db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		const CvgMemberSlot *m = &cvg_db_members(w->db)->slots[i];
+		const char *comma = list.len > 0 ? ", " : "";
+		int64		age;
+
+		if (!cvg_member_counts(m) || is_seen(w->db, m, w))
+			continue;
+		if (!staleness)
+			appendStringInfo(&list, "%s\"%s\" %s", comma, m->node_name,
+							 has_answered(w->db, m, w) ?
+								 "has changes that are not visible on this node" :
+								 "has not answered");
+		else if ((age = staleness_of(&w->applied, m)) < 0)
+			appendStringInfo(&list, "%sunknown for node \"%s\"", comma, m->node_name);
+		else if (age > w->wants.max_staleness_ms * INT64CONST(1000))
+			appendStringInfo(&list, "%sbehind node \"%s\" by %.3f s", comma, m->node_name,
+							 (double) age / USECS_PER_SEC);
+	}
+	LWLockRelease(&w->db->lock);
+	return list.data;
+}
+
+static char *
+list_lacking(Wait *w)
+{
+	StringInfoData list;
+
+	initStringInfo(&list);
+	cvg_vclock_foreach(entry, w->wants.clock)
+	{
+		int64		here;
+
+		LWLockAcquire(&w->db->lock, LW_SHARED);
+		here = applied_of(entry.id, &w->applied);
+		LWLockRelease(&w->db->lock);
+		if (here < entry.value)
+			appendStringInfo(&list,
+							 "%sreplica id \"%.*s\" after " INT64_FORMAT " up to " INT64_FORMAT,
+							 list.len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
+	}
+	return list.data;
+}
+
+static void
+report_stale(Wait *w, int elevel)
+{
+	ereport(elevel,
+			(errcode(elevel == ERROR ? ERRCODE_T_R_SERIALIZATION_FAILURE : ERRCODE_WARNING),
+			 errmsg("replication lag exceeds converge.max_staleness"),
+			 errdetail("Lag: %s.", list_unseen(w, true))));
+}
+
+static void
+report_lack(Wait *w)
+{
+	const char *when = w->fixed ? "in the snapshot of this statement" :
+		psprintf("within %d ms", cvg_consistency_timeout_ms);
+
+	if (!w->clock)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("changes that this session wrote or saw on other nodes were not applied %s",
+						when),
+				 errdetail("Missing entries: %s.", list_lacking(w)),
+				 errhint("Retry, or continue on a node that converge.nodes_with() returns.")));
+	if (!w->level)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("consistency level \"%s\" was not reached %s",
+						cvg_level_name(w->wants.level), when),
+				 errdetail("Node status: %s.", list_unseen(w, false)),
+				 w->fixed ? errhint("Retry the transaction. BEGIN waits for other nodes before the "
+									"snapshot is taken.") : 0));
+	report_stale(w, ERROR);
+}
+
+/* ----------------------------------------------------------------
+ *		The wait
+ * ----------------------------------------------------------------
+ */
+
+/* ERROR if we lack entries that waiting cannot bring. */
+static void
+check_hopeless(Wait *w)
+{
+	if (w->clock && (w->level || !w->answered))
+		return;
+	if (w->fixed)
+		report_lack(w);
+	if (cvg_apply_waits_for_us(w->db))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("changes that this statement must see are waiting for a lock held by its "
+						"own transaction"),
+				 errhint("Retry the transaction.")));
+}
+
+/*
+ * Count the statement, and decide whether it waits for fresher data.  False if the data is fresh,
+ * or may be stale.
+ */
+static bool
+judge_staleness(Wait *w)
+{
+	CvgLevelStats *stats = &cvg_figures(w->db)->levels[cvg_read_level];
+	bool		waits = cvg_staleness_action == CVG_STALENESS_WAIT;
+
+	if (w->wants.max_staleness_ms < 0)
+		return false;
+	LWLockAcquire(&w->db->lock, LW_EXCLUSIVE);
+	if (is_fresh(w))
+		stats->within_bound++;
+	else if (waits)
+		stats->waited_for_bound++;
+	else
+		stats->beyond_bound++;
+	stats->staleness_known += w->staleness_us >= 0;
+	stats->staleness_us += Max(w->staleness_us, 0);
+	LWLockRelease(&w->db->lock);
+	if (is_fresh(w))
+		return false;
+	if (!waits)
+		report_stale(w, cvg_staleness_action == CVG_STALENESS_ERROR ? ERROR : WARNING);
+	return waits;
+}
+
+void
+cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
+{
+	Wait	   *w = palloc0(sizeof(Wait));
+	TimestampTz deadline;
+
+	if (!is_local(wants) || wants->max_staleness_ms >= 0)
+		cvg_await_members(db);
+	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);
+	w->db = db;
+	w->wants = *wants;
+	if (fixed != InvalidSnapshot)
+		read_fixed(w, fixed);
+	(void) look(w);
+	if (judge_staleness(w) || !is_local(wants))
+		w->poll.kick = cvg_ask(db, &w->poll.stamp);
+	else
+		w->wants.max_staleness_ms = -1;
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (!look(w))
+	{
+		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), cvg_consistency_timeout_ms);
+
+		check_hopeless(w);
+		if (left <= 0)
+			report_lack(w);
+		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS),
+									cvg_wait_event(CVG_WAIT_STATEMENT));
+	}
+	ConditionVariableCancelSleep();
+	pfree(w);
+}

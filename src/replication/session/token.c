@@ -1,0 +1,280 @@
+/*-------------------------------------------------------------------------
+ *
+ * token.c
+ *	  What this session has written and may have seen, on whichever nodes.
+ *
+ * The two clocks are kept here, and pass in and out through the setting converge.session_token.
+ * SET replaces them, even with nothing, as a pooler's RESET ALL does.  SHOW, and the report
+ * to the client after each transaction, are made from them.  A rollback restores the setting
+ * but leaves the clocks alone, because the session cannot unsee rows.
+ *
+ * Rows of other nodes are visible before their progress is published, so pending progress counts
+ * as seen.  Of this node's entries, the last committed one counts, even if it has only just become
+ * visible.  One that may still fail must not count, or the session would wait for it for ever.
+ *
+ * The server reports a setting to the client only after it was set.  So we set it to its own
+ * value when a statement uses it, and again before the commit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/transam.h"
+#include "access/xact.h"
+#include "init.h"
+#include "node/guc.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_commits.h"
+#include "replication/session/read_wait.h"
+#include "storage/log/commit_wait.h"
+#include "storage/procarray.h"
+
+uint64		cvg_tokens_set = 0;
+
+static char *token_text = NULL;	/* as it was set */
+static CvgBuf wrote;
+static CvgBuf seen;
+
+static bool using = false;		/* this transaction uses the token */
+static bool changing = false;	/* we are changing the setting ourselves */
+static bool moved = false;		/* there may be more to add */
+static CvgLastWrite before;		/* the session's latest write when the setting was set */
+
+/* Empty a buffer that lives as long as the session; it grows in its own context. */
+static CvgBuf *
+emptied(CvgBuf *buf)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+	if (buf->data == NULL)
+		cvg_buf_init(buf);
+	MemoryContextSwitchTo(old);
+	cvg_buf_reset(buf);
+	return buf;
+}
+
+/* Empty slices are the empty clock. */
+static void
+keep(CvgBuf *buf, CvgSlice value)
+{
+	cvg_put_bytes(emptied(buf), value.data, value.len);
+}
+
+/* ----------------------------------------------------------------
+ *		What may have been seen
+ * ----------------------------------------------------------------
+ */
+
+typedef struct Ended
+{
+	int64		seq;
+	TransactionId xid;
+} Ended;
+
+/* The last own entry whose rows can be visible. */
+static int64
+last_visible(CvgDb *db)
+{
+	Ended	   *ended = palloc(sizeof(Ended) * MaxBackends);
+	int			dbno = db - cvg_shared->db;
+	int64		last;
+	int			n = 0;
+
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	last = cvg_db_commits(db)->last_committed_seq;
+	for (int i = 0; i < cvg_inflight_used(); i++)
+	{
+		CvgInflight *slot = &cvg_shared->inflight[i];
+
+		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == dbno && slot->seq > last)
+			ended[n++] = (Ended) {slot->seq, slot->xid};
+	}
+	LWLockRelease(&db->commit_lock);
+	for (int i = 0; i < n; i++)
+	{
+		if (ended[i].seq > last && !TransactionIdIsInProgress(ended[i].xid) &&
+			TransactionIdDidCommit(ended[i].xid))
+			last = ended[i].seq;
+	}
+	pfree(ended);
+	return last;
+}
+
+static void
+join(CvgBuf *clock, CvgClockEntry *entries, int n)
+{
+	CvgBuf		more = cvg_new_buf();
+	CvgBuf		all = cvg_new_buf();
+
+	if (cvg_vclock_from_entries(entries, n, &more) == CVG_OK &&
+		cvg_vclock_join(cvg_buf_slice(clock), cvg_buf_slice(&more), &all) == CVG_OK)
+		keep(clock, cvg_buf_slice(&all));
+	cvg_buf_free(&more);
+	cvg_buf_free(&all);
+}
+
+/* Add what this node has, and what was written here. */
+static void
+catch_up(CvgDb *db)
+{
+	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
+	char	   *names = palloc(CVG_MAX_ORIGINS * CVG_NAME_LEN);
+	int64		own = last_visible(db);
+	int			written = -1;
+	int			n;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	n = cvg_db_origins(db)->n;
+	for (int i = 0; i < n; i++)
+	{
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
+
+		strlcpy(names + i * CVG_NAME_LEN, slot->replica_id, CVG_NAME_LEN);
+		entries[i].id = cvg_slice_cstring(names + i * CVG_NAME_LEN);
+		entries[i].value = slot->id == db->origin ? own :
+													cvg_token_seen(slot->seq, slot->pending_seq);
+		if (slot->id == cvg_last_write.origin)
+			written = i;
+	}
+	LWLockRelease(&db->lock);
+	if (written >= 0 &&
+		(cvg_last_write.origin != before.origin || cvg_last_write.seq != before.seq))
+	{
+		CvgClockEntry last = {entries[written].id, cvg_last_write.seq};
+
+		join(&wrote, &last, 1);
+	}
+	join(&seen, entries, n);
+	pfree(names);
+	pfree(entries);
+}
+
+/* ----------------------------------------------------------------
+ *		The setting
+ * ----------------------------------------------------------------
+ */
+
+static bool
+check_token(char **newval, void **extra, GucSource source)
+{
+	CvgBuf		clocks[2] = {cvg_new_buf(), cvg_new_buf()};
+	CvgError	err = {CVG_OK, 0};
+
+	(void) cvg_token_parse(*newval, &clocks[0], &clocks[1], &err);
+	cvg_buf_free(&clocks[0]);
+	cvg_buf_free(&clocks[1]);
+	if (err.status == CVG_OK)
+		return true;
+	GUC_check_errdetail("At byte %zu: %s.", err.offset + 1, cvg_status_message(err.status));
+	GUC_check_errhint("Use the value that another node reported to the client or returned for SHOW "
+					  "converge.session_token.");
+	return false;
+}
+
+/*
+ * A transaction's end may restore the setting, but that does not change what the session has seen.
+ */
+static void
+assign_token(const char *newval, void *extra)
+{
+	CvgBuf		clocks[2];
+
+	if (changing || !IsTransactionState())
+		return;
+	cvg_buf_init(&clocks[0]);
+	cvg_buf_init(&clocks[1]);
+	(void) cvg_token_parse(newval, &clocks[0], &clocks[1], NULL);
+	keep(&wrote, cvg_buf_slice(&clocks[0]));
+	keep(&seen, cvg_buf_slice(&clocks[1]));
+	cvg_buf_free(&clocks[0]);
+	cvg_buf_free(&clocks[1]);
+
+	/* earlier work in this backend was another client's, or is in the token */
+	moved = false;
+	before = cvg_last_write;
+	cvg_tokens_set++;
+}
+
+static const char *
+show_token(void)
+{
+	static CvgBuf text;
+	CvgDb	   *db = moved ? cvg_db_find(MyDatabaseId) : NULL;
+
+	if (db != NULL && db->ready)
+		catch_up(db);
+	moved = false;
+	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), emptied(&text));
+	cvg_put_u8(&text, '\0');
+	return (const char *) text.data;
+}
+
+/* The server tells the client when it is ready for the next query. */
+static void
+report_to_client(void)
+{
+	changing = true;
+	PG_TRY();
+	{
+		SetConfigOption("converge.session_token", token_text, PGC_USERSET, PGC_S_SESSION);
+	}
+	PG_FINALLY();
+	{
+		changing = false;
+	}
+	PG_END_TRY();
+}
+
+/*
+ * A report within the transaction lacks its own writes.  After a rollback the server reports the
+ * former value by itself.
+ */
+static void
+token_xact_callback(XactEvent event, void *arg)
+{
+	if (!using)
+		return;
+	if (event == XACT_EVENT_PRE_COMMIT)
+		report_to_client();
+	else if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+	{
+		moved = true;
+		using = false;
+	}
+}
+
+void
+cvg_token_use(void)
+{
+	if (using || cvg_guarantees == 0)
+		return;
+	report_to_client();
+	using = moved = true;
+}
+
+CvgSlice
+cvg_session_needs(bool reads, bool writes)
+{
+	static CvgBuf needs;
+
+	if (cvg_guarantees == 0)
+		return cvg_slice(NULL, 0);
+	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote),
+						   cvg_buf_slice(&seen), emptied(&needs));
+	return cvg_buf_slice(&needs);
+}
+
+void
+cvg_token_init(void)
+{
+	DefineCustomStringVariable("converge.session_token",
+							   "Identifies the changes that this session has written or might have "
+							   "seen.",
+							   "While session guarantees are enabled, "
+							   "this is reported to the client after each transaction. "
+							   "Set it to continue the session on another node.",
+							   &token_text, "", PGC_USERSET, GUC_REPORT | GUC_NOT_IN_SAMPLE,
+							   check_token, assign_token, show_token);
+	if (process_shared_preload_libraries_in_progress)
+		RegisterXactCallback(token_xact_callback, NULL);
+}

@@ -1,0 +1,260 @@
+/*-------------------------------------------------------------------------
+ *
+ * column_lists.c
+ *	  INSERT and COPY without a column list, on a table that has the column _converge.
+ *
+ * Columns that were added after replicate() come after _converge.  Values given by position then
+ * land one column too far to the left, and if one is null or an untyped parameter, nobody would
+ * notice.  So we refuse an INSERT that gives _converge a value, unless that is a row state, as in a
+ * dump or when whole rows are copied; such a state is ignored.  DEFAULT is refused unless a column
+ * list says that it is meant for _converge.  We check when the statement is analyzed, because later
+ * the server has filled in what was left out.
+ *
+ * Files and programs from before replicate() know nothing of _converge, so "COPY t FROM" and "COPY
+ * t TO" mean all columns but that one: a utility hook adds the list.  A list that names _converge
+ * gets it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/namespace.h"
+#include "init.h"
+#include "nodes/nodeFuncs.h"
+#include "nodes/parsenodes.h"
+#include "nodes/value.h"
+#include "parser/analyze.h"
+#include "parser/parser.h"
+#include "parser/parsetree.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+
+static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
+
+/* A DEFAULT in the source text, and whether its INSERT has a column list. */
+typedef struct Default
+{
+	int			location;
+	bool		listed;
+} Default;
+
+/*
+ * The statement itself, or the one inside PREPARE or EXPLAIN; NULL if the tree walker cannot handle
+ * it.
+ */
+static Node *
+statement_within(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_PrepareStmt:
+			return ((PrepareStmt *) stmt)->query;
+		case T_ExplainStmt:
+			return ((ExplainStmt *) stmt)->query;
+		case T_InsertStmt:
+		case T_UpdateStmt:
+		case T_DeleteStmt:
+		case T_MergeStmt:
+		case T_SelectStmt:
+			return stmt;
+		default:
+			return NULL;
+	}
+}
+
+static bool
+find_default(Node *node, void *arg)
+{
+	Default    *wanted = arg;
+	bool		outer = wanted->listed;
+
+	if (node == NULL)
+		return false;
+	if (IsA(node, SetToDefault))
+		return ((SetToDefault *) node)->location == wanted->location;
+	if (IsA(node, InsertStmt))
+		wanted->listed = ((InsertStmt *) node)->cols != NIL;
+	else if (IsA(node, MergeWhenClause))
+		wanted->listed = ((MergeWhenClause *) node)->targetList != NIL;
+	if (raw_expression_tree_walker(node, find_default, arg))
+		return true;
+	wanted->listed = outer;
+	return false;
+}
+
+/* Is the DEFAULT given by position?  The analyzed statement does not say. */
+static bool
+is_default_by_place(const char *source, const SetToDefault *expr)
+{
+	Default		wanted = {expr->location, true};
+
+	foreach_node(RawStmt, raw, raw_parser(source, RAW_PARSE_DEFAULT))
+	{
+		if (find_default(statement_within(raw->stmt), &wanted))
+			return !wanted.listed;
+	}
+	return false;
+}
+
+/*
+ * Is this a row state, and not a value that happens to be in its position?  source is the text of
+ * the statement, or NULL if that has a value for every column, including ours.
+ */
+static bool
+is_state(const Query *query, const Expr *expr, const char *source)
+{
+	const Var  *var = (const Var *) expr;
+	const RangeTblEntry *values;
+
+	if (IsA(expr, SetToDefault))
+		return source == NULL || !is_default_by_place(source, (const SetToDefault *) expr);
+	if (IsA(expr, Const))
+		return !((const Const *) expr)->constisnull;
+	if (!IsA(expr, Var) || var->varlevelsup > 0)
+		return !IsA(expr, Param) && !IsA(expr, CoerceViaIO);
+	values = rt_fetch(var->varno, query->rtable);
+	if (values->rtekind != RTE_VALUES)
+		return true;
+	foreach_node(List, row, values->values_lists)
+	{
+		if (!is_state(query, list_nth(row, var->varattno - 1), source))
+			return false;
+	}
+	return true;
+}
+
+pg_noinline static void
+refuse_position(Relation rel, bool grown)
+{
+	StringInfoData list;
+
+	initStringInfo(&list);
+	cvg_foreach_column(att, rel)
+	{
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
+			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "",
+							 quote_identifier(NameStr(att->attname)));
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_DATATYPE_MISMATCH),
+			 errmsg("cannot insert a value into column \"%s\" of table \"%s\"",
+					CVG_STATE_COLUMN, RelationGetRelationName(rel)),
+			 grown ? errdetail("Columns that were added after the table was replicated follow this "
+							   "column, so values without a column list would go into the wrong "
+							   "columns.") :
+			 errdetail("The column is maintained by pg_converge. "
+					   "The statement might have more values than the table has other columns."),
+			 errhint("Specify a column list, as in INSERT INTO %s (%s).",
+					 quote_identifier(RelationGetRelationName(rel)), list.data)));
+}
+
+/* Check the target list of an INSERT, or of a MERGE's INSERT action. */
+static void
+check_insert(const Query *query, List *targets, const char *source)
+{
+	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
+	AttrNumber	state = get_attnum(relid, CVG_STATE_COLUMN);
+	TargetEntry *entry = get_tle_by_resno(targets, state);
+	Relation	rel;
+	List	   *columns;
+	bool		grown;			/* one of the user's columns comes after ours */
+	bool		converted;
+
+	if (entry == NULL)
+		return;
+	rel = table_open(relid, NoLock);
+	columns = cvg_live_columns(rel);
+	grown = ((Form_pg_attribute) llast(columns))->attnum > state;
+	/* a value that the server has converted from another type was meant for another column */
+	converted = IsA(entry->expr, CoerceViaIO) &&
+		((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
+	if ((grown || converted) &&
+		!is_state(query, entry->expr,
+				  list_length(targets) == list_length(columns) ? NULL : source) &&
+		cvg_check_state_column(rel) == state)
+		refuse_position(rel, grown);
+	table_close(rel, NoLock);
+}
+
+static void
+check_query(const Query *query, const char *source)
+{
+	if (query->commandType == CMD_INSERT)
+		check_insert(query, query->targetList, source);
+	foreach_node(MergeAction, action, query->mergeActionList)
+	{
+		if (action->commandType == CMD_INSERT)
+			check_insert(query, action->targetList, source);
+	}
+	foreach_node(CommonTableExpr, cte, query->cteList)
+	{
+		if (IsA(cte->ctequery, Query))
+			check_query((const Query *) cte->ctequery, source);
+	}
+}
+
+static void
+position_post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
+{
+	if (prev_post_parse_analyze)
+		prev_post_parse_analyze(pstate, query, jstate);
+	check_query(query, pstate->p_sourcetext);
+}
+
+void
+cvg_position_hook_init(void)
+{
+	prev_post_parse_analyze = post_parse_analyze_hook;
+	post_parse_analyze_hook = position_post_parse_analyze;
+}
+
+/* ----------------------------------------------------------------
+ *		COPY
+ * ----------------------------------------------------------------
+ */
+
+/* The columns that COPY would take, except _converge; NIL to leave the statement alone. */
+static List *
+missing_column_list(Node *stmt)
+{
+	CopyStmt   *copy = (CopyStmt *) stmt;
+	List	   *columns = NIL;
+	bool		replicated = false;
+	Oid			relid;
+	Relation	rel;
+
+	if (!IsA(stmt, CopyStmt) || copy->relation == NULL || copy->attlist != NIL ||
+		!OidIsValid(cvg_row_state_oid()))
+		return NIL;
+	relid = RangeVarGetRelid(copy->relation, AccessShareLock, true);
+	if (get_rel_relkind(relid) != RELKIND_RELATION &&
+		get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+		return NIL;				/* if it is missing, COPY itself says so */
+	rel = table_open(relid, NoLock);
+	cvg_foreach_column(att, rel)
+	{
+		if (att->attgenerated)
+			continue;
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+			att->atttypid == cvg_row_state_oid())
+			replicated = true;
+		else
+			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));
+	}
+	table_close(rel, NoLock);
+	return replicated ? columns : NIL;
+}
+
+void
+cvg_copy_utility(CvgUtility *u)
+{
+	List	   *columns = missing_column_list(u->statement->utilityStmt);
+
+	if (columns != NIL)
+	{
+		/* the tree may be cached, and is then read-only */
+		u->statement = copyObject(u->statement);
+		((CopyStmt *) u->statement->utilityStmt)->attlist = columns;
+	}
+	cvg_utility_go_on(u);
+}

@@ -1,0 +1,461 @@
+/*-------------------------------------------------------------------------
+ *
+ * ddl.c
+ *	  Event triggers for DDL on replicated tables.
+ *
+ * A dropped table is forgotten.  A new partition of a replicated table gets its triggers, and its rows are
+ * captured.  Column groups and strategies follow the table's definition.  A command that would break what
+ * replicate() relied on is refused, with a hint on what to do instead.  The checks look at the result of a
+ * command, not at the command, so there is no list of commands to keep complete.  Disabled triggers only
+ * draw a warning, because restoring a dump needs them off.
+ *
+ * A partition that is detached or dropped takes its rows along without logging anything: other nodes keep
+ * theirs until they run the same command.
+ *
+ * The triggers fire in every database that has the extension, whether the library is preloaded or not.  So
+ * nothing here touches shared memory before a replicated table is involved.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_class.h"
+#include "catalog/pg_constraint.h"
+#include "catalog/pg_namespace.h"
+#include "catalog/pg_trigger.h"
+#include "catalog/pg_type.h"
+#include "commands/event_trigger.h"
+#include "commands/extension.h"
+#include "commands/trigger.h"
+#include "node/catalog/history.h"
+#include "node/catalog/sql.h"
+#include "parser/parse_type.h"
+#include "schema/ddl/ddl.h"
+#include "schema/history/alter_type_using.h"
+#include "schema/history/first_value.h"
+#include "schema/history/history.h"
+#include "schema/ids/ids.h"
+#include "schema/notes/removed_partitions.h"
+#include "schema/replicate/replicate.h"
+#include "schema/send/send_command.h"
+#include "storage/lmgr.h"
+#include "storage/merge/strategies.h"
+#include "storage/table/guarded.h"
+#include "storage/table/states.h"
+#include "storage/table/typeform.h"
+#include "upgrade/legacy/readded_columns.h"
+#include "utils/inval.h"
+#include "utils/syscache.h"
+
+/* The command that an event trigger fires for; NULL if it is one of ours, or the extension is gone. */
+static Node *
+event_command(FunctionCallInfo fcinfo, const char *function)
+{
+	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
+		ereport(ERROR,
+				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
+				 errmsg("function converge.%s() can only be called as an event trigger", function)));
+	return cvg_running_command || !cvg_extension_exists() ? NULL : ((EventTriggerData *) fcinfo->context)->parsetree;
+}
+
+/* ----------------------------------------------------------------
+ *		Verifying a replicated table
+ * ----------------------------------------------------------------
+ */
+
+static void
+verify_triggers(Relation rel)
+{
+	bool		fire = true;
+
+	foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+	{
+		Trigger    *trigger = cvg_find_trigger(rel->trigdesc, name);
+
+		if (trigger == NULL)
+			cvg_refuse_change(RelationGetRelid(rel), psprintf("Replication requires trigger \"%s\".", name));
+		fire &= trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
+	}
+	if (!fire)
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("changes to table \"%s\" are not replicated", RelationGetRelationName(rel)),
+				 errdetail("Its pg_converge triggers are disabled.")));
+}
+
+/* Check that a replicated table, or a partition of one, still meets all requirements. */
+static void
+verify_relation(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	CvgRegistration reg;
+
+	if (cvg_check_state_column(rel) == InvalidAttrNumber && !cvg_states_outside(relid, NULL))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("column \"%s\" of replicated table \"%s\" is required for replication",
+						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
+				 errdetail("It stores the row state that is used to resolve conflicts."),
+				 errhint("Exclude the column from the application's model; see docs/row_states.md. To stop replicating the table, use converge.unreplicate().")));
+	verify_triggers(rel);
+	cvg_check_member(rel);
+	if (cvg_registration_find(relid, &reg))
+	{
+		if (get_rel_relkind(reg.key_index) == '\0')
+			cvg_refuse_change(relid, "Replication requires the index that identifies its rows.");
+		cvg_check_root(rel);
+		cvg_check_key_index(rel, reg.key_index);
+		cvg_strategies_follow(rel);
+		if (reg.granularity == CVG_GRANULARITY_COLUMN)
+		{
+			cvg_check_column_ids(rel, reg.key_index);
+			cvg_groups_update(rel, reg.key_index);
+			cvg_invalidate_tree(relid);
+			cvg_strategies_check_units(rel);
+		}
+		cvg_history_note(rel);
+		cvg_ids_follow(list_make1_oid(relid));
+	}
+	table_close(rel, NoLock);
+}
+
+static bool
+is_table(Oid relid)
+{
+	char		relkind = get_rel_relkind(relid);
+
+	return relkind == RELKIND_RELATION || relkind == RELKIND_PARTITIONED_TABLE ||
+		relkind == RELKIND_FOREIGN_TABLE;
+}
+
+/* ----------------------------------------------------------------
+ *		ddl_command_start and ddl_command_end
+ * ----------------------------------------------------------------
+ */
+
+/* A column's strategy has to fit the type that it gets. */
+static void
+check_before_retype(Oid relid, const AlterTableCmd *cmd)
+{
+	const ColumnDef *def = castNode(ColumnDef, cmd->def);
+	Type		type;
+	int32		typmod;
+
+	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL) ||
+		!cvg_class_ownercheck(relid, GetUserId()))
+		return;
+	type = LookupTypeName(NULL, def->typeName, &typmod, true);
+	if (type == NULL)
+		return;					/* the server will report that */
+	LockRelationOid(relid, AccessExclusiveLock);
+	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
+	cvg_check_key_type(relid, cmd);
+	cvg_using_look(relid, cmd);
+	ReleaseSysCache(type);
+}
+
+/* When the latest command that adds a column to a replicated table had its lock. */
+static CvgStamp adding_began = 0;
+
+/* Columns that are recorded from now on are those that the command adds. */
+static void
+prepare_to_add_column(Oid relid)
+{
+	foreach_oid(member, cvg_inheritance_tree(relid))
+	{
+		if (!OidIsValid(member) || !cvg_registration_find(member, NULL) || !cvg_class_ownercheck(relid, GetUserId()))
+			continue;
+		LockRelationOid(relid, AccessExclusiveLock);
+		adding_began = cvg_history_now();
+		break;
+	}
+}
+
+/* The server wants a child to have all columns of its parent, and users do not know of ours. */
+static void
+prepare_to_inherit(Oid child, Oid parent)
+{
+	if (is_table(child) && get_rel_relkind(parent) == RELKIND_RELATION && !cvg_has_state_column(child) &&
+		cvg_has_state_column(parent) && cvg_class_ownercheck(child, GetUserId()))
+		cvg_add_state_column(child, false);
+}
+
+CVG_FUNCTION(ddl_start)
+{
+	AlterTableStmt *stmt = (AlterTableStmt *) event_command(fcinfo, "ddl_start");
+	Oid			parent;
+
+	if (stmt == NULL || !IsA(stmt, AlterTableStmt))
+		PG_RETURN_NULL();
+
+	cvg_using_forget();
+	parent = RangeVarGetRelid(stmt->relation, NoLock, true);
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	{
+		foreach_oid(member, cmd->subtype == AT_AlterColumnType ? cvg_inheritance_tree(parent) : NIL)
+			check_before_retype(member, cmd);
+		if (cmd->subtype == AT_AddColumn)
+			prepare_to_add_column(parent);
+		if (cmd->subtype == AT_AddInherit)
+			prepare_to_inherit(parent, RangeVarGetRelid(castNode(RangeVar, cmd->def), NoLock, true));
+		if (cmd->subtype == AT_AttachPartition && OidIsValid(parent) && is_table(cvg_partition_named(cmd)))
+			cvg_check_before_attach(parent, cvg_partition_named(cmd));
+	}
+	PG_RETURN_NULL();
+}
+
+/* When our triggers are enabled again, warn of the rows that were written without them.  Nothing else would. */
+static void
+triggers_enabled(Oid relid)
+{
+	Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
+	Relation	rel;
+	Trigger    *capture;
+	bool		fires;
+
+	if (!OidIsValid(root))
+		return;
+	rel = table_open(relid, AccessShareLock);
+	capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	fires = capture != NULL && cvg_trigger_fires(capture);
+
+	/* the command does not reach the TRUNCATE triggers of partitions */
+	cvg_foreach_leaf(leaf, fires ? list_delete_first(cvg_table_tree(relid, AccessShareLock)) : NIL, NoLock)
+		verify_triggers(leaf);
+	if (fires && cvg_uncaptured_forget(root))
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" was modified while its pg_converge triggers were disabled",
+						get_rel_name(root)),
+				 errdetail("These changes exist only on this node and will not be replicated."),
+				 errhint("Delete the restored rows, and restore them again without --disable-triggers.")));
+	table_close(rel, NoLock);
+}
+
+/*
+ * Record the current definitions of all replicated tables (schema/history/history.h).  A user's
+ * command does not change ours, and their first record would look as if it had.
+ */
+static void
+note_all_definitions(bool with_ours)
+{
+	Oid			skipped = with_ours ? InvalidOid : get_namespace_oid(CVG_SCHEMA, false);
+
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		Relation	rel = get_rel_namespace(relid) == skipped ? NULL : try_relation_open(relid, AccessShareLock);
+
+		if (rel == NULL)
+			continue;
+		/* the server does not invalidate a table when one of its types changes */
+		CacheInvalidateRelcache(rel);
+		CommandCounterIncrement();
+		cvg_history_note(rel);
+		relation_close(rel, NoLock);
+	}
+}
+
+/* For the update from 0.1.0, which recorded no definitions. */
+CVG_FUNCTION(note_definitions)
+{
+	note_all_definitions(true);
+	PG_RETURN_VOID();
+}
+
+/*
+ * Does CREATE TABLE spell out the state column, as a dump does?  If the column comes from LIKE or a query,
+ * its type has no name.
+ */
+static bool
+names_state(Node *parsetree)
+{
+	if (!IsA(parsetree, CreateStmt))
+		return false;
+	foreach_ptr(ColumnDef, def, ((CreateStmt *) parsetree)->tableElts)
+	{
+		if (IsA(def, ColumnDef) && strcmp(def->colname, CVG_STATE_COLUMN) == 0)
+			return def->typeName->names != NIL;
+	}
+	return false;
+}
+
+/* Follow the current command in a relation that it has created or changed. */
+static void
+examine_relation(Oid relid, const EventTriggerData *event)
+{
+	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
+
+	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
+		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt) &&
+								cvg_command_may_be_sent());
+	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
+		note_all_definitions(false);
+	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
+		return;					/* our update script */
+	else if (OidIsValid(root))
+	{
+		if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
+			cvg_adopt_partition(relid);
+		verify_relation(relid);
+		if (relid == root && IsA(event->parsetree, RenameStmt) && ((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
+			cvg_key_columns_changed(relid);
+	}
+	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO ||
+			 event->tag == CMDTAG_CREATE_SCHEMA)
+		cvg_schema_table_made(relid, names_state(event->parsetree));
+}
+
+/* Also follow it in the tables that inherit from the relation.  The server does not report them. */
+static void
+examine_with_children(Oid relid, const EventTriggerData *event)
+{
+	Node	   *stmt = event->parsetree;
+	bool		recurses = IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->relation->inh :
+		IsA(stmt, RenameStmt) && ((RenameStmt *) stmt)->renameType == OBJECT_COLUMN;
+
+	foreach_oid(member, recurses ? cvg_inheritance_tree(relid) : list_make1_oid(relid))
+		examine_relation(member, event);
+}
+
+/* What a table or a schema was called before the command; NULL if it has kept its name. */
+static const char *
+former_name(Node *parsetree)
+{
+	const RenameStmt *rename = (const RenameStmt *) parsetree;
+
+	if (IsA(parsetree, AlterObjectSchemaStmt) && ((AlterObjectSchemaStmt *) parsetree)->relation != NULL)
+		return ((AlterObjectSchemaStmt *) parsetree)->relation->relname;
+	if (!IsA(parsetree, RenameStmt))
+		return NULL;
+	return rename->renameType == OBJECT_SCHEMA ? rename->subname : rename->relation != NULL ? rename->relation->relname : NULL;
+}
+
+CVG_FUNCTION(ddl_end)
+{
+	Node	   *stmt = event_command(fcinfo, "ddl_end");
+	AlterTableStmt *altered = stmt != NULL && IsA(stmt, AlterTableStmt) ? (AlterTableStmt *) stmt : NULL;
+	List	   *wanted = NIL;
+	uint64		n;
+
+	if (stmt == NULL)
+		PG_RETURN_NULL();
+	foreach_node(AlterTableCmd, cmd, altered != NULL ? altered->cmds : NIL)
+	{
+		Oid			partition = cvg_partition_named(cmd);
+
+		if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_EnableAlwaysTrig ||
+			cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
+			triggers_enabled(RangeVarGetRelid(altered->relation, NoLock, true));
+		else if (cmd->subtype == AT_DropInherit)
+			cvg_release_state_column(RangeVarGetRelid(altered->relation, NoLock, true));
+		else if (is_table(partition) && cmd->subtype == AT_AttachPartition)
+			cvg_partition_attached(partition);
+		else if (is_table(partition))
+		{
+			cvg_partition_detached(partition);
+			cvg_partition_removed(RangeVarGetRelid(altered->relation, NoLock, true));
+		}
+	}
+	if (altered != NULL)
+		wanted = cvg_first_values_wanted(altered, adding_began);
+	else
+		cvg_using_forget();
+	cvg_labels_note(stmt);
+	SPI_connect();
+	/* a trigger is part of its table */
+	n = cvg_sql("SELECT CASE WHEN t.oid IS NULL THEN c.classid ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
+				"COALESCE(t.tgrelid, c.objid) FROM pg_catalog.pg_event_trigger_ddl_commands() c "
+				"LEFT JOIN pg_catalog.pg_trigger t ON c.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
+				"AND t.oid OPERATOR(pg_catalog.=) c.objid", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		Oid			classid = (Oid) cvg_sql_int64(i, 1);
+
+		if (classid == RelationRelationId)
+			examine_with_children((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
+		else if (classid == NamespaceRelationId && IsA(stmt, CreateSchemaStmt))
+			cvg_schema_made((Oid) cvg_sql_int64(i, 2));
+		else if (classid == NamespaceRelationId || classid == TypeRelationId)
+			note_all_definitions(false);
+	}
+	SPI_finish();
+	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
+		cvg_stores_follow();
+	cvg_guards_verify(former_name(stmt));
+	cvg_using_forget();
+	cvg_first_values_give(cvg_number_new_keys(wanted));
+	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_counts() ? NIL : wanted)
+	{
+		if (column->added)
+			cvg_readded_added(column->relid, column->name);
+	}
+	PG_RETURN_NULL();
+}
+
+/* ----------------------------------------------------------------
+ *		sql_drop
+ * ----------------------------------------------------------------
+ */
+
+/* Forget a dropped table.  For a dropped column or key, return its table, to be verified again. */
+static Oid
+relation_dropped(Oid relid, AttrNumber attnum)
+{
+	cvg_former_end(relid, attnum, cvg_slice(NULL, 0));
+	if (attnum != 0)
+		return relid;
+	cvg_strategies_delete(relid, NULL); /* they outlive unreplicate() */
+	cvg_states_end(relid);
+	if (!cvg_registration_find(relid, NULL))
+		return cvg_registration_by_key(relid);
+	cvg_registration_delete(relid);
+	return InvalidOid;
+}
+
+CVG_FUNCTION(ddl_drop)
+{
+	List	   *tables = NIL;
+	bool		relations = false;
+	uint64		n;
+
+	if (event_command(fcinfo, "ddl_drop") == NULL)
+		PG_RETURN_NULL();
+	SPI_connect();
+	n = cvg_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
+				"FROM pg_catalog.pg_event_trigger_dropped_objects() WHERE NOT is_temporary", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		Oid			classid = (Oid) cvg_sql_int64(i, 1);
+		Oid			objid = (Oid) cvg_sql_int64(i, 2);
+		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
+
+		relations |= classid == RelationRelationId && attnum == 0;
+		if (classid == RelationRelationId)
+			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
+		else if (classid == NamespaceRelationId)
+			cvg_schema_note_delete(objid);
+		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
+			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
+	}
+	if (relations)
+		cvg_widen_default_partitions();
+	foreach_oid(relid, tables)
+	{
+		if (is_table(relid) && OidIsValid(cvg_registered_root(relid)))
+			verify_relation(relid);
+	}
+	SPI_finish();
+	cvg_guards_verify(NULL);
+	PG_RETURN_NULL();
+}
+
+/* For CREATE and ALTER SUBSCRIPTION. */
+CVG_FUNCTION(ddl_subscription)
+{
+	(void) event_command(fcinfo, "ddl_subscription");
+	cvg_warn_of_subscriptions(NIL);
+	PG_RETURN_NULL();
+}

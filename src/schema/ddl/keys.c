@@ -1,0 +1,521 @@
+/*-------------------------------------------------------------------------
+ *
+ * keys.c
+ *	  Commands that add, drop or replace the key of a replicated table.
+ *
+ * Before a command that removes the key, the table gives it up, because its states can be read only
+ * while the key exists.  After a command, the table takes a key
+ *
+ *  - if it has just given one up, and another index is fit;
+ *  - if it has none, and the command has made an index fit, as the constraints of a dump do;
+ *  - if the command has added a primary key.
+ *
+ * All nodes do that together (schema/replicate/change_key.c).  If they cannot, a command that
+ * removes the key is refused, and one that adds an index leaves the key as it is.  So where nodes
+ * are migrated one by one, the first gives the key up for all, and the last takes the new one.  An
+ * index that is built CONCURRENTLY is not taken: that would block the table.
+ *
+ * What we fail to foresee here, such as a key that goes with DROP TYPE ... CASCADE, is refused
+ * afterwards (ddl.c).  So is dropping a key that the user has chosen by name.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/dependency.h"
+#include "catalog/index.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_constraint.h"
+#include "commands/extension.h"
+#include "init.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/sql.h"
+#include "schema/ddl/ddl.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/run_command.h"
+#include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
+#include "storage/lmgr.h"
+#include "utils/builtins.h"
+#include "utils/guc.h"
+
+/* A replicated table that the command concerns, as it was before. */
+typedef struct Target
+{
+	Oid			relid;
+	char	   *best_columns;	/* of cvg_best_key(); NULL if there was none */
+	bool		best_is_primary;
+	bool		loses_key;
+	bool		has_key;
+	bool		moves_states;	/* into the column, for the time of the command */
+	List	   *publications;	/* that it has left for now (publications.c) */
+} Target;
+
+/* ----------------------------------------------------------------
+ *		Reading the command
+ * ----------------------------------------------------------------
+ */
+
+/* The AlterTableCmd nodes of a statement, if it has any. */
+static List *
+subcommands(Node *stmt)
+{
+	return IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL;
+}
+
+static Oid
+table_of_index(const RangeVar *name)
+{
+	return IndexGetRelation(RangeVarGetRelid(name, NoLock, true), true);
+}
+
+/* The relations that a command may give a key to, or take one from. */
+static List *
+named_tables(Node *stmt)
+{
+	AlterTableStmt *alter = (AlterTableStmt *) stmt;
+	List	   *relids = NIL;
+
+	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_INDEX)
+		/* ATTACH PARTITION makes it valid */
+		return list_make1_oid(table_of_index(alter->relation));
+	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TABLE)
+	{
+		Oid			relid = RangeVarGetRelid(alter->relation, NoLock, true);
+
+		return alter->relation->inh ? cvg_inheritance_tree(relid) : list_make1_oid(relid);
+	}
+	if (IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->unique)
+		return list_make1_oid(RangeVarGetRelid(((IndexStmt *) stmt)->relation, NoLock, true));
+	if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX)
+	{
+		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
+			relids = lappend_oid(relids, table_of_index(makeRangeVarFromNameList(names)));
+	}
+	return relids;
+}
+
+/* Is the column part of the index, as a key column or by INCLUDE? */
+static bool
+index_has_column(Oid indexid, AttrNumber attnum)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	bool		found = false;
+
+	for (int i = 0; i < index->rd_index->indnatts; i++)
+		found |= attnum != InvalidAttrNumber && index->rd_index->indkey.values[i] == attnum;
+	index_close(index, AccessShareLock);
+	return found;
+}
+
+/* Does a subcommand add a constraint that can stand in for the key, on the same columns? */
+static bool
+adds_same_key(const AlterTableCmd *cmd, Oid key)
+{
+	const Constraint *constraint = (const Constraint *) cmd->def;
+	StringInfoData names;
+
+	if (cmd->subtype != AT_AddConstraint || constraint->deferrable ||
+		(constraint->contype != CONSTR_PRIMARY && constraint->contype != CONSTR_UNIQUE))
+		return false;
+	initStringInfo(&names);
+	foreach_node(String, name, constraint->keys)
+		appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", quote_identifier(strVal(name)));
+	return strcmp(names.data, cvg_key_names(key)) == 0;
+}
+
+/*
+ * Will another index on the same columns take over when the key's is dropped?  Then rows are
+ * identified as before (node/catalog/replicated.c), and nothing has to be done.
+ */
+static bool
+has_successor(Node *stmt, Oid relid, Oid key)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		found = false;
+
+	foreach_oid(index, RelationGetIndexList(rel))
+		found |= index != key && cvg_is_fit_key(rel, index) && cvg_is_same_key(index, key);
+	table_close(rel, AccessShareLock);
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+	{
+		if (cmd->subtype == AT_AlterColumnType &&
+			index_has_column(key, get_attnum(relid, cmd->name)))
+			return false;		/* its values may change, and states outside would not be found */
+		found |= adds_same_key(cmd, key);
+	}
+	return found;
+}
+
+/* Does a subcommand drop the key index of a table, or make it unfit?  named: it is not a child. */
+static bool
+subcommand_removes_key(Node *stmt, const AlterTableCmd *cmd, Oid relid, Oid key, bool named)
+{
+	Oid			constraint;
+
+	switch (cmd->subtype)
+	{
+		case AT_DropConstraint:
+			constraint = named ? get_relation_constraint_oid(relid, cmd->name, true) : InvalidOid;
+			return OidIsValid(constraint) && get_constraint_index(constraint) == key &&
+				!has_successor(stmt, relid, key);
+		case AT_DropColumn:
+			return index_has_column(key, get_attnum(relid, cmd->name));
+		case AT_DropNotNull:
+			return bms_is_member(Max(get_attnum(relid, cmd->name), 0), cvg_index_columns(key));
+		default:
+			return false;
+	}
+}
+
+static bool
+removes_key(Node *stmt, Oid relid, Oid key)
+{
+	if (IsA(stmt, DropStmt))
+	{
+		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
+		{
+			if (RangeVarGetRelid(makeRangeVarFromNameList(names), NoLock, true) == key)
+				return !OidIsValid(get_index_constraint(key)) &&	/* else the server refuses */
+					(((DropStmt *) stmt)->concurrent || !has_successor(stmt, relid, key));
+		}
+	}
+	else if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TABLE)
+	{
+		Oid			named = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
+
+		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+		{
+			if (!get_rel_relispartition(named) &&
+				subcommand_removes_key(stmt, cmd, relid, key, named == relid))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Does the command add a primary key that is not deferrable? */
+static bool
+adds_primary_key(Node *stmt)
+{
+	List	   *constraints = NIL;
+
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+	{
+		if (cmd->subtype == AT_AddConstraint)
+			constraints = lappend(constraints, cmd->def);
+		else if (cmd->subtype == AT_AddColumn)
+			constraints = list_concat(constraints, castNode(ColumnDef, cmd->def)->constraints);
+	}
+	foreach_node(Constraint, constraint, constraints)
+	{
+		if (constraint->contype == CONSTR_PRIMARY && !constraint->deferrable)
+			return true;
+	}
+	return false;
+}
+
+/* ----------------------------------------------------------------
+ *		Before and after the command
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Look at a table's keys.  The lock is released at once: the command will take a stronger one, and
+ * two sessions that both kept ours would deadlock.  False if the table is gone.
+ */
+static bool
+look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
+{
+	Relation	rel = try_relation_open(target->relid, AccessShareLock);
+	bool		found = rel != NULL && cvg_registration_find(target->relid, reg);
+
+	if (found)
+	{
+		*best = cvg_best_key(rel);
+		target->best_columns = OidIsValid(*best) ? cvg_key_names(*best) : NULL;
+		target->best_is_primary = OidIsValid(*best) && *best == cvg_primary_key(rel);
+	}
+	if (rel != NULL)
+		relation_close(rel, AccessShareLock);
+	return found;
+}
+
+/* Every such script starts by making these settings. */
+bool
+cvg_session_restores_dump(void)
+{
+	return namespace_search_path[0] == '\0' && !check_function_bodies && !cvg_command_running;
+}
+
+/*
+ * pg_restore --clean drops the key before it drops the table and restores it, key included.  Unless
+ * the other nodes run all of that, they must keep their key.
+ */
+static void
+check_not_restoring(Oid relid)
+{
+	if (cvg_session_restores_dump() && (!cvg_sends_commands() || superuser()))
+		cvg_refuse_change(relid,
+						  "Restoring a dump on one node must not drop its key on all nodes.");
+}
+
+/*
+ * May a command take the key away?  One that the user has chosen is not replaced behind their back.
+ */
+static bool
+may_lose_key(const Target *target, Oid key, Oid best)
+{
+	if (cvg_command_is_foreign())
+		return cvg_key_barrier_stamp(target->relid) != 0;
+	return target->best_is_primary ? cvg_is_same_key(key, best) : !cvg_key_is_named(target->relid);
+}
+
+/* The replicated tables of the current user that a command concerns, as a list of Target *. */
+static List *
+find_targets(Node *stmt)
+{
+	List	   *roots = NIL;
+	List	   *targets = NIL;
+
+	if (!(IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) ||
+		cvg_running_command || creating_extension || XactReadOnly || !cvg_extension_exists())
+		return NIL;
+	foreach_oid(relid, named_tables(stmt))
+	{
+		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
+
+		if (OidIsValid(root) && cvg_class_ownercheck(root, GetUserId()))
+			roots = list_append_unique_oid(roots, root);
+	}
+	foreach_oid(root, roots)
+	{
+		Target	   *target = palloc0_object(Target);
+		CvgRegistration reg;
+		Oid			best;
+
+		target->relid = root;
+		if (!look_at_keys(target, &reg, &best))
+			continue;
+		target->has_key = !cvg_is_birth_index(reg.key_index);
+		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&
+			may_lose_key(target, reg.key_index, best);
+		if (target->loses_key)
+			check_not_restoring(root);
+		targets = lappend(targets, target);
+	}
+	return targets;
+}
+
+/* The index that a table should take as its key after the command, or InvalidOid. */
+static Oid
+key_to_take(const Target *before)
+{
+	Target		now = {before->relid};
+	CvgRegistration reg;
+	Oid			best;
+
+	if (!look_at_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index)
+		return InvalidOid;
+	if (before->loses_key || (now.best_is_primary && !before->best_is_primary))
+		return best;
+	if (cvg_is_birth_index(reg.key_index) &&
+		(before->best_columns == NULL || strcmp(before->best_columns, now.best_columns) != 0))
+		return best;
+	return InvalidOid;
+}
+
+/* After the command, take a new key.  For another node's command, that node decides. */
+static void
+follow_command(const Target *target)
+{
+	Oid			index = cvg_command_is_foreign() ? InvalidOid : key_to_take(target);
+	const char *name = get_rel_name(target->relid);
+	const char *objection = NULL;
+	bool		is_sent = cvg_command_is_sent();
+
+	if (!OidIsValid(index))
+	{
+		if (target->loses_key)
+			ereport(NOTICE,
+					(errmsg("table \"%s\" is now replicated without a key", name),
+					 errdetail("Its row states are stored in column \"%s\".", CVG_STATE_COLUMN)));
+		return;
+	}
+	if (strcmp(cvg_key_names(index), cvg_present_key(target->relid)) == 0)
+		cvg_switch_key(target->relid, index, false);
+	else
+		objection = cvg_change_key(target->relid, index, false, is_sent);
+	if (objection == NULL)
+		ereport(NOTICE,
+				(errmsg("index \"%s\" is now the key of replicated table \"%s\"",
+						get_rel_name(index), name)));
+	else
+		ereport(is_sent ? WARNING : NOTICE,
+				(errmsg("index \"%s\" is not the key of replicated table \"%s\" yet",
+						get_rel_name(index), name),
+				 errdetail("%s", objection),
+				 errhint("%s converge.change_key(%s) on one node when all nodes are in sync.",
+						 is_sent ? "Call" :
+						 "It becomes the key when the last node is migrated. If it does not, call",
+						 quote_literal_cstr(cvg_qualified_name(target->relid)))));
+}
+
+/* Raise the barriers that a command is likely to need.  Returns the targets as they are then. */
+static List *
+prepare_targets(Node *stmt, bool is_sent)
+{
+	List	   *targets = find_targets(stmt);
+	bool		waited = false;
+
+	foreach_ptr(Target, target, cvg_command_is_foreign() ? NIL : targets)
+	{
+		if (target->loses_key ||
+			(adds_primary_key(stmt) && !(target->has_key && target->best_is_primary) &&
+			 target->relid == RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true)))
+		{
+			cvg_prepare_key_change(target->relid, target->loses_key, is_sent);
+			waited = true;
+		}
+	}
+	return waited ? find_targets(stmt) : targets;
+}
+
+void
+cvg_keys_foresee(Node *stmt)
+{
+	(void) prepare_targets(stmt, true);
+}
+
+/* Before a command that removes the key.  The node of a replicated one has raised the barrier. */
+static void
+give_up_key(Oid relid)
+{
+	const char *objection = NULL;
+
+	if (cvg_command_is_foreign())
+		cvg_switch_key(relid, InvalidOid, false);
+	else
+		objection = cvg_change_key(relid, InvalidOid, false, cvg_command_is_sent());
+	if (objection != NULL)
+		cvg_refuse_key_change(relid, objection);
+}
+
+/* Does the command drop a column or change its type, which a publication's column list prevents? */
+static bool
+changes_columns(Node *stmt)
+{
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+	{
+		if (cmd->subtype == AT_DropColumn || cmd->subtype == AT_AlterColumnType)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * States that are outside are found by the key's values, which a new type may change.  Whoever
+ * migrates by hand is told to move them into the column.  A replicated command must work on every
+ * node, wherever that keeps its states, so we move them for it.
+ */
+static bool
+needs_state_column(Node *stmt, Oid relid)
+{
+	bool		needed = false;
+
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+	{
+		if (cmd->subtype != AT_AlterColumnType ||
+			!(cvg_command_is_foreign() || cvg_command_is_sent()))
+			continue;
+		LockRelationOid(relid, AccessExclusiveLock);
+		needed |= cvg_converts_outside_key(relid, cmd);
+	}
+	return needed;
+}
+
+static void
+move_states(Oid relid, CvgStatePlace to)
+{
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+
+	if (to == CVG_STATES_OUTSIDE)
+		cvg_move_states_out(relid, tree);
+	else
+		cvg_move_states_in(relid, tree);
+	cvg_invalidate_tree(relid);
+}
+
+/*
+ * Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not
+ * allow.
+ */
+static void
+drop_plainly(CvgUtility *u)
+{
+	if (!IsA(u->statement->utilityStmt, DropStmt) ||
+		!((DropStmt *) u->statement->utilityStmt)->concurrent)
+		return;
+	u->statement = copyObject(u->statement);
+	((DropStmt *) u->statement->utilityStmt)->concurrent = false;
+}
+
+/* The utility step. */
+void
+cvg_keys_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	List	   *targets = NIL;
+
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND)
+		targets = prepare_targets(stmt, cvg_command_is_sent());
+	if (targets != NIL && IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->concurrent)
+	{
+		Target	   *target = linitial(targets);
+
+		if (target->best_columns == NULL)
+			ereport(NOTICE,
+					(errmsg("index built concurrently does not become the key of table \"%s\"",
+							get_rel_name(target->relid)),
+					 errhint("If its columns are NOT NULL, "
+							 "call converge.change_key(%s) to make it the key.",
+							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
+		targets = NIL;
+	}
+	foreach_ptr(Target, target, targets)
+	{
+		if (target->loses_key)
+		{
+			drop_plainly(u);
+			give_up_key(target->relid);
+		}
+		target->moves_states = needs_state_column(stmt, target->relid);
+		if (target->moves_states ||
+			((changes_columns(stmt) || adds_primary_key(stmt)) &&
+			 cvg_has_state_column(target->relid)))
+			target->publications = cvg_leave_publications(target->relid);
+		if (target->moves_states)
+			move_states(target->relid, CVG_STATES_IN_COLUMN);
+	}
+
+	/* such a command commits on its own, which frees our memory; it changes no key */
+	if (targets != NIL && cvg_command_is_concurrent(u->statement->utilityStmt))
+		targets = NIL;
+	cvg_utility_go_on(u);
+	if (targets != NIL)
+		CommandCounterIncrement();
+	foreach_ptr(Target, target, targets)
+	{
+		CvgRegistration reg;
+
+		/* a new type rebuilds the index, which converge.tables shows by its OID */
+		if (changes_columns(stmt) && cvg_registration_find(target->relid, &reg))
+			cvg_registration_set_key(target->relid, reg.key_index);
+		if (target->moves_states)
+			move_states(target->relid, CVG_STATES_OUTSIDE);
+		cvg_return_to_publications(target->relid, target->publications);
+		follow_command(target);
+	}
+}

@@ -1,0 +1,411 @@
+/*-------------------------------------------------------------------------
+ *
+ * schema_tables.c
+ *	  converge.replicate_schema(): replicate the tables of a schema, including future ones.
+ *
+ * We leave out the tables in which migration tools record their work, or a node would consider
+ * itself migrated as soon as another one is.  With converge.replicate_ddl on that is true, and they
+ * are included.  We also leave out the tables of extensions, whose rows come with the extension and
+ * differ between its releases.  But a table that a peer already replicates must be replicated here
+ * too, or its changes would wait for that.
+ *
+ * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names
+ * to exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is
+ * still created, with a WARNING.  A new schema joins the list if converge.new_schemas says so.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/genam.h"
+#include "access/htup_details.h"
+#include "access/twophase.h"
+#include "catalog/dependency.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_namespace.h"
+#include "catalog/pg_type.h"
+#include "commands/dbcommands.h"
+#include "commands/extension.h"
+#include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/history.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "parser/scansup.h"
+#include "schema/ddl/ddl.h"
+#include "schema/replicate/replicate.h"
+#include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
+#include "storage/lock.h"
+#include "storage/log/identity.h"
+#include "utils/acl.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+#include "utils/syscache.h"
+
+/* ----------------------------------------------------------------
+ *		Tables that are left out
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The table that an excluded name means: the one with exactly this name, or else with the name
+ * folded as in SQL.
+ */
+static Oid
+excluded_table(const char *name, Oid schema)
+{
+	Oid			relid = get_relname_relid(name, schema);
+
+	return OidIsValid(relid) ?
+		relid :
+		get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
+}
+
+static List *
+names_of_array(ArrayType *array)
+{
+	List	   *names = NIL;
+	Datum	   *elems;
+	bool	   *nulls;
+	int			n;
+
+	deconstruct_array(array, NAMEOID, NAMEDATALEN, false, TYPALIGN_CHAR, &elems, &nulls, &n);
+	for (int i = 0; i < n; i++)
+	{
+		if (nulls[i])
+			ereport(ERROR,
+					(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
+					 errmsg("parameter \"%s\" must not contain nulls", "exclude")));
+		names = lappend(names, pstrdup(NameStr(*DatumGetName(elems[i]))));
+	}
+	return names;
+}
+
+/*
+ * Is the table to be left out?  Tells the user, unless it was excluded by name.  The peers' facts
+ * are fetched on first use, and kept in *peers.
+ */
+static bool
+stays_out(Oid relid, List *exclude, char **peers)
+{
+	Oid			extension = getExtensionOfObject(RelationRelationId, relid);
+
+	foreach_ptr(char, name, exclude)
+	{
+		if (excluded_table(name, get_rel_namespace(relid)) == relid)
+			return true;
+	}
+	if (!OidIsValid(extension) && (cvg_replicate_ddl || !cvg_is_migration_table(relid)))
+		return false;			/* with replicate_ddl, migrations reach the other nodes too */
+	if (*peers == NULL)
+		*peers = cvg_ask_about_peers("for its replicated tables");
+	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2",
+						"ss", *peers, cvg_qualified_name(relid)) > 0)
+		return false;
+	ereport(
+		NOTICE,
+		(OidIsValid(extension) ?
+			 errmsg("table \"%s\" is not replicated because extension \"%s\" populates it on each "
+					"node",
+					get_rel_name(relid), get_extension_name(extension)) :
+			 errmsg("table \"%s\" is not replicated because it records the migrations of each node",
+					get_rel_name(relid)),
+		 errhint("Call converge.replicate() to replicate it anyway.")));
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		replicate_schema()
+ * ----------------------------------------------------------------
+ */
+
+static bool
+can_be_replicated(Form_pg_class form)
+{
+	return (form->relkind == RELKIND_RELATION || form->relkind == RELKIND_PARTITIONED_TABLE) &&
+		!form->relispartition && form->relpersistence == RELPERSISTENCE_PERMANENT;
+}
+
+/* OIDs of the tables in a schema that can and need to be replicated. */
+static List *
+schema_tables(Oid schema, List *exclude)
+{
+	List	   *result = NIL;
+	List	   *wanted = NIL;
+	char	   *peers = NULL;
+	Relation	rel = table_open(RelationRelationId, AccessShareLock);
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	ScanKeyInit(&key, Anum_pg_class_relnamespace, BTEqualStrategyNumber, F_OIDEQ,
+				ObjectIdGetDatum(schema));
+	scan = systable_beginscan(rel, ClassNameNspIndexId, false, NULL, 1, &key);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		Form_pg_class form = (Form_pg_class) GETSTRUCT(tuple);
+
+		if (can_be_replicated(form) && !cvg_registration_find(form->oid, NULL))
+			result = lappend_oid(result, form->oid);
+	}
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	list_sort(result, list_oid_cmp);	/* the same order of locks everywhere */
+	foreach_oid(relid, result)
+	{
+		if (get_rel_name(relid) != NULL && !stays_out(relid, exclude, &peers))
+			wanted = lappend_oid(wanted, relid);
+	}
+	return wanted;
+}
+
+/*
+ * Locks that replicating one relation takes, at least: on the table, its TOAST
+ * table, their new files, indexes, types, triggers.  All are kept to the end.
+ */
+#define LOCKS_PER_TABLE		11
+
+/*
+ * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many
+ * again and a few more may fit into its spare memory.
+ */
+static void
+check_lock_space(Oid schema, List *tables)
+{
+	int64		room = (int64) max_locks_per_xact * (MaxBackends + max_prepared_xacts);
+	int64		needed = 0;
+
+	foreach_oid(relid, tables)
+		needed += LOCKS_PER_TABLE * list_length(cvg_table_tree(relid, NoLock));
+	if (needed > room + room / 2 + 1000)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("schema \"%s\" has too many tables to replicate in one transaction",
+						get_namespace_name(schema)),
+				 errdetail("Replicating %d tables requires at least " INT64_FORMAT
+						   " locks, but the lock table has room for about " INT64_FORMAT ".",
+						   list_length(tables), needed, room),
+				 errhint("Call converge.replicate() for each table in a separate transaction, "
+						 "or set max_locks_per_transaction to " INT64_FORMAT
+						 " and restart the server.",
+						 max_locks_per_xact * (needed / room + 1))));
+}
+
+static void
+schema_error_context(void *arg)
+{
+	errcontext("replicating table \"%s\"", (char *) arg);
+	if (geterrcode() == ERRCODE_OUT_OF_MEMORY)
+		errhint("If the lock table is full, call converge.replicate() for each table in a separate "
+				"transaction, or increase max_locks_per_transaction.");
+}
+
+/*
+ * The names to exclude: those of the call, or else the recorded ones.  Also records whether future
+ * tables are replicated, unless "future" is NULL.
+ */
+static List *
+excluded_names(FunctionCallInfo fcinfo, Oid schema)
+{
+	/* the function of 0.1.0 has one argument */
+	bool		given = PG_NARGS() > 1 && !PG_ARGISNULL(1);
+	bool		decided = PG_NARGS() > 2 && !PG_ARGISNULL(2);
+	CvgSchemaNote note = cvg_schema_note(schema);
+	bool		future = decided ? PG_GETARG_BOOL(2) : note.found;
+
+	if (given)
+		note.exclude = names_of_array(PG_GETARG_ARRAYTYPE_P(1));
+	/* a mistyped name must not let the table be replicated */
+	foreach_ptr(char, name, note.exclude)
+	{
+		if (given && !future && !OidIsValid(excluded_table(name, schema)))
+			ereport(ERROR,
+					(errcode(ERRCODE_UNDEFINED_TABLE),
+					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),
+					 errhint("Parameter \"exclude\" takes unqualified names, "
+							 "as in '{audit,\"Old Orders\"}'.")));
+	}
+	if (!given && !decided)
+		return note.exclude;
+	if ((future || note.found) && !cvg_namespace_ownercheck(schema, GetUserId()))
+		aclcheck_error(ACLCHECK_NOT_OWNER, OBJECT_SCHEMA, get_namespace_name(schema));
+	if (future)
+		cvg_schema_note_write(schema, note.exclude);
+	else if (note.found)
+		cvg_schema_note_delete(schema);
+	return note.exclude;
+}
+
+CVG_FUNCTION(replicate_schema)
+{
+	Oid			schema;
+	List	   *tables;
+	List	   *done = NIL;
+	CvgPasts   *pasts;
+
+	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
+	if (PG_ARGISNULL(0))
+		return (Datum) 0;
+	schema = get_namespace_oid(NameStr(*PG_GETARG_NAME(0)), false);
+	tables = schema_tables(schema, excluded_names(fcinfo, schema));
+	check_lock_space(schema, tables);
+	cvg_report_obstacles(tables, NULL, cvg_default_state);
+	cvg_refuse_copies(tables);
+	pasts = cvg_past_ask(tables);
+	foreach_oid(relid, tables)
+	{
+		ErrorContextCallback callback = {
+			.previous = error_context_stack,
+			.callback = schema_error_context,
+			.arg = get_rel_name(relid)
+		};
+
+		if (callback.arg == NULL)
+			continue;			/* dropped meanwhile */
+		error_context_stack = &callback;
+		cvg_announce_replicate(relid, NULL, NULL, NULL, NULL);
+		if (cvg_replicate_table(relid, pasts, false))
+			done = lappend_oid(done, relid);
+		error_context_stack = callback.previous;
+		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)));
+	}
+	cvg_replicate_finish(done);
+	if (PG_NARGS() > 2 && !(PG_ARGISNULL(1) && PG_ARGISNULL(2)))
+		cvg_send_schema_call(schema);
+	return (Datum) 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Tables that come later
+ * ----------------------------------------------------------------
+ */
+
+static bool
+new_schemas_are(const char *value)
+{
+	const char *setting = cvg_latest_setting("converge.new_schemas");
+
+	return pg_strcasecmp(setting[0] != '\0' ? setting : "warn", value) == 0;
+}
+
+/*
+ * Will all nodes have what the running command creates?  If DDL is not replicated, they are all
+ * migrated by hand.  A dump is restored on one node.
+ */
+static bool
+is_for_all_nodes(void)
+{
+	const char *stored = cvg_db_setting("converge.replicate_ddl");
+	bool		replicates = cvg_replicate_ddl;
+
+	if (cvg_command_running || cvg_command_may_be_sent())
+		return true;
+	if (!replicates && stored != NULL)
+		(void) parse_bool(stored, &replicates);
+	return !replicates && !cvg_session_restores_dump();
+}
+
+void
+cvg_schema_made(Oid schema)
+{
+	Oid			owner = GetSysCacheOid1(NAMESPACEOID, Anum_pg_namespace_nspowner,
+										ObjectIdGetDatum(schema));
+
+	if (creating_extension || !new_schemas_are("replicated") || cvg_node_name[0] == '\0' ||
+		cvg_name_is_dumped())
+		return;
+
+	/* a superuser may also create it on each node, for a role whose commands are sent */
+	if (is_for_all_nodes() || (cvg_sends_commands() && !superuser_arg(owner)))
+		cvg_schema_note_write(schema, NIL);
+}
+
+/* The table is in a schema of which nobody has said whether it is replicated. */
+static void
+warn_of_schema(Oid relid)
+{
+	char	   *schema = get_namespace_name(get_rel_namespace(relid));
+
+	if (new_schemas_are("local") || cvg_command_running || !is_for_all_nodes() ||
+		cvg_db_setting("converge.accept_peers") == NULL || cvg_name_is_dumped())
+		return;
+	ereport(WARNING,
+			(errmsg("rows of new table \"%s\" will not be replicated", get_rel_name(relid)),
+			 errdetail("New tables are not replicated in schema \"%s\".", schema),
+			 errhint("Before the table is written to, run this on every node: "
+					 "SELECT converge.replicate_schema(%s, future => true); "
+					 "ALTER DATABASE %s SET converge.new_schemas = replicated; "
+					 "If such tables are meant to stay local, set that parameter to local.",
+					 quote_literal_cstr(schema),
+					 quote_identifier(get_database_name(MyDatabaseId)))));
+}
+
+static void
+replicate_new(void *arg)
+{
+	cvg_announce_new_table(*(Oid *) arg);
+	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))
+		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
+}
+
+/* Is a dump bringing back a table that was replicated, on this node alone? */
+static bool
+is_being_restored(Oid relid)
+{
+	return cvg_session_restores_dump() && !cvg_command_is_sent() &&
+		cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+						  cvg_slice_cstring(get_rel_name(relid)));
+}
+
+void
+cvg_schema_table_made(Oid relid, bool dumped)
+{
+	HeapTuple	tuple = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(relid));
+	CvgSchemaNote note;
+	char	   *peers = NULL;
+	ErrorData  *error;
+	bool		wanted;
+
+	if (!HeapTupleIsValid(tuple) || creating_extension ||
+		(get_rel_relkind(relid) != RELKIND_RELATION &&
+		 get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE))
+		return;
+	note = cvg_schema_note(get_rel_namespace(relid));
+	if (note.found && cvg_sends_commands() && get_rel_persistence(relid) == RELPERSISTENCE_UNLOGGED)
+		ereport(NOTICE,
+				(errmsg("rows of unlogged table \"%s\" are not replicated", get_rel_name(relid))));
+	wanted = note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
+		!stays_out(relid, note.exclude, &peers);
+	if (!cvg_command_made_table(relid, wanted))
+	{
+		if (!note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)))
+			warn_of_schema(relid);
+		return;
+	}
+	if ((cvg_has_state_column(relid) && dumped) || is_being_restored(relid))
+	{
+		/* its rows, key and triggers are still to come */
+		ereport(NOTICE,
+				(errmsg("table \"%s\" was restored from a dump and is not replicated yet",
+						get_rel_name(relid)),
+				 errhint("Call converge.replicate() after the restore has finished.")));
+		return;
+	}
+	/* states that were copied from another table describe that table's rows */
+	if (cvg_has_state_column(relid))
+		cvg_drop_state_column(relid);
+	error = cvg_attempt(replicate_new, &relid);
+	cvg_attempt_obey(error);
+	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
+		ReThrowError(error);	/* the table's rows follow, so the command is tried again */
+	if (error != NULL)
+		ereport(WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid),
+						error->message),
+				 error->detail ? errdetail_internal("%s", error->detail) : 0,
+				 errhint("Correct the problem, then call converge.replicate().")));
+}

@@ -1,0 +1,182 @@
+/*-------------------------------------------------------------------------
+ *
+ * serial_key.c
+ *	  Numbering the rows of a table that gets a serial or identity column as its primary key.
+ *
+ * The server numbers the rows in their physical order, which differs between nodes.  Behind a key
+ * barrier all nodes have the same rows, and their new sequences give out the same numbers.  So each
+ * node deals these numbers out again, in the order of the rows' births and keys.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/tableam.h"
+#include "catalog/dependency.h"
+#include "catalog/pg_operator.h"
+#include "catalog/pg_type.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/sql.h"
+#include "schema/ddl/ddl.h"
+#include "schema/history/first_value.h"
+#include "schema/run/run_command.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_command.h"
+#include "storage/table/relrow.h"
+#include "storage/table/restamp.h"
+#include "storage/table/user_tables.h"
+#include "utils/memutils.h"
+#include "utils/tuplesort.h"
+
+typedef struct Numbering
+{
+	AttrNumber	attnum;
+	Oid			type;
+	Tuplesortstate *sort;		/* of each row's identity and TID */
+	TupleTableSlot *slot;
+	int64		rows;
+	int64		min;
+	int64		max;
+} Numbering;
+
+/* A CvgRowFn: note the row's number, and add the row to the sort. */
+static bool
+sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
+{
+	Numbering  *n = arg;
+	CvgSlice	state = cvg_rel_state(rel, row);
+	bool		isnull;
+	Datum		datum = slot_getattr(row, n->attnum, &isnull);
+	int64		value = n->type == INT2OID ? DatumGetInt16(datum) :
+		n->type == INT4OID ? DatumGetInt32(datum) : DatumGetInt64(datum);
+	CvgSlice	text;
+	CvgBuf		identity;
+	CvgKey		key;
+
+	if (state.len == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot number the rows of table \"%s\" consistently on all nodes",
+						get_rel_name(rel->relid)),
+				 errdetail("Some rows were written while its pg_converge triggers were "
+						   "disabled.")));
+	n->min = Min(n->min, value);
+	n->max = Max(n->max, value);
+	n->rows++;
+	cvg_key_of_row(rel, row, state, &key);
+	text = cvg_rel_key_text(rel, key.bytes);
+	cvg_varlena_begin(&identity);
+	cvg_put_u64(&identity, cvg_rowstate_born_at(state));
+	cvg_rowstate_birth_bytes(state, &identity);
+	cvg_put_bytes(&identity, text.data, text.len);
+	ExecClearTuple(n->slot);
+	n->slot->tts_values[0] = cvg_varlena_finish(&identity);
+	n->slot->tts_values[1] = PointerGetDatum(&row->tts_tid);
+	n->slot->tts_isnull[0] = n->slot->tts_isnull[1] = false;
+	tuplesort_puttupleslot(n->sort, ExecStoreVirtualTuple(n->slot));
+	ExecClearTuple(n->slot);
+	return true;
+}
+
+/*
+ * Give the sorted rows their numbers.  Until the last, some are taken twice: indexes are left out.
+ */
+static void
+write_numbers(Relation relation, Numbering *n)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	CvgRestamp *restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+	TupleTableSlot *row = table_slot_create(relation, NULL);
+	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge numbering",
+												  ALLOCSET_DEFAULT_SIZES);
+	uint64		step = ((uint64) n->max - (uint64) n->min) / (n->rows - 1);
+
+	cvg_restamp_skip_indexes(restamp);
+	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL); i++)
+	{
+		bool		isnull;
+		ItemPointer tid = (ItemPointer) DatumGetPointer(slot_getattr(n->slot, 2, &isnull));
+		int64		value = (int64) ((uint64) n->min + i * step);
+		MemoryContext caller = MemoryContextSwitchTo(scratch);
+		CvgReplaced replaced;
+
+		CHECK_FOR_INTERRUPTS();
+		if (!table_tuple_fetch_row_version(relation, tid, SnapshotAny, row))
+			elog(ERROR, "row of table \"%s\" has disappeared", RelationGetRelationName(relation));
+		cvg_replaced_init(&replaced, rel);
+		cvg_replaced_add(&replaced, n->attnum, n->type == INT2OID ? Int16GetDatum(value) :
+						 n->type == INT4OID ? Int32GetDatum(value) : Int64GetDatum(value), false);
+		cvg_restamp_row(restamp, row, cvg_rel_state(rel, row), &replaced);
+		MemoryContextSwitchTo(caller);
+		MemoryContextReset(scratch);
+	}
+	ExecDropSingleTupleTableSlot(row);
+	cvg_restamp_end(restamp);
+	MemoryContextDelete(scratch);
+}
+
+static void
+number_rows(Oid relid, AttrNumber attnum)
+{
+	Relation	relation = table_open(relid, NoLock);
+	TupleDesc	desc = CreateTemplateTupleDesc(2);
+	Numbering	n = {attnum, get_atttype(relid, attnum),.min = PG_INT64_MAX,.max = PG_INT64_MIN};
+	int			nest = 0;
+
+	cvg_lift_temp_file_limit(&nest);
+	TupleDescInitEntry(desc, 1, "identity", BYTEAOID, -1, 0);
+	TupleDescInitEntry(desc, 2, "tid", TIDOID, -1, 0);
+	n.slot = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
+	n.sort = tuplesort_begin_heap(desc, 1, (AttrNumber[]) {1}, (Oid[]) {ByteaLessOperator},
+								  (Oid[]) {InvalidOid}, (bool[]) {false},
+								  maintenance_work_mem, NULL, TUPLESORT_NONE);
+	(void) cvg_rel_each_row(cvg_rel(relation), relation, sort_row, &n);
+	tuplesort_performsort(n.sort);
+	if (n.rows > 1)
+		write_numbers(relation, &n);
+	ExecDropSingleTupleTableSlot(n.slot);
+	tuplesort_end(n.sort);
+	cvg_codec_leave(nest);
+	table_close(relation, NoLock);
+	if (n.rows > 1)
+		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
+}
+
+/* Is it a column of the primary key with a sequence of its own, in a table of one relation? */
+static bool
+is_serial_key(Oid relid, AttrNumber attnum)
+{
+	Relation	rel = table_open(relid, NoLock);
+	bool		fits = rel->rd_rel->relkind == RELKIND_RELATION && !has_superclass(relid) &&
+		list_length(cvg_inheritance_tree(relid)) == 1 &&
+		bms_is_member(attnum, cvg_index_columns(cvg_primary_key(rel)));
+
+	table_close(rel, NoLock);
+	return fits &&
+		cvg_trusted_sql("SELECT WHERE pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
+						cvg_qualified_name(relid), get_attname(relid, attnum, false)) > 0;
+}
+
+/*
+ * ALTER TABLE has added or changed these columns (CvgNewColumn *), and has their tables locked.  If
+ * it runs on all nodes behind a barrier, fill those that are such keys.  Returns the others.
+ */
+List *
+cvg_number_new_keys(List *columns)
+{
+	List	   *others = NIL;
+
+	foreach_ptr(CvgNewColumn, column, columns)
+	{
+		AttrNumber	attnum = get_attnum(column->relid, column->name);
+
+		if (column->added && cvg_key_barrier_stamp(column->relid) != 0 &&
+			(cvg_command_is_foreign() || cvg_command_is_sent() || !cvg_has_other_nodes()) &&
+			is_serial_key(column->relid, attnum))
+			number_rows(column->relid, attnum);
+		else
+			others = lappend(others, column);
+	}
+	return others;
+}

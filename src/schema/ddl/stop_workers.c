@@ -1,0 +1,224 @@
+/*-------------------------------------------------------------------------
+ *
+ * stop_workers.c
+ *	  Commands for which our processes must leave a database, or after which they must be woken.
+ *
+ * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a
+ * database without sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after
+ * the other, and would deadlock with processes of ours that use them in another order.
+ *
+ * So before such a command we send our processes away: manager_wanted is cleared, the manager ends
+ * and takes its receivers along, and backends that serve peers end at their next pull.  However the
+ * command ends, manager_wanted is set again and the launcher does the rest.  Nothing is done for a
+ * role that may not give the command, so nobody can disturb another's database.  If our processes
+ * have not left in time, the command goes ahead anyway.
+ *
+ * After CREATE EXTENSION, and ALTER DATABASE or ROLE that changes our settings, we wake the
+ * launcher and the manager.  That happens at commit, since they would see nothing before.  After
+ * DROP EXTENSION the manager is woken and exits.  This only saves time: the manager also checks
+ * every few seconds.
+ *
+ * All of this needs only shared memory, so it works in databases without the extension.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/dbcommands.h"
+#include "commands/defrem.h"
+#include "core/base/backoff.h"
+#include "init.h"
+#include "node/backend/wait_event.h"
+#include "node/shmem.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "node/shmem/report_requests.h"
+#include "nodes/parsenodes.h"
+#include "replication/serve/smart_stop.h"
+#include "storage/ipc.h"
+#include "utils/timestamp.h"
+
+/* How long a command waits for our processes to go. */
+#define HOLD_TIMEOUT_MS		5000
+
+/* Whether to wake the launcher when this transaction commits, and which database's manager. */
+static bool wake_pending = false;
+static Oid	wake_database = InvalidOid;
+
+/* ----------------------------------------------------------------
+ *		Making way
+ * ----------------------------------------------------------------
+ */
+
+/* Does the command drop or update this extension? */
+static bool
+changes_extension(Node *stmt)
+{
+	if (IsA(stmt, AlterExtensionStmt))
+		return strcmp(((AlterExtensionStmt *) stmt)->extname, "pg_converge") == 0;
+	return IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_EXTENSION &&
+		list_member(((DropStmt *) stmt)->objects, makeString("pg_converge"));
+}
+
+/* The database that our processes have to leave for a command, InvalidOid if none. */
+static Oid
+database_to_empty(Node *stmt)
+{
+	const char *name = NULL;
+
+	switch (nodeTag(stmt))
+	{
+		case T_DropdbStmt:
+			name = ((DropdbStmt *) stmt)->dbname;
+			break;
+		case T_RenameStmt:
+			if (((RenameStmt *) stmt)->renameType == OBJECT_DATABASE)
+				name = ((RenameStmt *) stmt)->subname;
+			break;
+		case T_AlterDatabaseStmt:
+			foreach_ptr(DefElem, option, ((AlterDatabaseStmt *) stmt)->options)
+			{
+				if (strcmp(option->defname, "tablespace") == 0)
+					name = ((AlterDatabaseStmt *) stmt)->dbname;
+			}
+			break;
+		case T_CreatedbStmt:
+			foreach_ptr(DefElem, option, ((CreatedbStmt *) stmt)->options)
+			{
+				if (strcmp(option->defname, "template") == 0 && option->arg != NULL)
+					name = defGetString(option);
+			}
+			break;
+		default:
+			return changes_extension(stmt) && superuser() ? MyDatabaseId : InvalidOid;
+	}
+	return name != NULL ? get_database_oid(name, true) : InvalidOid;
+}
+
+/* Send our processes out of a database, and wait until they have left. */
+static void
+hold(Oid dboid)
+{
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), HOLD_TIMEOUT_MS);
+	CvgDb	   *db = cvg_db_find(dboid);
+
+	if (db == NULL)
+		return;
+	cvg_manager_set_wanted(db, false);
+	cvg_wake_manager(db);
+	/* long polls answer, and their backends end */
+	cvg_kicks_bump(db);
+	cvg_tell_all(db);
+	cvg_end_askers(dboid);
+	while ((db = cvg_db_find(dboid)) != NULL && cvg_db_has_processes(db) &&
+		   !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
+		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
+}
+
+static void
+release_hold(int code, Datum arg)
+{
+	CvgDb	   *db = cvg_db_find(DatumGetObjectId(arg));
+
+	if (db != NULL)
+		cvg_manager_set_wanted(db, true);
+	cvg_wake_launcher();
+}
+
+/* Run the command while our processes stay out of a database. */
+static void
+run_alone(const Oid dboid, CvgUtility *u)
+{
+	/* the hold must also be released after a FATAL error */
+	PG_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	{
+		hold(dboid);
+		cvg_utility_go_on(u);
+	}
+	PG_END_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	release_hold(0, ObjectIdGetDatum(dboid));
+}
+
+/* ----------------------------------------------------------------
+ *		Waking our processes
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_ours(const VariableSetStmt *set)
+{
+	return set->kind == VAR_RESET_ALL ||
+		(set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
+}
+
+/*
+ * Will the command change which databases take part, or how?  *dboid is the one whose manager must
+ * know.
+ */
+static bool
+is_news(Node *stmt, Oid *dboid)
+{
+	*dboid = MyDatabaseId;
+	switch (nodeTag(stmt))
+	{
+		case T_CreateExtensionStmt:
+			return strcmp(((CreateExtensionStmt *) stmt)->extname, "pg_converge") == 0;
+		case T_DropStmt:
+			return changes_extension(stmt);
+		case T_AlterDatabaseSetStmt:
+			*dboid = get_database_oid(((AlterDatabaseSetStmt *) stmt)->dbname, true);
+			return is_ours(((AlterDatabaseSetStmt *) stmt)->setstmt);
+		case T_AlterRoleSetStmt:
+			if (((AlterRoleSetStmt *) stmt)->database != NULL)
+				*dboid = get_database_oid(((AlterRoleSetStmt *) stmt)->database, true);
+			return is_ours(((AlterRoleSetStmt *) stmt)->setstmt);
+		case T_CreatedbStmt:
+			return true;
+		default:
+			/* ALTER SYSTEM takes effect by SIGHUP, which all processes get */
+			return false;
+	}
+}
+
+/* This must not fail. */
+static void
+wake_at_commit(XactEvent event, void *arg)
+{
+	if (wake_pending && event == XACT_EVENT_COMMIT)
+	{
+		CvgDb	   *db = cvg_db_find(wake_database);
+
+		cvg_wake_launcher();
+		if (OidIsValid(wake_database) && db != NULL)
+		{
+			cvg_orders_give(db);
+			cvg_wake_manager(db);
+		}
+	}
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+		wake_pending = false;
+}
+
+void
+cvg_make_way_utility(CvgUtility *u)
+{
+	static bool registered = false;
+	bool		looks = cvg_shared != NULL && IsTransactionState();
+	Oid			empty = looks ? database_to_empty(u->statement->utilityStmt) : InvalidOid;
+	Oid			dboid;
+
+	if (looks && is_news(u->statement->utilityStmt, &dboid))
+	{
+		if (!registered)
+			RegisterXactCallback(wake_at_commit, NULL);
+		registered = wake_pending = true;
+		wake_database = dboid;
+	}
+	if (OidIsValid(empty) && cvg_db_find(empty) != NULL &&
+		cvg_database_ownercheck(empty, GetUserId()))
+		run_alone(empty, u);
+	else
+		cvg_utility_go_on(u);
+}

@@ -1,0 +1,75 @@
+/*-------------------------------------------------------------------------
+ *
+ * former_key.c
+ *	  Recognizing changes that identify their rows by a key which the table no longer has.
+ *
+ * A barrier (core/schema/key_barrier.h) rules these out among the members.  They can still come
+ * from a node that was restored from a backup or set up later, and a new node meets them when it
+ * reads the log from its start.  Such a change cannot be translated.  It is skipped, and all nodes
+ * are asked to send their rows again (replicated_again.h), which they do under the present key.
+ *
+ * The same goes for changes under options that the table no longer has
+ * (schema/replicate/table_options.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/history.h"
+#include "schema/history/former_key.h"
+#include "schema/notes/notes.h"
+#include "storage/table/relcache.h"
+
+void		(*cvg_tombstones_end_hook) (Oid rootid) = NULL;
+
+/* Do their key columns mean ours, in the same order?  They may have been renamed since. */
+static bool
+is_present_key(const CvgRel *rel, const CvgDescriptor *theirs, const CvgPastColumn *past, int npast)
+{
+	const CvgPastColumn **then;
+
+	if (theirs->nkeys != rel->desc->nkeys)
+		return false;
+	then = palloc0_array(const CvgPastColumn *, theirs->ncolumns + 1);
+	cvg_past_find(past, npast, theirs, then);
+	for (int i = 0; i < theirs->nkeys; i++)
+	{
+		const CvgPastColumn *column = then[theirs->keycols[i]];
+
+		if (column == NULL || column->attnum != rel->columns[rel->desc->keycols[i]].attnum)
+			return false;
+	}
+	return true;
+}
+
+/* Do their options differ from ours, which all nodes have taken? */
+static bool
+has_former_options(const CvgRel *rel, const CvgDescriptor *theirs)
+{
+	List	   *notes;
+	const CvgNote *last;
+
+	if (theirs->granularity == rel->desc->granularity && theirs->on_delete == rel->desc->on_delete)
+		return false;
+	notes = cvg_notes_about(rel->rootid, CVG_NOTE_OPTIONS);
+	last = notes != NIL ? llast(notes) : NULL;
+	return last != NULL && last->options.granularity == rel->desc->granularity &&
+		last->options.on_delete == rel->desc->on_delete;
+}
+
+/* Does another definition of a replicated table use a key that it has given up here?  Locks it. */
+bool
+cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(rootid);
+	CvgPastColumn *past;
+	int			npast;
+
+	if (rel == NULL || rel->desc->hash == theirs->hash)
+		return false;
+	if (has_former_options(rel, theirs))
+		return true;
+	past = cvg_history_columns(rootid, &npast);
+	return npast > 0 && !is_present_key(rel, theirs, past, npast) &&
+		cvg_past_had_key(past, npast, theirs);
+}

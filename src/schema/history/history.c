@@ -1,0 +1,475 @@
+/*-------------------------------------------------------------------------
+ *
+ * history.c
+ *	  The history of the definitions of replicated tables.
+ *
+ * An entry carries its table's definition from the time and place of writing.  Nodes are migrated
+ * one after another, so it may arrive after the table has changed here.  The history tells what a
+ * name meant back then.  It identifies a column by its number, which a table never reuses, and a
+ * table by its OID; both are local to this node.
+ *
+ * Whoever changes a table's definition records the result, under that command's lock.  The first
+ * record is made by replicate(), or by the update from a version without a history.  Records
+ * outlive their table, because an entry for it may be in transit for as long as any node is away.
+ *
+ * Adding a column gives the existing rows a value, and rows from a node that lacks the column must
+ * get it too.  "fill" keeps that value, because the server forgets it when it rewrites the table.
+ * If each row got its own value, "derived" keeps the default.
+ *
+ * A database restored from a dump gets the history of its tables with it.  Columns that were
+ * already dropped by then get numbers that no real column can have.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/pg_class.h"
+#include "core/crdt/crdt.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/dump.h"
+#include "node/catalog/history.h"
+#include "optimizer/optimizer.h"
+#include "rewrite/rewriteHandler.h"
+#include "schema/history/alter_type_using.h"
+#include "schema/history/first_value.h"
+#include "schema/history/history.h"
+#include "schema/notes/recreated.h"
+#include "storage/table/relcache.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+/*
+ * The value that existing rows got when the column was added, encoded as in a change.  The server
+ * keeps it, except for partitioned tables and after a rewrite, which another column in the same
+ * command may have caused.  Then we evaluate the default, which is the same for all rows.
+ */
+static CvgSlice
+get_fill(Relation root, CvgRelColumn *column, bool added)
+{
+	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(root), column->attnum - 1);
+	Datum		value = (Datum) 0;
+	CvgBuf		buf = cvg_new_buf();
+	bool		isnull = true;
+
+	if (att->atthasmissing)
+		value = getmissingattr(RelationGetDescr(root), column->attnum, &isnull);
+	else if (added && !att->attgenerated && build_column_default(root, column->attnum) != NULL)
+	{
+		Expr	   *expr = cvg_plan_expression((Expr *) build_column_default(root, column->attnum));
+		Const	   *result =
+			castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
+
+		value = result->constvalue;
+		isnull = result->constisnull;
+	}
+	if (isnull)
+		return cvg_slice(NULL, 0);
+	if (column->crdt != NULL)	/* with the flags that its send function leaves out */
+	{
+		CvgSlice	bytes = cvg_datum_slice(value);
+
+		cvg_put_value(&buf, CVG_VALUE_BINARY, bytes.data, bytes.len);
+	}
+	else
+		cvg_codec_put(&column->codec, value, false, &buf);
+	return cvg_buf_slice(&buf);
+}
+
+/* Record new and changed columns. */
+static void
+note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* get_fill() may run a default */
+	int			nest = cvg_codec_enter();
+	bool		counts = cvg_history_counts();
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		const CvgColumn *column = &rel->desc->columns[i];
+		AttrNumber	attnum = rel->columns[i].attnum;
+		const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
+		bool		anew;
+		char	   *derived = cvg_using_text(rel->rootid, attnum, &anew);
+		CvgPastColumn now = {.attnum = attnum,
+							 .name = column->name,
+							 .type_name = column->type_name,
+							 .unit = column->unit,
+							 .since = since,
+							 .number = counts ?
+								 cvg_past_next_number(past, npast, attnum, column->name, anew) :
+								 0};
+
+		if (last != NULL && derived == NULL && last->unit == column->unit &&
+			cvg_slice_eq(last->name, column->name) &&
+			cvg_slice_eq(last->type_name, column->type_name))
+			continue;
+		if (last != NULL)
+			now.derived = derived;
+		else if (npast > 0 && rel->columns[i].crdt == NULL)
+			now.derived = cvg_derived_text(root, attnum);
+		if (now.derived == NULL)
+			now.fill = get_fill(root, &rel->columns[i], last == NULL && npast > 0);
+		cvg_history_add_column(rel->rootid, &now);
+	}
+	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
+}
+
+/* Record dropped columns, whose names may be reused. */
+static void
+note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast)
+{
+	TupleDesc	tupdesc = RelationGetDescr(root);
+
+	for (int i = 0; i < tupdesc->natts; i++)
+	{
+		const CvgPastColumn *last = cvg_past_last(past, npast, i + 1);
+		CvgPastColumn gone = {.attnum = i + 1,.since = since};
+
+		if (TupleDescAttr(tupdesc, i)->attisdropped && last != NULL && last->name.len > 0)
+			cvg_history_add_column(RelationGetRelid(root), &gone);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Encoded histories
+ *
+ * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0,
+ * or 2 if columns have numbers.  The rest are the records of the columns, each with the column's
+ * latest name.
+ *
+ * Numbers are sent even while a member may be too old to read them: they exist only where all
+ * members have run 0.3.0, and without them entries would go to the wrong table or column.
+ * ----------------------------------------------------------------
+ */
+
+CvgSlice
+cvg_history_tell(Oid relid)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	CvgPastName *names;
+	int			nnames = cvg_history_names(relid, &names);
+	bool		counted = false;
+	CvgBuf		out = cvg_new_buf();
+
+	for (int i = 0; i < nnames; i++)
+	{
+		bool		numbered = abs(names[i].number) > 1;
+
+		cvg_put_varint(&out, numbered ? 3 : 1);
+		cvg_put_slice(&out, names[i].schema);
+		cvg_put_slice(&out, names[i].table);
+		cvg_put_u64(&out, names[i].since);
+		if (numbered)
+			cvg_put_varint(&out, (uint64) abs(names[i].number));
+	}
+	for (int i = 0; i < npast; i++)
+		counted |= past[i].number > 1;
+	cvg_put_varint(&out, counted ? 2 : 0);
+	for (int i = 0; i < npast; i++)
+	{
+		const char *derived = past[i].derived != NULL ? past[i].derived : "";
+
+		cvg_put_varint(&out, past[i].attnum);
+		cvg_put_slice(&out, cvg_past_last(past, npast, past[i].attnum)->name);
+		cvg_put_slice(&out, past[i].name);
+		cvg_put_slice(&out, past[i].type_name);
+		cvg_put_u32(&out, past[i].unit);
+		cvg_put_u64(&out, past[i].since);
+		cvg_put_slice(&out, past[i].fill);
+		cvg_put_slice(&out, cvg_slice_cstring(derived));
+		if (counted)
+			cvg_put_varint(&out, (uint64) past[i].number);
+	}
+	return cvg_buf_slice(&out);
+}
+
+/* A decoded history. */
+typedef struct History
+{
+	bool		ok;				/* if not, this is the part before the damage */
+	int			nnames;
+	CvgPastName *names;
+	int			ncolumns;
+	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
+	CvgSlice   *latest;			/* for each record, the column's latest name */
+} History;
+
+static History
+decode_history(CvgSlice bytes)
+{
+	History		h = {0};
+	CvgReader	r = cvg_reader(bytes);
+	uint64		marker;
+
+	while ((marker = cvg_get_varint(&r)) == 1 || marker == 3)
+	{
+		CvgPastName name = {0};
+
+		name.schema = cvg_get_slice(&r, NAMEDATALEN - 1);
+		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
+		name.since = (CvgStamp) cvg_get_u64(&r);
+		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) :
+									cvg_history_counts();
+		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
+		if (cvg_reader_ok(&r))
+			h.names[h.nnames++] = name;
+	}
+	while (cvg_reader_has_more(&r))
+	{
+		CvgPastColumn column = {.attnum = (AttrNumber) cvg_get_varint_max(&r, PG_INT16_MAX)};
+		CvgSlice	derived;
+
+		h.columns = cvg_grow(h.columns, h.ncolumns, sizeof(column));
+		h.latest = cvg_grow(h.latest, h.ncolumns, sizeof(CvgSlice));
+		h.latest[h.ncolumns] = cvg_get_slice(&r, NAMEDATALEN - 1);
+		column.name = cvg_get_slice(&r, NAMEDATALEN - 1);
+		column.type_name = cvg_get_slice(&r, CVG_MAX_NAME);
+		column.unit = cvg_get_u32(&r);
+		column.since = (CvgStamp) cvg_get_u64(&r);
+		column.fill = cvg_get_slice(&r, MaxAllocSize / 2);
+		derived = cvg_get_slice(&r, MaxAllocSize / 2);
+		column.derived = derived.len > 0 ? cvg_slice_string(derived) : NULL;
+		column.number = marker == 2 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) : 0;
+		if (cvg_reader_ok(&r))
+			h.columns[h.ncolumns++] = column;
+	}
+	h.ok = cvg_reader_ok(&r);
+	return h;
+}
+
+/* A fill from a peer is validated like any other value that it sends. */
+static bool
+is_valid_fill(Relation root, const CvgPastColumn *past)
+{
+	CvgRel	   *rel = cvg_rel(root);
+	CvgReader	r;
+	CvgValue	value;
+
+	if (past->fill.len == 0)
+		return true;
+	r = cvg_reader(past->fill);
+	value = cvg_get_value(&r);
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		const CvgCrdtOps *ops = rel->columns[i].crdt;
+
+		if (ops != NULL && rel->columns[i].attnum == past->attnum &&
+			cvg_slice_eq(rel->desc->columns[i].type_name, past->type_name))
+			return value.kind == CVG_VALUE_BINARY &&
+				cvg_crdt_validate(ops, value.bytes, NULL) == CVG_OK;
+	}
+	return cvg_reader_finish(&r, NULL) == CVG_OK;
+}
+
+/* The number that an encoded history gives to the table's current name. */
+static int
+told_number(Oid relid, CvgSlice bytes)
+{
+	History		h = decode_history(bytes);
+	int			number = 1;
+
+	for (int i = 0; i < h.nnames; i++)
+	{
+		if (cvg_slice_eq(h.names[i].table, cvg_slice_cstring(get_rel_name(relid))) &&
+			cvg_slice_eq(h.names[i].schema,
+						 cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
+			number = Max(h.names[i].number, 1); /* it is 0 while tables are not numbered here */
+	}
+	return number;
+}
+
+/*
+ * Store the history of the table that ours was made from; false if it is damaged.  A peer's is not
+ * trusted.
+ */
+static bool
+read_history(Relation root, CvgSlice bytes, bool of_peer)
+{
+	Oid			relid = RelationGetRelid(root);
+	History		h = decode_history(bytes);
+	/* ours, by those of the original */
+	AttrNumber *numbers = palloc0_array(AttrNumber, PG_INT16_MAX + 1);
+	AttrNumber	last_gone = MaxHeapAttributeNumber;
+
+	for (int i = 0; i < h.nnames; i++)
+		cvg_history_add_name(relid, &h.names[i]);
+	for (int i = 0; i < h.ncolumns; i++)
+	{
+		CvgPastColumn *column = &h.columns[i];
+		bool		exists = h.latest[i].len > 0;
+		bool		is_first = numbers[column->attnum] == 0;
+
+		if (is_first && last_gone == PG_INT16_MAX)
+			return false;
+		if (is_first)
+			numbers[column->attnum] = exists ? get_attnum(relid, cvg_slice_string(h.latest[i])) :
+											   ++last_gone;
+		column->attnum = numbers[column->attnum];
+		if (column->attnum == 0)
+			continue;			/* the dump was changed: the column is still to come */
+		if (of_peer && column->derived != NULL && !is_first)
+			column->derived = cvg_using_of_peer(column->derived);
+		else if (of_peer && column->derived != NULL)
+			column->derived = exists ? cvg_derived_text(root, column->attnum) : NULL;
+		if (of_peer && !is_valid_fill(root, column))
+			return false;
+		cvg_history_add_column(relid, column);
+	}
+	return h.ok;
+}
+
+/* The history that was read may have changed the columns' numbers, and so their units. */
+static void
+describe_anew(Relation root)
+{
+	CacheInvalidateRelcache(root);
+	CommandCounterIncrement();
+}
+
+/* For a table without a history here, read the one that a dump has brought. */
+static void
+read_label(Relation root)
+{
+	Oid			relid = RelationGetRelid(root);
+	CvgSlice	bytes;
+
+	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) &&
+		!read_history(root, bytes, false))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
+				 errhint("Remove it with SECURITY LABEL FOR pg_converge ON TABLE ... IS NULL.")));
+	describe_anew(root);
+}
+
+/* A table has just got its name: keep it from the numbers of tables that were dropped. */
+static void
+avoid_retired_numbers(Relation root)
+{
+	Oid			relid = RelationGetRelid(root);
+	int			number = cvg_first_unretired_number(relid);
+
+	if (number > 1 && number > cvg_history_table_number(relid))
+	{
+		cvg_history_set_table_number(relid, number);
+		describe_anew(root);
+	}
+}
+
+void
+cvg_history_note(Relation root)
+{
+	CvgPastName name = {0};
+	CvgPastColumn *past;
+	CvgRel	   *rel = cvg_history_has_columns() ? cvg_rel(root) : NULL;
+	int			npast;
+	int			n;
+	bool		renamed;
+
+	if (rel == NULL)
+		return;
+	(void) cvg_history_columns(rel->rootid, &npast);
+	if (npast == 0)
+	{
+		read_label(root);
+		rel = cvg_rel(root);
+	}
+	name.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(root)));
+	name.table = cvg_slice_cstring(RelationGetRelationName(root));
+	name.since = cvg_history_now();
+	renamed = cvg_history_note_name(rel->rootid, &name);
+	if (renamed)
+	{
+		avoid_retired_numbers(root);
+		rel = cvg_rel(root);
+	}
+	past = cvg_history_columns(rel->rootid, &npast);
+	note_columns(root, rel, name.since, past, npast);
+	note_dropped(root, name.since, past, npast);
+	(void) cvg_history_columns(rel->rootid, &n);
+	if ((npast > 0 && (n > npast || renamed)) ||
+		(renamed && cvg_history_table_number(rel->rootid) > 1))
+		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_tell(rel->rootid));
+	cvg_states_follow(root, rel, name.since);
+	/* the meaning of former units may have changed: relcache.c */
+	CacheInvalidateRelcache(root);
+}
+
+bool
+cvg_history_told(Oid relid, CvgSlice bytes)
+{
+	CvgSlice	label;
+	Relation	root;
+	CvgAsOwner	outer;
+	bool		ok;
+
+	if (cvg_dump_read_history(RelationRelationId, relid, &label))
+		return true;
+	cvg_history_forget(relid);
+	root = table_open(relid, NoLock);
+	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
+	ok = read_history(root, bytes, true);
+	cvg_as_owner_end(&outer);
+	if (ok)
+	{
+		describe_anew(root);
+		cvg_history_note(root);
+	}
+	table_close(root, NoLock);
+	return ok;
+}
+
+void
+cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
+{
+	History		h = decode_history(bytes);
+
+	for (int i = 0; i < h.ncolumns; i++)
+	{
+		const CvgPastColumn *past = &h.columns[i];
+
+		/* each column once */
+		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past &&
+			began > past->since)
+			cvg_history_raise_number(relid, cvg_slice_string(h.latest[i]),
+									 cvg_past_next_number(h.columns, h.ncolumns, past->attnum,
+														  h.latest[i], false));
+	}
+}
+
+bool
+cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
+{
+	CvgStamp	began = cvg_history_began(relid);
+	CvgTableStory *stories = palloc(sizeof(CvgTableStory) * Max(nheard, 1));
+	const CvgTableStory *longest = NULL;
+	int			number = cvg_history_table_number(relid);
+	int			n = 0;
+
+	for (int i = 0; i < nheard; i++)
+		number = Max(number, told_number(relid, heard[i].history));
+	if (number > cvg_history_table_number(relid))
+		cvg_history_set_table_number(relid, number);
+	for (int i = 0; i < nheard; i++)
+	{
+		/* a table that has yet to be renamed there is a different one */
+		if (heard[i].history.len == 0 || told_number(relid, heard[i].history) < number)
+			continue;
+		stories[n++] = heard[i];
+		if (longest == NULL || heard[i].history.len > longest->history.len)
+			longest = &heard[i];
+	}
+	if (longest != NULL && !cvg_history_told(relid, longest->history))
+		return false;
+	for (int i = 0; i < n && cvg_history_counts(); i++)
+		cvg_history_take_numbers(relid, began, stories[i].history);
+	if (!cvg_history_counts())
+		cvg_readded_hear(relid, began, stories, n);
+	return true;
+}

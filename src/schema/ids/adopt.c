@@ -1,0 +1,617 @@
+/*-------------------------------------------------------------------------
+ *
+ * adopt.c
+ *	  Which sequences are shared, and where they go on from.
+ *
+ * A node with an id share shares the sequences behind columns of replicated tables, and those of no
+ * column unless their schema has only local tables.  We look for them after CREATE and ALTER
+ * SEQUENCE, when a table is replicated or altered, and in converge.own_sequences().
+ *
+ * The share is tied to the node's name: a copy of the node under another name has none until it is
+ * given one.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "core/members/id_shares.h"
+#include "node/catalog/node.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "schema/ids/adopt.h"
+#include "schema/ids/calls.h"
+#include "schema/ids/ids.h"
+#include "schema/ids/marks.h"
+#include "schema/replicate/replicate.h"
+#include "schema/send/peer_objects.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/relrow.h"
+#include "utils/builtins.h"
+#include "utils/inval.h"
+
+/* Reading this much takes a few milliseconds. */
+#define SMALL_TABLE_BYTES	(1024 * 1024)
+
+/* ----------------------------------------------------------------
+ *		Finding
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The columns of the tables $1 with their sequences, and the sequences of no column.  $2 may name a
+ * sequence.  $3 are those that are shared already, as is one that has come with the increment $4.
+ */
+static const char uses_query[] =
+"SELECT sequence::int8, relid::int8, attnum::int8, certain"
+"  FROM (SELECT sequence, relid, attnum, certain FROM converge.drawn_sequences"
+"         WHERE relid = ANY ($1)"
+"        UNION ALL SELECT sequence, NULL, NULL, false FROM converge.loose_sequences"
+"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))"
+"            OR schema NOT IN (SELECT relnamespace FROM pg_class WHERE relkind IN ('r', 'p'))"
+"            OR $4 > 1 AND increment IN ($4, -$4)"
+"        UNION ALL SELECT unnest($3), NULL, NULL, false) x"
+" WHERE $2 IN (0::oid, sequence) ORDER BY sequence";
+
+/* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns. */
+static const char uses_query_0_2[] =
+"SELECT sequence::int8, relid::int8, attnum::int8, true FROM converge.drawn_sequences"
+" WHERE relid = ANY ($1) AND $2 IN (0::oid, sequence) ORDER BY sequence";
+
+typedef struct Column
+{
+	Oid			relid;
+	const char *name;			/* quoted */
+	bool		counts;			/* it holds plain numbers */
+} Column;
+
+typedef struct Found
+{
+	Oid			relid;
+	List	   *columns;
+	bool		certain;		/* a column surely uses it; this is no guess from its name */
+	bool		counted;		/* a column tells how far it has got */
+	bool		is_told;
+	int64		told;			/* the furthest last value of other nodes */
+} Found;
+
+typedef struct Adoption
+{
+	List	   *tables;
+	Oid			only;			/* a sequence, or InvalidOid */
+	CvgOwnNumbers own;
+	CvgOwnNumbers former;
+	bool		all;			/* look at every shared sequence, and at the marks */
+	bool		unused;			/* the sequences are new on all nodes */
+	bool		updating;		/* from a release that kept no list */
+	bool		inherited;		/* the share has had an earlier life */
+	const char *peers;			/* a JSON array with the "sequences" of other nodes, or NULL */
+	List	   *found;
+	int			n;				/* result: how many are shared */
+} Adoption;
+
+/* The query may read whole catalogs, so run it once for all tables and never once for each. */
+static List *
+find_sequences(const Adoption *a)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	bool		updated = OidIsValid(cvg_relation_named(CVG_SCHEMA, "loose_sequences"));
+	uint64		n = cvg_sql(updated ? uses_query : uses_query_0_2, "OoOi", a->tables, a->only,
+							a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL, a->own.total);
+	List	   *result = NIL;
+	Found	   *found = NULL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		Oid			relid = (Oid) cvg_sql_int64(i, 2);
+		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
+		char	   *name = get_attname(relid, attnum, true);
+		Column	   *column;
+
+		if (found == NULL || found->relid != (Oid) cvg_sql_int64(i, 1))
+		{
+			found = palloc0_object(Found);
+			found->relid = (Oid) cvg_sql_int64(i, 1);
+			result = lappend(result, found);
+		}
+		if (name == NULL)
+			continue;
+		column = palloc_object(Column);
+		*column = (Column) {relid, quote_identifier(name),
+			cvg_is_id_type(getBaseType(get_atttype(relid, attnum)))};
+		found->columns = lappend(found->columns, column);
+		found->certain |= cvg_sql_bool(i, 4);
+		found->counted |= column->counts;
+	}
+	cvg_trusted_end(&caller);
+	return result;
+}
+
+/* ----------------------------------------------------------------
+ *		The definition
+ * ----------------------------------------------------------------
+ */
+
+static int64
+magnitude(int64 value)
+{
+	return cvg_upward(value < 0, value);
+}
+
+/* Is any node known to run a release that cannot share blocks? */
+static bool
+has_older_nodes(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	int			n = 0;
+	const CvgMemberSlot *members = db != NULL ? cvg_members_get(db, &n) : NULL;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (cvg_member_counts(&members[i]) && members[i].release > 0 &&
+			members[i].release < CVG_RELEASE_MARKS)
+			return true;
+	}
+	return !cvg_sharing_is_recorded();
+}
+
+/* Is this create_group()? */
+static bool
+is_founding(void)
+{
+	return cvg_own_state() == CVG_NODE_UNLISTED && MyBackendType == B_BG_WORKER &&
+		!cvg_has_other_nodes();
+}
+
+/*
+ * An increment that equals the number of shares is mostly ours, and has come with a dump.  It is
+ * the size of blocks if create_group() finds it or a member declares it, and no default uses it.
+ */
+static bool
+has_blocks_of_total(const Adoption *a, const Found *found, CvgSharing was)
+{
+	if (found->certain)
+		return false;
+	if (magnitude(was.step) == a->own.total || cvg_marks_say_blocks(found->relid))
+		return true;
+	if (was.step != 0 || has_older_nodes() ||
+		!(is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
+		return false;
+	cvg_mark_blocks(found->relid);
+	return true;
+}
+
+/* The step by which a sequence is to be shared, or 0 if it is left alone. */
+static int64
+choose_step(const Adoption *a, const Found *found, const FormData_pg_sequence *form, CvgSharing was)
+{
+	int64		increment = magnitude(form->seqincrement);
+	uint64		values = ((uint64) form->seqmax - (uint64) form->seqmin) / increment;
+
+	if (increment == a->own.total && increment > 1)
+		return has_blocks_of_total(a, found, was) ? increment : 1;
+	if (increment == magnitude(was.step))
+		return increment;
+	if (increment == a->former.total)
+		return 1;
+
+	/* a short cycle takes turns and makes no ids */
+	if (form->seqcycle && !found->certain && was.step == 0 && values < (uint64) a->own.total)
+		return 0;
+	if (increment == 1 || !has_older_nodes())
+		return increment;
+
+	/* do as the older nodes do */
+	if (found->certain || a->all)
+		ereport(WARNING,
+				(found->certain ?
+				 errmsg("increment of sequence %s changes from " INT64_FORMAT " to %d",
+						cvg_qualified_name(found->relid), increment, a->own.total) :
+				 errmsg("other nodes can generate the same ids from sequence %s",
+						cvg_qualified_name(found->relid)),
+				 errdetail("Ids in blocks require pg_converge 0.5.0 or later on all nodes.")));
+	return found->certain ? 1 : cvg_sharing_is_recorded() ? increment : 0;
+}
+
+/* Releases before 0.5.0 made each node's first value the start, so their dumps differ. */
+static void
+restore_start(const CvgSequence *seq)
+{
+	if (seq->share.step == 1 && seq->start != seq->share.low &&
+		seq->start == cvg_id_next(&seq->share, CVG_ID_NO_BOUND))
+		(void) cvg_sql(psprintf("ALTER SEQUENCE %s START WITH " INT64_FORMAT,
+								cvg_qualified_name(seq->relid),
+								cvg_upward(seq->descends, seq->share.low)), "");
+}
+
+/* Set the increment and record the sequence.  Returns its row, with step 0 if it is not shared. */
+static CvgSharing
+share_sequence(const Adoption *a, const Found *found, CvgSharing was)
+{
+	FormData_pg_sequence form;
+	CvgSharing	now = {0};
+	int64		step;
+	bool		down;
+
+	if (!cvg_sequence_definition(found->relid, &form) ||
+		(step = choose_step(a, found, &form, was)) == 0)
+		return now;
+	down = form.seqincrement < 0;
+	now.step = cvg_upward(down, step);
+	now.anchor = cvg_id_anchor(cvg_upward(down, form.seqstart), step);
+	now.undivided = was.undivided || (a->updating && magnitude(form.seqincrement) != a->own.total);
+	if (step == 1 && magnitude(form.seqincrement) != a->own.total)
+		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY %d",
+								cvg_qualified_name(found->relid),
+								down ? -a->own.total : a->own.total), "");
+	if (cvg_sharing_is_recorded() && (now.step != was.step || now.anchor != was.anchor))
+	{
+		/* against another adoption; an update has the table to itself */
+		if (!a->updating)
+			LockRelationOid(found->relid, ShareUpdateExclusiveLock);
+		cvg_sharing_write(found->relid, now);
+	}
+	return now;
+}
+
+/* ----------------------------------------------------------------
+ *		The position
+ * ----------------------------------------------------------------
+ */
+
+/* The bound after the ids in a column.  One that is not plausible may be so after the others. */
+static int64
+bound_after_column(CvgSequence *seq, const Column *column)
+{
+	int64		limit = cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL));
+
+	for (;;)
+	{
+		char	   *text = cvg_ask_table(psprintf("SELECT %s(%s)::int8 FROM %s WHERE %s BETWEEN "
+												  INT64_FORMAT " AND " INT64_FORMAT,
+												  seq->descends ? "min" : "max", column->name,
+												  cvg_qualified_name(column->relid), column->name,
+												  seq->descends ? -limit : -PG_INT64_MAX,
+												  seq->descends ? PG_INT64_MAX : limit),
+										 column->relid);
+		int64		bound;
+
+		if (text == NULL)
+			return CVG_ID_NO_BOUND;
+		bound = cvg_id_after_row(&seq->share, cvg_upward(seq->descends, pg_strtoint64(text)));
+		if (cvg_id_plausible(&seq->share, bound) <= limit)
+			return bound;
+		limit = cvg_id_plausible(&seq->share, bound);
+	}
+}
+
+/* Fill in the last values that other nodes have told.  Both lists are in the order of OIDs. */
+static void
+read_told(const Adoption *a)
+{
+	uint64		n = cvg_sql("SELECT q.seqrelid::int8, CASE WHEN q.seqincrement > 0"
+							"   THEN max(s.value::int8) ELSE min(s.value::int8) END"
+							" FROM jsonb_array_elements($1::jsonb) p,"
+							"   jsonb_each_text(nullif(p -> 'sequences', 'null')) s, pg_sequence q"
+							" WHERE q.seqrelid = to_regclass(s.key)"
+							"   AND s.value::int8 BETWEEN q.seqmin AND q.seqmax"
+							" GROUP BY q.seqrelid, q.seqincrement ORDER BY 1", "s", a->peers);
+	uint64		i = 0;
+
+	foreach_ptr(Found, found, a->found)
+	{
+		while (i < n && cvg_sql_int64(i, 1) < found->relid)
+			i++;
+		found->is_told = i < n && cvg_sql_int64(i, 1) == found->relid;
+		if (found->is_told)
+			found->told = cvg_sql_int64(i, 2);
+	}
+}
+
+/*
+ * Can a column be asked for its last id now?  In create_group() all writers would wait for a large
+ * table to be read.  There the sequence is as far ahead of the rows as it was without a group.
+ */
+static bool
+may_be_read(const Column *column)
+{
+	return !is_founding() ||
+		cvg_sql("SELECT WHERE (SELECT sum(pg_relation_size(relid)) FROM (SELECT $1 UNION"
+				"     SELECT relid FROM pg_partition_tree($1)) p (relid)) <= $3"
+				" OR EXISTS (SELECT FROM pg_index i, pg_attribute a WHERE i.indrelid = $1"
+				"   AND a.attrelid = $1 AND a.attnum = i.indkey[0] AND quote_ident(a.attname) = $2"
+				"   AND i.indisvalid AND i.indpred IS NULL"
+				"   AND pg_index_column_has_property(i.indexrelid, 1, 'orderable'))",
+				"osi", column->relid, column->name, SMALL_TABLE_BYTES) > 0;
+}
+
+/* The bound after all rows, and after the positions of other nodes. */
+static int64
+bound_after_use(CvgSequence *seq, const Found *found)
+{
+	int64		bound = found->is_told ?
+		cvg_id_after_value(&seq->share, cvg_upward(seq->descends, found->told)) : CVG_ID_NO_BOUND;
+
+	foreach_ptr(Column, column, found->columns)
+	{
+		int64		after = column->counts && may_be_read(column) ?
+			bound_after_column(seq, column) : CVG_ID_NO_BOUND;
+
+		bound = Max(bound, after);
+	}
+	return bound;
+}
+
+/*
+ * The values are dealt anew, so those that other nodes have drawn may be ours now.  They also go on
+ * drawing in the old way until the change has reached them.
+ */
+static void
+leave_old_values(const Adoption *a, CvgSequence *seq, bool has_rows)
+{
+	int64		marked = cvg_marks_bound(seq, true);
+
+	cvg_sequence_move(seq, marked);
+	if ((has_rows || marked != CVG_ID_NO_BOUND) && !a->all && cvg_has_other_nodes())
+		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
+}
+
+static void
+adopt_sequence(Adoption *a, const Found *found)
+{
+	bool		is_new = cvg_sequence(found->relid) == NULL;
+	CvgSharing	was = cvg_sharing_read(found->relid);
+	CvgSharing	now = share_sequence(a, found, was);
+	CvgSequence *seq = cvg_sequence(found->relid);
+	int64		bound;
+
+	if (seq == NULL)
+		return;
+	a->n++;
+	if (a->updating && !now.undivided)
+		restore_start(seq);
+
+	/* the largest id of a cycle is not its latest */
+	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND : bound_after_use(seq, found);
+	cvg_sequence_move(seq, bound);
+	if (is_new && cvg_applying)
+		cvg_sequence_follow(seq, Max(bound, seq->start));
+	if (cvg_shared == NULL)
+	{
+		/* not preloaded, so neither our replica id nor the other nodes are known */
+		cvg_sequence_move(seq, cvg_marks_bound(seq, true));
+		return;
+	}
+	if (is_new || a->all)
+		cvg_marks_obey(seq);
+	if (was.step != 0 && (now.step != was.step || now.anchor != was.anchor ||
+						  (a->former.total != 0 && a->own.total != a->former.total)))
+		leave_old_values(a, seq, bound != CVG_ID_NO_BOUND);
+	if (a->inherited)
+	{
+		int64		floor = cvg_marks_bound(seq, false);
+
+		cvg_sequence_leap(seq, Max(Max(bound, floor), seq->start));
+	}
+	if (!seq->cycles && cvg_sequence_next(seq, NULL) == CVG_ID_EXHAUSTED && (is_new || a->all))
+		ereport(WARNING,
+				(errmsg("sequence %s has no values left for this node",
+						cvg_qualified_name(seq->relid))));
+}
+
+static void
+adopt_found(void *arg)
+{
+	Adoption   *a = arg;
+
+	if (a->own.number != a->former.number || a->own.total != a->former.total)
+	{
+		cvg_own_numbers_write(a->own);
+		CommandCounterIncrement();
+	}
+	if (a->peers != NULL)
+		read_told(a);
+	foreach_ptr(Found, found, a->found)
+		adopt_sequence(a, found);
+}
+
+/* Where no column tells how far a sequence has got, ask the peers before any sequence is locked. */
+static void
+adopt(Adoption *a)
+{
+	bool		ask = false;
+
+	a->former = cvg_own_numbers();
+	a->found = find_sequences(a);
+	foreach_ptr(Found, found, a->found)
+	{
+		FormData_pg_sequence form;
+
+		ask |= !found->counted && cvg_sequence_definition(found->relid, &form) && !form.seqcycle &&
+			(cvg_sequence(found->relid) == NULL || a->own.number != a->former.number ||
+			 a->own.total != a->former.total);
+	}
+	if (ask && !a->unused && !a->updating && a->peers == NULL)
+	{
+		a->peers = cvg_ask_about_peers("for the ids it has generated");
+		a->found = find_sequences(a);	/* that may have taken long */
+	}
+	cvg_run_trusted(adopt_found, a);
+}
+
+/* ----------------------------------------------------------------
+ *		Occasions
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A row if there may be something to do for the tables $1, or for the sequence $2: a sequence is
+ * not shared as it is defined, or a table has rows that it could be behind of.  This is much
+ * cheaper than find_sequences(), which would otherwise run for each statement of a large schema.
+ */
+static const char doubt_query[] =
+"SELECT FROM converge.unshared_sequences WHERE $2 IN (0::oid, sequence)"
+" UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
+"    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
+"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
+
+static bool
+is_in_doubt(List *tables, Oid sequence)
+{
+	return !cvg_sharing_is_recorded() || cvg_trusted_sql(doubt_query, "Oo", tables, sequence) > 0;
+}
+
+void
+cvg_ids_follow(List *tables)
+{
+	Adoption	a = {tables,.own = cvg_own_numbers()};
+
+	if (a.own.number != 0 && is_in_doubt(tables, InvalidOid))
+		adopt(&a);
+}
+
+void
+cvg_ids_follow_sequence(Oid sequence, bool unused)
+{
+	if (cvg_own_numbers().number != 0 && is_in_doubt(NIL, sequence))
+		adopt(&(Adoption) {cvg_registered_tables(), sequence, cvg_own_numbers(),.unused = unused});
+}
+
+void
+cvg_ids_pass_rows(Oid sequence)
+{
+	adopt(&(Adoption) {cvg_registered_tables(), sequence, cvg_own_numbers()});
+}
+
+/* The founder has the first share.  The roster remembers nodes that have left before 0.5.0. */
+static bool
+share_is_inherited(int number)
+{
+	return number == 1 || strcmp(cvg_db()->replica_id, cvg_db()->node_name) != 0 ||
+		cvg_marks_know_share() ||
+		cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $1 AND node_name <> $2"
+						" AND state <> 'joining'", "is", number, cvg_db()->node_name) > 0;
+}
+
+/*
+ * The rows do not show all ids that were given out before the group existed: some were deleted, and
+ * some sequences belong to no column.  So continue after the member's sequences.
+ */
+void
+cvg_ids_joined(const char *positions)
+{
+	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.all = true};
+
+	/* those of extensions are not shared, but the rows of their tables may have been copied */
+	(void) cvg_trusted_sql("SELECT setval(q.seqrelid, s.value::int8)"
+						   " FROM jsonb_each_text($1::jsonb) s"
+						   " JOIN pg_sequence q ON q.seqrelid = to_regclass(s.key)"
+						   " JOIN pg_depend d ON d.classid = 'pg_class'::regclass"
+						   "   AND d.objid = q.seqrelid AND d.deptype = 'e'"
+						   " WHERE s.value::int8 BETWEEN q.seqmin AND q.seqmax"
+						   "   AND sign(q.seqincrement::numeric) * (s.value::numeric"
+						   "     - converge.sequence_position(q.seqrelid)) >= 0", "s", positions);
+	if (a.own.number == 0)
+		return;
+	a.peers = psprintf("[{\"sequences\": %s}]", positions);
+	a.inherited = share_is_inherited(a.own.number);
+	adopt(&a);
+	cvg_mark_joined();
+}
+
+/* For the update from 0.4.0.  Sessions must plan their calls of nextval() again. */
+CVG_FUNCTION(list_sequences)
+{
+	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.updating = true};
+
+	if (a.own.number != 0)
+		adopt(&a);
+	CacheInvalidateCatalog(NamespaceRelationId);
+	PG_RETURN_VOID();
+}
+
+void
+cvg_ids_advise(List *tables)
+{
+	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ?
+		find_sequences(&(Adoption) {tables}) : NIL;
+	List	   *columns = NIL;
+	List	   *told = NIL;
+	StringInfoData loose;
+
+	initStringInfo(&loose);
+	foreach_ptr(Found, found, sequences)
+	{
+		FormData_pg_sequence form;
+
+		columns = list_concat(columns, found->columns);
+		if (found->columns == NIL && cvg_sequence_definition(found->relid, &form) && !form.seqcycle)
+			appendStringInfo(&loose, "%s%s", loose.len > 0 ? ", " : "",
+							 cvg_qualified_name(found->relid));
+	}
+	foreach_ptr(Column, column, columns)
+	{
+		if (list_member_oid(told, column->relid))
+			continue;
+		told = lappend_oid(told, column->relid);
+		ereport(WARNING,
+				(errmsg("column %s of table %s uses a sequence that can generate the same values "
+						"on other nodes", column->name, cvg_qualified_name(column->relid)),
+				 loose.len > 0 ? errdetail("The same applies to these sequences, "
+										   "which are not owned by a column: %s.", loose.data) : 0,
+				 errhint(CVG_SHARE_HINT)));
+	}
+}
+
+/* Only a warning, because what we know of other nodes may be outdated. */
+static void
+warn_if_taken(int number)
+{
+	char	   *holder = cvg_shared == NULL || !cvg_roster_exists() ? NULL :
+		cvg_trusted_text("SELECT node_name FROM converge.nodes "
+						 "WHERE id_share = $1 AND NOT is_local",
+						 "i", number);
+
+	if (holder != NULL)
+		ereport(WARNING,
+				(errmsg("node \"%s\" already uses id share %d", holder, number),
+				 errhint("See converge.check() for a command that uses a free share.")));
+}
+
+CVG_FUNCTION(own_sequences)
+{
+	Adoption	a = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.all = true};
+	CvgOwnNumbers former = cvg_own_numbers();
+
+	if (a.own.total < 1 || a.own.total > CVG_MAX_ID_SHARES ||
+		a.own.number < 1 || a.own.number > a.own.total)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid id share %d of %d", a.own.number, a.own.total),
+				 errhint("The first number must be between 1 and the second. "
+						 "The second must be the same on all nodes, "
+						 "no less than the number of nodes there will ever be, and at most %d.",
+						 CVG_MAX_ID_SHARES)));
+	if (cvg_node_name[0] == '\0')
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("converge.node_name is not set"),
+				 errhint("Make this database a node with converge.create_group() or "
+						 "converge.join_group().")));
+	if (former.number != a.own.number)
+		warn_if_taken(a.own.number);
+	a.tables = cvg_registered_tables();
+	adopt(&a);
+	if (a.n > 0 && (former.number != a.own.number || former.total != a.own.total))
+		ereport(NOTICE,
+				(errmsg("ids will not reflect the order in which rows arrive"),
+				 errhint("An application that polls for ids above the last one it has seen will "
+						 "miss rows. See \"New rows\" in docs/ids.md.")));
+	PG_RETURN_INT32(a.n);
+}

@@ -1,0 +1,47 @@
+/*-------------------------------------------------------------------------
+ *
+ * calls.h
+ *	  Getting between the application and the server's sequence functions.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_IDS_CALLS_H
+#define CVG_IDS_CALLS_H
+
+#include "node/compat.h"
+
+#include "node/backend/utility.h"
+
+/* How a call that stands for an identity column is written.  No user can write ours that way. */
+#define CVG_IDENTITY_CALL	COERCE_SQL_SYNTAX
+
+/* ---- reroute.c ---- */
+
+extern void cvg_reroute_init(void);
+
+/* Make a query or an expression call our functions.  The argument may be changed. */
+extern Node *cvg_reroute(Node *node);
+
+/* Likewise for the arguments of CALL and EXECUTE, which are not planned. */
+extern void cvg_reroute_arguments(CvgUtility *u);
+
+/* The sequence that an expression draws from, or InvalidOid.  schema is for a bare name. */
+extern Oid	cvg_drawn_sequence(Node *expr, Oid schema);
+
+/* ---- draw.c ---- */
+
+/* Leave currval() of a sequence to the server again; of all if it is InvalidOid. */
+extern void cvg_forget_setval(Oid relid);
+
+/* ---- unrouted.c ---- */
+
+extern void cvg_unrouted_init(void);
+extern void cvg_unrouted_note_call(Oid function);
+extern void cvg_unrouted_mend(void);
+
+/* ---- rows.c ---- */
+
+extern void cvg_id_columns_init(void);
+extern bool cvg_is_id_type(Oid type);
+
+#endif							/* CVG_IDS_CALLS_H */

@@ -1,0 +1,186 @@
+/*-------------------------------------------------------------------------
+ *
+ * copy.c
+ *	  COPY FROM that takes values from shared sequences.
+ *
+ * COPY evaluates defaults without the planner.  That does no harm where the increment keeps the
+ * server in this node's share, and we only note how far it has got.  For blocks and cycles we set
+ * the COPY up ourselves, replace the defaults, and have the server run it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/pg_authid.h"
+#include "commands/copy.h"
+#include "commands/copyfrom_internal.h"
+#include "nodes/makefuncs.h"
+#include "nodes/nodeFuncs.h"
+#include "optimizer/optimizer.h"
+#include "parser/parse_clause.h"
+#include "parser/parse_collate.h"
+#include "schema/ids/calls.h"
+#include "schema/ids/ids.h"
+#include "schema/ids/marks.h"
+#include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
+#include "utils/rls.h"
+
+typedef struct Defaults
+{
+	Oid			schema;
+	List	   *sequences;		/* of CvgSequence */
+	bool		reroute;
+} Defaults;
+
+static bool
+find_sequences(Node *node, void *arg)
+{
+	Defaults   *defaults = arg;
+	CvgSequence *seq = node != NULL ? cvg_sequence(cvg_drawn_sequence(node, defaults->schema)) :
+									  NULL;
+
+	if (seq == NULL)
+		return expression_tree_walker(node, find_sequences, arg);
+	defaults->sequences = lappend(defaults->sequences, seq);
+	defaults->reroute |= seq->cycles || seq->caches || seq->may_be_reset ||
+		seq->increment != seq->share.stride;
+	return false;
+}
+
+static Defaults
+examine_defaults(const CopyStmt *copy, Relation rel)
+{
+	Defaults	defaults = {RelationGetNamespace(rel)};
+	List	   *given = CopyGetAttnums(RelationGetDescr(rel), rel, copy->attlist);
+	bool		any_column = false;
+
+	foreach_node(DefElem, option, copy->options)
+		any_column |= strcmp(option->defname, "default") == 0;
+	cvg_foreach_column(att, rel)
+	{
+		if (!att->attgenerated && (any_column || !list_member_int(given, att->attnum)))
+			(void) find_sequences(build_column_default(rel, att->attnum), &defaults);
+	}
+	defaults.reroute |= any_column && defaults.sequences != NIL;
+	return defaults;
+}
+
+/* Privileges on the table are checked later. */
+static bool
+server_refuses(const CopyStmt *copy, Relation rel)
+{
+	Oid			needed = copy->is_program ? ROLE_PG_EXECUTE_SERVER_PROGRAM :
+											ROLE_PG_READ_SERVER_FILES;
+
+	return (copy->filename != NULL && !has_privs_of_role(GetUserId(), needed)) ||
+		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) == RLS_ENABLED;
+}
+
+static Node *
+row_filter(ParseState *pstate, ParseNamespaceItem *item, Node *clause)
+{
+	if (clause == NULL)
+		return NULL;
+	addNSItemToQuery(pstate, item, false, true, true);
+	clause = transformWhereClause(pstate, copyObject(clause), EXPR_KIND_COPY_WHERE, "WHERE");
+	assign_expr_collations(pstate, clause);
+	return (Node *) make_ands_implicit(expression_planner((Expr *) clause));
+}
+
+static void
+reroute_defaults(CopyFromState input, Relation rel)
+{
+	int			n = CVG_COPY_DEFAULTS_BY_COLUMN ? RelationGetNumberOfAttributes(rel) :
+		input->num_defaults;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (CVG_COPY_DEFAULTS_BY_COLUMN && TupleDescAttr(RelationGetDescr(rel), i)->attisdropped)
+			continue;
+		if (input->defexprs[i] != NULL)
+			input->defexprs[i] =
+				ExecInitExpr((Expr *) cvg_reroute((Node *) input->defexprs[i]->expr), NULL);
+	}
+}
+
+static void
+copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
+{
+	ParseState *pstate = make_parsestate(NULL);
+	ParseNamespaceItem *item;
+	Bitmapset  *columns = NULL;
+	CopyFromState input;
+	Node	   *filter;
+	ListCell   *lc;
+	uint64		rows;
+
+	pstate->p_sourcetext = u->text;
+	item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL, false, false);
+	filter = row_filter(pstate, item, copy->whereClause);
+	foreach(lc, CopyGetAttnums(RelationGetDescr(rel), rel, copy->attlist))
+		columns = bms_add_member(columns, lfirst_int(lc) - FirstLowInvalidHeapAttributeNumber);
+	cvg_check_insert_privileges(pstate, item, columns);
+	input = BeginCopyFrom(pstate, rel, filter, copy->filename, copy->is_program, NULL,
+						  copy->attlist, copy->options);
+	reroute_defaults(input, rel);
+	rows = CopyFrom(input);
+	EndCopyFrom(input);
+	CommandCounterIncrement();
+	if (u->completion != NULL)
+		SetQueryCompletion(u->completion, CMDTAG_COPY, rows);
+}
+
+static void
+set_copying(List *sequences, bool copying)
+{
+	foreach_ptr(CvgSequence, seq, sequences)
+		seq->copying = copying;
+}
+
+static void
+copy_and_mark(CvgUtility *u, List *sequences)
+{
+	(void) cvg_db();			/* wait for the leap of a new life */
+	set_copying(sequences, true);
+	PG_TRY();
+	{
+		cvg_utility_go_on(u);
+	}
+	PG_FINALLY();
+	{
+		set_copying(sequences, false);
+	}
+	PG_END_TRY();
+	foreach_ptr(CvgSequence, seq, sequences)
+	{
+		cvg_forget_setval(seq->relid);
+		cvg_mark_position(seq, seq->covered);
+	}
+}
+
+void
+cvg_ids_copy_utility(CvgUtility *u)
+{
+	const CopyStmt *copy = (CopyStmt *) u->statement->utilityStmt;
+	Defaults	defaults = {InvalidOid};
+	Relation	rel = NULL;
+
+	if (IsA(copy, CopyStmt) && copy->is_from && !XactReadOnly && !IsInParallelMode() &&
+		cvg_sharing_is_recorded())
+		rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
+	if (rel != NULL)
+	{
+		if (!server_refuses(copy, rel))
+			defaults = examine_defaults(copy, rel);
+		if (defaults.reroute)
+			copy_rerouted(u, copy, rel);
+		table_close(rel, NoLock);
+	}
+	if (defaults.sequences == NIL)
+		cvg_utility_go_on(u);
+	else if (!defaults.reroute)
+		copy_and_mark(u, defaults.sequences);
+}

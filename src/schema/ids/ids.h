@@ -1,0 +1,54 @@
+/*-------------------------------------------------------------------------
+ *
+ * ids.h
+ *	  Sequences that give out no value twice in a group: what other folders call.
+ *
+ * core/schema/id_values.h has the rules.  In this folder:
+ *
+ * adopt.c     which sequences are shared, and where they go on from
+ * sequence.c  the list of those, and reading and moving one
+ * reroute.c   sends nextval() and setval() to draw.c, which keeps to the node's share
+ * copy.c      does the same for COPY, and unrouted.c mends the calls that are missed
+ * marks.c     how far sequences have got, as a replicated table
+ * rows.c      rows that come with their ids
+ * commands.c  RESTART, and sequences that are renamed or dropped
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_IDS_IDS_H
+#define CVG_IDS_IDS_H
+
+#include "node/compat.h"
+
+#include "node/backend/utility.h"
+#include "node/shmem.h"
+
+/* From _PG_init; after all else that acts before a commit, so that marks are written first. */
+extern void cvg_ids_init(void);
+extern void cvg_ids_utility(CvgUtility *u);
+extern void cvg_ids_copy_utility(CvgUtility *u);
+
+/*
+ * Share the sequences of new or changed tables, or one new or changed sequence, if this node has an
+ * id share.  unused: no other node can have drawn from it yet.
+ */
+extern void cvg_ids_follow(List *tables);
+extern void cvg_ids_follow_sequence(Oid sequence, bool unused);
+
+/* If this node has no id share, warn of each of these tables that uses a sequence. */
+extern void cvg_ids_advise(List *tables);
+
+/* At the end of join_group().  positions: a JSON object with the last values at a member. */
+extern void cvg_ids_joined(const char *positions);
+
+/* A row was written by a statement here, or is about to be applied.  old may be NULL. */
+extern void cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
+extern void cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
+
+/* The stamp of the entry that is being applied; 0 for rows that come in no entry. */
+extern CvgStamp cvg_ids_entry_stamp;
+
+/* For each turn of the manager, outside a transaction. */
+extern void cvg_ids_tend(CvgDb *db);
+
+#endif							/* CVG_IDS_IDS_H */

@@ -1,0 +1,263 @@
+/*-------------------------------------------------------------------------
+ *
+ * rows.c
+ *	  Rows that come with their ids move the sequences of their columns.
+ *
+ * Each node passes the ids of its own share, which is all that it takes to repeat none.  The rows
+ * that other nodes draw leave it alone.  If an id is far ahead of the sequence where it is written,
+ * a floor takes all nodes there.
+ *
+ * Every session needs the columns of each table that it writes to, so they are found without the
+ * view converge.drawn_sequences, which reads whole catalogs.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/pg_type.h"
+#include "node/backend/relcache_watch.h"
+#include "schema/ids/calls.h"
+#include "schema/ids/ids.h"
+#include "schema/ids/marks.h"
+#include "storage/table/user_tables.h"
+#include "utils/fmgrprotos.h"
+#include "utils/inval.h"
+#include "utils/numeric.h"
+
+typedef struct IdColumn
+{
+	AttrNumber	attnum;
+	Oid			type;			/* without domains */
+	Oid			sequence;
+} IdColumn;
+
+typedef struct IdColumns
+{
+	Oid			relid;
+	uint64		version;		/* cvg_sequences_version; 0 after an invalidation */
+	bool		is_marks;
+	List	   *columns;		/* of IdColumn, in TopMemoryContext */
+} IdColumns;
+
+static HTAB *tables = NULL;
+
+/* ----------------------------------------------------------------
+ *		Which columns have sequences
+ * ----------------------------------------------------------------
+ */
+
+/* The name of the column that owns a sequence, or NULL. */
+static char *
+owning_column(Oid sequence)
+{
+	Oid			table;
+	int32		attnum;
+
+	if (sequenceIsOwned(sequence, DEPENDENCY_AUTO, &table, &attnum) ||
+		sequenceIsOwned(sequence, DEPENDENCY_INTERNAL, &table, &attnum))
+		return get_attname(table, (AttrNumber) attnum, true);
+	return NULL;
+}
+
+/* For a key that the application or a trigger fills: the names that frameworks use. */
+static Oid
+sequence_by_name(Oid root, const char *column)
+{
+	const char *table = get_rel_name(root);
+	const char *names[] = {psprintf("%s_seq", table), psprintf("%s_%s_seq", table, column),
+		psprintf("%s_sequence", table), psprintf("seq_%s", table),
+		"hibernate_sequence", "sequence_generator"};
+
+	for (int i = 0; i < lengthof(names); i++)
+	{
+		Oid			relid = get_relname_relid(names[i], get_rel_namespace(root));
+
+		if (get_rel_relkind(relid) == RELKIND_SEQUENCE && owning_column(relid) == NULL)
+			return relid;
+	}
+	return InvalidOid;
+}
+
+static Oid
+sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
+{
+	Node	   *expr = att->attidentity ? NULL : build_column_default(rel, att->attnum);
+	int			key;
+
+	if (expr != NULL)
+		return cvg_drawn_sequence(expr, get_rel_namespace(root));
+	foreach_oid(sequence, owned)
+	{
+		const char *column = owning_column(sequence);
+
+		if (column != NULL && strcmp(column, NameStr(att->attname)) == 0)
+			return sequence;
+	}
+	if (bms_get_singleton_member(RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY),
+								 &key) && key + FirstLowInvalidHeapAttributeNumber == att->attnum)
+		return sequence_by_name(root, NameStr(att->attname));
+	return InvalidOid;
+}
+
+/* Anybody can name any sequence in a default, so the table's owner must be allowed to set it. */
+static void
+find_columns(IdColumns *entry, Relation rel, Oid root)
+{
+	List	   *owned = getOwnedSequences(root);
+
+	list_free_deep(entry->columns);
+	entry->columns = NIL;
+	entry->is_marks = cvg_is_marks_table(root);
+	cvg_foreach_column(att, rel)
+	{
+		IdColumn	column = {att->attnum, getBaseType(att->atttypid)};
+		MemoryContext caller;
+
+		if (att->attgenerated || !cvg_is_id_type(column.type))
+			continue;
+		column.sequence = sequence_of(rel, root, att, owned);
+		if (get_rel_relkind(column.sequence) != RELKIND_SEQUENCE ||
+			(!list_member_oid(owned, column.sequence) &&
+			 pg_class_aclcheck(column.sequence, rel->rd_rel->relowner, ACL_UPDATE) != ACLCHECK_OK))
+			continue;
+		caller = MemoryContextSwitchTo(TopMemoryContext);
+		entry->columns = lappend(entry->columns,
+								 memcpy(palloc_object(IdColumn), &column, sizeof(column)));
+		MemoryContextSwitchTo(caller);
+	}
+}
+
+static const IdColumns *
+columns_of(Relation rel, Oid root)
+{
+	static IdColumns *entry = NULL;
+	Oid			relid = RelationGetRelid(rel);
+	uint64		version = cvg_sequences_version;
+
+	if (entry == NULL || entry->relid != relid)
+	{
+		bool		found;
+
+		if (tables == NULL)
+			tables = CVG_HASH_CREATE("pg_converge id columns", Oid, IdColumns, TopMemoryContext);
+		entry = hash_search(tables, &relid, HASH_ENTER, &found);
+		if (!found)
+			*entry = (IdColumns) {relid};
+	}
+	if (unlikely(entry->version != version))
+	{
+		find_columns(entry, rel, root);
+		entry->version = version;
+	}
+	return entry;
+}
+
+static void
+table_changed(Datum arg, Oid relid)
+{
+	IdColumns  *entry = tables != NULL ? hash_search(tables, &relid, HASH_FIND, NULL) : NULL;
+
+	if (entry != NULL)
+		entry->version = 0;
+}
+
+void
+cvg_id_columns_init(void)
+{
+	cvg_watch_relcache(table_changed);
+}
+
+/* ----------------------------------------------------------------
+ *		Following rows
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_is_id_type(Oid type)
+{
+	return type == INT2OID || type == INT4OID || type == INT8OID || type == NUMERICOID;
+}
+
+/* False if it is null, or no value of any sequence. */
+static bool
+read_id(const IdColumn *column, TupleTableSlot *row, int64 *id)
+{
+	bool		isnull;
+	Datum		value = slot_getattr(row, column->attnum, &isnull);
+
+	if (isnull)
+		return false;
+	if (column->type == NUMERICOID)
+	{
+		if (DatumGetBool(DirectFunctionCall2(numeric_gt, DirectFunctionCall1(numeric_abs, value),
+											 NumericGetDatum(int64_to_numeric(PG_INT64_MAX)))))
+			return false;
+		value = DirectFunctionCall1(numeric_int8, value);
+	}
+	*id = column->type == INT4OID ? DatumGetInt32(value) :
+		column->type == INT2OID ? DatumGetInt16(value) : DatumGetInt64(value);
+	return true;
+}
+
+/* The shared sequence of a column that gets a new id, or NULL.  *id counts up. */
+static CvgSequence *
+new_id(const IdColumn *column, TupleTableSlot *old, TupleTableSlot *row, int64 *id)
+{
+	CvgSequence *seq;
+	int64		before;
+
+	if (!read_id(column, row, id) ||
+		(old != NULL && read_id(column, old, &before) && before == *id))
+		return NULL;
+	seq = cvg_sequence(column->sequence);
+	if (seq == NULL || seq->copying)
+		return NULL;
+	*id = cvg_upward(seq->descends, *id);
+	return seq;
+}
+
+static void
+pass_written(CvgSequence *seq, int64 id, int64 bound)
+{
+	int64		next = cvg_sequence_next(seq, NULL);
+
+	if (id > cvg_id_plausible(&seq->share, next))
+		return;
+	if (bound > next || seq->caches)
+		cvg_sequence_move(seq, bound);
+	if (bound > next && bound > cvg_id_next(&seq->share, next + 1))
+		cvg_mark_floor(seq, bound);
+	seq->reached = cvg_id_next(&seq->share, Max(bound, next));
+}
+
+/* A statement may draw round a whole cycle before we see its rows. */
+void
+cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
+{
+	foreach_ptr(IdColumn, column, columns_of(rel, root)->columns)
+	{
+		int64		id;
+		CvgSequence *seq = new_id(column, old, row, &id);
+
+		if (seq != NULL && !seq->cycles && cvg_id_after_row(&seq->share, id) > seq->reached)
+			pass_written(seq, id, cvg_id_after_row(&seq->share, id));
+	}
+}
+
+void
+cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
+{
+	const IdColumns *table = columns_of(rel, root);
+
+	if (table->is_marks && old == NULL)
+		cvg_mark_arrived(row);
+	foreach_ptr(IdColumn, column, table->columns)
+	{
+		int64		id;
+		CvgSequence *seq = new_id(column, old, row, &id);
+
+		if (seq != NULL && cvg_id_is_in_share(&seq->share, id) &&
+			id <= cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL)))
+			cvg_sequence_follow_row(seq, id);
+	}
+}

@@ -1,0 +1,494 @@
+/*-------------------------------------------------------------------------
+ *
+ * sequence.c
+ *	  The sequences that this node shares with the others.
+ *
+ * A sequence of step 1 gets the number of shares as its increment, so the server stays in the
+ * node's share by itself.  Nothing else of a definition is changed, and it is equal on all nodes.
+ *
+ * setval() cannot move a sequence safely while others draw from it: between looking and setting,
+ * the sequence may pass the new value.  So we compare and write under the lock of its page, and log
+ * that as the server does.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "access/xloginsert.h"
+#include "commands/sequence.h"
+#include "node/backend/relcache_watch.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/node.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "schema/ids/ids.h"
+#include "schema/ids/sequence.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "storage/log/xactlog.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+#define MOVE_COUNTERS	256
+
+/* How far the stamps of another node may be ahead of our clock, as after its restart. */
+#define STAMP_SLACK_US	(10 * USECS_PER_SEC)
+
+enum
+{
+	SHARED_SEQUENCE = 1,
+	SHARED_STEP,
+	SHARED_ANCHOR,
+	SHARED_UNDIVIDED
+};
+
+uint64		cvg_sequences_version = 1;
+CvgStamp	cvg_ids_entry_stamp = 0;
+
+static HTAB *sequences = NULL;
+
+/* ----------------------------------------------------------------
+ *		converge.shared_sequences
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_sharing_is_recorded(void)
+{
+	return cvg_extension_exists() && cvg_table_exists(CVG_T_SHARED_SEQUENCES);
+}
+
+CvgSharing
+cvg_sharing_read(Oid relid)
+{
+	CvgSharing	sharing = {0};
+
+	cvg_foreach_row(row, CVG_T_SHARED_SEQUENCES, relid, AccessShareLock)
+	{
+		sharing.step = DatumGetInt64(cvg_rows_get(&row, SHARED_STEP));
+		sharing.anchor = DatumGetInt64(cvg_rows_get(&row, SHARED_ANCHOR));
+		sharing.undivided = DatumGetBool(cvg_rows_get(&row, SHARED_UNDIVIDED));
+	}
+	return sharing;
+}
+
+void
+cvg_sharing_delete(Oid relid)
+{
+	cvg_rows_delete_all(CVG_T_SHARED_SEQUENCES, relid);
+}
+
+void
+cvg_sharing_write(Oid relid, CvgSharing sharing)
+{
+	cvg_sharing_delete(relid);
+	CacheInvalidateRelcacheByRelid(relid);
+	cvg_rows_add(CVG_T_SHARED_SEQUENCES,
+				 CVG_ROW(ObjectIdGetDatum(relid), Int64GetDatum(sharing.step),
+						 Int64GetDatum(sharing.anchor), BoolGetDatum(sharing.undivided)));
+}
+
+List *
+cvg_sharing_list(void)
+{
+	List	   *relids = NIL;
+
+	cvg_foreach_row(row, CVG_T_SHARED_SEQUENCES, InvalidOid, AccessShareLock)
+		relids = lappend_oid(relids, DatumGetObjectId(cvg_rows_get(&row, SHARED_SEQUENCE)));
+	return relids;
+}
+
+/* ----------------------------------------------------------------
+ *		The cache
+ * ----------------------------------------------------------------
+ */
+
+static void
+catalog_changed(Datum arg, int cache, uint32 hash)
+{
+	cvg_sequences_version++;
+}
+
+static void
+relation_changed(Datum arg, Oid relid)
+{
+	CvgSequence *seq = hash_search(sequences, &relid, HASH_FIND, NULL);
+
+	if (seq != NULL)
+		seq->version = 0;
+	else if (!OidIsValid(relid))
+		cvg_sequences_version++;
+}
+
+/* Also where the library is not preloaded: own_sequences() is a step in removing the extension. */
+static void
+create_cache(void)
+{
+	sequences = CVG_HASH_CREATE("pg_converge sequences", Oid, CvgSequence, TopMemoryContext);
+	cvg_watch_relcache(relation_changed);
+	CacheRegisterSyscacheCallback(SEQRELID, catalog_changed, (Datum) 0);
+	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_changed, (Datum) 0);
+}
+
+bool
+cvg_sequence_definition(Oid relid, FormData_pg_sequence *form)
+{
+	HeapTuple	tuple = SearchSysCache1(SEQRELID, ObjectIdGetDatum(relid));
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	memcpy(form, GETSTRUCT(tuple), offsetof(FormData_pg_sequence, seqcycle) + sizeof(bool));
+	ReleaseSysCache(tuple);
+	return true;
+}
+
+/*
+ * Returns whether the sequence is shared.  Before ALTER EXTENSION UPDATE only its increment tells.
+ */
+static bool
+load(CvgSequence *seq)
+{
+	FormData_pg_sequence form;
+	CvgOwnNumbers own;
+	int64		step;
+	bool		down;
+
+	if (IsBinaryUpgrade || !cvg_extension_exists() ||
+		!cvg_sequence_definition(seq->relid, &form) ||
+		get_rel_persistence(seq->relid) == RELPERSISTENCE_TEMP)
+		return false;
+	step = cvg_sharing_is_recorded() ? cvg_sharing_read(seq->relid).step : 1;
+	if (step == 0)
+		return false;
+	own = cvg_own_numbers();
+	seq->descends = down = form.seqincrement < 0;
+	seq->cycles = form.seqcycle;
+	seq->may_be_reset = get_rel_persistence(seq->relid) == RELPERSISTENCE_UNLOGGED;
+	seq->caches = form.seqcache > 1;
+	seq->increment = cvg_upward(down, form.seqincrement);
+	seq->start = cvg_upward(down, form.seqstart);
+	seq->end = down ? form.seqmin : form.seqmax;
+	seq->reached = seq->covered = seq->stale_before = CVG_ID_NO_BOUND;
+	if (own.number == 0 || (!cvg_sharing_is_recorded() && seq->increment != own.total))
+		return false;
+	return cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
+							 cvg_upward(down, down ? form.seqmin : form.seqmax), seq->start,
+							 cvg_upward(step < 0, step), own.number, own.total);
+}
+
+CvgSequence *
+cvg_sequence(Oid relid)
+{
+	static CvgSequence *last = NULL;
+	CvgSequence *seq = last;
+
+	if (seq == NULL || seq->relid != relid)
+	{
+		bool		found;
+
+		if (sequences == NULL)
+			create_cache();
+		last = seq = hash_search(sequences, &relid, HASH_ENTER, &found);
+		if (!found)
+			*seq = (CvgSequence) {relid};
+	}
+	while (unlikely(seq->version != cvg_sequences_version + cvg_meta_version))
+	{
+		uint64		version = cvg_sequences_version + cvg_meta_version;
+
+		/* invalid if loading fails, and zero if there is an invalidation meanwhile */
+		seq->version = PG_UINT64_MAX;
+		seq->shared = load(seq);
+		if (seq->version != 0)
+			seq->version = version;
+	}
+	return seq->shared ? seq : NULL;
+}
+
+List *
+cvg_sequences(void)
+{
+	Relation	catalog = table_open(SequenceRelationId, AccessShareLock);
+	SysScanDesc scan = systable_beginscan(catalog, InvalidOid, false, NULL, 0, NULL);
+	List	   *result = NIL;
+	HeapTuple	tuple;
+
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		CvgSequence *seq = cvg_sequence(((Form_pg_sequence) GETSTRUCT(tuple))->seqrelid);
+
+		if (seq != NULL)
+			result = lappend(result, seq);
+	}
+	systable_endscan(scan);
+	table_close(catalog, AccessShareLock);
+	return result;
+}
+
+/* ----------------------------------------------------------------
+ *		Positions
+ * ----------------------------------------------------------------
+ */
+
+static void
+reset_counters(void *state)
+{
+	for (int i = 0; i < MOVE_COUNTERS; i++)
+		pg_atomic_init_u32((pg_atomic_uint32 *) state + i, 0);
+}
+
+static CvgDbArea moves_area = {
+	.name = "pg_converge sequence moves",
+	.size = MOVE_COUNTERS * sizeof(pg_atomic_uint32),
+	.reset = reset_counters
+};
+
+static pg_atomic_uint32 *
+move_counter(const CvgDb *db, const CvgSequence *seq)
+{
+	return (pg_atomic_uint32 *) cvg_db_area(&moves_area, db) + seq->relid % MOVE_COUNTERS;
+}
+
+uint32
+cvg_sequence_moves(const CvgSequence *seq)
+{
+	return pg_atomic_read_u32(move_counter(cvg_db(), seq));
+}
+
+/* The only row of a sequence, in its locked buffer. */
+typedef struct Position
+{
+	Buffer		buffer;
+	HeapTupleData tuple;
+	Form_pg_sequence_data data;
+} Position;
+
+static Position
+lock_position(Relation rel)
+{
+	Position	at = {ReadBuffer(rel, 0)};
+	Page		page = BufferGetPage(at.buffer);
+	ItemId		item;
+
+	LockBuffer(at.buffer, BUFFER_LOCK_EXCLUSIVE);
+	item = PageGetItemId(page, FirstOffsetNumber);
+	if (!ItemIdIsNormal(item))
+		elog(ERROR, "sequence \"%s\" has no row", RelationGetRelationName(rel));
+	at.tuple.t_data = (HeapTupleHeader) PageGetItem(page, item);
+	at.tuple.t_len = ItemIdGetLength(item);
+	at.data = (Form_pg_sequence_data) GETSTRUCT(&at.tuple);
+	return at;
+}
+
+static void
+write_position(Relation rel, const Position *at, int64 value, bool called)
+{
+	START_CRIT_SECTION();
+	at->data->last_value = value;
+	at->data->is_called = called;
+	at->data->log_cnt = 0;
+	MarkBufferDirty(at->buffer);
+	if (RelationNeedsWAL(rel))
+	{
+		xl_seq_rec	record = {CVG_FILE_LOCATOR(rel)};
+		XLogRecPtr	lsn;
+
+		XLogBeginInsert();
+		XLogRegisterBuffer(0, at->buffer, REGBUF_WILL_INIT);
+		XLogRegisterData((char *) &record, sizeof(record));
+		XLogRegisterData((char *) at->tuple.t_data, at->tuple.t_len);
+		lsn = XLogInsert(RM_SEQ_ID, XLOG_SEQ_LOG);
+		PageSetLSN(BufferGetPage(at->buffer), lsn);
+	}
+	END_CRIT_SECTION();
+}
+
+static int64
+current_bound(const CvgSequence *seq, const Position *at)
+{
+	int64		last = cvg_upward(seq->descends, at->data->last_value);
+
+	return at->data->is_called ? cvg_id_after_value(&seq->share, last) : last;
+}
+
+/* NULL if it was dropped, or is no longer shared, by the time that we have the lock. */
+static Relation
+open_sequence(CvgSequence *seq, LOCKMODE mode)
+{
+	Relation	rel = try_relation_open(seq->relid, mode);
+
+	if (rel == NULL || cvg_sequence(seq->relid) != NULL)
+		return rel;
+	relation_close(rel, mode);
+	return NULL;
+}
+
+int64
+cvg_sequence_next(CvgSequence *seq, bool *called)
+{
+	Relation	rel = open_sequence(seq, AccessShareLock);
+	Position	at;
+	int64		bound;
+
+	if (called != NULL)
+		*called = false;
+	if (rel == NULL)
+		return CVG_ID_EXHAUSTED;
+	at = lock_position(rel);
+	bound = current_bound(seq, &at);
+	if (called != NULL)
+		*called = at.data->is_called;
+	UnlockReleaseBuffer(at.buffer);
+	relation_close(rel, AccessShareLock);
+	return cvg_id_next(&seq->share, bound);
+}
+
+/* Would the server give out this value next? */
+static bool
+comes_next(const CvgSequence *seq, const Position *at, int64 value)
+{
+	uint64		last = cvg_upward(seq->descends, at->data->last_value);
+
+	return (uint64) value - last == (at->data->is_called ? seq->increment : 0);
+}
+
+/* The lock is not kept: a move is no part of the transaction, and there may be thousands. */
+void
+cvg_sequence_move(CvgSequence *seq, int64 bound)
+{
+	Relation	rel = open_sequence(seq, RowExclusiveLock);
+	CvgDb	   *db;
+	Position	at;
+	int64		from;
+	int64		next;
+
+	if (rel == NULL)
+		return;
+	(void) GetTopTransactionId();	/* so that the commit flushes the record */
+	at = lock_position(rel);
+	from = current_bound(seq, &at);
+	next = cvg_id_next(&seq->share, Max(from, bound));
+	if (next == CVG_ID_EXHAUSTED)
+		write_position(rel, &at, seq->end, true);
+	else if (bound > from || !comes_next(seq, &at, next))
+		write_position(rel, &at, cvg_upward(seq->descends, next), false);
+	UnlockReleaseBuffer(at.buffer);
+	relation_close(rel, RowExclusiveLock);
+	if (seq->caches && bound != CVG_ID_NO_BOUND && cvg_shared != NULL &&
+		(db = cvg_db_find(MyDatabaseId)) != NULL)
+		pg_atomic_fetch_add_u32(move_counter(db, seq), 1);
+}
+
+void
+cvg_sequence_report_ahead(const CvgSequence *seq, int64 next, int64 bound)
+{
+	if (cvg_id_next(&seq->share, bound) < next)
+		ereport(NOTICE,
+				(errmsg("sequence \"%s\" is already past that value and was not moved back",
+						get_rel_name(seq->relid)),
+				 errhint("To generate its values again, use ALTER SEQUENCE ... RESTART without a "
+						 "value.")));
+}
+
+/* For converge.check(), which must not wait for a migration: null if the sequence is locked. */
+CVG_FUNCTION(peek_sequence)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	CvgSequence *seq;
+	int64		value = 0;
+
+	if (RecoveryInProgress() || !ConditionalLockRelationOid(relid, AccessShareLock))
+		PG_RETURN_NULL();
+	seq = cvg_sequence(relid);
+	fcinfo->isnull = seq == NULL;
+	if (seq != NULL)
+		value = cvg_upward(seq->descends, cvg_sequence_next(seq, NULL));
+	UnlockRelationOid(relid, AccessShareLock);
+	PG_RETURN_INT64(value);
+}
+
+/* ----------------------------------------------------------------
+ *		New lives
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_sequence_leap(CvgSequence *seq, int64 known)
+{
+	cvg_sequence_move(seq, cvg_id_leap(&seq->share, cvg_sequence_next(seq, NULL), known,
+									   cvg_id_margin, cvg_leap_clock()));
+}
+
+/* May a former life of this node have applied what is being applied? */
+static bool
+is_replayed(int64 slack_us)
+{
+	static int32 origin = 0;
+	static TimestampTz since = 0;
+	CvgDb	   *db = cvg_applying ? cvg_db() : NULL;
+
+	if (db == NULL || strcmp(db->replica_id, db->node_name) == 0)
+		return false;
+	if (origin != db->origin)
+	{
+		CvgTrusted	caller = cvg_trusted_begin();
+
+		since = cvg_node_since();
+		origin = db->origin;
+		cvg_trusted_end(&caller);
+	}
+	return cvg_ids_entry_stamp < since + slack_us;
+}
+
+static void
+follow(CvgSequence *seq, int64 bound, int64 slack_us)
+{
+	int64		next = cvg_sequence_next(seq, NULL);
+	int64		wanted = cvg_id_after_import(&seq->share, next, bound, is_replayed(slack_us),
+											 cvg_id_margin, cvg_leap_clock());
+
+	if (wanted > next || seq->caches)
+		cvg_sequence_move(seq, wanted);
+}
+
+void
+cvg_sequence_follow(CvgSequence *seq, int64 bound)
+{
+	follow(seq, bound, STAMP_SLACK_US);
+}
+
+/*
+ * The ordinary rows of the share next to ours may touch our blocks.  With any slack, two young
+ * nodes would leap over each other at each of them.
+ */
+void
+cvg_sequence_follow_row(CvgSequence *seq, int64 id)
+{
+	follow(seq, cvg_id_after_row(&seq->share, id), seq->share.step == 1 ? STAMP_SLACK_US : 0);
+}
+
+/*
+ * Nobody draws before the new identity is committed, which follows these moves in the WAL.  After a
+ * crash in between they are made once more.  A node that joins leaps when it has the positions.
+ */
+static void
+begin_life(void)
+{
+	if (cvg_own_state() == CVG_NODE_JOINING || cvg_own_numbers().total < 2)
+		return;
+	foreach_ptr(CvgSequence, seq, cvg_sequences())
+		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
+}
+
+void
+cvg_sequences_init(void)
+{
+	cvg_db_area_add(&moves_area);
+	create_cache();
+	cvg_new_life_hook = begin_life;
+}

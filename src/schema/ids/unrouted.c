@@ -1,0 +1,67 @@
+/*-------------------------------------------------------------------------
+ *
+ * unrouted.c
+ *	  setval() that has not gone through draw.c.
+ *
+ * That is every call until ALTER EXTENSION UPDATE, and later one through the fast-path interface.
+ * The object access hook tells that there was a call, but not for which sequence.  So after the
+ * statement all are put back into this node's share.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/meta.h"
+#include "schema/ids/calls.h"
+#include "schema/ids/sequence.h"
+#include "storage/table/user_tables.h"
+#include "utils/fmgroids.h"
+
+static ExecutorEnd_hook_type next_executor_end = NULL;
+
+/* An expression that calls setval() was initialized since we last checked the sequences. */
+static bool setval_ready = false;
+
+void
+cvg_unrouted_note_call(Oid function)
+{
+	setval_ready |= function == F_SETVAL_REGCLASS_INT8 || function == F_SETVAL_REGCLASS_INT8_BOOL;
+}
+
+void
+cvg_unrouted_mend(void)
+{
+	if (likely(!setval_ready) || cvg_running_command)
+		return;
+	setval_ready = false;
+	if (XactReadOnly || IsInParallelMode() || !cvg_extension_exists())
+		return;
+	foreach_ptr(CvgSequence, seq, cvg_sequences())
+		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
+}
+
+/* Statements in the arguments of a call in the select list may have cleared setval_ready. */
+static void
+unrouted_executor_end(QueryDesc *query)
+{
+	const PlannedStmt *stmt = query->plannedstmt;
+
+	if (stmt->commandType == CMD_SELECT && stmt->planTree != NULL)
+	{
+		foreach_ptr(TargetEntry, target, stmt->planTree->targetlist)
+		{
+			if (target->expr != NULL && IsA(target->expr, FuncExpr))
+				cvg_unrouted_note_call(((FuncExpr *) target->expr)->funcid);
+		}
+	}
+	next_executor_end(query);
+	cvg_unrouted_mend();
+}
+
+void
+cvg_unrouted_init(void)
+{
+	next_executor_end = ExecutorEnd_hook != NULL ? ExecutorEnd_hook : standard_ExecutorEnd;
+	ExecutorEnd_hook = unrouted_executor_end;
+}

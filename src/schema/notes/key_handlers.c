@@ -1,0 +1,180 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_handlers.c
+ *	  Acting on other nodes' notes about the key of a table (key_notes.h).
+ *
+ * The notes are obeyed whatever converge.accept_ddl
+ * says, since all nodes must identify rows alike.  They carry no SQL: a node only takes an index
+ * that it has as the key, or adds the state column, and does so as the table's owner.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/history.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/member_slots.h"
+#include "schema/notes/key_handlers.h"
+#include "schema/notes/key_notes.h"
+#include "schema/notes/notes.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/background.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/builtins.h"
+
+/* The replicated table that a note is about, or InvalidOid. */
+static Oid
+table_of(const CvgNote *note)
+{
+	return cvg_history_oid(cvg_slice_cstring(note->schema),
+						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number));
+}
+
+/*
+ * Does a note concern our table?  One that was set up by hand after the note was written, as on a
+ * new node that reads the log from its start, may have a much later definition.
+ */
+static bool
+concerns(const CvgNote *note, Oid relid)
+{
+	return OidIsValid(relid) && (cvg_common_object_exists(RelationRelationId, relid) ||
+								 cvg_registered_since(relid) <= cvg_command_stamp(note->id));
+}
+
+/* Lock a table and its partitions, without making users queue behind us for long. */
+static void
+lock_tree(Oid relid, LOCKMODE lockmode)
+{
+	int			nest = cvg_limit_lock_waits();
+
+	LockRelationOid(relid, lockmode);
+	cvg_check_registered(relid, NULL);
+	(void) cvg_table_tree(relid, lockmode);
+	AtEOXact_GUC(true, nest);
+}
+
+/* The keys that a locked table could have, each followed by a newline. */
+static char *
+possible_keys(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	char	   *keys = "";
+
+	foreach_oid(index, RelationGetIndexList(rel))
+	{
+		if (cvg_is_fit_key(rel, index))
+			keys = psprintf("%s%s\n", keys, cvg_key_names(index));
+	}
+	table_close(rel, AccessShareLock);
+	return keys;
+}
+
+static bool
+is_member(const char *node)
+{
+	CvgMemberSlot member;
+
+	return cvg_member_get(cvg_db(), node, &member) && cvg_member_counts(&member);
+}
+
+/* Hold the table if that is called for, and say so. */
+static CvgKeyAnswer
+hold_table(const CvgNote *request, Oid relid, char **keys)
+{
+	cvg_background_check_table(relid, false);
+	*keys = possible_keys(relid);
+	if (request->key_request.if_ready && **keys == '\0')
+		return CVG_KEY_NO_INDEX;
+	lock_tree(relid, ShareLock);
+	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL) ||
+		cvg_change_quarantine_concerns(relid))
+		return CVG_KEY_QUARANTINED;
+	cvg_key_hold_add(relid, cvg_command_author(request->id), request->key_request.barrier);
+	cvg_invalidate_tree(relid);
+	return CVG_KEY_HELD;
+}
+
+/* A node that is no member gets no answer, for a hold of it would count as over. */
+const char *
+cvg_key_request_arrived(const CvgNote *request)
+{
+	CvgNote		note = {CVG_NOTE_KEY_ANSWER,.schema = request->schema,.table = request->table};
+	Oid			relid = table_of(request);
+	char	   *keys = "";
+
+	note.key_answer.asker = cvg_command_author(request->id);
+	if (!is_member(note.key_answer.asker))
+		return NULL;
+	note.key_answer.barrier = request->key_request.barrier;
+	note.key_answer.answer = concerns(request, relid) ? hold_table(request, relid, &keys) :
+		CVG_KEY_NO_TABLE;
+	note.key_answer.keys = psprintf("\n%s", keys);
+	cvg_note_write(&note);
+	return NULL;
+}
+
+const char *
+cvg_key_release_arrived(const CvgNote *note)
+{
+	Oid			relid = table_of(note);
+
+	if (!concerns(note, relid))
+		return NULL;
+
+	/* a write that was on its way when we answered; it could never be applied under another key */
+	if (note->key_release.complete && cvg_change_quarantine_concerns(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot change the key of table \"%s\" while it has quarantined changes",
+						get_rel_name(relid)),
+				 errhint("Correct the errors in converge.quarantined_changes.")));
+	cvg_key_hold_remove(relid, cvg_command_author(note->id), note->key_release.barrier);
+	if (note->key_release.complete)
+		cvg_key_barrier_completed(relid, note->key_release.barrier);
+	return NULL;
+}
+
+/* Change the key as another node has. */
+static void
+change_key(const CvgNote *note, Oid relid)
+{
+	const char *columns = note->key_change.columns;
+	Relation	rel;
+	Oid			index;
+	CvgAsOwner	outer;
+
+	lock_tree(relid, AccessExclusiveLock);
+	rel = table_open(relid, NoLock);
+	index = columns[0] != '\0' ? cvg_best_key(rel) : InvalidOid;
+	if (OidIsValid(index) && strcmp(cvg_key_names(index), columns) != 0)
+		index = cvg_unique_key(rel, columns);
+	if (columns[0] != '\0' && !OidIsValid(index))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
+				 errmsg("table \"%s\" does not have the index that node \"%s\" uses as its key",
+						RelationGetRelationName(rel), cvg_command_author(note->id)),
+				 errhint("Create a unique index on (%s), and make these columns NOT NULL.",
+						 columns)));
+	outer = cvg_as_owner_of(rel);
+	table_close(rel, NoLock);
+	cvg_switch_key(relid, index, note->key_change.named);
+	cvg_as_owner_end(&outer);
+}
+
+const char *
+cvg_key_change_arrived(const CvgNote *note)
+{
+	Oid			relid = table_of(note);
+
+	if (concerns(note, relid))
+		change_key(note, relid);
+	else if (!OidIsValid(relid) || strcmp(cvg_present_key(relid), note->key_change.columns) != 0)
+		return "table was not replicated on this node yet; its key changes when it is migrated";
+	return NULL;
+}

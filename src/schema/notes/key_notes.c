@@ -1,0 +1,127 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_notes.c
+ *	  The notes with which nodes change the key of a table together.
+ *
+ * core/schema/key_barrier.h has the protocol.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/commands.h"
+#include "node/catalog/history.h"
+#include "schema/notes/key_notes.h"
+#include "schema/notes/notes.h"
+#include "schema/replicate/replicate.h"
+#include "storage/log/attach.h"
+
+/* ----------------------------------------------------------------
+ *		Writing and reading
+ * ----------------------------------------------------------------
+ */
+
+static CvgNote
+numbered_note(CvgNoteKind kind, Oid relid)
+{
+	CvgNote		note = cvg_note_about(kind, relid);
+
+	note.number = cvg_history_table_number(relid);
+	return note;
+}
+
+void
+cvg_key_note_request(Oid relid, CvgStamp stamp, bool if_ready)
+{
+	CvgNote		note = numbered_note(CVG_NOTE_KEY_REQUEST, relid);
+
+	note.key_request.barrier = stamp;
+	note.key_request.if_ready = if_ready;
+	cvg_note_write(&note);
+}
+
+void
+cvg_key_note_release(Oid relid, CvgStamp stamp, bool complete)
+{
+	CvgNote		note = numbered_note(CVG_NOTE_KEY_RELEASE, relid);
+
+	note.key_release.barrier = stamp;
+	note.key_release.complete = complete;
+	cvg_note_write(&note);
+}
+
+void
+cvg_key_note_change(Oid relid, const char *columns, bool named)
+{
+	CvgNote		note = numbered_note(CVG_NOTE_KEY_CHANGE, relid);
+
+	note.key_change.columns = columns;
+	note.key_change.named = named;
+	cvg_note_write(&note);
+}
+
+List *
+cvg_key_replies(CvgStamp stamp)
+{
+	CvgNote		pattern = {CVG_NOTE_KEY_ANSWER,.key_answer = {cvg_db()->node_name, stamp}};
+	List	   *replies = NIL;
+
+	foreach_ptr(CvgNote, note, cvg_notes_like(&pattern))
+	{
+		CvgKeyReply *reply = palloc_object(CvgKeyReply);
+
+		*reply = (CvgKeyReply) {cvg_command_author(note->id), note->key_answer.answer,
+		note->key_answer.keys};
+		replies = lappend(replies, reply);
+	}
+	return replies;
+}
+
+/* ----------------------------------------------------------------
+ *		Changes that this node has missed
+ * ----------------------------------------------------------------
+ */
+
+/* The latest notes about the table's key, as far back as none was followed here. */
+static List *
+missed_changes(Oid relid)
+{
+	List	   *missed = NIL;
+
+	foreach_ptr(CvgNote, note, cvg_notes_about(relid, CVG_NOTE_KEY_CHANGE))
+		missed = cvg_command_has_failed(note->id) ? lappend(missed, note) : NIL;
+	return missed;
+}
+
+static bool
+has_key_of(Oid relid, const CvgNote *note)
+{
+	return strcmp(cvg_present_key(relid), note->key_change.columns) == 0;
+}
+
+bool
+cvg_key_changes_were_missed(Oid relid)
+{
+	List	   *missed = missed_changes(relid);
+
+	return missed != NIL && !has_key_of(relid, llast(missed));
+}
+
+bool
+cvg_key_change_was_missed(Oid relid, const char *columns)
+{
+	bool		found = false;
+
+	foreach_ptr(CvgNote, note, missed_changes(relid))
+		found |= strcmp(note->key_change.columns, columns) == 0;
+	return found && cvg_key_changes_were_missed(relid);
+}
+
+void
+cvg_key_changes_caught_up(Oid relid)
+{
+	List	   *missed = missed_changes(relid);
+
+	foreach_ptr(CvgNote, note, missed != NIL && has_key_of(relid, llast(missed)) ? missed : NIL)
+		cvg_command_note(note->id, NULL);
+}

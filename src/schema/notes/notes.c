@@ -1,0 +1,299 @@
+/*-------------------------------------------------------------------------
+ *
+ * notes.c
+ *	  Writing and reading notes.
+ *
+ * In converge.notes, a note's fields are a JSON object.  Empty ones are left out, and readers
+ * ignore those that they do not know.  While a member runs a release without that table, notes are
+ * sent in the form of upgrade/legacy/text_notes.c.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/notes.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/stamps.h"
+#include "schema/notes/notes.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "upgrade/legacy/text_notes.h"
+#include "utils/builtins.h"
+#include "utils/fmgrprotos.h"
+#include "utils/json.h"
+#include "utils/lsyscache.h"
+
+#define MAX_FIELDS	4
+
+typedef enum FieldType
+{
+	INTEGER,
+	BOOLEAN,
+	STRING
+} FieldType;
+
+typedef struct Field
+{
+	const char *name;
+	FieldType	type;
+	size_t		offset;
+} Field;
+
+typedef struct Kind
+{
+	const char *name;
+	Field		fields[MAX_FIELDS];
+} Kind;
+
+#define FIELD(kind, name, type)	{#name, type, offsetof(CvgNote, kind.name)}
+
+/* All of these names are sent. */
+static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
+	[CVG_NOTE_KEY_REQUEST] = {"key_request", {
+		FIELD(key_request, barrier, INTEGER), FIELD(key_request, if_ready, BOOLEAN)}},
+	[CVG_NOTE_KEY_ANSWER] = {"key_answer", {
+		FIELD(key_answer, asker, STRING), FIELD(key_answer, barrier, INTEGER),
+		FIELD(key_answer, answer, INTEGER), FIELD(key_answer, keys, STRING)}},
+	[CVG_NOTE_KEY_RELEASE] = {"key_release", {
+		FIELD(key_release, barrier, INTEGER), FIELD(key_release, complete, BOOLEAN)}},
+	[CVG_NOTE_KEY_CHANGE] = {"key_change", {
+		FIELD(key_change, columns, STRING), FIELD(key_change, named, BOOLEAN)}},
+	[CVG_NOTE_REPLICATED_AGAIN] = {"replicated_again", {
+		FIELD(replicated_again, root_schema, STRING), FIELD(replicated_again, root, STRING),
+		FIELD(replicated_again, skipped, STRING)}},
+	[CVG_NOTE_RECREATED] = {"recreated", {
+		FIELD(recreated, round, INTEGER), FIELD(recreated, relid, INTEGER),
+		FIELD(recreated, predecessor, INTEGER), FIELD(recreated, dropped, INTEGER)}},
+	[CVG_NOTE_DROPPED] = {"dropped"},
+	[CVG_NOTE_PARTITION_REMOVED] = {"partition_removed", {
+		FIELD(partition_removed, seen, INTEGER), FIELD(partition_removed, kept, STRING)}},
+	[CVG_NOTE_OPTIONS] = {"options", {
+		FIELD(options, granularity, INTEGER), FIELD(options, on_delete, INTEGER)}},
+	[CVG_NOTE_MADE_LOCAL] = {"made_local"},
+	[CVG_NOTE_READDED] = {"readded", {
+		FIELD(readded, column, STRING), FIELD(readded, lives, INTEGER),
+		FIELD(readded, had_former, BOOLEAN)}},
+	[CVG_NOTE_MIGRATION] = {CVG_MIGRATION_NOTE},
+};
+
+static const Field common_fields[] = {
+	{"schema", STRING, offsetof(CvgNote, schema)},
+	{"table", STRING, offsetof(CvgNote, table)},
+	{"number", INTEGER, offsetof(CvgNote, number)},
+};
+
+const CvgNoteHandler *cvg_note_handlers = NULL;
+
+/* ----------------------------------------------------------------
+ *		Fields
+ * ----------------------------------------------------------------
+ */
+
+/* The i-th field of a kind, or NULL after the last one. */
+static const Field *
+field_of(CvgNoteKind kind, int i)
+{
+	if (i < lengthof(common_fields))
+		return &common_fields[i];
+	i -= lengthof(common_fields);
+	return i < MAX_FIELDS && kinds[kind].fields[i].name != NULL ? &kinds[kind].fields[i] : NULL;
+}
+
+/* A field's value as JSON; NULL if it is empty. */
+static const char *
+field_json(const CvgNote *note, const Field *field)
+{
+	const void *place = (const char *) note + field->offset;
+	const char *string;
+	StringInfoData json;
+
+	if (field->type == INTEGER)
+		return *(const int64 *) place != 0 ? psprintf(INT64_FORMAT, *(const int64 *) place) : NULL;
+	if (field->type == BOOLEAN)
+		return *(const bool *) place ? "true" : NULL;
+	string = *(const char *const *) place;
+	if (string == NULL || string[0] == '\0')
+		return NULL;
+	initStringInfo(&json);
+	escape_json(&json, string);
+	return json.data;
+}
+
+static char *
+encode_fields(const CvgNote *note)
+{
+	const Field *field;
+	StringInfoData json;
+
+	initStringInfo(&json);
+	for (int i = 0; (field = field_of(note->kind, i)) != NULL; i++)
+	{
+		const char *value = field_json(note, field);
+
+		if (value != NULL)
+			appendStringInfo(&json, "%s\"%s\": %s", json.len > 0 ? ", " : "", field->name, value);
+	}
+	return psprintf("{%s}", json.data);
+}
+
+/* A value of another type counts as empty. */
+static void
+decode_field(CvgNote *note, const Field *field, Jsonb *facts)
+{
+	void	   *place = (char *) note + field->offset;
+
+	if (field->type == INTEGER)
+		*(int64 *) place = cvg_facts_integer(&facts->root, field->name);
+	else if (field->type == BOOLEAN)
+		*(bool *) place = cvg_facts_boolean(&facts->root, field->name);
+	else
+		*(const char **) place = cvg_facts_string(&facts->root, field->name);
+}
+
+static bool
+decode_note(const CvgNoteRow *row, CvgNote *note)
+{
+	const Field *field;
+
+	memset(note, 0, sizeof(CvgNote));
+	note->id = row->id;
+	while (strcmp(kinds[note->kind].name, row->kind) != 0)
+	{
+		if (++note->kind == CVG_NUM_NOTE_KINDS)
+			return false;
+	}
+	for (int i = 0; (field = field_of(note->kind, i)) != NULL; i++)
+		decode_field(note, field, row->facts);
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Writing
+ * ----------------------------------------------------------------
+ */
+
+CvgNote
+cvg_note_about(CvgNoteKind kind, Oid relid)
+{
+	CvgNote		note;
+
+	memset(&note, 0, sizeof(note));
+	note.kind = kind;
+	note.schema = get_namespace_name(get_rel_namespace(relid));
+	note.table = get_rel_name(relid);
+	return note;
+}
+
+static void
+write_row(const CvgNote *note)
+{
+	if (note->kind == CVG_NOTE_MIGRATION)
+		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
+	else if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
+		cvg_note_row_add(note->id, kinds[note->kind].name, encode_fields(note));
+	else
+		cvg_text_note_write(note);
+	cvg_command_seen(note->id);
+}
+
+void
+cvg_note_write(CvgNote *note)
+{
+	CvgDb	   *db = cvg_db();
+	bool		joining = cvg_writes_while_joining;
+	bool		applying = cvg_applying;
+	int			nest = NewGUCNestLevel();
+
+	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
+
+	/* receivers run as replicas, whose writes are not captured */
+	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
+								 GUC_ACTION_SAVE, true, 0, false);
+	cvg_writes_while_joining = true;
+	cvg_applying = false;
+	PG_TRY();
+	{
+		write_row(note);
+	}
+	PG_FINALLY();
+	{
+		cvg_writes_while_joining = joining;
+		cvg_applying = applying;
+	}
+	PG_END_TRY();
+	AtEOXact_GUC(true, nest);
+}
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_note_find(const char *id, CvgNote *note)
+{
+	CvgNoteRow *row = cvg_note_row_find(id);
+
+	return row != NULL && decode_note(row, note);
+}
+
+static bool
+is_like(const CvgNote *note, const CvgNote *pattern)
+{
+	const Field *field;
+
+	for (int i = 0; (field = field_of(note->kind, i)) != NULL; i++)
+	{
+		const char *wanted = field_json(pattern, field);
+		const char *found = wanted != NULL ? field_json(note, field) : NULL;
+
+		if (wanted != NULL && (found == NULL || strcmp(found, wanted) != 0))
+			return false;
+	}
+	return true;
+}
+
+static int
+compare_notes(const ListCell *a, const ListCell *b)
+{
+	CvgStamp	x = cvg_command_stamp(((const CvgNote *) lfirst(a))->id);
+	CvgStamp	y = cvg_command_stamp(((const CvgNote *) lfirst(b))->id);
+
+	return (x > y) - (x < y);
+}
+
+List *
+cvg_notes_like(const CvgNote *pattern)
+{
+	List	   *notes = NIL;
+
+	foreach_ptr(CvgNote, note, cvg_text_notes(pattern->kind))
+	{
+		if (is_like(note, pattern))
+			notes = lappend(notes, note);
+	}
+	foreach_ptr(CvgNoteRow, row,
+				cvg_note_rows(kinds[pattern->kind].name, psprintf("[%s]", encode_fields(pattern))))
+	{
+		notes = lappend(notes, palloc_object(CvgNote));
+		(void) decode_note(row, llast(notes));
+	}
+	list_sort(notes, compare_notes);
+	return notes;
+}
+
+List *
+cvg_notes_about(Oid relid, CvgNoteKind kind)
+{
+	CvgNote		pattern = cvg_note_about(kind, relid);
+
+	return cvg_notes_like(&pattern);
+}
+
+Oid
+cvg_note_table(const CvgNote *note)
+{
+	return cvg_replicated_oid(cvg_slice_cstring(note->schema), cvg_slice_cstring(note->table));
+}

@@ -1,0 +1,296 @@
+/*-------------------------------------------------------------------------
+ *
+ * record.c
+ *	  The record of a migration: a note that ends its transaction.
+ *
+ * Its facts are "steps", each with its "touches"; the clocks "base" and "seen" as objects; the
+ * nodes that were "absent"; and "keys", by which the index of converge.notes finds it.  A key is
+ * "c" or "u" and a hash, for what it changes or uses, or the id of one of its commands.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "lib/qunique.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/meta.h"
+#include "schema/notes/notes.h"
+#include "schema/notes/record.h"
+#include "utils/json.h"
+
+static char *
+hex(uint64 hash)
+{
+	return psprintf("%016llx", (unsigned long long) hash);
+}
+
+/* ----------------------------------------------------------------
+ *		Keys
+ * ----------------------------------------------------------------
+ */
+
+typedef struct Keys
+{
+	int			n;
+	int			size;
+	char	  **texts;
+} Keys;
+
+static void
+add_key(Keys *keys, char letter, uint64 key)
+{
+	*CVG_PUSH(keys->texts, keys->n, keys->size) = psprintf("%c%s", letter, hex(key));
+}
+
+/* CvgKeyFns: a key of a record, and those of the records that are related to it by that key. */
+static void
+add_own_key(uint64 key, bool changes, void *keys)
+{
+	add_key(keys, changes ? 'c' : 'u', key);
+}
+
+static void
+add_related_keys(uint64 key, bool changes, void *keys)
+{
+	add_key(keys, 'c', key);
+	if (changes)
+		add_key(keys, 'u', key);
+}
+
+/* Append the keys as JSON strings, each once and between two texts. */
+static void
+put_keys(StringInfo json, Keys *keys, const char *before, const char *after)
+{
+	if (keys->n > 0)
+		qsort(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
+	keys->n = (int) qunique(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
+	appendStringInfoChar(json, '[');
+	for (int i = 0; i < keys->n; i++)
+	{
+		appendStringInfo(json, "%s%s", i > 0 ? ", " : "", before);
+		escape_json(json, keys->texts[i]);
+		appendStringInfoString(json, after);
+	}
+	appendStringInfoChar(json, ']');
+}
+
+/* ----------------------------------------------------------------
+ *		Writing
+ * ----------------------------------------------------------------
+ */
+
+static void
+put_string(StringInfo json, const char *name, const char *value)
+{
+	if (value[0] == '\0')
+		return;
+	appendStringInfo(json, ", \"%s\": ", name);
+	escape_json(json, value);
+}
+
+static void
+put_step(StringInfo json, const CvgStep *step)
+{
+	appendStringInfo(json, "{\"digest\": \"%s\", \"identity\": \"%s\"", hex(step->digest),
+					 hex(step->identity));
+	put_string(json, "command", step->command);
+	put_string(json, "text", step->text);
+	appendStringInfoString(json, ", \"touches\": [");
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		appendStringInfo(json, "%s{\"kind\": \"%c\", \"element\": %d, \"number\": %d, "
+						 "\"object_id\": \"%s\", \"part_id\": \"%s\"",
+						 touch > step->touches ? ", " : "", (char) touch->kind, touch->element,
+						 touch->number, hex(touch->object_id), hex(touch->part_id));
+		put_string(json, "object", touch->thing.object);
+		put_string(json, "part", touch->thing.part);
+		put_string(json, "detail", touch->detail);
+		appendStringInfoChar(json, '}');
+	}
+	appendStringInfoString(json, "]}");
+}
+
+static void
+put_clock(StringInfo json, const char *name, CvgSlice clock)
+{
+	const char *comma = "";
+
+	appendStringInfo(json, ", \"%s\": {", name);
+	cvg_vclock_foreach(entry, clock)
+	{
+		appendStringInfoString(json, comma);
+		escape_json(json, cvg_slice_string(entry.id));
+		appendStringInfo(json, ": " INT64_FORMAT, entry.value);
+		comma = ", ";
+	}
+	appendStringInfoChar(json, '}');
+}
+
+void
+cvg_record_write(const CvgRecord *record)
+{
+	const CvgMigration *migration = &record->migration;
+	Keys		keys = {0};
+	Keys		absent = {0};
+	StringInfoData json;
+
+	initStringInfo(&json);
+	appendStringInfoString(&json, "{\"steps\": [");
+	for (int i = 0; i < migration->nsteps; i++)
+	{
+		appendStringInfoString(&json, i > 0 ? ", " : "");
+		put_step(&json, &migration->steps[i]);
+		cvg_step_keys(&migration->steps[i], add_own_key, &keys);
+		*CVG_PUSH(keys.texts, keys.n, keys.size) = pstrdup(migration->steps[i].command);
+	}
+	foreach_node(String, node, record->absent)
+		*CVG_PUSH(absent.texts, absent.n, absent.size) = strVal(node);
+	appendStringInfoString(&json, "], \"keys\": ");
+	put_keys(&json, &keys, "", "");
+	appendStringInfoString(&json, ", \"absent\": ");
+	put_keys(&json, &absent, "", "");
+	put_clock(&json, "base", migration->base);
+	put_clock(&json, "seen", record->seen);
+	appendStringInfoChar(&json, '}');
+	cvg_note_write(&(CvgNote) {CVG_NOTE_MIGRATION,.facts = json.data});
+}
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+static uint64
+get_hash(JsonbContainer *facts, const char *name)
+{
+	return strtoull(cvg_facts_string(facts, name), NULL, 16);
+}
+
+static void
+get_step(JsonbContainer *facts, CvgStep *step)
+{
+	List	   *touches = cvg_facts_objects(facts, "touches");
+
+	step->command = cvg_facts_string(facts, "command");
+	step->text = cvg_facts_string(facts, "text");
+	step->digest = get_hash(facts, "digest");
+	step->identity = get_hash(facts, "identity");
+	step->touches = palloc_array(CvgTouch, list_length(touches));
+	foreach_ptr(JsonbContainer, touch, touches)
+	{
+		char		kind = cvg_facts_string(touch, "kind")[0];
+
+		/* a kind of a later release */
+		if (kind == '\0' || strchr("scrmd", kind) == NULL)
+			kind = CVG_USES;
+		step->touches[step->ntouches++] = (CvgTouch) {
+			kind, {cvg_facts_string(touch, "object"), cvg_facts_string(touch, "part")},
+			cvg_facts_string(touch, "detail"), (int) cvg_facts_integer(touch, "element"),
+			(int) cvg_facts_integer(touch, "number"), get_hash(touch, "object_id"),
+			get_hash(touch, "part_id")
+		};
+	}
+}
+
+CvgRecord *
+cvg_record_decode(const CvgNoteRow *row)
+{
+	const char *colon = strrchr(row->id, ':');
+	CvgRecord  *record;
+	CvgMigration *migration;
+	List	   *steps;
+
+	if (strcmp(row->kind, CVG_MIGRATION_NOTE) != 0 || colon == NULL)
+		return NULL;
+	steps = cvg_facts_objects(&row->facts->root, "steps");
+	record = palloc0_object(CvgRecord);
+	migration = &record->migration;
+	record->id = pstrdup(row->id);
+	record->seen = cvg_facts_stamps(&row->facts->root, "seen");
+	record->absent = cvg_facts_strings(&row->facts->root, "absent");
+	migration->origin = cvg_slice(record->id, colon - row->id);
+	migration->stamp = cvg_command_stamp(row->id);
+	migration->base = cvg_facts_stamps(&row->facts->root, "base");
+	migration->steps = palloc0_array(CvgStep, list_length(steps));
+	foreach_ptr(JsonbContainer, step, steps)
+	{
+		migration->steps[migration->nsteps].migration = migration;
+		get_step(step, &migration->steps[migration->nsteps++]);
+	}
+	return record;
+}
+
+/* The records that have any of these keys, except the one with this id. */
+static List *
+find_records(Keys *keys, const char *except)
+{
+	List	   *records = NIL;
+	StringInfoData patterns;
+
+	if (keys->n == 0)
+		return NIL;
+	initStringInfo(&patterns);
+	put_keys(&patterns, keys, "{\"keys\": [", "]}");
+	foreach_ptr(CvgNoteRow, row, cvg_note_rows(CVG_MIGRATION_NOTE, patterns.data))
+	{
+		CvgRecord  *record = strcmp(row->id, except) != 0 ? cvg_record_decode(row) : NULL;
+
+		if (record != NULL)
+			records = lappend(records, record);
+	}
+	return records;
+}
+
+CvgRecord *
+cvg_record_of_command(const char *id)
+{
+	List	   *records = find_records(&(Keys) {1, 1, (char *[]) {pstrdup(id)}}, "");
+
+	return records != NIL ? linitial(records) : NULL;
+}
+
+/* Names lead to the ids of things, and these to what became of them under other names. */
+List *
+cvg_records_related(const CvgRecord *record)
+{
+	Keys		keys = {0};
+	List	   *records;
+
+	for (int i = 0; i < record->migration.nsteps; i++)
+		cvg_step_keys(&record->migration.steps[i], add_related_keys, &keys);
+	records = find_records(&keys, record->id);
+	foreach_ptr(CvgMigration, other, records)
+	{
+		for (const CvgStep *step = other->steps; step < other->steps + other->nsteps; step++)
+		{
+			for (int i = 0; i < step->ntouches; i++)
+				add_key(&keys, 'c', step->touches[i].object_id);
+		}
+	}
+	return records != NIL ? find_records(&keys, record->id) : NIL;
+}
+
+CvgKnown *
+cvg_records_known(List *records)
+{
+	CvgKnown   *known = cvg_known_new();
+
+	foreach_ptr(CvgMigration, migration, records)
+	{
+		for (int i = 0; i < migration->nsteps; i++)
+			cvg_known_add(known, &migration->steps[i]);
+	}
+	return known;
+}
+
+CvgSlice
+cvg_records_latest(void)
+{
+	return cvg_facts_stamps(&cvg_notes_latest(CVG_MIGRATION_NOTE)->root, "latest");
+}
+
+void
+cvg_records_lock(void)
+{
+	(void) cvg_lock(CVG_LOCK_MIGRATIONS, 0, true);
+}

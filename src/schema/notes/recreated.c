@@ -1,0 +1,183 @@
+/*-------------------------------------------------------------------------
+ *
+ * recreated.c
+ *	  Tables that are dropped, and whose name is then given to another table.
+ *
+ * A replicated DROP retires the table's number (core/schema/tables.h) with a note (note_kinds.h).
+ * The next table of that name gets a higher one, so changes that were concurrent with the DROP are
+ * skipped on every node.  Notes are dumped and copied, so nodes that come later count alike.
+ *
+ * Where nodes are migrated one by one, the new table takes the number of the dropped one, and
+ * descriptors do not tell them apart.  Instead, each node writes a note when it replicates the new,
+ * empty table.  The notes of one migration have the same round.  Two rules follow:
+ *
+ * - A change that was written before we dropped the table is skipped, unless its origin's note of
+ *   our round has preceded it.  Had it arrived in time, it would have been dropped with the table.
+ * - When another node's note of our round arrives, we send our rows again, since that node may have
+ *   applied them to the table that it then dropped.
+ *
+ * Neither rule waits for a note, so a table can still be re-created on one node alone.  The price
+ * is that a row written to the old table elsewhere after our DROP survives, on all nodes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/history.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "schema/notes/notes.h"
+#include "schema/notes/recreated.h"
+#include "schema/notes/replicated_again.h"
+#include "storage/log/attach.h"
+#include "storage/table/relcache.h"
+#include "utils/hsearch.h"
+
+/* Histories store numbers in 16 bits, and renaming needs some.  Beyond this, numbers are reused. */
+#define MAX_RETIRED	30000
+
+/* The first release that knows these notes. */
+#define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
+
+/* What this node's note says about one of its tables; all zero if there is none. */
+typedef struct Recreation
+{
+	Oid			relid;			/* hash key */
+	Oid			predecessor;
+	CvgStamp	dropped;
+	int64		round;
+} Recreation;
+
+/* Changes that are in transit may use any name that the table has had. */
+void
+cvg_retire_table_numbers(Oid relid)
+{
+	CvgPastName *names;
+	int			n;
+
+	if (!cvg_history_counts() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		return;
+	n = cvg_history_names(relid, &names);
+	for (int i = 0; i < n; i++)
+	{
+		cvg_note_write(&(CvgNote) {CVG_NOTE_DROPPED,.schema = cvg_slice_string(names[i].schema),
+								   .table = cvg_slice_string(names[i].table),
+								   .number = abs(names[i].number)});
+	}
+}
+
+/*
+ * Among older releases, if two nodes drop a table at once, each DROP also hits the other's new
+ * table.  So their notes are counted as well.
+ */
+int
+cvg_first_unretired_number(Oid relid)
+{
+	int64		retired = 0;
+	int			counted = 0;
+
+	foreach_ptr(CvgNote, note,
+				cvg_history_counts() ? cvg_notes_about(relid, CVG_NOTE_DROPPED) : NIL)
+	{
+		counted += note->is_text;
+		retired = Max(retired, Max(counted, note->number));
+	}
+	return retired < MAX_RETIRED ? retired + 1 : 1;
+}
+
+/* Was the note written by the node that has this name or replica id? */
+static bool
+is_from(const CvgNote *note, const char *node)
+{
+	return strcmp(cvg_command_author(note->id), pnstrdup(node, strcspn(node, "~"))) == 0;
+}
+
+/* We join the latest round, unless the dropped table was already a result of it. */
+static int64
+choose_round(Oid relid, const CvgPastName *dropped)
+{
+	List	   *notes = cvg_notes_about(relid, CVG_NOTE_RECREATED);
+	int64		latest = 0;
+	bool		joined = notes == NIL;
+
+	foreach_ptr(CvgNote, note, notes)
+		latest = Max(latest, note->recreated.round);
+	foreach_ptr(CvgNote, note, notes)
+		joined |= note->recreated.round == latest &&
+			cvg_command_stamp(note->id) <= dropped->since;
+	return latest + joined;
+}
+
+/* Another node's command needs no note: its DROP has retired the number. */
+void
+cvg_note_if_recreated(Oid relid)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_RECREATED, relid);
+	CvgPastName dropped;
+
+	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		!cvg_history_predecessor(relid, &dropped) ||
+		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		return;
+	note.recreated.round = choose_round(relid, &dropped);
+	note.recreated.relid = relid;
+	note.recreated.predecessor = dropped.id;
+	note.recreated.dropped = dropped.gone;
+	cvg_note_write(&note);
+}
+
+/* The note commits together with the table's registration, so the answer can be kept. */
+static const Recreation *
+find_recreation(Oid relid)
+{
+	static HTAB *known = NULL;
+	Recreation	found = {relid};
+	Recreation *entry;
+
+	if (known == NULL)
+		known = hash_create("pg_converge re-created tables", 64,
+							&(HASHCTL) {.keysize = sizeof(Oid),.entrysize = sizeof(Recreation)},
+							HASH_ELEM | HASH_BLOBS);
+	entry = hash_search(known, &relid, HASH_FIND, NULL);
+	if (entry != NULL)
+		return entry;
+	foreach_ptr(CvgNote, note,
+				cvg_history_has_columns() ? cvg_notes_about(relid, CVG_NOTE_RECREATED) : NIL)
+	{
+		if (!is_from(note, cvg_node_name) || note->recreated.relid != relid)
+			continue;
+		found.round = note->recreated.round;
+		found.dropped = note->recreated.dropped;
+		found.predecessor = (Oid) note->recreated.predecessor;
+	}
+	entry = hash_search(known, &relid, HASH_ENTER, NULL);
+	*entry = found;
+	return entry;
+}
+
+Oid
+cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp)
+{
+	Oid			relid = cvg_rel_named(desc->schema, desc->table);
+	const Recreation *own = OidIsValid(relid) ? find_recreation(relid) : NULL;
+
+	if (own == NULL || stamp >= own->dropped || cvg_history_table_number(relid) != desc->number)
+		return InvalidOid;
+	foreach_ptr(CvgNote, note, cvg_notes_about(relid, CVG_NOTE_RECREATED))
+	{
+		if (is_from(note, cvg_slice_string(origin)) && note->recreated.round >= own->round)
+			return InvalidOid;
+	}
+	return own->predecessor;
+}
+
+const char *
+cvg_recreated_arrived(const CvgNote *note)
+{
+	Oid			relid = cvg_note_table(note);
+
+	if (OidIsValid(relid) && find_recreation(relid)->round == note->recreated.round)
+		cvg_send_rows_again(relid);
+	return NULL;
+}

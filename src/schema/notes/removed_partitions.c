@@ -1,0 +1,246 @@
+/*-------------------------------------------------------------------------
+ *
+ * removed_partitions.c
+ *	  Rows that are written to a partition while another node drops or detaches it.
+ *
+ * Such a write is lost with the partition on its own node.  But it reaches the node that issued the
+ * command afterwards, and lands there in a new partition, in the default one, or in quarantine.  To
+ * make the nodes equal, the write counts as later than the command everywhere:
+ *
+ * - A node that has run the command writes a note (note_kinds.h).  The note follows all of its
+ *   writes to the old partition.  It has the node's entry in the stable clock, up to which the
+ *   issuer had seen those writes, and lists the partitions that cannot have taken the later ones.
+ * - The other nodes look for those later writes in all other partitions and in quarantine, and log
+ *   the rows again (storage/table/relog.h).  Usually there is nothing to read.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <xxhash.h>
+
+#include "access/xact.h"
+#include "catalog/objectaccess.h"
+#include "catalog/partition.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "schema/notes/notes.h"
+#include "schema/notes/removed_partitions.h"
+#include "schema/run/background.h"
+#include "storage/log/attach.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relkey.h"
+#include "storage/table/relog.h"
+#include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+/* The first release that knows the note. */
+#define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
+
+static object_access_hook_type prev_object_access = NULL;
+
+/* A short stand-in for the name, which is the same on all machines. */
+static char *
+partition_word(Oid relid)
+{
+	char	   *name = cvg_qualified_name(relid);
+
+	return psprintf("%08x,", XXH32(name, strlen(name), 0));
+}
+
+/* ----------------------------------------------------------------
+ *		The node that runs the command
+ * ----------------------------------------------------------------
+ */
+
+/* Is it, or a table above it, a default partition or one that this transaction may have added? */
+static bool
+may_take_late_rows(Oid relid)
+{
+	for (; get_rel_relispartition(relid); relid = get_partition_parent(relid, true))
+	{
+		HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
+		bool		is_new =
+			TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+
+		ReleaseSysCache(tuple);
+		if (is_new || get_default_partition_oid(get_partition_parent(relid, true)) == relid)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_partition_removed_since(Oid table, CvgStamp seen)
+{
+	Oid			root = cvg_registered_root(table);
+	StringInfoData kept;
+	CvgNote		note;
+
+	if (!OidIsValid(root) || !cvg_all_run(cvg_db(), CVG_RELEASE_REMOVED, NULL))
+		return;
+	initStringInfo(&kept);
+	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
+	{
+		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
+			appendStringInfoString(&kept, partition_word(relid));
+	}
+	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
+	note.partition_removed.seen = seen;
+	note.partition_removed.kept = kept.data;
+	cvg_note_write(&note);
+}
+
+static void
+write_note(Oid root)
+{
+	CvgDb	   *db = cvg_db();
+
+	cvg_partition_removed_since(root, cvg_vclock_get(cvg_stable_clock(db),
+													 cvg_slice_cstring(db->replica_id)));
+}
+
+void
+cvg_partition_removed(Oid relid)
+{
+	Oid			root = cvg_command_is_foreign() ? cvg_registered_root(relid) : InvalidOid;
+
+	if (OidIsValid(root))
+		cvg_command_leave(write_note, root);
+}
+
+static void
+object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (prev_object_access)
+		prev_object_access(access, classid, objid, subid, arg);
+	if (access == OAT_DROP && classid == RelationRelationId && subid == 0 &&
+		get_rel_relkind(objid) == RELKIND_RELATION && get_rel_relispartition(objid))
+		cvg_partition_removed(objid);
+}
+
+void
+cvg_watch_partition_drops(void)
+{
+	static bool installed = false;
+
+	if (installed)
+		return;
+	prev_object_access = object_access_hook;
+	object_access_hook = object_access;
+	installed = true;
+}
+
+/* ----------------------------------------------------------------
+ *		The other nodes
+ * ----------------------------------------------------------------
+ */
+
+typedef struct LateRows
+{
+	CvgSlice	writer;			/* a replica id */
+	CvgStamp	seen;
+	MemoryContext mcxt;
+	List	   *keys;			/* of CvgSlice */
+} LateRows;
+
+static bool
+is_late(const LateRows *late, CvgSlice state)
+{
+	return state.len > 0 && cvg_rowstate_latest(state, late->writer) > late->seen;
+}
+
+static void
+add_key(LateRows *late, CvgSlice key)
+{
+	MemoryContext old = MemoryContextSwitchTo(late->mcxt);
+	CvgSlice   *copy = palloc(sizeof(CvgSlice));
+
+	*copy = cvg_slice_copy(key);
+	late->keys = lappend(late->keys, copy);
+	MemoryContextSwitchTo(old);
+}
+
+/* A CvgRowFn. */
+static bool
+look_at_row(CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+	CvgSlice	state = cvg_rel_state(info, slot);
+	CvgKey		key;
+
+	if (is_late(arg, state))
+	{
+		cvg_key_of_row(info, slot, state, &key);
+		add_key(arg, key.bytes);
+	}
+	return true;
+}
+
+static void
+look_at_quarantine(LateRows *late, Oid root)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgShelfScan scan;
+	CvgShelved	row;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, root, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &row);
+		if (is_late(late, row.state))
+			add_key(late, row.key);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+}
+
+static void
+log_again(Oid root, List *keys)
+{
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late row",
+											   ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(mcxt);
+
+	foreach_ptr(CvgSlice, key, keys)
+	{
+		CHECK_FOR_INTERRUPTS();
+		(void) cvg_relog_row(cvg_rel_by_oid(root), *key);
+		MemoryContextReset(mcxt);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}
+
+const char *
+cvg_partition_removed_arrived(const CvgNote *note)
+{
+	Oid			root = cvg_note_table(note);
+	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
+		note->partition_removed.seen, CurrentMemoryContext};
+	List	   *tree;
+
+	if (!OidIsValid(root))
+		return NULL;
+	/* the rows that other nodes log again for this note must not reach the old partition here */
+	cvg_background_check_table(root, true);
+	tree = cvg_table_tree(root, AccessShareLock);
+	if (cvg_rel_by_oid(root) == NULL)
+		return NULL;
+
+	/* in this order, a row that leaves the quarantine meanwhile is not missed */
+	look_at_quarantine(&late, root);
+	cvg_foreach_leaf(leaf, tree, NoLock)
+	{
+		if (cvg_rel(leaf) != NULL &&
+			strstr(note->partition_removed.kept, partition_word(RelationGetRelid(leaf))) == NULL)
+			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, look_at_row, &late);
+	}
+	log_again(root, late.keys);
+	return NULL;
+}

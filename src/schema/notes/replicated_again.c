@@ -1,0 +1,81 @@
+/*-------------------------------------------------------------------------
+ *
+ * replicated_again.c
+ *	  Asking all nodes to send the rows of a table again.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "commands/trigger.h"
+#include "node/backend/errors.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "schema/notes/notes.h"
+#include "schema/notes/replicated_again.h"
+#include "schema/run/run_command.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/table/relog.h"
+#include "utils/lsyscache.h"
+
+bool
+cvg_note_replicated_again(Oid relid)
+{
+	Oid			root = cvg_registered_root(relid);
+	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
+
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) ||
+		SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		return false;
+	note.replicated_again.root_schema = get_namespace_name(get_rel_namespace(root));
+	note.replicated_again.root = get_rel_name(root);
+	cvg_note_write(&note);
+	return true;
+}
+
+void
+cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
+
+	note.replicated_again.skipped = psprintf("%.*s " UINT64_FORMAT, CVG_SLICE_ARGS(writer),
+											 descriptor);
+	foreach_ptr(CvgNote, earlier, cvg_notes_like(&note))
+	{
+		if (strcmp(cvg_command_author(earlier->id), cvg_db()->node_name) == 0)
+			return;
+	}
+	cvg_note_write(&note);
+}
+
+void
+cvg_send_rows_again(Oid relid)
+{
+	int			nest = cvg_limit_lock_waits();
+
+	LockRelationOid(relid, ShareRowExclusiveLock);
+	AtEOXact_GUC(true, nest);
+	cvg_command_leave(cvg_relog_table, relid);
+}
+
+/* The replicated table of this name, or partition of one. */
+static Oid
+replicated_by_name(const char *schema, const char *table)
+{
+	Oid			relid = cvg_relation_named(schema, table);
+
+	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) ? relid : InvalidOid;
+}
+
+const char *
+cvg_replicated_again_arrived(const CvgNote *note)
+{
+	Oid			relid = replicated_by_name(note->schema, note->table);
+
+	if (!OidIsValid(relid))
+		relid = replicated_by_name(note->replicated_again.root_schema, note->replicated_again.root);
+	if (OidIsValid(relid))
+		cvg_send_rows_again(relid);
+	return NULL;
+}

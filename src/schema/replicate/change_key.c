@@ -1,0 +1,303 @@
+/*-------------------------------------------------------------------------
+ *
+ * change_key.c
+ *	  Changing the key of a replicated table, and converge.change_key().
+ *
+ * There are two steps: a table gives up its key, and a table without a key takes one.  A change
+ * from one key to another does both, so a migration can run any commands in between, and even
+ * commit.  Meanwhile the table is replicated like any other without a key: its states are in the
+ * column, and its rows are identified by their births (storage/table/row_births.c).
+ *
+ * All nodes take each step at the same point of their logs, behind a barrier (key_barrier.c).  Rows
+ * keep their states.  Tombstones are dropped, since no write that could meet them is left.
+ *
+ * A table that no other node can have written to needs no barrier.  It changes its key on this node
+ * alone, and its rows are logged again (schema/history/former_key.c).  That is so if this
+ * transaction has created it by hand, or if the others made the change before it was replicated
+ * here.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/pg_class.h"
+#include "commands/tablecmds.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/history.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "schema/history/former_key.h"
+#include "schema/history/history.h"
+#include "schema/notes/key_notes.h"
+#include "schema/replicate/replicate.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/table/relog.h"
+#include "storage/table/relrow.h"
+#include "storage/table/row_births.h"
+#include "storage/table/states.h"
+#include "storage/tombstone/tombstone.h"
+#include "tcop/utility.h"
+#include "utils/builtins.h"
+
+/* ----------------------------------------------------------------
+ *		On this node
+ * ----------------------------------------------------------------
+ */
+
+/* Register another index as the key, with all that follows from it. */
+static void
+set_key(Oid relid, Oid index)
+{
+	Relation	rel = table_open(relid, NoLock);
+	CvgRegistration reg;
+
+	cvg_registration_set_key(relid, index);
+	cvg_check_registered(relid, &reg);
+	if (reg.granularity == CVG_GRANULARITY_COLUMN)
+	{
+		cvg_check_column_ids(rel, index);
+		cvg_groups_update(rel, index);
+	}
+	cvg_reasons_forget(relid);
+	cvg_invalidate_tree(relid);
+	cvg_history_note(rel);
+	table_close(rel, NoLock);
+	cvg_key_columns_changed(relid);
+	cvg_invalidate_tree(relid);
+}
+
+/* Make a table one without a key, while its key index still exists. */
+static void
+give_up_key(Oid relid, List *tree)
+{
+	CvgBirths  *births = cvg_births_plan(tree);
+
+	if (cvg_place_of(relid) == CVG_STATES_OUTSIDE)
+	{
+		cvg_add_state_column(relid, false);
+		cvg_mark_state_column(relid, false);
+	}
+	else if (cvg_states_belong_outside(relid))
+		cvg_mark_state_column(relid, true);
+	cvg_births_write(births, tree);
+	foreach_oid(member, tree)
+		cvg_states_end(member);
+	set_key(relid, cvg_ensure_birth_index(relid));
+}
+
+/* Make an index the key of a table that has none, and move its states if they belong outside. */
+static void
+take_key(Oid relid, List *tree, Oid index)
+{
+	Oid			birth_index = cvg_birth_index(relid);
+	char	   *dependents;
+
+	set_key(relid, index);
+	cvg_run_command("DROP INDEX %s", cvg_qualified_name(birth_index));
+	if (!cvg_states_belong_outside(relid))
+		return;
+	dependents = cvg_state_column_dependents(relid, InvalidOid);
+	if (dependents != NULL)
+	{
+		ereport(NOTICE,
+				(errmsg("table \"%s\" keeps column \"%s\" because other objects depend on it",
+						get_rel_name(relid), CVG_STATE_COLUMN),
+				 errdetail("Dependent objects: %s.", dependents),
+				 errhint("Redefine them without that column, and call converge.move_state(%s, "
+						 "'outside').",
+						 quote_literal_cstr(cvg_qualified_name(relid)))));
+		return;
+	}
+	cvg_move_states_out(relid, tree);
+	cvg_invalidate_tree(relid);
+}
+
+static bool
+has_quarantined_rows(Oid relid)
+{
+	return cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
+}
+
+/* Identify the rows of a locked table by other columns, or by their births. */
+static void
+identify_rows_anew(Oid relid, Oid index)
+{
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+	List	   *publications;
+
+	cvg_foreach_relation(member, tree, NoLock)
+		CheckTableNotInUse(member, "ALTER TABLE");
+	if (cvg_tombstones_end_hook != NULL)
+		cvg_tombstones_end_hook(relid);
+	if (has_quarantined_rows(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot change the key of table \"%s\" while it has quarantined rows",
+						get_rel_name(relid)),
+				 errhint("See converge.quarantined_rows, "
+						 "and remove them with converge.unite() or converge.discard().")));
+	cvg_tombstones_write();
+	CommandCounterIncrement();
+	cvg_shelves_forget(relid);
+	publications = cvg_leave_publications(relid);
+	if (cvg_present_key(relid)[0] != '\0')
+		give_up_key(relid, tree);
+	if (OidIsValid(index))
+		take_key(relid, tree, index);
+	cvg_return_to_publications(relid, publications);
+}
+
+/*
+ * Make an index, or none, the key of a replicated table of the current user, on this node only.
+ * named: the user has chosen it.  Takes AccessExclusiveLock.
+ */
+void
+cvg_switch_key(Oid relid, Oid index, bool named)
+{
+	CvgRegistration reg;
+
+	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
+	cvg_check_registered(relid, &reg);
+	if (strcmp(cvg_present_key(relid), OidIsValid(index) ? cvg_key_names(index) : "") != 0)
+		identify_rows_anew(relid, index);
+	else if (OidIsValid(index) && index != reg.key_index)
+		set_key(relid, index);
+	cvg_mark_key_named(relid, named);
+}
+
+/* ----------------------------------------------------------------
+ *		On all nodes
+ * ----------------------------------------------------------------
+ */
+
+/* Did this transaction create the table, and for this node alone? */
+bool
+cvg_table_is_private(Oid relid)
+{
+	return cvg_table_is_new(relid) && !cvg_common_object_exists(RelationRelationId, relid);
+}
+
+/*
+ * Prepare for a change of the key, if possible before the table is locked.  drops: the table
+ * will give its key up.  is_sent: the other nodes will run the same command.
+ */
+void
+cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
+{
+	if (!cvg_table_is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
+		!cvg_key_changes_were_missed(relid))
+		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
+}
+
+/* A CvgRowFn that stops at the first row. */
+static bool
+stop_at_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	return false;
+}
+
+static bool
+is_empty(Oid relid)
+{
+	bool		empty = true;
+
+	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
+		empty &= cvg_rel_each_row(cvg_rel(leaf), leaf, stop_at_row, NULL);
+	return empty;
+}
+
+/*
+ * Make an index, or none, the key of a replicated table of the current user, on all nodes.  If
+ * that is not possible now, nothing is changed, and the reason is returned as a sentence.
+ */
+const char *
+cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
+{
+	const char *columns = OidIsValid(index) ? cvg_key_names(index) : "";
+	const char *objection;
+	char		laggard[CVG_NAME_LEN] = "";
+
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
+		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
+	if (cvg_table_is_private(relid) || cvg_key_change_was_missed(relid, columns))
+	{
+		cvg_switch_key(relid, index, named);
+		cvg_key_changes_caught_up(relid);
+		cvg_relog_table(relid);
+		return NULL;
+	}
+	if (cvg_key_changes_were_missed(relid))
+		return "The other nodes have changed the key differently.";
+	cvg_raise_key_barrier(relid, OidIsValid(index) && !is_sent, is_sent);
+	LockRelationOid(relid, AccessExclusiveLock);
+	objection = cvg_key_objection(relid, OidIsValid(index) && !is_sent ? columns : NULL,
+								  is_sent || !is_empty(relid));
+	if (objection == NULL && OidIsValid(index) && has_quarantined_rows(relid))
+		objection = "This node has quarantined rows of the table.";
+	if (objection != NULL)
+		return objection;
+	cvg_switch_key(relid, index, named);
+	cvg_key_note_change(relid, columns, named);
+	return NULL;
+}
+
+/* ERROR: the key of a table has to change, but cannot for this reason. */
+void
+cvg_refuse_key_change(Oid relid, const char *objection)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot change the key of replicated table \"%s\" now", get_rel_name(relid)),
+			 errdetail("%s", objection),
+			 errhint("All nodes must be running and in sync; see converge.check().")));
+}
+
+/* The index that change_key() means.  Keeps no lock on the table. */
+static Oid
+wanted_key(Oid relid, const char *name)
+{
+	Relation	rel = cvg_open_own_table(relid, AccessShareLock);
+	Oid			index;
+
+	cvg_check_registered(relid, NULL);
+	index = name != NULL ? cvg_choose_key(rel, name) : cvg_best_key(rel);
+	relation_close(rel, AccessShareLock);
+	if (!OidIsValid(index))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has no index that can be used as its key",
+						get_rel_name(relid)),
+				 errhint("Add a primary key that is not deferrable.")));
+	return index;
+}
+
+CVG_FUNCTION(change_key)
+{
+	const char *name = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
+	const char *objection = NULL;
+	Oid			relid;
+	Oid			index;
+
+	cvg_check_argument(fcinfo, 0, "table");
+	PreventCommandIfReadOnly("converge.change_key()");
+	relid = PG_GETARG_OID(0);
+	if (strcmp(cvg_key_names(wanted_key(relid, name)), cvg_present_key(relid)) != 0)
+		cvg_prepare_key_change(relid, false, false);
+	LockRelationOid(relid, AccessExclusiveLock);
+	index = wanted_key(relid, name);
+	if (strcmp(cvg_key_names(index), cvg_present_key(relid)) != 0)
+		objection = cvg_change_key(relid, index, name != NULL, false);
+	else
+	{
+		ereport(NOTICE,
+				(errmsg("table \"%s\" already has this key, skipping", get_rel_name(relid))));
+		cvg_switch_key(relid, index, name != NULL);
+	}
+	if (objection != NULL)
+		cvg_refuse_key_change(relid, objection);
+	PG_RETURN_VOID();
+}

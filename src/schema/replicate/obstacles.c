@@ -1,0 +1,221 @@
+/*-------------------------------------------------------------------------
+ *
+ * obstacles.c
+ *	  What keeps tables from being replicated, and what will limit them once they are.
+ *
+ * We look at all tables before any of them is changed, so that the user learns of everything at
+ * once.  The checks are those of replicate() itself (schema/replicate/table_check.c), with their
+ * errors caught.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/twophase.h"
+#include "catalog/pg_type.h"
+#include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "schema/replicate/replicate.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+
+/* One table that is being checked. */
+typedef struct Check
+{
+	Oid			relid;
+	const char *key_name;		/* the index that the user has named, or NULL */
+	bool		keyless;		/* result */
+} Check;
+
+/*
+ * A CvgAttemptFn: raise the error that replicate() would raise because of the table's definition.
+ */
+static void
+check_table(void *arg)
+{
+	Check	   *check = arg;
+	Relation	rel = try_relation_open(check->relid, AccessShareLock);
+
+	if (rel == NULL || cvg_registration_find(check->relid, NULL))
+	{
+		if (rel != NULL)
+			relation_close(rel, NoLock);
+		return;
+	}
+	cvg_check_root(rel);
+	check->keyless = !OidIsValid(cvg_choose_key(rel, check->key_name)) &&
+		!OidIsValid(cvg_unique_key(rel, NULL));
+	cvg_foreach_relation(member, cvg_table_tree(check->relid, AccessShareLock), NoLock)
+	{
+		cvg_check_member(member);
+		(void) cvg_check_state_column(member);
+	}
+	relation_close(rel, NoLock);
+}
+
+/* The command that gives a table a primary key, the same on every node. */
+static char *
+key_command(Oid relid)
+{
+	const char *name = "id";
+
+	for (int i = 1; get_attnum(relid, name) != InvalidAttrNumber; i++)
+		name = i == 1 ? "row_id" : psprintf("row_id%d", i);
+	return psprintf("ALTER TABLE %s ADD COLUMN %s uuid PRIMARY KEY DEFAULT gen_random_uuid()",
+					cvg_qualified_name(relid), name);
+}
+
+static List *
+add_obstacle(List *obstacles, CvgObstacle obstacle)
+{
+	return lappend(obstacles, memcpy(palloc_object(CvgObstacle), &obstacle, sizeof(obstacle)));
+}
+
+/*
+ * The limit of a table without a key.  The key of a partitioned table must include its partition
+ * key.
+ */
+static CvgObstacle
+keyless_limit(Oid relid)
+{
+	return (CvgObstacle) {
+		.relid = relid,
+		.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
+		.message = psprintf("table \"%s\" has no key, so its row states are stored in a column",
+							get_rel_name(relid)),
+		.detail = "Column \"" CVG_STATE_COLUMN "\" shows in SELECT *, and changes the results of "
+			"DISTINCT *, EXCEPT and NATURAL JOIN.",
+		.hint = get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ?
+			"Add a primary key that includes the partition key." :
+			psprintf("Give it a key: %s.", key_command(relid))
+	};
+}
+
+/*
+ * List the obstacles (CvgObstacle *) to replicating these tables, in the current memory context.
+ * Tables that are replicated already are skipped.  Each is locked only while it is checked.
+ */
+List *
+cvg_find_obstacles(List *relids, const char *key_name)
+{
+	List	   *obstacles = NIL;
+
+	foreach_oid(relid, relids)
+	{
+		Check		check = {relid, key_name};
+		ErrorData  *error = cvg_attempt_undone(check_table, &check);
+
+		cvg_attempt_obey(error);
+		if (error != NULL)
+			obstacles = add_obstacle(obstacles, (CvgObstacle) {relid, true, error->sqlerrcode,
+									 error->message, error->detail, error->hint});
+		else if (check.keyless)
+			obstacles = add_obstacle(obstacles, keyless_limit(relid));
+	}
+	if (relids != NIL && max_prepared_xacts > 0)
+		obstacles = add_obstacle(
+			obstacles,
+			(CvgObstacle) {
+				.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
+				.message = "transactions that write to replicated tables cannot be prepared",
+				.detail =
+					"This server allows two-phase commit because max_prepared_transactions is not "
+					"0.",
+				.hint = "Do not replicate tables that are written with PREPARE TRANSACTION, for "
+						"example by an XA transaction manager."});
+	return obstacles;
+}
+
+static void
+report_obstacle(int elevel, const CvgObstacle *obstacle)
+{
+	ereport(elevel,
+			(errcode(obstacle->sqlerrcode),
+			 errmsg_internal("%s", obstacle->message),
+			 obstacle->detail != NULL ? errdetail_internal("%s", obstacle->detail) : 0,
+			 obstacle->hint != NULL ? errhint("%s", obstacle->hint) : 0));
+}
+
+/* Raise one error for several tables, with a line for each. */
+static void
+refuse_all(List *refused)
+{
+	StringInfoData lines;
+
+	initStringInfo(&lines);
+	foreach_ptr(CvgObstacle, obstacle, refused)
+	{
+		appendStringInfo(&lines, "%sTable %s: %s.", lines.len > 0 ? "\n" : "",
+						 cvg_qualified_name(obstacle->relid), obstacle->message);
+		if (obstacle->detail != NULL)
+			appendStringInfo(&lines, " %s", obstacle->detail);
+		if (obstacle->hint != NULL)
+			appendStringInfo(&lines, " %s", obstacle->hint);
+	}
+	ereport(ERROR,
+			(errcode(((CvgObstacle *) linitial(refused))->sqlerrcode),
+			 errmsg("%d tables cannot be replicated", list_length(refused)),
+			 errdetail_internal("%s", lines.data),
+			 errhint("Correct these tables, or skip them with parameter \"exclude\".")));
+}
+
+/*
+ * Before tables of the current user are replicated: ERROR if any of them cannot be, or else report
+ * their limits.  That a table gets the column is news only if states are meant to be outside.
+ * What concerns all tables is said once in a session.
+ */
+void
+cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place)
+{
+	static bool told = false;
+	List	   *refused = NIL;
+	List	   *obstacles;
+
+	foreach_oid(relid, relids)
+		cvg_check_owner(relid);
+	obstacles = cvg_find_obstacles(relids, key_name);
+	foreach_ptr(CvgObstacle, obstacle, obstacles)
+	{
+		if (obstacle->refused)
+			refused = lappend(refused, obstacle);
+	}
+	if (list_length(refused) == 1)
+		report_obstacle(ERROR, linitial(refused));
+	if (refused != NIL)
+		refuse_all(refused);
+	foreach_ptr(CvgObstacle, obstacle, obstacles)
+	{
+		if (OidIsValid(obstacle->relid) ? place == CVG_STATES_OUTSIDE : !told)
+			report_obstacle(NOTICE, obstacle);
+	}
+	told |= relids != NIL;
+}
+
+/* converge.obstacles(): it shows nothing that the catalogs do not show to everybody. */
+CVG_FUNCTION(obstacles)
+{
+	List	   *relids = NIL;
+	Datum	   *elements;
+	bool	   *nulls;
+	int			n;
+
+	InitMaterializedSRF(fcinfo, 0);
+	deconstruct_array(PG_GETARG_ARRAYTYPE_P(0), REGCLASSOID, sizeof(Oid), true, TYPALIGN_INT,
+					  &elements, &nulls, &n);
+	for (int i = 0; i < n; i++)
+	{
+		if (!nulls[i])
+			relids = lappend_oid(relids, DatumGetObjectId(elements[i]));
+	}
+	foreach_ptr(CvgObstacle, obstacle, cvg_find_obstacles(relids, NULL))
+		cvg_put_row(fcinfo,
+					cvg_col_if(OidIsValid(obstacle->relid), ObjectIdGetDatum(obstacle->relid)),
+					cvg_col_bool(obstacle->refused),
+					cvg_col_text(unpack_sql_state(obstacle->sqlerrcode)),
+					cvg_col_text(obstacle->message), cvg_col_text(obstacle->detail),
+					cvg_col_text(obstacle->hint));
+	return (Datum) 0;
+}

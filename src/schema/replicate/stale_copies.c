@@ -1,0 +1,585 @@
+/*-------------------------------------------------------------------------
+ *
+ * stale_copies.c
+ *	  Is a table that is to be replicated an old copy of what peers have?
+ *
+ * core/copy/copies.h decides.  This file asks the peers for it, and takes over a peer's row
+ * states if it says so.  It also has converge.holds(), which answers this and the other questions
+ * in core/log/wire.h.
+ *
+ * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
+ * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then
+ * a byte that says whether one of them has a strategy.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/genam.h"
+#include "access/relation.h"
+#include "access/tableam.h"
+#include "commands/trigger.h"
+#include "core/copy/copies.h"
+#include "core/copy/sums.h"
+#include "core/log/entry.h"
+#include "core/schema/tables.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/peer/conn.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/stamps.h"
+#include "schema/replicate/replicate.h"
+#include "storage/lmgr.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/restamp.h"
+#include "storage/table/states.h"
+#include "storage/tombstone/tombstone.h"
+#include "types/types.h"
+#include "utils/datum.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+#define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
+
+/*
+ * A digest of a table's rows without their states, which does not depend on the order of rows and
+ * columns.  The argument points to an OID.
+ */
+static CvgSlice
+digest(void *table)
+{
+	Oid			relid = *(Oid *) table;
+	char	   *columns = cvg_ask_table("SELECT string_agg(quote_ident(attname), ',' "
+										"ORDER BY attname COLLATE \"C\") FROM pg_attribute "
+										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped "
+										"AND attname <> '" CVG_STATE_COLUMN "'", relid);
+
+	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT pg_catalog.concat_ws(' ', count(*), "
+													"sum(hashtextextended(ROW(%s)::text COLLATE "
+													"\"C\", 0))) FROM %s",
+													columns, cvg_own_rows(relid)), relid));
+}
+
+/* ----------------------------------------------------------------
+ *		The peer's side
+ * ----------------------------------------------------------------
+ */
+
+/* The callbacks of CvgHoldsOps get a pointer to the table's OID. */
+
+/* The clock need not pass the limit: entries with later stamps are held back here anyway. */
+static void
+observe(void *table, CvgStamp seen)
+{
+	if (seen != 0)
+		cvg_stamp_observe(cvg_db(), Min(seen, cvg_latest_stamp()));
+}
+
+static void
+await_writers(void *table)
+{
+	List	   *tags = NIL;
+
+	foreach_oid(member, cvg_table_tree(*(Oid *) table, NoLock))
+	{
+		LOCKTAG    *tag = palloc0_object(LOCKTAG);
+
+		SET_LOCKTAG_RELATION(*tag, MyDatabaseId, member);
+		tags = lappend(tags, tag);
+	}
+	WaitForLockersMultiple(tags, ShareLock, false);
+}
+
+static bool
+has_had_rows(void *table)
+{
+	Snapshot	snapshot;
+	bool		any;
+
+	if (cvg_has_rows(*(Oid *) table, "true"))
+		return true;
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	any = cvg_shelf_has(CVG_TOMBSTONES, *(Oid *) table, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	UnregisterSnapshot(snapshot);
+	return any;
+}
+
+/* Answer a question about one table.  Returns its OID if it is replicated here. */
+static Oid
+answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
+{
+	static const CvgHoldsOps ops = {observe, await_writers, has_had_rows, digest};
+	CvgSlice	name = table;
+	int			number = cvg_name_number(&name);
+	Oid			relid = cvg_replicated_oid(schema, name);
+	CvgPastTable past;
+
+	/*
+	 * A new node knows nothing of earlier tables of this name, so its number may be smaller than
+	 * ours.  A larger one means a table that has not been renamed here yet.
+	 */
+	if (OidIsValid(relid) && cvg_history_table_number(relid) < number)
+		relid = InvalidOid;
+	if (format == CVG_ASK_PAST)
+		cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
+	else if (format == CVG_ASK_LIFE)	/* tells a table that was given up from one that was never
+										 * replicated */
+		cvg_put_varint(out, OidIsValid(cvg_history_oid(schema, table)) ? CVG_LIFE_REPLICATED :
+					   cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN);
+	else if (format == CVG_ASK_KEY)
+		cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(&relid), out);
+	else
+		cvg_put_slice(out, cvg_copy_answer(&ops, &relid, OidIsValid(relid), stamp));
+	return relid;
+}
+
+CVG_FUNCTION(holds)
+{
+	int			nest = cvg_limit_lock_waits();
+	CvgReader	reader;
+	CvgBuf		out;
+	uint8		format;
+	CvgStamp	stamp = 0;
+	bool		strategies = false;
+
+	cvg_check_peer("holds");
+	reader = cvg_reader(PG_GETARG_CVG_SLICE(0));
+	format = cvg_get_u8(&reader);
+	if (format < CVG_ASK_ROWS || format > CVG_ASK_ROWS_NOW)
+		cvg_reader_fail(&reader, CVG_E_MALFORMED);
+	if (format == CVG_ASK_ROWS_NOW)
+		stamp = (CvgStamp) cvg_get_varint_max(&reader, PG_INT64_MAX);
+	cvg_varlena_begin(&out);
+	cvg_put_u8(&out, format);
+	while (cvg_reader_ok(&reader) && !cvg_reader_at_end(&reader))
+	{
+		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);
+		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
+		Oid			relid = cvg_reader_ok(&reader) ?
+			answer_for(format, stamp, schema, table, &out) :
+			InvalidOid;
+		CvgStrategyRow *rows;
+
+		strategies |= format == CVG_ASK_ROWS_NOW && OidIsValid(relid) &&
+			cvg_column_strategies(relid, &rows) > 0;
+	}
+	if (format == CVG_ASK_ROWS_NOW)
+		cvg_put_u8(&out, strategies);
+	if (!cvg_reader_ok(&reader))
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid list of tables")));
+	AtEOXact_GUC(true, nest);
+	PG_RETURN_DATUM(cvg_varlena_finish(&out));
+}
+
+/* ----------------------------------------------------------------
+ *		Asking
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_has_new_rows(Oid relid)
+{
+	if (cvg_states_outside(relid, NULL))
+		return cvg_states_any_new(relid);
+	return cvg_has_rows(relid, cvg_has_states(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
+}
+
+/*
+ * A table that was dropped and then restored from a dump has rows with states.  The group went on
+ * meanwhile: what it has deleted would be deleted here again, although somebody has just restored
+ * it.
+ */
+bool
+cvg_is_restored(Oid relid)
+{
+	return cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+							 cvg_slice_cstring(get_rel_name(relid))) && cvg_has_rows(relid, "true");
+}
+
+/* One call of replicate() or replicate_schema(). */
+typedef struct Asking
+{
+	CvgCopies	copies;			/* first, so that its callbacks find the rest */
+	List	   *relids;
+	List	   *peers;
+} Asking;
+
+/* The latest call.  It is valid only in the transaction that drew asking_stamp. */
+static Asking *asking;
+static CvgStamp asking_stamp;
+
+static const char *
+peer_name(const Asking *a, int peer)
+{
+	return ((const CvgPeerSpec *) list_nth(a->peers, peer))->name;
+}
+
+/* A peer that cannot be asked is only worth a notice. */
+static bool
+ask_peer(CvgCopies *c, int i, CvgSlice *answers)
+{
+	const CvgPeerSpec *peer = list_nth(((Asking *) c)->peers, i);
+	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS,
+											 c->stamp, ((Asking *) c)->relids);
+	ErrorData  *error;
+	CvgReader	reader = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
+
+	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+		ereport(ERROR,
+				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+				 errmsg("peer \"%s\" has an open transaction that writes to the table", peer->name),
+				 errdetail("Its changes could be overwritten by the rows on this node."),
+				 errhint("Try again after that transaction has finished, "
+						 "or empty the table on this node so that its rows are copied from the "
+						 "peer.")));
+	if (error != NULL)
+		ereport(NOTICE,
+				(errmsg("could not ask peer \"%s\" whether it already has these rows",
+						peer->name),
+				 errdetail_internal("%s", error->message),
+				 errhint("If it does, empty the table before replicating it; "
+						 "the rows are then copied from the peer.")));
+	(void) cvg_get_u8(&reader);
+	for (int k = 0; k < c->ntables; k++)
+		answers[k] = cvg_get_slice(&reader, reader.len);
+	if (c->stamp != 0 && cvg_get_u8(&reader) != 0)
+		c->strategies = true;
+	return cvg_reader_ok(&reader);
+}
+
+/* Count the members; with a name, only that one, and only if it has reported. */
+static int
+count_members(const char *name)
+{
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
+	int			n = 0;
+
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
+		n += cvg_member_counts(m) &&
+			(name == NULL || (m->received_at != 0 && strcmp(m->node_name, name) == 0));
+	pfree(members);
+	return n;
+}
+
+static bool
+is_member(CvgCopies *c, int peer)
+{
+	return count_members(peer_name((Asking *) c, peer)) > 0;
+}
+
+static CvgSlice
+own_digest(CvgCopies *c, int table)
+{
+	return digest(&(Oid) {list_nth_oid(((Asking *) c)->relids, table)});
+}
+
+/*
+ * Each row takes a stamp of one microsecond.  We wait until they have passed, so that the peer's
+ * clock is not pushed ahead.
+ */
+static CvgStamp
+reserve_stamps(CvgCopies *c)
+{
+	int64		n = 0;
+	TimestampTz passed;
+	long		ms;
+
+	foreach_oid(relid, ((Asking *) c)->relids)
+		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_own_rows(relid)), relid),
+					 NULL, 10);
+	n = Min(n, MAX_STAMPS) + 1;
+	cvg_reserve_first_stamps(n);
+	passed = GetCurrentTimestamp() + n;
+	while ((ms = TimestampDifferenceMilliseconds(GetCurrentTimestamp(), passed)) > 0)
+		cvg_conns_wait(NULL, 0, ms, CVG_WAIT_CONNECT);
+	return cvg_all_run(cvg_db(), CVG_RELEASE(0, 3, 0), NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
+}
+
+static void
+refuse_copy(Oid relid, const char *peer)
+{
+	if (cvg_is_restored(relid) && OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("restored table \"%s\" has different rows than on peer \"%s\"",
+						get_rel_name(relid), peer),
+				 errdetail("The other nodes have modified the table since the dump, "
+						   "and rows that they deleted would be deleted again on this node."),
+				 errhint("Call converge.unreplicate(), TRUNCATE the table, "
+						 "and call converge.replicate(). "
+						 "Then, on another node, TRUNCATE it and load its rows with pg_restore "
+						 "--data-only.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("table \"%s\" has different rows than on peer \"%s\", "
+					"which already replicates it",
+					get_rel_name(relid), peer),
+			 errdetail("The rows on this node would overwrite newer versions and restore deleted "
+					   "rows on other nodes."),
+			 errhint("Empty the table before replicating it, "
+					 "so that its rows are copied from the peer. "
+					 "Save rows that only this node has in another table, "
+					 "and insert them afterwards with ON CONFLICT DO NOTHING.")));
+}
+
+void
+cvg_refuse_copies(List *relids)
+{
+	static const CvgCopiesOps ops = {reserve_stamps, ask_peer, is_member, own_digest};
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	List	   *peers = cvg_peers_to_ask();
+	List	   *filled = NIL;
+
+	asking_stamp = 0;
+	foreach_oid(relid, relids)
+	{
+		if (peers == NIL || get_rel_name(relid) == NULL || cvg_registration_find(relid, NULL))
+			continue;
+		cvg_check_owner(relid);
+		if (cvg_has_new_rows(relid) || cvg_is_restored(relid))
+			filled = lappend_oid(filled, relid);
+	}
+	if (filled != NIL)
+	{
+		Asking	   *a = palloc_object(Asking);
+
+		*a = (Asking) {{&ops, count_members(NULL), list_length(peers), list_length(filled)},
+					  filled,
+					  peers};
+		if (!cvg_copies_ask(&a->copies))
+			refuse_copy(list_nth_oid(filled, a->copies.other_table),
+						peer_name(a, a->copies.other_peer));
+		asking = a;
+		asking_stamp = a->copies.stamp;
+	}
+	MemoryContextSwitchTo(old);
+}
+
+const char *
+cvg_copied_from(Oid relid, CvgOnDelete policy)
+{
+	if (asking_stamp == 0 || !cvg_xactlog_is_own(asking_stamp))
+		return NULL;
+	for (int i = 0; i < asking->copies.ntables; i++)
+	{
+		CvgCopyFate fate = list_nth_oid(asking->relids, i) == relid ?
+			cvg_copy_fate(&asking->copies, i, policy) :
+			CVG_COPY_LOG;
+
+		if (fate == CVG_COPY_CHANGED)
+			ereport(ERROR,
+					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+					 errmsg("table \"%s\" was modified while its rows were being compared with the "
+							"peers", get_rel_name(relid)),
+					 errdetail("It was a copy of a peer's table, "
+							   "and the new changes would be lost."),
+					 errhint("Do not write to the table on this node until it is replicated.")));
+		if (fate == CVG_COPY_ADOPT)
+			return peer_name(asking, asking->copies.tables[i].peer);
+	}
+	return NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Adopting the states of a peer
+ *
+ * Each row of a copy becomes what it now is at the peer, with its state, and rows that the peer has
+ * deleted since it was asked are deleted.  Nothing is logged.
+ * ----------------------------------------------------------------
+ */
+
+#define BATCH_ROWS	1000		/* asked for at once */
+#define BATCH_BYTES (8 * 1024 * 1024)
+#define ANSWER_MS	60000
+
+typedef struct Adopting
+{
+	List	   *tree;
+	CvgConn    *conn;
+	/* the current relation, and a batch of its rows */
+	Relation	relation;
+	CvgRel	   *rel;
+	CvgRestamp *restamp;
+	int			n;
+	TupleTableSlot *slots[BATCH_ROWS];
+	CvgKey		keys[BATCH_ROWS];
+} Adopting;
+
+/* Give a row the peer's state, and the values that the peer has changed since we compared. */
+static void
+take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
+{
+	CvgRel	   *rel = a->rel;
+	CvgReplaced replaced;
+	CvgDescriptor theirs;
+	CvgImage	image;
+
+	if (cvg_descriptor_decode(row->descriptor, &theirs, NULL) != CVG_OK ||
+		cvg_image_decode(row->image, &image, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer sent an invalid row of table \"%s\"",
+						get_rel_name(rel->rootid))));
+	cvg_replaced_init_all(&replaced, rel);
+	for (int i = 0; i < image.ncolumns; i++)
+	{
+		int			at = image.cols[i] < theirs.ncolumns ?
+			cvg_descriptor_column(rel->desc, theirs.columns[image.cols[i]].name) : -1;
+		bool		was_null;
+		bool		isnull;
+		Datum		was;
+		Datum		value;
+
+		if (at < 0 || rel->desc->columns[at].keypos > 0)
+			continue;
+		value = cvg_codec_get(&rel->columns[at].codec, image.values[i], &isnull);
+		was = slot_getattr(slot, rel->columns[at].attnum, &was_null);
+		if (was_null != isnull ||
+			(!isnull &&
+			 !datum_image_eq(was, value, rel->columns[at].codec.typbyval,
+							 rel->columns[at].codec.typlen)))
+			cvg_replaced_add(&replaced, rel->columns[at].attnum, value, isnull);
+	}
+	cvg_restamp_row(a->restamp, slot, row->state, &replaced);
+}
+
+/*
+ * The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left
+ * either.
+ */
+static void
+take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgStateEntry entry;
+	CvgBuf		image = cvg_new_buf();
+
+	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
+	UnregisterSnapshot(snapshot);
+	if (a->rel->state_attnum == 0)
+	{
+		cvg_state_find(a->rel, key, NULL, &entry);
+		cvg_state_delete(a->rel, key, &entry);
+	}
+	if (state.len == 0)
+		return;
+	cvg_deleters_join(cvg_db(), a->rel->rootid);
+	cvg_descriptor_store(a->rel->desc_bytes);
+	cvg_rel_put_image(a->rel, slot, NULL, &image);
+	cvg_shelf_insert(CVG_TOMBSTONES, a->rel, key, state, cvg_buf_slice(&image), NULL, NULL);
+}
+
+/* The messages before and after the rows (core/copy/sums.h) matter only for comparing. */
+static void
+adopt_batch(Adopting *a)
+{
+	const CvgDescriptor *desc = a->rel->desc;
+	CvgSumsRequest req = {.what = CVG_SUMS_KEYS,.n = a->n,.schema = desc->schema};
+	CvgSlice	message;
+	CvgBuf		buf = cvg_new_buf();
+	int			i = 0;
+
+	if (a->n == 0)
+		return;
+	req.table = cvg_numbered_name(desc->table, desc->number);
+	req.keys = palloc(sizeof(CvgSlice) * a->n);
+	for (int k = 0; k < a->n; k++)
+		req.keys[k] = a->keys[k].bytes;
+	cvg_sums_request_encode(&req, &buf);
+	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), ANSWER_MS);
+	(void) cvg_conn_recv(a->conn, ANSWER_MS, &message);
+	while (cvg_conn_recv(a->conn, ANSWER_MS, &message))
+	{
+		CvgSlice	descriptor = {NULL, 0};
+		CvgReader	r = cvg_reader(message);
+
+		for (; i < a->n && !cvg_reader_at_end(&r); i++)
+		{
+			CvgFetchAnswer row;
+
+			cvg_sums_get_row(&r, &descriptor, &row);
+			if (!cvg_reader_ok(&r))
+				break;
+			if (row.state.len > 0)
+				cvg_stamp_observe(cvg_db(), cvg_rowstate_last_dot(row.state).stamp);
+			if (row.found == 1)
+				take_over(a, a->slots[i], &row);
+			else
+				take_away(a, a->slots[i], &a->keys[i], row.state);
+		}
+	}
+	if (i < a->n)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer sent an incomplete list of the rows of table \"%s\"",
+						get_rel_name(a->rel->rootid))));
+	a->n = 0;
+}
+
+static void
+adopt_relation(Adopting *a)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	TupleTableSlot *slot = table_slot_create(a->relation, NULL);
+	TableScanDesc scan = cvg_table_beginscan(a->relation, snapshot);
+	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt",
+												ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(batch);
+
+	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
+	{
+		CHECK_FOR_INTERRUPTS();
+		a->slots[a->n] = cvg_copy_row(a->relation, slot);
+		cvg_key_of_row(a->rel, a->slots[a->n], cvg_slice(NULL, 0), &a->keys[a->n]);
+		if (++a->n < BATCH_ROWS && MemoryContextMemAllocated(batch, true) < BATCH_BYTES)
+			continue;
+		adopt_batch(a);
+		MemoryContextReset(batch);
+	}
+	adopt_batch(a);
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(batch);
+	table_endscan(scan);
+	ExecDropSingleTupleTableSlot(slot);
+	UnregisterSnapshot(snapshot);
+}
+
+/* A CvgConnFn. */
+static void
+adopt_tree(CvgConn *conn, void *arg)
+{
+	Adopting   *a = arg;
+
+	a->conn = conn;
+	cvg_conn_prepare(conn, "converge.digests", ANSWER_MS);
+	cvg_foreach_leaf(leaf, a->tree, NoLock)
+	{
+		int			nest;
+
+		a->relation = leaf;
+		a->rel = cvg_rel(leaf);
+		a->restamp = cvg_restamp_begin(leaf, a->rel->state_attnum, false);
+		nest = cvg_codec_enter();
+		adopt_relation(a);
+		cvg_codec_leave(nest);
+		cvg_restamp_end(a->restamp);
+	}
+}
+
+void
+cvg_adopt_rows(List *tree, const char *peer)
+{
+	Adopting   *a = palloc0_object(Adopting);
+
+	a->tree = tree;
+	cvg_conn_use(peer, cvg_peer_conninfo(peer, false), "pg_converge replicate()", adopt_tree, a);
+}

@@ -1,0 +1,503 @@
+/*-------------------------------------------------------------------------
+ *
+ * table.c
+ *	  converge.replicate() and unreplicate(), and the triggers of a replicated table.
+ *
+ * replicate() locks the table and its partitions from before the first check to the end of the transaction.
+ * The state column is added with a rewrite that stamps every row (state_location.c), the rows are logged as inserts,
+ * and no write may come between that and the triggers.  DDL on the table runs as the caller, who owns it;
+ * our own tables are written directly.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/pg_trigger.h"
+#include "catalog/pg_type.h"
+#include "commands/comment.h"
+#include "commands/defrem.h"
+#include "commands/trigger.h"
+#include "node/backend/errors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/key_holds.h"
+#include "node/shmem/join_state.h"
+#include "schema/history/history.h"
+#include "schema/ids/ids.h"
+#include "schema/notes/replicated_again.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/run_command.h"
+#include "schema/send/send_call.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "storage/merge/strategies.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/table/owner_calls.h"
+#include "storage/table/states.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/builtins.h"
+
+Oid
+cvg_ensure_birth_index(Oid relid)
+{
+	Oid			schema = get_rel_namespace(relid);
+	Oid			index = cvg_birth_index(relid);
+	char	   *name;
+
+	if (OidIsValid(index))
+		return index;
+	name = ChooseRelationName(get_rel_name(relid), "_converge_birth", "idx", schema, false);
+	cvg_run_command("CREATE INDEX %s ON %s (converge.birth(%s))", quote_identifier(name),
+					cvg_qualified_name(relid), CVG_STATE_COLUMN);
+	return get_relname_relid(name, schema);
+}
+
+/* The server clones row triggers to partitions, but not this one. */
+static void
+create_truncate_triggers(List *tree)
+{
+	foreach_oid(member, tree)
+		cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE TRUNCATE ON %s "
+						"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()",
+						CVG_TRIGGER_TRUNCATE, cvg_qualified_name(member));
+}
+
+static void
+create_capture_trigger(Oid relid)
+{
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
+					"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid), cvg_key_arguments(relid));
+}
+
+void
+cvg_key_columns_changed(Oid relid)
+{
+	Relation	rel = table_open(relid, NoLock);
+	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	char		enabled = capture != NULL ? capture->tgenabled : TRIGGER_DISABLED;
+	bool		had_arguments = capture != NULL && capture->tgnargs > 0;
+
+	table_close(rel, NoLock);
+	if ((enabled != TRIGGER_FIRES_ON_ORIGIN && enabled != TRIGGER_FIRES_ALWAYS) ||
+		(!had_arguments && *cvg_key_arguments(relid) == '\0'))
+		return;
+	create_capture_trigger(relid);
+	if (enabled == TRIGGER_FIRES_ALWAYS)
+		cvg_run_command("ALTER TABLE %s ENABLE ALWAYS TRIGGER \"%s\"", cvg_qualified_name(relid), CVG_TRIGGER_CAPTURE);
+}
+
+/* The record is a comment on our trigger, so that it goes with the trigger. */
+#define KEY_IS_NAMED	"the key of this table was chosen by name"
+
+void
+cvg_mark_key_named(Oid relid, bool named)
+{
+	CreateComments(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, false), TriggerRelationId, 0, named ? KEY_IS_NAMED : NULL);
+	CommandCounterIncrement();
+}
+
+bool
+cvg_key_is_named(Oid relid)
+{
+	char	   *comment = GetComment(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true), TriggerRelationId, 0);
+
+	return comment != NULL && strcmp(comment, KEY_IS_NAMED) == 0;
+}
+
+static void
+set_triggers(List *tree, bool always)
+{
+	foreach_oid(member, tree)
+	{
+		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+			cvg_run_command("ALTER TABLE %s ENABLE %s TRIGGER \"%s\"", cvg_qualified_name(member), always ? "ALWAYS" : "", name);
+	}
+}
+
+/*
+ * The worker of a subscription, the server's or pglogical's, writes as a replica and runs no executor hooks.
+ * Its rows stay on this node without a clock, unless our triggers are set to ALWAYS.  Changes from our own
+ * nodes are still not captured, since apply never fires our triggers.  This is optional because, if every
+ * node subscribes to the same publisher, each of them would write every row.
+ */
+CVG_FUNCTION(capture_subscriptions)
+{
+	Oid			relid = PG_GETARG_OID(0);
+
+	relation_close(cvg_open_own_table(relid, ShareRowExclusiveLock), NoLock);
+	cvg_check_registered(relid, NULL);
+	set_triggers(cvg_table_tree(relid, ShareRowExclusiveLock), PG_GETARG_BOOL(1));
+	PG_RETURN_VOID();
+}
+
+/* Capture the rows that another node's command has left without a state (replication/capture/preexisting_rows.c). */
+static void
+capture_left_over(Oid relid)
+{
+	CvgBuf		state = cvg_new_buf();
+
+	cvg_put_first_state(&state);
+	cvg_capture_left_over(relid, cvg_buf_slice(&state));
+}
+
+/* Log the rows of a table or of its leaf partitions. */
+static void
+capture_rows(List *tree, bool attached)
+{
+	if (cvg_command_is_foreign())
+		cvg_command_leave(capture_left_over, linitial_oid(tree));
+	cvg_foreach_leaf(rel, tree, NoLock)
+	{
+		cvg_states_hash_again(cvg_rel(rel), true);
+		cvg_capture_table(rel, attached);
+	}
+}
+
+void
+cvg_adopt_partition(Oid relid)
+{
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+	Relation	root = table_open(cvg_registered_root(relid), AccessShareLock);
+	const Trigger *capture = cvg_find_trigger(root->trigdesc, CVG_TRIGGER_CAPTURE);
+	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
+
+	table_close(root, NoLock);
+	cvg_foreach_relation(member, tree, NoLock)
+		cvg_check_member(member);
+	create_truncate_triggers(tree);
+	if (always)
+		set_triggers(tree, true);
+	if (cvg_states_outside(cvg_registered_root(relid), NULL))
+		cvg_keep_outside(tree);
+	cvg_invalidate_tree(relid);
+	cvg_accept_states(tree);
+	capture_rows(tree, true);
+}
+
+/* ----------------------------------------------------------------
+ *		replicate()
+ * ----------------------------------------------------------------
+ */
+
+const char *const cvg_granularities[] = {
+	[CVG_GRANULARITY_COLUMN] = "column",
+	[CVG_GRANULARITY_ROW] = "row",
+	NULL
+};
+
+const char *const cvg_delete_policies[] = {
+	[CVG_ON_DELETE_LWW] = "lww",
+	[CVG_ON_DELETE_DELETE_WINS] = "delete_wins",
+	[CVG_ON_DELETE_UPDATE_WINS] = "update_wins",
+	NULL
+};
+
+/* For a table that is already replicated: a NOTICE if nothing would change, or else an ERROR. */
+static void
+check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistration *wanted,
+				   const char *state)
+{
+	Oid			is_key = cvg_is_birth_index(is->key_index) ? InvalidOid : is->key_index;
+
+	/* if no key is named, any will do */
+	if ((OidIsValid(wanted->key_index) && is_key != wanted->key_index) || is->on_delete != wanted->on_delete ||
+		is->granularity != wanted->granularity)
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_OBJECT),
+				 errmsg("table \"%s\" is already replicated with different options",
+						RelationGetRelationName(rel)),
+				 errhint("Use converge.set_table_options() or converge.change_key().")));
+	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_OBJECT),
+				 errmsg("table \"%s\" is already replicated, with its row states in another place",
+						RelationGetRelationName(rel)),
+				 errhint("Use converge.move_state().")));
+	ereport(NOTICE,
+			(errcode(ERRCODE_DUPLICATE_OBJECT),
+			 errmsg("table \"%s\" is already replicated, skipping",
+					RelationGetRelationName(rel))));
+}
+
+/* Make a table replicated, after all checks. */
+static void
+enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
+{
+	Relation	rel;
+	int64		missed;
+	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
+
+	cvg_give_states(relid, tree, place);
+	if (!OidIsValid(reg->key_index))
+		reg->key_index = cvg_ensure_birth_index(relid);
+
+	cvg_registration_insert(relid, reg);
+	rel = table_open(relid, NoLock);
+	if (reg->granularity == CVG_GRANULARITY_COLUMN)
+		cvg_groups_update(rel, reg->key_index);
+	cvg_invalidate_tree(relid);
+	cvg_strategies_revive(rel);
+
+	/*
+	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
+	 * new states that know nothing of those elsewhere.  So ask the other nodes to log their rows again.
+	 */
+	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) && !cvg_note_replicated_again(relid) && missed > 0)
+		ereport(WARNING,
+				(errmsg("changes from other nodes to table \"%s\" were skipped while it was not replicated on this node: %lld",
+						get_rel_name(relid), (long long) missed),
+				 errhint("Call converge.repair() for this table and a peer.")));
+	/* do this first: rows are logged with a descriptor that has their columns' numbers */
+	cvg_history_note(rel);
+	table_close(rel, NoLock);
+	cvg_past_take(pasts, relid);
+
+	if (peer != NULL)
+		cvg_adopt_rows(tree, peer);
+	else
+		capture_rows(tree, false);
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
+					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
+	create_capture_trigger(relid);
+	create_truncate_triggers(tree);
+}
+
+typedef struct Enrolment
+{
+	List	   *tree;
+	CvgRegistration *reg;
+	CvgStatePlace place;
+	const CvgPasts *pasts;
+} Enrolment;
+
+static void
+run_enrolment(void *arg)
+{
+	Enrolment  *e = arg;
+
+	enrol(linitial_oid(e->tree), e->tree, e->reg, e->place, e->pasts);
+}
+
+void
+cvg_replicate_finish(List *tables)
+{
+	/* a join replicates tables one by one, sets their sequences itself, and has nobody to advise */
+	if (tables == NIL || cvg_writes_while_joining)
+		return;
+	cvg_advise_rows(tables);
+	cvg_ids_follow(tables);
+	cvg_ids_advise(tables);
+	cvg_warn_of_subscriptions(tables);
+	cvg_advise_tables(tables);
+}
+
+/* Another node will send rows, and without a key we could not tell which of them are here already. */
+static void
+check_empty(List *tree)
+{
+	foreach_oid(member, tree)
+	{
+		if (get_rel_relkind(member) == RELKIND_RELATION && cvg_has_new_rows(member))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("table \"%s\" has no key and is not empty", get_rel_name(linitial_oid(tree))),
+					 errdetail("Without a key, incoming rows cannot be matched with existing rows."),
+					 errhint("Empty the table on this node; its rows are then copied from the peer.")));
+	}
+}
+
+/* key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table(). */
+static bool
+replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
+				const char *state, const CvgPasts *pasts, bool is_sent)
+{
+	CvgPeerKey	peers = {0};
+	LOCKMODE	lockmode;
+	CvgStatePlace place;
+	Relation	rel;
+	CvgRegistration reg = {.granularity = granularity,.on_delete = on_delete};
+	CvgRegistration old;
+	List	   *tree;
+	bool		forced_column = false;
+
+	/* a join names the member's key; its table may have none in spite of a primary key */
+	bool		keyless = cvg_join_names_keys && key == NULL;
+
+	if (key == NULL && !is_sent && !keyless)
+		peers = cvg_ask_key(relid);
+	place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
+	/* adding a column rewrites the table; otherwise only writers have to wait */
+	lockmode = (cvg_has_states(relid) ? cvg_place_of(relid) : place) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
+	rel = cvg_open_own_table(relid, lockmode);
+	cvg_check_root(rel);
+	reg.key_index = keyless ? InvalidOid : cvg_choose_key(rel, key);
+	if (cvg_registration_find(relid, &old))
+	{
+		check_same_options(rel, &old, &reg, state);
+		relation_close(rel, NoLock);
+		return false;
+	}
+	if (!OidIsValid(reg.key_index) && !keyless)
+		reg.key_index = cvg_other_key(rel, &peers);
+	if (place == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))
+	{
+		if (state != NULL)
+			cvg_refuse_outside(relid);
+		if (pasts == NULL)		/* else cvg_report_obstacles() has said it */
+			ereport(NOTICE,
+					(errmsg("table \"%s\" has no key, so its row states are stored in a column", RelationGetRelationName(rel)),
+					 errhint("The column is dropped when you add a primary key.")));
+		place = CVG_STATES_IN_COLUMN;
+		forced_column = true;
+	}
+	tree = cvg_table_tree(relid, lockmode);
+	cvg_foreach_relation(member, tree, NoLock)
+	{
+		cvg_check_member(member);
+		(void) cvg_check_state_column(member);
+	}
+	if (granularity == CVG_GRANULARITY_COLUMN)
+		cvg_check_column_ids(rel, reg.key_index);
+	relation_close(rel, NoLock);
+	if (!OidIsValid(reg.key_index))
+	{
+		if (cvg_command_is_foreign() || (peers.has_rows && pasts != NULL))
+			check_empty(tree);
+		foreach_oid(member, tree)
+			cvg_states_end(member); /* in case it had a key when it was dumped */
+	}
+	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, place, pasts});
+	if (forced_column)
+		cvg_mark_state_column(relid, false);
+	if (key != NULL && !cvg_writes_while_joining)	/* join() names every key */
+		cvg_mark_key_named(relid, true);
+	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
+		ereport(NOTICE,
+				(errmsg("table \"%s\" keeps its row states where they are", get_rel_name(relid)),
+				 errhint("Use converge.move_state().")));
+	return true;
+}
+
+bool
+cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent)
+{
+	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts, is_sent);
+}
+
+CVG_FUNCTION(replicate)
+{
+	Oid			relid;
+	const char *key = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
+	CvgGranularity granularity;
+	CvgOnDelete on_delete;
+	/* the function of 0.1.0 has four arguments */
+	const char *state = PG_NARGS() > 4 && !PG_ARGISNULL(4) ? text_to_cstring(PG_GETARG_TEXT_PP(4)) : NULL;
+
+	cvg_check_argument(fcinfo, 0, "table");
+	cvg_check_argument(fcinfo, 2, "granularity");
+	cvg_check_argument(fcinfo, 3, "on_delete");
+	relid = PG_GETARG_OID(0);
+	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), cvg_granularities);
+	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), cvg_delete_policies);
+	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
+	cvg_refuse_copies(list_make1_oid(relid));
+	cvg_announce_replicate(relid, key, cvg_granularities[granularity], cvg_delete_policies[on_delete], state);
+	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid)), false))
+		cvg_replicate_finish(list_make1_oid(relid));
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		unreplicate()
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_registration_delete(Oid relid)
+{
+	cvg_history_end(relid);
+	cvg_shelves_forget(relid);
+	cvg_reasons_forget(relid);
+	cvg_key_holds_forget(relid);
+	cvg_registration_remove(relid);
+	(void) cvg_uncaptured_forget(relid);
+	cvg_quarantine_rules_forget(relid);
+	CommandCounterIncrement();
+}
+
+/* Remove all that replicate() has added, except the state column. */
+static void
+take_down(Oid relid, List *tree, const CvgRegistration *reg)
+{
+	if (reg != NULL)
+		cvg_registration_delete(relid);
+	cvg_drop_trigger(relid, CVG_TRIGGER_STAMP);
+	cvg_drop_trigger(relid, CVG_TRIGGER_CAPTURE);
+	foreach_oid(member, tree)
+		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
+	if (reg != NULL && cvg_is_birth_index(reg->key_index))
+		cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg->key_index));
+}
+
+void
+cvg_table_becomes_partition(Oid relid, Oid root)
+{
+	CvgRegistration reg;
+	CvgRegistration root_reg;
+	List	   *tree;
+	bool		outside = cvg_place_of(root) == CVG_STATES_OUTSIDE;
+	bool		keeps_states;
+
+	if (!cvg_registration_find(relid, &reg) || relid == root)
+		return;
+	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
+	tree = cvg_table_tree(relid, AccessExclusiveLock);
+	cvg_check_registered(root, &root_reg);
+	if (outside && cvg_has_state_column(relid))
+		cvg_check_no_dependents(relid, reg.key_index, "attach");
+
+	/* states that are outside are found by the key, so with another key the rows count as new */
+	keeps_states = cvg_is_same_key(reg.key_index, root_reg.key_index) || (!outside && cvg_place_of(relid) == CVG_STATES_IN_COLUMN);
+	if (keeps_states && cvg_place_of(relid) != cvg_place_of(root))
+		(outside ? cvg_move_states_out : cvg_move_states_in) (relid, tree);
+	take_down(relid, tree, &reg);
+	foreach_oid(member, keeps_states ? NIL : tree)
+		cvg_states_end(member);
+	if (outside && cvg_has_state_column(relid))
+		cvg_drop_state_column(relid);
+	else if (!outside && !cvg_has_state_column(relid))
+		cvg_add_state_column(relid, false);
+	cvg_invalidate_tree(relid);
+}
+
+void
+cvg_unreplicate(Oid relid, bool announce)
+{
+	Relation	rel = cvg_open_own_table(relid, AccessExclusiveLock);
+	CvgRegistration reg = {0};
+	bool		registered = cvg_registration_find(relid, &reg);
+	List	   *tree;
+
+	/* a table from a dump has our triggers, even if its row states were outside; a partition only inherits them */
+	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL))
+		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
+	tree = cvg_table_tree(relid, AccessExclusiveLock);
+	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
+	relation_close(rel, NoLock);
+
+	if (registered && announce)
+		cvg_announce_unreplicate(relid);
+	take_down(relid, tree, registered ? &reg : NULL);
+	if (cvg_has_state_column(relid))
+		cvg_drop_state_column(relid);
+	foreach_oid(member, tree)
+		cvg_states_end(member);
+	cvg_invalidate_tree(relid);
+}
+
+CVG_FUNCTION(unreplicate)
+{
+	cvg_unreplicate(PG_GETARG_OID(0), true);
+	PG_RETURN_VOID();
+}

@@ -1,0 +1,462 @@
+/*-------------------------------------------------------------------------
+ *
+ * table_check.c
+ *	  What a table must be like to be replicated, and to stay replicated.
+ *
+ * replicate() runs all of these checks; the event triggers run those that DDL on a replicated table could
+ * have broken.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/genam.h"
+#include "access/htup_details.h"
+#include "access/relation.h"
+#include "catalog/catalog.h"
+#include "catalog/namespace.h"
+#include "catalog/partition.h"
+#include "catalog/pg_class.h"
+#include "catalog/pg_trigger.h"
+#include "commands/trigger.h"
+#include "node/backend/errors.h"
+#include "replication/capture/capture.h"
+#include "storage/table/crdt_column.h"
+#include "storage/table/user_tables.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
+#include "utils/rls.h"
+
+void
+cvg_check_owner(Oid relid)
+{
+	char	   *name = get_rel_name(relid);
+
+	if (name == NULL)
+		cvg_report_no_relation(relid);
+	if (!cvg_class_ownercheck(relid, GetUserId()))
+		aclcheck_error(ACLCHECK_NOT_OWNER,
+					   get_relkind_objtype(get_rel_relkind(relid)), name);
+}
+
+bool
+cvg_rows_are_hidden(Oid relid)
+{
+	Oid			root = cvg_registered_root(relid);
+
+	return check_enable_rls(relid, InvalidOid, true) == RLS_ENABLED ||
+		(OidIsValid(root) && check_enable_rls(root, InvalidOid, true) == RLS_ENABLED);
+}
+
+void
+cvg_check_owner_of_all_rows(Oid relid)
+{
+	cvg_check_owner(relid);
+	if (cvg_rows_are_hidden(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("row-level security hides rows of table \"%s\" from the current user",
+						get_rel_name(relid)),
+				 errdetail("This function must process all rows, regardless of policies."),
+				 errhint("Call it as a superuser, or as a member of the owning role that has BYPASSRLS.")));
+}
+
+Relation
+cvg_open_own_table(Oid relid, LOCKMODE lockmode)
+{
+	Relation	rel;
+
+	cvg_check_owner(relid);
+	rel = try_relation_open(relid, lockmode);
+	if (rel == NULL)
+		cvg_report_no_relation(relid);
+	cvg_check_owner(relid);		/* it may have changed while we waited */
+	return rel;
+}
+
+CvgRel *
+cvg_check_replicated(Relation rel)
+{
+	CvgRel	   *info = cvg_rel(rel);
+
+	if (info == NULL)
+		cvg_report_not_replicated(RelationGetRelationName(rel), "Use converge.replicate() first.");
+	return info;
+}
+
+void
+cvg_check_registered(Oid relid, CvgRegistration *reg)
+{
+	if (!cvg_registration_find(relid, reg))
+		cvg_report_not_replicated(get_rel_name(relid), "Use converge.replicate() first.");
+}
+
+void
+cvg_refuse_change(Oid relid, const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_IN_USE),
+			 errmsg("table \"%s\" is replicated", get_rel_name(relid)),
+			 errdetail("%s", detail),
+			 errhint("Use converge.unreplicate() first.")));
+}
+
+void
+cvg_check_argument(FunctionCallInfo fcinfo, int arg, const char *name)
+{
+	if (PG_ARGISNULL(arg))
+		ereport(ERROR,
+				(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
+				 errmsg("parameter \"%s\" must not be null", name)));
+}
+
+int
+cvg_parse_choice(const char *parameter, const char *value, const char *const *choices)
+{
+	StringInfoData list;
+
+	initStringInfo(&list);
+	for (int i = 0; choices[i] != NULL; i++)
+	{
+		if (pg_strcasecmp(value, choices[i]) == 0)
+			return i;
+		appendStringInfo(&list, "%s%s", i > 0 ? ", " : "", choices[i]);
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+			 errmsg("invalid value for parameter \"%s\": \"%s\"", parameter, value),
+			 errhint("Available values: %s.", list.data)));
+}
+
+Oid
+cvg_table_of_row(Oid type, const char *hint)
+{
+	Oid			relid = get_typ_typrelid(type);
+
+	if (!OidIsValid(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATATYPE_MISMATCH),
+				 errmsg("type %s is not the row type of a table", format_type_be(type)),
+				 hint != NULL ? errhint("%s", hint) : 0));
+	return relid;
+}
+
+static void
+check_kind(Relation rel)
+{
+	static const char *const names[PG_UINT8_MAX + 1] = {
+		[RELKIND_VIEW] = "view",
+		[RELKIND_MATVIEW] = "materialized view",
+		[RELKIND_FOREIGN_TABLE] = "foreign table",
+		[RELKIND_SEQUENCE] = "sequence",
+		[RELKIND_INDEX] = "index",
+		[RELKIND_PARTITIONED_INDEX] = "index",
+		[RELKIND_COMPOSITE_TYPE] = "composite type",
+	};
+	uint8		relkind = rel->rd_rel->relkind;
+
+	if (relkind != RELKIND_RELATION && relkind != RELKIND_PARTITIONED_TABLE)
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate %s \"%s\"", names[relkind] != NULL ? names[relkind] : "relation",
+						RelationGetRelationName(rel)),
+				 errhint("Only ordinary and partitioned tables can be replicated.")));
+}
+
+void
+cvg_check_root(Relation rel)
+{
+	Oid			relid = RelationGetRelid(rel);
+	const char *name = RelationGetRelationName(rel);
+
+	check_kind(rel);
+	if (IsSystemRelation(rel) || RelationGetNamespace(rel) == get_namespace_oid("information_schema", true))
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate system table \"%s\"", name),
+				 errhint("Run commands that change system catalogs on every node.")));
+	if (RelationGetNamespace(rel) == get_namespace_oid(CVG_SCHEMA, false))
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate table \"%s\" of extension \"pg_converge\"", name),
+				 errhint("Each node maintains its own tables in schema \"%s\".", CVG_SCHEMA)));
+	if (rel->rd_rel->relispartition)
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate partition \"%s\" on its own", name),
+				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(get_partition_ancestors(relid))))));
+	if (OidIsValid(rel->rd_rel->reloftype))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate typed table \"%s\"", name),
+				 errdetail("A replicated table may need the column \"_converge\", which a typed table cannot have."),
+				 errhint("Use ALTER TABLE ... NOT OF.")));
+}
+
+static void
+check_trigger(Relation rel, const Trigger *trigger)
+{
+	if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 || strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
+		strcmp(trigger->tgname, CVG_TRIGGER_TRUNCATE) == 0)
+		return;
+	if (TRIGGER_FOR_BEFORE(trigger->tgtype) && TRIGGER_FOR_ROW(trigger->tgtype) &&
+		strcmp(trigger->tgname, CVG_TRIGGER_STAMP) > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("trigger \"%s\" on table \"%s\" would fire after trigger \"%s\"",
+						trigger->tgname, RelationGetRelationName(rel), CVG_TRIGGER_STAMP),
+				 errdetail("Row triggers fire in name order, and a replicated row must not change after its row state is set."),
+				 errhint("Rename the trigger.")));
+
+	if (trigger->tginitdeferred &&
+		(trigger->tgenabled == TRIGGER_FIRES_ALWAYS ||
+		 trigger->tgenabled == TRIGGER_FIRES_ON_REPLICA))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("deferred trigger \"%s\" on table \"%s\" fires for replicated changes",
+						trigger->tgname, RelationGetRelationName(rel)),
+				 errdetail("It would fire after apply has stopped running with the privileges of the table owner."),
+				 errhint("Make it INITIALLY IMMEDIATE, or use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA.")));
+}
+
+void
+cvg_check_member(Relation rel)
+{
+	TriggerDesc *triggers = rel->trigdesc;
+	const char *name = RelationGetRelationName(rel);
+
+	check_kind(rel);
+	if (rel->rd_rel->relpersistence == RELPERSISTENCE_TEMP)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate temporary table \"%s\"", name),
+				 errhint("Only permanent tables can be replicated.")));
+	if (rel->rd_rel->relpersistence == RELPERSISTENCE_UNLOGGED)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate unlogged table \"%s\"", name),
+				 errdetail("The table would be emptied by a crash without the other nodes noticing."),
+				 errhint("Use ALTER TABLE ... SET LOGGED.")));
+	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
+		check_trigger(rel, &triggers->triggers[i]);
+}
+
+AttrNumber
+cvg_check_state_column(Relation rel)
+{
+	TupleDesc	tupdesc = RelationGetDescr(rel);
+	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
+	Form_pg_attribute att = attnum != InvalidAttrNumber ? TupleDescAttr(tupdesc, attnum - 1) : NULL;
+
+	if (att != NULL && (att->atttypid != cvg_row_state_oid() || att->attgenerated != '\0'))
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_COLUMN),
+				 errmsg("column \"%s\" of table \"%s\" is not a plain column of type converge.row_state",
+						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
+				 errhint("Rename the column. The name is reserved for the row state.")));
+	if (att == NULL && tupdesc->natts >= MaxHeapAttributeNumber)
+		ereport(ERROR,
+				(errcode(ERRCODE_TOO_MANY_COLUMNS),
+				 errmsg("table \"%s\" has no room for column \"%s\"",
+						RelationGetRelationName(rel), CVG_STATE_COLUMN),
+				 errdetail("Tables can have at most %d columns, including dropped columns.",
+						   MaxHeapAttributeNumber)));
+	return attnum;
+}
+
+/* ERROR unless fault is NULL. */
+static void
+check_key(Relation rel, Relation index, const char *fault)
+{
+	if (fault != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("index \"%s\" cannot be the key of table \"%s\"",
+						RelationGetRelationName(index), RelationGetRelationName(rel)),
+				 errdetail("%s", fault),
+				 errhint("A key must be a valid unique index that is not deferrable or "
+						 "partial, has no expressions, and covers only columns that are NOT "
+						 "NULL and not generated.")));
+}
+
+/* Why an index cannot be the key; NULL if it can. */
+static const char *
+find_key_fault(Relation rel, Relation index)
+{
+	Form_pg_index form = index->rd_index;
+
+	if (!form->indisunique)
+		return "It is not unique.";
+	if (!form->indimmediate)
+		return "Its constraint is deferrable.";
+	if (!form->indisvalid || !form->indisready || !form->indislive)
+		return "It is not valid.";
+	if (!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
+		return "It is a partial index.";
+	for (int i = 0; i < form->indnkeyatts; i++)
+	{
+		Form_pg_attribute att;
+
+		if (form->indkey.values[i] <= 0)
+			return "It contains an expression or a system column.";
+		att = TupleDescAttr(RelationGetDescr(rel), form->indkey.values[i] - 1);
+		if (!att->attnotnull)
+			return psprintf("Column \"%s\" is nullable.", NameStr(att->attname));
+		if (att->attgenerated)
+			return psprintf("Column \"%s\" is generated.", NameStr(att->attname));
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
+			return psprintf("Column \"%s\" holds the row state.", NameStr(att->attname));
+	}
+	return NULL;
+}
+
+void
+cvg_check_key_index(Relation rel, Oid indexoid)
+{
+	Relation	index;
+
+	if (cvg_is_birth_index(indexoid))
+		return;
+	index = index_open(indexoid, AccessShareLock);
+	check_key(rel, index, find_key_fault(rel, index));
+	index_close(index, AccessShareLock);
+}
+
+/*
+ * A key WITHOUT OVERLAPS says which rows exclude each other, not which are the
+ * same: two nodes can insert rows whose keys differ and overlap.  So rows of a
+ * table that has no other key are known by their birth.
+ */
+Oid
+cvg_choose_key(Relation rel, const char *index_name)
+{
+	Oid			result = index_name != NULL ? get_relname_relid(index_name, RelationGetNamespace(rel)) : cvg_primary_key(rel);
+	Relation	index;
+
+	if (index_name != NULL && !list_member_oid(RelationGetIndexList(rel), result))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("table \"%s\" has no index \"%s\"", RelationGetRelationName(rel), index_name)));
+	if (!OidIsValid(result))
+		return InvalidOid;
+	index = index_open(result, AccessShareLock);
+	if (index->rd_index->indisunique && index->rd_index->indisexclusion)
+	{
+		if (index_name != NULL)
+			check_key(rel, index, "It belongs to a constraint that uses WITHOUT OVERLAPS.");
+		result = InvalidOid;
+	}
+	else
+		check_key(rel, index, find_key_fault(rel, index));
+	index_close(index, AccessShareLock);
+	return result;
+}
+
+/*
+ * So that all nodes choose the same index, prefer the replica identity, then fewer columns, then columns
+ * that come earlier in the table.
+ */
+static bool
+comes_before(Form_pg_index form, Form_pg_index than)
+{
+	if (form->indisreplident != than->indisreplident)
+		return form->indisreplident;
+	if (form->indnkeyatts != than->indnkeyatts)
+		return form->indnkeyatts < than->indnkeyatts;
+	for (int i = 0; i < form->indnkeyatts; i++)
+	{
+		if (form->indkey.values[i] != than->indkey.values[i])
+			return form->indkey.values[i] < than->indkey.values[i];
+	}
+	return form->indexrelid < than->indexrelid;
+}
+
+Oid
+cvg_unique_key(Relation rel, const char *columns)
+{
+	Form_pg_index best = NULL;
+
+	foreach_oid(indexid, RelationGetIndexList(rel))
+	{
+		Relation	index = index_open(indexid, AccessShareLock);
+
+		if (!index->rd_index->indisexclusion && find_key_fault(rel, index) == NULL &&
+			(columns == NULL || strcmp(columns, cvg_key_names(indexid)) == 0) &&
+			(best == NULL || comes_before(index->rd_index, best)))
+			best = (Form_pg_index) GETSTRUCT(heap_copytuple(index->rd_indextuple));
+		index_close(index, AccessShareLock);
+	}
+	return best != NULL ? best->indexrelid : InvalidOid;
+}
+
+char *
+cvg_key_names(Oid indexid)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	StringInfoData names;
+
+	initStringInfo(&names);
+	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
+		appendStringInfo(&names, "%s%s", i > 0 ? ", " : "",
+						 quote_identifier(get_attname(index->rd_index->indrelid, index->rd_index->indkey.values[i], false)));
+	index_close(index, AccessShareLock);
+	return names.data;
+}
+
+bool
+cvg_is_fit_key(Relation rel, Oid indexid)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	bool		fit = !index->rd_index->indisexclusion && find_key_fault(rel, index) == NULL;
+
+	index_close(index, AccessShareLock);
+	return fit;
+}
+
+Oid
+cvg_best_key(Relation rel)
+{
+	Oid			primary = cvg_primary_key(rel);
+
+	return OidIsValid(primary) && cvg_is_fit_key(rel, primary) ? primary : cvg_unique_key(rel, NULL);
+}
+
+bool
+cvg_is_same_key(Oid a, Oid b)
+{
+	return !cvg_is_birth_index(a) && !cvg_is_birth_index(b) && strcmp(cvg_key_names(a), cvg_key_names(b)) == 0;
+}
+
+Bitmapset *
+cvg_index_columns(Oid indexid)
+{
+	Bitmapset  *columns = NULL;
+	Relation	index;
+
+	if (!OidIsValid(indexid))
+		return NULL;
+	index = index_open(indexid, AccessShareLock);
+	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
+	{
+		if (index->rd_index->indkey.values[i] > 0)
+			columns = bms_add_member(columns, index->rd_index->indkey.values[i]);
+	}
+	index_close(index, AccessShareLock);
+	return columns;
+}
+
+bool
+cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key)
+{
+	return !att->attgenerated && !bms_is_member(att->attnum, key) &&
+		strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0 && cvg_crdt_of_type(att->atttypid) == NULL;
+}
+
+const char *
+cvg_present_key(Oid relid)
+{
+	CvgRegistration reg;
+
+	cvg_check_registered(relid, &reg);
+	return cvg_is_birth_index(reg.key_index) ? "" : cvg_key_names(reg.key_index);
+}

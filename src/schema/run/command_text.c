@@ -1,0 +1,222 @@
+/*-------------------------------------------------------------------------
+ *
+ * command_text.c
+ *	  The text of a replicated command: its words, and the settings that it depends on.
+ *
+ * A command carries some settings of the session that issued it, so that its names and constants
+ * mean the same everywhere.  Only the settings listed below are accepted.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <xxhash.h>
+
+#include "catalog/namespace.h"
+#include "common/keywords.h"
+#include "parser/scanner.h"
+#include "schema/run/run_command.h"
+#include "tcop/tcopprot.h"
+#include "utils/builtins.h"
+#include "utils/formatting.h"
+#include "utils/lsyscache.h"
+
+/* How long users may have to wait behind a command that waits for a lock. */
+#define LOCK_TIMEOUT	"200ms"
+
+static const char *const setting_names[] = {
+	"search_path", "timezone", "datestyle", "intervalstyle", "standard_conforming_strings",
+	"converge.replicate_ddl",	/* which new tables are replicated: schema/ddl/schema_tables.c */
+	/* nodes before 0.4.0 ignore the rest */
+	"array_nulls", "backslash_quote", "bytea_output", "extra_float_digits",
+	"timezone_abbreviations", "transform_null_equals", "xmlbinary", "xmloption",
+	"default_table_access_method", "row_security"
+};
+
+/* The last place of a command's settings has one of these. */
+static const char *const new_table_settings[] = {
+	[CVG_NEW_TABLE_UNSAID] = "",
+	[CVG_NEW_TABLE_REPLICATED] = "new_table=replicated",
+	[CVG_NEW_TABLE_LOCAL] = "new_table=local"
+};
+
+StaticAssertDecl(lengthof(setting_names) + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
+
+/* The effective search path, because "$user" means something else on another node. */
+static char *
+present_path(void)
+{
+	StringInfoData path;
+
+	initStringInfo(&path);
+	foreach_oid(schema, fetch_search_path(false))
+	{
+		char	   *name = get_namespace_name(schema);
+
+		if (name != NULL && !isAnyTempNamespace(schema))
+			appendStringInfo(&path, "%s%s", path.len > 0 ? ", " : "", quote_identifier(name));
+	}
+	return path.data;
+}
+
+void
+cvg_command_settings(char **settings, CvgNewTable new_table)
+{
+	settings[0] = psprintf("%s=%s", setting_names[0], present_path());
+	for (int i = 1; i < lengthof(setting_names); i++)
+		settings[i] = psprintf("%s=%s", setting_names[i],
+							   GetConfigOption(setting_names[i], false, false));
+	settings[lengthof(setting_names)] = pstrdup(new_table_settings[new_table]);
+}
+
+CvgNewTable
+cvg_command_says_of_table(const CvgCommand *command)
+{
+	for (int i = 0; i < lengthof(new_table_settings); i++)
+	{
+		if (strcmp(command->settings[lengthof(setting_names)], new_table_settings[i]) == 0)
+			return i;
+	}
+	return CVG_NEW_TABLE_UNSAID;
+}
+
+/* Why a statement cannot be sent; NULL if it can. */
+static const char *
+why_not(Node *stmt)
+{
+	if ((IsA(stmt, SelectStmt) && ((SelectStmt *) stmt)->intoClause != NULL) ||
+		(IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE &&
+		 !((CreateTableAsStmt *) stmt)->into->skipData))
+		return "Each node would insert its own copy of the rows. Create the table first, then "
+			   "insert the rows.";
+	switch (nodeTag(stmt))
+	{
+		case T_InsertStmt:
+		case T_UpdateStmt:
+		case T_DeleteStmt:
+		case T_MergeStmt:
+		case T_TruncateStmt:
+		case T_CopyStmt:
+			return "Row changes are replicated automatically.";
+		case T_TransactionStmt:
+		case T_VariableSetStmt:
+			return "It would have no effect on the other nodes.";
+		default:
+			return NULL;
+	}
+}
+
+/* Make error positions refer to the command, rather than to the statement that contains it. */
+static void
+parse_error_context(void *arg)
+{
+	int			position = geterrposition();
+
+	if (position <= 0)
+		return;
+	errposition(0);
+	internalerrposition(position);
+	internalerrquery(arg);
+}
+
+RawStmt *
+cvg_command_parse(const char *text)
+{
+	ErrorContextCallback callback = {error_context_stack, parse_error_context,
+									 unconstify(char *, text)};
+	List	   *stmts;
+	RawStmt    *raw;
+	const char *why;
+
+	error_context_stack = &callback;
+	stmts = pg_parse_query(text);
+	error_context_stack = callback.previous;
+	if (list_length(stmts) != 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("expected one command, but found %d", list_length(stmts)),
+				 errhint("Call converge.execute_ddl() once for each command.")));
+	raw = linitial_node(RawStmt, stmts);
+	why = why_not(raw->stmt);
+	if (why != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate this command"),
+				 errdetail("%s", why)));
+	return raw;
+}
+
+/* One spelling for words that mean the same, and none for those that can be left out. */
+static const char *
+plain_word(const char *word)
+{
+	static const char *const synonyms[][2] = {
+		{";", ""}, {"column", ""}, {"integer", "int"}, {"int4", "int"}, {"int8", "bigint"},
+		{"int2", "smallint"}, {"bool", "boolean"}, {"decimal", "numeric"}
+	};
+
+	for (int i = 0; i < lengthof(synonyms); i++)
+	{
+		if (strcmp(word, synonyms[i][0]) == 0)
+			return synonyms[i][1];
+	}
+	return word;
+}
+
+/* The scanner ends the token at hand with a NUL, in its own copy of the text. */
+uint64
+cvg_command_digest(const char *text)
+{
+	const char *path = present_path();
+	uint64		digest = XXH64(path, strlen(path), 0);
+	core_yy_extra_type extra;
+	core_yyscan_t scanner = scanner_init(text, &extra, &ScanKeywords, ScanKeywordTokens);
+	core_YYSTYPE value;
+	YYLTYPE		place;
+	bool		in_condition = false;	/* IF NOT EXISTS makes no other command of it */
+
+	extra.escape_string_warning = false;
+	while (core_yylex(&value, &place, scanner) != 0)
+	{
+		const char *word = extra.scanbuf + place;
+
+		if (strpbrk(word, "'\"$") == NULL)
+			word = plain_word(asc_tolower(word, strlen(word)));
+		else if (word[0] == '"' && strcmp(quote_identifier(value.str), value.str) == 0)
+			word = value.str;
+		in_condition = strcmp(word, "if") == 0 ||
+			(in_condition && (strcmp(word, "not") == 0 || strcmp(word, "exists") == 0));
+		if (word[0] != '\0' && !in_condition)
+			digest = XXH64(word, strlen(word), digest);
+	}
+	scanner_finish(scanner);
+	return digest;
+}
+
+static void
+set_option(const char *name, const char *value)
+{
+	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE, true, 0,
+							 false);
+}
+
+/* Only the settings that we know are adopted, whatever else a peer may send. */
+int
+cvg_command_enter(const CvgCommand *command)
+{
+	int			nest = NewGUCNestLevel();
+
+	for (int i = 0; i < lengthof(setting_names); i++)
+	{
+		size_t		len = strlen(setting_names[i]);
+
+		if (strncmp(command->settings[i], setting_names[i], len) == 0 &&
+			command->settings[i][len] == '=')
+			set_option(setting_names[i], command->settings[i] + len + 1);
+	}
+	/* the issuing node has checked them if it was to, and they may name its temporary tables */
+	set_option("check_function_bodies", "off");
+	set_option("session_replication_role", "origin");
+	set_option("lock_timeout", LOCK_TIMEOUT);
+	return nest;
+}

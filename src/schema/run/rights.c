@@ -1,0 +1,231 @@
+/*-------------------------------------------------------------------------
+ *
+ * rights.c
+ *	  The role that a command of another node runs as.
+ *
+ * If converge.accept_ddl is "tables", a command may only alter a table that is replicated here, or
+ * create or drop an index on one, and it runs as the table's owner.  With "all" it may be anything,
+ * and runs as the role with the issuer's name.
+ *
+ * Any peer can name any role.  So a command runs as a superuser only if this node has consented,
+ * with converge.accept_superuser_ddl, which nothing but a superuser's own command sets.  Without
+ * that, whatever "tables" allows still runs, as the owner.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "catalog/index.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_class.h"
+#include "commands/dbcommands.h"
+#include "node/backend/errors.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/guc.h"
+#include "schema/run/rights.h"
+#include "storage/table/relcache.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+#include "utils/syscache.h"
+
+bool
+cvg_accepts_superusers(void)
+{
+	return cvg_latest_setting_is_on("converge.accept_superuser_ddl");
+}
+
+char *
+cvg_consent_command(void)
+{
+	return psprintf("ALTER DATABASE %s SET converge.accept_superuser_ddl = on;",
+					quote_identifier(get_database_name(MyDatabaseId)));
+}
+
+char *
+cvg_superuser_hint(void)
+{
+	return psprintf("Migrate as an ordinary role, after SELECT converge.set_owner('role') on every "
+					"node. Or, to give all nodes superuser rights on one another, "
+					"run this on every node: %s", cvg_consent_command());
+}
+
+/* The table of a DROP INDEX, if all its indexes belong to the same one. */
+static Oid
+dropped_index_table(const DropStmt *drop)
+{
+	Oid			result = InvalidOid;
+
+	foreach_ptr(List, name, drop->objects)
+	{
+		Oid			index = RangeVarGetRelid(makeRangeVarFromNameList(name), NoLock, true);
+		Oid			table = OidIsValid(index) ? IndexGetRelation(index, true) : InvalidOid;
+
+		if (!OidIsValid(table) || (OidIsValid(result) && table != result))
+			return InvalidOid;
+		result = table;
+	}
+	return result;
+}
+
+/* The table that a command alters, or whose index or policy it concerns; otherwise InvalidOid. */
+static Oid
+command_table(Node *stmt)
+{
+	RangeVar   *table = NULL;
+
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TABLE)
+		table = ((AlterTableStmt *) stmt)->relation;
+	else if (IsA(stmt, RenameStmt))
+	{
+		const RenameStmt *rename = (RenameStmt *) stmt;
+
+		if (rename->renameType == OBJECT_TABLE || rename->renameType == OBJECT_TABCONSTRAINT ||
+			rename->renameType == OBJECT_POLICY ||
+			(rename->renameType == OBJECT_COLUMN && rename->relationType == OBJECT_TABLE))
+			table = rename->relation;
+	}
+	else if (IsA(stmt, AlterObjectSchemaStmt) &&
+			 ((AlterObjectSchemaStmt *) stmt)->objectType == OBJECT_TABLE)
+		table = ((AlterObjectSchemaStmt *) stmt)->relation;
+	else if (IsA(stmt, IndexStmt))
+		table = ((IndexStmt *) stmt)->relation;
+	else if (IsA(stmt, CreatePolicyStmt))
+		table = ((CreatePolicyStmt *) stmt)->table;
+	else if (IsA(stmt, AlterPolicyStmt))
+		table = ((AlterPolicyStmt *) stmt)->table;
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX)
+		return dropped_index_table((DropStmt *) stmt);
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_POLICY)
+	{
+		List	   *policy = linitial_node(List, ((DropStmt *) stmt)->objects);
+
+		table = makeRangeVarFromNameList(list_truncate(list_copy(policy), list_length(policy) - 1));
+	}
+	return table != NULL ? RangeVarGetRelid(table, NoLock, true) : InvalidOid;
+}
+
+/* InvalidOid if there is no such table. */
+static Oid
+owner_of(Oid table)
+{
+	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(table));
+	Oid			owner;
+
+	if (!HeapTupleIsValid(tuple))
+		return InvalidOid;
+	owner = ((Form_pg_class) GETSTRUCT(tuple))->relowner;
+	ReleaseSysCache(tuple);
+	return owner;
+}
+
+Oid
+cvg_command_new_owner(Node *stmt)
+{
+	if (!IsA(stmt, AlterTableStmt) || !OidIsValid(command_table(stmt)) ||
+		!OidIsValid(cvg_registered_root(command_table(stmt))))
+		return InvalidOid;
+	foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+	{
+		Oid			role = cmd->subtype == AT_ChangeOwner ? get_rolespec_oid(cmd->newowner, true) :
+			InvalidOid;
+
+		if (OidIsValid(role) && role != owner_of(command_table(stmt)))
+			return role;
+	}
+	return InvalidOid;
+}
+
+bool
+cvg_command_runs_as_owner(Node *stmt)
+{
+	Oid			table = command_table(stmt);
+	Oid			owner = owner_of(table);
+	Oid			new_owner = cvg_command_new_owner(stmt);
+
+	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table)) &&
+		(!OidIsValid(new_owner) || cvg_member_can_set_role(owner, new_owner));
+}
+
+bool
+cvg_command_is_barred(Node *stmt)
+{
+	return superuser() && !cvg_command_runs_as_owner(stmt) && !cvg_accepts_superusers();
+}
+
+/* ERROR: this node has not consented. */
+pg_noreturn static void
+refuse_superuser(const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("replicated commands cannot run as a superuser"),
+			 errdetail("%s That requires converge.accept_superuser_ddl on this node.", detail),
+			 errhint("To allow this one command, call converge.run_ddl() after "
+					 "SET converge.accept_superuser_ddl = on.")));
+}
+
+/* Is it a user's replicated table?  The command will lock it again. */
+static bool
+is_replicated(Oid table)
+{
+	Relation	rel = OidIsValid(table) ? try_relation_open(table, AccessShareLock) : NULL;
+	bool		result;
+
+	if (rel == NULL)
+		return false;
+	result = cvg_rel(rel) != NULL &&
+		RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
+	relation_close(rel, AccessShareLock);
+	return result;
+}
+
+/* The owner of a table; ERROR unless the command's issuer may alter it. */
+static Oid
+table_owner(const CvgCommand *command, Oid table)
+{
+	Oid			issuer = get_role_oid(command->role, true);
+	Oid			owner = owner_of(table);
+
+	if (!OidIsValid(owner))
+		cvg_report_no_relation(table);
+	if (superuser_arg(owner))
+		refuse_superuser(psprintf("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
+								  get_rel_name(table)));
+	if (OidIsValid(issuer) && !has_privs_of_role(issuer, owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be owner of table %s", get_rel_name(table)),
+				 errdetail("The command was issued by role \"%s\".", command->role)));
+	return owner;
+}
+
+Oid
+cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
+{
+	Oid			role = get_role_oid(command->role, true);
+	Oid			table;
+
+	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) &&
+		(!superuser_arg(role) || cvg_accepts_superusers()))
+		return role;
+	table = command_table(stmt);
+	if (is_replicated(table))
+		return table_owner(command, table);
+	if (accept != CVG_ACCEPT_ALL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("converge.accept_ddl does not allow this command"),
+				 errdetail("Only ALTER TABLE and commands for indexes and policies are allowed, "
+						   "on tables that are replicated on this node.")));
+	if (!OidIsValid(role))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("role \"%s\" does not exist", command->role),
+				 errdetail("The command was issued by this role.")));
+	refuse_superuser(psprintf("The command was issued by role \"%s\".", command->role));
+}

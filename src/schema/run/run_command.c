@@ -1,0 +1,483 @@
+/*-------------------------------------------------------------------------
+ *
+ * run_command.c
+ *	  Running replicated commands.
+ *
+ * A command is text from another node, which may be hostile.  It is always security-restricted, and
+ * its settings are rolled back afterwards.  rights.c chooses the role that it runs as.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/sysattr.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/heap.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_class.h"
+#include "catalog/pg_type.h"
+#include "executor/spi.h"
+#include "node/backend/errors.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "parser/parse_node.h"
+#include "parser/parse_type.h"
+#include "schema/run/rights.h"
+#include "schema/run/run_command.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relinfo.h"
+#include "tcop/dest.h"
+#include "tcop/utility.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/syscache.h"
+
+bool		cvg_command_running = false;
+
+/* Of the last command of another node that was started. */
+static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
+
+/* ----------------------------------------------------------------
+ *		What a command is about
+ * ----------------------------------------------------------------
+ */
+
+/* Where a statement says CONCURRENTLY, NULL if it cannot. */
+static bool *
+concurrency(Node *stmt)
+{
+	if (IsA(stmt, IndexStmt))
+		return &((IndexStmt *) stmt)->concurrent;
+	if (IsA(stmt, DropStmt))
+		return &((DropStmt *) stmt)->concurrent;
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->cmds != NIL)
+	{
+		AlterTableCmd *cmd = linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds);
+
+		if (cmd->subtype == AT_DetachPartition)
+			return &castNode(PartitionCmd, cmd->def)->concurrent;
+	}
+	return NULL;
+}
+
+bool
+cvg_command_is_concurrent(Node *stmt)
+{
+	const bool *concurrent = concurrency(stmt);
+
+	return concurrent != NULL && *concurrent;
+}
+
+/*
+ * Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a
+ * transaction.
+ */
+static void
+execute_plainly(const char *text, RawStmt *raw)
+{
+	PlannedStmt *wrapper = makeNode(PlannedStmt);
+
+	if (concurrency(raw->stmt) != NULL)
+		*concurrency(raw->stmt) = false;
+	wrapper->commandType = CMD_UTILITY;
+	wrapper->utilityStmt = raw->stmt;
+	wrapper->stmt_location = raw->stmt_location;
+	wrapper->stmt_len = raw->stmt_len;
+	ProcessUtility(wrapper, text, false, PROCESS_UTILITY_QUERY, NULL, NULL, None_Receiver, NULL);
+	CommandCounterIncrement();
+}
+
+static void
+execute_text(const char *text)
+{
+	int			rc;
+
+	SPI_connect();
+	rc = SPI_execute(text, false, 0);
+	if (rc < 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot run this command from within another replicated command"),
+				 errdetail_internal("%s", SPI_result_code_string(rc))));
+	SPI_finish();
+}
+
+static void
+execute_changed(const char *text, RawStmt *raw, bool changed)
+{
+	bool		outer = cvg_command_running;
+
+	cvg_command_running = true;
+	PG_TRY();
+	{
+		if (changed || cvg_command_is_concurrent(raw->stmt))
+			execute_plainly(text, raw);
+		else
+			execute_text(text);
+	}
+	PG_FINALLY();
+	{
+		cvg_command_running = outer;
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_command_execute(const char *text, RawStmt *raw)
+{
+	execute_changed(text, raw, false);
+}
+
+/* ----------------------------------------------------------------
+ *		Comparing a command with what exists
+ *
+ * Two nodes may add the same column concurrently, and then each one's command fails on the other.
+ * That is harmless if the columns are alike; otherwise somebody has to decide.  We compare what
+ * rows depend on: type, NOT NULL and default.
+ * ----------------------------------------------------------------
+ */
+
+/* serial is not a type, but an integer with its own sequence. */
+static Oid
+serial_type(const TypeName *name)
+{
+	static const struct
+	{
+		const char *name;
+		Oid			type;
+	}			serials[] = {
+		{"smallserial", INT2OID}, {"serial2", INT2OID}, {"serial", INT4OID},
+		{"serial4", INT4OID}, {"bigserial", INT8OID}, {"serial8", INT8OID}
+	};
+
+	for (int i = 0; list_length(name->names) == 1 && i < lengthof(serials); i++)
+	{
+		if (strcmp(strVal(linitial(name->names)), serials[i].name) == 0)
+			return serials[i].type;
+	}
+	return InvalidOid;
+}
+
+static Constraint *
+find_constraint(const ColumnDef *def, ConstrType type)
+{
+	foreach_node(Constraint, constraint, def->constraints)
+	{
+		if (constraint->contype == type)
+			return constraint;
+	}
+	return NULL;
+}
+
+/* A column's default from the catalog, or NULL. */
+static Node *
+present_default(Relation rel, AttrNumber attnum)
+{
+	const TupleConstr *constr = RelationGetDescr(rel)->constr;
+
+	for (int i = 0; constr != NULL && i < constr->num_defval; i++)
+	{
+		if (constr->defval[i].adnum == attnum)
+			return stringToNode(constr->defval[i].adbin);
+	}
+	return NULL;
+}
+
+static bool
+same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
+{
+	Constraint *given = find_constraint(def, CONSTR_DEFAULT);
+	Node	   *here = present_default(rel, att->attnum);
+	ParseState *pstate;
+
+	if (given == NULL || here == NULL)
+		return given == NULL && here == NULL;
+	pstate = make_parsestate(NULL);
+	return equal(here, cookDefault(pstate, copyObject(given->raw_expr), att->atttypid,
+								   att->atttypmod, NameStr(att->attname), '\0'));
+}
+
+static char *
+column_difference(Relation rel, const ColumnDef *def)
+{
+	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), def->colname);
+	Oid			type = serial_type(def->typeName);
+	bool		serial = OidIsValid(type);
+	int32		typmod = -1;
+	Form_pg_attribute att;
+
+	if (attnum <= 0)
+		return psprintf("column \"%s\" does not exist on this node", def->colname);
+	att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
+	if (!serial)
+		typenameTypeIdAndMod(NULL, def->typeName, &type, &typmod);
+	if (type != att->atttypid || typmod != att->atttypmod)
+		return psprintf("column \"%s\" is %s on this node, but %s in the command", def->colname,
+						format_type_with_typemod(att->atttypid, att->atttypmod),
+						format_type_with_typemod(type, typmod));
+	if (serial)
+		return NULL;
+	/* primary key columns are NOT NULL, whether the command says so or not */
+	if (!bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
+					   RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY)) &&
+		att->attnotnull !=
+			(def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
+			 find_constraint(def, CONSTR_IDENTITY) != NULL))
+		return psprintf("column \"%s\" is NOT NULL %s", def->colname,
+						att->attnotnull ? "on this node, but not in the command" :
+										  "in the command, but not on this node");
+	if (!att->attgenerated && !same_default(rel, att, def))
+		return psprintf("column \"%s\" has a different default on this node than in the command",
+						def->colname);
+	return NULL;
+}
+
+/*
+ * Describe whether the columns of an ALTER TABLE ADD COLUMN or CREATE TABLE agree with the existing
+ * ones of the same names.  NULL for other commands; ERROR if the command makes no sense here.
+ */
+static char *
+compare_definitions(Node *stmt)
+{
+	Relation	rel;
+	List	   *parts;
+	char	   *difference = NULL;
+
+	if (!IsA(stmt, CreateStmt) && !IsA(stmt, AlterTableStmt))
+		return NULL;
+	parts = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->tableElts :
+									((AlterTableStmt *) stmt)->cmds;
+	rel = table_openrv(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
+					   ((AlterTableStmt *) stmt)->relation, AccessShareLock);
+	foreach_ptr(Node, part, parts)
+	{
+		if (IsA(part, AlterTableCmd))
+			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ?
+				((AlterTableCmd *) part)->def :
+				NULL;
+		/* a column of a partition or a typed table is named without its type */
+		if (part != NULL && IsA(part, ColumnDef) && ((ColumnDef *) part)->typeName != NULL &&
+			difference == NULL)
+			difference = column_difference(rel, (ColumnDef *) part);
+	}
+	table_close(rel, AccessShareLock);
+	return difference != NULL ? difference : pstrdup("the definitions match");
+}
+
+/* ----------------------------------------------------------------
+ *		Commands that arrive
+ * ----------------------------------------------------------------
+ */
+
+/* Foreign keys are not checked for replicated rows, whose parents may be yet to come. */
+static bool
+skip_foreign_key_checks(Node *stmt)
+{
+	bool		any = false;
+
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		Constraint *constraint = cmd->subtype == AT_AddConstraint ? (Constraint *) cmd->def : NULL;
+
+		if (constraint != NULL && constraint->contype == CONSTR_FOREIGN)
+			any = constraint->skip_validation = true;
+	}
+	return any;
+}
+
+void
+cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit, void *arg)
+{
+	int			nest = cvg_command_enter(command);
+	RawStmt    *raw = cvg_command_parse(command->text);
+	CvgAsOwner	outer = cvg_as_owner_begin(cvg_command_role(command, raw->stmt, accept));
+	CvgEdited	edited;
+
+	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
+	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
+	new_table = cvg_command_says_of_table(command);
+	if (edited != CVG_EDITED_AWAY)
+		execute_changed(command->text, raw,
+						skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME);
+	cvg_as_owner_end(&outer);
+	AtEOXact_GUC(false, nest);
+}
+
+void
+cvg_command_run(const CvgCommand *command, int accept)
+{
+	cvg_command_run_edited(command, accept, NULL, NULL);
+}
+
+/* Looking at a command, without running it. */
+typedef struct Look
+{
+	const CvgCommand *command;
+	bool		compares;
+	char	   *compared;		/* result of compare_definitions() */
+} Look;
+
+/* A CvgEditFn. */
+static CvgEdited
+look_at_statement(RawStmt *raw, void *arg)
+{
+	Look	   *look = arg;
+
+	if (look->compares)
+		look->compared = compare_definitions(raw->stmt);
+	return CVG_EDITED_AWAY;
+}
+
+/* A CvgAttemptFn. */
+static void
+look_at_command(void *arg)
+{
+	cvg_command_run_edited(((Look *) arg)->command, cvg_accept_ddl, look_at_statement, arg);
+}
+
+bool
+cvg_command_is_accepted(const CvgCommand *command)
+{
+	return cvg_attempt(look_at_command, &(Look) {command}) == NULL;
+}
+
+/* Work on a table that a command has deferred. */
+typedef struct Left
+{
+	void		(*work) (Oid relid);
+	Oid			relid;
+} Left;
+
+/* These live in the transaction's memory. */
+static List *left = NIL;
+static const char *failure = NULL;
+
+static void
+forget(void *arg)
+{
+	left = NIL;
+	failure = NULL;
+}
+
+/* That memory, after arranging to forget them when it is reset. */
+static MemoryContext
+transaction_memory(void)
+{
+	if (left == NIL && failure == NULL)
+	{
+		MemoryContextCallback *callback = MemoryContextAllocZero(TopTransactionContext,
+																 sizeof(MemoryContextCallback));
+
+		callback->func = forget;
+		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
+	}
+	return TopTransactionContext;
+}
+
+bool
+cvg_command_is_foreign(void)
+{
+	return cvg_applying && cvg_command_running;
+}
+
+CvgNewTable
+cvg_command_new_table(void)
+{
+	return new_table;
+}
+
+void
+cvg_command_leave(void (*work) (Oid relid), Oid relid)
+{
+	MemoryContext old;
+	Left	   *item;
+
+	foreach_ptr(Left, other, left)
+	{
+		if (other->work == work && other->relid == relid)
+			return;
+	}
+	old = MemoryContextSwitchTo(transaction_memory());
+	item = palloc(sizeof(Left));
+	*item = (Left) {work, relid};
+	left = lappend(left, item);
+	MemoryContextSwitchTo(old);
+}
+
+int
+cvg_command_left(void)
+{
+	return list_length(left);
+}
+
+void
+cvg_command_take_back(int count)
+{
+	left = list_truncate(left, count);
+}
+
+List *
+cvg_command_finish(void)
+{
+	List	   *done = left;
+	List	   *tables = NIL;
+
+	left = NIL;
+	foreach_ptr(Left, item, done)
+	{
+		item->work(item->relid);
+		tables = lappend_oid(tables, item->relid);
+	}
+	return tables;
+}
+
+const char *
+cvg_command_failure(void)
+{
+	return failure;
+}
+
+bool
+cvg_command_may_retry(const ErrorData *error)
+{
+	int			category = ERRCODE_TO_CATEGORY(error->sqlerrcode);
+
+	return category == ERRCODE_TRANSACTION_ROLLBACK || category == ERRCODE_INSUFFICIENT_RESOURCES ||
+		category == ERRCODE_SYSTEM_ERROR || error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE;
+}
+
+char *
+cvg_command_describe_error(const CvgCommand *command, const ErrorData *error)
+{
+	Look		look = {command, true};
+	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
+											   error->message;
+
+	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN &&
+		error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
+		return text;
+	if (cvg_attempt(look_at_command, &look) != NULL || look.compared == NULL)
+		return text;
+	return psprintf("%s; %s", text, look.compared);
+}
+
+void
+cvg_command_record(const CvgCommand *command, const char *error)
+{
+	cvg_command_note(command->id, error);
+	if (error == NULL)
+		return;
+	failure = MemoryContextStrdup(transaction_memory(), error);
+	ereport(LOG,
+			(errmsg("could not apply replicated command \"%s\": %s", command->id, error),
+			 errhint("To run it manually, use SELECT converge.run_ddl(%s).",
+					 quote_literal_cstr(command->id))));
+}

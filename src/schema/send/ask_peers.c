@@ -1,0 +1,347 @@
+/*-------------------------------------------------------------------------
+ *
+ * ask_peers.c
+ *	  What replicate() asks the peers, by converge.holds() and converge.facts().
+ *
+ * We ask before the tables are locked, because a peer may be asking us the same.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "core/members/facts.h"
+#include "node/catalog/history.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
+#include "node/peer/conn.h"
+#include "node/shmem.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/peer_slots.h"
+#include "schema/history/history.h"
+#include "schema/notes/recreated.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/run_command.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "upgrade/legacy/readded_columns.h"
+#include "utils/builtins.h"
+#include "utils/snapmgr.h"
+
+#define DIGEST_MS		600000	/* for the rows of all tables */
+
+List *
+cvg_peers_to_ask(void)
+{
+	CvgPeerSpec *peers;
+	List	   *result = NIL;
+	int			n;
+
+	if (!cvg_exchange || cvg_name_is_dumped())
+		return NIL;				/* these peers must not hear from us */
+	if (cvg_command_is_foreign())
+		return NIL;				/* the command brings along what they have */
+	n = cvg_peers_now(&peers);
+	for (int i = 0; i < n; i++)
+	{
+		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
+			result = lappend(result, &peers[i]);
+	}
+	return result;
+}
+
+/* The number that a table has or will get.  A peer that is behind may still have a dropped one. */
+static int
+table_number(Oid relid)
+{
+	CvgPastName *names;
+
+	if (!cvg_history_counts())
+		return 1;
+	if (cvg_history_names(relid, &names) > 0)
+		return cvg_history_table_number(relid);
+	return Max(cvg_history_table_number(relid), cvg_first_unretired_number(relid));
+}
+
+CvgSlice
+cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, what);
+	if (what == CVG_ASK_ROWS_NOW)
+		cvg_put_varint(&buf, (uint64) stamp);
+	foreach_oid(relid, relids)
+	{
+		cvg_put_slice(&buf, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))));
+		cvg_put_slice(&buf,
+					  cvg_numbered_name(cvg_slice_cstring(get_rel_name(relid)),
+										table_number(relid)));
+	}
+	return cvg_buf_slice(&buf);
+}
+
+CvgSlice
+cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
+				  ErrorData **error)
+{
+	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()",
+									  function, request, DIGEST_MS, error);
+
+	cvg_attempt_obey(*error);
+	return answer;
+}
+
+char *
+cvg_ask_about_peers(const char *unknown)
+{
+	StringInfoData list;
+	CvgBuf		request = cvg_new_buf();
+	CvgFacts	facts;
+	CvgError	err;
+	ErrorData  *error;
+
+	initStringInfo(&list);
+	cvg_facts_request_encode(&request);
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		CvgSlice	answer = cvg_replicate_ask(peer, "converge.facts", cvg_buf_slice(&request),
+											   &error);
+
+		if (error != NULL)
+			ereport(NOTICE,
+					(errmsg("could not ask peer \"%s\" %s", peer->name, unknown),
+					 errdetail_internal("%s", error->message)));
+		else if (answer.len > 0 && cvg_facts_decode(answer, &facts, &err) == CVG_OK)
+			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len,
+							 (const char *) facts.about.data);
+	}
+	return psprintf("[%s]", list.data);
+}
+
+/* ----------------------------------------------------------------
+ *		The key of a table without a primary key
+ *
+ * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the
+ * same one.  0.2.0 chooses none, and a table that was replicated without a key stays that way.  So
+ * we ask the peers.  They answer with one of these bytes, followed by the names of the key's
+ * columns. ----------------------------------------------------------------
+ */
+
+enum
+{
+	NOT_REPLICATED,
+	NO_KEY,
+	NO_KEY_NO_ROWS,
+	HAS_KEY
+};
+
+CvgPeerKey
+cvg_ask_key(Oid relid)
+{
+	Relation	rel = try_relation_open(relid, AccessShareLock);
+	CvgPeerKey	key = {0};
+	CvgSlice	request = {NULL, 0};
+	ErrorData  *error;
+
+	if (rel == NULL)
+		return key;
+	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) &&
+		!cvg_registration_find(relid, NULL))
+		request = cvg_table_question(CVG_ASK_KEY, 0, list_make1_oid(relid));
+	relation_close(rel, AccessShareLock);
+	if (request.len == 0)
+		return key;
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		CvgReader	r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
+		uint8		kind;
+		CvgSlice	columns;
+
+		if (cvg_get_u8(&r) != CVG_ASK_KEY)
+			continue;
+		kind = cvg_get_u8(&r);
+		columns = cvg_get_slice(&r, r.len);
+		if (cvg_reader_finish(&r, NULL) != CVG_OK || kind == NOT_REPLICATED)
+			continue;
+		if (kind == HAS_KEY)
+			key.columns = cvg_slice_string(columns);
+		else
+			key.keyless = peer->name;
+		key.has_rows |= kind == NO_KEY;
+	}
+	return key;
+}
+
+void
+cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
+{
+	CvgRegistration reg;
+	const char *columns = "";
+
+	if (!OidIsValid(relid) || !cvg_registration_find(relid, &reg))
+		cvg_put_u8(out, NOT_REPLICATED);
+	else if (cvg_is_birth_index(reg.key_index))
+		cvg_put_u8(out, has_rows ? NO_KEY : NO_KEY_NO_ROWS);
+	else
+	{
+		cvg_put_u8(out, HAS_KEY);
+		columns = cvg_key_names(reg.key_index);
+	}
+	cvg_put_slice(out, cvg_slice_cstring(columns));
+}
+
+Oid
+cvg_other_key(Relation rel, const CvgPeerKey *peers)
+{
+	Oid			index = cvg_unique_key(rel, peers->columns);
+	char		laggard[CVG_NAME_LEN] = "";
+
+	/* a table from a dump has an index on births if it was replicated without a key */
+	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
+		return InvalidOid;
+	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
+		return index;
+	ereport(
+		NOTICE,
+		(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
+		 peers->keyless != NULL ?
+			 errdetail("Node \"%s\" already replicates it without a key.", peers->keyless) :
+			 errdetail("Node \"%s\" runs an older release that chooses only a primary key "
+					   "automatically.",
+					   laggard),
+		 errhint("To use its unique index as the key, call converge.replicate(%s, "
+				 "key => %s) on all nodes, after converge.unreplicate() where the table is already "
+				 "replicated.",
+				 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel))),
+				 quote_literal_cstr(get_rel_name(index)))));
+	return InvalidOid;
+}
+
+/* ----------------------------------------------------------------
+ *		A table's past on other nodes
+ *
+ * A node that does not join, but reads the change logs from their start, gets entries for
+ * definitions that its table never had: a column had another name then, or was dropped and its name
+ * reused.  So it asks the peers for their history of the table (schema/history/history.c), and for
+ * who has which columns (upgrade/legacy/readded_columns.c).  A peer that cannot be asked is
+ * skipped, since it may be the next to be set up.  One that was unreachable just now is not even
+ * tried, since that could take long.  If none answers, a new node cannot tell whether it is the
+ * first, and says so.
+ *
+ * The answer has these two parts for each table.  They are empty if the table is missing or has
+ * never changed. ----------------------------------------------------------------
+ */
+
+struct CvgPasts
+{
+	List	   *relids;
+	int			n;				/* peers that have answered */
+	CvgTableStory **stories;	/* by table, then by peer */
+};
+
+void
+cvg_past_tell(Oid relid, CvgBuf *out)
+{
+	int			n = 0;
+	CvgPastColumn *past = OidIsValid(relid) ? cvg_history_columns(relid, &n) : NULL;
+	CvgPastName *names;
+	bool		changed = OidIsValid(relid) &&
+		(cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1);
+
+	for (int i = 1; i < n; i++)
+		changed |= past[i].since != past[0].since;
+	cvg_put_slice(out, changed ? cvg_history_tell(relid) : cvg_slice(NULL, 0));
+	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
+}
+
+static bool
+is_out_of_reach(const char *peer)
+{
+	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
+
+	return slot.failures > 0 && !slot.greeted;
+}
+
+/* A node that has applied entries has witnessed the past.  Its own writes tell it nothing. */
+static bool
+has_applied_entries(void)
+{
+	CvgProgressRow *rows;
+	int			n = cvg_progress_read(GetActiveSnapshot(), &rows);
+
+	for (int i = 0; i < n; i++)
+	{
+		if (rows[i].reached.seq > 0)
+			return true;
+	}
+	return false;
+}
+
+CvgPasts *
+cvg_past_ask(List *relids)
+{
+	CvgPasts   *pasts = palloc0_object(CvgPasts);
+	List	   *peers = cvg_peers_to_ask();
+	CvgSlice	request;
+	ErrorData  *error;
+	int			npast;
+
+	if (peers == NIL || cvg_join_state(cvg_db()) != CVG_JOIN_NONE)
+		return pasts;			/* a joining node gets the history with the rows */
+	pasts->stories = palloc(sizeof(CvgTableStory *) * list_length(relids));
+	foreach_oid(relid, relids)
+	{
+		(void) cvg_history_columns(relid, &npast);
+		if (npast > 0 || get_rel_name(relid) == NULL)
+			continue;
+		pasts->stories[list_length(pasts->relids)] =
+			palloc0(sizeof(CvgTableStory) * list_length(peers));
+		pasts->relids = lappend_oid(pasts->relids, relid);
+	}
+	request = cvg_table_question(CVG_ASK_PAST, 0, pasts->relids);
+	foreach_ptr(CvgPeerSpec, peer, peers)
+	{
+		CvgReader	r;
+
+		if (pasts->relids == NIL || is_out_of_reach(peer->name))
+			continue;
+		r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
+		if (cvg_get_u8(&r) != CVG_ASK_PAST)
+			continue;
+		for (int i = 0; i < list_length(pasts->relids); i++)
+		{
+			CvgTableStory *story = &pasts->stories[i][pasts->n];
+
+			story->peer = peer->name;
+			story->history = cvg_get_slice(&r, r.len);
+			story->readded = cvg_get_slice(&r, r.len);
+		}
+		if (cvg_reader_finish(&r, NULL) == CVG_OK)
+			pasts->n++;
+	}
+	if (pasts->relids != NIL && pasts->n == 0 && !has_applied_entries())
+		ereport(NOTICE,
+				(errmsg("could not ask any peer about earlier names of tables and columns"),
+				 errdetail("If the group has reused a name, this node can apply old changes to the "
+						   "wrong table or column."),
+				 errhint("To add a node to an existing group, load a member's schema with pg_dump "
+						 "into an empty database, and call converge.join().")));
+	return pasts;
+}
+
+void
+cvg_past_take(const CvgPasts *pasts, Oid relid)
+{
+	for (int i = 0; pasts != NULL && i < list_length(pasts->relids); i++)
+	{
+		if (list_nth_oid(pasts->relids, i) == relid &&
+			!cvg_history_hear(relid, pasts->stories[i], pasts->n))
+			ereport(ERROR,
+					(errcode(ERRCODE_PROTOCOL_VIOLATION),
+					 errmsg("peer sent an invalid history of table \"%s\"",
+							get_rel_name(relid))));
+	}
+}

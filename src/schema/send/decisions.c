@@ -1,0 +1,501 @@
+/*-------------------------------------------------------------------------
+ *
+ * decisions.c
+ *	  Which commands are sent to other nodes: execute_ddl(), run_ddl(), and the setting
+ *	  converge.replicate_ddl.
+ *
+ * A statement that succeeds here must neither stop replication nor leave the nodes different
+ * without a message.  The table in this file has a decision for every command tag of the server.
+ * Whether a particular command of a kind that is sent can run on the other nodes is decided in
+ * send_command.c.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/namespace.h"
+#include "commands/trigger.h"
+#include "init.h"
+#include "node/catalog/history.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/stuck_entry.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/rights.h"
+#include "schema/run/run_command.h"
+#include "schema/run/run_step.h"
+#include "schema/send/issue_command.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_call.h"
+#include "schema/turns/statement_holds.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/user_tables.h"
+#include "tcop/cmdtag.h"
+#include "tcop/utility.h"
+#include "utils/builtins.h"
+
+#define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
+
+CVG_FUNCTION(execute_ddl)
+{
+	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	RawStmt    *raw = cvg_command_parse(command);
+
+	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot replicate a command in this context"),
+				 cvg_applying ? errdetail("It was called by a replicated command from another "
+										  "node.") :
+				 errdetail(REPLICA_ROLE)));
+	if (cvg_command_is_concurrent(raw->stmt))
+		ereport(NOTICE,
+				(errmsg("ignoring CONCURRENTLY in a replicated command"),
+				 errdetail("On this node, the command runs inside a transaction.")));
+	cvg_migration_prepare(raw->stmt, command, true);
+	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
+}
+
+CVG_FUNCTION(run_ddl)
+{
+	char	   *id = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	CvgCommand	command;
+
+	if (!cvg_command_find(id, &command))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("replicated command \"%s\" does not exist", id),
+				 errhint("See converge.commands for the known commands.")));
+	cvg_command_run(&command, CVG_ACCEPT_ALL);
+	cvg_command_note(id, NULL);
+	PG_RETURN_VOID();
+}
+
+/* A command whose entry waits is not in converge.commands yet. */
+CVG_FUNCTION(settle_migration)
+{
+	char	   *id = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	const CvgArrivedStep *arrived;
+	CvgCommand	command;
+
+	if (cvg_command_stamp(id) <= 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid id of a replicated command: \"%s\"", id),
+				 errhint("See converge.check() for the conflicts, and the call for each.")));
+	cvg_records_lock();			/* so that the entry waits for our commit */
+	cvg_command_settle(id);
+	cvg_stuck_retry_now(cvg_db());
+	if (!cvg_command_has_failed(id) || !cvg_command_find(id, &command))
+		PG_RETURN_VOID();
+	arrived = cvg_ruling_again(id);
+	if (arrived == NULL || arrived->ruling.rival == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("replicated command \"%s\" does not conflict with another", id),
+				 errhint("To run it, use converge.run_ddl().")));
+	cvg_step_run(&command, arrived, CVG_ACCEPT_ALL);
+	cvg_command_note(id, NULL);
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		The decision for each kind of command
+ * ----------------------------------------------------------------
+ */
+
+typedef enum Handling
+{
+	SEND,						/* run it on all nodes */
+	KEEP_LOCAL,					/* run it here, with a NOTICE */
+	PASS						/* it changes no definition that the nodes share */
+} Handling;
+
+typedef struct Decision
+{
+	const char *tag;
+	Handling	handling;
+	const char *why_local;		/* for KEEP_LOCAL */
+	int			minor;			/* for SEND: all nodes must run release 0.minor.0 */
+} Decision;
+
+#define SENT			SEND, NULL
+#define SENT_SINCE_0_3	SEND, NULL, 3
+#define SENT_SINCE_0_5	SEND, NULL, 5
+#define PACKAGES		KEEP_LOCAL, "Extensions must be altered on each node."
+#define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
+#define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
+#define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
+#define LINKS			KEEP_LOCAL, "Connections to foreign servers are specific to each node."
+#define ROLES			KEEP_LOCAL, "Roles belong to a server and must be managed on each node."
+#define CONTAINER		PASS, NULL	/* the statements that it runs are decided one by one */
+#define MAINTENANCE		PASS, NULL	/* changes only how this node stores its data */
+#define ROWS			PASS, NULL	/* the changed rows are replicated */
+#define SERVER			PASS, NULL	/* concerns the server, not the contents of a database */
+#define SESSION			PASS, NULL	/* concerns this session or transaction */
+#define TWO_PHASE		PASS, NULL	/* xactlog.c refuses to prepare replicated changes */
+
+/*
+ * Every command tag, sorted; test/t/ddl/command_tags.pl checks that.  A tag that is not listed is
+ * looked up again without its ALTER, CREATE or DROP.
+ */
+static const Decision decisions[] = {
+	{"ACCESS METHOD", SENT_SINCE_0_5},
+	{"AGGREGATE", SENT_SINCE_0_3},
+	{"ALTER EXTENSION", PACKAGES},
+	{"ANALYZE", MAINTENANCE},
+	{"BEGIN", SESSION},
+	{"CALL", CONTAINER},
+	{"CAST", SENT_SINCE_0_3},
+	{"CHECKPOINT", MAINTENANCE},
+	{"CLOSE", SESSION},
+	{"CLOSE CURSOR", SESSION},
+	{"CLOSE CURSOR ALL", SESSION},
+	{"CLUSTER", MAINTENANCE},
+	{"COLLATION", SENT_SINCE_0_3},
+	{"COMMENT", SENT_SINCE_0_3},
+	{"COMMIT", SESSION},
+	{"COMMIT PREPARED", TWO_PHASE},
+	{"CONSTRAINT", SENT_SINCE_0_3},
+	{"CONVERSION", SENT_SINCE_0_3},
+	{"COPY", ROWS},
+	{"COPY FROM", ROWS},
+	{"CREATE DOMAIN", SENT},
+	{"DATABASE", SERVER},
+	{"DEALLOCATE", SESSION},
+	{"DEALLOCATE ALL", SESSION},
+	{"DECLARE CURSOR", CONTAINER},
+	{"DEFAULT PRIVILEGES", SENT_SINCE_0_3},
+	{"DELETE", ROWS},
+	{"DISCARD", SESSION},
+	{"DISCARD ALL", SESSION},
+	{"DISCARD PLANS", SESSION},
+	{"DISCARD SEQUENCES", SESSION},
+	{"DISCARD TEMP", SESSION},
+	{"DO", CONTAINER},
+	{"DOMAIN", SENT_SINCE_0_3},
+	{"EVENT TRIGGER", EVENTS},
+	{"EXECUTE", CONTAINER},
+	{"EXPLAIN", CONTAINER},
+	{"EXTENSION", SENT_SINCE_0_5},
+	{"FETCH", CONTAINER},
+	{"FOREIGN DATA WRAPPER", LINKS},
+	{"FOREIGN TABLE", LINKS},
+	{"FUNCTION", SENT_SINCE_0_3},
+	{"GRANT", SENT_SINCE_0_3},
+	{"GRANT ROLE", ROLES},
+	{"IMPORT FOREIGN SCHEMA", LINKS},
+	{"INDEX", SENT},
+	{"INSERT", ROWS},
+	{"LANGUAGE", SENT_SINCE_0_5},
+	{"LARGE OBJECT", LARGE_OBJECTS},
+	{"LISTEN", SESSION},
+	{"LOAD", SESSION},
+	{"LOCK TABLE", SESSION},
+	{"LOGIN", SESSION},
+	{"MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"MERGE", ROWS},
+	{"MOVE", CONTAINER},
+	{"NOTIFY", SESSION},
+	{"OPERATOR", SENT_SINCE_0_3},
+	{"OPERATOR CLASS", SENT_SINCE_0_5},
+	{"OPERATOR FAMILY", SENT_SINCE_0_5},
+	{"OWNED", SENT_SINCE_0_3},
+	{"POLICY", SENT_SINCE_0_3},
+	{"PREPARE", SESSION},
+	{"PREPARE TRANSACTION", TWO_PHASE},
+	{"PROCEDURE", SENT_SINCE_0_3},
+	{"PUBLICATION", LINKS},
+	{"REASSIGN OWNED", SENT_SINCE_0_3},
+	{"REFRESH MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"REINDEX", MAINTENANCE},
+	{"RELEASE", SESSION},
+	{"RESET", SESSION},
+	{"REVOKE", SENT_SINCE_0_3},
+	{"REVOKE ROLE", ROLES},
+	{"ROLE", ROLES},
+	{"ROLLBACK", SESSION},
+	{"ROLLBACK PREPARED", TWO_PHASE},
+	{"ROUTINE", SENT_SINCE_0_3},
+	{"RULE", SENT_SINCE_0_3},
+	{"SAVEPOINT", SESSION},
+	{"SCHEMA", SENT_SINCE_0_3},
+	{"SECURITY LABEL", LABELS},
+	{"SELECT", CONTAINER},
+	{"SELECT FOR KEY SHARE", CONTAINER},
+	{"SELECT FOR NO KEY UPDATE", CONTAINER},
+	{"SELECT FOR SHARE", CONTAINER},
+	{"SELECT FOR UPDATE", CONTAINER},
+	{"SELECT INTO", SENT},
+	{"SEQUENCE", SENT},
+	{"SERVER", LINKS},
+	{"SET", SESSION},
+	{"SET CONSTRAINTS", SESSION},
+	{"SHOW", SESSION},
+	{"START TRANSACTION", SESSION},
+	{"STATISTICS", SENT_SINCE_0_3},
+	{"SUBSCRIPTION", LINKS},
+	{"SYSTEM", SERVER},
+	{"TABLE", SENT},
+	{"TABLE AS", SENT},
+	{"TABLESPACE", SERVER},
+	{"TEXT SEARCH CONFIGURATION", SENT_SINCE_0_3},
+	{"TEXT SEARCH DICTIONARY", SENT_SINCE_0_3},
+	{"TEXT SEARCH PARSER", SENT_SINCE_0_5},
+	{"TEXT SEARCH TEMPLATE", SENT_SINCE_0_5},
+	{"TRANSFORM", SENT_SINCE_0_5},
+	{"TRIGGER", SENT_SINCE_0_3},
+	{"TRUNCATE TABLE", ROWS},
+	{"TYPE", SENT},
+	{"UNLISTEN", SESSION},
+	{"UPDATE", ROWS},
+	{"USER MAPPING", LINKS},
+	{"VACUUM", MAINTENANCE},
+	{"VIEW", SENT_SINCE_0_3},
+};
+
+static int
+compare_tag(const void *tag, const void *decision)
+{
+	return strcmp(tag, ((const Decision *) decision)->tag);
+}
+
+/* The decision for a statement.  One of a later server version stays local, and says so. */
+static const Decision *
+find_decision(Node *stmt)
+{
+	static const Decision unknown = {"", KEEP_LOCAL, "Commands of this kind are not replicated."};
+	static const char *const verbs[] = {"", "ALTER ", "CREATE ", "DROP "};
+	const char *tag = GetCommandTagName(CreateCommandTag(stmt));
+	const Decision *found = NULL;
+
+	for (int i = 0; i < lengthof(verbs) && found == NULL; i++)
+	{
+		if (strncmp(tag, verbs[i], strlen(verbs[i])) == 0)
+			found = bsearch(tag + strlen(verbs[i]), decisions, lengthof(decisions),
+							sizeof(Decision), compare_tag);
+	}
+	return found != NULL ? found : &unknown;
+}
+
+/* ----------------------------------------------------------------
+ *		Forms of a command that stay on this node
+ *
+ * These functions return the reason, which is empty if it goes without saying, or NULL.
+ * ----------------------------------------------------------------
+ */
+
+static const char *
+why_table_stays(const AlterTableStmt *stmt)
+{
+	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	const char *why = "";
+
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	{
+		switch (cmd->subtype)
+		{
+			case AT_EnableTrig:
+			case AT_EnableAlwaysTrig:
+			case AT_EnableReplicaTrig:
+			case AT_DisableTrig:
+			case AT_EnableTrigAll:
+			case AT_DisableTrigAll:
+			case AT_EnableTrigUser:
+			case AT_DisableTrigUser:
+				why = "Triggers must be enabled and disabled on each node.";
+				break;
+			case AT_ClusterOn:
+			case AT_DropCluster:
+			case AT_SetTableSpace:
+				break;
+			case AT_AddColumn:
+				if (!cmd->missing_ok ||
+					get_attnum(relid, castNode(ColumnDef, cmd->def)->colname) == InvalidAttrNumber)
+					return NULL;
+				break;
+			default:
+				return NULL;
+		}
+	}
+	return why;
+}
+
+/*
+ * Type and owning column are always sent.  The rest is sent if the other nodes will run it; the
+ * value of a RESTART WITH reaches them in any case.
+ */
+static const char *
+why_sequence_stays(const AlterSeqStmt *stmt)
+{
+	const char *hint;
+	bool		more = false;
+
+	foreach_ptr(DefElem, option, stmt->options)
+		more |= strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0;
+	if (!more)
+		return NULL;
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
+		return "Such changes of a sequence are replicated only if all nodes run pg_converge 0.5.0 "
+			   "or later.";
+	return superuser() ? NULL : cvg_peers_objection(false, &hint);
+}
+
+/* Is there a relation of this name in the schema of the given table? */
+static bool
+name_is_taken(const char *name, const RangeVar *table)
+{
+	Oid			schema = get_rel_namespace(RangeVarGetRelid(table, NoLock, true));
+
+	return name != NULL && OidIsValid(get_relname_relid(name, schema));
+}
+
+static const char *
+why_form_stays(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_AlterTableStmt:
+			return why_table_stays((AlterTableStmt *) stmt);
+		case T_AlterSeqStmt:
+			return why_sequence_stays((AlterSeqStmt *) stmt);
+		case T_AlterTableMoveAllStmt:
+			return "";
+		case T_CommentStmt:
+			/* on a node that has joined, a superuser owns the extension */
+			return ((CommentStmt *) stmt)->objtype == OBJECT_EXTENSION ? "" : NULL;
+		case T_CreateStmt:
+			{
+				const CreateStmt *create = (CreateStmt *) stmt;
+
+				return create->if_not_exists &&
+					OidIsValid(get_relname_relid(create->relation->relname,
+												 RangeVarGetCreationNamespace(create->relation))) ?
+					"" : NULL;
+			}
+		case T_IndexStmt:
+			{
+				const IndexStmt *index = (IndexStmt *) stmt;
+
+				return index->if_not_exists && name_is_taken(index->idxname, index->relation) ?
+					"" : NULL;
+			}
+		case T_RefreshMatViewStmt:
+			/* it is maintenance that recurs, and each command that is sent is kept for good */
+			return ((RefreshMatViewStmt *) stmt)->concurrent ?
+				"Materialized views must be refreshed concurrently on each node." : NULL;
+		default:
+			return NULL;
+	}
+}
+
+static const char *
+why_local(const Decision *decision, Node *stmt)
+{
+	const char *why = decision->handling == KEEP_LOCAL ? decision->why_local : why_form_stays(stmt);
+
+	if (why != NULL)
+		return why;
+	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		return REPLICA_ROLE;
+	if (decision->minor > 0 && !cvg_all_run(cvg_db(), CVG_RELEASE(0, decision->minor, 0), NULL))
+		return psprintf("Commands of this kind are replicated only if all nodes run pg_converge "
+						"0.%d.0 or later.", decision->minor);
+	return NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		The hook
+ * ----------------------------------------------------------------
+ */
+
+/* The CREATE TABLE AS or CREATE MATERIALIZED VIEW in an EXPLAIN, or else the statement itself. */
+static Node *
+effective_statement(Node *stmt)
+{
+	Node	   *inner = IsA(stmt, ExplainStmt) ? ((ExplainStmt *) stmt)->query : NULL;
+
+	if (inner != NULL && IsA(inner, Query))
+		inner = ((Query *) inner)->utilityStmt;
+	return inner != NULL && IsA(inner, CreateTableAsStmt) ? inner : stmt;
+}
+
+/* One DISABLE TRIGGER (AlterTableCmd *) for each trigger that the user has put on a table. */
+static List *
+disable_user_triggers(Oid relid)
+{
+	Relation	rel = table_open(relid, ShareRowExclusiveLock);	/* the command's own lock */
+	List	   *cmds = NIL;
+
+	for (int i = 0; rel->trigdesc != NULL && i < rel->trigdesc->numtriggers; i++)
+	{
+		const Trigger *trigger = &rel->trigdesc->triggers[i];
+		AlterTableCmd *cmd = makeNode(AlterTableCmd);
+		bool		is_users = !trigger->tgisinternal;
+
+		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+			is_users &= strcmp(trigger->tgname, name) != 0;
+		cmd->subtype = AT_DisableTrig;
+		cmd->name = pstrdup(trigger->tgname);
+		if (is_users)
+			cmds = lappend(cmds, cmd);
+	}
+	table_close(rel, NoLock);
+	return cmds;
+}
+
+/*
+ * A migration that says DISABLE TRIGGER USER means the application's triggers.  With ours disabled
+ * too, the rows that it writes next would stay on this node, and it does not run on the others.
+ */
+static void
+keep_own_triggers(CvgUtility *u)
+{
+	AlterTableStmt *stmt = (AlterTableStmt *) u->statement->utilityStmt;
+	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	List	   *cmds = NIL;
+
+	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)) ||
+		!cvg_class_ownercheck(relid, GetUserId()))
+		return;
+	u->statement = copyObject(u->statement);	/* the tree may be cached */
+	stmt = (AlterTableStmt *) u->statement->utilityStmt;
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	{
+		cmds = cmd->subtype == AT_DisableTrigUser ?
+			list_concat(cmds, disable_user_triggers(relid)) : lappend(cmds, cmd);
+	}
+	stmt->cmds = cmds;
+}
+
+void
+cvg_auto_ddl_utility(CvgUtility *u)
+{
+	Node	   *stmt = effective_statement(u->statement->utilityStmt);
+	bool		whole = u->context != PROCESS_UTILITY_SUBCOMMAND;
+	const Decision *decision = NULL;
+
+	if (whole && IsA(stmt, AlterTableStmt) && (cvg_sends_commands() || cvg_command_is_foreign()) &&
+		!cvg_running_command)
+		keep_own_triggers(u);
+	if (whole && cvg_command_is_foreign() && !cvg_running_command)
+	{
+		cvg_run_received(u);
+		return;
+	}
+	if (whole && (cvg_replicate_ddl || cvg_sends_nested))
+		decision = find_decision(stmt);
+	/* the update of an extension, ours included, is a matter of its scripts */
+	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
+		!cvg_sends_commands())
+	{
+		cvg_utility_go_on(u);
+		return;
+	}
+	/* another node's migration may change the answer while we wait for it */
+	if (why_local(decision, stmt) == NULL && !cvg_command_is_barred(stmt))
+		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
+	cvg_send_statement(u, stmt, why_local(decision, stmt));
+}

@@ -1,0 +1,153 @@
+/*-------------------------------------------------------------------------
+ *
+ * event_triggers.c
+ *	  Users' event triggers fire where a command is issued, and what they do travels.
+ *
+ * The rows that such a trigger writes, and the commands that it runs, are replicated like any
+ * others.  So it must not fire again for the command on another node, nor for the commands with
+ * which we maintain tables, which each node runs for itself.
+ *
+ * A trigger that is enabled ALWAYS is for the business of one node, like a reload of a cache.  It
+ * fires on every node, and the commands that it runs are not sent.
+ *
+ * session_replication_role would tell the two kinds apart, but our own event triggers and the rest
+ * of a command need it to be "origin".  So we step in where the server calls a trigger's function,
+ * through the hook that it has for security modules.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/pg_event_trigger.h"
+#include "catalog/pg_type.h"
+#include "commands/trigger.h"
+#include "init.h"
+#include "postmaster/bgworker.h"
+#include "schema/run/run_command.h"
+#include "schema/send/issue_command.h"
+#include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
+#include "storage/table/user_tables.h"
+#include "utils/fmgroids.h"
+
+static needs_fmgr_hook_type next_needs_hook = NULL;
+static fmgr_hook_type next_call_hook = NULL;
+
+/* What we have changed for the time of a call. */
+typedef struct Saved
+{
+	const FmgrInfo *call;
+	bool		command_running;
+	bool		sends_nested;
+} Saved;
+
+static List *saved = NIL;		/* the innermost call first; in TopMemoryContext */
+
+/* Is the running command one that nobody has issued on this node? */
+static bool
+is_unissued(void)
+{
+	return cvg_running_command || (cvg_command_running && !cvg_command_is_issued()) ||
+		(MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0);
+}
+
+/* Is it the function of a user's event trigger?  *always: one that is to fire on every node. */
+static bool
+is_users_trigger(Oid function, bool *always)
+{
+	Relation	rel;
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	if (get_func_rettype(function) != EVENT_TRIGGEROID ||
+		get_func_namespace(function) == get_namespace_oid(CVG_SCHEMA, true))
+		return false;
+	rel = table_open(EventTriggerRelationId, AccessShareLock);
+	ScanKeyInit(&key, Anum_pg_event_trigger_evtfoid, BTEqualStrategyNumber, F_OIDEQ, function);
+	scan = systable_beginscan(rel, InvalidOid, false, NULL, 1, &key);
+	*always = false;
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+		*always |= ((Form_pg_event_trigger) GETSTRUCT(tuple))->evtenabled == TRIGGER_FIRES_ALWAYS;
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	return true;
+}
+
+static bool
+needs_call_hook(Oid function)
+{
+	bool		always;
+
+	return ((cvg_command_is_issued() || is_unissued()) && is_users_trigger(function, &always)) ||
+		(next_needs_hook != NULL && next_needs_hook(function));
+}
+
+static Datum
+do_nothing(PG_FUNCTION_ARGS)
+{
+	PG_RETURN_NULL();
+}
+
+/* The server looks the function up for each event, so flinfo serves this call only. */
+static void
+begin_call(FmgrInfo *flinfo, bool always)
+{
+	MemoryContext old;
+	Saved	   *before;
+	bool		issued = !is_unissued();
+
+	if (issued)
+		cvg_command_before_trigger();
+	else if (!always)
+		flinfo->fn_addr = do_nothing;
+
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	before = palloc_object(Saved);
+	*before = (Saved) {flinfo, cvg_command_running, cvg_sends_nested};
+	saved = lcons(before, saved);
+	MemoryContextSwitchTo(old);
+
+	if (always)
+		cvg_command_running = true;
+	else if (issued && cvg_command_running)
+	{
+		/* execute_ddl() sends nothing else that its command runs, since the other nodes run it */
+		cvg_command_running = false;
+		cvg_sends_nested = true;
+	}
+}
+
+static void
+end_call(void)
+{
+	Saved	   *before = linitial(saved);
+
+	cvg_command_running = before->command_running;
+	cvg_sends_nested = before->sends_nested;
+	saved = list_delete_first(saved);
+	pfree(before);
+}
+
+static void
+call_hook(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
+{
+	bool		always;
+
+	if (next_call_hook != NULL)
+		next_call_hook(event, flinfo, private);
+	if (event == FHET_START && (cvg_command_is_issued() || is_unissued()) &&
+		is_users_trigger(flinfo->fn_oid, &always))
+		begin_call(flinfo, always);
+	else if (event != FHET_START && saved != NIL && ((Saved *) linitial(saved))->call == flinfo)
+		end_call();
+}
+
+void
+cvg_event_triggers_init(void)
+{
+	next_needs_hook = needs_fmgr_hook;
+	next_call_hook = fmgr_hook;
+	needs_fmgr_hook = needs_call_hook;
+	fmgr_hook = call_hook;
+}

@@ -1,0 +1,153 @@
+/*-------------------------------------------------------------------------
+ *
+ * issue_command.c
+ *	  Running a user's command, with what has to be done around it for the other nodes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/extension.h"
+#include "schema/ddl/ddl.h"
+#include "schema/send/issue_command.h"
+#include "schema/send/send_command.h"
+#include "storage/table/user_tables.h"
+
+/* Replicate the command's new tables, as our event trigger would at its end. */
+static void
+follow_new_tables(const CvgOutgoing *c)
+{
+	CommandCounterIncrement();
+	foreach_ptr(ObjectAddress, object, list_copy(c->effects.created))
+	{
+		if (object->classId == RelationRelationId && get_rel_name(object->objectId) != NULL &&
+			!get_rel_relispartition(object->objectId) && !cvg_has_state_column(object->objectId))
+			cvg_schema_table_made(object->objectId, false);
+	}
+}
+
+/*
+ * Triggers fire in the order of their names, so ours may not have run yet.  The role and the
+ * settings are already those of the trigger's function.
+ */
+void
+cvg_command_before_trigger(void)
+{
+	CvgOutgoing   *c = cvg_outgoing;
+	Oid			role;
+	int			security;
+	int			nest;
+
+	if (c->effects.created == NIL || creating_extension)
+		return;
+	GetUserIdAndSecContext(&role, &security);
+	SetUserIdAndSecContext(c->role, security | SECURITY_LOCAL_USERID_CHANGE);
+	nest = cvg_command_enter(&c->session);
+	if (!c->decided && (IsA(c->stmt, CreateStmt) || cvg_copies_rows(c->stmt)))
+		follow_new_tables(c);
+	if (c->id == NULL)
+		cvg_outgoing_decide(c);
+	if (c->id != NULL && c->objection == NULL)
+		cvg_effects_share(&c->effects, c->stmt);
+	AtEOXact_GUC(false, nest);
+	SetUserIdAndSecContext(role, security);
+}
+
+/* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
+static void
+run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
+{
+	CvgOutgoing   *outer = cvg_outgoing;
+	bool		explained = u != NULL && IsA(u->statement->utilityStmt, ExplainStmt);
+	const char *text = c->text;
+	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
+	CvgEffects *outer_effects;
+
+	if (cvg_outgoing_examine(c))
+		cvg_keys_foresee(c->stmt);
+	cvg_outgoing_begin(c);
+	MemoryContextSwitchTo(old);
+
+	cvg_outgoing = c;
+	outer_effects = cvg_effects_record(&c->effects);
+	PG_TRY();
+	{
+		if (u != NULL)
+			cvg_utility_go_on(u);
+		else
+			cvg_command_execute(text, raw);
+		/* EXPLAIN ANALYZE fires no event trigger for the table that it creates */
+		if (explained && cvg_copies_rows(c->stmt))
+			follow_new_tables(c);
+	}
+	PG_FINALLY();
+	{
+		(void) cvg_effects_record(outer_effects);
+		cvg_outgoing = outer;
+	}
+	PG_END_TRY();
+	if (cvg_extension_exists())
+		cvg_outgoing_finish(c);
+}
+
+char *
+cvg_own_text(const CvgUtility *u)
+{
+	const char *text = u->text + Max(u->statement->stmt_location, 0);
+	int			len = u->statement->stmt_len;
+
+	while (isspace((unsigned char) *text))
+	{
+		text++;
+		len--;
+	}
+	return len > 0 ? pnstrdup(text, len) : pstrdup(text);
+}
+
+void
+cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
+{
+	/* CONCURRENTLY commits, which frees the transaction's memory */
+	bool		commits = cvg_command_is_concurrent(stmt) && PortalContext != NULL;
+	MemoryContext old = MemoryContextSwitchTo(commits ? PortalContext : CurrentMemoryContext);
+	CvgOutgoing   *c = palloc0_object(CvgOutgoing);
+
+	c->stmt = copyObject(stmt);
+	c->text = cvg_own_text(u);
+	c->why_local = why_local;
+	c->effects.mcxt = CurrentMemoryContext;
+	MemoryContextSwitchTo(old);
+	run(c, u, NULL);
+}
+
+const char *
+cvg_send_explicit(const char *text, RawStmt *raw)
+{
+	CvgOutgoing	c = {.stmt = copyObject(raw->stmt),.text = text,.is_explicit = true};
+
+	c.effects.mcxt = CurrentMemoryContext;
+	run(&c, NULL, raw);
+	return c.id;
+}
+
+void
+cvg_run_received(CvgUtility *u)
+{
+	CvgEffects *effects = palloc0_object(CvgEffects);
+	Node	   *stmt = copyObject(u->statement->utilityStmt);
+	CvgEffects *outer;
+
+	effects->mcxt = CurrentMemoryContext;
+	outer = cvg_effects_record(effects);
+	PG_TRY();
+	{
+		cvg_utility_go_on(u);
+	}
+	PG_FINALLY();
+	{
+		(void) cvg_effects_record(outer);
+	}
+	PG_END_TRY();
+	cvg_effects_share(effects, stmt);
+}

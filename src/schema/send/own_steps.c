@@ -1,0 +1,149 @@
+/*-------------------------------------------------------------------------
+ *
+ * own_steps.c
+ *	  The commands that this transaction has sent, which become its record at the commit.
+ *
+ * The steps are numbered only then, under the lock on the records.  Another node's migration that
+ * is applied here meanwhile either touches other things, or waits for our locks.
+ *
+ * A transaction that has had its turn and only writes rows gets a record, too: a tool may note its
+ * version that way, and other nodes' tools have to learn that they are late (stale_reads.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "init.h"
+#include "mb/pg_wchar.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/node_clocks.h"
+#include "schema/notes/record.h"
+#include "schema/run/run_command.h"
+#include "schema/send/own_steps.h"
+#include "schema/turns/turn.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "utils/memutils.h"
+
+/* This much of a command is in the record, for messages. */
+#define TEXT_LENGTH		120
+
+typedef struct OwnStep
+{
+	CvgStep		step;
+	SubTransactionId subxact;
+} OwnStep;
+
+/* In the transaction's memory. */
+static List *steps = NIL;
+static CvgSlice seen_at_first;
+
+/* The start of a command, on one line. */
+static char *
+abridge(const char *text)
+{
+	char	   *line = pstrdup(text);
+	int			n = 0;
+
+	for (const char *p = text; *p != '\0'; p++)
+	{
+		if (!isspace((unsigned char) *p))
+			line[n++] = *p;
+		else if (n > 0 && line[n - 1] != ' ')
+			line[n++] = ' ';
+	}
+	return psprintf("%.*s%s", pg_mbcliplen(line, n, TEXT_LENGTH), line,
+					n > TEXT_LENGTH ? "..." : "");
+}
+
+void
+cvg_step_sent(const char *id, const char *text)
+{
+	uint64		digest = cvg_command_digest(text);
+	char	   *line = abridge(text);
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	OwnStep    *own = palloc0_object(OwnStep);
+
+	if (steps == NIL)
+		seen_at_first = cvg_visible_clock(cvg_db());
+	own->step = (CvgStep) {.command = pstrdup(id),.text = pstrdup(line),.digest = digest};
+	own->subxact = GetCurrentSubTransactionId();
+	steps = lappend(steps, own);
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_step_touched(const char *id, List *touches)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	int			at = list_length(steps) - 1;
+	CvgStep    *step;
+
+	while (strcmp((step = list_nth(steps, at))->command, id) != 0)
+		at--;
+	step->touches = palloc_array(CvgTouch, list_length(touches));
+	foreach_ptr(CvgTouch, touch, touches)
+	{
+		CvgTouch   *copy = &step->touches[step->ntouches++];
+
+		*copy = *touch;
+		copy->thing = (CvgThing) {pstrdup(touch->thing.object), pstrdup(touch->thing.part)};
+		copy->detail = pstrdup(touch->detail);
+	}
+	MemoryContextSwitchTo(old);
+}
+
+static void
+write_record(void)
+{
+	CvgRecord	record = {.id = "",.absent = cvg_turn_absent()};
+	CvgMigration *migration = &record.migration;
+	CvgKnown   *known;
+
+	record.seen = cvg_has_turn() ? cvg_turn_seen() : seen_at_first;
+	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
+	migration->stamp = PG_INT64_MAX;	/* it is yet to be drawn */
+	migration->steps = palloc_array(CvgStep, list_length(steps));
+	foreach_ptr(OwnStep, own, steps)
+	{
+		own->step.migration = migration;
+		migration->steps[migration->nsteps++] = own->step;
+	}
+	cvg_records_lock();
+	migration->base = cvg_records_latest();
+	known = cvg_records_known(cvg_records_related(&record));
+	for (int i = 0; i < migration->nsteps; i++)
+		cvg_step_number(known, &migration->steps[i]);
+	cvg_record_write(&record);
+}
+
+static void
+steps_xact_callback(XactEvent event, void *arg)
+{
+	if (event == XACT_EVENT_PRE_COMMIT &&
+		(steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
+		cvg_relation_named(CVG_SCHEMA, "notes") != InvalidOid &&
+		cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
+		write_record();
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE)
+		steps = NIL;
+}
+
+static void
+steps_subxact_callback(SubXactEvent event, SubTransactionId own, SubTransactionId parent, void *arg)
+{
+	while (event == SUBXACT_EVENT_ABORT_SUB && steps != NIL &&
+		   ((OwnStep *) llast(steps))->subxact >= own)
+		steps = list_delete_last(steps);
+}
+
+/* Call after all that the writing of a row needs: the last to register hears of a commit first. */
+void
+cvg_own_steps_init(void)
+{
+	RegisterXactCallback(steps_xact_callback, NULL);
+	RegisterSubXactCallback(steps_subxact_callback, NULL);
+}

@@ -1,0 +1,443 @@
+/*-------------------------------------------------------------------------
+ *
+ * peer_objects.c
+ *	  Asking the peers whether a command could run there, before it is sent.
+ *
+ * A command that fails on a peer stops replication as soon as a row depends on it.  So the issuing
+ * node calls converge.has_objects() on its peers, which reports the peer's converge.accept_ddl,
+ * whether the issuing role exists there, and which of a list of objects do.
+ *
+ *   request: u8 version | slice role | for each object: slice type | slice names | slice arguments
+ *   answer:  u8 accept_ddl | u8 RoleStatus | for each object: u8 ObjectStatus
+ *
+ * Objects are named as for pg_get_object_address().  Or the type is one of abilities[], followed by
+ * a plain name and the id of the latest command that may have granted it; a peer that has yet to
+ * run that command cannot tell.
+ *
+ * The answers are advice: a peer that is down, slow or of an older release gives none, and DDL must
+ * not depend on its being up.  A session remembers a peer's consent or silence, and the objects
+ * that it has, for a short time, so a migration of many commands does not connect for each of them.
+ * A refusal is never remembered.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
+#include "node/peer/conn.h"
+#include "node/shmem.h"
+#include "node/shmem/member_slots.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/rights.h"
+#include "schema/send/peer_objects.h"
+#include "storage/log/attach.h"
+#include "types/types.h"
+#include "utils/fmgroids.h"
+#include "utils/timestamp.h"
+
+#define REQUEST_VERSION		1
+#define ANSWER_MS			5000
+#define REMEMBER_MS			30000
+
+typedef enum RoleStatus
+{
+	ROLE_MISSING,
+	ROLE_ORDINARY,
+	ROLE_SUPERUSER,
+	ROLE_ACCEPTED_SUPERUSER		/* with converge.accept_superuser_ddl */
+} RoleStatus;
+
+typedef enum ObjectStatus
+{
+	STATUS_MISSING,
+	STATUS_FOUND,
+	STATUS_UNKNOWN
+} ObjectStatus;
+
+/*
+ * Each query says whether role $1 has the ability for the object named $2; null if it cannot tell.
+ */
+static const struct
+{
+	const char *type;
+	const char *query;
+}			abilities[] =
+{
+	[CVG_CAN_CREATE_IN_SCHEMA] = {"ability to create in schema",
+		"SELECT has_schema_privilege($1, oid, 'CREATE') FROM pg_namespace WHERE nspname = $2"},
+	[CVG_CAN_CREATE_EXTENSION] = {"ability to create extension",
+		"SELECT EXISTS (SELECT FROM pg_available_extensions e"
+		"   JOIN pg_available_extension_versions v USING (name), pg_roles r"
+		" WHERE name = $2 AND r.oid = $1 AND (v.installed OR v.version = e.default_version"
+		"   AND (r.rolsuper OR v.trusted OR NOT v.superuser)"
+		"   AND has_database_privilege($1, current_database(), 'CREATE')))"},
+	[CVG_CAN_DROP_EXTENSION] = {"ability to drop extension",
+		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"}
+};
+
+/* ----------------------------------------------------------------
+ *		Answering
+ * ----------------------------------------------------------------
+ */
+
+/* A CvgAttemptFn: ERROR unless the object named by three strings exists. */
+static void
+look_up_object(void *arg)
+{
+	char	  **name = arg;
+
+	(void) cvg_trusted_sql("SELECT pg_get_object_address($1, $2::text[], $3::text[])", "sss",
+						   name[0], name[1], name[2]);
+}
+
+static ObjectStatus
+find_ability(CvgAbility ability, Oid role, const char *name, const char *granted_by)
+{
+	const char *can;
+
+	if (!OidIsValid(role) || (granted_by[0] != '\0' && !cvg_command_was_seen(granted_by)))
+		return STATUS_UNKNOWN;
+	can = cvg_trusted_text(abilities[ability].query, "os", role, name);
+	if (can == NULL)
+		return STATUS_UNKNOWN;
+	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
+}
+
+/* Read one object of a request and look for it.  Keeps no lock. */
+static ObjectStatus
+find_object(CvgReader *request, Oid role)
+{
+	char	   *name[3];
+	ErrorData  *error;
+
+	for (int i = 0; i < lengthof(name); i++)
+		name[i] = cvg_slice_string(cvg_get_slice(request, request->len));
+	if (!cvg_reader_ok(request))
+		return STATUS_UNKNOWN;
+	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
+	{
+		if (strcmp(name[0], abilities[i].type) == 0)
+			return find_ability(i, role, name[1], name[2]);
+	}
+	error = cvg_attempt_undone(look_up_object, name);
+	cvg_attempt_obey(error);
+	if (error == NULL)
+		return STATUS_FOUND;
+	switch (error->sqlerrcode)
+	{
+		case ERRCODE_UNDEFINED_FUNCTION:
+		case ERRCODE_UNDEFINED_OBJECT:
+		case ERRCODE_UNDEFINED_SCHEMA:
+		case ERRCODE_UNDEFINED_TABLE:
+		case ERRCODE_WRONG_OBJECT_TYPE:
+			return STATUS_MISSING;
+		default:
+			return STATUS_UNKNOWN;
+	}
+}
+
+static RoleStatus
+role_status(Oid role)
+{
+	if (!OidIsValid(role))
+		return ROLE_MISSING;
+	if (!superuser_arg(role))
+		return ROLE_ORDINARY;
+	return cvg_accepts_superusers() ? ROLE_ACCEPTED_SUPERUSER : ROLE_SUPERUSER;
+}
+
+CVG_FUNCTION(has_objects)
+{
+	CvgReader	request = cvg_reader(PG_GETARG_CVG_SLICE(0));
+	CvgBuf		out;
+	Oid			role;
+	int			nest;
+
+	cvg_check_peer("has_objects");
+	nest = cvg_limit_lock_waits();
+	cvg_reader_fail_if(&request, cvg_get_u8(&request) != REQUEST_VERSION, CVG_E_VERSION);
+	role = get_role_oid(cvg_slice_string(cvg_get_slice(&request, NAMEDATALEN - 1)), true);
+	cvg_varlena_begin(&out);
+	cvg_put_u8(&out, cvg_accept_ddl);
+	cvg_put_u8(&out, role_status(role));
+	while (cvg_reader_has_more(&request))
+		cvg_put_u8(&out, find_object(&request, role));
+	cvg_check_request(cvg_reader_finish(&request, NULL), "list of objects");
+	AtEOXact_GUC(true, nest);
+	PG_RETURN_DATUM(cvg_varlena_finish(&out));
+}
+
+/* ----------------------------------------------------------------
+ *		Asking
+ * ----------------------------------------------------------------
+ */
+
+/* What a peer last told this session. */
+typedef struct PeerAnswer
+{
+	char		name[CVG_NAME_LEN];
+	TimestampTz asked_at;
+	Oid			asked_for;		/* the role */
+	bool		answered;
+	uint8		accept;			/* its converge.accept_ddl */
+	uint8		role;			/* a RoleStatus */
+} PeerAnswer;
+
+/* By the peer's position in converge.peers. */
+static PeerAnswer answers[CVG_MAX_PEERS];
+
+/* Names (char *) of the objects that all peers have had since that time; in TopMemoryContext. */
+static List *confirmed = NIL;
+static TimestampTz confirmed_since = 0;
+
+static bool
+is_recent(const PeerAnswer *answer, const CvgPeerSpec *peer)
+{
+	return strcmp(answer->name, peer->name) == 0 &&
+		!cvg_has_passed(answer->asked_at, GetCurrentTimestamp(), REMEMBER_MS);
+}
+
+/* A request about the current role and these objects (CvgSought *). */
+static CvgSlice
+make_request(List *sought)
+{
+	CvgBuf		request = cvg_new_buf();
+
+	cvg_put_u8(&request, REQUEST_VERSION);
+	cvg_put_slice(&request, cvg_slice_cstring(GetUserNameFromId(GetUserId(), false)));
+	foreach_ptr(CvgSought, object, sought)
+	{
+		List	   *names = NIL;
+		List	   *args = NIL;
+
+		(void) getObjectIdentityParts(&object->address, &names, &args, false);
+		if (object->ability != CVG_CAN_FIND)
+		{
+			bool		granted = object->ability == CVG_CAN_CREATE_IN_SCHEMA;
+
+			cvg_put_slice(&request, cvg_slice_cstring(abilities[object->ability].type));
+			cvg_put_slice(&request, cvg_slice_cstring(linitial(names)));
+			cvg_put_slice(&request, cvg_slice_cstring(granted ? cvg_latest_grant() : ""));
+			continue;
+		}
+		cvg_put_slice(&request,
+					  cvg_slice_cstring(getObjectTypeDescription(&object->address, false)));
+		foreach_ptr(List, strings, list_make2(names, args))
+		{
+			Datum		array = PointerGetDatum(strlist_to_textarray(strings));
+
+			cvg_put_slice(&request, cvg_slice_cstring(OidOutputFunctionCall(F_ARRAY_OUT, array)));
+		}
+	}
+	return cvg_buf_slice(&request);
+}
+
+/* Ask a peer and update *answer.  Returns a reader at the objects' statuses, if it has answered. */
+static CvgReader
+ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
+{
+	ErrorData  *error = NULL;
+	CvgSlice	bytes = cvg_slice(NULL, 0);
+	CvgReader	reader;
+
+	if (is_recent(answer, peer) && !answer->answered)
+		return cvg_reader(bytes);
+	bytes = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge DDL", "converge.has_objects",
+						 request, ANSWER_MS, &error);
+	cvg_attempt_obey(error);
+	reader = cvg_reader(bytes);
+	strlcpy(answer->name, peer->name, sizeof(answer->name));
+	answer->asked_at = GetCurrentTimestamp();
+	answer->asked_for = GetUserId();
+	answer->accept = cvg_get_u8(&reader);
+	answer->role = cvg_get_u8(&reader);
+	answer->answered = cvg_reader_ok(&reader);
+	return reader;
+}
+
+/* Ask the peers about these objects (CvgSought *). */
+static void
+ask_about_objects(List *sought)
+{
+	List	   *peers = sought != NIL ? cvg_peers_to_ask() : NIL;
+	CvgSlice	request = make_request(peers != NIL ? sought : NIL);
+
+	for (int i = 0; i < list_length(peers); i++)
+	{
+		const CvgPeerSpec *peer = list_nth(peers, i);
+		CvgReader	reader = ask_peer(peer, &answers[i], request);
+
+		foreach_ptr(CvgSought, object, sought)
+		{
+			uint8		status = cvg_get_u8(&reader);
+
+			if (!cvg_reader_ok(&reader) || status >= STATUS_UNKNOWN)
+				object->unknown_on = peer->name;
+			else if (status == STATUS_FOUND)
+				object->found = true;
+			else
+				object->missing_on = peer->name;
+		}
+	}
+}
+
+static char *
+object_name(const CvgSought *object)
+{
+	return psprintf("%d %u %u %s", object->ability, GetUserId(), object->address.classId,
+					getObjectIdentity(&object->address, false));
+}
+
+/* Have all peers said lately that they have the object? */
+static bool
+is_confirmed(const CvgSought *object)
+{
+	const char *name = object_name(object);
+
+	if (cvg_has_passed(confirmed_since, GetCurrentTimestamp(), REMEMBER_MS))
+	{
+		list_free_deep(confirmed);
+		confirmed = NIL;
+		confirmed_since = GetCurrentTimestamp();
+	}
+	foreach_ptr(char, known, confirmed)
+	{
+		if (strcmp(known, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Remember the object if all peers have it. */
+static void
+confirm(const CvgSought *object)
+{
+	char	   *name = object_name(object);
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	/* peers cannot tell of privileges while a migration that grants some is open */
+	if (object->missing_on == NULL && ((object->found && object->unknown_on == NULL) ||
+									   object->ability == CVG_CAN_CREATE_IN_SCHEMA))
+		confirmed = lappend(confirmed, pstrdup(name));
+	MemoryContextSwitchTo(caller);
+}
+
+/* A member that cannot be asked because it is not a peer, or NULL.  Takes the database's lock. */
+static const char *
+find_indirect_member(void)
+{
+	List	   *peers = cvg_peers_to_ask();
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
+	const char *name = NULL;
+
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
+	{
+		bool		indirect = cvg_member_counts(m);
+
+		foreach_ptr(CvgPeerSpec, peer, peers)
+			indirect = indirect && strcmp(peer->name, m->node_name) != 0;
+		if (indirect)
+			name = pstrdup(m->node_name);
+	}
+	pfree(members);
+	return name;
+}
+
+void
+cvg_peers_seek(List *sought)
+{
+	const char *indirect = sought != NIL ? find_indirect_member() : NULL;
+	List	   *unconfirmed = NIL;
+
+	foreach_ptr(CvgSought, object, sought)
+	{
+		object->found = is_confirmed(object);
+		if (!object->found)
+			unconfirmed = lappend(unconfirmed, object);
+	}
+	ask_about_objects(unconfirmed);
+	foreach_ptr(CvgSought, object, unconfirmed)
+		confirm(object);
+	foreach_ptr(CvgSought, object, sought)
+	{
+		if (object->unknown_on == NULL)
+			object->unknown_on = indirect;
+	}
+}
+
+CvgSought *
+cvg_peers_can(CvgAbility ability, const ObjectAddress *object)
+{
+	CvgSought  *sought = palloc_object(CvgSought);
+
+	*sought = (CvgSought) {*object, ability};
+	cvg_peers_seek(list_make1(sought));
+	return sought;
+}
+
+/* The rules of rights.c, applied to a peer's answer. */
+static char *
+objection(const PeerAnswer *answer, bool as_owner, const char **hint)
+{
+	const char *role = GetUserNameFromId(GetUserId(), false);
+
+	if (!answer->answered || (as_owner && answer->accept != CVG_ACCEPT_OFF))
+		return NULL;
+	if (answer->accept != CVG_ACCEPT_ALL)
+	{
+		*hint = psprintf("Set converge.accept_ddl to \"%s\" on that node.",
+						 as_owner ? "tables" : "all");
+		return psprintf("On node \"%s\", converge.accept_ddl is \"%s\".", answer->name,
+						answer->accept == CVG_ACCEPT_OFF ? "off" : "tables");
+	}
+	if (answer->role == (superuser() ? ROLE_ACCEPTED_SUPERUSER : ROLE_ORDINARY))
+		return NULL;
+	if (superuser() && answer->role == ROLE_SUPERUSER)
+	{
+		*hint = "Turn it on there, too.";
+		return psprintf("On node \"%s\", converge.accept_superuser_ddl is off.", answer->name);
+	}
+	*hint = "The role must exist on every node, and be a superuser on all of them or on none.";
+	if (answer->role == ROLE_MISSING)
+		return psprintf("Role \"%s\" does not exist on node \"%s\".", role, answer->name);
+	return psprintf(superuser() ? "Role \"%s\" is not a superuser on node \"%s\"." :
+					"Role \"%s\" is a superuser on node \"%s\".", role, answer->name);
+}
+
+char *
+cvg_peers_objection(bool as_owner, const char **hint)
+{
+	List	   *peers = cvg_peers_to_ask();
+	char	   *found = NULL;
+
+	for (int i = 0; i < list_length(peers) && found == NULL; i++)
+	{
+		const CvgPeerSpec *peer = list_nth(peers, i);
+		PeerAnswer *answer = &answers[i];
+
+		if (!is_recent(answer, peer) || answer->asked_for != GetUserId() ||
+			objection(answer, as_owner, hint) != NULL)
+			(void) ask_peer(peer, answer, make_request(NIL));
+		found = objection(answer, as_owner, hint);
+	}
+	return found;
+}
+
+bool
+cvg_has_other_nodes(void)
+{
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
+	bool		found = cvg_peers_to_ask() != NIL;
+
+	for (int i = 0; i < nmembers; i++)
+		found |= cvg_member_counts(&members[i]);
+	pfree(members);
+	return found;
+}

@@ -1,0 +1,52 @@
+/*-------------------------------------------------------------------------
+ *
+ * peer_objects.h
+ *	  Asking the peers whether a command could run there, before it is sent.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SCHEMA_SEND_PEER_OBJECTS_H
+#define CVG_SCHEMA_SEND_PEER_OBJECTS_H
+
+#include "node/compat.h"
+
+#include "catalog/objectaddress.h"
+
+/* What the current role may have to be able to do on a peer, with the object of that name. */
+typedef enum CvgAbility
+{
+	CVG_CAN_FIND,				/* the object only has to exist */
+	CVG_CAN_CREATE_IN_SCHEMA,
+	CVG_CAN_CREATE_EXTENSION,
+	CVG_CAN_DROP_EXTENSION
+} CvgAbility;
+
+/* An object of this node, and what the peers say about it.  Peers are given by name, or NULL. */
+typedef struct CvgSought
+{
+	ObjectAddress address;
+	CvgAbility	ability;		/* if the role lacks it, the object counts as missing */
+	bool		found;			/* some peer has it */
+	const char *missing_on;		/* a peer that does not have it */
+	const char *unknown_on;		/* a node that could not tell, or not be asked */
+} CvgSought;
+
+/*
+ * Fill in what the peers say about these objects (CvgSought *).  Never fails because of a peer.
+ * Needs a transaction; allocates in the current memory context.
+ */
+extern void cvg_peers_seek(List *sought);
+
+/* Likewise for one schema or extension. */
+extern CvgSought *cvg_peers_can(CvgAbility ability, const ObjectAddress *object);
+
+/*
+ * Why some peer would not run a command of the current role, as a sentence; NULL if none is known
+ * to refuse it.  as_owner says that the command can run as the owner of a replicated table.
+ */
+extern char *cvg_peers_objection(bool as_owner, const char **hint);
+
+/* Has this node any peer or member? */
+extern bool cvg_has_other_nodes(void);
+
+#endif							/* CVG_SCHEMA_SEND_PEER_OBJECTS_H */

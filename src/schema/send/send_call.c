@@ -1,0 +1,153 @@
+/*-------------------------------------------------------------------------
+ *
+ * send_call.c
+ *	  Writing commands for other nodes, among them calls of replicate() and its kin.
+ *
+ * A migration that runs on one node may create a table and then replicate it.  The other nodes have
+ * to do both, or the table's rows would wait there.  A table that was created on each node is left
+ * to a call on each node, which compares the rows that it has there.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/extension.h"
+#include "node/catalog/history.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "node/guc.h"
+#include "node/shmem/stamps.h"
+#include "schema/notes/recreated.h"
+#include "schema/notes/things.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/rights.h"
+#include "schema/send/own_steps.h"
+#include "schema/send/peer_objects.h"
+#include "schema/send/send_call.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "storage/log/xactlog.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+#include "utils/syscache.h"
+
+bool		cvg_sends_nested = false;
+
+bool
+cvg_sends_commands(void)
+{
+	return (cvg_replicate_ddl || cvg_sends_nested) && IsTransactionState() && !XactReadOnly &&
+		!cvg_applying && !cvg_running_command && !cvg_command_running && !creating_extension &&
+		cvg_node_name[0] != '\0' && cvg_extension_exists() && !cvg_name_is_dumped();
+}
+
+const char *
+cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
+{
+	CvgDb	   *db = cvg_db();
+	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
+
+	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
+	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
+
+	/* an older node would stop at the row: it does not have the table */
+	cvg_require_release(db, CVG_RELEASE_COMMANDS, "cannot replicate commands");
+	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
+	cvg_command_settings(sent.settings, new_table);
+	cvg_command_write(&sent);
+	cvg_command_note(sent.id, NULL);
+	cvg_step_sent(sent.id, text);
+	return sent.id;
+}
+
+/* Send a call about an object of this owner, if called for.  A superuser's is made as the owner. */
+static bool
+send_call(Oid classid, Oid objid, Oid owner, const char *text)
+{
+	Oid			role = superuser() ? owner : GetUserId();
+	CvgTouch	touch = {CVG_USES,.detail = "",.element = CVG_WHOLE_COMMAND};
+	const char *id;
+
+	if (!cvg_sends_commands() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		!cvg_common_object_exists(classid, objid) ||
+		(superuser_arg(role) && !cvg_accepts_superusers()))
+		return false;
+	id = cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
+	if (cvg_thing_of(&(ObjectAddress) {classid, objid}, &touch.thing))
+		cvg_step_touched(id, list_make1(&touch));
+	return true;
+}
+
+static bool
+send_table_call(Oid relid, const char *text)
+{
+	return send_call(RelationRelationId, relid,
+					 GetSysCacheOid1(RELOID, Anum_pg_class_relowner, ObjectIdGetDatum(relid)),
+					 text);
+}
+
+
+static const char *
+named_argument(const char *name, const char *value)
+{
+	return value != NULL ? psprintf(", %s => %s", name, quote_literal_cstr(value)) : "";
+}
+
+void
+cvg_announce_new_table(Oid relid)
+{
+	if (cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+						  cvg_slice_cstring(get_rel_name(relid))) && !cvg_is_restored(relid))
+		cvg_note_if_recreated(relid);
+}
+
+void
+cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
+					   const char *on_delete, const char *state)
+{
+	char		kind = get_rel_relkind(relid);
+
+	/* the caller reports what is wrong */
+	if ((kind != RELKIND_RELATION && kind != RELKIND_PARTITIONED_TABLE) ||
+		!cvg_class_ownercheck(relid, GetUserId()) || cvg_registration_find(relid, NULL))
+		return;
+	cvg_announce_new_table(relid);
+	send_table_call(relid,
+			  psprintf("SELECT converge.replicate(%s%s%s%s%s)",
+					   quote_literal_cstr(cvg_qualified_name(relid)), named_argument("key", key),
+					   named_argument("granularity", granularity),
+					   named_argument("on_delete", on_delete), named_argument("state", state)));
+}
+
+/* For an older table the call concerns one node, as when that node is restored or leaves. */
+void
+cvg_announce_unreplicate(Oid relid)
+{
+	char	   *name = quote_literal_cstr(cvg_qualified_name(relid));
+
+	if (!cvg_sends_commands() || !cvg_has_other_nodes())
+		return;
+	if (!cvg_table_is_new(relid) ||
+		!send_table_call(relid, psprintf("SELECT converge.unreplicate(%s)", name)))
+		ereport(NOTICE,
+				(errmsg("replication of table \"%s\" stops on this node only", get_rel_name(relid)),
+				 errhint("To stop it on all nodes, use converge.make_local(%s). To change options, "
+						 "use converge.set_table_options().", name)));
+}
+
+void
+cvg_send_schema_call(Oid schema)
+{
+	CvgSchemaNote note = cvg_schema_note(schema);
+	const char *names = "";
+
+	if (!note.found)
+		return;
+	foreach_ptr(char, name, note.exclude)
+		names = psprintf("%s%s%s", names, names[0] != '\0' ? ", " : "", quote_literal_cstr(name));
+	send_call(NamespaceRelationId, schema,
+			  GetSysCacheOid1(NAMESPACEOID, Anum_pg_namespace_nspowner, ObjectIdGetDatum(schema)),
+			  psprintf("SELECT converge.replicate_schema(%s, ARRAY[%s]::pg_catalog.name[], true)",
+					   quote_literal_cstr(get_namespace_name(schema)), names));
+}

@@ -1,0 +1,533 @@
+/*-------------------------------------------------------------------------
+ *
+ * send_command.c
+ *	  Whether a command that runs here is sent to the other nodes, stays here, or is refused.
+ *
+ * A command that fails on another node stops replication once a row depends on it.  So a command
+ * has one of three outcomes:
+ *
+ * - It is sent.  If its text names something that only this node has (a temporary table in a DROP
+ *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
+ * - It stays on this node, because it concerns or uses objects that the others lack, or because it
+ *   is a superuser's and the node has not consented to those (rights.c).  The user is told, unless
+ *   the command concerns only temporary objects.
+ * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
+ *   creates a table that is to be replicated.
+ *
+ * A command is sent as a row of converge.commands, which must precede the rows that the command
+ * writes.  One that may write to an existing table is sent before it runs and verified afterwards;
+ * an error rolls the row back.  Any other is decided when its effects are known: at its end, before
+ * its new table is replicated, or before a user's event trigger fires.  A command that
+ * runs CONCURRENTLY has several transactions; it is decided in the last one and cannot be refused.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/pg_authid.h"
+#include "catalog/pg_extension.h"
+#include "catalog/pg_namespace.h"
+#include "commands/defrem.h"
+#include "commands/extension.h"
+#include "node/catalog/history.h"
+#include "node/catalog/versions.h"
+#include "schema/notes/recreated.h"
+#include "schema/run/rights.h"
+#include "schema/run/run_command.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/own_steps.h"
+#include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
+#include "schema/send/touches.h"
+#include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
+#include "tcop/cmdtag.h"
+#include "tcop/utility.h"
+#include "utils/builtins.h"
+
+#define EACH_NODE_HINT \
+	"To run it on each node yourself, set converge.replicate_ddl to off and use plain SQL."
+
+#define NO_CONSENT \
+	"Commands of superusers are replicated only with converge.accept_superuser_ddl."
+
+CvgOutgoing *cvg_outgoing = NULL;
+
+/* ----------------------------------------------------------------
+ *		Sending
+ * ----------------------------------------------------------------
+ */
+
+static void
+refuse(const char *detail, const char *hint)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot replicate this command"),
+			 errdetail("%s", detail),
+			 errhint("%s%s%s", hint != NULL ? hint : "", hint != NULL ? " " : "", EACH_NODE_HINT)));
+}
+
+/* Why some node will not run the command, or NULL.  For a superuser's that is an ERROR. */
+static const char *
+find_objection(CvgOutgoing *c)
+{
+	bool		needs_consent = superuser() && !c->as_owner;
+	const char *objection;
+
+	if (c->barred)
+	{
+		c->hint = cvg_superuser_hint();
+		if (cvg_has_other_nodes())
+			refuse(NO_CONSENT, c->hint);
+		return NO_CONSENT;
+	}
+	objection = cvg_peers_objection(c->as_owner, &c->hint);
+	if (objection != NULL && needs_consent && !c->is_explicit)
+		refuse(objection, c->hint);
+	return objection;
+}
+
+/* Send the command, or the given texts in its place, and find out who will not run it. */
+static void
+send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
+{
+	ListCell   *lc;
+
+	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
+		c->objection = find_objection(c);
+	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
+	for_each_from(lc, texts, 1)
+		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
+}
+
+/* Keep a command here that the others could only run as a superuser. */
+static void
+keep_superusers_command(CvgOutgoing *c)
+{
+	c->why_local = NO_CONSENT;
+	c->hint = cvg_superuser_hint();
+}
+
+/*
+ * ERROR unless all nodes will run the command, which creates or changes a replicated table.
+ * execute_ddl() only warns: a node may accept no commands so as to approve each with run_ddl().
+ */
+static void
+require_everywhere(const CvgOutgoing *c)
+{
+	const char *why = c->why_local != NULL ? c->why_local : c->objection;
+
+	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
+		refuse(psprintf("It creates or changes a replicated table, but would not run on all nodes."
+						"%s%s", why[0] != '\0' ? " " : "", why), c->hint);
+}
+
+/* ----------------------------------------------------------------
+ *		Before the command runs
+ * ----------------------------------------------------------------
+ */
+
+/* Is it known that this object is temporary, or that some peer lacks it? */
+static bool
+is_lacking(const CvgSought *doubt)
+{
+	return doubt->missing_on != NULL || doubt->unknown_on == NULL;
+}
+
+static char *
+describe_lack(const CvgSought *doubt)
+{
+	char	   *object = getObjectDescription(&doubt->address, false);
+
+	if (doubt->missing_on == NULL)
+		return psprintf("It uses %s, which is temporary.", object);
+	return psprintf("Node \"%s\" does not have %s.", doubt->missing_on, object);
+}
+
+/* Why a command about this object concerns no other node; NULL if it does. */
+static const char *
+why_only_here(ObjectAddress *target)
+{
+	List	   *doubts;
+
+	if (cvg_object_is_private(target))
+		return "";
+	if (target->classId == ExtensionRelationId)
+	{
+		const char *node = cvg_peers_can(CVG_CAN_DROP_EXTENSION, target)->missing_on;
+
+		if (node != NULL)
+			return psprintf("On node \"%s\", another role owns the extension.", node);
+	}
+	doubts = cvg_objects_in_doubt(list_make1(target));
+	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found || !is_lacking(linitial(doubts)))
+		return NULL;
+	return describe_lack(linitial(doubts));
+}
+
+/* A DROP of only these objects. */
+static char *
+drop_text(const DropStmt *stmt, List *targets)
+{
+	StringInfoData text;
+
+	initStringInfo(&text);
+	appendStringInfoString(&text, GetCommandTagName(CreateCommandTag((Node *) stmt)));
+	foreach_ptr(ObjectAddress, target, targets)
+	{
+		appendStringInfo(&text, "%s %s", target != linitial(targets) ? "," : "",
+						 getObjectIdentity(target, false));
+	}
+	if (stmt->behavior == DROP_CASCADE)
+		appendStringInfoString(&text, " CASCADE");
+	return text.data;
+}
+
+/* Look up the targets, and keep the command here if the other nodes have none of them. */
+static void
+examine_targets(CvgOutgoing *c)
+{
+	List	   *all = cvg_statement_targets(c->stmt, &c->named);
+	const char *why = "";
+
+	if (c->barred && !c->is_explicit)
+	{
+		c->why_local = c->named ? "" : NULL;
+		foreach_ptr(ObjectAddress, target, all)
+		{
+			if (!cvg_object_is_private(target))
+				keep_superusers_command(c);
+		}
+		return;
+	}
+	foreach_ptr(ObjectAddress, target, all)
+	{
+		const char *why_here = why_only_here(target);
+
+		if (why_here == NULL)
+			c->targets = lappend(c->targets, target);
+		else if (why_here[0] != '\0')
+			why = why_here;
+	}
+	if (c->named && c->targets == NIL && !c->is_explicit)
+		c->why_local = why;
+	else if (list_length(c->targets) == list_length(all))
+		return;
+	else if (IsA(c->stmt, DropStmt) && c->targets != NIL)
+		c->text = drop_text((DropStmt *) c->stmt, c->targets);
+	else if (why[0] != '\0')
+		refuse(why, NULL);
+	else if (c->targets != NIL || cvg_object_is_temporary(linitial(all)))
+		refuse("It names an object that exists only on this node.", NULL);
+}
+
+/* Is it about all that some roles own, which may be other objects on each node? */
+static bool
+is_by_owner(Node *stmt)
+{
+	return IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt);
+}
+
+/* Does the command only add something to its target, which works as well without it? */
+static bool
+only_adds(Node *stmt)
+{
+	return IsA(stmt, IndexStmt) || IsA(stmt, CreateTrigStmt) || IsA(stmt, CreatePolicyStmt) ||
+		IsA(stmt, RuleStmt) || IsA(stmt, GrantStmt) || IsA(stmt, CommentStmt);
+}
+
+/* Must the command be sent before it runs?  A unique index may become the key of its table. */
+static bool
+is_sent_first(const CvgOutgoing *c)
+{
+	if (c->is_explicit)
+		return true;
+	if (cvg_command_is_concurrent(c->stmt))
+		return false;
+	if (IsA(c->stmt, IndexStmt))
+		return c->as_owner && ((IndexStmt *) c->stmt)->unique;
+	return c->named && !only_adds(c->stmt);
+}
+
+bool
+cvg_outgoing_examine(CvgOutgoing *c)
+{
+	c->role = GetUserId();
+	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
+	c->definitions = cvg_history_changes();
+	if (c->why_local != NULL)
+		return false;
+	c->as_owner = cvg_command_runs_as_owner(c->stmt);
+	c->barred = cvg_command_is_barred(c->stmt);
+	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
+	c->sources = cvg_statement_sources(c->stmt);
+	examine_targets(c);
+	c->touches = cvg_touches_before(c->stmt, c->targets);
+	return c->why_local == NULL && is_sent_first(c);
+}
+
+void
+cvg_outgoing_begin(CvgOutgoing *c)
+{
+	if (c->why_local == NULL && is_sent_first(c))
+		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
+	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
+	{
+		/* later it could not be refused */
+		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
+		c->objection = find_objection(c);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		When its effects are known
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The first object that some node lacks, or NULL.  Records one that could not be verified.  What
+ * some peer has is likely to be on all nodes, except for an extension.
+ */
+static CvgSought *
+find_lacking(CvgOutgoing *c, List *objects)
+{
+	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects))
+	{
+		if (is_lacking(doubt))
+			return doubt;
+		if (doubt->address.classId == ExtensionRelationId ||
+			(c->unverified == NULL && !doubt->found))
+			c->unverified = doubt;
+	}
+	return NULL;
+}
+
+static void
+warn_of_unverified(const CvgSought *doubt)
+{
+	ereport(WARNING,
+			(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
+					getObjectDescription(&doubt->address, false)),
+			 errhint("If it does not, the command fails on that node, "
+					 "and replication might stop until you create the missing object and call "
+					 "converge.run_ddl().")));
+}
+
+/* The command uses an object that some node lacks: keep it here, or refuse it. */
+static void
+handle_lack(CvgOutgoing *c, const CvgSought *lack)
+{
+	bool		per_node = lack->address.classId == ExtensionRelationId ||
+		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt) &&
+		 !IsA(c->stmt, DropOwnedStmt));
+	bool		alters = c->targets != NIL && !only_adds(c->stmt);
+
+	if (lack->missing_on != NULL)
+		c->hint = "Create it on that node first.";
+	if (c->id != NULL || ((per_node || alters) && !cvg_command_is_concurrent(c->stmt)))
+		refuse(describe_lack(lack), c->hint);
+	c->why_local = describe_lack(lack);
+}
+
+/* For a statement that names no target: find out from its effects whether it concerns others. */
+static void
+examine_effects(CvgOutgoing *c)
+{
+	List	   *made = c->effects.created;
+	List	   *altered = c->effects.altered;
+
+	if (strncmp(GetCommandTagName(CreateCommandTag(c->stmt)), "CREATE ", 7) == 0)
+	{
+		if (made == NIL || cvg_object_is_private(linitial(made)))
+			c->why_local = "";
+	}
+	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) && !is_by_owner(c->stmt))
+	{
+		c->why_local = why_only_here(linitial(altered));
+		c->targets = list_make1(linitial(altered));
+	}
+}
+
+/*
+ * Keep a new extension here if a peer cannot install it.  Otherwise send a text that does nothing
+ * where somebody has installed it already.
+ */
+static void
+examine_extension(CvgOutgoing *c, const CreateExtensionStmt *stmt)
+{
+	ObjectAddress address = {ExtensionRelationId, get_extension_oid(stmt->extname, false)};
+	CvgSought  *extension = cvg_peers_can(CVG_CAN_CREATE_EXTENSION, &address);
+
+	if (extension->missing_on != NULL)
+		c->why_local = psprintf("Role \"%s\" cannot install extension \"%s\" on node \"%s\".",
+								GetUserNameFromId(GetUserId(), false), stmt->extname,
+								extension->missing_on);
+	else if (extension->unknown_on != NULL)
+		c->unverified = extension;
+	c->text = psprintf("CREATE EXTENSION IF NOT EXISTS %s", quote_identifier(stmt->extname));
+	foreach_node(DefElem, option, stmt->options)
+	{
+		if (strcmp(option->defname, "cascade") == 0)
+			c->text = psprintf("%s CASCADE", c->text);
+		else
+			c->text = psprintf("%s %s %s", c->text,
+							   strcmp(option->defname, "schema") == 0 ? "SCHEMA" : "VERSION",
+							   quote_identifier(defGetString(option)));
+	}
+}
+
+/* ERROR if a peer would not let the role create this table, whose rows would then wait there. */
+static void
+check_may_create(Oid relid)
+{
+	ObjectAddress schema = {NamespaceRelationId, get_rel_namespace(relid)};
+	const char *node = cvg_peers_can(CVG_CAN_CREATE_IN_SCHEMA, &schema)->missing_on;
+
+	if (node != NULL)
+		refuse(psprintf("On node \"%s\", role \"%s\" cannot create tables in schema \"%s\".", node,
+						GetUserNameFromId(GetUserId(), false), get_namespace_name(schema.objectId)),
+			   "Grant the privilege on that node first.");
+}
+
+bool
+cvg_copies_rows(Node *stmt)
+{
+	return IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE;
+}
+
+/* Send the command, keep it here or refuse it.  relid is the table that it has created, if any. */
+static void
+make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
+{
+	CvgSought  *lack;
+	List	   *texts = NIL;
+
+	CommandCounterIncrement();
+	if (c->why_local == NULL && c->id == NULL && (!c->named || IsA(c->stmt, IndexStmt)))
+		examine_effects(c);
+	if (c->why_local == NULL && c->id == NULL && cvg_copies_rows(c->stmt) &&
+		new_table != CVG_NEW_TABLE_REPLICATED)
+		c->why_local = "The new table is not replicated, so its rows stay on this node.";
+	if (c->why_local == NULL && c->id == NULL && c->barred)
+		keep_superusers_command(c);
+	if (c->why_local == NULL && c->id == NULL && IsA(c->stmt, CreateExtensionStmt))
+		examine_extension(c, (CreateExtensionStmt *) c->stmt);
+	if (c->why_local != NULL)
+		return;
+	if (new_table == CVG_NEW_TABLE_REPLICATED && !c->is_explicit)
+		check_may_create(relid);
+
+	lack = find_lacking(c, c->sources);
+	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || cvg_copies_rows(c->stmt)))
+		texts = cvg_table_commands(relid);
+	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
+		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
+	if (lack != NULL)
+		handle_lack(c, lack);
+	else if (c->id == NULL)
+		send_command(c, texts, new_table);
+}
+
+/* Do that once, in the command's memory: an event trigger's is gone when we tell the user. */
+static void
+decide(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
+{
+	MemoryContext caller;
+
+	if (c->decided)
+		return;
+	c->decided = true;
+	caller = MemoryContextSwitchTo(c->effects.mcxt);
+	make_decision(c, relid, new_table);
+	MemoryContextSwitchTo(caller);
+}
+
+void
+cvg_outgoing_decide(CvgOutgoing *c)
+{
+	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+}
+
+bool
+cvg_command_is_issued(void)
+{
+	return cvg_outgoing != NULL;
+}
+
+bool
+cvg_command_may_be_sent(void)
+{
+	return cvg_outgoing != NULL && cvg_outgoing->why_local == NULL &&
+		cvg_outgoing->objection == NULL && !cvg_outgoing->barred;
+}
+
+bool
+cvg_command_is_sent(void)
+{
+	return cvg_outgoing != NULL && cvg_outgoing->id != NULL && cvg_outgoing->objection == NULL;
+}
+
+bool
+cvg_command_made_table(Oid relid, bool wanted)
+{
+	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
+		return cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
+	if (cvg_outgoing == NULL)
+		return wanted;
+	if (IsA(cvg_outgoing->stmt, CreateStmt) || cvg_copies_rows(cvg_outgoing->stmt))
+		decide(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
+	else
+		decide(cvg_outgoing, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	if (wanted)
+		require_everywhere(cvg_outgoing);
+	return wanted;
+}
+
+/* Record what a command that all nodes run has created and dropped. */
+static void
+share_effects(const CvgOutgoing *c)
+{
+	cvg_effects_share(&c->effects, c->stmt);
+	foreach_ptr(ObjectAddress, object, c->effects.dropped)
+	{
+		if (object->classId == RelationRelationId)
+			cvg_retire_table_numbers(object->objectId);
+	}
+}
+
+void
+cvg_outgoing_finish(CvgOutgoing *c)
+{
+	bool		changes_table;
+
+	cvg_outgoing_decide(c);
+	changes_table = cvg_history_changes() != c->definitions;
+	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))
+		require_everywhere(c);
+	if (c->id != NULL)
+		cvg_step_touched(c->id, cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects));
+	if (c->id != NULL && c->objection == NULL)
+		share_effects(c);
+	else
+		cvg_common_objects_remove(c->effects.dropped);
+	if (c->id != NULL && c->unverified != NULL &&
+		(changes_table || c->unverified->address.classId == ExtensionRelationId))
+		warn_of_unverified(c->unverified);
+	if (c->id != NULL && c->objection != NULL)
+		ereport(WARNING,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("the other nodes will not run this command"),
+				 changes_table ?
+				 errdetail("%s Replication to them stops at the next write to the table, "
+						   "until the change is made manually or with converge.run_ddl('%s').",
+						   c->objection, c->id) :
+				 errdetail("%s", c->objection),
+				 errhint("%s", c->hint)));
+	else if (c->why_local != NULL && c->why_local[0] != '\0')
+		ereport(NOTICE,
+				(errmsg("command was run on this node only"),
+				 errdetail("%s", c->why_local),
+				 c->hint != NULL ? errhint("%s", c->hint) : 0));
+}

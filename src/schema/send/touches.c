@@ -1,0 +1,369 @@
+/*-------------------------------------------------------------------------
+ *
+ * touches.c
+ *	  What a command touches, for the record of its migration.
+ *
+ * The same command on the same definitions must touch the same on every node, or it is not found to
+ * be a twin.  So whatever may exist on one node only is left out, such as the partitions and
+ * indexes that a command reaches.  So are names that the server has chosen: two unnamed constraints
+ * are no conflict.  A command that we know nothing about just uses what it has changed.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/pg_depend.h"
+#include "catalog/pg_type.h"
+#include "schema/notes/things.h"
+#include "schema/send/touches.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+
+static List *
+add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, int element)
+{
+	CvgTouch   *touch;
+
+	foreach_ptr(CvgTouch, other, kind == CVG_USES || element == CVG_BY_THE_WAY ? touches : NIL)
+	{
+		if (element < 0 && cvg_things_equal(other->thing, thing))
+			return touches;
+	}
+	touch = palloc_object(CvgTouch);
+	*touch = (CvgTouch) {kind, thing, detail, element};
+	if (element != CVG_BY_THE_WAY && (kind == CVG_DROPS || kind == CVG_CONVERTS))
+		touch->number = cvg_thing_number(thing);
+	return lappend(touches, touch);
+}
+
+static List *
+add_address(List *touches, CvgTouchKind kind, const ObjectAddress *address, const char *detail)
+{
+	CvgThing	thing;
+
+	return address->objectId >= FirstNormalObjectId && cvg_thing_of(address, &thing) ?
+		add_touch(touches, kind, thing, detail, CVG_WHOLE_COMMAND) : touches;
+}
+
+static ObjectAddress
+relation_address(const RangeVar *name)
+{
+	return (ObjectAddress) {RelationRelationId, RangeVarGetRelid(name, NoLock, true)};
+}
+
+/* ----------------------------------------------------------------
+ *		Before it runs
+ * ----------------------------------------------------------------
+ */
+
+/* Does ALTER COLUMN TYPE do more than cast the values? */
+static bool
+converts(const AlterTableCmd *cmd)
+{
+	Node	   *using = castNode(ColumnDef, cmd->def)->raw_default;
+
+	while (using != NULL && IsA(using, TypeCast))
+		using = ((TypeCast *) using)->arg;
+	return using != NULL && !IsA(using, ColumnRef);
+}
+
+/* The property of a column that a subcommand replaces, or NULL. */
+static const char *
+column_property(const AlterTableCmd *cmd)
+{
+	switch (cmd->subtype)
+	{
+		case AT_AlterColumnType:
+			return CVG_PROPERTY_TYPE;
+		case AT_ColumnDefault:
+			return "default";
+		case AT_SetNotNull:
+		case AT_DropNotNull:
+			return "not null";
+		case AT_SetStatistics:
+			return "statistics";
+		case AT_SetStorage:
+			return "storage";
+		default:
+			return NULL;
+	}
+}
+
+static List *
+add_subcommand(List *touches, Oid relid, const char *object, const AlterTableCmd *cmd, int element)
+{
+	const char *name = cmd->subtype == AT_AddColumn ? castNode(ColumnDef, cmd->def)->colname :
+		cmd->subtype == AT_AddConstraint ? castNode(Constraint, cmd->def)->conname : cmd->name;
+	bool		of_constraint = cmd->subtype == AT_AddConstraint ||
+		cmd->subtype == AT_DropConstraint || cmd->subtype == AT_ValidateConstraint;
+	CvgThing	whole = {object, ""};
+	CvgThing	part = {object, name == NULL ? "" :
+	cvg_thing_part(of_constraint ? "constraint" : "column", name)};
+	bool		exists = name != NULL && get_attnum(relid, name) > 0;
+
+	if (cmd->subtype == AT_ChangeOwner)
+		return add_touch(touches, CVG_SETS, whole, "owner", element);
+	if (name == NULL)
+		return add_touch(touches, CVG_USES, whole, "", element);
+	if (cmd->subtype == AT_AddColumn || cmd->subtype == AT_AddConstraint)
+		return add_touch(touches, cmd->missing_ok && exists ? CVG_USES : CVG_MAKES, part, "",
+						 element);
+	if (cmd->subtype == AT_DropColumn && cmd->missing_ok && !exists)
+		return add_touch(touches, CVG_USES, whole, CVG_NOTHING, element);
+	if (cmd->subtype == AT_DropColumn || cmd->subtype == AT_DropConstraint)
+		return add_touch(touches, CVG_DROPS, part, "", element);
+	if (cmd->subtype == AT_AlterColumnType && converts(cmd))
+		return add_touch(touches, CVG_CONVERTS, part, "", element);
+	if (column_property(cmd) != NULL)
+		return add_touch(touches, CVG_SETS, part, column_property(cmd), element);
+	return add_touch(touches, CVG_USES, exists || of_constraint ? part : whole, "", element);
+}
+
+static List *
+alter_table_touches(const AlterTableStmt *stmt, const ObjectAddress *target, CvgThing table)
+{
+	List	   *touches = NIL;
+	int			element = 0;
+
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+		touches = add_subcommand(touches, target->objectId, table.object, cmd, element++);
+	foreach_ptr(ObjectAddress, source, cvg_statement_sources((Node *) stmt))
+	{
+		if (source->classId == RelationRelationId)
+			touches = add_address(touches, CVG_SETS, source, "parent");
+	}
+	return touches;
+}
+
+/* The kind of part that a type of object is; NULL for a whole object. */
+static const char *
+part_kind(ObjectType type)
+{
+	switch (type)
+	{
+		case OBJECT_ATTRIBUTE:
+		case OBJECT_COLUMN:
+			return "column";
+		case OBJECT_POLICY:
+			return "policy";
+		case OBJECT_RULE:
+			return "rule";
+		case OBJECT_DOMCONSTRAINT:
+		case OBJECT_TABCONSTRAINT:
+			return "constraint";
+		case OBJECT_TRIGGER:
+			return "trigger";
+		default:
+			return NULL;
+	}
+}
+
+/* The new name of an object is filled in afterwards. */
+static List *
+rename_touches(const RenameStmt *stmt, CvgThing thing)
+{
+	const char *kind = part_kind(stmt->renameType);
+
+	if (kind != NULL)
+		thing.part = cvg_thing_part(kind, stmt->subname);
+	return add_touch(NIL, CVG_RENAMES, thing,
+					 kind != NULL ? cvg_thing_part(kind, stmt->newname) : "", CVG_WHOLE_COMMAND);
+}
+
+static List *
+new_part(CvgThing thing, const char *kind, const char *name, bool replace)
+{
+	thing.part = cvg_thing_part(kind, name);
+	return add_touch(NIL, replace ? CVG_SETS : CVG_MAKES, thing, replace ? CVG_PROPERTY_ALL : "",
+					 CVG_WHOLE_COMMAND);
+}
+
+/* Those of a statement about one target; NIL if it only uses that. */
+static List *
+target_touches(Node *stmt, const ObjectAddress *target, CvgThing thing)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_AlterTableStmt:
+			return alter_table_touches((AlterTableStmt *) stmt, target, thing);
+		case T_RenameStmt:
+			return rename_touches((RenameStmt *) stmt, thing);
+		case T_AlterObjectSchemaStmt:
+			return add_touch(NIL, CVG_RENAMES, thing, "", CVG_WHOLE_COMMAND);
+		case T_AlterOwnerStmt:
+			return add_touch(NIL, CVG_SETS, thing, "owner", CVG_WHOLE_COMMAND);
+		case T_CommentStmt:
+			if (((CommentStmt *) stmt)->objtype == OBJECT_COLUMN)
+				thing.part = cvg_thing_part("column",
+											strVal(llast((List *) ((CommentStmt *) stmt)->object)));
+			return add_touch(NIL, CVG_SETS, thing, "comment", CVG_WHOLE_COMMAND);
+		case T_CreatePolicyStmt:
+			return new_part(thing, "policy", ((CreatePolicyStmt *) stmt)->policy_name, false);
+		case T_CreateTrigStmt:
+			return new_part(thing, "trigger", ((CreateTrigStmt *) stmt)->trigname,
+							((CreateTrigStmt *) stmt)->replace);
+		case T_RuleStmt:
+			return new_part(thing, "rule", ((RuleStmt *) stmt)->rulename,
+							((RuleStmt *) stmt)->replace);
+		default:
+			return NIL;
+	}
+}
+
+List *
+cvg_touches_before(Node *stmt, List *targets)
+{
+	List	   *touches = NIL;
+	CvgThing	thing;
+
+	foreach_ptr(ObjectAddress, target, IsA(stmt, RefreshMatViewStmt) ? NIL : targets)
+	{
+		List	   *own;
+
+		if (!cvg_thing_of(target, &thing))
+			continue;
+		own = IsA(stmt, DropStmt) ? add_touch(NIL, CVG_DROPS, thing, "", list_length(touches)) :
+			target_touches(stmt, target, thing);
+		touches = list_concat(touches, own != NIL ? own :
+							  add_touch(NIL, CVG_USES, thing, "", CVG_WHOLE_COMMAND));
+	}
+	return touches;
+}
+
+/* ----------------------------------------------------------------
+ *		Afterwards
+ * ----------------------------------------------------------------
+ */
+
+/* The object that a CREATE has named; its objectId is invalid if there is none. */
+static ObjectAddress
+made_object(Node *stmt, List *created)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_CreateStmt:
+			return relation_address(((CreateStmt *) stmt)->relation);
+		case T_CreateTableAsStmt:
+			return relation_address(((CreateTableAsStmt *) stmt)->into->rel);
+		case T_ViewStmt:
+			return relation_address(((ViewStmt *) stmt)->view);
+		case T_IndexStmt:
+			return ((IndexStmt *) stmt)->idxname != NULL && created != NIL ?
+				*(ObjectAddress *) linitial(created) : InvalidObjectAddress;
+		case T_CompositeTypeStmt:
+		case T_CreateDomainStmt:
+		case T_CreateEnumStmt:
+		case T_CreateFunctionStmt:
+		case T_CreateRangeStmt:
+		case T_CreateSchemaStmt:
+		case T_CreateSeqStmt:
+		case T_CreateStatsStmt:
+			return created != NIL ? *(ObjectAddress *) linitial(created) : InvalidObjectAddress;
+		default:
+			return InvalidObjectAddress;
+	}
+}
+
+static bool
+replaces(Node *stmt)
+{
+	return (IsA(stmt, ViewStmt) && ((ViewStmt *) stmt)->replace) ||
+		(IsA(stmt, CreateFunctionStmt) && ((CreateFunctionStmt *) stmt)->replace);
+}
+
+static bool
+is_among(List *objects, const ObjectAddress *address)
+{
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		if (object->objectId == address->objectId && object->classId == address->classId)
+			return true;
+	}
+	return false;
+}
+
+static bool
+is_reached_partition(const ObjectAddress *address, List *targets)
+{
+	return address->classId == RelationRelationId && get_rel_relispartition(address->objectId) &&
+		!is_among(targets, address);
+}
+
+static List *
+add_dependencies(List *touches, const ObjectAddress *object, List *targets, List *created)
+{
+	Relation	rel = table_open(DependRelationId, AccessShareLock);
+	ScanKeyData keys[2];
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	ScanKeyInit(&keys[0], Anum_pg_depend_classid, BTEqualStrategyNumber, F_OIDEQ, object->classId);
+	ScanKeyInit(&keys[1], Anum_pg_depend_objid, BTEqualStrategyNumber, F_OIDEQ, object->objectId);
+	scan = systable_beginscan(rel, DependDependerIndexId, true, NULL, 2, keys);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		Form_pg_depend form = (Form_pg_depend) GETSTRUCT(tuple);
+		ObjectAddress used = {form->refclassid, form->refobjid, form->refobjsubid};
+
+		if ((form->deptype == DEPENDENCY_NORMAL || form->deptype == DEPENDENCY_AUTO) &&
+			(object->objectSubId == 0 || object->objectSubId == form->objsubid) &&
+			!is_among(created, &used) && !is_reached_partition(&used, targets))
+			touches = add_address(touches, CVG_USES, &used, "");
+	}
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	return touches;
+}
+
+/* ALTER COLUMN TYPE creates indexes and constraints anew, whoever has made them. */
+static List *
+dependents_made(Node *stmt, List *targets, List *created)
+{
+	List	   *columns = NIL;
+	bool		rebuilds = false;
+
+	if (!IsA(stmt, AlterTableStmt) || targets == NIL)
+		return created;
+	foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+	{
+		ObjectAddress *column = palloc_object(ObjectAddress);
+
+		*column = *(ObjectAddress *) linitial(targets);
+		rebuilds |= cmd->subtype == AT_AlterColumnType;
+		if (cmd->subtype == AT_AlterColumnType || cmd->subtype == AT_AddColumn)
+			column->objectSubId = get_attnum(column->objectId, cmd->subtype == AT_AddColumn ?
+											 castNode(ColumnDef, cmd->def)->colname : cmd->name);
+		if (column->objectSubId > 0)
+			columns = lappend(columns, column);
+	}
+	return rebuilds ? columns : list_concat(columns, created);
+}
+
+List *
+cvg_touches_after(List *touches, Node *stmt, List *targets, const CvgEffects *effects)
+{
+	ObjectAddress made;
+	CvgThing	thing;
+
+	if (IsA(stmt, RefreshMatViewStmt) || IsA(stmt, CreateExtensionStmt))
+		return NIL;
+	CommandCounterIncrement();
+	foreach_ptr(CvgTouch, touch, touches)
+	{
+		if (touch->kind == CVG_RENAMES && touch->detail[0] == '\0')
+			touch->detail = cvg_thing_of(linitial(targets), &thing) ? thing.object :
+				touch->thing.object;
+	}
+	made = made_object(stmt, effects->created);
+	if (effects->created != NIL || replaces(stmt))
+		touches = add_address(touches, replaces(stmt) ? CVG_SETS : CVG_MAKES, &made,
+							  replaces(stmt) ? CVG_PROPERTY_ALL : "");
+	if (touches == NIL && effects->altered != NIL)
+		touches = add_address(touches, CVG_USES, linitial(effects->altered), "");
+	foreach_ptr(ObjectAddress, object, dependents_made(stmt, targets, effects->created))
+		touches = add_dependencies(touches, object, targets, effects->created);
+	foreach_ptr(CvgThing, gone, effects->gone)
+		touches = add_touch(touches, CVG_DROPS, *gone, "", CVG_BY_THE_WAY);
+	return touches;
+}

@@ -1,0 +1,428 @@
+/*-------------------------------------------------------------------------
+ *
+ * barrier.c
+ *	  Stopping all other nodes from writing to a table, so that its key can change.
+ *
+ * This is the migrating transaction's side of core/schema/key_barrier.h.  The request has to commit
+ * while that transaction goes on, so a background worker writes it.
+ *
+ * A barrier is best raised before the table is locked, since the other nodes' last writes must be
+ * applied here.  It lasts until the transaction ends, and serves all steps of a migration.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "core/base/backoff.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/peer/conn.h"
+#include "node/peer/worker_main.h"
+#include "node/shmem/latency_stats.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/peer_slots.h"
+#include "replication/session/read_wait.h"
+#include "schema/notes/key_notes.h"
+#include "schema/replicate/replicate.h"
+#include "schema/send/peer_objects.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
+
+/*
+ * How long we wait for a member, unless converge.consistency_timeout is longer.  One that is in
+ * touch gets more time during a replicated migration, whose earlier commands it may be running.
+ */
+#define WAIT_MS			10000
+#define BUSY_WAIT_MS	120000
+
+/* How long we wait once the apply of changes here waits for one of our own locks. */
+#define BLOCKED_MS		1000
+
+#define MAX_POLL_MS		100
+
+typedef struct Barrier
+{
+	Oid			relid;
+	CvgStamp	stamp;
+	bool		if_ready;		/* members without a fit index were not asked to hold */
+	bool		is_new;			/* this transaction has created the table for all nodes */
+	bool		complete;		/* all members hold */
+	List	   *joining;		/* String: the members that hold their joins instead */
+	List	   *replies;		/* CvgKeyReply *, one for each other member */
+	const char *failure;		/* why not all have answered, as a sentence; or NULL */
+	SubTransactionId released_in;	/* where the note that ends it was last written */
+	MemoryContextCallback forget;
+} Barrier;
+
+/* The worker's argument. */
+typedef struct Request
+{
+	Oid			relid;
+	CvgStamp	stamp;
+	bool		if_ready;
+} Request;
+
+/* The barriers of this transaction, the latest first; in TopTransactionContext. */
+static List *barriers = NIL;
+
+/* This session's last request that timed out.  There is no point in another before its answers. */
+static CvgStamp unanswered = 0;
+
+/* ----------------------------------------------------------------
+ *		The request
+ * ----------------------------------------------------------------
+ */
+
+PGDLLEXPORT void cvg_key_barrier_main(Datum arg);
+
+/* The worker.  It sees the table under its committed name, by which the others know it. */
+void
+cvg_key_barrier_main(Datum arg)
+{
+	Request		request;
+
+	memcpy(&request, MyBgworkerEntry->bgw_extra, sizeof(request));
+	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_session(false);
+	cvg_sql_begin();
+	cvg_check_registered(request.relid, NULL);
+	cvg_key_note_request(request.relid, request.stamp, request.if_ready);
+	cvg_sql_end();
+}
+
+/* Start the worker; false if no slot is free. */
+static bool
+send_request(const Barrier *barrier)
+{
+	Request		request = {barrier->relid, barrier->stamp, barrier->if_ready};
+	BackgroundWorker worker;
+
+	cvg_worker_init(&worker, "cvg_key_barrier_main", "key barrier", "", MyDatabaseId);
+	memcpy(worker.bgw_extra, &request, sizeof(request));
+	return RegisterDynamicBackgroundWorker(&worker, NULL);
+}
+
+/* Ask the peers that are joining to hold their joins.  Returns the names of those that do. */
+static List *
+hold_joins(CvgDb *db, CvgStamp stamp)
+{
+	char	   *request = psprintf("{\"action\": \"hold\", \"name\": \"%s\", \"stamp\": "
+								   INT64_FORMAT "}", db->node_name, stamp);
+	List	   *names = NIL;
+
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		ErrorData  *error;
+		CvgSlice	answer;
+
+		if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE node_name = $1"
+							" AND state = 'joining'", "s", peer->name) == 0)
+			continue;
+		answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge key barrier",
+							  "converge.membership", cvg_slice_cstring(request), WAIT_MS, &error);
+		cvg_attempt_obey(error);
+		if (answer.len > 0 && cvg_trusted_sql("SELECT WHERE $1::jsonb ->> 'held' = $2", "ss",
+											  cvg_slice_string(answer), peer->name) > 0)
+			names = lappend(names, makeString(peer->name));
+	}
+	return names;
+}
+
+/* Needs no memory, so it can be called under a lock. */
+static bool
+is_among(List *names, const char *name)
+{
+	return list_member(names, &(String) {T_String, unconstify(char *, name)});
+}
+
+/* ----------------------------------------------------------------
+ *		The answers
+ * ----------------------------------------------------------------
+ */
+
+/* One reply for each present member; *in_touch says whether all silent ones were heard lately. */
+static List *
+collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
+{
+	List	   *arrived = cvg_key_replies(stamp);
+	List	   *replies = NIL;
+
+	*in_touch = true;
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		CvgKeyReply *reply = NULL;
+		char		name[CVG_NAME_LEN];
+		TimestampTz heard_at;
+		bool		counts;
+
+		LWLockAcquire(&db->lock, LW_SHARED);
+		counts = cvg_member_counts(&cvg_db_members(db)->slots[i]);
+		heard_at = cvg_db_members(db)->slots[i].received_at;
+		strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
+		LWLockRelease(&db->lock);
+		if (!counts || is_among(joining, name))
+			continue;
+		foreach_ptr(CvgKeyReply, answer, arrived)
+			reply = strcmp(answer->node, name) == 0 ? answer : reply;
+		if (reply == NULL)
+		{
+			reply = palloc0_object(CvgKeyReply);
+			reply->node = pstrdup(name);
+			*in_touch &= cvg_reported_lately(heard_at);
+		}
+		replies = lappend(replies, reply);
+	}
+	return replies;
+}
+
+/* A member that has not answered, or NULL. */
+static const char *
+find_silent(List *replies)
+{
+	foreach_ptr(CvgKeyReply, reply, replies)
+	{
+		if (reply->answer == CVG_KEY_SILENT)
+			return reply->node;
+	}
+	return NULL;
+}
+
+/* A member that has not been heard of lately, and whose link fails or is paused; or NULL. */
+static const char *
+find_unreachable(CvgDb *db, List *joining, bool or_paused)
+{
+	char		name[CVG_NAME_LEN] = "";
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		const CvgPeerSlot *peer = cvg_member_counts(m) ? cvg_peer_slot(db, m->node_name) : NULL;
+
+		if (peer != NULL && (peer->paused ? or_paused : peer->failures > 0 && !peer->greeted) &&
+			!cvg_reported_lately(m->received_at) && !is_among(joining, m->node_name))
+			strlcpy(name, m->node_name, sizeof(name));
+	}
+	LWLockRelease(&db->lock);
+	return name[0] != '\0' ? pstrdup(name) : NULL;
+}
+
+/* Sleep for a tenth of the time waited so far.  False if the wait has lasted too long. */
+static bool
+keep_waiting(TimestampTz began, int limit_ms)
+{
+	TimestampTz now = GetCurrentTimestamp();
+
+	if (cvg_has_passed(began, now, Max(limit_ms, cvg_consistency_timeout_ms)))
+		return false;
+	(void) cvg_wait_latch(Min(Max((now - began) / 10000, 2), MAX_POLL_MS), CVG_WAIT_SYNC);
+	return true;
+}
+
+/* Wait for all answers.  Returns why they did not come, or NULL.  Allocates in scratch. */
+static const char *
+await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
+{
+	TimestampTz began = GetCurrentTimestamp();
+	TimestampTz unblocked_at = began;
+	const char *silent;
+	const char *lost;
+	bool		in_touch;
+
+	do
+	{
+		MemoryContextReset(scratch);
+		silent = find_silent(collect_replies(db, barrier->stamp, barrier->joining, &in_touch));
+		if (silent == NULL)
+			return NULL;
+		if ((lost = find_unreachable(db, barrier->joining, false)) != NULL)
+			return psprintf("Node \"%s\" is not reachable.", lost);
+		if (!cvg_apply_waits_for_us(db))
+			unblocked_at = GetCurrentTimestamp();
+		else if (cvg_has_passed(unblocked_at, GetCurrentTimestamp(), BLOCKED_MS))
+			return "Changes from other nodes are waiting for a lock that this transaction holds.";
+	} while (keep_waiting(began, patient && in_touch ? BUSY_WAIT_MS : WAIT_MS));
+	unanswered = barrier->stamp;
+	return psprintf("Node \"%s\" did not answer in time.", silent);
+}
+
+/* Send the request and wait.  Returns why not all members have answered, or NULL. */
+static const char *
+ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
+{
+	const char *node = find_unreachable(db, barrier->joining, true);
+	bool		in_touch;
+
+	if (node != NULL)
+		return psprintf("Node \"%s\" is not reachable.", node);
+	/* the worker would not find the table's registration */
+	if (cvg_registered_since(barrier->relid) == GetCurrentTransactionStartTimestamp())
+		return "The table was not replicated before this transaction.";
+	if (unanswered != 0 &&
+		(node = find_silent(collect_replies(db, unanswered, barrier->joining, &in_touch))) != NULL)
+	{
+		/* try again next time if it is there: it may have joined after that request */
+		unanswered = in_touch && patient ? 0 : unanswered;
+		return psprintf("Node \"%s\" has not answered an earlier request yet.", node);
+	}
+	unanswered = 0;
+	if (!send_request(barrier))
+		return "No background worker slot is free to contact the other nodes; see "
+			   "max_worker_processes.";
+	return await_replies(db, barrier, patient, scratch);
+}
+
+/* ----------------------------------------------------------------
+ *		Barriers
+ * ----------------------------------------------------------------
+ */
+
+static void
+forget_barriers(void *arg)
+{
+	barriers = NIL;
+}
+
+static Barrier *
+find_barrier(Oid relid)
+{
+	foreach_ptr(Barrier, barrier, barriers)
+	{
+		if (barrier->relid == relid)
+			return barrier;
+	}
+	return NULL;
+}
+
+/* Did this transaction create the table?  Keeps no lock. */
+bool
+cvg_table_is_new(Oid relid)
+{
+	Relation	rel = try_relation_open(relid, AccessShareLock);
+	bool		is_new = rel != NULL && rel->rd_createSubid != InvalidSubTransactionId;
+
+	if (rel != NULL)
+		relation_close(rel, AccessShareLock);
+	return is_new;
+}
+
+/* Raise a new barrier, in TopTransactionContext. */
+static Barrier *
+raise_barrier(Oid relid, bool if_ready, bool patient)
+{
+	CvgDb	   *db = cvg_db();
+	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge key barrier",
+												  ALLOCSET_DEFAULT_SIZES);
+	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
+	Barrier		b = {relid, cvg_xactlog_stamp(db), if_ready, cvg_table_is_new(relid)};
+	bool		asks = !b.is_new && cvg_has_other_nodes();
+	const char *failure;
+	Barrier    *barrier;
+	bool		in_touch;
+
+	b.joining = asks ? hold_joins(db, b.stamp) : NIL;
+	MemoryContextSwitchTo(scratch);
+	failure = asks ? ask_members(db, &b, patient, scratch) : NULL;
+	MemoryContextSwitchTo(TopTransactionContext);
+	b.failure = failure != NULL ? pstrdup(failure) : NULL;
+	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.joining, &in_touch) : NIL;
+	b.complete = failure == NULL;
+	foreach_ptr(CvgKeyReply, reply, b.replies)
+		b.complete &= cvg_key_answer_allows(reply->answer, true);
+	b.forget.func = forget_barriers;
+	barrier = memcpy(palloc_object(Barrier), &b, sizeof(b));
+	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
+	barriers = lcons(barrier, barriers);
+	MemoryContextSwitchTo(caller);
+	MemoryContextDelete(scratch);
+	if (b.complete)
+		cvg_key_barrier_completed(relid, b.stamp);
+	return barrier;
+}
+
+/* Wait a while for the holds of other nodes that bind us to end. */
+static void
+await_other_barriers(Oid relid)
+{
+	TimestampTz began = GetCurrentTimestamp();
+	bool		any;
+
+	while (cvg_key_holder(relid, &any) != NULL && keep_waiting(began, WAIT_MS))
+		;
+}
+
+/*
+ * Try to stop the other nodes from writing to a replicated table until this transaction ends,
+ * unless that was tried already.  cvg_key_objection() tells the outcome.  With if_ready, members
+ * that could not take any key go on writing.  patient is for replicated migrations.
+ */
+void
+cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
+{
+	Barrier    *barrier = find_barrier(relid);
+
+	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
+	{
+		await_other_barriers(relid);
+		barrier = raise_barrier(relid, if_ready, patient);
+		if (barrier->complete)
+			await_other_barriers(relid);	/* an earlier one that has crossed ours */
+	}
+
+	/* the note is lost if its subtransaction is rolled back */
+	if (barrier->released_in != GetCurrentSubTransactionId())
+		cvg_key_note_release(relid, barrier->stamp, barrier->complete);
+	barrier->released_in = GetCurrentSubTransactionId();
+}
+
+static const char *
+describe_reply(const CvgKeyReply *reply)
+{
+	switch (reply->answer)
+	{
+		case CVG_KEY_NO_TABLE:
+			return psprintf("Node \"%s\" does not replicate the table yet.", reply->node);
+		case CVG_KEY_NO_INDEX:
+		case CVG_KEY_HELD:
+			return psprintf("Node \"%s\" does not have such an index yet.", reply->node);
+		case CVG_KEY_QUARANTINED:
+			return psprintf("Node \"%s\" has quarantined rows or changes of the table.",
+							reply->node);
+		default:
+			return psprintf("Node \"%s\" did not answer in time.", reply->node);
+	}
+}
+
+/*
+ * Why the key of a table cannot change now, as a sentence; NULL if it can.  The barrier has been
+ * raised, and the table is locked.  Unless columns is NULL, all members need an index on them.
+ */
+const char *
+cvg_key_objection(Oid relid, const char *columns, bool needs_table)
+{
+	const Barrier *barrier = find_barrier(relid);
+	bool		any;
+	const char *holder = cvg_key_holder(relid, &any);
+
+	if (barrier->failure != NULL)
+		return barrier->failure;
+	if (holder != NULL)
+		return psprintf("Node \"%s\" is also changing the key of the table.", holder);
+	if (cvg_change_quarantine_concerns(relid))
+		return "This node has quarantined changes of the table.";
+	if (barrier->is_new && columns != NULL && cvg_has_other_nodes())
+		return "The other nodes do not have such an index yet.";
+	foreach_ptr(CvgKeyReply, reply, barrier->replies)
+	{
+		if (!cvg_key_answer_allows(reply->answer, needs_table || columns != NULL) ||
+			(columns != NULL && strstr(reply->keys, psprintf("\n%s\n", columns)) == NULL))
+			return describe_reply(reply);
+	}
+	return NULL;
+}

@@ -1,0 +1,100 @@
+/*-------------------------------------------------------------------------
+ *
+ * acks.c
+ *	  Which members have acknowledged an entry of this node.
+ *
+ * The progress in a member's report counts only for entries that some request has verified
+ * (core/members/quorum.h).  When the node gets a new replica id, its latest entries move to that,
+ * and sessions that wait for one of them have to follow it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/own_past.h"
+#include "storage/log/acks.h"
+
+/* A session's last write can be followed through this many new replica ids. */
+#define MAX_RENEWALS	4
+
+/* A replica id of this node has ended. */
+typedef struct Renewal
+{
+	int32		origin;			/* 0: unused */
+	int64		certain;		/* entries after this one have moved, with their seqs, ... */
+	int32		later;			/* ... to this origin */
+} Renewal;
+
+/* What the numbers in the members' reports mean; under CvgDb.lock. */
+typedef struct OwnEntries
+{
+	int32		origin;			/* a peer has the entries of this origin of ours ... */
+	int64		verified;		/* ... up to here, as they are in our log */
+	Renewal		renewals[MAX_RENEWALS]; /* oldest first */
+} OwnEntries;
+
+static CvgDbArea area = {"pg_converge acknowledgements", sizeof(OwnEntries)};
+
+void
+cvg_acks_init(void)
+{
+	cvg_db_area_add(&area);
+}
+
+static OwnEntries *
+own_entries(CvgDb *db)
+{
+	Assert(LWLockHeldByMe(&db->lock));
+	return cvg_db_area(&area, db);
+}
+
+void
+cvg_acks_note_verified(CvgDb *db, int32 origin, int64 seq)
+{
+	OwnEntries *own;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	own = own_entries(db);
+	if (origin == db->origin && (origin != own->origin || seq > own->verified))
+	{
+		own->origin = origin;
+		own->verified = seq;
+	}
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_acks_note_renewal(CvgDb *db, int32 origin, int64 certain, int32 later)
+{
+	Renewal    *renewals;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	renewals = own_entries(db)->renewals;
+	memmove(renewals, renewals + 1, sizeof(Renewal) * (MAX_RENEWALS - 1));
+	renewals[MAX_RENEWALS - 1] = (Renewal) {origin, certain, later};
+	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_acks_member_has(CvgDb *db, const CvgMemberSlot *member, int32 origin, int64 seq)
+{
+	const OwnEntries *own = own_entries(db);
+	int64		verified = 0;
+	const CvgOriginSlot *slot;
+
+	for (const Renewal *r = own->renewals; r < own->renewals + MAX_RENEWALS; r++)
+	{
+		if (r->origin == origin && seq > r->certain)
+			origin = r->later;
+		else if (r->origin == origin)
+			verified = r->certain;
+	}
+	if (origin == own->origin)
+		verified = Max(verified, own->verified);
+	slot = cvg_origin_slot(db, origin);
+	return slot != NULL &&
+		cvg_has_acknowledged(seq, member->progress[cvg_origin_index(db, slot)], verified,
+							 cvg_db_past(db)->claimed_seq);
+}

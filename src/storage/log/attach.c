@@ -1,0 +1,141 @@
+/*-------------------------------------------------------------------------
+ *
+ * attach.c
+ *	  How a process gets at the shared memory of its database.
+ *
+ * The first process that needs it reads the node's identity from the tables, or waits until the
+ * manager has made one.  Only the manager reads which other nodes there are.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/xact.h"
+#include "core/base/backoff.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/node.h"
+#include "node/catalog/origins.h"
+#include "node/guc.h"
+#include "node/shmem/manager_state.h"
+#include "node/shmem/own_past.h"
+#include "storage/condition_variable.h"
+#include "storage/log/attach.h"
+#include "storage/log/identity.h"
+#include "utils/syscache.h"
+#include "utils/timestamp.h"
+
+/* How long a backend waits for the manager to make the node's identity. */
+#define ATTACH_TIMEOUT_MS	30000
+
+/* This backend's database, once attached. */
+static CvgDb *my_db = NULL;
+
+static void
+report_no_manager(const char *lack)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("pg_converge has not started in this database yet"),
+			 errdetail("The manager process has not %s within %d seconds.", lack,
+					   ATTACH_TIMEOUT_MS / 1000),
+			 errhint("Check the server log for messages from \"pg_converge manager\". "
+					 "You might need to increase max_worker_processes.")));
+}
+
+/* The manager cannot see the extension before the transaction that makes it has committed. */
+static void
+check_committed(void)
+{
+	HeapTuple	node = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(cvg_node_table()));
+
+	if (HeapTupleIsValid(node) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data)))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("pg_converge cannot be used in the transaction that creates the extension"),
+				 errhint("Commit after CREATE EXTENSION. "
+						 "With a migration tool, put it in a separate migration.")));
+}
+
+/*
+ * Wait until the manager has made the identity.  It may release the slot meanwhile, so the result
+ * may be another.
+ */
+static CvgDb *
+wait_until_ready(CvgDb *db)
+{
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
+													   ATTACH_TIMEOUT_MS);
+	long		left = ATTACH_TIMEOUT_MS;
+
+	check_committed();
+	cvg_wake_launcher();
+	while (!cvg_db_is_current(db) && left > 0 && !cvg_db_past_unlocked(db)->out_of_ids)
+	{
+		/* if the slot is that of a dropped extension, have its manager notice and release it */
+		if (db->ready)
+			cvg_wake_manager(db);
+		ConditionVariablePrepareToSleep(&db->changed);
+		if (!cvg_db_is_current(db))
+			ConditionVariableTimedSleep(&db->changed, Min(left, 1000),
+										cvg_wait_event(CVG_WAIT_ATTACH));
+		ConditionVariableCancelSleep();
+		db = cvg_db_acquire(MyDatabaseId);
+		left = cvg_left_ms(deadline, GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
+	}
+	if (!cvg_db_is_current(db) && cvg_db_past_unlocked(db)->out_of_ids)
+		cvg_report_out_of_ids();
+	if (!cvg_db_is_current(db))
+		report_no_manager("initialized the node's identity");
+	return db;
+}
+
+CvgDb *
+cvg_db(void)
+{
+	CvgDb	   *db;
+
+	if (likely(my_db != NULL && cvg_db_is_current(my_db)))
+		return my_db;
+
+	cvg_require_preload();
+	if (cvg_node_name == NULL || cvg_node_name[0] == '\0')
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("converge.node_name is not set"),
+				 errhint("Make this database a node with converge.create_group() or "
+						 "converge.join_group().")));
+	if (cvg_name_is_dumped())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("converge.node_name belongs to another database"),
+				 errdetail("%s", cvg_name_dumped_detail()),
+				 errhint("%s", cvg_name_dumped_hint())));
+	db = cvg_db_acquire(MyDatabaseId);
+	if (!cvg_db_is_current(db) && !cvg_identity_load(db))
+		db = wait_until_ready(db);
+	my_db = db;
+	return db;
+}
+
+void
+cvg_await_members(CvgDb *db)
+{
+	TimestampTz deadline;
+	long		left = ATTACH_TIMEOUT_MS;
+
+	if (likely(cvg_members_are_read(db)))
+		return;
+	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
+	cvg_wake_launcher();
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (!cvg_members_are_read(db) && left > 0)
+	{
+		ConditionVariableTimedSleep(&db->changed, Min(left, 1000), cvg_wait_event(CVG_WAIT_ATTACH));
+		left = cvg_left_ms(deadline, GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
+	}
+	ConditionVariableCancelSleep();
+	if (!cvg_members_are_read(db))
+		report_no_manager("read the list of members");
+}

@@ -1,0 +1,87 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_owners.c
+ *	  The members that own a key.
+ *
+ * The ring is built from this node, all members that were not removed, whether reachable or not,
+ * and converge.topology.  A backend keeps it until one of them changes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/guc.h"
+#include "node/shmem/member_slots.h"
+#include "storage/log/attach.h"
+#include "storage/log/commit_wait.h"
+
+#define MAX_NODES	(CVG_MAX_MEMBERS + 1)
+
+static struct Known
+{
+	CvgDb	   *db;
+	uint64		members_version;
+	uint32		topology_version;
+	CvgRing		ring;
+	CvgRingNode nodes[MAX_NODES];
+	int			members[MAX_NODES];
+	char		names[MAX_NODES][CVG_NAME_LEN];
+	CvgRingPoint points[MAX_NODES * CVG_RING_POINTS];
+}		   *known = NULL;
+
+static void
+add_node(int i, const char *name, int member)
+{
+	CvgRingNode *node = &known->nodes[i];
+
+	known->members[i] = member;
+	strlcpy(known->names[i], name, CVG_NAME_LEN);
+	*node = (CvgRingNode) {.name = cvg_slice_cstring(known->names[i])};
+	for (int k = 0; k < cvg_topology.nplaces; k++)
+	{
+		const CvgPlace *place = &cvg_topology.places[k];
+
+		if (strcmp(place->node, name) == 0)
+		{
+			node->datacenter = cvg_slice_cstring(place->datacenter);
+			node->rack = cvg_slice_cstring(place->rack);
+		}
+	}
+}
+
+const CvgRing *
+cvg_ring(CvgDb *db)
+{
+	uint64		version;
+	int			n = 0;
+
+	cvg_await_members(db);
+	version = cvg_members_version(db);
+	if (known != NULL && known->db == db && known->members_version == version &&
+		known->topology_version == cvg_topology_version)
+		return &known->ring;
+	if (known == NULL)
+		known = MemoryContextAllocZero(TopMemoryContext, sizeof(struct Known));
+	known->db = NULL;			/* in case of an error */
+	LWLockAcquire(&db->lock, LW_SHARED);
+	add_node(n++, db->node_name, CVG_SELF);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		if (cvg_member_counts(&cvg_db_members(db)->slots[i]))
+			add_node(n++, cvg_db_members(db)->slots[i].node_name, i);
+	}
+	LWLockRelease(&db->lock);
+	cvg_ring_make(&known->ring, known->nodes, n, known->points);
+	known->members_version = version;
+	known->topology_version = cvg_topology_version;
+	known->db = db;
+	return &known->ring;
+}
+
+void
+cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners)
+{
+	owners->n = cvg_ring_owners(cvg_ring(db), key, copies, owners->members);
+	for (int i = 0; i < owners->n; i++)
+		owners->members[i] = known->members[owners->members[i]];
+}

@@ -1,0 +1,64 @@
+/*-------------------------------------------------------------------------
+ *
+ * xactlog.h
+ *	  The changes that the current transaction has captured, until they
+ *	  become a log entry at commit.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_LOG_XACTLOG_H
+#define CVG_LOG_XACTLOG_H
+
+#include "node/compat.h"
+
+#include "core/log/entry.h"
+#include "node/shmem.h"
+
+extern void cvg_xactlog_init(void); /* transaction callbacks */
+
+/*
+ * Set by apply around its work: triggers do nothing, nothing is captured.
+ * Reset at transaction end.
+ */
+extern bool cvg_applying;
+
+/*
+ * The first of n consecutive stamps for writes of this transaction.  Use this,
+ * not cvg_stamps_draw(): it publishes the transaction's lower bound of stamps
+ * before the first is drawn.
+ */
+extern CvgStamp cvg_xactlog_stamps(CvgDb *db, int n);
+
+static inline CvgStamp
+cvg_xactlog_stamp(CvgDb *db)
+{
+	return cvg_xactlog_stamps(db, 1);
+}
+
+/* Was this stamp drawn by this transaction?  (Not exact: in its range.) */
+extern bool cvg_xactlog_is_own(CvgStamp stamp);
+
+/*
+ * Append a change of the table that a descriptor describes, given by its hash
+ * and bytes: begin returns the buffer to write into (as cvg_change_start() left
+ * it), end completes it.  Nothing else may be captured in between.
+ */
+extern CvgBuf *cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state);
+extern void cvg_xactlog_end(void);
+
+/* Let others know a descriptor, even if nothing in its table is changed. */
+extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
+
+/* This process prepares and empties tables while the node joins: others must not write. */
+extern bool cvg_writes_while_joining;
+
+/* Has this transaction captured changes that are not committed? */
+extern bool cvg_xactlog_pending(void);
+
+/* Of the table that has this descriptor? */
+extern bool cvg_xactlog_has(uint64 hash);
+
+/* How many changes has it captured? */
+extern int64 cvg_xactlog_changes(void);
+
+#endif							/* CVG_LOG_XACTLOG_H */

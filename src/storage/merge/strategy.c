@@ -1,0 +1,539 @@
+/*-------------------------------------------------------------------------
+ *
+ * strategy.c
+ *	  Recording writes, and computing what a column shows, by its strategy.
+ *
+ * A contribution to a counter is the difference between the value assigned and
+ * the value that the row showed.  Amounts are int8 for the integer types, and
+ * otherwise numeric or float8 in send format.  They are summed in the order of
+ * replica ids, so that float8 rounds alike everywhere.  A sum beyond the
+ * column's type is not lost, but shows as the nearest value of the type.  After
+ * each local write the column is set to what the state says, as on other nodes.
+ *
+ * Folds go in dot order.  max and min use the type's default order, text by its
+ * bytes, and both ignore NULL.  union takes each element once.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <math.h>
+
+#include "catalog/pg_collation.h"
+#include "miscadmin.h"
+#include "node/backend/errors.h"
+#include "node/backend/varlena.h"
+#include "storage/merge/merge_function.h"
+#include "storage/merge/strategy.h"
+#include "storage/merge/unit_value.h"
+#include "storage/table/invalid_value.h"
+#include "storage/table/relkey.h"
+#include "storage/table/relrow.h"
+#include "storage/table/typeform.h"
+#include "utils/array.h"
+#include "utils/datum.h"
+#include "utils/fmgrprotos.h"
+#include "utils/lsyscache.h"
+#include "utils/numeric.h"
+#include "utils/typcache.h"
+
+static const CvgCellView no_cell = {0};
+
+/* ----------------------------------------------------------------
+ *		Amounts
+ * ----------------------------------------------------------------
+ */
+
+static Oid
+amount_type(Oid column_type)
+{
+	return column_type == NUMERICOID || column_type == FLOAT8OID ? column_type : INT8OID;
+}
+
+/* A column's value as an amount. */
+static Datum
+to_amount(Oid type, Datum value, bool isnull)
+{
+	switch (type)
+	{
+		case INT2OID:
+			return Int64GetDatum(isnull ? 0 : DatumGetInt16(value));
+		case INT4OID:
+			return Int64GetDatum(isnull ? 0 : DatumGetInt32(value));
+		case INT8OID:
+			return Int64GetDatum(isnull ? 0 : DatumGetInt64(value));
+		case FLOAT8OID:
+			return Float8GetDatum(isnull ? 0 : DatumGetFloat8(value));
+		default:
+			return isnull ? NumericGetDatum(int64_to_numeric(0)) : value;
+	}
+}
+
+static CvgSlice
+amount_bytes(Oid type, Datum amount)
+{
+	CvgBuf		out;
+
+	if (amount_type(type) != INT8OID)
+		return cvg_datum_slice(DirectFunctionCall1(type == FLOAT8OID ? float8send : numeric_send, amount));
+	cvg_buf_init(&out);
+	cvg_put_signed(&out, DatumGetInt64(amount));
+	return cvg_buf_slice(&out);
+}
+
+static Datum
+bytes_amount(Oid type, CvgSlice bytes)
+{
+	StringInfoData buf;
+
+	if (bytes.len == 0)
+		return to_amount(type, (Datum) 0, true);
+	if (amount_type(type) == INT8OID)
+	{
+		CvgReader	r = cvg_reader(bytes);
+		int64		n;
+
+		n = cvg_get_signed(&r);
+		if (cvg_reader_finish(&r, NULL) != CVG_OK)
+			ereport(ERROR,
+					(errcode(ERRCODE_DATA_CORRUPTED),
+					 errmsg("counter amount in a row state is damaged")));
+		return Int64GetDatum(n);
+	}
+	initStringInfo(&buf);
+	appendBinaryStringInfo(&buf, (const char *) bytes.data, (int) bytes.len);
+	if (type == FLOAT8OID)
+		return DirectFunctionCall1(float8recv, PointerGetDatum(&buf));
+	return DirectFunctionCall3(numeric_recv, PointerGetDatum(&buf),
+							   ObjectIdGetDatum(InvalidOid), Int32GetDatum(-1));
+}
+
+/* a + b, or a - b */
+static Datum
+add_amounts(Oid type, Datum a, Datum b, bool subtract)
+{
+	if (type == FLOAT8OID)
+		return Float8GetDatum(subtract ? DatumGetFloat8(a) - DatumGetFloat8(b) : DatumGetFloat8(a) + DatumGetFloat8(b));
+	if (type == NUMERICOID)
+		return DirectFunctionCall2(subtract ? numeric_sub : numeric_add, a, b);
+	return DirectFunctionCall2(subtract ? int8mi : int8pl, a, b);
+}
+
+/* Infinity and NaN could never be subtracted again. */
+static void
+check_amount(Oid type, Datum amount, CvgSlice column)
+{
+	if ((type == FLOAT8OID && !isfinite(DatumGetFloat8(amount))) ||
+		(type == NUMERICOID && (numeric_is_nan(DatumGetNumeric(amount)) ||
+								numeric_is_inf(DatumGetNumeric(amount)))))
+		ereport(ERROR,
+				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
+				 errmsg("counter column \"%.*s\" cannot be infinity or NaN", CVG_SLICE_ARGS(column))));
+}
+
+/* Base and all contributions. */
+static Datum
+count_value(Oid type, const CvgCellView *view, Datum base)
+{
+	int128		sum = amount_type(type) == INT8OID ? DatumGetInt64(base) : 0;
+
+	for (int i = 0; i < view->nshares; i++)
+	{
+		Datum		amount = bytes_amount(type, view->amounts[i]);
+		Datum		floor = bytes_amount(type, view->floors[i]);
+
+		if (amount_type(type) == INT8OID)
+			sum += (int128) DatumGetInt64(amount) - DatumGetInt64(floor);
+		else if (view->amounts[i].len > 0)
+			base = add_amounts(type, base, add_amounts(type, amount, floor, true), false);
+	}
+	return amount_type(type) == INT8OID ? cvg_nearest_int(type, sum) : base;
+}
+
+char *
+cvg_strategy_share_text(Oid type, const CvgCellView *view, int share)
+{
+	Datum		amount = add_amounts(type, bytes_amount(type, view->amounts[share]),
+									 bytes_amount(type, view->floors[share]), true);
+
+	return OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput, amount);
+}
+
+/* ----------------------------------------------------------------
+ *		Recording
+ * ----------------------------------------------------------------
+ */
+
+static CvgSlice
+own_total(const CvgCellView *view, CvgSlice self)
+{
+	for (int i = 0; i < view->nshares; i++)
+	{
+		if (cvg_slice_eq(view->replicas[i], self))
+			return view->amounts[i];
+	}
+	return cvg_slice(NULL, 0);
+}
+
+static void
+record_count(CvgRel *rel, int column, const CvgCellView *view, CvgSlice self,
+			 TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out)
+{
+	CvgRelColumn *col = &rel->columns[column];
+	Oid			type = col->codec.base;
+	bool		isnull;
+	Datum		value = slot_getattr(newslot, col->attnum, &isnull);
+	Datum		amount = to_amount(type, value, isnull);
+
+	check_amount(type, amount, rel->desc->columns[column].name);
+	out->count = true;
+	if (oldslot != NULL)
+	{
+		value = slot_getattr(oldslot, col->attnum, &isnull);
+		amount = add_amounts(type, amount, to_amount(type, value, isnull), true);
+		if (!view->counted)
+			out->value = cvg_unit_value(rel, col->unit, oldslot);
+	}
+	amount = add_amounts(type, bytes_amount(type, own_total(view, self)), amount, false);
+	check_amount(type, amount, rel->desc->columns[column].name);
+	out->amount = amount_bytes(type, amount);
+}
+
+/* The column of a unit whose strategy was set last, or -1. */
+static int
+strategy_column(CvgRel *rel, int unit)
+{
+	const CvgColumn *columns = rel->desc->columns;
+	int			last = -1;
+
+	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
+	{
+		int			i = rel->members[m];
+
+		if (rel->columns[i].strategy != NULL &&
+			(last < 0 || cvg_dot_cmp(columns[i].set_at, columns[i].set_by,
+									 columns[last].set_at, columns[last].set_by) > 0))
+			last = i;
+	}
+	return last;
+}
+
+const CvgStrategy *
+cvg_unit_strategy(CvgRel *rel, int unit)
+{
+	int			column = strategy_column(rel, unit);
+
+	return column < 0 ? NULL : rel->columns[column].strategy;
+}
+
+CvgRewriting cvg_rewriting = {CVG_REWRITE_NONE};
+
+/* Is this column to be set, whatever its strategy is? */
+static bool
+is_reset(CvgRel *rel, int column)
+{
+	return cvg_rewriting.mode == CVG_REWRITE_RESET && cvg_rewriting.rootid == rel->rootid &&
+		cvg_slice_eq(rel->desc->columns[column].name, cvg_slice_cstring(cvg_rewriting.column));
+}
+
+/* Is a unit in a sorted list?  Units are asked for in order, and *at keeps the place. */
+static bool
+contains(const uint32 *units, int n, int *at, uint32 unit)
+{
+	while (*at < n && units[*at] < unit)
+		(*at)++;
+	return *at < n && units[*at] == unit;
+}
+
+int
+cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
+{
+	bool		every = cvg_rewriting.mode == CVG_REWRITE_ALL;
+	int			only = every && cvg_rewriting.column != NULL ?
+		cvg_descriptor_column(rel->desc, cvg_slice_cstring(cvg_rewriting.column)) : -1;
+	CvgCellView *views;
+	uint32	   *all;
+	int			at = 0;
+	int			n = 0;
+
+	if (cvg_rewriting.rootid != rel->rootid || (!every && cvg_rewriting.mode != CVG_REWRITE_RESOLVE))
+		return nunits;
+	all = palloc(sizeof(uint32) * Max(rel->nunits, 1));
+	views = every ? NULL : cvg_rowstate_cells(state, rel->units, rel->nunits);
+	for (int u = 0; u < rel->nunits; u++)
+	{
+		if ((every && (only < 0 || rel->columns[only].unit == u)) || contains(units, nunits, &at, rel->units[u]) || (views != NULL && views[u].npairs > 1))
+			all[n++] = rel->units[u];
+	}
+	memcpy(units, all, sizeof(uint32) * n);
+	return n;
+}
+
+void
+cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice self,
+					TupleTableSlot *oldslot, TupleTableSlot *newslot,
+					const uint32 *units, int nunits, CvgRecorded *out)
+{
+	CvgCellView *views = cvg_rowstate_cells(old_state, rel->units, rel->nunits);
+	int			at = 0;
+
+	out->cells = palloc0(sizeof(CvgCellWrite) * Max(rel->nunits, 1));
+	out->units = palloc(sizeof(uint32) * Max(rel->nunits, 1));
+	out->ncells = out->nunits = 0;
+	for (int u = 0; u < rel->nunits; u++)
+	{
+		CvgCellWrite *cell = &out->cells[out->ncells];
+		const CvgCellView *view = views != NULL ? &views[u] : &no_cell;
+		const CvgStrategy *s;
+		int			column;
+
+		if (oldslot != NULL && !contains(units, nunits, &at, rel->units[u]))
+			continue;
+		column = strategy_column(rel, u);
+		s = column < 0 ? NULL : rel->columns[column].strategy;
+		cell->unit = rel->units[u];
+		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
+			record_count(rel, column, view, self, oldslot, newslot, cell);
+		else if (s == NULL || s->kind != CVG_STRATEGY_JSONB_MERGE ||
+				 !cvg_json_record(rel, column, view, old_state, image, oldslot, newslot, cell))
+		{
+			/* a write of the whole value */
+			out->units[out->nunits++] = rel->units[u];
+			if (!view->there && !cvg_strategy_keeps_values(s))
+				continue;
+			cell->multi = cvg_strategy_keeps_values(s);
+			if (view->counted)
+				cell->value = cvg_unit_value(rel, u, newslot);
+		}
+		out->ncells++;
+	}
+}
+
+/* The cell of a column's unit; all of them are looked up for the first column. */
+static const CvgCellView *
+fold_cell(CvgFold *fold, int column)
+{
+	CvgRel	   *rel = fold->rel;
+
+	if (!fold->opened)
+		fold->cells = cvg_rowstate_cells(fold->state, rel->units, rel->nunits);
+	fold->opened = true;
+	if (fold->cells == NULL || rel->columns[column].unit < 0)
+		return &no_cell;
+	return &fold->cells[rel->columns[column].unit];
+}
+
+void
+cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot, CvgReplaced *replaced)
+{
+	CvgFold		fold = {.rel = rel,.state = state,.slot = newslot};
+
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		CvgRelColumn *col = &rel->columns[i];
+		bool		was_null;
+		bool		isnull;
+		Datum		was;
+		Datum		shows;
+
+		if (!fold_cell(&fold, i)->counted)
+			continue;
+		was = slot_getattr(newslot, col->attnum, &was_null);
+		shows = cvg_strategy_fold(&fold, i, &isnull);
+		if (was_null != isnull ||
+			(!isnull && !datum_image_eq(was, shows, col->codec.typbyval, col->codec.typlen)))
+		{
+			shows = cvg_invalid_fit(NULL, rel, i, shows, &isnull);
+			cvg_replaced_add(replaced, col->attnum, shows, isnull);
+		}
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Folds
+ * ----------------------------------------------------------------
+ */
+
+/* The values that are kept for a column, in dot order. */
+static NullableDatum *
+column_values(CvgRel *rel, int column, const CvgCellView *view, int *n)
+{
+	NullableDatum *v = palloc(sizeof(NullableDatum) * view->npairs);
+
+	*n = 0;
+	for (int i = 0; i < view->npairs; i++)
+	{
+		if (view->values[i].len == 0)
+			continue;			/* not known: the peer had forgotten it */
+		v[*n].value = cvg_unit_column(rel, column, view->values[i], &v[*n].isnull);
+		(*n)++;
+	}
+	return v;
+}
+
+static NullableDatum
+largest(const CvgRelColumn *col, const NullableDatum *v, int n, bool smallest)
+{
+	TypeCacheEntry *tc = lookup_type_cache(col->codec.base, TYPECACHE_CMP_PROC_FINFO);
+	NullableDatum best = {.isnull = true};
+
+	for (int i = 0; i < n; i++)
+	{
+		int			c = 0;
+
+		if (!best.isnull && !v[i].isnull)
+			c = DatumGetInt32(FunctionCall2Coll(&tc->cmp_proc_finfo, C_COLLATION_OID, v[i].value, best.value));
+		if (best.isnull || (smallest ? c < 0 : c > 0))
+			best = v[i];
+	}
+	return best;
+}
+
+/* Elements of a type without an equality, such as json, are compared by their bytes. */
+static bool
+same_element(TypeCacheEntry *tc, Datum a, Datum b)
+{
+	CHECK_FOR_INTERRUPTS();
+	return OidIsValid(tc->eq_opr) ? DatumGetBool(FunctionCall2Coll(&tc->eq_opr_finfo, C_COLLATION_OID, a, b)) :
+		datum_image_eq(a, b, tc->typbyval, tc->typlen);
+}
+
+static uint32
+hash_element(TypeCacheEntry *tc, Datum a)
+{
+	if (!OidIsValid(tc->eq_opr))
+		return datum_image_hash(a, tc->typbyval, tc->typlen);
+	return OidIsValid(tc->hash_proc) ? DatumGetUInt32(FunctionCall1Coll(&tc->hash_proc_finfo, C_COLLATION_OID, a)) : 0;
+}
+
+/* All elements, each once, in the order in which they come. */
+static NullableDatum
+array_union(const CvgRelColumn *col, const NullableDatum *v, int nvalues)
+{
+	Oid			element = get_element_type(col->codec.base);
+	TypeCacheEntry *tc = lookup_type_cache(element, TYPECACHE_EQ_OPR_FINFO | TYPECACHE_HASH_PROC_FINFO);
+	ArrayBuildState *all = initArrayResult(element, CurrentMemoryContext, false);
+	List	  **buckets;		/* of the elements that stay; the last one is for NULL */
+	bool		any = false;
+	int			n = 0;
+
+	for (int i = 0; i < nvalues; i++)
+	{
+		ArrayIterator it = v[i].isnull ? NULL : array_create_iterator(DatumGetArrayTypeP(v[i].value), 0, NULL);
+		NullableDatum e;
+
+		any |= it != NULL;
+		while (it != NULL && array_iterate(it, &e.value, &e.isnull))
+			accumArrayResult(all, e.value, e.isnull, element, CurrentMemoryContext);
+	}
+	buckets = palloc0(sizeof(List *) * (all->nelems + 1));
+	for (int i = 0; i < all->nelems; i++)
+	{
+		List	  **bucket = &buckets[all->dnulls[i] ? all->nelems : hash_element(tc, all->dvalues[i]) % all->nelems];
+		bool		there = false;
+
+		foreach_ptr(Datum, other, *bucket)
+			there = there || all->dnulls[i] || same_element(tc, *other, all->dvalues[i]);
+		if (there)
+			continue;
+		all->dvalues[n] = all->dvalues[i];
+		all->dnulls[n] = all->dnulls[i];
+		*bucket = lappend(*bucket, &all->dvalues[n++]);
+	}
+	all->nelems = n;
+	return (NullableDatum) {any ? makeArrayResult(all, CurrentMemoryContext) : (Datum) 0, !any};
+}
+
+/* fn(fn(v1, v2), v3) ... */
+static NullableDatum
+call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int n)
+{
+	LOCAL_FCINFO(fcinfo, 2);
+	FmgrInfo	fn;
+	int			nest;
+	NullableDatum result = v[0];
+
+	fmgr_info(cvg_merge_function(rel, col->strategy->function, col->codec.type), &fn);
+	nest = cvg_merge_function_enter(rel);
+	for (int i = 1; i < n; i++)
+	{
+		/* a strict function is not called with NULL: the other value is the result */
+		if (fn.fn_strict && (result.isnull || v[i].isnull))
+		{
+			result = result.isnull ? v[i] : result;
+			continue;
+		}
+		InitFunctionCallInfoData(*fcinfo, &fn, 2, C_COLLATION_OID, NULL, NULL);
+		fcinfo->args[0] = result;
+		fcinfo->args[1] = v[i];
+		result.value = FunctionCallInvoke(fcinfo);
+		result.isnull = fcinfo->isnull;
+	}
+	cvg_codec_leave(nest);
+	return result;
+}
+
+static NullableDatum
+fold_values(CvgRel *rel, int column, const CvgCellView *view)
+{
+	const CvgRelColumn *col = &rel->columns[column];
+	CvgStrategyKind kind = col->strategy != NULL ? col->strategy->kind : CVG_STRATEGY_LWW;
+	int			n;
+	const NullableDatum *v = column_values(rel, column, view, &n);
+
+	if (n == 0)
+		return (NullableDatum) {.isnull = true};
+	if (kind == CVG_STRATEGY_UNION)
+		return array_union(col, v, n);
+	if (kind == CVG_STRATEGY_FUNCTION)
+		return call_function(rel, col, v, n);
+	if (kind == CVG_STRATEGY_MAX || kind == CVG_STRATEGY_MIN)
+		return largest(col, v, n, kind == CVG_STRATEGY_MIN);
+	return v[n - 1];			/* the last write */
+}
+
+/* One column of a row that is merged by a function, which is called for the first column only. */
+static NullableDatum
+row_function_column(CvgFold *fold, const char *function, const CvgCellView *view, int column)
+{
+	Datum		keys[CVG_MAX_KEY_COLUMNS];
+
+	if (fold->values == NULL)
+	{
+		if (fold->slot != NULL)
+			cvg_rel_key_values(fold->rel, fold->slot, keys);
+		fold->values = cvg_row_function_fold(fold->rel, function, view, fold->slot != NULL ? keys : fold->keys);
+	}
+	return fold->values[column];
+}
+
+bool
+cvg_strategy_folds(CvgFold *fold, int column)
+{
+	const CvgCellView *view = fold_cell(fold, column);
+
+	return view->npairs > 1 || view->counted;
+}
+
+void
+cvg_strategy_read_kept(CvgFold *fold, int column)
+{
+	int			n;
+
+	(void) column_values(fold->rel, column, fold_cell(fold, column), &n);
+}
+
+Datum
+cvg_strategy_fold(CvgFold *fold, int column, bool *isnull)
+{
+	CvgRel	   *rel = fold->rel;
+	CvgRelColumn *col = &rel->columns[column];
+	const CvgStrategy *s = rel->desc->granularity == CVG_GRANULARITY_ROW ? cvg_unit_strategy(rel, col->unit) : NULL;
+	const CvgCellView *view = fold_cell(fold, column);
+	bool		counts = view->counted && cvg_is_countable(col->codec.base);
+	NullableDatum v = s != NULL && s->kind == CVG_STRATEGY_ROW_FUNCTION && view->npairs > 1 ?
+		row_function_column(fold, s->function, view, column) : fold_values(rel, column, view);
+
+	*isnull = v.isnull && !counts;
+	return counts ? count_value(col->codec.base, view, to_amount(col->codec.base, v.value, v.isnull)) : v.value;
+}

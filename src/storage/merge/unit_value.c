@@ -1,0 +1,109 @@
+/*-------------------------------------------------------------------------
+ *
+ * unit_value.c
+ *	  Values of units as they are kept in the state of a row.
+ *
+ * A cell holds a column's value as a change does: varint of kind and length,
+ * then bytes.  For a unit of several columns it holds a u32 id and a value for
+ * each, by ascending id, where the id is the hash of the column's name.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/log/entry.h"
+#include "storage/merge/unit_value.h"
+
+Datum
+cvg_nearest_int(Oid type, int128 sum)
+{
+	if (type == INT2OID)
+		return Int16GetDatum((int16) Max(Min(sum, PG_INT16_MAX), PG_INT16_MIN));
+	if (type == INT4OID)
+		return Int32GetDatum((int32) Max(Min(sum, PG_INT32_MAX), PG_INT32_MIN));
+	return Int64GetDatum((int64) Max(Min(sum, (int128) PG_INT64_MAX), (int128) PG_INT64_MIN));
+}
+
+/* Is a unit more than one column?  Then each value in it comes with the column's id. */
+static bool
+is_several(const CvgRel *rel, int unit)
+{
+	return rel->first_member[unit + 1] - rel->first_member[unit] > 1;
+}
+
+CvgSlice
+cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot)
+{
+	CvgBuf		out = cvg_new_buf();
+
+	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
+	{
+		CvgRelColumn *col = &rel->columns[rel->members[m]];
+		bool		isnull;
+		Datum		value = slot_getattr(slot, col->attnum, &isnull);
+
+		if (is_several(rel, unit))
+			cvg_put_u32(&out, col->id);
+		cvg_codec_put(&col->codec, value, isnull, &out);
+	}
+	return cvg_buf_slice(&out);
+}
+
+CvgSlice
+cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
+{
+	CvgBuf		out = cvg_new_buf();
+
+	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
+	{
+		int			column = rel->members[m];
+		const CvgValue *v = values[column];
+
+		if (v == NULL)
+			continue;
+		if (is_several(rel, unit))
+			cvg_put_u32(&out, rel->columns[column].id);
+		cvg_put_value(&out, v->kind, v->bytes.data, v->bytes.len);
+	}
+	return cvg_buf_slice(&out);
+}
+
+/*
+ * A value as it is in a cell.  Integers may have been written when the column
+ * was of another integer type.
+ */
+static Datum
+get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
+{
+	size_t		len = value.bytes.len;
+
+	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) ||
+		len == col->codec.typlen ||
+		(len != sizeof(int16) && len != sizeof(int32) && len != sizeof(int64)))
+		return cvg_codec_get_base(&col->codec, value, isnull);
+	*isnull = false;
+	return cvg_nearest_int(col->codec.base, cvg_sent_integer(value.bytes));
+}
+
+Datum
+cvg_unit_column(CvgRel *rel, int column, CvgSlice bytes, bool *isnull)
+{
+	bool		several = is_several(rel, rel->columns[column].unit);
+	uint32		wanted = rel->columns[column].id;
+	CvgReader	r = cvg_reader(bytes);
+
+	while (cvg_reader_has_more(&r))
+	{
+		uint32		id = several ? cvg_get_u32(&r) : wanted;
+		CvgValue	value = cvg_get_value(&r);
+
+		if (cvg_reader_ok(&r) && id == wanted)
+			return get_value(&rel->columns[column], value, isnull);
+	}
+	if (!cvg_reader_ok(&r))
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("value in a row state is damaged")));
+	*isnull = true;
+	return (Datum) 0;
+}

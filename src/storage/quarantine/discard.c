@@ -1,0 +1,271 @@
+/*-------------------------------------------------------------------------
+ *
+ * discard.c
+ *	  Quarantined rows: how they are shown, and how converge.discard() ends them.
+ *
+ * Discarding a row is not a write: on nodes where it is visible, it stays.  It is logged as a
+ * delete with the row's unchanged state, which no ordinary delete has.  A node that has the row
+ * quarantined, with no later write to it, moves it to the tombstones as it is.  There it is
+ * ignored, a later write from a node where it is visible brings it back, and it is
+ * forgotten like any tombstone.
+ *
+ * Tables that fill themselves, such as a list of tags, often get two rows for one thing; and late
+ * rows for a partition that was dropped for its age would wait for ever.  The owner sets a rule
+ * for these once, and the manager then calls unite() or discard() in the owner's name.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
+#include "storage/quarantine/discard.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/rowjson.h"
+#include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
+#include "types/types.h"
+#include "utils/fmgroids.h"
+#include "utils/fmgrprotos.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+
+static const CvgDescriptor *
+descriptor_of(CvgSlice image)
+{
+	CvgReader	reader = cvg_reader(image);
+
+	return cvg_descriptor_lookup(cvg_get_u64(&reader));
+}
+
+static Datum
+show_image(Relation relation, CvgRel *rel, CvgSlice image)
+{
+	return cvg_image_json(relation, rel, image, descriptor_of(image));
+}
+
+void
+cvg_quarantined_forget(const CvgQuarantinedRow *row)
+{
+	ItemPointerData tid = row->shelved.tid;
+
+	if (!cvg_shelf_delete(CVG_QUARANTINE, &tid))
+		elog(ERROR, "quarantined row disappeared while it was locked");
+}
+
+void
+cvg_discard(const CvgQuarantinedRow *quarantined)
+{
+	CvgDb	   *db = cvg_db();
+	CvgRel	   *rel = cvg_rel(quarantined->relation);
+	const CvgShelved *row = &quarantined->shelved;
+	CvgStamp	latest = cvg_rowstate_latest(row->state, cvg_slice_cstring(db->replica_id));
+	CvgBuf	   *change;
+	CvgKey		key;
+
+	cvg_key_of_bytes(rel, row->key, &key);
+	(void) cvg_xactlog_stamp(db);
+	cvg_deleters_join(db, rel->rootid);
+	cvg_quarantined_forget(quarantined);
+	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);
+
+	change = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, CVG_OP_DELETE, row->state);
+	if (!(rel->desc->flags & CVG_DESC_KEYLESS))
+		cvg_put_bytes(change, row->key.data, row->key.len);
+	if (rel->desc->merges)
+		cvg_change_back(change, latest, latest);
+	cvg_change_columns(change, 0);
+	cvg_xactlog_end();
+}
+
+static CvgQuarantinedRow *
+read_row(Relation relation, CvgRel *rel, CvgShelfScan *scan)
+{
+	CvgQuarantinedRow *row = palloc_object(CvgQuarantinedRow);
+
+	row->relation = relation;
+	cvg_shelf_row(scan, &row->shelved);
+	row->key = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->shelved.key) :
+		show_image(relation, rel, row->shelved.image);
+	return row;
+}
+
+List *
+cvg_quarantined_rows(Relation relation, Datum key, int max)
+{
+	CvgRel	   *rel = cvg_check_replicated(relation);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	List	   *rows = NIL;
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (list_length(rows) < max && cvg_shelf_next(&scan))
+	{
+		CvgQuarantinedRow *row = read_row(relation, rel, &scan);
+
+		if (row->key != (Datum) 0 &&
+			(key == (Datum) 0 || DatumGetBool(DirectFunctionCall2(jsonb_contains, row->key, key))))
+			rows = lappend(rows, row);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	return rows;
+}
+
+List *
+cvg_quarantined_rows_lock(Relation relation, Datum key)
+{
+	CvgRel	   *rel = cvg_check_replicated(relation);
+
+	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
+	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
+	cvg_shelf_lock_quarantined(rel->rootid);
+	return cvg_quarantined_rows(relation, key, INT_MAX);
+}
+
+CvgRowTexts *
+cvg_quarantined_texts(const CvgQuarantinedRow *row)
+{
+	CvgRel	   *rel = cvg_rel(row->relation);
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	CvgRowTexts *texts = cvg_image_texts(row->relation, rel, row->shelved.image,
+										 descriptor_of(row->shelved.image));
+
+	cvg_as_owner_end(&outer);
+	return texts;
+}
+
+CVG_FUNCTION(discard)
+{
+	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
+	List	   *rows = cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
+
+	foreach_ptr(CvgQuarantinedRow, row, rows)
+		cvg_discard(row);
+	relation_close(relation, NoLock);
+	PG_RETURN_INT64(list_length(rows));
+}
+
+/* ----------------------------------------------------------------
+ *		Rules that end rows automatically
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The arguments are the table and the rule's value, which is NULL to remove it.  out is the value's
+ * output function.
+ */
+static void
+change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value), Oid out)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	Relation	relation;
+	CvgTrusted	caller;
+
+	cvg_check_argument(fcinfo, 0, "table");
+	relation = relation_open(relid, AccessShareLock);
+	(void) cvg_check_replicated(relation);
+	relation_close(relation, NoLock);
+	cvg_check_owner(relid);
+	caller = cvg_trusted_begin();
+	set(relid, PG_ARGISNULL(1) ? NULL : OidOutputFunctionCall(out, PG_GETARG_DATUM(1)));
+	cvg_trusted_end(&caller);
+}
+
+CVG_FUNCTION(unite_always)
+{
+	change_rule(fcinfo, cvg_quarantine_rule_unite, F_ARRAY_OUT);
+	PG_RETURN_VOID();
+}
+
+CVG_FUNCTION(discard_after)
+{
+	change_rule(fcinfo, cvg_quarantine_rule_discard, F_INTERVAL_OUT);
+	PG_RETURN_VOID();
+}
+
+/* Runs as the owner of the table. */
+static void
+end_row(void *arg)
+{
+	const CvgEndedRow *row = arg;
+
+	if (row->columns != NULL)
+		(void) cvg_sql("SELECT converge.unite($1, $2::jsonb, $3::text[])", "oss", row->relid,
+					   row->key, row->columns);
+	else
+		(void) cvg_sql("SELECT converge.discard($1, $2::jsonb)", "os", row->relid, row->key);
+}
+
+/* Apply the rules, for the manager.  Returns how many rows have ended. */
+CVG_FUNCTION(end_quarantined)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	CvgEndedRow *rows;
+	int			nrows = cvg_quarantine_rule_rows(&rows);
+	int			ended = 0;
+
+	for (int i = 0; i < nrows; i++)
+	{
+		CvgAsOwner	outer = cvg_as_owner_of_all_rows(rows[i].owner);
+		ErrorData  *error;
+
+		cvg_pin_user_path(&outer.nest, get_rel_namespace(rows[i].relid));	/* for triggers */
+		error = cvg_attempt(end_row, &rows[i]);
+		cvg_as_owner_end(&outer);
+		if (error == NULL)
+			ended++;
+		else
+			ereport(DEBUG1,
+					(errcode(error->sqlerrcode),
+					 errmsg("could not remove a quarantined row of table \"%s\": %s",
+							get_rel_name(rows[i].relid), error->message)));
+	}
+	cvg_trusted_end(&caller);
+	PG_RETURN_INT32(ended);
+}
+
+/* ----------------------------------------------------------------
+ *		Keys and rows as JSON, for the view converge.quarantined_rows
+ * ----------------------------------------------------------------
+ */
+
+/* NULL for a table that is gone, or is not replicated any more. */
+static Datum
+show(FunctionCallInfo fcinfo, bool is_key)
+{
+	CvgSlice	bytes = PG_GETARG_CVG_SLICE(1);
+	Relation	relation = try_relation_open(PG_GETARG_OID(0), AccessShareLock);
+	CvgRel	   *rel;
+	Datum		result = (Datum) 0;
+
+	if (relation == NULL)
+		PG_RETURN_NULL();
+	rel = cvg_rel(relation);
+	if (rel != NULL && (is_key || bytes.len > sizeof(uint64)))
+	{
+		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+
+		result = is_key ? cvg_key_json(relation, rel, bytes) : show_image(relation, rel, bytes);
+		cvg_as_owner_end(&outer);
+	}
+	relation_close(relation, NoLock);
+	fcinfo->isnull = result == (Datum) 0;
+	return result;
+}
+
+CVG_FUNCTION(show_key)
+{
+	return show(fcinfo, true);
+}
+
+CVG_FUNCTION(show_row)
+{
+	return show(fcinfo, false);
+}

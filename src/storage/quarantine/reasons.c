@@ -1,0 +1,188 @@
+/*-------------------------------------------------------------------------
+ *
+ * reasons.c
+ *	  What quarantined rows wait for (converge.reasons), and when they end (quarantine_rules).
+ *
+ * Entries are inserted and deleted, never updated.  An entry that is being
+ * inserted or deleted by a transaction in progress counts as there.
+ *
+ * converge.reasons lists the values that quarantined rows claim in unique indexes and exclusion
+ * constraints (wanted_values.c).  relid is the root table, keyhash the hash of the
+ * value, and quarantined the hash of the row's key, as in converge.quarantine.  It is indexed on
+ * (relid, keyhash).
+ *
+ * When a visible row changes, we look up the rows that wanted its old values and reconsider them
+ * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.
+ * Writers hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The
+ * table is missing before ALTER EXTENSION UPDATE.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/sql.h"
+#include "storage/quarantine/quarantine.h"
+#include "storage/tombstone/tombstone.h"
+#include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
+
+enum
+{
+	REASON_RELID = 1,
+	REASON_KEYHASH,
+	REASON_QUARANTINED
+};
+
+/* Scan the entries of a table, or only those for one value.  The snapshot must outlive the scan. */
+static void
+begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE lockmode)
+{
+	ScanKeyData keys[2];
+
+	ScanKeyInit(&keys[0], REASON_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
+	if (keyhash != NULL)
+		ScanKeyInit(&keys[1], REASON_KEYHASH, BTEqualStrategyNumber, F_INT8EQ,
+					Int64GetDatum(*keyhash));
+	InitDirtySnapshot(*dirty);
+	cvg_rows_scan(rows, CVG_T_REASONS, dirty, keyhash != NULL ? 2 : 1, keys, lockmode);
+}
+
+bool
+cvg_reasons_exist(void)
+{
+	return cvg_table_exists(CVG_T_REASONS);
+}
+
+void
+cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg)
+{
+	SnapshotData dirty;
+	CvgRows		rows;
+
+	begin_reasons(&rows, &dirty, relid, &keyhash, AccessShareLock);
+	while (cvg_rows_next(&rows))
+		fn(DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED)), arg);
+	cvg_rows_end(&rows);
+}
+
+bool
+cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined)
+{
+	bool		there = false;
+	SnapshotData dirty;
+	CvgRows		rows;
+
+	begin_reasons(&rows, &dirty, relid, &keyhash, RowExclusiveLock);
+	while (!there && cvg_rows_next(&rows))
+		there = DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED)) == quarantined;
+	cvg_rows_end(&rows);
+	if (!there)
+		cvg_rows_add(CVG_T_REASONS,
+					 CVG_ROW(ObjectIdGetDatum(relid), Int64GetDatum(keyhash),
+							 Int64GetDatum(quarantined)));
+	return !there;
+}
+
+void
+cvg_reasons_purge(Oid relid)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	SnapshotData dirty;
+	CvgRows		rows;
+
+	snapshot->curcid = InvalidCommandId;	/* all of our own commands */
+	begin_reasons(&rows, &dirty, relid, NULL, RowExclusiveLock);
+	while (cvg_rows_next(&rows))
+	{
+		int64		quarantined = DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED));
+
+		CHECK_FOR_INTERRUPTS();
+		if (!cvg_shelf_has(CVG_QUARANTINE, relid, quarantined, quarantined, snapshot))
+			cvg_rows_delete(&rows);
+	}
+	cvg_rows_end(&rows);
+	UnregisterSnapshot(snapshot);
+	CommandCounterIncrement();
+}
+
+void
+cvg_reasons_forget(Oid relid)
+{
+	cvg_rows_delete_all(CVG_T_REASONS, relid);
+}
+
+Oid
+cvg_reasons_next_table(Oid after)
+{
+	return cvg_rows_next_relid(CVG_T_REASONS, after);
+}
+
+void
+cvg_reasons_clear(void)
+{
+	(void) cvg_sql("DELETE FROM converge.reasons", "");
+}
+
+/* ----------------------------------------------------------------
+ *		Rules
+ * ----------------------------------------------------------------
+ */
+
+/* The most rows ended in one pass. */
+#define MAX_ROWS	"100"
+
+static void
+drop_empty(Oid relid)
+{
+	(void) cvg_sql("DELETE FROM converge.quarantine_rules "
+				   "WHERE relid = $1 AND unite IS NULL AND discard_after IS NULL", "o", relid);
+}
+
+void
+cvg_quarantine_rule_unite(Oid relid, const char *columns)
+{
+	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, unite) VALUES ($1, $2::text[])"
+				   " ON CONFLICT (relid) DO UPDATE SET unite = excluded.unite",
+				   "os", relid, columns);
+	drop_empty(relid);
+}
+
+void
+cvg_quarantine_rule_discard(Oid relid, const char *after)
+{
+	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, discard_after) "
+				   "VALUES ($1, $2::interval) ON CONFLICT (relid) DO UPDATE "
+				   "SET discard_after = excluded.discard_after", "os", relid, after);
+	drop_empty(relid);
+}
+
+void
+cvg_quarantine_rules_forget(Oid relid)
+{
+	if (cvg_table_exists(CVG_T_QUARANTINE_RULES))
+		(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o",
+							   relid);
+}
+
+bool
+cvg_quarantine_rules_any(void)
+{
+	return cvg_rows_any(CVG_T_QUARANTINE_RULES, InvalidOid);
+}
+
+int
+cvg_quarantine_rule_rows(CvgEndedRow **rows)
+{
+	uint64		n =
+		cvg_sql("SELECT relid, relowner, key, columns FROM converge.ending_rows LIMIT " MAX_ROWS,
+				"");
+
+	*rows = palloc(sizeof(CvgEndedRow) * Max(n, 1));
+	for (uint64 i = 0; i < n; i++)
+		(*rows)[i] = (CvgEndedRow) {
+			cvg_sql_int64(i, 1), cvg_sql_int64(i, 2), cvg_sql_text(i, 3), cvg_sql_text(i, 4)
+		};
+	return (int) n;
+}

@@ -1,0 +1,182 @@
+/*-------------------------------------------------------------------------
+ *
+ * column_roles.c
+ *	  What a column is probably for, judging by its name and its values.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <math.h>
+
+#include "catalog/pg_collation.h"
+#include "catalog/pg_type.h"
+#include "storage/table/column_roles.h"
+#include "utils/builtins.h"
+#include "utils/date.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+/* ----------------------------------------------------------------
+ *		Names
+ * ----------------------------------------------------------------
+ */
+
+static const char bookkeeping[] =
+"^(date_?)?(created|inserted|added|joined|updated|modified|changed|touched)"
+"(_?(at|on|by|by_id|date|time|timestamp|unix|ts))?$"
+"|^(creation|create|update|modify|modification)_?(date|time)$|^[acm]time$"
+"|last_?(seen|login|sign_?in|activ|access|used|visit|modif|updat|ip$)|^current_sign_in"
+"|heartbeat|^(lock|row)_?version$|^opt_?lock$";
+
+static const char reference[] = "(^|_)(u|g|uu|gu)?id$";
+
+static const char next_number[] =
+"(^|_)((next|last|max|latest)_?(no|nr|num|number|index|seq)|next_?(id|val|value))$";
+
+static const char tally[] =
+"(^|_)(count|counter|views|likes|hits|visits|votes|stars|clicks|downloads)$|^num_|_count_";
+
+static const char amount[] = "(^|_)(stock|balance|points)$";
+
+static const char running_number[] =
+"(^|_)(no|nr|num|number|index|idx|iid|seq|sequence|position|ordinal|version|revision)$";
+
+/* These have their numbers from elsewhere. */
+static const char given_number[] =
+"phone|(^|_)(mobile|fax|seat|room|house|card|account|port|tax|day|week|month|schema)";
+
+/* "lastSeen" becomes "last_seen". */
+static char *
+in_snake_case(const char *name)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (const char *c = name; *c != '\0'; c++)
+	{
+		if (c > name && *c >= 'A' && *c <= 'Z' && c[-1] >= 'a' && c[-1] <= 'z')
+			appendStringInfoChar(&out, '_');
+		appendStringInfoChar(&out, (char) pg_ascii_tolower(*c));
+	}
+	return out.data;
+}
+
+static bool
+matches(const char *name, const char *pattern)
+{
+	return DatumGetBool(DirectFunctionCall2Coll(textregexeq, C_COLLATION_OID,
+												CStringGetTextDatum(name),
+												CStringGetTextDatum(pattern)));
+}
+
+static bool
+is_in_foreign_key(Relation rel, AttrNumber attnum)
+{
+	foreach_node(ForeignKeyCacheInfo, key, RelationGetFKeyList(rel))
+	{
+		for (int i = 0; i < key->nkeys; i++)
+		{
+			if (key->conkey[i] == attnum)
+				return true;
+		}
+	}
+	return false;
+}
+
+bool
+cvg_type_is_integer(Oid type)
+{
+	type = getBaseType(type);
+	return type == INT2OID || type == INT4OID || type == INT8OID;
+}
+
+CvgColumnRole
+cvg_column_role(Relation rel, AttrNumber attnum)
+{
+	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
+	const char *name = in_snake_case(NameStr(att->attname));
+	const char *table = in_snake_case(RelationGetRelationName(rel));
+	Oid			type = getBaseType(att->atttypid);
+	bool		is_integer = cvg_type_is_integer(type);
+
+	if (matches(name, bookkeeping))
+		return CVG_ROLE_BOOKKEEPING;
+	if (is_in_foreign_key(rel, attnum))
+		return CVG_ROLE_REFERENCE;
+	if (is_integer && matches(name, next_number))
+		return CVG_ROLE_NEXT_NUMBER;
+	if (matches(name, reference))
+		return CVG_ROLE_REFERENCE;
+	if (is_integer && matches(table, next_number))
+		return CVG_ROLE_NEXT_NUMBER;
+	if (is_integer && matches(name, tally))
+		return CVG_ROLE_TALLY;
+	if ((is_integer || type == NUMERICOID || type == FLOAT8OID) && matches(name, amount))
+		return CVG_ROLE_AMOUNT;
+	if (is_integer && matches(name, running_number) &&
+		!matches(matches(name, "_") ? name : table, given_number))
+		return CVG_ROLE_RUNNING_NUMBER;
+	return CVG_ROLE_DATA;
+}
+
+/* ----------------------------------------------------------------
+ *		Times
+ * ----------------------------------------------------------------
+ */
+
+/* now() is when the transaction began, and an application has its own clock. */
+#define NEAR_SECONDS	600.0
+#define DRIFT_SECONDS	60.0
+
+/* For a Unix time in seconds, milliseconds, microseconds or nanoseconds.  NaN if it is none. */
+static double
+number_ahead(const char *value, TimestampTz at)
+{
+	double		number = strtod(value, NULL);
+
+	for (int i = 0; i < 4; i++)
+	{
+		double		ahead = number / pow(1000, i) - (double) timestamptz_to_time_t(at);
+
+		if (fabs(ahead) < SECS_PER_YEAR)
+			return ahead;
+	}
+	return NAN;
+}
+
+/* By how many seconds is a value ahead of the time when it was written?  NaN if it is no time. */
+static double
+seconds_ahead(Oid type, CvgWritten written)
+{
+	Datum		value;
+
+	if (written.value == NULL)
+		return NAN;
+	if (type == INT4OID || type == INT8OID || type == NUMERICOID || type == FLOAT8OID)
+		return number_ahead(written.value, written.at);
+	if (type == DATEOID)
+	{
+		value = DirectFunctionCall1(date_in, CStringGetDatum(written.value));
+		return ((double) DatumGetDateADT(value) - floor((double) written.at / USECS_PER_DAY)) *
+			SECS_PER_DAY;
+	}
+	if (type != TIMESTAMPOID && type != TIMESTAMPTZOID)
+		return NAN;
+	value = DirectFunctionCall3(type == TIMESTAMPOID ? timestamp_in : timestamptz_in,
+								CStringGetDatum(written.value), ObjectIdGetDatum(InvalidOid),
+								Int32GetDatum(-1));
+	return ((double) DatumGetTimestamp(value) - (double) written.at) / USECS_PER_SEC;
+}
+
+bool
+cvg_values_follow_clock(Oid type, CvgWritten a, CvgWritten b)
+{
+	double		a_ahead = seconds_ahead(getBaseType(type), a);
+	double		b_ahead = seconds_ahead(getBaseType(type), b);
+
+	if (a.value == NULL || b.value == NULL)
+		return fabs(a.value == NULL ? b_ahead : a_ahead) <= NEAR_SECONDS;
+	return (fabs(a_ahead) <= NEAR_SECONDS && fabs(b_ahead) <= NEAR_SECONDS) ||
+		fabs(a_ahead - b_ahead) <= DRIFT_SECONDS;
+}

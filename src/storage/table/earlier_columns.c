@@ -1,0 +1,167 @@
+/*-------------------------------------------------------------------------
+ *
+ * earlier_columns.c
+ *	  Columns of earlier definitions of a table.
+ *
+ * Tombstones, quarantined rows and row states outlive migrations.  The name that a column has in
+ * them may belong to another column by now, so it is followed through the history of the table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "storage/table/relrow.h"
+#include "utils/lsyscache.h"
+
+/* The last answer is kept, since rows that were deleted together often come back together. */
+static struct
+{
+	Oid			rootid;
+	uint64		present;
+	uint64		earlier;
+	int16		column[CVG_MAX_COLUMNS];	/* present, by earlier column; -1: dropped */
+}			followed;
+
+static void
+follow(const CvgRel *rel, const CvgDescriptor *earlier)
+{
+	const CvgPastColumn **then = palloc0(sizeof(CvgPastColumn *) * (earlier->ncolumns + 1));
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rel->rootid, &npast);
+
+	followed.rootid = InvalidOid;
+	if (npast > 0)
+		cvg_past_find(past, npast, earlier, then);
+	for (int i = 0; i < earlier->ncolumns; i++)
+	{
+		char	   *name = then[i] != NULL ? get_attname(rel->rootid, then[i]->attnum, true) : NULL;
+
+		followed.column[i] = cvg_descriptor_column(rel->desc,
+												   name != NULL ? cvg_slice_cstring(name) :
+																  earlier->columns[i].name);
+	}
+	followed.present = rel->desc->hash;
+	followed.earlier = earlier->hash;
+	followed.rootid = rel->rootid;
+}
+
+const CvgValue *
+cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
+{
+	bool		same = image->hash == rel->desc->hash;
+	const CvgDescriptor *earlier = same ? rel->desc : cvg_descriptor_lookup(image->hash);
+
+	if (earlier == NULL)
+		return NULL;
+	if (!same &&
+		(followed.rootid != rel->rootid || followed.present != rel->desc->hash ||
+		 followed.earlier != earlier->hash))
+		follow(rel, earlier);
+	for (int i = 0; i < image->ncolumns && image->cols[i] < earlier->ncolumns; i++)
+	{
+		int			then = image->cols[i];
+
+		if ((same ? then : followed.column[then]) == column)
+			return cvg_slice_eq(earlier->columns[then].type_name,
+								rel->desc->columns[column].type_name) ?
+				&image->values[i] :
+				NULL;
+	}
+	return NULL;
+}
+
+/* The present unit of a column, by its number in the root; 0 if it is dropped or has none. */
+static uint32
+present_unit(const CvgRel *rel, AttrNumber attnum)
+{
+	char	   *name = get_attname(rel->rootid, attnum, true);
+	int			i = name != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(name)) : -1;
+
+	return i >= 0 ? rel->desc->columns[i].unit : 0;
+}
+
+/*
+ * Since when the unit has had its present column; 0 if it has none.  Earlier writes to it belong to
+ * another column of the same name.
+ */
+static CvgStamp
+unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
+{
+	CvgStamp	since = 0;
+
+	for (int i = 0; i < npast; i++)
+	{
+		if (past[i].unit == unit && present_unit(rel, past[i].attnum) == unit &&
+			(since == 0 || past[i].since < since))
+			since = past[i].since;
+	}
+	return since;
+}
+
+/* Is there a move from this unit: to that one, or to any if "to" is NULL? */
+static bool
+has_move(const CvgUnitMove *moves, int n, uint32 from, const uint32 *to)
+{
+	for (int i = 0; i < n; i++)
+	{
+		if (moves[i].from == from && (to == NULL || moves[i].to == *to))
+			return true;
+	}
+	return false;
+}
+
+bool
+cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit)
+{
+	uint32		present = rel->desc->columns[column].unit;
+
+	return unit == present || has_move(rel->moves, rel->nmoves, unit, &present);
+}
+
+static int
+by_before(const void *a, const void *b)
+{
+	return (((const CvgUnitMove *) a)->before != 0) - (((const CvgUnitMove *) b)->before != 0);
+}
+
+CvgUnitMove *
+cvg_history_moves(const CvgRel *rel, int *n)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rel->rootid, &npast);
+	CvgUnitMove *moves = palloc(sizeof(CvgUnitMove) * npast);
+	int			found = 0;
+
+	for (int i = 0; i < npast; i++)
+	{
+		CvgUnitMove move = {past[i].unit, present_unit(rel, past[i].attnum), 0};
+
+		if (move.from == 0 || move.from == move.to)
+			continue;
+		move.before = unit_since(rel, move.from, past, npast);
+		/* the unit of a dropped column is harmless until its name is reused */
+		if (move.to == 0 && move.before == 0)
+			continue;
+		/* the present column had the unit first, so there are no earlier writes */
+		if (move.before != 0 && move.before <= past[i].since)
+			continue;
+		if (!has_move(moves, found, move.from, &move.to))
+			moves[found++] = move;
+	}
+
+	/*
+	 * States are written back after moving, and then read again, so no move may begin where another
+	 * ends.  If two columns have exchanged names, earlier writes stay with the names until each
+	 * column is written again.
+	 */
+	*n = 0;
+	for (int i = 0; i < found; i++)
+	{
+		if (moves[i].to == 0 || !has_move(moves, found, moves[i].to, NULL))
+			moves[(*n)++] = moves[i];
+	}
+	qsort(moves, *n, sizeof(CvgUnitMove), by_before);
+	return *n > 0 ? moves : NULL;
+}

@@ -1,0 +1,111 @@
+/*-------------------------------------------------------------------------
+ *
+ * invalid_value.c
+ *	  Values that a column cannot have here.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "storage/table/invalid_value.h"
+
+bool		cvg_invalid_allowed = false;
+
+bool
+cvg_invalid_error(int sqlerrcode)
+{
+	int			category = ERRCODE_TO_CATEGORY(sqlerrcode);
+
+	return category == ERRCODE_DATA_EXCEPTION ||
+		category == ERRCODE_INTEGRITY_CONSTRAINT_VIOLATION ||
+		sqlerrcode == ERRCODE_RAISE_EXCEPTION || sqlerrcode == ERRCODE_ASSERT_FAILURE ||
+		sqlerrcode == ERRCODE_PROGRAM_LIMIT_EXCEEDED ||
+		sqlerrcode == ERRCODE_EXTERNAL_ROUTINE_EXCEPTION;
+}
+
+bool
+cvg_invalid_is_not(int sqlerrcode)
+{
+	int			category = ERRCODE_TO_CATEGORY(sqlerrcode);
+
+	return category == ERRCODE_TRANSACTION_ROLLBACK || category == ERRCODE_INSUFFICIENT_RESOURCES ||
+		category == ERRCODE_OPERATOR_INTERVENTION || category == ERRCODE_SYSTEM_ERROR ||
+		sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || sqlerrcode == ERRCODE_DATA_CORRUPTED ||
+		sqlerrcode == ERRCODE_INDEX_CORRUPTED;
+}
+
+const ErrorData *
+cvg_invalid_attempt(CvgAttemptFn fn, void *arg)
+{
+	ErrorData  *error = cvg_attempt(fn, arg);
+
+	if (error != NULL && !cvg_invalid_error(error->sqlerrcode))
+		ReThrowError(error);
+	return error;
+}
+
+/* An attempt to get a value. */
+typedef struct Get
+{
+	CvgCodec   *codec;
+	CvgValue	value;
+	Datum		result;
+	bool		isnull;
+} Get;
+
+static void
+get_value(void *arg)
+{
+	Get		   *get = arg;
+
+	get->result = cvg_codec_get(get->codec, get->value, &get->isnull);
+}
+
+void
+cvg_invalid_add(CvgInvalid **list, CvgRel *rel, int column, CvgValue value, const char *reason)
+{
+	CvgInvalid *invalid = palloc(sizeof(CvgInvalid));
+
+	reason = psprintf("column \"%s\": %s", cvg_slice_string(rel->desc->columns[column].name),
+					  reason);
+	*invalid = (CvgInvalid) {column, value, reason, *list};
+	*list = invalid;
+}
+
+Datum
+cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value, bool *isnull)
+{
+	Get			get = {&rel->columns[column].codec, value};
+	const ErrorData *error;
+
+	if (!cvg_invalid_allowed || invalid == NULL)
+		return cvg_codec_get(get.codec, value, isnull);
+	error = cvg_invalid_attempt(get_value, &get);
+	if (error != NULL)
+		cvg_invalid_add(invalid, rel, column, value, error->message);
+	*isnull = error != NULL || get.isnull;
+	return get.result;
+}
+
+Datum
+cvg_invalid_fit(CvgInvalid **invalid, CvgRel *rel, int column, Datum value, bool *isnull)
+{
+	CvgCodec   *codec = &rel->columns[column].codec;
+	CvgReader	reader;
+	CvgBuf		buf;
+
+	if (codec->typmod == -1 && codec->type == codec->base)
+		return value;
+	cvg_buf_init(&buf);
+	cvg_codec_put(codec, value, *isnull, &buf);
+	reader = cvg_reader(cvg_buf_slice(&buf));
+	return cvg_invalid_get(invalid, rel, column, cvg_get_value(&reader), isnull);
+}
+
+const CvgInvalid *
+cvg_invalid_of(const CvgInvalid *invalid, int column)
+{
+	while (invalid != NULL && invalid->column != column)
+		invalid = invalid->next;
+	return invalid;
+}

@@ -1,0 +1,198 @@
+/*-------------------------------------------------------------------------
+ *
+ * owner_calls.c
+ *	  Defining users' objects as a superuser, while their code runs with their own rights.
+ *
+ * Our workers load a dump and alter tables as a superuser, since an owner need not have the
+ * privileges to create what it owns.  But the server evaluates constants while it defines: the
+ * immutable parts of generated columns, constraints and partition keys, and the checks of a domain
+ * in a literal.  Whoever can create a table chooses that code.
+ *
+ * So functions in SQL and procedural languages change the user for the time of the call, through
+ * the hook that the server has for security modules.  In a dump, functions in C, which include the
+ * built-in ones, are refused unless they are of no more use to a superuser than to anybody else.
+ *
+ * Index expressions that are loaded meanwhile are not inlined, and so match no query.  Therefore
+ * this is not for the sessions of users.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "catalog/objectaccess.h"
+#include "catalog/pg_language.h"
+#include "catalog/pg_proc.h"
+#include "catalog/pg_type.h"
+#include "node/catalog/meta.h"
+#include "storage/table/owner_calls.h"
+#include "storage/table/relinfo.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+static const char *object_owner = NULL;
+static bool from_dump = false;	/* the statements are not our own */
+static int	depth = 0;			/* of calls that have gone through the hook */
+static bool switched = false;	/* the outermost one has changed the user ... */
+static CvgAsOwner before_call;	/* ... from this one */
+
+static needs_fmgr_hook_type next_needs_hook = NULL;
+static fmgr_hook_type next_call_hook = NULL;
+static object_access_hook_type next_object_access = NULL;
+
+static FormData_pg_proc
+function_row(Oid function)
+{
+	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
+	FormData_pg_proc row;
+
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for function %u", function);
+	row = *(Form_pg_proc) GETSTRUCT(tuple);
+	ReleaseSysCache(tuple);
+	return row;
+}
+
+/* Event triggers, which only superusers create, are hooked so that we leave them alone. */
+static bool
+is_hooked(const FormData_pg_proc *row)
+{
+	return (row->prolang != INTERNALlanguageId && row->prolang != ClanguageId) ||
+		row->prorettype == EVENT_TRIGGEROID;
+}
+
+/* This also keeps the planner from inlining the function. */
+static bool
+needs_call_hook(Oid function)
+{
+	FormData_pg_proc row = function_row(function);
+
+	return is_hooked(&row) || (next_needs_hook != NULL && next_needs_hook(function));
+}
+
+/* The server has changed the user itself if it builds an index, or for SECURITY DEFINER. */
+static void
+begin_call(Oid function)
+{
+	FormData_pg_proc row = function_row(function);
+	bool		changed = row.prosecdef || (InSecurityRestrictedOperation() && !superuser());
+	Oid			role = changed ? GetUserId() : get_role_oid(object_owner, false);
+	bool		ours = (!from_dump || InLocalUserIdChange()) &&
+		row.pronamespace == get_namespace_oid(CVG_SCHEMA, true);
+
+	switched = !ours && row.prorettype != EVENT_TRIGGEROID;
+	if (!switched)
+		return;
+	GetUserIdAndSecContext(&before_call.user, &before_call.security);
+	SetUserIdAndSecContext(superuser_arg(role) ? row.proowner : role,
+						   before_call.security | SECURITY_LOCAL_USERID_CHANGE |
+						   SECURITY_RESTRICTED_OPERATION);
+	before_call.nest = NewGUCNestLevel();
+	cvg_pin_user_path(&before_call.nest, row.pronamespace);
+}
+
+/* After an error, the transaction's abort restores the user. */
+static void
+call_hook(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
+{
+	if (next_call_hook != NULL)
+		next_call_hook(event, flinfo, private);
+	if (event == FHET_START)
+	{
+		if (depth++ == 0)
+			begin_call(flinfo->fn_oid);
+	}
+	else if (--depth == 0 && event == FHET_END && switched)
+		cvg_as_owner_end(&before_call);
+}
+
+/* Stable functions that read tables are not parallel safe.  Others can show the server's state. */
+static bool
+is_harmless(const FormData_pg_proc *row)
+{
+	if (row->provolatile != PROVOLATILE_STABLE)
+		return row->provolatile == PROVOLATILE_IMMUTABLE || row->oid == F_CLOCK_TIMESTAMP;
+	return row->proparallel == PROPARALLEL_SAFE && strncmp(NameStr(row->proname), "pg_", 3) != 0 &&
+		strcmp(NameStr(row->proname), "current_setting") != 0;
+}
+
+/* The server calls this for each function of an expression that it prepares to evaluate. */
+static void
+check_function(ObjectAccessType access, Oid classid, Oid function, int subid, void *arg)
+{
+	FormData_pg_proc row;
+
+	if (next_object_access != NULL)
+		next_object_access(access, classid, function, subid, arg);
+	if (access != OAT_FUNCTION_EXECUTE || !from_dump || depth > 0 || InLocalUserIdChange() ||
+		!superuser())
+		return;
+	row = function_row(function);
+	if (!is_hooked(&row) && !is_harmless(&row))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("cannot create an object of role \"%s\" because that would call function "
+						"%s as a superuser",
+						object_owner, format_procedure(function)),
+				 errhint("If you trust the definition, load the output of pg_dump --schema-only "
+						 "yourself, and call join_group() again.")));
+}
+
+static void
+run_with_hooks(const char *owner, bool dump, void (*fn) (void *), void *arg)
+{
+	object_owner = owner;
+	from_dump = dump;
+	depth = 0;
+	next_needs_hook = needs_fmgr_hook;
+	next_call_hook = fmgr_hook;
+	next_object_access = object_access_hook;
+	needs_fmgr_hook = needs_call_hook;
+	fmgr_hook = call_hook;
+	object_access_hook = check_function;
+	PG_TRY();
+	{
+		fn(arg);
+	}
+	PG_FINALLY();
+	{
+		object_owner = NULL;
+		needs_fmgr_hook = next_needs_hook;
+		fmgr_hook = next_call_hook;
+		object_access_hook = next_object_access;
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_define_for_owner(const char *owner, void (*fn) (void *), void *arg)
+{
+	run_with_hooks(owner, true, fn, arg);
+}
+
+void
+cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg)
+{
+	Relation	rel;
+	CvgAsOwner	outer;
+	char	   *owner;
+
+	if (MyBackendType != B_BG_WORKER || object_owner != NULL || !superuser() ||
+		!cvg_path_is_pinned() || !cvg_table_runs_code(relid))
+	{
+		fn(arg);
+		return;
+	}
+
+	/* keep the owner's time zone and formats for indexes that are rebuilt, but not the path */
+	rel = table_open(relid, NoLock);
+	outer = cvg_as_owner_of(rel);
+	owner = GetUserNameFromId(GetUserId(), false);
+	table_close(rel, NoLock);
+	cvg_pin_path(&outer.nest);
+	SetUserIdAndSecContext(outer.user, outer.security);
+	run_with_hooks(owner, false, fn, arg);
+	cvg_as_owner_end(&outer);
+}

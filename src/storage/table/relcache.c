@@ -1,0 +1,597 @@
+/*-------------------------------------------------------------------------
+ *
+ * relcache.c
+ *	  Per-backend cache of replicated tables.
+ *
+ * An entry is built from the catalogs on first use, and dropped by relcache
+ * invalidation of the table or, for a partition, of its root.  It also contains
+ * names of schemas and types, which can change without any lock on the table; so
+ * it records which rows of pg_namespace and pg_type it was built from, and is
+ * dropped when one of them changes.  A dropped entry's memory is kept until the
+ * transaction ends: a caller may still hold it, and what it says was true when
+ * it was looked up.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/transam.h"
+#include "access/xact.h"
+#include "catalog/partition.h"
+#include "catalog/pg_type.h"
+#include "node/backend/relcache_watch.h"
+#include "node/catalog/history.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/turn_state.h"
+#include "storage/table/crdt_column.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relkey.h"
+#include "storage/table/relrow.h"
+#include "storage/table/states.h"
+#include "storage/table/typeform.h"
+#include "utils/hsearch.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+typedef struct RelEntry
+{
+	Oid			relid;			/* hash key */
+	CvgRel	   *rel;			/* NULL: not replicated */
+	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
+} RelEntry;
+
+static HTAB *rel_cache = NULL;
+static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
+static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
+static bool waits_for_members = false;	/* some table is described for an older release than ours */
+static uint64 changes_heard = 0;	/* of tables, schemas and types */
+
+static void
+add_source(CvgRel *rel, int cacheid, Oid oid)
+{
+	rel->sources =
+		list_append_unique_int(rel->sources,
+							   (int) GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid)));
+}
+
+/*
+ * Record the schemas and types that the descriptor and the codecs depend on.  Built-in types do not
+ * change.  An array is named after its element, and a domain travels like its base type.
+ */
+static void
+note_sources(CvgRel *rel, Relation root)
+{
+	TupleDesc	tupdesc = RelationGetDescr(root);
+
+	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
+	for (int i = 0; i < tupdesc->natts; i++)
+	{
+		Oid			type = TupleDescAttr(tupdesc, i)->atttypid; /* 0 if the column is dropped */
+		Oid			involved[] = {type, get_element_type(type),
+								  OidIsValid(type) ? getBaseType(type) : InvalidOid};
+
+		for (int j = 0; j < lengthof(involved); j++)
+		{
+			if (involved[j] < FirstUnpinnedObjectId)
+				continue;
+			add_source(rel, TYPEOID, involved[j]);
+			add_source(rel, NAMESPACEOID, cvg_type_row(involved[j]).typnamespace);
+		}
+	}
+}
+
+/*
+ * Among nodes that are configured by hand, also false while a new member has not said its release.
+ */
+static bool
+members_read_numbers(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	return db != NULL && cvg_members_run(db, CVG_RELEASE_NUMBERS, NULL);
+}
+
+static void
+drop_entry(RelEntry *entry)
+{
+	if (entry->rel != NULL)
+		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
+	last_entry = NULL;
+	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
+}
+
+static void
+rel_inval(Datum arg, Oid relid)
+{
+	HASH_SEQ_STATUS seq;
+	RelEntry   *entry;
+
+	changes_heard++;
+	hash_seq_init(&seq, rel_cache);
+	while ((entry = hash_seq_search(&seq)) != NULL)
+	{
+		if (!OidIsValid(relid) || entry->relid == relid ||
+			(entry->rel != NULL && (entry->rel->rootid == relid || entry->rel->key_index == relid)))
+			drop_entry(entry);
+	}
+}
+
+/* A schema or a type was changed; hash 0 stands for all. */
+static void
+catalog_inval(Datum arg, int cacheid, uint32 hash)
+{
+	HASH_SEQ_STATUS seq;
+	RelEntry   *entry;
+
+	changes_heard++;
+	hash_seq_init(&seq, rel_cache);
+	while ((entry = hash_seq_search(&seq)) != NULL)
+	{
+		if (entry->rel != NULL && (hash == 0 || list_member_int(entry->rel->sources, (int) hash)))
+			drop_entry(entry);
+	}
+}
+
+static void
+rel_xact_callback(XactEvent event, void *arg)
+{
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+		MemoryContextDeleteChildren(stale_contexts);
+}
+
+static void
+init_cache(void)
+{
+	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info",
+										   ALLOCSET_SMALL_SIZES);
+	rel_cache = CVG_HASH_CREATE("pg_converge relations", Oid, RelEntry, TopMemoryContext);
+	cvg_watch_relcache(rel_inval);
+	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
+	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);
+	RegisterXactCallback(rel_xact_callback, NULL);
+}
+
+/* ----------------------------------------------------------------
+ *		Building an entry
+ * ----------------------------------------------------------------
+ */
+
+/* The descriptor's column for an attribute, or -1. */
+static int
+column_of(const CvgDescriptor *desc, Form_pg_attribute att)
+{
+	return cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(att->attname)));
+}
+
+/* The column of this name, if it can be in a group or have a strategy. */
+static CvgColumn *
+plain_column(CvgDescriptor *desc, const char *name)
+{
+	int			i = cvg_descriptor_column(desc, cvg_slice_cstring(name));
+
+	if (i < 0 || desc->columns[i].keypos > 0 ||
+		(desc->columns[i].flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
+		return NULL;
+	return &desc->columns[i];
+}
+
+/* Apply the table's groups of columns and its strategies. */
+static void
+read_options(Oid relid, CvgDescriptor *desc)
+{
+	CvgStrategyRow *rows;
+	int			n = cvg_column_strategies(relid, &rows);
+	CvgColumn  *col;
+
+	foreach_ptr(CvgGroupMember, member,
+				desc->granularity == CVG_GRANULARITY_COLUMN ? cvg_groups_read(relid) : NIL)
+	{
+		if ((col = plain_column(desc, NameStr(member->attname))) != NULL)
+			col->unit = member->unit;
+	}
+	for (int i = 0; i < n; i++)
+	{
+		if ((col = plain_column(desc, rows[i].column)) == NULL)
+			continue;
+		col->flags |= CVG_COL_STRATEGY;
+		col->strategy = rows[i].strategy;
+		col->set_by = rows[i].set_by;
+		col->set_at = rows[i].set_at;
+	}
+}
+
+/* Number the key columns in the order of the index. */
+static void
+set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
+{
+	Relation	index = index_open(key_index, AccessShareLock);
+
+	desc->nkeys = index->rd_index->indnkeyatts;
+	for (int i = 0; i < desc->nkeys; i++)
+	{
+		AttrNumber	att = index->rd_index->indkey.values[i];
+		int			j;
+
+		if (att <= 0)
+			elog(ERROR, "key index of \"%s\" is not on plain columns",
+				 RelationGetRelationName(root));
+		j = column_of(desc, TupleDescAttr(RelationGetDescr(root), att - 1));
+		if (j < 0)
+			continue;
+		desc->columns[j].keypos = i + 1;
+		desc->columns[j].unit = 0;
+		desc->columns[j].flags &= ~CVG_COL_MERGED;
+		desc->keycols[i] = j;
+	}
+	index_close(index, AccessShareLock);
+}
+
+/* Describe the root, in the current context. */
+static CvgDescriptor *
+build_descriptor(Relation root, const CvgRegistration *reg)
+{
+	TupleDesc	tupdesc = RelationGetDescr(root);
+	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
+	bool		members = members_read_numbers();
+	bool		counts = (members && cvg_history_counts()) ||
+		cvg_history_has_numbers(RelationGetRelid(root));
+	int			npast = 0;
+	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(root), &npast) : NULL;
+
+	waits_for_members |= !members;
+	desc->on_delete = reg->on_delete;
+	desc->granularity = reg->granularity;
+	desc->schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(root)));
+	desc->table = cvg_slice_cstring(pstrdup(RelationGetRelationName(root)));
+	desc->number = counts ? cvg_history_table_number(RelationGetRelid(root)) : 1;
+	desc->columns = palloc0(sizeof(CvgColumn) * Max(tupdesc->natts, 1));
+	for (int i = 0; i < tupdesc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
+		CvgColumn  *col = &desc->columns[desc->ncolumns];
+
+		if (att->attisdropped || strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
+			continue;
+		col->name = cvg_slice_cstring(pstrdup(NameStr(att->attname)));
+		col->type_name = counts ? cvg_type_form(att->atttypid) : cvg_type_name(att->atttypid);
+		col->number = cvg_past_next_number(past, npast, i + 1, col->name, false);
+		if (cvg_crdt_of_type(att->atttypid) != NULL && !att->attgenerated)
+			col->flags |= CVG_COL_MERGED;
+		if (att->attgenerated)
+			col->flags |= CVG_COL_GENERATED;
+		else if (desc->granularity == CVG_GRANULARITY_ROW && !(col->flags & CVG_COL_MERGED))
+			col->unit = cvg_unit_id(cvg_slice_cstring(CVG_STATE_COLUMN));
+		else
+			col->unit = cvg_past_unit(past, npast, i + 1, col->name);
+		desc->ncolumns++;
+	}
+	if (cvg_is_birth_index(reg->key_index))
+		desc->flags |= CVG_DESC_KEYLESS;
+	else
+		set_key_columns(desc, reg->key_index, root);
+	read_options(RelationGetRelid(root), desc);
+	for (int i = 0; i < desc->ncolumns; i++)
+		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
+	return desc;
+}
+
+/* Order the columns of a CvgRel by unit, then by id. */
+static int
+compare_members(const void *a, const void *b, void *arg)
+{
+	const CvgRel *rel = arg;
+	int			x = *(const int *) a;
+	int			y = *(const int *) b;
+	int			order = cvg_uint32_cmp(&rel->desc->columns[x].unit, &rel->desc->columns[y].unit);
+
+	return order != 0 ? order : cvg_uint32_cmp(&rel->columns[x].id, &rel->columns[y].id);
+}
+
+/* List the distinct units in ascending order, and the columns of each. */
+static void
+set_units(CvgRel *rel)
+{
+	const CvgDescriptor *desc = rel->desc;
+	int			n = 0;
+
+	rel->units = palloc(sizeof(uint32) * desc->ncolumns);
+	rel->members = palloc(sizeof(int) * desc->ncolumns);
+	rel->first_member = palloc(sizeof(int) * (desc->ncolumns + 1));
+	for (int i = 0; i < desc->ncolumns; i++)
+	{
+		rel->columns[i].id = cvg_unit_id(desc->columns[i].name);
+		rel->columns[i].unit = -1;
+		if (desc->columns[i].unit != 0 && !(desc->columns[i].flags & CVG_COL_MERGED))
+			rel->members[n++] = i;
+	}
+	qsort_arg(rel->members, n, sizeof(int), compare_members, rel);
+	for (int i = 0; i < n; i++)
+	{
+		uint32		unit = desc->columns[rel->members[i]].unit;
+
+		if (i == 0 || unit != rel->units[rel->nunits - 1])
+		{
+			rel->first_member[rel->nunits] = i;
+			rel->units[rel->nunits++] = unit;
+		}
+		rel->columns[rel->members[i]].unit = rel->nunits - 1;
+	}
+	rel->first_member[rel->nunits] = n;
+}
+
+/* Where the descriptor's columns and the row states are in this relation. */
+static void
+map_columns(CvgRel *rel, Relation relation)
+{
+	TupleDesc	tupdesc = RelationGetDescr(relation);
+
+	rel->columns = palloc0(sizeof(CvgRelColumn) * Max(rel->desc->ncolumns, 1));
+	for (int i = 0; i < tupdesc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
+		int			j = column_of(rel->desc, att);
+		CvgRelColumn *col;
+
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+			att->atttypid == cvg_row_state_oid())
+			rel->state_attnum = i + 1;
+		if (att->attisdropped || j < 0)
+			continue;
+		col = &rel->columns[j];
+		col->attnum = i + 1;
+		cvg_codec_init(&col->codec, att->atttypid, att->atttypmod, rel->mcxt);
+		if (rel->desc->columns[j].flags & CVG_COL_STRATEGY)
+			col->strategy = cvg_strategy_known(rel->desc->columns[j].strategy, col->codec.base,
+											   rel->mcxt);
+		if (rel->desc->columns[j].flags & CVG_COL_MERGED)
+			col->crdt = cvg_crdt_of_type(att->atttypid);
+		rel->has_strategies |= col->strategy != NULL;
+		rel->has_text |= col->codec.text;
+	}
+	if (cvg_states_outside(rel->relid, &rel->first_state))
+		rel->state_attnum = 0;
+	else if (rel->state_attnum == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_COLUMN),
+				 errmsg("replicated table \"%s\" has no column \"%s\" of type converge.row_state",
+						RelationGetRelationName(relation), CVG_STATE_COLUMN),
+				 errhint("Call converge.unreplicate() and converge.replicate() on the table.")));
+}
+
+/* The index of a partition, at any depth, that belongs to one of the root's. */
+static Oid
+index_of_partition(Relation partition, Oid rootid, Oid index)
+{
+	Oid			parentid = get_partition_parent(RelationGetRelid(partition), true);
+
+	if (parentid != rootid)
+	{
+		Relation	parent = table_open(parentid, AccessShareLock);
+
+		index = index_of_partition(parent, rootid, index);
+		table_close(parent, NoLock);
+	}
+	return OidIsValid(index) ? index_get_partition(partition, index) : InvalidOid;
+}
+
+static CvgRel *
+build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
+{
+	CvgRel	   *rel = palloc0(sizeof(CvgRel));
+	CvgDescriptor *desc;
+	Relation	root = rootid == RelationGetRelid(relation) ? relation :
+															  table_open(rootid, AccessShareLock);
+	CvgBuf		buf = cvg_new_buf();
+
+	rel->mcxt = CurrentMemoryContext;
+	rel->relid = RelationGetRelid(relation);
+	rel->rootid = rootid;
+	rel->partitioned = relation->rd_rel->relkind == RELKIND_PARTITIONED_TABLE;
+	rel->owner = root->rd_rel->relowner;
+	note_sources(rel, root);
+	desc = build_descriptor(root, reg);
+	if (root != relation)
+		table_close(root, NoLock);
+	rel->key_index = rootid == rel->relid ? reg->key_index :
+											index_of_partition(relation, rootid, reg->key_index);
+	if (!OidIsValid(rel->key_index))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("partition \"%s\" is missing the key index of its replicated table",
+						RelationGetRelationName(relation))));
+	cvg_descriptor_encode(desc, &buf);
+	rel->desc_bytes = cvg_buf_slice(&buf);
+	desc->hash = cvg_descriptor_hash(rel->desc_bytes);
+	rel->desc = desc;
+	map_columns(rel, relation);
+	set_units(rel);
+	cvg_rel_init_key(rel);
+	rel->moves = cvg_history_moves(rel, &rel->nmoves);
+	rel->has_former = cvg_former_any(rootid);
+	rel->has_holds = cvg_key_holds_any(rootid) || cvg_hold_of(rootid, NULL) != CVG_NOT_HELD;
+	while (rel->nlive < rel->nmoves && rel->moves[rel->nlive].before == 0)
+		rel->nlive++;
+	return rel;
+}
+
+/*
+ * Build an entry and cache it.  Without a rootid the relation is not replicated, and the result is
+ * NULL.
+ */
+static CvgRel *
+add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
+{
+	Oid			relid = RelationGetRelid(relation);
+	uint64		changes = changes_heard;
+	CvgRel	   *rel = NULL;
+	RelEntry   *entry;
+
+	if (OidIsValid(rootid))
+	{
+		MemoryContext mcxt = AllocSetContextCreate(stale_contexts, "pg_converge relation info",
+												   ALLOCSET_SMALL_SIZES);
+		MemoryContext old = MemoryContextSwitchTo(mcxt);
+
+		/* an error leaves mcxt to the end of the transaction */
+		rel = build_rel(relation, rootid, reg);
+		MemoryContextSwitchTo(old);
+
+		/* if the catalogs changed meanwhile, use it but do not cache it */
+		if (changes != changes_heard)
+			return rel;
+		MemoryContextSetParent(mcxt, CacheMemoryContext);
+	}
+	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (entry != NULL)
+		drop_entry(entry);
+	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
+	*entry = (RelEntry) {relid, rel, restored};
+	return rel;
+}
+
+CvgRel *
+cvg_rel(Relation relation)
+{
+	Oid			relid = RelationGetRelid(relation);
+	CvgRegistration reg;
+
+	if (unlikely(rel_cache == NULL))
+		init_cache();
+	if (unlikely(waits_for_members) && members_read_numbers())
+	{
+		waits_for_members = false;
+		rel_inval((Datum) 0, InvalidOid);
+	}
+	if (last_entry == NULL || last_entry->relid != relid)
+		last_entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (likely(last_entry != NULL))
+		return last_entry->restored ? NULL : last_entry->rel;
+
+	if (!cvg_extension_exists())
+		return NULL;
+	return add_entry(relation, cvg_registration_of(relid, &reg), &reg, false);
+}
+
+CvgRel *
+cvg_rel_if_cached(Oid relid)
+{
+	RelEntry   *entry = rel_cache != NULL ? hash_search(rel_cache, &relid, HASH_FIND, NULL) : NULL;
+
+	return entry != NULL && !entry->restored ? entry->rel : NULL;
+}
+
+CvgRel *
+cvg_rel_restored(Relation relation, const Trigger *trigger)
+{
+	Oid			relid = RelationGetRelid(relation);
+	Oid			rootid = relation->rd_rel->relispartition ?
+		llast_oid(get_partition_ancestors(relid)) :
+		relid;
+	RelEntry   *entry;
+	Relation	root;
+	CvgRegistration reg = {0};
+
+	Assert(cvg_rel(relation) == NULL);
+	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (entry != NULL && entry->restored)
+		return entry->rel;
+	root = table_open(rootid, AccessShareLock);
+	reg.key_index = trigger != NULL && trigger->tgnargs > 0 ?
+		cvg_key_named(rootid, trigger->tgargs, trigger->tgnargs) :
+		cvg_primary_key(root);
+	table_close(root, NoLock);
+	if (!OidIsValid(reg.key_index) && !cvg_states_outside(relid, NULL))
+		reg.key_index = cvg_birth_index(rootid);
+	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
+}
+
+Oid
+cvg_rel_named(CvgSlice schema, CvgSlice table)
+{
+	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
+	RelEntry   *entry;
+
+	if (unlikely(rel_cache == NULL))
+		init_cache();
+	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rel->rootid == relid)
+		return relid;
+	return cvg_replicated_oid(schema, table);
+}
+
+CvgRel *
+cvg_rel_by_oid(Oid relid)
+{
+	Relation	relation = table_open(relid, AccessShareLock);
+	CvgRel	   *rel = cvg_rel(relation);
+
+	table_close(relation, NoLock);
+	return rel;
+}
+
+/* ----------------------------------------------------------------
+ *		Strategies by name
+ * ----------------------------------------------------------------
+ */
+
+/* A name that ends in a colon is followed by the name of a function. */
+static const char *const strategy_names[] = {
+	[CVG_STRATEGY_LWW] = "lww",
+	[CVG_STRATEGY_COUNTER] = "counter",
+	[CVG_STRATEGY_MAX] = "max",
+	[CVG_STRATEGY_MIN] = "min",
+	[CVG_STRATEGY_UNION] = "union",
+	[CVG_STRATEGY_JSONB_MERGE] = "jsonb_merge",
+	[CVG_STRATEGY_FUNCTION] = "function:",
+	[CVG_STRATEGY_ROW_FUNCTION] = "row_function:",
+	[CVG_STRATEGY_SIBLINGS] = "siblings"
+};
+
+/* Fill in the strategy that a text names, if there is one. */
+static bool
+parse_strategy(const char *text, CvgStrategy *s)
+{
+	for (int kind = 0; kind < lengthof(strategy_names); kind++)
+	{
+		size_t		len = strlen(strategy_names[kind]);
+		bool		function = strategy_names[kind][len - 1] == ':';
+
+		if (strncmp(text, strategy_names[kind], len) != 0 || (!function && text[len] != '\0'))
+			continue;
+		*s = (CvgStrategy) {kind, function ? text + len : NULL};
+		return true;
+	}
+	return false;
+}
+
+bool
+cvg_strategy_is_name(const char *text)
+{
+	return parse_strategy(text, &(CvgStrategy) {0});
+}
+
+bool
+cvg_is_countable(Oid type)
+{
+	return type == INT2OID || type == INT4OID || type == INT8OID ||
+		type == NUMERICOID || type == FLOAT8OID;
+}
+
+CvgStrategy *
+cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
+{
+	CvgStrategy *s = MemoryContextAllocZero(mcxt, sizeof(CvgStrategy));
+	char	   *name = MemoryContextAllocZero(mcxt, text.len + 1);
+
+	(void) parse_strategy(memcpy(name, text.data, text.len), s);
+	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
+		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
+		(s->kind == CVG_STRATEGY_UNION && !OidIsValid(get_element_type(type))))
+		s->kind = CVG_STRATEGY_LWW;
+	return s;
+}

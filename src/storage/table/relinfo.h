@@ -1,0 +1,160 @@
+/*-------------------------------------------------------------------------
+ *
+ * relinfo.h
+ *	  What triggers and apply need to know about a replicated table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_TABLE_RELINFO_H
+#define CVG_TABLE_RELINFO_H
+
+#include "node/compat.h"
+
+#include "storage/table/codec.h"
+#include "storage/table/user_code.h"
+
+typedef enum CvgStrategyKind
+{
+	CVG_STRATEGY_LWW,
+	CVG_STRATEGY_COUNTER,
+	CVG_STRATEGY_MAX,
+	CVG_STRATEGY_MIN,
+	CVG_STRATEGY_UNION,
+	CVG_STRATEGY_JSONB_MERGE,
+	CVG_STRATEGY_FUNCTION,
+	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: storage/merge/merge_function.c */
+	CVG_STRATEGY_SIBLINGS
+} CvgStrategyKind;
+
+typedef struct CvgStrategy
+{
+	CvgStrategyKind kind;
+	const char *function;		/* its name, as given */
+} CvgStrategy;
+
+static inline bool
+cvg_strategy_keeps_values(const CvgStrategy *s)
+{
+	return s != NULL && s->kind != CVG_STRATEGY_LWW && s->kind != CVG_STRATEGY_COUNTER &&
+		s->kind != CVG_STRATEGY_JSONB_MERGE;
+}
+
+typedef struct CvgRelColumn
+{
+	AttrNumber	attnum;			/* in this relation (a partition may differ) */
+	int			unit;			/* index into units[], -1 for key, generated, merged columns */
+	uint32		id;				/* hash of the name: what it is called in a unit of several */
+	CvgCodec	codec;
+	const struct CvgStrategy *strategy; /* NULL: none was ever set */
+	const struct CvgCrdtOps *crdt;	/* merged by its type, belongs to no unit; or NULL */
+} CvgRelColumn;
+
+/*
+ * A replicated table, or a partition of one.  columns[] is parallel to
+ * desc->columns, which describes the root.
+ */
+typedef struct CvgRel
+{
+	Oid			relid;
+	Oid			rootid;			/* the table that replicate() named; = relid if plain */
+	Oid			owner;			/* of the root */
+	AttrNumber	state_attnum;	/* of _converge in this relation; 0: states are outside (states.h) */
+	CvgSlice	first_state;	/* then the state of rows without an entry there */
+	struct CvgPackLayers *pack_layers;	/* private to state_packs.c */
+	const CvgDescriptor *desc;	/* of the root, with hash */
+	CvgSlice	desc_bytes;
+	CvgRelColumn *columns;
+	int			nunits;
+	uint32	   *units;			/* ascending unit ids */
+	int		   *members;		/* columns that belong to units, by unit and id */
+	int		   *first_member;	/* of each unit, and one more: the end of the last */
+	Oid			key_index;		/* of this relation; the birth index if it has no key */
+	struct CvgKeyColumn *keys;	/* private to relkey.c */
+	bool		has_strategies;
+	bool		has_text;		/* some column travels as text */
+	bool		partitioned;
+	int			nmoves;			/* from units of former definitions to the present ones */
+	int			nlive;			/* the first of them, which rows in the table need */
+	CvgUnitMove *moves;
+	bool		has_former;		/* others may still have a column that was dropped here: readded_columns.h */
+	bool		has_holds;		/* another node may be changing its key: node/catalog/key_holds.h */
+	uint64		none_quarantined;		/* see cvg_shelf_any_quarantined() */
+	struct ExprContext *partition_context;	/* private to capture.c, once a row was inserted: */
+	struct ExprState *partition_check;	/* what a row of this partition must be */
+	Oid			truncated_file; /* its rows were captured for a TRUNCATE, */
+	TransactionId truncated_by; /* in this transaction (replication/capture/whole_tables.c) */
+	struct CvgGuards *guards;	/* private to guarded.c */
+	uint64		guards_version;
+	List	   *sources;		/* private: syscache hashes of the schemas and types it names */
+	MemoryContext mcxt;			/* private */
+} CvgRel;
+
+/*
+ * Save the codec from pinning its settings for each value that travels as text, unless the table has code
+ * that would notice them.
+ */
+static inline int
+cvg_rel_codec_enter(const CvgRel *rel)
+{
+	return rel->has_text && !cvg_table_runs_code(rel->relid) ? cvg_codec_enter() : 0;
+}
+
+/*
+ * Reading or writing a row can run the table owner's code: domain checks, index expressions and predicates.
+ * That code must not get more rights than its owner, or leave anything behind that later runs with others'.
+ * So, as in VACUUM, it runs as the owner in a security-restricted operation, and without the caller's
+ * search_path.  Pin the owner's own settings (user_code.h) at the level "nest".
+ */
+typedef struct CvgAsOwner
+{
+	Oid			user;
+	int			security;
+	int			nest;
+} CvgAsOwner;
+
+/* After an error, the transaction's abort restores the user. */
+static inline CvgAsOwner
+cvg_as_owner_begin(Oid owner)
+{
+	CvgAsOwner	outer;
+
+	GetUserIdAndSecContext(&outer.user, &outer.security);
+	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	outer.nest = NewGUCNestLevel();
+	cvg_pin_path(&outer.nest);
+	return outer;
+}
+
+/* cvg_as_owner_begin(), with the owner's settings if the table runs code. */
+static inline CvgAsOwner
+cvg_as_owner_of(Relation rel)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+
+	cvg_pin_table_settings(&outer.nest, RelationGetRelid(rel));
+	return outer;
+}
+
+/*
+ * Like cvg_as_owner_begin(), for work that concerns all rows: FORCE ROW LEVEL SECURITY does not bind
+ * the owner, as in the server's checks of foreign keys.  Cached plans do not record that, so use it
+ * only in our own processes, or for a user who may see all rows.
+ */
+static inline CvgAsOwner
+cvg_as_owner_of_all_rows(Oid owner)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(owner);
+
+	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE |
+						   SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
+	return outer;
+}
+
+static inline void
+cvg_as_owner_end(const CvgAsOwner *outer)
+{
+	AtEOXact_GUC(false, outer->nest);
+	SetUserIdAndSecContext(outer->user, outer->security);
+}
+
+#endif							/* CVG_TABLE_RELINFO_H */

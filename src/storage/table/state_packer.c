@@ -1,0 +1,445 @@
+/*-------------------------------------------------------------------------
+ *
+ * state_packer.c
+ *	  Packing row states in the background.
+ *
+ * The manager merges two things into the lowest layer of packs (state_packs.c): soon, the packs of
+ * the higher layers; and the rows of converge.states that are older than
+ * converge.pack_states_after.  A step is one short transaction, for some range of one relation's
+ * hashes.  It looks only at bytes, so no code of a user runs.
+ *
+ * Concurrency.  A step changes where states are stored, and not what a search finds.
+ *	- For each hash it takes all that its snapshot sees in the higher layers, or nothing.  What it
+ *	  does not see is newer, and stays in front.
+ *	- It takes a row of converge.states only if it can delete it at once.  A writer that comes
+ *	  later waits for the commit, and looks again.
+ *	- It has the lock on packs, so nobody chooses a layer meanwhile.  It leaves a range alone in
+ *	  which a pack of the lowest layer is not committed yet.
+ *	- Its lock on the relation keeps out those who delete all states of it.
+ *	- It waits for no transaction, so it is in no deadlock.
+ * Older snapshots, those of standbys included, go on seeing the states where they were.
+ *
+ * Sweeps.  A sweep visits only the relations whose watch (state_watch.h) has counted a change, or
+ * in which the last one has left something for later.  So an idle database is not read.
+ *
+ * Crash.  Steps commit asynchronously, for nothing is lost with one.  Sweeps start again.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/heapam.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "storage/lmgr.h"
+#include "storage/table/state_packer.h"
+#include "storage/table/state_packs.h"
+#include "storage/table/state_singles.h"
+#include "storage/table/state_watch.h"
+#include "storage/table/states.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+
+/*
+ * What one step reads: rows of converge.states, packs of each higher layer; and what it rewrites.
+ */
+#define STEP_SINGLES		2000
+#define STEP_PACKS			16
+#define STEP_REWRITES		128
+
+/* So many bytes of a pack are rewritten to save one row of converge.states, which has about 120. */
+#define BYTES_PER_SINGLE	600
+
+/* Each of the two sweeps works so long in one call. */
+#define BUDGET_US			(150 * 1000)
+
+/* Between sweeps of the higher layers, unless converge.pack_states_after is less. */
+#define LAYERS_INTERVAL_S	5
+
+/* A state that is to go into the lowest layer. */
+typedef struct Incoming
+{
+	CvgPackRow	row;
+	int			order;			/* of two with one hash, the lower is newer */
+	struct Upper *pack;			/* where it is, */
+	int			index;
+	ItemPointerData tid;		/* or without a pack, its row of converge.states */
+} Incoming;
+
+/* A pack of a higher layer. */
+typedef struct Upper
+{
+	CvgPackHead head;
+	CvgPackRow *rows;			/* those that were taken have no bytes */
+	int			ntaken;
+} Upper;
+
+typedef struct Step
+{
+	Oid			relid;
+	int64		from;
+	int64		until;			/* all that is incoming up to here has been read */
+	TransactionId cold;			/* older rows of converge.states are taken; invalid: none */
+	MemoryContext mcxt;
+	Relation	singles;
+	CvgPackCursor *packs;
+	List	   *uppers;
+	Incoming   *incoming;
+	int			n;
+	int			max;
+	int			nread;			/* rows of converge.states */
+	int64		last_read;
+	bool		left;			/* something has to wait for a later sweep */
+} Step;
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+static void
+read_upper_layers(Step *step, Snapshot snapshot)
+{
+	CvgPackCursor *c = cvg_pack_cursor_open(step->relid, snapshot, AccessShareLock);
+	CvgPackHead top = {.layer = CVG_STATE_LAYERS};
+
+	while (cvg_pack_cursor_last(c, top.layer - 1, &top) && top.layer > 0)
+	{
+		CvgPackHead head;
+
+		cvg_pack_cursor_seek(c, top.layer, step->from);
+		for (int n = 1; cvg_pack_cursor_next(c, &head) && head.first <= step->until; n++)
+		{
+			Upper	   *upper = palloc(sizeof(Upper));
+
+			*upper = (Upper) {head, cvg_pack_cursor_rows(c, &head)};
+			step->uppers = lappend(step->uppers, upper);
+			if (n == STEP_PACKS)
+				step->until = Min(step->until, head.last);
+		}
+	}
+	cvg_pack_cursor_close(c);
+}
+
+static void
+add_incoming(Step *step, Incoming in)
+{
+	in.order = step->n;
+	*CVG_PUSH(step->incoming, step->n, step->max) = in;
+}
+
+/* A CvgSingleFn. */
+static bool
+read_single(const CvgSingle *single, void *arg)
+{
+	Step	   *step = arg;
+	Size		len = single->key.len + single->state.len;
+	MemoryContext old;
+	uint8	   *bytes;
+
+	if (step->nread++ >= STEP_SINGLES && single->keyhash > step->last_read)
+		step->until = Min(step->until, step->last_read);
+	if (single->keyhash > step->until)
+		return false;
+	step->last_read = single->keyhash;
+	if (len > CVG_MAX_PACKED_BYTES || (single->state.len == 0 && !single->deleted))
+		return true;
+	if (!TransactionIdPrecedes(single->xmin, step->cold))
+	{
+		step->left = true;
+		return true;
+	}
+	old = MemoryContextSwitchTo(step->mcxt);
+	bytes = memcpy(palloc(len), single->key.data, single->key.len);
+	if (single->state.len > 0)
+		memcpy(bytes + single->key.len, single->state.data, single->state.len);
+	add_incoming(step,
+				 (Incoming) {{single->keyhash, bytes, single->key.len, single->state.len},
+							 .tid = single->tid});
+	MemoryContextSwitchTo(old);
+	return true;
+}
+
+static int
+compare_incoming(const void *a, const void *b)
+{
+	const Incoming *x = a;
+	const Incoming *y = b;
+
+	if (x->row.keyhash != y->row.keyhash)
+		return x->row.keyhash < y->row.keyhash ? -1 : 1;
+	return x->order - y->order;
+}
+
+static void
+read_incoming(Step *step)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+
+	read_upper_layers(step, snapshot);
+	if (TransactionIdIsValid(step->cold))
+		(void) cvg_singles_each(step->relid, step->from, snapshot, read_single, step);
+	UnregisterSnapshot(snapshot);
+	foreach_ptr(Upper, upper, step->uppers)
+	{
+		for (int i = 0; i < upper->head.nrows; i++)
+		{
+			if (upper->rows[i].keyhash >= step->from && upper->rows[i].keyhash <= step->until)
+				add_incoming(step, (Incoming) {upper->rows[i],.pack = upper,.index = i});
+		}
+	}
+	if (step->n > 1)
+		qsort(step->incoming, step->n, sizeof(Incoming), compare_incoming);
+}
+
+/* ----------------------------------------------------------------
+ *		Merging
+ * ----------------------------------------------------------------
+ */
+
+/* Remove a state from where it is.  False if a writer has come first. */
+static bool
+take(Step *step, Incoming *in)
+{
+	TM_FailureData failure;
+	Upper	   *upper = in->pack;
+
+	if (upper == NULL)
+		return cvg_heap_try_delete(step->singles, &in->tid, GetCurrentCommandId(true), &failure) ==
+			TM_Ok;
+	upper->rows[in->index].bytes = NULL;
+	upper->ntaken++;
+	return true;
+}
+
+/* Write a pack of the lowest layer anew, with these states.  It has no rows if there is none. */
+static void
+rewrite(Step *step, const CvgPackHead *base, Incoming *incoming, int n)
+{
+	CvgPackRow *old = base->nrows > 0 ? cvg_pack_cursor_rows(step->packs, base) : NULL;
+	CvgPackRow *rows = palloc(sizeof(CvgPackRow) * (base->nrows + n));
+	int			nold = 0;
+	int			count = 0;
+
+	cvg_packer_begins(step->relid);
+	for (Incoming *in = incoming; in < incoming + n; in++)
+	{
+		while (nold < base->nrows && old[nold].keyhash < in->row.keyhash)
+			rows[count++] = old[nold++];
+		if (take(step, in))
+			rows[count++] = in->row;
+		else
+			step->left = true;
+	}
+	while (nold < base->nrows)
+		rows[count++] = old[nold++];
+	if (base->nrows > 0)
+		cvg_pack_cursor_delete(step->packs, base);
+	cvg_pack_cursor_insert(step->packs, 0, rows, cvg_pack_rows_settle(rows, count));
+	CommandCounterIncrement();
+}
+
+/*
+ * Find the pack of the lowest layer that a hash belongs to: the first that ends at or after it, or
+ * else the last.  Returns the highest hash that belongs to it.
+ */
+static int64
+find_base(Step *step, int64 keyhash, CvgPackHead *base)
+{
+	cvg_pack_cursor_seek(step->packs, 0, keyhash);
+	if (cvg_pack_cursor_next(step->packs, base))
+		return base->last;
+	if (!cvg_pack_cursor_last(step->packs, 0, base))
+		*base = (CvgPackHead) {0};
+	return PG_INT64_MAX;
+}
+
+static void
+merge_incoming(Step *step)
+{
+	int			rewrites = 0;
+
+	for (int i = 0, end; i < step->n; i = end)
+	{
+		CvgPackHead base;
+		int64		last = find_base(step, step->incoming[i].row.keyhash, &base);
+		bool		has_packed = false;
+
+		for (end = i; end < step->n && step->incoming[end].row.keyhash <= last; end++)
+			has_packed |= step->incoming[end].pack != NULL;
+		if (TransactionIdIsValid(base.writer))
+			step->left = true;
+		else if (has_packed || (Size) (end - i) * BYTES_PER_SINGLE >= base.size)
+		{
+			rewrite(step, &base, &step->incoming[i], end - i);
+			if (++rewrites < STEP_REWRITES)
+				continue;
+			step->until = Min(step->until, last);
+			return;
+		}
+	}
+}
+
+/* What was not taken of a higher pack stays in its layer. */
+static void
+shrink_upper(Step *step, Upper *upper)
+{
+	int			n = 0;
+
+	if (upper->ntaken == 0)
+		return;
+	for (int i = 0; i < upper->head.nrows; i++)
+	{
+		if (upper->rows[i].bytes != NULL)
+			upper->rows[n++] = upper->rows[i];
+	}
+	cvg_pack_cursor_delete(step->packs, &upper->head);
+	cvg_pack_cursor_insert(step->packs, upper->head.layer, upper->rows, n);
+}
+
+/* The hashes of a restored table may be wrong until it is replicated. */
+static void
+make_step(Step *step)
+{
+	step->until = PG_INT64_MAX;
+	step->left = !ConditionalLockRelationOid(step->relid, RowExclusiveLock);
+	if (step->left || get_rel_name(step->relid) == NULL ||
+		!OidIsValid(cvg_registered_root(step->relid)) || !cvg_states_outside(step->relid, NULL))
+		return;
+
+	/* these may wait, so they come before the lock that writers wait for */
+	step->singles = table_open(cvg_singles_table(), RowExclusiveLock);
+	LockRelationOid(cvg_singles_index(), RowExclusiveLock);
+	step->packs = cvg_pack_cursor_open(step->relid, NULL, RowExclusiveLock);
+	step->left = !cvg_state_packs_lock(step->relid, false);
+	if (!step->left)
+	{
+		step->mcxt = CurrentMemoryContext;
+		read_incoming(step);
+		merge_incoming(step);
+		foreach_ptr(Upper, upper, step->uppers)
+			shrink_upper(step, upper);
+	}
+	cvg_pack_cursor_close(step->packs);
+	table_close(step->singles, NoLock);
+}
+
+/* ----------------------------------------------------------------
+ *		Sweeps
+ * ----------------------------------------------------------------
+ */
+
+/* What a sweep knows of the relations that share a watch. */
+typedef struct Watched
+{
+	uint64		changes;
+	TransactionId writers;		/* who made these changes is older; invalid before the first look */
+	bool		clean;			/* nothing is to be done until the next change */
+	bool		due;			/* the running sweep visits them */
+} Watched;
+
+typedef struct Sweep
+{
+	CvgStateStore store;
+	Watched		watched[CVG_STATE_WATCHES];
+	int64		began;			/* by the clock since boot */
+	TransactionId next_xid;		/* at that time */
+	TransactionId cold;			/* the same of the sweep before, if it takes single states */
+	bool		running;
+	Oid			relid;			/* the one that it is at, or has finished */
+	bool		finished;
+	int64		from;
+} Sweep;
+
+static Sweep sweeps[] = {{CVG_PACKED_STATES}, {CVG_SINGLE_STATES}};
+
+static void
+begin_sweep(Sweep *sweep, int64 now)
+{
+	TransactionId oldest;
+	bool		possible;
+
+	StartTransactionCommand();
+	oldest = GetTransactionSnapshot()->xmin;
+	possible = cvg_state_packs_exist();
+	CommitTransactionCommand();
+	sweep->cold = sweep->store == CVG_SINGLE_STATES ? sweep->next_xid : InvalidTransactionId;
+	sweep->next_xid = ReadNextTransactionId();
+	sweep->began = now;
+	if (!possible || (sweep->store == CVG_SINGLE_STATES && !TransactionIdIsValid(sweep->cold)))
+		return;
+	for (int i = 0; i < CVG_STATE_WATCHES; i++)
+	{
+		Watched    *w = &sweep->watched[i];
+		uint64		changes = cvg_state_changes(i, sweep->store);
+
+		if (changes != w->changes || !TransactionIdIsValid(w->writers))
+			*w = (Watched) {changes, ReadNextTransactionId()};
+		w->due = !w->clean;
+		w->clean = w->clean || TransactionIdPrecedesOrEquals(w->writers, oldest);
+		sweep->running |= w->due;
+	}
+	sweep->relid = InvalidOid;
+	sweep->finished = true;
+}
+
+/* Go on to the next relation that is due.  False at the end. */
+static bool
+next_relation(Sweep *sweep)
+{
+	do
+		sweep->relid = sweep->store == CVG_SINGLE_STATES ?
+			cvg_singles_next_relid(sweep->relid) :
+			cvg_state_packs_next_relid(sweep->relid);
+	while (OidIsValid(sweep->relid) && !sweep->watched[cvg_state_watch_of(sweep->relid)].due);
+	sweep->from = PG_INT64_MIN;
+	return OidIsValid(sweep->relid);
+}
+
+static void
+continue_sweep(Sweep *sweep)
+{
+	cvg_sql_begin();
+	sweep->running = cvg_state_packs_exist() && (!sweep->finished || next_relation(sweep));
+	if (sweep->running)
+	{
+		Watched    *w = &sweep->watched[cvg_state_watch_of(sweep->relid)];
+		Step		step = {sweep->relid, sweep->from,.cold = sweep->cold};
+		bool		clean = w->clean;
+
+		/* after an error, the other relations have their turn */
+		sweep->finished = true;
+		w->clean = false;
+		(void) cvg_sql("SET LOCAL synchronous_commit = off", "");
+		make_step(&step);
+		w->clean = clean && !step.left;
+		sweep->finished = step.until == PG_INT64_MAX;
+		sweep->from = sweep->finished ? PG_INT64_MIN : step.until + 1;
+	}
+	cvg_sql_end();
+}
+
+void
+cvg_pack_states(CvgDb *db)
+{
+	for (int i = 0; i < lengthof(sweeps) && cvg_pack_states_after_s >= 0; i++)
+	{
+		Sweep	   *sweep = &sweeps[i];
+		int64		now = cvg_boot_clock();
+		int64		interval = sweep->store == CVG_SINGLE_STATES ?
+			cvg_pack_states_after_s :
+			Min(cvg_pack_states_after_s, LAYERS_INTERVAL_S);
+
+		if (!sweep->running &&
+			(sweep->began == 0 || now - sweep->began >= interval * USECS_PER_SEC))
+			begin_sweep(sweep, now);
+		while (sweep->running && cvg_boot_clock() - now < BUDGET_US)
+		{
+			CHECK_FOR_INTERRUPTS();
+			continue_sweep(sweep);
+		}
+	}
+}

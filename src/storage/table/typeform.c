@@ -1,0 +1,638 @@
+/*-------------------------------------------------------------------------
+ *
+ * typeform.c
+ *	  Names and forms of types, and conversion of values between forms.
+ *
+ * A value of a composite type or an enum either does not name its members, or names them as they
+ * were called when it was written.  So table descriptors contain the forms of such types
+ * (typeform.h), and a value of another form is read by the names and numbers of its members.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/transam.h"
+#include "catalog/pg_enum.h"
+#include "common/hashfn.h"
+#include "core/base/buf.h"
+#include "core/schema/columns.h"
+#include "lib/stringinfo.h"
+#include "node/catalog/dump.h"
+#include "nodes/makefuncs.h"
+#include "parser/parse_type.h"
+#include "storage/table/typeform.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+#include "utils/typcache.h"
+#include "utils/varlena.h"
+
+/* ----------------------------------------------------------------
+ *		Former names of members: enum labels, and attributes of composite types
+ *
+ * The catalogs forget them, so we keep them in a security label on the type, which dumps include
+ * (node/catalog/dump.c).  It lists, in order, each name that a member gave up and that member's
+ * current name.  This lets us number the members that had a name, as we do columns
+ * (core/schema/columns.h): first those that gave it up, then the one that has it.
+ * ----------------------------------------------------------------
+ */
+
+typedef struct Former
+{
+	char	   *name;
+	char	   *present;		/* that member's current name; empty if dropped */
+} Former;
+
+static List *
+read_formers(Oid type)
+{
+	List	   *result = NIL;
+	CvgSlice	bytes;
+	CvgReader	r;
+
+	if (!cvg_dump_read_history(TypeRelationId, type, &bytes))
+		return NIL;
+	r = cvg_reader(bytes);
+	while (!cvg_reader_at_end(&r))
+	{
+		Former	   *former = palloc(sizeof(Former));
+		CvgSlice	name = cvg_get_slice(&r, NAMEDATALEN - 1);
+		CvgSlice	present = cvg_get_slice(&r, NAMEDATALEN - 1);
+
+		if (!cvg_reader_ok(&r))
+			break;
+		*former = (Former) {cvg_slice_string(name), cvg_slice_string(present)};
+		result = lappend(result, former);
+	}
+	return result;
+}
+
+static void
+member_renamed(Oid type, const char *from, const char *to)
+{
+	Former		last = {pstrdup(from), pstrdup(to)};
+	CvgBuf		out = cvg_new_buf();
+
+	foreach_ptr(Former, former, lappend(read_formers(type), &last))
+	{
+		cvg_put_slice(&out, cvg_slice_cstring(former->name));
+		cvg_put_slice(&out,
+					  cvg_slice_cstring(strcmp(former->present, from) == 0 ? to : former->present));
+	}
+	cvg_dump_label_history(TypeRelationId, type, cvg_buf_slice(&out));
+}
+
+void
+cvg_labels_note(Node *stmt)
+{
+	const AlterEnumStmt *label = (AlterEnumStmt *) stmt;
+	const RenameStmt *rename = (RenameStmt *) stmt;
+	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
+
+	if (IsA(stmt, AlterEnumStmt) && label->oldVal != NULL)
+		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)),
+					   label->oldVal, label->newVal);
+	else if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_ATTRIBUTE)
+		member_renamed(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)),
+					   rename->subname, rename->newname);
+	else if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TYPE)
+	{
+		foreach_node(AlterTableCmd, cmd, alter->cmds)
+		{
+			if (cmd->subtype == AT_DropColumn)
+				member_renamed(get_rel_type_id(RangeVarGetRelid(alter->relation, NoLock, false)),
+							   cmd->name, "");
+		}
+	}
+}
+
+bool
+cvg_type_has_member(Oid type, const char *name)
+{
+	if (get_typtype(type) == TYPTYPE_ENUM)
+		return SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(name));
+	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
+}
+
+/*
+ * The current name of the n-th member that had this name: empty if it was dropped, NULL if there
+ * were fewer.
+ */
+static const char *
+member_named(Oid type, const char *name, int n)
+{
+	List	   *seen = NIL;
+
+	foreach_ptr(Former, former, read_formers(type))
+	{
+		if (strcmp(former->name, name) != 0)
+			continue;
+		/* a member that had the name twice counts once */
+		if (former->present[0] != '\0' && list_member(seen, makeString(former->present)))
+			continue;
+		if (--n == 0)
+			return former->present;
+		seen = lappend(seen, makeString(former->present));
+	}
+	return n == 1 && !list_member(seen, makeString(pstrdup(name))) &&
+			cvg_type_has_member(type, name) ?
+		name :
+		NULL;
+}
+
+/* The number of a current member among those that had its name. */
+static int
+member_number(Oid type, const char *name)
+{
+	const char *member;
+	int			n = 1;
+
+	while ((member = member_named(type, name, n)) != NULL && strcmp(member, name) != 0)
+		n++;
+	return n;
+}
+
+Oid
+cvg_former_label(Oid type, const char *label)
+{
+	const char *present = NULL;
+	const char *member;
+
+	for (int n = 1; (member = member_named(type, label, n)) != NULL; n++)
+		present = member;
+	if (present == NULL)
+		return InvalidOid;
+	return GetSysCacheOid2(ENUMTYPOIDNAME, Anum_pg_enum_oid, ObjectIdGetDatum(type),
+						   CStringGetDatum(present));
+}
+
+/* ----------------------------------------------------------------
+ *		Names
+ *
+ * format_type() and quote_identifier() would not do: their output depends on
+ * the server's keywords and on quote_all_identifiers.
+ * ----------------------------------------------------------------
+ */
+
+/* An identifier, quoted if need be. */
+static void
+append_name(StringInfo out, const char *name)
+{
+	const char *quote = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name) ?
+		"" :
+		"\"";
+
+	appendStringInfoString(out, quote);
+	for (; *name != '\0'; name++)
+	{
+		if (*name == '"')
+			appendStringInfoChar(out, '"');
+		appendStringInfoChar(out, *name);
+	}
+	appendStringInfoString(out, quote);
+}
+
+FormData_pg_type
+cvg_type_row(Oid type)
+{
+	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
+	FormData_pg_type row;
+
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for type %u", type);
+	row = *(Form_pg_type) GETSTRUCT(tuple);
+	ReleaseSysCache(tuple);
+	return row;
+}
+
+CvgSlice
+cvg_type_name(Oid type)
+{
+	Oid			element = get_element_type(type);
+	FormData_pg_type row = cvg_type_row(OidIsValid(element) ? element : type);
+	StringInfoData out;
+
+	initStringInfo(&out);
+	if (row.typnamespace != PG_CATALOG_NAMESPACE)
+	{
+		append_name(&out, get_namespace_name(row.typnamespace));
+		appendStringInfoChar(&out, '.');
+	}
+	append_name(&out, NameStr(row.typname));
+	if (OidIsValid(element))
+		appendStringInfoString(&out, "[]");
+	return cvg_slice(out.data, out.len);
+}
+
+char *
+cvg_table_name(const char *schema, const char *table)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	append_name(&out, schema);
+	appendStringInfoChar(&out, '.');
+	append_name(&out, table);
+	return out.data;
+}
+
+/* ----------------------------------------------------------------
+ *		Forms
+ * ----------------------------------------------------------------
+ */
+
+/* The attributes of a composite type, as String nodes. */
+static List *
+attribute_names(Oid type)
+{
+	TupleDesc	desc = lookup_rowtype_tupdesc(type, -1);
+	List	   *names = NIL;
+
+	for (int i = 0; i < desc->natts; i++)
+	{
+		if (!TupleDescAttr(desc, i)->attisdropped)
+			names = lappend(names, makeString(pstrdup(NameStr(TupleDescAttr(desc, i)->attname))));
+	}
+	ReleaseTupleDesc(desc);
+	return names;
+}
+
+static int
+compare_names(const ListCell *a, const ListCell *b)
+{
+	return strcmp(strVal(lfirst(a)), strVal(lfirst(b)));
+}
+
+/* The labels of an enum that other values had before, as sorted String nodes. */
+static List *
+reused_labels(Oid type)
+{
+	List	   *names = NIL;
+
+	foreach_ptr(Former, former, read_formers(type))
+	{
+		if (cvg_type_has_member(type, former->name) && member_number(type, former->name) > 1)
+			names = list_append_unique(names, makeString(former->name));
+	}
+	list_sort(names, compare_names);
+	return names;
+}
+
+static void
+append_members(StringInfo out, Oid type, List *names, const char *brackets)
+{
+	appendStringInfoChar(out, brackets[0]);
+	foreach_node(String, name, names)
+	{
+		int			number = member_number(type, strVal(name));
+
+		if (name != linitial(names))
+			appendStringInfoChar(out, ',');
+		append_name(out, strVal(name));
+		if (number > 1)
+			appendStringInfo(out, "=%d", number);
+	}
+	appendStringInfoChar(out, brackets[1]);
+}
+
+CvgSlice
+cvg_type_form(Oid type)
+{
+	CvgSlice	name = cvg_type_name(type);
+	Oid			element = get_element_type(type);
+	Oid			single = OidIsValid(element) ? element : type;
+	Oid			base = getBaseType(single);
+	List	   *labels = type_is_enum(single) ? reused_labels(single) : NIL;
+	StringInfoData out;
+
+	if (single < FirstUnpinnedObjectId)
+		return name;
+	initStringInfo(&out);
+	appendBinaryStringInfo(&out, (const char *) name.data, name.len);
+	if (base != single)
+	{
+		CvgSlice	form = cvg_type_form(
+			OidIsValid(element) && OidIsValid(get_array_type(base)) ? get_array_type(base) : base);
+
+		appendStringInfoChar(&out, '=');
+		appendBinaryStringInfo(&out, (const char *) form.data, form.len);
+	}
+	else if (get_typtype(single) == TYPTYPE_COMPOSITE)
+		append_members(&out, single, attribute_names(single), "()");
+	else if (labels != NIL)
+		append_members(&out, single, labels, "{}");
+	/* a form that is too long to send is hashed, so equal forms stay equal */
+	if (out.len > CVG_MAX_NAME)
+	{
+		uint64		hash = hash_bytes_extended((const unsigned char *) out.data, out.len, 0);
+
+		out.len = name.len;
+		appendStringInfo(&out, "(\"\"=" UINT64_FORMAT ")", hash % PG_INT32_MAX);
+	}
+	return cvg_slice(out.data, out.len);
+}
+
+Oid
+cvg_type_of_form(CvgSlice form)
+{
+	CvgSlice	name = cvg_type_bare(cvg_type_base(form));
+	bool		array = name.len > 2 && memcmp(name.data + name.len - 2, "[]", 2) == 0;
+	text	   *bare = cstring_to_text_with_len((const char *) name.data,
+												name.len - (array ? 2 : 0));
+	List	   *names = textToQualifiedNameList(bare);
+	Oid			schema = PG_CATALOG_NAMESPACE;
+	Oid			type;
+
+	if (list_length(names) > 1)
+		schema = get_namespace_oid(strVal(linitial(names)), true);
+	type = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(strVal(llast(names))),
+						   ObjectIdGetDatum(schema));
+	return array && OidIsValid(type) ? get_array_type(type) : type;
+}
+
+typedef struct Member
+{
+	char	   *name;
+	int			number;
+	const char *field;			/* of the row at hand */
+} Member;
+
+/* Members that a form names, as Member *. */
+static List *
+read_members(CvgSlice form)
+{
+	const char *p = pnstrdup((const char *) form.data, form.len) + cvg_type_bare(form).len;
+	List	   *members = NIL;
+
+	while (*p != '\0' && *p != ')' && *p != '}' && p[1] != ')')
+	{
+		Member	   *member = palloc(sizeof(Member));
+		StringInfoData name;
+		bool		quoted = *++p == '"';
+
+		initStringInfo(&name);
+		for (p += quoted; *p != '\0' && (quoted || strchr("=,)}", *p) == NULL); p++)
+		{
+			if (quoted && *p == '"' && *++p != '"')
+				break;
+			appendStringInfoChar(&name, *p);
+		}
+		member->name = name.data;
+		member->number = *p == '=' ? (int) strtol(p + 1, unconstify(char **, &p), 10) : 1;
+		members = lappend(members, member);
+	}
+	return members;
+}
+
+/* The type whose members count: for an array, that of its elements. */
+static Oid
+type_with_members(Oid type)
+{
+	Oid			element = get_element_type(type);
+
+	return OidIsValid(element) ? getBaseType(element) : type;
+}
+
+bool
+cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
+{
+	Oid			type = type_with_members(whole);
+	CvgSlice	here = cvg_type_form(whole);
+	CvgSlice	there = cvg_type_base(form);
+
+	*known = true;
+	if ((get_typtype(type) != TYPTYPE_COMPOSITE && get_typtype(type) != TYPTYPE_ENUM) ||
+		cvg_type_same(here, there) || !cvg_slice_eq(cvg_type_bare(here), cvg_type_bare(there)))
+		return false;
+	foreach_ptr(Member, member, read_members(there))
+		*known &= member_named(type, member->name, member->number) != NULL;
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Row literals
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The raw fields (char *) of a row literal.  NIL if it is malformed; record_in() will then refuse
+ * it.
+ */
+static List *
+split_fields(const char *literal)
+{
+	const char *p = literal;
+	List	   *fields = NIL;
+
+	if (*p != '(')
+		return NIL;
+	do
+	{
+		const char *start = ++p;
+
+		/* a doubled quote toggles "quoted" twice */
+		for (bool quoted = false; *p != '\0' && (quoted || (*p != ',' && *p != ')')); p++)
+		{
+			if (*p == '\\' && p[1] != '\0')
+				p++;
+			else if (*p == '"')
+				quoted = !quoted;
+		}
+		fields = lappend(fields, pnstrdup(start, p - start));
+	} while (*p == ',');
+	return *p == ')' ? fields : NIL;
+}
+
+const char *
+cvg_present_composite(Oid type, const char *literal)
+{
+	TupleDesc	desc = lookup_rowtype_tupdesc(type, -1);
+	int			nfields = list_length(split_fields(literal));
+	int			missing = nfields > 0 ? desc->natts - nfields : 0;
+	StringInfoData buf;
+
+	for (int i = 0; i < desc->natts; i++)
+	{
+		if (TupleDescAttr(desc, i)->attisdropped)
+			missing = 0;
+	}
+	ReleaseTupleDesc(desc);
+	if (missing <= 0)
+		return literal;
+	/* the last attributes are new */
+	initStringInfo(&buf);
+	appendBinaryStringInfo(&buf, literal, strlen(literal) - 1);
+	while (missing-- > 0)
+		appendStringInfoChar(&buf, ',');
+	appendStringInfoChar(&buf, ')');
+	return buf.data;
+}
+
+/* Rearrange a row literal that was written with these members for the present attributes. */
+static char *
+translate_row(Oid type, List *members, const char *literal)
+{
+	List	   *fields = split_fields(literal);
+	char		separator = '(';
+	StringInfoData out;
+
+	initStringInfo(&out);
+	foreach_node(String, name, attribute_names(type))
+	{
+		ListCell   *field;
+		ListCell   *lc;
+
+		appendStringInfoChar(&out, separator);
+		separator = ',';
+		forboth(lc, members, field, fields)
+		{
+			const Member *member = lfirst(lc);
+			const char *present = member_named(type, member->name, member->number);
+
+			if (present != NULL && strcmp(present, strVal(name)) == 0)
+				appendStringInfoString(&out, lfirst(field));
+		}
+	}
+	appendStringInfoChar(&out, ')');
+	return fields != NIL ? out.data : pstrdup(literal);
+}
+
+/* ----------------------------------------------------------------
+ *		Values
+ * ----------------------------------------------------------------
+ */
+
+static char *
+translate_label(Oid type, List *members, const char *label)
+{
+	int			number = 1;
+	const char *present;
+
+	foreach_ptr(Member, member, members)
+	{
+		if (strcmp(member->name, label) == 0)
+			number = member->number;
+	}
+	present = member_named(type, label, number);
+	return pstrdup(present != NULL ? present : label);
+}
+
+/* Converts the text of one value of a type with members. */
+typedef char *(*TextFn) (Oid type, List *members, const char *text);
+
+/* Any array can be read as one of texts. */
+static char *
+translate_array(Oid type, List *members, char *literal, TextFn fn)
+{
+	ArrayType  *array = DatumGetArrayTypeP(OidInputFunctionCall(F_ARRAY_IN, literal, TEXTOID, -1));
+	Datum	   *elements;
+	bool	   *nulls;
+	int			n;
+
+	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &elements, &nulls, &n);
+	for (int i = 0; i < n; i++)
+	{
+		if (!nulls[i])
+			elements[i] = CStringGetTextDatum(fn(type, members, TextDatumGetCString(elements[i])));
+	}
+	array = construct_md_array(elements, nulls, ARR_NDIM(array), ARR_DIMS(array), ARR_LBOUND(array),
+							   TEXTOID, -1, false, TYPALIGN_INT);
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(array));
+}
+
+static CvgValue
+translate_value(Oid type, bool array, CvgSlice form, CvgValue value, TextFn fn)
+{
+	List	   *members = read_members(cvg_type_base(form));
+	char	   *text;
+
+	if (value.kind == CVG_VALUE_NULL)
+		return value;
+	text = pnstrdup((const char *) value.bytes.data, value.bytes.len);
+	value.bytes = cvg_slice_cstring(array ? translate_array(type, members, text, fn) :
+											fn(type, members, text));
+	return value;
+}
+
+CvgValue
+cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
+{
+	Oid			type = type_with_members(whole);
+
+	return translate_value(type, type != whole, form, value,
+						   type_is_enum(type) ? translate_label : translate_row);
+}
+
+/* ----------------------------------------------------------------
+ *		Comparing
+ *
+ * Nodes may have the attributes of a type in different orders.
+ * ----------------------------------------------------------------
+ */
+
+static int
+compare_members(const ListCell *a, const ListCell *b)
+{
+	return strcmp(((const Member *) lfirst(a))->name, ((const Member *) lfirst(b))->name);
+}
+
+/* The fields of a row literal, each with a comma, in the order of their names. */
+static char *
+order_row(Oid type, List *members, const char *literal)
+{
+	List	   *fields = split_fields(literal);
+	ListCell   *field;
+	ListCell   *lc;
+	StringInfoData out;
+
+	if (list_length(fields) != list_length(members))
+		return pstrdup(literal);
+	forboth(lc, members, field, fields)
+		((Member *) lfirst(lc))->field = lfirst(field);
+	members = list_copy(members);
+	list_sort(members, compare_members);
+	initStringInfo(&out);
+	foreach_ptr(Member, member, members)
+		appendStringInfo(&out, "%s,", member->field);
+	return out.data;
+}
+
+static bool
+has_order(CvgSlice form, bool *array)
+{
+	CvgSlice	base = cvg_type_base(form);
+	size_t		len = cvg_type_bare(base).len;
+
+	*array = len > 2 && memcmp(base.data + len - 2, "[]", 2) == 0;
+	return len < base.len && base.data[len] == '(';
+}
+
+CvgValue
+cvg_form_order_value(CvgSlice form, CvgValue value)
+{
+	bool		array;
+
+	return has_order(form, &array) ? translate_value(InvalidOid, array, form, value, order_row) :
+									 value;
+}
+
+CvgSlice
+cvg_form_order(CvgSlice form)
+{
+	List	   *members;
+	StringInfoData out;
+	bool		array;
+
+	if (!has_order(form, &array))
+		return form;
+	members = read_members(cvg_type_base(form));
+	initStringInfo(&out);
+	appendBinaryStringInfo(&out, (const char *) form.data, cvg_type_bare(form).len);
+	list_sort(members, compare_members);
+	foreach_ptr(Member, member, members)
+		appendStringInfo(&out, ",%s=%d", member->name, member->number);
+	return cvg_slice(out.data, out.len);
+}

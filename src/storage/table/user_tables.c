@@ -1,0 +1,109 @@
+/*-------------------------------------------------------------------------
+ *
+ * user_tables.c
+ *	  Helpers for users' tables, and running our own commands without firing our event triggers.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/trigger.h"
+#include "lib/stringinfo.h"
+#include "node/backend/errors.h"
+#include "node/catalog/sql.h"
+#include "storage/table/user_tables.h"
+#include "utils/inval.h"
+
+bool		cvg_running_command = false;
+
+void
+cvg_run_command(const char *format,...)
+{
+	bool		outer = cvg_running_command;
+	StringInfoData command;
+
+	initStringInfo(&command);
+	for (;;)
+	{
+		va_list		args;
+		int			needed;
+
+		va_start(args, format);
+		needed = appendStringInfoVA(&command, format, args);
+		va_end(args);
+		if (needed == 0)
+			break;
+		enlargeStringInfo(&command, needed);
+	}
+	SPI_connect();
+	cvg_running_command = true;
+	PG_TRY();
+	{
+		(void) cvg_sql(command.data, "");
+	}
+	PG_FINALLY();
+	{
+		cvg_running_command = outer;
+	}
+	PG_END_TRY();
+	SPI_finish();
+	pfree(command.data);
+}
+
+void
+cvg_run_trusted(void (*work) (void *), void *arg)
+{
+	bool		outer = cvg_running_command;
+
+	cvg_running_command = true;
+	PG_TRY();
+	{
+		CvgTrusted	caller = cvg_trusted_begin();
+
+		work(arg);
+		cvg_trusted_end(&caller);
+	}
+	PG_FINALLY();
+	{
+		cvg_running_command = outer;
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_invalidate_tree(Oid relid)
+{
+	foreach_oid(member, cvg_table_tree(relid, NoLock))
+		CacheInvalidateRelcacheByRelid(member);
+	CommandCounterIncrement();
+}
+
+void
+cvg_drop_trigger(Oid relid, const char *trigger)
+{
+	if (OidIsValid(get_trigger_oid(relid, trigger, true)))
+		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
+}
+
+List *
+cvg_live_columns(Relation rel)
+{
+	List	   *columns = NIL;
+
+	for (int i = 0; i < RelationGetNumberOfAttributes(rel); i++)
+	{
+		if (!TupleDescAttr(RelationGetDescr(rel), i)->attisdropped)
+			columns = lappend(columns, TupleDescAttr(RelationGetDescr(rel), i));
+	}
+	return columns;
+}
+
+/* A trigger for tables of ours whose rows sessions keep in memory. */
+CVG_FUNCTION(invalidate)
+{
+	if (!CALLED_AS_TRIGGER(fcinfo))
+		cvg_report_not_trigger("invalidate");
+	CacheInvalidateRelcache(((TriggerData *) fcinfo->context)->tg_relation);
+	return PointerGetDatum(NULL);
+}

@@ -1,0 +1,132 @@
+/*-------------------------------------------------------------------------
+ *
+ * deleters.c
+ *	  Counting the transactions that write tombstones.
+ *
+ * A transaction is counted from before its first tombstone until its end is visible.  The low 32
+ * bits of a counter are the transactions that are running, the high 32 bits those that have ended.
+ * So if a counter shows none running and has not changed, what was found out about tombstones still
+ * holds, and need not be looked up again.
+ *
+ * Tables share a few counters, so that a queue that is emptied all day seldom slows down the load
+ * of another table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "common/hashfn.h"
+#include "storage/tombstone/tombstone.h"
+
+/* Added to a counter: one fewer is running, and one more has ended. */
+#define ENDED	((UINT64CONST(1) << 32) - 1)
+
+#define CVG_DELETER_COUNTERS	64
+
+StaticAssertDecl(CVG_DELETER_COUNTERS <= 64, "each counter has a bit");
+
+/* The counters are never reset, since a transaction may still be counted in one. */
+#define AREA_SIZE	(CVG_DELETER_COUNTERS * sizeof(pg_atomic_uint64))
+
+static CvgDbArea area = {"pg_converge deleters", AREA_SIZE, AREA_SIZE};
+
+/* The current transaction. */
+static struct
+{
+	CvgDb	   *db;
+	uint64		joined;			/* a bit for each counter that includes it */
+	uint64		looked;			/* and for each that is in "seen" */
+	uint64		seen[CVG_DELETER_COUNTERS];
+}			own;
+
+static inline pg_atomic_uint64 *
+counters(CvgDb *db)
+{
+	return cvg_db_area(&area, db);
+}
+
+static int
+counter_of(Oid relid)
+{
+	return murmurhash32(relid) % CVG_DELETER_COUNTERS;
+}
+
+/* Neither earlier nor later reads are moved across this one. */
+static uint64
+read_counter(CvgDb *db, int i)
+{
+	uint64		count;
+
+	pg_memory_barrier();
+	count = pg_atomic_read_u64(&counters(db)[i]);
+	pg_read_barrier();
+	return count;
+}
+
+void
+cvg_deleters_join(CvgDb *db, Oid relid)
+{
+	int			i = counter_of(relid);
+
+	if (own.joined >> i & 1)
+		return;
+	pg_atomic_fetch_add_u64(&counters(db)[i], 1);
+	own.db = db;
+	own.joined |= UINT64CONST(1) << i;
+}
+
+uint64
+cvg_deleters_calm(CvgDb *db, Oid relid)
+{
+	int			i = counter_of(relid);
+	uint64		others = read_counter(db, i) - (own.joined >> i & 1);
+
+	return (uint32) others == 0 ? others + 1 : 0;
+}
+
+bool
+cvg_deleters_still_calm(CvgDb *db, Oid relid, uint64 calm)
+{
+	return calm != 0 && calm == cvg_deleters_calm(db, relid);
+}
+
+void
+cvg_deleters_note_look(CvgDb *db, Oid relid)
+{
+	int			i = counter_of(relid);
+
+	if (own.looked >> i & 1)
+		return;
+	own.seen[i] = read_counter(db, i);
+	own.looked |= UINT64CONST(1) << i;
+}
+
+bool
+cvg_deleters_since_look(CvgDb *db, Oid relid)
+{
+	int			i = counter_of(relid);
+	uint64		now = read_counter(db, i);
+
+	return !(own.looked >> i & 1) || now != own.seen[i] || (uint32) now != 0;
+}
+
+static void
+deleters_xact_callback(XactEvent event, void *arg)
+{
+	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE)
+		return;
+	for (int i = 0; own.joined != 0; i++, own.joined >>= 1)
+	{
+		if (own.joined & 1)
+			pg_atomic_fetch_add_u64(&counters(own.db)[i], ENDED);
+	}
+	own.looked = 0;
+}
+
+void
+cvg_deleters_init(void)
+{
+	cvg_db_area_add(&area);
+	RegisterXactCallback(deleters_xact_callback, NULL);
+}

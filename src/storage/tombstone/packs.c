@@ -1,0 +1,895 @@
+/*-------------------------------------------------------------------------
+ *
+ * packs.c
+ *	  converge.tombstone_packs: tombstones of large transactions, many to a row.
+ *
+ * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
+ * pack holds up to 64 tombstones of one table whose hashes follow one another, and is never
+ * changed:
+ *
+ *	  u8 version | (varint hash - the one before | varint key length | varint state length |
+ *		varint image length | key | state | image)*
+ *
+ * Finding.  A table has a few layers of packs, and the ranges of hashes in one layer do not
+ * overlap.  So a hash can only be in the first pack of each layer that ends at or after it.
+ * Writers of packs for one table exclude each other by a lock.  A writer that does not get it at
+ * once, or finds no layer with room for its range, writes ordinary tombstones, and so the cost of a
+ * search is bounded.
+ *
+ * Taking.  If a transaction that uses a key again had to change the pack, it would keep others from
+ * 63 unrelated keys.  Instead it adds a row before its commit, whose bits say which tombstones it
+ * has taken.  That is no lock, and two transactions may take the same tombstone.  Nor is there a
+ * lock for a key that has no tombstone, and the same checks make both cases safe
+ * (core/row/arrival.h); the simulator has such tombstones, too.
+ *
+ * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over
+ * unrelated keys.  In the index the rows of bits come before their pack, so a pack that is dropped
+ * meanwhile is never seen without them.
+ *
+ * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them
+ * to the next pack.  So a transaction remembers one such gap in each layer, for as long as no pack
+ * can have appeared in it: another writer is counted in CvgShared.packers from before its commit
+ * until after it.
+ *
+ * Copies.  Keys that are numbers mostly come in order, and the next one is in the pack at hand.
+ * Other keys come to their packs at random, so a transaction keeps copies of the packs that it has
+ * had to read several times, as memory allows.
+ *
+ * Crash: packs and bits are ordinary rows of the transaction that deletes or inserts.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "access/tableam.h"
+#include "common/pg_prng.h"
+#include "miscadmin.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/meta.h"
+#include "node/shmem.h"
+#include "storage/lmgr.h"
+#include "storage/tombstone/packs.h"
+#include "utils/fmgroids.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/snapmgr.h"
+
+#define PACK_VERSION	1
+#define LAYERS			4
+
+/* A pack fits a page even if it cannot be compressed. */
+#define PACK_BYTES		(BLCKSZ - 256)
+#define PACK_ROWS_MIN	4
+
+/* An insert looks twice, so even keys in order read a pack twice. */
+#define READS_BEFORE_KEEPING	2
+
+/* Copies in a layer; each new one moves half of the list. */
+#define MAX_KEPT		100000
+
+/* Packs that one call of the sweep looks at. */
+#define SWEEP_PACKS		200
+
+enum
+{
+	PACK_RELID = 1,
+	PACK_LAYER,
+	PACK_LAST,
+	PACK_ID,					/* random: bits that have outlived their pack fit no other */
+	PACK_TAKEN,					/* null in the pack itself */
+	PACK_COUNT,					/* this and the rest are null in a row of bits */
+	PACK_FIRST,
+	PACK_BODY,
+	PACK_COLUMNS = PACK_BODY
+};
+
+typedef struct PackName
+{
+	int64		id;				/* first: the key of own.packs */
+	Oid			relid;
+	int16		layer;
+	int64		last;
+} PackName;
+
+/* A pack in which this transaction has found something. */
+typedef struct Known
+{
+	PackName	name;
+	uint32		number;
+	uint64		taken;			/* by this transaction */
+	int			reads;
+	struct Pack *kept;			/* a copy, or NULL */
+} Known;
+
+typedef struct Pack
+{
+	PackName	name;
+	int64		first;
+	uint64		taken;			/* by committed transactions */
+	bool		ours;			/* this transaction has written it */
+	Known	   *known;			/* or NULL */
+	uint64		calm;			/* in a copy: CvgShelfKey.calm when it was read, */
+	uint32		epoch;			/* and own.epoch */
+	int			n;
+	Size		len;			/* of the body; a kept copy has room for no more */
+	CvgKeyedRow	rows[CVG_PACK_ROWS];
+	uint8		body[PACK_BYTES];
+} Pack;
+
+/* What a subtransaction has taken. */
+typedef struct Undo
+{
+	SubTransactionId subid;
+	Known	   *pack;
+	uint64		bits;
+} Undo;
+
+/* No pack of a layer ends at or after "from" and before "until". */
+typedef struct Gap
+{
+	Oid			relid;
+	int64		from;
+	int64		until;
+	uint64		packers;		/* CvgShared.packers before it was found */
+} Gap;
+
+static struct
+{
+	HTAB	   *packs;			/* of Known; all of this is in TopTransactionContext */
+	List	   *numbered;		/* the same, by number */
+	List	   *undo;
+	MemoryContextCallback forget;
+	Pack	   *at_hand;		/* the copy that was used last, or NULL */
+	int			next;			/* the row of it that is likely to be wanted next */
+	Pack	   *spare;			/* for the copy of a pack that is not kept */
+	List	   *kept[LAYERS];	/* copies, in the order of the index */
+	Size		kept_bytes;
+	uint32		epoch;			/* changes when no copy can be trusted any more */
+	PackName	written;		/* the last pack that this transaction wrote, */
+	int64		free_until;		/* and up to where its layer has nothing after it */
+	bool		wrote;			/* any pack */
+	bool		counted;		/* in CvgShared.packers */
+	Gap			gaps[LAYERS];
+}			own;
+
+/* Of the range of hashes in the pack that was read last. */
+static uint64 usual_width = PG_UINT64_MAX;
+
+struct CvgPackScan
+{
+	Relation	rel;
+	Relation	index;
+	IndexScanDesc scan;
+	TupleTableSlot *slot;
+	Oid			relid;
+	int			layer;
+	int64		first;
+	int64		last;
+	int64		until;			/* where the index scan ends for now */
+	Gap			gap;			/* since the layer was entered; no table if gaps are not used */
+	List	   *passed;			/* copies of the rows that were read, for the sweep */
+	bool		keeps_passed;
+	int			next;			/* row of the pack */
+	Pack		pack;
+};
+
+/* ----------------------------------------------------------------
+ *		Reading
+ * ----------------------------------------------------------------
+ */
+
+static Datum
+column(HeapTuple tuple, TupleDesc desc, AttrNumber attnum)
+{
+	bool		isnull;
+
+	return heap_getattr(tuple, attnum, desc, &isnull);
+}
+
+static void
+open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
+{
+	Datum		stored = column(tuple, desc, PACK_BODY);
+	struct varlena *whole = PG_DETOAST_DATUM_PACKED(stored);
+	CvgSlice	body = cvg_varlena_slice(whole);
+	uint64		keyhash = (uint64) pack->first;
+	CvgReader	r = cvg_reader(cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
+
+	pack->len = r.len;
+	memcpy(pack->body, body.data, r.len);
+	if (PointerGetDatum(whole) != stored)
+		pfree(whole);
+	cvg_get_version(&r, PACK_VERSION);
+	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r);
+		 pack->n++)
+	{
+		CvgKeyedRow  *row = &pack->rows[pack->n];
+
+		keyhash += cvg_get_varint(&r);
+		row->relid = pack->name.relid;
+		row->keyhash = (int64) keyhash;
+		row->key_len = (uint16) cvg_get_varint(&r);
+		row->state_len = (uint16) cvg_get_varint(&r);
+		row->image_len = (uint16) cvg_get_varint(&r);
+		row->bytes = cvg_get_bytes(&r, cvg_keyed_size(row)).data;
+	}
+	if (pack->n != DatumGetInt16(column(tuple, desc, PACK_COUNT)))
+		cvg_reader_fail(&r, CVG_E_TRUNCATED);
+	if (cvg_reader_finish(&r, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("row of table \"converge.tombstone_packs\" is damaged: %s",
+						cvg_status_message(r.status)),
+				 errdetail("Its id is " INT64_FORMAT ".", pack->name.id)));
+}
+
+/* False if it is a row of bits. */
+static bool
+read_head(Pack *pack, HeapTuple tuple, TupleDesc desc)
+{
+	pack->name = (PackName) {DatumGetInt64(column(tuple, desc, PACK_ID)),
+							DatumGetObjectId(column(tuple, desc, PACK_RELID)),
+							DatumGetInt16(column(tuple, desc, PACK_LAYER)),
+							DatumGetInt64(column(tuple, desc, PACK_LAST))};
+	if (heap_attisnull(tuple, PACK_BODY, desc))
+		return false;
+	pack->first = DatumGetInt64(column(tuple, desc, PACK_FIRST));
+	return true;
+}
+
+void
+cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, void *arg)
+{
+	Pack		pack;
+
+	if (!read_head(&pack, tuple, desc))
+		return;
+	open_body(&pack, tuple, desc);
+	for (int i = 0; i < pack.n; i++)
+		(void) fn(&pack.rows[i], arg);
+}
+
+static void
+forget_own(void *arg)
+{
+	if (own.counted)
+		pg_atomic_fetch_add_u64(&cvg_shared->packers, (UINT64CONST(1) << 32) - 1);
+	memset(&own, 0, sizeof(own));
+}
+
+static void
+forget_at_end(void)
+{
+	if (own.forget.func != NULL)
+		return;
+	own.forget.func = forget_own;
+	MemoryContextRegisterResetCallback(TopTransactionContext, &own.forget);
+}
+
+/* Scan a range of the layer, or its part before or after a known gap. */
+static void
+scan_index(CvgPackScan *s, int64 from, int64 until)
+{
+	const Gap  *gap = &own.gaps[s->layer];
+	ScanKeyData keys[4];
+
+	if (OidIsValid(gap->relid) && gap->relid == s->gap.relid && gap->packers == s->gap.packers &&
+		from < gap->until)
+	{
+		if (from < gap->from)
+			until = Min(until, gap->from - 1);
+		else
+		{
+			s->gap.from = Min(s->gap.from, gap->from);
+			from = gap->until;
+			until = Max(until, from);
+		}
+	}
+	ScanKeyInit(&keys[0], PACK_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(s->relid));
+	ScanKeyInit(&keys[1], PACK_LAYER, BTEqualStrategyNumber, F_INT2EQ, Int16GetDatum(s->layer));
+	ScanKeyInit(&keys[2], PACK_LAST, BTGreaterEqualStrategyNumber, F_INT8GE, Int64GetDatum(from));
+	ScanKeyInit(&keys[3], PACK_LAST, BTLessEqualStrategyNumber, F_INT8LE, Int64GetDatum(until));
+	index_rescan(s->scan, keys, s->scan->numberOfKeys, NULL, 0);
+	s->until = until;
+}
+
+/*
+ * Go to the first pack of a layer that ends at or after a hash.  An index scan copies all that
+ * matches of a page before it returns anything, so it first goes only as far as two packs are
+ * likely to reach.
+ */
+static void
+enter_layer(CvgPackScan *s, int layer, int64 keyhash)
+{
+	uint64		room = (uint64) PG_INT64_MAX - (uint64) keyhash;
+
+	s->layer = layer;
+	s->next = s->pack.n = 0;
+	s->gap = (Gap) {InvalidOid, keyhash};
+	if (s->scan->xs_snapshot == SnapshotSelf && cvg_shared != NULL)
+	{
+		pg_memory_barrier();
+		s->gap.packers = pg_atomic_read_u64(&cvg_shared->packers);
+		pg_memory_barrier();
+		if ((uint32) s->gap.packers == 0)
+			s->gap.relid = s->relid;
+	}
+	scan_index(s, keyhash,
+			   OidIsValid(s->relid) && usual_width < room / 2 ?
+				   (int64) (keyhash + 2 * usual_width) :
+				   PG_INT64_MAX);
+}
+
+/* The index allocates as it goes, and the caller's context may be that of one row. */
+static bool
+next_row(CvgPackScan *s)
+{
+	MemoryContext old = MemoryContextSwitchTo(GetMemoryChunkContext(s));
+	bool		found;
+
+	while (!(found = index_getnext_slot(s->scan, ForwardScanDirection, s->slot)) &&
+		   s->until < PG_INT64_MAX)
+		scan_index(s, s->until + 1, PG_INT64_MAX);
+	MemoryContextSwitchTo(old);
+	return found;
+}
+
+Relation
+cvg_packs_open(void)
+{
+	return cvg_table_exists(CVG_T_TOMBSTONE_PACKS) ?
+		table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock) :
+		NULL;
+}
+
+CvgPackScan *
+cvg_packs_begin(Oid relid, int64 first, int64 last, Snapshot snapshot)
+{
+	Relation	rel = cvg_packs_open();
+	CvgPackScan *s;
+
+	if (rel == NULL)
+		return NULL;
+	s = palloc(sizeof(CvgPackScan));
+	s->rel = rel;
+	s->index = index_open(cvg_index_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock);
+	s->scan = cvg_index_beginscan(s->rel, s->index, snapshot != NULL ? snapshot : SnapshotSelf,
+								  NULL, OidIsValid(relid) ? 4 : 0, 0);
+	s->slot = table_slot_create(s->rel, NULL);
+	s->relid = relid;
+	s->first = first;
+	s->last = last;
+	s->passed = NIL;
+	s->keeps_passed = false;
+	enter_layer(s, 0, first);
+	return s;
+}
+
+void
+cvg_packs_end(CvgPackScan *s)
+{
+	if (s == NULL)
+		return;
+	ExecDropSingleTupleTableSlot(s->slot);
+	index_endscan(s->scan);
+	index_close(s->index, AccessShareLock);
+	table_close(s->rel, AccessShareLock);
+	pfree(s);
+}
+
+/*
+ * The first pack since the layer was entered ends here.  Remember the gap if the scan had to go
+ * far.
+ */
+static void
+end_gap(CvgPackScan *s, int64 until)
+{
+	if (OidIsValid(s->gap.relid) && s->until == PG_INT64_MAX)
+	{
+		forget_at_end();
+		s->gap.until = until;
+		own.gaps[s->layer] = s->gap;
+	}
+	s->gap.relid = InvalidOid;
+}
+
+/*
+ * The next pack of the layer, with its bits but not yet its rows; NULL if none is left in the
+ * range.
+ */
+static HeapTuple
+next_in_layer(CvgPackScan *s)
+{
+	TupleDesc	desc = RelationGetDescr(s->rel);
+	Pack	   *pack = &s->pack;
+	int64		id = 0;
+
+	pack->taken = 0;
+	while (next_row(s))
+	{
+		HeapTuple	tuple = ExecFetchSlotHeapTuple(s->slot, false, NULL);
+		bool		is_pack = read_head(pack, tuple, desc);
+
+		CHECK_FOR_INTERRUPTS();
+		if (pack->name.id != id)
+			pack->taken = 0;
+		id = pack->name.id;
+		if (s->keeps_passed)
+			s->passed = lappend(s->passed, heap_copytuple(tuple));
+		if (is_pack)
+		{
+			end_gap(s, pack->name.last);
+			usual_width = (uint64) pack->name.last - (uint64) pack->first;
+			return pack->first <= s->last ? tuple : NULL;
+		}
+		pack->taken |= (uint64) DatumGetInt64(column(tuple, desc, PACK_TAKEN));
+	}
+	end_gap(s, PG_INT64_MAX);
+	return NULL;
+}
+
+static bool
+next_pack(CvgPackScan *s)
+{
+	Pack	   *pack = &s->pack;
+	HeapTuple	tuple = NULL;
+
+	/* one that reaches the end of the range is the last of its layer */
+	if (pack->n == 0 || pack->name.last < s->last || !OidIsValid(s->relid))
+		tuple = next_in_layer(s);
+	while (tuple == NULL)
+	{
+		if (!OidIsValid(s->relid) || s->layer == LAYERS - 1)
+			return false;
+		enter_layer(s, s->layer + 1, s->first);
+		tuple = next_in_layer(s);
+	}
+	open_body(pack, tuple, RelationGetDescr(s->rel));
+	pack->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	pack->known = own.packs != NULL ? hash_search(own.packs, &pack->name.id, HASH_FIND, NULL) :
+									  NULL;
+	s->next = 0;
+	return true;
+}
+
+static bool
+is_taken(const Pack *pack, int i)
+{
+	return ((pack->taken | (pack->known != NULL ? pack->known->taken : 0)) >> i & 1) != 0;
+}
+
+bool
+cvg_packs_next(CvgPackScan *s, CvgPacked *out)
+{
+	while (s != NULL && (s->next < s->pack.n || next_pack(s)))
+	{
+		int			i = s->next++;
+		const CvgKeyedRow *row = &s->pack.rows[i];
+
+		if (i < s->pack.n && row->keyhash >= s->first && row->keyhash <= s->last &&
+			!is_taken(&s->pack, i))
+		{
+			*out = (CvgPacked) {row, PG_UINT32_MAX, i};
+			return true;
+		}
+	}
+	return false;
+}
+
+bool
+cvg_packs_survey(CvgPackScan *s, int64 most, CvgKeyedRowFn fn, void *arg)
+{
+	for (; most > 0; most -= CVG_PACK_ROWS)
+	{
+		if (s == NULL || !next_pack(s))
+			return true;
+		for (int i = 0; i < s->pack.n; i++)
+		{
+			if (!is_taken(&s->pack, i))
+				(void) fn(&s->pack.rows[i], arg);
+		}
+	}
+	return false;
+}
+
+/* ----------------------------------------------------------------
+ *		One key
+ * ----------------------------------------------------------------
+ */
+
+static void
+begin_own(void)
+{
+	if (own.packs != NULL)
+		return;
+	forget_at_end();
+	own.spare = MemoryContextAlloc(TopTransactionContext, sizeof(Pack));
+	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, Known,
+								TopTransactionContext);
+}
+
+/* The position of the first kept copy of a layer that ends at or after a hash. */
+static int
+kept_position(int layer, Oid relid, int64 keyhash)
+{
+	int			low = 0;
+	int			high = list_length(own.kept[layer]);
+
+	while (low < high)
+	{
+		int			middle = low + (high - low) / 2;
+		const PackName *name = &((Pack *) list_nth(own.kept[layer], middle))->name;
+
+		if (name->relid < relid || (name->relid == relid && name->last < keyhash))
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+/* Copy a pack that was just read: more of its keys are likely to be wanted. */
+static void
+take_in_hand(const Pack *pack, uint64 calm)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	const PackName *name = &pack->name;
+	Size		size = offsetof(Pack, body) + pack->len;
+	Known	   *known;
+	bool		found;
+
+	begin_own();
+	known = hash_search(own.packs, &name->id, HASH_ENTER, &found);
+	if (!found)
+	{
+		*known = (Known) {*name, list_length(own.numbered)};
+		own.numbered = lappend(own.numbered, known);
+	}
+	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING &&
+		own.kept_bytes < cvg_waiting_memory() && list_length(own.kept[name->layer]) < MAX_KEPT)
+	{
+		known->kept = palloc(size);
+		known->kept->len = pack->len;
+		own.kept_bytes += GetMemoryChunkSpace(known->kept);
+		own.kept[name->layer] = list_insert_nth(own.kept[name->layer],
+												kept_position(name->layer, name->relid, name->last),
+												known->kept);
+	}
+	own.at_hand = memcpy(known->kept != NULL && known->kept->len == pack->len ? known->kept :
+																				own.spare,
+						 pack, size);
+	for (int i = 0; i < pack->n; i++)
+		own.at_hand->rows[i].bytes = own.at_hand->body + (pack->rows[i].bytes - pack->body);
+	own.at_hand->known = known;
+	own.at_hand->calm = calm;
+	own.at_hand->epoch = own.epoch;
+	MemoryContextSwitchTo(old);
+}
+
+/* The first row of a pack whose hash is not below this one.  "guess" is tried first. */
+static int
+first_row_from(const Pack *pack, int64 keyhash, int guess)
+{
+	int			low = 0;
+	int			high = pack->n;
+
+	if (guess > 0 && guess < high && pack->rows[guess - 1].keyhash < keyhash &&
+		pack->rows[guess].keyhash >= keyhash)
+		return guess;
+	while (low < high)
+	{
+		int			middle = (low + high) / 2;
+
+		if (pack->rows[middle].keyhash < keyhash)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+static bool
+find_in_copy(Pack *pack, const CvgShelfKey *key, CvgPacked *out, bool *certain)
+{
+	if (pack->epoch != own.epoch || pack->name.relid != key->relid || key->keyhash < pack->first ||
+		key->keyhash > pack->name.last)
+		return false;
+	for (int i = first_row_from(pack, key->keyhash, pack == own.at_hand ? own.next : 0);
+		 i < pack->n && pack->rows[i].keyhash == key->keyhash; i++)
+	{
+		if (is_taken(pack, i) || !key->matches(cvg_keyed_key(&pack->rows[i]), key->arg))
+			continue;
+		own.at_hand = pack;
+		own.next = i + 1;
+		*out = (CvgPacked) {&pack->rows[i], pack->known->number, i};
+		*certain = key->calm != 0 && key->calm == pack->calm;
+		return true;
+	}
+	return false;
+}
+
+bool
+cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain)
+{
+	if (own.at_hand == NULL)
+		return false;
+	if (find_in_copy(own.at_hand, key, out, certain))
+		return true;
+	for (int layer = 0; layer < LAYERS; layer++)
+	{
+		int			i = kept_position(layer, key->relid, key->keyhash);
+
+		if (i < list_length(own.kept[layer]) &&
+			find_in_copy(list_nth(own.kept[layer], i), key, out, certain))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_packs_distrust_copies(void)
+{
+	own.epoch++;
+}
+
+bool
+cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out)
+{
+	CvgPackScan *s = cvg_packs_begin(key->relid, key->keyhash, key->keyhash, snapshot);
+	bool		found = false;
+
+	while (!found && cvg_packs_next(s, out))
+		found = !(key->others && s->pack.ours) && key->matches(cvg_keyed_key(out->row), key->arg);
+	if (found)
+	{
+		take_in_hand(&s->pack, snapshot == NULL ? key->calm : 0);
+		own.next = out->index + 1;
+		*out = (CvgPacked) {&own.at_hand->rows[out->index], own.at_hand->known->number, out->index};
+	}
+	cvg_packs_end(s);
+	return found;
+}
+
+bool
+cvg_packed_take(uint32 number, int index)
+{
+	Known	   *pack = list_nth(own.numbered, number);
+	uint64		bit = UINT64CONST(1) << index;
+	SubTransactionId subid = GetCurrentSubTransactionId();
+
+	if (pack->taken & bit)
+		return false;
+	if (subid != TopSubTransactionId)
+	{
+		Undo	   *undo = own.undo != NIL ? llast(own.undo) : NULL;
+
+		if (undo == NULL || undo->subid != subid || undo->pack != pack)
+		{
+			MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+			undo = palloc(sizeof(Undo));
+			*undo = (Undo) {subid, pack};
+			own.undo = lappend(own.undo, undo);
+			MemoryContextSwitchTo(old);
+		}
+		undo->bits |= bit;
+	}
+	pack->taken |= bit;
+	return true;
+}
+
+/*
+ * A subtransaction's children have larger numbers than it, and whatever came before it has smaller
+ * ones.
+ */
+void
+cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+{
+	if (event != SUBXACT_EVENT_ABORT_SUB)
+		return;
+	memset(own.gaps, 0, sizeof(own.gaps));	/* packs that it deleted are back */
+	own.epoch++;				/* and those that it wrote are gone */
+	own.written.relid = InvalidOid; /* and the lock may be gone */
+	while (own.undo != NIL && ((Undo *) llast(own.undo))->subid >= subid)
+	{
+		Undo	   *undo = llast(own.undo);
+
+		undo->pack->taken &= ~undo->bits;
+		own.undo = list_delete_last(own.undo);
+		pfree(undo);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Writing
+ * ----------------------------------------------------------------
+ */
+
+/* A pack, or without a body a row of bits. */
+static void
+insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body)
+{
+	bool		bits = body.len == 0;
+	Datum		values[PACK_COLUMNS] = {ObjectIdGetDatum(name->relid),
+										Int16GetDatum(name->layer),
+										Int64GetDatum(name->last),
+										Int64GetDatum(name->id),
+										Int64GetDatum((int64) taken),
+										Int16GetDatum(n),
+										Int64GetDatum(first),
+										cvg_varlena_compress(cvg_varlena_copy(body))};
+	bool		nulls[PACK_COLUMNS] = {[PACK_TAKEN - 1] = !bits,
+									   [PACK_COUNT - 1] = bits,
+									   [PACK_FIRST - 1] = bits,
+									   [PACK_BODY - 1] = bits};
+
+	cvg_rows_add(CVG_T_TOMBSTONE_PACKS, values, nulls, PACK_COLUMNS);
+	pfree(DatumGetPointer(values[PACK_BODY - 1]));
+}
+
+void
+cvg_packs_commit(void)
+{
+	if (own.wrote)
+	{
+		pg_atomic_fetch_add_u64(&cvg_shared->packers, 1);
+		own.counted = true;
+	}
+	foreach_ptr(Known, pack, own.numbered)
+	{
+		if (pack->taken != 0 && cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+			insert_row(&pack->name, pack->taken, 0, 0, cvg_slice(NULL, 0));
+	}
+}
+
+/*
+ * Give a new pack a layer that has nothing in its range.  False if there is none, or somebody else
+ * is writing packs.
+ */
+static bool
+choose_layer(PackName *name, int64 first)
+{
+	CvgPackScan *s;
+
+	if (own.written.relid == name->relid && first > own.written.last &&
+		name->last <= own.free_until)
+	{
+		name->layer = own.written.layer;
+		own.written = *name;
+		return true;
+	}
+	if (!cvg_lock(CVG_LOCK_PACKS, name->relid, false) ||
+		(s = cvg_packs_begin(name->relid, first, PG_INT64_MAX, NULL)) == NULL)
+		return false;
+	for (name->layer = 0; name->layer < LAYERS; name->layer++)
+	{
+		bool		more;
+
+		enter_layer(s, name->layer, first);
+		more = next_in_layer(s) != NULL;
+		if (more && s->pack.first <= name->last)
+			continue;
+		begin_own();
+		own.written = *name;
+		own.free_until = more ? s->pack.first - 1 : PG_INT64_MAX;
+		break;
+	}
+	cvg_packs_end(s);
+	return name->layer < LAYERS;
+}
+
+bool
+cvg_packs_begun(Oid relid)
+{
+	return own.written.relid == relid;
+}
+
+int
+cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
+{
+	PackName	name = {(int64) pg_prng_uint64(&pg_global_prng_state), rows[0]->relid, 0,
+						rows[0]->keyhash};
+	CvgBuf		body = cvg_new_buf();
+	int			i;
+
+	cvg_put_u8(&body, PACK_VERSION);
+	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
+	{
+		const CvgKeyedRow *row = rows[i];
+		Size		len = cvg_keyed_size(row);
+		Size		before = body.len;
+
+		cvg_put_varint(&body, (uint64) row->keyhash - (uint64) name.last);
+		cvg_put_varint(&body, row->key_len);
+		cvg_put_varint(&body, row->state_len);
+		cvg_put_varint(&body, row->image_len);
+		if (body.len + len > PACK_BYTES)
+		{
+			body.len = before;
+			break;
+		}
+		cvg_put_bytes(&body, row->bytes, len);
+		name.last = row->keyhash;
+	}
+	*packed = i >= PACK_ROWS_MIN && choose_layer(&name, rows[0]->keyhash);
+	if (*packed)
+	{
+		insert_row(&name, 0, i, rows[0]->keyhash, cvg_buf_slice(&body));
+		own.wrote = true;
+		own.gaps[name.layer].relid = InvalidOid;
+	}
+	cvg_buf_free(&body);
+	return Max(i, 1);
+}
+
+/* ----------------------------------------------------------------
+ *		Dropping
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_packs_delete(Oid relid)
+{
+	cvg_rows_delete_all(CVG_T_TOMBSTONE_PACKS, relid);
+	own.epoch++;
+}
+
+/* Delete the rows that the scan has passed, except for those of one pack. */
+static int
+delete_passed(CvgPackScan *s, const Pack *kept)
+{
+	TM_FailureData failure;
+	int			n = 0;
+
+	foreach_ptr(HeapTupleData, tuple, s->passed)
+	{
+		if (kept != NULL &&
+			DatumGetInt64(column(tuple, RelationGetDescr(s->rel), PACK_ID)) == kept->name.id)
+			continue;
+		LockRelation(s->rel, RowExclusiveLock);
+		n += cvg_heap_delete(s->rel, &tuple->t_self, GetCurrentCommandId(true), &failure) == TM_Ok;
+	}
+	list_free_deep(s->passed);
+	s->passed = NIL;
+	return n;
+}
+
+bool
+cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped)
+{
+	static PackName at;			/* of the next one; no table: the sweep has not begun */
+	Snapshot	snapshot;
+	CvgPackScan *s;
+	bool		more = true;
+
+	if (!cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+		at.relid = InvalidOid;	/* it may have gone since the last call */
+	else if (!OidIsValid(at.relid))
+		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0,
+						 PG_INT64_MIN};
+	if (!OidIsValid(at.relid))
+		return true;
+
+	/* in a snapshot, bits without their pack have outlived it */
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	s = cvg_packs_begin(at.relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	s->keeps_passed = true;
+	enter_layer(s, at.layer, at.last);
+	for (int n = 0; n < SWEEP_PACKS && more; n++)
+	{
+		int			i = 0;
+
+		more = next_pack(s);
+		while (more && i < s->pack.n && (is_taken(&s->pack, i) || forgotten(&s->pack.rows[i], arg)))
+			i++;
+		*dropped += delete_passed(s, more && i < s->pack.n ? &s->pack : NULL) * CVG_PACK_ROWS;
+	}
+	at = more ?
+		s->pack.name :
+		(PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, at.relid), 0, PG_INT64_MIN};
+	cvg_packs_end(s);
+	UnregisterSnapshot(snapshot);
+	return !OidIsValid(at.relid);
+}

@@ -1,0 +1,795 @@
+/*-------------------------------------------------------------------------
+ *
+ * readded_columns.c
+ *	  Columns that were dropped and added again under the same name, in a group with members of
+ *	  0.2.0.
+ *
+ * Since 0.3.0, descriptors number the columns that share a name (core/schema/columns.h).  Once no
+ * node is updated from 0.2.0 any more, this file can go, along with converge.former_columns, the
+ * checks of cvg_history_counts(), and the field "readded" in messages.
+ *
+ * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the
+ * old column looks like one to the new.  A node that adds a column again therefore announces that
+ * in a note (schema/notes/note_kinds.h), in the same transaction.  Nodes that have not done the
+ * same wait there, because what follows is meant for a column that they lack.  "lives" counts the
+ * columns that ever had the name, which is the same wherever the same migrations have run.
+ *
+ * The node also records that all members may still have the former column, and skips their writes
+ * to it until they announce the new one.  A member may have been unable to announce it, because
+ * some node ran an older release then.  It counts as having the column once it has applied our own
+ * announcement.
+ *
+ * A joining node copies rows and never sees the earlier announcements.  So the peer tells it how
+ * often each column was added, and who still has the former one.  The rows must belong to our
+ * columns: either both nodes were migrated equally often, or the younger table was created after
+ * the migration.  The message has the stamp since which the table has been replicated and, for each
+ * such column: its name, the stamp at which it was added, its lives, the replica ids that have a
+ * former one, and those that have announced this one.
+ *
+ * A node that reads the logs instead gets the writes to the former column before the announcement.
+ * It asks all peers when it replicates the table, and skips each replica's writes until that
+ * replica's announcement arrives.  If no peer could be asked, then at a node's announcement it
+ * resets the rows that this node wrote earlier to what ADD COLUMN gave them.  It leaves alone rows
+ * that were written since, and values that merge by type or strategy, which do not say who wrote
+ * what.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "node/catalog/descriptors.h"
+#include "node/catalog/history.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/versions.h"
+#include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/stamps.h"
+#include "schema/history/first_value.h"
+#include "schema/notes/notes.h"
+#include "storage/log/attach.h"
+#include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
+#include "storage/table/restamp.h"
+#include "storage/tombstone/tombstone.h"
+#include "upgrade/legacy/readded_columns.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+/* One column of one relation, and whose writes to it are undone. */
+typedef struct Reborn
+{
+	CvgSlice	origin;
+	CvgStamp	since;
+	int			column;			/* index in CvgRel.columns */
+	const CvgPastColumn *first;
+	CvgFill		fill;
+	CvgRestamp *restamp;
+} Reborn;
+
+static bool
+was_dropped(const CvgPastColumn *past, int npast, AttrNumber attnum)
+{
+	const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
+
+	return last != NULL && last->name.len == 0;
+}
+
+/* Numbers of the columns that ever had the name. */
+static Bitmapset *
+columns_named(const CvgPastColumn *past, int npast, const char *name)
+{
+	Bitmapset  *result = NULL;
+
+	for (int i = 0; i < npast; i++)
+	{
+		if (cvg_slice_eq(past[i].name, cvg_slice_cstring(name)))
+			result = bms_add_member(result, past[i].attnum);
+	}
+	return result;
+}
+
+/* How many columns of the table have had this name; 0 if none of them was dropped. */
+static int
+count_lives(Oid relid, const char *column)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	Bitmapset  *named = columns_named(past, npast, column);
+	int			attnum = -1;
+
+	while ((attnum = bms_next_member(named, attnum)) >= 0)
+	{
+		if (was_dropped(past, npast, attnum))
+			return bms_num_members(named);
+	}
+	return 0;
+}
+
+/*
+ * Record that a column, which our table was created with, is the n-th with its name as other nodes
+ * count.
+ */
+static void
+note_lives(Oid relid, const char *column, int n)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	const CvgPastColumn *first = cvg_past_first(past, npast, get_attnum(relid, column));
+	AttrNumber	attnum = MaxHeapAttributeNumber;
+	CvgPastColumn was;
+
+	if (first == NULL)
+		return;
+	for (int i = 0; i < npast; i++)
+		attnum = Max(attnum, past[i].attnum);
+	n -= bms_num_members(columns_named(past, npast, column));
+	was = *first;
+	while (n-- > 0 && attnum < PG_INT16_MAX)
+	{
+		was.attnum = ++attnum;
+		cvg_history_add_column(relid, &was);
+		cvg_history_add_column(relid, &(CvgPastColumn) {.attnum = attnum,.since = was.since + 1});
+	}
+}
+
+/*
+ * The attribute number of the n-th column with a name.  Columns that were already dropped when the
+ * table was made from another have numbers that no real column can have (history.c), and come
+ * first.
+ */
+static AttrNumber
+column_of_life(Bitmapset *named, int n)
+{
+	int			attnum = MaxHeapAttributeNumber;
+
+	while (n > 0 && (attnum = bms_next_member(named, attnum)) >= 0)
+		n--;
+	if (n > 0)
+		attnum = -1;
+	while (n-- > 0)
+		attnum = bms_next_member(named, attnum);
+	return attnum;
+}
+
+/*
+ * Announce that a column is the latest of "lives" with its name; had_former means that we may have
+ * written to the previous one.  Returns a stamp that other nodes cover only once they have the
+ * announcement.
+ */
+static CvgStamp
+say(Oid relid, const char *column, int lives, bool had_former)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_READDED, relid);
+
+	note.readded.column = column;
+	note.readded.lives = lives;
+	note.readded.had_former = had_former;
+	cvg_note_write(&note);
+
+	/* our horizon stays below the note's first stamp, which may be later than the one in its id */
+	return cvg_stamp_draw(cvg_db());
+}
+
+static bool
+take_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	Reborn	   *readded = arg;
+	CvgRelColumn *column = &rel->columns[readded->column];
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgDot		dot;
+	CvgReplaced replaced;
+	CvgKey		key;
+	CvgBuf		is;
+	CvgBuf		was;
+	CvgValue	first;
+	bool		isnull;
+	Datum		value;
+
+	if (state.len == 0)
+		return true;
+	dot = cvg_rowstate_unit_dot(state, rel->desc->columns[readded->column].unit);
+	if (!cvg_slice_eq(dot.replica, readded->origin) || dot.stamp >= readded->since)
+		return true;
+	cvg_buf_init(&is);
+	cvg_buf_init(&was);
+	value = slot_getattr(slot, column->attnum, &isnull);
+	cvg_codec_put(&column->codec, value, isnull, &is);
+	cvg_key_of_row(rel, slot, state, &key);
+	first = cvg_fill_value(&readded->fill, state, key.bytes);
+	cvg_put_value(&was, first.kind, first.bytes.data, first.bytes.len);
+	if (cvg_slice_eq(cvg_buf_slice(&is), cvg_buf_slice(&was)))
+		return true;
+	value = cvg_codec_get(&column->codec, first, &isnull);
+	cvg_replaced_init(&replaced, rel);
+	cvg_replaced_add(&replaced, column->attnum, value, isnull);
+	cvg_restamp_row(readded->restamp, slot, state, &replaced);
+	return true;
+}
+
+static void
+take_back_in(Oid relid, const char *column, Reborn *readded)
+{
+	Relation	relation = table_open(relid, NoLock);
+	CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
+	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
+
+	if (i >= 0 && rel->columns[i].unit >= 0 && rel->columns[i].strategy == NULL &&
+		cvg_slice_eq(rel->desc->columns[i].type_name, readded->first->type_name))
+	{
+		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+
+		(void) cvg_fill_prepare(&readded->fill, rel, i, readded->first, &rel->columns[i].codec);
+		cvg_as_owner_end(&outer);
+		readded->column = i;
+		readded->restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+		(void) cvg_rel_each_row(rel, relation, take_back, readded);
+		cvg_restamp_end(readded->restamp);
+	}
+	table_close(relation, NoLock);
+}
+
+/* A decoded announcement. */
+typedef struct Said
+{
+	CvgSlice	origin;
+	CvgStamp	since;
+	Oid			relid;			/* here; or InvalidOid */
+	const char *column;			/* as it was called there and then */
+	int			lives;			/* 0: the row is damaged */
+	bool		had_former;		/* the origin may have written to the former column */
+} Said;
+
+static Said
+read_said(const CvgNote *note)
+{
+	const char *colon = strrchr(note->id, ':');
+	Said		said = {.relid = cvg_history_oid(cvg_slice_cstring(note->schema),
+												 cvg_slice_cstring(note->table)),
+						.column = note->readded.column,
+						.had_former = note->readded.had_former};
+
+	if (colon == NULL)
+		return said;
+	said.origin = cvg_slice(note->id, colon - note->id);
+	said.since = strtoll(colon + 1, NULL, 10);
+	said.lives = Max((int) note->readded.lives, 0);
+	return said;
+}
+
+/* The replica ids (String) whose announcements of this column have arrived here. */
+static List *
+sayers_of(Oid relid, AttrNumber attnum, int lives)
+{
+	List	   *result = NIL;
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(relid, &npast);
+
+	foreach_ptr(CvgNote, note, cvg_notes_like(&(CvgNote) {CVG_NOTE_READDED}))
+	{
+		Said		said = read_said(note);
+
+		if (said.relid == relid && said.lives == lives &&
+			column_of_life(columns_named(past, npast, said.column), lives) == attnum)
+			result = lappend(result, makeString(cvg_slice_string(said.origin)));
+	}
+	return result;
+}
+
+const char *
+cvg_readded_arrived(const CvgNote *note)
+{
+	Said		said = read_said(note);
+	int			npast = 0;
+	CvgPastColumn *past = OidIsValid(said.relid) ? cvg_history_columns(said.relid, &npast) : NULL;
+	Bitmapset  *named = columns_named(past, npast, said.column);
+	Reborn		readded = {.origin = said.origin,.since = said.since};
+	AttrNumber	attnum;
+	const char *column;
+
+	if (said.lives < 1)
+		return NULL;
+	/* a younger table was created with the column */
+	if (cvg_past_began(past, npast) >= said.since)
+	{
+		if (OidIsValid(said.relid))
+			note_lives(said.relid, said.column, said.lives);
+		return NULL;
+	}
+	if (bms_num_members(named) < said.lives)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_COLUMN),
+				 errmsg("column \"%s\" of table \"%s\" was dropped and added again on the origin "
+						"node",
+						said.column, note->table),
+				 errhint("Drop and add the column on this node as well.")));
+	attnum = column_of_life(named, said.lives);
+	if (was_dropped(past, npast, attnum))
+		return NULL;
+	cvg_former_end(said.relid, attnum, said.origin);
+	if (!said.had_former)
+		return NULL;
+	readded.first = cvg_past_first(past, npast, attnum);
+	column = get_attname(said.relid, attnum, false);
+	foreach_oid(child, cvg_table_tree(said.relid, ShareRowExclusiveLock))
+		take_back_in(child, column, &readded);
+	return NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Rows that are not in the table
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * In a kept image, replace the value of the former column, which has the same name and type, with a
+ * fill.
+ */
+static bool
+refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
+{
+	const CvgFill *fill = arg;
+	const CvgColumn *present = &fill->rel->desc->columns[fill->column];
+	CvgImage	image;
+	const CvgDescriptor *desc;
+	int			column;
+
+	if (row->image.len == 0 || cvg_image_decode(row->image, &image, NULL) != CVG_OK ||
+		(desc = cvg_descriptor_lookup(image.hash)) == NULL)
+		return false;
+	column = cvg_descriptor_column(desc, present->name);
+	if (column < 0 || !cvg_slice_eq(desc->columns[column].type_name, present->type_name))
+		return false;
+	cvg_image_start(out, image.hash, image.ncolumns);
+	for (int i = 0; i < image.ncolumns; i++)
+	{
+		CvgValue	value = image.cols[i] == column ? cvg_fill_value(fill, row->state, row->key) :
+													  image.values[i];
+
+		cvg_put_varint(out, image.cols[i]);
+		cvg_put_value(out, value.kind, value.bytes.data, value.bytes.len);
+	}
+	return true;
+}
+
+/* Deleted and quarantined rows lose their values of the former column. */
+static void
+refill_images(Oid relid, const char *column)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(relid);
+	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
+	const CvgPastColumn *first = i >= 0 ? cvg_history_first(relid, rel->columns[i].attnum) : NULL;
+	CvgFill		fill;
+
+	if (first == NULL)
+		return;
+	(void) cvg_fill_prepare(&fill, rel, i, first, &rel->columns[i].codec);
+	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &fill);
+	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &fill);
+}
+
+/* Skip other members' writes to the column until they have added it again too. */
+static void
+note_members(Oid relid, const char *column, CvgStamp stamp)
+{
+	CvgDb	   *db = cvg_db();
+	AttrNumber	attnum = get_attnum(relid, column);
+	List	   *members = NIL;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		if (m->in_use && m->replica_id[0] != '\0' && strcmp(m->replica_id, db->replica_id) != 0)
+			members = lappend(members, pstrdup(m->replica_id));
+	}
+	LWLockRelease(&db->lock);
+	foreach_ptr(char, member, members)
+		cvg_former_add(relid, &(CvgFormer) {attnum, cvg_slice_cstring(member), stamp});
+}
+
+void
+cvg_readded_added(Oid relid, const char *column)
+{
+	int			lives = count_lives(relid, column);
+
+	if (lives == 0)
+		return;
+	refill_images(relid, column);
+	/* members of 0.1.0 would stop at the note; with them, old values come back */
+	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
+		cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
+		note_members(relid, column, say(relid, column, lives, true));
+}
+
+/* Had a replica applied what we wrote until this stamp before it wrote its entry seq? */
+static bool
+had_applied(CvgDb *db, CvgSlice replica, CvgStamp stamp, int64 seq)
+{
+	bool		result = false;
+	int			self;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	self = cvg_own_slot(db);
+	for (int i = 0; i < CVG_MAX_MEMBERS && self >= 0 && !result; i++)
+	{
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
+
+		result = m->in_use && cvg_slice_eq(cvg_slice_cstring(m->replica_id), replica) &&
+			m->horizon[self] >= stamp && m->last_seq < seq;
+	}
+	LWLockRelease(&db->lock);
+	return result;
+}
+
+bool
+cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns)
+{
+	List	   *formers = cvg_formers(relid);
+
+	*columns = NULL;
+	foreach_ptr(CvgFormer, former, formers)
+	{
+		if (!cvg_slice_eq(former->replica, replica) || (seq == CVG_PRESENT && former->renewed))
+			continue;
+		if (!had_applied(cvg_db(), replica, former->since, seq))
+			*columns = bms_add_member(*columns, former->attnum);
+		else if (seq != CVG_PRESENT)	/* else there may be entries from before */
+			cvg_former_end(relid, former->attnum, replica);
+	}
+	return formers != NIL;
+}
+
+/* ----------------------------------------------------------------
+ *		Telling
+ * ----------------------------------------------------------------
+ */
+
+static void
+put_replica_ids(CvgBuf *out, List *ids)
+{
+	cvg_put_varint(out, (uint64) list_length(ids));
+	foreach_node(String, id, ids)
+		cvg_put_slice(out, cvg_slice_cstring(strVal(id)));
+}
+
+CvgSlice
+cvg_readded_tell(Oid relid)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(relid);
+	CvgBuf		out = cvg_new_buf();
+
+	cvg_put_u64(&out, (uint64) cvg_history_began(relid));
+	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
+	{
+		CvgSlice	name = rel->desc->columns[i].name;
+		AttrNumber	attnum = rel->columns[i].attnum;
+		int			lives = count_lives(relid, cvg_slice_string(name));
+		List	   *formers = NIL;
+
+		if (lives == 0)
+			continue;
+		foreach_ptr(CvgFormer, former, cvg_formers(relid))
+		{
+			if (former->attnum == attnum)
+				formers = lappend(formers, makeString(cvg_slice_string(former->replica)));
+		}
+		cvg_put_slice(&out, name);
+		cvg_put_u64(&out, (uint64) cvg_history_first(relid, attnum)->since);
+		cvg_put_varint(&out, (uint64) lives);
+		put_replica_ids(&out, formers);
+		put_replica_ids(&out, sayers_of(relid, attnum, lives));
+	}
+	return cvg_buf_slice(&out);
+}
+
+/* ----------------------------------------------------------------
+ *		Being told
+ * ----------------------------------------------------------------
+ */
+
+/* A column here, and what the peer says of it. */
+typedef struct Told
+{
+	const char *peer;
+	Oid			relid;
+	AttrNumber	attnum;
+	const char *column;
+	CvgStamp	began;			/* when the table there was replicated */
+	CvgStamp	since;			/* when the column was added there, if it was dropped before */
+	int			lives;			/* 1: it was not */
+	List	   *formers;		/* replica ids (String) that have a former column */
+	List	   *sayers;			/* those that have announced this one */
+} Told;
+
+static List *
+get_replica_ids(CvgReader *r)
+{
+	int			n = (int) cvg_get_varint_max(r, PG_INT16_MAX);
+	List	   *ids = NIL;
+
+	while (n-- > 0 && cvg_reader_ok(r))
+		ids = lappend(ids, makeString(cvg_slice_string(cvg_get_replica_id(r))));
+	return ids;
+}
+
+/* Fill in what a peer's message says about the column. */
+static void
+find_told(Told *t, CvgSlice told)
+{
+	CvgReader	r;
+
+	t->lives = 1;
+	t->formers = t->sayers = NIL;
+	r = cvg_reader(told);
+	t->began = (CvgStamp) cvg_get_u64(&r);
+	while (cvg_reader_has_more(&r))
+	{
+		CvgSlice	name = cvg_get_slice(&r, NAMEDATALEN - 1);
+		CvgStamp	since = (CvgStamp) cvg_get_u64(&r);
+		int			lives = (int) cvg_get_varint_max(&r, PG_INT16_MAX);
+		List	   *formers = get_replica_ids(&r);
+		List	   *sayers = get_replica_ids(&r);
+
+		if (!cvg_reader_ok(&r) || !cvg_slice_eq(name, cvg_slice_cstring(t->column)))
+			continue;
+		t->since = since;
+		t->lives = Max(lives, 1);
+		t->formers = formers;
+		t->sayers = sayers;
+	}
+	if (!cvg_reader_ok(&r))
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid list of tables", t->peer)));
+}
+
+/*
+ * The column was added again here, but not at the peer.  That is fine if the peer's table is
+ * younger than our column, or if we know that it has the former one, so that its values are
+ * skipped.
+ */
+static bool
+may_lag(const Told *t, const char *replica_id)
+{
+	foreach_ptr(CvgFormer, former, cvg_formers(t->relid))
+	{
+		if (former->attnum == t->attnum &&
+			cvg_slice_eq(former->replica, cvg_slice_cstring(replica_id)))
+			return true;
+	}
+	return cvg_history_first(t->relid, t->attnum)->since < t->began;
+}
+
+pg_noinline static void
+raise_differs(const Told *t, bool here)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 here ? errmsg("column \"%s\" of table \"%s\" was dropped and added again on this "
+						   "node, but not on peer \"%s\"",
+						   t->column, get_rel_name(t->relid), t->peer) :
+			 errmsg("column \"%s\" of table \"%s\" was dropped and added again on peer \"%s\", "
+					"but not on this node",
+					t->column, get_rel_name(t->relid), t->peer),
+			 here ? errhint("Migrate the peer, or join through a peer that has been migrated.") :
+			 errhint("Drop and add the column on this node as well, "
+					 "and call converge.join() again.")));
+}
+
+/*
+ * Skip the writes of the replicas that have a former column.  Those among the sayers have the new
+ * one by now, but their earlier writes are still to come.  They all assume that we have the former
+ * column too, so we announce that we have the new one.
+ */
+static void
+note_formers(const Told *t, List *formers, List *sayers)
+{
+	int			nest;
+	CvgStamp	said;
+
+	if (formers == NIL)
+		return;
+	nest = NewGUCNestLevel();
+	(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
+							 GUC_ACTION_SAVE, true, 0, false);
+	said = say(t->relid, t->column, t->lives, false);
+	AtEOXact_GUC(false, nest);
+	foreach_node(String, id, formers)
+	{
+		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
+			cvg_former_add(t->relid,
+						   &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said,
+										list_member(sayers, id)});
+	}
+}
+
+static void
+take_column(Told *t, const char *replica_id)
+{
+	int			lives = Max(count_lives(t->relid, t->column), 1);
+
+	/* a table that is younger than the peer's column was created with it */
+	if (lives < t->lives && cvg_history_began(t->relid) <= t->since)
+		raise_differs(t, false);
+	if (lives > t->lives)
+	{
+		if (!may_lag(t, replica_id))
+			raise_differs(t, true);
+		return;
+	}
+	note_lives(t->relid, t->column, t->lives);
+	cvg_former_end(t->relid, t->attnum, cvg_slice(NULL, 0));
+	note_formers(t, t->formers, NIL);
+}
+
+void
+cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice told)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(relid);
+
+	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
+	{
+		Told		t = {peer, relid, rel->columns[i].attnum,
+						 cvg_slice_string(rel->desc->columns[i].name)};
+
+		find_told(&t, told);
+		take_column(&t, replica_id);
+	}
+}
+
+/* Combine what all peers say of a column, before the logs are read. */
+static void
+hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
+{
+	int			own = Max(count_lives(t->relid, t->column), 1);
+	int			lives = 1;
+	CvgStamp	since = PG_INT64_MAX;
+	List	   *formers = NIL;
+	List	   *sayers = NIL;
+
+	for (int i = 0; i < n; i++)
+	{
+		if (stories[i].readded.len == 0)
+			continue;
+		t->peer = stories[i].peer;
+		find_told(t, stories[i].readded);
+		if (t->lives < Max(lives, 2))
+			continue;
+		if (t->lives > lives)
+		{
+			lives = t->lives;
+			since = PG_INT64_MAX;
+			formers = sayers = NIL;
+		}
+		since = Min(since, t->since);
+		sayers = list_concat_unique(sayers, t->sayers);
+		formers = list_concat_unique(list_concat_unique(formers, t->formers), t->sayers);
+	}
+	/* a node with an earlier column waits until it is migrated */
+	if (lives == 1 || own > lives || (own < lives && began <= since))
+		return;
+	t->lives = lives;
+	note_lives(t->relid, t->column, lives);
+	/* nothing older can come from those whose announcement is already here */
+	note_formers(t, list_difference(formers, sayers_of(t->relid, t->attnum, lives)), sayers);
+}
+
+void
+cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n)
+{
+	CvgRel	   *rel = cvg_rel_by_oid(relid);
+
+	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
+	{
+		Told		t = {NULL, relid, rel->columns[i].attnum,
+						 cvg_slice_string(rel->desc->columns[i].name)};
+
+		hear_column(&t, began, stories, n);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Rows that are fetched
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
+{
+	bool		any = false;
+
+	if (told.len == 0)
+		return false;
+	foreach_ptr(CvgFormer, former, cvg_formers(relid))
+	{
+		Told		t = {.peer = peer,
+						 .relid = relid,
+						 .column = get_attname(relid, former->attnum, true)};
+
+		if (former->renewed || !cvg_slice_eq(former->replica, replica) || t.column == NULL)
+			continue;
+		find_told(&t, told);
+		if (t.lives < count_lives(relid, t.column))
+			continue;
+		cvg_former_end(relid, former->attnum, replica);
+		cvg_former_add(relid,
+					   &(CvgFormer) {former->attnum, replica, former->since,.renewed = true});
+		any = true;
+	}
+	if (any)
+		CommandCounterIncrement();
+	return any;
+}
+
+/* ----------------------------------------------------------------
+ *		Row states
+ *
+ * Without numbers, a state identifies a column's unit by its name.  After a RENAME, the table's
+ * history can resolve that until another column takes the name.  From then on, writes to the two
+ * cannot be told apart by time, because nodes that were migrated earlier wrote to the new column
+ * before it existed here.  So the existing rows are updated at that moment.
+ * ----------------------------------------------------------------
+ */
+
+typedef struct Following
+{
+	const CvgUnitMove *moves;
+	int			n;
+	int			nrenamed;		/* the first ones are of columns that still exist */
+	CvgRestamp *restamp;
+} Following;
+
+static bool
+follow_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	Following  *following = arg;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgSlice	moved;
+	int			n = following->nrenamed;
+
+	/* a dropped column's cells must go; its dot is harmless */
+	if (state.len > 0 && cvg_rowstate_has_cells(state))
+		n = following->n;
+	moved = cvg_rel_move_units(rel, state, following->moves, n);
+	if (moved.data != state.data)
+		cvg_restamp_row(following->restamp, slot, moved, NULL);
+	return true;
+}
+
+void
+cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
+{
+	int			n;
+	CvgUnitMove *moves = cvg_history_moves(root_rel, &n);
+	Following	following = {moves};
+
+	for (int i = 0; i < n; i++)
+	{
+		CvgUnitMove move = moves[i];
+
+		if (move.before != since)
+			continue;
+		moves[following.n++] = move;
+		if (move.to == 0)
+			continue;
+		moves[following.n - 1] = moves[following.nrenamed];
+		moves[following.nrenamed++] = move;
+	}
+	if (following.n == 0)
+		return;
+	foreach_oid(child, cvg_table_tree(RelationGetRelid(root), NoLock))
+	{
+		Relation	relation = table_open(child, NoLock);
+		CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
+
+		if (rel != NULL)
+		{
+			following.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+			(void) cvg_rel_each_row(rel, relation, follow_row, &following);
+			cvg_restamp_end(following.restamp);
+		}
+		table_close(relation, NoLock);
+	}
+}

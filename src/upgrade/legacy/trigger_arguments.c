@@ -1,0 +1,40 @@
+/*-------------------------------------------------------------------------
+ *
+ * trigger_arguments.c
+ *	  Bringing the capture triggers of 0.2.0 up to date, for ALTER EXTENSION UPDATE.
+ *
+ * If a table's key is not its primary key, the trigger's arguments name the key's columns.  A
+ * restored table needs them to find the states of its rows (replication/capture/restored_tables.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "schema/replicate/replicate.h"
+#include "storage/lmgr.h"
+
+/* Only tables whose trigger changes are locked against writers. */
+CVG_FUNCTION(name_key_columns)
+{
+	foreach_oid(relid, cvg_registered_tables())
+	{
+		Relation	rel = try_relation_open(relid, AccessShareLock);
+		const Trigger *capture;
+		CvgRegistration reg;
+		bool		outdated;
+
+		if (rel == NULL)
+			continue;
+		capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+		outdated = capture != NULL && capture->tgnargs == 0 && cvg_registration_find(relid, &reg) &&
+			reg.key_index != cvg_primary_key(rel) && !cvg_is_birth_index(reg.key_index);
+		relation_close(rel, NoLock);
+		if (outdated)
+		{
+			LockRelationOid(relid, ShareRowExclusiveLock);
+			cvg_key_columns_changed(relid);
+		}
+	}
+	PG_RETURN_VOID();
+}
