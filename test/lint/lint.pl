@@ -433,6 +433,8 @@ while ($sql =~ /^COMMENT ON (?:FUNCTION|VIEW|AGGREGATE) converge\."?(\w+)"?[^;]*
 check('README.md names every commented function and view',
 	grep { index($readme, $_) < 0 } sort keys %objects);
 
+check('each top folder of src/ has a README.md', grep { -d && !-f "$_/README.md" } glob 'src/*');
+
 # Headings get their names as GitHub gives them.
 my @lost;
 my $files = join "\n", '', files(qr/./, qw(src test tools bench examples debian)), '';
