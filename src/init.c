@@ -12,11 +12,10 @@
  */
 #include "node/compat.h"
 
-#include "group/majority/unique_values.h"
 #include "group/members/duplicates.h"
 #include "init.h"
 #include "node/catalog/change_quarantine.h"
-#include "node/catalog/dump.h"
+#include "node/catalog/db_settings.h"
 #include "node/catalog/user_settings.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
@@ -30,20 +29,18 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/read_repairs.h"
 #include "node/shmem/report_requests.h"
-#include "node/shmem/saved_stamps.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/shmem/turn_state.h"
 #include "schema/ids/ids.h"
 #include "schema/replicate/replicate.h"
+#include "steps.h"
 #include "storage/log/commit_wait.h"
 #include "storage/log/open_spills.h"
 #include "storage/log/ownlog.h"
 #include "storage/log/throttle.h"
-#include "storage/log/xactlog.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/crdt_column.h"
-#include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/transfer.h"
 
@@ -55,30 +52,6 @@ PG_MODULE_MAGIC;
 #endif
 
 extern PGDLLEXPORT void _PG_init(void);
-
-/* The steps that a utility statement goes through.  The first sees it first, and sees its end last. */
-static const CvgUtilityStep utility_steps[] = {
-	cvg_group_utility,			/* picks up settings; lets peers dump the schema */
-	cvg_tools_utility,			/* adapts statements of pg_dump and other tools */
-	cvg_held_writers_utility,	/* waits for migrations of other nodes */
-	cvg_statement_holds_utility,	/* has other nodes hold what a migration locks */
-	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
-	cvg_resync_utility,			/* adapts commands that a resync runs before its rows */
-	cvg_ids_utility,			/* follows commands that move a sequence */
-	cvg_keys_utility,			/* follows commands that change a key */
-	cvg_guard_utility,			/* refuses what would put the log out of order */
-	cvg_copy_utility,			/* COPY means no column of ours */
-	cvg_uncaptured_utility,		/* warns of writes that stay here */
-	cvg_make_way_utility,		/* for DROP DATABASE and the like */
-	cvg_statement_utility,		/* waits for what it must see */
-	cvg_dump_utility,			/* labels in dumps */
-	cvg_ids_copy_utility,		/* keeps the defaults of COPY in the id share */
-	cvg_load_utility,			/* does COPY FROM itself */
-	NULL
-};
-
-/* The utility steps when only the data types are needed. */
-static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
 
 /* Shared state of modules that have nothing else to set up. */
 static CvgDbArea *const db_areas[] = {
@@ -95,12 +68,10 @@ _PG_init(void)
 	cvg_token_init();
 	cvg_guc_init();
 	cvg_user_settings_init();
-	cvg_utility_init(whole ? utility_steps : types_only_steps);
+	cvg_steps_install(whole);
 	if (!whole)
 		return;
 
-	cvg_shmem_init();
-	cvg_saved_stamps_init();
 	for (int i = 0; i < lengthof(db_areas); i++)
 		cvg_db_area_add(db_areas[i]);
 	cvg_stuck_init();
@@ -109,28 +80,13 @@ _PG_init(void)
 	cvg_transfer_init();
 	cvg_inbound_init();
 	cvg_change_quarantine_init();
-	cvg_places_init();			/* before the next one */
-	cvg_turn_init();			/* likewise */
-	cvg_xactlog_init();
 	cvg_deleters_init();
-	cvg_states_init();
-	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
-	RegisterSubXactCallback(cvg_graves_subxact, NULL);
+	cvg_shelves_init(cvg_grave_written);
 	cvg_reach_init();
 	cvg_throttle_init();
-	cvg_statement_init();
-	cvg_execstamp_init();
-	cvg_guard_init();
-	cvg_copied_init();
 	cvg_dot_source_init();
-	cvg_position_hook_init();
-	cvg_held_writers_init();
-	cvg_statement_holds_init();
-	cvg_stale_reads_init();
 	cvg_ids_init();
-	cvg_event_triggers_init();
 	cvg_note_handlers_init();
-	cvg_own_steps_init();
-	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */
+	cvg_db_settings_init();
 	cvg_launcher_register();
 }

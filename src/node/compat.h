@@ -159,13 +159,13 @@ cvg_find_option(const char *name)
  */
 #if PG_VERSION_NUM >= 180000
 #define CVG_RUN_ONCE_PARAM
-#define CVG_RUN_ONCE_ARG
+#define CVG_RUN_ONCE_ARG(once)
 #define cvg_portal_run(portal, dest)		PortalRun(portal, FETCH_ALL, true, dest, dest, NULL)
 #define cvg_update_colnos_lists(mtstate)	((mtstate)->mt_updateColnosLists)
 #define cvg_index_without_overlaps(info)	((info)->ii_WithoutOverlaps)
 #else
-#define CVG_RUN_ONCE_PARAM					, bool execute_once
-#define CVG_RUN_ONCE_ARG					, execute_once
+#define CVG_RUN_ONCE_PARAM					, bool once
+#define CVG_RUN_ONCE_ARG(once)				, once
 #define cvg_portal_run(portal, dest)		PortalRun(portal, FETCH_ALL, true, true, dest, dest, NULL)
 #define cvg_update_colnos_lists(mtstate)	(((ModifyTable *) (mtstate)->ps.plan)->updateColnosLists)
 #define cvg_index_without_overlaps(info)	((void) (info), false)

@@ -9,6 +9,7 @@
 
 #include "node/backend/errors.h"
 #include "node/shmem.h"
+#include "steps.h"
 #include "storage/ipc.h"
 #include "storage/shmem.h"
 #include "utils/timestamp.h"
@@ -23,9 +24,6 @@ CvgBidderSlot *cvg_bidders = NULL;
 #define HINTS_SIZE		mul_size(CVG_ROW_HINTS, sizeof(pg_atomic_uint64))
 #define BIDDERS_SIZE	mul_size(MaxBackends, sizeof(CvgBidderSlot))
 
-static shmem_request_hook_type prev_shmem_request_hook = NULL;
-static shmem_startup_hook_type prev_shmem_startup_hook = NULL;
-
 static CvgDbArea *areas = NULL;
 
 /* Have shared memory allocated for an area, which must be static. */
@@ -37,11 +35,9 @@ cvg_db_area_add(CvgDbArea *area)
 	areas = area;
 }
 
-static void
-shmem_request(void)
+void
+cvg_shmem_request(void)
 {
-	if (prev_shmem_request_hook)
-		prev_shmem_request_hook();
 	RequestAddinShmemSpace(add_size(add_size(SHARED_SIZE, BIDDERS_SIZE), add_size(GRAVES_SIZE, HINTS_SIZE)));
 	for (CvgDbArea *area = areas; area != NULL; area = area->next)
 		RequestAddinShmemSpace(CACHELINEALIGN(mul_size(CVG_MAX_DATABASES, area->size)));
@@ -90,13 +86,10 @@ cvg_graves_distrust(CvgGraves *graves)
 	pg_memory_barrier();
 }
 
-static void
-shmem_startup(void)
+void
+cvg_shmem_startup(void)
 {
 	bool		found;
-
-	if (prev_shmem_startup_hook)
-		prev_shmem_startup_hook();
 
 	LWLockAcquire(AddinShmemInitLock, LW_EXCLUSIVE);
 	cvg_shared = ShmemInitStruct("pg_converge", SHARED_SIZE, &found);
@@ -149,15 +142,6 @@ shmem_startup(void)
 			memset(area->base + i * area->size, 0, area->lasting);
 	}
 	LWLockRelease(AddinShmemInitLock);
-}
-
-void
-cvg_shmem_init(void)
-{
-	prev_shmem_request_hook = shmem_request_hook;
-	shmem_request_hook = shmem_request;
-	prev_shmem_startup_hook = shmem_startup_hook;
-	shmem_startup_hook = shmem_startup;
 }
 
 void

@@ -280,7 +280,6 @@ cvg_db_area(const CvgDbArea *area, const CvgDb *db)
 	return area->base + (db - cvg_shared->db) * area->size;
 }
 
-extern void cvg_shmem_init(void);	/* from _PG_init: installs the hooks */
 
 /* ereport(ERROR) unless the library was preloaded. */
 extern void cvg_require_preload(void);

@@ -91,7 +91,7 @@ my %text = map { $_ => slurp($_) } @c;
 my @folders = qw(core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
   node types storage replication schema group api);
 
-# The place of a file in that order.  "upgrade" stands beside the others: like init.c it may use
+# The place of a file in that order.  "upgrade" stands beside the others: like init.c and steps.c it may use
 # all of them, and it is open to those that deal with other nodes.
 my %place = map { $folders[$_] => $_ } 0 .. $#folders;
 
@@ -104,8 +104,8 @@ sub folder
 sub is_upward
 {
 	my ($from, $to) = map { folder($_) } @_;
-	return 0 if $from eq 'upgrade' || $from =~ m{^src/init\.[ch]$};
-	return $from =~ /^core/ if $to eq 'src/init.h';
+	return 0 if $from eq 'upgrade' || $from =~ m{^src/(init|steps)\.[ch]$};
+	return $from =~ /^core/ if $to =~ m{^src/(init|steps)\.h$};
 	return ($place{$from} // 0) < ($place{ $to eq 'upgrade' ? 'replication' : $to } // 0);
 }
 
@@ -168,7 +168,7 @@ for my $file (@c)
 {
 	my $layer = folder($file);
 	push @direction, "$file is in none of the folders"
-	  if !defined $place{$layer} && $layer ne 'upgrade' && $file !~ m{^src/init\.[ch]$};
+	  if !defined $place{$layer} && $layer ne 'upgrade' && $file !~ m{^src/(init|steps)\.[ch]$};
 	while ($text{$file} =~ /^\s*#\s*include\s+(["<])([^">]+)[">]/mg)
 	{
 		my ($quote, $name) = ($1, $2);
@@ -242,6 +242,17 @@ for my $file (grep { /\.c$/ && !m{^src/core/crdt/} } @c)
 	}
 }
 check('no files call one another in a circle', circles(%callers));
+
+# A second place would make the order of the steps depend on the order of two calls.
+my %installed_in;
+for my $file (@c)
+{
+	push @{ $installed_in{$_} }, $file for $code{$file} =~ /^\s+(?|(?!cvg_|next_)(\w+_hook) =|(Register\w+Callback)\()/mg;
+}
+check('each hook and callback of the server is installed in one place',
+	map { "$_: @{ $installed_in{$_} }" } grep { @{ $installed_in{$_} } > 1 } sort keys %installed_in);
+check('each step of src/steps.h is in a list of src/steps.c',
+	grep { $code{'src/steps.c'} !~ /\b$_\b/ } $text{'src/steps.h'} =~ /^extern [^(]*\b(\w+)\(/mg);
 check('src/core knows nothing of the backend', @core_backend);
 check('only src/node/peer/conn*.c include libpq', @libpq);
 check('only src/node/compat.h and src/init.c know server versions', @version);

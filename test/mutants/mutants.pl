@@ -216,7 +216,7 @@ my @mutants = (
 		"xl.tail.len = mark->tail;\n\t\txl.nchanges = mark->nchanges;",
 		"xl.tail.len = 0;\n\t\txl.nchanges = 0;", 'replication/shapes SETUP=hand' ],
 	[ 'prepare-accepted', 'two-phase commit of replicated rows is accepted', 'src/storage/log/xactlog.c',
-		"case XACT_EVENT_PRE_PREPARE:\n\t\t\tif (cvg_xactlog_pending())", "case XACT_EVENT_PRE_PREPARE:\n\t\t\tif (false)", 'replication/shapes SETUP=hand' ],
+		"before_prepare(void)\n{\n\tif (cvg_xactlog_pending())", "before_prepare(void)\n{\n\tif (false)", 'replication/shapes SETUP=hand' ],
 
 	# --- identity
 	[ 'seq-reused', 'after a restart the last seq is given out again', 'src/storage/log/identity.c',
@@ -342,7 +342,7 @@ my @mutants = (
 	[ 'gone-row-returns', 'a row that all others have deleted and forgotten is said again', 'src/core/copy/difference.c',
 		"default:\n\t\t\treturn 0;", "default:\n\t\t\treturn CVG_MEND_SAY;", 'test_difference' ],
 	[ 'commit-not-awaited', 'COMMIT returns at once, whatever the level', 'src/storage/log/commit_wait.c',
-		'if (db != NULL && isCommit)', 'if (false)', 'consistency/write_levels SETUP=hand' ],
+		'if (db != NULL && committed)', 'if (false)', 'consistency/write_levels SETUP=hand' ],
 	[ 'alone-at-first', 'a node that has just started takes itself for all', 'src/storage/log/attach.c',
 		'if (likely(cvg_members_are_read(db)))', 'if (true)', 'consistency/write_levels SETUP=hand' ],
 	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/core/members/heard.c',

@@ -25,6 +25,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
@@ -60,14 +61,15 @@ static struct
 }			pending[CVG_MAX_PEERS];
 static bool wake_manager = false;
 
-static void
-node_xact_callback(XactEvent event, void *arg)
+/* Pause and resume the peers that were asked for.  After PREPARE that waits for the next commit. */
+void
+cvg_peer_orders_at_end(CvgXactEnd end)
 {
 	CvgDb	   *db;
 
-	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT)
+	if (end == CVG_PREPARED)
 		return;
-	if (event == XACT_EVENT_COMMIT && wake_manager && (db = cvg_db_find(MyDatabaseId)) != NULL)
+	if (end == CVG_COMMITTED && wake_manager && (db = cvg_db_find(MyDatabaseId)) != NULL)
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		for (int i = 0; i < npending; i++)
@@ -87,16 +89,6 @@ node_xact_callback(XactEvent event, void *arg)
 }
 
 static void
-wake_at_commit(void)
-{
-	static bool registered = false;
-
-	if (!registered)
-		RegisterXactCallback(node_xact_callback, NULL);
-	registered = wake_manager = true;
-}
-
-static void
 set_paused(const char *name, bool paused)
 {
 	cvg_db();
@@ -108,7 +100,7 @@ set_paused(const char *name, bool paused)
 	cvg_peer_state_write(name, paused);
 	strlcpy(pending[npending].name, name, CVG_NAME_LEN);
 	pending[npending++].paused = paused;
-	wake_at_commit();
+	wake_manager = true;
 }
 
 CVG_FUNCTION(peer_pause)
@@ -231,7 +223,7 @@ CVG_FUNCTION(forget_peer)
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
 	warn_of_loss(db, name);
-	wake_at_commit();
+	wake_manager = true;
 	PG_RETURN_VOID();
 }
 

@@ -22,6 +22,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/report_requests.h"
 #include "replication/session/read_wait.h"
+#include "steps.h"
 #include "storage/log/xactlog.h"
 #include "utils/timestamp.h"
 
@@ -343,23 +344,16 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 	pfree(t);
 }
 
-static void
-places_xact_callback(XactEvent event, void *arg)
+/* End this transaction's bids. */
+void
+cvg_bids_at_end(CvgXactEnd end)
 {
-	if (!bids ||
-		(event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE))
+	if (!bids)
 		return;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	cvg_bidders[CVG_MY_SLOT()].bidder.stamp = 0;
 	LWLockRelease(&cvg_shared->majority.lock);
 	bids = false;
-}
-
-void
-cvg_places_init(void)
-{
-	/* the last that was registered is called first */
-	RegisterXactCallback(places_xact_callback, NULL);
 }
 
 /* ----------------------------------------------------------------

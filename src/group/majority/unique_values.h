@@ -32,12 +32,6 @@ extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in);
  */
 extern uint64 cvg_places_await_news(CvgDb *db);
 
-/*
- * Call before cvg_xactlog_init(), so that a transaction releases its places after finishing its
- * entry.
- */
-extern void cvg_places_init(void);
-
 /* Tell a rival's node the state of our bid with this stamp. */
 extern CvgBidWord cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker,
 									int64 *last_seq);

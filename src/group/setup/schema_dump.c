@@ -25,6 +25,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
+#include "steps.h"
 #include "storage/fd.h"
 #include "utils/builtins.h"
 
@@ -41,7 +42,7 @@ static const char drop_commands_query[] =
 "   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = a.classid AND d.objid = a.objid"
 "     AND d.objsubid = 0 AND d.deptype IN ('a', 'i', 'e'))";
 
-static object_access_hook_type next_object_access = NULL;
+static bool loading = false;
 
 /* The objects that the script has created so far, each as "classid/objid", with commas between. */
 static StringInfoData created;
@@ -152,12 +153,11 @@ load_error_context(void *arg)
 	errcontext("loading the schema of peer \"%s\"", (const char *) arg);
 }
 
-static void
-note_created(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+/* Note the objects that a dump creates, while one is being loaded. */
+void
+cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
-	if (next_object_access != NULL)
-		next_object_access(access, classid, objid, subid, arg);
-	if (access == OAT_POST_CREATE && subid == 0)
+	if (loading && access == OAT_POST_CREATE && subid == 0)
 		appendStringInfo(&created, "%s%u/%u", created.len > 0 ? "," : "", classid, objid);
 }
 
@@ -169,15 +169,14 @@ run_dump(const char *peer, char *script)
 
 	initStringInfo(&created);
 	error_context_stack = &callback;
-	next_object_access = object_access_hook;
-	object_access_hook = note_created;
+	loading = true;
 	PG_TRY();
 	{
 		cvg_run_dump_script(script);
 	}
 	PG_FINALLY();
 	{
-		object_access_hook = next_object_access;
+		loading = false;
 	}
 	PG_END_TRY();
 	error_context_stack = callback.previous;

@@ -20,17 +20,15 @@
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "group/setup/setup.h"
-#include "init.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "replication/capture/capture.h"
+#include "steps.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
-
-static ExecutorStart_hook_type next_executor_start = NULL;
 
 /* ERROR if the table is one of the application's, and this node is joining. */
 static void
@@ -48,15 +46,16 @@ refuses_all_writes(void)
 	return MyBackendType != B_BG_WORKER && cvg_own_state() == CVG_NODE_JOINING;
 }
 
-static void
-group_executor_start(QueryDesc *query, int eflags)
+/* Pick up new settings of the database, and refuse a write on a node that takes none. */
+void
+cvg_group_executor_start(CvgExecution *e)
 {
-	const PlannedStmt *plan = query->plannedstmt;
+	const PlannedStmt *plan = e->query->plannedstmt;
 
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if ((plan->commandType != CMD_SELECT || plan->hasModifyingCTE) &&
-		(eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
+		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
 	{
 		foreach_node(RangeTblEntry, rte, plan->rtable)
 		{
@@ -64,7 +63,7 @@ group_executor_start(QueryDesc *query, int eflags)
 				check_write(rte->relid);
 		}
 	}
-	next_executor_start(query, eflags);
+	cvg_executor_go_on(e);
 }
 
 static bool
@@ -131,12 +130,4 @@ cvg_group_utility(CvgUtility *u)
 		cvg_utility_go_on(u);
 	if (restoring && cvg_roster_exists())
 		cvg_schema_note_restore();
-}
-
-void
-cvg_group_sessions_init(void)
-{
-	cvg_db_settings_init();
-	next_executor_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
-	ExecutorStart_hook = group_executor_start;
 }

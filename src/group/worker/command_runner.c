@@ -35,6 +35,7 @@
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
 #include "schema/run/rights.h"
+#include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/owner_calls.h"
 #include "storage/table/user_tables.h"
@@ -123,35 +124,37 @@ static CvgCommand command;
 
 static bool is_first_transaction = false;	/* of that command */
 static Oid	created = InvalidOid;	/* the index that it has created */
-static object_access_hook_type next_object_access = NULL;
 
-static void
-note_index(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+/* Note the first relation that a command with CONCURRENTLY creates: its index. */
+void
+cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
-	if (next_object_access != NULL)
-		next_object_access(access, classid, objid, subid, arg);
 	if (is_first_transaction && access == OAT_POST_CREATE && classid == RelationRelationId &&
 		subid == 0 && !OidIsValid(created))
 		created = objid;
 }
 
-/*
- * No transaction can begin in a security-restricted operation.  In the later ones the server
- * restricts what it runs for an index, and cvg_define_for_owner() all other functions of users.
- */
-static void
-follow_transaction(XactEvent event, void *arg)
+/* Record which index the command is building, so that a later attempt can drop it. */
+void
+cvg_runner_before_commit(void)
 {
-	if (!is_first_transaction)
+	if (!is_first_transaction || !OidIsValid(created))
 		return;
-	if (event == XACT_EVENT_PRE_COMMIT && OidIsValid(created))
-	{
-		job.new_index = created;
-		cvg_pending_update(&job, NULL);
-	}
-	else if (event == XACT_EVENT_COMMIT)
+	job.new_index = created;
+	cvg_pending_update(&job, NULL);
+}
+
+/*
+ * Leave the security-restricted operation after the command's first transaction, since no
+ * transaction can begin in one.  In the later ones the server restricts what it runs for an index,
+ * and cvg_define_for_owner() all other functions of users.
+ */
+void
+cvg_runner_at_end(CvgXactEnd end)
+{
+	if (is_first_transaction && end == CVG_COMMITTED)
 		SetUserIdAndSecContext(GetUserId(), 0);
-	is_first_transaction = event == XACT_EVENT_PRE_COMMIT;
+	is_first_transaction = false;
 }
 
 typedef struct Statement
@@ -346,9 +349,6 @@ cvg_command_runner_main(Datum arg)
 	if (command.id == NULL)
 		return;
 
-	next_object_access = object_access_hook;
-	object_access_hook = note_index;
-	RegisterXactCallback(follow_transaction, NULL);
 	error = attempt(drop_invalid_index);
 	if (error == NULL)
 		error = attempt(job.concurrent ? run_concurrently : run_plainly);

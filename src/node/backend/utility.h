@@ -3,8 +3,8 @@
  * utility.h
  *	  Utility statements on their way to the server.
  *
- * There is one hook, and init.c lists the steps that look at a statement, in order.  Each does its
- * part and calls the next, so it runs both before and after all later ones.
+ * There is one hook, and src/steps.c lists the steps that look at a statement, in order.  Each does
+ * its part and calls the next, so it runs both before and after all later ones.
  *
  * A statement such as ROLLBACK or CALL may end the transaction that its tree belongs to, so the
  * tree may be gone afterwards.  A step must save what it needs beforehand: statement and text

@@ -15,6 +15,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
+#include "steps.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
 
@@ -39,18 +40,17 @@ static Oid	descriptors_table = InvalidOid;
 static uint64 generation = 0;	/* incremented when rows may have vanished */
 static bool stored_in_xact = false;
 
-static void
-descriptors_xact_callback(XactEvent event, void *arg)
+/* Descriptors that a transaction has stored are not in the table unless it commits. */
+void
+cvg_descriptors_at_end(CvgXactEnd end)
 {
-	if (event == XACT_EVENT_ABORT && stored_in_xact)
+	if (end != CVG_COMMITTED && stored_in_xact)
 		generation++;
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
-		stored_in_xact = false;
+	stored_in_xact = false;
 }
 
-static void
-descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
-							 SubTransactionId parentSubid, void *arg)
+void
+cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
 	if (event == SUBXACT_EVENT_ABORT_SUB && stored_in_xact)
 		generation++;
@@ -79,8 +79,6 @@ find_descriptor(uint64 hash)
 
 	if (descriptors == NULL)
 	{
-		RegisterXactCallback(descriptors_xact_callback, NULL);
-		RegisterSubXactCallback(descriptors_subxact_callback, NULL);
 		descriptors_context = AllocSetContextCreate(CacheMemoryContext, "pg_converge descriptors",
 													ALLOCSET_SMALL_SIZES);
 		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry,

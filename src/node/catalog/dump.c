@@ -30,6 +30,7 @@
 #include "node/catalog/dump.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "steps.h"
 #include "utils/builtins.h"
 
 #define PROVIDER	"pg_converge"

@@ -8,12 +8,9 @@
 #ifndef CVG_CATALOG_DUMP_H
 #define CVG_CATALOG_DUMP_H
 
-#include "node/backend/utility.h"
+#include "node/compat.h"
 
 #include "core/base/buf.h"
-
-/* Utility hook: registers us as a label provider when a dump names us. */
-extern void cvg_dump_utility(CvgUtility *u);
 
 /* Label a column with its strategy, who set it, and when. */
 extern void cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,

@@ -23,6 +23,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_past.h"
+#include "steps.h"
 #include "storage/bufmgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -61,12 +62,12 @@ cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 }
 
 /* Keep or drop the slots of the origins that this transaction inserted. */
-static void
-finish_new_origins(XactEvent event, void *arg)
+void
+cvg_origins_at_end(CvgXactEnd end)
 {
 	CvgDb	   *db = new_origins_db;
 
-	if (db == NULL || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
+	if (db == NULL || end == CVG_PREPARED)
 		return;
 	new_origins_db = NULL;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -75,7 +76,7 @@ finish_new_origins(XactEvent event, void *arg)
 		if (cvg_db_origins(db)->slots[i].uncommitted != MyProcPid)
 			continue;
 		cvg_db_origins(db)->slots[i].uncommitted = 0;
-		if (event == XACT_EVENT_ABORT)
+		if (end == CVG_ABORTED)
 		{
 			/* the table lock made us the only one to append: these are last */
 			memset(&cvg_db_origins(db)->slots[i], 0, sizeof(CvgOriginSlot));
@@ -185,16 +186,12 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 int32
 cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 {
-	static bool registered = false;
 	int32		id = find_origin(db, replica_id);
 	Relation	rel;
 
 	if (id != 0)
 		return id;
 
-	if (!registered)
-		RegisterXactCallback(finish_new_origins, NULL);
-	registered = true;
 	Assert(replica_id.len < CVG_NAME_LEN);
 	rel = table_open(cvg_table_oid(CVG_T_ORIGINS), ShareRowExclusiveLock);
 	id = find_origin(db, replica_id);

@@ -36,7 +36,7 @@ typedef struct CvgPeerSlot
 	pid_t		pid;			/* receiver, 0 if none */
 	bool		stopping;		/* the manager has told it to end */
 	bool		greeted;		/* the last attempt to connect got a greeting */
-	bool		admitted;		/* it may apply what comes; see members.c */
+	bool		admitted;		/* it may apply what comes; see reports.c */
 	int			failures;		/* in a row */
 	bool		invalid;			/* the last failure was caused by an invalid value */
 	TimestampTz retry_at;		/* not before ... */

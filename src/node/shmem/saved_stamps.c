@@ -11,6 +11,7 @@
 #include "node/shmem/stamps.h"
 #include "pgstat.h"
 #include "port/pg_crc32c.h"
+#include "steps.h"
 #include "storage/fd.h"
 #include "storage/ipc.h"
 #include "storage/shmem.h"
@@ -34,8 +35,6 @@ typedef struct SavedStamps
 } SavedStamps;
 
 static SavedStamps *saved = NULL;
-static shmem_request_hook_type prev_shmem_request_hook = NULL;
-static shmem_startup_hook_type prev_shmem_startup_hook = NULL;
 
 static pg_crc32c
 checksum(const SavedStamps *stamps)
@@ -108,21 +107,17 @@ save_stamps(int code, Datum arg)
 				 errmsg("could not write file \"%s\": %m", STAMPS_FILE)));
 }
 
-static void
-shmem_request(void)
+void
+cvg_saved_stamps_request(void)
 {
-	if (prev_shmem_request_hook)
-		prev_shmem_request_hook();
 	RequestAddinShmemSpace(sizeof(SavedStamps));
 }
 
-static void
-shmem_startup(void)
+void
+cvg_saved_stamps_startup(void)
 {
 	bool		found;
 
-	if (prev_shmem_startup_hook)
-		prev_shmem_startup_hook();
 	LWLockAcquire(AddinShmemInitLock, LW_EXCLUSIVE);
 	saved = ShmemInitStruct("pg_converge saved stamps", sizeof(SavedStamps), &found);
 	LWLockRelease(AddinShmemInitLock);
@@ -131,15 +126,6 @@ shmem_startup(void)
 	if (!consume_file(saved))
 		memset(saved, 0, sizeof(SavedStamps));
 	on_shmem_exit(save_stamps, (Datum) 0);
-}
-
-void
-cvg_saved_stamps_init(void)
-{
-	prev_shmem_request_hook = shmem_request_hook;
-	shmem_request_hook = shmem_request;
-	prev_shmem_startup_hook = shmem_startup_hook;
-	shmem_startup_hook = shmem_startup;
 }
 
 CvgStamp

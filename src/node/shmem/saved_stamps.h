@@ -17,9 +17,6 @@
 
 #include "node/shmem.h"
 
-/* From _PG_init, after cvg_shmem_init(). */
-extern void cvg_saved_stamps_init(void);
-
 /*
  * The database's last stamp in the previous run, if that ended with this ceiling.  Otherwise 0, as
  * for all further calls.  The caller holds db->lock exclusively.

@@ -39,6 +39,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/own_past.h"
 #include "replication/apply/apply_int.h"
+#include "steps.h"
 #include "storage/log/identity.h"
 #include "utils/timestamp.h"
 
@@ -132,12 +133,12 @@ set_pending(CvgApply *ap, bool ahead)
 	cvg_progress_version_bump(db);
 }
 
-static void
-progress_xact_callback(XactEvent event, void *arg)
+void
+cvg_progress_at_end(CvgXactEnd end)
 {
 	CvgApply   *ap = publishing;
 
-	if (ap == NULL || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
+	if (ap == NULL)
 		return;
 	publishing = NULL;
 
@@ -147,7 +148,7 @@ progress_xact_callback(XactEvent event, void *arg)
 		replorigin_session_reset();
 		cvg_replorigin_set(InvalidReplOriginId);
 	}
-	if (event == XACT_EVENT_COMMIT)
+	if (end == CVG_COMMITTED)
 		publish_commit(ap);
 	else if (ap->pending_set)
 		set_pending(ap, false);
@@ -156,15 +157,11 @@ progress_xact_callback(XactEvent event, void *arg)
 void
 cvg_progress_begin(CvgApply *ap)
 {
-	static bool registered = false;
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
 	ap->stable_version = cvg_stable_version(ap->db);
 	ap->stable.clock = cvg_stable_clock(ap->db);
 	MemoryContextSwitchTo(old);
-	if (!registered)
-		RegisterXactCallback(progress_xact_callback, NULL);
-	registered = true;
 	publishing = ap;
 }
 

@@ -22,20 +22,18 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
-#include "init.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/planner.h"
 #include "parser/parsetree.h"
+#include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"
-
-static planner_hook_type prev_planner_hook = NULL;
 
 static bool is_column(Query *query, Index target, Node *expr);
 
@@ -209,22 +207,12 @@ CVG_FUNCTION(copied)
 	return cvg_varlena_finish(&buf);
 }
 
-static PlannedStmt *
-plan_copies(Query *parse, const char *query_string, int cursor_options,
-			ParamListInfo params CVG_PLANNER_PARAM)
+Query *
+cvg_copied_values_planner(Query *parse)
 {
 	/* its input may be used again, but what is done to it is done once */
 	if (parse->commandType != CMD_UTILITY && !cvg_applying &&
 		(parse->commandType != CMD_SELECT || parse->hasModifyingCTE))
 		examine_query(parse);
-	if (prev_planner_hook)
-		return prev_planner_hook(parse, query_string, cursor_options, params CVG_PLANNER_ARG);
-	return standard_planner(parse, query_string, cursor_options, params CVG_PLANNER_ARG);
-}
-
-void
-cvg_copied_init(void)
-{
-	prev_planner_hook = planner_hook;
-	planner_hook = plan_copies;
+	return parse;
 }

@@ -36,10 +36,10 @@
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
 #include "executor/executor.h"
-#include "init.h"
 #include "nodes/execnodes.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "steps.h"
 #include "storage/table/guarded.h"
 #include "storage/table/relcache.h"
 #include "utils/rel.h"
@@ -51,9 +51,6 @@ typedef struct StampedProjection
 	ExprStateEvalFunc evaluate; /* what our function stands in front of */
 	Relation	rel;			/* the query's */
 } StampedProjection;
-
-static ExecutorStart_hook_type prev_executor_start = NULL;
-static ExecutorFinish_hook_type prev_executor_finish = NULL;
 
 /* Evaluate, then stamp the row that came out. */
 static Datum
@@ -161,41 +158,28 @@ take_over_node(PlanState *node)
 	}
 }
 
-static void
-stamp_executor_start(QueryDesc *queryDesc, int eflags)
+void
+cvg_stamp_executor_start(CvgExecution *e)
 {
+	QueryDesc  *queryDesc = e->query;
 	PlannedStmt *stmt = queryDesc->plannedstmt;
 
-	if (prev_executor_start)
-		prev_executor_start(queryDesc, eflags);
-	else
-		standard_ExecutorStart(queryDesc, eflags);
-
+	cvg_executor_go_on(e);
 	if ((stmt->commandType == CMD_SELECT && !stmt->hasModifyingCTE) ||
-		(eflags & EXEC_FLAG_EXPLAIN_ONLY) != 0)
+		(e->eflags & EXEC_FLAG_EXPLAIN_ONLY) != 0)
 		return;
 	take_over_node(queryDesc->planstate);
 	foreach_ptr(PlanState, node, queryDesc->estate->es_auxmodifytables)
 		take_over_node(node);
 }
 
-static void
-stamp_executor_finish(QueryDesc *queryDesc)
+/* Tell the row states that a statement which writes has ended, with its triggers. */
+void
+cvg_stamp_executor_finish(CvgExecution *e)
 {
-	if (prev_executor_finish)
-		prev_executor_finish(queryDesc);
-	else
-		standard_ExecutorFinish(queryDesc);
+	QueryDesc  *queryDesc = e->query;
 
+	cvg_executor_go_on(e);
 	if (queryDesc->operation != CMD_SELECT || queryDesc->plannedstmt->hasModifyingCTE)
 		cvg_states_statement_ends(queryDesc->estate->es_output_cid);
-}
-
-void
-cvg_execstamp_init(void)
-{
-	prev_executor_finish = ExecutorFinish_hook;
-	ExecutorFinish_hook = stamp_executor_finish;
-	prev_executor_start = ExecutorStart_hook;
-	ExecutorStart_hook = stamp_executor_start;
 }

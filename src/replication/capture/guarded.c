@@ -28,9 +28,9 @@
 #include "core/row/claims.h"
 #include "executor/executor.h"
 #include "group/majority/unique_values.h"
-#include "init.h"
 #include "node/catalog/sql.h"
 #include "replication/capture/capture_int.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/guarded.h"
@@ -50,7 +50,6 @@ static CommandId asked_in = InvalidCommandId;	/* a row of this command has asked
 static CommandId news_in = InvalidCommandId;	/* it has asked for news */
 static bool on_conflict = false;	/* the statement has ON CONFLICT, and takes the row that is here
 									 * as it is */
-static ExecutorRun_hook_type prev_executor_run = NULL;
 static char holder[CVG_NAME_LEN];	/* a node, or "" */
 static char holder_index[NAMEDATALEN];
 
@@ -80,15 +79,6 @@ note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 }
 
 static void
-run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
-{
-	if (prev_executor_run)
-		prev_executor_run(query, direction, count CVG_RUN_ONCE_ARG);
-	else
-		standard_ExecutorRun(query, direction, count CVG_RUN_ONCE_ARG);
-}
-
-static void
 explain_refusal(MemoryContext mcxt)
 {
 	ErrorData  *error;
@@ -106,16 +96,17 @@ explain_refusal(MemoryContext mcxt)
 	ReThrowError(error);
 }
 
-static void
-holder_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+/* If a guarded index refuses a row of the statement, add to the error who has the value. */
+void
+cvg_guarded_executor_run(CvgExecution *e)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
-	const Plan *plan = query->plannedstmt->planTree;
+	const Plan *plan = e->query->plannedstmt->planTree;
 	bool		outer = on_conflict;
 
-	if (likely(cvg_guards_none) || query->operation == CMD_SELECT)
+	if (likely(cvg_guards_none) || e->query->operation == CMD_SELECT)
 	{
-		run(query, direction, count CVG_RUN_ONCE_ARG);
+		cvg_executor_go_on(e);
 		return;
 	}
 	holder[0] = '\0';
@@ -123,7 +114,7 @@ holder_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_
 		((const ModifyTable *) plan)->onConflictAction != ONCONFLICT_NONE;
 	PG_TRY();
 	{
-		run(query, direction, count CVG_RUN_ONCE_ARG);
+		cvg_executor_go_on(e);
 	}
 	PG_CATCH();
 	{
@@ -397,20 +388,11 @@ cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *ne
 	ResetPerTupleExprContext(guards->estate);
 }
 
-static void
-guard_xact_callback(XactEvent event, void *arg)
+/* Forget which guarded values this transaction has taken or noted. */
+void
+cvg_guarded_at_end(CvgXactEnd end)
 {
-	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE)
-		return;
 	held = NULL;
 	nnoted = 0;
 	asked_in = news_in = InvalidCommandId;
-}
-
-void
-cvg_guard_init(void)
-{
-	RegisterXactCallback(guard_xact_callback, NULL);
-	prev_executor_run = ExecutorRun_hook;
-	ExecutorRun_hook = holder_executor_run;
 }

@@ -28,10 +28,10 @@
 
 #include "access/relation.h"
 #include "catalog/namespace.h"
-#include "init.h"
 #include "node/catalog/replicated.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "utils/memutils.h"

@@ -24,6 +24,7 @@
 #include "node/shmem.h"
 #include "node/shmem/member_slots.h"
 #include "replication/serve/smart_stop.h"
+#include "steps.h"
 #include "storage/ipc.h"
 #include "storage/proc.h"
 #include "storage/procarray.h"
@@ -44,12 +45,11 @@ unmark(int code, Datum arg)
 	marked = false;
 }
 
-static void
-forget_unless_called(XactEvent event, void *arg)
+/* Take the mark back if this transaction has served no peer. */
+void
+cvg_smart_stop_at_end(CvgXactEnd end)
 {
-	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT)
-		return;
-	if (!called)
+	if (marked && !called)
 		unmark(0, (Datum) 0);
 	called = false;
 }
@@ -60,10 +60,7 @@ cvg_smart_stop_mark(void)
 	static bool registered = false;
 
 	if (!registered)
-	{
 		before_shmem_exit(unmark, (Datum) 0);
-		RegisterXactCallback(forget_unless_called, NULL);
-	}
 	registered = called = marked = true;
 	cvg_my_inflight()->peer_pid = MyProcPid;
 }

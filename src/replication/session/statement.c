@@ -31,9 +31,9 @@
 #include "catalog/pg_depend.h"
 #include "catalog/pg_extension.h"
 #include "commands/extension.h"
-#include "init.h"
 #include "node/guc.h"
 #include "replication/session/read_wait.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/table/relcache.h"
@@ -49,10 +49,6 @@
 
 /* In deeper subtransactions, snapshots are assumed to belong to a caller. */
 #define MAX_LEVELS		64
-
-static ExecutorStart_hook_type next_start;
-static ExecutorRun_hook_type next_run;
-static ExecutorFinish_hook_type next_finish;
 
 static int	inside = 0;			/* while a statement that has waited is executed: its transaction's
 								 * nesting level */
@@ -326,12 +322,12 @@ before_statement(QueryDesc *query)
  * ----------------------------------------------------------------
  */
 
-static void
-session_executor_start(QueryDesc *query, int eflags)
+void
+cvg_levels_executor_start(CvgExecution *e)
 {
-	if (unlikely(may_wait()) && (eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
-		before_statement(query);
-	next_start(query, eflags);
+	if (unlikely(may_wait()) && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
+		before_statement(e->query);
+	cvg_executor_go_on(e);
 }
 
 /* Set "inside" if this is the statement that has waited.  After an error, the abort resets it. */
@@ -344,23 +340,13 @@ enter(const QueryDesc *query)
 	return true;
 }
 
-static void
-session_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+/* Note that a statement which has waited is running.  Its triggers fire in ExecutorFinish(). */
+void
+cvg_levels_executor_run(CvgExecution *e)
 {
-	bool		entered = enter(query);
+	bool		entered = enter(e->query);
 
-	next_run(query, direction, count CVG_RUN_ONCE_ARG);
-	if (entered)
-		inside = 0;
-}
-
-/* Triggers fire here. */
-static void
-session_executor_finish(QueryDesc *query)
-{
-	bool		entered = enter(query);
-
-	next_finish(query);
+	cvg_executor_go_on(e);
 	if (entered)
 		inside = 0;
 }
@@ -442,19 +428,15 @@ cvg_statement_utility(CvgUtility *u)
  * ----------------------------------------------------------------
  */
 
-static void
-statement_xact_callback(XactEvent event, void *arg)
+void
+cvg_levels_at_end(CvgXactEnd end)
 {
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE)
-	{
-		begun.waited = false;
-		inside = 0;
-	}
+	begun.waited = false;
+	inside = 0;
 }
 
-static void
-statement_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
-						   SubTransactionId parentSubid, void *arg)
+void
+cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
 	int			level = GetCurrentTransactionNestLevel();
 
@@ -462,17 +444,4 @@ statement_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
 		outer_snapshots[level] = ActiveSnapshotSet() ? GetActiveSnapshot() : InvalidSnapshot;
 	if (event == SUBXACT_EVENT_ABORT_SUB && inside >= level)
 		inside = 0;
-}
-
-void
-cvg_statement_init(void)
-{
-	RegisterXactCallback(statement_xact_callback, NULL);
-	RegisterSubXactCallback(statement_subxact_callback, NULL);
-	next_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
-	ExecutorStart_hook = session_executor_start;
-	next_run = ExecutorRun_hook != NULL ? ExecutorRun_hook : standard_ExecutorRun;
-	ExecutorRun_hook = session_executor_run;
-	next_finish = ExecutorFinish_hook != NULL ? ExecutorFinish_hook : standard_ExecutorFinish;
-	ExecutorFinish_hook = session_executor_finish;
 }

@@ -26,6 +26,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "replication/session/read_wait.h"
+#include "steps.h"
 #include "storage/log/commit_wait.h"
 #include "storage/procarray.h"
 
@@ -226,21 +227,22 @@ report_to_client(void)
 }
 
 /*
- * A report within the transaction lacks its own writes.  After a rollback the server reports the
- * former value by itself.
+ * Have the token reported to the client.  A report within the transaction lacks its own writes.
+ * After a rollback the server reports the former value by itself.
  */
-static void
-token_xact_callback(XactEvent event, void *arg)
+void
+cvg_token_before_commit(void)
 {
-	if (!using)
-		return;
-	if (event == XACT_EVENT_PRE_COMMIT)
+	if (using)
 		report_to_client();
-	else if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
-	{
-		moved = true;
-		using = false;
-	}
+}
+
+/* Note that the token may have to cover more than before. */
+void
+cvg_token_at_end(CvgXactEnd end)
+{
+	moved |= using;
+	using = false;
 }
 
 void
@@ -275,6 +277,4 @@ cvg_token_init(void)
 							   "Set it to continue the session on another node.",
 							   &token_text, "", PGC_USERSET, GUC_REPORT | GUC_NOT_IN_SAMPLE,
 							   check_token, assign_token, show_token);
-	if (process_shared_preload_libraries_in_progress)
-		RegisterXactCallback(token_xact_callback, NULL);
 }

@@ -19,17 +19,15 @@
 #include "node/compat.h"
 
 #include "catalog/namespace.h"
-#include "init.h"
 #include "nodes/nodeFuncs.h"
 #include "nodes/parsenodes.h"
 #include "nodes/value.h"
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "parser/parsetree.h"
+#include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
-
-static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
 
 /* A DEFAULT in the source text, and whether its INSERT has a column list. */
 typedef struct Default
@@ -193,19 +191,10 @@ check_query(const Query *query, const char *source)
 	}
 }
 
-static void
-position_post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
-{
-	if (prev_post_parse_analyze)
-		prev_post_parse_analyze(pstate, query, jstate);
-	check_query(query, pstate->p_sourcetext);
-}
-
 void
-cvg_position_hook_init(void)
+cvg_column_lists_analyzed(ParseState *pstate, Query *query)
 {
-	prev_post_parse_analyze = post_parse_analyze_hook;
-	post_parse_analyze_hook = position_post_parse_analyze;
+	check_query(query, pstate->p_sourcetext);
 }
 
 /* ----------------------------------------------------------------

@@ -22,6 +22,7 @@
 #include "schema/notes/replicated_again.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/lookup.h"
@@ -274,17 +275,21 @@ typedef struct Making
 
 static Making *making = NULL;	/* allocated in TopTransactionContext */
 
-/* Rows that are out of their table when the transaction ends would be lost. */
-static void
-end_making(XactEvent event, void *arg)
+/* Refuse to end a transaction while rows are out of their table: they would be lost. */
+void
+cvg_partitions_before_commit(void)
 {
-	bool		lost = making != NULL;
-
-	making = NULL;
-	if (lost && (event == XACT_EVENT_PRE_COMMIT || event == XACT_EVENT_PRE_PREPARE))
+	if (making != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("event trigger \"converge_partition_end\" did not fire")));
+}
+
+/* Forget the rows that were taken out of a default partition. */
+void
+cvg_partitions_at_end(CvgXactEnd end)
+{
+	making = NULL;
 }
 
 /*
@@ -405,7 +410,6 @@ user_command(FunctionCallInfo fcinfo)
 
 CVG_FUNCTION(partition_start)
 {
-	static bool registered = false;
 	Node	   *stmt = user_command(fcinfo);
 	Making		m = {.attached = stmt != NULL && IsA(stmt, AlterTableStmt)};
 	const AlterTableCmd *cmd = m.attached ?
@@ -427,9 +431,6 @@ CVG_FUNCTION(partition_start)
 		m.other = get_default_partition_oid(m.parent);
 	if (!OidIsValid(m.other) || making != NULL)
 		PG_RETURN_NULL();
-	if (!registered)
-		RegisterXactCallback(end_making, NULL);
-	registered = true;
 	if (cvg_attempt(make_room, &m) == NULL && m.taken != NIL)
 	{
 		making = MemoryContextAlloc(TopTransactionContext, sizeof(Making));

@@ -23,8 +23,8 @@
 #include "catalog/index.h"
 #include "catalog/namespace.h"
 #include "commands/extension.h"
-#include "init.h"
 #include "nodes/parsenodes.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 

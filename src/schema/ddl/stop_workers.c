@@ -28,7 +28,6 @@
 #include "commands/dbcommands.h"
 #include "commands/defrem.h"
 #include "core/base/backoff.h"
-#include "init.h"
 #include "node/backend/wait_event.h"
 #include "node/shmem.h"
 #include "node/shmem/manager_state.h"
@@ -37,6 +36,7 @@
 #include "node/shmem/report_requests.h"
 #include "nodes/parsenodes.h"
 #include "replication/serve/smart_stop.h"
+#include "steps.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"
 
@@ -182,11 +182,11 @@ is_news(Node *stmt, Oid *dboid)
 	}
 }
 
-/* This must not fail. */
-static void
-wake_at_commit(XactEvent event, void *arg)
+/* Wake launcher and manager after a command for them.  After PREPARE the next commit does. */
+void
+cvg_wake_workers_at_end(CvgXactEnd end)
 {
-	if (wake_pending && event == XACT_EVENT_COMMIT)
+	if (wake_pending && end == CVG_COMMITTED)
 	{
 		CvgDb	   *db = cvg_db_find(wake_database);
 
@@ -197,23 +197,20 @@ wake_at_commit(XactEvent event, void *arg)
 			cvg_wake_manager(db);
 		}
 	}
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+	if (end != CVG_PREPARED)
 		wake_pending = false;
 }
 
 void
 cvg_make_way_utility(CvgUtility *u)
 {
-	static bool registered = false;
 	bool		looks = cvg_shared != NULL && IsTransactionState();
 	Oid			empty = looks ? database_to_empty(u->statement->utilityStmt) : InvalidOid;
 	Oid			dboid;
 
 	if (looks && is_news(u->statement->utilityStmt, &dboid))
 	{
-		if (!registered)
-			RegisterXactCallback(wake_at_commit, NULL);
-		registered = wake_pending = true;
+		wake_pending = true;
 		wake_database = dboid;
 	}
 	if (OidIsValid(empty) && cvg_db_find(empty) != NULL &&

@@ -15,12 +15,12 @@
  */
 #include "node/compat.h"
 
-#include "init.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "nodes/makefuncs.h"
 #include "parser/analyze.h"
+#include "steps.h"
 #include "storage/table/states.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"

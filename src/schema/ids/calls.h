@@ -17,8 +17,6 @@
 
 /* ---- reroute.c ---- */
 
-extern void cvg_reroute_init(void);
-
 /* Make a query or an expression call our functions.  The argument may be changed. */
 extern Node *cvg_reroute(Node *node);
 
@@ -35,7 +33,6 @@ extern void cvg_forget_setval(Oid relid);
 
 /* ---- unrouted.c ---- */
 
-extern void cvg_unrouted_init(void);
 extern void cvg_unrouted_note_call(Oid function);
 extern void cvg_unrouted_mend(void);
 

@@ -22,10 +22,9 @@
 #include "schema/ids/marks.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_command.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
-
-static object_access_hook_type next_object_access = NULL;
 
 /* During TRUNCATE RESTART IDENTITY: where to collect the sequences of its tables. */
 static List **truncated = NULL;
@@ -165,12 +164,10 @@ is_listed(Oid relid)
 		cvg_sharing_is_recorded() && cvg_sharing_read(relid).step != 0;
 }
 
-/* After an ALTER the caches still have the former names. */
-static void
-ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int subid, void *arg)
+/* Follow what happens to shared sequences.  After an ALTER the caches have the former names. */
+void
+cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int subid, void *arg)
 {
-	if (next_object_access != NULL)
-		next_object_access(access, classid, objectid, subid, arg);
 	if (access == OAT_FUNCTION_EXECUTE)
 		cvg_unrouted_note_call(objectid);
 	else if (access == OAT_TRUNCATE && truncated != NULL)
@@ -203,9 +200,4 @@ cvg_ids_init(void)
 {
 	cvg_sequences_init();
 	cvg_id_columns_init();
-	cvg_marks_init();
-	cvg_reroute_init();
-	cvg_unrouted_init();
-	next_object_access = object_access_hook;
-	object_access_hook = ids_object_access;
 }

@@ -24,6 +24,7 @@
 #include "schema/ids/calls.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/rls.h"

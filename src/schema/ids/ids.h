@@ -20,13 +20,9 @@
 
 #include "node/compat.h"
 
-#include "node/backend/utility.h"
 #include "node/shmem.h"
 
-/* From _PG_init; after all else that acts before a commit, so that marks are written first. */
 extern void cvg_ids_init(void);
-extern void cvg_ids_utility(CvgUtility *u);
-extern void cvg_ids_copy_utility(CvgUtility *u);
 
 /*
  * Share the sequences of new or changed tables, or one new or changed sequence, if this node has an

@@ -33,6 +33,7 @@
 #include "node/shmem/stamps.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
@@ -613,30 +614,30 @@ write_pending(void)
 	cvg_run_trusted(write_changes, &changes);
 }
 
-static void
-marks_xact_callback(XactEvent event, void *arg)
+/* Write the pending marks, if the transaction has noted one or makes an entry anyway. */
+void
+cvg_marks_before_commit(void)
 {
 	if (likely(npending == 0 && !noted))
 		return;
-	if (event == XACT_EVENT_PRE_COMMIT && (noted || cvg_xactlog_pending()))
+	if (noted || cvg_xactlog_pending())
 	{
 		noted = true;
 		write_pending();
 	}
-	else if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE)
-	{
-		if (event == XACT_EVENT_COMMIT && noted)
-			npending = 0;
-		for (Pending *p = pending; p < pending + npending; p++)
-			*p = (Pending) {p->relid, p->first, p->last, p->floor};
-		noted = joined = false;
-	}
 }
 
+/* Forget the marks that have been committed, and keep the others for the next transaction. */
 void
-cvg_marks_init(void)
+cvg_marks_at_end(CvgXactEnd end)
 {
-	RegisterXactCallback(marks_xact_callback, NULL);
+	if (likely(npending == 0 && !noted))
+		return;
+	if (end == CVG_COMMITTED && noted)
+		npending = 0;
+	for (Pending *p = pending; p < pending + npending; p++)
+		*p = (Pending) {p->relid, p->first, p->last, p->floor};
+	noted = joined = false;
 }
 
 /* ----------------------------------------------------------------

@@ -10,8 +10,6 @@
 
 #include "schema/ids/sequence.h"
 
-extern void cvg_marks_init(void);
-
 /* ---- These take effect when the transaction commits. ---- */
 
 /* This node has drawn a value that no mark is known to cover. */

@@ -20,6 +20,7 @@
 #include "optimizer/planner.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/sequence.h"
+#include "steps.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/formatting.h"
@@ -42,9 +43,6 @@ static Route routes[] = {
 	{F_SETVAL_REGCLASS_INT8, "setval", 2},
 	{F_SETVAL_REGCLASS_INT8_BOOL, "setval", 3}
 };
-
-static planner_hook_type next_planner = NULL;
-static needs_fmgr_hook_type next_needs_fmgr = NULL;
 
 /* The function to call in place of this one; itself if this database has none. */
 static Oid
@@ -129,11 +127,11 @@ cvg_reroute(Node *node)
 	return more && cvg_sharing_is_recorded() ? identity_mutator(node, NULL) : node;
 }
 
-static PlannedStmt *
-reroute_planner(Query *parse, const char *text, int options, ParamListInfo params CVG_PLANNER_PARAM)
+/* Return the query with its calls of sequence functions rerouted to ours. */
+Query *
+cvg_ids_planner(Query *parse)
 {
-	return next_planner((Query *) cvg_reroute((Node *) parse), text, options,
-						params CVG_PLANNER_ARG);
+	return (Query *) cvg_reroute((Node *) parse);
 }
 
 /* For an expression that is not analyzed yet. */
@@ -194,9 +192,9 @@ may_use_sequences(HeapTuple function)
 	return false;
 }
 
-/* The server inlines no function that a hook wants to see. */
-static bool
-must_not_inline(Oid function)
+/* May this SQL function use a sequence?  Then it must not be inlined, which watching prevents. */
+bool
+cvg_ids_watches_function(Oid function)
 {
 	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
 	bool		result = false;
@@ -209,7 +207,7 @@ must_not_inline(Oid function)
 			may_use_sequences(tuple) && cvg_sharing_is_recorded();
 		ReleaseSysCache(tuple);
 	}
-	return result || (next_needs_fmgr != NULL && next_needs_fmgr(function));
+	return result;
 }
 
 static Node *
@@ -251,13 +249,4 @@ cvg_drawn_sequence(Node *expr, Oid schema)
 	if (list_length(parts) > 1)
 		schema = get_namespace_oid(list_nth(parts, list_length(parts) - 2), true);
 	return get_relname_relid(llast(parts), schema);
-}
-
-void
-cvg_reroute_init(void)
-{
-	next_planner = planner_hook != NULL ? planner_hook : standard_planner;
-	planner_hook = reroute_planner;
-	next_needs_fmgr = needs_fmgr_hook;
-	needs_fmgr_hook = must_not_inline;
 }

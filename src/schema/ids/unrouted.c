@@ -15,10 +15,9 @@
 #include "node/catalog/meta.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/sequence.h"
+#include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
-
-static ExecutorEnd_hook_type next_executor_end = NULL;
 
 /* An expression that calls setval() was initialized since we last checked the sequences. */
 static bool setval_ready = false;
@@ -41,11 +40,14 @@ cvg_unrouted_mend(void)
 		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 }
 
-/* Statements in the arguments of a call in the select list may have cleared setval_ready. */
-static void
-unrouted_executor_end(QueryDesc *query)
+/*
+ * Follow up the calls of setval() that the statement has made past our planner step.  Statements in
+ * the arguments of a call in the select list may have cleared setval_ready.
+ */
+void
+cvg_ids_executor_end(CvgExecution *e)
 {
-	const PlannedStmt *stmt = query->plannedstmt;
+	const PlannedStmt *stmt = e->query->plannedstmt;
 
 	if (stmt->commandType == CMD_SELECT && stmt->planTree != NULL)
 	{
@@ -55,13 +57,6 @@ unrouted_executor_end(QueryDesc *query)
 				cvg_unrouted_note_call(((FuncExpr *) target->expr)->funcid);
 		}
 	}
-	next_executor_end(query);
+	cvg_executor_go_on(e);
 	cvg_unrouted_mend();
-}
-
-void
-cvg_unrouted_init(void)
-{
-	next_executor_end = ExecutorEnd_hook != NULL ? ExecutorEnd_hook : standard_ExecutorEnd;
-	ExecutorEnd_hook = unrouted_executor_end;
 }

@@ -28,6 +28,7 @@
 #include "schema/notes/notes.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
@@ -41,8 +42,6 @@
 
 /* The first release that knows the note. */
 #define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
-
-static object_access_hook_type prev_object_access = NULL;
 
 /* A short stand-in for the name, which is the same on all machines. */
 static char *
@@ -114,26 +113,14 @@ cvg_partition_removed(Oid relid)
 		cvg_command_leave(write_note, root);
 }
 
-static void
-object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
-{
-	if (prev_object_access)
-		prev_object_access(access, classid, objid, subid, arg);
-	if (access == OAT_DROP && classid == RelationRelationId && subid == 0 &&
-		get_rel_relkind(objid) == RELKIND_RELATION && get_rel_relispartition(objid))
-		cvg_partition_removed(objid);
-}
-
+/* Notice the partitions that another node's command drops. */
 void
-cvg_watch_partition_drops(void)
+cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
-	static bool installed = false;
-
-	if (installed)
-		return;
-	prev_object_access = object_access_hook;
-	object_access_hook = object_access;
-	installed = true;
+	if (access == OAT_DROP && classid == RelationRelationId && subid == 0 &&
+		cvg_command_is_foreign() && get_rel_relkind(objid) == RELKIND_RELATION &&
+		get_rel_relispartition(objid))
+		cvg_partition_removed(objid);
 }
 
 /* ----------------------------------------------------------------

@@ -15,9 +15,6 @@
 #include "schema/notes/note_kinds.h"
 #include "schema/run/run_command.h"
 
-/* Call before running another node's command, to notice the partitions that it drops. */
-extern void cvg_watch_partition_drops(void);
-
 /*
  * The running command takes a partition from the tree that this table, which it has locked, is in.
  */

@@ -161,7 +161,6 @@ obey(CvgApply *ap, const char *id)
 	else if (is_command)
 	{
 		cvg_check_runs_command(id);
-		cvg_watch_partition_drops();
 		ap->twinned = !cvg_background_take(&command, cvg_command_is_due, ap->resyncing) &&
 			!cvg_command_arrived(&command);
 	}

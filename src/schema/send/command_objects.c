@@ -40,6 +40,7 @@
 #include "nodes/makefuncs.h"
 #include "schema/notes/things.h"
 #include "schema/send/command_objects.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
@@ -80,7 +81,6 @@ add_object(List *objects, Oid classid, Oid objid)
  */
 
 static CvgEffects *recording = NULL;
-static object_access_hook_type prev_object_access = NULL;
 
 /* A base type is dropped before its input and output functions, which then have no name. */
 static bool
@@ -108,14 +108,13 @@ record_name(const ObjectAddress *object)
 	MemoryContextSwitchTo(old);
 }
 
-static void
-record_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+/* Record what the running command creates, alters and drops. */
+void
+cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
 	MemoryContext old;
 	List	  **list;
 
-	if (prev_object_access)
-		prev_object_access(access, classid, objid, subid, arg);
 	if (recording == NULL || cvg_running_command)
 		return;
 	if (access == OAT_DROP && (classid == RelationRelationId || classid == ProcedureRelationId) &&
@@ -138,19 +137,11 @@ record_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *
 	MemoryContextSwitchTo(old);
 }
 
-/* The hook is installed on first use: sessions that replicate no DDL do not pay for it. */
 CvgEffects *
 cvg_effects_record(CvgEffects *effects)
 {
-	static bool installed = false;
 	CvgEffects *outer = recording;
 
-	if (!installed)
-	{
-		prev_object_access = object_access_hook;
-		object_access_hook = record_access;
-		installed = true;
-	}
 	recording = effects;
 	return outer;
 }

@@ -21,17 +21,14 @@
 #include "catalog/pg_event_trigger.h"
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
-#include "init.h"
 #include "postmaster/bgworker.h"
 #include "schema/run/run_command.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
+#include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
-
-static needs_fmgr_hook_type next_needs_hook = NULL;
-static fmgr_hook_type next_call_hook = NULL;
 
 /* What we have changed for the time of a call. */
 typedef struct Saved
@@ -74,13 +71,13 @@ is_users_trigger(Oid function, bool *always)
 	return true;
 }
 
-static bool
-needs_call_hook(Oid function)
+/* Is it a user's event trigger that fires for a command which we send or run? */
+bool
+cvg_event_triggers_watches_function(Oid function)
 {
 	bool		always;
 
-	return ((cvg_command_is_issued() || is_unissued()) && is_users_trigger(function, &always)) ||
-		(next_needs_hook != NULL && next_needs_hook(function));
+	return (cvg_command_is_issued() || is_unissued()) && is_users_trigger(function, &always);
 }
 
 static Datum
@@ -129,25 +126,15 @@ end_call(void)
 	pfree(before);
 }
 
-static void
-call_hook(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
+/* Skip such a trigger, or decide whether its commands are sent. */
+void
+cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 {
 	bool		always;
 
-	if (next_call_hook != NULL)
-		next_call_hook(event, flinfo, private);
 	if (event == FHET_START && (cvg_command_is_issued() || is_unissued()) &&
 		is_users_trigger(flinfo->fn_oid, &always))
 		begin_call(flinfo, always);
 	else if (event != FHET_START && saved != NIL && ((Saved *) linitial(saved))->call == flinfo)
 		end_call();
-}
-
-void
-cvg_event_triggers_init(void)
-{
-	next_needs_hook = needs_fmgr_hook;
-	next_call_hook = fmgr_hook;
-	needs_fmgr_hook = needs_call_hook;
-	fmgr_hook = call_hook;
 }

@@ -14,7 +14,6 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "init.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -24,6 +23,7 @@
 #include "schema/run/run_command.h"
 #include "schema/send/own_steps.h"
 #include "schema/turns/turn.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "utils/memutils.h"
@@ -120,30 +120,28 @@ write_record(void)
 	cvg_record_write(&record);
 }
 
-static void
-steps_xact_callback(XactEvent event, void *arg)
+/* Write the record of the migration, if this transaction is one. */
+void
+cvg_migration_before_commit(void)
 {
-	if (event == XACT_EVENT_PRE_COMMIT &&
-		(steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
+	if ((steps != NIL || (cvg_has_turn() && cvg_xactlog_pending())) &&
 		cvg_relation_named(CVG_SCHEMA, "notes") != InvalidOid &&
 		cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
 		write_record();
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE)
-		steps = NIL;
 }
 
-static void
-steps_subxact_callback(SubXactEvent event, SubTransactionId own, SubTransactionId parent, void *arg)
+/* Forget the commands, whose memory goes with the transaction. */
+void
+cvg_migration_at_end(CvgXactEnd end)
+{
+	steps = NIL;
+}
+
+/* Forget the commands of a subtransaction that is rolled back. */
+void
+cvg_migration_subxact(SubXactEvent event, SubTransactionId own, SubTransactionId parent)
 {
 	while (event == SUBXACT_EVENT_ABORT_SUB && steps != NIL &&
 		   ((OwnStep *) llast(steps))->subxact >= own)
 		steps = list_delete_last(steps);
-}
-
-/* Call after all that the writing of a row needs: the last to register hears of a commit first. */
-void
-cvg_own_steps_init(void)
-{
-	RegisterXactCallback(steps_xact_callback, NULL);
-	RegisterSubXactCallback(steps_subxact_callback, NULL);
 }

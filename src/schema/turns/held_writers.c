@@ -21,7 +21,6 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "core/base/backoff.h"
-#include "init.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
@@ -34,6 +33,7 @@
 #include "replication/session/read_wait.h"
 #include "rewrite/rewriteHandler.h"
 #include "schema/turns/held_writers.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
 #include "storage/proc.h"
@@ -53,8 +53,6 @@ bool		cvg_passes_holds = false;
 
 /* The held tables that this transaction may go on writing to; in TopTransactionContext. */
 static List *admitted = NIL;
-
-static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
 
 /* ----------------------------------------------------------------
  *		Who may write
@@ -105,12 +103,14 @@ cvg_holds_check(Oid rootid)
 	return cvg_key_holds_check(rootid) || cvg_hold_of(rootid, NULL) != CVG_NOT_HELD;
 }
 
-/* Plans that were made meanwhile must not take the session's next transaction past the wait. */
-static void
-held_writers_xact_callback(XactEvent event, void *arg)
+/*
+ * Forget to which held tables this transaction was admitted.  Plans that were made meanwhile must
+ * not take the session's next transaction past the wait.
+ */
+void
+cvg_held_writers_at_end(CvgXactEnd end)
 {
-	if (admitted == NIL ||
-		(event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE))
+	if (admitted == NIL)
 		return;
 	admitted = NIL;
 	ResetPlanCache();
@@ -341,14 +341,13 @@ hold_query(ParseState *pstate, Query *query)
 	}
 }
 
-static void
-held_post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
+/* Have a statement that writes to a held table wait, and analyze it again afterwards. */
+void
+cvg_held_writers_analyzed(ParseState *pstate, Query *query)
 {
 	if ((query->resultRelation > 0 || query->hasModifyingCTE) && unlikely(cvg_any_holds()) &&
 		!cvg_applying && pstate->p_sourcetext != NULL)
 		hold_query(pstate, query);
-	if (prev_post_parse_analyze)
-		prev_post_parse_analyze(pstate, query, jstate);
 }
 
 /* ----------------------------------------------------------------
@@ -382,13 +381,4 @@ cvg_held_writers_utility(CvgUtility *u)
 	if (relids != NIL)
 		await_holds(relids);
 	cvg_utility_go_on(u);
-}
-
-/* Call after the hooks that are to see the query as it is analyzed again. */
-void
-cvg_held_writers_init(void)
-{
-	prev_post_parse_analyze = post_parse_analyze_hook;
-	post_parse_analyze_hook = held_post_parse_analyze;
-	RegisterXactCallback(held_writers_xact_callback, NULL);
 }

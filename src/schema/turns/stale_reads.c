@@ -24,11 +24,11 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "init.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
 #include "node/shmem/turn_state.h"
 #include "schema/turns/stale_reads.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
@@ -178,40 +178,46 @@ list_arrival(CvgTurnState *state, uint64 key)
 		*place = (CvgArrived) {key, state->arrived_at};
 }
 
+/* Tell sessions that another node's migration is about to become visible. */
+void
+cvg_arrivals_before_commit(void)
+{
+	CvgDb	   *db;
+
+	if (narrivals == 0)
+		return;
+	db = cvg_db_find(MyDatabaseId);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_turn(db)->arriving++;
+	committing = true;
+	LWLockRelease(&db->lock);
+}
+
+/* Take that back, and if the migration has committed, list the tables that it has written. */
 static void
-publish_arrivals(XactEvent event)
+publish_arrivals(bool committed)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgTurnState *state;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	state = cvg_db_turn(db);
-	state->arriving += event == XACT_EVENT_PRE_COMMIT ? 1 : -committing;
-	committing = event == XACT_EVENT_PRE_COMMIT;
-	if (event == XACT_EVENT_COMMIT)
+	state->arriving -= committing;
+	committing = false;
+	if (committed)
 		state->arrived_at = GetCurrentTimestamp();
-	for (int i = 0; event == XACT_EVENT_COMMIT && i < narrivals; i++)
+	for (int i = 0; committed && i < narrivals; i++)
 		list_arrival(state, arrivals[i]);
 	LWLockRelease(&db->lock);
 }
 
-static void
-stale_xact_callback(XactEvent event, void *arg)
+/* Publish what this transaction has applied of migrations, and forget what it has read. */
+void
+cvg_arrivals_at_end(CvgXactEnd end)
 {
-	bool		ends = event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT ||
-		event == XACT_EVENT_PREPARE;
-
-	if (narrivals > 0 && (ends || event == XACT_EVENT_PRE_COMMIT))
-		publish_arrivals(event);
-	if (!ends)
-		return;
+	if (narrivals > 0)
+		publish_arrivals(end == CVG_COMMITTED);
 	queried_at = 0;
 	arrivals = NULL;
 	narrivals = max_arrivals = 0;
-}
-
-void
-cvg_stale_reads_init(void)
-{
-	RegisterXactCallback(stale_xact_callback, NULL);
 }

@@ -26,7 +26,6 @@
 #include "commands/tablecmds.h"
 #include "core/base/backoff.h"
 #include "executor/executor.h"
-#include "init.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/analyze.h"
@@ -40,6 +39,7 @@
 #include "schema/turns/stale_reads.h"
 #include "schema/turns/statement_holds.h"
 #include "schema/turns/turn.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
@@ -51,9 +51,6 @@
 
 /* The tables that this transaction has locked without the turn. */
 static List *locked_early = NIL;
-
-static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
-static ExecutorStart_hook_type next_start = NULL;
 
 /* ----------------------------------------------------------------
  *		Tables
@@ -403,12 +400,13 @@ is_internal(void)
 	return GetUserId() == BOOTSTRAP_SUPERUSERID && InLocalUserIdChange();
 }
 
-/* A query gets the snapshot that it runs with after this, unless the transaction has only one. */
-static void
-holds_post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
+/*
+ * In a migration, have other nodes hold the tables that a writing statement names.  It gets the
+ * snapshot that it runs with after this, unless the transaction has only one.
+ */
+void
+cvg_statement_holds_analyzed(ParseState *pstate, Query *query)
 {
-	if (prev_post_parse_analyze)
-		prev_post_parse_analyze(pstate, query, jstate);
 	if (likely(!cvg_has_turn()) || is_internal() || !cvg_sends_commands())
 		return;
 	if (query->resultRelation > 0 || query->hasModifyingCTE)
@@ -437,23 +435,15 @@ writes_table_of_tool(const PlannedStmt *stmt)
 	return false;
 }
 
-static void
-holds_executor_start(QueryDesc *query, int eflags)
+/* Note what a statement reads, and take the turn if it writes a migration tool's table. */
+void
+cvg_statement_holds_executor_start(CvgExecution *e)
 {
-	if (cvg_replicate_ddl && (eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !is_internal())
+	if (cvg_replicate_ddl && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !is_internal())
 	{
-		cvg_stale_note_statement(query->plannedstmt);
-		if (unlikely(writes_table_of_tool(query->plannedstmt)))
+		cvg_stale_note_statement(e->query->plannedstmt);
+		if (unlikely(writes_table_of_tool(e->query->plannedstmt)))
 			take_turn(CVG_DECIDED_NOW, NULL);
 	}
-	next_start(query, eflags);
-}
-
-void
-cvg_statement_holds_init(void)
-{
-	prev_post_parse_analyze = post_parse_analyze_hook;
-	post_parse_analyze_hook = holds_post_parse_analyze;
-	next_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
-	ExecutorStart_hook = holds_executor_start;
+	cvg_executor_go_on(e);
 }

@@ -16,7 +16,6 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "init.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -30,6 +29,7 @@
 #include "replication/session/read_wait.h"
 #include "schema/turns/held_writers.h"
 #include "schema/turns/turn.h"
+#include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/commit_wait.h"
 #include "storage/log/xactlog.h"
@@ -460,19 +460,12 @@ cvg_turn_seen(void)
 	return mine.seen;
 }
 
-static void
-turn_xact_callback(XactEvent event, void *arg)
-{
-	if (mine.db != NULL &&
-		(event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE))
-		leave(event == XACT_EVENT_COMMIT);
-}
-
-/* Call before cvg_xactlog_init(), so that the entry counts as committed when we hear of it. */
+/* Give up the turn and the holds, if this transaction has asked for them. */
 void
-cvg_turn_init(void)
+cvg_turn_at_end(CvgXactEnd end)
 {
-	RegisterXactCallback(turn_xact_callback, NULL);
+	if (mine.db != NULL)
+		leave(end == CVG_COMMITTED);
 }
 
 /* ----------------------------------------------------------------

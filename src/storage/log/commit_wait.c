@@ -28,6 +28,7 @@
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "port/pg_bitutils.h"
+#include "steps.h"
 #include "storage/condition_variable.h"
 #include "storage/log/acks.h"
 #include "storage/log/attach.h"
@@ -471,16 +472,15 @@ await_members(CvgDb *db)
 		warn(db, outcome, missed);
 }
 
-static void
-reach_release_callback(ResourceReleasePhase phase, bool isCommit, bool isTopLevel, void *arg)
+void
+cvg_levels_after_locks(bool committed)
 {
 	CvgDb	   *db = due;
 
-	/* called for each resource owner */
-	if (likely(db == NULL && put.n == 0) || phase != RESOURCE_RELEASE_AFTER_LOCKS || !isTopLevel)
+	if (likely(db == NULL && put.n == 0))
 		return;
 	due = NULL;
-	if (db != NULL && isCommit)
+	if (db != NULL && committed)
 		await_members(db);
 	memset(&put, 0, offsetof(Puts, puts));
 }
@@ -490,5 +490,4 @@ cvg_reach_init(void)
 {
 	cvg_db_area_add(&area);
 	cvg_acks_init();
-	RegisterResourceReleaseCallback(reach_release_callback, NULL);
 }

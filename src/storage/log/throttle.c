@@ -23,6 +23,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
+#include "steps.h"
 #include "storage/log/throttle.h"
 #include "tcop/pquery.h"
 #include "utils/resowner.h"
@@ -149,17 +150,17 @@ pay_pause(void)
 	}
 }
 
-/* Called for each resource owner; acts once, after the locks of a commit are released. */
-static void
-pause_after_commit(ResourceReleasePhase phase, bool isCommit, bool isTopLevel, void *arg)
+/* Pause after a commit, for as long as the lag of the other nodes demands. */
+void
+cvg_throttle_after_locks(bool committed)
 {
 	CvgDb	   *db = committing;
 	int64		max_lag = cvg_max_lag_ms * INT64CONST(1000);
 
-	if (likely(db == NULL) || phase != RESOURCE_RELEASE_AFTER_LOCKS || !isTopLevel)
+	if (likely(db == NULL))
 		return;
 	committing = NULL;
-	if (!isCommit)
+	if (!committed)
 		return;
 	owed_us += cvg_lag_pause(current_lag(db, max_lag), max_lag);
 	pay_pause();
@@ -181,5 +182,4 @@ void
 cvg_throttle_init(void)
 {
 	cvg_db_area_add(&area);
-	RegisterResourceReleaseCallback(pause_after_commit, NULL);
 }

@@ -53,6 +53,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
+#include "steps.h"
 #include "storage/fd.h"
 #include "storage/log/changelog.h"
 #include "storage/log/commit_wait.h"
@@ -588,36 +589,33 @@ end_xactlog(bool commit)
 		ConditionVariableBroadcast(&db->news);
 }
 
-static void
-xactlog_callback(XactEvent event, void *arg)
+void
+cvg_xactlog_before_commit(void)
 {
-	switch (event)
-	{
-		case XACT_EVENT_PRE_COMMIT:
-			cvg_log_flush();
-			/* DROP EXTENSION in this very transaction: nobody will ask */
-			if (cvg_xactlog_pending() && cvg_extension_exists())
-				log_transaction();
-			close_file();
-			break;
-		case XACT_EVENT_PRE_PREPARE:
-			if (cvg_xactlog_pending())
-				ereport(ERROR,
-						(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-						 errmsg("cannot PREPARE a transaction that has modified replicated tables"),
-						 errhint("Use COMMIT, or do not modify replicated tables in two-phase transactions.")));
-			close_file();
-			break;
-		case XACT_EVENT_COMMIT:
-		case XACT_EVENT_ABORT:
-		case XACT_EVENT_PREPARE:
-			cvg_applying = false;
-			if (xl.db != NULL)
-				end_xactlog(event == XACT_EVENT_COMMIT);
-			break;
-		default:				/* parallel workers write nothing */
-			break;
-	}
+	cvg_log_flush();
+	/* DROP EXTENSION in this very transaction: nobody will ask */
+	if (cvg_xactlog_pending() && cvg_extension_exists())
+		log_transaction();
+	close_file();
+}
+
+void
+cvg_xactlog_before_prepare(void)
+{
+	if (cvg_xactlog_pending())
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot PREPARE a transaction that has modified replicated tables"),
+				 errhint("Use COMMIT, or do not modify replicated tables in two-phase transactions.")));
+	close_file();
+}
+
+void
+cvg_xactlog_at_end(CvgXactEnd end)
+{
+	cvg_applying = false;
+	if (xl.db != NULL)
+		end_xactlog(end == CVG_COMMITTED);
 }
 
 static void
@@ -652,9 +650,8 @@ commit_marks(SubTransactionId subid, SubTransactionId parent)
 	}
 }
 
-static void
-xactlog_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
-						 SubTransactionId parentSubid, void *arg)
+void
+cvg_xactlog_subxact(SubXactEvent event, SubTransactionId mySubid, SubTransactionId parentSubid)
 {
 	if (event == SUBXACT_EVENT_ABORT_SUB)
 		abort_marks(mySubid);
@@ -683,11 +680,4 @@ int64
 cvg_xactlog_changes(void)
 {
 	return xl.nchanges;
-}
-
-void
-cvg_xactlog_init(void)
-{
-	RegisterXactCallback(xactlog_callback, NULL);
-	RegisterSubXactCallback(xactlog_subxact_callback, NULL);
 }

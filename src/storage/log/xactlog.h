@@ -14,8 +14,6 @@
 #include "core/log/entry.h"
 #include "node/shmem.h"
 
-extern void cvg_xactlog_init(void); /* transaction callbacks */
-
 /*
  * Set by apply around its work: triggers do nothing, nothing is captured.
  * Reset at transaction end.

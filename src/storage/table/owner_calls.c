@@ -26,6 +26,7 @@
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/meta.h"
+#include "steps.h"
 #include "storage/table/owner_calls.h"
 #include "storage/table/relinfo.h"
 #include "utils/fmgroids.h"
@@ -37,10 +38,6 @@ static bool from_dump = false;	/* the statements are not our own */
 static int	depth = 0;			/* of calls that have gone through the hook */
 static bool switched = false;	/* the outermost one has changed the user ... */
 static CvgAsOwner before_call;	/* ... from this one */
-
-static needs_fmgr_hook_type next_needs_hook = NULL;
-static fmgr_hook_type next_call_hook = NULL;
-static object_access_hook_type next_object_access = NULL;
 
 static FormData_pg_proc
 function_row(Oid function)
@@ -63,13 +60,16 @@ is_hooked(const FormData_pg_proc *row)
 		row->prorettype == EVENT_TRIGGEROID;
 }
 
-/* This also keeps the planner from inlining the function. */
-static bool
-needs_call_hook(Oid function)
+/* Is the function to run with its owner's rights now?  This also keeps it from being inlined. */
+bool
+cvg_owner_watches_function(Oid function)
 {
-	FormData_pg_proc row = function_row(function);
+	FormData_pg_proc row;
 
-	return is_hooked(&row) || (next_needs_hook != NULL && next_needs_hook(function));
+	if (object_owner == NULL)
+		return false;
+	row = function_row(function);
+	return is_hooked(&row);
 }
 
 /* The server has changed the user itself if it builds an index, or for SECURITY DEFINER. */
@@ -93,12 +93,12 @@ begin_call(Oid function)
 	cvg_pin_user_path(&before_call.nest, row.pronamespace);
 }
 
-/* After an error, the transaction's abort restores the user. */
-static void
-call_hook(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
+/* Change the user for the outermost call.  After an error, the abort restores it. */
+void
+cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 {
-	if (next_call_hook != NULL)
-		next_call_hook(event, flinfo, private);
+	if (object_owner == NULL)
+		return;
 	if (event == FHET_START)
 	{
 		if (depth++ == 0)
@@ -118,16 +118,17 @@ is_harmless(const FormData_pg_proc *row)
 		strcmp(NameStr(row->proname), "current_setting") != 0;
 }
 
-/* The server calls this for each function of an expression that it prepares to evaluate. */
-static void
-check_function(ObjectAccessType access, Oid classid, Oid function, int subid, void *arg)
+/*
+ * Refuse a function in C that a dump would have us run as a superuser.  The server calls this for
+ * each function of an expression that it prepares to evaluate.
+ */
+void
+cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid function, int subid, void *arg)
 {
 	FormData_pg_proc row;
 
-	if (next_object_access != NULL)
-		next_object_access(access, classid, function, subid, arg);
-	if (access != OAT_FUNCTION_EXECUTE || !from_dump || depth > 0 || InLocalUserIdChange() ||
-		!superuser())
+	if (object_owner == NULL || access != OAT_FUNCTION_EXECUTE || !from_dump || depth > 0 ||
+		InLocalUserIdChange() || !superuser())
 		return;
 	row = function_row(function);
 	if (!is_hooked(&row) && !is_harmless(&row))
@@ -146,12 +147,6 @@ run_with_hooks(const char *owner, bool dump, void (*fn) (void *), void *arg)
 	object_owner = owner;
 	from_dump = dump;
 	depth = 0;
-	next_needs_hook = needs_fmgr_hook;
-	next_call_hook = fmgr_hook;
-	next_object_access = object_access_hook;
-	needs_fmgr_hook = needs_call_hook;
-	fmgr_hook = call_hook;
-	object_access_hook = check_function;
 	PG_TRY();
 	{
 		fn(arg);
@@ -159,9 +154,6 @@ run_with_hooks(const char *owner, bool dump, void (*fn) (void *), void *arg)
 	PG_FINALLY();
 	{
 		object_owner = NULL;
-		needs_fmgr_hook = next_needs_hook;
-		fmgr_hook = next_call_hook;
-		object_access_hook = next_object_access;
 	}
 	PG_END_TRY();
 }

@@ -27,6 +27,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/turn_state.h"
+#include "steps.h"
 #include "storage/table/crdt_column.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
@@ -137,10 +138,11 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 	}
 }
 
-static void
-rel_xact_callback(XactEvent event, void *arg)
+/* Free the descriptions of tables that were invalidated while they may have been in use. */
+void
+cvg_relcache_at_end(CvgXactEnd end)
 {
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+	if (stale_contexts != NULL)
 		MemoryContextDeleteChildren(stale_contexts);
 }
 
@@ -153,7 +155,6 @@ init_cache(void)
 	cvg_watch_relcache(rel_inval);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);
-	RegisterXactCallback(rel_xact_callback, NULL);
 }
 
 /* ----------------------------------------------------------------

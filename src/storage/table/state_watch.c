@@ -15,6 +15,7 @@
 
 #include "access/xact.h"
 #include "node/catalog/meta.h"
+#include "steps.h"
 #include "storage/lock.h"
 #include "storage/procarray.h"
 #include "storage/table/state_watch.h"
@@ -118,13 +119,19 @@ cvg_packer_begins(Oid relid)
 	enter_phase(PHASE_WRITING);
 }
 
-/* The server releases locks after these calls. */
+/* Let readers of states know that the packer's transaction is about to commit. */
 void
-cvg_state_watch_xact(XactEvent event, void *arg)
+cvg_state_watch_before_commit(void)
 {
-	if (packing == NULL)
-		return;
-	enter_phase(event == XACT_EVENT_PRE_COMMIT ? PHASE_COMMITTING : PHASE_ENDED);
-	if (event != XACT_EVENT_PRE_COMMIT)
-		packing = NULL;
+	if (packing != NULL)
+		enter_phase(PHASE_COMMITTING);
+}
+
+/* Let them know that it has ended.  The server releases its locks afterwards. */
+void
+cvg_state_watch_at_end(CvgXactEnd end)
+{
+	if (packing != NULL)
+		enter_phase(PHASE_ENDED);
+	packing = NULL;
 }

@@ -63,7 +63,4 @@ extern void cvg_state_packs_unlock(Oid relid);
 /* The packer has that lock, and is about to write. */
 extern void cvg_packer_begins(Oid relid);
 
-/* An XactCallback. */
-extern void cvg_state_watch_xact(XactEvent event, void *arg);
-
 #endif							/* CVG_TABLE_STATE_WATCH_H */

@@ -46,6 +46,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/table/state_packs.h"
 #include "storage/table/state_singles.h"
@@ -209,38 +210,33 @@ cvg_states_statement_ends(CommandId command)
 		write_waiting();
 }
 
-static void
-states_xact_callback(XactEvent event, void *arg)
+/* Write the row states that wait in memory. */
+void
+cvg_states_before_commit(void)
 {
-	if (event == XACT_EVENT_PRE_COMMIT || event == XACT_EVENT_PRE_PREPARE)
-	{
-		own.committing = true;
-		if (cvg_waiting_any(&waiting) && cvg_extension_exists())
-			write_waiting();
-		return;
-	}
-	memset(&own, 0, sizeof(own));
-	cvg_singles_forget();
-	cvg_state_packs_forget(event != XACT_EVENT_COMMIT);
+	own.committing = true;
+	if (cvg_waiting_any(&waiting) && cvg_extension_exists())
+		write_waiting();
 }
 
-static void
-states_subxact_callback(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
-						void *arg)
+/* Forget what this transaction knows of row states and their packs. */
+void
+cvg_states_at_end(CvgXactEnd end)
 {
-	cvg_waiting_subxact(event, subid, parent, &waiting);
+	memset(&own, 0, sizeof(own));
+	cvg_singles_forget();
+	cvg_state_packs_forget(end != CVG_COMMITTED);
+}
+
+/* Follow a subtransaction with the waiting states; a rollback also outdates what was read. */
+void
+cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
+{
+	cvg_waiting_subxact(&waiting, event, subid, parent);
 	if (event != SUBXACT_EVENT_ABORT_SUB)
 		return;
 	generation++;
 	cvg_state_packs_forget(true);
-}
-
-void
-cvg_states_init(void)
-{
-	RegisterXactCallback(cvg_state_watch_xact, NULL);
-	RegisterXactCallback(states_xact_callback, NULL);
-	RegisterSubXactCallback(states_subxact_callback, NULL);
 }
 
 /* ----------------------------------------------------------------

@@ -27,8 +27,6 @@ typedef struct CvgStateEntry
 	uint64		generation;
 } CvgStateEntry;
 
-extern void cvg_states_init(void);
-
 /* ---- tables ---- */
 
 /*

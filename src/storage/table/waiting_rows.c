@@ -320,10 +320,9 @@ undo(CvgWaiting *p, const Mark *mark)
 }
 
 void
-cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+cvg_waiting_subxact(CvgWaiting *p, SubXactEvent event, SubTransactionId subid,
+					SubTransactionId parent)
 {
-	CvgWaiting *p = arg;
-
 	while (event == SUBXACT_EVENT_ABORT_SUB && p->nmarks > 0 &&
 		   p->marks[p->nmarks - 1].subid >= subid)
 		undo(p, &p->marks[--p->nmarks]);

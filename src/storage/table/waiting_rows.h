@@ -118,8 +118,8 @@ extern bool cvg_waiting_can_go(const CvgWaiting *p);
 /* All of them are in the table now, or taken. */
 extern void cvg_waiting_written(CvgWaiting *p);
 
-/* A SubXactCallback; arg is the CvgWaiting. */
-extern void cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
-								void *arg);
+/* Undo what an aborted subtransaction has added and taken, or hand it on to the parent. */
+extern void cvg_waiting_subxact(CvgWaiting *p, SubXactEvent event, SubTransactionId subid,
+								SubTransactionId parent);
 
 #endif							/* CVG_TABLE_WAITING_ROWS_H */

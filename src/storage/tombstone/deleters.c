@@ -17,6 +17,7 @@
 
 #include "access/xact.h"
 #include "common/hashfn.h"
+#include "steps.h"
 #include "storage/tombstone/tombstone.h"
 
 /* Added to a counter: one fewer is running, and one more has ended. */
@@ -111,11 +112,10 @@ cvg_deleters_since_look(CvgDb *db, Oid relid)
 	return !(own.looked >> i & 1) || now != own.seen[i] || (uint32) now != 0;
 }
 
-static void
-deleters_xact_callback(XactEvent event, void *arg)
+/* Count this transaction as ended, for each table in which it has deleted rows. */
+void
+cvg_deleters_at_end(CvgXactEnd end)
 {
-	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE)
-		return;
 	for (int i = 0; own.joined != 0; i++, own.joined >>= 1)
 	{
 		if (own.joined & 1)
@@ -128,5 +128,4 @@ void
 cvg_deleters_init(void)
 {
 	cvg_db_area_add(&area);
-	RegisterXactCallback(deleters_xact_callback, NULL);
 }

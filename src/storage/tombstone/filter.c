@@ -49,6 +49,7 @@
 #include "access/xact.h"
 #include "common/hashfn.h"
 #include "miscadmin.h"
+#include "steps.h"
 #include "storage/bufmgr.h"
 #include "storage/log/attach.h"
 #include "storage/tombstone/storage.h"
@@ -158,7 +159,7 @@ forget_surveys(void *arg)
 }
 
 void
-cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
 	if (event == SUBXACT_EVENT_ABORT_SUB && surveys.mcxt != NULL)
 		MemoryContextDelete(surveys.mcxt);

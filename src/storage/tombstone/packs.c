@@ -685,10 +685,8 @@ cvg_packed_take(uint32 number, int index)
  * ones.
  */
 void
-cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+cvg_packs_roll_back(SubTransactionId subid)
 {
-	if (event != SUBXACT_EVENT_ABORT_SUB)
-		return;
 	memset(own.gaps, 0, sizeof(own.gaps));	/* packs that it deleted are back */
 	own.epoch++;				/* and those that it wrote are gone */
 	own.written.relid = InvalidOid; /* and the lock may be gone */

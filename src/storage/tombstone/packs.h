@@ -74,9 +74,8 @@ extern bool cvg_packed_take(uint32 pack, int index);
 /* Before the commit: write down what was taken. */
 extern void cvg_packs_commit(void);
 
-/* A SubXactCallback. */
-extern void cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
-							  void *arg);
+/* Put back what an aborted subtransaction has taken. */
+extern void cvg_packs_roll_back(SubTransactionId subid);
 
 /*
  * The tombstones of a table that have these hashes, in no order; or with InvalidOid all.  NULL is

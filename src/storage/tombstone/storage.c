@@ -49,6 +49,7 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/sql.h"
+#include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/tombstone/storage.h"
 #include "utils/builtins.h"
@@ -241,23 +242,28 @@ cvg_tombstones_write(void)
 	CommandCounterIncrement();
 }
 
-static void
-shelves_xact_callback(XactEvent event, void *arg)
+/* Write the tombstones that wait in memory, and record which packed ones were taken. */
+void
+cvg_shelves_before_commit(void)
 {
-	if (event != XACT_EVENT_PRE_COMMIT)
-		return;
 	if (cvg_waiting_any(&waiting) && cvg_extension_exists())
 		cvg_tombstones_write();
 	cvg_packs_commit();
+}
+
+/* Follow a subtransaction with the waiting tombstones, and with those taken from packs. */
+void
+cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
+{
+	cvg_waiting_subxact(&waiting, event, subid, parent);
+	if (event == SUBXACT_EVENT_ABORT_SUB)
+		cvg_packs_roll_back(subid);
 }
 
 void
 cvg_shelves_init(CvgKeyedRowFn written)
 {
 	tell_written = written;
-	RegisterSubXactCallback(cvg_packs_subxact, NULL);
-	RegisterXactCallback(shelves_xact_callback, NULL);
-	RegisterSubXactCallback(cvg_waiting_subxact, &waiting);
 }
 
 /* ----------------------------------------------------------------

@@ -99,9 +99,6 @@ extern bool cvg_grave_written(const CvgKeyedRow *row, void *arg);	/* a CvgKeyedR
 extern bool cvg_grave_possible(CvgDb *db, const CvgShelfKey *key);
 extern void cvg_grave_missed(CvgDb *db, const CvgShelfKey *key);
 
-extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
-							   void *arg);
-
 /* For the manager: make the filter if there is none, or a better one is worth it. */
 extern void cvg_graves_learn(CvgDb *db);
 

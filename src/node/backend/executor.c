@@ -1,0 +1,83 @@
+/*-------------------------------------------------------------------------
+ *
+ * executor.c
+ *	  Our hooks into the executor, and the steps that they run.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/backend/executor.h"
+
+static const CvgExecutorSteps *steps = NULL;
+
+/* The hook of another extension, or else the server's own function. */
+static ExecutorStart_hook_type next_start;
+static ExecutorRun_hook_type next_run;
+static ExecutorFinish_hook_type next_finish;
+static ExecutorEnd_hook_type next_end;
+
+static void
+call_start(CvgExecution *e)
+{
+	next_start(e->query, e->eflags);
+}
+
+static void
+call_run(CvgExecution *e)
+{
+	next_run(e->query, e->direction, e->count CVG_RUN_ONCE_ARG(e->execute_once));
+}
+
+static void
+call_finish(CvgExecution *e)
+{
+	next_finish(e->query);
+}
+
+static void
+call_end(CvgExecution *e)
+{
+	next_end(e->query);
+}
+
+static void
+executor_start(QueryDesc *query, int eflags)
+{
+	cvg_executor_go_on(&(CvgExecution) {query, eflags, steps->start, call_start});
+}
+
+static void
+executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+{
+	CvgExecution e = {query, 0, steps->run, call_run, direction, count CVG_RUN_ONCE_ARG(once)};
+
+	cvg_executor_go_on(&e);
+}
+
+static void
+executor_finish(QueryDesc *query)
+{
+	cvg_executor_go_on(&(CvgExecution) {query, 0, steps->finish, call_finish});
+}
+
+static void
+executor_end(QueryDesc *query)
+{
+	cvg_executor_go_on(&(CvgExecution) {query, 0, steps->end, call_end});
+}
+
+void
+cvg_executor_init(const CvgExecutorSteps *all_steps)
+{
+	Assert(steps == NULL);
+	steps = all_steps;
+	next_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
+	ExecutorStart_hook = executor_start;
+	next_run = ExecutorRun_hook != NULL ? ExecutorRun_hook : standard_ExecutorRun;
+	ExecutorRun_hook = executor_run;
+	next_finish = ExecutorFinish_hook != NULL ? ExecutorFinish_hook : standard_ExecutorFinish;
+	ExecutorFinish_hook = executor_finish;
+	next_end = ExecutorEnd_hook != NULL ? ExecutorEnd_hook : standard_ExecutorEnd;
+	ExecutorEnd_hook = executor_end;
+}

@@ -1,0 +1,116 @@
+/*-------------------------------------------------------------------------
+ *
+ * hooks.c
+ *	  Our hooks for analysis, planning, access to objects, calls and shared memory.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "miscadmin.h"
+#include "node/backend/hooks.h"
+#include "optimizer/planner.h"
+#include "parser/analyze.h"
+#include "storage/ipc.h"
+
+static const CvgHookSteps *steps = NULL;
+
+/* The hooks of other extensions, or NULL. */
+static post_parse_analyze_hook_type next_analyze;
+static planner_hook_type next_planner;
+static object_access_hook_type next_object_access;
+static needs_fmgr_hook_type next_needs_fmgr;
+static fmgr_hook_type next_fmgr;
+static shmem_request_hook_type next_shmem_request;
+static shmem_startup_hook_type next_shmem_startup;
+
+static void
+post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
+{
+	for (const CvgAnalysisStep *step = steps->replace_query; *step != NULL; step++)
+		(*step) (pstate, query);
+	if (next_analyze != NULL)
+		next_analyze(pstate, query, jstate);
+	for (const CvgAnalysisStep *step = steps->examine_query; *step != NULL; step++)
+		(*step) (pstate, query);
+}
+
+static PlannedStmt *
+plan_query(Query *query, const char *text, int options, ParamListInfo params CVG_PLANNER_PARAM)
+{
+	planner_hook_type next = next_planner != NULL ? next_planner : standard_planner;
+
+	for (const CvgPlannerStep *step = steps->planner; *step != NULL; step++)
+		query = (*step) (query);
+	return next(query, text, options, params CVG_PLANNER_ARG);
+}
+
+static void
+object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (next_object_access != NULL)
+		next_object_access(access, classid, objid, subid, arg);
+	for (const object_access_hook_type *step = steps->object_access; *step != NULL; step++)
+		(*step) (access, classid, objid, subid, arg);
+}
+
+static bool
+watches_function(Oid function)
+{
+	if (next_needs_fmgr != NULL && next_needs_fmgr(function))
+		return true;
+	for (const needs_fmgr_hook_type *step = steps->watches_function; *step != NULL; step++)
+	{
+		if ((*step) (function))
+			return true;
+	}
+	return false;
+}
+
+static void
+function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
+{
+	if (next_fmgr != NULL)
+		next_fmgr(event, flinfo, private);
+	for (const fmgr_hook_type *step = steps->function_call; *step != NULL; step++)
+		(*step) (event, flinfo, private);
+}
+
+static void
+shmem_request(void)
+{
+	if (next_shmem_request != NULL)
+		next_shmem_request();
+	for (const CvgShmemStep *step = steps->shmem_request; *step != NULL; step++)
+		(*step) ();
+}
+
+static void
+shmem_startup(void)
+{
+	if (next_shmem_startup != NULL)
+		next_shmem_startup();
+	for (const CvgShmemStep *step = steps->shmem_startup; *step != NULL; step++)
+		(*step) ();
+}
+
+void
+cvg_hooks_init(const CvgHookSteps *all_steps)
+{
+	Assert(steps == NULL);
+	steps = all_steps;
+	next_analyze = post_parse_analyze_hook;
+	post_parse_analyze_hook = post_parse_analyze;
+	next_planner = planner_hook;
+	planner_hook = plan_query;
+	next_object_access = object_access_hook;
+	object_access_hook = object_access;
+	next_needs_fmgr = needs_fmgr_hook;
+	needs_fmgr_hook = watches_function;
+	next_fmgr = fmgr_hook;
+	fmgr_hook = function_call;
+	next_shmem_request = shmem_request_hook;
+	shmem_request_hook = shmem_request;
+	next_shmem_startup = shmem_startup_hook;
+	shmem_startup_hook = shmem_startup;
+}

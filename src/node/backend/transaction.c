@@ -1,0 +1,80 @@
+/*-------------------------------------------------------------------------
+ *
+ * transaction.c
+ *	  Our one callback for transactions, and the steps that it runs.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/backend/transaction.h"
+#include "utils/resowner.h"
+
+static const CvgXactSteps *steps = NULL;
+
+static void
+run_finish_steps(const CvgFinishStep *step)
+{
+	for (; *step != NULL; step++)
+		(*step) ();
+}
+
+static void
+run_end_steps(CvgXactEnd end)
+{
+	for (const CvgEndStep *step = steps->at_end; *step != NULL; step++)
+		(*step) (end);
+}
+
+static void
+xact_callback(XactEvent event, void *arg)
+{
+	switch (event)
+	{
+		case XACT_EVENT_PRE_COMMIT:
+			run_finish_steps(steps->before_commit);
+			break;
+		case XACT_EVENT_PRE_PREPARE:
+			run_finish_steps(steps->before_prepare);
+			break;
+		case XACT_EVENT_COMMIT:
+			run_end_steps(CVG_COMMITTED);
+			break;
+		case XACT_EVENT_ABORT:
+			run_end_steps(CVG_ABORTED);
+			break;
+		case XACT_EVENT_PREPARE:
+			run_end_steps(CVG_PREPARED);
+			break;
+		case XACT_EVENT_PARALLEL_PRE_COMMIT:
+		case XACT_EVENT_PARALLEL_COMMIT:
+		case XACT_EVENT_PARALLEL_ABORT:
+			break;
+	}
+}
+
+static void
+subxact_callback(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+{
+	for (const CvgSubxactStep *step = steps->subxact; *step != NULL; step++)
+		(*step) (event, subid, parent);
+}
+
+static void
+release_callback(ResourceReleasePhase phase, bool is_commit, bool is_top_level, void *arg)
+{
+	if (phase != RESOURCE_RELEASE_AFTER_LOCKS || !is_top_level)
+		return;
+	for (const CvgReleaseStep *step = steps->after_locks; *step != NULL; step++)
+		(*step) (is_commit);
+}
+
+void
+cvg_transaction_init(const CvgXactSteps *all_steps)
+{
+	Assert(steps == NULL);
+	steps = all_steps;
+	RegisterXactCallback(xact_callback, NULL);
+	RegisterSubXactCallback(subxact_callback, NULL);
+	RegisterResourceReleaseCallback(release_callback, NULL);
+}

@@ -1,0 +1,221 @@
+/*-------------------------------------------------------------------------
+ *
+ * steps.c
+ *	  All that pg_converge does when the server calls it, in the order in which it does so.
+ *
+ * We register one callback for transactions and install one hook of each kind (node/backend/).
+ * Each runs a list of steps from this file.  To add a step, declare it in steps.h and put it into
+ * its list; no other file registers a callback or sets a hook.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "steps.h"
+
+/*
+ * Before a commit.  Steps that write replicated rows come before the entry is sealed.  The entry
+ * comes as late as it can, since peers get no later entry until this one has committed.
+ */
+static const CvgFinishStep before_commit[] = {
+	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
+	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
+	cvg_migration_before_commit,		/* writes the record of a migration, a replicated row */
+	cvg_marks_before_commit,			/* writes marks of sequences, if there are such rows */
+	cvg_arrivals_before_commit,			/* announces that a peer's migration is arriving */
+	cvg_shelves_before_commit,			/* writes the tombstones of all the rows above */
+	cvg_states_before_commit,			/* writes their row states */
+	cvg_state_watch_before_commit,		/* announces that new packs of states are arriving */
+	cvg_xactlog_before_commit,			/* takes a seq, and writes the entry to the log */
+	cvg_token_before_commit,			/* has the session token reported to the client */
+	NULL
+};
+
+/* Before PREPARE TRANSACTION, which is only for transactions that make no entry. */
+static const CvgFinishStep before_prepare[] = {
+	cvg_partitions_before_commit,		/* as for a commit */
+	cvg_states_before_commit,			/* as for a commit */
+	cvg_xactlog_before_prepare,			/* refuses a transaction with replicated changes */
+	NULL
+};
+
+/*
+ * At the end of a transaction.  The first steps tell other processes of it, and their order
+ * matters: nobody may hear of an entry before what it has written can be found.
+ */
+static const CvgEndStep at_end[] = {
+	cvg_origins_at_end,					/* keeps or drops new origins */
+	cvg_progress_at_end,				/* publishes the entries that it has applied */
+	cvg_arrivals_at_end,				/* publishes the migrations among them */
+	cvg_state_watch_at_end,				/* publishes new packs of states */
+	cvg_deleters_at_end,				/* publishes that there may be new tombstones */
+	cvg_xactlog_at_end,					/* publishes its own entry, and wakes senders */
+	cvg_turn_at_end,					/* ends its turn, naming the seq of that entry */
+	cvg_bids_at_end,					/* ends its bids, whose rivals then need that entry */
+	cvg_peer_orders_at_end,				/* pauses and resumes peers */
+	cvg_wake_workers_at_end,			/* wakes launcher and manager */
+	cvg_smart_stop_at_end,				/* says whether the session still serves a peer */
+
+	/* the others only reset the state of this process, in any order */
+	cvg_descriptors_at_end,
+	cvg_guarded_at_end,
+	cvg_held_writers_at_end,
+	cvg_levels_at_end,
+	cvg_marks_at_end,
+	cvg_migration_at_end,
+	cvg_partitions_at_end,
+	cvg_relcache_at_end,
+	cvg_runner_at_end,
+	cvg_states_at_end,
+	cvg_token_at_end,
+	NULL
+};
+
+/* After the locks are released, and before the client hears of the commit. */
+static const CvgReleaseStep after_locks[] = {
+	cvg_throttle_after_locks,			/* pauses for converge.max_lag */
+	cvg_levels_after_locks,				/* waits for converge.write_consistency */
+	NULL
+};
+
+/* At the start and the end of a subtransaction.  These do not depend on each other. */
+static const CvgSubxactStep subxact[] = {
+	cvg_descriptors_subxact,
+	cvg_graves_subxact,
+	cvg_levels_subxact,
+	cvg_migration_subxact,
+	cvg_shelves_subxact,
+	cvg_states_subxact,
+	cvg_xactlog_subxact,
+	NULL
+};
+
+/* Around a utility statement.  The first step sees it first, and sees its end last. */
+static const CvgUtilityStep utility_steps[] = {
+	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
+	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
+	cvg_held_writers_utility,			/* waits for migrations of other nodes */
+	cvg_statement_holds_utility,		/* has other nodes hold what a migration locks */
+	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
+	cvg_ids_utility,					/* follows commands that move a sequence */
+	cvg_keys_utility,					/* follows commands that change a key */
+	cvg_guard_utility,					/* refuses what would put the log out of order */
+	cvg_copy_utility,					/* COPY means no column of ours */
+	cvg_uncaptured_utility,				/* warns of writes that stay here */
+	cvg_make_way_utility,				/* for DROP DATABASE and the like */
+	cvg_statement_utility,				/* waits for what it must see */
+	cvg_dump_utility,					/* labels in dumps */
+	cvg_ids_copy_utility,				/* keeps the defaults of COPY in the id share */
+	cvg_load_utility,					/* does COPY FROM itself */
+	NULL
+};
+
+/* After parse analysis.  The first list may replace the query, so it comes before all that look. */
+static const CvgAnalysisStep replace_query[] = {
+	cvg_held_writers_analyzed,			/* waits for migrations of other nodes */
+	NULL
+};
+
+static const CvgAnalysisStep examine_query[] = {
+	cvg_column_lists_analyzed,			/* refuses a value that would land in _converge */
+	cvg_statement_holds_analyzed,		/* has other nodes hold what a migration reads */
+	NULL
+};
+
+/* Before a query is planned. */
+static const CvgPlannerStep before_planner[] = {
+	cvg_ids_planner,					/* reroutes nextval() and setval() */
+	cvg_copied_values_planner,			/* marks merging values copied from another row */
+	NULL
+};
+
+/* Around the four phases of the executor.  As above, the first step sees the end last. */
+static const CvgExecutorStep executor_start[] = {
+	cvg_group_executor_start,			/* picks up settings, first so that all see them */
+	cvg_statement_holds_executor_start,	/* takes the turn for a migration tool */
+	cvg_stamp_executor_start,			/* afterwards, has the plan stamp and capture rows */
+	cvg_levels_executor_start,			/* waits for what the statement must see */
+	NULL
+};
+
+static const CvgExecutorStep executor_run[] = {
+	cvg_guarded_executor_run,			/* explains a refusal by a guarded index */
+	cvg_levels_executor_run,			/* spares nested statements that wait */
+	NULL
+};
+
+static const CvgExecutorStep executor_finish[] = {
+	cvg_stamp_executor_finish,			/* afterwards, ends the statement for row states */
+	cvg_levels_executor_run,			/* as above, for the statements of triggers */
+	NULL
+};
+
+static const CvgExecutorStep executor_end[] = {
+	cvg_ids_executor_end,				/* follows up a setval() that was not rerouted */
+	NULL
+};
+
+/* When an object is created, altered, dropped or used. */
+static const object_access_hook_type object_access[] = {
+	cvg_ids_object_access,				/* follows shared sequences */
+	cvg_effects_object_access,			/* records what a command of ours does */
+	cvg_partitions_object_access,		/* notices what a peer's command drops */
+	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
+	cvg_schema_dump_object_access,			/* records what the dump of a member creates */
+	cvg_owner_object_access,			/* refuses functions that such a dump may not call */
+	NULL
+};
+
+/* When a function is looked up, and around the calls of one that is watched. */
+static const needs_fmgr_hook_type watches_function[] = {
+	cvg_owner_watches_function,
+	cvg_event_triggers_watches_function,
+	cvg_ids_watches_function,			/* only keeps it from being inlined */
+	NULL
+};
+
+static const fmgr_hook_type function_call[] = {
+	cvg_event_triggers_function_call,	/* skips users' event triggers where they must not fire */
+	cvg_owner_function_call,			/* runs users' code with its owner's rights */
+	NULL
+};
+
+/* At the start of the server. */
+static const CvgShmemStep shmem_request[] = {
+	cvg_shmem_request,
+	cvg_saved_stamps_request,
+	NULL
+};
+
+static const CvgShmemStep shmem_startup[] = {
+	cvg_shmem_startup,
+	cvg_saved_stamps_startup,
+	NULL
+};
+
+/* The utility steps when only the data types are needed. */
+static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
+
+void
+cvg_steps_install(bool preloaded)
+{
+	static const CvgXactSteps transaction = {
+		before_commit, before_prepare, at_end, after_locks, subxact
+	};
+	static const CvgExecutorSteps executor = {
+		executor_start, executor_run, executor_finish, executor_end
+	};
+	static const CvgHookSteps hooks = {
+		replace_query, examine_query, before_planner, object_access, watches_function,
+		function_call, shmem_request, shmem_startup
+	};
+
+	/* caches follow transactions even where nothing is replicated */
+	cvg_transaction_init(&transaction);
+	cvg_utility_init(preloaded ? utility_steps : types_only_steps);
+	if (!preloaded)
+		return;
+	cvg_executor_init(&executor);
+	cvg_hooks_init(&hooks);
+}

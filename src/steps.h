@@ -1,0 +1,130 @@
+/*-------------------------------------------------------------------------
+ *
+ * steps.h
+ *	  The functions that steps.c lists.  Nothing else calls them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_STEPS_H
+#define CVG_STEPS_H
+
+#include "node/compat.h"
+
+#include "node/backend/executor.h"
+#include "node/backend/hooks.h"
+#include "node/backend/transaction.h"
+#include "node/backend/utility.h"
+
+/* Register our callbacks and hooks; only the few that the types need, unless we are preloaded. */
+extern void cvg_steps_install(bool preloaded);
+
+extern void cvg_runner_before_commit(void);
+extern void cvg_partitions_before_commit(void);
+extern void cvg_migration_before_commit(void);
+extern void cvg_marks_before_commit(void);
+extern void cvg_arrivals_before_commit(void);
+extern void cvg_shelves_before_commit(void);
+extern void cvg_states_before_commit(void);
+extern void cvg_state_watch_before_commit(void);
+extern void cvg_xactlog_before_commit(void);
+extern void cvg_token_before_commit(void);
+extern void cvg_xactlog_before_prepare(void);
+
+extern void cvg_origins_at_end(CvgXactEnd end);
+extern void cvg_progress_at_end(CvgXactEnd end);
+extern void cvg_arrivals_at_end(CvgXactEnd end);
+extern void cvg_state_watch_at_end(CvgXactEnd end);
+extern void cvg_deleters_at_end(CvgXactEnd end);
+extern void cvg_xactlog_at_end(CvgXactEnd end);
+extern void cvg_turn_at_end(CvgXactEnd end);
+extern void cvg_bids_at_end(CvgXactEnd end);
+extern void cvg_peer_orders_at_end(CvgXactEnd end);
+extern void cvg_wake_workers_at_end(CvgXactEnd end);
+extern void cvg_smart_stop_at_end(CvgXactEnd end);
+extern void cvg_descriptors_at_end(CvgXactEnd end);
+extern void cvg_guarded_at_end(CvgXactEnd end);
+extern void cvg_held_writers_at_end(CvgXactEnd end);
+extern void cvg_levels_at_end(CvgXactEnd end);
+extern void cvg_marks_at_end(CvgXactEnd end);
+extern void cvg_migration_at_end(CvgXactEnd end);
+extern void cvg_partitions_at_end(CvgXactEnd end);
+extern void cvg_relcache_at_end(CvgXactEnd end);
+extern void cvg_runner_at_end(CvgXactEnd end);
+extern void cvg_states_at_end(CvgXactEnd end);
+extern void cvg_token_at_end(CvgXactEnd end);
+
+extern void cvg_throttle_after_locks(bool committed);
+extern void cvg_levels_after_locks(bool committed);
+
+extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
+									SubTransactionId parent);
+extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_migration_subxact(SubXactEvent event, SubTransactionId subid,
+								  SubTransactionId parent);
+extern void cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid,
+								SubTransactionId parent);
+extern void cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
+								SubTransactionId parent);
+
+extern void cvg_group_utility(CvgUtility *u);
+extern void cvg_tools_utility(CvgUtility *u);
+extern void cvg_held_writers_utility(CvgUtility *u);
+extern void cvg_statement_holds_utility(CvgUtility *u);
+extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_resync_utility(CvgUtility *u);
+extern void cvg_ids_utility(CvgUtility *u);
+extern void cvg_keys_utility(CvgUtility *u);
+extern void cvg_guard_utility(CvgUtility *u);
+extern void cvg_copy_utility(CvgUtility *u);
+extern void cvg_uncaptured_utility(CvgUtility *u);
+extern void cvg_make_way_utility(CvgUtility *u);
+extern void cvg_statement_utility(CvgUtility *u);
+extern void cvg_dump_utility(CvgUtility *u);
+extern void cvg_ids_copy_utility(CvgUtility *u);
+extern void cvg_load_utility(CvgUtility *u);
+
+extern void cvg_held_writers_analyzed(ParseState *pstate, Query *query);
+extern void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
+extern void cvg_statement_holds_analyzed(ParseState *pstate, Query *query);
+
+extern Query *cvg_ids_planner(Query *parse);
+extern Query *cvg_copied_values_planner(Query *parse);
+
+extern void cvg_group_executor_start(CvgExecution *e);
+extern void cvg_statement_holds_executor_start(CvgExecution *e);
+extern void cvg_stamp_executor_start(CvgExecution *e);
+extern void cvg_levels_executor_start(CvgExecution *e);
+extern void cvg_guarded_executor_run(CvgExecution *e);
+extern void cvg_levels_executor_run(CvgExecution *e);
+extern void cvg_stamp_executor_finish(CvgExecution *e);
+extern void cvg_ids_executor_end(CvgExecution *e);
+
+extern void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+								  void *arg);
+extern void cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+									  void *arg);
+extern void cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+										 void *arg);
+extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+									 void *arg);
+extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid,
+										  int subid, void *arg);
+extern void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+									void *arg);
+
+extern bool cvg_owner_watches_function(Oid function);
+extern bool cvg_event_triggers_watches_function(Oid function);
+extern bool cvg_ids_watches_function(Oid function);
+
+extern void cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo,
+											 Datum *private);
+extern void cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private);
+
+extern void cvg_shmem_request(void);
+extern void cvg_saved_stamps_request(void);
+extern void cvg_shmem_startup(void);
+extern void cvg_saved_stamps_startup(void);
+
+#endif							/* CVG_STEPS_H */
