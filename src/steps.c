@@ -66,6 +66,7 @@ static const CvgEndStep at_end[] = {
 	cvg_partitions_at_end,
 	cvg_relcache_at_end,
 	cvg_runner_at_end,
+	cvg_scope_at_end,
 	cvg_states_at_end,
 	cvg_token_at_end,
 	NULL

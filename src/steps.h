@@ -50,6 +50,7 @@ extern void cvg_migration_at_end(CvgXactEnd end);
 extern void cvg_partitions_at_end(CvgXactEnd end);
 extern void cvg_relcache_at_end(CvgXactEnd end);
 extern void cvg_runner_at_end(CvgXactEnd end);
+extern void cvg_scope_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
 

@@ -23,6 +23,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/history.h"
 #include "node/catalog/versions.h"
@@ -392,7 +393,7 @@ CVG_FUNCTION(set_copies)
 void
 cvg_stores_follow(void)
 {
-	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+	if (cvg_is_applying() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
 		!cvg_placement_any())
 		return;
 	foreach_oid(relid, cvg_registered_tables())

@@ -24,6 +24,7 @@
 #include "group/copy/join.h"
 #include "group/copy/join_copy.h"
 #include "group/copy/join_steps.h"
+#include "node/backend/scope.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/sql.h"
@@ -114,9 +115,11 @@ static void
 place_tables(CvgResync *rs, CvgCopying *copying)
 {
 	cvg_sql_begin();
-	cvg_writes_while_joining = true;
-	cvg_schema_catch_up(cvg_accept_ddl == CVG_ACCEPT_ALL);
-	cvg_writes_while_joining = false;
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_schema_catch_up(cvg_accept_ddl == CVG_ACCEPT_ALL);
+	}
+	CVG_END_SCOPE();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 	{
 		cvg_load_place(table);
@@ -249,7 +252,7 @@ cvg_join_copy(CvgResync *rs, bool invalid)
 	MemoryContextSwitchTo(rs->mcxt);
 	cvg_invalid_allowed = invalid;
 	in_parts = copy_rows(rs, invalid);
-	cvg_invalid_allowed = cvg_writes_while_joining = false;
+	cvg_invalid_allowed = false;
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(rs->mcxt);
 	rs->mcxt = NULL;

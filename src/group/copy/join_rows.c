@@ -20,6 +20,7 @@
 #include "group/copy/join.h"
 #include "group/copy/join_steps.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/dumped_schema.h"
@@ -188,9 +189,11 @@ take_table(Taking *t, CvgSlice message)
 static void
 empty_tables(Taking *t)
 {
-	cvg_writes_while_joining = true;
-	cvg_join_empty_tables();
-	cvg_writes_while_joining = false;
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_join_empty_tables();
+	}
+	CVG_END_SCOPE();
 	foreach_ptr(CvgCopyLeaf, leaf, t->in_parts ? NIL : t->leaves)
 		cvg_join_take_first_state(cvg_join_leaf_here(leaf), leaf->first_state);
 	t->emptied = true;

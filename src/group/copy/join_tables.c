@@ -11,6 +11,7 @@
 #include "access/xact.h"
 #include "group/copy/join.h"
 #include "group/copy/join_steps.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -152,15 +153,14 @@ check_unlisted(const char *peer, Oid relid)
 						 "or converge.unreplicate() on this node.")));
 }
 
-void
-cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
+/* Replicate the peer's tables as it has them.  Returns whether any was not replicated before. */
+static bool
+prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
-	MemoryContext old = CurrentMemoryContext;
 	StringInfoData missing;
 	List	   *listed = NIL;
 	bool		any_fresh = false;
 
-	cvg_writes_while_joining = cvg_join_names_keys = true;
 	cvg_sql_begin();
 	lock_new_tables(tables);
 	initStringInfo(&missing);
@@ -175,11 +175,21 @@ cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
 	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
 		check_unlisted(peer, relid);
 	cvg_sql_end();
-	cvg_join_names_keys = false;
+	return any_fresh;
+}
 
-	/* replicate() has left the sequences to us, and the tables stay replicated if the join fails */
-	if (any_fresh)
-		cvg_join_follow_rows();
+void
+cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
+{
+	MemoryContext old = CurrentMemoryContext;
+
+	CVG_SUSPEND(CVG_JOIN_SETUP | CVG_KEY_CHOICE);
+	{
+		/* replicate() leaves the sequences to us, and tables stay replicated if the join fails */
+		if (prepare_tables(peer, replica_id, tables))
+			cvg_join_follow_rows();
+	}
+	CVG_END_SCOPE();
 	MemoryContextSwitchTo(old);
 }
 
@@ -264,18 +274,21 @@ cvg_join_prepare_late_tables(CvgResync *rs)
 	bool		any_fresh = false;
 
 	initStringInfo(&missing);
-	cvg_writes_while_joining = cvg_join_names_keys = true;
-	cvg_sql_begin();
-	foreach_ptr(CvgJoinTable, t, tables)
+	CVG_SUSPEND(CVG_JOIN_SETUP | CVG_KEY_CHOICE);
 	{
-		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
-											   cvg_slice_string(t->table));
+		cvg_sql_begin();
+		foreach_ptr(CvgJoinTable, t, tables)
+		{
+			Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+												   cvg_slice_string(t->table));
 
-		if (OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) && !tree_has_pages(relid))
-			(void) prepare_table(rs->peer, rs->replica_id, t, &missing, &any_fresh);
+			if (OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) &&
+				!tree_has_pages(relid))
+				(void) prepare_table(rs->peer, rs->replica_id, t, &missing, &any_fresh);
+		}
+		cvg_sql_end();
 	}
-	cvg_sql_end();
-	cvg_writes_while_joining = cvg_join_names_keys = false;
+	CVG_END_SCOPE();
 	MemoryContextSwitchTo(rs->mcxt);
 }
 

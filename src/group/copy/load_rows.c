@@ -24,6 +24,7 @@
 #include "commands/defrem.h"
 #include "commands/vacuum.h"
 #include "group/copy/join_steps.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
@@ -282,9 +283,11 @@ cvg_load_undo(CvgCopiedTable *table)
 	if (rel == NULL)
 		return;
 	table_close(rel, NoLock);
-	cvg_writes_while_joining = true;
-	cvg_truncate(table->relid);
-	cvg_writes_while_joining = false;
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_truncate(table->relid);
+	}
+	CVG_END_SCOPE();
 	cvg_join_take_first_state(table->relid, table->leaf.first_state);
 	foreach_oid(index, invalid)
 		build_index(table->relid, index);
@@ -440,7 +443,7 @@ cvg_load_rows(CvgLoad *load, CvgSlice changes)
 	int64		rows;
 
 	PushActiveSnapshot(GetTransactionSnapshot());
-	cvg_rows_are_live = true;
+	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, true);
 	for (rows = 0; !cvg_reader_at_end(&r); rows++)
 	{
 		CHECK_FOR_INTERRUPTS();
@@ -448,7 +451,7 @@ cvg_load_rows(CvgLoad *load, CvgSlice changes)
 		if (load->n == BATCH_ROWS || cvg_reader_at_end(&r))
 			write_batch(load);
 	}
-	cvg_rows_are_live = false;
+	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, false);
 	PopActiveSnapshot();
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);

@@ -30,6 +30,7 @@
 #include "group/copy/resync_commands.h"
 #include "group/copy/resync_detached.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
@@ -520,7 +521,8 @@ cvg_resync_utility(CvgUtility *u)
 {
 	Node	   *stmt;
 
-	if (current == NULL || cvg_running_command || u->context == PROCESS_UTILITY_SUBCOMMAND)
+	if (current == NULL || cvg_is_suspended(CVG_DDL_TRACKING) ||
+		u->context == PROCESS_UTILITY_SUBCOMMAND)
 	{
 		cvg_utility_go_on(u);
 		return;

@@ -30,6 +30,7 @@
 #include "group/setup/owner_code.h"
 #include "group/setup/setup.h"
 #include "group/setup/start_join.h"
+#include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/dumped_schema.h"
@@ -474,9 +475,11 @@ copy_rows(Newcomer *j, List *contacts)
 			cvg_join_await(j->db, j->member, NULL); /* reports the error */
 	}
 	cvg_step_begin();
-	cvg_writes_while_joining = true;
-	cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
-	cvg_writes_while_joining = false;
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
+	}
+	CVG_END_SCOPE();
 	cvg_step_commit();
 	cvg_join_await(j->db, j->member, NULL);
 }

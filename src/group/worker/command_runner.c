@@ -24,6 +24,7 @@
 #include "catalog/objectaccess.h"
 #include "core/base/backoff.h"
 #include "group/worker/workers.h"
+#include "node/backend/scope.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
@@ -202,9 +203,11 @@ drop_invalid_index(void *arg)
 		char	   *text = psprintf("DROP INDEX CONCURRENTLY %s",
 									cvg_qualified_name(job.new_index));
 
-		cvg_running_command = true;
-		run_at_top_level(&(Statement) {text, cvg_command_parse(text)->stmt});
-		cvg_running_command = false;
+		CVG_SUSPEND(CVG_DDL_TRACKING);
+		{
+			run_at_top_level(&(Statement) {text, cvg_command_parse(text)->stmt});
+		}
+		CVG_END_SCOPE();
 	}
 	CommitTransactionCommand();
 }
@@ -226,6 +229,26 @@ adopt_settings(void)
 			SetConfigOption(pnstrdup(settings[i], value - settings[i]), value + 1, PGC_SUSET,
 							PGC_S_SESSION);
 	}
+}
+
+/* Run another node's command, which commits as it goes, as a role.  Call in a transaction. */
+static void
+run_as(Oid role, Statement *s)
+{
+	Assert(IsTransactionState());
+	is_first_transaction = true;
+	cvg_suspend_in_transaction(CVG_CAPTURE, true);
+	SetUserIdAndSecContext(role, SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	CVG_SUSPEND(CVG_DDL_SENDING);
+	{
+		if (superuser())
+			run_at_top_level(s);
+		else
+			cvg_define_for_owner(GetUserNameFromId(role, false), run_at_top_level, s);
+	}
+	CVG_END_SCOPE();
+	is_first_transaction = false;
+	SetUserIdAndSecContext(GetSessionUserId(), 0);
 }
 
 /* A CvgAttemptFn. */
@@ -250,14 +273,7 @@ run_concurrently(void *arg)
 		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
 	}
-	is_first_transaction = cvg_applying = cvg_command_running = true;
-	SetUserIdAndSecContext(role, SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
-	if (superuser())
-		run_at_top_level(&s);
-	else
-		cvg_define_for_owner(GetUserNameFromId(role, false), run_at_top_level, &s);
-	is_first_transaction = cvg_command_running = false;
-	SetUserIdAndSecContext(GetSessionUserId(), 0);
+	run_as(role, &s);
 
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (detach != NULL)
@@ -293,7 +309,6 @@ attempt(CvgAttemptFn fn)
 
 	MemoryContextSwitchTo(TopMemoryContext);
 	error = cvg_worker_attempt(fn, NULL);
-	cvg_command_running = cvg_running_command = false;
 	SetUserIdAndSecContext(GetSessionUserId(), 0);
 	SetConfigOption("search_path", "", PGC_SUSET, PGC_S_SESSION);
 	return error;

@@ -13,8 +13,6 @@
 
 CvgDbArea	cvg_join_area = {"pg_converge join", sizeof(CvgJoin)};
 
-bool		cvg_join_names_keys = false;
-
 CvgJoin
 cvg_join_get(CvgDb *db)
 {

@@ -43,9 +43,6 @@ typedef struct CvgJoin
 
 extern CvgDbArea cvg_join_area;
 
-/* Set while this process replicates tables with the keys that they have on the peer. */
-extern bool cvg_join_names_keys;
-
 /* The caller holds CvgDb.lock. */
 static inline CvgJoin *
 cvg_db_join(const CvgDb *db)

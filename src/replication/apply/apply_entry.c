@@ -18,6 +18,7 @@
 #include "access/xact.h"
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
@@ -60,12 +61,11 @@ cvg_apply_begin(void)
 										 ALLOCSET_DEFAULT_SIZES);
 	ap->any_quarantined = cvg_change_quarantine_any(ap->db);
 	cvg_open_stores = NULL;
-	cvg_rows_are_live = false;
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
 	cvg_lookahead_clear();
 	cvg_ids_entry_stamp = 0;
-	cvg_applying = true;
+	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 }
 
 /* Everything the entry refers to by hash must be known by now. */
@@ -403,7 +403,8 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
-	cvg_rows_are_live = inserts.len == 0; /* see group/copy/snapshot.c */
+	/* see group/copy/snapshot.c */
+	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, inserts.len == 0);
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;
@@ -415,7 +416,7 @@ cvg_apply_check_table(uint64 descriptor)
 	CvgApply   *ap = cvg_apply_state();
 
 	(void) cvg_apply_rows(descriptor, cvg_slice("", 0));
-	cvg_rows_are_live = false;
+	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, false);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	(void) cvg_map(ap, ap->descs[0]);
 	PopActiveSnapshot();
@@ -499,6 +500,5 @@ cvg_apply_commit(void)
 	cvg_progress_write(ap);
 	PopActiveSnapshot();
 	CommitTransactionCommand();
-	cvg_applying = false;
 	return ap->counts;
 }

@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "executor/nodeModifyTable.h"
+#include "node/backend/scope.h"
 #include "nodes/bitmapset.h"
 #include "replication/apply/rowstore.h"
 #include "storage/lmgr.h"
@@ -72,7 +73,8 @@ failed_not_null(CvgTarget *target, TupleTableSlot *slot)
 		Form_pg_attribute att = TupleDescAttr(desc, i);
 
 		if (att->attnotnull && slot->tts_isnull[i] &&
-			att->attgenerated != ATTRIBUTE_GENERATED_VIRTUAL && (!cvg_rows_are_live || cvg_not_null_is_valid(desc, i)))
+			att->attgenerated != ATTRIBUTE_GENERATED_VIRTUAL &&
+			(!cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) || cvg_not_null_is_valid(desc, i)))
 			return psprintf("%s_%s_not_null", RelationGetRelationName(target->rel),
 							NameStr(att->attname));
 	}
@@ -107,10 +109,12 @@ cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot)
 	GetPerTupleExprContext(target->estate)->ecxt_scantuple = slot;
 	for (int i = 0; target->checks != NULL && i < constr->num_check; i++)
 	{
-		if (target->checks[i] == NULL || (cvg_rows_are_live && !constr->check[i].ccvalid) ||
+		if (target->checks[i] == NULL ||
+			(cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) && !constr->check[i].ccvalid) ||
 			ExecCheck(target->checks[i], GetPerTupleExprContext(target->estate)))
 			continue;
-		if (!cvg_rows_are_live || !cvg_expression_runs_code(stringToNode(constr->check[i].ccbin)))
+		if (!cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) ||
+			!cvg_expression_runs_code(stringToNode(constr->check[i].ccbin)))
 			return constr->check[i].ccname;
 	}
 	for (int i = 0; i < target->nrivals; i++)

@@ -22,6 +22,7 @@
 
 #include "access/xact.h"
 #include "core/row/arrival.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -196,7 +197,7 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	CvgWriter	w = {NULL, relation, cvg_rel(relation), newslot != NULL && TTS_IS_VIRTUAL(newslot)};
 	int			nestlevel;
 
-	if (cvg_applying || w.rel == NULL)
+	if (cvg_is_applying() || w.rel == NULL)
 		return;
 	if (unlikely(w.rel->truncated_file == CVG_FILE_NUMBER(relation)) && TransactionIdIsCurrentTransactionId(w.rel->truncated_by))
 	{
@@ -236,7 +237,7 @@ CVG_FUNCTION(capture)
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
 	CvgRel	   *rel = cvg_trigger_rel(fcinfo, "capture");
 
-	if (cvg_applying)
+	if (cvg_is_applying())
 		return PointerGetDatum(NULL);
 	if (rel == NULL)
 		cvg_restored_written(trigdata);

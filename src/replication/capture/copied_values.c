@@ -22,6 +22,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "nodes/makefuncs.h"
@@ -211,7 +212,7 @@ Query *
 cvg_copied_values_planner(Query *parse)
 {
 	/* its input may be used again, but what is done to it is done once */
-	if (parse->commandType != CMD_UTILITY && !cvg_applying &&
+	if (parse->commandType != CMD_UTILITY && !cvg_is_applying() &&
 		(parse->commandType != CMD_SELECT || parse->hasModifyingCTE))
 		examine_query(parse);
 	return parse;

@@ -34,6 +34,7 @@
 #include "commands/trigger.h"
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
+#include "node/backend/scope.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_node.h"
 #include "parser/parse_relation.h"
@@ -155,7 +156,7 @@ may_be_for_us(const CopyStmt *copy)
 	return copy->is_from && copy->relation != NULL && copy->whereClause == NULL &&
 		!copy->is_program && (copy->filename == NULL || superuser()) &&
 		options_are_known(copy->options) &&
-		!XactReadOnly && !IsInParallelMode() && !cvg_applying;
+		!XactReadOnly && !IsInParallelMode() && !cvg_is_applying();
 }
 
 /* ----------------------------------------------------------------

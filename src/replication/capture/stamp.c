@@ -16,6 +16,7 @@
 
 #include "access/htup_details.h"
 #include "executor/executor.h"
+#include "node/backend/scope.h"
 #include "optimizer/optimizer.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -139,7 +140,7 @@ CVG_FUNCTION(stamp)
 	TupleTableSlot *newslot = update ? trigdata->tg_newslot : trigdata->tg_trigslot;
 	CvgReplaced replaced;
 
-	if (cvg_applying || TRIGGER_FIRED_BY_DELETE(trigdata->tg_event))
+	if (cvg_is_applying() || TRIGGER_FIRED_BY_DELETE(trigdata->tg_event))
 		return PointerGetDatum(tuple);
 	if (rel == NULL)
 		return PointerGetDatum(cvg_restored_stamp(relation, tuple));

@@ -28,6 +28,7 @@
 
 #include "access/relation.h"
 #include "catalog/namespace.h"
+#include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -61,9 +62,9 @@ handle_write(Relation rel)
 {
 	CvgRel	   *info = cvg_rel(rel);
 
-	if (info == NULL || cvg_writes_while_joining)
+	if (info == NULL || cvg_is_suspended(CVG_UNCAPTURED_CHECK))
 		return;
-	if (cvg_applying)
+	if (cvg_is_applying())
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot write to replicated table \"%s\" while applying a change from "
@@ -84,7 +85,7 @@ cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers)
 {
 	const Trigger *trigger = cvg_find_trigger(triggers, CVG_TRIGGER_CAPTURE);
 
-	if (trigger != NULL && (cvg_applying || !cvg_trigger_fires(trigger)))
+	if (trigger != NULL && (cvg_is_applying() || !cvg_trigger_fires(trigger)))
 		handle_write(rel);
 }
 

@@ -11,6 +11,7 @@
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/trigger.h"
+#include "node/backend/scope.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "schema/run/run_command.h"
@@ -191,9 +192,9 @@ CVG_FUNCTION(capture_truncate)
 	Relation	relation = trigdata->tg_relation;
 	Trigger    *rows = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE);
 
-	if (!cvg_applying && rel == NULL)
+	if (!cvg_is_applying() && rel == NULL)
 		cvg_states_clear(RelationGetRelid(relation));
-	else if (!cvg_applying && relation->rd_rel->relkind == RELKIND_RELATION &&
+	else if (!cvg_is_applying() && relation->rd_rel->relkind == RELKIND_RELATION &&
 			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
 		(void) cvg_rel_each_row(rel, relation, capture_truncated,

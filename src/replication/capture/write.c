@@ -11,6 +11,7 @@
 #include "access/htup_details.h"
 #include "access/tableam.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -280,7 +281,7 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	CvgRel	   *rel = w->rel;
 	CvgBuf	   *out;
 
-	if (unlikely(rel->has_holds) && !cvg_applying)
+	if (unlikely(rel->has_holds) && !cvg_is_applying())
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))

@@ -30,6 +30,7 @@
 #include "commands/event_trigger.h"
 #include "commands/extension.h"
 #include "commands/trigger.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
 #include "parser/parse_type.h"
@@ -58,7 +59,7 @@ event_command(FunctionCallInfo fcinfo, const char *function)
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("function converge.%s() can only be called as an event trigger", function)));
-	return cvg_running_command || !cvg_extension_exists() ? NULL : ((EventTriggerData *) fcinfo->context)->parsetree;
+	return cvg_is_suspended(CVG_DDL_TRACKING) || !cvg_extension_exists() ? NULL : ((EventTriggerData *) fcinfo->context)->parsetree;
 }
 
 /* ----------------------------------------------------------------

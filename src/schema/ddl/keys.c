@@ -29,6 +29,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_constraint.h"
 #include "commands/extension.h"
+#include "node/backend/scope.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/sql.h"
 #include "schema/ddl/ddl.h"
@@ -247,7 +248,8 @@ look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
 bool
 cvg_session_restores_dump(void)
 {
-	return namespace_search_path[0] == '\0' && !check_function_bodies && !cvg_command_running;
+	return namespace_search_path[0] == '\0' && !check_function_bodies &&
+		!cvg_is_suspended(CVG_DDL_SENDING);
 }
 
 /*
@@ -281,7 +283,8 @@ find_targets(Node *stmt)
 	List	   *targets = NIL;
 
 	if (!(IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) ||
-		cvg_running_command || creating_extension || XactReadOnly || !cvg_extension_exists())
+		cvg_is_suspended(CVG_DDL_TRACKING) || creating_extension || XactReadOnly ||
+		!cvg_extension_exists())
 		return NIL;
 	foreach_oid(relid, named_tables(stmt))
 	{

@@ -13,6 +13,7 @@
 #include "catalog/pg_class.h"
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
+#include "node/backend/scope.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "nodes/makefuncs.h"
@@ -300,7 +301,6 @@ static void
 silently(void (*work) (Making *m), Making *m)
 {
 	int			nest = NewGUCNestLevel();
-	bool		joining = cvg_writes_while_joining;
 	Oid			user;
 	int			security;
 
@@ -308,18 +308,13 @@ silently(void (*work) (Making *m), Making *m)
 	SetUserIdAndSecContext(user, security | SECURITY_NOFORCE_RLS);
 	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_SAVE, true, 0, false);
-	cvg_writes_while_joining = true;
-	PG_TRY();
+	CVG_SUSPEND(CVG_UNCAPTURED_CHECK | CVG_WRITE_FENCE);
 	{
 		SPI_connect();
 		work(m);
 		SPI_finish();
 	}
-	PG_FINALLY();
-	{
-		cvg_writes_while_joining = joining;
-	}
-	PG_END_TRY();
+	CVG_END_SCOPE();
 	SetUserIdAndSecContext(user, security);
 	AtEOXact_GUC(true, nest);
 }
@@ -403,7 +398,8 @@ make_room(void *arg)
 static Node *
 user_command(FunctionCallInfo fcinfo)
 {
-	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
+	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_is_suspended(CVG_DDL_TRACKING) ||
+		!cvg_extension_exists())
 		return NULL;
 	return ((EventTriggerData *) fcinfo->context)->parsetree;
 }

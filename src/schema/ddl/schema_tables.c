@@ -28,6 +28,7 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/scope.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
@@ -301,7 +302,7 @@ is_for_all_nodes(void)
 	const char *stored = cvg_db_setting("converge.replicate_ddl");
 	bool		replicates = cvg_replicate_ddl;
 
-	if (cvg_command_running || cvg_command_may_be_sent())
+	if (cvg_is_suspended(CVG_DDL_SENDING) || cvg_command_may_be_sent())
 		return true;
 	if (!replicates && stored != NULL)
 		(void) parse_bool(stored, &replicates);
@@ -329,7 +330,7 @@ warn_of_schema(Oid relid)
 {
 	char	   *schema = get_namespace_name(get_rel_namespace(relid));
 
-	if (new_schemas_are("local") || cvg_command_running || !is_for_all_nodes() ||
+	if (new_schemas_are("local") || cvg_is_suspended(CVG_DDL_SENDING) || !is_for_all_nodes() ||
 		cvg_db_setting("converge.accept_peers") == NULL || cvg_name_is_dumped())
 		return;
 	ereport(WARNING,

@@ -16,6 +16,7 @@
 
 #include "access/xact.h"
 #include "core/members/id_shares.h"
+#include "node/backend/scope.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
@@ -380,7 +381,7 @@ adopt_sequence(Adoption *a, const Found *found)
 	/* the largest id of a cycle is not its latest */
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND : bound_after_use(seq, found);
 	cvg_sequence_move(seq, bound);
-	if (is_new && cvg_applying)
+	if (is_new && cvg_is_applying())
 		cvg_sequence_follow(seq, Max(bound, seq->start));
 	if (cvg_shared == NULL)
 	{

@@ -15,6 +15,7 @@
 #include "catalog/objectaccess.h"
 #include "commands/defrem.h"
 #include "commands/tablecmds.h"
+#include "node/backend/scope.h"
 #include "node/catalog/node.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
@@ -137,7 +138,8 @@ cvg_ids_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		code = IsA(stmt, DoStmt) || IsA(stmt, CallStmt);
-	bool		may_write = !XactReadOnly && !IsInParallelMode() && !cvg_running_command;
+	bool		may_write = !XactReadOnly && !IsInParallelMode() &&
+		!cvg_is_suspended(CVG_DDL_TRACKING);
 
 	if (IsA(stmt, CallStmt) || IsA(stmt, ExecuteStmt))
 		cvg_reroute_arguments(u);

@@ -20,6 +20,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
@@ -575,7 +576,7 @@ write_pending(void)
 	Changes		changes = {NIL};
 	CvgDb	   *db;
 
-	if (cvg_applying || XactReadOnly ||
+	if (cvg_is_applying() || XactReadOnly ||
 		SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA || !cvg_sharing_is_recorded() ||
 		cvg_own_numbers().number == 0)
 		return;

@@ -19,6 +19,7 @@
 #include "access/xloginsert.h"
 #include "commands/sequence.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
@@ -430,7 +431,7 @@ is_replayed(int64 slack_us)
 {
 	static int32 origin = 0;
 	static TimestampTz since = 0;
-	CvgDb	   *db = cvg_applying ? cvg_db() : NULL;
+	CvgDb	   *db = cvg_is_applying() ? cvg_db() : NULL;
 
 	if (db == NULL || strcmp(db->replica_id, db->node_name) == 0)
 		return false;

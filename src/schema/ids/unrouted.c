@@ -12,6 +12,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/sequence.h"
@@ -31,7 +32,7 @@ cvg_unrouted_note_call(Oid function)
 void
 cvg_unrouted_mend(void)
 {
-	if (likely(!setval_ready) || cvg_running_command)
+	if (likely(!setval_ready) || cvg_is_suspended(CVG_DDL_TRACKING))
 		return;
 	setval_ready = false;
 	if (XactReadOnly || IsInParallelMode() || !cvg_extension_exists())

@@ -11,6 +11,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/scope.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
@@ -201,8 +202,6 @@ void
 cvg_note_write(CvgNote *note)
 {
 	CvgDb	   *db = cvg_db();
-	bool		joining = cvg_writes_while_joining;
-	bool		applying = cvg_applying;
 	int			nest = NewGUCNestLevel();
 
 	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
@@ -211,18 +210,11 @@ cvg_note_write(CvgNote *note)
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
 								 GUC_ACTION_SAVE, true, 0, false);
-	cvg_writes_while_joining = true;
-	cvg_applying = false;
-	PG_TRY();
+	CVG_SCOPE(CVG_WRITE_FENCE, CVG_CAPTURE);
 	{
 		write_row(note);
 	}
-	PG_FINALLY();
-	{
-		cvg_writes_while_joining = joining;
-		cvg_applying = applying;
-	}
-	PG_END_TRY();
+	CVG_END_SCOPE();
 	AtEOXact_GUC(true, nest);
 }
 

@@ -19,6 +19,7 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/pg_class.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/sql.h"
 #include "node/shmem.h"
@@ -242,7 +243,7 @@ CVG_FUNCTION(initial_state)
 {
 	CvgBuf		buf;
 
-	if (!cvg_running_command)
+	if (!cvg_is_suspended(CVG_DDL_TRACKING))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("converge.initial_state() can only be called by converge.replicate()")));

@@ -20,6 +20,7 @@
 #include "commands/defrem.h"
 #include "commands/trigger.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
 #include "node/shmem/join_state.h"
@@ -283,7 +284,7 @@ void
 cvg_replicate_finish(List *tables)
 {
 	/* a join replicates tables one by one, sets their sequences itself, and has nobody to advise */
-	if (tables == NIL || cvg_writes_while_joining)
+	if (tables == NIL || cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
 		return;
 	cvg_advise_rows(tables);
 	cvg_ids_follow(tables);
@@ -322,7 +323,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	bool		forced_column = false;
 
 	/* a join names the member's key; its table may have none in spite of a primary key */
-	bool		keyless = cvg_join_names_keys && key == NULL;
+	bool		keyless = cvg_is_suspended(CVG_KEY_CHOICE) && key == NULL;
 
 	if (key == NULL && !is_sent && !keyless)
 		peers = cvg_ask_key(relid);
@@ -370,7 +371,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, place, pasts});
 	if (forced_column)
 		cvg_mark_state_column(relid, false);
-	if (key != NULL && !cvg_writes_while_joining)	/* join() names every key */
+	if (key != NULL && !cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))	/* join() names every key */
 		cvg_mark_key_named(relid, true);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
 		ereport(NOTICE,

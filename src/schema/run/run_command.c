@@ -19,6 +19,7 @@
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/try_catch.h"
@@ -38,8 +39,6 @@
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/syscache.h"
-
-bool		cvg_command_running = false;
 
 /* Of the last command of another node that was started. */
 static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
@@ -112,21 +111,14 @@ execute_text(const char *text)
 static void
 execute_changed(const char *text, RawStmt *raw, bool changed)
 {
-	bool		outer = cvg_command_running;
-
-	cvg_command_running = true;
-	PG_TRY();
+	CVG_SUSPEND(CVG_DDL_SENDING);
 	{
 		if (changed || cvg_command_is_concurrent(raw->stmt))
 			execute_plainly(text, raw);
 		else
 			execute_text(text);
 	}
-	PG_FINALLY();
-	{
-		cvg_command_running = outer;
-	}
-	PG_END_TRY();
+	CVG_END_SCOPE();
 }
 
 void
@@ -385,7 +377,7 @@ transaction_memory(void)
 bool
 cvg_command_is_foreign(void)
 {
-	return cvg_applying && cvg_command_running;
+	return cvg_is_applying() && cvg_is_suspended(CVG_DDL_SENDING);
 }
 
 CvgNewTable

@@ -59,12 +59,6 @@ typedef CvgEdited (*CvgEditFn) (RawStmt *raw, void *arg);
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 
-/*
- * Is a replicated command running, ours or another node's?  Commands nested in it are not sent
- * separately.
- */
-extern bool cvg_command_running;
-
 /* Run it as the current role, in this transaction; CONCURRENTLY is ignored. */
 extern void cvg_command_execute(const char *text, RawStmt *raw);
 

@@ -36,6 +36,7 @@
 #include "catalog/pg_type.h"
 #include "commands/extension.h"
 #include "commands/tablespace.h"
+#include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/things.h"
@@ -115,7 +116,7 @@ cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int s
 	MemoryContext old;
 	List	  **list;
 
-	if (recording == NULL || cvg_running_command)
+	if (recording == NULL || cvg_is_suspended(CVG_DDL_TRACKING))
 		return;
 	if (access == OAT_DROP && (classid == RelationRelationId || classid == ProcedureRelationId) &&
 		!(((ObjectAccessDrop *) arg)->dropflags & PERFORM_DELETION_INTERNAL))

@@ -16,6 +16,7 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "commands/trigger.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -43,11 +44,11 @@ CVG_FUNCTION(execute_ddl)
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
 
-	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+	if (cvg_is_applying() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot replicate a command in this context"),
-				 cvg_applying ? errdetail("It was called by a replicated command from another "
+				 cvg_is_applying() ? errdetail("It was called by a replicated command from another "
 										  "node.") :
 				 errdetail(REPLICA_ROLE)));
 	if (cvg_command_is_concurrent(raw->stmt))
@@ -478,14 +479,14 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	const Decision *decision = NULL;
 
 	if (whole && IsA(stmt, AlterTableStmt) && (cvg_sends_commands() || cvg_command_is_foreign()) &&
-		!cvg_running_command)
+		!cvg_is_suspended(CVG_DDL_TRACKING))
 		keep_own_triggers(u);
-	if (whole && cvg_command_is_foreign() && !cvg_running_command)
+	if (whole && cvg_command_is_foreign() && !cvg_is_suspended(CVG_DDL_TRACKING))
 	{
 		cvg_run_received(u);
 		return;
 	}
-	if (whole && (cvg_replicate_ddl || cvg_sends_nested))
+	if (whole && (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)))
 		decision = find_decision(stmt);
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||

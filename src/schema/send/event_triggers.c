@@ -21,6 +21,7 @@
 #include "catalog/pg_event_trigger.h"
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
+#include "node/backend/scope.h"
 #include "postmaster/bgworker.h"
 #include "schema/run/run_command.h"
 #include "schema/send/issue_command.h"
@@ -34,8 +35,7 @@
 typedef struct Saved
 {
 	const FmgrInfo *call;
-	bool		command_running;
-	bool		sends_nested;
+	CvgScope	outer;
 } Saved;
 
 static List *saved = NIL;		/* the innermost call first; in TopMemoryContext */
@@ -44,7 +44,8 @@ static List *saved = NIL;		/* the innermost call first; in TopMemoryContext */
 static bool
 is_unissued(void)
 {
-	return cvg_running_command || (cvg_command_running && !cvg_command_is_issued()) ||
+	return cvg_is_suspended(CVG_DDL_TRACKING) ||
+		(cvg_is_suspended(CVG_DDL_SENDING) && !cvg_command_is_issued()) ||
 		(MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0);
 }
 
@@ -101,18 +102,19 @@ begin_call(FmgrInfo *flinfo, bool always)
 
 	old = MemoryContextSwitchTo(TopMemoryContext);
 	before = palloc_object(Saved);
-	*before = (Saved) {flinfo, cvg_command_running, cvg_sends_nested};
 	saved = lcons(before, saved);
 	MemoryContextSwitchTo(old);
 
+	before->call = flinfo;
 	if (always)
-		cvg_command_running = true;
-	else if (issued && cvg_command_running)
+		before->outer = cvg_scope_begin(CVG_DDL_SENDING, 0);
+	else if (issued && cvg_is_suspended(CVG_DDL_SENDING))
 	{
 		/* execute_ddl() sends nothing else that its command runs, since the other nodes run it */
-		cvg_command_running = false;
-		cvg_sends_nested = true;
+		before->outer = cvg_scope_begin(CVG_DDL_OPT_IN, CVG_DDL_SENDING);
 	}
+	else
+		before->outer = cvg_scope_begin(0, 0);
 }
 
 static void
@@ -120,8 +122,7 @@ end_call(void)
 {
 	Saved	   *before = linitial(saved);
 
-	cvg_command_running = before->command_running;
-	cvg_sends_nested = before->sends_nested;
+	cvg_scope_end(before->outer);
 	saved = list_delete_first(saved);
 	pfree(before);
 }

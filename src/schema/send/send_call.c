@@ -13,6 +13,7 @@
 
 #include "access/xact.h"
 #include "commands/extension.h"
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
@@ -32,14 +33,13 @@
 #include "utils/builtins.h"
 #include "utils/syscache.h"
 
-bool		cvg_sends_nested = false;
-
 bool
 cvg_sends_commands(void)
 {
-	return (cvg_replicate_ddl || cvg_sends_nested) && IsTransactionState() && !XactReadOnly &&
-		!cvg_applying && !cvg_running_command && !cvg_command_running && !creating_extension &&
-		cvg_node_name[0] != '\0' && cvg_extension_exists() && !cvg_name_is_dumped();
+	return (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)) && IsTransactionState() &&
+		!XactReadOnly && !cvg_is_applying() && !cvg_is_suspended(CVG_DDL_TRACKING) &&
+		!cvg_is_suspended(CVG_DDL_SENDING) && !creating_extension && cvg_node_name[0] != '\0' &&
+		cvg_extension_exists() && !cvg_name_is_dumped();
 }
 
 const char *
@@ -86,7 +86,6 @@ send_table_call(Oid relid, const char *text)
 					 GetSysCacheOid1(RELOID, Anum_pg_class_relowner, ObjectIdGetDatum(relid)),
 					 text);
 }
-
 
 static const char *
 named_argument(const char *name, const char *value)

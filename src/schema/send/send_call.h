@@ -14,9 +14,6 @@
 
 #include "schema/run/run_command.h"
 
-/* Set while commands are sent even without converge.replicate_ddl (event_triggers.c). */
-extern bool cvg_sends_nested;
-
 /* Is converge.replicate_ddl in effect?  Not for what is part of another command. */
 extern bool cvg_sends_commands(void);
 

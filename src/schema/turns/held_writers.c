@@ -21,6 +21,7 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "core/base/backoff.h"
+#include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
@@ -49,8 +50,6 @@
 /* Views can refer to each other in a circle. */
 #define MAX_VIEW_DEPTH	8
 
-bool		cvg_passes_holds = false;
-
 /* The held tables that this transaction may go on writing to; in TopTransactionContext. */
 static List *admitted = NIL;
 
@@ -69,7 +68,7 @@ may_write(Oid rootid, bool has_lock, CvgHold *hold)
 	CvgHoldStage stage = cvg_hold_of(rootid, hold);
 	MemoryContext old;
 
-	if (stage == CVG_NOT_HELD || cvg_passes_holds || list_member_oid(admitted, rootid))
+	if (stage == CVG_NOT_HELD || cvg_is_suspended(CVG_HOLDS) || list_member_oid(admitted, rootid))
 		return true;
 	if (stage != CVG_HOLD_CLOSING || !has_lock)
 		return false;
@@ -346,7 +345,7 @@ void
 cvg_held_writers_analyzed(ParseState *pstate, Query *query)
 {
 	if ((query->resultRelation > 0 || query->hasModifyingCTE) && unlikely(cvg_any_holds()) &&
-		!cvg_applying && pstate->p_sourcetext != NULL)
+		!cvg_is_applying() && pstate->p_sourcetext != NULL)
 		hold_query(pstate, query);
 }
 
@@ -375,7 +374,7 @@ cvg_held_writers_utility(CvgUtility *u)
 
 	foreach_node(RangeVar, table, written_tables(u->statement->utilityStmt))
 	{
-		if (cvg_any_holds() && !cvg_applying)
+		if (cvg_any_holds() && !cvg_is_applying())
 			relids = lappend_oid(relids, RangeVarGetRelid(table, NoLock, true));
 	}
 	if (relids != NIL)

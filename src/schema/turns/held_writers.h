@@ -31,7 +31,4 @@ extern List *cvg_query_targets(const Query *query);
 /* The entries (RangeTblEntry *) of all relations that a query names. */
 extern List *cvg_query_relations(Query *query);
 
-/* Set by a transaction that has the turn to migrate: no hold stops it. */
-extern bool cvg_passes_holds;
-
 #endif							/* CVG_SCHEMA_TURNS_HELD_WRITERS_H */

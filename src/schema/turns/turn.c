@@ -16,6 +16,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -366,7 +367,6 @@ leave(bool migrated)
 	state->wanted_at = cvg_boot_clock();
 	LWLockRelease(&db->lock);
 	memset(&mine, 0, sizeof(mine));
-	cvg_passes_holds = false;
 	cvg_turn_announce(db);
 }
 
@@ -436,7 +436,8 @@ cvg_turn_take(void)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_db_turn(db)->own.running = 1;
 	LWLockRelease(&db->lock);
-	mine.taken = cvg_passes_holds = true;
+	mine.taken = true;
+	cvg_suspend_in_transaction(CVG_HOLDS, true);
 	if (mine.absent == NIL)
 		note_seen(db);
 	return true;

@@ -40,6 +40,7 @@
 #include "access/xlog.h"
 #include "commands/tablespace.h"
 #include "core/log/progress.h"
+#include "node/backend/scope.h"
 #include "node/backend/temp_file.h"
 #include "node/backend/varlena.h"
 #include "node/backend/wait_event.h"
@@ -133,9 +134,6 @@ typedef struct XactLog
 
 static XactLog xl;				/* of the current transaction */
 
-bool		cvg_applying = false;
-bool		cvg_writes_while_joining = false;
-
 /* ----------------------------------------------------------------
  *		Stamps
  * ----------------------------------------------------------------
@@ -175,7 +173,7 @@ start_xactlog(CvgDb *db)
 	xl.first_stamp = (CvgStamp) pg_atomic_read_u64(&slot->first_stamp);
 
 	/* the fence is for users: a node that joins or leaves still has to follow migrations */
-	if (cvg_applying || cvg_writes_while_joining)
+	if (cvg_is_applying() || cvg_is_suspended(CVG_WRITE_FENCE))
 		return;
 
 	/* looked at after publishing: who sets it looks at what is published after that */
@@ -613,7 +611,6 @@ cvg_xactlog_before_prepare(void)
 void
 cvg_xactlog_at_end(CvgXactEnd end)
 {
-	cvg_applying = false;
 	if (xl.db != NULL)
 		end_xactlog(end == CVG_COMMITTED);
 }

@@ -15,12 +15,6 @@
 #include "node/shmem.h"
 
 /*
- * Set by apply around its work: triggers do nothing, nothing is captured.
- * Reset at transaction end.
- */
-extern bool cvg_applying;
-
-/*
  * The first of n consecutive stamps for writes of this transaction.  Use this,
  * not cvg_stamps_draw(): it publishes the transaction's lower bound of stamps
  * before the first is drawn.
@@ -46,9 +40,6 @@ extern void cvg_xactlog_end(void);
 
 /* Let others know a descriptor, even if nothing in its table is changed. */
 extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
-
-/* This process prepares and empties tables while the node joins: others must not write. */
-extern bool cvg_writes_while_joining;
 
 /* Has this transaction captured changes that are not committed? */
 extern bool cvg_xactlog_pending(void);

@@ -30,6 +30,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
@@ -185,7 +186,7 @@ gives_way(Oid relid, const char *column)
 {
 	List	   *tree;
 
-	if (!cvg_applying)
+	if (!cvg_is_applying())
 		return false;
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	cvg_strategies_delete(relid, column);

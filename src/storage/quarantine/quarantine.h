@@ -3,14 +3,17 @@
  * quarantine.h
  *	  Rows that violate a constraint on this node, and wait in converge.quarantine.
  *
- * rows.c			apply quarantines a row, and notes those that may come back
- * contest.c		apply decides which of them are visible, by the ages in claim_ages.c
- * local_write.c	a local write takes a value that a quarantined row wants
- * sweep.c			the manager looks at quarantined rows again
  * discard.c		showing and discarding quarantined rows
  * wanted_values.c	the values that a row needs in unique indexes and exclusion constraints
  * counter.c		whether there are any, in shared memory
  * reasons.c		converge.reasons and converge.quarantine_rules
+ *
+ * In replication/quarantine:
+ *
+ * rows.c			apply quarantines a row, and notes those that may come back
+ * contest.c		apply decides which of them are visible, by the ages in claim_ages.c
+ * local_write.c	a local write takes a value that a quarantined row wants
+ * sweep.c			the manager looks at quarantined rows again
  *
  * core/row/claims.h decides which of two rows is visible.  Quarantined rows are stored and found
  * like tombstones (storage/tombstone/tombstone.h).  rows.c, contest.c and local_write.c are steps

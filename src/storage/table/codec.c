@@ -31,6 +31,7 @@
 #include "datatype/timestamp.h"
 #include "lib/stringinfo.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "port/pg_bswap.h"
 #include "storage/table/codec.h"
@@ -47,8 +48,6 @@
 /* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */
 #define NAN_FLOAT4	0x7fc00000
 #define NAN_FLOAT8	UINT64CONST(0x7ff8000000000000)
-
-bool		cvg_rows_are_live = false;
 
 /* How a type travels, from best to worst. */
 typedef enum Travel
@@ -576,7 +575,7 @@ cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
 	Datum		result = cvg_codec_get_base(codec, value, isnull);
 
 	/* The domain may be stricter here than where the value was written. */
-	if (codec->type != codec->base && !(cvg_rows_are_live && cvg_domain_may_be_violated(codec->type)))
+	if (codec->type != codec->base && !(cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) && cvg_domain_may_be_violated(codec->type)))
 	{
 		int			nestlevel = enter_domains(codec->type);
 

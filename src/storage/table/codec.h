@@ -33,12 +33,6 @@ typedef struct CvgCodec
 	MemoryContext mcxt;
 } CvgCodec;
 
-/*
- * Set while a join copies rows that are visible on the member.  They may violate a constraint that is NOT VALID,
- * or whose result has changed since they were written, and must be visible here all the same.
- */
-extern bool cvg_rows_are_live;
-
 /* Catalog lookups happen here and nowhere later.  mcxt owns the FmgrInfos. */
 extern void cvg_codec_init(CvgCodec *codec, Oid type, int32 typmod, MemoryContext mcxt);
 

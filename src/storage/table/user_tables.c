@@ -11,16 +11,14 @@
 #include "commands/trigger.h"
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/sql.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
-bool		cvg_running_command = false;
-
 void
 cvg_run_command(const char *format,...)
 {
-	bool		outer = cvg_running_command;
 	StringInfoData command;
 
 	initStringInfo(&command);
@@ -37,16 +35,11 @@ cvg_run_command(const char *format,...)
 		enlargeStringInfo(&command, needed);
 	}
 	SPI_connect();
-	cvg_running_command = true;
-	PG_TRY();
+	CVG_SUSPEND(CVG_DDL_TRACKING);
 	{
 		(void) cvg_sql(command.data, "");
 	}
-	PG_FINALLY();
-	{
-		cvg_running_command = outer;
-	}
-	PG_END_TRY();
+	CVG_END_SCOPE();
 	SPI_finish();
 	pfree(command.data);
 }
@@ -54,21 +47,14 @@ cvg_run_command(const char *format,...)
 void
 cvg_run_trusted(void (*work) (void *), void *arg)
 {
-	bool		outer = cvg_running_command;
-
-	cvg_running_command = true;
-	PG_TRY();
+	CVG_SUSPEND(CVG_DDL_TRACKING);
 	{
 		CvgTrusted	caller = cvg_trusted_begin();
 
 		work(arg);
 		cvg_trusted_end(&caller);
 	}
-	PG_FINALLY();
-	{
-		cvg_running_command = outer;
-	}
-	PG_END_TRY();
+	CVG_END_SCOPE();
 }
 
 void

@@ -40,12 +40,8 @@ extern List *cvg_live_columns(Relation rel);
 /* Is there a column _converge, of whatever type? */
 #define cvg_has_state_column(relid)		(get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
 
-/*
- * Run one command as the current user.  Our event triggers do nothing while cvg_running_command is
- * set.
- */
+/* Run one command as the current user, with CVG_DDL_TRACKING suspended. */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
-extern bool cvg_running_command;
 
 /* Call work inside cvg_trusted_begin() (node/catalog/sql.h), also without our event triggers. */
 extern void cvg_run_trusted(void (*work) (void *), void *arg);
