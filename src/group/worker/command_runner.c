@@ -174,6 +174,7 @@ run_at_top_level(void *arg)
 	Portal		portal = CreatePortal("", true, true);
 
 	planned->commandType = CMD_UTILITY;
+	planned->canSetTag = true;
 	planned->utilityStmt = s->stmt;
 	portal->visible = false;
 	PortalDefineQuery(portal, NULL, s->text, CreateCommandTag(s->stmt), list_make1(planned), NULL);
