@@ -3,7 +3,7 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 hand fuzz package torture servers mutants
+#                                 hand fuzz package torture assertions servers mutants
 #   named only: build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
@@ -12,6 +12,7 @@
 # tmp_check/ of the tree, and so does an interruption; LOGS=dir keeps them there in any case.
 # With CI set, whatever could not run has failed.
 #
+# SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
 # SHARE=n adds so many long files, chosen by the commit or by SHARE_OF=id; all of "make test" has 3.
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
@@ -33,7 +34,7 @@ case $TIER in
 		[ -n "$*${TESTS:-}" ] || : "${SHARE:=3}"
 		;;
 	long)
-		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture servers mutants}
+		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -47,6 +48,10 @@ elif [ "$TIER" = short ]; then
 else
 	"$CVG_ROOT/tools/setup.sh" --test
 fi
+if [ -n "${SERVER:-}" ]; then
+	PG_CONFIG=$("$CVG_ROOT/tools/server.sh" "$SERVER")
+	unset SERVER
+fi
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 cvg_work_begin
 cvg_private_install "$pc"
@@ -57,7 +62,7 @@ keep_logs()
 
 	[ -n "${LOGS:-}" ] || rm -rf "$logs"
 	mkdir -p "$logs"
-	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
+	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/log/postmaster.log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
 		"$CVG_SRC"/output_iso "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
 		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
 		[ ! -e "$f" ] || cp -a "$f" "$logs/" 2>/dev/null || true
@@ -164,12 +169,23 @@ run_laws()
 		PG_CONFIG="$pc" B=build/laws SAN=-O2 TESTS="$tests" check
 }
 
-# pg_regress and pg_isolation_regress start a server of their own from the
+# no_crash_in LOG...: a crash or a failed assertion in one of these logs is a failed test.
+no_crash_in()
+{
+	perl -I "$CVG_SRC/test/perl" -MCrashes -e 'exit !!Crashes::report(grep { -e } @ARGV)' "$@" && return 0
+	say "0 passed, 1 failed"
+	return 1
+}
+
+# run_regress TARGET LOG: pg_regress and pg_isolation_regress start a server of their own from the
 # private installation; the Makefile's installcheck has their options.
 run_regress()
 {
+	local rc=0
+
 	as_user env PATH="$CVG_BIN:$PATH" make --no-print-directory -s -C "$CVG_SRC" \
-		PG_CONFIG="$PG_CONFIG" "$1" 2>&1 | perl "$CVG_SRC/test/regress.pl"
+		PG_CONFIG="$PG_CONFIG" "$1" 2>&1 | perl "$CVG_SRC/test/regress.pl" || rc=1
+	no_crash_in "$CVG_SRC/$2" && return $rc
 }
 
 # The long TAP files whose turn it is, but for those whose packages cannot be installed.
@@ -203,8 +219,7 @@ run_tap()
 	fi
 	# shellcheck disable=SC2013,SC2086
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
-		# the tests that upgrade need a private installation
-		[ -z "${IN_PLACE:-}" ] && cvg_has_commit "${CVG_RELEASES[$release]}" || continue
+		cvg_has_commit "${CVG_RELEASES[$release]}" || continue
 		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || return 1
 	done
 	# shellcheck disable=SC2086
@@ -218,7 +233,7 @@ run_isolation()
 	local state=outside
 
 	[ "${SETUP:-}" != hand ] || state=column
-	PGOPTIONS="${PGOPTIONS:-} -c converge.default_state=$state" run_regress isolationcheck
+	PGOPTIONS="${PGOPTIONS:-} -c converge.default_state=$state" run_regress isolationcheck output_iso/log/postmaster.log
 }
 
 # Isolation tests and some TAP files once more, on nodes that are configured by hand.
@@ -236,7 +251,7 @@ run_hand()
 # An application and its life on nodes and on a plain server.
 run_worlds()
 {
-	local pgxs options
+	local pgxs options rc=0
 
 	perl -MDBD::Pg -e 1 2>/dev/null || {
 		say "# skipped: there is no DBD::Pg"
@@ -256,7 +271,8 @@ run_worlds()
 	as_user mkdir -p "$CVG_WORK/found"
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" TESTLOGDIR="$CVG_SRC/tmp_check/log" \
 		CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
-		perl -I "$(cvg_test_modules)" -I test/perl -I test/worlds test/worlds/run.pl "${options[@]}" 2>&1
+		perl -I "$(cvg_test_modules)" -I test/perl -I test/worlds test/worlds/run.pl "${options[@]}" 2>&1 || rc=1
+	no_crash_in tmp_check/log/run_*.log && return $rc
 }
 
 # A group through years of operation: the scripts of the tier, and in the long one some seeds.
@@ -298,6 +314,17 @@ run_torture()
 	return $rc
 }
 
+# The short tier's levels that have servers, and "make years", on a server with assertions.
+run_assertions()
+{
+	local server rc=0
+
+	server=$(PG_CONFIG=$pc "$CVG_ROOT/tools/server.sh" assertions) || return 1
+	cvg_run_levels assertions/short "regress isolation tap worlds" PG_CONFIG="$server" TIER=short BUILD=quick || rc=1
+	cvg_run_levels assertions/years years PG_CONFIG="$server" TIER=long BUILD=quick || rc=1
+	return $rc
+}
+
 run_level()
 {
 	case $1 in
@@ -305,10 +332,10 @@ run_level()
 		build) level build run_build ;;
 		unit) level unit run_unit ;;
 		sim) level sim run_sim "$([ -n "${SEEDS:-}" ] && echo seeds || by_tier check-short check)" ;;
-		mutants) level mutants bash "$CVG_ROOT/test/mutants/run.sh" ;;
+		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ;;
 		fuzz) level fuzz run_fuzz ;;
 		laws) level laws run_laws ;;
-		regress) level regress run_regress regresscheck ;;
+		regress) level regress run_regress regresscheck log/postmaster.log ;;
 		isolation) level isolation run_isolation ;;
 		tap) level tap run_tap ;;
 		hand) level hand run_hand ;;
@@ -317,7 +344,8 @@ run_level()
 		package) level package bash "$CVG_ROOT/test/package.sh" ;;
 		containers) level containers bash "$CVG_ROOT/test/containers.sh" ;;
 		torture) level torture run_torture ;;
-		servers) level servers bash "$CVG_ROOT/test/servers.sh" ;;
+		assertions) level assertions run_assertions ;;
+		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;
 		*) die "unknown level $1" ;;
 	esac
 }

@@ -53,6 +53,12 @@ cvg_find_pg_config()
 	return 1
 }
 
+# cvg_major_version PG_CONFIG
+cvg_major_version()
+{
+	"$1" --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/'
+}
+
 # The folder of PostgreSQL::Test.  A server that was built without those modules borrows another's.
 cvg_test_modules()
 {
@@ -144,39 +150,34 @@ cvg_work_end()
 # A private copy of the installation that pg_config names, below
 # $CVG_WORK/pg; sets PG_CONFIG to the one in it.  Programs are copied (a
 # symbolic link would lead PostgreSQL back to its old home); libraries and
-# shared files are linked, one by one where the extension adds its own.
-# IN_PLACE=1 uses the installation itself: conda-forge's servers cannot be moved.
+# shared files are linked, one by one where the extension adds its own.  They
+# are copied too if the unprivileged user cannot reach them, as in root's home.
 cvg_private_install()
 {
-	local orig=$1 bin lib share inc d
+	local orig=$1 bin lib share d put=(ln -sfn)
 
 	bin=$("$orig" --bindir) lib=$("$orig" --pkglibdir) share=$("$orig" --sharedir)
-	inc=$("$orig" --includedir)
 	CVG_SYSTEM_PG_CONFIG=$orig
-	if [ -n "${IN_PLACE:-}" ]; then
-		export PG_CONFIG=$orig CVG_BIN=$bin CVG_PG=
-		return 0
-	fi
 	CVG_PG=$CVG_WORK/pg
-	as_user mkdir -p "$CVG_PG$bin" "$CVG_PG$lib" "$CVG_PG$share/extension"
-	as_user cp -L "$bin"/* "$CVG_PG$bin/" 2>/dev/null || true
-	as_user find "$lib" -mindepth 1 -maxdepth 1 ! -name 'pg_converge*' \
-		-exec ln -sfn -t "$CVG_PG$lib" {} +
-	as_user find "$share" -mindepth 1 -maxdepth 1 ! -name extension \
-		-exec ln -sfn -t "$CVG_PG$share" {} +
-	as_user find "$share/extension" -mindepth 1 -maxdepth 1 ! -name 'pg_converge*' \
-		-exec ln -sfn -t "$CVG_PG$share/extension" {} +
-	for d in "$inc" "$("$orig" --includedir-server)" "$("$orig" --libdir)"; do
+	as_user test -x "$bin/postgres" || put=(cp -a)
+	mkdir -p "$CVG_PG$bin" "$CVG_PG$lib" "$CVG_PG$share/extension"
+	cp -L "$bin"/* "$CVG_PG$bin/" 2>/dev/null || true
+	for d in "$lib" "$share" "$share/extension"; do
+		find "$d" -mindepth 1 -maxdepth 1 ! -name 'pg_converge*' ! -path "$share/extension" \
+			-exec "${put[@]}" -t "$CVG_PG$d" {} +
+	done
+	for d in "$("$orig" --includedir)" "$("$orig" --includedir-server)" "$("$orig" --libdir)"; do
 		if [ ! -e "$CVG_PG$d" ]; then
-			as_user mkdir -p "$CVG_PG$(dirname "$d")"
-			as_user ln -sfn "$d" "$CVG_PG$d"
+			mkdir -p "$CVG_PG$(dirname "$d")"
+			"${put[@]}" "$d" "$CVG_PG$d"
 		fi
 	done
+	[ -z "$CVG_USER" ] || chown -hR "$CVG_USER:" "$CVG_PG"
 	PG_CONFIG=$CVG_PG$bin/pg_config
 	CVG_BIN=$CVG_PG$bin
-	as_user "$PG_CONFIG" --bindir >/dev/null || die "the private copy of PostgreSQL in $CVG_PG does not run"
-	[ "$(as_user "$PG_CONFIG" --pkglibdir)" = "$CVG_PG$lib" ] ||
-		die "this PostgreSQL installation cannot be copied; IN_PLACE=1 installs the extension into $lib"
+	d=$(cd "$CVG_WORK" && as_user "$PG_CONFIG" --pkglibdir) || die "the private copy of PostgreSQL in $CVG_PG does not run"
+	[ "$d" = "$CVG_PG$lib" ] ||
+		die "this PostgreSQL installation cannot be copied; tools/server.sh $(cvg_major_version "$orig") makes one that can"
 	export PG_CONFIG CVG_BIN CVG_PG
 }
 
@@ -227,6 +228,32 @@ cvg_locked()
 {
 	mkdir -p "$(dirname "$1")"
 	(flock 9 && "${@:2}" 9>&-) 9>"$1.lock"
+}
+
+# cvg_make_once DIR WHAT COMMAND...: have the command make a folder of build/, unless it has done so
+# before.  What it says is shown only if it fails.
+cvg_make_once()
+{
+	cvg_locked "$1" cvg_make_unless_done "$@" >&2
+}
+
+cvg_make_unless_done()
+{
+	[ ! -e "$1/done" ] || return 0
+	say "# getting $2 (log: $1.log)"
+	rm -rf "$1"
+	if ! "${@:3}" >"$1.log" 2>&1; then
+		tail -n 20 "$1.log"
+		say "could not get $2"
+		return 1
+	fi
+	touch "$1/done"
+}
+
+# cvg_conda DIR [OPTION...] PACKAGE: install a package of conda-forge in a folder of build/, once.
+cvg_conda()
+{
+	cvg_make_once "$1" "${!#} from conda-forge" micromamba create -q -y -p "$1" -c conda-forge "${@:2}"
 }
 
 # Arguments of make for a build that is quickly made.
@@ -287,7 +314,19 @@ cvg_build_commit()
 	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}"
 }
 
-# All of that for a benchmark, and what the machine lacks before; arguments go to setup.sh.  Sets pc.
+# cvg_run_levels NAME LEVELS [VARIABLE=VALUE...]: a run of test/run.sh within a level of another.
+# Its logs stay in tmp_check_servers/NAME, also if it is interrupted.
+cvg_run_levels()
+{
+	local logs=$CVG_ROOT/tmp_check_servers/$1
+
+	rm -rf "$logs"
+	# shellcheck disable=SC2086
+	env -u CVG_WORK LOGS="$logs" "${@:3}" bash "$CVG_ROOT/test/run.sh" $2
+}
+
+# Prepare a benchmark: what the machine lacks, a work folder, and the build that ships;
+# arguments go to setup.sh.  Sets pc.
 cvg_begin_built()
 {
 	"$CVG_ROOT/tools/setup.sh" "$@"

@@ -1,7 +1,14 @@
 #!/usr/bin/env bash
-# tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME] [--packages LIST]:
-# install what building, a TAP file, "make test", all tests, the coverage figure, the Debian package, or a benchmark beside another
-# extension needs.
+# tools/setup.sh [OPTION...]: install what building needs, and with
+#
+#   --tap             what a TAP file needs
+#   --short-tests     what "make test" needs
+#   --test            what "make test-long" needs
+#   --coverage        what "make coverage" needs
+#   --deb             what "make deb" needs
+#   --server-build    what tools/server.sh needs to build PostgreSQL
+#   --peer NAME       another extension that replicates, for a benchmark
+#   --packages LIST   these packages
 #
 # Debian 12 and 13, Ubuntu 23.10 and later; with apt, when run as root or
 # where sudo works without a question.  Does nothing when all is there.
@@ -10,8 +17,8 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME] [--packages LIST]"
-want_test= want_short= want_long= want_coverage= want_deb= want_peer= want_packages=
+usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--server-build] [--peer NAME] [--packages LIST]"
+want_test= want_short= want_long= want_coverage= want_deb= want_server= want_peer= want_packages=
 while [ $# -gt 0 ]; do
 	case $1 in
 		--tap) want_test=1 ;;
@@ -19,6 +26,7 @@ while [ $# -gt 0 ]; do
 		--test) want_test=1 want_short=1 want_long=1 ;;
 		--coverage) want_test=1 want_short=1 want_long=1 want_coverage=1 ;;
 		--deb) want_deb=1 ;;
+		--server-build) want_test=1 want_server=1 ;;
 		--peer)
 			[ $# -gt 1 ] || die "$usage"
 			want_peer=$2
@@ -68,6 +76,8 @@ missing_packages()
 		command -v lcov >/dev/null || echo lcov
 	fi
 	[ -z "$want_deb" ] || packaging
+	[ -z "$want_server" ] || not_installed bison bzip2 flex pkg-config valgrind libicu-dev liblz4-dev libssl-dev \
+		libxml2-dev uuid-dev zlib1g-dev
 	# shellcheck disable=SC2086
 	not_installed $want_packages
 	[ -z "$want_peer" ] || peer "$v" "$pc"
@@ -80,7 +90,7 @@ peer()
 
 	if [ -n "$pc" ]; then
 		[ ! -e "$("$pc" --pkglibdir)/$want_peer.so" ] || return 0
-		v=$("$pc" --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')
+		v=$(cvg_major_version "$pc")
 	fi
 	echo "postgresql-$v-$want_peer"
 }

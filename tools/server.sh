@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# tools/server.sh NAME: print the pg_config of a server to test on.  One that the machine lacks is
+# made once, and kept in build/servers/.
+#
+#   assertions   the usual server's version with assertions and with what valgrind needs to see
+#                through palloc, built from the source of the distribution's package
+#   15 ... 18    that version: the distribution's if it is installed, else conda-forge's
+#   a path       that pg_config
+set -euo pipefail
+. "$(dirname "$0")/lib.sh"
+
+servers=$CVG_ROOT/build/servers
+
+# Without rpath the programs use the machine's libpq, as Debian's do, and run from any folder.
+configure=(--enable-cassert --enable-debug --enable-tap-tests --disable-rpath --without-readline
+	--with-icu --with-libxml --with-lz4 --with-openssl --with-uuid=e2fs --with-zstd
+	'CFLAGS=-O1 -g1 -fno-omit-frame-pointer' CPPFLAGS=-DUSE_VALGRIND)
+
+# fetch_source VERSION DIR: unpack the newest source of the package postgresql-VERSION into
+# DIR/source.  apt gets it from the machine's own archives, with lists of its own in DIR/apt.
+fetch_source()
+{
+	local package=postgresql-$1 apt=$2/apt v options
+
+	mkdir -p "$apt/lists/partial" "$apt/parts" "$2/source"
+	cp /etc/apt/sources.list /etc/apt/sources.list.d/*.{list,sources} "$apt/parts/" 2>/dev/null || true
+	find "$apt/parts" -type f -exec sed -i -E 's/^deb[[:space:]]/deb-src /; s/^Types:.*/Types: deb-src/' {} +
+	options=(-q -o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$apt/parts" -o "Dir::State::lists=$apt/lists"
+		-o "Dir::Cache=$apt" -o "APT::Sandbox::User=$(id -un)" -o Acquire::Retries=3)
+	# some archives have no sources
+	apt-get "${options[@]}" update || true
+	for v in $(apt-cache "${options[@]}" showsrc "$package" | sed -n 's/^Version: //p' | sort -ruV); do
+		(cd "$apt" && apt-get "${options[@]}" source --download-only "$package=$v") || continue
+		tar -C "$2/source" --strip-components=1 --no-same-owner -xf "$apt"/postgresql-*.orig.tar.bz2
+		break
+	done
+	rm -rf "$apt"
+	[ -x "$2/source/configure" ]
+}
+
+# build_server VERSION DIR: build the server with contrib, and install it in DIR.  Its source
+# stays in DIR/source.
+build_server()
+{
+	fetch_source "$1" "$2" && mkdir "$2/objects" || return 1
+	(
+		# PostgreSQL generates its headers only in the outermost make
+		unset MAKEFLAGS MAKELEVEL MFLAGS
+		cd "$2/objects" && ../source/configure -q "${configure[@]}" &&
+			make -s -j "$(nproc)" world-bin && make -s DESTDIR="$PWD/installed" install-world-bin
+	) && mv "$2"/objects/installed/usr/local/pgsql/* "$2/" && rm -rf "$2/objects"
+}
+
+with_assertions()
+{
+	local pc version
+
+	"$CVG_ROOT/tools/setup.sh" --server-build >&2
+	pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
+	version=$(cvg_major_version "$pc")
+	dir=$servers/assertions-$version-$(say "${configure[*]}" | cksum | cut -d' ' -f1)
+	cvg_make_once "$dir" "PostgreSQL $version with assertions" build_server "$version" "$dir"
+}
+
+# conda-forge's programs were compiled for a prefix of 255 characters, and that length is built into
+# how they find their files.  With any shorter one they cannot be copied.  So they are told that
+# they live in /usr, spelled at that length, which also gives them the machine's time zones.
+from_conda_forge()
+{
+	dir=$servers/$1
+	cvg_conda "$dir" --relocate-prefix "/usr$(printf '/.%.0s' {1..125})/" "postgresql=$1"
+}
+
+case ${1:-} in
+	assertions) with_assertions ;;
+	1[5-9])
+		dir=/usr/lib/postgresql/$1
+		cvg_usable_pg_config "$dir/bin/pg_config" || from_conda_forge "$1"
+		;;
+	*/*)
+		cvg_usable_pg_config "$1" || die "$1 is not the pg_config of a server with headers"
+		say "$1"
+		exit 0
+		;;
+	*) die "a server is \"assertions\", a major version or the path of a pg_config, not \"${1:-}\"" ;;
+esac
+say "$dir/bin/pg_config"
