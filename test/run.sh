@@ -206,6 +206,20 @@ share_of_long()
 	done <<<"$chosen"
 }
 
+# install_release RELEASE: give an earlier release an installation of its own, for test/perl/Release.pm.
+# Releases fail assertions that can no longer be mended, so their server is one without any.  It is
+# of the same minor release: an older one may not understand the catalogs that a newer one has written.
+install_release()
+(
+	dir=$CVG_WORK/releases/$1 server=$pc
+	[ ! -d "$dir" ] && cvg_has_commit "${CVG_RELEASES[$1]}" || exit 0
+	if [[ $("$pc" --configure) = *--enable-cassert* ]]; then
+		server=$("$CVG_ROOT/tools/server.sh" "$(cvg_version "$pc")") || exit 1
+	fi
+	cvg_private_install "$server" "$dir"
+	ln -sr "${CVG_BIN%/*}" "$dir/server" && cvg_install_commit "${CVG_RELEASES[$1]}" "$dir"
+)
+
 run_tap()
 {
 	local pgxs files release
@@ -219,8 +233,7 @@ run_tap()
 	fi
 	# shellcheck disable=SC2013,SC2086
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
-		cvg_has_commit "${CVG_RELEASES[$release]}" || continue
-		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || return 1
+		install_release "$release" || return 1
 	done
 	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \

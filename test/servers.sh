@@ -28,7 +28,7 @@ for server in ${SERVERS:-16 17 18}; do
 		continue
 	fi
 	say "--- $("$config" --version)"
-	cvg_run_levels "$("$config" --version | cut -d' ' -f2)" "regress isolation tap" \
+	cvg_run_levels "$(cvg_version "$config")" "regress isolation tap" \
 		PG_CONFIG="$config" TIER=short BUILD="$build" || rc=1
 	[ "$config" = "$usual" ] || add_install "$config" || rc=1
 done

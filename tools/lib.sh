@@ -53,10 +53,15 @@ cvg_find_pg_config()
 	return 1
 }
 
-# cvg_major_version PG_CONFIG
+# cvg_version PG_CONFIG: the server's version, such as 15.18.
+cvg_version()
+{
+	"$1" --version | sed 's/^[^0-9]*\([0-9.]*\).*/\1/'
+}
+
 cvg_major_version()
 {
-	"$1" --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/'
+	cvg_version "$1" | cut -d. -f1
 }
 
 # The folder of PostgreSQL::Test.  A server that was built without those modules borrows another's.
@@ -147,7 +152,7 @@ cvg_work_end()
 	exit $rc
 }
 
-# A private copy of the installation that pg_config names, below
+# cvg_private_install PG_CONFIG [DIR]: make a private copy of that installation, below DIR or
 # $CVG_WORK/pg; sets PG_CONFIG to the one in it.  Programs are copied (a
 # symbolic link would lead PostgreSQL back to its old home); libraries and
 # shared files are linked, one by one where the extension adds its own.  They
@@ -158,7 +163,7 @@ cvg_private_install()
 
 	bin=$("$orig" --bindir) lib=$("$orig" --pkglibdir) share=$("$orig" --sharedir)
 	CVG_SYSTEM_PG_CONFIG=$orig
-	CVG_PG=$CVG_WORK/pg
+	CVG_PG=${2:-$CVG_WORK/pg}
 	as_user test -x "$bin/postgres" || put=(cp -a)
 	mkdir -p "$CVG_PG$bin" "$CVG_PG$lib" "$CVG_PG$share/extension"
 	cp -L "$bin"/* "$CVG_PG$bin/" 2>/dev/null || true

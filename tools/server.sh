@@ -5,6 +5,7 @@
 #   assertions   the usual server's version with assertions and with what valgrind needs to see
 #                through palloc, built from the source of the distribution's package
 #   15 ... 18    that version: the distribution's if it is installed, else conda-forge's
+#   15.18        that minor release, unpacked from the distribution's packages; if it has none, as 15
 #   a path       that pg_config
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -51,6 +52,7 @@ build_server()
 	) && mv "$2"/objects/installed/usr/local/pgsql/* "$2/" && rm -rf "$2/objects"
 }
 
+# Each of the next three sets dir to the folder of its server.
 with_assertions()
 {
 	local pc version
@@ -62,26 +64,48 @@ with_assertions()
 	cvg_make_once "$dir" "PostgreSQL $version with assertions" build_server "$version" "$dir"
 }
 
-# conda-forge's programs were compiled for a prefix of 255 characters, and that length is built into
-# how they find their files.  With any shorter one they cannot be copied.  So they are told that
-# they live in /usr, spelled at that length, which also gives them the machine's time zones.
-from_conda_forge()
+of_major_version()
 {
+	dir=/usr/lib/postgresql/$1
+	! cvg_usable_pg_config "$dir/bin/pg_config" || return 0
 	dir=$servers/$1
+	# conda-forge's programs were compiled for a prefix of 255 characters, and that length is built into
+	# how they find their files.  With any shorter one they cannot be copied.  So they are told that
+	# they live in /usr, spelled at that length, which also gives them the machine's time zones.
 	cvg_conda "$dir" --relocate-prefix "/usr$(printf '/.%.0s' {1..125})/" "postgresql=$1"
+}
+
+# unpack_packages DIR PACKAGE...
+unpack_packages()
+(
+	mkdir "$1" && cd "$1" && apt-get -q -o "APT::Sandbox::User=$(id -un)" download "${@:2}" || exit 1
+	for package in *.deb; do
+		dpkg-deb -x "$package" . && rm "$package" || exit 1
+	done
+)
+
+of_minor_release()
+{
+	local major=${1%.*} v
+
+	dir=/usr/lib/postgresql/$major
+	! cvg_usable_pg_config "$dir/bin/pg_config" || [ "$(cvg_version "$dir/bin/pg_config")" != "$1" ] || return 0
+	v=$(apt-cache madison "postgresql-$major" | awk -v release="$1-" 'index($3, release) == 1 && !n++ { print $3 }')
+	[ -n "$v" ] || { of_major_version "$major"; return; }
+	dir=$servers/$1/usr/lib/postgresql/$major
+	cvg_make_once "$servers/$1" "PostgreSQL $1" \
+		unpack_packages "$servers/$1" postgresql-{,client-,server-dev-}"$major=$v" libpq5 libpq-dev
 }
 
 case ${1:-} in
 	assertions) with_assertions ;;
-	1[5-9])
-		dir=/usr/lib/postgresql/$1
-		cvg_usable_pg_config "$dir/bin/pg_config" || from_conda_forge "$1"
-		;;
+	1[5-9]) of_major_version "$1" ;;
+	1[5-9].*) of_minor_release "$1" ;;
 	*/*)
 		cvg_usable_pg_config "$1" || die "$1 is not the pg_config of a server with headers"
 		say "$1"
 		exit 0
 		;;
-	*) die "a server is \"assertions\", a major version or the path of a pg_config, not \"${1:-}\"" ;;
+	*) die "a server is \"assertions\", a version or the path of a pg_config, not \"${1:-}\"" ;;
 esac
 say "$dir/bin/pg_config"

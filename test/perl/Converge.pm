@@ -246,13 +246,14 @@ sub new_server
 	return $server;
 }
 
-# The folder with the files that an earlier release installs.  test/run.sh builds the releases
+# The folder with the installation of an earlier release.  test/run.sh builds the releases
 # that the chosen files name in such a call; without it the file is skipped.
 sub built_release
 {
 	my ($release) = @_;
 	my $dir = "$ENV{TESTDIR}/../releases/$release";
-	plan skip_all => "release $release needs its commit in the clone, and a server that can be copied" unless -d $dir;
+	plan skip_all => "release $release needs its commit in the clone" unless -d $dir;
+	plan skip_all => 'does not apply: the nodes run different versions of PostgreSQL' if @installs;
 	return $dir;
 }
 

@@ -1,21 +1,15 @@
 # A group of 0.4.0 without replicated DDL is updated node by node, and its sequences need no call.
 use strict;
 use warnings;
-use File::Basename;
 use Group;
-use PostgreSQL::Test::Utils;
+use Release;
 use Test::More;
 
 my $built = Converge::built_release('0.4.0');
-plan skip_all => 'needs a private installation of one version (make test)' if !$ENV{CVG_PG} || $ENV{CVG_INSTALLS};
-my $dir = PostgreSQL::Test::Utils::tempdir();
 my $g = bless { names => [], nodes => {} }, 'Group';
 for my $name (qw(paris london))
 {
-	system_or_bail('cp', '-al', $ENV{CVG_PG}, "$dir/$name");
-	system_or_bail('find', "$dir/$name", '-name', 'pg_converge*', '-delete');
-	system_or_bail('cp', '-r', "$built/.", "$dir/$name");
-	$g->{server} = Converge::new_server($name, cluster => { install_path => dirname($ENV{CVG_BIN}) =~ s/^\Q$ENV{CVG_PG}\E/$dir\/$name/r });
+	$g->{server} = Converge::new_server($name, cluster => { install_path => Release::copy($built) });
 	$g->server->start;
 	$g->server->safe_psql('postgres', 'CREATE ROLE replicator LOGIN');
 	$g->database($name);
@@ -26,7 +20,7 @@ sub new_library
 {
 	my ($node) = @_;
 	$node->server->stop;
-	system_or_bail('cp', '-alf', "$ENV{CVG_PG}/.", "$dir/" . $node->name);
+	Release::update($node);
 	$node->start;
 	return $node->wait_ready;
 }

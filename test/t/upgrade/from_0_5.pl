@@ -9,29 +9,19 @@ use Converge;
 use File::Basename;
 use IPC::Run;
 use PostgreSQL::Test::Utils;
+use Release;
 use Test::More;
 
 our $built;
 $built //= Converge::built_release('0.5.0');
 my $release = basename($built);
 my ($version) = slurp_file("$ENV{TESTDIR}/pg_converge.control") =~ /^default_version = '(.*)'/m;
-
-# --- two installations of it ------------------------------------------------------------
-# CVG_PG is an installation of ours.
-plan skip_all => 'needs a private installation of one version (make test)' if !$ENV{CVG_PG} || $ENV{CVG_INSTALLS};
 my $dir = PostgreSQL::Test::Utils::tempdir();
-my $bin = $ENV{CVG_BIN} =~ s/^\Q$ENV{CVG_PG}\E//r;
-for my $name (qw(a b))
-{
-	run_log([ 'cp', '-al', $ENV{CVG_PG}, "$dir/$name" ]) or die;
-	run_log([ 'find', "$dir/$name", '-name', 'pg_converge*', '-delete' ]) or die;
-	ok(run_log([ 'cp', '-r', "$built/.", "$dir/$name" ]), "$release is installed for $name");
-}
 
 # --- every kind of data -----------------------------------------------------------------
 my $by_hand = $release lt '0.4.0' || Converge::by_hand();
 my $g = Converge->new_group(names => [qw(a b)], by_hand => $by_hand, exclude => [qw(pooled gone stays)],
-	installs => { map { $_ => "$dir/$_" . dirname($bin) } qw(a b) }, conf => "converge.tombstone_retention = '1d'\n");
+	installs => { map { $_ => Release::copy($built) } qw(a b) }, conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 my $path = 'SET search_path = public, converge; ';
 is($_->sql('SELECT version FROM converge.node_info()'), $release, $_->name . " runs $release") for $g->nodes;
@@ -214,14 +204,10 @@ for my $node ($g->nodes)
 		"$on_b INSERT INTO late VALUES ($id, 'b'); UPDATE gone SET v = 'late' WHERE id = $id + 3");
 
 	# as a package does it: the files first, while the server runs
-	for my $kind (qw(pkglibdir sharedir))
-	{
-		my ($new, $old) = map { my $path = `$_/pg_config --$kind`; chomp $path; $path } $ENV{CVG_BIN}, "$dir/$name$bin";
-		$_ .= '/extension' for $kind eq 'sharedir' ? ($new, $old) : ();
-		run_log([ 'install', '-t', $old, glob "$new/pg_converge*" ]) or die;
-	}
+	Release::update($node);
 	wait_written();
-	$node->server->restart;
+	$node->server->stop;
+	$node->server->start;
 	$node->wait_ready;
 	wait_written();
 	is($node->sql(q{SELECT version, extversion FROM converge.node_info(), pg_extension WHERE extname = 'pg_converge'}), "$version|$release",

@@ -3,33 +3,19 @@
 use strict;
 use warnings;
 use Converge;
-use File::Basename;
 use Gaps;
-use PostgreSQL::Test::Utils;
+use Release;
 use Test::More;
 
 my $built = Converge::built_release('0.3.0');
-plan skip_all => 'needs a private installation of one version (make test)' if !$ENV{CVG_PG} || $ENV{CVG_INSTALLS};
-my $dir = PostgreSQL::Test::Utils::tempdir();
-my $bin = $ENV{CVG_BIN} =~ s/^\Q$ENV{CVG_PG}\E//r;
-for my $name (qw(a b))
-{
-	run_log($_) or die
-	  for [ 'cp', '-al', $ENV{CVG_PG}, "$dir/$name" ], [ 'find', "$dir/$name", '-name', 'pg_converge*', '-delete' ],
-	  [ 'cp', '-r', "$built/.", "$dir/$name" ];
-}
-my $g = Converge->new_group(by_hand => 1, installs => { map { $_ => "$dir/$_" . dirname($bin) } qw(a b) });
+my $g = Converge->new_group(by_hand => 1, installs => { map { $_ => Release::copy($built) } qw(a b) });
 my ($a, $b) = $g->nodes;
 
 sub install_library
 {
 	my ($node) = @_;
 	$node->server->stop;
-	for my $kind ([ 'pkglibdir', '' ], [ 'sharedir', '/extension' ])
-	{
-		my ($new, $old) = map { `$_/pg_config --$kind->[0]` =~ s/\n/$kind->[1]/r } $ENV{CVG_BIN}, "$dir/$node->{name}$bin";
-		run_log([ 'install', '-t', $old, glob "$new/pg_converge*" ]) or die;
-	}
+	Release::update($node);
 	$node->start;
 	return $node->wait_ready;
 }
