@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, eslint and tsc.  What they
+# test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, actionlint, eslint and tsc.  What they
 # look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0 (released.txt)
 # are left alone.  Last line: "N passed, N failed".
 set -euo pipefail
@@ -11,7 +11,7 @@ passed=0 failed=0
 # newer PATTERN: files whose names match, and are not of 0.1.0
 newer()
 {
-	find src test tools bench docs examples .ci \( -name build -o -name node_modules \) -prune -o -type f -print |
+	find src test tools bench docs examples .ci .github \( -name build -o -name node_modules \) -prune -o -type f -print |
 		grep -E "$1" | sort | grep -vxFf test/lint/released.txt
 }
 
@@ -75,6 +75,12 @@ check perlcritic "$(to_check '\.p[lm]$')" perlcritic --quiet --severity 5 --verb
 	--include ProhibitUnusedVariables --include ProhibitUnreachableCode \
 	--include ProhibitConditionalDeclarations --exclude ProhibitSleepViaSelect
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning
+
+# Debian has no actionlint, and the short tier does without conda-forge.
+if [ "${TIER:-long}" = long ]; then
+	command -v actionlint >/dev/null || ! cvg_conda "$PWD/build/actionlint" actionlint || PATH=$PATH:$PWD/build/actionlint/bin
+	check actionlint "$(newer '^\.github/workflows/')" actionlint -oneline
+fi
 
 # eslint and tsc are npm's, in the versions of js/package-lock.json.  The script of a
 # page is checked as a file of its own that has it on the same lines.

@@ -1,0 +1,105 @@
+# "make test" on each version of PostgreSQL, and each night the long tier with new seeds.
+name: test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of the long tier, if not a new one
+        type: string
+
+permissions:
+  contents: read
+
+# Only a newer push to the same pull request cancels a run.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
+jobs:
+  short:
+    name: make test on PostgreSQL ${{ matrix.version }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        version: [15, 16, 17, 18]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the upgrade tests build the commits of earlier releases
+          persist-credentials: false
+      - run: .github/install.sh ${{ matrix.version }}
+      - run: make test
+        timeout-minutes: 75
+      - if: failure()
+        run: sudo tar -czf logs.tar.gz --ignore-failed-read tmp_check
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-short-${{ matrix.version }}
+          path: logs.tar.gz
+          retention-days: 14
+
+  # A job may take six hours, so each level has its own.
+  long:
+    name: make test-long LEVELS=${{ matrix.level }}
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        level: [lint, unit, sim, fuzz, regress, isolation, tap, hand, worlds, years, package, torture, assertions, servers, mutants]
+    env:
+      LEVEL: ${{ matrix.level }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: .github/install.sh ${{ matrix.level == 'servers' && '15 16 17 18' || '15' }}
+      - name: Install micromamba, for actionlint and the applications from conda-forge
+        if: matrix.level == 'lint' || matrix.level == 'tap'
+        run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          sudo ln -s "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/
+      # Levels count upwards from the seed, so those of two runs are far apart.
+      - name: Choose the seed
+        env:
+          CHOSEN: ${{ inputs.seed }}
+        run: |
+          seed=${CHOSEN:-$((GITHUB_RUN_NUMBER * 10000))}
+          [[ $seed =~ ^[0-9]+$ ]] || { echo 'The seed must be a number.'; exit 1; }
+          echo "SEED=$seed" >>"$GITHUB_ENV"
+          echo "To repeat this job: make test-long LEVELS=$LEVEL SEED=$seed" | tee -a "$GITHUB_STEP_SUMMARY"
+      - name: Run the level
+        timeout-minutes: 330 # leaves time to keep the logs
+        run: |
+          if [ "$LEVEL" = torture ]; then
+            # Network namespaces need root, and the servers then run as another user.
+            chmod o+x "$HOME"
+            sudo make test-long LEVELS=torture SEED="$SEED" PG_CONFIG="$PG_CONFIG"
+          else
+            make test-long LEVELS="$LEVEL"
+          fi
+      # The simulator's level has fixed seeds.
+      - name: Simulate new histories
+        if: matrix.level == 'sim'
+        run: |
+          echo "And then: make sim SEED=$SEED" | tee -a "$GITHUB_STEP_SUMMARY"
+          make sim
+      - if: failure()
+        run: sudo tar -czf logs.tar.gz --ignore-failed-read --exclude=node_modules tmp_check*
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-long-${{ matrix.level }}
+          path: logs.tar.gz
+          retention-days: 14
