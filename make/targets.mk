@@ -7,8 +7,9 @@
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
 
+# Leaves out what has passed on this tree before, unless ANEW=1.
 test-long:
-	@TIER=long bash test/run.sh $(LEVELS)
+	@TIER=long CVG_RESUME=1 bash test/run.sh $(LEVELS)
 
 # The TAP files that have one of these words in their path: make t T="join ddl/keys"
 .PHONY: t dev

@@ -11,7 +11,10 @@ server=
 for v in 15 16 17 18 19; do
 	[ ! -x "/usr/lib/postgresql/$v/bin/postgres" ] || server=$v
 done
-[ "$(id -u)" = 0 ] || skip "packages are installed by root"
+if [ "$(id -u)" != 0 ]; then
+	sudo -n true 2>/dev/null || skip "packages are installed by root, or with sudo"
+	exec sudo -n bash "$0"
+fi
 for program in apt-get dpkg-buildpackage dh pg_buildext git unzip; do
 	command -v $program >/dev/null || skip "there is no $program"
 done

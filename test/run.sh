@@ -10,7 +10,8 @@
 # Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
 # What failed or was skipped is named again at the end.  A failure leaves its logs and diffs in
 # tmp_check/ of the tree, and so does an interruption; LOGS=dir keeps them there in any case.
-# With CI set, whatever could not run has failed.
+# In the long tier whatever is skipped has failed; with CI set, so has what could not run at all.
+# "make test-long" leaves out what has passed before (test/passed.sh), unless ANEW=1.
 #
 # SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
@@ -24,6 +25,7 @@
 # worlds and torture run on nodes that are configured by hand, with row states in columns.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
+. "$(dirname "$0")/passed.sh"
 
 export TIER=${TIER:-short}
 case $TIER in
@@ -41,18 +43,19 @@ case $TIER in
 esac
 
 # Looking for all that some test may need takes seconds, which one chosen test should not wait for.
-if [ -n "${TESTS:-}" ] || [ "$levels" = build ]; then
-	"$CVG_ROOT/tools/setup.sh" --tap
-elif [ "$TIER" = short ]; then
-	"$CVG_ROOT/tools/setup.sh" --short-tests
-else
+if [ "$TIER" = long ]; then
 	"$CVG_ROOT/tools/setup.sh" --test
+elif [ -n "${TESTS:-}" ] || [ "$levels" = build ]; then
+	"$CVG_ROOT/tools/setup.sh" --tap
+else
+	"$CVG_ROOT/tools/setup.sh" --short-tests
 fi
 if [ -n "${SERVER:-}" ]; then
 	PG_CONFIG=$("$CVG_ROOT/tools/server.sh" "$SERVER")
 	unset SERVER
 fi
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
+resume_begin "$pc"
 cvg_work_begin
 cvg_private_install "$pc"
 
@@ -74,7 +77,7 @@ trap 'keep_logs; exit 130' HUP INT TERM
 # level NAME COMMAND...: run it, and add its counts to $CVG_WORK/levels
 level()
 {
-	local name=$1 out=$CVG_WORK/$1.out lines p f s t=$SECONDS
+	local name=$1 out=$CVG_WORK/$1.out p f s e t=$SECONDS
 
 	shift
 	say "=== $name"
@@ -82,12 +85,11 @@ level()
 	"$@" 2>&1 | tee "$out"
 	local rc=${PIPESTATUS[0]}
 	set -e
-	read -r lines p f s < <(awk '/^[0-9]+ passed, [0-9]+ failed$/ { n++; p += $1; f += $3 }
-		/^# skipped( in part)?: / { s++ } END { print n + 0, p + 0, f + 0, s + 0 }' "$out")
+	read -r p f s e < <(count_cases "$out")
 	if [ "$rc" -ne 0 ] && [ "$f" -eq 0 ]; then
 		f=1
 	fi
-	if [ "$lines" -eq 0 ] && [ "$rc" -eq 0 ]; then
+	if [ $((f + e)) -eq 0 ] && ! grep -aqE '^[0-9]+ passed, [0-9]+ failed$' "$out"; then
 		say "# $name said nothing of passed and failed"
 		f=1
 	fi
@@ -95,13 +97,19 @@ level()
 		{ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:|die: |with sql|last )|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
 			awk -v name="$name" 'NR <= 20 { print "# " name ": " substr($0, 1, 200) }' >>"$CVG_WORK/remarks"
 	fi
-	sed -nE "s/^# (skipped( in part)?: )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"
-	if [ -n "${CI:-}" ] && grep -aq '^# skipped: ' "$out"; then
+	sed -nE "s/^# ((skipped( in part)?|does not apply): )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"
+	if [ "$TIER" = long ] && [ "$s" -gt 0 ]; then
+		say "# $name: in the long tier, what is skipped has failed" >>"$CVG_WORK/remarks"
+		f=$((f + s))
+	elif [ -n "${CI:-}" ] && grep -aq '^# skipped: ' "$out"; then
 		say "# $name: in CI, what could not run has failed" >>"$CVG_WORK/remarks"
 		f=$((f + 1))
 	fi
-	printf '%-10s %5d passed %4d failed %4d skipped %5d s\n' "$name" "$p" "$f" "$s" \
-		$((SECONDS - t)) >>"$CVG_WORK/levels"
+	{
+		printf '%-10s %5d passed %4d failed %4d skipped %5d s' "$name" "$p" "$f" "$s" $((SECONDS - t))
+		[ "$e" -eq 0 ] || printf ' %5d passed in an earlier run' "$e"
+		echo
+	} >>"$CVG_WORK/levels"
 }
 
 # by_tier SHORT LONG
@@ -135,14 +143,14 @@ run_unit()
 {
 	# TESTS there are programs, not what was asked of "make test"
 	[ "$TIER" = long ] || local -x HEAVY_CASES=${CASES:-500} CASES=${CASES:-2000}
-	MAKEFLAGS= make --no-print-directory -s -C "$CVG_ROOT/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
+	MAKEFLAGS='' make --no-print-directory -s -C "$CVG_ROOT/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
 }
 
 # SEEDS=n histories from SEED=n on; without SEEDS those of the tier.
 run_sim()
 {
 	make --no-print-directory -s -C "$CVG_ROOT/test/sim" -j "$(nproc)" PG_CONFIG="$pc" \
-		SEEDS="${SEEDS:-}" SEED="${SEED:-1}" "$1"
+		SEEDS="${SEEDS:-}" SEED="${SEED:-1}" "$([ -n "${SEEDS:-}" ] && echo seeds || by_tier check-short check)"
 }
 
 run_fuzz()
@@ -222,7 +230,7 @@ install_release()
 
 run_tap()
 {
-	local pgxs files release
+	local pgxs files file release left=()
 
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	cd "$CVG_SRC"
@@ -231,14 +239,18 @@ run_tap()
 	if [ "${SHARE:-0}" != 0 ]; then
 		files=$({ share_of_long && say "$files"; } | awk '!seen[$0]++') || return 1
 	fi
-	# shellcheck disable=SC2013,SC2086
-	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
+	for file in $files; do
+		passed_earlier "$file" || left+=("$file")
+	done
+	[ ${#left[@]} -gt 0 ] || return 0
+	# shellcheck disable=SC2013
+	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" "${left[@]}" | sort -u); do
 		install_release "$release" || return 1
 	done
-	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
-		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" $files
+		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" "${left[@]}" |
+		record_passes
 }
 
 run_isolation()
@@ -252,13 +264,16 @@ run_isolation()
 # Isolation tests and some TAP files once more, on nodes that are configured by hand.
 run_hand()
 {
+	local rc=0
+
 	export SETUP=hand
-	run_isolation
+	as_one_test isolation run_isolation || rc=1
 	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies.pl quarantine/quarantine.pl crdt_columns
 		replication/shapes big_transactions replication/crash compare/compare.pl log/resync.pl
 		resync_restored two_nodes replication/checks large_and_wide prefetch
 		keys_used_again ddl/ddl ddl/columns_again.pl tables_again ddl/migrations partitions_missing types_change identity/dumps
-		applications/feeds manual/moving _upgrade after_large_deletes} run_tap
+		applications/feeds manual/moving _upgrade after_large_deletes} run_tap || rc=1
+	return $rc
 }
 
 # An application and its life on nodes and on a plain server.
@@ -291,18 +306,29 @@ run_worlds()
 # A group through years of operation: the scripts of the tier, and in the long one some seeds.
 run_years()
 {
-	local scripts=("$CVG_SRC"/test/years/scripts/*) histories=${HISTORIES:-$(by_tier 0 20)}
+	local kept=test/years/scripts first=${SEED:-1} histories history left=()
 
-	[ "$TIER" = long ] || scripts=("$CVG_SRC/test/years/scripts/first-year")
-	[ -z "${SEED:-}${HISTORIES:-}" ] || scripts=()
 	if [ -n "${SCRIPT:-}" ]; then
-		scripts=("$CVG_WORK/script") histories=0
-		install -m 644 "$SCRIPT" "${scripts[0]}" || return 1
+		histories=$(realpath --relative-to="$CVG_ROOT" "$SCRIPT") || return 1
+		if [ "${histories%/*}" != $kept ]; then
+			histories=$CVG_WORK/script
+			install -m 644 "$SCRIPT" "$histories" || return 1
+		fi
+	elif [ -n "${HISTORIES:-}" ]; then
+		histories=$(seq "$first" $((first + HISTORIES - 1)))
+	elif [ "$TIER" = long ]; then
+		histories=$(cd "$CVG_SRC" && ls -d $kept/* && seq "$first" $((first + 19)))
+	else
+		histories=$kept/first-year
 	fi
+	for history in $histories; do
+		passed_earlier "years $history" || left+=("$history")
+	done
+	[ ${#left[@]} -gt 0 ] || return 0
 	cd "$CVG_SRC"
-	as_user perl test/years/run.pl --work "$CVG_WORK" --bin "$CVG_BIN" --seed "${SEED:-1}" --histories "$histories" \
-		--reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} \
-		${PATIENCE:+--patience "$PATIENCE"} "${scripts[@]}"
+	as_user perl test/years/run.pl --work "$CVG_WORK" --bin "$CVG_BIN" --seed "$first" \
+		--reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} ${PATIENCE:+--patience "$PATIENCE"} "${left[@]}" |
+		record_passes
 }
 
 # First the checkers on histories that are known to be bad, then a real one.
@@ -338,26 +364,16 @@ run_assertions()
 	return $rc
 }
 
+# Levels that are not run as_one_test record their own passes, one by one.
 run_level()
 {
 	case $1 in
-		lint) level lint run_lint ;;
 		build) level build run_build ;;
-		unit) level unit run_unit ;;
-		sim) level sim run_sim "$([ -n "${SEEDS:-}" ] && echo seeds || by_tier check-short check)" ;;
+		lint | unit | sim | fuzz | laws | isolation | worlds | torture) level "$1" as_one_test "$1" "run_$1" ;;
+		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
+		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
+		tap | hand | years | assertions) level "$1" "run_$1" ;;
 		mutants) level mutants env PG_CONFIG="$pc" bash "$CVG_ROOT/test/mutants/run.sh" ;;
-		fuzz) level fuzz run_fuzz ;;
-		laws) level laws run_laws ;;
-		regress) level regress run_regress regresscheck log/postmaster.log ;;
-		isolation) level isolation run_isolation ;;
-		tap) level tap run_tap ;;
-		hand) level hand run_hand ;;
-		worlds) level worlds run_worlds ;;
-		years) level years run_years ;;
-		package) level package bash "$CVG_ROOT/test/package.sh" ;;
-		containers) level containers bash "$CVG_ROOT/test/containers.sh" ;;
-		torture) level torture run_torture ;;
-		assertions) level assertions run_assertions ;;
 		servers) level servers env PG_CONFIG="$pc" bash "$CVG_ROOT/test/servers.sh" ;;
 		*) die "unknown level $1" ;;
 	esac
@@ -387,12 +403,14 @@ if awk '$4 > 0 { exit 1 }' "$CVG_WORK/levels"; then
 	wait $computing || die "$(cat "$CVG_WORK/beside")"
 	cat "$CVG_WORK/beside"
 fi
-read -r total_passed total_failed total_skipped < <(awk '{ p += $2; f += $4; s += $6 }
-	END { print p + 0, f + 0, s + 0 }' "$CVG_WORK/levels")
+read -r total_passed total_failed total_skipped total_earlier < <(awk '{ p += $2; f += $4; s += $6; e += $10 }
+	END { print p + 0, f + 0, s + 0, e + 0 }' "$CVG_WORK/levels")
+earlier=
+[ "$total_earlier" -eq 0 ] || earlier="; $total_earlier of the passes are from an earlier run (ANEW=1 repeats them)"
 
 [ "$total_failed" -eq 0 ] && [ -z "${LOGS:-}" ] || keep_logs
 say ""
 cat "$CVG_WORK/levels" "$CVG_WORK/remarks"
 say "# $SECONDS s in all"
-say "$total_passed passed, $total_failed failed, $total_skipped skipped"
+say "$total_passed passed, $total_failed failed, $total_skipped skipped$earlier"
 [ "$total_failed" -eq 0 ]

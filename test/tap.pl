@@ -3,6 +3,8 @@
 # usage: tap.pl [-j N] [-I DIR] file.pl...     last line: "N passed, N failed"
 #
 # A file has also failed if one of its servers has crashed; their logs are in TESTLOGDIR.
+# One that has passed without a skip is named at once, for test/passed.sh.  A skip whose reason begins
+# with "does not apply: " is none: there is nothing to test on such a server or group.
 # FAIL_FAST=1 in the environment ends each file at its first failure.
 use strict;
 use warnings;
@@ -11,12 +13,12 @@ use lib "$FindBin::Bin/perl";
 use Crashes;
 use File::Basename qw(basename);
 use Getopt::Long;
-use List::Util qw(any);
+use List::Util qw(any uniq);
 use TAP::Harness;
 
 my ($jobs, $verbose, @lib) = (1, 0);
 GetOptions('j=i' => \$jobs, 'v' => \$verbose, 'I=s' => \@lib) or die;
-my ($passed, $failed) = (0, 0);
+my ($passed, $failed, %skips) = (0, 0);
 $| = 1;
 
 # The logs of a file's servers.  Those of join.pl begin with "join_", but so do those of join_parts.pl.
@@ -28,15 +30,22 @@ sub logs_of
 	return grep { my $log = basename($_); !any { $log =~ /^\Q${_}_/ } @longer } glob "$ENV{TESTLOGDIR}/${name}_*.log";
 }
 
-# Counts a file that has ended.
+# Counts a file that has ended, and says what it has skipped.
 sub judge
 {
 	my ($file, $parser) = @_;
-	my $crashes = Crashes::report(logs_of($file));
-	if ($crashes || $parser->has_problems) { $failed++ }
-	elsif ($parser->skip_all) { print "# skipped: $file: " . $parser->skip_all . "\n" }
-	else { $passed++ }
-	print "# skipped in part: $file: " . $parser->skipped . " assertions\n" if $parser->skipped;
+	my $bad = Crashes::report(logs_of($file)) || $parser->has_problems;
+	my $skipped = 0;
+	for my $reason ($parser->skip_all || uniq @{ $skips{$file} })
+	{
+		if ($reason =~ /^does not apply: (.*)/) { print "# does not apply: $file: $1\n"; next }
+		print '# skipped', $parser->skip_all ? '' : ' in part', ": $file: $reason\n";
+		$skipped++;
+	}
+	$failed++ if $bad;
+	return if $bad || $parser->skip_all;
+	$passed++;
+	print "# passed: $file\n" if !$skipped;
 	return;
 }
 
@@ -48,6 +57,10 @@ my $harness = TAP::Harness->new({
 	timer => 1,
 	failures => 1,
 	color => 0,
+});
+$harness->callback(made_parser => sub {
+	my ($parser, $job) = @_;
+	$parser->callback(test => sub { my ($test) = @_; push @{ $skips{ $job->[0] } }, $test->explanation if $test->has_skip });
 });
 $harness->callback(after_test => sub { my ($job, $parser) = @_; judge($job->[0], $parser) });
 $harness->runtests(@ARGV);

@@ -13,7 +13,7 @@
 # Debian 12 and 13, Ubuntu 23.10 and later; with apt, when run as root or
 # where sudo works without a question.  Does nothing when all is there.
 # Everything asked for is in the distribution; PostgreSQL 15 to 18, whichever
-# it has.  No server is started and no cluster is made by the installation.
+# it has.  No server is left running and no cluster is made by the installation.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -41,6 +41,9 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
+
+# Packages that come with a service, of which the tests want only the program.
+services='haproxy pgbouncer'
 
 have_header() { printf '#include <%s>\n' "$1" | gcc ${2:+-I"$2"} -E -x c - >/dev/null 2>&1; }
 
@@ -70,6 +73,7 @@ missing_packages()
 	fi
 	if [ -n "$want_test" ]; then
 		perl -MIPC::Run -e 1 2>/dev/null || echo libipc-run-perl
+		command -v git >/dev/null || echo git
 		command -v openssl >/dev/null || echo openssl
 	fi
 	if [ -n "$want_coverage" ]; then
@@ -110,14 +114,14 @@ not_installed()
 	done
 }
 
-# Tests that are skipped without these: packages, linters, fuzzing, worlds, queues, histories, Django, Alembic, ActiveRecord, pages.
+# What tests need besides.  Each is installed on its own: without one, only the tests that use it
+# are skipped, which fails the long tier.
 optional_packages()
 {
 	local c v
 
 	[ -n "$want_short" ] || return 0
 	command -v npm >/dev/null || echo npm
-	command -v git >/dev/null || echo git
 	command -v clang-format >/dev/null || echo clang-format
 	command -v clang-tidy >/dev/null || echo clang-tidy
 	command -v perlcritic >/dev/null || echo libperl-critic-perl
@@ -125,12 +129,10 @@ optional_packages()
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
 	[ -n "$want_long" ] || return 0
 	packaging
-	for v in /usr/share/postgresql/*/extension; do
-		[ -d "$v" ] || continue
-		for c in postgis:postgis-3 postgis:postgis-3-scripts pg_partman:partman pg_cron:cron; do
-			[ -e "$v/${c%:*}.control" ] || echo "postgresql-$(basename "${v%/*}")-${c#*:}"
-		done
+	for v in /usr/lib/postgresql/*/bin/postgres; do
+		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json}
 	done
+	not_installed postgresql-common $services
 	command -v unzip >/dev/null || echo unzip
 	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl
@@ -217,6 +219,7 @@ rc=0
 [ $rc -eq 0 ] || fail "could not install: $(echo $need)"
 for p in $(optional_packages); do
 	apt_get install --no-install-recommends "$p" || say "pg_converge: $p could not be installed; the tests that use it are skipped"
+	[[ " $services " != *" $p "* ]] || $sudo systemctl disable --now "$p" >>"$log" 2>&1 || true
 done
 pc=$(cvg_find_pg_config) || fail "no usable PostgreSQL after the installation"
 say "pg_converge: using $("$pc" --version)"

@@ -4,11 +4,11 @@
 #
 #   KINDS="unit sim"  picks mutants by their test: unit, sim, model, isolation, tap
 #   SEARCH=n          where a seed no longer notices, tries the next n, and enters the one that does
-#   RESUME=1          goes on where a run was stopped
 #
 # The copy and what is compiled of it are kept in build/mutants, the outputs in tmp_check_mutants.
 set -euo pipefail
 . "$(dirname "$0")/../../tools/lib.sh"
+. "$(dirname "$0")/../passed.sh"
 
 tool() { perl "$CVG_ROOT/test/mutants/mutants.pl" "$@"; }
 
@@ -39,7 +39,7 @@ on_servers()
 {
 	local said rc
 
-	said=$(env -u SETUP -u STATE -u SEED MAKEFLAGS= TIER=short BUILD=quick "${@:2}" \
+	said=$(env -u CVG_RESUME -u SETUP -u STATE -u SEED MAKEFLAGS= TIER=short BUILD=quick "${@:2}" \
 		timeout 900 bash "$tree/test/run.sh" "$1" 2>&1) && return 0
 	rc=$?
 	say "$said"
@@ -129,27 +129,28 @@ judge()
 
 run_all()
 {
-	local passed=0 failed=0 name kind test said
+	local passed=0 failed=0 earlier=0 name kind test said
 
-	[ -n "${RESUME:-}" ] || rm -rf "$logs"
 	mkdir -p "$logs"
-	touch "$logs/passed" "$logs/noticed"
+	: >"$logs/passed"
+	resume_begin "$pc"
 	cvg_copy_tree "$tree"
 	while read -r name kind test; do
 		[[ " ${KINDS:-$kind} " = *" $kind "* ]] || continue
 		if [ "$kind" = none ]; then
 			say "# skipped in part: no test is known to notice $name"
-		elif grep -F "ok - $name: $test: " "$logs/noticed"; then
-			passed=$((passed + 1))
+		elif passed_earlier "mutant $name"; then
+			earlier=$((earlier + 1))
 		elif said=$(judge "$name" "$kind" "$test" </dev/null); then
-			say "ok - $name: $said" | tee -a "$logs/noticed"
+			say "ok - $name: $said"
+			record_pass "mutant $name"
 			passed=$((passed + 1))
 		else
 			say "not ok - $name: $said"
 			failed=$((failed + 1))
 		fi
 	done <<<"$mutants"
-	[ $((passed + failed)) -gt 0 ] || die "none of these mutants has such a test"
+	[ $((passed + failed + earlier)) -gt 0 ] || die "none of these mutants has such a test"
 	say "$passed passed, $failed failed"
 	[ $failed = 0 ]
 }

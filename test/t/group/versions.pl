@@ -38,7 +38,7 @@ $b->server->start;
 # --- in a group with an id, a newcomer takes nobody back to older forms ---------------------------
 SKIP:
 {
-	skip 'groups by hand have no id', 3 if Converge::by_hand();
+	skip 'does not apply: groups by hand have no id', 3 if Converge::by_hand();
 	my $group = Converge->new_group(names => [qw(p q)]);
 	my ($p, $q) = $group->nodes;
 	$group->all('CREATE TABLE t (id int PRIMARY KEY, v text); ALTER TABLE t RENAME v TO former; ALTER TABLE t ADD v text');

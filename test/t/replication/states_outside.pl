@@ -265,7 +265,7 @@ $g->converged_ok('and the rows arrive', 'twice');
 # --- a collation by which other keys are equal has other hashes ---------------------------------------
 SKIP:
 {
-	skip 'the server was built without ICU', 2 if !$a->sql(q{SELECT count(*) FROM pg_collation WHERE collprovider = 'i' AND collname <> 'unicode'});
+	skip 'does not apply: the server was built without ICU', 2 if !$a->sql(q{SELECT count(*) FROM pg_collation WHERE collprovider = 'i' AND collname <> 'unicode'});
 	$g->all(q{CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false); CREATE TABLE mail (address text PRIMARY KEY)});
 	replicate('mail');
 	$a->fails_ok('ALTER TABLE mail ALTER address TYPE text COLLATE any_case', '55006', qr/cannot convert key column "address"/, 'a key cannot get one');

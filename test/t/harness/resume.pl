@@ -1,0 +1,119 @@
+# test/passed.sh and test/tap.pl on a small tree of their own: what is left out when a run is resumed,
+# and what is never taken for a pass.
+use strict;
+use warnings;
+use File::Find;
+use File::Path qw(make_path);
+use File::Temp;
+use IPC::Run ();
+use Test::More;
+
+my $source = $ENV{TESTDIR};
+my $tree = File::Temp->newdir;
+
+sub slurp { my ($path) = @_; return do { local (@ARGV, $/) = $path; <> } // '' }
+
+sub put
+{
+	my ($path, $text) = @_;
+	make_path("$tree/$path" =~ s{/[^/]*$}{}r);
+	open my $file, '>', "$tree/$path" or die "$path: $!";
+	print $file $text;
+	close $file or die "$path: $!";
+	chmod 0755, "$tree/$path";
+	return;
+}
+
+# Runs commands in the small tree as test/run.sh would, and returns what they say.
+sub run
+{
+	my ($commands, %env) = @_;
+	local %ENV = (PATH => $ENV{PATH}, CVG_RESUME => 1, CVG_WORK => "$tree/build", TESTLOGDIR => "$tree/build/log", %env);
+	IPC::Run::run([ 'bash', '-c', "cd '$tree'; . tools/lib.sh; . test/passed.sh; resume_begin build/bin/pg_config; $commands" ], '>&', \my $said);
+	return $said // '';
+}
+
+put($_, slurp("$source/$_")) for qw(tools/lib.sh test/passed.sh test/tap.pl test/perl/Crashes.pm);
+put('.gitignore', "/build/\n");
+put('build/bin/pg_config', "#!/bin/sh\necho '$tree/build/bin'\n");
+put('build/bin/postgres', 'one server');
+put('code', 'as it was');
+system('git', 'init', '-q', "$tree") == 0 or die 'git init has failed';
+
+# --- a level as a whole -------------------------------------------------------------------
+my $level = q{as_one_test unit echo '7 passed, 0 failed'};
+my ($ran, $left_out) = ("7 passed, 0 failed\n", "# 7 passed in an earlier run: unit\n");
+is(run($level), $ran, 'a level runs');
+is(run($level), $left_out, 'and is left out the next time');
+is(run("{ $level; echo '2 passed, 1 failed'; } >build/out; count_cases build/out"), "9 1 0 7\n", 'its cases count, as earlier ones');
+is(run($level, CVG_RESUME => ''), $ran, 'other targets than test-long always run it');
+is(run($level, $_ => 2), $ran, "it runs with another $_") for qw(BUILD LAG SEED SETUP);
+is(run($level, JOBS => 1), $left_out, 'but not for an option that changes nothing');
+
+for my $change ([ 'code', 'an edited file' ], [ 'new', 'a new file' ], [ 'build/bin/postgres', 'another server' ])
+{
+	my ($path, $what) = @$change;
+	my $before = -e "$tree/$path" && slurp("$tree/$path");
+	put($path, 'changed');
+	is(run($level), $ran, "it runs with $what");
+	$before ? put($path, $before) : unlink "$tree/$path";
+}
+is(run($level), $left_out, 'the pass counts again when all is as it was');
+
+is(run('as_one_test unit false', ANEW => 1) . run($level), $ran, 'ANEW runs it, and its failure is not hidden by the older pass');
+for my $case (
+	[ 'a failure', q{echo '1 passed, 1 failed'} ],
+	[ 'an exit code', q{echo '1 passed, 0 failed'; exit 1} ],
+	[ 'a skip', q{echo '# skipped: this'; echo '1 passed, 0 failed'} ],
+	[ 'an edit while it ran', q{echo edited >code; echo '1 passed, 0 failed'} ])
+{
+	my ($what, $commands) = @$case;
+	run(qq{as_one_test sim sh -c "$commands"});
+	put('code', 'as it was');
+	is(run('passed_earlier sim'), '', "no pass is recorded after $what");
+}
+
+# --- TAP files ----------------------------------------------------------------------------
+my %tap = (
+	good       => '1..1\nok 1',
+	bad        => '1..1\nnot ok 1',
+	skips      => '1..0 # SKIP there is no such program',
+	in_part    => '1..2\nok 1\nok 2 # skip there is no pooler',
+	other      => '1..2\nok 1\nok 2 # skip does not apply: not on this server',
+	good_trap  => '1..1\nok 1',
+	segfault   => '1..1\nok 1');
+put("t/$_.pl", qq{print "$tap{$_}\\n";\n}) for keys %tap;
+put('t/kills.pl', "kill 'KILL', getppid;\n");
+put('build/log/good_a.log', "LOG:  server process (PID 7) was terminated by signal 9: Killed\n");
+put('build/log/good_trap_a.log', qq{TRAP: failed Assert("false"), File: "a.c", Line: 1, PID: 7\n});
+put('build/log/segfault_a.log', qq{LOG:  background worker "w" (PID 7) was terminated by signal 11: Segmentation fault\n});
+my $files = join ' ', map { "t/$_.pl" } sort keys %tap;
+my $recorded = "for file in $files; do passed_earlier \$file || true; done";
+
+my $said = run("perl test/tap.pl -j 2 $files | record_passes");
+like($said, qr/^3 passed, 3 failed$/m, 'a crash fails a file whose own checks pass, and a kill does not');
+like($said, qr/^not ok - good_trap_a\.log: TRAP: /m, 'the log is named');
+is(join('', sort $said =~ /^# (?:skipped|does not apply).*\n/mg), <<'SAID', 'skips are named with their reasons');
+# does not apply: t/other.pl: not on this server
+# skipped in part: t/in_part.pl: there is no pooler
+# skipped: t/skips.pl: there is no such program
+SAID
+is(join(' ', run($recorded) =~ m{t/(\w+)}g), 'good other', 'only files that have passed without a skip are recorded');
+
+run('perl test/tap.pl t/other.pl t/kills.pl t/good.pl | record_passes', SEED => 3);
+is(join(' ', run($recorded, SEED => 3) =~ m{t/(\w+)}g), 'other', 'a run that is killed keeps what it had passed');
+
+# --- lists that must be complete ----------------------------------------------------------
+# These say where things are, or are set by tests for the programs that they start.
+my %known = map { $_ => 1 } split(' ', run('echo "${CVG_TEST_OPTIONS[@]}"')),
+  qw(ASKED DATA_SOURCE_NAME DPKG_MAINTSCRIPT_PACKAGE JAVA_OPTS LD_PRELOAD NODE_PATH PATH PGAPPNAME PGPASSFILE
+  PG_CLUSTER_CONF_ROOT PYTHONDONTWRITEBYTECODE TESTDIR TESTLOGDIR);
+my %read;
+find(sub { $read{$_} = 1 for /\.(p[lm]|[ch])$/ ? slurp($_) =~ /(?:\$ENV\{|getenv\(")([A-Z_]+)/g : () }, "$source/test");
+is(join(' ', grep { !$known{$_} && !/^CVG_/ } sort keys %read), '', 'all variables that tests read are in CVG_TEST_OPTIONS of test/passed.sh');
+
+my ($levels) = slurp("$source/test/run.sh") =~ /^\tlong\)\n\s*levels=\$\{\*:-(.*)\}/m;
+my ($nightly) = slurp("$source/.github/workflows/test.yml") =~ /level: \[(.*)\]/;
+is($nightly =~ s/,//gr, $levels, 'the nightly workflow has each level of the long tier');
+
+done_testing();
