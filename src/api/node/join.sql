@@ -93,13 +93,13 @@ COMMENT ON COLUMN converge.stat_join.state IS
     'fencing (waiting for writes to finish), copying, catching up, done, or failed';
 COMMENT ON COLUMN converge.stat_join.table_name IS 'table that was copied most recently';
 COMMENT ON COLUMN converge.stat_join.tables IS
-    'tables and partitions with rows; null unless a large database is being copied';
+    'tables and partitions with rows; null unless they are being copied';
 COMMENT ON COLUMN converge.stat_join.time_left IS 'estimate for their rows and indexes';
 
 CREATE FUNCTION converge.copy_start(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'copy_start';
 COMMENT ON FUNCTION converge.copy_start(bytea) IS
-    'peer protocol: first snapshot for a joining node, with all rows if there are few';
+    'peer protocol: first snapshot for a joining node, with the list of its tables';
 
 CREATE FUNCTION converge.copy_tables(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'copy_tables';

@@ -54,12 +54,15 @@ CREATE VIEW converge.stat_resync AS
     FROM converge.resyncs r
     LEFT JOIN converge.stat_get_resync() s ON s.peer OPERATOR(pg_catalog.=) r.peer
     LEFT JOIN converge.stat_peers p ON p.name OPERATOR(pg_catalog.=) r.peer AND r.ended_at IS NULL
-        AND p.last_error_at OPERATOR(pg_catalog.>) r.started_at;
+        AND p.last_error_at OPERATOR(pg_catalog.>) r.started_at
+    -- each join ends with one, which is of interest only while it runs
+    WHERE r.reason OPERATOR(pg_catalog.<>) 'join' OR r.ended_at IS NULL;
 COMMENT ON VIEW converge.stat_resync IS 'progress or outcome of the latest resync with each peer';
 COMMENT ON COLUMN converge.stat_resync.state IS 'receiving, merging, done, or canceled';
 COMMENT ON COLUMN converge.stat_resync.active IS
     'whether a process is currently running the resync';
-COMMENT ON COLUMN converge.stat_resync.reason IS 'gap in the log, damaged log, or requested';
+COMMENT ON COLUMN converge.stat_resync.reason IS
+    'gap in the log, damaged log, requested, or join';
 COMMENT ON COLUMN converge.stat_resync.rows_total IS 'rows that the peer has found so far';
 COMMENT ON COLUMN converge.stat_resync.last_error IS 'latest error that interrupted the resync';
 GRANT SELECT ON converge.stat_resync TO PUBLIC;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * bulk_copy.c
- *	  Copying a large database table by table, from as many snapshots as it takes.
+ *	  Copying a database table by table, from as many snapshots as it takes.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * bulk_copy.h
- *	  Copying a large database table by table, from as many snapshots as it takes.
+ *	  Copying a database table by table, from as many snapshots as it takes.
  *
  * A join is a resync from an empty clock (resync.h).  That would sort the whole database, so most
  * rows are sent ahead, in the order of their pages, and the resync leaves out those.
@@ -76,7 +76,8 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  * converge.copy_start().  Request: varint last_seq | u8 compress.  The answer is that of
  * converge.snapshot() (wire.h), with these after 'S':
  *	 'L' leaf	 CvgCopyLeaf, for each table or partition that may have rows
- *	 'B' basis	 u8 in parts | CvgCopyBasis.  In parts: only rows of schema converge follow
+ *	 'B' basis	 u8 1 | CvgCopyBasis.  Only rows of schema converge follow.  For a small database
+ *				 0.5.0 sends 0, and all that snapshot() does
  *
  * converge.copy_tables().  Request: u8 compress | CvgCopyBasis | CvgCopyPosition*.  The answer has
  * 'D', 'R' and 'Z' as above, and:
@@ -84,14 +85,20 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  *	 'M' mark	 CvgCopyMark
  *
  * converge.copy_rest().  Request: slice with that of converge.missing_rows() | CvgCopyBasis |
- * varint id of each table that is complete.  The answer is that of converge.missing_rows().
+ * varint id of each table that is complete.  The answer is that of converge.missing_rows().  The id
+ * CVG_COPY_LOG_ID asks for the entries that not all members have.  If they come, they precede 'Z':
+ *	 'F' floor	 clock: all entries after these seqs follow, in 'D', 'E' and 'P' as for pull()
  */
 #define CVG_COPY_VERSION	1
+
+/* No table has this id, so 0.5.0 ignores it. */
+#define CVG_COPY_LOG_ID		0
 
 #define CVG_MESSAGE_LEAF		'L'
 #define CVG_MESSAGE_BASIS		'B'
 #define CVG_MESSAGE_TABLE_HEAD	'H'
 #define CVG_MESSAGE_MARK		'M'
+#define CVG_MESSAGE_FLOOR		'F'
 
 typedef struct CvgCopyLeaf
 {

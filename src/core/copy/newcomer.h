@@ -37,7 +37,10 @@ typedef struct CvgHandoverOps
 	void		(*flush) (void *arg);
 } CvgHandoverOps;
 
-/* Take the snapshot that is sent.  start is sent ahead of it. */
+/*
+ * Take the first snapshot of a join, and describe it in *start.  It is the basis of a copy in parts
+ * (bulk_copy.h), and all that a node of 0.4.0 or earlier gets.
+ */
 extern void cvg_handover_begin(const CvgHandoverOps *ops, void *arg, CvgJoinStart *start);
 
 /* Is this tombstone of the snapshot sent? */

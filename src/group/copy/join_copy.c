@@ -6,12 +6,12 @@
  * core/copy/bulk_copy.h has the rules.  Each step is committed, and the next receiver goes on
  * from there, after an error or a restart of either server:
  *
- * 1. Take the first snapshot (join_rows.c).  For a small database that is all.
+ * 1. Take the first snapshot (join_rows.c).
  * 2. Run the commands between the dump of the schema and that snapshot, and match the peer's tables
  *    with ours.  From here on no definition changes until step 5.
  * 3. Receive the settled rows of each table, from its position on (loaders.c).  In a first copy
  *    they go into the tables, and otherwise into the spool.
- * 4. Receive a resync from an empty clock, less those rows.
+ * 4. Receive a resync from an empty clock, less those rows, and the tail of the log (log_tail.h).
  * 5. Merge it as any resync, with the migrations that the peer has had meanwhile.  A node that had
  *    rows replaces them with the spool instead.
  *
@@ -34,6 +34,7 @@
 #include "pgstat.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/invalid_value.h"
+#include "upgrade/legacy/whole_copy.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -149,7 +150,11 @@ receive_rest(CvgResync *rs, const CvgCopying *copying)
 	rs->prepared = true;
 	pgstat_report_activity(STATE_RUNNING, "join: receiving later changes");
 	if (rs->row.stage == CVG_RESYNC_RECEIVING)
+	{
 		cvg_resync_receive(rs, &(CvgLogBounds) {0});
+		cvg_join_set_counts(rs->db, cvg_join_get(rs->db).rows,
+							cvg_join_get(rs->db).bytes + rs->row.bytes_received);
+	}
 	cvg_check_message(cvg_join_start_decode(rs->row.start, &start, NULL), rs->peer,
 					  "start of its rows");
 	if (rs->row.stage != CVG_RESYNC_DONE &&
@@ -162,6 +167,17 @@ receive_rest(CvgResync *rs, const CvgCopying *copying)
 				 errdetail("The join starts over.")));
 	}
 	return start;
+}
+
+/* Count the rows that have gone into the tables in bulk.  In a transaction. */
+static int64
+count_loaded_rows(void)
+{
+	int64		rows = 0;
+
+	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
+		rows += table->spooled ? 0 : table->rows;
+	return rows;
 }
 
 /* Steps 2 to 5.  "beside" is empty unless this process has asked for it in step 1. */
@@ -190,16 +206,16 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	}
 	if (rs->row.stage != CVG_RESYNC_DONE)
 		cvg_resync_merge(rs);
-	cvg_join_set_counts(rs->db, cvg_join_get(rs->db).rows + rs->row.rows_merged,
-						cvg_join_get(rs->db).bytes + rs->row.bytes_received);
 	cvg_sql_begin();
+	cvg_join_set_counts(rs->db, count_loaded_rows() + rs->row.rows_merged,
+						cvg_join_get(rs->db).bytes);
 	cvg_analyze_filled_tables();
 	cvg_joining_copied(rs->row.peer_replica_id, start.last_seq);
 	commit_step(rs);
 }
 
-/* Returns whether the copy was in parts. */
-static bool
+/* Begin a copy, or go on with one, and finish it. */
+static void
 copy_rows(CvgResync *rs, bool invalid)
 {
 	CvgCopying	copying;
@@ -213,8 +229,8 @@ copy_rows(CvgResync *rs, bool invalid)
 	if (!found && !(updated && cvg_conn_try_prepare(rs->conn, "converge.copy_start",
 													CVG_JOIN_ANSWER_MS)))
 	{
-		cvg_join_take_older(rs);
-		return false;
+		cvg_copy_whole(rs);
+		return;
 	}
 	if (!found || !can_go_on(rs))
 	{
@@ -223,19 +239,16 @@ copy_rows(CvgResync *rs, bool invalid)
 			undo_copy(rs, &copying);
 			cvg_conn_prepare(rs->conn, "converge.copy_start", CVG_JOIN_ANSWER_MS);
 		}
-		if (!cvg_join_take_start(rs, found && copying.first, &beside))
-			return false;
+		beside = cvg_join_take_start(rs, found && copying.first);
 		(void) read_copy(rs, &copying);
 	}
 	copy_parts(rs, &copying, beside, invalid);
-	return true;
 }
 
-bool
+void
 cvg_join_copy(CvgResync *rs, bool invalid)
 {
 	MemoryContext old = CurrentMemoryContext;
-	bool		in_parts;
 
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	cvg_db_join(rs->db)->greeted_at = GetCurrentTimestamp();
@@ -251,11 +264,12 @@ cvg_join_copy(CvgResync *rs, bool invalid)
 	rs->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge join", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(rs->mcxt);
 	cvg_invalid_allowed = invalid;
-	in_parts = copy_rows(rs, invalid);
+	copy_rows(rs, invalid);
 	cvg_invalid_allowed = false;
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(rs->mcxt);
-	rs->mcxt = NULL;
+
+	/* the receiver goes on with the log, on the same connection */
+	*rs = (CvgResync) {rs->db, rs->slot, rs->conn, rs->peer, rs->replica_id};
 	cvg_wake_manager(rs->db);
-	return !in_parts;
 }

@@ -14,9 +14,8 @@
 
 /*
  * Copy them, or what is missing of them, outside a transaction.  With invalid, rows whose values do
- * not fit here are quarantined.  False if the connection cannot be used any more.  Takes
- * CvgDb.lock.
+ * not fit here are quarantined.  Takes CvgDb.lock.
  */
-extern bool cvg_join_copy(CvgResync *rs, bool invalid);
+extern void cvg_join_copy(CvgResync *rs, bool invalid);
 
 #endif							/* CVG_COPY_JOIN_COPY_H */

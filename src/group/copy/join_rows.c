@@ -3,10 +3,8 @@
  * join_rows.c
  *	  The transactions in which a joining node takes a snapshot of its peer (snapshot.c).
  *
- * A small database is applied like one very long entry: rows, progress, the stable clock and the
- * tail of the log.  So is any database of an older peer, through a file if that can send the rest
- * after a break (upgrade/legacy/download.c).  Of a large database this transaction takes only the
- * basis and the list of tables; join_copy.c goes on from there.
+ * The first takes the basis, the list of tables and, in a first copy, the rows of our own schema.
+ * join_copy.c goes on from there.
  *
  * A node that has rows keeps them until all of the peer's are in the spool, and then replaces them
  * here.  The step to catching up is always part of the transaction that replaces rows.
@@ -15,17 +13,20 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/base/compress.h"
 #include "core/log/entry.h"
 #include "group/copy/join.h"
+#include "group/copy/join_rows.h"
 #include "group/copy/join_steps.h"
+#include "group/copy/log_tail.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/dumped_schema.h"
+#include "node/catalog/meta.h"
 #include "node/catalog/node.h"
-#include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
@@ -34,34 +35,21 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply.h"
-#include "storage/log/changelog.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relrow.h"
-#include "upgrade/legacy/download.h"
 #include "utils/memutils.h"
 
-typedef struct Taking
+/* The answer of converge.copy_start(), while it is taken. */
+typedef struct FirstSnapshot
 {
-	CvgDb	   *db;
-	const char *peer;
-	const char *replica_id;		/* the peer's */
-	CvgConn    *conn;			/* NULL: the messages come from the spool */
-	MemoryContext mcxt;			/* reset after each message */
-	CvgDownload *download;		/* NULL: they come straight from conn */
-	CvgDecompressor decompressor;
-	List	   *tables;			/* CvgJoinTable: as they were listed, sorted by name */
-	CvgSlice	beside;			/* see join_extras.c */
+	CvgTaking	t;
 	bool		again;			/* a first copy starts over, with the definitions that it has */
-	CvgJoinStart start;
 	List	   *leaves;			/* CvgCopyLeaf */
-	bool		in_parts;		/* the rows do not follow, */
-	CvgCopying	copying;		/* and this is to be recorded */
-	bool		emptied;		/* our rows are gone, and those that follow are applied */
-	uint64		messages;
-	bool		ended;
-	bool		logged;			/* the current entry was already in our log */
-} Taking;
+	bool		has_basis;
+	CvgCopying	copying;		/* to be recorded */
+	bool		emptied;		/* our rows are gone, and those of our own schema are applied */
+} FirstSnapshot;
 
 /* ----------------------------------------------------------------
  *		Messages
@@ -69,79 +57,84 @@ typedef struct Taking
  */
 
 static void
-take_start(Taking *t, CvgSlice message)
+take_start(CvgTaking *t, CvgSlice message)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	CvgSlice	copy = cvg_slice_copy(message);
 
 	MemoryContextSwitchTo(old);
-	cvg_check_message(cvg_join_start_decode(copy, &t->start, NULL), t->peer, "start of its rows");
+	cvg_check_message(cvg_join_start_decode(copy, &t->start, NULL), t->rs->peer,
+					  "start of its rows");
 	if (t->start.latest > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of peer \"%s\" have timestamps in the future", t->peer),
+				 errmsg("rows of peer \"%s\" have timestamps in the future", t->rs->peer),
 				 errdetail("The clock of the peer or of another node is further ahead than "
 						   "converge.max_clock_skew allows."),
 				 errhint("Correct the system clocks, and call converge.join() again.")));
-	cvg_stamp_observe(t->db, t->start.latest);
+	cvg_stamp_observe(t->rs->db, t->start.latest);
 }
 
 static void
-take_descriptor(Taking *t, CvgReader *r)
+take_descriptor(CvgTaking *t, CvgSlice message)
 {
-	CvgSlice	bytes = cvg_get_bytes(r, r->len - r->pos);
+	CvgSlice	bytes = cvg_slice(message.data + 1, message.len - 1);
 	uint32		seal = 0;
 
-	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->peer, "table description");
+	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->rs->peer, "table description");
 	cvg_descriptor_store(bytes);
 	cvg_strategies_adopt(cvg_descriptor_lookup(cvg_descriptor_hash(bytes)), CVG_COLUMNS_BY_NAME);
 }
 
-static void
-take_rows(Taking *t, CvgReader *r, size_t len)
+uint8
+cvg_taking_message(CvgTaking *t, CvgSlice message)
 {
-	uint64		descriptor = cvg_get_u64(r);
+	uint8		letter = message.len > 0 ? message.data[0] : 0;
+	uint64		before = t->messages++;
+
+	if (letter == 0 || t->ended || (letter == CVG_MESSAGE_START) != (before == 0))
+		cvg_check_message(CVG_E_MALFORMED, t->rs->peer, "message");
+	if (letter == CVG_MESSAGE_START)
+		take_start(t, message);
+	else if (letter == CVG_MESSAGE_DESCRIPTOR)
+		take_descriptor(t, message);
+	else if (letter == CVG_MESSAGE_END)
+		cvg_check_end(t->rs->peer, message, before);
+	else
+		return letter;
+	t->ended = letter == CVG_MESSAGE_END;
+	return 0;
+}
+
+/* Return the hash of the description that a message with rows goes by; *rows gets these. */
+static uint64
+split_rows(CvgSlice message, CvgSlice *rows)
+{
+	CvgReader	r = cvg_reader(message);
+	uint64		descriptor;
+
+	(void) cvg_get_u8(&r);
+	descriptor = cvg_get_u64(&r);
+	*rows = cvg_get_bytes(&r, r.len - r.pos);
+	return descriptor;
+}
+
+void
+cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes)
+{
+	CvgDb	   *db = t->rs->db;
+	CvgSlice	changes;
+	uint64		descriptor = split_rows(message, &changes);
 	const CvgDescriptor *desc = cvg_descriptor_lookup(descriptor);
-	int64		rows = cvg_apply_rows(descriptor, cvg_get_bytes(r, r->len - r->pos));
+	int64		rows = cvg_apply_rows(descriptor, changes);
 
-	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
-	cvg_db_join(t->db)->rows = rows;
-	if (t->conn != NULL && t->download == NULL)
-		cvg_db_join(t->db)->bytes += len;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_join(db)->rows = rows;
+	cvg_db_join(db)->bytes += bytes;
 	if (desc != NULL)
-		snprintf(cvg_db_join(t->db)->table_name, sizeof(cvg_db_join(t->db)->table_name),
-				 "%.*s.%.*s", CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
-	LWLockRelease(&t->db->lock);
-}
-
-/* Add the entries that our log lacks.  A node that was a member before has some of them. */
-static void
-take_entries(Taking *t, CvgReader *r)
-{
-	CvgEntryHeader header;
-	CvgSlice	bytes;
-	CvgStamp	stamp;
-
-	while (cvg_entries_next(r, &header, &bytes))
-	{
-		t->logged = cvg_log_find(cvg_origin_id(t->db, header.origin), header.seq, &stamp);
-		if (!t->logged)
-			cvg_apply_log_only(&header, 0, bytes);
-	}
-	cvg_check_message(r->status, t->peer, "entry");
-}
-
-static void
-take_part(Taking *t, CvgReader *r)
-{
-	CvgEntryHeader header;
-	int			number = cvg_entry_header_decode(r, &header) == CVG_OK ?
-		(int) cvg_get_varint_max(r, PG_INT32_MAX) :
-		0;
-
-	cvg_check_message(r->status, t->peer, "entry");
-	if (number > 0 && !t->logged)
-		cvg_apply_log_only(&header, number, cvg_get_bytes(r, r->len - r->pos));
+		snprintf(cvg_db_join(db)->table_name, sizeof(cvg_db_join(db)->table_name), "%.*s.%.*s",
+				 CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
+	LWLockRelease(&db->lock);
 }
 
 /* A list_sort_comparator: by name, then by history. */
@@ -157,47 +150,145 @@ compare_tables(const ListCell *a, const ListCell *b)
 	return cmp != 0 ? cmp : cvg_slice_cmp(x->history, y->history);
 }
 
-/* Is there a table with this name and history in a sorted list? */
-static bool
-is_listed(List *tables, CvgJoinTable *table)
+bool
+cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table)
 {
 	ListCell	key = {.ptr_value = table};
 
-	return tables != NIL &&
-		bsearch(&key, list_head(tables), list_length(tables), sizeof(ListCell),
+	cvg_check_message(cvg_join_table_decode(message, table, NULL), t->rs->peer, "table");
+	return t->tables != NIL &&
+		bsearch(&key, list_head(t->tables), list_length(t->tables), sizeof(ListCell),
 				(int (*) (const void *, const void *)) compare_tables) != NULL;
 }
 
-/* The rows of a table follow.  It must not have changed since it was listed. */
-static void
-take_table(Taking *t, CvgSlice message)
+void
+cvg_taking_report_altered(const CvgTaking *t, const CvgJoinTable *table)
 {
-	CvgJoinTable table;
-
-	cvg_check_message(cvg_join_table_decode(message, &table, NULL), t->peer, "table");
-	if (t->again || is_listed(t->tables, &table))
-		return;
-	cvg_download_discard();
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 			 errmsg("table \"%.*s\" was altered on peer \"%s\" before its rows were copied",
-					CVG_SLICE_ARGS(table.table), t->peer),
+					CVG_SLICE_ARGS(table->table), t->rs->peer),
 			 errdetail("Its rows will be requested again.")));
 }
 
-/* Empty the tables.  Their rows without a state of their own get the one that they have there. */
-static void
-empty_tables(Taking *t)
+/* ----------------------------------------------------------------
+ *		The transaction
+ * ----------------------------------------------------------------
+ */
+
+CvgTaking
+cvg_taking_begin(CvgResync *rs)
+{
+	return (CvgTaking) {rs, AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
+												  ALLOCSET_DEFAULT_SIZES)};
+}
+
+void
+cvg_taking_set_tables(CvgTaking *t, CvgSlice list)
+{
+	t->tables = cvg_join_decode_tables(list, t->rs->peer);
+	list_sort(t->tables, compare_tables);
+}
+
+CvgSlice
+cvg_taking_prepare(CvgTaking *t)
+{
+	CvgResync  *rs = t->rs;
+	CvgSlice	list = cvg_join_list_tables(rs->conn, rs->peer);
+
+	Assert(!IsTransactionState());
+	cvg_join_prepare_tables(rs->peer, rs->replica_id, cvg_join_decode_tables(list, rs->peer));
+	cvg_taking_set_tables(t, list);
+	t->beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+	return list;
+}
+
+void
+cvg_taking_empty_tables(void)
 {
 	CVG_SUSPEND(CVG_JOIN_SETUP);
 	{
 		cvg_join_empty_tables();
 	}
 	CVG_END_SCOPE();
-	foreach_ptr(CvgCopyLeaf, leaf, t->in_parts ? NIL : t->leaves)
-		cvg_join_take_first_state(cvg_join_leaf_here(leaf), leaf->first_state);
-	t->emptied = true;
 }
+
+/* ERROR if we have entries of others that the snapshot lacks. */
+static void
+check_progress(CvgTaking *t)
+{
+	cvg_vclock_foreach(entry, cvg_progress_clock(t->rs->db))
+	{
+		CvgReached	theirs = {cvg_vclock_get(t->start.progress, entry.id)};
+
+		if (theirs.seq < entry.value &&
+			!cvg_slice_eq(entry.id, cvg_slice_cstring(t->rs->db->replica_id)))
+			cvg_apply_taken_over(entry.id, &theirs, 0);
+	}
+}
+
+/* Take over the progress of all origins but our own. */
+static void
+take_progress(CvgTaking *t)
+{
+	check_progress(t);
+	cvg_vclock_foreach(entry, t->start.progress)
+	{
+		CvgReached	reached = {entry.value, cvg_vclock_get(t->start.stamps, entry.id),
+		cvg_vclock_get(t->start.horizon, entry.id), 0};
+
+		if (!cvg_slice_eq(entry.id, cvg_slice_cstring(t->rs->db->replica_id)))
+			cvg_apply_taken_over(entry.id, &reached, cvg_vclock_get(t->start.floor, entry.id));
+	}
+	cvg_apply_stable(t->start.stable);
+}
+
+/* ERROR if our schema is ahead of the snapshot: the log would bring its commands a second time. */
+static void
+check_schema(CvgTaking *t)
+{
+	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
+
+	if (id == NULL)
+		return;
+	cvg_join_note_schema_ahead(t->rs->db);
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("peer \"%s\" lacks command \"%s\", which the schema of this node includes",
+					t->rs->peer, id),
+			 errdetail("The peer is behind the node that the schema came from, or was restored.")));
+}
+
+/* Record that the commands among the rows have run, and store what comes besides rows. */
+static void
+take_extras(CvgTaking *t)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+
+	check_schema(t);
+	cvg_commands_note_all();
+	cvg_beside_take(t->rs->peer, t->beside);
+	cvg_trusted_end(&caller);
+}
+
+void
+cvg_taking_commit(CvgTaking *t)
+{
+	CvgTrusted	caller;
+
+	take_progress(t);
+	take_extras(t);
+	cvg_analyze_filled_tables();
+	caller = cvg_trusted_begin();
+	cvg_joining_copied(t->rs->replica_id, t->start.last_seq);
+	cvg_trusted_end(&caller);
+	(void) cvg_apply_commit();
+}
+
+/* ----------------------------------------------------------------
+ *		The first snapshot
+ * ----------------------------------------------------------------
+ */
 
 /* A reader after the letter of a message, which is copied into the current context. */
 static CvgReader
@@ -207,7 +298,7 @@ read_copy(CvgSlice message)
 }
 
 static void
-take_leaf(Taking *t, CvgSlice message)
+take_leaf(FirstSnapshot *s, CvgSlice message)
 {
 	CvgCopyLeaf *leaf;
 	CvgReader	r;
@@ -216,16 +307,16 @@ take_leaf(Taking *t, CvgSlice message)
 	r = read_copy(message);
 	leaf = palloc_object(CvgCopyLeaf);
 	*leaf = cvg_get_leaf(&r);
-	cvg_check_message(cvg_reader_finish(&r, NULL), t->peer, "list of tables");
-	t->leaves = lappend(t->leaves, leaf);
+	cvg_check_message(cvg_reader_finish(&r, NULL), s->t.rs->peer, "list of tables");
+	s->leaves = lappend(s->leaves, leaf);
 }
 
 /* Does this node have no rows yet, and nothing else of the group? */
 static bool
-is_first_copy(Taking *t)
+is_first_copy(CvgDb *db, const CvgCopyBasis *basis)
 {
-	if (!cvg_copy_is_first(&t->copying.basis, cvg_slice_cstring(t->db->replica_id),
-						   cvg_progress_clock(t->db), cvg_stable_clock(t->db)))
+	if (!cvg_copy_is_first(basis, cvg_slice_cstring(db->replica_id), cvg_progress_clock(db),
+						   cvg_stable_clock(db)))
 		return false;
 	foreach_oid(relid, cvg_join_filled_tables())
 	{
@@ -235,249 +326,149 @@ is_first_copy(Taking *t)
 	return true;
 }
 
-/* ERROR if we have entries of others that the snapshot lacks. */
+/* Take the basis, and find out now whether our tables can take the rows that are to come. */
 static void
-check_progress(Taking *t)
+take_basis(FirstSnapshot *s, CvgSlice message)
 {
-	cvg_vclock_foreach(entry, cvg_progress_clock(t->db))
-	{
-		CvgReached	theirs = {cvg_vclock_get(t->start.progress, entry.id)};
-
-		if (theirs.seq < entry.value &&
-			!cvg_slice_eq(entry.id, cvg_slice_cstring(t->db->replica_id)))
-			cvg_apply_taken_over(entry.id, &theirs, 0);
-	}
-}
-
-/* The peer says whether all rows follow.  If not, find out now whether our tables can take them. */
-static void
-take_basis(Taking *t, CvgSlice message)
-{
+	CvgDb	   *db = s->t.rs->db;
+	CvgCopyBasis *basis = &s->copying.basis;
 	CvgBuf		known;
 	CvgReader	r;
 
 	MemoryContextSwitchTo(TopTransactionContext);
 	r = read_copy(message);
-	cvg_reader_fail_if(&r, t->emptied || t->in_parts, CVG_E_MALFORMED);
-	t->in_parts = cvg_get_u8(&r) != 0 || t->again;
-	t->copying.basis = cvg_get_basis(&r);
-	cvg_check_message(cvg_reader_finish(&r, NULL), t->peer, "start of its rows");
+	cvg_reader_fail_if(&r, s->has_basis, CVG_E_MALFORMED);
+	(void) cvg_get_u8(&r);
+	*basis = cvg_get_basis(&r);
+	cvg_check_message(cvg_reader_finish(&r, NULL), s->t.rs->peer, "start of its rows");
+	s->has_basis = true;
 
 	/* so the snapshot has all that we have reported, which the peer may forget */
-	check_progress(t);
+	check_progress(&s->t);
 	known = cvg_new_buf();
-	if (cvg_vclock_join(t->copying.basis.known, cvg_visible_clock(t->db), &known) != CVG_OK)
+	if (cvg_vclock_join(basis->known, cvg_visible_clock(db), &known) != CVG_OK)
 		cvg_report_stable_too_large();
-	t->copying.basis.known = cvg_buf_slice(&known);
-	t->copying.first = t->again || (t->in_parts && is_first_copy(t));
-	if (t->again)
+	basis->known = cvg_buf_slice(&known);
+	s->copying.first = s->again || is_first_copy(db, basis);
+	if (s->again)
 		return;
-	if (!t->in_parts || t->copying.first)
-		empty_tables(t);
-	foreach_ptr(CvgCopyLeaf, leaf, t->in_parts ? t->leaves : NIL)
+	s->emptied = s->copying.first;
+	if (s->emptied)
+		cvg_taking_empty_tables();
+	foreach_ptr(CvgCopyLeaf, leaf, s->leaves)
 		cvg_apply_check_table(leaf->descriptor);
 }
 
-static void
-take_message(Taking *t, CvgSlice message)
+/* Does a message have rows of a user's table? */
+static bool
+has_users_rows(CvgSlice message)
 {
-	CvgReader	r = cvg_reader(message);
-	uint8		letter;
+	CvgSlice	rows;
+	const CvgDescriptor *desc = cvg_descriptor_lookup(split_rows(message, &rows));
 
-	letter = cvg_get_u8(&r);
-	if (t->ended || (letter == CVG_MESSAGE_START) != (t->messages == 0))
-		cvg_check_message(CVG_E_MALFORMED, t->peer, "message");
-	switch (letter)
+	return desc != NULL && !cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA));
+}
+
+/*
+ * Take a message of converge.copy_start().  A peer of 0.5.0 with a small database sends all its
+ * rows and the tail of its log at once; these are dropped.
+ */
+static void
+take_message(FirstSnapshot *s, CvgSlice message)
+{
+	CvgJoinTable table;
+
+	switch (cvg_taking_message(&s->t, message))
 	{
-		case CVG_MESSAGE_START:
-			take_start(t, message);
-			break;
 		case CVG_MESSAGE_TABLE:
-			take_table(t, message);
-			break;
-		case CVG_MESSAGE_DESCRIPTOR:
-			take_descriptor(t, &r);
+			if (!cvg_taking_is_listed(&s->t, message, &table) && !s->again)
+				cvg_taking_report_altered(&s->t, &table);
 			break;
 		case CVG_MESSAGE_LEAF:
-			take_leaf(t, message);
+			take_leaf(s, message);
 			break;
 		case CVG_MESSAGE_BASIS:
-			take_basis(t, message);
+			take_basis(s, message);
 			break;
 		case CVG_MESSAGE_ROWS:
-			if (t->emptied)
-				take_rows(t, &r, message.len);
+			if (s->emptied && !has_users_rows(message))
+				cvg_taking_rows(&s->t, message, message.len);
 			break;
 		case CVG_MESSAGE_ENTRIES:
-			if (t->emptied)
-				take_entries(t, &r);
-			break;
 		case CVG_MESSAGE_PART:
-			if (t->emptied)
-				take_part(t, &r);
-			break;
-		case CVG_MESSAGE_END:
-			cvg_check_end(t->peer, message, t->messages);
-			t->ended = true;
+		case 0:
 			break;
 		default:
-			cvg_check_message(CVG_E_MALFORMED, t->peer, "message");
+			cvg_check_message(CVG_E_MALFORMED, s->t.rs->peer, "message");
 	}
-	t->messages++;
 }
 
-/* ----------------------------------------------------------------
- *		The transaction
- * ----------------------------------------------------------------
- */
-
-/* Take over the progress of all origins but our own. */
+/* Take all messages of converge.copy_start(). */
 static void
-take_progress(Taking *t)
+take_answer(FirstSnapshot *s)
 {
-	check_progress(t);
-	cvg_vclock_foreach(entry, t->start.progress)
-	{
-		CvgReached	reached = {entry.value, cvg_vclock_get(t->start.stamps, entry.id),
-		cvg_vclock_get(t->start.horizon, entry.id), 0};
-
-		if (!cvg_slice_eq(entry.id, cvg_slice_cstring(t->db->replica_id)))
-			cvg_apply_taken_over(entry.id, &reached, cvg_vclock_get(t->start.floor, entry.id));
-	}
-	cvg_apply_stable(t->start.stable);
-}
-
-static Taking
-begin_taking(CvgResync *rs)
-{
-	return (Taking) {rs->db, rs->peer, rs->replica_id, rs->conn,
-					 AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
-										   ALLOCSET_DEFAULT_SIZES)};
-}
-
-/* Ask for the peer's tables and replicate them.  Returns their list as it has arrived. */
-static CvgSlice
-prepare_tables(Taking *t)
-{
-	CvgSlice	list = cvg_join_list_tables(t->conn, t->peer);
-
-	t->tables = cvg_join_decode_tables(list, t->peer);
-	cvg_join_prepare_tables(t->peer, t->replica_id, t->tables);
-	t->beside = cvg_beside_ask(t->conn, CVG_JOIN_ANSWER_MS);
-	return list;
-}
-
-/* Apply the peer's answer, in the transaction that the caller has begun. */
-static void
-take_answer(Taking *t)
-{
+	CvgResync  *rs = s->t.rs;
+	CvgDecompressor decompressor = {0};
 	CvgSlice	message;
 
-	list_sort(t->tables, compare_tables);
-	MemoryContextSwitchTo(t->mcxt);
-	while (t->download != NULL ? cvg_download_next(t->download, &message) :
-		   cvg_join_receive(t->conn, t->peer, &t->decompressor, &message))
+	MemoryContextSwitchTo(s->t.mcxt);
+	while (cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
 	{
-		take_message(t, message);
-		MemoryContextSwitchTo(t->mcxt);
-		MemoryContextReset(t->mcxt);
+		take_message(s, message);
+		MemoryContextSwitchTo(s->t.mcxt);
+		MemoryContextReset(s->t.mcxt);
 	}
-	cvg_decompressor_free(&t->decompressor);
-	if (!t->ended || (!t->emptied && !t->in_parts))
-		cvg_check_message(CVG_E_TRUNCATED, t->peer, "end of its rows");
+	cvg_decompressor_free(&decompressor);
+	if (!s->t.ended || !s->has_basis)
+		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
 }
 
-/* ERROR if our schema is ahead of the snapshot: the log would bring its commands a second time. */
+/* Record the copy, with an empty spool, and commit. */
 static void
-check_schema(Taking *t)
+record_copy(FirstSnapshot *s)
 {
-	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
-
-	if (id == NULL)
-		return;
-	cvg_download_discard();
-	cvg_join_note_schema_ahead(t->db);
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("peer \"%s\" lacks command \"%s\", which the schema of this node includes",
-					t->peer, id),
-			 errdetail("The peer is behind the node that the schema came from, or was restored.")));
-}
-
-/* Record that the commands among the rows have run, and store what comes besides rows. */
-static void
-take_extras(Taking *t)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-
-	check_schema(t);
-	cvg_commands_note_all();
-	cvg_beside_take(t->peer, t->beside);
-	cvg_trusted_end(&caller);
-}
-
-/* All rows are here: go on to catching up, in the same transaction. */
-static void
-commit_rows(Taking *t)
-{
-	CvgTrusted	caller;
-
-	take_progress(t);
-	take_extras(t);
-	cvg_analyze_filled_tables();
-	caller = cvg_trusted_begin();
-	cvg_joining_copied(t->replica_id, t->start.last_seq);
-	cvg_trusted_end(&caller);
-	(void) cvg_apply_commit();
-}
-
-/* Record a copy in parts, with an empty spool. */
-static void
-commit_parts(Taking *t)
-{
+	CvgResync  *rs = s->t.rs;
 	CvgBuf		nothing = cvg_new_buf();
 
-	if (t->emptied)
-		take_extras(t);
+	if (s->emptied)
+		take_extras(&s->t);
 	cvg_copying_end();
-	cvg_copying_write(&t->copying);
-	foreach_ptr(CvgCopyLeaf, leaf, t->leaves)
+	cvg_copying_write(&s->copying);
+	foreach_ptr(CvgCopyLeaf, leaf, s->leaves)
 		cvg_copied_table_add(leaf);
 	cvg_vclock_empty(&nothing);
-	cvg_spool_delete(t->peer, CVG_SPOOL_ALL);
+	cvg_spool_delete(rs->peer, CVG_SPOOL_ALL);
 	cvg_resync_write(&(CvgResyncRow) {
-		.peer = t->peer,
+		.peer = rs->peer,
 		.reason = CVG_RESYNC_JOIN,
-		.peer_replica_id = t->replica_id,
-		.own_replica_id = t->db->replica_id,
+		.peer_replica_id = rs->replica_id,
+		.own_replica_id = rs->db->replica_id,
 		.known = cvg_buf_slice(&nothing),
 		.started_at = GetCurrentTimestamp(),
 	});
 	(void) cvg_apply_commit();
-	if (t->copying.first)
-		cvg_join_keep_rows(t->db);
+	if (s->copying.first)
+		cvg_join_keep_rows(rs->db);
 }
 
-bool
-cvg_join_take_start(CvgResync *rs, bool again, CvgSlice *beside)
+CvgSlice
+cvg_join_take_start(CvgResync *rs, bool again)
 {
-	Taking		t = begin_taking(rs);
+	FirstSnapshot s = {cvg_taking_begin(rs), again};
 	CvgBuf		request = cvg_new_buf();
 
-	t.again = again;
 	if (!again)
-		(void) prepare_tables(&t);
-	*beside = t.beside;
-	cvg_join_set_counts(t.db, 0, 0);
+		(void) cvg_taking_prepare(&s.t);
+	cvg_join_set_counts(rs->db, 0, 0);
 	cvg_put_u8(&request, CVG_COPY_VERSION);
-	cvg_put_varint(&request, (uint64) cvg_committed_seq(t.db));
+	cvg_put_varint(&request, (uint64) cvg_committed_seq(rs->db));
 	cvg_put_u8(&request, cvg_compression);
-	cvg_conn_send(t.conn, "converge.copy_start", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
+	cvg_conn_send(rs->conn, "converge.copy_start", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
 	cvg_apply_begin();
-	take_answer(&t);
-	(t.in_parts ? commit_parts : commit_rows) (&t);
+	take_answer(&s);
+	record_copy(&s);
 	MemoryContextSwitchTo(rs->mcxt);
-	return t.in_parts;
+	return s.t.beside;
 }
 
 /* ----------------------------------------------------------------
@@ -486,30 +477,28 @@ cvg_join_take_start(CvgResync *rs, bool again, CvgSlice *beside)
  */
 
 static void
-take_pass(Taking *t, CvgSpoolPass pass)
+take_pass(CvgTaking *t, CvgSpoolPass pass)
 {
-	CvgSpoolCursor cursor = {t->peer, pass};
+	CvgSpoolCursor cursor = {t->rs->peer, pass};
 	CvgSlice	message;
 
 	for (MemoryContextSwitchTo(t->mcxt); cvg_spool_next(&cursor, &message);)
 	{
-		CvgReader	r = cvg_reader(message);
-		uint8		letter = cvg_get_u8(&r);
+		uint8		letter = message.len > 0 ? message.data[0] : 0;
 		CvgJoinStart segment;
+		CvgSlice	rows;
 
 		/* a later snapshot's stable clock may cover a tombstone that its rows know nothing of */
 		CHECK_FOR_INTERRUPTS();
 		if (cvg_join_start_decode(message, &segment, NULL) == CVG_OK)
 			cvg_apply_stable(segment.stable);
 		else if (letter == CVG_MESSAGE_DESCRIPTOR)
-			take_descriptor(t, &r);
+			take_descriptor(t, message);
 		else if (letter == CVG_MESSAGE_ROWS || letter == CVG_MESSAGE_LIVE_ROWS)
 		{
-			CvgReader	head = r;
-
 			if (letter == CVG_MESSAGE_LIVE_ROWS)
-				(void) cvg_apply_rows(cvg_get_u64(&head), cvg_slice(NULL, 0));
-			take_rows(t, &r, message.len);
+				(void) cvg_apply_rows(split_rows(message, &rows), cvg_slice(NULL, 0));
+			cvg_taking_rows(t, message, 0);
 		}
 		MemoryContextSwitchTo(t->mcxt);
 		MemoryContextReset(t->mcxt);
@@ -519,78 +508,21 @@ take_pass(Taking *t, CvgSpoolPass pass)
 void
 cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
 {
-	Taking		t = begin_taking(rs);
+	CvgTaking	t = cvg_taking_begin(rs);
 
-	t.conn = NULL;
 	t.beside = beside;
 	cvg_apply_begin();
 	take_start(&t, rs->row.start);
-	t.start.floor = t.start.progress;	/* no entries have come along */
+	cvg_taking_empty_tables();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
-		t.leaves = lappend(t.leaves, &table->leaf);
-	empty_tables(&t);
+		cvg_join_take_first_state(cvg_join_leaf_here(&table->leaf), table->leaf.first_state);
 	take_pass(&t, CVG_SPOOL_TABLES);
 	take_pass(&t, CVG_SPOOL_COMMANDS);
 	take_pass(&t, CVG_SPOOL_ROWS);
+	cvg_tail_write_spooled(rs->db, rs->peer, &t.start);
 	rs->row.stage = CVG_RESYNC_DONE;
 	rs->row.rows_merged = cvg_apply_counts().rows;
 	cvg_resync_write(&rs->row);
-	commit_rows(&t);
+	cvg_taking_commit(&t);
 	MemoryContextSwitchTo(rs->mcxt);
-}
-
-/* ----------------------------------------------------------------
- *		From an older peer
- * ----------------------------------------------------------------
- */
-
-/*
- * Replicate the peer's tables, and have it take a snapshot, unless an earlier attempt has done
- * that.  What the peer has said before its snapshot is kept with it, since it may have changed by
- * now.
- */
-static void
-begin_download(Taking *t)
-{
-	CvgBuf		buf = cvg_new_buf();
-	CvgSlice	notes;
-
-	t->download = cvg_download_create(t->db, t->conn, t->peer, t->replica_id);
-	if (t->download != NULL && cvg_download_resume(t->download, &notes))
-	{
-		CvgReader	r = cvg_reader(notes);
-
-		t->tables = cvg_join_decode_tables(cvg_get_slice(&r, r.len), t->peer);
-		t->beside = cvg_get_slice(&r, r.len);
-		return;
-	}
-	cvg_put_slice(&buf, prepare_tables(t));
-	cvg_put_slice(&buf, t->beside);
-	if (t->download == NULL || cvg_download_start(t->download, cvg_buf_slice(&buf)))
-		return;
-	ereport(LOG,
-			(errmsg("peer \"%s\" has no free background worker, so this join cannot be resumed",
-					t->peer),
-			 errdetail("The join starts over if the connection is lost."),
-			 errhint("Increase max_worker_processes on the peer.")));
-	t->download = NULL;
-}
-
-void
-cvg_join_take_older(CvgResync *rs)
-{
-	Taking		t = begin_taking(rs);
-
-	begin_download(&t);
-	cvg_join_set_counts(t.db, 0, t.download != NULL ? cvg_join_get(t.db).bytes : 0);
-	if (t.download == NULL)
-		cvg_join_ask_snapshot(t.conn, false, cvg_committed_seq(t.db));
-	cvg_apply_begin();
-	empty_tables(&t);
-	take_answer(&t);
-	commit_rows(&t);
-	MemoryContextSwitchTo(rs->mcxt);
-	if (t.download != NULL)
-		cvg_download_end(t.download);
-	cvg_download_discard();
 }

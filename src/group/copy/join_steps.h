@@ -54,17 +54,13 @@ extern void cvg_join_take_first_state(Oid relid, CvgSlice state);
 /* ---- join_rows.c ---- */
 
 /*
- * Take the peer's first snapshot.  Returns true if it has begun a copy in parts, and false if all
- * rows are here.  again: a first copy starts over, and its tables have been emptied.  Otherwise
- * *beside is set, by cvg_beside_ask().
+ * Take the peer's first snapshot, record the copy, and return the answer of cvg_beside_ask().
+ * again: a first copy starts over, and its tables have been emptied; that answer is empty then.
  */
-extern bool cvg_join_take_start(CvgResync *rs, bool again, CvgSlice *beside);
+extern CvgSlice cvg_join_take_start(CvgResync *rs, bool again);
 
 /* Replace all rows with those of the complete spool.  "beside" is from cvg_beside_ask(). */
 extern void cvg_join_take_spool(CvgResync *rs, CvgSlice beside);
-
-/* Copy all rows of a peer that has no converge.copy_start(). */
-extern void cvg_join_take_older(CvgResync *rs);
 
 /* ---- loaders.c ---- */
 

@@ -38,13 +38,17 @@
 
 #define MAX_WORKERS		16
 
-/* Small tables share a request, up to this many, this size, and this part of all that is left. */
+/*
+ * Small tables share a request: up to this many, and this part of all that is left, within bounds.
+ */
 #define BATCH_TABLES	64
+#define BATCH_MIN_BYTES	(512 * 1024)
 #define BATCH_BYTES		(32 * 1024 * 1024)
 #define BATCH_SHARE		16
 
-/* A worker is started for no less than this. */
+/* A worker is started for no less than this, and none if all that is left is quickly done alone. */
 #define WORKER_BYTES	(1024 * 1024)
+#define ALONE_BYTES		(4 * 1024 * 1024)
 
 #define LOOK_MS			50
 
@@ -515,7 +519,8 @@ load_round(Loader *l)
 	{
 		if (has_work_for(l, table))
 			bytes += claim_table(l, table->leaf.id);
-		if (list_length(l->batch) < BATCH_TABLES && bytes <= Min(BATCH_BYTES, total / BATCH_SHARE))
+		if (list_length(l->batch) < BATCH_TABLES &&
+			bytes <= Min(BATCH_BYTES, Max(BATCH_MIN_BYTES, total / BATCH_SHARE)))
 			continue;
 		run_batch(l, mcxt);
 		bytes = 0;
@@ -637,15 +642,20 @@ cvg_loaders_await(void)
 void
 cvg_load_tables(CvgResync *rs, const CvgCopying *copying)
 {
-	Loader		l = begin_loader(rs->db, rs->peer, rs->conn, copying);
 	int64		bytes;
+	List	   *tables = unfinished_tables(&bytes);
+	Loader		l;
 
-	l.rs = rs;
+	if (tables == NIL)
+		return;
 	cvg_sql_begin();
 	cvg_join_set_counts(rs->db, cvg_copying_resumed(), cvg_join_get(rs->db).bytes);
 	cvg_sql_end();
 	MemoryContextSwitchTo(rs->mcxt);
-	start_workers(rs, unfinished_tables(&bytes));
+	l = begin_loader(rs->db, rs->peer, rs->conn, copying);
+	l.rs = rs;
+	if (bytes > ALONE_BYTES)
+		start_workers(rs, tables);
 	for (int rounds = 0; load_round(&l); rounds++)
 	{
 		if (rounds > 0)

@@ -2,7 +2,8 @@
  *
  * missing_rows.c
  *	  converge.log_bounds() and missing_rows(): what a peer needs to catch up without the log.
- *	  copy_rest() leaves out the rows that a joining node has got ahead (core/copy/bulk_copy.h).
+ *	  copy_rest() leaves out the rows that a joining node has got ahead (core/copy/bulk_copy.h),
+ *	  and adds the tail of the log.
  *
  * core/copy/resync.h has the rules and the messages.  An answer has two stages.  First all
  * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by
@@ -22,6 +23,7 @@
 #include "core/copy/resync.h"
 #include "executor/executor.h"
 #include "funcapi.h"
+#include "group/copy/log_tail.h"
 #include "group/copy/resync_census.h"
 #include "group/copy/send.h"
 #include "node/backend/varlena.h"
@@ -80,9 +82,11 @@ typedef struct Answer
 	CvgCopyBasis basis;			/* of copy_rest(), */
 	Oid		   *complete;		/* and the relations that it names, ascending */
 	int			ncomplete;
+	bool		wants_tail;
 	CvgJoinStart start;
 	Stage		stage;
 	CvgMessages ready;
+	CvgMessages last;			/* follow all rows: the tail of the log, and the end */
 	uint64		messages;		/* how many were sent */
 
 	/* while tables are read */
@@ -459,8 +463,8 @@ queue_chunk(Answer *a)
 	if (bytes < CHUNK_BYTES)
 	{
 		buf = cvg_message_begin(CVG_MESSAGE_END);
-		cvg_put_varint(&buf, a->messages + a->ready.n);
-		cvg_message_put(&a->ready, &buf);
+		cvg_put_varint(&buf, a->messages + a->ready.n + a->last.n);
+		cvg_message_put(&a->last, &buf);
 		tuplesort_end(a->sort);
 		a->stage = SENT;
 	}
@@ -489,7 +493,7 @@ begin_answer(Answer *a, CvgSlice request)
 
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for missing rows", status, CVG_PROTOCOL_VERSION);
-	a->ready.mcxt = CurrentMemoryContext;
+	a->ready.mcxt = a->last.mcxt = CurrentMemoryContext;
 	a->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64,
 										   CurrentMemoryContext);
 	begin_sort(a);
@@ -501,6 +505,8 @@ begin_answer(Answer *a, CvgSlice request)
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
 	cvg_change_quarantine_check_empty(a->db);
+	if (a->wants_tail)
+		cvg_tail_queue_all(a->db, a->snapshot, &a->start, &a->last);
 	queue_unapplied(a);
 	queue_promises(a);
 	if (a->req.census.len > 0)
@@ -536,8 +542,15 @@ begin_copy_rest(CvgSlice request)
 	a->basis = cvg_get_basis(&r);
 	while (cvg_reader_has_more(&r))
 	{
+		Oid			id = (Oid) cvg_get_varint_max(&r, PG_UINT32_MAX);
+
+		if (id == CVG_COPY_LOG_ID)
+		{
+			a->wants_tail = true;
+			continue;
+		}
 		a->complete = cvg_array_reserve(a->complete, a->ncomplete, &max, 1, sizeof(Oid));
-		a->complete[a->ncomplete++] = (Oid) cvg_get_varint_max(&r, PG_UINT32_MAX);
+		a->complete[a->ncomplete++] = id;
 	}
 	cvg_check_request(cvg_reader_finish(&r, NULL), "request for the rest of a copy");
 	if (a->ncomplete > 0)
@@ -554,6 +567,8 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 
 	while ((message = cvg_message_take(&a->ready)) == NULL && a->stage != SENT)
 		(a->stage == SEND_ROWS ? queue_chunk : read_rows) (a);
+	if (message == NULL)
+		message = cvg_message_take(&a->last);
 	if (a->stage >= SEND_ROWS)
 		cvg_snapshot_give_back(fcinfo);
 	a->messages++;

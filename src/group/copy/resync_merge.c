@@ -26,6 +26,7 @@
 #include "core/copy/census.h"
 #include "core/log/incarnation.h"
 #include "executor/instrument.h"
+#include "group/copy/log_tail.h"
 #include "group/copy/resync.h"
 #include "group/copy/resync_bystanders.h"
 #include "group/copy/resync_census.h"
@@ -52,6 +53,7 @@
 #include "storage/log/identity.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/invalid_value.h"
+#include "storage/table/relrow.h"
 #include "upgrade/legacy/text_notes.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -310,7 +312,10 @@ check_unapplied(Merge *m, CvgReader *r)
 
 	cvg_check_message(cvg_reader_finish(r, NULL), m->rs->peer, "table");
 	relid = cvg_history_oid(schema, table);
-	if (OidIsValid(relid) && advances_third_node(m))
+
+	/* a join accepts that the peer does not replicate a table that is empty here */
+	if (OidIsValid(relid) && advances_third_node(m) &&
+		(m->rs->sent_ahead.len == 0 || cvg_has_rows(relid, "true")))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table %s is replicated on this node, but no longer on peer \"%s\"",
@@ -429,13 +434,16 @@ reopen_spool(CvgResync *rs)
 	cvg_resync_write(&rs->row);
 }
 
-/* Take over the progress of the origins that the snapshot has more of. */
+/* Take over the progress of the origins that the snapshot has more of, and for a join the log. */
 static void
 take_progress(Merge *m)
 {
 	CvgDb	   *db = m->rs->db;
 	CvgSlice	self = cvg_slice_cstring(db->replica_id);
 
+	m->start.floor = m->start.progress;
+	if (m->rs->sent_ahead.len > 0)
+		cvg_tail_write_spooled(db, m->rs->peer, &m->start);
 	m->entry.seq = 0;
 	cvg_vclock_foreach(entry, m->start.progress)
 	{
@@ -444,7 +452,7 @@ take_progress(Merge *m)
 		if (!cvg_resync_advances(&m->start, entry.id, self, cvg_intake_progress(entry.id, db),
 								 &reached))
 			continue;
-		cvg_apply_taken_over(entry.id, &reached, reached.seq);
+		cvg_apply_taken_over(entry.id, &reached, cvg_vclock_get(m->start.floor, entry.id));
 		if (m->entry.seq == 0 || reached.stamp > m->entry.stamp)
 			m->entry =
 				(CvgEntryHeader) {.origin = entry.id,.seq = reached.seq,.stamp = reached.stamp};

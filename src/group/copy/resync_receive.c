@@ -44,6 +44,8 @@ typedef struct Transfer
 	bool		census;			/* the request has one */
 	CvgCensusBase base;			/* what we had before the request */
 	CvgWhole	whole;			/* as in the request */
+	bool		had_tail;		/* an earlier answer to a join has got as far as the log's tail */
+	bool		in_tail;		/* this one has */
 	CvgJoinStart start;
 	int64		rows_before;	/* that earlier transfers have received */
 	uint64		messages;
@@ -125,6 +127,8 @@ take_start(Transfer *t, CvgSlice message)
 				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
 	replace_census(t);
 	cvg_spool_delete(rs->peer, CVG_SPOOL_PROMISES);
+	if (t->had_tail)
+		cvg_spool_delete(rs->peer, CVG_SPOOL_LOG);
 	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);
 }
 
@@ -136,7 +140,22 @@ take_descriptor(Transfer *t, CvgSlice message)
 
 	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->rs->peer, "table description");
 	cvg_descriptor_store(bytes);
-	cvg_spool_add(t->row, CVG_SPOOL_TABLES, 0, message);
+	if (!t->in_tail)
+		cvg_spool_add(t->row, CVG_SPOOL_TABLES, 0, message);
+}
+
+/* Spool a message of the log's tail.  The first is committed, for ask_for_rest() after a break. */
+static void
+take_tail(Transfer *t, CvgSlice message)
+{
+	bool		is_first = message.data[0] == CVG_MESSAGE_FLOOR;
+
+	if (t->rs->sent_ahead.len == 0 || is_first == t->in_tail)
+		cvg_check_message(CVG_E_MALFORMED, t->rs->peer, "message");
+	t->in_tail = true;
+	cvg_spool_add(t->row, CVG_SPOOL_LOG, 0, message);
+	if (is_first)
+		commit_spool(t);
 }
 
 /* Spool the rows that we lack.  Commands are kept apart, each by itself. */
@@ -236,12 +255,16 @@ take_message(Transfer *t, CvgSlice message)
 			cvg_check_end(peer, message, t->messages);
 			t->ended = true;
 			break;
-
-			/* only from an older peer, whose log follows its rows and is not needed */
-		case CVG_MESSAGE_TABLE:
+		case CVG_MESSAGE_FLOOR:
 		case CVG_MESSAGE_ENTRIES:
+		case CVG_MESSAGE_PART:
+			if (t->rs->prepared)
+				take_tail(t, message);
+			else
+				t->ended = true;	/* an older peer's log follows its rows, and is not needed */
+			break;
+		case CVG_MESSAGE_TABLE: /* only from an older peer */
 			cvg_check_message(t->rs->prepared ? CVG_E_MALFORMED : CVG_OK, peer, "message");
-			t->ended = letter == CVG_MESSAGE_ENTRIES;
 			break;
 		default:
 			cvg_check_message(CVG_E_MALFORMED, peer, "message");
@@ -250,15 +273,24 @@ take_message(Transfer *t, CvgSlice message)
 	t->messages++;
 }
 
-/* Send the request of a resync that completes a join. */
+/*
+ * Send the request of a resync that completes a join.  If the link has broken in the tail of the
+ * log, it might do so each time, so we do without.
+ */
 static void
-ask_for_rest(CvgResync *rs, CvgSlice request)
+ask_for_rest(Transfer *t, CvgSlice request)
 {
+	CvgResync  *rs = t->rs;
 	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	head;
 
+	t->had_tail = t->row->start.len > 0 &&
+		cvg_spool_next(&(CvgSpoolCursor) {rs->peer, CVG_SPOOL_LOG}, &head);
 	cvg_put_u8(&buf, CVG_COPY_VERSION);
 	cvg_put_slice(&buf, request);
 	cvg_put_bytes(&buf, rs->sent_ahead.data, rs->sent_ahead.len);
+	if (!t->had_tail)
+		cvg_put_varint(&buf, CVG_COPY_LOG_ID);
 	cvg_conn_prepare(rs->conn, "converge.copy_rest", ANSWER_MS);
 	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), ANSWER_MS);
 }
@@ -277,13 +309,13 @@ send_request(Transfer *t)
 			req.census = cvg_census_request(rs->db);
 
 		/* that function came with the same release; a join copies no local tables */
-		req.extended = cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)",
-											 ANSWER_MS);
+		req.extended = rs->sent_ahead.len > 0 ||
+			cvg_conn_has_function(rs->conn, "converge.copy_rest(pg_catalog.bytea)", ANSWER_MS);
 		req.detached = req.extended && rs->sent_ahead.len == 0;
 		cvg_whole_put_request(&t->whole, &req);
 		cvg_resync_request_encode(&req, &buf);
 		if (rs->sent_ahead.len > 0)
-			ask_for_rest(rs, cvg_buf_slice(&buf));
+			ask_for_rest(t, cvg_buf_slice(&buf));
 		else
 			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
 		return;
@@ -327,6 +359,10 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 		take_message(&t, message);
 	}
 	cvg_decompressor_free(&decompressor);
+
+	/* a join goes on to use the connection, so its call has to end */
+	if (rs->sent_ahead.len > 0 && cvg_conn_recv(rs->conn, ANSWER_MS, &message))
+		cvg_check_message(CVG_E_MALFORMED, rs->peer, "end of its rows");
 	rs->row.stage = CVG_RESYNC_MERGING;
 	take_checkpoint(&t, PG_INT64_MAX);
 	cvg_sql_end();

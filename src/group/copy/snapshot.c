@@ -3,14 +3,12 @@
  * snapshot.c
  *	  converge.copy_start() and snapshot(): the first snapshot for a node that joins.
  *
- * Everything comes from one snapshot: rows, tombstones, the progress of each origin, the
- * stable clock, and the end of the log that not every member has yet.  The receiver
- * (join_rows.c) applies it like one very long entry.  core/copy/newcomer.h decides what
- * belongs to it.
+ * copy_start() sends the basis of a copy in parts (core/copy/bulk_copy.h), the list of tables, and
+ * the rows of our own schema.  Before that, the node has snapshot() list the tables' definitions.
  *
- * Of a large database copy_start() sends only the list of tables and the rows of our own schema.
- * The rest is copied in parts (core/copy/bulk_copy.h).  snapshot() always sends all rows, for
- * older nodes; it also lists the definitions of the tables.
+ * A node of 0.4.0 or earlier has snapshot() send everything instead: rows, tombstones, the progress
+ * of each origin, the stable clock, and the tail of the log.  core/copy/newcomer.h decides what
+ * belongs to it.
  *
  * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
  * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
@@ -26,12 +24,12 @@
 #include "core/base/backoff.h"
 #include "core/copy/newcomer.h"
 #include "core/log/wire.h"
+#include "group/copy/log_tail.h"
 #include "group/copy/send.h"
 #include "group/members/reports.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
-#include "node/catalog/log_tables.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
@@ -41,7 +39,6 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/stamps.h"
-#include "replication/serve/request.h"
 #include "replication/serve/serve.h"
 #include "schema/history/history.h"
 #include "storage/bufmgr.h"
@@ -50,7 +47,6 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/rowscan.h"
-#include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/readded_columns.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
@@ -59,9 +55,6 @@
 
 /* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)
-
-/* A database up to this size is sent at once, and again if the connection breaks. */
-#define AT_ONCE_BYTES	(4 * 1024 * 1024)
 
 /* How long we wait for entries of the newcomer that we lack. */
 #define ENTRIES_MS		10000
@@ -75,15 +68,6 @@ typedef enum Phase
 	SENT
 } Phase;
 
-/* Entries of one origin that some member lacks. */
-typedef struct Tail
-{
-	int32		origin;
-	char		replica_id[CVG_NAME_LEN];
-	int64		after;
-	int64		until;
-} Tail;
-
 typedef struct Copy
 {
 	CvgDb	   *db;
@@ -95,10 +79,7 @@ typedef struct Copy
 	CvgMessages ready;
 
 	CvgRowScan *rows;
-
-	int			ntails;
-	int			tail;
-	Tail		tails[CVG_MAX_ORIGINS];
+	CvgTailReader *tail;		/* NULL: no entries come along */
 } Copy;
 
 static void
@@ -249,24 +230,12 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 	start->latest = cvg_last_stamp(db);
 }
 
-/* Describe the snapshot, and list the entries that come along. */
 static void
 describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 {
 	Copy	   *copy = arg;
 
 	cvg_snapshot_describe(copy->db, copy->snapshot, watermark, start);
-	cvg_vclock_foreach(entry, start->progress)
-	{
-		Tail	   *tail = &copy->tails[copy->ntails];
-
-		tail->origin = cvg_origin_id(copy->db, entry.id);
-		cvg_id_copy(tail->replica_id, entry.id);
-		tail->after = cvg_vclock_get(start->floor, entry.id);
-		tail->until = entry.value;
-		if (tail->after < tail->until)
-			copy->ntails++;
-	}
 }
 
 /* ----------------------------------------------------------------
@@ -367,8 +336,8 @@ size_of(Oid relid)
 	return bytes;
 }
 
-/* Queue a message about a table or partition, unless it is empty.  Returns its size. */
-static int64
+/* Queue a message about a table or partition, unless it is empty. */
+static void
 queue_leaf(Copy *copy, Oid relid)
 {
 	CvgRel	   *info = get_rel_relkind(relid) == RELKIND_RELATION ? cvg_rel_by_oid(relid) : NULL;
@@ -376,7 +345,7 @@ queue_leaf(Copy *copy, Oid relid)
 	CvgBuf		buf;
 
 	if (leaf.bytes == 0)
-		return 0;
+		return;
 	leaf.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	leaf.name = cvg_slice_cstring(get_rel_name(relid));
 	leaf.descriptor = info->desc->hash;
@@ -384,15 +353,14 @@ queue_leaf(Copy *copy, Oid relid)
 	buf = cvg_message_begin(CVG_MESSAGE_LEAF);
 	cvg_put_leaf(&buf, &leaf);
 	cvg_message_put(&copy->ready, &buf);
-	return leaf.bytes;
 }
 
-/* Describe the users' tables, and return their size.  *own gets the tables of our schema. */
-static int64
-queue_leaves(Copy *copy, List **own)
+/* Describe the users' tables, and return the OIDs of those of our own schema. */
+static List *
+queue_leaves(Copy *copy)
 {
 	int			nest = cvg_codec_enter();
-	int64		bytes = 0;
+	List	   *own = NIL;
 
 	foreach_oid(root, cvg_registered_tables())
 	{
@@ -403,30 +371,15 @@ queue_leaves(Copy *copy, List **own)
 			continue;
 		if (cvg_slice_eq(info->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		{
-			*own = lappend_oid(*own, root);
+			own = lappend_oid(own, root);
 			continue;
 		}
 		begin_table(info, copy);
 		foreach_oid(relid, tree)
-			bytes += queue_leaf(copy, relid);
+			queue_leaf(copy, relid);
 	}
 	cvg_codec_leave(nest);
-	return bytes;
-}
-
-/* At most this much would be sent besides the rows of tables. */
-static int64
-other_bytes(const Copy *copy)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-	int64		bytes = 0;
-
-	foreach_oid(relid, cvg_shelves_tables())
-		bytes += size_of(relid);
-	for (int i = 0; i < CVG_LOG_SEGMENTS && copy->ntails > 0; i++)
-		bytes += cvg_log_segment_size(i);
-	cvg_trusted_end(&caller);
-	return bytes;
+	return own;
 }
 
 /* A transaction id of a current snapshot, with its epoch. */
@@ -436,64 +389,6 @@ full_xid(TransactionId xid)
 	uint64		next = U64FromFullTransactionId(ReadNextFullTransactionId());
 
 	return next - (uint32) ((uint32) next - xid);
-}
-
-/* ----------------------------------------------------------------
- *		The end of the log
- * ----------------------------------------------------------------
- */
-
-static void
-queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
-{
-	CvgEntryHeader header = cvg_log_header(row, tail->replica_id);
-	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
-	CvgBody		body;
-
-	if (row->prev_seq == 0)
-		header.prev_seq = tail->after;
-	cvg_message_read_entry(&header, row->body, &body);
-	cvg_message_add_entry(&copy->ready, &header, row->body, &body, &buf);
-	cvg_message_put(&copy->ready, &buf);
-	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, body.nparts};
-	tail->after = row->seq;
-}
-
-/*
- * Queue a part of a large entry, or a few more entries of an origin; false when all origins are
- * done.
- */
-static bool
-queue_log(Copy *copy)
-{
-	Tail	   *tail = &copy->tails[copy->tail];
-	int64		begin;
-	CvgLogScan *scan;
-	CvgLogRow	row;
-	bool		more = true;
-
-	if (cvg_message_has_parts(&copy->ready))
-	{
-		cvg_message_put_part(&copy->ready, copy->snapshot);
-		return true;
-	}
-	if (copy->tail == copy->ntails)
-		return false;
-	begin = tail->after;
-	scan = cvg_log_scan_begin(tail->origin, begin + 1, tail->until, copy->snapshot);
-	while (copy->ready.n < 64 && !cvg_message_has_parts(&copy->ready) &&
-		   (more = cvg_log_scan_next(scan, &row)))
-		queue_entry(copy, tail, &row);
-	cvg_log_scan_end(scan);
-	if (cvg_request_floor(copy->db, tail->origin) > begin)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("change log was truncated while it was being sent"),
-				 errhint("The join will be retried. Increase converge.max_log_size until the node "
-						 "has joined.")));
-	if (!more)
-		copy->tail++;
-	return true;
 }
 
 /* ----------------------------------------------------------------
@@ -598,6 +493,7 @@ begin_snapshot(CvgSlice request)
 	}
 	(void) queue_start(copy, req.last_seq);
 	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
+	copy->tail = cvg_tail_begin(copy->db, copy->snapshot, &copy->start);
 	return copy;
 }
 
@@ -609,10 +505,9 @@ begin_copy_start(CvgSlice request)
 	CvgReader	r = cvg_reader(request);
 	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_BASIS);
 	CvgBuf		known = cvg_new_buf();
-	List	   *own = NIL;
+	List	   *own;
 	int64		last_seq;
 	CvgSlice	horizon;
-	bool		in_parts;
 
 	cvg_get_version(&r, CVG_COPY_VERSION);
 	last_seq = cvg_get_int64(&r);
@@ -621,15 +516,12 @@ begin_copy_start(CvgSlice request)
 	horizon = queue_start(copy, last_seq);
 	if (cvg_vclock_join(horizon, copy->start.stable, &known) != CVG_OK)
 		cvg_report_stable_too_large();
-	in_parts = queue_leaves(copy, &own) + other_bytes(copy) > AT_ONCE_BYTES;
-	cvg_put_u8(&buf, in_parts);
+	own = queue_leaves(copy);
+	cvg_put_u8(&buf, 1);
 	cvg_put_basis(&buf, &(CvgCopyBasis) {full_xid(copy->snapshot->xmin), cvg_buf_slice(&known),
 										 copy->start.progress});
 	cvg_message_put(&copy->ready, &buf);
-	if (in_parts)
-		copy->ntails = 0;
-	copy->rows = cvg_row_scan_begin(in_parts ? own : cvg_registered_tables(), copy->snapshot,
-									begin_table, copy);
+	copy->rows = cvg_row_scan_begin(own, copy->snapshot, begin_table, copy);
 	return copy;
 }
 
@@ -654,7 +546,7 @@ go_on(Copy *copy)
 	if (copy->phase == SEND_ROWS)
 		more = queue_rows(copy);
 	else if (copy->phase == SEND_LOG)
-		more = queue_log(copy);
+		more = copy->tail != NULL && cvg_tail_queue(copy->tail, &copy->ready);
 	else
 		queue_end(copy);
 	if (!more)

@@ -32,6 +32,7 @@
 #include "group/setup/start_join.h"
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/key_holds.h"
@@ -451,6 +452,16 @@ schema_has_changed(Newcomer *j)
 	return changed;
 }
 
+/* Report the commands that were not run here.  Usually it is the receiver that has tried them. */
+static void
+warn_of_failed_commands(void)
+{
+	foreach_ptr(char, error, cvg_command_errors())
+		ereport(WARNING,
+				(errmsg("could not execute a command that was issued during the join: %s", error),
+				 errhint("See converge.check().")));
+}
+
 /*
  * Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a
  * transaction.
@@ -480,6 +491,7 @@ copy_rows(Newcomer *j, List *contacts)
 		cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
 	}
 	CVG_END_SCOPE();
+	warn_of_failed_commands();
 	cvg_step_commit();
 	cvg_join_await(j->db, j->member, NULL);
 }

@@ -154,6 +154,22 @@ cvg_command_note(const char *id, const char *error)
 						   "ss", id, error);
 }
 
+List *
+cvg_command_errors(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql("SELECT error FROM converge.command_results WHERE error IS NOT NULL"
+							" AND id IN (SELECT id FROM converge.ddl_commands) ORDER BY done_at",
+							"");
+	List	   *errors = NIL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+		errors = lappend(errors, cvg_sql_text(i, 1));
+	cvg_trusted_end(&caller);
+	return errors;
+}
+
 bool
 cvg_command_has_failed(const char *id)
 {

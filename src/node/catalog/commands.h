@@ -51,6 +51,9 @@ extern void cvg_command_note(const char *id, const char *error);
 /* Is an error recorded as its result? */
 extern bool cvg_command_has_failed(const char *id);
 
+/* The errors (char *) that are recorded for replicated DDL, the oldest first. */
+extern List *cvg_command_errors(void);
+
 /* Consent to the settling of a command's conflicts on this node, and ask whether somebody has. */
 extern void cvg_command_settle(const char *id);
 extern bool cvg_command_is_settled(const char *id);

@@ -81,13 +81,7 @@ cvg_schema_catch_up(bool run)
 
 		cvg_attempt_obey(error);
 		if (!run || error != NULL)
-		{
 			cvg_command_note(id, cause);
-			ereport(WARNING,
-					(errmsg("could not execute a command that was issued during the join: %s",
-							cause),
-					 errhint("See converge.check().")));
-		}
 		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
 							   "s", id);
 	}

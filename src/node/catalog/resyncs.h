@@ -75,6 +75,7 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_CENSUS_BASE,		/* clock known | clock progress, when rows were counted */
 	CVG_SPOOL_WHOLE,			/* the tables that are copied whole: group/copy/resync_whole.c */
 	CVG_SPOOL_PROMISES,			/* 'H', of the last answer */
+	CVG_SPOOL_LOG,				/* 'F', 'E' and 'P', likewise: group/copy/log_tail.h */
 	CVG_SPOOL_ALL
 } CvgSpoolPass;
 

@@ -823,8 +823,7 @@ run(Receiver *r)
 	if (cvg_join_is_due(r->db, r->name))
 	{
 		greet(r);
-		if (!cvg_join_copy(&r->resync, invalid))
-			return;
+		cvg_join_copy(&r->resync, invalid);
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
 	}
 	if (r->witness)

@@ -19,7 +19,6 @@
 #include "node/compat.h"
 
 #include "core/base/compress.h"
-#include "core/copy/transfer.h"
 #include "node/backend/errors.h"
 #include "node/backend/temp_file.h"
 #include "node/guc.h"
@@ -27,6 +26,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
 #include "upgrade/legacy/download.h"
+#include "upgrade/legacy/transfer_format.h"
 #include "utils/memutils.h"
 
 #define FUNCTION	"converge.transfer"

@@ -5,7 +5,7 @@
  *
  * A background worker calls converge.snapshot() for the node, and writes the compressed messages
  * to a temporary file.  Whichever backend serves the node at the moment reads them from there.  So
- * a join still has one snapshot, however often the connection breaks.  core/copy/transfer.h has
+ * a join still has one snapshot, however often the connection breaks.  transfer_format.h has
  * the format, and upgrade/legacy/download.c is the other side.
  *
  * The file is a ring: the worker waits when it is a whole ring ahead of what the node has
@@ -20,7 +20,6 @@
 #include <signal.h>
 
 #include "core/base/compress.h"
-#include "core/copy/transfer.h"
 #include "funcapi.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/temp_file.h"
@@ -38,6 +37,7 @@
 #include "storage/lock.h"
 #include "storage/log/attach.h"
 #include "upgrade/legacy/transfer.h"
+#include "upgrade/legacy/transfer_format.h"
 #include "utils/guc.h"
 
 #define MAX_TRANSFERS	8		/* at a time, of one database */

@@ -4,12 +4,12 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, one_server => 1, conf => "converge.tombstone_retention = '1h'\nconverge.compression = off\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, one_server => 1, conf => "converge.tombstone_retention = '1h'\n");
 my ($a, $b) = $g->nodes;
 
 # --- a discarded row ------------------------------------------------------------------------------
-$g->all('CREATE TABLE big (id int PRIMARY KEY, v text); CREATE TABLE t (id int PRIMARY KEY, u text UNIQUE)');
-$g->replicate('big', 't');
+$g->all('CREATE TABLE t (id int PRIMARY KEY, u text UNIQUE)');
+$g->replicate('t');
 $g->pause;
 $a->sql("INSERT INTO t VALUES (1, 'x'), (3, 'y')");
 $b->write_after($a);
@@ -22,19 +22,16 @@ is($b->sql("SELECT converge.join('a'); SELECT id FROM t"), "t\n3", 'it does not 
 is($b->sql("SELECT count(*) FROM converge.compare('t', 'a')"), '0', 'and a comparison does not miss it');
 
 # --- the peer moves the states of a table whose turn has not come ---------------------------------
-$a->sql("INSERT INTO big SELECT i, repeat('x', 100000) FROM generate_series(1, 300) i");
-$g->converged_ok('rows that take a while to send', 'big');
 my $reader = $b->server->background_psql($b->dbname);
-$reader->query_safe('BEGIN; SELECT count(*) FROM big');
+$reader->query_safe('BEGIN; LOCK converge.copying IN SHARE MODE');
 $b->sql("SELECT converge.join('a', false)");
-ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.copy_start%' AND wait_event = 'ClientWrite'", '1'),
-	'the peer has begun to send');
-$a->fails_ok("SET lock_timeout = '100ms'; SELECT converge.move_state('t', 'column')", '55P03', qr/lock timeout/, 'its tables stay as they are');
+ok($b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.copying'::regclass AND NOT granted", '1'),
+	'the peer has taken its first snapshot');
+$a->runs_ok("SELECT converge.move_state('t', 'column')", 'and does not have to wait with its tables');
 $reader->query_safe('COMMIT');
 $reader->quit;
 ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the node has joined');
 is($b->sql('SELECT id FROM t'), '3', 'with the rows of that table');
-$a->sql('TRUNCATE big');
 
 # --- a partition that is detached meanwhile keeps its states -----------------------------------------
 $g->all(q{CREATE TABLE parted (id int PRIMARY KEY, v text) PARTITION BY RANGE (id); CREATE TABLE parted_1 PARTITION OF parted DEFAULT;
@@ -53,5 +50,18 @@ $a->sql("SELECT converge.unreplicate('t')");
 $b->sql("INSERT INTO t VALUES (4, 'only here')");
 $b->fails_ok("SELECT converge.join('a')", '55000', qr/table "t" is not empty on this node, and peer "a" does not replicate it/, 'is not emptied');
 is($b->sql("SELECT converge.unreplicate('t'); SELECT converge.join('a'); SELECT count(*) FROM t"), "\nt\n2", 'the hint helps');
+
+# One that is empty here is no obstacle, although the peer has skipped changes to it.
+my $new = Converge->new_group(names => [qw(x y z)], by_hand => 1, one_server => 1);
+my ($x, $y, $z) = $new->nodes;
+$z->pause('x', 'y');
+$new->all('CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE given_up (id int PRIMARY KEY)');
+$new->replicate('t', 'given_up');
+$x->sql("SELECT converge.unreplicate('given_up')");
+$y->sql('INSERT INTO given_up VALUES (1); INSERT INTO t VALUES (1)');
+$x->wait_for('SELECT count(*) FROM t', 1);
+$z->sql("SELECT converge.join('x', false)");
+$z->resume('x');
+ok($z->wait_for('SELECT state, (SELECT count(*) FROM t) FROM converge.stat_join', 'done|1'), 'a new node joins with an empty one');
 
 done_testing();

@@ -159,7 +159,7 @@ await_gate($node);
 $node->fails_ok("INSERT INTO keyless VALUES (0)", '55000', qr/join/, 'after a crash the node still takes no writes');
 finishes_ok($node, 'a join ends after all that');
 is($node->sql($loaded), $version, 'without loading again what it had');
-cmp_ok($node->sql(resync_of('first', 'rows_received')), '<', 400, 'only the changed rows come at the end');
+cmp_ok($node->sql('SELECT rows_received FROM converge.resyncs'), '<', 400, 'only the changed rows come at the end');
 like(slurp_file($server{new}->logfile), qr/could not load table "public.other" in bulk: table was altered/, 'a table that has lost a column goes the slow way');
 leave($node);
 

@@ -6,16 +6,17 @@ use Test::More;
 
 my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '300ms'\n");
 
-# A group of one.  Its table "big" holds up each database that has the advisory lock 1.
+# A group of one.  Its table "big" holds up each database that has the advisory lock 1,
+# and is large enough to be asked for before "item".
 sub first_node
 {
 	my ($name, $options) = @_;
 	my $node = $g->database($name, 'OWNER shop');
 	$node->sql(<<'SQL');
 SET ROLE shop;
-CREATE FUNCTION gate(id int) RETURNS bool LANGUAGE sql AS 'SELECT id <> 2000 OR pg_advisory_xact_lock_shared(1) IS NOT NULL';
+CREATE FUNCTION gate(id int) RETURNS bool LANGUAGE sql AS 'SELECT id <> 300 OR pg_advisory_xact_lock_shared(1) IS NOT NULL';
 CREATE TABLE big (id int PRIMARY KEY CHECK (gate(id)), pad text);
-INSERT INTO big SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i;
+INSERT INTO big SELECT i, repeat('x', 1900) FROM generate_series(1, 400) i;
 CREATE TABLE item (id int PRIMARY KEY, code text NOT NULL, price int);
 INSERT INTO item SELECT i, 'c' || i, nullif(i, 5) FROM generate_series(1, 10) i;
 SQL

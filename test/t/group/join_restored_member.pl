@@ -11,22 +11,21 @@ my $g = Converge->new_group(names => [qw(a b c)], dbname => 'shop');
 my ($a, $b, $c) = $g->nodes;
 my $join = sprintf "SELECT converge.join_group('b', '%s user=replicator', '%s user=replicator', ddl => true)", $b->conninfo, $a->conninfo;
 $a->as_owner->sql('CREATE TABLE t (id int PRIMARY KEY, pad text)');
+$a->as_owner->sql('INSERT INTO t VALUES (1)');
 
-# A small database comes with its first snapshot, and a large one in parts after it.
-for my $case ([ small => 1 ], [ tiny => 1, 'the user loads the schema' ], [ large => 2400 ])
+for my $case (['dumped'], [ loaded => 'the user loads the schema' ])
 {
-	my ($size, $rows, $users_schema) = @$case;
-	$a->as_owner->sql("INSERT INTO t SELECT i, repeat('x', 1900) FROM generate_series(1, $rows) i ON CONFLICT DO NOTHING");
-	$g->converged_ok("a $size database", 't');
+	my ($name, $users_schema) = @$case;
+	$g->converged_ok('all nodes have the rows', 't');
 
 	$a->pause('c');
 	$a->server->stop;
-	$a->server->backup_fs_cold($size);
+	$a->server->backup_fs_cold($name);
 	$a->start;
 	$a->wait_ready;
 	$a->resume('c');
-	$c->as_owner->sql("CREATE SCHEMA $size; CREATE TABLE $size.u (id int PRIMARY KEY); INSERT INTO $size.u VALUES (1)");
-	$_->wait_for("SELECT count(*) FROM converge.tables WHERE \"table\" = to_regclass('$size.u')", '1') for $a, $b;
+	$c->as_owner->sql("CREATE SCHEMA $name; CREATE TABLE $name.u (id int PRIMARY KEY); INSERT INTO $name.u VALUES (1)");
+	$_->wait_for("SELECT count(*) FROM converge.tables WHERE \"table\" = to_regclass('$name.u')", '1') for $a, $b;
 
 	# b loses its database, and its join is held once it has the schema
 	$b->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE); CREATE DATABASE shop OWNER application');
@@ -44,11 +43,11 @@ for my $case ([ small => 1 ], [ tiny => 1, 'the user loads the schema' ], [ larg
 
 	$a->server->stop;
 	rmtree $a->server->data_dir;
-	PostgreSQL::Test::RecursiveCopy::copypath($a->server->backup_dir . "/$size", $a->server->data_dir);
+	PostgreSQL::Test::RecursiveCopy::copypath($a->server->backup_dir . "/$name", $a->server->data_dir);
 	chmod 0700, $a->server->data_dir;
 	$a->start;
 	$a->wait_ready;
-	is($a->sql("SELECT to_regnamespace('$size')"), '', 'the member has lost the migration');
+	is($a->sql("SELECT to_regnamespace('$name')"), '', 'the member has lost the migration');
 
 	$holder->quit;
 	$caller->query('SELECT 1');
@@ -63,10 +62,10 @@ for my $case ([ small => 1 ], [ tiny => 1, 'the user loads the schema' ], [ larg
 	}
 	$caller->quit;
 	$a->resume('c');
-	$_->wait_for("SELECT count(*) FROM pg_tables WHERE schemaname = '$size'", '1') for $a, $b;
+	$_->wait_for("SELECT count(*) FROM pg_tables WHERE schemaname = '$name'", '1') for $a, $b;
 	like(($b->try($join))[2], qr/has joined the group/, 'it succeeds when the member has the migration back') if $users_schema;
-	$b->as_owner->sql("INSERT INTO $size.u VALUES (2)");
-	$g->converged_ok('the migration reaches both, and its table is replicated', 't', "$size.u");
+	$b->as_owner->sql("INSERT INTO $name.u VALUES (2)");
+	$g->converged_ok('the migration reaches both, and its table is replicated', 't', "$name.u");
 	is($b->sql("SELECT count(*) FROM converge.diagnostics WHERE code = 'ddl_failed'"), '0', 'no command has failed');
 }
 

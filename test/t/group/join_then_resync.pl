@@ -17,7 +17,7 @@ CREATE FUNCTION toll(int) RETURNS bool LANGUAGE plpgsql IMMUTABLE AS
 CREATE TABLE tolled (id int PRIMARY KEY CHECK (toll(id)));
 CREATE TABLE big (id int PRIMARY KEY, pad text);
 INSERT INTO tolled VALUES (1);
-INSERT INTO big SELECT i, repeat('x', 1900) FROM generate_series(1, 2400) i;
+INSERT INTO big SELECT i, repeat('x', 1900) FROM generate_series(1, 800) i;
 SQL
 
 my $server = Converge::new_server('b');

@@ -4,31 +4,29 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, one_server => 1, conf => 'converge.compression = off');
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, one_server => 1);
 my ($a, $b, $c) = $g->nodes;
 
 # --- deleted rows are forgotten while the others are on their way --------------------------------
-$g->all('CREATE TABLE t (id text PRIMARY KEY, v text); CREATE TABLE big (id int PRIMARY KEY, v text)');
-$g->replicate('t', 'big');
-$a->sql("INSERT INTO big SELECT i, repeat('x', 100000) FROM generate_series(1, 300) i");
-$g->converged_ok('rows that take a while to send', 'big');
+$g->all('CREATE TABLE t (id text PRIMARY KEY, v text)');
+$g->replicate('t');
 $_->pause('a') for $b, $c;
 $a->sql("INSERT INTO t SELECT 'row ' || i, 'of a' FROM generate_series(1, 5) i");
 $b->write_after($a);
 $b->sql("INSERT INTO t SELECT 'row ' || i, 'of b' FROM generate_series(1, 7) i; DELETE FROM t WHERE id <> 'row 3'");
 $_->wait_for('SELECT count(*) FROM converge.tombstones', '6') for $a, $c;
 my $reader = $c->server->background_psql($c->dbname);
-$reader->query_safe('BEGIN; SELECT count(*) FROM big');
+$reader->query_safe('BEGIN; LOCK converge.copying IN SHARE MODE');
 $c->sql("SELECT converge.join('b', false)");
-ok($b->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.copy_start%' AND wait_event = 'ClientWrite'", '1'),
-	'the peer has begun to send');
+ok($c->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'converge.copying'::regclass AND NOT granted", '1'),
+	'the peer has taken its first snapshot');
 $b->resume('a');
 ok($b->wait_for('SELECT count(*) FROM converge.tombstones', '4'), 'and forgets deleted rows');
 $reader->query_safe('COMMIT');
 $reader->quit;
 ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the node has joined');
 $c->resume('a');
-$g->converged_ok('all agree', 't', 'big');
+$g->converged_ok('all agree', 't');
 is($c->sql('SELECT id, v FROM t'), 'row 3|of b', 'and the deleted rows do not live on there');
 
 # --- triggers of a table's owner, and a table that refers to it ---------------------------------------

@@ -174,18 +174,20 @@ sub migrate_both
 	return;
 }
 
-# A node of this release comes by way of one that is not updated, and goes again.
+my $visitors = 0;
+
+# A node comes by way of a member of another release, and goes again.
 sub visit_ok
 {
-	my ($member) = @_;
-	my $c = Converge::Node->new('c', Converge::new_server('c', conf => "converge.tombstone_retention = '1d'\n"), 'postgres');
+	my ($name, $member, $what, %cluster) = @_;
+	my $c = Converge::Node->new($name, Converge::new_server($name, conf => "converge.tombstone_retention = '1d'\n", cluster => \%cluster), 'postgres');
 	$c->start;
 	Converge::create_roles($c->server);
 	$c->sql('CREATE EXTENSION pg_converge');
-	$c->runs_ok(sprintf("SELECT converge.join_group('c', '%s user=replicator', '%s user=replicator', ddl => true)", $c->conninfo, $member->conninfo),
-		"a new node joins through one of $release");
+	$c->runs_ok(sprintf("SELECT converge.join_group('$name', '%s user=replicator', '%s user=replicator', ddl => true)", $c->conninfo, $member->conninfo),
+		$what);
 	is($c->content(@migrated), $member->content(@migrated), 'it has the tables of all migrations');
-	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), '3', 'and an id share of its own');
+	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), 3 + $visitors++, 'and an id share of its own');
 	$c->runs_ok('SELECT converge.leave_group()', 'it leaves');
 	$c->server->stop;
 	return;
@@ -227,7 +229,11 @@ for my $node ($g->nodes)
 	{
 		$a->wait_synced;
 		is($a->sql("SELECT converge.all_run('$version')"), 'f', 'new formats wait for the other node');
-		visit_ok($b) if !$by_hand;
+		if (!$by_hand)
+		{
+			visit_ok('c', $b, "a new node joins through one of $release");
+			visit_ok('old', $a, "one of $release joins through an updated one", install_path => Release::copy($built));
+		}
 	}
 
 	# what 0.1.0 cannot read is not written while there is a node of it
@@ -254,7 +260,7 @@ if (!$by_hand)
 	$g->converged_ok('so are the tables of all migrations', 'ticket', @migrated);
 	for my $node ($g->nodes)
 	{
-		is($node->sql('SELECT count(*) FROM ticket'), 10 * $stages + 1, 'no id was given out twice, says ' . $node->name);
+		is($node->sql('SELECT count(*) FROM ticket'), 10 * $stages + $visitors, 'no id was given out twice, says ' . $node->name);
 		is($node->sql('SELECT error FROM converge.command_results WHERE error IS NOT NULL'), '', 'no command has failed');
 		ok($node->wait_for("SELECT * FROM converge.check() WHERE level = 'fail'", ''), 'check() has no failure');
 	}

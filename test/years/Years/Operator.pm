@@ -347,7 +347,7 @@ sub do_migrate
 	return (all { $_ } @errors) ? join '; ', @errors : '';
 }
 
-# Make the database so large that it is copied in parts from now on.
+# Make the database so large that a copy has positions within a table, and lasts a while.
 sub do_grow
 {
 	my ($self, $node) = @_;

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * transfer.h
+ * transfer_format.h
  *	  The request and the answer of converge.transfer(), by which a joining node reads the
  *	  messages of converge.snapshot() as a sequence of bytes that it can resume at any offset.
  *
@@ -16,8 +16,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_CORE_COPY_TRANSFER_H
-#define CVG_CORE_COPY_TRANSFER_H
+#ifndef CVG_LEGACY_TRANSFER_FORMAT_H
+#define CVG_LEGACY_TRANSFER_FORMAT_H
 
 #include "core/base/buf.h"
 
@@ -63,4 +63,4 @@ cvg_transfer_request_decode(CvgSlice bytes, CvgTransferRequest *req)
 	return cvg_reader_finish(&r, NULL);
 }
 
-#endif							/* CVG_CORE_COPY_TRANSFER_H */
+#endif							/* CVG_LEGACY_TRANSFER_FORMAT_H */

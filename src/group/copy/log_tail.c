@@ -1,0 +1,244 @@
+/*-------------------------------------------------------------------------
+ *
+ * log_tail.c
+ *	  Sending the tail of the change log to a node that joins, and storing it there.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "core/copy/bulk_copy.h"
+#include "group/copy/log_tail.h"
+#include "node/catalog/origins.h"
+#include "node/catalog/resyncs.h"
+#include "node/catalog/try_catch.h"
+#include "node/peer/conn.h"
+#include "replication/apply/apply.h"
+#include "replication/serve/request.h"
+#include "storage/log/changelog.h"
+#include "utils/hsearch.h"
+#include "utils/memutils.h"
+
+/* A message is sent once it has reached this size. */
+#define MESSAGE_BYTES	(64 * 1024)
+
+/* A longer tail is left out: it is held in memory, and cannot be resumed after a break. */
+#define MAX_TAIL_BYTES	(8 * 1024 * 1024)
+
+/* The entries of one origin that are still to be sent. */
+typedef struct OriginRange
+{
+	int32		origin;
+	char		replica_id[CVG_NAME_LEN];
+	int64		after;
+	int64		until;
+} OriginRange;
+
+struct CvgTailReader
+{
+	CvgDb	   *db;
+	Snapshot	snapshot;
+	List	   *ranges;			/* OriginRange *; the first is at hand */
+};
+
+/* The argument of read_all(). */
+typedef struct WholeTail
+{
+	CvgTailReader *reader;
+	CvgMessages messages;
+} WholeTail;
+
+/* ----------------------------------------------------------------
+ *		The node that sends
+ * ----------------------------------------------------------------
+ */
+
+CvgTailReader *
+cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start)
+{
+	CvgTailReader *reader;
+	List	   *ranges = NIL;
+
+	cvg_vclock_foreach(entry, start->progress)
+	{
+		int64		after = cvg_vclock_get(start->floor, entry.id);
+		OriginRange *range;
+
+		if (after >= entry.value)
+			continue;
+		range = palloc_object(OriginRange);
+		*range = (OriginRange) {cvg_origin_id(db, entry.id),.after = after,.until = entry.value};
+		cvg_id_copy(range->replica_id, entry.id);
+		ranges = lappend(ranges, range);
+	}
+	if (ranges == NIL)
+		return NULL;
+	reader = palloc_object(CvgTailReader);
+	*reader = (CvgTailReader) {db, snapshot, ranges};
+	return reader;
+}
+
+/* Append an entry to a message.  If it has parts, they are the next to be queued. */
+static void
+add_entry(OriginRange *range, const CvgLogRow *row, CvgBuf *message, CvgMessages *out)
+{
+	CvgEntryHeader header = cvg_log_header(row, range->replica_id);
+	CvgBody		body;
+
+	if (row->prev_seq == 0)
+		header.prev_seq = range->after;
+	cvg_message_read_entry(&header, row->body, &body);
+	cvg_message_add_entry(out, &header, row->body, &body, message);
+	out->parts = (CvgParts) {header, range->origin, row->spill_key, body.nparts};
+	range->after = row->seq;
+}
+
+/* Queue a message with the next entries of an origin; false if they were its last. */
+static bool
+queue_entries(CvgTailReader *reader, OriginRange *range, CvgMessages *out)
+{
+	int64		begin = range->after;
+	CvgBuf		message = cvg_message_begin(CVG_MESSAGE_ENTRIES);
+	CvgLogScan *scan = cvg_log_scan_begin(range->origin, begin + 1, range->until, reader->snapshot);
+	CvgLogRow	row;
+	bool		more = true;
+
+	while (message.len < MESSAGE_BYTES && !cvg_message_has_parts(out) &&
+		   (more = cvg_log_scan_next(scan, &row)))
+		add_entry(range, &row, &message, out);
+	cvg_log_scan_end(scan);
+
+	/* a segment that is emptied vanishes from older snapshots too */
+	if (cvg_request_floor(reader->db, range->origin) > begin)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("change log was truncated while it was being sent"),
+				 errhint("The join will be retried. Increase converge.max_log_size until the node "
+						 "has joined.")));
+	if (range->after > begin)
+		cvg_message_put(out, &message);
+	return more;
+}
+
+bool
+cvg_tail_queue(CvgTailReader *reader, CvgMessages *out)
+{
+	if (cvg_message_has_parts(out))
+		cvg_message_put_part(out, reader->snapshot);
+	else if (reader->ranges == NIL)
+		return false;
+	else if (!queue_entries(reader, linitial(reader->ranges), out))
+		reader->ranges = list_delete_first(reader->ranges);
+	return true;
+}
+
+/* Queue the messages of a WholeTail, until there are no more or too many. */
+static void
+read_all(void *arg)
+{
+	WholeTail  *tail = arg;
+
+	while (tail->messages.bytes <= MAX_TAIL_BYTES && cvg_tail_queue(tail->reader, &tail->messages))
+		CHECK_FOR_INTERRUPTS();
+}
+
+void
+cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start, CvgMessages *out)
+{
+	WholeTail	tail = {cvg_tail_begin(db, snapshot, start), {out->mcxt}};
+	CvgBuf		head;
+	ErrorData  *error;
+
+	Assert(out->n == 0);
+	if (tail.reader == NULL)
+		return;
+	tail.messages.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a log tail", uint64,
+												uint64, out->mcxt);
+	head = cvg_message_begin(CVG_MESSAGE_FLOOR);
+	cvg_put_clock(&head, start->floor);
+	cvg_message_put(&tail.messages, &head);
+	error = cvg_attempt_undone(read_all, &tail);
+	cvg_attempt_obey(error);
+	if (error == NULL && tail.messages.bytes <= MAX_TAIL_BYTES)
+		*out = tail.messages;
+	else
+		ereport(LOG,
+				(errmsg("node \"%s\" joins without the entries that other members still lack",
+						cvg_serving.node_name),
+				 error != NULL ? errdetail("They could not be read: %s.", error->message) :
+				 errdetail("They take more than %d MB.", MAX_TAIL_BYTES >> 20)));
+}
+
+/* ----------------------------------------------------------------
+ *		The node that joins
+ * ----------------------------------------------------------------
+ */
+
+/* Is an entry to be added to our log?  A node that was a member before has some of them. */
+static bool
+lacks_entry(const CvgTailWriter *writer, const CvgEntryHeader *header)
+{
+	CvgStamp	stamp;
+
+	return !cvg_slice_eq(header->origin, cvg_slice_cstring(writer->db->replica_id)) &&
+		header->seq <= cvg_vclock_get(writer->start->progress, header->origin) &&
+		!cvg_log_find(cvg_origin_id(writer->db, header->origin), header->seq, &stamp);
+}
+
+void
+cvg_tail_write(CvgTailWriter *writer, CvgSlice message)
+{
+	CvgReader	r = cvg_reader(message);
+	CvgEntryHeader header;
+	CvgSlice	bytes;
+
+	Assert(IsTransactionState());
+	if (cvg_get_u8(&r) == CVG_MESSAGE_ENTRIES)
+	{
+		while (cvg_entries_next(&r, &header, &bytes))
+		{
+			writer->wants_parts = lacks_entry(writer, &header);
+			if (writer->wants_parts)
+				cvg_apply_log_only(&header, 0, bytes);
+		}
+	}
+	else if (cvg_entry_header_decode(&r, &header) == CVG_OK)
+	{
+		int			part = (int) cvg_get_varint_max(&r, PG_INT32_MAX);
+
+		if (cvg_reader_ok(&r) && part > 0 && writer->wants_parts)
+			cvg_apply_log_only(&header, part, cvg_reader_rest(r));
+	}
+	cvg_check_message(r.status, writer->peer, "entry");
+}
+
+void
+cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
+{
+	CvgTailWriter writer = {db, peer, start};
+	CvgSpoolCursor cursor = {peer, CVG_SPOOL_LOG};
+	MemoryContext old = CurrentMemoryContext;
+	MemoryContext mcxt;
+	CvgSlice	message;
+	CvgReader	r;
+
+	start->floor = start->progress;
+	if (!cvg_spool_next(&cursor, &message))
+		return;
+	r = cvg_reader(message);
+	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_FLOOR, CVG_E_MALFORMED);
+	start->floor = cvg_get_clock(&r);
+	cvg_check_message(cvg_reader_finish(&r, NULL), peer, "start of its log");
+	if (!cvg_vclock_covered(start->floor, start->progress))
+		cvg_check_message(CVG_E_MALFORMED, peer, "start of its log");
+
+	mcxt = AllocSetContextCreate(old, "pg_converge log tail", ALLOCSET_DEFAULT_SIZES);
+	for (MemoryContextSwitchTo(mcxt); cvg_spool_next(&cursor, &message); MemoryContextReset(mcxt))
+	{
+		CHECK_FOR_INTERRUPTS();
+		cvg_tail_write(&writer, message);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}

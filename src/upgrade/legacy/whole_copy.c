@@ -1,0 +1,118 @@
+/*-------------------------------------------------------------------------
+ *
+ * whole_copy.c
+ *	  Joining through a peer of 0.2.0 to 0.4.0, or while either node has SQL objects of that age.
+ *
+ * The answer of converge.snapshot() is applied like one very long entry: rows, progress, the stable
+ * clock and the tail of the log.  It comes through a file if the peer can send the rest after a
+ * break (download.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/copy/join_rows.h"
+#include "group/copy/join_steps.h"
+#include "group/copy/log_tail.h"
+#include "node/backend/errors.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/own_commits.h"
+#include "replication/apply/apply.h"
+#include "upgrade/legacy/download.h"
+#include "upgrade/legacy/whole_copy.h"
+#include "utils/memutils.h"
+
+/*
+ * Replicate the peer's tables, and have it take a snapshot, unless an earlier attempt has done
+ * that.  What the peer has said before its snapshot is kept with it, since it may have changed by
+ * now.  Returns NULL if the peer cannot keep a snapshot for us, and so has not taken one.
+ */
+static CvgDownload *
+begin_download(CvgTaking *t)
+{
+	CvgResync  *rs = t->rs;
+	CvgDownload *download = cvg_download_create(rs->db, rs->conn, rs->peer, rs->replica_id);
+	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	notes;
+
+	if (download != NULL && cvg_download_resume(download, &notes))
+	{
+		CvgReader	r = cvg_reader(notes);
+
+		cvg_taking_set_tables(t, cvg_get_slice(&r, r.len));
+		t->beside = cvg_get_slice(&r, r.len);
+		return download;
+	}
+	cvg_put_slice(&buf, cvg_taking_prepare(t));
+	cvg_put_slice(&buf, t->beside);
+	if (download == NULL || cvg_download_start(download, cvg_buf_slice(&buf)))
+		return download;
+	ereport(LOG,
+			(errmsg("peer \"%s\" has no free background worker, so this join cannot be resumed",
+					rs->peer),
+			 errdetail("The join starts over if the connection is lost."),
+			 errhint("Increase max_worker_processes on the peer.")));
+	return NULL;
+}
+
+/* ERROR if the table of a 'T' message has changed since it was listed. */
+static void
+check_table(const CvgTaking *t, CvgSlice message)
+{
+	CvgJoinTable table;
+
+	if (cvg_taking_is_listed(t, message, &table))
+		return;
+	cvg_download_discard();
+	cvg_taking_report_altered(t, &table);
+}
+
+/* Apply all messages of the snapshot.  Without a download they come from the connection. */
+static void
+take_snapshot(CvgTaking *t, CvgDownload *download)
+{
+	CvgResync  *rs = t->rs;
+	CvgTailWriter tail = {rs->db, rs->peer, &t->start};
+	CvgDecompressor decompressor = {0};
+	CvgSlice	message;
+
+	MemoryContextSwitchTo(t->mcxt);
+	while (download != NULL ? cvg_download_next(download, &message) :
+		   cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
+	{
+		uint8		letter = cvg_taking_message(t, message);
+
+		if (letter == CVG_MESSAGE_TABLE)
+			check_table(t, message);
+		else if (letter == CVG_MESSAGE_ROWS)
+			cvg_taking_rows(t, message, download != NULL ? 0 : message.len);
+		else if (letter == CVG_MESSAGE_ENTRIES || letter == CVG_MESSAGE_PART)
+			cvg_tail_write(&tail, message);
+		else if (letter != 0)
+			cvg_check_message(CVG_E_MALFORMED, rs->peer, "message");
+		MemoryContextSwitchTo(t->mcxt);
+		MemoryContextReset(t->mcxt);
+	}
+	cvg_decompressor_free(&decompressor);
+	if (!t->ended)
+		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+}
+
+void
+cvg_copy_whole(CvgResync *rs)
+{
+	CvgTaking	t = cvg_taking_begin(rs);
+	CvgDownload *download = begin_download(&t);
+
+	cvg_join_set_counts(rs->db, 0, download != NULL ? cvg_join_get(rs->db).bytes : 0);
+	if (download == NULL)
+		cvg_join_ask_snapshot(rs->conn, false, cvg_committed_seq(rs->db));
+	cvg_apply_begin();
+	cvg_taking_empty_tables();
+	take_snapshot(&t, download);
+	cvg_taking_commit(&t);
+	MemoryContextSwitchTo(rs->mcxt);
+	if (download != NULL)
+		cvg_download_end(download);
+	cvg_download_discard();
+}
