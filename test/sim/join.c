@@ -1,6 +1,9 @@
 /*
- * join.c: a new node takes over one snapshot of another, with its progress, S and the end of its
+ * join.c: a new node takes over a snapshot of another, with its progress, S and the tail of its
  * log, and then catches up.  core/copy/newcomer.h decides; others come between all steps.
+ *
+ * That snapshot is the one of the resync that ends a copy in parts; bulk_copy.c shows that the rows
+ * that were sent ahead add up to it.  Some sources are of an older release, and send the first.
  */
 #include "sim.h"
 
@@ -310,6 +313,13 @@ hand_over(void *arg)
 	cvg_handover_begin(&ops, j, &j->start);
 	if (j->from->flushed < j->lsn)
 		fail(-1, "%s sends rows that a crash could take back", j->from->name);
+	if (!w.cfg.older_source)
+	{
+		course_wait(1 + below(500 * MS));	/* the tables are sent ahead */
+		j->start = take_exact_snapshot(j->from, &j->rows);
+		j->from_id = j->rows.self;
+		j->start.last_seq = j->rows.seq[j->from_id];
+	}
 	let_others_come();
 	take_log(j);
 	course_wait(1 + below(2 * SECOND));

@@ -106,12 +106,13 @@ is_linked(const Node *node, const Node *peer)
 		can_reach(node->index, peer->index) && can_reach(peer->index, node->index);
 }
 
-/* Let others come between, and give up if the link has broken. */
+/* Let others come between, and give up if the link has broken.  A join sees to that itself. */
 static void
 await_peer(Resyncer *rs, int64 delay)
 {
 	course_wait(delay);
-	if (rs->from->epoch != rs->epoch || !is_linked(rs->proc.node, rs->from))
+	if (rs->proc.node != NULL &&
+		(rs->from->epoch != rs->epoch || !is_linked(rs->proc.node, rs->from)))
 		course_fail();
 }
 
@@ -248,6 +249,19 @@ begin_answer(Resyncer *rs)
 		.horizon = clock_bytes(db->horizon),
 		.stable = clock_bytes(db->stable),
 	};
+}
+
+/* Take such a snapshot for the resync that ends a join, and describe it.  In a course. */
+CvgJoinStart
+take_exact_snapshot(Node *from, Db *rows)
+{
+	Resyncer   *rs = sim_alloc(sizeof(Resyncer));
+	CvgJoinStart start;
+
+	rs->from = from;
+	start = begin_answer(rs);
+	db_copy(rows, &rs->rows);
+	return start;
 }
 
 /* Insert a row among the n that are to be sent, by its position; returns the new number. */

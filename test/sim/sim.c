@@ -144,6 +144,7 @@ static void
 let_join(Config *cfg)
 {
 	cfg->joins = true;
+	cfg->older_source |= cfg->seed % 4 == 3;
 	cfg->nspare = 1;
 	cfg->check_node = -1;
 	cfg->faults &= ~FROM_THE_PAST;
@@ -570,6 +571,7 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	if (m == M_SENT_ONCE)
 	{
 		cfg->older = 0;
+		cfg->older_source = true;
 		cfg->streams = cfg->witness = false;
 	}
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)

@@ -648,6 +648,7 @@ typedef struct Config
 	int64		active;			/* how long clients and faults go on */
 	uint32		faults;
 	bool		joins;			/* a node joins by a snapshot */
+	bool		older_source;	/* through a node of 0.4.0 */
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
 	bool		saves_stamps;	/* the postmaster survives half of the crashes */
@@ -1043,6 +1044,7 @@ extern void join_later(void *arg);
 /* ---- resync.c ---- */
 extern void start_resyncer(Node *node);
 extern void cut_somewhere(void *arg);
+extern CvgJoinStart take_exact_snapshot(Node *from, Db *rows);
 
 /* ---- relog.c ---- */
 extern void say_again(Txn *t, int key);
