@@ -200,8 +200,10 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	pgstat_report_activity(STATE_RUNNING, "join: merging");
 	if (!copying->first)
 	{
+		/* an earlier receiver may have done it, and dropped the spool, before the manager looked */
 		cvg_invalid_allowed = invalid;
-		cvg_join_take_spool(rs, beside);
+		if (rs->row.stage != CVG_RESYNC_DONE)
+			cvg_join_take_spool(rs, beside);
 		return;
 	}
 	if (rs->row.stage != CVG_RESYNC_DONE)
