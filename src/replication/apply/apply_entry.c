@@ -231,11 +231,7 @@ begin_entry(CvgApply *ap)
 		return CVG_BUSY;
 	cvg_progress_enter(ap);
 	if (adopt)
-	{
-		PushActiveSnapshot(GetTransactionSnapshot());
 		cvg_entry_adopt_strategies(ap);
-		PopActiveSnapshot();
-	}
 	return CVG_ADMIT;
 }
 

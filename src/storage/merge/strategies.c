@@ -678,11 +678,15 @@ cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which)
 	rel = cvg_rel_by_oid(relid);
 	if (!cvg_strategies_differ(theirs, rel, which))
 		return;
+
+	/* writing a label needs a snapshot, and callers have none between entries or messages */
+	PushActiveSnapshot(GetTransactionSnapshot());
 	for (int i = 0; i < theirs->ncolumns; i++)
 	{
 		if (is_news(theirs, i, rel, which))
 			adopt_column(relid, &theirs->columns[i]);
 	}
+	PopActiveSnapshot();
 	invalidate(tree);
 	fold_tree(tree, true);
 	CommandCounterIncrement();
