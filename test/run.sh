@@ -177,10 +177,10 @@ run_laws()
 		PG_CONFIG="$pc" B=build/laws SAN=-O2 TESTS="$tests" check
 }
 
-# no_crash_in LOG...: a crash or a failed assertion in one of these logs is a failed test.
+# no_crash_in LOG...: a crash or a failed assertion in one of these logs is a failed test, as is a missing log.
 no_crash_in()
 {
-	perl -I "$CVG_SRC/test/perl" -MCrashes -e 'exit !!Crashes::report(grep { -e } @ARGV)' "$@" && return 0
+	perl -I "$CVG_SRC/test/perl" -MCrashes -e 'exit !!Crashes::report(@ARGV)' "$@" && return 0
 	say "0 passed, 1 failed"
 	return 1
 }

@@ -199,7 +199,7 @@ cvg_make_install()
 	if ! command -v "$cc" >/dev/null; then
 		mkdir -p "$stubs"
 		[ -e "$stubs/xlocale.h" ] || touch "$stubs/xlocale.h"
-		set -- CC=gcc "CFLAGS=-O2 -fPIC -fno-strict-aliasing -fwrapv -fexcess-precision=standard -idirafter '$stubs'" "$@"
+		set -- CC=gcc CPPFLAGS=-D_GNU_SOURCE "CFLAGS=-O2 -fPIC -fno-strict-aliasing -fwrapv -fexcess-precision=standard -idirafter '$stubs'" "$@"
 	fi
 	log=$(mktemp)
 	MAKEFLAGS='' make --no-print-directory -s -C "$dir" -j "$(nproc)" with_llvm=no \
