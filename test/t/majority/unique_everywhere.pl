@@ -66,6 +66,7 @@ is($london->sql("INSERT INTO users (name) VALUES ('ann') ON CONFLICT (lower(name
 $g->heal('london');
 $london->sql("UPDATE users SET name = 'bob' WHERE name = 'ann'");
 $paris->sql("INSERT INTO users (name) VALUES ('ann')");
+$tokyo->wait_synced;
 $tokyo->fails_ok("UPDATE users SET name = 'BOB' WHERE name = 'ann'", '23505', qr/in use on node "london"/, 'a row that is renamed takes a value, and gives one back');
 $_->sql('INSERT INTO users (name) VALUES (NULL), (NULL)') for $g->nodes;
 for my $i (1 .. 5)
