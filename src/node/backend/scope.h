@@ -99,12 +99,15 @@ cvg_is_applying(void)
 		const CvgScope outer_scope = cvg_scope_begin(suspend, resume); \
 		PG_TRY()
 
+/* With PG_FINALLY, gcc would warn that the server's own variable might be clobbered. */
 #define CVG_END_SCOPE() \
-		PG_FINALLY(); \
+		PG_CATCH(); \
 		{ \
 			cvg_scope_end(outer_scope); \
+			PG_RE_THROW(); \
 		} \
 		PG_END_TRY(); \
+		cvg_scope_end(outer_scope); \
 	} while (0)
 
 /*
