@@ -479,6 +479,6 @@ check('pages that messages and comments name exist', @unwritten);
 
 # --- mutants ------------------------------------------------------------
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
-check('the short tier has the tests that notice mutants', split /\n/, `perl test/mutants/mutants.pl unseen`);
+check('the tests that notice mutants run in "make test", at least in turns', split /\n/, `perl test/mutants/mutants.pl unseen`);
 
 finish();

@@ -40,14 +40,15 @@ check()
 }
 
 # The analyzer takes seconds for a file.  The short tier does without it, and has the slow linters
-# look only at the files that differ from the latest release.
+# look only at the files that differ from the latest release in more than includes and comments.
 analyzer='clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,'
 changed=
 if [ "${TIER:-long}" = short ]; then
 	analyzer=
 	latest=${CVG_RELEASES[$(printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1)]}
 	if cvg_has_commit "$latest"; then
-		changed=$(git diff --name-only -M100% --diff-filter=AM "$latest"; git ls-files --others src test/t)
+		changed=$(git diff -M -U0 -I'^#include' -I'^\s*/\*' -I'^\s+\*(\s|/|$)' "$latest" |
+			sed -n 's,^+++ b/,,p'; git ls-files --others src test/t)
 	fi
 fi
 

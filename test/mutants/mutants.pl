@@ -3,7 +3,7 @@
 #
 #   mutants.pl list [NAME...]     name, kind of test and test; the quickest kinds first
 #   mutants.pl check              what is out of date: texts, tests, the page
-#   mutants.pl unseen             those outside of core whose TAP files are not in the short tier
+#   mutants.pl unseen             those outside of core whose TAP files never run in "make test"
 #   mutants.pl pin NAME TEST      enter another test below
 #   mutants.pl page               write RESULTS.md
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
@@ -755,8 +755,8 @@ my %commands = (
 		}
 	},
 	unseen => sub {
-		my %long = map { $_ => 1 } slurp("$root/test/tiers") =~ /^long\s+(\S+)/mg;
-		print "$_->[0]: $_->[-1]\n" for grep { $_->[2] !~ m{^src/core/} && $long{ $_->[-1] =~ s/ .*//r } } @mutants;
+		my %no_turn = map { $_ => 1 } slurp("$root/test/tiers") =~ /^long\s+(\S+)\s+only$/mg;
+		print "$_->[0]: $_->[-1]\n" for grep { $_->[2] !~ m{^src/core/} && $no_turn{ $_->[-1] =~ s/ .*//r } } @mutants;
 	},
 	pin => sub {
 		my ($m, $test) = (named($_[0]), $_[1]);

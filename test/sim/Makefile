@@ -40,13 +40,13 @@ $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CO
 # three nodes (the second with members that are forgotten and come back), rows that are said again,
 # logs that are cut, rows that are fetched, histories that once failed, and a few
 # histories with sanitizers.
-run_faults = $(B)/sim -n 400 -s 1
-run_narrow = $(B)/sim -n 1000 -s 1 -x 1 -f 41
+run_faults = $(B)/sim -n $(call by_tier,100,400) -s 1
+run_narrow = $(B)/sim -n $(call by_tier,250,1000) -s 1 -x 1 -f 41
 run_forgotten = $(B)/sim -n $(call by_tier,50,500) -s 1 -x 1 -f 60004 -F 60004
 run_again = $(B)/sim -n $(call by_tier,20,200) -s 1 -a 1
 run_cut = $(B)/sim -n $(call by_tier,40,400) -s 1 -c 1
 run_fetch = $(B)/sim -n $(call by_tier,20,200) -s 1 -b 1
-run_migrate = $(B)/migrate -n 2000
+run_migrate = $(B)/migrate -n $(call by_tier,500,2000)
 run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
@@ -57,7 +57,7 @@ run_wall_clock = $(B)/wall_clock -n 500
 run_group_id = $(B)/group_id -n 2000
 run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500
-run_majority = $(B)/majority -n 100
+run_majority = $(B)/majority -n $(call by_tier,25,100)
 run_census = $(B)/census -n $(call by_tier,2000,20000)
 run_bulk_copy = $(B)/bulk_copy -n $(call by_tier,5000,100000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001

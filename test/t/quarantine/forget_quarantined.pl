@@ -7,7 +7,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $rounds = $ENV{ROUNDS} || 25;
+my $rounds = $ENV{ROUNDS} || ($ENV{TIER} eq 'long' ? 25 : 3);
 
 my $g = Converge->new_group(names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
