@@ -71,7 +71,7 @@ sub refill
 	while (($lines->[$end] // '') =~ /^(\s*\*\s+)(\S.*)$/)
 	{
 		my ($prefix, $more) = ($1, $2);
-		last if width($prefix) != width($next) || $more =~ /^$ITEM/ || is_table($more);
+		last if width($prefix) != width($next) || $more =~ /^$ITEM|^---/ || is_table($more);
 		$text .= ($text =~ /[a-z)"][.?]$/ && $more =~ /^[A-Z]|^\w+[_(.]/ ? '  ' : ' ') . $more;
 		$next = $prefix;
 		$end++;

@@ -127,7 +127,8 @@ cvg_ask_about_peers(const char *unknown)
  * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the
  * same one.  0.2.0 chooses none, and a table that was replicated without a key stays that way.  So
  * we ask the peers.  They answer with one of these bytes, followed by the names of the key's
- * columns. ----------------------------------------------------------------
+ * columns.
+ * ----------------------------------------------------------------
  */
 
 enum
@@ -232,7 +233,8 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  * first, and says so.
  *
  * The answer has these two parts for each table.  They are empty if the table is missing or has
- * never changed. ----------------------------------------------------------------
+ * never changed.
+ * ----------------------------------------------------------------
  */
 
 struct CvgPasts
