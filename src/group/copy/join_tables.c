@@ -25,6 +25,7 @@
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/relrow.h"
 #include "storage/table/states.h"
+#include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/readded_columns.h"
 #include "utils/builtins.h"
@@ -52,32 +53,6 @@ cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq)
 	cvg_buf_free(&buf);
 }
 
-/*
- * Lock tables exclusively, without ever waiting for one while holding another.  Readers, such as
- * converge.check(), take them in any order, and would deadlock with us.
- */
-static void
-lock_tables(List *relids)
-{
-	int			n = list_length(relids);
-	int			first = 0;
-
-	while (relids != NIL)
-	{
-		int			held = 1;
-
-		LockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
-		while (held < n &&
-			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n),
-										  AccessExclusiveLock))
-			held++;
-		if (held == n)
-			return;
-		for (; held > 0; held--, first = (first + 1) % n)
-			UnlockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
-	}
-}
-
 /* Lock the listed tables that are about to be replicated here, with their partitions. */
 static void
 lock_new_tables(List *tables)
@@ -92,7 +67,7 @@ lock_new_tables(List *tables)
 		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
 			relids = list_concat(relids, cvg_table_tree(relid, NoLock));
 	}
-	lock_tables(relids);
+	cvg_lock_together(relids, AccessExclusiveLock);
 }
 
 /*
@@ -316,7 +291,7 @@ cvg_join_empty_tables(void)
 		relids = list_concat(relids, cvg_table_tree(root, NoLock));
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
-	lock_tables(list_concat(cvg_shelves_tables(), relids));
+	cvg_lock_together(list_concat(cvg_shelves_tables(), relids), AccessExclusiveLock);
 	foreach_oid(relid, relids)
 	{
 		if (has_pages(relid))

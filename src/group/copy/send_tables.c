@@ -21,6 +21,7 @@
 #include "replication/serve/serve.h"
 #include "storage/bufmgr.h"
 #include "storage/table/relcache.h"
+#include "storage/table/user_tables.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -166,6 +167,7 @@ begin_sending(CvgSlice request)
 {
 	Sender	   *s = palloc0_object(Sender);
 	CvgReader	r = cvg_reader(request);
+	List	   *relids = NIL;
 	int			nest;
 
 	(void) cvg_send_begin_call("copy_tables");
@@ -178,9 +180,11 @@ begin_sending(CvgSlice request)
 
 		*position = cvg_get_position(&r);
 		s->tables = lappend(s->tables, position);
+		relids = lappend_oid(relids, (Oid) position->id);
 	}
 	cvg_check_request(cvg_reader_finish(&r, NULL), "request for tables");
 	nest = cvg_limit_lock_waits();
+	cvg_lock_together(relids, AccessShareLock);
 	foreach_ptr(CvgCopyPosition, position, s->tables)
 	{
 		Relation	rel = open_table((Oid) position->id);

@@ -486,6 +486,7 @@ begin_snapshot(CvgSlice request)
 	copy = begin_copy("snapshot");
 	if (req.tables)
 	{
+		cvg_row_scan_lock(cvg_registered_tables());
 		take_snapshot(copy);
 		list_tables(copy);
 		copy->phase = SEND_END;

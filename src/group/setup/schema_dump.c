@@ -8,6 +8,9 @@
  * (dump_script.c).  What that role cannot dump is the subject of group/members/undumped.c, and
  * migrations meanwhile are that of node/catalog/dumped_schema.c.
  *
+ * pg_dump locks one table after the other, so it can deadlock with a migration on the member.  It
+ * therefore gives up on a lock before the server would abort either of them, and we start it again.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -15,6 +18,8 @@
 #include <unistd.h>
 
 #include "catalog/objectaccess.h"
+#include "common/pg_prng.h"
+#include "core/base/backoff.h"
 #include "group/members/membership_calls.h"
 #include "group/members/undumped.h"
 #include "group/setup/dump_script.h"
@@ -28,6 +33,13 @@
 #include "steps.h"
 #include "storage/fd.h"
 #include "utils/builtins.h"
+
+/* How long pg_dump waits for a lock: half of the default deadlock_timeout. */
+#define LOCK_WAIT_MS	500
+
+/* The pause before it is started again grows to this, and after so many tries the user is told. */
+#define MAX_PAUSE_MS	5000
+#define SILENT_TRIES	5
 
 /* The commands that drop the objects in $1, except those that go with another object. */
 static const char drop_commands_query[] =
@@ -84,6 +96,7 @@ dump_command(const char *conninfo, const char *error_file)
 	/* even with --schema-only it would read the sequences that extensions have marked for dumps */
 	appendStringInfoString(&command, " --schema-only --no-password --exclude-schema=converge"
 						   " --no-subscriptions '--exclude-table-data=*.*'");
+	appendStringInfo(&command, " --lock-wait-timeout=%d", LOCK_WAIT_MS);
 	append_word(&command, psprintf("--encoding=%s", GetDatabaseEncodingName()));
 	append_word(&command, psprintf("--dbname=%s", conninfo));
 	appendStringInfoString(&command, " 2>");
@@ -116,8 +129,9 @@ read_all(int fd, StringInfo text)
 	}
 }
 
-char *
-cvg_dump_schema(const char *peer, const char *conninfo)
+/* Run pg_dump once and return its script, or NULL if it could not lock a table. */
+static char *
+try_dump(const char *peer, const char *conninfo)
 {
 	File		errors = OpenTemporaryFile(false);
 	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, FilePathName(errors)), PG_BINARY_R);
@@ -136,6 +150,10 @@ cvg_dump_schema(const char *peer, const char *conninfo)
 	(void) FileRead(errors, message, sizeof(message) - 1, 0, PG_WAIT_EXTENSION);
 	FileClose(errors);
 	message[pg_encoding_verifymbstr(GetDatabaseEncoding(), message, strlen(message))] = '\0';
+
+	/* pg_dump quotes the statement that has failed, which is the same in every language */
+	if (status != 0 && strstr(message, "LOCK TABLE ") != NULL)
+		return NULL;
 	if (status != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_EXTERNAL_ROUTINE_EXCEPTION),
@@ -145,6 +163,25 @@ cvg_dump_schema(const char *peer, const char *conninfo)
 				 errhint(CVG_LOAD_BY_HAND_HINT)));
 	(void) pg_verifymbstr(script.data, script.len, false);
 	return script.data;
+}
+
+char *
+cvg_dump_schema(const char *peer, const char *conninfo)
+{
+	char	   *script;
+
+	for (int tries = 1; (script = try_dump(peer, conninfo)) == NULL; tries++)
+	{
+		if (tries == SILENT_TRIES)
+			ereport(NOTICE,
+					(errmsg("waiting for a transaction on node \"%s\" that has locked a table",
+							peer),
+					 errdetail("The schema cannot be copied while a migration is under way.")));
+		(void) cvg_wait_latch(cvg_backoff_ms(tries, LOCK_WAIT_MS, MAX_PAUSE_MS,
+											 pg_prng_uint32(&pg_global_prng_state)),
+							  CVG_WAIT_MIGRATION);
+	}
+	return script;
 }
 
 static void

@@ -18,6 +18,7 @@
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
 #include "storage/table/rowscan.h"
+#include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -58,6 +59,14 @@ lock_table(Oid relid)
 void
 cvg_row_scan_lock(List *tables)
 {
+	List	   *relids = NIL;
+
+	foreach_oid(relid, tables)
+		relids = list_concat(relids, cvg_table_tree(relid, NoLock));
+	cvg_lock_together(relids, AccessShareLock);
+	list_free(relids);
+
+	/* for the partitions that were added meanwhile */
 	foreach_oid(relid, tables)
 		list_free(lock_table(relid));
 }

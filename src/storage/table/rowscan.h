@@ -33,8 +33,9 @@ typedef struct CvgScannedRow
 typedef void (*CvgTableFn) (CvgRel *root, void *arg);
 
 /*
- * Lock tables (OIDs of roots) and their partitions for reading.  Do that before taking the
- * snapshot: a command that rewrites a table, or moves its states, would hide the rows from it.
+ * Lock tables (OIDs of roots) and their partitions for reading, with cvg_lock_together().  Do that
+ * before taking the snapshot: a command that rewrites a table, or moves its states, would hide the
+ * rows from it.
  */
 extern void cvg_row_scan_lock(List *tables);
 

@@ -13,6 +13,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/sql.h"
+#include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
@@ -55,6 +56,27 @@ cvg_run_trusted(void (*work) (void *), void *arg)
 		cvg_trusted_end(&caller);
 	}
 	CVG_END_SCOPE();
+}
+
+void
+cvg_lock_together(List *relids, LOCKMODE mode)
+{
+	int			n = list_length(relids);
+	int			first = 0;
+
+	while (relids != NIL)
+	{
+		int			held = 1;
+
+		LockRelationOid(list_nth_oid(relids, first), mode);
+		while (held < n &&
+			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n), mode))
+			held++;
+		if (held == n)
+			return;
+		for (; held > 0; held--, first = (first + 1) % n)
+			UnlockRelationOid(list_nth_oid(relids, first), mode);
+	}
 }
 
 void

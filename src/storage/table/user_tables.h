@@ -49,6 +49,12 @@ extern void cvg_run_trusted(void (*work) (void *), void *arg);
 /* Drop a trigger with cvg_run_command(), if it exists. */
 extern void cvg_drop_trigger(Oid relid, const char *trigger);
 
+/*
+ * Lock relations (OIDs), without ever waiting for one while holding another.  A transaction that
+ * takes them in another order would deadlock with us, and might be the one that is aborted.
+ */
+extern void cvg_lock_together(List *relids, LOCKMODE mode);
+
 /* Make every backend look at the table and its partitions again. */
 extern void cvg_invalidate_tree(Oid relid);
 
