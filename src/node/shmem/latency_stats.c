@@ -11,6 +11,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
 
 void
 cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
@@ -184,4 +185,20 @@ cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it)
 	if (member != NULL)
 		*(to_it ? &member->took_at : &member->gave_at) = GetCurrentTimestamp();
 	LWLockRelease(&db->lock);
+}
+
+bool
+cvg_peer_is_silent(CvgDb *db, const char *name)
+{
+	CvgPeerSlot link = cvg_peer_get(db, name);
+	const CvgMemberSlot *member;
+	TimestampTz heard_at;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	heard_at = member != NULL ? member->received_at : 0;
+	LWLockRelease(&db->lock);
+	if (!link.in_use || link.paused || cvg_reported_lately(heard_at))
+		return false;
+	return heard_at != 0 || (link.failures > 0 && !link.greeted);
 }

@@ -89,6 +89,12 @@ cvg_reported_lately(TimestampTz at)
 }
 
 /*
+ * Is a peer known not to answer?  Then a user's statement should not wait for it.  That is not
+ * known of one whose link is paused, or has yet to be tried.  Takes CvgDb.lock.
+ */
+extern bool cvg_peer_is_silent(CvgDb *db, const char *name);
+
+/*
  * Part of a transaction has got to a member, or come from it: that is no stall.  Takes CvgDb.lock.
  */
 extern void cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it);

@@ -15,9 +15,9 @@
  * run that command cannot tell.
  *
  * The answers are advice: a peer that is down, slow or of an older release gives none, and DDL must
- * not depend on its being up.  A session remembers a peer's consent or silence, and the objects
- * that it has, for a short time, so a migration of many commands does not connect for each of them.
- * A refusal is never remembered.
+ * not depend on its being up.  One that is known to be silent is not asked at all.  A session
+ * remembers a peer's consent or silence, and the objects that it has, for a short time, so a
+ * migration of many commands does not connect for each of them.  A refusal is never remembered.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,6 +31,7 @@
 #include "node/catalog/versions.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
+#include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
@@ -247,8 +248,9 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 
 	if (is_recent(answer, peer) && !answer->answered)
 		return cvg_reader(bytes);
-	bytes = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge DDL", "converge.has_objects",
-						 request, ANSWER_MS, &error);
+	if (!cvg_peer_is_silent(cvg_db(), peer->name))
+		bytes = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge DDL", "converge.has_objects",
+							 request, ANSWER_MS, &error);
 	cvg_attempt_obey(error);
 	reader = cvg_reader(bytes);
 	strlcpy(answer->name, peer->name, sizeof(answer->name));

@@ -1,0 +1,28 @@
+# A migration does not wait for a peer that is known to be silent.  It would hold the writers of
+# the healthy nodes meanwhile.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b frozen)]);
+my ($a, $b, $frozen) = $g->nodes;
+$g->all('CREATE TABLE orders (id int PRIMARY KEY)');
+
+# The kernel still accepts its connections, but nobody answers on them.
+my @processes = ($frozen->server->{_pid}, split /\n/, $frozen->sql('SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid()'));
+Pace::freeze($_) for @processes;
+END { Pace::thaw($_) for @processes }
+$a->wait_for(q{SELECT state FROM converge.nodes WHERE node_name = 'frozen'}, 'unreachable');
+
+# One attempt to connect would outlast the statement's time limit.
+my ($rc, undef, $said) = $a->try("SET converge.connect_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s';
+	SET ROLE $Converge::owner; BEGIN; ALTER TABLE orders ADD note text; CREATE TABLE log (line text); COMMIT");
+is($rc, 0, 'a migration commits') or diag $said;
+like($said, qr/migration goes on without node "frozen"/, 'and says whom it has passed over');
+ok($b->wait_for('SELECT count(note) FROM orders, log', '0'), 'the healthy node gets it');
+
+Pace::thaw($_) for splice @processes;
+ok($frozen->wait_for('SELECT count(note) FROM orders, log', '0'), 'so does the other one when it is back');
+
+done_testing();
