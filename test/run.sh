@@ -142,7 +142,7 @@ run_lint()
 run_unit()
 {
 	# TESTS there are programs, not what was asked of "make test"
-	[ "$TIER" = long ] || local -x HEAVY_CASES=${CASES:-100} CASES=${CASES:-400}
+	[ "$TIER" = long ] || local -x CASES=${CASES:-100}
 	MAKEFLAGS='' make --no-print-directory -s -C "$CVG_ROOT/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
 }
 

@@ -23,9 +23,10 @@ $(B)/%.o: ../../src/core/%.c
 $(B)/libcore.a: $(OBJS)
 	rm -f $@ && ar rcs $@ $(OBJS)
 
+# With sanitizers, optimizing a test takes longer than it saves.
 $(B)/test_%.o: test_%.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -MMD -MP -c $< -o $@
+	$(CC) $(CFLAGS) $(if $(findstring sanitize,$(SAN)),-O0) -MMD -MP -c $< -o $@
 
 $(B)/test_%: $(B)/test_%.o $(B)/libcore.a
 	$(CC) $(CFLAGS) -o $@ $< $(B)/libcore.a $(LIBS)
@@ -34,11 +35,6 @@ $(B)/test_%: $(B)/test_%.o $(B)/libcore.a
 
 # As many at a time as make -j allows; what each says is printed as a whole.
 check: $(addprefix check-,$(TESTS))
-
-# A case of these takes ten times as long as one of the others.
-ifdef HEAVY_CASES
-check-test_document check-test_leaves check-test_rowcell check-test_set: export CASES = $(HEAVY_CASES)
-endif
 
 $(addprefix check-,$(TESTS)): check-%: $(B)/%
 	@$< >$(B)/$*.out 2>&1; rc=$$?; echo "# $*" | cat - $(B)/$*.out; exit $$rc

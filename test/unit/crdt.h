@@ -557,7 +557,7 @@ check_histories(const CrdtType *t, World *w, int n, int steps)
  * Small worlds exhaustively: two replicas, four steps or more, and three, three
  * or more; as many as that many histories allow.  A million of random cases
  * goes with a million of these: two replicas with four updates each where a
- * type has two kinds of them.
+ * type has two kinds of them.  The quickest runs leave one step out.
  */
 static inline void
 check_small(const CrdtType *t)
@@ -573,6 +573,8 @@ check_small(const CrdtType *t)
 
 		while (pow(branches, steps + 1) <= limit)
 			steps++;
+		if (unit_env_cases(10000) <= 100)
+			steps--;
 		unit_start(unit_env_seed());
 		world_init(&w, t, n);
 		check_histories(t, &w, n, steps);

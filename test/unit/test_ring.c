@@ -142,7 +142,7 @@ main(void)
 {
 	static const int sizes[] = {3, 4, 5, 7, 10, 16, 33, 64, 100, 300};
 
-	for (int i = 0; i < lengthof(sizes); i++)
+	for (int i = 0; i < lengthof(sizes) && sizes[i] <= 3 * unit_env_cases(10000) / 2; i++)
 	{
 		test_shares(sizes[i]);
 		test_change(sizes[i]);
