@@ -140,6 +140,7 @@ prepare_index(CvgPrefetchRel *index)
 	index->root_level = meta.btm_fastlevel;
 	index->key = _bt_mkscankey(rel, NULL);
 	index->key->heapkeyspace = meta.btm_version > BTREE_NOVAC_VERSION;
+	index->key->allequalimage = meta.btm_allequalimage;
 	index->key->keysz = ncolumns;
 }
 
