@@ -15,6 +15,7 @@
 #include "core/base/backoff.h"
 #include "node/peer/worker_main.h"
 #include "postmaster/interrupt.h"
+#include "storage/ipc.h"
 #include "storage/proc.h"
 #include "tcop/tcopprot.h"
 #include "utils/memutils.h"
@@ -103,6 +104,17 @@ static const struct
 	{"converge.max_staleness", "-1"}
 };
 
+/*
+ * Release this process's session locks as it exits.  The server does that only while it aborts a
+ * transaction, so a worker that ends between two would leave them in shared memory.
+ */
+static void
+release_session_locks(int code, Datum arg)
+{
+	AbortOutOfAnyTransaction();
+	LockReleaseAll(DEFAULT_LOCKMETHOD, true);
+}
+
 void
 cvg_worker_start(Oid dboid)
 {
@@ -113,6 +125,7 @@ cvg_worker_start(Oid dboid)
 	/* the server drops a reload that comes between the fork and here */
 	ConfigReloadPending = true;
 	BackgroundWorkerInitializeConnectionByOid(dboid, InvalidOid, 0);
+	before_shmem_exit(release_session_locks, (Datum) 0);
 	if (!OidIsValid(dboid))
 		return;
 	if (GetSessionUserId() != GetAuthenticatedUserId())
