@@ -28,9 +28,12 @@ $g->converged_ok('a node joins all the same', 'link');
 # --- a join that stands still ---
 my $tokyo = $g->database('tokyo', 'OWNER shop');
 my ($holder, $caller) = map { $server->background_psql('tokyo', on_error_stop => 0) } 1, 2;
-$holder->query_safe('BEGIN; LOCK converge.seen_commands IN SHARE MODE');
+
+# It is kept at the end of its copy, for it cannot read a table whose key is being changed.
+$holder->query_safe(q{SELECT pg_advisory_lock(1); ALTER TABLE converge.joining ADD CONSTRAINT gate
+	CHECK (CASE state WHEN 'catching up' THEN pg_advisory_xact_lock_shared(1)::text = '' END)});
 $caller->query_until(qr/started/, "\\echo started\n" . $g->join_call('tokyo', 'paris', 'ddl => true') . ";\n");
-ok($tokyo->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.seen_commands'::regclass AND NOT granted"),
+ok($tokyo->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 AND NOT granted"),
 	'a node is copying rows');
 my $migration = $server->background_psql('paris');
 $migration->query_safe("SET client_min_messages = warning; BEGIN; $change_key");
