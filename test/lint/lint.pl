@@ -251,6 +251,17 @@ for my $file (@c)
 }
 check('each hook and callback of the server is installed in one place',
 	map { "$_: @{ $installed_in{$_} }" } grep { @{ $installed_in{$_} } > 1 } sort keys %installed_in);
+
+# The server's main loop does more around a transaction than these calls do.  A peer's session has that loop.
+my $around_transactions = join '|', qw(StartTransactionCommand CommitTransactionCommand AbortCurrentTransaction
+  AbortOutOfAnyTransaction SetCurrentStatementStartTimestamp pgstat_report_activity pgstat_report_stat SPI_commit SPI_rollback);
+my %in_peer_session = ('src/replication/serve/answer.c: SetCurrentStatementStartTimestamp' => 1, 'src/replication/serve/relay.c: SPI_commit' => 1);
+my @own_way;
+for my $file (grep { $_ ne 'src/node/backend/worker_xact.c' } @c)
+{
+	push @own_way, grep { !$in_peer_session{$_} } map { "$file: $_" } $code{$file} =~ /\b($around_transactions)\(/g;
+}
+check('transactions of workers begin and end in src/node/backend/worker_xact.c', @own_way);
 check('each step of src/steps.h is in a list of src/steps.c',
 	grep { $code{'src/steps.c'} !~ /\b$_\b/ } $text{'src/steps.h'} =~ /^extern [^(]*\b(\w+)\(/mg);
 check('src/core knows nothing of the backend', @core_backend);

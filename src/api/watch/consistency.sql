@@ -53,7 +53,7 @@ COMMENT ON FUNCTION converge.row_status(regclass, jsonb) IS
 
 CREATE FUNCTION converge.sync_status(OUT status text, OUT nodes int4, OUT silent text[],
     OUT behind text[], OUT lacking_here int8, OUT lacking_elsewhere int8)
-    LANGUAGE sql VOLATILE PARALLEL RESTRICTED AS
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE AS
     'SELECT v.state, v.members, v.silent, v.behind, v.lacking_here, v.lacking_elsewhere '
     'FROM converge.sync_verdict() v';
 COMMENT ON FUNCTION converge.sync_status() IS

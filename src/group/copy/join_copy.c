@@ -25,13 +25,13 @@
 #include "group/copy/join_copy.h"
 #include "group/copy/join_steps.h"
 #include "node/backend/scope.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/dumped_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
-#include "pgstat.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/invalid_value.h"
 #include "upgrade/legacy/whole_copy.h"
@@ -148,7 +148,7 @@ receive_rest(CvgResync *rs, const CvgCopying *copying)
 	commit_step(rs);
 	rs->sent_ahead = cvg_buf_slice(&ahead);
 	rs->prepared = true;
-	pgstat_report_activity(STATE_RUNNING, "join: receiving later changes");
+	cvg_worker_activity("join: receiving later changes");
 	if (rs->row.stage == CVG_RESYNC_RECEIVING)
 	{
 		cvg_resync_receive(rs, &(CvgLogBounds) {0});
@@ -197,7 +197,7 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	if (cvg_join_get(rs->db).faults > 0)
 		cvg_join_prepare_late_tables(rs);
 	start = receive_rest(rs, copying);
-	pgstat_report_activity(STATE_RUNNING, "join: merging");
+	cvg_worker_activity("join: merging");
 	if (!copying->first)
 	{
 		/* an earlier receiver may have done it, and dropped the spool, before the manager looked */

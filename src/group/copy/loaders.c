@@ -20,6 +20,7 @@
 #include "group/copy/join_steps.h"
 #include "group/members/reports.h"
 #include "node/backend/errors.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/node.h"
 #include "node/catalog/sql.h"
@@ -28,7 +29,6 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
-#include "pgstat.h"
 #include "replication/apply/apply.h"
 #include "storage/ipc.h"
 #include "storage/lmgr.h"
@@ -248,8 +248,8 @@ take_head(Loader *l, CvgReader *r)
 	check_form(l, r, l->table == NULL && table != NULL && l->described != NULL &&
 			   position.row == cvg_copy_resumes_at(&table->position, position.file));
 	l->table = table;
-	pgstat_report_activity(STATE_RUNNING, psprintf("join: copying table %.*s",
-												   CVG_SLICE_ARGS(table->leaf.name)));
+	cvg_worker_activity(psprintf("join: copying table %.*s",
+								 CVG_SLICE_ARGS(table->leaf.name)));
 	need_transaction(l);
 	if (table->spooled)
 	{
@@ -426,14 +426,14 @@ finish_batch(void *arg)
 	receive_batch(l);
 
 	/* or the new rows would be counted after ANALYZE, and once more */
-	(void) pgstat_report_stat(true);
+	cvg_worker_flush_stats();
 	foreach_ptr(CvgCopiedTable, table, l->batch)
 	{
 		for (l->table = table; table->stage != CVG_TABLE_DONE; check_wanted(l))
 		{
 			cvg_sql_begin();
-			pgstat_report_activity(STATE_RUNNING, psprintf("join: indexing table %.*s",
-														   CVG_SLICE_ARGS(table->leaf.name)));
+			cvg_worker_activity(psprintf("join: indexing table %.*s",
+										 CVG_SLICE_ARGS(table->leaf.name)));
 			cvg_load_finish_step(table);
 			cvg_copied_table_write(table);
 			cvg_sql_end();

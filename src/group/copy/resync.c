@@ -19,13 +19,13 @@
 #include "group/copy/join.h"
 #include "group/copy/resync.h"
 #include "node/backend/errors.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
-#include "pgstat.h"
 #include "storage/log/identity.h"
 #include "utils/memutils.h"
 
@@ -274,10 +274,10 @@ run(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *b
 		rs->row.stage = CVG_RESYNC_RECEIVING;
 		rs->row.reason = CVG_RESYNC_REQUESTED;
 	}
-	pgstat_report_activity(STATE_RUNNING, "resync: receiving");
+	cvg_worker_activity("resync: receiving");
 	if (rs->row.stage == CVG_RESYNC_RECEIVING)
 		cvg_resync_receive(rs, bounds);
-	pgstat_report_activity(STATE_RUNNING, "resync: merging");
+	cvg_worker_activity("resync: merging");
 	cvg_resync_merge(rs);
 	end_spool(rs);
 	ereport(LOG,

@@ -24,6 +24,7 @@
 #include "group/majority/vote_request.h"
 #include "group/majority/voter_links.h"
 #include "node/backend/errors.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/catalog/versions.h"
@@ -31,7 +32,6 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/stamps.h"
-#include "pgstat.h"
 #include "replication/session/read_wait.h"
 #include "storage/ipc.h"
 #include "utils/memutils.h"
@@ -683,7 +683,7 @@ cvg_asker_main(Datum arg)
 		if (busy)
 			idle_since = cvg_boot_clock();
 		else
-			pgstat_report_stat(false);
+			cvg_worker_idle();
 		await_work();
 		(void) cvg_worker_reload();
 	}

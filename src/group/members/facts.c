@@ -23,6 +23,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "group/members/reports.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
@@ -62,11 +63,10 @@ own_knowledge(CvgDb *db)
 	MemoryContext mcxt = CurrentMemoryContext;
 	CvgSlice	known;
 
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	MemoryContextSwitchTo(mcxt);
 	known = cvg_versions_known(db);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	MemoryContextSwitchTo(mcxt);
 	return known;
 }

@@ -9,6 +9,7 @@
 
 #include "access/xact.h"
 #include "group/setup/setup.h"
+#include "node/backend/worker_xact.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
@@ -18,8 +19,7 @@ static void (*undo_task) (void) = NULL;
 void
 cvg_step_begin(void)
 {
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	PushActiveSnapshot(GetTransactionSnapshot());
 	MemoryContextSwitchTo(TopMemoryContext);
 }
@@ -29,8 +29,7 @@ void
 cvg_step_commit(void)
 {
 	PopActiveSnapshot();
-	CommitTransactionCommand();
-	MemoryContextSwitchTo(TopMemoryContext);
+	cvg_worker_commit();
 }
 
 void

@@ -25,13 +25,13 @@
 #include "core/base/backoff.h"
 #include "group/worker/workers.h"
 #include "node/backend/scope.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
-#include "pgstat.h"
 #include "replication/apply/apply.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
@@ -178,7 +178,7 @@ run_at_top_level(void *arg)
 	planned->utilityStmt = s->stmt;
 	portal->visible = false;
 	PortalDefineQuery(portal, NULL, s->text, CreateCommandTag(s->stmt), list_make1(planned), NULL);
-	pgstat_report_activity(STATE_RUNNING, s->text);
+	cvg_worker_activity(s->text);
 	PortalStart(portal, NULL, 0, InvalidSnapshot);
 	(void) cvg_portal_run(portal, None_Receiver);
 	PortalDrop(portal, false);
@@ -188,8 +188,7 @@ run_at_top_level(void *arg)
 static void
 begin_transaction(void)
 {
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	MemoryContextSwitchTo(TopMemoryContext);
 }
 
@@ -210,7 +209,7 @@ drop_invalid_index(void *arg)
 		}
 		CVG_END_SCOPE();
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 /* Take the command's settings for good, since a commit would undo those of cvg_command_enter(). */
@@ -262,7 +261,7 @@ run_concurrently(void *arg)
 
 	begin_transaction();
 	adopt_settings();
-	CommitTransactionCommand();
+	cvg_worker_commit();
 
 	begin_transaction();
 	s.stmt = cvg_command_parse(command.text)->stmt;
@@ -282,7 +281,7 @@ run_concurrently(void *arg)
 	cvg_pending_remove(job.id);
 	cvg_command_note(job.id, NULL);
 	PopActiveSnapshot();
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 /* ----------------------------------------------------------------
@@ -294,7 +293,7 @@ run_concurrently(void *arg)
 static void
 run_plainly(void *arg)
 {
-	pgstat_report_activity(STATE_RUNNING, command.text);
+	cvg_worker_activity(command.text);
 	cvg_apply_begin();
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_pending(&command);
@@ -361,7 +360,7 @@ cvg_command_runner_main(Datum arg)
 		if (!cvg_command_find(job.id, &command))
 			cvg_pending_remove(job.id);
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	if (command.id == NULL)
 		return;
 

@@ -19,6 +19,7 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "group/worker/workers.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
@@ -30,7 +31,6 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/read_repairs.h"
-#include "pgstat.h"
 #include "portability/instr_time.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
@@ -257,7 +257,7 @@ cvg_comparer_main(Datum arg)
 		if (!compare_read_rows(db) && !compare_next_table(db, mcxt))
 			break;
 		MemoryContextReset(mcxt);
-		pgstat_report_stat(true);
+		cvg_worker_idle();
 		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
 		INSTR_TIME_SET_CURRENT(took);
 		INSTR_TIME_SUBTRACT(took, started);

@@ -40,6 +40,7 @@
 #include "group/members/reports.h"
 #include "group/worker/workers.h"
 #include "node/backend/errors.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/history.h"
@@ -431,9 +432,9 @@ look_for_quarantine(CvgDb *db)
 	if (cvg_quarantine_was_empty(db, quarantined))
 		return;
 	pg_memory_barrier();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	empty = !cvg_shelf_any(CVG_QUARANTINE);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	if (empty)
 		cvg_quarantine_found_empty(db, quarantined);
 }
@@ -455,14 +456,14 @@ begin_to_count(CvgDb *db)
 
 	if (counts)
 		return;
-	StartTransactionCommand();
+	cvg_worker_begin();
 	counts = cvg_history_counts();
 	if (counts)
 	{
 		cvg_history_count_tables();
 		CacheInvalidateRelcacheAll();
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 /* ----------------------------------------------------------------

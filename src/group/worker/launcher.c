@@ -27,10 +27,10 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "init.h"
+#include "node/backend/worker_xact.h"
 #include "node/peer/part_store.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
-#include "pgstat.h"
 #include "replication/serve/smart_stop.h"
 #include "storage/ipc.h"
 #include "utils/hsearch.h"
@@ -108,8 +108,7 @@ list_databases(Launcher *l)
 	SysScanDesc scan;
 	HeapTuple	tuple;
 
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	(void) GetTransactionSnapshot();
 	rel = table_open(DatabaseRelationId, AccessShareLock);
 	scan = systable_beginscan(rel, InvalidOid, false, NULL, 0, NULL);
@@ -129,7 +128,7 @@ list_databases(Launcher *l)
 	}
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	MemoryContextSwitchTo(l->round);
 }
 
@@ -337,7 +336,7 @@ cvg_launcher_main(Datum arg)
 			cvg_part_store_sweep();
 			swept_at = GetCurrentTimestamp();
 		}
-		pgstat_report_stat(true);
+		cvg_worker_idle();
 		rest(&l);
 		reloaded = cvg_worker_reload();
 	}

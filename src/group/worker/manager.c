@@ -34,6 +34,7 @@
 #include "group/copy/join.h"
 #include "group/members/reports.h"
 #include "group/worker/workers.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/sql.h"
@@ -47,7 +48,6 @@
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
-#include "pgstat.h"
 #include "schema/ids/ids.h"
 #include "schema/turns/holds.h"
 #include "storage/ipc.h"
@@ -474,11 +474,10 @@ check_foundations(Manager *m)
 		return;
 	m->checked_at = now;
 	m->woken = false;
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	gone = !cvg_extension_exists() || is_left_over(m->db);
 	changed = read_settings(false) != m->settings;
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	if (gone)
 		end_for_good(m);
 	if (changed)
@@ -559,8 +558,7 @@ look_around(Manager *m)
 	bool		exists;
 	bool		dumped;
 
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	m->settings = read_settings(true);
 	exists = cvg_extension_exists();
 	dumped = exists && cvg_name_is_dumped();
@@ -570,7 +568,7 @@ look_around(Manager *m)
 				 errmsg("pg_converge is not running in database \"%s\"", get_database_name(MyDatabaseId)),
 				 errdetail("%s", cvg_name_dumped_detail()),
 				 errhint("%s", cvg_name_dumped_hint())));
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	return exists && has_node_name() && !dumped;
 }
 
@@ -596,11 +594,10 @@ make_ready(Manager *m)
 	bool		left_over;
 	bool		fits;
 
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	left_over = is_left_over(m->db);
 	fits = !left_over && cvg_identity_load(m->db);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	if (left_over)
 		end_for_good(m);
 	if (!fits)
@@ -642,7 +639,7 @@ cvg_manager_main(Datum arg)
 		m->wake_at = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TURN_MS);
 		turn(m, reloaded);
 		Assert(CurrentMemoryContext == TopMemoryContext);
-		pgstat_report_stat(false);
+		cvg_worker_idle();
 		m->woken |= cvg_wait_latch(Max(cvg_left_ms(m->wake_at, GetCurrentTimestamp(), TURN_MS), 1), CVG_WAIT_MANAGER_MAIN);
 		reloaded = cvg_worker_reload();
 	}

@@ -28,6 +28,7 @@
 #include "libpq/libpq.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/errors.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -149,13 +150,12 @@ cvg_listener_start(void)
 		return;
 	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices",
 									   ALLOCSET_SMALL_SIZES);
-	StartTransactionCommand();
+	cvg_worker_begin();
 	/* the server converts payloads to it */
 	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
 	foreach_ptr(char, channel, channels)
 		Async_Listen(channel);
-	CommitTransactionCommand();
-	MemoryContextSwitchTo(TopMemoryContext);
+	cvg_worker_commit();
 }
 
 static void

@@ -24,6 +24,7 @@
 #include "commands/extension.h"
 #include "miscadmin.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/snapshot.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "nodes/execnodes.h"
@@ -484,7 +485,7 @@ cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleT
 HeapTuple
 cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	Snapshot	snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	SysScanDesc scan = systable_beginscan(rel, index, OidIsValid(index), snapshot, key ? 1 : 0, key);
 	HeapTuple	tuple = systable_getnext(scan);
 
@@ -542,7 +543,7 @@ cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanK
 {
 	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
 	if (snapshot == NULL)
-		snapshot = rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
+		snapshot = rows->snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
 }
 
@@ -666,7 +667,7 @@ cvg_rows_next_relid(CvgTable table, Oid after)
 {
 	Relation	rel = table_open(cvg_table_oid(table), AccessShareLock);
 	Relation	index = index_open(cvg_index_oid(table), AccessShareLock);
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	Snapshot	snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	Oid			result = InvalidOid;
 	ScanKeyData key;
 	SysScanDesc scan;

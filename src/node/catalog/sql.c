@@ -11,7 +11,9 @@
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "jit/jit.h"
+#include "node/backend/snapshot.h"
 #include "node/backend/varlena.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -118,8 +120,7 @@ cvg_codec_leave(int nestlevel)
 void
 cvg_sql_begin(void)
 {
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	SPI_connect();
 	PushActiveSnapshot(GetTransactionSnapshot());
 }
@@ -130,7 +131,7 @@ cvg_sql_end(void)
 	PopActiveSnapshot();
 	if (SPI_finish() != SPI_OK_FINISH)
 		elog(ERROR, "SPI_finish failed");
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 static Oid
@@ -186,12 +187,19 @@ run(const char *query, const char *types, va_list *ap)
 	Datum		values[MAX_ARGS];
 	char		nulls[MAX_ARGS] = "";
 	int			nargs = strlen(types);
+	bool		parallel = IsInParallelMode();
 	int			rc;
 
 	Assert(nargs <= MAX_ARGS);
 	for (int i = 0; i < nargs; i++)
 		oids[i] = get_arg(types[i], ap, &values[i], &nulls[i]);
-	rc = SPI_execute_with_args(query, nargs, oids, values, nulls, false, 0);
+
+	/* in a parallel query SPI must not begin a new command, and then takes no snapshot either */
+	if (parallel)
+		PushActiveSnapshot(cvg_latest_snapshot());
+	rc = SPI_execute_with_args(query, nargs, oids, values, nulls, parallel, 0);
+	if (parallel)
+		PopActiveSnapshot();
 	if (rc < 0)
 		elog(ERROR, "could not execute \"%s\": %s", query, SPI_result_code_string(rc));
 	return SPI_processed;

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/try_catch.h"
 #include "utils/resowner.h"
 #include "utils/timeout.h"
@@ -68,8 +69,7 @@ cvg_worker_recover(void)
 	disable_all_timeouts(false);	/* first, or another could fire */
 	QueryCancelPending = false;
 	FlushErrorState();
-	AbortOutOfAnyTransaction();
-	LWLockReleaseAll();			/* outside a transaction nobody has done that */
+	cvg_worker_abort();
 	RESUME_INTERRUPTS();
 }
 

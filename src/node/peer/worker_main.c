@@ -13,6 +13,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/backend/worker_xact.h"
 #include "node/peer/worker_main.h"
 #include "postmaster/interrupt.h"
 #include "storage/ipc.h"
@@ -78,7 +79,7 @@ cvg_worker_launch_with(const char *function, const char *kind, const char *subje
 }
 
 /*
- * Settings that postgresql.conf, ALTER DATABASE or ALTER ROLE could use to change our role, the meaning of
+ * Settings that postgresql.conf, ALTER DATABASE or ALTER ROLE could use to change the meaning of
  * our statements and of users' constraints, or how long we may wait.  Settings that affect the text form
  * of values are pinned by node/catalog/sql.c.
  */
@@ -88,7 +89,6 @@ static const struct
 	const char *value;
 }			pinned[] =
 {
-	{"role", "none"},
 	{"default_transaction_isolation", "read committed"},
 	{"default_transaction_read_only", "off"},
 	{"default_transaction_deferrable", "off"},
@@ -111,7 +111,7 @@ static const struct
 static void
 release_session_locks(int code, Datum arg)
 {
-	AbortOutOfAnyTransaction();
+	cvg_worker_abort();
 	LockReleaseAll(DEFAULT_LOCKMETHOD, true);
 }
 
@@ -124,21 +124,24 @@ cvg_worker_start(Oid dboid)
 
 	/* the server drops a reload that comes between the fork and here */
 	ConfigReloadPending = true;
+
+	/* connecting takes a transaction already */
+	for (int i = 0; i < lengthof(pinned); i++)
+	{
+		if (GetConfigOption(pinned[i].name, true, false) != NULL)
+			cvg_worker_set(pinned[i].name, pinned[i].value);
+	}
 	BackgroundWorkerInitializeConnectionByOid(dboid, InvalidOid, 0);
 	before_shmem_exit(release_session_locks, (Datum) 0);
 	if (!OidIsValid(dboid))
 		return;
 	if (GetSessionUserId() != GetAuthenticatedUserId())
 	{
-		StartTransactionCommand();
+		cvg_worker_begin();
 		cvg_worker_set("session_authorization", GetUserNameFromId(GetAuthenticatedUserId(), false));
-		CommitTransactionCommand();
+		cvg_worker_commit();
 	}
-	for (int i = 0; i < lengthof(pinned); i++)
-	{
-		if (GetConfigOption(pinned[i].name, true, false) != NULL)
-			cvg_worker_set(pinned[i].name, pinned[i].value);
-	}
+	cvg_worker_set("role", "none");
 
 	/* this keeps the default, which users' code and the scripts of extensions need */
 	SetConfigOption("search_path", "", PGC_SUSET, PGC_S_SESSION);

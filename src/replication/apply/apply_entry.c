@@ -19,6 +19,7 @@
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
@@ -51,9 +52,7 @@ cvg_apply_begin(void)
 
 	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
 	cvg_apply_context(NULL, NULL);
-	StartTransactionCommand();
-	XactIsoLevel = XACT_READ_COMMITTED;
-	XactReadOnly = false;
+	cvg_worker_begin();
 	ap->db = cvg_db();
 	ap->xact_mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge apply",
 										  ALLOCSET_DEFAULT_SIZES);
@@ -283,6 +282,7 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 
 	if (ap->incomplete)
 		protocol_error("peer did not send all parts of an entry");
+	cvg_worker_next_statement();
 	ap->header = *header;
 	cvg_ids_entry_stamp = header->stamp;
 	begin_context(&callback);
@@ -499,6 +499,6 @@ cvg_apply_commit(void)
 	cvg_maps_close(ap);
 	cvg_progress_write(ap);
 	PopActiveSnapshot();
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	return ap->counts;
 }

@@ -17,6 +17,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/versions.h"
 #include "replication/apply/apply_int.h"
 #include "storage/log/attach.h"
@@ -79,14 +80,14 @@ next_table(Oid after)
 	Oid			result = after;
 	Oid			other = InvalidOid;
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	do
 		result = cvg_shelf_next_table(sweep.shelf, result);
 	while (sweep.shelf == CVG_TOMBSTONES && OidIsValid(result) &&
 		   !cvg_shelf_has(CVG_TOMBSTONES, result, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL));
 	if (sweep.shelf == CVG_QUARANTINE && cvg_reasons_exist())
 		other = cvg_reasons_next_table(after);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	return !OidIsValid(result) || (OidIsValid(other) && other < result) ? other : result;
 }
 
@@ -173,9 +174,9 @@ cvg_quarantine_sweep(void)
 
 	if (!sweep.under_way)
 	{
-		StartTransactionCommand();	/* we hear of changed definitions */
+		cvg_worker_begin();	/* we hear of changed definitions */
 		sweep.under_way = begin_sweep();
-		CommitTransactionCommand();
+		cvg_worker_commit();
 	}
 	while (sweep.under_way && GetCurrentTimestamp() < enough)
 	{

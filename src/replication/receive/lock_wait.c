@@ -18,6 +18,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "node/backend/worker_xact.h"
 #include "node/peer/worker_main.h"
 #include "replication/receive/lock_wait.h"
 #include "storage/lmgr.h"
@@ -180,13 +181,13 @@ cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
 	if (lock->mode == NoLock)
 		return;
 	cvg_lock_wait_set_timeout(0);
-	StartTransactionCommand();
+	cvg_worker_begin();
 	if (type == LOCKTAG_TRANSACTION)
 		XactLockTableWait(lock->tag.locktag_field1, NULL, NULL, XLTW_None);
 	else if ((type == LOCKTAG_RELATION || type == LOCKTAG_OBJECT) && lock->mode > RowExclusiveLock)
 		WaitForLockers(lock->tag, lock->mode, false);
 	else
 		(void) LockAcquire(&lock->tag, lock->mode, false, false);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	MemoryContextSwitchTo(caller);
 }

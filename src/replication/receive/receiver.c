@@ -32,6 +32,7 @@
 #include "group/members/reports.h"
 #include "group/members/witness.h"
 #include "mb/pg_wchar.h"
+#include "node/backend/worker_xact.h"
 #include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/peer/worker_main.h"
@@ -41,7 +42,6 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
-#include "pgstat.h"
 #include "replication/apply/apply.h"
 #include "replication/receive/fetching.h"
 #include "replication/receive/intake.h"
@@ -714,8 +714,7 @@ take_head(Receiver *r)
 	r->slot->last_contact = GetCurrentTimestamp();
 	LWLockRelease(&r->db->lock);
 
-	pgstat_report_activity(STATE_IDLE, NULL);
-	pgstat_report_stat(false);
+	cvg_worker_idle();
 }
 
 /* A CvgConnInputFn: a message takes long to arrive.  After an error it is probably the same again. */
@@ -787,7 +786,7 @@ exchange(Receiver *r)
 				check_peer(r);
 				break;
 			case CVG_RECEIVE_APPLY:
-				pgstat_report_activity(STATE_RUNNING, "applying");
+				cvg_worker_activity("applying");
 				cvg_intake_apply(&r->intake);
 				break;
 			case CVG_RECEIVE_TAKE:
@@ -828,7 +827,7 @@ run(Receiver *r)
 	}
 	if (r->witness)
 	{
-		for (connect_to_peer(r); may_go_on(r);)
+		for (connect_to_peer(r); may_go_on(r); cvg_worker_idle())
 			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
 		return;
 	}
@@ -849,7 +848,7 @@ end_with_error(Receiver *r)
 	cvg_join_failed(r->db, edata->sqlerrcode, r->slot->last_error);
 	cvg_resync_failed(&r->resync, edata);
 	FlushErrorState();
-	AbortOutOfAnyTransaction();
+	cvg_worker_abort();
 	RESUME_INTERRUPTS();
 	proc_exit(0);
 }

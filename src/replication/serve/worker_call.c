@@ -14,8 +14,8 @@
 #include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "node/backend/varlena.h"
+#include "node/backend/worker_xact.h"
 #include "node/peer/worker_main.h"
-#include "pgstat.h"
 #include "replication/serve/worker_call.h"
 #include "tcop/pquery.h"
 #include "tcop/tcopprot.h"
@@ -33,9 +33,9 @@ cvg_worker_become(Oid role)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	cvg_worker_set("session_authorization", GetUserNameFromId(role, false));
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	MemoryContextSwitchTo(mcxt);
 }
 
@@ -91,15 +91,13 @@ cvg_worker_call(const char *function, CvgSlice request, CvgCallRowFn take, void 
 	char	   *sql;
 	Portal		portal;
 
-	SetCurrentStatementStartTimestamp();
-	StartTransactionCommand();
+	cvg_worker_begin();
 	sql = psprintf("SELECT %s($1)", function);
-	pgstat_report_activity(STATE_RUNNING, sql);
+	cvg_worker_activity(sql);
 	portal = start_portal(sql, request);
 	(void) cvg_portal_run(portal, &receiver.dest);
 	PortalDrop(portal, false);
-	CommitTransactionCommand();
-	pgstat_report_activity(STATE_IDLE, NULL);
-	pgstat_report_stat(false);
+	cvg_worker_commit();
+	cvg_worker_idle();
 	MemoryContextSwitchTo(mcxt);
 }

@@ -55,7 +55,9 @@
 #include "core/log/horizon.h"
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
+#include "node/backend/snapshot.h"
 #include "node/backend/wait_event.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -222,7 +224,7 @@ read_join(CvgJoin *join)
 static bool
 read_all(Loaded *l)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	Snapshot	snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	CvgOriginSlot *own;
 	bool		fits;
 	CvgStamp	last_stamp = 0;
@@ -528,10 +530,10 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	}
 	PG_END_TRY();
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	if (!cvg_identity_load(db))
 		elog(ERROR, "could not load the identity that was just created");
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 void

@@ -50,6 +50,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "node/backend/snapshot.h"
 #include "node/catalog/log_tables.h"
 #include "node/catalog/meta.h"
 #include "node/shmem/own_commits.h"
@@ -546,7 +547,7 @@ cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, CvgStamp *stamp)
 int64
 cvg_ownlog_size_from(int32 origin, int64 from_seq)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	Snapshot	snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	int64		size = 0;
 
 	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)

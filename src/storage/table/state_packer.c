@@ -31,6 +31,7 @@
 #include "access/heapam.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
@@ -362,10 +363,10 @@ begin_sweep(Sweep *sweep, int64 now)
 	TransactionId oldest;
 	bool		possible;
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	oldest = GetTransactionSnapshot()->xmin;
 	possible = cvg_state_packs_exist();
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	sweep->cold = sweep->store == CVG_SINGLE_STATES ? sweep->next_xid : InvalidTransactionId;
 	sweep->next_xid = ReadNextTransactionId();
 	sweep->began = now;

@@ -49,6 +49,7 @@
 #include "access/xact.h"
 #include "common/hashfn.h"
 #include "miscadmin.h"
+#include "node/backend/worker_xact.h"
 #include "steps.h"
 #include "storage/bufmgr.h"
 #include "storage/log/attach.h"
@@ -375,7 +376,7 @@ cvg_graves_learn(CvgDb *db)
 			return;
 		begin_learning(graves);
 	}
-	StartTransactionCommand();
+	cvg_worker_begin();
 	if (learning.packs)
 	{
 		rel = cvg_tombstones_open(true);
@@ -392,5 +393,5 @@ cvg_graves_learn(CvgDb *db)
 		pg_atomic_fetch_add_u32(&graves->version, 1);
 	}
 	table_close(rel, AccessShareLock);
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
