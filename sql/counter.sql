@@ -208,7 +208,7 @@ WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f'
   AND p.oid::regprocedure::text ~ 'counter' AND p.oid::regprocedure::text !~ 'bcounter'
   AND (obj_description(p.oid, 'pg_proc') IS NULL
        OR (p.provolatile = 'i' AND p.proparallel = 's')
-          = (p.proname ~ '_plus|_minus|reset|_in$' OR p.oid::regprocedure::text ~ 'counter\((bigint|integer)\)'));
+          = (p.proname ~ '_(plus|minus|in|recv|to_json)$|_from_|reset' OR p.oid::regprocedure::text ~ 'counter\((bigint|integer)\)'));
 SELECT o.oid::regoperator
 FROM pg_operator o
 WHERE ('pncounter'::regtype IN (o.oprleft, o.oprright) OR 'gcounter'::regtype IN (o.oprleft, o.oprright))

@@ -159,10 +159,10 @@ RESET statement_timeout;
 --
 -- Errors
 --
-SELECT 'document "a" {'::document;
-SELECT 'document "a" {a@5 start "b"}'::document;
-SELECT 'document "ab" {b@5 start "b", a@5 start "a"}'::document;
-SELECT 'document "" {a@5 after a@5:0 "b"}'::document;
+-- what is no valid state is a text like any other
+SELECT t::varchar::document::text = t AS literal, t::document::text = t AS from_text
+FROM unnest(ARRAY['document "a" {', 'document "a" {a@5 start "b"}', 'document "ab" {b@5 start "b", a@5 start "a"}',
+    'document "" {a@5 after a@5:0 "b"}']) t;
 SELECT insert(document(), 0, 'x');
 SELECT insert(document(), 2, 'x');
 SELECT insert(body, 11, 'x') FROM notes WHERE id = 2;
@@ -171,7 +171,6 @@ SELECT delete(body, 1, -1) FROM notes WHERE id = 2;
 SELECT insert('document "" {a@9223372036854775807 deleted 0}'::document, 1, 'x');
 SELECT length(document(repeat('x', 64 * 1024 * 1024)));
 \set VERBOSITY sqlstate
-SELECT 'document "a" {'::document;
 SELECT insert(document(), 0, 'x');
 SELECT delete(document(), 1, -1);
 SELECT length(document(repeat('x', 64 * 1024 * 1024)));
@@ -192,7 +191,7 @@ FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.oid::regprocedure::text ~ 'document'
   AND (obj_description(p.oid, 'pg_proc') IS NULL
        OR (p.provolatile = 'i' AND p.proparallel = 's')
-          = (p.proname ~ '^(insert|delete|edit)$|_in$' OR p.oid::regprocedure::text ~ 'document\(text\)'));
+          = (p.proname ~ '^(insert|delete|edit)$|_(in|recv|to_json)$' OR p.oid::regprocedure::text ~ 'document\(text\)'));
 SELECT o.oid::regoperator FROM pg_operator o
 WHERE 'document'::regtype IN (o.oprleft, o.oprright) AND obj_description(o.oid, 'pg_operator') IS NULL;
 

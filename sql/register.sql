@@ -13,7 +13,7 @@ SET DateStyle = 'ISO';
 --
 SELECT lwwreg(), mvreg(), maxreg(), minreg();
 SELECT 'a@5 {"b":1,  "a":[1,"],}"]}'::lwwreg, 'a@5 null'::lwwreg, 'unset'::lwwreg;
-SELECT '[a@5 {"b":1,"a":2}, b@7 [ "x,]" ]] seen {a 1-4}'::mvreg, '[]'::mvreg;
+SELECT '[a@5 {"b":1,"a":2}, b@7 [ "x,]" ]] seen {a 1-4}'::mvreg, '[] seen {}'::mvreg;
 SELECT '+01.50'::maxreg, '-0.0'::maxreg, 'NaN'::maxreg, '-Infinity'::minreg, ' 2024-02-29T12:00:00.50Z '::maxreg,
        'infinity'::minreg, '-4713-11-24T00:00:00Z'::minreg, 'empty'::minreg;
 
@@ -35,7 +35,7 @@ SELECT '1.50'::maxreg::numeric, 'NaN'::minreg::numeric, maxreg()::numeric, '2024
 SELECT merge('a@5 1'::lwwreg, 'b@6 2'), merge('a@5 1'::lwwreg, 'b@5 2'), 'a@5 1'::lwwreg || lwwreg(),
        delta('a@5 1'::lwwreg, 'b@6 2'), delta('b@6 2'::lwwreg, 'a@5 1');
 SELECT merge('[a@5 1]'::mvreg, '[b@6 2]'), merge('[a@5 1]'::mvreg, '[b@6 2] seen {a 5}'),
-       '[a@5 1]'::mvreg || '[]', delta('[a@5 1]'::mvreg, '[b@6 2] seen {a 5}');
+       '[a@5 1]'::mvreg || '[] seen {}', delta('[a@5 1]'::mvreg, '[b@6 2] seen {a 5}');
 SELECT merge('1.5'::maxreg, '-3'), merge('1.5'::minreg, '-3'), '2'::maxreg || '10', '2'::minreg || '10',
        merge(maxreg(), '1'), merge('2024-01-01T00:00:00Z'::minreg, '2023-12-31T23:59:59Z'),
        delta('1'::maxreg, '2'), delta('2'::maxreg, '1'), merge('Infinity'::maxreg, 'NaN');
@@ -140,9 +140,9 @@ SELECT '[a@5 1, a@5 2]'::mvreg;
 SELECT '[a@5 1,]'::mvreg;
 SELECT '[a@5 1] seen {a 5}'::mvreg;
 SELECT ''::maxreg;
-SELECT '1e5'::maxreg;
+SELECT '1e999999'::maxreg;
 SELECT '2024-02-30T00:00:00Z'::maxreg;
-SELECT '2024-02-28'::maxreg;
+SELECT '2024-02-30'::maxreg;
 SELECT '294277-01-01T00:00:00Z'::maxreg;
 SELECT set('5'::maxreg, now());
 SELECT set('2024-01-01T00:00:00Z'::minreg, 5);

@@ -205,12 +205,13 @@ SELECT ''::gset;
 SELECT '{a'::gset;
 SELECT '{a} removed {a}'::twopset;
 SELECT '{a x@1} seen {x 1}'::orset;
-SELECT '{a x@0}'::orset;
-SELECT '{a x@1 -}'::orset;
-SELECT '{a x@1 -}'::rwset;
+SELECT '{a x@0} seen {}'::orset;
+SELECT '{a x@1 -} seen {}'::orset;
+SELECT '{a x@1 -} seen {}'::rwset;
 SELECT '{a,NULL}'::orset;
-SELECT '{{a}}'::orset;
-SELECT '{a b}'::orset;
+SELECT '{NULL}'::gset;
+-- what is no valid state is an array
+SELECT '{a x@0}'::orset::text[], '{a x@1 -}'::rwset::text[], '{{a}}'::orset::text[], '{a b}'::orset::text[], '{a,"null"}'::gset;
 SELECT ARRAY['a', NULL]::gset;
 SELECT orset() + ARRAY['a', NULL];
 SELECT twopset() - ARRAY[NULL];

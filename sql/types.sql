@@ -7,7 +7,9 @@ RESET client_min_messages;
 SET search_path = public, converge;
 
 CREATE TEMP VIEW types AS
-SELECT t.oid, t.typname, t.oid::regtype::text AS name, n.oid AS nsp
+SELECT t.oid, t.typname, t.oid::regtype::text AS name, n.oid AS nsp,
+    (CASE WHEN t.typname ~ '^(g|twop)set' THEN 'i' ELSE 's' END)::"char" AS input,
+    (CASE WHEN t.typname ~ '^(g|twop)set|^m(ax|in)reg' THEN 's' ELSE 'r' END)::"char" AS input_parallel
 FROM pg_type t JOIN pg_namespace n ON n.oid = t.typnamespace
 WHERE n.nspname = 'converge' AND t.typname <> 'vclock' AND EXISTS (SELECT FROM pg_proc p WHERE p.pronamespace = n.oid AND p.proname = 'merge' AND p.prokind = 'f' AND p.prorettype = t.oid);
 SELECT string_agg(typname, ' ' ORDER BY typname COLLATE "C") AS types FROM types;
@@ -25,8 +27,8 @@ SELECT t.name, c.what AS missing
 FROM types t, LATERAL (VALUES
     ('constructor', has_function(format('converge.%I()', typname), t.oid, 'i', 's')),
     ('output', has_function(format('converge.%s_out(converge.%1$I)', typname), 'cstring'::regtype, 'i', 's')),
-    ('input', has_function(format('converge.%s_in(cstring)', typname), t.oid, 'i', 's') OR has_function(format('converge.%s_in(cstring)', typname), t.oid, 's', 'r')),
-    ('receive', has_function(format('converge.%s_recv(internal)', typname), t.oid, 'i', 's')),
+    ('input', has_function(format('converge.%s_in(cstring)', typname), t.oid, t.input, t.input_parallel)),
+    ('receive', has_function(format('converge.%s_recv(internal)', typname), t.oid, t.input, t.input_parallel)),
     ('send', has_function(format('converge.%s_send(converge.%1$I)', typname), 'bytea'::regtype, 'i', 's')),
     ('merge', has_function(format('converge.merge(converge.%I, converge.%1$I)', typname), t.oid, 'i', 's')),
     ('aggregate', EXISTS (SELECT FROM pg_aggregate a JOIN pg_proc p ON p.oid = a.aggfnoid
@@ -50,12 +52,12 @@ FROM types t, LATERAL (VALUES
 WHERE NOT c.there
 ORDER BY 1, 2;
 
--- Every function of such a type has a comment, and is an update, or immutable and parallel safe
+-- Every function of such a type has a comment, and is an update, or parallel safe and immutable (stable if it depends on settings)
 SELECT p.oid::regprocedure AS "neither update nor immutable"
 FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.proargtypes[0] IS DISTINCT FROM 'regclass'::regtype AND EXISTS (SELECT FROM types t WHERE t.oid = p.prorettype OR t.oid = ANY (p.proargtypes))
   AND (obj_description(p.oid, 'pg_proc') IS NULL
-       OR NOT ((p.provolatile = 'i' AND p.proparallel = 's')
+       OR NOT ((p.provolatile::text = CASE WHEN p.proname ~ '_to_json$|^m(ax|in)reg_(in|recv)$' THEN 's' ELSE 'i' END AND p.proparallel = 's')
                OR (p.provolatile IN ('v', 's') AND p.proparallel = 'r' AND EXISTS (SELECT FROM types t WHERE t.oid = p.prorettype))))
 ORDER BY 1;
 
@@ -65,11 +67,12 @@ FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.proargtypes[0] IS DISTINCT FROM 'regclass'::regtype AND p.oid::regprocedure::text ~ '(set|reg|ormap|cart)\M|(g|twop|or|rw)set_|(lww|mv|max|min)reg_|(ormap|cart)_'
   AND EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ '(set|reg|ormap|cart)$')
   AND (p.provolatile = 'i' AND p.proparallel = 's')
-      = CASE WHEN EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ 'set$')
-                  THEN p.proname ~ '^((or|rw)set_in|reset|[a-z]+set_(add|remove)(_everywhere)?)$' OR p.oid::regprocedure::text ~ 'set\(text\[\]\)'
+      = CASE WHEN p.proname ~ '_from_|_to_json$' OR p.proname ~ '_(in|recv)$' AND p.proname !~ '^(g|twop)set' THEN true
+             WHEN EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ 'set$')
+                  THEN p.proname ~ '^(reset|[a-z]+set_(add|remove)(_everywhere)?)$' OR p.oid::regprocedure::text ~ 'set\(text\[\]\)'
              WHEN EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ '^(ormap|cart)$')
-                  THEN p.proname ~ '^(set_path|add|remove|ormap_remove(_everywhere)?|put|enable|disable|reset|assign|.*_in)$' OR p.oid::regprocedure::text ~ '(ormap|cart)\(jsonb\)'
-             ELSE p.proname ~ '^set$|^(lww|mv)reg_in$' OR p.oid::regprocedure::text ~ '^(lww|mv|max|min)reg\([^)c]' END
+                  THEN p.proname ~ '^(set_path|add|remove|ormap_remove(_everywhere)?|put|enable|disable|reset|assign)$' OR p.oid::regprocedure::text ~ '(ormap|cart)\(jsonb\)'
+             ELSE p.proname ~ '^set$' OR p.oid::regprocedure::text ~ '^(lww|mv|max|min)reg\([^)c]' END
 ORDER BY 1;
 -- Every operator, cast and operator class of such a type has a comment
 SELECT pg_describe_object(classid, objid, 0) AS "without comment"

@@ -141,6 +141,7 @@ optional_packages()
 	command -v clojure >/dev/null || echo clojure
 	/usr/bin/python3 -c 'import django, psycopg2' 2>/dev/null || echo python3-django python3-psycopg2
 	/usr/bin/python3 -c 'import alembic, psycopg2' 2>/dev/null || echo python3-alembic python3-psycopg2
+	/usr/bin/python3 -c 'import psycopg' 2>/dev/null || echo python3-psycopg
 	ruby -e 'require "active_record"; require "pg"' 2>/dev/null || echo ruby-activerecord ruby-pg
 	c=$(find_fuzzer) || {
 		c=$(newest_clang)

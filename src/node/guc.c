@@ -37,6 +37,7 @@ char	   *cvg_node_name = NULL;
 bool		cvg_exchange = true;
 bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
+bool		cvg_plain_json = false;
 bool		cvg_compression = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
@@ -581,6 +582,11 @@ cvg_guc_init(void)
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
 							   &peers_text, "", PGC_SUSET,
 							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
+	DefineCustomBoolVariable("converge.plain_json",
+							 "Makes to_json() and its relatives show the plain value of a type "
+							 "that merges.",
+							 "Otherwise they show its text form, as a string.",
+							 &cvg_plain_json, false, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.read_consistency",
 							 "Sets the number of nodes whose committed changes a statement must see.",
 							 NULL,

@@ -105,3 +105,7 @@ COMMENT ON OPERATOR pg_catalog.+ (converge.bcounter, bigint) IS
 -- Comparison with plain values
 
 @compared_with_plain comparison=comparison_both type=bcounter c=bcounter plain=bigint p=bigint how=", compared by value"
+
+-- As a number
+
+@counter_as_number type=bcounter

@@ -121,3 +121,8 @@ COMMENT ON OPERATOR FAMILY converge.cart_gin_ops USING gin IS
 @equal_to_plain comparison=comparison type=cart c=crdt plain=jsonb p=jsonb how=", compared by value"
 
 @everywhere type=cart name=has op=? left=converge.cart right=anycompatiblenonarray returns=boolean in="IMMUTABLE PARALLEL SAFE" as="SELECT $1 OPERATOR(converge.?) $2::pg_catalog.text"
+
+-- Further casts
+
+@cast_from_text_of type=cart p=json
+@cast_to_json type=cart

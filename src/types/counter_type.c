@@ -144,6 +144,36 @@ CVG_FUNCTION(counter_contributions)
 	return (Datum) 0;
 }
 
+/* --- aggregates ---------------------------------------------------------- */
+
+/* The transition of sum() and avg(). */
+CVG_FUNCTION(counter_accum)
+{
+	NullableDatum value = {(Datum) 0, PG_ARGISNULL(1)};
+
+	if (!value.isnull)
+		value.value = Int64GetDatum(value_of(PG_GETARG_CVG_SLICE(1)));
+	return cvg_call_transition(fcinfo, int8_avg_accum, value);
+}
+
+/* Return what "choose" picks of a bigint and the value of a counter, leaving out a NULL. */
+static Datum
+choose_value(FunctionCallInfo fcinfo, PGFunction choose)
+{
+	Datum		value;
+
+	if (PG_ARGISNULL(1))
+	{
+		fcinfo->isnull = PG_ARGISNULL(0);
+		return PG_GETARG_DATUM(0);
+	}
+	value = Int64GetDatum(value_of(PG_GETARG_CVG_SLICE(1)));
+	return PG_ARGISNULL(0) ? value : DirectFunctionCall2(choose, PG_GETARG_DATUM(0), value);
+}
+
+CVG_EXPRESSION(counter_larger, choose_value(fcinfo, int8larger));
+CVG_EXPRESSION(counter_smaller, choose_value(fcinfo, int8smaller));
+
 /* --- bounds and rights --------------------------------------------------- */
 
 /* The result is not plain, since a number could not carry its bound. */

@@ -22,7 +22,6 @@
 #include "utils/syscache.h"
 #include "utils/tuplestore.h"
 
-#include "core/crdt/ormap.h"
 #include "node/backend/errors.h"
 #include "types/crdt_type.h"
 
@@ -180,8 +179,6 @@ cvg_srf_texts(FunctionCallInfo fcinfo, CvgSetIter it)
 	return (Datum) 0;
 }
 
-/* --- input and output ---------------------------------------------------- */
-
 void
 cvg_require_utf8(void)
 {
@@ -192,166 +189,6 @@ cvg_require_utf8(void)
 						"converge.document"),
 				 errdetail("The encoding of this database is %s.",
 						   GetDatabaseEncodingName())));
-}
-
-/* Raise an error for a document, at any depth of a map, unless the database is UTF-8. */
-static void
-check_documents(CvgSlice value)
-{
-	CvgMapEntry e;
-
-	if (value.data[1] == CVG_CRDT_DOCUMENT)
-		cvg_require_utf8();
-	if (value.data[1] != CVG_CRDT_ORMAP || GetDatabaseEncoding() == PG_UTF8)
-		return;
-	for (CvgReader r = cvg_map_begin(value); cvg_map_next(&r, &e);)
-		check_documents(e.ops == &cvg_ormap_ops ? e.value : e.ops->bottom);
-}
-
-/*
- * Append a register with its payloads as the server prints them.  In a text
- * form they may be spelled in any way; in bytes they must be right already.
- */
-static void
-canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
-{
-	CvgReader	r = cvg_dotted_begin(reg);
-	CvgDotted	item;
-
-	cvg_put_bytes(out, reg.data, r.pos);
-	while (cvg_dotted_next(&r, &item))
-	{
-		MemoryContext scratch = cvg_scratch_context();
-		MemoryContext old = MemoryContextSwitchTo(scratch);
-		CvgSlice	canonical = cvg_jsonb_text(DatumGetJsonbP(cvg_text_jsonb(item.payload)));
-		CvgError	err = {CVG_E_NOT_CANONICAL, item.payload.data - reg.data};
-
-		MemoryContextSwitchTo(old);
-		if (!*(bool *) from_text && !cvg_slice_eq(item.payload, canonical))
-			cvg_report_input_error(&err, cvg_crdt_type_name(reg), NULL, NULL);
-		item.payload = canonical;
-		cvg_dotted_put(out, &item);
-		MemoryContextDelete(scratch);
-	}
-}
-
-/* The datum for a value from outside, after checking what is opaque to core. */
-static Datum
-accept_value(CvgSlice value, bool from_text)
-{
-	CvgBuf		buf = cvg_new_varlena();
-
-	check_documents(value);
-	if (value.data[1] == CVG_CRDT_LWWREG || value.data[1] == CVG_CRDT_MVREG)
-		canonize_register(value, &from_text, &buf);
-	else if (value.data[1] == CVG_CRDT_ORMAP)
-		cvg_map_rewrite_registers(value, canonize_register, &from_text, &buf);
-	else
-		cvg_print_slice(&buf, value);
-	return cvg_crdt_result(cvg_crdt_finish(CVG_OK, VARHDRSZ, &buf), value, &buf);
-}
-
-/*
- * The text form of some empty values is also a plain form ({} for a cart).  It
- * is taken as plain, so that assigning it empties a column, unless the type has
- * no reset and would refuse that.
- */
-static bool
-is_plain_empty(const CvgCrdtOps *ops, CvgSlice text, CvgSlice value)
-{
-	CvgDotSupply dots = cvg_dummy_dots();
-	CvgBuf		buf;
-	bool		result;
-
-	if (ops->reset == NULL || cvg_crdt_latest(value) != 0)
-		return false;
-	cvg_buf_init(&buf);
-	result = cvg_crdt_parse_plain(ops, text, &dots, &buf, NULL) == CVG_OK &&
-		cvg_crdt_eq(cvg_buf_slice(&buf), value);
-	cvg_buf_free(&buf);
-	return result;
-}
-
-/*
- * A text form or a plain form.  If it is neither, the error is about the first.
- *
- * A text form that ends in a space is of a plain value.  Without that mark, a
- * dumped CHECK (n <> '5') would change its meaning.  An extremum has no history
- * and needs no mark: its text form is the plain value.
- */
-Datum
-cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
-{
-	CvgSlice	text = cvg_slice_cstring(PG_GETARG_CSTRING(0));
-	CvgDotSupply dots = cvg_dot_supply(0);
-	CvgStatus	status;
-	CvgError	err;
-	CvgBuf		buf = cvg_new_buf();
-	Datum		result;
-
-	status = cvg_crdt_parse(ops, text, &buf, &err);
-	/* a long number looks like a bad replica id, and an array may repeat an element */
-	if (status == CVG_E_SYNTAX || status == CVG_E_BAD_ID || status == CVG_E_DUPLICATE)
-		status = cvg_crdt_parse_plain(ops, text, &dots, &buf, NULL);
-	else if (status == CVG_OK && is_plain_empty(ops, text, cvg_buf_slice(&buf)))
-		cvg_crdt_set_plain(&buf, 0);
-	if (status != CVG_OK)
-	{
-		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), PG_GETARG_CSTRING(0), fcinfo->context);
-		PG_RETURN_NULL();
-	}
-	if (cvg_is_extremum(ops->bottom) || (text.len > 0 && text.data[text.len - 1] == ' '))
-		cvg_crdt_set_plain(&buf, 0);
-	result = accept_value(cvg_buf_slice(&buf), true);
-	cvg_buf_free(&buf);
-	return result;
-}
-
-Datum
-cvg_crdt_out_arg(FunctionCallInfo fcinfo)
-{
-	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-	CvgBuf		buf = cvg_new_buf();
-
-	cvg_crdt_print(value, &buf);
-	if (cvg_crdt_is_plain(value) && !cvg_is_extremum(value))
-		cvg_put_u8(&buf, ' ');
-	cvg_put_u8(&buf, '\0');
-	PG_RETURN_CSTRING((char *) buf.data);
-}
-
-/*
- * Text inside bytes from outside must be valid in this database's encoding.
- * The printed value has all of that text, and is otherwise ASCII.  Documents
- * are large, and core has checked all but the replica ids at their start.
- */
-static void
-verify_encoding(CvgSlice value)
-{
-	CvgReader	r = cvg_crdt_body(value);
-	CvgBuf		buf = cvg_new_buf();
-
-	if (value.data[1] != CVG_CRDT_DOCUMENT || GetDatabaseEncoding() != PG_UTF8)
-		cvg_crdt_print(value, &buf);
-	else
-	{
-		for (uint64 n = cvg_get_varint(&r); n > 0; n--)
-			cvg_print_dot(&buf, cvg_get_replica_id(&r), 0);
-	}
-	(void) pg_verifymbstr((const char *) buf.data, (int) buf.len, false);
-	cvg_buf_free(&buf);
-}
-
-Datum
-cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
-{
-	CvgSlice	bytes = cvg_recv_slice((StringInfo) PG_GETARG_POINTER(0));
-	CvgError	err;
-
-	if (cvg_crdt_validate(ops, bytes, &err) != CVG_OK)
-		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), NULL, NULL);
-	verify_encoding(bytes);
-	return accept_value(bytes, false);
 }
 
 /* --- the lattice --------------------------------------------------------- */

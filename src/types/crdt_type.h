@@ -119,7 +119,22 @@ extern Datum cvg_map_from_jsonb(const CvgCrdtOps *ops, Jsonb *json);
 extern Datum cvg_map_assign_jsonb(CvgSlice old, Jsonb *json);
 extern void cvg_check_map_key(CvgSlice key);
 
-/* The bodies of the functions that every type has; the comparisons are in reading.c. */
+/*
+ * Read a text form or a plain value; crdt_io.c.  Returns 0 if the text is neither, and the error
+ * has been saved in escontext.
+ */
+extern Datum cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext);
+
+/*
+ * Return an extremum as one of the kind that another holds; extremum_type.c.  Only an infinity is
+ * both a number and a time.  Any other value is returned as it is.
+ */
+extern CvgSlice cvg_extremum_like(CvgSlice value, CvgSlice other);
+
+/* Return what to merge into a column that is assigned an extremum.  Refuses the other kind. */
+extern CvgSlice cvg_extremum_assigned(CvgSlice old, CvgSlice new);
+
+/* The bodies of the functions that every type has; I/O is in crdt_io.c, comparisons in reading.c. */
 extern Datum cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);
 extern Datum cvg_crdt_out_arg(FunctionCallInfo fcinfo);
 extern Datum cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);

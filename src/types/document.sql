@@ -58,3 +58,8 @@ COMMENT ON CAST (text AS converge.document) IS
 -- Comparison with plain values
 
 @equal_to_plain comparison=comparison type=document c=document plain=text p=text how=", compared by value"
+
+-- Further casts
+
+@cast_from_text_of type=document p=varchar
+@cast_to_json type=document

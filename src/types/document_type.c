@@ -244,8 +244,7 @@ CVG_FUNCTION(document_from_text)
 	CvgDotSupply dots = cvg_dot_supply(0);
 	CvgBuf		buf = cvg_new_varlena();
 
-	if (cvg_doc_looks_like_state(given) &&
-		cvg_crdt_parse(&cvg_document_ops, given, &buf, NULL) == CVG_OK)
+	if (cvg_crdt_parse(&cvg_document_ops, given, &buf, NULL) == CVG_OK)
 		return cvg_varlena_finish(&buf);
 	return cvg_crdt_plain(cvg_crdt_result(cvg_document_new(given, &dots, &buf), cvg_document_ops.bottom, &buf));
 }

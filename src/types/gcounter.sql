@@ -11,3 +11,7 @@ COMMENT ON TYPE converge.gcounter IS
 -- Comparison with plain values
 
 @compared_with_plain comparison=comparison_both type=gcounter c=counter plain=bigint p=bigint how=", compared by value"
+
+-- As a number
+
+@counter_as_number type=gcounter

@@ -2,7 +2,7 @@
  * Type converge.maxreg: the largest number or time seen.
  */
 
-@crdt type=maxreg what=values in="IMMUTABLE STRICT PARALLEL SAFE"
+@crdt type=maxreg what=values in="STABLE STRICT PARALLEL SAFE"
 COMMENT ON TYPE converge.maxreg IS
 	'largest number or time seen, as in 42.5 or 2024-02-29T12:00:00Z';
 
@@ -15,4 +15,4 @@ COMMENT ON TYPE converge.maxreg IS
 
 -- A literal or parameter of unknown type is a text
 
-@ordered_with_plain comparison=comparison type=maxreg c=extremum plain=text p=text how=": the text is read as a number or time"
+@ordered_with_plain comparison=comparison_with_text type=maxreg c=extremum plain=text p=text how=": the text is read as a number or time"

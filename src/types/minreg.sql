@@ -2,7 +2,7 @@
  * Type converge.minreg: the smallest number or time seen.
  */
 
-@crdt type=minreg what=values in="IMMUTABLE STRICT PARALLEL SAFE"
+@crdt type=minreg what=values in="STABLE STRICT PARALLEL SAFE"
 COMMENT ON TYPE converge.minreg IS
 	'smallest number or time seen, as in 42.5 or 2024-02-29T12:00:00Z';
 
@@ -15,4 +15,4 @@ COMMENT ON TYPE converge.minreg IS
 
 -- A literal or parameter of unknown type is a text
 
-@ordered_with_plain comparison=comparison type=minreg c=extremum plain=text p=text how=": the text is read as a number or time"
+@ordered_with_plain comparison=comparison_with_text type=minreg c=extremum plain=text p=text how=": the text is read as a number or time"

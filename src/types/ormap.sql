@@ -236,3 +236,8 @@ COMMENT ON OPERATOR FAMILY converge.ormap_gin_ops USING gin IS
 @everywhere type=ormap name=has op=? left=converge.ormap right=anycompatiblenonarray returns=boolean in="IMMUTABLE PARALLEL SAFE" as="SELECT $1 OPERATOR(converge.?) $2::pg_catalog.text"
 @everywhere type=ormap name=get op=-> left=converge.ormap right=anycompatiblenonarray returns=jsonb in="IMMUTABLE PARALLEL SAFE" as="SELECT $1 OPERATOR(converge.->) $2::pg_catalog.text"
 @everywhere type=ormap name=get_text op=->> left=converge.ormap right=anycompatiblenonarray returns=text in="IMMUTABLE PARALLEL SAFE" as="SELECT $1 OPERATOR(converge.->>) $2::pg_catalog.text"
+
+-- Further casts
+
+@cast_from_text_of type=ormap p=json
+@cast_to_json type=ormap

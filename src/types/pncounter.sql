@@ -34,3 +34,7 @@ COMMENT ON OPERATOR pg_catalog.- (converge.pncounter, bigint) IS
 -- Comparison with plain values
 
 @compared_with_plain comparison=comparison_both type=pncounter c=counter plain=bigint p=bigint how=", compared by value"
+
+-- As a number
+
+@counter_as_number type=pncounter

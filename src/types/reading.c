@@ -24,10 +24,13 @@
 #include "nodes/supportnodes.h"
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/timestamp.h"
 
 #include "core/crdt/document.h"
 #include "core/crdt/extremum.h"
 #include "types/crdt_type.h"
+#include "types/plain_input.h"
 
 /* Order of readings.  An extremum's own order is that of its values. */
 static int
@@ -42,6 +45,18 @@ compare_readings(CvgSlice a, CvgSlice b)
 	return order == CVG_EQUAL ? 0 :
 		(order == CVG_BEFORE) == (a.data[1] == CVG_CRDT_MAXREG) ? -1 :
 																  1;
+}
+
+/* Order the readings where one side is plain.  There an infinity is of the other side's kind. */
+static int
+compare_with_plain(CvgSlice a, CvgSlice b)
+{
+	if (cvg_is_extremum(a))
+	{
+		b = cvg_extremum_like(b, a);
+		a = cvg_extremum_like(a, b);
+	}
+	return compare_readings(a, b);
 }
 
 static bool
@@ -65,7 +80,7 @@ cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 		return cvg_set_covers(cvg_set_iter(b), cvg_set_iter(a));
 	if (is_empty_extremum(a) || is_empty_extremum(b))
 		return false;			/* as with NULL */
-	return compare_readings(a, b) <= 0;
+	return compare_with_plain(a, b) <= 0;
 }
 
 static int
@@ -89,7 +104,7 @@ equal_args(FunctionCallInfo fcinfo)
 
 	if (cvg_crdt_eq(a, b))
 		return true;
-	return (cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b)) && compare_readings(a, b) == 0;
+	return (cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b)) && compare_with_plain(a, b) == 0;
 }
 
 CVG_PREDICATE(crdt_value_eq, equal_args(fcinfo));
@@ -173,21 +188,67 @@ compare_document(CvgSlice document, Datum text, bool *isnull)
 
 CVG_EQUALITY(document, text, compare_document);
 
-/* The text is read as an extremum.  An empty one compares as NULL. */
+/*
+ * The text is read as an extremum, and as a time if the register holds one and the text can be
+ * both, such as 20260301.  An empty one compares as NULL.
+ */
 static int
 compare_extremum(CvgSlice reg, Datum given, bool *isnull)
 {
 	char	   *str = TextDatumGetCString(given);
-	CvgError	err;
-	CvgBuf		other = cvg_new_buf();
+	CvgSlice	other = cvg_datum_slice(cvg_crdt_from_text(cvg_crdt_ops_of(reg), str, NULL));
+	CvgExtremum e = cvg_extremum_get(reg);
+	Datum		time;
 
-	if (cvg_crdt_parse(cvg_crdt_ops_of(reg), cvg_slice_cstring(str), &other, &err) != CVG_OK)
-		cvg_report_input_error(&err, cvg_crdt_type_name(reg), str, NULL);
-	*isnull = is_empty_extremum(reg) || is_empty_extremum(cvg_buf_slice(&other));
-	return compare_readings(reg, cvg_buf_slice(&other));
+	if (e.kind == CVG_EXTREMUM_TIME && cvg_extremum_get(other).kind == CVG_EXTREMUM_NUMBER &&
+		cvg_try_input(TIMESTAMPTZOID, str, &time) == NULL)
+		return timestamp_cmp_internal(e.time, DatumGetTimestampTz(time));
+	*isnull = is_empty_extremum(reg) || is_empty_extremum(other);
+	return compare_with_plain(reg, other);
 }
 
 CVG_ORDERING(extremum, text, compare_extremum);
+
+static Expr *
+cast_via_io(Expr *arg, Oid type)
+{
+	CoerceViaIO *cast = makeNode(CoerceViaIO);
+
+	cast->arg = arg;
+	cast->resulttype = type;
+	cast->resultcollid = get_typcollation(type);
+	cast->coerceformat = COERCE_EXPLICIT_CAST;
+	cast->location = -1;
+	return (Expr *) cast;
+}
+
+/*
+ * Planner support of these comparisons.  They are immutable, since indexes have conditions such as
+ * top > '5'.  But what '2026-03-01' or 'today' means depends on the session.  So a constant that is
+ * no text form is passed through the type's input function, which makes the expression stable.
+ */
+CVG_FUNCTION(extremum_text_support)
+{
+	SupportRequestSimplify *request = (SupportRequestSimplify *) PG_GETARG_POINTER(0);
+	CvgBuf		state = cvg_new_buf();
+	FuncExpr   *call;
+	Const	   *given;
+	int			at;
+
+	if (!IsA(request, SupportRequestSimplify))
+		PG_RETURN_POINTER(NULL);
+	at = exprType(linitial(request->fcall->args)) == TEXTOID ? 0 : 1;
+	given = list_nth(request->fcall->args, at);
+	if (!IsA(given, Const) || given->consttype != TEXTOID || given->constisnull ||
+		cvg_crdt_parse(&cvg_maxreg_ops, cvg_datum_slice(given->constvalue), &state, NULL) == CVG_OK)
+		PG_RETURN_POINTER(NULL);
+	call = (FuncExpr *) copyObjectImpl(request->fcall);
+	lfirst(list_nth_cell(call->args, at)) =
+		cast_via_io(cast_via_io((Expr *) given,
+								getBaseType(exprType(list_nth(call->args, 1 - at)))),
+					TEXTOID);
+	PG_RETURN_POINTER(call);
+}
 
 /* --- one order of all values ---------------------------------------------------- */
 

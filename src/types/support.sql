@@ -22,3 +22,10 @@ CREATE FUNCTION converge.row_state_eq_support(internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'row_state_eq_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.row_state_eq_support(internal) IS
 	'support for the planner: lets indexes and joins use equality of states';
+
+-- An extremum and a text
+
+CREATE FUNCTION converge.extremum_text_support(internal) RETURNS internal
+	AS 'MODULE_PATHNAME', 'extremum_text_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.extremum_text_support(internal) IS
+	'support for the planner: a time in a text may depend on the settings of the session';

@@ -59,6 +59,17 @@ cvg_report_input_error(const CvgError *err, const char *type_name,
 			 errdetail_internal("%s", error_detail(err))));
 }
 
+void
+cvg_report_invalid_value(const char *type_name, const char *text, const char *detail,
+						 Node *escontext)
+{
+	errsave(escontext,
+			(errcode(text == NULL ? ERRCODE_INVALID_BINARY_REPRESENTATION : ERRCODE_INVALID_TEXT_REPRESENTATION),
+			 text == NULL ? errmsg("invalid binary data for type %s", type_name) :
+			 errmsg("invalid input syntax for type %s: %s", type_name, quoted_text(text)),
+			 errdetail_internal("%s", detail)));
+}
+
 CvgSlice
 cvg_recv_slice(StringInfo message)
 {
@@ -91,6 +102,17 @@ cvg_call_nullable(PGFunction function, int nargs, const Datum *args, bool *isnul
 	result = function(call);
 	*isnull = call->isnull;
 	return result;
+}
+
+Datum
+cvg_call_transition(FunctionCallInfo fcinfo, PGFunction transition, NullableDatum value)
+{
+	LOCAL_FCINFO(call, 2);
+
+	InitFunctionCallInfoData(*call, NULL, 2, InvalidOid, fcinfo->context, NULL);
+	call->args[0] = fcinfo->args[0];
+	call->args[1] = value;
+	return transition(call);
 }
 
 /*

@@ -28,6 +28,10 @@
 extern void cvg_report_input_error(const CvgError *err, const char *type_name,
 								   const char *text, Node *escontext);
 
+/* Report bad input as cvg_report_input_error() does, with a sentence that says what is wrong. */
+extern void cvg_report_invalid_value(const char *type_name, const char *text, const char *detail,
+									 Node *escontext);
+
 /* All bytes left in the message of a receive function. */
 extern CvgSlice cvg_recv_slice(StringInfo message);
 
@@ -36,6 +40,9 @@ extern int	cvg_compare_args(FunctionCallInfo fcinfo, int (*compare) (CvgSlice a,
 
 /* Call a strict function of one or two arguments that may return NULL. */
 extern Datum cvg_call_nullable(PGFunction function, int nargs, const Datum *args, bool *isnull);
+
+/* Pass the state of an aggregate on to a transition function of the server, with another value. */
+extern Datum cvg_call_transition(FunctionCallInfo fcinfo, PGFunction transition, NullableDatum value);
 
 /* A buffer for cvg_varlena_finish(). */
 static inline CvgBuf

@@ -1,7 +1,7 @@
 /*
  * Text forms of CRDT values; the first byte says of which type.  What parses
  * is a valid value, and its printed form gives the same one.  The same for
- * plain forms.
+ * values that are made from JSON.
  */
 #include "fuzz.h"
 #include "core/crdt/crdt.h"
@@ -16,17 +16,17 @@ next_dots(CvgDotSupply *supply, int n)
 }
 
 static void
-try_plain(const CvgCrdtOps *ops, CvgSlice text)
+try_json(const CvgCrdtOps *ops, CvgSlice text)
 {
 	CvgDotSupply dots = {next_dots, 0};
 	CvgError	err = {CVG_OK, 0};
 	CvgBuf		value;
 
 	cvg_buf_init(&value);
-	if (cvg_crdt_parse_plain(ops, text, &dots, &value, &err) == CVG_OK)
+	if (cvg_crdt_from_json(ops, text, &dots, &value) == CVG_OK)
 		REQUIRE(cvg_crdt_validate(ops, cvg_buf_slice(&value), &err) == CVG_OK);
 	else
-		REQUIRE(value.len == 0 && err.offset <= text.len);
+		REQUIRE(value.len == 0);
 	cvg_buf_free(&value);
 }
 
@@ -57,7 +57,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		REQUIRE(err.status != CVG_OK);
 		REQUIRE(err.offset <= size - 1);
 	}
-	try_plain(ops, gen_copy(cvg_slice(data + 1, size - 1)));
+	try_json(ops, gen_copy(cvg_slice(data + 1, size - 1)));
 	cvg_buf_free(&value);
 	cvg_buf_free(&printed);
 	cvg_buf_free(&again);

@@ -227,7 +227,6 @@ test_text(void)
 		"5 {a +5}", "5 {a +5@0}", "5 {a +0@1}", "-5 {a --5@1}", "0 {a >a 1@1}", "0 {a >1@1}",
 		"0 {b >a 1@1, a >b 1@1}", "0 {a total +0 -0 >c 1 >b 1@1}", "5 {a +5@4611686018427387904}",
 	"5 {a +5@1} x"};
-	CvgScanner	negative;
 	CvgError	err;
 	int			i;
 
@@ -236,8 +235,6 @@ test_text(void)
 			  cvg_status_message(err.status), err.offset);
 	for (i = 0; i < lengthof(bad); i++)
 		CHECK(crdt_parse(&cvg_bcounter_ops, bad[i], &err).len == 0, "%s", bad[i]);
-	cvg_scan_init(&negative, cvg_slice_cstring("-5"));
-	CHECK(cvg_counter_parse_plain(&cvg_bcounter_ops, &negative, NULL, NULL) == CVG_E_FORBIDDEN, "refused without a dot");
 	gen_reset();
 }
 

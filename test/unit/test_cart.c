@@ -212,7 +212,8 @@ test_assign(void)
 
 	cvg_buf_init(&plain);
 	cvg_buf_init(&buf);
-	CHECK(cvg_crdt_parse_plain(&cvg_cart_ops, cvg_slice_cstring("{\"fig\": 1, \"apple\": 5, \"x\": 0}"), &dots, &plain, NULL) == CVG_OK);
+	CHECK(cvg_crdt_from_json(&cvg_cart_ops, cvg_slice_cstring("{\"fig\": 1, \"apple\": 5, \"x\": 0}"), &dots, &plain) == CVG_OK);
+	cvg_crdt_set_plain(&plain, 0);
 	check_cart(cvg_buf_slice(&plain), "{\"apple\": 5, \"fig\": 1}");
 	CHECK(cvg_crdt_assign(base, cvg_buf_slice(&plain), false, &dots, &buf) == CVG_OK);
 	check_cart(cvg_buf_slice(&buf), "{\"apple\": 5, \"fig\": 1}");

@@ -1017,38 +1017,6 @@ test_text(void)
 	gen_reset();
 }
 
-static void
-test_plain(void)
-{
-	static const char *const plain[] = {"", " two  words ", "document", "document \"x\" is this", "{a}", "\xf0\x9f\x98\x80"};
-	static const char *const bad[] = {"document \"x\" {", "document \"x", " document \"x\" {a@5 start \"y\"}", "\xff"};
-	CvgDotSupply dots = {gen_next_dots, 5};
-	CvgError	err;
-	int			i;
-
-	for (i = 0; i < lengthof(plain); i++)
-	{
-		CvgBuf		buf;
-		CvgSlice	d;
-
-		cvg_buf_init(&buf);
-		CHECK(cvg_crdt_parse_plain(&cvg_document_ops, cvg_slice_cstring(plain[i]), &dots, &buf, &err) == CVG_OK, "%s", plain[i]);
-		d = gen_take(&buf);
-		CHECK(reads(d, plain[i]), "%s", plain[i]);
-		CHECK(cvg_crdt_is_plain(d));
-	}
-	for (i = 0; i < lengthof(bad); i++)
-	{
-		CvgBuf		buf;
-
-		cvg_buf_init(&buf);
-		CHECK(cvg_crdt_parse_plain(&cvg_document_ops, cvg_slice_cstring(bad[i]), &dots, &buf, &err) != CVG_OK, "%s", bad[i]);
-		CHECK(buf.len == 0);
-		cvg_buf_free(&buf);
-	}
-	gen_reset();
-}
-
 /*
  * Plain assignment is an edit; a state read earlier adds what is in it and
  * takes nothing away.
@@ -1228,7 +1196,6 @@ main(void)
 	test_interleaving();
 	test_concurrent();
 	test_text();
-	test_plain();
 	test_assign();
 	test_damage();
 	test_refused();

@@ -818,7 +818,8 @@ test_plain_flag(void)
 	CvgSlice	m;
 
 	cvg_buf_init(&buf);
-	CHECK(cvg_crdt_parse_plain(&cvg_ormap_ops, cvg_slice_cstring(" {\"a\": 1} "), &dots, &buf, NULL) == CVG_OK);
+	CHECK(cvg_crdt_from_json(&cvg_ormap_ops, cvg_slice_cstring("{\"a\": 1}"), &dots, &buf) == CVG_OK);
+	cvg_crdt_set_plain(&buf, 0);
 	m = gen_take(&buf);
 	story_stamp = dots.after;
 	CHECK(cvg_crdt_is_plain(m));

@@ -147,8 +147,7 @@ assign(CvgSlice value, Op *op, int mask, CvgBuf *out)
 	if (status == CVG_OK)
 		status = cvg_crdt_assign(value, cvg_buf_slice(&plain), true, &dots.supply, out);
 	cvg_buf_free(&plain);
-	CHECK(status != CVG_OK || value.data[1] == CVG_CRDT_TWOPSET ||
-		  contents(cvg_buf_slice(out)) == mask);
+	CHECK(status != CVG_OK || contents(cvg_buf_slice(out)) == mask);
 	return status;
 }
 
@@ -721,31 +720,24 @@ test_odd_states(void)
 	gen_reset();
 }
 
-/* Literals of arrays are plain values. */
+/* A JSON array of strings makes a set. */
 static void
-test_plain_text(void)
+test_from_json(void)
 {
 	static const struct
 	{
 		const char *text;
 		const char *contents;	/* NULL: refused */
 	}			texts[] = {
-		{"{}", ""},
-		{" { } ", ""},
-		{"{b,a,a}", "a|b|"},
-		{"{ \"a b\" ,b , \" x \",\"\"}", "| x |a b|b|"},
-		{"{a b}", NULL},
-		{"{a x@1 -}", NULL},
-		{"{a@b.c,\\ x\\ ,\\NULL, \"null\"}", " x |NULL|a@b.c|null|"},
-		{"{NULL}", NULL},
-		{"{a,null}", NULL},
-		{"{a,,b}", NULL},
-		{"{a", NULL},
-		{"{a\\", NULL},
-		{"{{a},{b}}", NULL},
-		{"{a\"b\"}", NULL},
-		{"{\"a\"b}", NULL},
-		{"{a} b", NULL},
+		{"[]", ""},
+		{" [ ] ", ""},
+		{"[\"b\",\"a\",\"a\"]", "a|b|"},
+		{"[ \"a b\" ,\"b\" , \" x \",\"\"]", "| x |a b|b|"},
+		{"[null]", NULL},
+		{"[\"a\",,\"b\"]", NULL},
+		{"[\"a\"", NULL},
+		{"[[\"a\"]]", NULL},
+		{"[\"a\"] b", NULL},
 		{"a", NULL},
 		{"", NULL},
 	};
@@ -757,12 +749,11 @@ test_plain_text(void)
 		const CvgCrdtOps *ops = types[i % 4].ops;
 		const char *text = texts[i / 4].text;
 		CvgDotSupply dots = {gen_next_dots, 0};
-		CvgError	err;
 		CvgBuf		buf;
 		char		found[100] = "";
 
 		cvg_buf_init(&buf);
-		k = cvg_crdt_parse_plain(ops, gen_copy(cvg_slice_cstring(text)), &dots, &buf, &err);
+		k = cvg_crdt_from_json(ops, gen_copy(cvg_slice_cstring(text)), &dots, &buf);
 		CHECK((k == CVG_OK) == (texts[i / 4].contents != NULL), "%s: %s", ops->name, text);
 		if (k == CVG_OK)
 		{
@@ -770,7 +761,6 @@ test_plain_text(void)
 			CvgSlice	e;
 
 			CHECK(cvg_crdt_validate(ops, cvg_buf_slice(&buf), NULL) == CVG_OK);
-			CHECK(cvg_crdt_is_plain(cvg_buf_slice(&buf)));
 			while (cvg_set_next(&it, &e))
 				sprintf(found + strlen(found), "%.*s|", (int) e.len, e.data);
 			CHECK(texts[i / 4].contents != NULL && strcmp(found, texts[i / 4].contents) == 0, "%s", found);
@@ -916,7 +906,7 @@ main(void)
 	test_no_tombstones();
 	test_text();
 	test_odd_states();
-	test_plain_text();
+	test_from_json();
 	test_bytes();
 	return unit_done();
 }

@@ -349,16 +349,3 @@ cvg_counter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 		(void) cvg_scan_fail(s, CVG_E_MALFORMED, (const char *) number.data);
 	cvg_buf_free(&sum);
 }
-
-/* The plain form is a number.  A bcounter then has no bound of its own. */
-CvgStatus
-cvg_counter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	int64		n = cvg_scan_int64(s);
-
-	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
-		return CVG_E_SYNTAX;
-
-	/* refused before a dot is drawn, for which the database would have to be a node */
-	return n < 0 && ops->tag != CVG_CRDT_PNCOUNTER ? CVG_E_FORBIDDEN : cvg_counter_change(ops->bottom, n, dots, out);
-}

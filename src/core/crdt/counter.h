@@ -127,7 +127,6 @@ extern void cvg_counter_delta(CvgReader old, CvgReader new, CvgBuf *out);
 extern CvgStamp cvg_counter_latest(CvgReader r);
 extern void cvg_counter_print(CvgReader r, CvgBuf *out);
 extern void cvg_counter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
-extern CvgStatus cvg_counter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
 extern void cvg_counter_print_json(CvgSlice value, CvgBuf *out);
 
 #define CVG_COUNTER_OPS \
@@ -136,7 +135,6 @@ extern void cvg_counter_print_json(CvgSlice value, CvgBuf *out);
 	.latest = cvg_counter_latest, \
 	.print = cvg_counter_print, \
 	.parse = cvg_counter_parse, \
-	.parse_plain = cvg_counter_parse_plain, \
 	.print_json = cvg_counter_print_json
 
 static inline bool

@@ -204,7 +204,7 @@ cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain, CvgDotSupply *dots,
 	Assert(ops == cvg_crdt_ops_of(new));
 
 	/* a column of a table that was not replicated can hold a value with flags */
-	plain = plain || (cvg_crdt_is_made(new) && !cvg_crdt_is_made(old));
+	plain = plain || cvg_crdt_is_plain(new) || (cvg_crdt_is_made(new) && !cvg_crdt_is_made(old));
 	if (plain || !assign_merged(ops, old, new, &status, out))
 	{
 		if (dots != NULL && dots->after == 0)
@@ -322,42 +322,10 @@ cvg_crdt_parse(const CvgCrdtOps *ops, CvgSlice text, CvgBuf *out, CvgError *err)
 	return cvg_fail(err, s.status, s.offset);
 }
 
-CvgStatus
-cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text, CvgDotSupply *dots,
-					 CvgBuf *out, CvgError *err)
-{
-	CvgScanner	s;
-	size_t		start = out->len;
-	CvgStatus	status;
-
-	if (ops->parse_plain == NULL)
-		return cvg_fail(err, CVG_E_SYNTAX, 0);
-	cvg_scan_init(&s, text);
-	status = ops->parse_plain(ops, &s, dots, out);
-	if (status == CVG_OK && !cvg_scan_finish(&s))
-		status = s.status;
-	status = cvg_crdt_finish(status, start, out);
-	if (status != CVG_OK)
-		return cvg_fail(err, status, s.offset);
-	cvg_crdt_set_plain(out, start);
-	return CVG_OK;
-}
-
 void
 cvg_crdt_print_plain(CvgSlice value, CvgBuf *out)
 {
 	cvg_crdt_ops_of(value)->print_json(value, out);
-}
-
-CvgStatus
-cvg_crdt_from_plain(const CvgCrdtOps *ops, CvgSlice text, CvgDotSupply *dots, CvgBuf *out)
-{
-	size_t		start = out->len;
-	CvgStatus	status = cvg_crdt_parse_plain(ops, text, dots, out, NULL);
-
-	if (status == CVG_OK)
-		out->data[start + 2] = 0;
-	return status == CVG_E_SYNTAX ? CVG_E_MALFORMED : status;
 }
 
 CvgStatus

@@ -169,13 +169,7 @@ typedef struct CvgCrdtOps
 	/* Do two values share an update?  True if in doubt; NULL if the type cannot tell. */
 	bool		(*akin) (CvgSlice a, CvgSlice b);
 
-	/*
-	 * Make a value, by updating the bottom, from a plain form (5 for a counter,
-	 * {a,b} for a set) or from JSON.  parse_plain is NULL if there is no plain
-	 * form; its caller checks that nothing is left of the text.
-	 */
-	CvgStatus	(*parse_plain) (const struct CvgCrdtOps *ops, CvgScanner *s,
-								CvgDotSupply *dots, CvgBuf *out);
+	/* Make a value that reads as this JSON, by updating the bottom. */
 	CvgStatus	(*from_json) (const struct CvgCrdtOps *ops, CvgSlice json,
 							  CvgDotSupply *dots, CvgBuf *out);
 
@@ -252,11 +246,6 @@ cvg_crdt_set_plain(CvgBuf *out, size_t start)
 	out->data[start + 2] = CVG_CRDT_PLAIN;
 }
 
-/* Parse a plain form (CvgCrdtOps.parse_plain), and flag the value. */
-extern CvgStatus cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text,
-									  CvgDotSupply *dots, CvgBuf *out,
-									  CvgError *err);
-
 /*
  * Append what a value reads as, as JSON: a number for a counter; a number,
  * string or null for an extremum; the latest value or null for a register; a
@@ -272,10 +261,6 @@ extern void cvg_crdt_print_plain(CvgSlice value, CvgBuf *out);
  */
 extern CvgStatus cvg_crdt_from_json(const CvgCrdtOps *ops, CvgSlice json,
 									CvgDotSupply *dots, CvgBuf *out);
-
-/* CvgCrdtOps.from_json for a type whose plain form is JSON. */
-extern CvgStatus cvg_crdt_from_plain(const CvgCrdtOps *ops, CvgSlice text,
-									 CvgDotSupply *dots, CvgBuf *out);
 
 /* Append a value without its flags. */
 extern void cvg_crdt_put_unflagged(CvgSlice value, CvgBuf *out);

@@ -71,9 +71,6 @@
  * characters; "deleted 3-5 9" after them for deletions of what is not
  * in the value.  Strings have \" \\ \n \r \t.
  *
- * The plain form is the text itself.  One that begins like a state, with
- * document "..." {, is refused.
- *
  * Text is UTF-8; positions count code points.
  *
  * Weidner, Kleppmann 2023 (The Art of the Fugue).

@@ -210,19 +210,6 @@ document_akin(CvgSlice a, CvgSlice b)
 	return result;
 }
 
-/*
- * Any text is a plain form, unless it begins like the text form of a state: a
- * damaged state must raise an error and not become the new content.
- */
-static CvgStatus
-document_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	CvgSlice	text = cvg_slice(s->p, s->end - s->p);
-
-	s->p = s->end;
-	return cvg_doc_looks_like_state(text) ? CVG_E_SYNTAX : cvg_document_new(text, dots, out);
-}
-
 static void
 document_print_json(CvgSlice value, CvgBuf *out)
 {
@@ -258,7 +245,6 @@ const CvgCrdtOps cvg_document_ops = {
 	.parse = cvg_doc_parse,
 	.assign = document_assign,
 	.akin = document_akin,
-	.parse_plain = document_parse_plain,
 	.from_json = document_from_json,
 	.print_json = document_print_json,
 };

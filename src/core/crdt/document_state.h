@@ -124,9 +124,6 @@ extern CvgStamp cvg_doc_latest(CvgReader r);
 extern void cvg_doc_print(CvgReader r, CvgBuf *out);
 extern void cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
-/* Does a text begin with document "..." {, or end in the middle of that? */
-extern bool cvg_doc_looks_like_state(CvgSlice text);
-
 /* Bytes of the UTF-8 character that begins with this byte. */
 static inline int
 cvg_utf8_len(uint8 lead)

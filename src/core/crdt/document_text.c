@@ -307,18 +307,3 @@ cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	cvg_buf_free(&given);
 	cvg_doc_free(&parse.doc);
 }
-
-bool
-cvg_doc_looks_like_state(CvgSlice text)
-{
-	CvgScanner	s;
-	CvgBuf		plain;
-
-	cvg_scan_init(&s, text);
-	if (!cvg_scan_word(&s, "document") || cvg_scan_at_end(&s) || *s.p != '"')
-		return false;
-	cvg_buf_init(&plain);
-	scan_quoted(&s, &plain);
-	cvg_buf_free(&plain);
-	return !cvg_scan_ok(&s) || cvg_scan_at_end(&s) || *s.p == '{';
-}

@@ -627,7 +627,6 @@ map_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	.parse = map_parse, \
 	.assign = cvg_map_assign, \
 	.akin = cvg_causal_akin, \
-	.parse_plain = cvg_map_parse_plain, \
 	.from_json = cvg_map_from_json, \
 	.print_json = cvg_map_print_json, \
 	.trim = map_trim

@@ -183,7 +183,6 @@ extern void cvg_map_put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, CvgS
 /* Functions of CvgCrdtOps, for maps and carts alike. */
 extern void cvg_map_reset(CvgReader r, CvgBuf *out);
 extern CvgStatus cvg_map_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out);
-extern CvgStatus cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
 extern CvgStatus cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
 extern void cvg_map_print_json(CvgSlice value, CvgBuf *out);
 

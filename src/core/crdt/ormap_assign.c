@@ -221,12 +221,3 @@ cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgB
 {
 	return from_object(ops, json, 1, dots, out);
 }
-
-/* The plain form is a JSON object. */
-CvgStatus
-cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	CvgSlice	json = cvg_scan_json(s);
-
-	return cvg_scan_ok(s) ? cvg_crdt_from_json(ops, json, dots, out) : s->status;
-}

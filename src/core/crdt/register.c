@@ -7,8 +7,6 @@
  */
 #include "core/crdt/register.h"
 
-#include "core/base/json.h"
-
 #define ENABLED		cvg_slice(NULL, 0)
 #define DISABLED	cvg_slice_cstring("-")
 
@@ -361,24 +359,27 @@ register_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	CvgDotted	is;
 	CvgDotted	wanted;
 
+	/* an lwwreg has no reset, so it cannot be emptied */
 	if (!cvg_register_get(new, &wanted))
-		return old.data[1] == CVG_CRDT_MVREG ? cvg_crdt_reset(old, out) :
-											   cvg_crdt_put_unchanged(old, out);
+		return cvg_register_count(old) > 0 ? cvg_crdt_reset(old, out) :
+											 cvg_crdt_put_unchanged(old, out);
 	if (cvg_register_count(old) == 1 && cvg_register_get(old, &is) &&
 		cvg_slice_eq(is.payload, wanted.payload))
 		return cvg_crdt_put_unchanged(old, out);
 	return cvg_register_set(old, cvg_next_dot(dots), wanted.payload, out);
 }
 
-/* The plain form is a JSON value. */
 static CvgStatus
-register_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+register_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgSlice	json = cvg_scan_json(s);
+	CvgScanner	s;
+	CvgSlice	payload;
 
-	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
-		return CVG_E_SYNTAX;
-	return cvg_register_set(ops->bottom, cvg_next_dot(dots), json, out);
+	cvg_scan_init(&s, json);
+	payload = cvg_scan_json(&s);
+	if (!cvg_scan_finish(&s))
+		return CVG_E_MALFORMED;
+	return cvg_register_set(ops->bottom, cvg_next_dot(dots), payload, out);
 }
 
 static void
@@ -461,19 +462,6 @@ flag_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	return change_flag(old, cvg_flag_value(new), dots, out);
 }
 
-/* The plain form is a boolean. */
-static CvgStatus
-flag_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	bool		enabled = cvg_scan_word(s, "true") || cvg_scan_word(s, "t") ||
-		cvg_scan_word(s, "on");
-
-	if (!enabled && !cvg_scan_word(s, "false") && !cvg_scan_word(s, "f") &&
-		!cvg_scan_word(s, "off"))
-		return CVG_E_SYNTAX;
-	return cvg_scan_at_end(s) ? change_flag(ops->bottom, enabled, dots, out) : CVG_E_SYNTAX;
-}
-
 static void
 flag_print_json(CvgSlice value, CvgBuf *out)
 {
@@ -483,9 +471,14 @@ flag_print_json(CvgSlice value, CvgBuf *out)
 static CvgStatus
 flag_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
-	if (cvg_json_kind(json) != CVG_JSON_BOOLEAN)
-		return CVG_E_MALFORMED;
-	return cvg_crdt_from_plain(ops, json, dots, out);
+	CvgScanner	s;
+	bool		enabled;
+
+	cvg_scan_init(&s, json);
+	enabled = cvg_scan_word(&s, "true");
+	if (!enabled)
+		(void) cvg_scan_expect_word(&s, "false");
+	return cvg_scan_finish(&s) ? change_flag(ops->bottom, enabled, dots, out) : CVG_E_MALFORMED;
 }
 
 /* --- the types ----------------------------------------------------------- */
@@ -500,15 +493,13 @@ flag_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf 
 
 #define REGISTER_OPS \
 	.assign = register_assign, \
-	.parse_plain = register_parse_plain, \
-	.from_json = cvg_crdt_from_plain, \
+	.from_json = register_from_json, \
 	.print_json = register_print_json
 
 #define FLAG_OPS \
 	.print = flag_print, \
 	.parse = flag_parse, \
 	.assign = flag_assign, \
-	.parse_plain = flag_parse_plain, \
 	.from_json = flag_from_json, \
 	.print_json = flag_print_json
 

@@ -148,9 +148,8 @@ cvg_set_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
-/* Add the missing elements and remove the surplus ones; the rest is not touched. */
-static CvgStatus
-change_to(CvgSlice set, CvgSetIter new, CvgDotSupply *dots, CvgBuf *out)
+CvgStatus
+cvg_set_change_to(CvgSlice set, CvgSetIter new, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgSetIter	old = cvg_set_iter(set);
 	int			n = 0;
@@ -182,7 +181,15 @@ change_to(CvgSlice set, CvgSetIter new, CvgDotSupply *dots, CvgBuf *out)
 CvgStatus
 cvg_set_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
-	return change_to(old, cvg_set_iter(new), dots, out);
+	size_t		start = out->len;
+	CvgStatus	status = cvg_set_change_to(old, cvg_set_iter(new), dots, out);
+
+	/* a twopset does not take an element back that it has lost */
+	if (status == CVG_OK && old.data[1] == CVG_CRDT_TWOPSET &&
+		!cvg_set_covers(cvg_set_iter(cvg_slice(out->data + start, out->len - start)),
+						cvg_set_iter(new)))
+		status = CVG_E_FORBIDDEN;
+	return cvg_crdt_finish(status, start, out);
 }
 
 /* --- for the types --------------------------------------------------------- */
@@ -279,67 +286,7 @@ cvg_set_scan_free(CvgScannedSet *set)
 	cvg_buf_free(&set->texts);
 }
 
-/* --- arrays ------------------------------------------------------------------ */
-
-/*
- * An element of an array, which must not be NULL.  One with spaces must be
- * quoted, as the server does anyway.  So a damaged text form, with dots after
- * its elements, is not mistaken for an array.
- */
-static void
-scan_array_element(CvgScanner *s, CvgBuf *out)
-{
-	const char *at = s->p;
-	size_t		start = out->len;
-	bool		escaped = false;
-
-	if (s->p < s->end && *s->p == '"')
-	{
-		cvg_scan_text(s, out);
-		return;
-	}
-	while (s->p < s->end && strchr(",{}\" \t\n\v\f\r", *s->p) == NULL)
-	{
-		if (*s->p == '\\')
-		{
-			escaped = true;
-			if (++s->p == s->end)
-				break;
-		}
-		cvg_put_u8(out, (uint8) *s->p++);
-	}
-	if (out->len == start || (!escaped && out->len - start == 4 &&
-							  pg_strncasecmp((char *) out->data + start, "null", 4) == 0))
-		(void) cvg_scan_fail(s, CVG_E_SYNTAX, at);
-}
-
-/* Append a new set of the elements of an array, which must be all that is left to scan. */
-static CvgStatus
-from_array(const CvgCrdtOps *ops, CvgScanner *s, const char *brackets, void (*scan) (CvgScanner *s, CvgBuf *out),
-		   CvgDotSupply *dots, CvgBuf *out)
-{
-	CvgScannedSet set = {.texts = cvg_new_buf()};
-	size_t		offset = 0;
-	CvgSlice   *elements;
-	CvgStatus	status;
-
-	scan_list(NULL, s, brackets, scan, &set);
-	elements = cvg_array_alloc(set.n, sizeof(CvgSlice));
-	for (int i = 0; i < set.n; offset += elements[i++].len)
-		elements[i] = cvg_slice(set.texts.data + offset, set.elements[i].text.len);
-	status = !cvg_scan_finish(s) ? s->status :
-		change_to(ops->bottom, cvg_elements_iter(elements, cvg_slices_sort(elements, set.n)), dots, out);
-	pfree(elements);
-	cvg_set_scan_free(&set);
-	return status;
-}
-
-/* The plain form is an array of text. */
-CvgStatus
-cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	return from_array(ops, s, "{}", scan_array_element, dots, out);
-}
+/* --- JSON -------------------------------------------------------------------- */
 
 void
 cvg_set_print_json(CvgSlice value, CvgBuf *out)
@@ -359,10 +306,22 @@ cvg_set_print_json(CvgSlice value, CvgBuf *out)
 CvgStatus
 cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
+	CvgScannedSet set = {.texts = cvg_new_buf()};
 	CvgScanner	s;
-	CvgStatus	status;
+	size_t		offset = 0;
+	CvgSlice   *elements;
+	CvgStatus	status = CVG_E_MALFORMED;
 
 	cvg_scan_init(&s, json);
-	status = from_array(ops, &s, "[]", cvg_json_scan_string, dots, out);
-	return cvg_scan_ok(&s) ? status : CVG_E_MALFORMED;
+	scan_list(NULL, &s, "[]", cvg_json_scan_string, &set);
+	elements = cvg_array_alloc(set.n, sizeof(CvgSlice));
+	for (int i = 0; i < set.n; offset += elements[i++].len)
+		elements[i] = cvg_slice(set.texts.data + offset, set.elements[i].text.len);
+	if (cvg_scan_finish(&s))
+		status = cvg_set_change_to(ops->bottom,
+								   cvg_elements_iter(elements, cvg_slices_sort(elements, set.n)),
+								   dots, out);
+	pfree(elements);
+	cvg_set_scan_free(&set);
+	return status;
 }

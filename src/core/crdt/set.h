@@ -94,15 +94,16 @@ extern CvgStatus cvg_set_change(CvgSlice set, CvgDot dot,
 								const CvgSetChange *changes, int n, CvgBuf *out);
 extern bool cvg_set_needs_dots(CvgSlice set, const CvgSetChange *changes, int n);
 
+/* Add the elements of "new" that the set lacks, and remove those that "new" lacks. */
+extern CvgStatus cvg_set_change_to(CvgSlice set, CvgSetIter new, CvgDotSupply *dots, CvgBuf *out);
+
 /* The functions of CvgCrdtOps that all sets share. */
 extern CvgStatus cvg_set_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out);
-extern CvgStatus cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
 extern CvgStatus cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
 extern void cvg_set_print_json(CvgSlice value, CvgBuf *out);
 
 #define CVG_SET_OPS \
 	.assign = cvg_set_assign, \
-	.parse_plain = cvg_set_parse_plain, \
 	.from_json = cvg_set_from_json, \
 	.print_json = cvg_set_print_json
 

@@ -64,7 +64,14 @@ typedef enum CvgSuspendable
 	CVG_KEY_CHOICE = 1 << 8,
 
 	/* replicate() shares the table's sequences, gives advice, and notes that a key was named. */
-	CVG_REPLICATE_FOLLOW_UP = 1 << 9
+	CVG_REPLICATE_FOLLOW_UP = 1 << 9,
+
+	/*
+	 * Texts of types that merge are written and read with plain values in mind, so that [] is a
+	 * JSON array (types/crdt_io.c).  Suspended for what travels between nodes, which stays the
+	 * same in all releases.
+	 */
+	CVG_PLAIN_TEXTS = 1 << 10
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

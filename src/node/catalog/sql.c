@@ -15,6 +15,7 @@
 #include "node/backend/varlena.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/sql.h"
+#include "node/guc.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/bytea.h"
@@ -65,6 +66,12 @@ cvg_path_is_pinned(void)
 		strcmp(namespace_search_path, "\"\"") == 0;
 }
 
+bool
+cvg_has_dump_settings(void)
+{
+	return namespace_search_path[0] == '\0' && !check_function_bodies;
+}
+
 void
 cvg_pin_path(int *nestlevel)
 {
@@ -87,6 +94,7 @@ cvg_pin_formats(int *nestlevel)
 	cvg_pin_setting(nestlevel, IntervalStyle == INTSTYLE_POSTGRES, "intervalstyle", "postgres");
 	cvg_pin_setting(nestlevel, extra_float_digits == 1, "extra_float_digits", "1");
 	cvg_pin_setting(nestlevel, bytea_output == BYTEA_OUTPUT_HEX, "bytea_output", "hex");
+	cvg_pin_setting(nestlevel, !cvg_plain_json, "converge.plain_json", "off");
 	cvg_pin_setting(nestlevel, !quote_all_identifiers, "quote_all_identifiers", "off");
 	cvg_pin_setting(nestlevel,
 					session_timezone != NULL && strcmp(pg_get_timezone_name(session_timezone), "UTC") == 0,

@@ -37,6 +37,9 @@ extern void cvg_pin_input_formats(int *nestlevel);
 /* Is search_path our own, without any schema of users? */
 extern bool cvg_path_is_pinned(void);
 
+/* Has the session the settings that every script of pg_dump starts by making? */
+extern bool cvg_has_dump_settings(void);
+
 /* Start a transaction with a snapshot and connect to SPI; cvg_sql_end() commits it. */
 extern void cvg_sql_begin(void);
 extern void cvg_sql_end(void);

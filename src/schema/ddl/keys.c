@@ -244,12 +244,10 @@ look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
 	return found;
 }
 
-/* Every such script starts by making these settings. */
 bool
 cvg_session_restores_dump(void)
 {
-	return namespace_search_path[0] == '\0' && !check_function_bodies &&
-		!cvg_is_suspended(CVG_DDL_SENDING);
+	return cvg_has_dump_settings() && !cvg_is_suspended(CVG_DDL_SENDING);
 }
 
 /*

@@ -267,6 +267,19 @@ put_datum(CvgCodec *codec, Datum value, CvgBuf *out)
 	}
 }
 
+static char *
+output_text(CvgCodec *codec, Datum value)
+{
+	char	   *str;
+
+	CVG_SUSPEND(CVG_PLAIN_TEXTS);
+	{
+		str = OutputFunctionCall(&codec->out, value);
+	}
+	CVG_END_SCOPE();
+	return str;
+}
+
 void
 cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 {
@@ -275,7 +288,7 @@ cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 	else if (codec->text)
 	{
 		int			nestlevel = cvg_codec_enter();
-		CvgSlice	text = to_wire(cvg_slice_cstring(OutputFunctionCall(&codec->out, value)));
+		CvgSlice	text = to_wire(cvg_slice_cstring(output_text(codec, value)));
 
 		cvg_codec_leave(nestlevel);
 		cvg_put_value(out, CVG_VALUE_TEXT, text.data, text.len);
@@ -461,6 +474,19 @@ enter_domains(Oid type)
 	return nestlevel;
 }
 
+static Datum
+input_text(CvgCodec *codec, const char *str)
+{
+	Datum		value;
+
+	CVG_SUSPEND(codec->text ? CVG_PLAIN_TEXTS : 0);
+	{
+		value = InputFunctionCall(&codec->in_text, unconstify(char *, str), codec->ioparam, codec->typmod);
+	}
+	CVG_END_SCOPE();
+	return value;
+}
+
 /* For a type that travels in binary, the text is that of a former type, and may lack a time zone. */
 static Datum
 get_text(CvgCodec *codec, CvgSlice bytes)
@@ -474,7 +500,7 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 	if (codec->typtype == TYPTYPE_COMPOSITE)
 		str = cvg_present_composite(codec->base, str);
 	error_context_stack = &callback;
-	value = InputFunctionCall(&codec->in_text, unconstify(char *, str), codec->ioparam, codec->typmod);
+	value = input_text(codec, str);
 	error_context_stack = callback.previous;
 	cvg_codec_leave(nestlevel);
 	return value;

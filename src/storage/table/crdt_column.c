@@ -13,6 +13,8 @@
  *	 - NULL undoes what has been seen, as far as the type can.  The column then has the empty value, not
  *	   NULL, since a merge cannot tell "set to NULL" from "never had a value".
  *
+ * Where the rules of a merge keep what was assigned from showing, the client is told.
+ *
  * A row inserted over a tombstone starts from the deleted row's value, which is reset and then assigned to.
  * So what the delete had seen is gone, and concurrent updates survive.  If a type cannot go back (a grow-only
  * set), its old contents return; a bounded counter gets the new value, and the old rights are cancelled out.
@@ -31,6 +33,7 @@
 
 #include "access/detoast.h"
 #include "access/toast_compression.h"
+#include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
 #include "node/backend/errors.h"
@@ -237,6 +240,8 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 
 	if (old.len == 0 && (new.len == 0 || !cvg_crdt_is_plain(new)))
 		return cvg_crdt_kept(new);
+	if (!anew && old.len > 0 && new.len > 0 && cvg_is_extremum(old))
+		new = cvg_extremum_assigned(old, new);
 	if (!anew && (cvg_slice_eq(old, new) || is_successor(old, new)))
 		return cvg_crdt_kept(new);
 	if (anew)
@@ -256,10 +261,102 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 		dots = cvg_dot_supply(cvg_crdt_latest(old));
 		status = cvg_bcounter_begin_anew(old, new.len == 0 ? ops->bottom : new, &dots, &buf);
 	}
+	else if (anew && status == CVG_E_FORBIDDEN && ops->tag == CVG_CRDT_TWOPSET && new.len > 0)
+		status = cvg_set_change_to(old, cvg_set_iter(new), NULL, &buf);
 	else if (anew && status == CVG_E_FORBIDDEN)
 		return cvg_crdt_merge_values(old, new);
 	check_status(status, ops, column);
 	return cvg_buf_slice(&buf);
+}
+
+/* Does a value read as the given one does?  In a map, sets have an order of their own. */
+static bool
+reads_as(CvgCrdtValue value, CvgCrdtValue given)
+{
+	CvgBuf		is = cvg_new_buf();
+	CvgBuf		wanted = cvg_new_buf();
+	bool		same;
+
+	if (cvg_is_extremum(given))
+		given = cvg_extremum_like(given, value);
+	cvg_crdt_print_plain(value, &is);
+	cvg_crdt_print_plain(given, &wanted);
+	same = cvg_slice_eq(cvg_buf_slice(&is), cvg_buf_slice(&wanted));
+	if (!same && value.data[1] == CVG_CRDT_ORMAP)
+	{
+		Datum		a = cvg_text_jsonb(cvg_buf_slice(&is));
+		Datum		b = cvg_text_jsonb(cvg_buf_slice(&wanted));
+
+		same = DatumGetBool(DirectFunctionCall2(jsonb_contains, a, b)) &&
+			DatumGetBool(DirectFunctionCall2(jsonb_contains, b, a));
+	}
+	cvg_buf_free(&wanted);
+	cvg_buf_free(&is);
+	return same;
+}
+
+/*
+ * Has an assignment that turned old into value dropped any of what was given?  A plain value is
+ * reached or refused, except by an extremum, which may also be in a map.  The column's own value
+ * has had its effect if it brought updates, whatever others have added.  Types that cannot tell
+ * their own value from another are judged by the result alone.
+ */
+static bool
+is_dropped(const CvgCrdtOps *ops, CvgCrdtValue old, CvgCrdtValue given, CvgCrdtValue value)
+{
+	if (old.len == 0 || value.data == given.data)
+		return false;
+	if (given.len == 0)
+		return ops->akin == NULL && !reads_as(value, ops->bottom);
+	if (ops->akin == NULL || (ops->tag == CVG_CRDT_ORMAP && cvg_crdt_is_made(given)) ||
+		(!cvg_crdt_is_plain(given) && cvg_crdt_eq(old, value)))
+		return !reads_as(value, given);
+	return false;
+}
+
+/*
+ * Tell the client that a column does not read as what was assigned, once in a command.  For an
+ * extremum that is its daily work, and kept out of the server's log.
+ */
+static void
+report_dropped(const CvgRel *rel, int column, bool anew)
+{
+	static TransactionId xid;
+	static CommandId command;
+	static uint64 reported;		/* a bit for each column of that command */
+	const CvgCrdtOps *ops = rel->columns[column].crdt;
+	bool		extremum = cvg_is_extremum(ops->bottom);
+	uint64		bit = UINT64CONST(1) << (column % 64);
+
+	if (xid != GetTopTransactionId() || command != GetCurrentCommandId(false))
+		reported = 0;
+	if ((reported & bit) != 0)
+		return;
+	xid = GetTopTransactionId();
+	command = GetCurrentCommandId(false);
+	reported |= bit;
+	ereport(extremum ? NOTICE : WARNING,
+			(errcode(ERRCODE_WARNING),
+			 errmsg("column \"%.*s\" was merged with the assigned value, and does not equal it",
+					CVG_SLICE_ARGS(rel->desc->columns[column].name)),
+			 anew ? errdetail("Type converge.%s keeps the content of a deleted row with the same key.", ops->name) :
+			 errdetail("Type converge.%s keeps what the assigned value does not supersede.", ops->name),
+			 anew ? 0 :
+			 extremum ? errhint("Use converge.set() to offer a value without this notice.") :
+			 ops->reset == NULL || ops->tag == CVG_CRDT_ORMAP ? 0 :
+			 errhint("To replace the content of the column, cast the value to its plain type.")));
+}
+
+/* Assign a value to a column, and return what the column then holds. */
+static CvgCrdtValue
+assign_column(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue given, bool anew)
+{
+	const CvgCrdtOps *ops = rel->columns[column].crdt;
+	CvgCrdtValue value = assign(ops, rel->desc->columns[column].name, old, given, anew);
+
+	if (is_dropped(ops, old, given, value))
+		report_dropped(rel, column, anew);
+	return value;
 }
 
 /* Replace the value that the statement gave, unless it is the same. */
@@ -293,7 +390,7 @@ cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 		given = cvg_crdt_slot_value(col, slot);
 		if (again)
 			old = cvg_crdt_merge_values(old, given);
-		replace(out, col, given, assign(col->crdt, rel->desc->columns[i].name, old, given, old.len > 0));
+		replace(out, col, given, assign_column(rel, i, old, given, old.len > 0));
 	}
 }
 
@@ -318,7 +415,7 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 			cvg_document_is_edited(newslot->tts_values[col->attnum - 1], old))
 			value = given;
 		else
-			value = assign(col->crdt, rel->desc->columns[i].name, old, given, false);
+			value = assign_column(rel, i, old, given, false);
 		if (!compresses(col, newslot, value))
 		{
 			replace(out, col, given, value);

@@ -1,4 +1,6 @@
 -- The {largest} value seen.
+--
+-- It has no cast to json, because json_object_agg() refuses a type with one as a key.
 
 CREATE FUNCTION converge.{type}(numeric) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', '{type}_from_numeric' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
@@ -70,3 +72,16 @@ CREATE CAST (timestamp with time zone AS converge.{type})
 	WITH FUNCTION converge.{type}(timestamp with time zone) AS ASSIGNMENT;
 COMMENT ON CAST (timestamp with time zone AS converge.{type}) IS
 	'a new register that has seen this value';
+
+@cast_from via=timestamptz p=timestamp
+@cast_from via=timestamptz p=date
+@cast_from_text_of p=float4
+@cast_from_text_of p=float8
+@cast_to via=numeric p=int8
+
+@number via=numeric c=extremum final=numeric
+@arithmetic op=+ name=plus p=numeric returns=numeric
+@arithmetic op=- name=minus p=numeric returns=numeric
+@arithmetic op=* name=times p=numeric returns=numeric
+@arithmetic op=/ name=div p=numeric returns=numeric
+@arithmetic op=% name=mod p=numeric returns=numeric

@@ -35,3 +35,6 @@ CREATE CAST (jsonb AS converge.{type})
 	WITH FUNCTION converge.{type}(jsonb) AS ASSIGNMENT;
 COMMENT ON CAST (jsonb AS converge.{type}) IS
 	'a new register, with this value written by this node';
+
+@cast_from_text_of p=json
+@cast_to_json

@@ -1,4 +1,4 @@
--- A type with its input and output: {in}, attributes of the input function; {storage}.
+-- A type with its input and output: {in}, attributes of the input and receive functions; {storage}.
 
 CREATE TYPE converge.{type};
 
@@ -13,7 +13,7 @@ COMMENT ON FUNCTION converge.{type}_out(converge.{type}) IS
 	'I/O';
 
 CREATE FUNCTION converge.{type}_recv(internal) RETURNS converge.{type}
-	AS 'MODULE_PATHNAME', '{type}_recv' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', '{type}_recv' LANGUAGE C {in};
 COMMENT ON FUNCTION converge.{type}_recv(internal) IS
 	'I/O';
 
