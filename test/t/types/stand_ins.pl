@@ -143,11 +143,13 @@ sub check_assignments
 						WHEN new = @{[ $t->{reads} // 'v' ]} AND v IS NOT NULL THEN 'set' WHEN $keeps THEN 'kept' ELSE 'lost' END;
 				EXCEPTION WHEN check_violation OR numeric_value_out_of_range THEN
 					verdict := CASE WHEN $refuses THEN 'refused' ELSE 'wrongly refused' END;
+				WHEN datatype_mismatch THEN		-- the spelling of a first infinity decides the kind
+					verdict := CASE WHEN old::text ~* '^-?infinity' THEN 'refused' ELSE 'wrongly refused' END;
 				END;
 				RAISE INFO 'step %: % -- %', verdict, to_json(way), to_json(old);
 			END LOOP;
 		END \$do\$});
-	is($rc, 0, "$table: assignments run") or diag $err;
+	is($rc, 0, "$table: assignments run") or diag $err =~ s/.*(?=ERROR)//sr;
 	my ($told, @wrong, %seen);
 	for (split /\n/, $err)
 	{
