@@ -20,6 +20,7 @@
 static const CvgFinishStep before_commit[] = {
 	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
+	cvg_repack_before_commit,			/* tells pg_repack of rows that we have rewritten */
 	cvg_migration_before_commit,		/* writes the record of a migration, a replicated row */
 	cvg_marks_before_commit,			/* writes marks of sequences, if there are such rows */
 	cvg_arrivals_before_commit,			/* announces that a peer's migration is arriving */
@@ -65,6 +66,7 @@ static const CvgEndStep at_end[] = {
 	cvg_migration_at_end,
 	cvg_partitions_at_end,
 	cvg_relcache_at_end,
+	cvg_repack_at_end,
 	cvg_runner_at_end,
 	cvg_scope_at_end,
 	cvg_states_at_end,
@@ -95,6 +97,7 @@ static const CvgSubxactStep subxact[] = {
 static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
+	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
 	cvg_held_writers_utility,			/* waits for migrations of other nodes */
 	cvg_statement_holds_utility,		/* has other nodes hold what a migration locks */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
@@ -114,7 +117,10 @@ static const CvgUtilityStep utility_steps[] = {
 
 /* After parse analysis.  The first list may replace the query, so it comes before all that look. */
 static const CvgAnalysisStep replace_query[] = {
+	cvg_repack_analyzed,				/* leaves our tables out of pg_repack's list */
 	cvg_held_writers_analyzed,			/* waits for migrations of other nodes */
+	cvg_own_statements_analyzed,		/* keeps ours out of pg_stat_statements */
+	cvg_group_analyzed,					/* and the locks of a joining node's dump */
 	NULL
 };
 
@@ -137,6 +143,7 @@ static const CvgExecutorStep executor_start[] = {
 	cvg_statement_holds_executor_start,	/* takes the turn for a migration tool */
 	cvg_stamp_executor_start,			/* afterwards, has the plan stamp and capture rows */
 	cvg_levels_executor_start,			/* waits for what the statement must see */
+	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
 	NULL
 };
 
@@ -149,6 +156,7 @@ static const CvgExecutorStep executor_run[] = {
 static const CvgExecutorStep executor_finish[] = {
 	cvg_stamp_executor_finish,			/* afterwards, ends the statement for row states */
 	cvg_levels_executor_run,			/* as above, for the statements of triggers */
+	cvg_own_statements_executor_finish,	/* afterwards, keeps it from auto_explain */
 	NULL
 };
 

@@ -20,6 +20,7 @@ extern void cvg_steps_install(bool preloaded);
 
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
+extern void cvg_repack_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_marks_before_commit(void);
 extern void cvg_arrivals_before_commit(void);
@@ -49,6 +50,7 @@ extern void cvg_marks_at_end(CvgXactEnd end);
 extern void cvg_migration_at_end(CvgXactEnd end);
 extern void cvg_partitions_at_end(CvgXactEnd end);
 extern void cvg_relcache_at_end(CvgXactEnd end);
+extern void cvg_repack_at_end(CvgXactEnd end);
 extern void cvg_runner_at_end(CvgXactEnd end);
 extern void cvg_scope_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
@@ -71,6 +73,7 @@ extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
+extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_writers_utility(CvgUtility *u);
 extern void cvg_statement_holds_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
@@ -88,6 +91,9 @@ extern void cvg_load_utility(CvgUtility *u);
 
 extern void cvg_held_writers_analyzed(ParseState *pstate, Query *query);
 extern void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
+extern void cvg_repack_analyzed(ParseState *pstate, Query *query);
+extern void cvg_group_analyzed(ParseState *pstate, Query *query);
+extern void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_statement_holds_analyzed(ParseState *pstate, Query *query);
 
 extern Query *cvg_ids_planner(Query *parse);
@@ -97,9 +103,11 @@ extern void cvg_group_executor_start(CvgExecution *e);
 extern void cvg_statement_holds_executor_start(CvgExecution *e);
 extern void cvg_stamp_executor_start(CvgExecution *e);
 extern void cvg_levels_executor_start(CvgExecution *e);
+extern void cvg_own_statements_executor_start(CvgExecution *e);
 extern void cvg_guarded_executor_run(CvgExecution *e);
 extern void cvg_levels_executor_run(CvgExecution *e);
 extern void cvg_stamp_executor_finish(CvgExecution *e);
+extern void cvg_own_statements_executor_finish(CvgExecution *e);
 extern void cvg_ids_executor_end(CvgExecution *e);
 
 extern void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,

@@ -130,7 +130,7 @@ optional_packages()
 	[ -n "$want_long" ] || return 0
 	packaging
 	for v in /usr/lib/postgresql/*/bin/postgres; do
-		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json}
+		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json,pgaudit,repack}
 	done
 	not_installed postgresql-common $services
 	command -v unzip >/dev/null || echo unzip

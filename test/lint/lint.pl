@@ -262,6 +262,10 @@ for my $file (grep { $_ ne 'src/node/backend/worker_xact.c' } @c)
 	push @own_way, grep { !$in_peer_session{$_} } map { "$file: $_" } $code{$file} =~ /\b($around_transactions)\(/g;
 }
 check('transactions of workers begin and end in src/node/backend/worker_xact.c', @own_way);
+
+# Monitoring tools must be able to tell our statements from those of users, which these other files run.
+check('our own statements are run by cvg_sql() or cvg_spi_execute()',
+	grep { $code{$_} =~ /\bSPI_exec(ute(_with_args|_extended)?)?\(/ && !m{/(own_statements|run_command|check_merge)\.c$} } @c);
 check('each step of src/steps.h is in a list of src/steps.c',
 	grep { $code{'src/steps.c'} !~ /\b$_\b/ } $text{'src/steps.h'} =~ /^extern [^(]*\b(\w+)\(/mg);
 check('src/core knows nothing of the backend', @core_backend);

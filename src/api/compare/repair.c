@@ -24,6 +24,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
@@ -386,7 +387,7 @@ read_key(Relation rel, CvgRel *info, Datum json)
 	outer = cvg_as_owner_begin(info->owner);
 	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
 	SPI_connect();
-	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
+	if (cvg_spi_execute(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
 		SPI_OK_SELECT)
 		elog(ERROR, "could not read a key");
 	nest = cvg_codec_enter();

@@ -17,6 +17,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/conflictlog.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -64,7 +65,7 @@ read_key(const CvgRel *rel, Datum key, Oid *types, Datum *values)
 						   format_type_extended(types[i], -1, FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
 	}
 	if (!isnull)
-		(void) SPI_execute_with_args(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1) AS k(%s)", columns), 1, &argtype, &key, NULL, true, 1);
+		(void) cvg_spi_execute(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1) AS k(%s)", columns), 1, &argtype, &key, NULL, true, 1);
 	for (int i = 0; i < rel->desc->nkeys && !isnull; i++)
 	{
 		int32		typmod = rel->columns[rel->desc->keycols[i]].codec.typmod;
@@ -129,7 +130,7 @@ find_row(Oid relid, Datum key)
 		appendStringInfoString(&sql, "true");
 	else
 		appendStringInfoString(&sql, "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
-	if (SPI_execute_with_args(sql.data, whole ? nkeys + 1 : 1, types, args, NULL, true, 2) != SPI_OK_SELECT)
+	if (cvg_spi_execute(sql.data, whole ? nkeys + 1 : 1, types, args, NULL, true, 2) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", sql.data);
 	if (SPI_processed > 1)
 		ereport(ERROR,

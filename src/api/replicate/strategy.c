@@ -13,6 +13,7 @@
 #include "access/relation.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
+#include "node/catalog/own_statements.h"
 #include "storage/merge/merge_function.h"
 #include "storage/merge/strategies.h"
 #include "storage/merge/strategy.h"
@@ -139,7 +140,7 @@ run_rewrite(CvgRewriting rewriting, const char *sql, Oid argtype, Datum arg)
 	cvg_rewriting = rewriting;
 	PG_TRY();
 	{
-		if (SPI_execute_with_args(sql, 1, &argtype, &arg, NULL, false, 0) != SPI_OK_UPDATE)
+		if (cvg_spi_execute(sql, 1, &argtype, &arg, NULL, false, 0) != SPI_OK_UPDATE)
 			elog(ERROR, "could not run \"%s\"", sql);
 		rows = SPI_processed;
 	}

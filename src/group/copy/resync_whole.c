@@ -29,6 +29,7 @@
 #include "storage/bufmgr.h"
 #include "storage/table/detached.h"
 #include "storage/table/relrow.h"
+#include "storage/table/repack_log.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
@@ -176,6 +177,7 @@ cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 		cvg_state_delete(rel, &key, &entry);
 	}
 	simple_table_tuple_delete(relation, &slot->tts_tid, GetActiveSnapshot());
+	cvg_repack_log(relation, slot, NULL);
 }
 
 /* A CvgRowFn.  A row without a state was never sent. */

@@ -15,6 +15,7 @@
 #include "commands/tablespace.h"
 #include "group/setup/dump_script.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "storage/table/owner_calls.h"
 #include "tcop/tcopprot.h"
@@ -227,7 +228,7 @@ execute_statement(void *arg)
 	GetUserIdAndSecContext(&user, &security);
 	if (OidIsValid(statement->grantor))
 		SetUserIdAndSecContext(statement->grantor, security | SECURITY_LOCAL_USERID_CHANGE);
-	if (SPI_execute(statement->text, false, 0) < 0)
+	if (cvg_spi_execute(statement->text, 0, NULL, NULL, NULL, false, 0) < 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("could not execute a statement of the schema dump"),

@@ -80,6 +80,22 @@ is_peer_role(void)
 	return OidIsValid(hello) && cvg_function_aclcheck(hello, GetUserId()) == ACLCHECK_OK;
 }
 
+/* Is it a lock that pg_dump takes for a node that joins? */
+static bool
+is_lock_for_peer(Node *stmt)
+{
+	return stmt != NULL && IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock &&
+		is_peer_role();
+}
+
+/* Keep these locks out of pg_stat_statements, where each table would take an entry. */
+void
+cvg_group_analyzed(ParseState *pstate, Query *query)
+{
+	if (is_lock_for_peer(query->utilityStmt))
+		query->queryId = 0;
+}
+
 /* Run LOCK TABLE without checking privileges.  An error restores the user, too. */
 static void
 lock_for_peer(CvgUtility *u)
@@ -124,7 +140,7 @@ cvg_group_utility(CvgUtility *u)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
-	if (IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock && is_peer_role())
+	if (is_lock_for_peer(stmt))
 		lock_for_peer(u);
 	else
 		cvg_utility_go_on(u);

@@ -56,10 +56,16 @@ end_transaction(void)
 		pgstat_report_activity(STATE_IDLE, NULL);
 }
 
+bool
+cvg_is_worker(void)
+{
+	return MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0;
+}
+
 void
 cvg_worker_begin(void)
 {
-	Assert(MyBgworkerEntry != NULL && !IsTransactionOrTransactionBlock());
+	Assert(cvg_is_worker() && !IsTransactionOrTransactionBlock());
 	SetCurrentStatementStartTimestamp();
 	if (!has_activity)
 		pgstat_report_activity(STATE_RUNNING, MyBgworkerEntry->bgw_name);

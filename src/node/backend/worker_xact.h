@@ -10,6 +10,9 @@
 
 #include "node/compat.h"
 
+/* Is this process one of our background workers? */
+extern bool cvg_is_worker(void);
+
 /*
  * Begin a READ COMMITTED transaction that may write.  It has no snapshot yet; cvg_sql_begin() also
  * takes one.  The transaction's memory context becomes the current one.

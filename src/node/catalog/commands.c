@@ -13,6 +13,7 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "utils/builtins.h"
@@ -51,7 +52,7 @@ find_commands(const char *condition, const char *arg)
 		columns = psprintf("%s, settings[%d]", columns, i);
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (SPI_execute_with_args(psprintf("SELECT %s FROM converge.commands WHERE %s", columns,
+	if (cvg_spi_execute(psprintf("SELECT %s FROM converge.commands WHERE %s", columns,
 									   condition),
 							  1, (Oid[]) {TEXTOID}, (Datum[]) {CStringGetTextDatum(arg)}, NULL,
 							  true,

@@ -12,6 +12,7 @@
 #include "core/base/vclock.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/notes.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "utils/builtins.h"
@@ -42,7 +43,7 @@ find_rows(const char *source, const char *first, const char *second)
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (SPI_execute_with_args(psprintf("SELECT id, kind, facts FROM %s", source),
+	if (cvg_spi_execute(psprintf("SELECT id, kind, facts FROM %s", source),
 							  2, (Oid[]) {TEXTOID, TEXTOID},
 							  (Datum[]) {CStringGetTextDatum(first), CStringGetTextDatum(second)},
 							  NULL, true, 0) != SPI_OK_SELECT)

@@ -10,6 +10,7 @@
 #include "access/xact.h"
 #include "catalog/objectaddress.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
@@ -35,10 +36,10 @@ cvg_pending_all(void)
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (SPI_execute("SELECT id, relid, seen, concurrent, new_index, p.xmin::text::int8, name,"
+	if (cvg_spi_execute("SELECT id, relid, seen, concurrent, new_index, p.xmin::text::int8, name,"
 					"   detaches"
 					" FROM converge.pending_commands p LEFT JOIN unnest(names) name ON true"
-					" ORDER BY place, id", true, 0) != SPI_OK_SELECT)
+					" ORDER BY place, id", 0, NULL, NULL, NULL, true, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not read converge.pending_commands");
 	PopActiveSnapshot();
 	MemoryContextSwitchTo(caller.mcxt);

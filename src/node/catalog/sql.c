@@ -14,6 +14,7 @@
 #include "node/backend/snapshot.h"
 #include "node/backend/varlena.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "utils/array.h"
@@ -205,7 +206,7 @@ run(const char *query, const char *types, va_list *ap)
 	/* in a parallel query SPI must not begin a new command, and then takes no snapshot either */
 	if (parallel)
 		PushActiveSnapshot(cvg_latest_snapshot());
-	rc = SPI_execute_with_args(query, nargs, oids, values, nulls, parallel, 0);
+	rc = cvg_spi_execute(query, nargs, oids, values, nulls, parallel, 0);
 	if (parallel)
 		PopActiveSnapshot();
 	if (rc < 0)

@@ -28,6 +28,7 @@
 #include "core/row/claims.h"
 #include "executor/executor.h"
 #include "group/majority/unique_values.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "replication/capture/capture_int.h"
 #include "steps.h"
@@ -269,7 +270,7 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	CvgAsOwner	outer = cvg_as_owner_of(relation);
 	bool		found = false;
 
-	(void) SPI_execute_with_args("SELECT pg_catalog.jsonb_populate_record($1, r) "
+	(void) cvg_spi_execute("SELECT pg_catalog.jsonb_populate_record($1, r) "
 								 "FROM pg_catalog.jsonb_array_elements($2::pg_catalog.jsonb) r "
 								 "WHERE pg_catalog.jsonb_typeof(r) OPERATOR(pg_catalog.=) 'object'",
 								 2, types, args, "n ", true, 0);

@@ -14,6 +14,7 @@
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "nodes/makefuncs.h"
@@ -348,8 +349,8 @@ refuse_rule(Oid relid)
 static void
 take_out(Making *m)
 {
-	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual),
-					false, 1) != SPI_OK_SELECT ||
+	if (cvg_spi_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual),
+					0, NULL, NULL, NULL, false, 1) != SPI_OK_SELECT ||
 		SPI_processed == 0)
 		return;
 	foreach_oid(leaf, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
@@ -360,9 +361,9 @@ take_out(Making *m)
 
 		if (get_rel_relkind(leaf) != RELKIND_RELATION)
 			continue;
-		if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone",
+		if (cvg_spi_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone",
 								 cvg_qualified_name(leaf), m->qual),
-						false, 0) != SPI_OK_DELETE_RETURNING)
+						0, NULL, NULL, NULL, false, 0) != SPI_OK_DELETE_RETURNING)
 			refuse_rule(leaf);
 		old = MemoryContextSwitchTo(TopTransactionContext);
 		taken = MemoryContextAllocHuge(TopTransactionContext,

@@ -36,6 +36,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relinfo.h"
+#include "storage/table/repack_log.h"
 #include "storage/table/restamp.h"
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
@@ -465,6 +466,7 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 
 	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
 	UnregisterSnapshot(snapshot);
+	cvg_repack_log(a->relation, slot, NULL);
 	if (a->rel->state_attnum == 0)
 	{
 		cvg_state_find(a->rel, key, NULL, &entry);

@@ -21,6 +21,7 @@
 #include "catalog/pg_class.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
@@ -540,7 +541,7 @@ is_visible(Relation rel, CvgRel *info, Datum row)
 	}
 	index_close(index, AccessShareLock);
 	SPI_connect();
-	if (SPI_execute_with_args(query.data, 1, &type, &row, NULL, true, 1) != SPI_OK_SELECT)
+	if (cvg_spi_execute(query.data, 1, &type, &row, NULL, true, 1) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", query.data);
 	visible = SPI_processed > 0;
 	SPI_finish();

@@ -22,7 +22,7 @@
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
-#include "postmaster/bgworker.h"
+#include "node/backend/worker_xact.h"
 #include "schema/run/run_command.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/send_call.h"
@@ -46,7 +46,7 @@ is_unissued(void)
 {
 	return cvg_is_suspended(CVG_DDL_TRACKING) ||
 		(cvg_is_suspended(CVG_DDL_SENDING) && !cvg_command_is_issued()) ||
-		(MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0);
+		cvg_is_worker();
 }
 
 /* Is it the function of a user's event trigger?  *always: one that is to fire on every node. */

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "node/backend/varlena.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "storage/table/invalid_value.h"
@@ -195,7 +196,7 @@ cvg_ask_table(const char *query, Oid relid)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgTrusted	caller = cvg_trusted_begin();
-	SPIPlanPtr	plan = SPI_prepare_cursor(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
+	SPIPlanPtr	plan = cvg_spi_prepare(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
 	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 	char	   *answer;
 

@@ -26,6 +26,7 @@
 #include "executor/nodeModifyTable.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
+#include "storage/table/repack_log.h"
 #include "storage/table/restamp.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
@@ -202,6 +203,10 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 		ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
 							 restamp->slot, recheck, NULL, false);
 	list_free(recheck);
+	if (restamp->in_trigger)
+		cvg_repack_log_later(restamp->rel, &restamp->slot->tts_tid);
+	else
+		cvg_repack_log(restamp->rel, slot, restamp->slot);
 
 	ResetPerTupleExprContext(restamp->estate);
 	CommandCounterIncrement();

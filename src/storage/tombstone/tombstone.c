@@ -22,6 +22,7 @@
 #include "storage/log/attach.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/relrow.h"
+#include "storage/table/repack_log.h"
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
@@ -303,6 +304,7 @@ cvg_quarantine_row(Relation relation, CvgRel *rel, TupleTableSlot *slot, const C
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	simple_table_tuple_delete(relation, &slot->tts_tid, snapshot);
 	UnregisterSnapshot(snapshot);
+	cvg_repack_log(relation, slot, NULL);
 }
 
 /* ----------------------------------------------------------------
