@@ -18,6 +18,7 @@
  * comes as late as it can, since peers get no later entry until this one has committed.
  */
 static const CvgFinishStep before_commit[] = {
+	cvg_truncated_before_commit,		/* drops the deletes of rows that were put back */
 	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
 	cvg_repack_before_commit,			/* tells pg_repack of rows that we have rewritten */
@@ -36,6 +37,7 @@ static const CvgFinishStep before_commit[] = {
 static const CvgFinishStep before_prepare[] = {
 	cvg_partitions_before_commit,		/* as for a commit */
 	cvg_states_before_commit,			/* as for a commit */
+	cvg_truncated_before_prepare,		/* forgets truncated rows */
 	cvg_xactlog_before_prepare,			/* refuses a transaction with replicated changes */
 	NULL
 };

@@ -27,8 +27,10 @@ extern void cvg_arrivals_before_commit(void);
 extern void cvg_shelves_before_commit(void);
 extern void cvg_states_before_commit(void);
 extern void cvg_state_watch_before_commit(void);
+extern void cvg_truncated_before_commit(void);
 extern void cvg_xactlog_before_commit(void);
 extern void cvg_token_before_commit(void);
+extern void cvg_truncated_before_prepare(void);
 extern void cvg_xactlog_before_prepare(void);
 
 extern void cvg_origins_at_end(CvgXactEnd end);

@@ -15,14 +15,29 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "commands/tablespace.h"
 #include "common/file_utils.h"
 #include "miscadmin.h"
 #include "node/backend/temp_file.h"
 #include "storage/fd.h"
+#include "utils/resowner.h"
 #include "utils/wait_event.h"
 
 #define DIRECTORY	"base/" PG_TEMP_FILES_DIR
 #define PREFIX		PG_TEMP_FILE_PREFIX "_converge_"
+
+File
+cvg_temp_file_of_transaction(void)
+{
+	ResourceOwner owner = CurrentResourceOwner;
+	File		file;
+
+	PrepareTempTablespaces();
+	CurrentResourceOwner = TopTransactionResourceOwner;
+	file = OpenTemporaryFile(false);
+	CurrentResourceOwner = owner;
+	return file;
+}
 
 void
 cvg_temp_file_format(char *path, const char *name)

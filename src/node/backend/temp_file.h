@@ -11,6 +11,10 @@
 #include "node/compat.h"
 
 #include "core/base/base.h"
+#include "storage/fd.h"
+
+/* Open an ordinary temporary file that survives savepoints.  Close it before the commit. */
+extern File cvg_temp_file_of_transaction(void);
 
 /* The path of a file of this database: palloc'ed, or in a buffer of MAXPGPATH bytes. */
 extern char *cvg_temp_file_path(const char *name);

@@ -26,6 +26,7 @@
 #include "node/catalog/meta.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/truncated_rows.h"
 #include "schema/ids/ids.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
@@ -34,13 +35,16 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/lsyscache.h"
 
-/* The state in a row just written must be the one that stamp() gave it.  In a load no trigger comes between. */
+/*
+ * The state in a row just written must be the one that stamp() gave it.  In a load no trigger comes between.  A row
+ * that was offered an old state, and could not be put back after all, is written over its tombstone.
+ */
 static CvgSlice
 own_state(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgSlice	state = cvg_rel_state(w->rel, slot);
 
-	if (state.len == 0 || !(w->loading || cvg_is_own_state(w, state)))
+	if (state.len == 0 || !(w->loading || cvg_is_own_state(w, state) || cvg_old_states_offered))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("column \"%s\" of table \"%s\" was not set by pg_converge",
@@ -212,8 +216,13 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	w.db = cvg_db();
 	if (newslot != NULL)
 	{
-		cvg_guard_written(relation, oldslot, newslot);
+		bool		put_back = unlikely(cvg_rows_truncated) && oldslot == NULL && cvg_put_back(&w, newslot);
+
+		if (!put_back)
+			cvg_guard_written(relation, oldslot, newslot);
 		cvg_ids_row_written(relation, w.rel->rootid, oldslot, newslot);
+		if (put_back)
+			return;
 	}
 	nestlevel = cvg_rel_codec_enter(w.rel);
 

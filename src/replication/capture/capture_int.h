@@ -101,8 +101,25 @@ extern bool cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelv
 extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old,
 						   const CvgKey *key);
 
-/* Make the tombstone and log the delete, unless the row had no state. */
-extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
+/* Like that, and log the delete.  Nothing is done for a row that had no state. */
+extern CvgSlice cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
+
+/* Is there nothing to put into a row, and nothing to ask, before it is written? */
+extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
+
+/* --- put_back.c --- */
+
+/* Capture the delete of a row that is truncated. */
+extern void cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot);
+
+/*
+ * Is a row that is about to be inserted one that was truncated?  Then it needs no values but those
+ * that "replaced" is set to, and asks for no guarded ones.
+ */
+extern bool cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced);
+
+/* If a row that has been inserted is one that was truncated, undo its delete and return true. */
+extern bool cvg_put_back(const CvgWriter *w, TupleTableSlot *slot);
 
 /* --- standins.c --- */
 

@@ -40,7 +40,6 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "steps.h"
-#include "storage/table/guarded.h"
 #include "storage/table/relcache.h"
 #include "utils/rel.h"
 
@@ -91,14 +90,6 @@ build_projection(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	rri->ri_projectNewInfoValid = true;
 }
 
-/* Is there nothing to put into a row, and nothing to ask, before it is written? */
-static bool
-needs_no_stamp(Relation relation, const CvgRel *info)
-{
-	return info != NULL && info->state_attnum == 0 && !info->desc->merges &&
-		cvg_guards_of(relation) == NULL;
-}
-
 static void
 take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 {
@@ -113,7 +104,7 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 		!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_UPDATE) ||
 		(info = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
-	if (needs_no_stamp(rri->ri_RelationDesc, info))
+	if (cvg_needs_no_stamp(rri->ri_RelationDesc, info))
 	{
 		rri->ri_TrigDesc->trig_update_before_row = false;
 		cvg_watch_scan(mtstate, rri);
@@ -147,7 +138,7 @@ take_over_node(PlanState *node)
 			take_over(mtstate, rri, i);
 		else if (mtstate->operation == CMD_INSERT && rri->ri_RelationDesc->rd_rel->relkind == RELKIND_RELATION &&
 				 cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_INSERT) &&
-				 needs_no_stamp(rri->ri_RelationDesc, cvg_rel(rri->ri_RelationDesc)))
+				 cvg_needs_no_stamp(rri->ri_RelationDesc, cvg_rel(rri->ri_RelationDesc)))
 			rri->ri_TrigDesc->trig_insert_before_row = false;
 		else if (mtstate->operation == CMD_DELETE && cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
 		{

@@ -179,7 +179,7 @@ cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successo
 			  const CvgKey *key, CvgSlice state)
 {
 	state = cvg_join_states(w->rel, state, cvg_take_tombstones(w, key).state);
-	cvg_bury(w, merge_rows(w, slot, successor), state);
+	(void) cvg_bury(w, merge_rows(w, slot, successor), state);
 	return cvg_is_replaced_here(successor) ? NULL : successor;
 }
 
@@ -193,6 +193,6 @@ cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot)
 	if (successor != NULL)
 		return cvg_bury_both(w, slot, successor, &key,
 							 cvg_join_states(w->rel, state, cvg_rel_state(w->rel, successor)));
-	cvg_bury(w, slot, state);
+	(void) cvg_bury(w, slot, state);
 	return NULL;
 }

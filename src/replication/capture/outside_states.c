@@ -199,7 +199,7 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 	if (entry.state.len == 0)
 		return NULL;
 	cvg_state_delete(w->rel, &key, &entry);
-	cvg_bury(w, slot, entry.state);
+	(void) cvg_bury(w, slot, entry.state);
 	return NULL;
 }
 

@@ -20,6 +20,7 @@
 #include "optimizer/optimizer.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/truncated_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/crdt_column.h"
@@ -95,16 +96,6 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 											 state_of_update(&w, oldslot, newslot, replaced));
 }
 
-void
-cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
-{
-	CvgReplaced replaced;
-
-	cvg_guard_write(relation, oldslot, newslot);
-	stamp_row(relation, cvg_rel(relation), oldslot, newslot, &replaced);
-	cvg_set_values(newslot, &replaced);
-}
-
 /*
  * The server refuses a row that does not belong in its partition, but with another message and
  * SQLSTATE if a trigger has changed it.  So we leave such a row alone.
@@ -129,6 +120,29 @@ fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
 	return ExecCheck(rel->partition_check, rel->partition_context);
 }
 
+/* Is it the insert of a row that this transaction has truncated?  Then "replaced" is set. */
+static inline bool
+is_put_back(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+			CvgReplaced *replaced)
+{
+	return unlikely(cvg_rows_truncated) && oldslot == NULL &&
+		fits_partition(cvg_rel(relation), relation, newslot) &&
+		cvg_put_back_offer(&(CvgWriter) {cvg_db(), relation, cvg_rel(relation)}, newslot, replaced);
+}
+
+void
+cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
+{
+	CvgReplaced replaced;
+
+	if (!is_put_back(relation, oldslot, newslot, &replaced))
+	{
+		cvg_guard_write(relation, oldslot, newslot);
+		stamp_row(relation, cvg_rel(relation), oldslot, newslot, &replaced);
+	}
+	cvg_set_values(newslot, &replaced);
+}
+
 CVG_FUNCTION(stamp)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
@@ -144,11 +158,14 @@ CVG_FUNCTION(stamp)
 		return PointerGetDatum(tuple);
 	if (rel == NULL)
 		return PointerGetDatum(cvg_restored_stamp(relation, tuple));
-	cvg_guard_write(relation, oldslot, newslot);
-	if ((rel->state_attnum == 0 && !rel->desc->merges) ||
-		(!update && !fits_partition(rel, relation, newslot)))
-		return PointerGetDatum(tuple);
-	stamp_row(relation, rel, oldslot, newslot, &replaced);
+	if (!is_put_back(relation, oldslot, newslot, &replaced))
+	{
+		cvg_guard_write(relation, oldslot, newslot);
+		if ((rel->state_attnum == 0 && !rel->desc->merges) ||
+			(!update && !fits_partition(rel, relation, newslot)))
+			return PointerGetDatum(tuple);
+		stamp_row(relation, rel, oldslot, newslot, &replaced);
+	}
 	return PointerGetDatum(heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), replaced.n,
 													 replaced.attnums, replaced.values,
 													 replaced.nulls));

@@ -170,7 +170,7 @@ cvg_capture_table(Relation relation, bool attached)
 static bool
 capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	cvg_bury(arg, slot, cvg_rel_state(rel, slot));
+	cvg_bury_truncated(arg, slot);
 	return true;
 }
 

@@ -18,11 +18,13 @@
 #include "node/shmem/stamps.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/truncated_rows.h"
 #include "schema/turns/held_writers.h"
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategy.h"
 #include "storage/table/crdt_column.h"
+#include "storage/table/guarded.h"
 #include "storage/table/relcache.h"
 #include "storage/table/restamp.h"
 #include "storage/tombstone/tombstone.h"
@@ -46,6 +48,13 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 								  "Call converge.replicate(), "
 								  "or converge.unreplicate() to make it an ordinary table.");
 	return rel;
+}
+
+bool
+cvg_needs_no_stamp(Relation relation, const CvgRel *rel)
+{
+	return rel != NULL && rel->state_attnum == 0 && !rel->desc->merges &&
+		cvg_guards_of(relation) == NULL;
 }
 
 bool
@@ -405,25 +414,33 @@ cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 
 /*
  * A row that this transaction has inserted may be deleted before its insert is captured.  The
- * tombstone that it was written over is then still there, and is merged into the new one.
+ * tombstone that it was written over is then still there, and is merged into the new one.  So is
+ * that of a truncated row whose state it was offered (put_back.c), which has the row's own values.
  */
 static void
 take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSlot **slot)
 {
 	CvgRel	   *rel = w->rel;
+	bool		offered = unlikely(cvg_old_states_offered) && cvg_truncated_has(rel->rootid);
 	CvgShelved	grave;
 	CvgReplaced replaced;
 
-	if ((rel->desc->flags & CVG_DESC_KEYLESS) ||
-		!cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
-		!(cvg_rowstate_ever_deleted(*state) || cvg_deleters_since_look(w->db, rel->rootid)))
+	if (!offered &&
+		((rel->desc->flags & CVG_DESC_KEYLESS) ||
+		 !cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
+		 !(cvg_rowstate_ever_deleted(*state) || cvg_deleters_since_look(w->db, rel->rootid))))
 		return;
 	while (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
 	{
+		bool		same_row = offered &&
+			cvg_rowstate_born_at(*state) == cvg_rowstate_born_at(grave.state);
+
 		if (!cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid) ||
 			cvg_rowstate_knows(*state, grave.state))
 			continue;
 		*state = cvg_join_states(rel, *state, grave.state);
+		if (same_row)
+			continue;
 		cvg_replaced_init(&replaced, rel);
 		if (rel->desc->merges)
 			cvg_crdt_insert_columns(rel, *slot, grave.image, true, &replaced);
@@ -452,16 +469,17 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	return state;
 }
 
-void
+CvgSlice
 cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
 {
 	CvgKey		key;
+	CvgSlice	state;
 
 	if (old.len == 0)
-		return;
+		return old;
 	cvg_key_of_row(w->rel, slot, old, &key);
-	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, cvg_entomb(w, slot, old, &key), slot,
-									&key),
-					   0);
+	state = cvg_entomb(w, slot, old, &key);
+	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, state, slot, &key), 0);
 	cvg_xactlog_end();
+	return state;
 }

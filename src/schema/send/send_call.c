@@ -19,6 +19,7 @@
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
+#include "replication/capture/truncated_rows.h"
 #include "schema/notes/recreated.h"
 #include "schema/notes/things.h"
 #include "schema/replicate/replicate.h"
@@ -55,6 +56,7 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	cvg_require_release(db, CVG_RELEASE_COMMANDS, "cannot replicate commands");
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
+	cvg_truncated_make_final();
 	cvg_command_write(&sent);
 	cvg_command_note(sent.id, NULL);
 	cvg_step_sent(sent.id, text);

@@ -38,7 +38,6 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
-#include "commands/tablespace.h"
 #include "core/log/progress.h"
 #include "node/backend/scope.h"
 #include "node/backend/temp_file.h"
@@ -63,7 +62,6 @@
 #include "storage/log/throttle.h"
 #include "storage/log/xactlog.h"
 #include "utils/memutils.h"
-#include "utils/resowner.h"
 
 /* Changes held in memory before they go to a file. */
 #define CVG_SPILL_BYTES		(1024 * 1024)
@@ -117,6 +115,7 @@ typedef struct XactLog
 	size_t		change_start;
 	File		file;			/* 0: there is none */
 	Spilled		spilled;
+	bool		held_back;		/* its parts are not sent before the commit */
 	int64		nchanges;
 	bool		announced;		/* make an entry, even of no changes */
 	int			ndescriptors;
@@ -309,14 +308,7 @@ spill(void)
 	size_t		done = 0;
 
 	if (xl.file == 0)
-	{
-		ResourceOwner oldowner = CurrentResourceOwner;
-
-		PrepareTempTablespaces();
-		CurrentResourceOwner = TopTransactionResourceOwner;
-		xl.file = OpenTemporaryFile(false);
-		CurrentResourceOwner = oldowner;
-	}
+		xl.file = cvg_temp_file_of_transaction();
 	for (SubxactMark *mark = xl.marks; mark < xl.marks + xl.nmarks; mark++)
 	{
 		write_parts(done, mark->tail, &spilled);
@@ -338,7 +330,8 @@ spill(void)
 	}
 	cvg_buf_reset(&xl.tail);
 	MemoryContextSwitchTo(old);
-	cvg_open_spill_publish(xl.db, FilePathName(xl.file), xl.spilled.nparts);
+	if (!xl.held_back)
+		cvg_open_spill_publish(xl.db, FilePathName(xl.file), xl.spilled.nparts);
 }
 
 CvgBuf *
@@ -358,28 +351,146 @@ cvg_xactlog_announce(uint64 hash, CvgSlice descriptor)
 	xl.announced = true;
 }
 
+/* The tail ends with a new change. */
+static inline void
+count_change(void)
+{
+	xl.nchanges++;
+	if (xl.tail.len > CVG_SPILL_BYTES)
+		spill();
+}
+
 void
 cvg_xactlog_end(void)
 {
 	cvg_change_finish(&xl.tail, xl.change_start);
-	xl.nchanges++;
-	if (xl.tail.len > CVG_SPILL_BYTES)
-		spill();
+	count_change();
+}
+
+static void
+read_spilled(File file, void *to, int len, int64 position)
+{
+	if (FileRead(file, to, len, position, WAIT_EVENT_BUFFILE_READ) != len)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not read temporary file of captured changes: %m")));
+}
+
+/* Read the value of the part at *position, and move that on to the next one. */
+static char *
+read_part(File file, int64 *position)
+{
+	varattrib_4b header;
+	char	   *part;
+
+	CHECK_FOR_INTERRUPTS();
+	read_spilled(file, &header, VARHDRSZ, *position);
+	part = palloc(VARSIZE(&header));
+	read_spilled(file, part, VARSIZE(&header), *position);
+	*position += VARSIZE(&header);
+	return part;
+}
+
+/* ----------------------------------------------------------------
+ *		Leaving changes out
+ * ----------------------------------------------------------------
+ */
+
+/* The former changes while they are copied. */
+typedef struct Omitting
+{
+	CvgNextChangeFn next;
+	void	   *arg;
+	int64		omitted;		/* the number of the next change to leave out, or -1 */
+	int64		number;			/* that of the change at hand */
+	size_t		left;			/* its bytes that are still to come; 0 between two changes */
+} Omitting;
+
+/* Append some of the former bytes, except those of omitted changes.  No length is cut in two. */
+static void
+copy_changes(Omitting *o, CvgSlice bytes)
+{
+	for (size_t at = 0, len; at < bytes.len; at += len)
+	{
+		if (o->left == 0)
+			o->left = cvg_change_size(cvg_slice(bytes.data + at, bytes.len - at));
+		Assert(o->left > 0);
+		len = Min(o->left, bytes.len - at);
+		o->left -= len;
+		if (o->number != o->omitted)
+			cvg_put_bytes(&xl.tail, bytes.data + at, len);
+		if (o->left > 0)
+			break;				/* it goes on in the next part */
+		if (o->number++ == o->omitted)
+			o->omitted = o->next(o->arg);
+		else
+			count_change();
+	}
+}
+
+static void
+copy_parts(Omitting *o, File file, int64 nparts)
+{
+	int64		position = 0;
+	uint32		seal = 0;
+
+	for (int64 i = 0; i < nparts; i++)
+	{
+		char	   *part = read_part(file, &position);
+		struct varlena *plain = PG_DETOAST_DATUM(PointerGetDatum(part));
+		CvgSlice	bytes = cvg_varlena_slice(plain);
+
+		if (cvg_unseal(&bytes, &seal, NULL) != CVG_OK)
+			ereport(ERROR,
+					(errcode(ERRCODE_DATA_CORRUPTED),
+					 errmsg("temporary file of captured changes is damaged")));
+		copy_changes(o, bytes);
+		if ((char *) plain != part)
+			pfree(plain);
+		pfree(part);
+	}
+}
+
+void
+cvg_xactlog_hold_back(void)
+{
+	if (!xl.held_back && xl.file != 0)
+		cvg_open_spill_withdraw(xl.db);
+	xl.held_back = true;
+}
+
+/* The other changes are copied to a new tail and file.  An error aborts the transaction. */
+void
+cvg_xactlog_omit(CvgNextChangeFn next, void *arg)
+{
+	Omitting	o = {next, arg, next(arg)};
+	CvgBuf		tail = xl.tail;
+	File		file = xl.file;
+	int64		nparts = xl.spilled.nparts;
+	MemoryContext old;
+
+	Assert(xl.nmarks == 0);
+	if (o.omitted < 0)
+		return;
+	cvg_xactlog_hold_back();
+	old = MemoryContextSwitchTo(xl.mcxt);
+	cvg_buf_init(&xl.tail);
+	xl.file = 0;
+	xl.spilled = (Spilled) {0};
+	xl.nchanges = 0;
+	copy_parts(&o, file, nparts);
+	copy_changes(&o, cvg_buf_slice(&tail));
+	Assert(o.omitted < 0 && o.left == 0);
+	cvg_buf_free(&tail);
+	if (file != 0)
+		FileClose(file);
+	MemoryContextSwitchTo(old);
 }
 
 /* ----------------------------------------------------------------
  *		Commit
  * ----------------------------------------------------------------
  */
-
-static void
-read_spilled(void *to, int len, int64 position)
-{
-	if (FileRead(xl.file, to, len, position, WAIT_EVENT_BUFFILE_READ) != len)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not read temporary file of captured changes: %m")));
-}
 
 static void
 insert_parts(int64 spill_key)
@@ -391,15 +502,9 @@ insert_parts(int64 spill_key)
 	rel = cvg_log_open(cvg_current_segment(xl.db), false, RowExclusiveLock);
 	for (int64 i = 1; i <= xl.spilled.nparts; i++)
 	{
-		varattrib_4b header;
-		char	   *part;
+		char	   *part = read_part(xl.file, &position);
 		HeapTuple	tuple;
 
-		CHECK_FOR_INTERRUPTS();
-		read_spilled(&header, VARHDRSZ, position);
-		part = palloc(VARSIZE(&header));
-		read_spilled(part, VARSIZE(&header), position);
-		position += VARSIZE(&header);
 		tuple = cvg_log_tuple_of(rel, xl.db->origin, -spill_key, (int) i, 0, xl.last_stamp, 0, PointerGetDatum(part));
 		cvg_meta_insert_tuple(rel, tuple);
 		heap_freetuple(tuple);
@@ -622,7 +727,7 @@ abort_marks(SubTransactionId subid)
 	{
 		SubxactMark *mark = &xl.marks[--xl.nmarks];
 
-		if (mark->spilled.nparts < xl.spilled.nparts)
+		if (mark->spilled.nparts < xl.spilled.nparts && !xl.held_back)
 			cvg_open_spill_publish(xl.db, FilePathName(xl.file), mark->spilled.nparts);
 		xl.spilled = mark->spilled;
 		xl.tail.len = mark->tail;

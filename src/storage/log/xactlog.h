@@ -38,6 +38,16 @@ extern bool cvg_xactlog_is_own(CvgStamp stamp);
 extern CvgBuf *cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state);
 extern void cvg_xactlog_end(void);
 
+/*
+ * Leave some changes out of the entry, just before the commit.  "next" returns their numbers, which
+ * count from 0, in ascending order, and then -1.
+ */
+typedef int64 (*CvgNextChangeFn) (void *arg);
+extern void cvg_xactlog_omit(CvgNextChangeFn next, void *arg);
+
+/* Changes are going to be left out, so send no more parts ahead of the commit (open_spills.h). */
+extern void cvg_xactlog_hold_back(void);
+
 /* Let others know a descriptor, even if nothing in its table is changed. */
 extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
 

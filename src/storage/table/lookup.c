@@ -155,10 +155,13 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
 	bool		unreadable = cvg_rel_try_key(root, bytes, key.values) != NULL;
+
+	/* locks first: a partition that is truncated and filled again is empty for older snapshots */
+	List	   *tree = unreadable ? NIL : cvg_table_tree(root->relid, AccessShareLock);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgFetchAnswer dead = {0};
 
-	foreach_oid(relid, unreadable ? NIL : cvg_table_tree(root->relid, AccessShareLock))
+	foreach_oid(relid, tree)
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION &&
 			fetch_from_leaf(relid, &key, snapshot, answer))

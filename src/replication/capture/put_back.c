@@ -1,0 +1,168 @@
+/*-------------------------------------------------------------------------
+ *
+ * put_back.c
+ *	  A row that a transaction truncates and puts back unchanged counts as not written.
+ *
+ * TRUNCATE deletes each row as usual, for we cannot know what will come back.  If a row is then
+ * inserted with the very values in the tombstone that TRUNCATE has left, all that is undone: the
+ * tombstone goes, the row gets its former state, and neither the delete nor the insert is in the
+ * entry.  Later writes build on that state.  Other nodes cannot tell that anything has happened.
+ *
+ * As with any insert there are two steps.  Before the row is written it is only *offered* the
+ * state, and its values that merge are left alone; ON CONFLICT may still skip it.  The rest is done
+ * when the insert is captured.  If other statements have deleted or changed the row in between
+ * (late_events.c), they find the tombstone still there, and the row is written as any other.
+ *
+ * Without a key, any truncated row with the same values will do, and each is offered once.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include <xxhash.h>
+
+#include "replication/capture/capture_int.h"
+#include "replication/capture/truncated_rows.h"
+
+/* A truncated row that a new one is equal to. */
+typedef struct Match
+{
+	CvgKey		key;
+	CvgShelved	grave;
+	CvgTruncatedRow row;
+} Match;
+
+static bool
+is_keyless(const CvgRel *rel)
+{
+	return (rel->desc->flags & CVG_DESC_KEYLESS) != 0;
+}
+
+static CvgSlice
+image_of(CvgRel *rel, TupleTableSlot *slot)
+{
+	CvgBuf		image = cvg_new_buf();
+
+	cvg_rel_put_image(rel, slot, NULL, &image);
+	return cvg_buf_slice(&image);
+}
+
+static uint64
+hash_of_values(CvgRel *rel, TupleTableSlot *slot)
+{
+	CvgSlice	image = image_of(rel, slot);
+
+	return XXH3_64bits(image.data, image.len);
+}
+
+void
+cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
+{
+	CvgSlice	old = cvg_rel_state(w->rel, slot);
+	CvgStamp	stamp;
+	uint64		hash;
+
+	if (old.len == 0)
+		return;
+	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
+	hash = is_keyless(w->rel) ? hash_of_values(w->rel, slot) : 0;
+	cvg_truncated_add(w->rel->rootid, stamp, old, is_keyless(w->rel) ? &hash : NULL);
+}
+
+/*
+ * Does the row's key have a tombstone that a TRUNCATE of this transaction has left, with the same
+ * values?  "state" identifies a row without a key.
+ */
+static bool
+find_match(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, Match *match)
+{
+	cvg_key_of_row(w->rel, slot, state, &match->key);
+	return cvg_shelf_find(CVG_TOMBSTONES, w->rel, &match->key, NULL, &match->grave) &&
+		cvg_slice_eq(image_of(w->rel, slot), match->grave.image) &&
+		cvg_truncated_find(cvg_rowstate_latest(match->grave.state, cvg_writer_id(w)), &match->row);
+}
+
+static bool
+find_keyless_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
+{
+	uint64		hash = hash_of_values(w->rel, slot);
+	CvgTruncatedRow row;
+
+	while (cvg_truncated_claim(hash, &row))
+	{
+		if (!row.is_final && find_match(w, slot, row.state, match))
+			return true;
+	}
+	return false;
+}
+
+bool
+cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
+{
+	CvgRel	   *rel = w->rel;
+	Match		match;
+	int			nestlevel;
+	bool		found;
+
+	if (!cvg_truncated_has(rel->rootid) || cvg_needs_no_stamp(w->relation, rel))
+		return false;
+	nestlevel = cvg_rel_codec_enter(rel);
+	found = is_keyless(rel) ? find_keyless_match(w, slot, &match) :
+		find_match(w, slot, cvg_slice(NULL, 0), &match);
+	cvg_codec_leave(nestlevel);
+	if (!found || match.row.is_final)
+		return false;
+	cvg_replaced_init(replaced, rel);
+	if (rel->state_attnum != 0)
+	{
+		cvg_replaced_state(replaced, rel->state_attnum, match.row.state);
+		cvg_old_states_offered = true;
+	}
+	return true;
+}
+
+/* Find the truncated row that an inserted one is to stand for. */
+static bool
+find_inserted_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
+{
+	CvgSlice	state;
+
+	/* a state outside has to fit the row's last version (outside_states.c) */
+	if (w->rel->state_attnum == 0)
+		return (TTS_IS_VIRTUAL(slot) || !cvg_is_replaced_here(slot)) &&
+			find_match(w, slot, cvg_slice(NULL, 0), match) && !match->row.is_final;
+
+	/* an offer is binding, since later versions of the row build on it */
+	state = cvg_rel_state(w->rel, slot);
+	return cvg_old_states_offered && state.len > 0 && find_match(w, slot, state, match) &&
+		cvg_rowstate_born_at(state) == cvg_rowstate_born_at(match->row.state);
+}
+
+bool
+cvg_put_back(const CvgWriter *w, TupleTableSlot *slot)
+{
+	CvgRel	   *rel = w->rel;
+	Match		match;
+	int			nestlevel;
+	bool		found;
+
+	if (!cvg_truncated_has(rel->rootid))
+		return false;
+	nestlevel = cvg_rel_codec_enter(rel);
+	found = find_inserted_match(w, slot, &match) &&
+		cvg_shelf_delete(CVG_TOMBSTONES, &match.grave.tid);
+	if (found)
+	{
+		cvg_note_inserted(slot);
+		cvg_truncated_cancel(&match.row);
+	}
+	if (found && rel->state_attnum == 0)
+	{
+		CvgStateEntry entry;
+
+		cvg_state_find(rel, &match.key, NULL, &entry);
+		cvg_state_write(rel, &match.key, &entry, match.row.state);
+	}
+	cvg_codec_leave(nestlevel);
+	return found;
+}
