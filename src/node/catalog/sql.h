@@ -34,6 +34,9 @@ extern void cvg_pin_path(int *nestlevel);
 extern void cvg_pin_formats(int *nestlevel);
 extern void cvg_pin_input_formats(int *nestlevel);
 
+/* Make JSON keep the states of types that merge, so that a row can be rebuilt from it. */
+extern void cvg_pin_json_states(int *nestlevel);
+
 /* Is search_path our own, without any schema of users? */
 extern bool cvg_path_is_pinned(void);
 

@@ -9,7 +9,6 @@
 
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
-#include "node/guc.h"
 #include "nodes/makefuncs.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relkey.h"
@@ -54,8 +53,7 @@ build_object(List *members)
 
 	if (n == 0)
 		return (Datum) 0;
-	/* the row may be restored from this, which takes the states of types that merge */
-	cvg_pin_setting(&nest, !cvg_plain_json, "converge.plain_json", "off");
+	cvg_pin_json_states(&nest);
 	fmgr_info(F_JSONB_BUILD_OBJECT_ANY, &flinfo);
 	fmgr_info_set_expr((Node *) makeFuncExpr(F_JSONB_BUILD_OBJECT_ANY, JSONBOID, members,
 											 InvalidOid, InvalidOid, COERCE_EXPLICIT_CALL),

@@ -246,6 +246,10 @@ is($a->sql(q{SELECT top > '2026-02-28', top < '20260302', top <= '1 March 2026',
 $a->runs_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01T00:00:00Z'}, 'an index may depend on a text form');
 $a->fails_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01'}, '42P17', qr/IMMUTABLE/, 'but not on the time zone');
 
+$a->sql('DELETE FROM own WHERE id = 2');
+like($a->sql(q{SET converge.plain_json = on; SELECT converge.show_row(relid, image) ->> 'n' FROM converge.tombstones WHERE relid = 'own'::regclass}),
+	qr/^6 \{a /m, 'our own JSON of a row keeps its states in any session');
+
 $a->sql(q{CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter); INSERT INTO judge.late VALUES (1, 5)});
 $b->sql(q{CREATE SCHEMA judge; CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter)});
 $g->replicate('judge.late');
