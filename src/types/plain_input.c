@@ -122,6 +122,7 @@ cvg_try_input(Oid type, char *text, Datum *value)
 	Oid			function;
 	Oid			ioparam;
 
+	*value = (Datum) 0;
 	getTypeInputInfo(type, &function, &ioparam);
 	PG_TRY();
 	{
