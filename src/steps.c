@@ -22,6 +22,7 @@ static const CvgFinishStep before_commit[] = {
 	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
 	cvg_repack_before_commit,			/* tells pg_repack of rows that we have rewritten */
+	cvg_maintenance_before_commit,		/* sends an index that has become valid */
 	cvg_migration_before_commit,		/* writes the record of a migration, a replicated row */
 	cvg_marks_before_commit,			/* writes marks of sequences, if there are such rows */
 	cvg_arrivals_before_commit,			/* announces that a peer's migration is arriving */
@@ -102,7 +103,9 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
 	cvg_held_writers_utility,			/* waits for migrations of other nodes */
 	cvg_statement_holds_utility,		/* has other nodes hold what a migration locks */
+	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_fit_tables_utility,				/* replicates a table that becomes fit for it */
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,					/* follows commands that move a sequence */
 	cvg_keys_utility,					/* follows commands that change a key */
@@ -171,6 +174,7 @@ static const CvgExecutorStep executor_end[] = {
 static const object_access_hook_type object_access[] = {
 	cvg_ids_object_access,				/* follows shared sequences */
 	cvg_effects_object_access,			/* records what a command of ours does */
+	cvg_names_object_access,			/* notices what a peer's command creates */
 	cvg_partitions_object_access,		/* notices what a peer's command drops */
 	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
 	cvg_schema_dump_object_access,			/* records what the dump of a member creates */

@@ -21,6 +21,7 @@ extern void cvg_steps_install(bool preloaded);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_repack_before_commit(void);
+extern void cvg_maintenance_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_marks_before_commit(void);
 extern void cvg_arrivals_before_commit(void);
@@ -78,7 +79,9 @@ extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_writers_utility(CvgUtility *u);
 extern void cvg_statement_holds_utility(CvgUtility *u);
+extern void cvg_maintenance_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_fit_tables_utility(CvgUtility *u);
 extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_ids_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
@@ -116,6 +119,8 @@ extern void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid obji
 								  void *arg);
 extern void cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									  void *arg);
+extern void cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+									void *arg);
 extern void cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 										 void *arg);
 extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,

@@ -75,6 +75,7 @@
 #define cvg_namespace_ownercheck(oid, role) object_ownercheck(NamespaceRelationId, oid, role)
 #define cvg_class_ownercheck(oid, role)		object_ownercheck(RelationRelationId, oid, role)
 #define cvg_function_aclcheck(oid, role)	object_aclcheck(ProcedureRelationId, oid, role, ACL_EXECUTE)
+#define cvg_create_aclcheck(catalog, oid, role) object_aclcheck(catalog, oid, role, ACL_CREATE)
 #define cvg_member_can_set_role(who, role)	member_can_set_role(who, role)
 #define cvg_name_list(name)					stringToQualifiedNameList(name, NULL)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
@@ -94,6 +95,8 @@
 #define cvg_namespace_ownercheck(oid, role) pg_namespace_ownercheck(oid, role)
 #define cvg_class_ownercheck(oid, role)		pg_class_ownercheck(oid, role)
 #define cvg_function_aclcheck(oid, role)	pg_proc_aclcheck(oid, role, ACL_EXECUTE)
+#define cvg_create_aclcheck(catalog, oid, role) \
+	((catalog) == DatabaseRelationId ? pg_database_aclcheck : pg_namespace_aclcheck) (oid, role, ACL_CREATE)
 #define cvg_member_can_set_role(who, role)	is_member_of_role(who, role)
 #define cvg_name_list(name)					stringToQualifiedNameList(name)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id)
@@ -503,6 +506,17 @@ cvg_is_cluster(Node *stmt, RangeVar **table)
 	*table = ((ClusterStmt *) stmt)->relation;
 #endif
 	return true;
+}
+
+/* The index that such a statement names, or NULL. */
+static inline const char *
+cvg_cluster_index(Node *stmt)
+{
+#if PG_VERSION_NUM >= 190000
+	return castNode(RepackStmt, stmt)->indexname;
+#else
+	return castNode(ClusterStmt, stmt)->indexname;
+#endif
 }
 
 /*

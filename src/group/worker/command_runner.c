@@ -35,6 +35,7 @@
 #include "replication/apply/apply.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
+#include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "steps.h"
 #include "storage/log/xactlog.h"
@@ -231,6 +232,15 @@ adopt_settings(void)
 	}
 }
 
+static void
+run_for_current_role(void *statement)
+{
+	if (superuser())
+		run_at_top_level(statement);
+	else
+		cvg_define_for_owner(GetUserNameFromId(GetUserId(), false), run_at_top_level, statement);
+}
+
 /* Run another node's command, which commits as it goes, as a role.  Call in a transaction. */
 static void
 run_as(Oid role, Statement *s)
@@ -239,12 +249,10 @@ run_as(Oid role, Statement *s)
 	is_first_transaction = true;
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 	SetUserIdAndSecContext(role, SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	(void) cvg_set_transaction_time(cvg_command_time(&command, s->stmt));
 	CVG_SUSPEND(CVG_DDL_SENDING);
 	{
-		if (superuser())
-			run_at_top_level(s);
-		else
-			cvg_define_for_owner(GetUserNameFromId(role, false), run_at_top_level, s);
+		cvg_run_with_names(command.id, NULL, s->stmt, run_for_current_role, s);
 	}
 	CVG_END_SCOPE();
 	is_first_transaction = false;

@@ -334,6 +334,17 @@ former_name(Node *parsetree)
 	return rename->renameType == OBJECT_SCHEMA ? rename->subname : rename->relation != NULL ? rename->relation->relname : NULL;
 }
 
+static bool
+adds_column(const AlterTableStmt *stmt)
+{
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	{
+		if (cmd->subtype == AT_AddColumn)
+			return true;
+	}
+	return false;
+}
+
 CVG_FUNCTION(ddl_end)
 {
 	Node	   *stmt = event_command(fcinfo, "ddl_end");
@@ -393,6 +404,8 @@ CVG_FUNCTION(ddl_end)
 		if (column->added)
 			cvg_readded_added(column->relid, column->name);
 	}
+	if (altered != NULL && adds_column(altered))
+		cvg_order_children(RangeVarGetRelid(altered->relation, NoLock, true));
 	PG_RETURN_NULL();
 }
 

@@ -28,6 +28,9 @@ extern void cvg_keys_foresee(Node *stmt);
 /* keys.c: is this session running a script of pg_dump or pg_restore? */
 extern bool cvg_session_restores_dump(void);
 
+/* child_columns.c: after ADD COLUMN, let the children of a table take its rows by position. */
+extern void cvg_order_children(Oid parent);
+
 /* serial_key.c */
 extern List *cvg_number_new_keys(List *columns);
 
@@ -37,5 +40,11 @@ extern List *cvg_number_new_keys(List *columns);
  */
 extern void cvg_schema_made(Oid schema);
 extern void cvg_schema_table_made(Oid relid, bool dumped);
+
+/* schema_tables.c: would the table be replicated if it were created as it is now? */
+extern bool cvg_schema_wants_table(Oid relid);
+
+/* schema_tables.c: will all nodes run the running command, as far as is known? */
+extern bool cvg_command_is_for_all_nodes(void);
 
 #endif							/* CVG_API_DDL_DDL_H */

@@ -65,6 +65,25 @@ excluded_table(const char *name, Oid schema)
 		get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
 }
 
+static bool
+is_excluded(Oid relid, List *exclude)
+{
+	foreach_ptr(char, name, exclude)
+	{
+		if (excluded_table(name, get_rel_namespace(relid)) == relid)
+			return true;
+	}
+	return false;
+}
+
+/* With converge.replicate_ddl, migrations reach the other nodes too. */
+static bool
+is_filled_on_each_node(Oid relid)
+{
+	return OidIsValid(getExtensionOfObject(RelationRelationId, relid)) ||
+		(!cvg_replicate_ddl && cvg_is_migration_table(relid));
+}
+
 static List *
 names_of_array(ArrayType *array)
 {
@@ -94,13 +113,10 @@ stays_out(Oid relid, List *exclude, char **peers)
 {
 	Oid			extension = getExtensionOfObject(RelationRelationId, relid);
 
-	foreach_ptr(char, name, exclude)
-	{
-		if (excluded_table(name, get_rel_namespace(relid)) == relid)
-			return true;
-	}
-	if (!OidIsValid(extension) && (cvg_replicate_ddl || !cvg_is_migration_table(relid)))
-		return false;			/* with replicate_ddl, migrations reach the other nodes too */
+	if (is_excluded(relid, exclude))
+		return true;
+	if (!is_filled_on_each_node(relid))
+		return false;
 	if (*peers == NULL)
 		*peers = cvg_ask_about_peers("for its replicated tables");
 	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2",
@@ -292,12 +308,9 @@ new_schemas_are(const char *value)
 	return pg_strcasecmp(setting[0] != '\0' ? setting : "warn", value) == 0;
 }
 
-/*
- * Will all nodes have what the running command creates?  If DDL is not replicated, they are all
- * migrated by hand.  A dump is restored on one node.
- */
-static bool
-is_for_all_nodes(void)
+/* If DDL is not replicated, all nodes are migrated by hand.  A dump is restored on one node. */
+bool
+cvg_command_is_for_all_nodes(void)
 {
 	const char *stored = cvg_db_setting("converge.replicate_ddl");
 	bool		replicates = cvg_replicate_ddl;
@@ -320,7 +333,7 @@ cvg_schema_made(Oid schema)
 		return;
 
 	/* a superuser may also create it on each node, for a role whose commands are sent */
-	if (is_for_all_nodes() || (cvg_sends_commands() && !superuser_arg(owner)))
+	if (cvg_command_is_for_all_nodes() || (cvg_sends_commands() && !superuser_arg(owner)))
 		cvg_schema_note_write(schema, NIL);
 }
 
@@ -330,8 +343,9 @@ warn_of_schema(Oid relid)
 {
 	char	   *schema = get_namespace_name(get_rel_namespace(relid));
 
-	if (new_schemas_are("local") || cvg_is_suspended(CVG_DDL_SENDING) || !is_for_all_nodes() ||
-		cvg_db_setting("converge.accept_peers") == NULL || cvg_name_is_dumped())
+	if (new_schemas_are("local") || cvg_is_suspended(CVG_DDL_SENDING) ||
+		!cvg_command_is_for_all_nodes() || cvg_db_setting("converge.accept_peers") == NULL ||
+		cvg_name_is_dumped())
 		return;
 	ereport(WARNING,
 			(errmsg("rows of new table \"%s\" will not be replicated", get_rel_name(relid)),
@@ -359,6 +373,19 @@ is_being_restored(Oid relid)
 	return cvg_session_restores_dump() && !cvg_command_is_sent() &&
 		cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
 						  cvg_slice_cstring(get_rel_name(relid)));
+}
+
+bool
+cvg_schema_wants_table(Oid relid)
+{
+	HeapTuple	tuple = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(relid));
+	Form_pg_class form = HeapTupleIsValid(tuple) ? (Form_pg_class) GETSTRUCT(tuple) : NULL;
+	CvgSchemaNote note;
+
+	if (form == NULL || !can_be_replicated(form) || OidIsValid(form->reloftype))
+		return false;
+	note = cvg_schema_note(form->relnamespace);
+	return note.found && !is_excluded(relid, note.exclude) && !is_filled_on_each_node(relid);
 }
 
 void

@@ -3,9 +3,9 @@
  * record.c
  *	  The record of a migration: a note that ends its transaction.
  *
- * Its facts are "steps", each with its "touches"; the clocks "base" and "seen" as objects; the
- * nodes that were "absent"; and "keys", by which the index of converge.notes finds it.  A key is
- * "c" or "u" and a hash, for what it changes or uses, or the id of one of its commands.
+ * Its facts are "steps", each with its "touches" and "names"; the clocks "base" and "seen" as
+ * objects; the nodes that were "absent"; and "keys", by which the index of converge.notes finds it.
+ * A key is "c" or "u" and a hash, for what it changes or uses, or the id of one of its commands.
  *
  *-------------------------------------------------------------------------
  */
@@ -89,12 +89,29 @@ put_string(StringInfo json, const char *name, const char *value)
 }
 
 static void
-put_step(StringInfo json, const CvgStep *step)
+put_names(StringInfo json, List *names)
+{
+	if (names == NIL)
+		return;
+	appendStringInfoString(json, ", \"names\": [");
+	foreach_ptr(CvgChosenName, chosen, names)
+	{
+		appendStringInfo(json, "%s{\"definition\": \"%s\"", chosen != linitial(names) ? ", " : "",
+						 hex(chosen->definition));
+		put_string(json, "name", chosen->name);
+		appendStringInfoChar(json, '}');
+	}
+	appendStringInfoChar(json, ']');
+}
+
+static void
+put_step(StringInfo json, const CvgStep *step, List *names)
 {
 	appendStringInfo(json, "{\"digest\": \"%s\", \"identity\": \"%s\"", hex(step->digest),
 					 hex(step->identity));
 	put_string(json, "command", step->command);
 	put_string(json, "text", step->text);
+	put_names(json, names);
 	appendStringInfoString(json, ", \"touches\": [");
 	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 	{
@@ -139,7 +156,7 @@ cvg_record_write(const CvgRecord *record)
 	for (int i = 0; i < migration->nsteps; i++)
 	{
 		appendStringInfoString(&json, i > 0 ? ", " : "");
-		put_step(&json, &migration->steps[i]);
+		put_step(&json, &migration->steps[i], record->names[i]);
 		cvg_step_keys(&migration->steps[i], add_own_key, &keys);
 		*CVG_PUSH(keys.texts, keys.n, keys.size) = pstrdup(migration->steps[i].command);
 	}
@@ -192,6 +209,21 @@ get_step(JsonbContainer *facts, CvgStep *step)
 	}
 }
 
+static List *
+get_names(JsonbContainer *step)
+{
+	List	   *names = NIL;
+
+	foreach_ptr(JsonbContainer, facts, cvg_facts_objects(step, "names"))
+	{
+		CvgChosenName *chosen = palloc_object(CvgChosenName);
+
+		*chosen = (CvgChosenName) {get_hash(facts, "definition"), cvg_facts_string(facts, "name")};
+		names = lappend(names, chosen);
+	}
+	return names;
+}
+
 CvgRecord *
 cvg_record_decode(const CvgNoteRow *row)
 {
@@ -212,12 +244,25 @@ cvg_record_decode(const CvgNoteRow *row)
 	migration->stamp = cvg_command_stamp(row->id);
 	migration->base = cvg_facts_stamps(&row->facts->root, "base");
 	migration->steps = palloc0_array(CvgStep, list_length(steps));
+	record->names = palloc_array(List *, list_length(steps));
 	foreach_ptr(JsonbContainer, step, steps)
 	{
+		record->names[migration->nsteps] = get_names(step);
 		migration->steps[migration->nsteps].migration = migration;
 		get_step(step, &migration->steps[migration->nsteps++]);
 	}
 	return record;
+}
+
+List *
+cvg_record_names(const CvgRecord *record, const char *command_id)
+{
+	for (int i = 0; i < record->migration.nsteps; i++)
+	{
+		if (strcmp(record->migration.steps[i].command, command_id) == 0)
+			return record->names[i];
+	}
+	return NIL;
 }
 
 /* The records that have any of these keys, except the one with this id. */

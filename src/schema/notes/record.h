@@ -15,18 +15,29 @@
 #include "core/schema/migrations.h"
 #include "node/catalog/notes.h"
 
+/* A name that the server has given to an object of a step (schema/run/chosen_names.c). */
+typedef struct CvgChosenName
+{
+	uint64		definition;		/* a hash of all else about the object */
+	const char *name;
+} CvgChosenName;
+
 typedef struct CvgRecord
 {
 	CvgMigration migration;		/* first, so that a step leads to its record */
 	const char *id;				/* of the note */
 	CvgSlice	seen;			/* the writes that its node had when it began */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
+	List	  **names;			/* for each step, of CvgChosenName */
 } CvgRecord;
 
 extern void cvg_record_write(const CvgRecord *record);
 
 /* NULL if it is a note of another kind.  What is damaged is left out. */
 extern CvgRecord *cvg_record_decode(const CvgNoteRow *row);
+
+/* The names (CvgChosenName *) that a record has for one of its commands. */
+extern List *cvg_record_names(const CvgRecord *record, const char *command_id);
 
 /* The stored record that lists a command, or NULL. */
 extern CvgRecord *cvg_record_of_command(const char *id);

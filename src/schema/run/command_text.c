@@ -4,7 +4,8 @@
  *	  The text of a replicated command: its words, and the settings that it depends on.
  *
  * A command carries some settings of the session that issued it, so that its names and constants
- * mean the same everywhere.  Only the settings listed below are accepted.
+ * mean the same everywhere.  Only the settings listed below are accepted.  It also carries the time
+ * of its transaction, which is what 'now' and 'today' mean.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,6 +13,8 @@
 
 #include <xxhash.h>
 
+#include "access/parallel.h"
+#include "access/xact.h"
 #include "catalog/namespace.h"
 #include "common/keywords.h"
 #include "parser/scanner.h"
@@ -20,6 +23,7 @@
 #include "utils/builtins.h"
 #include "utils/formatting.h"
 #include "utils/lsyscache.h"
+#include "utils/timestamp.h"
 
 /* How long users may have to wait behind a command that waits for a lock. */
 #define LOCK_TIMEOUT	"200ms"
@@ -33,14 +37,18 @@ static const char *const setting_names[] = {
 	"default_table_access_method", "row_security"
 };
 
-/* The last place of a command's settings has one of these. */
+/* The next place of a command's settings has one of these. */
 static const char *const new_table_settings[] = {
 	[CVG_NEW_TABLE_UNSAID] = "",
 	[CVG_NEW_TABLE_REPLICATED] = "new_table=replicated",
 	[CVG_NEW_TABLE_LOCAL] = "new_table=local"
 };
 
-StaticAssertDecl(lengthof(setting_names) + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
+/* The last place has this, and a TimestampTz.  Nodes before 0.6.0 ignore it. */
+#define TIME_SETTING	"now="
+#define TIME_PLACE		(lengthof(setting_names) + 1)
+
+StaticAssertDecl(TIME_PLACE + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
 
 /* The effective search path, because "$user" means something else on another node. */
 static char *
@@ -67,6 +75,71 @@ cvg_command_settings(char **settings, CvgNewTable new_table)
 		settings[i] = psprintf("%s=%s", setting_names[i],
 							   GetConfigOption(setting_names[i], false, false));
 	settings[lengthof(setting_names)] = pstrdup(new_table_settings[new_table]);
+	settings[TIME_PLACE] = pstrdup("");
+}
+
+void
+cvg_command_set_time(CvgCommand *command)
+{
+	command->settings[TIME_PLACE] = psprintf(TIME_SETTING INT64_FORMAT,
+											 GetCurrentTransactionStartTimestamp());
+}
+
+static bool
+is_letter(char c)
+{
+	return isalpha((unsigned char) c) || c == '_';
+}
+
+/* Such a word may also be in an array, a range or a row, but it is no call. */
+bool
+cvg_names_the_time(const char *text)
+{
+	static const char *const words[] = {"now", "today", "tomorrow", "yesterday"};
+
+	for (const char *c = text; *c != '\0'; c++)
+	{
+		for (int i = 0; i < lengthof(words) && (c == text || !is_letter(c[-1])); i++)
+		{
+			size_t		len = strlen(words[i]);
+
+			if (pg_strncasecmp(c, words[i], len) == 0 && !is_letter(c[len]) && c[len] != '(')
+				return true;
+		}
+	}
+	return false;
+}
+
+/*
+ * Other commands keep our time, since rows that were written later must pass a CHECK (at <= now()).
+ * The partitions in a CREATE SCHEMA have no parent before it runs, so their bounds are not fixed.
+ */
+TimestampTz
+cvg_command_time(const CvgCommand *command, Node *stmt)
+{
+	const char *setting = command->settings[TIME_PLACE];
+	TimestampTz time = DT_NOEND;
+
+	if (strncmp(setting, TIME_SETTING, strlen(TIME_SETTING)) == 0 &&
+		(IsA(stmt, CreateTableAsStmt) || IsA(stmt, RefreshMatViewStmt) ||
+		 IsA(stmt, CreateSchemaStmt) || cvg_names_the_time(command->text)))
+		time = strtoll(setting + strlen(TIME_SETTING), NULL, 10);
+	return IS_VALID_TIMESTAMP(time) ? time : GetCurrentTransactionStartTimestamp();
+}
+
+/*
+ * This is how a parallel worker gets the time of its leader, and the server asserts that it is one.
+ */
+TimestampTz
+cvg_set_transaction_time(TimestampTz time)
+{
+	TimestampTz former = GetCurrentTransactionStartTimestamp();
+	int			number = ParallelWorkerNumber;
+
+	ParallelWorkerNumber = 0;
+	SetParallelStartTimestamps(time, GetCurrentStatementStartTimestamp());
+	ParallelWorkerNumber = number;
+	return former;
 }
 
 CvgNewTable

@@ -15,7 +15,9 @@
  */
 #include "node/compat.h"
 
+#include "access/htup_details.h"
 #include "access/relation.h"
+#include "access/table.h"
 #include "catalog/index.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
@@ -124,6 +126,41 @@ owner_of(Oid table)
 }
 
 Oid
+cvg_object_owner(const ObjectAddress *object)
+{
+	Relation	catalog = table_open(object->classId, AccessShareLock);
+	HeapTuple	tuple = get_catalog_object_by_oid(catalog, get_object_attnum_oid(object->classId),
+												  object->objectId);
+	bool		isnull;
+	Datum		owner;
+
+	if (!HeapTupleIsValid(tuple))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("object with OID %u was dropped concurrently", object->objectId)));
+	owner = heap_getattr(tuple, get_object_attnum_owner(object->classId),
+						 RelationGetDescr(catalog), &isnull);
+	table_close(catalog, AccessShareLock);
+	return DatumGetObjectId(owner);
+}
+
+/* The new owner must be able to create it where it is; for a schema, the role that gives it. */
+bool
+cvg_role_can_give(Oid role, const ObjectAddress *object, Oid new_owner)
+{
+	Oid			schema;
+
+	if (superuser_arg(role) || !has_privs_of_role(role, cvg_object_owner(object)) ||
+		!cvg_member_can_set_role(role, new_owner))
+		return false;
+	if (object->classId == NamespaceRelationId)
+		return cvg_create_aclcheck(DatabaseRelationId, MyDatabaseId, role) == ACLCHECK_OK;
+	schema = get_object_namespace(object);
+	return OidIsValid(schema) &&
+		cvg_create_aclcheck(NamespaceRelationId, schema, new_owner) == ACLCHECK_OK;
+}
+
+Oid
 cvg_command_new_owner(Node *stmt)
 {
 	if (!IsA(stmt, AlterTableStmt) || !OidIsValid(command_table(stmt)) ||
@@ -148,7 +185,8 @@ cvg_command_runs_as_owner(Node *stmt)
 	Oid			new_owner = cvg_command_new_owner(stmt);
 
 	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table)) &&
-		(!OidIsValid(new_owner) || cvg_member_can_set_role(owner, new_owner));
+		(!OidIsValid(new_owner) ||
+		 cvg_role_can_give(owner, &(ObjectAddress) {RelationRelationId, table}, new_owner));
 }
 
 bool

@@ -10,7 +10,11 @@
 
 #include "node/compat.h"
 
+#include "catalog/objectaddress.h"
 #include "node/catalog/commands.h"
+
+#define CVG_NO_CONSENT \
+	"Commands of superusers are replicated only with converge.accept_superuser_ddl."
 
 /* Has this node consented to the commands of superusers?  Needs a transaction. */
 extern bool cvg_accepts_superusers(void);
@@ -18,6 +22,12 @@ extern bool cvg_accepts_superusers(void);
 /* The command with which it would, and a hint that also has the safer way. */
 extern char *cvg_consent_command(void);
 extern char *cvg_superuser_hint(void);
+
+/* The owner of an object, which must exist and be of a kind that has one. */
+extern Oid	cvg_object_owner(const ObjectAddress *object);
+
+/* Is this an ordinary role that the server would let give the object to another? */
+extern bool cvg_role_can_give(Oid role, const ObjectAddress *object, Oid new_owner);
 
 /* The role that a command gives a replicated table to, or InvalidOid.  Call before it runs. */
 extern Oid	cvg_command_new_owner(Node *stmt);

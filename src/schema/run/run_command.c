@@ -26,6 +26,7 @@
 #include "node/guc.h"
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
+#include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "storage/log/xactlog.h"
@@ -285,8 +286,34 @@ skip_foreign_key_checks(Node *stmt)
 	return any;
 }
 
+/* Another node's command, ready to be run. */
+typedef struct Ready
+{
+	const CvgCommand *command;
+	RawStmt    *raw;
+	bool		changed;		/* the statement is no longer that of the text */
+} Ready;
+
+static void
+execute_at_its_time(void *arg)
+{
+	const Ready *ready = arg;
+	TimestampTz now = cvg_set_transaction_time(cvg_command_time(ready->command, ready->raw->stmt));
+
+	PG_TRY();
+	{
+		execute_changed(ready->command->text, ready->raw, ready->changed);
+	}
+	PG_FINALLY();
+	{
+		(void) cvg_set_transaction_time(now);
+	}
+	PG_END_TRY();
+}
+
 void
-cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit, void *arg)
+cvg_command_run_recorded(const CvgCommand *command, const CvgRecord *record, int accept,
+						 CvgEditFn edit, void *arg)
 {
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
@@ -297,10 +324,20 @@ cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit, vo
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
 	new_table = cvg_command_says_of_table(command);
 	if (edited != CVG_EDITED_AWAY)
-		execute_changed(command->text, raw,
-						skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME);
+	{
+		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
+
+		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
+						   &(Ready) {command, raw, changed});
+	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);
+}
+
+void
+cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit, void *arg)
+{
+	cvg_command_run_recorded(command, NULL, accept, edit, arg);
 }
 
 void

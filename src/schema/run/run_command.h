@@ -13,6 +13,8 @@
 #include "node/catalog/commands.h"
 #include "nodes/parsenodes.h"
 
+struct CvgRecord;
+
 /* ---- command_text.c ---- */
 
 /* What the issuing node did with the table that a command creates. */
@@ -25,6 +27,18 @@ typedef enum CvgNewTable
 
 /* This session's settings that the meaning of a command depends on, palloc'ed. */
 extern void cvg_command_settings(char **settings, CvgNewTable new_table);
+
+/* Add the time of this transaction to a command's settings. */
+extern void cvg_command_set_time(CvgCommand *command);
+
+/* May the text have a literal, such as 'now', whose value depends on the time? */
+extern bool cvg_names_the_time(const char *text);
+
+/* The time that is "now" for a command's statement: that of its node's transaction, or of ours. */
+extern TimestampTz cvg_command_time(const CvgCommand *command, Node *stmt);
+
+/* Make this the start of the current transaction.  Returns the former one. */
+extern TimestampTz cvg_set_transaction_time(TimestampTz time);
 
 /* What a command's settings say about its new table. */
 extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
@@ -71,6 +85,10 @@ extern void cvg_command_run(const CvgCommand *command, int accept);
 /* Likewise, after its statement has been edited. */
 extern void cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit,
 								   void *arg);
+
+/* Likewise, if the record of its migration may not be stored yet. */
+extern void cvg_command_run_recorded(const CvgCommand *command, const struct CvgRecord *record,
+									 int accept, CvgEditFn edit, void *arg);
 
 /* Does converge.accept_ddl allow the command, and is there a role to run it as? */
 extern bool cvg_command_is_accepted(const CvgCommand *command);

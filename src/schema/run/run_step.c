@@ -337,7 +337,7 @@ cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accep
 	if (!make_room(&run))
 		return;
 	if (!run.ruling->has_rivals)
-		cvg_command_run_edited(command, accept, edit_statement, &run);
+		cvg_command_run_recorded(command, run.record, accept, edit_statement, &run);
 	else if (run.step->touches[0].kind == CVG_RENAMES)
 		run_rename(&run, &run.step->touches[0], &run.ruling->fates[0]);
 	else if (IsA(cvg_command_parse(command->text)->stmt, DropStmt))
@@ -352,7 +352,7 @@ cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accep
 	{
 		exchange_names(&run, false, true);
 		exchange_names(&run, true, true);
-		cvg_command_run_edited(command, accept, edit_statement, &run);
+		cvg_command_run_recorded(command, run.record, accept, edit_statement, &run);
 		exchange_names(&run, true, false);
 		exchange_names(&run, false, false);
 	}

@@ -40,6 +40,7 @@
 #include "node/catalog/commands.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/things.h"
+#include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "steps.h"
 #include "storage/lmgr.h"
@@ -312,6 +313,7 @@ add_roles(List *objects, List *roles)
 static List *
 alter_table_sources(const AlterTableStmt *stmt)
 {
+	Oid			table = RangeVarGetRelid(stmt->relation, NoLock, true);
 	List	   *sources = NIL;
 
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
@@ -320,19 +322,90 @@ alter_table_sources(const AlterTableStmt *stmt)
 			sources = add_relation(sources, ((PartitionCmd *) cmd->def)->name);
 		else if (cmd->subtype == AT_SetTableSpace)
 			sources = add_tablespace(sources, cmd->name);
+		else if (cmd->subtype == AT_ClusterOn)
+			sources = add_object(sources, RelationRelationId,
+								 get_relname_relid(cmd->name, get_rel_namespace(table)));
 	}
 	return sources;
+}
+
+RoleSpec *
+cvg_statement_new_owner(Node *stmt)
+{
+	List	   *roles = IsA(stmt, AlterOwnerStmt) || IsA(stmt, AlterTableStmt) ?
+		cvg_statement_roles(stmt) : NIL;
+
+	return roles != NIL ? llast(roles) : NULL;
+}
+
+List *
+cvg_default_privileges_option(const AlterDefaultPrivilegesStmt *stmt, const char *name)
+{
+	foreach_node(DefElem, option, stmt->options)
+	{
+		if (strcmp(option->defname, name) == 0)
+			return (List *) option->arg;
+	}
+	return NIL;
+}
+
+/* A new list of some roles and another, which may be NULL. */
+static List *
+with_role(List *roles, RoleSpec *role)
+{
+	return role != NULL ? lappend(list_copy(roles), role) : list_copy(roles);
+}
+
+List *
+cvg_statement_roles(Node *stmt)
+{
+	List	   *roles = NIL;
+
+	switch (nodeTag(stmt))
+	{
+		case T_AlterDefaultPrivilegesStmt:
+			roles = cvg_default_privileges_option((AlterDefaultPrivilegesStmt *) stmt, "roles");
+			return list_concat_copy(roles, ((AlterDefaultPrivilegesStmt *) stmt)->action->grantees);
+		case T_AlterOwnerStmt:
+			return list_make1(((AlterOwnerStmt *) stmt)->newowner);
+		case T_AlterPolicyStmt:
+			return ((AlterPolicyStmt *) stmt)->roles;
+		case T_AlterTableStmt:
+			foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+				roles = with_role(roles, cmd->newowner);
+			return roles;
+		case T_CreatePolicyStmt:
+			return ((CreatePolicyStmt *) stmt)->roles;
+		case T_CreateSchemaStmt:
+			foreach_ptr(Node, element, ((CreateSchemaStmt *) stmt)->schemaElts)
+				roles = list_concat(roles, cvg_statement_roles(element));
+			return with_role(roles, ((CreateSchemaStmt *) stmt)->authrole);
+		case T_DropOwnedStmt:
+			return ((DropOwnedStmt *) stmt)->roles;
+		case T_GrantStmt:
+			return with_role(((GrantStmt *) stmt)->grantees, ((GrantStmt *) stmt)->grantor);
+		case T_ReassignOwnedStmt:
+			return with_role(((ReassignOwnedStmt *) stmt)->roles,
+							 ((ReassignOwnedStmt *) stmt)->newrole);
+		default:
+			return NIL;
+	}
 }
 
 List *
 cvg_statement_sources(Node *stmt)
 {
-	List	   *sources = NIL;
+	List	   *sources = add_roles(NIL, cvg_statement_roles(stmt));
 
 	switch (nodeTag(stmt))
 	{
+		case T_AlterDefaultPrivilegesStmt:
+			foreach_node(String, name, cvg_default_privileges_option((void *) stmt, "schemas"))
+				sources = add_object(sources, NamespaceRelationId,
+									 get_namespace_oid(strVal(name), false));
+			return sources;
 		case T_AlterTableStmt:
-			return alter_table_sources((AlterTableStmt *) stmt);
+			return list_concat(sources, alter_table_sources((AlterTableStmt *) stmt));
 		case T_CreateStmt:
 			foreach_ptr(Node, element, ((CreateStmt *) stmt)->tableElts)
 			{
@@ -340,17 +413,12 @@ cvg_statement_sources(Node *stmt)
 					sources = add_relation(sources, ((TableLikeClause *) element)->relation);
 			}
 			return add_tablespace(sources, ((CreateStmt *) stmt)->tablespacename);
-		case T_DropOwnedStmt:
-			return add_roles(NIL, ((DropOwnedStmt *) stmt)->roles);
-		case T_GrantStmt:
-			return add_roles(NIL, ((GrantStmt *) stmt)->grantees);
-		case T_ReassignOwnedStmt:
-			return add_roles(add_roles(NIL, ((ReassignOwnedStmt *) stmt)->roles),
-							 list_make1(((ReassignOwnedStmt *) stmt)->newrole));
+		case T_CreateTableAsStmt:
+			return add_tablespace(NIL, ((CreateTableAsStmt *) stmt)->into->tableSpaceName);
 		case T_IndexStmt:
 			return add_tablespace(NIL, ((IndexStmt *) stmt)->tableSpace);
 		default:
-			return NIL;
+			return sources;
 	}
 }
 
@@ -549,7 +617,7 @@ is_everywhere(const ObjectAddress *object)
 }
 
 List *
-cvg_objects_in_doubt(List *objects)
+cvg_objects_in_doubt(List *objects, bool may_write)
 {
 	List	   *doubts = NIL;
 	List	   *sought = NIL;
@@ -573,11 +641,85 @@ cvg_objects_in_doubt(List *objects)
 	{
 		if (entry->missing_on != NULL || entry->unknown_on != NULL)
 			doubts = lappend(doubts, entry);
-		else if (entry->found && !IsSharedRelation(entry->address.classId) &&
+		else if (may_write && entry->found && !IsSharedRelation(entry->address.classId) &&
 				 entry->address.classId != ExtensionRelationId)
 			cvg_common_objects_add(list_make1(&entry->address), false);
 	}
 	return doubts;
+}
+
+bool
+cvg_is_lacking(const CvgSought *doubt)
+{
+	return doubt->missing_on != NULL || doubt->unknown_on == NULL;
+}
+
+char *
+cvg_describe_lack(const CvgSought *doubt)
+{
+	char	   *object = getObjectDescription(&doubt->address, false);
+
+	if (doubt->missing_on == NULL)
+		return psprintf("It uses %s, which is temporary.", object);
+	return psprintf("Node \"%s\" does not have %s.", doubt->missing_on, object);
+}
+
+const char *
+cvg_why_only_here(ObjectAddress *target, bool may_write)
+{
+	List	   *doubts;
+
+	if (cvg_object_is_private(target))
+		return "";
+	if (target->classId == ExtensionRelationId)
+	{
+		const char *node = cvg_peers_can(CVG_CAN_DROP_EXTENSION, target)->missing_on;
+
+		if (node != NULL)
+			return psprintf("On node \"%s\", another role owns the extension.", node);
+	}
+	doubts = cvg_objects_in_doubt(list_make1(target), may_write);
+	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found ||
+		!cvg_is_lacking(linitial(doubts)))
+		return NULL;
+	return cvg_describe_lack(linitial(doubts));
+}
+
+bool
+cvg_roles_are_local(List *roles)
+{
+	foreach_node(RoleSpec, role, roles)
+	{
+		List	   *doubts = cvg_objects_in_doubt(add_roles(NIL, list_make1(role)), false);
+		const CvgSought *doubt = doubts != NIL ? linitial(doubts) : NULL;
+
+		if (doubt == NULL || doubt->found || doubt->unknown_on != NULL)
+			return false;
+	}
+	return true;
+}
+
+/* Memberships belong to a server, so they may differ. */
+char *
+cvg_owner_objection(Node *stmt, List *targets, const char **hint)
+{
+	RoleSpec   *new_owner = cvg_statement_new_owner(stmt);
+
+	if (new_owner == NULL || targets == NIL || superuser())
+		return NULL;
+	foreach_oid(role, list_make2_oid(cvg_object_owner(linitial(targets)),
+									 get_rolespec_oid(new_owner, false)))
+	{
+		const char *node = role == GetUserId() || !is_member_of_role(GetUserId(), role) ? NULL :
+			cvg_peers_can(CVG_CAN_ACT_AS_ROLE, new_address(AuthIdRelationId, role))->missing_on;
+
+		if (node == NULL)
+			continue;
+		*hint = "Grant the role on that node first.";
+		return psprintf("On node \"%s\", role \"%s\" is not a member of role \"%s\".", node,
+						GetUserNameFromId(GetUserId(), false), GetUserNameFromId(role, false));
+	}
+	return NULL;
 }
 
 /*

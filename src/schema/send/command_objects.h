@@ -39,6 +39,16 @@ extern List *cvg_statement_targets(Node *stmt, bool *named);
 /* Objects that a statement names besides, where the catalogs may record no dependency. */
 extern List *cvg_statement_sources(Node *stmt);
 
+/* All roles (RoleSpec *) that a statement names. */
+extern List *cvg_statement_roles(Node *stmt);
+
+/* The role that a statement makes the owner of its target, or NULL. */
+extern RoleSpec *cvg_statement_new_owner(Node *stmt);
+
+/* The "roles" (RoleSpec *) or "schemas" (String *) of ALTER DEFAULT PRIVILEGES. */
+extern List *cvg_default_privileges_option(const AlterDefaultPrivilegesStmt *stmt,
+										   const char *name);
+
 /*
  * The objects on which a command has made others depend.  Those that it has created are left out.
  */
@@ -48,8 +58,27 @@ extern List *cvg_effects_needs(const CvgEffects *effects, List *targets);
 extern bool cvg_object_is_private(const ObjectAddress *object);
 extern bool cvg_object_is_temporary(const ObjectAddress *object);
 
-/* The objects (as CvgSought *) that are not known to be on all nodes, after asking the peers. */
-extern List *cvg_objects_in_doubt(List *objects);
+/*
+ * The objects (as CvgSought *) that are not known to be on all nodes, after asking the peers.  With
+ * may_write, the others are recorded as common.  DROP INDEX CONCURRENTLY must not follow a write.
+ */
+extern List *cvg_objects_in_doubt(List *objects, bool may_write);
+
+/* Is it known that such an object is temporary, or that some peer lacks it?  And that in words. */
+extern bool cvg_is_lacking(const CvgSought *doubt);
+extern char *cvg_describe_lack(const CvgSought *doubt);
+
+/* Why a command about this object concerns no other node, which may be empty; NULL if it does. */
+extern const char *cvg_why_only_here(ObjectAddress *target, bool may_write);
+
+/* Is it known that no other node has any of these roles (RoleSpec *)? */
+extern bool cvg_roles_are_local(List *roles);
+
+/*
+ * If a statement is about to give its target another owner: why some peer would not let the current
+ * role do that.  Otherwise NULL.
+ */
+extern char *cvg_owner_objection(Node *stmt, List *targets, const char **hint);
 
 /* Record what a command has created and dropped, if it runs on all nodes. */
 extern void cvg_effects_share(const CvgEffects *effects, Node *stmt);
@@ -60,6 +89,6 @@ extern void cvg_effects_share(const CvgEffects *effects, Node *stmt);
  * The commands (char *) that create an empty copy of a table and its indexes without naming
  * another table.  NIL if the table owns a sequence, inherits or is typed.
  */
-extern List *cvg_table_commands(Oid relid);
+extern List *cvg_table_commands(Oid relid, bool with_tablespace);
 
 #endif							/* CVG_SCHEMA_SEND_COMMAND_OBJECTS_H */

@@ -18,6 +18,7 @@
 #include "commands/trigger.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
@@ -25,6 +26,7 @@
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
+#include "schema/send/admin_commands.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
@@ -38,6 +40,7 @@
 #include "utils/builtins.h"
 
 #define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
+#define TABLESPACES		"Objects must be moved to another tablespace on each node."
 
 CVG_FUNCTION(execute_ddl)
 {
@@ -308,9 +311,9 @@ why_table_stays(const AlterTableStmt *stmt)
 			case AT_DisableTrigUser:
 				why = "Triggers must be enabled and disabled on each node.";
 				break;
-			case AT_ClusterOn:
-			case AT_DropCluster:
 			case AT_SetTableSpace:
+				if (OidIsValid(relid) && get_rel_persistence(relid) != RELPERSISTENCE_TEMP)
+					why = TABLESPACES;
 				break;
 			case AT_AddColumn:
 				if (!cmd->missing_ok ||
@@ -344,6 +347,17 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 	return superuser() ? NULL : cvg_peers_objection(false, &hint);
 }
 
+/* Nobody needs to hear of our own statements, which have our search path. */
+static const char *
+why_grant_stays(const GrantStmt *stmt)
+{
+	if (stmt->objtype != OBJECT_DATABASE && stmt->objtype != OBJECT_TABLESPACE &&
+		stmt->objtype != OBJECT_PARAMETER_ACL && stmt->objtype != OBJECT_LARGEOBJECT)
+		return NULL;
+	return cvg_path_is_pinned() ? "" : "Privileges on databases, tablespaces, parameters and "
+		"large objects must be managed on each node.";
+}
+
 /* Is there a relation of this name in the schema of the given table? */
 static bool
 name_is_taken(const char *name, const RangeVar *table)
@@ -363,7 +377,9 @@ why_form_stays(Node *stmt)
 		case T_AlterSeqStmt:
 			return why_sequence_stays((AlterSeqStmt *) stmt);
 		case T_AlterTableMoveAllStmt:
-			return "";
+			return TABLESPACES;
+		case T_GrantStmt:
+			return why_grant_stays((GrantStmt *) stmt);
 		case T_CommentStmt:
 			/* on a node that has joined, a superuser owns the extension */
 			return ((CommentStmt *) stmt)->objtype == OBJECT_EXTENSION ? "" : NULL;
@@ -423,6 +439,17 @@ effective_statement(Node *stmt)
 	return inner != NULL && IsA(inner, CreateTableAsStmt) ? inner : stmt;
 }
 
+static bool
+moves_indexes(Node *stmt)
+{
+	foreach_node(DefElem, option, IsA(stmt, ReindexStmt) ? ((ReindexStmt *) stmt)->params : NIL)
+	{
+		if (strcmp(option->defname, "tablespace") == 0)
+			return true;
+	}
+	return false;
+}
+
 /* One DISABLE TRIGGER (AlterTableCmd *) for each trigger that the user has put on a table. */
 static List *
 disable_user_triggers(Oid relid)
@@ -477,6 +504,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	Node	   *stmt = effective_statement(u->statement->utilityStmt);
 	bool		whole = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
+	static const Decision moving = {"REINDEX", KEEP_LOCAL, TABLESPACES};
 
 	if (whole && IsA(stmt, AlterTableStmt) && (cvg_sends_commands() || cvg_command_is_foreign()) &&
 		!cvg_is_suspended(CVG_DDL_TRACKING))
@@ -488,6 +516,8 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	}
 	if (whole && (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)))
 		decision = find_decision(stmt);
+	if (decision != NULL && moves_indexes(stmt))
+		decision = &moving;
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
 		!cvg_sends_commands())
@@ -496,7 +526,8 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		return;
 	}
 	/* another node's migration may change the answer while we wait for it */
-	if (why_local(decision, stmt) == NULL && !cvg_command_is_barred(stmt))
+	if (why_local(decision, stmt) == NULL &&
+		(!cvg_command_is_barred(stmt) || cvg_is_admin_command(stmt)))
 		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
 	cvg_send_statement(u, stmt, why_local(decision, stmt));
 }

@@ -10,6 +10,7 @@
 #include "access/xact.h"
 #include "commands/extension.h"
 #include "schema/ddl/ddl.h"
+#include "schema/send/fixed_text.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/send_command.h"
 #include "storage/table/user_tables.h"
@@ -91,25 +92,45 @@ run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 		cvg_outgoing_finish(c);
 }
 
+/* Where the statement begins in the query string. */
+static int
+own_offset(const CvgUtility *u)
+{
+	int			offset = Max(u->statement->stmt_location, 0);
+
+	while (isspace((unsigned char) u->text[offset]))
+		offset++;
+	return offset;
+}
+
 char *
 cvg_own_text(const CvgUtility *u)
 {
-	const char *text = u->text + Max(u->statement->stmt_location, 0);
-	int			len = u->statement->stmt_len;
+	int			offset = own_offset(u);
+	int			len = Max(u->statement->stmt_location, 0) + u->statement->stmt_len - offset;
 
-	while (isspace((unsigned char) *text))
-	{
-		text++;
-		len--;
-	}
-	return len > 0 ? pnstrdup(text, len) : pstrdup(text);
+	return len > 0 ? pnstrdup(u->text + offset, len) : pstrdup(u->text + offset);
+}
+
+/* Put what the command computes once into its text, and into the statement that is to run. */
+static void
+fix_values(CvgOutgoing *c, CvgUtility *u)
+{
+	const char *text = cvg_fix_values(c->stmt, c->text, own_offset(u));
+
+	if (text == c->text)
+		return;
+	c->text = text;
+	u->statement = copyObject(u->statement);	/* the tree may be cached */
+	u->statement->utilityStmt = copyObject(c->stmt);
 }
 
 void
 cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 {
-	/* CONCURRENTLY commits, which frees the transaction's memory */
-	bool		commits = cvg_command_is_concurrent(stmt) && PortalContext != NULL;
+	/* these may commit, which frees the transaction's memory */
+	bool		commits = (cvg_command_is_concurrent(stmt) || IsA(stmt, ReindexStmt)) &&
+		PortalContext != NULL;
 	MemoryContext old = MemoryContextSwitchTo(commits ? PortalContext : CurrentMemoryContext);
 	CvgOutgoing   *c = palloc0_object(CvgOutgoing);
 
@@ -117,6 +138,8 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 	c->text = cvg_own_text(u);
 	c->why_local = why_local;
 	c->effects.mcxt = CurrentMemoryContext;
+	if (why_local == NULL)
+		fix_values(c, u);
 	MemoryContextSwitchTo(old);
 	run(c, u, NULL);
 }
@@ -124,8 +147,9 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 const char *
 cvg_send_explicit(const char *text, RawStmt *raw)
 {
-	CvgOutgoing	c = {.stmt = copyObject(raw->stmt),.text = text,.is_explicit = true};
+	CvgOutgoing	c = {.stmt = copyObject(raw->stmt),.is_explicit = true};
 
+	c.text = cvg_fix_values(c.stmt, text, 0);
 	c.effects.mcxt = CurrentMemoryContext;
 	run(&c, NULL, raw);
 	return c.id;

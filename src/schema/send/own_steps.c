@@ -34,6 +34,7 @@
 typedef struct OwnStep
 {
 	CvgStep		step;
+	List	   *names;			/* of CvgChosenName */
 	SubTransactionId subxact;
 } OwnStep;
 
@@ -75,15 +76,38 @@ cvg_step_sent(const char *id, const char *text)
 	MemoryContextSwitchTo(old);
 }
 
+static OwnStep *
+find_step(const char *id)
+{
+	int			at = list_length(steps) - 1;
+
+	while (strcmp(((OwnStep *) list_nth(steps, at))->step.command, id) != 0)
+		at--;
+	return list_nth(steps, at);
+}
+
+void
+cvg_step_named(const char *id, List *names)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	OwnStep    *own = find_step(id);
+
+	foreach_ptr(CvgChosenName, chosen, names)
+	{
+		CvgChosenName *copy = palloc_object(CvgChosenName);
+
+		*copy = (CvgChosenName) {chosen->definition, pstrdup(chosen->name)};
+		own->names = lappend(own->names, copy);
+	}
+	MemoryContextSwitchTo(old);
+}
+
 void
 cvg_step_touched(const char *id, List *touches)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	int			at = list_length(steps) - 1;
-	CvgStep    *step;
+	CvgStep    *step = &find_step(id)->step;
 
-	while (strcmp((step = list_nth(steps, at))->command, id) != 0)
-		at--;
 	step->touches = palloc_array(CvgTouch, list_length(touches));
 	foreach_ptr(CvgTouch, touch, touches)
 	{
@@ -107,8 +131,10 @@ write_record(void)
 	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
 	migration->stamp = PG_INT64_MAX;	/* it is yet to be drawn */
 	migration->steps = palloc_array(CvgStep, list_length(steps));
+	record.names = palloc_array(List *, list_length(steps));
 	foreach_ptr(OwnStep, own, steps)
 	{
+		record.names[migration->nsteps] = own->names;
 		own->step.migration = migration;
 		migration->steps[migration->nsteps++] = own->step;
 	}

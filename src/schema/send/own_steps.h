@@ -16,4 +16,7 @@ extern void cvg_step_sent(const char *id, const char *text);
 /* Say what it has touched (CvgTouch *).  The list is copied. */
 extern void cvg_step_touched(const char *id, List *touches);
 
+/* Note the names (CvgChosenName *) that the server has given to its objects. */
+extern void cvg_step_named(const char *id, List *names);
+
 #endif							/* CVG_SCHEMA_SEND_OWN_STEPS_H */

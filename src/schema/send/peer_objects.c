@@ -11,7 +11,7 @@
  *   answer:  u8 accept_ddl | u8 RoleStatus | for each object: u8 ObjectStatus
  *
  * Objects are named as for pg_get_object_address().  Or the type is one of abilities[], followed by
- * a plain name and the id of the latest command that may have granted it; a peer that has yet to
+ * a name and the id of the latest command that may have granted it; a peer that has yet to
  * run that command cannot tell.
  *
  * The answers are advice: a peer that is down, slow or of an older release gives none, and DDL must
@@ -78,7 +78,12 @@ static const struct
 		"   AND (r.rolsuper OR v.trusted OR NOT v.superuser)"
 		"   AND has_database_privilege($1, current_database(), 'CREATE')))"},
 	[CVG_CAN_DROP_EXTENSION] = {"ability to drop extension",
-		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"}
+		"SELECT pg_has_role($1, extowner, 'USAGE') FROM pg_extension WHERE extname = $2"},
+	/* nodes before 0.6.0 cannot tell of the rest */
+	[CVG_CAN_ACT_AS_ROLE] = {"ability to act as role",
+		"SELECT pg_has_role($1, oid, 'MEMBER') FROM pg_roles WHERE rolname = $2"},
+	[CVG_CAN_FIND_EMPTY] = {"ability to find empty",
+		"SELECT pg_relation_size(to_regclass($2)) = 0"}
 };
 
 /* ----------------------------------------------------------------
@@ -215,14 +220,15 @@ make_request(List *sought)
 	{
 		List	   *names = NIL;
 		List	   *args = NIL;
+		char	   *identity = getObjectIdentityParts(&object->address, &names, &args, false);
 
-		(void) getObjectIdentityParts(&object->address, &names, &args, false);
 		if (object->ability != CVG_CAN_FIND)
 		{
 			bool		granted = object->ability == CVG_CAN_CREATE_IN_SCHEMA;
 
 			cvg_put_slice(&request, cvg_slice_cstring(abilities[object->ability].type));
-			cvg_put_slice(&request, cvg_slice_cstring(linitial(names)));
+			cvg_put_slice(&request,
+						  cvg_slice_cstring(list_length(names) > 1 ? identity : linitial(names)));
 			cvg_put_slice(&request, cvg_slice_cstring(granted ? cvg_latest_grant() : ""));
 			continue;
 		}

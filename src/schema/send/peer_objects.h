@@ -18,7 +18,9 @@ typedef enum CvgAbility
 	CVG_CAN_FIND,				/* the object only has to exist */
 	CVG_CAN_CREATE_IN_SCHEMA,
 	CVG_CAN_CREATE_EXTENSION,
-	CVG_CAN_DROP_EXTENSION
+	CVG_CAN_DROP_EXTENSION,
+	CVG_CAN_ACT_AS_ROLE,
+	CVG_CAN_FIND_EMPTY			/* the table has no rows there */
 } CvgAbility;
 
 /* An object of this node, and what the peers say about it.  Peers are given by name, or NULL. */
@@ -37,7 +39,7 @@ typedef struct CvgSought
  */
 extern void cvg_peers_seek(List *sought);
 
-/* Likewise for one schema or extension. */
+/* Likewise for one object, and an ability other than CVG_CAN_FIND. */
 extern CvgSought *cvg_peers_can(CvgAbility ability, const ObjectAddress *object);
 
 /*

@@ -10,7 +10,8 @@
  *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
  * - It stays on this node, because it concerns or uses objects that the others lack, or because it
  *   is a superuser's and the node has not consented to those (rights.c).  The user is told, unless
- *   the command concerns only temporary objects.
+ *   the command concerns only temporary objects.  Changes of privileges and owners are an exception
+ *   (admin_commands.c).
  * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
  *   creates a table that is to be replicated.
  *
@@ -33,10 +34,13 @@
 #include "node/catalog/history.h"
 #include "node/catalog/versions.h"
 #include "schema/notes/recreated.h"
+#include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
+#include "schema/send/admin_commands.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/own_steps.h"
+#include "schema/send/send_as.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
 #include "schema/send/touches.h"
@@ -46,28 +50,12 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
-#define EACH_NODE_HINT \
-	"To run it on each node yourself, set converge.replicate_ddl to off and use plain SQL."
-
-#define NO_CONSENT \
-	"Commands of superusers are replicated only with converge.accept_superuser_ddl."
-
 CvgOutgoing *cvg_outgoing = NULL;
 
 /* ----------------------------------------------------------------
  *		Sending
  * ----------------------------------------------------------------
  */
-
-static void
-refuse(const char *detail, const char *hint)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("cannot replicate this command"),
-			 errdetail("%s", detail),
-			 errhint("%s%s%s", hint != NULL ? hint : "", hint != NULL ? " " : "", EACH_NODE_HINT)));
-}
 
 /* Why some node will not run the command, or NULL.  For a superuser's that is an ERROR. */
 static const char *
@@ -80,12 +68,12 @@ find_objection(CvgOutgoing *c)
 	{
 		c->hint = cvg_superuser_hint();
 		if (cvg_has_other_nodes())
-			refuse(NO_CONSENT, c->hint);
-		return NO_CONSENT;
+			cvg_refuse_command(CVG_NO_CONSENT, c->hint);
+		return CVG_NO_CONSENT;
 	}
 	objection = cvg_peers_objection(c->as_owner, &c->hint);
 	if (objection != NULL && needs_consent && !c->is_explicit)
-		refuse(objection, c->hint);
+		cvg_refuse_command(objection, c->hint);
 	return objection;
 }
 
@@ -94,10 +82,15 @@ static void
 send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 {
 	ListCell   *lc;
+	TimestampTz now;
 
 	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
 		c->objection = find_objection(c);
+
+	/* with CONCURRENTLY, this is not the transaction that has read the command's literals */
+	now = cvg_set_transaction_time(c->began);
 	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
+	(void) cvg_set_transaction_time(now);
 	for_each_from(lc, texts, 1)
 		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
 }
@@ -106,7 +99,7 @@ send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 static void
 keep_superusers_command(CvgOutgoing *c)
 {
-	c->why_local = NO_CONSENT;
+	c->why_local = CVG_NO_CONSENT;
 	c->hint = cvg_superuser_hint();
 }
 
@@ -120,52 +113,16 @@ require_everywhere(const CvgOutgoing *c)
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
 	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
-		refuse(psprintf("It creates or changes a replicated table, but would not run on all nodes."
-						"%s%s", why[0] != '\0' ? " " : "", why), c->hint);
+		cvg_refuse_command(psprintf("It creates or changes a replicated table, "
+									"but would not run on all nodes.%s%s",
+									why[0] != '\0' ? " " : "", why),
+						   c->hint);
 }
 
 /* ----------------------------------------------------------------
  *		Before the command runs
  * ----------------------------------------------------------------
  */
-
-/* Is it known that this object is temporary, or that some peer lacks it? */
-static bool
-is_lacking(const CvgSought *doubt)
-{
-	return doubt->missing_on != NULL || doubt->unknown_on == NULL;
-}
-
-static char *
-describe_lack(const CvgSought *doubt)
-{
-	char	   *object = getObjectDescription(&doubt->address, false);
-
-	if (doubt->missing_on == NULL)
-		return psprintf("It uses %s, which is temporary.", object);
-	return psprintf("Node \"%s\" does not have %s.", doubt->missing_on, object);
-}
-
-/* Why a command about this object concerns no other node; NULL if it does. */
-static const char *
-why_only_here(ObjectAddress *target)
-{
-	List	   *doubts;
-
-	if (cvg_object_is_private(target))
-		return "";
-	if (target->classId == ExtensionRelationId)
-	{
-		const char *node = cvg_peers_can(CVG_CAN_DROP_EXTENSION, target)->missing_on;
-
-		if (node != NULL)
-			return psprintf("On node \"%s\", another role owns the extension.", node);
-	}
-	doubts = cvg_objects_in_doubt(list_make1(target));
-	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found || !is_lacking(linitial(doubts)))
-		return NULL;
-	return describe_lack(linitial(doubts));
-}
 
 /* A DROP of only these objects. */
 static char *
@@ -204,7 +161,7 @@ examine_targets(CvgOutgoing *c)
 	}
 	foreach_ptr(ObjectAddress, target, all)
 	{
-		const char *why_here = why_only_here(target);
+		const char *why_here = cvg_why_only_here(target, !cvg_command_is_concurrent(c->stmt));
 
 		if (why_here == NULL)
 			c->targets = lappend(c->targets, target);
@@ -218,9 +175,19 @@ examine_targets(CvgOutgoing *c)
 	else if (IsA(c->stmt, DropStmt) && c->targets != NIL)
 		c->text = drop_text((DropStmt *) c->stmt, c->targets);
 	else if (why[0] != '\0')
-		refuse(why, NULL);
+		cvg_refuse_command(why, NULL);
 	else if (c->targets != NIL || cvg_object_is_temporary(linitial(all)))
-		refuse("It names an object that exists only on this node.", NULL);
+		cvg_refuse_command("It names an object that exists only on this node.", NULL);
+}
+
+/* ERROR if the command would give its target another owner on some nodes only. */
+static void
+check_new_owner(CvgOutgoing *c)
+{
+	const char *objection = cvg_owner_objection(c->stmt, c->targets, &c->hint);
+
+	if (objection != NULL && !c->is_explicit)
+		cvg_refuse_command(objection, c->hint);
 }
 
 /* Is it about all that some roles own, which may be other objects on each node? */
@@ -256,7 +223,10 @@ cvg_outgoing_examine(CvgOutgoing *c)
 {
 	c->role = GetUserId();
 	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
+	c->began = GetCurrentTransactionStartTimestamp();
 	c->definitions = cvg_history_changes();
+	if (c->why_local == NULL && !c->is_explicit && cvg_is_admin_command(c->stmt))
+		c->why_local = cvg_send_admin_command(c->stmt, c->text);
 	if (c->why_local != NULL)
 		return false;
 	c->as_owner = cvg_command_runs_as_owner(c->stmt);
@@ -264,6 +234,7 @@ cvg_outgoing_examine(CvgOutgoing *c)
 	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
 	c->sources = cvg_statement_sources(c->stmt);
 	examine_targets(c);
+	check_new_owner(c);
 	c->touches = cvg_touches_before(c->stmt, c->targets);
 	return c->why_local == NULL && is_sent_first(c);
 }
@@ -293,9 +264,9 @@ cvg_outgoing_begin(CvgOutgoing *c)
 static CvgSought *
 find_lacking(CvgOutgoing *c, List *objects)
 {
-	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects))
+	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects, true))
 	{
-		if (is_lacking(doubt))
+		if (cvg_is_lacking(doubt))
 			return doubt;
 		if (doubt->address.classId == ExtensionRelationId ||
 			(c->unverified == NULL && !doubt->found))
@@ -315,20 +286,34 @@ warn_of_unverified(const CvgSought *doubt)
 					 "converge.run_ddl().")));
 }
 
+/*
+ * Is it only about the privileges of roles that no other node has?  A superuser may be about to
+ * create them there, so what it grants does not count.
+ */
+static bool
+is_for_local_roles(Node *stmt)
+{
+	if (IsA(stmt, DropOwnedStmt))
+		return cvg_roles_are_local(((DropOwnedStmt *) stmt)->roles);
+	if (IsA(stmt, AlterDefaultPrivilegesStmt))
+		stmt = (Node *) ((AlterDefaultPrivilegesStmt *) stmt)->action;
+	return IsA(stmt, GrantStmt) && !(((GrantStmt *) stmt)->is_grant && superuser()) &&
+		cvg_roles_are_local(((GrantStmt *) stmt)->grantees);
+}
+
 /* The command uses an object that some node lacks: keep it here, or refuse it. */
 static void
 handle_lack(CvgOutgoing *c, const CvgSought *lack)
 {
 	bool		per_node = lack->address.classId == ExtensionRelationId ||
-		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt) &&
-		 !IsA(c->stmt, DropOwnedStmt));
+		(lack->address.classId == AuthIdRelationId && !is_for_local_roles(c->stmt));
 	bool		alters = c->targets != NIL && !only_adds(c->stmt);
 
 	if (lack->missing_on != NULL)
 		c->hint = "Create it on that node first.";
 	if (c->id != NULL || ((per_node || alters) && !cvg_command_is_concurrent(c->stmt)))
-		refuse(describe_lack(lack), c->hint);
-	c->why_local = describe_lack(lack);
+		cvg_refuse_command(cvg_describe_lack(lack), c->hint);
+	c->why_local = cvg_describe_lack(lack);
 }
 
 /* For a statement that names no target: find out from its effects whether it concerns others. */
@@ -338,14 +323,15 @@ examine_effects(CvgOutgoing *c)
 	List	   *made = c->effects.created;
 	List	   *altered = c->effects.altered;
 
-	if (strncmp(GetCommandTagName(CreateCommandTag(c->stmt)), "CREATE ", 7) == 0)
+	if (strncmp(GetCommandTagName(CreateCommandTag(c->stmt)), "CREATE ", 7) == 0 ||
+		cvg_copies_rows(c->stmt))
 	{
 		if (made == NIL || cvg_object_is_private(linitial(made)))
 			c->why_local = "";
 	}
 	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) && !is_by_owner(c->stmt))
 	{
-		c->why_local = why_only_here(linitial(altered));
+		c->why_local = cvg_why_only_here(linitial(altered), true);
 		c->targets = list_make1(linitial(altered));
 	}
 }
@@ -386,7 +372,8 @@ check_may_create(Oid relid)
 	const char *node = cvg_peers_can(CVG_CAN_CREATE_IN_SCHEMA, &schema)->missing_on;
 
 	if (node != NULL)
-		refuse(psprintf("On node \"%s\", role \"%s\" cannot create tables in schema \"%s\".", node,
+		cvg_refuse_command(psprintf("On node \"%s\", role \"%s\" cannot create tables in schema "
+									"\"%s\".", node,
 						GetUserNameFromId(GetUserId(), false), get_namespace_name(schema.objectId)),
 			   "Grant the privilege on that node first.");
 }
@@ -421,7 +408,7 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 
 	lack = find_lacking(c, c->sources);
 	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || cvg_copies_rows(c->stmt)))
-		texts = cvg_table_commands(relid);
+		texts = cvg_table_commands(relid, lack == NULL);
 	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
 		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
 	if (lack != NULL)
@@ -507,7 +494,12 @@ cvg_outgoing_finish(CvgOutgoing *c)
 	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
 	if (c->id != NULL)
+	{
 		cvg_step_touched(c->id, cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects));
+		cvg_step_named(c->id, cvg_names_chosen(c->effects.created));
+	}
+	else if (c->barred && c->why_local[0] != '\0')
+		cvg_admin_made_locally(c->effects.created);
 	if (c->id != NULL && c->objection == NULL)
 		share_effects(c);
 	else

@@ -18,6 +18,7 @@ typedef struct CvgOutgoing
 	const char *text;
 	Oid			role;			/* that has issued it, */
 	CvgCommand	session;		/* with these settings */
+	TimestampTz began;			/* the transaction that it began in */
 	bool		is_explicit;	/* from execute_ddl() */
 	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
 	bool		barred;			/* else they would need a superuser, and this node has not

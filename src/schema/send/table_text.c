@@ -39,8 +39,12 @@ static const char commands_query[] =
 "       c.oid::regclass,"
 "       format('(%s)', (SELECT string_agg(text, ', ' ORDER BY place, text) FROM elements)),"
 "       'PARTITION BY ' || pg_get_partkeydef(c.oid),"
+"       (SELECT 'USING ' || quote_ident(amname) FROM pg_am WHERE oid = c.relam"
+"           AND amname <> current_setting('default_table_access_method')),"
 "       (SELECT 'WITH (' || string_agg(format('%I = %L', option_name, option_value), ', ') || ')'"
-"          FROM pg_options_to_table(c.reloptions)))"
+"          FROM pg_options_to_table(c.reloptions)),"
+"       (SELECT 'TABLESPACE ' || quote_ident(spcname) FROM pg_tablespace"
+"         WHERE oid = c.reltablespace AND $3))"
 "  FROM pg_class c WHERE c.oid = $1 "
 "UNION ALL "
 "SELECT 1, pg_get_indexdef(i.indexrelid) FROM pg_index i WHERE i.indrelid = $1"
@@ -55,14 +59,14 @@ static const char obstacles_query[] =
 " WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid = $1 AND d.classid = d.refclassid";
 
 List *
-cvg_table_commands(Oid relid)
+cvg_table_commands(Oid relid, bool with_tablespace)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n = 0;
 	List	   *commands = NIL;
 
 	if (cvg_sql(obstacles_query, "o", relid) == 0)
-		n = cvg_sql(commands_query, "os", relid, CVG_STATE_COLUMN);
+		n = cvg_sql(commands_query, "osb", relid, CVG_STATE_COLUMN, with_tablespace);
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)
 		commands = lappend(commands, cvg_sql_text(i, 2));

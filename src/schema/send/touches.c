@@ -130,7 +130,8 @@ alter_table_touches(const AlterTableStmt *stmt, const ObjectAddress *target, Cvg
 		touches = add_subcommand(touches, target->objectId, table.object, cmd, element++);
 	foreach_ptr(ObjectAddress, source, cvg_statement_sources((Node *) stmt))
 	{
-		if (source->classId == RelationRelationId)
+		if (source->classId == RelationRelationId &&
+			get_rel_relkind(source->objectId) != RELKIND_INDEX)
 			touches = add_address(touches, CVG_SETS, source, "parent");
 	}
 	return touches;

@@ -124,6 +124,7 @@ cvg_codec_init(CvgCodec *codec, Oid type, int32 typmod, MemoryContext mcxt)
 		.typtype = row.typtype,
 		.text = travel == TRAVEL_TEXT,
 		.neutral = travel == TRAVEL_NEUTRAL,
+		.relabels = travel == TRAVEL_TEXT && cvg_has_former_labels(base),
 		.format = base,
 		.mcxt = mcxt
 	};
@@ -499,6 +500,8 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 	cvg_pin_input_formats(&nestlevel);
 	if (codec->typtype == TYPTYPE_COMPOSITE)
 		str = cvg_present_composite(codec->base, str);
+	if (codec->relabels)
+		str = cvg_present_labels(codec->base, str);
 	error_context_stack = &callback;
 	value = input_text(codec, str);
 	error_context_stack = callback.previous;

@@ -24,6 +24,7 @@ typedef struct CvgCodec
 	char		typtype;
 	bool		text;			/* travels as text */
 	bool		neutral;		/* private: its binary form holds no characters */
+	bool		relabels;		/* private: has an enum in it that has renamed a label */
 	Oid			format;			/* private: base, or text for types that are sent like it */
 	Oid			ioparam;
 	FmgrInfo	out;			/* send or out */

@@ -567,6 +567,173 @@ cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
 }
 
 /* ----------------------------------------------------------------
+ *		Labels within other values
+ *
+ * A form tells only of labels that were reused.  One that was merely given up is recognized when it
+ * is read, however deep it is in arrays, rows and ranges.  What is malformed is left to the input
+ * function.
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The types (OIDs) of the values in one of this type, which is no domain: one for each attribute.
+ */
+static List *
+inner_types(Oid type)
+{
+	List	   *types = NIL;
+
+	if (type_is_range(type))
+		return list_make1_oid(get_range_subtype(type));
+	if (type_is_multirange(type))
+		return list_make1_oid(get_multirange_range(type));
+	if (OidIsValid(get_element_type(type)))
+		return list_make1_oid(get_element_type(type));
+	if (get_typtype(type) == TYPTYPE_COMPOSITE)
+	{
+		TupleDesc	desc = lookup_rowtype_tupdesc(type, -1);
+
+		for (int i = 0; i < desc->natts; i++)
+		{
+			if (!TupleDescAttr(desc, i)->attisdropped)
+				types = lappend_oid(types, TupleDescAttr(desc, i)->atttypid);
+		}
+		ReleaseTupleDesc(desc);
+	}
+	return types;
+}
+
+bool
+cvg_has_former_labels(Oid type)
+{
+	if (type < FirstNormalObjectId)
+		return false;
+	check_stack_depth();
+	type = getBaseType(type);
+	if (type_is_enum(type))
+		return read_formers(type) != NIL;
+	foreach_oid(inner, inner_types(type))
+	{
+		if (cvg_has_former_labels(inner))
+			return true;
+	}
+	return false;
+}
+
+/* Reads a field of a row or a bound of a range, and moves *p to the character that ends it. */
+static char *
+read_field(const char **p, const char *ends)
+{
+	const char *c = *p;
+	StringInfoData field;
+
+	initStringInfo(&field);
+	for (bool quoted = false; *c != '\0' && (quoted || strchr(ends, *c) == NULL); c++)
+	{
+		if ((*c == '\\' && c[1] != '\0') || (quoted && *c == '"' && c[1] == '"'))
+			appendStringInfoChar(&field, *++c);
+		else if (*c == '"')
+			quoted = !quoted;
+		else
+			appendStringInfoChar(&field, *c);
+	}
+	*p = c;
+	return field.data;
+}
+
+/* Copies the field at *p, which is empty for a null, with its present labels. */
+static void
+relabel_field(StringInfo out, const char **p, const char *ends, Oid type)
+{
+	const char *start = *p;
+	const char *field = read_field(p, ends);
+	const char *present = *p > start ? cvg_present_labels(type, field) : field;
+
+	if (strcmp(present, field) == 0)
+	{
+		appendBinaryStringInfo(out, start, *p - start);
+		return;
+	}
+	appendStringInfoChar(out, '"');
+	for (const char *c = present; *c != '\0'; c++)
+	{
+		if (*c == '"' || *c == '\\')
+			appendStringInfoChar(out, '\\');
+		appendStringInfoChar(out, *c);
+	}
+	appendStringInfoChar(out, '"');
+}
+
+/* Copies the row or range at *p, whose fields have these types, up to its closing bracket. */
+static void
+relabel_fields(StringInfo out, const char **p, const char *ends, List *types)
+{
+	foreach_oid(type, types)
+	{
+		appendStringInfoChar(out, *(*p)++);
+		relabel_field(out, p, ends, type);
+		if (**p != ',')
+			break;
+	}
+}
+
+/* For a range or a multirange, whose bounds have this type. */
+static char *
+relabel_ranges(Oid bound, const char *p)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	while (*p != '\0')
+	{
+		if (*p == '[' || *p == '(')
+			relabel_fields(&out, &p, ",)]", list_make2_oid(bound, bound));
+		else
+			appendStringInfoChar(&out, *p++);
+	}
+	return out.data;
+}
+
+/* A TextFn. */
+static char *
+relabel_element(Oid type, List *members, const char *text)
+{
+	return pstrdup(cvg_present_labels(type, text));
+}
+
+const char *
+cvg_present_labels(Oid type, const char *literal)
+{
+	StringInfoData out;
+	Oid			value;
+
+	if (type < FirstNormalObjectId)
+		return literal;
+	check_stack_depth();
+	type = getBaseType(type);
+	if (type_is_enum(type))
+	{
+		value = strlen(literal) >= NAMEDATALEN || cvg_type_has_member(type, literal) ? InvalidOid :
+			cvg_former_label(type, literal);
+		return OidIsValid(value) ? OidOutputFunctionCall(F_ENUM_OUT, value) : literal;
+	}
+	if (type_is_multirange(type))
+		type = get_multirange_range(type);
+	if (type_is_range(type))
+		return relabel_ranges(get_range_subtype(type), literal);
+
+	/* the elements of other arrays may be separated by another character */
+	if (OidIsValid(get_element_type(type)) && cvg_type_row(type).typdelim == ',')
+		return translate_array(get_element_type(type), NIL, pstrdup(literal), relabel_element);
+	if (get_typtype(type) != TYPTYPE_COMPOSITE || *literal != '(')
+		return literal;
+	initStringInfo(&out);
+	relabel_fields(&out, &literal, ",)", inner_types(type));
+	appendStringInfoString(&out, literal);
+	return out.data;
+}
+
+/* ----------------------------------------------------------------
  *		Comparing
  *
  * Nodes may have the attributes of a type in different orders.

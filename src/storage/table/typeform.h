@@ -66,4 +66,10 @@ extern CvgValue cvg_form_order_value(CvgSlice form, CvgValue value);
  */
 extern const char *cvg_present_composite(Oid type, const char *literal);
 
+/* Has an enum in this type, at any depth, renamed a label? */
+extern bool cvg_has_former_labels(Oid type);
+
+/* Replace the labels in a literal that their enums no longer have with the present ones. */
+extern const char *cvg_present_labels(Oid type, const char *literal);
+
 #endif							/* CVG_TABLE_TYPEFORM_H */

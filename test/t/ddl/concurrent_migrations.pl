@@ -47,7 +47,7 @@ sub race_ok
 }
 
 my ($rc, undef, $said) = $a->try('SET converge.replicate_ddl = on; ALTER SCHEMA public OWNER TO app');
-like("$rc $said", qr/^0 .*run on this node only/s, "a superuser's first command about a schema is not refused");
+like($said, qr/cannot replicate this command.*Only a superuser can make role "app" the owner/s, "a superuser's change of an owner is refused");
 
 # --- a table is replaced while another node writes to it ------------------------------------------
 my $make = 'CREATE TABLE token (id int PRIMARY KEY, v text)';

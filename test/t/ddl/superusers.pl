@@ -34,10 +34,12 @@ $_->wait_for(q{SELECT converge.all_run('0.5.0')}) for $g->nodes;
 # --- without consent ----------------------------------------------------------------------------
 like(said($paris, $_), qr/NOTICE:  command was run on this node only.*accept_superuser_ddl/s, "stays local: $_")
   for q{CREATE TYPE mood AS ENUM ('calm')}, 'CREATE INDEX mine ON cart (item)', 'CREATE INDEX CONCURRENTLY ON cart (item)',
-  'CREATE SEQUENCE own', 'DROP INDEX mine', 'GRANT CREATE ON SCHEMA public TO other';
+  'CREATE SEQUENCE own', 'DROP INDEX mine';
+$paris->sql('SET converge.replicate_ddl = off; GRANT CREATE ON SCHEMA public TO other');
 is(said($paris, 'CREATE TEMP TABLE t (i int); CREATE INDEX ON t (i); DROP TABLE t'), '', 'temporary objects need no notice');
 $paris->fails_ok($_, '55000', qr/cannot replicate this command.*accept_superuser_ddl = on/s, "is refused: $_")
   for 'CREATE TABLE page (id int PRIMARY KEY)', 'ALTER TABLE cart ADD note text', 'ALTER TABLE cart OWNER TO shop',
+  'GRANT SELECT ON cart TO other',
   q{SELECT converge.execute_ddl('CREATE SEQUENCE vain')};
 $paris->fails_ok('SET ROLE other; CREATE TABLE page (id int PRIMARY KEY)',
 	'55000', qr/On node "london", role "other" cannot create tables in schema "public"/, 'so is a table for which only this node has granted the privilege');

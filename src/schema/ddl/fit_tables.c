@@ -1,0 +1,124 @@
+/*-------------------------------------------------------------------------
+ *
+ * fit_tables.c
+ *	  Replicating a table when a command makes it fit for that.
+ *
+ * A new table is replicated if its schema asks for that, and it is neither unlogged nor typed.  SET
+ * LOGGED, NOT OF and SET SCHEMA can make all that true later, and then the table is replicated with
+ * its rows.  A table that was fit before stays as it is: somebody has made it local.
+ *
+ * The node that issues the command decides.  It calls converge.replicate(), which the other nodes
+ * get as the next step of the migration.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/extension.h"
+#include "node/backend/scope.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "schema/ddl/ddl.h"
+#include "schema/send/send_call.h"
+#include "schema/send/send_command.h"
+#include "steps.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+
+/* Returns the table that a statement may make fit, or NULL. */
+static const RangeVar *
+changed_table(Node *stmt)
+{
+	if (IsA(stmt, AlterObjectSchemaStmt))
+		return ((AlterObjectSchemaStmt *) stmt)->relation;
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cmd->subtype == AT_SetLogged || cmd->subtype == AT_DropOf)
+			return ((AlterTableStmt *) stmt)->relation;
+	}
+	return NULL;
+}
+
+/* ERROR if a peer would refuse the table: without a key, it takes no rows to those that it has. */
+static void
+check_peers_rows(const ObjectAddress *table)
+{
+	Relation	rel = table_open(table->objectId, AccessShareLock);
+	bool		has_key = OidIsValid(cvg_best_key(rel));
+	const char *node;
+
+	table_close(rel, NoLock);
+	node = has_key ? NULL : cvg_peers_can(CVG_CAN_FIND_EMPTY, table)->missing_on;
+	if (node != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("it has no key and is not empty on node \"%s\"", node),
+				 errdetail("Give it a key, or truncate it on that node.")));
+}
+
+/* A CvgAttemptFn.  All nodes are taken to have the table, as they are for the command. */
+static void
+replicate_with_rows(void *arg)
+{
+	ObjectAddress *table = arg;
+
+	if (cvg_command_is_sent())
+	{
+		check_peers_rows(table);
+		cvg_common_objects_add(list_make1(table), false);
+	}
+	SPI_connect();
+	(void) cvg_sql("SELECT converge.replicate($1::pg_catalog.regclass)", "o", table->objectId);
+	SPI_finish();
+}
+
+static void
+table_became_fit(Oid relid)
+{
+	ErrorData  *error;
+
+	if (cvg_command_is_issued() ? !cvg_command_is_sent() || !cvg_sends_commands() :
+		!cvg_command_is_for_all_nodes())
+	{
+		ereport(WARNING,
+				(errmsg("table \"%s\" is not replicated", get_rel_name(relid)),
+				 errhint("Call converge.replicate() on every node, once all have the table.")));
+		return;
+	}
+	error = cvg_attempt(replicate_with_rows, &(ObjectAddress) {RelationRelationId, relid});
+	cvg_attempt_obey(error);
+	if (error == NULL)
+		ereport(NOTICE,
+				(errmsg("table \"%s\" is now replicated", get_rel_name(relid))));
+	else
+		ereport(WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("table \"%s\" is not replicated: %s", get_rel_name(relid), error->message),
+				 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
+				 errhint("Correct the problem, then call converge.replicate().")));
+}
+
+/* The utility step. */
+void
+cvg_fit_tables_utility(CvgUtility *u)
+{
+	const RangeVar *name = changed_table(u->statement->utilityStmt);
+	Oid			relid = InvalidOid;
+	bool		was_unfit;
+
+	if (name != NULL && u->context != PROCESS_UTILITY_SUBCOMMAND && !creating_extension &&
+		!cvg_is_suspended(CVG_DDL_TRACKING) &&
+		(!cvg_is_suspended(CVG_DDL_SENDING) || cvg_command_is_issued()) &&
+		cvg_node_name[0] != '\0' && cvg_extension_exists())
+		relid = RangeVarGetRelid(name, NoLock, true);
+	was_unfit = OidIsValid(relid) && !cvg_schema_wants_table(relid);
+	cvg_utility_go_on(u);
+	if (!was_unfit)
+		return;
+	CommandCounterIncrement();
+	if (cvg_schema_wants_table(relid) && !cvg_registration_find(relid, NULL))
+		table_became_fit(relid);
+}

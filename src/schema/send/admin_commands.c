@@ -1,0 +1,437 @@
+/*-------------------------------------------------------------------------
+ *
+ * admin_commands.c
+ *	  A superuser's changes of privileges and owners, without consent to superusers' commands.
+ *
+ * Most commands of such a superuser stay local.  But a privilege that is revoked on one node only
+ * is a hole, and a table with two owners cannot be migrated.  So these reach all nodes, or are
+ * refused:
+ *
+ * - GRANT and REVOKE are sent as commands of each object's owner, which is how the server records
+ *   them anyway.  ALTER DEFAULT PRIVILEGES is sent as a command of each role that it is for.
+ * - OWNER TO is sent as a command of the old owner or the new one, if either could run it.
+ * - REASSIGN OWNED and DROP OWNED are refused if they would change an object of all nodes.
+ *
+ * Objects that are managed on each node are changed here, with a NOTICE: those of the server and of
+ * extensions, and those that the session has created with such a NOTICE.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/transam.h"
+#include "catalog/pg_authid.h"
+#include "catalog/pg_foreign_data_wrapper.h"
+#include "catalog/pg_foreign_server.h"
+#include "catalog/pg_language.h"
+#include "catalog/pg_user_mapping.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/sql.h"
+#include "schema/run/rights.h"
+#include "schema/send/admin_commands.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/send_as.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+
+/* OIDs of what this session has created on this node only; in TopMemoryContext. */
+static List *made_locally = NIL;
+
+void
+cvg_admin_made_locally(List *created)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+	foreach_ptr(ObjectAddress, object, created)
+		made_locally = lappend_oid(made_locally, object->objectId);
+	MemoryContextSwitchTo(old);
+}
+
+bool
+cvg_is_admin_command(Node *stmt)
+{
+	bool		changes_owner = cvg_statement_new_owner(stmt) != NULL;
+
+	if (!superuser() ||
+		!(changes_owner || IsA(stmt, GrantStmt) || IsA(stmt, AlterDefaultPrivilegesStmt) ||
+		  IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt)))
+		return false;
+
+	/* the owner of a replicated table can run the other subcommands, too */
+	if (IsA(stmt, AlterTableStmt) && list_length(((AlterTableStmt *) stmt)->cmds) > 1 &&
+		cvg_command_runs_as_owner(stmt))
+		return false;
+	return !cvg_accepts_superusers() && cvg_has_other_nodes();
+}
+
+/* ----------------------------------------------------------------
+ *		Which objects concern other nodes
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_managed_on_each_node(const ObjectAddress *object)
+{
+	Oid			class = object->classId;
+
+	if (class == RelationRelationId && OidIsValid(cvg_registered_root(object->objectId)))
+		return false;
+	return (object->objectId < FirstNormalObjectId && object->objectId != PG_PUBLIC_NAMESPACE) ||
+		class == ForeignDataWrapperRelationId || class == ForeignServerRelationId ||
+		class == UserMappingRelationId || class == LanguageRelationId ||
+		OidIsValid(getExtensionOfObject(class, object->objectId)) ||
+		list_member_oid(made_locally, object->objectId);
+}
+
+/* Returns the objects that other nodes have.  If the user should hear of the rest, sets *why. */
+static List *
+shared_objects(List *objects, const char **why)
+{
+	List	   *asked = NIL;
+	List	   *shared = NIL;
+
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		if (cvg_object_is_private(object))
+			continue;
+		if (is_managed_on_each_node(object))
+			*why = psprintf("The owner and the privileges of %s must be managed on each node.",
+							getObjectDescription(object, false));
+		else
+			asked = lappend(asked, object);
+	}
+
+	/* as a rule, one request tells that all are everywhere */
+	if (cvg_objects_in_doubt(asked, true) == NIL)
+		return asked;
+	foreach_ptr(ObjectAddress, object, asked)
+	{
+		const char *lack = cvg_why_only_here(object, true);
+
+		if (lack == NULL)
+			shared = lappend(shared, object);
+		else
+			*why = lack;
+	}
+	return shared;
+}
+
+/* Returns the objects (ObjectAddress *) whose catalogs and OIDs a query about $1 and $2 selects. */
+static List *
+select_objects(const char *query, Oid oid, const char *kinds)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql(query, "os", oid, kinds);
+	List	   *objects = NIL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		ObjectAddress *object = palloc_object(ObjectAddress);
+
+		ObjectAddressSet(*object, (Oid) cvg_sql_int64(i, 1), (Oid) cvg_sql_int64(i, 2));
+		objects = lappend(objects, object);
+	}
+	cvg_trusted_end(&caller);
+	return objects;
+}
+
+pg_noreturn static void
+refuse_without_consent(const char *why)
+{
+	cvg_refuse_command(psprintf("%s %s", why, CVG_NO_CONSENT), cvg_superuser_hint());
+}
+
+static void
+send_or_refuse(Oid role, const char *text)
+{
+	CvgUnsent  *unsent = cvg_send_as(role, text, NIL);
+
+	if (unsent != NULL)
+		cvg_refuse_command(unsent->why, unsent->hint);
+}
+
+/* ----------------------------------------------------------------
+ *		Privileges
+ * ----------------------------------------------------------------
+ */
+
+static void
+append_item(StringInfo list, const char *item)
+{
+	appendStringInfo(list, "%s%s", list->len > 0 ? ", " : "", item);
+}
+
+static char *
+privileges_text(const GrantStmt *stmt)
+{
+	StringInfoData list;
+
+	initStringInfo(&list);
+	foreach_node(AccessPriv, privilege, stmt->privileges)
+	{
+		StringInfoData columns;
+
+		initStringInfo(&columns);
+		foreach_node(String, column, privilege->cols)
+			append_item(&columns, quote_identifier(strVal(column)));
+
+		/* the grammar takes any name here, and SELECT needs no quotes */
+		append_item(&list, privilege->priv_name == NULL ? "ALL" :
+					strspn(privilege->priv_name, "abcdefghijklmnopqrstuvwxyz") ==
+					strlen(privilege->priv_name) ? privilege->priv_name :
+					quote_identifier(privilege->priv_name));
+		if (columns.len > 0)
+			appendStringInfo(&list, " (%s)", columns.data);
+	}
+	return list.len > 0 ? list.data : "ALL";
+}
+
+/* Returns the statement as SQL, with other objects and grantees (RoleSpec *). */
+static char *
+grant_text(const GrantStmt *stmt, const char *objects, List *grantees)
+{
+	StringInfoData roles;
+
+	initStringInfo(&roles);
+	foreach_node(RoleSpec, role, grantees)
+		append_item(&roles, role->roletype == ROLESPEC_PUBLIC ? "PUBLIC" :
+					quote_identifier(get_rolespec_name(role)));
+	if (stmt->is_grant)
+		return psprintf("GRANT %s ON %s TO %s%s", privileges_text(stmt), objects, roles.data,
+						stmt->grant_option ? " WITH GRANT OPTION" : "");
+	return psprintf("REVOKE %s%s ON %s FROM %s%s", stmt->grant_option ? "GRANT OPTION FOR " : "",
+					privileges_text(stmt), objects, roles.data,
+					stmt->behavior == DROP_CASCADE ? " CASCADE" : "");
+}
+
+/* Returns the keyword for the objects of a statement. */
+static const char *
+kind_of_objects(const GrantStmt *stmt)
+{
+	switch (stmt->objtype)
+	{
+		case OBJECT_TABLE:
+			return "TABLE";
+		case OBJECT_SEQUENCE:
+			return "SEQUENCE";
+		case OBJECT_FUNCTION:
+		case OBJECT_PROCEDURE:
+		case OBJECT_ROUTINE:
+			return "ROUTINE";
+		case OBJECT_DOMAIN:
+		case OBJECT_TYPE:
+			return "TYPE";
+		case OBJECT_SCHEMA:
+			return "SCHEMA";
+		default:
+			Assert(stmt->targtype == ACL_TARGET_DEFAULTS);
+			return "LARGE OBJECT";
+	}
+}
+
+/* Returns the grantees that matter elsewhere: a role that no peer has can lose nothing there. */
+static List *
+shared_grantees(const GrantStmt *stmt)
+{
+	List	   *grantees = NIL;
+
+	foreach_node(RoleSpec, role, stmt->grantees)
+	{
+		if (stmt->is_grant || !cvg_roles_are_local(list_make1(role)))
+			grantees = lappend(grantees, role);
+	}
+	return grantees;
+}
+
+/* Returns the objects of a GRANT or REVOKE, also of one ON ALL ... IN SCHEMA. */
+static List *
+granted_objects(GrantStmt *stmt)
+{
+	static const char relations[] = "SELECT tableoid, oid FROM pg_class"
+		" WHERE relnamespace = $1 AND strpos($2, relkind::text) > 0 ORDER BY relname";
+	static const char routines[] = "SELECT tableoid, oid FROM pg_proc"
+		" WHERE pronamespace = $1 AND strpos($2, prokind::text) > 0 ORDER BY proname, oid";
+	ObjectType	type = stmt->objtype;
+	const char *kinds = type == OBJECT_TABLE ? "rpvmf" : type == OBJECT_SEQUENCE ? "S" :
+		type == OBJECT_FUNCTION ? "faw" : type == OBJECT_PROCEDURE ? "p" : "fawp";
+	bool		named;
+	List	   *targets = cvg_statement_targets((Node *) stmt, &named);
+	List	   *objects = NIL;
+
+	if (stmt->targtype != ACL_TARGET_ALL_IN_SCHEMA)
+		return targets;
+	foreach_ptr(ObjectAddress, schema, targets)
+		objects = list_concat(objects, select_objects(
+			type == OBJECT_TABLE || type == OBJECT_SEQUENCE ? relations : routines,
+			schema->objectId, kinds));
+	return objects;
+}
+
+#define ONLY_LOCAL_ROLES	"The other nodes have none of these roles."
+
+static const char *
+send_grant(GrantStmt *stmt)
+{
+	const char *why = "";
+	List	   *objects = shared_objects(granted_objects(stmt), &why);
+	List	   *grantees = objects != NIL ? shared_grantees(stmt) : NIL;
+	List	   *owners = NIL;
+
+	if (objects != NIL && grantees == NIL)
+		return ONLY_LOCAL_ROLES;
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		if (superuser_arg(cvg_object_owner(object)))
+			refuse_without_consent(psprintf("A superuser owns %s.",
+											getObjectDescription(object, false)));
+		owners = list_append_unique_oid(owners, cvg_object_owner(object));
+	}
+	foreach_oid(owner, owners)
+	{
+		StringInfoData names;
+
+		initStringInfo(&names);
+		foreach_ptr(ObjectAddress, object, objects)
+		{
+			if (cvg_object_owner(object) == owner)
+				append_item(&names, getObjectIdentity(object, false));
+		}
+		send_or_refuse(owner, grant_text(stmt, psprintf("%s %s", kind_of_objects(stmt), names.data),
+										 grantees));
+	}
+	return why;
+}
+
+/* Returns the schemas of ALTER DEFAULT PRIVILEGES that other nodes have, as SQL; NULL if none. */
+static const char *
+schemas_clause(AlterDefaultPrivilegesStmt *stmt, const char **why)
+{
+	List	   *schemas = NIL;
+	StringInfoData names;
+
+	foreach_ptr(ObjectAddress, source, cvg_statement_sources((Node *) stmt))
+	{
+		if (source->classId == NamespaceRelationId)
+			schemas = lappend(schemas, source);
+	}
+	if (schemas == NIL)
+		return "";
+	initStringInfo(&names);
+	foreach_ptr(ObjectAddress, schema, shared_objects(schemas, why))
+		append_item(&names, getObjectIdentity(schema, false));
+	return names.len > 0 ? psprintf(" IN SCHEMA %s", names.data) : NULL;
+}
+
+static const char *
+send_default_privileges(AlterDefaultPrivilegesStmt *stmt)
+{
+	const char *why = "";
+	const char *schemas = schemas_clause(stmt, &why);
+	List	   *grantees = shared_grantees(stmt->action);
+	List	   *creators = cvg_default_privileges_option(stmt, "roles");
+
+	if (schemas == NULL)
+		return why;
+	if (grantees == NIL)
+		return ONLY_LOCAL_ROLES;
+	if (creators == NIL)
+		refuse_without_consent("Without FOR ROLE, it is about the objects of a superuser.");
+	foreach_node(RoleSpec, creator, creators)
+	{
+		Oid			role = get_rolespec_oid(creator, false);
+		const char *name = GetUserNameFromId(role, false);
+		const char *kind = psprintf("%sS", kind_of_objects(stmt->action));
+
+		if (cvg_roles_are_local(list_make1(creator)))
+			why = psprintf("The other nodes do not have role \"%s\".", name);
+		else if (superuser_arg(role))
+			refuse_without_consent(psprintf("Role \"%s\" is a superuser.", name));
+		else
+			send_or_refuse(role, psprintf("ALTER DEFAULT PRIVILEGES FOR ROLE %s%s %s",
+										  quote_identifier(name), schemas,
+										  grant_text(stmt->action, kind, grantees)));
+	}
+	return why;
+}
+
+/* ----------------------------------------------------------------
+ *		Owners
+ * ----------------------------------------------------------------
+ */
+
+static const char *
+send_new_owner(Node *stmt, const char *text)
+{
+	const char *why = "";
+	bool		named;
+	List	   *objects = shared_objects(cvg_statement_targets(stmt, &named), &why);
+	Oid			new_owner = get_rolespec_oid(cvg_statement_new_owner(stmt), false);
+	ObjectAddress *object;
+	Oid			owner;
+
+	if (objects == NIL)
+		return why;
+	object = linitial(objects);
+	owner = cvg_object_owner(object);
+	if (IsA(stmt, AlterTableStmt) && list_length(((AlterTableStmt *) stmt)->cmds) > 1)
+		refuse_without_consent("It changes more than the owner.");
+	if (owner == new_owner)
+		return "";
+	foreach_oid(role, list_make2_oid(owner, new_owner))
+	{
+		if (cvg_role_can_give(role, object, new_owner))
+		{
+			send_or_refuse(role, text);
+			return "";
+		}
+	}
+	refuse_without_consent(psprintf("Only a superuser can make role \"%s\" the owner of %s.",
+									GetUserNameFromId(new_owner, false),
+									getObjectDescription(object, false)));
+}
+
+/* "kinds" are those of pg_shdepend that the statement acts on. */
+static const char *
+check_owned(List *roles, const char *kinds)
+{
+	const char *why = "The roles have no objects or privileges that other nodes have.";
+	const char *ignored;
+
+	if (cvg_roles_are_local(roles))
+		return ONLY_LOCAL_ROLES;
+	foreach_node(RoleSpec, role, roles)
+	{
+		List	   *objects = select_objects(
+			"SELECT DISTINCT classid, objid FROM pg_shdepend s JOIN pg_database d ON d.oid = s.dbid"
+			" WHERE datname = current_database() AND refclassid = 'pg_authid'::regclass"
+			" AND refobjid = $1 AND strpos($2, deptype::text) > 0"
+			" AND (classid <> 'pg_default_acl'::regclass OR $2 <> 'o') ORDER BY 1, 2",
+			get_rolespec_oid(role, false), kinds);
+
+		objects = shared_objects(objects, &ignored);
+		if (objects != NIL)
+			refuse_without_consent(psprintf("It would change %s on this node only.",
+											getObjectDescription(linitial(objects), false)));
+	}
+	return why;
+}
+
+const char *
+cvg_send_admin_command(Node *stmt, const char *text)
+{
+	Assert(cvg_is_admin_command(stmt));
+	switch (nodeTag(stmt))
+	{
+		case T_GrantStmt:
+			return send_grant((GrantStmt *) stmt);
+		case T_AlterDefaultPrivilegesStmt:
+			return send_default_privileges((AlterDefaultPrivilegesStmt *) stmt);
+		case T_DropOwnedStmt:
+			return check_owned(((DropOwnedStmt *) stmt)->roles, "oar");
+		case T_ReassignOwnedStmt:
+			return check_owned(((ReassignOwnedStmt *) stmt)->roles, "o");
+		default:
+			return send_new_owner(stmt, text);
+	}
+}

@@ -1,0 +1,250 @@
+/*-------------------------------------------------------------------------
+ *
+ * maintenance.c
+ *	  What maintenance changes in the definition of an index, for the other nodes.
+ *
+ * A CREATE INDEX CONCURRENTLY that fails is not sent, and leaves an invalid index here.  Whatever
+ * rebuilds that index makes it valid: REINDEX, VACUUM FULL, CLUSTER, TRUNCATE, REFRESH, or an ALTER
+ * TABLE that rewrites the table.  The other nodes then have to build it.  And CLUSTER ... USING
+ * marks its index for later runs, which a dump shows.
+ *
+ * We note such indexes before the statement, and send a command for each in the transaction that
+ * changes it.  A statement may have many transactions, and fail in a later one.  Indexes go by
+ * their names, since REINDEX CONCURRENTLY replaces them.  Nothing here makes the statement fail.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/htup_details.h"
+#include "access/xact.h"
+#include "catalog/catalog.h"
+#include "node/catalog/sql.h"
+#include "schema/run/rights.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/send_as.h"
+#include "schema/send/send_call.h"
+#include "steps.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+typedef enum Change
+{
+	BECOMES_VALID,
+	BECOMES_CLUSTERED,
+	IS_SENT
+} Change;
+
+typedef struct Watched
+{
+	Oid			schema;
+	char	   *name;
+	Change		awaited;
+} Watched;
+
+/* The indexes (Watched *) that the running statement may change. */
+static List *watched = NIL;
+
+/* ----------------------------------------------------------------
+ *		Before the statement
+ * ----------------------------------------------------------------
+ */
+
+static List *
+add_index(List *indexes, Oid index, Change awaited)
+{
+	Watched    *item = palloc_object(Watched);
+
+	*item = (Watched) {get_rel_namespace(index), get_rel_name(index), awaited};
+	if (get_rel_relkind(index) != RELKIND_INDEX || item->name == NULL ||
+		IsToastNamespace(item->schema) ||
+		cvg_object_is_private(&(ObjectAddress) {RelationRelationId, index}))
+		return indexes;
+	return lappend(indexes, item);
+}
+
+/* Appends the invalid indexes of a table, or of all tables if it is InvalidOid.  Locks none. */
+static List *
+add_invalid(List *indexes, Oid table)
+{
+	Relation	rel = table_open(IndexRelationId, AccessShareLock);
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	ScanKeyInit(&key, Anum_pg_index_indrelid, BTEqualStrategyNumber, F_OIDEQ, table);
+	scan = systable_beginscan(rel, IndexIndrelidIndexId, OidIsValid(table), NULL,
+							  OidIsValid(table) ? 1 : 0, &key);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		Form_pg_index form = (Form_pg_index) GETSTRUCT(tuple);
+
+		if (!form->indisvalid)
+			indexes = add_index(indexes, form->indexrelid, BECOMES_VALID);
+	}
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	return indexes;
+}
+
+static List *
+add_invalid_of_tree(List *indexes, const RangeVar *name)
+{
+	Oid			root = RangeVarGetRelid(name, NoLock, true);
+
+	foreach_oid(table, OidIsValid(root) ? find_all_inheritors(root, NoLock, NULL) : NIL)
+		indexes = add_invalid(indexes, table);
+	return indexes;
+}
+
+static List *
+add_clustered(List *indexes, const RangeVar *table, const char *name)
+{
+	Oid			schema = get_rel_namespace(RangeVarGetRelid(table, NoLock, true));
+	Oid			index = get_relname_relid(name, schema);
+
+	return get_rel_relkind(index) == RELKIND_INDEX && !get_index_isclustered(index) ?
+		add_index(indexes, index, BECOMES_CLUSTERED) : indexes;
+}
+
+static bool
+is_vacuum_full(Node *stmt)
+{
+	foreach_node(DefElem, option, IsA(stmt, VacuumStmt) ? ((VacuumStmt *) stmt)->options : NIL)
+	{
+		if (strcmp(option->defname, "full") == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Returns the indexes that a statement may change. */
+static List *
+indexes_to_watch(Node *stmt)
+{
+	List	   *indexes = NIL;
+	RangeVar   *table = NULL;
+
+	if (IsA(stmt, AlterTableStmt))
+		return add_invalid_of_tree(NIL, ((AlterTableStmt *) stmt)->relation);
+	if (IsA(stmt, RefreshMatViewStmt))
+		return add_invalid_of_tree(NIL, ((RefreshMatViewStmt *) stmt)->relation);
+	if (IsA(stmt, TruncateStmt) && ((TruncateStmt *) stmt)->behavior == DROP_RESTRICT)
+	{
+		foreach_node(RangeVar, name, ((TruncateStmt *) stmt)->relations)
+			indexes = add_invalid_of_tree(indexes, name);
+	}
+	else if (IsA(stmt, TruncateStmt) || IsA(stmt, ReindexStmt) || is_vacuum_full(stmt) ||
+			 cvg_is_cluster(stmt, &table))
+		indexes = add_invalid(NIL, InvalidOid);
+	if (table != NULL && cvg_cluster_index(stmt) != NULL)
+		indexes = add_clustered(indexes, table, cvg_cluster_index(stmt));
+	return indexes;
+}
+
+/* ----------------------------------------------------------------
+ *		Afterwards
+ * ----------------------------------------------------------------
+ */
+
+/* Has this transaction made the change?  Another session's index is invalid while it is built. */
+static bool
+has_changed(Oid index, Change awaited)
+{
+	HeapTuple	tuple = SearchSysCache1(INDEXRELID, ObjectIdGetDatum(index));
+	Form_pg_index form;
+	bool		changed;
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	form = (Form_pg_index) GETSTRUCT(tuple);
+	changed = (awaited == BECOMES_VALID ? form->indisvalid : form->indisclustered) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	ReleaseSysCache(tuple);
+	return changed;
+}
+
+/* The other nodes have the index if it became invalid here by a DROP INDEX that did not finish. */
+static char *
+create_text(Oid index)
+{
+	int			nest = cvg_codec_enter();
+	char	   *plain = TextDatumGetCString(DirectFunctionCall1(pg_get_indexdef, index));
+	const char *name = strstr(plain, "INDEX ") + strlen("INDEX ");
+
+	cvg_codec_leave(nest);
+	return psprintf("%.*sCONCURRENTLY IF NOT EXISTS %s", (int) (name - plain), plain, name);
+}
+
+static void
+send_change(Oid index, Change change)
+{
+	ObjectAddress address = {RelationRelationId, index};
+	Oid			owner = cvg_object_owner(&address);
+	CvgUnsent  *unsent;
+
+	if (change == BECOMES_VALID)
+		unsent = cvg_send_as(owner, create_text(index), list_make1(&address));
+	else
+		unsent = cvg_send_as(owner, psprintf("ALTER TABLE %s CLUSTER ON %s",
+											 cvg_qualified_name(IndexGetRelation(index, false)),
+											 quote_identifier(get_rel_name(index))), NIL);
+	if (unsent != NULL && cvg_has_other_nodes())
+		ereport(NOTICE,
+				(change == BECOMES_VALID ?
+				 errmsg("index \"%s\" has become valid on this node only", get_rel_name(index)) :
+				 errmsg("index \"%s\" is marked for clustering on this node only",
+						get_rel_name(index)),
+				 errdetail("%s", unsent->why)));
+}
+
+/* Send what this transaction has changed. */
+void
+cvg_maintenance_before_commit(void)
+{
+	if (watched == NIL || !TransactionIdIsValid(GetTopTransactionIdIfAny()))
+		return;
+	CommandCounterIncrement();
+	foreach_ptr(Watched, item, watched)
+	{
+		Oid			index = get_relname_relid(item->name, item->schema);
+
+		if (item->awaited == IS_SENT || !has_changed(index, item->awaited))
+			continue;
+		PushActiveSnapshot(GetTransactionSnapshot());
+		send_change(index, item->awaited);
+		PopActiveSnapshot();
+		item->awaited = IS_SENT;
+	}
+}
+
+/* The utility step.  A statement that commits runs in the memory of its portal. */
+void
+cvg_maintenance_utility(CvgUtility *u)
+{
+	List	   *outer = watched;
+	List	   *volatile indexes = NIL;
+
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_sends_commands() &&
+		SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA)
+		indexes = indexes_to_watch(u->statement->utilityStmt);
+	if (indexes == NIL)
+	{
+		cvg_utility_go_on(u);
+		return;
+	}
+	watched = indexes;
+	PG_TRY();
+	{
+		cvg_utility_go_on(u);
+		cvg_maintenance_before_commit();
+	}
+	PG_FINALLY();
+	{
+		watched = outer;
+	}
+	PG_END_TRY();
+}

@@ -1,0 +1,101 @@
+/*-------------------------------------------------------------------------
+ *
+ * send_as.c
+ *	  Sending a command that nobody has issued, so that other nodes do what happens here.
+ *
+ * Some statements cannot be sent themselves: a superuser's GRANT, or a REINDEX that makes an index
+ * valid.  An ordinary role's command can have the same effect.  It is examined as that role, and is
+ * not run here.  Other nodes run it like any command of the role, so it needs no more trust.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/try_catch.h"
+#include "schema/run/rights.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/own_steps.h"
+#include "schema/send/send_as.h"
+#include "schema/send/send_call.h"
+#include "schema/send/touches.h"
+
+typedef struct Sending
+{
+	Oid			role;
+	const char *text;
+	CvgEffects	effects;
+	CvgUnsent	unsent;
+} Sending;
+
+void
+cvg_refuse_command(const char *detail, const char *hint)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot replicate this command"),
+			 errdetail("%s", detail),
+			 errhint("%s%sTo run it on each node yourself, set converge.replicate_ddl to off and "
+					 "use plain SQL.", hint != NULL ? hint : "", hint != NULL ? " " : "")));
+}
+
+/* Returns why some node would not run the current role's statement; its "why" is NULL if all do. */
+static CvgUnsent
+find_obstacle(Node *stmt, List *targets, const CvgEffects *effects)
+{
+	List	   *needs = list_concat(cvg_statement_sources(stmt), targets);
+	CvgUnsent	unsent = {0};
+
+	if (cvg_command_is_barred(stmt))
+		return (CvgUnsent) {CVG_NO_CONSENT, cvg_superuser_hint()};
+	needs = list_concat(needs, cvg_effects_needs(effects, NIL));
+	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(needs, true))
+	{
+		if (cvg_is_lacking(doubt))
+			return (CvgUnsent) {cvg_describe_lack(doubt), "Create it on that node first."};
+	}
+	unsent.why = cvg_peers_objection(cvg_command_runs_as_owner(stmt), &unsent.hint);
+	if (unsent.why == NULL)
+		unsent.why = cvg_owner_objection(stmt, targets, &unsent.hint);
+	return unsent;
+}
+
+/* A CvgAttemptFn.  It fails if the role may not even look up what the command names. */
+static void
+send_as_role(void *arg)
+{
+	Sending    *s = arg;
+	Node	   *stmt = cvg_command_parse(s->text)->stmt;
+	Oid			user;
+	int			security;
+	List	   *targets;
+	bool		named;
+
+	GetUserIdAndSecContext(&user, &security);
+	SetUserIdAndSecContext(s->role, security | SECURITY_LOCAL_USERID_CHANGE);
+	targets = cvg_statement_targets(stmt, &named);
+	s->unsent = find_obstacle(stmt, targets, &s->effects);
+	if (s->unsent.why == NULL)
+	{
+		List	   *touches = cvg_touches_before(stmt, targets);
+
+		cvg_step_touched(cvg_send_text(s->text, s->role, CVG_NEW_TABLE_UNSAID),
+						 cvg_touches_after(touches, stmt, targets, &s->effects));
+		cvg_effects_share(&s->effects, stmt);
+	}
+	SetUserIdAndSecContext(user, security);
+}
+
+CvgUnsent *
+cvg_send_as(Oid role, const char *text, List *created)
+{
+	Sending    *s = palloc_object(Sending);
+	ErrorData  *error;
+
+	*s = (Sending) {role, text, {CurrentMemoryContext, created}};
+	error = cvg_attempt(send_as_role, s);
+	cvg_attempt_obey(error);
+	if (error != NULL)
+		s->unsent = (CvgUnsent) {psprintf("It would fail as role \"%s\": %s.",
+										  GetUserNameFromId(role, false), error->message)};
+	return s->unsent.why != NULL ? &s->unsent : NULL;
+}
