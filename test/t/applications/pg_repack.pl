@@ -22,7 +22,7 @@ CREATE TABLE sale (id int PRIMARY KEY, v text) PARTITION BY HASH (id);
 CREATE TABLE sale_0 PARTITION OF sale FOR VALUES WITH (MODULUS 1, REMAINDER 0);
 CREATE TABLE keyless (v int);
 CREATE FUNCTION see() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN UPDATE item SET seen = true WHERE id = NEW.id; RETURN NULL; END';
-CREATE TRIGGER see AFTER UPDATE OF hits ON item FOR EACH ROW WHEN (NEW.id = 9) EXECUTE FUNCTION see();
+CREATE TRIGGER see AFTER INSERT ON item FOR EACH ROW WHEN (NEW.id = 3) EXECUTE FUNCTION see();
 SELECT converge.set_strategy('item', 'stock', 'counter')
 SQL
 $a->sql(q{INSERT INTO item (id, code) SELECT i, 'c' || i FROM generate_series(1, 20) i; INSERT INTO sale VALUES (1); INSERT INTO keyless VALUES (1)});
@@ -85,16 +85,19 @@ while_repacking(
 			UPDATE item SET hits = hits + 1, stock = stock + 2 WHERE id <= 5; DELETE FROM item WHERE id = 20});
 		$g->wait_converged('item');
 
-		# we write such a row a second time, with the assignment merged into the old value
-		$a->sql(q{UPDATE item SET hits = 7 WHERE id IN (1, 2, 9); UPDATE item SET stock = stock + 1 WHERE id = 3;
-			BEGIN; UPDATE item SET hits = 8 WHERE id = 4; SAVEPOINT s; UPDATE item SET hits = 9 WHERE id IN (4, 5); ROLLBACK TO s; COMMIT});
+		$a->sql('UPDATE item SET hits = 7, stock = stock + 1 WHERE id = 1');
 
-		# the later row is quarantined
+		# we write a row a second time to carry on the counter of one that its statement has deleted
+		my $replace = 'WITH gone AS (DELETE FROM item WHERE id IN (%s) RETURNING id, code) INSERT INTO item (id, code, hits) SELECT id, code, 3 FROM gone';
+		$a->sql(sprintf "$replace; BEGIN; $replace; SAVEPOINT s; $replace; ROLLBACK TO s; COMMIT", '2, 3', '4', '4, 5');
+
+		# the later row is quarantined, and a new one with its key is written twice as well
 		$g->pause;
 		$b->sql(q{INSERT INTO item (id, code) VALUES (301, 'same')});
-		$a->sql(q{INSERT INTO item (id, code) VALUES (302, 'same')});
+		$a->sql(q{INSERT INTO item (id, code, hits) VALUES (302, 'same', 5)});
 		$g->resume;
 		$a->wait_for(q{SELECT id FROM item WHERE code = 'same'}, '301');
+		$a->sql(q{INSERT INTO item (id, code, hits) VALUES (302, 'other', 1)});
 		$g->wait_converged('item');
 	});
 $_->sql('UPDATE item SET hits = hits + 1, stock = stock + 1') for $a, $b;
