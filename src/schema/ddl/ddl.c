@@ -377,11 +377,11 @@ CVG_FUNCTION(ddl_end)
 		cvg_using_forget();
 	cvg_labels_note(stmt);
 	SPI_connect();
-	/* a trigger is part of its table */
+	/* a trigger is part of its table; a new schema has to come before its tables */
 	n = cvg_sql("SELECT CASE WHEN t.oid IS NULL THEN c.classid ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
-				"COALESCE(t.tgrelid, c.objid) FROM pg_catalog.pg_event_trigger_ddl_commands() c "
+				"COALESCE(t.tgrelid, c.objid) FROM pg_catalog.pg_event_trigger_ddl_commands() WITH ORDINALITY c "
 				"LEFT JOIN pg_catalog.pg_trigger t ON c.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
-				"AND t.oid OPERATOR(pg_catalog.=) c.objid", "");
+				"AND t.oid OPERATOR(pg_catalog.=) c.objid ORDER BY c.ordinality", "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		Oid			classid = (Oid) cvg_sql_int64(i, 1);
