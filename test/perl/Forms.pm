@@ -87,7 +87,7 @@ sub _rows
 sub _lines
 {
 	my ($heading, @lines) = @_;
-	return () if $heading =~ /converge|Type: SEQUENCE SET/;
+	return () if $heading =~ /converge|_birth_idx|Type: SEQUENCE SET/;
 	@lines = grep { !/^(?:--|\\unrestrict|$)|^SET default_/ } @lines;
 	return _rows(@lines) if $heading =~ /^Data for/;
 	return map { s/,$//r =~ s/^(    INCREMENT BY -?)16$/${1}1/r } grep { !/_converge\b|FOR pg_converge/ } @lines;

@@ -13,6 +13,7 @@
 
 #include "access/htup_details.h"
 #include "access/transam.h"
+#include "access/xact.h"
 #include "catalog/pg_enum.h"
 #include "common/hashfn.h"
 #include "core/base/buf.h"
@@ -83,6 +84,7 @@ member_renamed(Oid type, const char *from, const char *to)
 					  cvg_slice_cstring(strcmp(former->present, from) == 0 ? to : former->present));
 	}
 	cvg_dump_label_history(TypeRelationId, type, cvg_buf_slice(&out));
+	CommandCounterIncrement();	/* a command may drop several attributes */
 }
 
 void
