@@ -74,6 +74,7 @@ INSERT INTO t VALUES (1, 'x', 2);
 
 -- form: LIKE a table whose indexes differ in their age
 -- given: twins
+-- varies: _n_idx\d*
 CREATE TABLE t (LIKE twins INCLUDING ALL);
 
 -- form: INHERITS

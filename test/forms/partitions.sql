@@ -33,6 +33,7 @@ INSERT INTO t VALUES (session_user);
 
 -- form: indexes that differ in their age
 -- given: twins
+-- varies: _n_idx\d*
 CREATE TABLE low PARTITION OF twins FOR VALUES FROM (0) TO (10);
 CREATE TABLE high (id int PRIMARY KEY, n int);
 ALTER TABLE twins ATTACH PARTITION high FOR VALUES FROM (10) TO (20);

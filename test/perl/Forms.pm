@@ -7,6 +7,7 @@
 #   -- since: 16           the first version of PostgreSQL that has it
 #   -- as: superuser       who runs it, if not the owner of the database; "both" makes two forms of it
 #   -- only: new           its fixtures cannot be older than the group
+#   -- varies: REGEXP      names that a restored server chooses otherwise; only the nodes must agree
 #   -- errors: 1           so many of its statements fail on a plain server, too
 #
 # What follows "-- elsewhere:" is run on the other node, once that has caught up.
@@ -35,7 +36,7 @@ sub _blocks
 	{
 		my %block = (given => '', since => 0, as => '', only => '', errors => 0);
 		($block{name}, my $body) = split /\n/, $part, 2;
-		$block{$1} = $2 while $body =~ s/\A-- (given|since|as|only|errors): (.*)\n//;
+		$block{$1} = $2 while $body =~ s/\A-- (given|since|as|only|varies|errors): (.*)\n//;
 		@block{qw(sql elsewhere)} = split /^-- elsewhere:\n/m, $body;
 		push @blocks, \%block;
 	}

@@ -102,6 +102,10 @@ sub faults
 	my ($run, $model, $contents) = @_;
 	my ($first, $joined) = map { $contents->{$_}{ $run->{name} } // '' } qw(a b);
 	my ($here, $plain) = (timeless($run->{node} eq 'a' ? $first : $joined), timeless($contents->{plain}{ $model->{name} }));
+	if (my $varies = $run->{form}{varies})
+	{
+		$_ = join "\n", sort split /\n/, s/$varies/NAME/gr for $here, $plain;
+	}
 	my $exception = $exception{ $run->{form}{name} } // { outcome => 'sent' };
 	my @faults;
 	push @faults, difference('the nodes differ', $first, $joined) if $exception->{outcome} ne 'local';
