@@ -4,18 +4,25 @@
  *	  create_group(): make a database, with the data that it has, the first node of a group.
  *
  * Tables can only be replicated once the manager has given the node an identity, for which the node
- * name must be committed.  All the rest is one transaction.  If that fails, the name is removed
- * again.
+ * name must be committed.  In a small database all the rest is one transaction.  If that fails, the
+ * name is removed again.
  *
- * Writers wait for that transaction, so its work must not grow with the tables.  Rows share the
- * first state of their table, and are not logged (replication/capture/preexisting_rows.c).  Two
+ * Writers wait for a transaction of ours, so its work must not grow with the tables.  Rows share
+ * the first state of their table, and are not logged (replication/capture/preexisting_rows.c).  Two
  * kinds of tables take longer: one without a key is rewritten, and one from the dump of a node has
  * states to check.
+ *
+ * Nor must it grow with their number.  So a larger database is done in *parts*, each a transaction
+ * that locks only its own tables or sequences.  No write is missed in between: there is no other
+ * node yet, and those that come later get a table's rows as they are when its part commits.  Once a
+ * part has committed, a failure leaves it in place, and the next call goes on from there.  Only the
+ * last transaction lets other nodes join.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/members/id_shares.h"
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
@@ -27,11 +34,19 @@
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
-#include "replication/capture/capture.h"
+#include "schema/ids/ids.h"
+#include "schema/replicate/replicate.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/table/states.h"
-#include "storage/table/user_tables.h"
+#include "utils/inval.h"
+#include "utils/memutils.h"
+
+/* The most tables, partitions or sequences of a part.  Each takes a few milliseconds. */
+#define PART_SIZE			100
+
+/* The server's caches would keep every table, so they are emptied after this many parts. */
+#define PARTS_IN_CACHE		10
 
 /* The schemas that the arguments in $1 name, or else all that belong to the application. */
 #define SCHEMAS \
@@ -68,6 +83,10 @@
 #define OF_EXTENSIONS \
 	"SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'"
 
+#define SEQUENCES \
+	"SELECT q.oid FROM pg_class q JOIN (" SCHEMAS ") s ON s.oid = q.relnamespace" \
+	" WHERE q.relkind = 'S' AND q.oid NOT IN (" OF_EXTENSIONS ")"
+
 /* Those of the tables that are to be replicated, each with whether it lacks a key. */
 #define WANTED_TABLES \
 	"SELECT t.oid, NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = t.oid" \
@@ -80,6 +99,79 @@
 /* Each of those as "t", with itself and its partitions as "m". */
 #define WANTED_RELATIONS \
 	"(" WANTED_TABLES ") t JOIN pg_class m ON coalesce(pg_partition_root(m.oid), m.oid) = t.oid"
+
+/* A table that is to be replicated. */
+typedef struct Table
+{
+	Oid			relid;
+	List	   *tree;			/* itself and its partitions, when the call began */
+	bool		keyless;
+	bool		is_prepared;	/* its partitions are too many for a part */
+} Table;
+
+/* The call.  The worker serves only one. */
+static struct
+{
+	CvgNewNode	node;
+	bool		in_parts;
+	int			parts_done;
+}			founding;
+
+/* ----------------------------------------------------------------
+ *		Before anything is changed
+ * ----------------------------------------------------------------
+ */
+
+/* The tables (Table *) that are still to be replicated.  Those without a key come first. */
+static List *
+find_tables(const char *args)
+{
+	List	   *tables = NIL;
+
+	foreach_ptr(CvgTextColumn, row, cvg_json_rows(WANTED_TABLES " ORDER BY 2 DESC, 1", args))
+	{
+		Table	   *table = palloc_object(Table);
+
+		*table = (Table) {atooid(row[0]), cvg_table_tree(atooid(row[0]), NoLock), row[1][0] == 't'};
+		table->is_prepared = list_length(table->tree) > PART_SIZE && cvg_can_prepare(table->tree);
+		if (!cvg_registration_find(table->relid, NULL) &&
+			(founding.node.ddl || !cvg_is_migration_table(table->relid)))
+			tables = lappend(tables, table);
+	}
+	return tables;
+}
+
+static List *
+find_sequences(const char *args)
+{
+	List	   *sequences = NIL;
+
+	foreach_ptr(CvgTextColumn, row, cvg_json_rows(SEQUENCES, args))
+		sequences = lappend_oid(sequences, atooid(row[0]));
+	return sequences;
+}
+
+static int
+count_relations(List *tables)
+{
+	int			n = 0;
+
+	foreach_ptr(Table, table, tables)
+		n += list_length(table->tree);
+	return n;
+}
+
+/* A table and its partitions are locked together. */
+static void
+check_lock_space(CvgNewNode *node, List *tables)
+{
+	int64		needed = 0;
+
+	foreach_ptr(Table, table, tables)
+		needed = Max(needed,
+					 list_length(table->tree) * (table->is_prepared ? 1 : CVG_LOCKS_PER_TABLE));
+	cvg_check_lock_space(node, needed);
+}
 
 static void
 check_names(CvgNewNode *node, const char *args)
@@ -123,7 +215,7 @@ check_tables(CvgNewNode *node, const char *args)
 }
 
 static void
-check_all(CvgNewNode *node, const char *args, int id_shares)
+check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 {
 	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_has_members())
 		cvg_obstacle(node, "This database is or was node \"%s\" of a group.",
@@ -136,6 +228,7 @@ check_all(CvgNewNode *node, const char *args, int id_shares)
 	if (id_shares < 1 || id_shares > CVG_MAX_ID_SHARES)
 		cvg_obstacle(node, "Parameter \"id_shares\" must be between 1 and %d.", CVG_MAX_ID_SHARES);
 	check_names(node, args);
+	check_lock_space(node, tables);
 	check_tables(node, args);
 	cvg_refuse_if_obstacles(node, "create a group");
 }
@@ -177,7 +270,7 @@ has_states(Oid relid)
 
 /* Say what will keep writers waiting, while the call can still be canceled without harm. */
 static void
-announce_rewrites(const char *args)
+announce_work(const char *args, int nrelations)
 {
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT t.oid, pg_size_pretty(sum(pg_total_relation_size(m.oid)))"
@@ -188,61 +281,241 @@ announce_rewrites(const char *args)
 			ereport(NOTICE,
 					(errmsg("table %s (%s) will be rewritten because it has no key",
 							cvg_qualified_name(atooid(row[0])), row[1]),
+					 founding.in_parts ? errdetail("Its readers and writers wait until then.") :
 					 errdetail("Its readers, and the writers of all tables, wait until then."),
 					 errhint("To avoid that, cancel this call, and give the table a primary key "
 							 "or name it in \"exclude\".")));
 	}
+	if (founding.in_parts)
+		ereport(NOTICE,
+				(errmsg("replicating %d tables, partitions and sequences, %d at a time",
+						nrelations, PART_SIZE),
+				 errdetail("If the call fails or is canceled, those that are done stay replicated, "
+						   "and no node can join."),
+				 errhint("In that case, call it again.")));
+}
+
+/* ----------------------------------------------------------------
+ *		Parts
+ * ----------------------------------------------------------------
+ */
+
+/* Commit what is done, if the database is done in parts. */
+static void
+end_part(void)
+{
+	if (!founding.in_parts)
+		return;
+
+	/* sessions that began before the call need the name as soon as they meet a replicated table */
+	if (founding.parts_done == 0)
+	{
+		cvg_new_node_set("converge.accept_peers", founding.node.accept_peers);
+		cvg_db_settings_announce();
+	}
+	cvg_step_commit();
+	cvg_step_on_failure(NULL);
+	cvg_step_begin();
+	if (++founding.parts_done % PARTS_IN_CACHE == 0)
+		InvalidateSystemCaches();
+}
+
+/* Append the locks that replicating these tables will need.  One without a key gets a column. */
+static List *
+want_tables(List *locks, List *tables)
+{
+	foreach_ptr(Table, table, tables)
+		locks = cvg_want_locks(locks, table->tree,
+							   table->keyless ? AccessExclusiveLock : ShareRowExclusiveLock);
+	return locks;
+}
+
+/* Is a locked table still there, and not replicated? */
+static bool
+is_still_wanted(Oid relid)
+{
+	return get_rel_name(relid) != NULL && !get_rel_relispartition(relid) &&
+		!cvg_registration_find(relid, NULL);
 }
 
 /*
- * The tables whose rows need not be logged.  States from a dump have dots that a later node may
- * take for known, so a resync would miss their rows.  The tables are locked.
+ * Has a locked table rows that need not be logged?  States from a dump have dots that a later node
+ * may take for known, so a resync would miss their rows.
  */
-static List *
-tables_with_new_rows(const char *args)
+static bool
+has_new_rows(Oid relid)
 {
-	List	   *tables = NIL;
+	bool		has_pages = false;
 
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT DISTINCT t.oid FROM " WANTED_RELATIONS
-							  " WHERE pg_relation_size(m.oid) > 0", args))
-	{
-		if (!has_states(atooid(row[0])))
-			tables = lappend_oid(tables, atooid(row[0]));
-	}
-	return tables;
+	cvg_foreach_leaf(rel, cvg_table_tree(relid, ShareRowExclusiveLock), NoLock)
+		has_pages |= RelationGetNumberOfBlocks(rel) > 0;
+	return has_pages && !has_states(relid);
 }
 
-/* Take the locks that replicating will need.  A table without a key gets a column. */
 static void
-lock_relations(const char *args)
+table_error_context(void *name)
 {
-	List	   *locks = NIL;
-
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT m.oid, keyless FROM " WANTED_RELATIONS
-							  " UNION ALL SELECT q.oid, false FROM pg_class q JOIN (" SCHEMAS ") s"
-							  "   ON s.oid = q.relnamespace"
-							  " WHERE q.relkind = 'S' AND q.oid NOT IN (" OF_EXTENSIONS ")", args))
-	{
-		CvgWantedLock *lock = palloc_object(CvgWantedLock);
-
-		lock->relid = atooid(row[0]);
-		lock->mode = row[1][0] == 't' ? AccessExclusiveLock : ShareRowExclusiveLock;
-		locks = lappend(locks, lock);
-	}
-	cvg_lock_politely(locks);
+	errcontext("replicating table \"%s\"", (char *) name);
 }
 
-/* Returns the names of the schemas. */
+/* Replicate some tables (Table *) as one part. */
+static void
+replicate_part(List *tables)
+{
+	List	   *relids = NIL;
+	List	   *unlogged = NIL;
+	CvgPasts   *pasts;
+
+	MemoryContextSwitchTo(TopTransactionContext);
+	cvg_lock_politely(want_tables(NIL, tables));
+	foreach_ptr(Table, table, tables)
+	{
+		if (!is_still_wanted(table->relid))
+			continue;
+		relids = lappend_oid(relids, table->relid);
+		if (has_new_rows(table->relid))
+			unlogged = lappend_oid(unlogged, table->relid);
+	}
+	cvg_report_obstacles(relids, NULL, CVG_STATES_OUTSIDE);
+	pasts = cvg_past_ask(relids);
+	cvg_leave_rows_unlogged(unlogged);
+	foreach_oid(relid, relids)
+	{
+		ErrorContextCallback callback = {error_context_stack, table_error_context,
+		get_rel_name(relid)};
+
+		error_context_stack = &callback;
+		(void) cvg_replicate_table(relid, pasts, false);
+		error_context_stack = callback.previous;
+	}
+	cvg_leave_rows_unlogged(NIL);
+	MemoryContextSwitchTo(TopMemoryContext);
+	end_part();
+}
+
+/* Give a table and its partitions their triggers, in parts. */
+static void
+prepare_partitions(const Table *table)
+{
+	for (int first = 0; first < list_length(table->tree); first += PART_SIZE)
+	{
+		List	   *members = NIL;
+
+		MemoryContextSwitchTo(TopTransactionContext);
+		for (int i = first; i < Min(first + PART_SIZE, list_length(table->tree)); i++)
+			members = lappend_oid(members, list_nth_oid(table->tree, i));
+		cvg_lock_politely(cvg_want_locks(NIL, members, ShareRowExclusiveLock));
+		foreach_oid(member, members)
+			cvg_prepare_member(table->relid, member);
+		end_part();
+	}
+}
+
+/*
+ * Replicate a table with many partitions.  Its writers go on during the work.  They are locked out
+ * only for the commit, so that none of them is in the middle of a transaction then.
+ */
+static void
+replicate_partitioned(Table *table)
+{
+	List	   *tree;
+
+	prepare_partitions(table);
+	cvg_lock_politely(cvg_want_locks(NIL, table->tree, ShareUpdateExclusiveLock));
+	tree = table->tree = cvg_table_tree(table->relid, ShareUpdateExclusiveLock);
+	if (!is_still_wanted(table->relid) || !cvg_can_prepare(tree))
+	{
+		replicate_part(list_make1(table));
+		return;
+	}
+	MemoryContextSwitchTo(TopTransactionContext);
+	foreach_oid(member, tree)
+		cvg_prepare_member(table->relid, member);	/* it may be new */
+	cvg_leave_rows_unlogged(list_make1_oid(table->relid));
+	cvg_replicate_prepared(tree);
+	cvg_leave_rows_unlogged(NIL);
+	cvg_lock_politely(cvg_want_locks(NIL, tree, ShareRowExclusiveLock));
+	end_part();
+}
+
+/* Is the time that a table takes more than that of its definition? */
+static bool
+may_take_long(const Table *table)
+{
+	return table->keyless || list_length(table->tree) > PART_SIZE || has_states(table->relid);
+}
+
+/* A table that may take long is a part by itself, so that it keeps no other table locked. */
+static void
+replicate_tables(List *tables)
+{
+	List	   *part = NIL;
+
+	foreach_ptr(Table, table, tables)
+	{
+		if (table->is_prepared)
+			replicate_partitioned(table);
+		else if (founding.in_parts && may_take_long(table))
+			replicate_part(list_make1(table));
+		else
+		{
+			if (part != NIL && count_relations(part) + list_length(table->tree) > PART_SIZE)
+			{
+				replicate_part(part);
+				part = NIL;
+			}
+			part = lappend(part, table);
+		}
+	}
+	if (part != NIL)
+		replicate_part(part);
+}
+
+/* For cvg_ids_found_group(). */
+static void
+begin_sequences(List *sequences)
+{
+	end_part();
+	cvg_lock_politely(cvg_want_locks(NIL, sequences, ShareRowExclusiveLock));
+}
+
+/* ----------------------------------------------------------------
+ *		The call
+ * ----------------------------------------------------------------
+ */
+
+static void
+give_advice(List *tables)
+{
+	List	   *relids = NIL;
+
+	foreach_ptr(Table, table, tables)
+	{
+		if (cvg_registration_find(table->relid, NULL))
+			relids = lappend_oid(relids, table->relid);
+	}
+	if (relids == NIL)
+		return;
+	cvg_advise_rows(relids);
+	cvg_warn_of_subscriptions(relids);
+	cvg_advise_tables(relids);
+}
+
+/*
+ * Have future tables replicated, and those that were created during the call.  Returns the names
+ * of the schemas.
+ */
 static char *
 replicate_schemas(const char *args)
 {
-	List	   *rows = cvg_json_rows("SELECT s.nspname, ARRAY(SELECT t.relname FROM (" TABLES ") t"
-									 "   WHERE t.nspname = s.nspname AND excluded_by IS NOT NULL)"
-									 " FROM (" SCHEMAS ") s ORDER BY 1", args);
+	List	   *rows = cvg_json_rows("SELECT nspname, coalesce(e.names, '{}') FROM (" SCHEMAS ") s"
+									 " LEFT JOIN (SELECT nspname, array_agg(relname) AS names"
+									 "   FROM (" TABLES ") t WHERE excluded_by IS NOT NULL"
+									 "   GROUP BY 1) e USING (nspname) ORDER BY 1", args);
 	StringInfoData names;
 
+	/* this decides whether the tables of migration tools are replicated */
+	cvg_worker_set("converge.replicate_ddl", founding.node.ddl ? "on" : "off");
 	initStringInfo(&names);
 	foreach_ptr(CvgTextColumn, row, rows)
 	{
@@ -250,28 +523,13 @@ replicate_schemas(const char *args)
 							   "ss", row[0], row[1]);
 		appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", row[0]);
 	}
+	cvg_worker_set("converge.replicate_ddl", "off");
 	return names.data;
 }
 
-void
-cvg_create_group(const char *args)
+static void
+take_name(void)
 {
-	CvgNewNode	node;
-	char	   *value;
-	int			id_shares;
-	char	   *schemas;
-	int			ntables;
-	bool		all_schemas;
-
-	cvg_step_begin();
-	node = cvg_new_node(args);
-	cvg_check_exchange(&node);
-	value = cvg_json_get(args, "id_shares");
-	id_shares = value != NULL ? atoi(value) : 0;
-	all_schemas = cvg_json_get(args, "schemas") == NULL;
-	check_all(&node, args, id_shares);
-	announce_rewrites(args);
-
 	/* no later than the name: the nodes of a former group may be trying to connect */
 	cvg_step_on_failure(remove_group_id);
 	cvg_new_node_set("converge.group_id", cvg_group_id_draw());
@@ -280,48 +538,89 @@ cvg_create_group(const char *args)
 	else if (cvg_node_name[0] == '\0')
 	{
 		cvg_step_on_failure(remove_name);
-		cvg_new_node_set("converge.node_name", node.name);
+		cvg_new_node_set("converge.node_name", founding.node.name);
 	}
-	cvg_step_commit();
+}
 
-	cvg_step_begin();
-	cvg_await_members(cvg_db());
-	lock_relations(args);
-	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", node.role);
-	if (cvg_own_numbers().number == 0)
-		(void) cvg_trusted_sql("SELECT converge.own_sequences(1, $1)", "i", id_shares);
-	cvg_worker_set("converge.default_state", "outside");
-	/* this decides whether the tables of migration tools are replicated */
-	cvg_worker_set("converge.replicate_ddl", node.ddl ? "on" : "off");
-	cvg_leave_rows_unlogged(tables_with_new_rows(args));
-	schemas = replicate_schemas(args);
-	cvg_leave_rows_unlogged(NIL);
-	cvg_worker_set("converge.replicate_ddl", "off");
-	ntables = (int) cvg_trusted_sql("SELECT FROM converge.tables", "");
+/* Make the node one that others can join.  Returns the names of the schemas. */
+static char *
+open_group(const char *args, bool all_schemas)
+{
+	char	   *schemas = replicate_schemas(args);
+
+	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", founding.node.role);
 
 	/* last, because it locks the settings of all databases */
 	cvg_db_setting_store("converge.default_state", "outside");
 	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
-	cvg_new_node_configure(&node);
-	cvg_own_state_write(node.name, CVG_NODE_ACTIVE);
-	cvg_step_commit();
-	cvg_step_on_failure(NULL);
+	cvg_new_node_configure(&founding.node);
+	cvg_own_state_write(founding.node.name, CVG_NODE_ACTIVE);
+	return schemas;
+}
 
-	cvg_step_begin();
-	cvg_try_own_address(node.name, node.conninfo);
-	if (node.ddl)
+static void
+report_group(const char *schemas, bool all_schemas)
+{
+	const CvgNewNode *node = &founding.node;
+	int			ntables = (int) cvg_trusted_sql("SELECT FROM converge.tables", "");
+
+	cvg_try_own_address(node->name, node->conninfo);
+	if (node->ddl)
 		cvg_warn_of_superusers(NULL);
-	cvg_step_commit();
-
 	ereport(NOTICE,
 			(errmsg_plural("created a group with node \"%s\" and %d replicated table",
 						   "created a group with node \"%s\" and %d replicated tables",
-						   ntables, node.name, ntables),
+						   ntables, node->name, ntables),
 			 schemas[0] != '\0' ?
 			 errdetail(all_schemas ? "New tables are replicated in new schemas, and in these: %s." :
 					   "New tables are replicated in these schemas: %s.", schemas) : 0,
 			 errhint("Add nodes with converge.join_group(). Run SELECT * "
 					 "FROM converge.advise() to see which writes can conflict.")));
+}
+
+void
+cvg_create_group(const char *args)
+{
+	List	   *tables;
+	List	   *sequences;
+	char	   *value;
+	int			id_shares;
+	int			nrelations;
+	char	   *schemas;
+	bool		all_schemas;
+
+	cvg_step_begin();
+	founding.node = cvg_new_node(args);
+	cvg_check_exchange(&founding.node);
+	value = cvg_json_get(args, "id_shares");
+	id_shares = value != NULL ? atoi(value) : 0;
+	all_schemas = cvg_json_get(args, "schemas") == NULL;
+	tables = find_tables(args);
+	sequences = find_sequences(args);
+	nrelations = count_relations(tables) + list_length(sequences);
+	founding.in_parts = nrelations > PART_SIZE;
+	check_all(&founding.node, args, id_shares, tables);
+	announce_work(args, nrelations);
+	take_name();
+	cvg_step_commit();
+
+	cvg_step_begin();
+	cvg_await_members(cvg_db());
+	cvg_worker_set("converge.default_state", "outside");
+	if (!founding.in_parts)
+		cvg_lock_politely(cvg_want_locks(want_tables(NIL, tables), sequences,
+										 ShareRowExclusiveLock));
+	replicate_tables(tables);
+	cvg_ids_found_group(id_shares, PART_SIZE, begin_sequences);
+	end_part();
+	schemas = open_group(args, all_schemas);
+	cvg_step_commit();
+	cvg_step_on_failure(NULL);
+
+	cvg_step_begin();
+	give_advice(tables);
+	report_group(schemas, all_schemas);
+	cvg_step_commit();
 }
 
 CVG_FUNCTION(create_group)

@@ -22,7 +22,6 @@
  */
 #include "node/compat.h"
 
-#include "access/twophase.h"
 #include "commands/dbcommands.h"
 #include "core/members/group_id.h"
 #include "group/members/membership_calls.h"
@@ -148,21 +147,14 @@ check_tables_empty(Newcomer *j)
 
 /*
  * All tables are created in one transaction, and replicated in another, which takes half as many
- * locks.  Half as many again as the lock table is made for fit into the server's spare memory.
+ * locks.
  */
 static void
 check_lock_space(Newcomer *j)
 {
 	char	   *locks = cvg_json_get(j->group, "locks");
-	int64		needed = locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0;
-	int64		sessions = MaxBackends + max_prepared_xacts;
-	int64		room = max_locks_per_xact * sessions;
 
-	if (needed > room + room / 2)
-		cvg_obstacle(&j->node,
-					 "The tables of the group require about " INT64_FORMAT " locks at once. "
-					 "Set max_locks_per_transaction to " INT64_FORMAT ", and restart the server.",
-					 needed, (int64) TYPEALIGN(64, needed / sessions + 1));
+	cvg_check_lock_space(&j->node, locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0);
 }
 
 static void

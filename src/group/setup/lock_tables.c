@@ -3,16 +3,19 @@
  * lock_tables.c
  *	  Locking many tables beside an application that takes them in any order.
  *
- * We wait for the first table as long as it takes.  While we hold any, we wait only for half of
- * deadlock_timeout, and look for a deadlock at once, so that we give way before a transaction of
- * the application would be aborted.  Then we start again, with the table that was in the way.  If
- * that keeps failing, the waits get longer, so that the call ends even beside long transactions.
+ * We ask for a lock only for half of deadlock_timeout, because the table's writers queue behind us.
+ * And we look for a deadlock at once, so that we give way before a transaction of the application
+ * would be aborted.  Then we give up all locks, wait for the transactions that were in the way, and
+ * start again with their table.  If that keeps failing, we ask for longer, so that the call ends
+ * even beside long transactions that overlap.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/twophase.h"
 #include "group/setup/setup.h"
+#include "miscadmin.h"
 #include "node/catalog/try_catch.h"
 #include "storage/lmgr.h"
 #include "storage/proc.h"
@@ -41,15 +44,13 @@ take_locks(void *arg)
 	Round	   *round = arg;
 	int			nest = NewGUCNestLevel();
 
+	set_timeout("lock_timeout", round->wait_ms);
+	set_timeout("deadlock_timeout", 1);
 	round->taken = 0;
 	foreach_ptr(CvgWantedLock, lock, round->locks)
 	{
 		LockRelationOid(lock->relid, lock->mode);
-		if (++round->taken == 1)
-		{
-			set_timeout("lock_timeout", round->wait_ms);
-			set_timeout("deadlock_timeout", 1);
-		}
+		round->taken++;
 	}
 	AtEOXact_GUC(true, nest);
 }
@@ -62,7 +63,8 @@ cvg_lock_politely(List *locks)
 
 	for (int n = 1; (error = cvg_attempt(take_locks, &round)) != NULL; n++)
 	{
-		void	   *busy;
+		CvgWantedLock *busy;
+		LOCKTAG		tag;
 
 		if (error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE &&
 			error->sqlerrcode != ERRCODE_T_R_DEADLOCK_DETECTED)
@@ -72,5 +74,34 @@ cvg_lock_politely(List *locks)
 		if (n >= POLITE_ROUNDS && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 			round.wait_ms = Min(round.wait_ms, INT_MAX / 2) * 2;
 		FreeErrorData(error);
+		SET_LOCKTAG_RELATION(tag, MyDatabaseId, busy->relid);
+		WaitForLockers(tag, busy->mode, false);
 	}
+}
+
+List *
+cvg_want_locks(List *locks, List *relids, LOCKMODE mode)
+{
+	foreach_oid(relid, relids)
+	{
+		CvgWantedLock *lock = palloc_object(CvgWantedLock);
+
+		*lock = (CvgWantedLock) {relid, mode};
+		locks = lappend(locks, lock);
+	}
+	return locks;
+}
+
+/* Half as many locks again as the lock table is made for fit into the server's spare memory. */
+void
+cvg_check_lock_space(CvgNewNode *node, int64 needed)
+{
+	int64		sessions = MaxBackends + max_prepared_xacts;
+	int64		room = max_locks_per_xact * sessions;
+
+	if (needed > room + room / 2)
+		cvg_obstacle(node,
+					 "The tables of the group require about " INT64_FORMAT " locks at once. "
+					 "Set max_locks_per_transaction to " INT64_FORMAT ", and restart the server.",
+					 needed, (int64) TYPEALIGN(64, needed / sessions + 1));
 }

@@ -126,6 +126,12 @@ typedef struct CvgWantedLock
 /* Take all locks of a list, which is used up, and give way where that would deadlock. */
 extern void cvg_lock_politely(List *locks);
 
+/* Append a lock for each of these relations to such a list. */
+extern List *cvg_want_locks(List *locks, List *relids, LOCKMODE mode);
+
+/* Note it as an obstacle if one transaction cannot have so many locks. */
+extern void cvg_check_lock_space(CvgNewNode *node, int64 needed);
+
 /* ---- contacts.c ---- */
 
 /* Another node that we can call. */

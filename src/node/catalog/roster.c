@@ -7,6 +7,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/db_settings.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
@@ -117,6 +118,20 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 						   " DO UPDATE SET state = $2, witness = $3 OR ($2 = 'left' AND r.witness)",
 						   "ssb", name, text, state == CVG_NODE_WITNESS);
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_ROSTER));
+}
+
+/* Nodes that are configured by hand have no converge.accept_peers, or else have peers. */
+bool
+cvg_group_is_unfinished(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	int			nmembers = 0;
+
+	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_db_setting("converge.accept_peers") == NULL)
+		return false;
+	if (db != NULL)
+		pfree(cvg_members_get(db, &nmembers));
+	return nmembers == 0;
 }
 
 void

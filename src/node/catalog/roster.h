@@ -31,6 +31,9 @@ typedef enum CvgNodeState
 /* The state of the node with the current converge.node_name; cached until it changes. */
 extern CvgNodeState cvg_own_state(void);
 
+/* Has create_group() committed some of its parts, but not the last?  Takes CvgDb.lock. */
+extern bool cvg_group_is_unfinished(void);
+
 /* Read it, and keep others from changing it until the transaction ends. */
 extern CvgNodeState cvg_own_state_lock(void);
 

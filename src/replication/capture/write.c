@@ -13,6 +13,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
@@ -42,7 +43,8 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	if (!CALLED_AS_TRIGGER(fcinfo))
 		cvg_report_not_trigger(function);
 	rel = cvg_rel(trigdata->tg_relation);
-	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
+	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped() &&
+		!cvg_group_is_unfinished())
 		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
 								  "It was restored from a dump. "
 								  "Call converge.replicate(), "

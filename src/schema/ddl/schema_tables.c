@@ -22,6 +22,7 @@
 #include "access/twophase.h"
 #include "catalog/dependency.h"
 #include "catalog/namespace.h"
+#include "catalog/pg_depend.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
 #include "commands/dbcommands.h"
@@ -146,6 +147,33 @@ can_be_replicated(Form_pg_class form)
 		!form->relispartition && form->relpersistence == RELPERSISTENCE_PERMANENT;
 }
 
+/* OIDs of the relations in a schema, except indexes.  pg_class has no index by schema. */
+static List *
+schema_relations(Oid schema)
+{
+	Relation	rel = table_open(DependRelationId, AccessShareLock);
+	List	   *relids = NIL;
+	ScanKeyData keys[2];
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	ScanKeyInit(&keys[0], Anum_pg_depend_refclassid, BTEqualStrategyNumber, F_OIDEQ,
+				ObjectIdGetDatum(NamespaceRelationId));
+	ScanKeyInit(&keys[1], Anum_pg_depend_refobjid, BTEqualStrategyNumber, F_OIDEQ,
+				ObjectIdGetDatum(schema));
+	scan = systable_beginscan(rel, DependReferenceIndexId, true, NULL, 2, keys);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		Form_pg_depend form = (Form_pg_depend) GETSTRUCT(tuple);
+
+		if (form->classid == RelationRelationId && get_rel_namespace(form->objid) == schema)
+			relids = lappend_oid(relids, form->objid);
+	}
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	return relids;
+}
+
 /* OIDs of the tables in a schema that can and need to be replicated. */
 static List *
 schema_tables(Oid schema, List *exclude)
@@ -153,24 +181,20 @@ schema_tables(Oid schema, List *exclude)
 	List	   *result = NIL;
 	List	   *wanted = NIL;
 	char	   *peers = NULL;
-	Relation	rel = table_open(RelationRelationId, AccessShareLock);
-	ScanKeyData key;
-	SysScanDesc scan;
-	HeapTuple	tuple;
 
-	ScanKeyInit(&key, Anum_pg_class_relnamespace, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(schema));
-	scan = systable_beginscan(rel, ClassNameNspIndexId, false, NULL, 1, &key);
-	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	foreach_oid(relid, schema_relations(schema))
 	{
-		Form_pg_class form = (Form_pg_class) GETSTRUCT(tuple);
+		HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
 
-		if (can_be_replicated(form) && !cvg_registration_find(form->oid, NULL))
-			result = lappend_oid(result, form->oid);
+		if (!HeapTupleIsValid(tuple))
+			continue;
+		if (can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
+			!cvg_registration_find(relid, NULL))
+			result = lappend_oid(result, relid);
+		ReleaseSysCache(tuple);
 	}
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
 	list_sort(result, list_oid_cmp);	/* the same order of locks everywhere */
+	list_deduplicate_oid(result);
 	foreach_oid(relid, result)
 	{
 		if (get_rel_name(relid) != NULL && !stays_out(relid, exclude, &peers))
@@ -178,12 +202,6 @@ schema_tables(Oid schema, List *exclude)
 	}
 	return wanted;
 }
-
-/*
- * Locks that replicating one relation takes, at least: on the table, its TOAST
- * table, their new files, indexes, types, triggers.  All are kept to the end.
- */
-#define LOCKS_PER_TABLE		11
 
 /*
  * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many
@@ -196,7 +214,7 @@ check_lock_space(Oid schema, List *tables)
 	int64		needed = 0;
 
 	foreach_oid(relid, tables)
-		needed += LOCKS_PER_TABLE * list_length(cvg_table_tree(relid, NoLock));
+		needed += CVG_LOCKS_PER_TABLE * list_length(cvg_table_tree(relid, NoLock));
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),

@@ -39,6 +39,9 @@
 /* Reading this much takes a few milliseconds. */
 #define SMALL_TABLE_BYTES	(1024 * 1024)
 
+/* And so does asking this many tables or partitions for their last id. */
+#define FEW_TABLES			100
+
 /* ----------------------------------------------------------------
  *		Finding
  * ----------------------------------------------------------------
@@ -317,12 +320,16 @@ read_told(const Adoption *a)
 
 /*
  * Can a column be asked for its last id now?  In create_group() all writers would wait for a large
- * table to be read.  There the sequence is as far ahead of the rows as it was without a group.
+ * table to be read, or for many.  There the sequence is as far ahead of the rows as it was without
+ * a group.
  */
 static bool
-may_be_read(const Column *column)
+may_be_read(const Found *found, const Column *column)
 {
-	return !is_founding() ||
+	if (!is_founding())
+		return true;
+	return list_length(found->columns) <= FEW_TABLES &&
+		list_length(cvg_table_tree(column->relid, NoLock)) <= FEW_TABLES &&
 		cvg_sql("SELECT WHERE (SELECT sum(pg_relation_size(relid)) FROM (SELECT $1 UNION"
 				"     SELECT relid FROM pg_partition_tree($1)) p (relid)) <= $3"
 				" OR EXISTS (SELECT FROM pg_index i, pg_attribute a WHERE i.indrelid = $1"
@@ -341,7 +348,7 @@ bound_after_use(CvgSequence *seq, const Found *found)
 
 	foreach_ptr(Column, column, found->columns)
 	{
-		int64		after = column->counts && may_be_read(column) ?
+		int64		after = column->counts && may_be_read(found, column) ?
 			bound_after_column(seq, column) : CVG_ID_NO_BOUND;
 
 		bound = Max(bound, after);
@@ -488,6 +495,31 @@ void
 cvg_ids_pass_rows(Oid sequence)
 {
 	adopt(&(Adoption) {cvg_registered_tables(), sequence, cvg_own_numbers()});
+}
+
+void
+cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequences))
+{
+	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.all = true};
+	List	   *all;
+	int			next = 0;
+
+	if (a.own.number == 0)
+		a.own = (CvgOwnNumbers) {1, shares};
+	all = find_sequences(&a);
+	do
+	{
+		List	   *sequences = NIL;
+
+		for (a.found = NIL; next < list_length(all) && list_length(a.found) < part_size; next++)
+		{
+			a.found = lappend(a.found, list_nth(all, next));
+			sequences = lappend_oid(sequences, ((Found *) llast(a.found))->relid);
+		}
+		begin_part(sequences);
+		a.former = cvg_own_numbers();
+		cvg_run_trusted(adopt_found, &a);
+	} while (next < list_length(all));
 }
 
 /* The founder has the first share.  The roster remembers nodes that have left before 0.5.0. */

@@ -31,6 +31,12 @@ extern void cvg_ids_init(void);
 extern void cvg_ids_follow(List *tables);
 extern void cvg_ids_follow_sequence(Oid sequence, bool unused);
 
+/*
+ * For create_group(): take the first of so many id shares, unless the node has one, and share the
+ * sequences in parts of a given size.  begin_part gets the OIDs of each part, and may commit.
+ */
+extern void cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequences));
+
 /* If this node has no id share, warn of each of these tables that uses a sequence. */
 extern void cvg_ids_advise(List *tables);
 

@@ -70,7 +70,16 @@ extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
 
 /* ---- table.c ---- */
 
+/*
+ * Locks that replicating one relation takes, at least: on the table, its TOAST table, their new
+ * files, indexes, types, triggers.  All are kept to the end.
+ */
+#define CVG_LOCKS_PER_TABLE	11
+
 #define CVG_OWN_TRIGGERS	list_make3(CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE)
+
+/* The command that creates one of those.  Only the capture trigger takes the arguments. */
+extern char *cvg_trigger_command(const char *trigger, Oid relid, const char *key_arguments);
 
 /*
  * A table is about to be attached to a replicated one.  If it is replicated itself,
@@ -84,6 +93,12 @@ extern void cvg_table_becomes_partition(Oid relid, Oid root);
  * nodes will create it by the same command, so they are not asked about its key.
  */
 extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent);
+
+/*
+ * Likewise for a table and its partitions, all of which have had cvg_prepare_member().  Its rows
+ * are not logged.  Only DDL has to be locked out for this, and writers just before the commit.
+ */
+extern void cvg_replicate_prepared(List *tree);
 
 /*
  * Adjust sequences and give advice for newly replicated tables.  This reads whole catalogs, so do
@@ -125,6 +140,17 @@ extern void cvg_unreplicate(Oid relid, bool announce);
 
 /* Forget all that is recorded about a table, except its strategies. */
 extern void cvg_registration_delete(Oid relid);
+
+/* ---- prepare_partitions.c ---- */
+
+/* Is this a partitioned table, followed by its partitions, that cvg_replicate_prepared() takes? */
+extern bool cvg_can_prepare(List *tree);
+
+/*
+ * Give one relation of such a tree our triggers, unless it has them.  Its parent must have had its
+ * turn.  One that has been dropped or detached meanwhile is left alone.
+ */
+extern void cvg_prepare_member(Oid root, Oid member);
 
 /* ---- change_key.c ---- */
 
@@ -191,9 +217,9 @@ extern void cvg_accept_states(List *tree);
 
 /*
  * Keep the states of these relations outside.  In one that has none there yet, all rows share a
- * first state.
+ * first state.  has_writers: one that is empty now may have rows when we commit.
  */
-extern void cvg_keep_outside(List *tree);
+extern void cvg_keep_outside(List *tree, bool has_writers);
 
 /*
  * Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not

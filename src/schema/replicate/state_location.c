@@ -129,7 +129,7 @@ cvg_put_first_state(CvgBuf *out)
 }
 
 void
-cvg_keep_outside(List *tree)
+cvg_keep_outside(List *tree, bool has_writers)
 {
 	hide_keys();
 	cvg_foreach_relation(rel, tree, NoLock)
@@ -138,8 +138,8 @@ cvg_keep_outside(List *tree)
 
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			continue;
-		if (rel->rd_rel->relkind == RELKIND_RELATION && RelationGetNumberOfBlocks(rel) > 0 &&
-			!cvg_command_is_foreign())
+		if (rel->rd_rel->relkind == RELKIND_RELATION && !cvg_command_is_foreign() &&
+			(has_writers || RelationGetNumberOfBlocks(rel) > 0))
 			cvg_put_first_state(&state);
 		cvg_states_begin(RelationGetRelid(rel), cvg_buf_slice(&state));
 	}
@@ -348,7 +348,7 @@ cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
 	else if (cvg_has_state_column(relid))
 		cvg_clear_state_column(relid);	/* inherited: its values were copied from other rows */
 	if (place == CVG_STATES_OUTSIDE)
-		cvg_keep_outside(tree);
+		cvg_keep_outside(tree, false);
 	else if (had_states || cvg_command_is_foreign())
 		cvg_add_state_column(relid, false);
 	else if (!cvg_has_state_column(relid) && list_length(cvg_inheritance_tree(relid)) == 1)

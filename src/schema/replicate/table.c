@@ -38,6 +38,7 @@
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
+#include "utils/memutils.h"
 
 Oid
 cvg_ensure_birth_index(Oid relid)
@@ -54,21 +55,37 @@ cvg_ensure_birth_index(Oid relid)
 	return get_relname_relid(name, schema);
 }
 
+char *
+cvg_trigger_command(const char *trigger, Oid relid, const char *key_arguments)
+{
+	char	   *start = psprintf("CREATE OR REPLACE TRIGGER \"%s\"", trigger);
+	char	   *table = cvg_qualified_name(relid);
+
+	if (strcmp(trigger, CVG_TRIGGER_STAMP) == 0)
+		return psprintf("%s BEFORE INSERT OR UPDATE OR DELETE ON %s "
+						"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", start, table);
+	if (strcmp(trigger, CVG_TRIGGER_CAPTURE) == 0)
+		return psprintf("%s AFTER INSERT OR UPDATE OR DELETE ON %s "
+						"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)",
+						start, table, key_arguments);
+	Assert(strcmp(trigger, CVG_TRIGGER_TRUNCATE) == 0);
+	return psprintf("%s BEFORE TRUNCATE ON %s "
+					"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()", start, table);
+}
+
 /* The server clones row triggers to partitions, but not this one. */
 static void
 create_truncate_triggers(List *tree)
 {
 	foreach_oid(member, tree)
-		cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE TRUNCATE ON %s "
-						"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()",
-						CVG_TRIGGER_TRUNCATE, cvg_qualified_name(member));
+		cvg_run_command("%s", cvg_trigger_command(CVG_TRIGGER_TRUNCATE, member, ""));
 }
 
 static void
 create_capture_trigger(Oid relid)
 {
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid), cvg_key_arguments(relid));
+	cvg_run_command("%s",
+					cvg_trigger_command(CVG_TRIGGER_CAPTURE, relid, cvg_key_arguments(relid)));
 }
 
 void
@@ -170,7 +187,7 @@ cvg_adopt_partition(Oid relid)
 	if (always)
 		set_triggers(tree, true);
 	if (cvg_states_outside(cvg_registered_root(relid), NULL))
-		cvg_keep_outside(tree);
+		cvg_keep_outside(tree, false);
 	cvg_invalidate_tree(relid);
 	cvg_accept_states(tree);
 	capture_rows(tree, true);
@@ -221,17 +238,12 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 					RelationGetRelationName(rel))));
 }
 
-/* Make a table replicated, after all checks. */
+/* Record that a table, whose rows have states, is replicated. */
 static void
-enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
+register_table(Oid relid, const CvgRegistration *reg)
 {
 	Relation	rel;
 	int64		missed;
-	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
-
-	cvg_give_states(relid, tree, place);
-	if (!OidIsValid(reg->key_index))
-		reg->key_index = cvg_ensure_birth_index(relid);
 
 	cvg_registration_insert(relid, reg);
 	rel = table_open(relid, NoLock);
@@ -252,14 +264,25 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 	/* do this first: rows are logged with a descriptor that has their columns' numbers */
 	cvg_history_note(rel);
 	table_close(rel, NoLock);
+}
+
+/* Make a table replicated, after all checks. */
+static void
+enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
+{
+	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
+
+	cvg_give_states(relid, tree, place);
+	if (!OidIsValid(reg->key_index))
+		reg->key_index = cvg_ensure_birth_index(relid);
+	register_table(relid, reg);
 	cvg_past_take(pasts, relid);
 
 	if (peer != NULL)
 		cvg_adopt_rows(tree, peer);
 	else
 		capture_rows(tree, false);
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
+	cvg_run_command("%s", cvg_trigger_command(CVG_TRIGGER_STAMP, relid, ""));
 	create_capture_trigger(relid);
 	create_truncate_triggers(tree);
 }
@@ -272,12 +295,50 @@ typedef struct Enrolment
 	const CvgPasts *pasts;
 } Enrolment;
 
+/* One call may enrol thousands of tables, so each gets memory of its own. */
 static void
 run_enrolment(void *arg)
 {
 	Enrolment  *e = arg;
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge enrolment",
+											   ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(mcxt);
 
 	enrol(linitial_oid(e->tree), e->tree, e->reg, e->place, e->pasts);
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}
+
+static void
+check_members(List *tree)
+{
+	cvg_foreach_relation(member, tree, NoLock)
+	{
+		cvg_check_member(member);
+		(void) cvg_check_state_column(member);
+	}
+}
+
+static void
+run_registration(void *arg)
+{
+	Enrolment  *e = arg;
+
+	register_table(linitial_oid(e->tree), e->reg);
+}
+
+void
+cvg_replicate_prepared(List *tree)
+{
+	Relation	rel = table_open(linitial_oid(tree), NoLock);
+	CvgRegistration reg = {cvg_choose_key(rel, NULL), CVG_ON_DELETE_LWW, CVG_GRANULARITY_COLUMN};
+
+	cvg_check_root(rel);
+	cvg_check_column_ids(rel, reg.key_index);
+	table_close(rel, NoLock);
+	check_members(tree);
+	cvg_keep_outside(tree, true);
+	cvg_alter_for_owner(linitial_oid(tree), run_registration, &(Enrolment) {tree, &reg});
 }
 
 void
@@ -353,11 +414,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		forced_column = true;
 	}
 	tree = cvg_table_tree(relid, lockmode);
-	cvg_foreach_relation(member, tree, NoLock)
-	{
-		cvg_check_member(member);
-		(void) cvg_check_state_column(member);
-	}
+	check_members(tree);
 	if (granularity == CVG_GRANULARITY_COLUMN)
 		cvg_check_column_ids(rel, reg.key_index);
 	relation_close(rel, NoLock);

@@ -11,6 +11,9 @@
  * transaction ends: a caller may still hold it, and what it says was true when
  * it was looked up.
  *
+ * Every session hears of every change, and may have thousands of entries.  So a second hash table
+ * leads from what has changed to the entries that were built from it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -20,6 +23,7 @@
 #include "access/xact.h"
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
+#include "lib/ilist.h"
 #include "node/backend/relcache_watch.h"
 #include "node/catalog/history.h"
 #include "node/catalog/key_holds.h"
@@ -39,14 +43,34 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+/* A relation or a catalog row that entries were built from. */
+typedef struct Source
+{
+	uint64		key;			/* an OID, or CATALOG_ROW() */
+	dlist_head	users;			/* of Use */
+} Source;
+
+#define CATALOG_ROW(hash)	(UINT64CONST(1) << 32 | (uint32) (hash))
+
+/* One entry's use of a source; in the memory of the entry's CvgRel. */
+typedef struct Use
+{
+	dlist_node	node;
+	Source	   *source;
+	struct RelEntry *entry;
+	struct Use *next;			/* of the same entry */
+} Use;
+
 typedef struct RelEntry
 {
 	Oid			relid;			/* hash key */
 	CvgRel	   *rel;			/* NULL: not replicated */
 	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
+	Use		   *uses;
 } RelEntry;
 
 static HTAB *rel_cache = NULL;
+static HTAB *sources = NULL;
 static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
 static bool waits_for_members = false;	/* some table is described for an older release than ours */
@@ -100,6 +124,12 @@ members_read_numbers(void)
 static void
 drop_entry(RelEntry *entry)
 {
+	for (Use *use = entry->uses; use != NULL; use = use->next)
+	{
+		dlist_delete(&use->node);
+		if (dlist_is_empty(&use->source->users))
+			(void) hash_search(sources, &use->source->key, HASH_REMOVE, NULL);
+	}
 	if (entry->rel != NULL)
 		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
 	last_entry = NULL;
@@ -107,7 +137,51 @@ drop_entry(RelEntry *entry)
 }
 
 static void
-rel_inval(Datum arg, Oid relid)
+add_use(RelEntry *entry, uint64 key)
+{
+	Use		   *use = MemoryContextAlloc(entry->rel->mcxt, sizeof(Use));
+	bool		found;
+	Source	   *source = hash_search(sources, &key, HASH_ENTER, &found);
+
+	if (!found)
+		dlist_init(&source->users);
+	*use = (Use) {.source = source,.entry = entry,.next = entry->uses};
+	dlist_push_head(&source->users, &use->node);
+	entry->uses = use;
+}
+
+/* Have a new entry dropped when anything changes that it was built from. */
+static void
+watch_sources(RelEntry *entry)
+{
+	PG_TRY();
+	{
+		if (entry->rel->rootid != entry->relid)
+			add_use(entry, entry->rel->rootid);
+		add_use(entry, entry->rel->key_index);
+		for (int i = 0; i < list_length(entry->rel->sources); i++)
+			add_use(entry, CATALOG_ROW(list_nth_int(entry->rel->sources, i)));
+	}
+	PG_CATCH();
+	{
+		drop_entry(entry);
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
+}
+
+/* Drop the entries that were built from a source.  The source goes with the last one. */
+static void
+drop_users(uint64 key)
+{
+	Source	   *source;
+
+	while ((source = hash_search(sources, &key, HASH_FIND, NULL)) != NULL)
+		drop_entry(dlist_head_element(Use, node, &source->users)->entry);
+}
+
+static void
+drop_all(void)
 {
 	HASH_SEQ_STATUS seq;
 	RelEntry   *entry;
@@ -115,27 +189,33 @@ rel_inval(Datum arg, Oid relid)
 	changes_heard++;
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
-	{
-		if (!OidIsValid(relid) || entry->relid == relid ||
-			(entry->rel != NULL && (entry->rel->rootid == relid || entry->rel->key_index == relid)))
-			drop_entry(entry);
-	}
+		drop_entry(entry);
+}
+
+/* A relation was changed; InvalidOid stands for all. */
+static void
+rel_inval(Datum arg, Oid relid)
+{
+	RelEntry   *entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+
+	changes_heard++;
+	if (entry != NULL)
+		drop_entry(entry);
+	if (OidIsValid(relid))
+		drop_users(relid);
+	else
+		drop_all();
 }
 
 /* A schema or a type was changed; hash 0 stands for all. */
 static void
 catalog_inval(Datum arg, int cacheid, uint32 hash)
 {
-	HASH_SEQ_STATUS seq;
-	RelEntry   *entry;
-
 	changes_heard++;
-	hash_seq_init(&seq, rel_cache);
-	while ((entry = hash_seq_search(&seq)) != NULL)
-	{
-		if (entry->rel != NULL && (hash == 0 || list_member_int(entry->rel->sources, (int) hash)))
-			drop_entry(entry);
-	}
+	if (hash != 0)
+		drop_users(CATALOG_ROW(hash));
+	else
+		drop_all();
 }
 
 /* Free the descriptions of tables that were invalidated while they may have been in use. */
@@ -151,6 +231,7 @@ init_cache(void)
 {
 	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info",
 										   ALLOCSET_SMALL_SIZES);
+	sources = CVG_HASH_CREATE("pg_converge sources of relations", uint64, Source, TopMemoryContext);
 	rel_cache = CVG_HASH_CREATE("pg_converge relations", Oid, RelEntry, TopMemoryContext);
 	cvg_watch_relcache(rel_inval);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
@@ -452,6 +533,8 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
 	*entry = (RelEntry) {relid, rel, restored};
+	if (rel != NULL)
+		watch_sources(entry);
 	return rel;
 }
 
@@ -466,7 +549,7 @@ cvg_rel(Relation relation)
 	if (unlikely(waits_for_members) && members_read_numbers())
 	{
 		waits_for_members = false;
-		rel_inval((Datum) 0, InvalidOid);
+		drop_all();
 	}
 	if (last_entry == NULL || last_entry->relid != relid)
 		last_entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);

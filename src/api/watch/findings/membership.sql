@@ -1,5 +1,17 @@
 -- This node's place in its group.
 
+-- code: creation_unfinished
+SELECT 'fail' AS level,
+    format('node %s', current_setting('converge.node_name')) AS subject,
+    'converge.create_group() has not finished, so no node can join' AS finding,
+    'If it has failed or was canceled, call it again.' AS hint,
+    NULL AS command
+FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase
+WHERE d.datname = current_database() AND s.setrole = 0
+    AND EXISTS (SELECT FROM unnest(s.setconfig) c WHERE starts_with(c, 'converge.accept_peers='))
+    AND NOT EXISTS (SELECT FROM converge.roster)
+    AND NOT EXISTS (SELECT FROM converge.stat_get_members());
+
 -- code: join_unfinished
 SELECT 'fail' AS level,
     format('node %s', n.node_name) AS subject,
