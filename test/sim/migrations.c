@@ -10,10 +10,14 @@
  * - Besides, each runs steps on things of its own.  Again there is no conflict, and all of it is
  *   done.
  * - Two nodes run what they like.  No command may fail, and their schemas must end equal.
+ *
+ * Nodes find records by core/schema/record_index.h.  In the last kind they also forget void steps
+ * (core/schema/forget.h).  A fourth kind has one node migrate, while another is then restored from
+ * a backup, and must catch up with the steps that are left.
  */
 #include "seeds.h"
 
-#include "core/schema/migrations.h"
+#include "core/schema/forget.h"
 
 #define NODES		3
 #define TABLES		12
@@ -74,12 +78,17 @@ typedef struct Migration
 	CvgTouch	touches[MAX_STEPS][2 + INDEXES];
 	Command		commands[MAX_STEPS];
 	int			needs[NODES];
+	bool		is_void[MAX_STEPS];
+	CvgMigration left;			/* the record without its void steps */
+	CvgStep		left_steps[MAX_STEPS];
+	int			nkeys;
+	uint64	   *keys;
 } Migration;
 
 typedef struct Node
 {
+	CvgRecordIndex index;		/* first, so that its callback finds the rest */
 	Schema		schema;
-	CvgKnown   *known;
 	Migration	log[MAX_STEPS];
 	int			applied[NODES];
 	CvgStamp	latest[NODES];
@@ -88,6 +97,8 @@ typedef struct Node
 static const char *const names[NODES] = {"a", "b", "c"};
 static Node nodes[NODES];
 static CvgStamp now;
+static CvgStamp forgotten;		/* void steps up to this */
+static bool supersedes;
 static int	conflicts;
 
 /* ---- a server ---- */
@@ -231,6 +242,103 @@ sum_of(const Schema *s, bool conversions)
 	return sum;
 }
 
+/* ---- records ---- */
+
+/* Call when a record is new, or has lost steps.  All nodes that have it see that at once. */
+static void
+index_record(Migration *m)
+{
+	m->left = m->record;
+	m->left.steps = m->left_steps;
+	m->left.nsteps = 0;
+	for (int i = 0; i < m->record.nsteps; i++)
+	{
+		m->left_steps[m->left.nsteps] = m->steps[i];
+		m->left_steps[m->left.nsteps].migration = &m->left;
+		m->left.nsteps += !m->is_void[i];
+	}
+	m->nkeys = cvg_index_keys(&m->left, &m->keys);
+}
+
+static int
+find_records(CvgRecordIndex *index, const CvgRecordRange *range, const CvgMigration ***found)
+{
+	int			origin = range->origin.data[0] - 'a';
+	int			count = ((Node *) index)->applied[origin];
+	int			n = 0;
+
+	*found = palloc(sizeof(CvgMigration *) * (count + 1));
+	for (int i = 0; i < count && n < range->limit; i++)
+	{
+		const Migration *m = &nodes[origin].log[range->latest_first ? count - 1 - i : i];
+
+		for (int k = 0; k < m->nkeys; k++)
+		{
+			if (m->keys[k] == range->key && m->left.stamp > range->after &&
+				m->left.stamp <= range->until)
+				(*found)[n++] = &m->left;
+		}
+	}
+	return n;
+}
+
+static CvgRecordIndex *
+index_of(Node *node)
+{
+	CvgClockEntry latest[NODES];
+	CvgBuf		clock = cvg_new_buf();
+
+	for (int i = 0; i < NODES; i++)
+		latest[i] = (CvgClockEntry) {cvg_slice_cstring(names[i]), node->latest[i]};
+	(void) cvg_vclock_from_entries(latest, NODES, &clock);
+	node->index = (CvgRecordIndex) {cvg_buf_slice(&clock), find_records};
+	return &node->index;
+}
+
+static CvgKnown *
+all_known(const Node *node)
+{
+	CvgKnown   *known = cvg_known_new();
+
+	for (int origin = 0; origin < NODES; origin++)
+	{
+		for (int i = 0; i < node->applied[origin]; i++)
+			(void) cvg_known_add_all(known, &nodes[origin].log[i].left);
+	}
+	return known;
+}
+
+/* Node 0 has all records.  It deletes the void steps of those up to a stamp. */
+static void
+forget(CvgStamp until)
+{
+	const CvgMigration *old[NODES * MAX_STEPS];
+	const CvgStep **steps;
+	int			n = 0;
+
+	for (Node *origin = nodes; origin < nodes + NODES; origin++)
+	{
+		for (int i = 0; i < origin->applied[origin - nodes]; i++)
+		{
+			old[n] = &origin->log[i].left;
+			n += old[n]->stamp > forgotten && old[n]->stamp <= until;
+		}
+	}
+	n = cvg_find_void_steps(index_of(&nodes[0]), old, n, until, &steps);
+	for (int i = 0; i < n; i++)
+	{
+		Migration  *m = (Migration *) ((char *) steps[i]->migration - offsetof(Migration, left));
+
+		m->is_void[(CvgTouch (*)[2 + INDEXES]) steps[i]->touches - m->touches] = true;
+	}
+	for (Node *origin = nodes; origin < nodes + NODES; origin++)
+	{
+		for (int i = 0; i < origin->applied[origin - nodes]; i++)
+			index_record(&origin->log[i]);
+	}
+	forgotten = until;
+}
+
 /* ---- migrating ---- */
 
 static int
@@ -306,30 +414,30 @@ commit(int n, const Command *commands, int count)
 {
 	Node	   *node = &nodes[n];
 	Migration  *m = &node->log[node->applied[n]];
-	CvgClockEntry base[NODES];
-	CvgBuf		clock = cvg_new_buf();
-	int			nbase = 0;
+	CvgKnown   *known = cvg_known_by_index(index_of(node));
+	CvgKnown   *all = all_known(node);
 
-	for (int i = 0; i < NODES; i++)
-	{
-		if (node->latest[i] != 0)
-			base[nbase++] = (CvgClockEntry) {cvg_slice_cstring(names[i]), node->latest[i]};
-	}
-	(void) cvg_vclock_from_entries(base, nbase, &clock);
-	m->record = (CvgMigration) {cvg_slice_cstring(names[n]), ++now, cvg_buf_slice(&clock), count,
-	m->steps};
+	m->record = (CvgMigration) {cvg_slice_cstring(names[n]), ++now, node->index.latest, count,
+	m->steps, supersedes};
+	memset(m->is_void, 0, sizeof(m->is_void));
 	memcpy(m->needs, node->applied, sizeof(m->needs));
 	for (int i = 0; i < count; i++)
 	{
 		uint64		digest = 1;
+		uint64		identity;
 
 		memcpy(&m->commands[i], &commands[i], sizeof(Command));
 		for (size_t k = 0; k < offsetof(Command, along); k++)
 			digest = (digest ^ ((const uint8 *) &commands[i])[k]) * UINT64CONST(0x100000001b3);
 		m->steps[i] = (CvgStep) {&m->record, "", "", digest, 0,
 		touches_of(&m->commands[i], m->touches[i]), m->touches[i]};
-		cvg_step_number(node->known, &m->steps[i]);
+		cvg_step_number(known, &m->steps[i]);
+		identity = m->steps[i].identity;
+		cvg_step_number(all, &m->steps[i]);
+		if (m->steps[i].identity != identity)
+			fail("a step has another identity by the index than by all records");
 	}
+	index_record(m);
 	node->latest[n] = now;
 	node->applied[n]++;
 }
@@ -385,6 +493,7 @@ receive(int n, int origin)
 {
 	Node	   *node = &nodes[n];
 	const Migration *m = &nodes[origin].log[node->applied[origin]];
+	CvgKnown   *known;
 
 	if (node->applied[origin] == nodes[origin].applied[origin])
 		return false;
@@ -393,10 +502,14 @@ receive(int n, int origin)
 		if (node->applied[i] < m->needs[i])
 			return false;
 	}
+	known = cvg_may_have_rivals(index_of(node), &m->left) ? all_known(node) : cvg_known_new();
 	for (int i = 0; i < m->record.nsteps; i++)
 	{
-		CvgRuling	ruling = cvg_step_rule(node->known, &m->steps[i]);
+		CvgRuling	ruling;
 
+		if (m->is_void[i])
+			continue;
+		ruling = cvg_step_rule(known, &m->steps[i]);
 		conflicts += ruling.rival != NULL;
 		if (!ruling.is_twin)
 			apply_step(&node->schema, m->commands[i], &m->steps[i], &ruling);
@@ -434,11 +547,11 @@ begin(Schema *first)
 	for (int n = 0; n < NODES; n++)
 	{
 		nodes[n].schema = *first;
-		nodes[n].known = cvg_known_new();
 		memset(nodes[n].applied, 0, sizeof(nodes[n].applied));
 		memset(nodes[n].latest, 0, sizeof(nodes[n].latest));
 	}
-	now = conflicts = 0;
+	now = forgotten = conflicts = 0;
+	supersedes = below(4) > 0;
 }
 
 static void
@@ -500,18 +613,64 @@ run_rivals(void)
 			if (sum_of(&nodes[n].schema, false) != sum_of(&nodes[0].schema, false))
 				fail("nodes 0 and %d differ after round %d", n, round);
 		}
+		if (supersedes)
+			forget(forgotten + below((int) (now - forgotten) + 1));
 	}
+}
+
+/* Node 0 migrates.  Node 1 has a backup from some time, and gets only what is not forgotten. */
+static void
+run_restore(void)
+{
+	int			backup = below(12);
+	CvgKnown   *restored = cvg_known_new();
+
+	for (int i = 0; i < 3; i++)
+	{
+		/* tables from before the group */
+		for (int n = 0; n < 2; n++)
+			snprintf(nodes[n].schema.tables[i].name, NAME, "t%da", i);
+	}
+	for (int i = 0; i < 24; i++)
+	{
+		Command		commands[2];
+		int			count = 1 + below(2);
+
+		for (int k = 0; k < count; k++)
+			commands[k] = next_command(&nodes[0].schema, "a", false);
+		commit(0, commands, count);
+		if (i < backup && receive(1, 0))
+			(void) cvg_known_add_all(restored, &nodes[0].log[i].record);
+		else if (below(4) == 0)
+			forget(forgotten + below((int) (now - forgotten) + 1));
+	}
+	for (const Migration *m = nodes[0].log; m < nodes[0].log + backup; m++)
+	{
+		CvgThing	object;
+
+		for (int i = 0; i < m->record.nsteps; i++)
+		{
+			if (m->is_void[i] && cvg_find_leftover(restored, &m->steps[i], &object))
+				drop_thing(&nodes[1].schema, object);
+		}
+	}
+	while (receive(1, 0))
+		;
+	if (sum_of(&nodes[1].schema, true) != sum_of(&nodes[0].schema, true))
+		fail("the restored node differs");
 }
 
 void
 run_history(void)
 {
 	static Schema single;
-	int			kind = below(3);
+	int			kind = below(4);
 
 	begin(&single);
 	if (kind < 2)
 		run_one_plan(&single, kind == 1);
-	else
+	else if (kind == 2)
 		run_rivals();
+	else
+		run_restore();
 }

@@ -10,6 +10,10 @@ CREATE TABLE converge.commands (
     issued_at timestamptz NOT NULL,
     _converge converge.row_state
 );
+CREATE INDEX commands_notes_idx ON converge.commands (id)
+    WHERE pg_catalog.starts_with(command, '-- ');
+CREATE INDEX commands_grants_idx ON converge.commands (issued_at)
+    WHERE command COLLATE pg_catalog."C" OPERATOR(pg_catalog.~*) 'grant|owne[rd]';
 COMMENT ON TABLE converge.commands IS 'replicated commands; see converge.execute_ddl()';
 COMMENT ON COLUMN converge.commands.role IS 'role that issued the command';
 COMMENT ON COLUMN converge.commands.settings IS
@@ -25,8 +29,28 @@ CREATE TABLE converge.notes (
 );
 CREATE INDEX notes_facts_idx ON converge.notes USING gin (facts pg_catalog.jsonb_path_ops)
     WITH (fastupdate = off);
+-- An id is a replica id, ":" and a stamp.  The queries of src/node/catalog/notes.c match these.
+CREATE INDEX notes_origin_idx ON converge.notes (
+    (pg_catalog.split_part(id, ':', 1) COLLATE pg_catalog."C"),
+    (pg_catalog.lpad(pg_catalog.split_part(id, ':', 2), 19, '0') COLLATE pg_catalog."C"))
+    WHERE kind OPERATOR(pg_catalog.=) 'migration';
+CREATE INDEX notes_stamp_idx ON converge.notes (kind,
+    (pg_catalog.lpad(pg_catalog.split_part(id, ':', 2), 19, '0') COLLATE pg_catalog."C"));
+CREATE INDEX notes_table_idx ON converge.notes (
+    (facts OPERATOR(pg_catalog.->>) 'table'), (facts OPERATOR(pg_catalog.->>) 'schema'), kind,
+    (COALESCE(facts OPERATOR(pg_catalog.->) 'round', facts OPERATOR(pg_catalog.->) 'number', '0')))
+    WHERE kind OPERATOR(pg_catalog.<>) 'migration';
 COMMENT ON TABLE converge.notes IS 'what nodes tell each other about their tables and migrations';
 @replicated_table table=notes keys=1
+
+-- See src/core/schema/record_index.h.
+CREATE TABLE converge.record_keys (
+    key int8,
+    origin text COLLATE pg_catalog."C",
+    stamp int8,
+    PRIMARY KEY (key, origin, stamp)
+);
+COMMENT ON TABLE converge.record_keys IS 'internal: an index of the migrations in converge.notes';
 
 CREATE TABLE converge.command_results (
     id text PRIMARY KEY,
@@ -60,6 +84,15 @@ COMMENT ON TABLE converge.seen_commands IS
     'replicated commands already received, which are not run again, even after restoring a dump';
 GRANT SELECT ON converge.seen_commands TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.seen_commands', '');
+
+CREATE TABLE converge.seen_until (
+    origin text PRIMARY KEY,
+    stamp int8 NOT NULL
+);
+COMMENT ON TABLE converge.seen_until IS
+    'all commands of a replica id up to this stamp count as listed in converge.seen_commands';
+GRANT SELECT ON converge.seen_until TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.seen_until', '');
 
 CREATE TABLE converge.settled_commands (id text PRIMARY KEY);
 COMMENT ON TABLE converge.settled_commands IS

@@ -187,7 +187,8 @@ COMMENT ON COLUMN converge.dumped_schema.drop_commands IS
 
 CREATE VIEW converge.fresh_database AS
     SELECT WHERE NOT EXISTS (SELECT FROM converge.replicated_names)
-        AND NOT EXISTS (SELECT FROM converge.seen_commands);
+        AND NOT EXISTS (SELECT FROM converge.seen_commands)
+        AND NOT EXISTS (SELECT FROM converge.seen_until);
 COMMENT ON VIEW converge.fresh_database IS
     'internal: has a row if there is no replicated table, and no replicated DDL has run';
 

@@ -70,9 +70,9 @@ cvg_get_object_name(CvgReader *r)
 
 /* The number of a table or column (columns.h).  Number 1 is not written. */
 static int
-get_number(CvgReader *r, bool written)
+get_number(CvgReader *r, bool written, int max)
 {
-	int			number = written ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : 1;
+	int			number = written ? (int) cvg_get_varint_max(r, max) : 1;
 
 	cvg_reader_fail_if(r, written && number < 2, CVG_E_MALFORMED);
 	return number;
@@ -96,7 +96,7 @@ get_head(CvgReader *r, CvgDescriptor *desc)
 	desc->granularity = (CvgGranularity) granularity;
 	desc->schema = cvg_get_object_name(r);
 	desc->table = cvg_get_object_name(r);
-	desc->number = get_number(r, (desc->flags & CVG_DESC_NUMBER) != 0);
+	desc->number = get_number(r, (desc->flags & CVG_DESC_NUMBER) != 0, CVG_MAX_TABLE_NUMBER);
 	desc->flags &= ~CVG_DESC_NUMBER;
 }
 
@@ -126,7 +126,7 @@ get_column(CvgReader *r, CvgColumn *col)
 		col->set_at = cvg_get_int64(r);
 		cvg_reader_fail_if(r, col->set_at == 0 || (col->flags & CVG_COL_MERGED), CVG_E_MALFORMED);
 	}
-	col->number = get_number(r, (col->flags & CVG_COL_NUMBER) != 0);
+	col->number = get_number(r, (col->flags & CVG_COL_NUMBER) != 0, PG_INT16_MAX);
 	col->flags &= ~CVG_COL_NUMBER;
 }
 

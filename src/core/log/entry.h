@@ -58,6 +58,9 @@
 /* Limit for one name in a descriptor: a qualified, quoted type name fits. */
 #define CVG_MAX_NAME			512
 
+/* Of the tables of one name (core/schema/tables.h).  Before 0.6.0 it was PG_INT16_MAX. */
+#define CVG_MAX_TABLE_NUMBER	1000000000
+
 #define CVG_MAX_DESCRIPTORS		65535
 #define CVG_MAX_BODY			(1024 * 1024 * 1024 - 4096)
 

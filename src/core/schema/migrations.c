@@ -33,6 +33,8 @@ struct CvgKnown
 	int			nlinks;
 	int			nbuckets;
 	Link	  **buckets;
+	CvgSeriesFn	fetch;			/* NULL if all related steps have been added */
+	void	   *fetch_arg;
 };
 
 /* ----------------------------------------------------------------
@@ -165,6 +167,35 @@ cvg_known_add(CvgKnown *known, const CvgStep *step)
 	}
 }
 
+bool
+cvg_known_add_all(CvgKnown *known, const CvgMigration *migration)
+{
+	if (migration->nsteps == 0)
+		return false;
+	foreach_link(link, known, migration->steps[0].identity)
+	{
+		if (link->step == migration->steps)
+			return false;
+	}
+	for (int i = 0; i < migration->nsteps; i++)
+		cvg_known_add(known, &migration->steps[i]);
+	return true;
+}
+
+void
+cvg_known_set_fetch(CvgKnown *known, CvgSeriesFn fn, void *arg)
+{
+	known->fetch = fn;
+	known->fetch_arg = arg;
+}
+
+static void
+fetch_series(CvgKnown *known, uint64 series)
+{
+	if (known->fetch != NULL)
+		known->fetch(known, series, known->fetch_arg);
+}
+
 void
 cvg_step_keys(const CvgStep *step, CvgKeyFn fn, void *arg)
 {
@@ -185,8 +216,8 @@ cvg_step_keys(const CvgStep *step, CvgKeyFn fn, void *arg)
  * ----------------------------------------------------------------
  */
 
-static bool
-is_later(const CvgStep *a, const CvgStep *b)
+bool
+cvg_step_is_later(const CvgStep *a, const CvgStep *b)
 {
 	if (a->migration == b->migration)
 		return a > b;
@@ -219,9 +250,9 @@ are_rivals(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
 
 /* Which of two steps counts, if both give a name to the same thing? */
 static bool
-supersedes(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
+overrides(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
 {
-	return are_rivals(known, a, b) ? is_later(a, b) :
+	return are_rivals(known, a, b) ? cvg_step_is_later(a, b) :
 		a->identity != b->identity && has_seen(known, a, b);
 }
 
@@ -230,7 +261,7 @@ static bool
 ousts(const Link *a, const Link *b)
 {
 	return a->touch->kind != b->touch->kind ? a->touch->kind == CVG_RENAMES :
-		is_later(a->step, b->step);
+		cvg_step_is_later(a->step, b->step);
 }
 
 /* ----------------------------------------------------------------
@@ -238,17 +269,39 @@ ousts(const Link *a, const Link *b)
  * ----------------------------------------------------------------
  */
 
-/* The id of what has the name with this key.  Of rivals, that is the one which was not ousted. */
-static uint64
-look_up_id(const CvgKnown *known, uint64 key)
+/* For qsort(): links by the order of their steps. */
+static int
+compare_links(const void *a, const void *b)
 {
-	const Link *last = NULL;
+	const CvgStep *x = (*(const Link *const *) a)->step;
+	const CvgStep *y = (*(const Link *const *) b)->step;
 
+	return cvg_step_is_later(x, y) - cvg_step_is_later(y, x);
+}
+
+/*
+ * The id of what has the name with this key.  Of rivals, that is the one which was not ousted.
+ * Among three, that may depend on the order in which they are compared.
+ */
+static uint64
+look_up_id(CvgKnown *known, uint64 key)
+{
+	const Link **givers = NULL;
+	const Link *last = NULL;
+	int			n = 0;
+	int			room = 0;
+
+	fetch_series(known, key);
 	foreach_giver(link, known, key)
+		*CVG_PUSH(givers, n, room) = link;
+	if (n > 1)
+		qsort(givers, n, sizeof(Link *), compare_links);
+	for (int i = 0; i < n; i++)
 	{
-		if (last == NULL || (are_rivals(known, link->step, last->step) ? ousts(link, last) :
-							 supersedes(known, link->step, last->step)))
-			last = link;
+		if (last == NULL ||
+			(are_rivals(known, givers[i]->step, last->step) ? ousts(givers[i], last) :
+			 overrides(known, givers[i]->step, last->step)))
+			last = givers[i];
 	}
 	return last != NULL ? thing_id(last->touch) : key;
 }
@@ -266,33 +319,121 @@ sets_same(const CvgTouch *a, const CvgTouch *b)
 	return a->kind == CVG_SETS && b->kind == CVG_SETS && strcmp(a->detail, b->detail) == 0;
 }
 
-/* Add the identity of a step to a sum, once for all its twins. */
+uint64
+cvg_name_series(const CvgTouch *touch)
+{
+	return gives_name(touch) ? name_key(touch) : 0;
+}
+
+uint64
+cvg_definition_series(uint64 object_id, uint64 part_id)
+{
+	return hash_number(part_id, object_id);
+}
+
+uint64
+cvg_change_series(const CvgTouch *touch)
+{
+	uint64		definition = cvg_definition_series(touch->object_id, touch->part_id);
+
+	return touch->kind == CVG_USES ? 0 :
+		defines(touch) ? definition : hash_name(touch->detail, definition);
+}
+
+/* Twins may differ in what they drop by the way. */
+static bool
+belongs_to(const CvgStep *step, uint64 series)
+{
+	bool		belongs = step->digest == series;
+
+	for (int i = 0; i < step->ntouches && !belongs; i++)
+		belongs = cvg_change_series(&step->touches[i]) == series;
+	return belongs;
+}
+
+/* Add the identity of a step to the sum of a series, once for all its twins. */
 static void
-count_step(const CvgKnown *known, const CvgStep *step, uint64 *sum)
+count_step(const CvgKnown *known, const CvgStep *step, uint64 series, uint64 *sum)
 {
 	foreach_link(twin, known, step->identity)
 	{
-		if (twin->step->identity == step->identity && is_later(twin->step, step))
+		if (twin->step->identity == step->identity && cvg_step_is_later(twin->step, step) &&
+			belongs_to(twin->step, series))
 			return;
 	}
 	*sum += step->identity;
 }
 
+/* A link without a touch is under the digest of its step. */
+static bool
+is_in_series(const Link *link, uint64 series)
+{
+	return link->touch == NULL ? link->key == series :
+		link->touch->object_id == link->key && cvg_change_series(link->touch) == series;
+}
+
+/* Find each origin's last step that supersedes others of a series, and return their number. */
+static int
+find_ends(const CvgKnown *known, uint64 key, uint64 series, const CvgStep ***ends)
+{
+	int			n = 0;
+	int			room = 0;
+
+	foreach_link(link, known, key)
+	{
+		const CvgMigration *migration = link->step->migration;
+		int			i = 0;
+
+		if (!migration->supersedes || !is_in_series(link, series))
+			continue;
+		while (i < n && !cvg_slice_eq((*ends)[i]->migration->origin, migration->origin))
+			i++;
+		if (i == n)
+			*CVG_PUSH(*ends, n, room) = link->step;
+		else if (cvg_step_is_later(link->step, (*ends)[i]))
+			(*ends)[i] = link->step;
+	}
+	return n;
+}
+
+/* The sum of the identities of the steps of a series that count.  They are linked under key. */
+static uint64
+sum_series(CvgKnown *known, uint64 key, uint64 series)
+{
+	const CvgStep **ends = NULL;
+	uint64		sum = 0;
+	int			nends;
+
+	fetch_series(known, series);
+	nends = find_ends(known, key, series, &ends);
+	foreach_link(link, known, key)
+	{
+		bool		counts = is_in_series(link, series);
+
+		for (int i = 0; i < nends && counts; i++)
+			counts = ends[i]->identity == link->step->identity ||
+				!has_seen(known, ends[i], link->step);
+		if (counts)
+			count_step(known, link->step, series, &sum);
+	}
+	return sum;
+}
+
 /* Look up the ids of a touch, and return a hash of the steps that have defined its thing. */
 static uint64
-number_touch(const CvgKnown *known, CvgTouch *touch)
+number_touch(CvgKnown *known, CvgTouch *touch)
 {
-	uint64		sum = 0;
+	uint64		sum;
 
 	touch->object_id = look_up_id(known, hash_name(touch->thing.object, 0));
 	if (!is_whole(touch))
 		touch->part_id = look_up_id(known, hash_name(touch->thing.part, touch->object_id));
-	foreach_touch(link, known, touch->object_id)
-	{
-		if (link->touch->part_id == touch->part_id &&
-			(defines(link->touch) || sets_same(link->touch, touch)))
-			count_step(known, link->step, &sum);
-	}
+	if (touch->element == CVG_BY_THE_WAY)
+		return 0;
+	sum = sum_series(known, touch->object_id,
+					 cvg_definition_series(touch->object_id, touch->part_id));
+	if (touch->kind == CVG_SETS && !defines(touch))
+		sum += sum_series(known, touch->object_id, cvg_change_series(touch));
 	return hash_number(sum, thing_id(touch));
 }
 
@@ -301,14 +442,10 @@ cvg_step_number(CvgKnown *known, CvgStep *step)
 {
 	uint64		sum = 0;
 
-	foreach_link(link, known, step->digest)
-		count_step(known, link->step, &sum);
+	if (step->ntouches > 0)
+		sum = sum_series(known, step->digest, step->digest);
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
-	{
-		uint64		definition = number_touch(known, touch);
-
-		sum += touch->element != CVG_BY_THE_WAY ? definition : 0;
-	}
+		sum += number_touch(known, touch);
 	step->identity = hash_number(sum, step->digest);
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 	{
@@ -397,6 +534,17 @@ is_dropped(const CvgKnown *known, const CvgTouch *touch)
 	return false;
 }
 
+bool
+cvg_step_has_namesake(const CvgKnown *known, const CvgStep *step)
+{
+	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+	{
+		if (gives_name(touch) && find_namesake(known, &(Link) {0, step, touch}, false) != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* What the thing of a touch is called after all known steps. */
 static CvgThing
 present_names(const CvgKnown *known, const CvgTouch *touch)
@@ -408,11 +556,20 @@ present_names(const CvgKnown *known, const CvgTouch *touch)
 		const Link **best = &last[is_whole(link->touch)];
 
 		if (gives_name(link->touch) && covers(link->touch, touch) &&
-			(*best == NULL || supersedes(known, link->step, (*best)->step)))
+			(*best == NULL || overrides(known, link->step, (*best)->step)))
 			*best = link;
 	}
 	return (CvgThing) {last[1] != NULL ? name_given(last[1]->touch) : touch->thing.object,
 	last[0] != NULL ? name_given(last[0]->touch) : touch->thing.part};
+}
+
+bool
+cvg_thing_remains(const CvgKnown *known, const CvgTouch *touch, CvgThing *now)
+{
+	if (is_dropped(known, touch) || is_lost(known, touch, 0))
+		return false;
+	*now = present_names(known, touch);
+	return true;
 }
 
 /* ----------------------------------------------------------------
@@ -453,11 +610,11 @@ meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTou
 	else if (touch->part_id != other->part_id)
 		return;
 	else if (sets_same(touch, other))
-		fate->skip |= is_later(rival->step, step);
+		fate->skip |= cvg_step_is_later(rival->step, step);
 	else if (sets_type(touch) && sets_type(other))
 	{
 		note_conflict(ruling, rival, touch);
-		fate->skip |= is_later(rival->step, step);
+		fate->skip |= cvg_step_is_later(rival->step, step);
 		fate->converted |= other->kind == CVG_CONVERTS;
 		fate->values_differ = true;
 	}

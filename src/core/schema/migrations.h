@@ -13,6 +13,11 @@
  * identity, however they cut their migrations into transactions.  Such a *twin* counts as done.
  * A step that touches nothing, such as a REFRESH, has no twins.
  *
+ * The steps with the same words form a *series*, and so do those that give one name, define one
+ * thing, or set one property of it.  Of a series, an identity includes only the steps that no later
+ * one has *superseded*: the later one's identity includes those.  So it takes only the end of a
+ * series to number a step (record_index.h), and its beginning can be forgotten (forget.h).
+ *
  * Any other step is held against its *rivals*, the steps that its node did not have:
  *
  * - It runs if they touch other things, under the names that its things have by now.
@@ -48,6 +53,8 @@ typedef enum CvgTouchKind
 
 /* The property of CREATE OR REPLACE, which also makes a thing that is missing. */
 #define CVG_PROPERTY_ALL	"definition"
+
+#define CVG_PROPERTY_COMMENT	"comment"
 
 /* The detail of CVG_USES for a subcommand that has found nothing to drop. */
 #define CVG_NOTHING			"nothing"
@@ -95,6 +102,7 @@ struct CvgMigration
 								 * had */
 	int			nsteps;
 	CvgStep    *steps;
+	bool		supersedes;		/* false while a member runs a release that counts every step */
 };
 
 /* Steps that a node has, which need to include only the related ones.  All is palloc'ed. */
@@ -103,12 +111,37 @@ typedef struct CvgKnown CvgKnown;
 extern CvgKnown *cvg_known_new(void);
 extern void cvg_known_add(CvgKnown *known, const CvgStep *step);
 
+/* Add all steps of a migration; false if they are there already, or if it has none. */
+extern bool cvg_known_add_all(CvgKnown *known, const CvgMigration *migration);
+
+/* Have fn add the steps that count of a series, whenever numbering is about to look at it. */
+typedef void (*CvgSeriesFn) (CvgKnown *known, uint64 series, void *arg);
+extern void cvg_known_set_fetch(CvgKnown *known, CvgSeriesFn fn, void *arg);
+
 /*
  * Two migrations are related if one changes a key that the other changes or uses.  This calls fn
  * for the keys of a step; for those of ids only once the step is numbered.
  */
 typedef void (*CvgKeyFn) (uint64 key, bool changes, void *arg);
 extern void cvg_step_keys(const CvgStep *step, CvgKeyFn fn, void *arg);
+
+/*
+ * The keys of series: of the name that a touch gives, of what it defines or sets, and of the
+ * definition of a thing.  The first two are 0 if it does nothing of the kind.  That of a step's
+ * words is its digest.
+ */
+extern uint64 cvg_name_series(const CvgTouch *touch);
+extern uint64 cvg_change_series(const CvgTouch *touch);
+extern uint64 cvg_definition_series(uint64 object_id, uint64 part_id);
+
+/* Is the first step later than the second, in the order that all nodes agree on? */
+extern bool cvg_step_is_later(const CvgStep *a, const CvgStep *b);
+
+/* Has a rival given another thing a name that this step gives? */
+extern bool cvg_step_has_namesake(const CvgKnown *known, const CvgStep *step);
+
+/* If the thing of a touch is still there after all known steps, set *now to its names. */
+extern bool cvg_thing_remains(const CvgKnown *known, const CvgTouch *touch, CvgThing *now);
 
 /* On the migrating node, for one step after the other: set its identity and its ids, and add it. */
 extern void cvg_step_number(CvgKnown *known, CvgStep *step);

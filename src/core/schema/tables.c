@@ -72,7 +72,7 @@ cvg_name_number(CvgSlice *name)
 
 	if (end == NULL)
 		return 1;
-	for (size_t i = end + 1 - name->data; i < name->len && number < PG_INT16_MAX; i++)
+	for (size_t i = end + 1 - name->data; i < name->len && number <= CVG_MAX_TABLE_NUMBER / 10; i++)
 		number = number * 10 + (uint8) (name->data[i] - '0') % 10;
 	name->len = end - name->data;
 	return Max(number, 1);

@@ -20,6 +20,7 @@
 #include "node/catalog/versions.h"
 #include "node/peer/conn.h"
 #include "port/pg_bitutils.h"
+#include "replication/apply/apply.h"
 #include "storage/bufmgr.h"
 #include "storage/table/relcache.h"
 #include "utils/hsearch.h"
@@ -397,6 +398,19 @@ cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer)
 		add_table(census, table);
 	}
 	cvg_check_message(cvg_reader_finish(&r, NULL), peer, "list of keys");
+}
+
+void
+cvg_census_limit_to_commands(CvgCensus *census)
+{
+	List	   *all = census->listed;
+
+	census->listed = NIL;
+	foreach_ptr(Table, table, all)
+	{
+		if (cvg_descriptor_is_commands(cvg_rel_by_oid(table->relid)->desc))
+			census->listed = lappend(census->listed, table);
+	}
 }
 
 /* Has the peer deleted the row at hand? */

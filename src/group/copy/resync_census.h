@@ -37,6 +37,9 @@ extern CvgSlice cvg_census_request(CvgDb *db);
 extern CvgCensus *cvg_census_new(CvgSlice replica_id);
 extern void cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer);
 
+/* Leave out all tables but converge.commands and converge.notes. */
+extern void cvg_census_limit_to_commands(CvgCensus *census);
+
 /*
  * Pass 'R' messages to fn that delete the rows which the peer does not have.  Their tombstones are
  * covered by "stable", the peer's stable clock, so they count as absent from the start.

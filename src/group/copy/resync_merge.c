@@ -32,6 +32,7 @@
 #include "group/copy/resync_census.h"
 #include "group/copy/resync_commands.h"
 #include "group/copy/resync_detached.h"
+#include "group/copy/resync_forgotten.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
@@ -487,26 +488,73 @@ merge_message(CvgBuf *message, void *arg)
 	LWLockRelease(&rs->db->lock);
 }
 
-/* Delete the rows that a census has found the peer to have deleted and forgotten. */
-static void
-remove_forgotten(Merge *m)
+/* The census in the spool, or NULL.  Switches to the transaction's memory. */
+static CvgCensus *
+read_census(Merge *m)
 {
 	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_CENSUS};
 	CvgCensus  *census = NULL;
 	CvgSlice	message;
 
-	while (!m->renewed && next_message(m, &cursor, &message))
+	while (next_message(m, &cursor, &message))
 	{
 		MemoryContextSwitchTo(TopTransactionContext);
 		if (census == NULL)
 			census = cvg_census_new(cvg_slice_cstring(m->rs->db->replica_id));
 		cvg_census_take(census, message, m->rs->peer);
 	}
+	MemoryContextSwitchTo(TopTransactionContext);
+	return census;
+}
+
+/* Delete the rows that a census has found the peer to have deleted and forgotten. */
+static void
+remove_forgotten(Merge *m)
+{
+	CvgCensus  *census = m->renewed ? NULL : read_census(m);
+
 	if (census == NULL)
 		return;
-	MemoryContextSwitchTo(TopTransactionContext);
 	cvg_apply_stable(m->start.stable);
 	cvg_census_remove(census, m->start.stable, merge_message, m);
+}
+
+/* A CvgCensusFn. */
+static void
+keep_message(CvgBuf *message, void *arg)
+{
+	List	  **messages = arg;
+
+	*messages = lappend(*messages, memcpy(palloc_object(CvgBuf), message, sizeof(CvgBuf)));
+}
+
+/*
+ * Follow the group in forgetting commands, before those are run that came afterwards.  The deletes
+ * that still have tombstones are among the commands, and early enough there.
+ */
+static void
+forget_commands(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_COMMANDS};
+	CvgCensus  *census = read_census(m);
+	List	   *deletes = NIL;
+	List	   *ids = NIL;
+	CvgSlice	message;
+
+	if (census != NULL)
+	{
+		cvg_census_limit_to_commands(census);
+		cvg_census_remove(census, m->start.stable, keep_message, &deletes);
+	}
+	foreach_ptr(CvgBuf, delete, deletes)
+		ids = cvg_add_deleted_commands(ids, cvg_buf_slice(delete));
+	while (next_message(m, &cursor, &message))
+		ids = cvg_add_deleted_commands(ids, message);
+	cvg_drop_leftovers(&m->replay, ids);
+	foreach_ptr(CvgBuf, delete, deletes)
+		merge_message(delete, m);
+	if (deletes != NIL)
+		cvg_apply_settle(false);
 }
 
 /*
@@ -614,6 +662,7 @@ merge_spool(Merge *m)
 	CvgSlice	message;
 
 	cvg_replay_begin(&m->replay, m->rs->peer, m->stable);
+	forget_commands(m);
 	foresee_migrations(m);
 	while (next_message(m, &cursor, &message))
 	{

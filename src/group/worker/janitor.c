@@ -484,6 +484,7 @@ static Task tasks[] = {
 	{"look for quarantined rows", look_for_quarantine, 1000},
 	{"compare tables with peers", cvg_comparer_tend, 1000},
 	{"run pending commands", cvg_command_runner_tend, 0},
+	{"remove old commands", cvg_forgetting_tend, 1000},
 	{"record new key indexes", note_key_indexes, 5000},
 	{"recheck quarantined rows", sweep_quarantine, 5000},
 	{"retry quarantined changes", cvg_retry_changes, 0},

@@ -15,6 +15,9 @@
 /* Run the housekeeping that is due.  Call outside a transaction; errors are logged, not raised. */
 extern void cvg_janitor_run(CvgDb *db);
 
+/* A task of the janitor: remove old commands, if it is time.  Makes its own transactions. */
+extern void cvg_forgetting_tend(CvgDb *db);
+
 /* Start listening on converge.notify_channels; forward notifications, once per turn. */
 extern void cvg_listener_start(void);
 extern void cvg_listener_run(CvgDb *db);

@@ -43,7 +43,7 @@ cvg_command_write(const CvgCommand *command)
 static List *
 find_commands(const char *condition, const char *arg)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
+	CvgTrusted	caller = cvg_trusted_begin_indexed();
 	const char *columns = "id, command, role";
 	List	   *commands = NIL;
 	uint64		n;
@@ -93,7 +93,8 @@ cvg_command_find(const char *id, CvgCommand *command)
 List *
 cvg_commands_like(const char *prefix)
 {
-	return find_commands("command OPERATOR(pg_catalog.^@) $1", prefix);
+	Assert(strncmp(prefix, "-- ", 3) == 0);
+	return find_commands("starts_with(command, '-- ') AND starts_with(command, $1)", prefix);
 }
 
 /* Ids end with ":" and a stamp.  Notes about tables start with "-- " and are skipped. */
@@ -125,7 +126,12 @@ cvg_command_stamp(const char *id)
 bool
 cvg_command_was_seen(const char *id)
 {
-	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
+	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "seen_until")))
+		return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
+	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1"
+						   " UNION ALL SELECT FROM converge.seen_until"
+						   " WHERE origin = split_part($1, ':', 1) AND stamp >= $2 AND $2 > 0",
+						   "sl", id, cvg_command_stamp(id)) > 0;
 }
 
 void
@@ -138,10 +144,15 @@ cvg_command_seen(const char *id)
 const char *
 cvg_latest_grant(void)
 {
-	const char *id = cvg_trusted_text("SELECT id FROM converge.commands"
-									  " WHERE command COLLATE \"C\" ~* 'grant|owne[rd]'"
-									  " ORDER BY issued_at DESC LIMIT 1", "");
+	CvgTrusted	caller = cvg_trusted_begin_indexed();
+	uint64		n = cvg_sql("SELECT id FROM converge.commands"
+							" WHERE command COLLATE \"C\" ~* 'grant|owne[rd]'"
+							" ORDER BY issued_at DESC LIMIT 1", "");
+	const char *id;
 
+	MemoryContextSwitchTo(caller.mcxt);
+	id = n > 0 ? cvg_sql_text(0, 1) : NULL;
+	cvg_trusted_end(&caller);
 	return id != NULL ? id : "";
 }
 
@@ -200,6 +211,54 @@ cvg_commands_note_all(void)
 							"UNION ALL %s ON CONFLICT DO NOTHING", cvg_note_ids_query()), "");
 	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() "
 				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
+}
+
+/* ----------------------------------------------------------------
+ *		Forgetting
+ * ----------------------------------------------------------------
+ */
+
+#define STAMP_OF_ID		"substring(id, ':([0-9]{1,18})$')::int8"
+
+CvgStamp
+cvg_oldest_failed_command(void)
+{
+	const char *stamp = cvg_trusted_text("SELECT min(" STAMP_OF_ID ") FROM converge.command_results"
+										 " JOIN converge.commands USING (id)"
+										 " WHERE error IS NOT NULL", "");
+
+	return stamp != NULL ? pg_strtoint64(stamp) : PG_INT64_MAX;
+}
+
+void
+cvg_command_delete(const char *id)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.commands WHERE id = $1", "s", id);
+}
+
+void
+cvg_commands_seen_until(const char *origin, CvgStamp stamp)
+{
+	(void) cvg_trusted_sql("WITH gone AS (DELETE FROM converge.seen_commands"
+						   "   WHERE split_part(id, ':', 1) = $1 AND " STAMP_OF_ID " <= $2"
+						   "   RETURNING " STAMP_OF_ID " AS stamp)"
+						   " INSERT INTO converge.seen_until AS s"
+						   " SELECT $1, max(stamp) FROM gone HAVING count(*) > 0 "
+						   "ON CONFLICT (origin) DO UPDATE "
+						   "SET stamp = greatest(s.stamp, excluded.stamp)",
+						   "sl", origin, stamp);
+}
+
+/* Somebody may have settled a command whose entry still waits. */
+void
+cvg_command_results_trim(CvgStamp until)
+{
+	foreach_ptr(char, table, list_make2("command_results", "settled_commands"))
+		(void) cvg_trusted_sql(psprintf("DELETE FROM converge.%s r WHERE NOT EXISTS"
+										"   (SELECT FROM (SELECT id FROM converge.commands"
+										"     UNION ALL %s) c WHERE c.id = r.id)"
+										" AND " STAMP_OF_ID " <= $1", table, cvg_note_ids_query()),
+							   "l", until);
 }
 
 /* ----------------------------------------------------------------

@@ -36,7 +36,7 @@ extern CvgStamp cvg_command_stamp(const char *id);
 extern bool cvg_command_was_seen(const char *id);
 extern void cvg_command_seen(const char *id);
 
-/* The commands (CvgCommand *) whose text starts with prefix. */
+/* The commands (CvgCommand *) whose text starts with prefix, which starts with "-- ". */
 extern List *cvg_commands_like(const char *prefix);
 
 /* The commands that ran here and are later than stamp, in no particular order. */
@@ -60,6 +60,18 @@ extern bool cvg_command_is_settled(const char *id);
 
 /* Mark all commands and notes as done.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
+
+/* The stamp of the oldest command that has failed or was skipped here; PG_INT64_MAX if none. */
+extern CvgStamp cvg_oldest_failed_command(void);
+
+/* Delete a command on all nodes. */
+extern void cvg_command_delete(const char *id);
+
+/* All of a replica id's commands and notes up to a stamp have been seen: keep one row for them. */
+extern void cvg_commands_seen_until(const char *origin, CvgStamp stamp);
+
+/* Delete what this node has recorded about commands up to a stamp that have been deleted. */
+extern void cvg_command_results_trim(CvgStamp until);
 
 /*
  * converge.common_objects (schema/send/command_objects.c).  The table is missing before ALTER

@@ -7,6 +7,9 @@
  * after either, we check the table again before we rely on it.  Two transactions may both insert
  * the same descriptor: the index is not unique, and a duplicate is harmless.
  *
+ * Those of dropped tables are deleted after longer than the log has to last.  A peer that asks for
+ * such an old entry is told that the log is damaged, and resyncs.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -18,6 +21,10 @@
 #include "steps.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
+#include "utils/inval.h"
+
+/* A cache with more entries than this is rid of those that have not been used for an hour. */
+#define SMALL_CACHE		1024
 
 /* Columns. */
 enum
@@ -32,13 +39,34 @@ typedef struct DescriptorEntry
 	CvgDescriptor *desc;
 	CvgSlice	bytes;
 	uint64		stored_in;		/* the generation in which the table was known to have it */
+	TimestampTz used_at;
+	MemoryContext mcxt;
 } DescriptorEntry;
 
 static HTAB *descriptors = NULL;
 static MemoryContext descriptors_context = NULL;
 static Oid	descriptors_table = InvalidOid;
 static uint64 generation = 0;	/* incremented when rows may have vanished */
+static uint64 meta_version = 0;
 static bool stored_in_xact = false;
+static int64 swept_at_size = SMALL_CACHE;
+
+static void
+sweep_cache(void)
+{
+	HASH_SEQ_STATUS seq;
+	DescriptorEntry *entry;
+
+	hash_seq_init(&seq, descriptors);
+	while ((entry = hash_seq_search(&seq)) != NULL)
+	{
+		if (GetCurrentTransactionStartTimestamp() - entry->used_at < USECS_PER_HOUR)
+			continue;
+		MemoryContextDelete(entry->mcxt);
+		(void) hash_search(descriptors, &entry->hash, HASH_REMOVE, NULL);
+	}
+	swept_at_size = Max(2 * hash_get_num_entries(descriptors), SMALL_CACHE);
+}
 
 /* Descriptors that a transaction has stored are not in the table unless it commits. */
 void
@@ -47,6 +75,8 @@ cvg_descriptors_at_end(CvgXactEnd end)
 	if (end != CVG_COMMITTED && stored_in_xact)
 		generation++;
 	stored_in_xact = false;
+	if (descriptors != NULL && hash_get_num_entries(descriptors) >= swept_at_size)
+		sweep_cache();
 }
 
 void
@@ -75,6 +105,7 @@ find_descriptor(uint64 hash)
 	DescriptorEntry *entry;
 	CvgDescriptor *desc;
 	CvgSlice	bytes;
+	MemoryContext mcxt;
 	MemoryContext old;
 
 	if (descriptors == NULL)
@@ -84,17 +115,23 @@ find_descriptor(uint64 hash)
 		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry,
 									  TopMemoryContext);
 	}
-	if (table != descriptors_table)
+	if (table != descriptors_table || meta_version != cvg_meta_version)
 		generation++;
 	descriptors_table = table;
+	meta_version = cvg_meta_version;
 	entry = hash_search(descriptors, &hash, HASH_FIND, NULL);
 	if (entry != NULL)
+	{
+		entry->used_at = GetCurrentTransactionStartTimestamp();
 		return entry;
+	}
 	bytes = read_descriptor(hash);
 	if (bytes.len == 0)
 		return NULL;
 
-	old = MemoryContextSwitchTo(descriptors_context);
+	mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge descriptor",
+								 ALLOCSET_SMALL_SIZES);
+	old = MemoryContextSwitchTo(mcxt);
 	bytes = cvg_slice_copy(bytes);
 	desc = palloc0(sizeof(CvgDescriptor));
 	if (cvg_descriptor_decode(bytes, desc, NULL) != CVG_OK)
@@ -104,7 +141,9 @@ find_descriptor(uint64 hash)
 						(unsigned long long) hash)));
 	MemoryContextSwitchTo(old);
 	entry = hash_search(descriptors, &hash, HASH_ENTER, NULL);
-	*entry = (DescriptorEntry) {hash, desc, bytes, generation};
+	*entry = (DescriptorEntry) {hash, desc, bytes, generation,
+	GetCurrentTransactionStartTimestamp(), mcxt};
+	MemoryContextSetParent(mcxt, descriptors_context);
 	return entry;
 }
 
@@ -113,6 +152,16 @@ cvg_descriptor_lookup(uint64 hash)
 {
 	DescriptorEntry *entry = find_descriptor(hash);
 
+	return entry ? entry->desc : NULL;
+}
+
+const CvgDescriptor *
+cvg_descriptor_use(uint64 hash)
+{
+	DescriptorEntry *entry = find_descriptor(hash);
+
+	if (entry != NULL && entry->stored_in != generation)
+		cvg_descriptor_store(entry->bytes);
 	return entry ? entry->desc : NULL;
 }
 
@@ -150,4 +199,18 @@ cvg_descriptor_store(CvgSlice bytes)
 	if (entry == NULL)
 		elog(ERROR, "could not find the table description that was just stored");
 	entry->stored_in = generation;
+}
+
+void
+cvg_descriptors_delete(bool (*is_outdated) (const CvgDescriptor *desc, void *arg), void *arg)
+{
+	cvg_foreach_row(rows, CVG_T_DESCRIPTORS, InvalidOid, RowExclusiveLock)
+	{
+		CvgDescriptor desc;
+
+		if (cvg_descriptor_decode(cvg_datum_slice(cvg_rows_get(&rows, DESCRIPTOR_BODY)), &desc,
+								  NULL) == CVG_OK && is_outdated(&desc, arg))
+			cvg_rows_delete(&rows);
+	}
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_DESCRIPTORS));
 }

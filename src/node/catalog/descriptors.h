@@ -22,4 +22,11 @@ extern CvgSlice cvg_descriptor_bytes(uint64 hash);
 /* Make sure that the table has it.  ERROR 08P01 if the bytes do not decode. */
 extern void cvg_descriptor_store(CvgSlice bytes);
 
+/* Like cvg_descriptor_lookup(), for an entry that goes into the log: stores it again if need be. */
+extern const CvgDescriptor *cvg_descriptor_use(uint64 hash);
+
+/* Delete those that a function picks. */
+extern void cvg_descriptors_delete(bool (*is_outdated) (const CvgDescriptor *desc, void *arg),
+								   void *arg);
+
 #endif							/* CVG_CATALOG_DESCRIPTORS_H */

@@ -26,6 +26,7 @@
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
@@ -351,34 +352,84 @@ has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 		cvg_slice_eq(cvg_rows_get_name(rows, TABLE_TABLE_NAME), table);
 }
 
-/* The names of one table or, if rootid is invalid, all records of one name. */
-static int
-read_names(Oid rootid, CvgSlice schema, CvgSlice table, CvgPastName **names)
+static CvgPastName
+get_name(CvgRows *rows)
 {
-	int			n = 0;
+	return (CvgPastName) {
+		.id = DatumGetObjectId(cvg_rows_get(rows, TABLE_RELID)),
+		.schema = cvg_rows_get_name(rows, TABLE_SCHEMA_NAME),
+		.table = cvg_rows_get_name(rows, TABLE_TABLE_NAME),
+		.since = DatumGetInt64(cvg_rows_get(rows, TABLE_SINCE)),
+		.gone = DatumGetInt64(cvg_rows_get(rows, TABLE_GONE)),
+		.number = DatumGetInt32(cvg_rows_get(rows, TABLE_NUMBER))
+	};
+}
 
-	*names = NULL;
-	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
-	{
-		if (!OidIsValid(rootid) && !has_name(&rows, schema, table))
-			continue;
-		*names = cvg_grow(*names, n, sizeof(CvgPastName));
-		(*names)[n++] = (CvgPastName) {
-			.id = DatumGetObjectId(cvg_rows_get(&rows, TABLE_RELID)),
-			.schema = cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME),
-			.table = cvg_rows_get_name(&rows, TABLE_TABLE_NAME),
-			.since = DatumGetInt64(cvg_rows_get(&rows, TABLE_SINCE)),
-			.gone = DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)),
-			.number = DatumGetInt32(cvg_rows_get(&rows, TABLE_NUMBER))
-		};
-	}
-	return n;
+/* Append the current row to an array of n names, and return their new number. */
+static int
+append_name(CvgRows *rows, CvgPastName **names, int n)
+{
+	*names = cvg_grow(*names, n, sizeof(CvgPastName));
+	(*names)[n] = get_name(rows);
+	return n + 1;
 }
 
 int
 cvg_history_names(Oid rootid, CvgPastName **names)
 {
-	return read_names(rootid, cvg_slice(NULL, 0), cvg_slice(NULL, 0), names);
+	int			n = 0;
+
+	*names = NULL;
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
+		n = append_name(&rows, names, n);
+	return n;
+}
+
+/* Which records of a name are wanted.  A job that re-creates a table leaves many. */
+typedef enum Bearers
+{
+	ALL_BEARERS,
+	REPLICATED_BEARERS,
+	LAST_GONE					/* at least that one */
+} Bearers;
+
+/* Read records of one name, and return their number.  The index came with 0.6.0. */
+static int
+read_bearers(CvgSlice schema, CvgSlice table, Bearers which, CvgPastName **names)
+{
+	ScanKeyData keys[3];
+	CvgRows		rows;
+	bool		ordered;
+	int			n = 0;
+
+	*names = NULL;
+	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
+		return 0;
+	ScanKeyInit(&keys[0], TABLE_SCHEMA_NAME, BTEqualStrategyNumber, F_NAMEEQ,
+				cvg_name_datum(schema));
+	ScanKeyInit(&keys[1], TABLE_TABLE_NAME, BTEqualStrategyNumber, F_NAMEEQ, cvg_name_datum(table));
+	ScanKeyInit(&keys[2], TABLE_GONE, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(0));
+	ordered = cvg_rows_scan_by(&rows, CVG_T_TABLE_HISTORY, "table_history_name_idx",
+							   which == REPLICATED_BEARERS ? 3 : 2, keys);
+	while (!(which == LAST_GONE && ordered && n > 0) && cvg_rows_next(&rows))
+		n = append_name(&rows, names, n);
+	cvg_rows_end(&rows);
+	return n;
+}
+
+/* The number that a table has under a name, or would get with it. */
+static int
+number_under(Oid rootid, CvgSlice schema, CvgSlice table)
+{
+	CvgPastName *names;
+	int			n = read_bearers(schema, table, REPLICATED_BEARERS, &names);
+
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
+	{
+		if (DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)) != 0 && has_name(&rows, schema, table))
+			n = append_name(&rows, &names, n);
+	}
+	return cvg_past_name_number(names, n, rootid);
 }
 
 void
@@ -404,8 +455,6 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 {
 	CvgPastName now = *name;
 	bool		noted = false;
-	CvgPastName *names;
-	int			n;
 
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
@@ -418,8 +467,7 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 					0);
 	if (noted)
 		return false;
-	n = read_names(InvalidOid, name->schema, name->table, &names);
-	now.number = cvg_history_counts() ? cvg_past_name_number(names, n, rootid) : 0;
+	now.number = cvg_history_counts() ? number_under(rootid, name->schema, name->table) : 0;
 	cvg_history_add_name(rootid, &now);
 	return true;
 }
@@ -438,8 +486,7 @@ cvg_history_table_number(Oid rootid)
 			cvg_slice_eq(names[n].table, table))
 			return abs(names[n].number);
 	}
-	n = read_names(InvalidOid, schema, table, &names);
-	return cvg_past_name_number(names, n, rootid);
+	return number_under(rootid, schema, table);
 }
 
 /* The server would refuse an UPDATE statement if a publication includes this table. */
@@ -472,18 +519,18 @@ cvg_history_count_tables(void)
 bool
 cvg_history_predecessor(Oid relid, CvgPastName *dropped)
 {
+	CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
+	CvgSlice	table = cvg_slice_cstring(get_rel_name(relid));
 	CvgPastName *names;
-	int			n = read_names(InvalidOid,
-							   cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
-							   cvg_slice_cstring(get_rel_name(relid)), &names);
+	bool		had_name = false;
 
 	*dropped = (CvgPastName) {0};
-	for (int i = 0; i < n; i++)
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, relid, AccessShareLock)
+		had_name |= has_name(&rows, schema, table);
+	for (int n = had_name ? 0 : read_bearers(schema, table, LAST_GONE, &names); n > 0; n--)
 	{
-		if (names[i].id == relid)
-			return false;
-		if (names[i].gone > dropped->gone)
-			*dropped = names[i];
+		if (names[n - 1].gone > dropped->gone)
+			*dropped = names[n - 1];
 	}
 	return dropped->gone != 0;
 }
@@ -639,7 +686,7 @@ cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 	*past = (CvgPastTable) {.relid = present,.replicated = true};
 	if (OidIsValid(present) && cvg_history_table_number(present) == number)
 		return true;
-	n = read_names(InvalidOid, schema, table, &names);
+	n = read_bearers(schema, table, ALL_BEARERS, &names);
 	found = cvg_past_name_find(names, n, present, number);
 	if (found == NULL)
 		return !OidIsValid(present) && adopt_gone(schema, table, past);
@@ -658,4 +705,57 @@ cvg_history_renumber_table(Oid rootid)
 						  cvg_numbered_name(cvg_slice_cstring(get_rel_name(rootid)), number),
 						  cvg_history_now(), &dropped);
 	CommandCounterIncrement();
+}
+
+/* ----------------------------------------------------------------
+ *		Forgetting
+ * ----------------------------------------------------------------
+ */
+
+const char *
+cvg_names_in_use_query(void)
+{
+	return "SELECT schema_name, table_name FROM converge.table_history WHERE gone = 0";
+}
+
+/* The tables in the JSON array $1, with the highest number of each name. */
+#define RETIRED \
+	"WITH retired AS (SELECT r.schema::name AS schema_name, r.table::name AS table_name," \
+	"     max(r.number) AS highest" \
+	"   FROM jsonb_to_recordset($1::jsonb) r (schema text, \"table\" text, number int8)" \
+	"   GROUP BY 1, 2) "
+
+/* A table that only this node has dropped stays while the others' changes to it are skipped. */
+List *
+cvg_history_outdated(const char *retired, CvgStamp until)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	List	   *relids = NIL;
+	uint64		n;
+
+	(void) cvg_sql(RETIRED "DELETE FROM converge.gone_tables g USING retired r"
+				   " WHERE (g.schema_name, g.table_name) = (r.schema_name, r.table_name)"
+				   " AND NOT EXISTS (SELECT FROM converge.table_history h WHERE number > highest"
+				   "   AND (h.schema_name, h.table_name) = (r.schema_name, r.table_name))",
+				   "s", retired);
+	n = cvg_sql(RETIRED "SELECT relid::int8 FROM converge.table_history"
+				" LEFT JOIN retired USING (schema_name, table_name)"
+				" WHERE gone <> 0 AND NOT EXISTS (SELECT FROM pg_class c WHERE c.oid = relid)"
+				" GROUP BY relid HAVING bool_and(coalesce(abs(number) <= highest, false))"
+				"   OR max(gone) <= $2 AND sum(passed) = 0", "sl", retired, until);
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+		relids = lappend_oid(relids, (Oid) cvg_sql_int64(i, 1));
+	cvg_trusted_end(&caller);
+	return relids;
+}
+
+/* One that was recorded without a number may be meant by any. */
+bool
+cvg_history_has_bearer(const CvgPastName *name)
+{
+	return cvg_trusted_sql("SELECT FROM converge.table_history WHERE " GONE_NAME
+						   " AND (number <= 0 OR number = $3) LIMIT 1", "ssi",
+						   cvg_slice_string(name->schema), cvg_slice_string(name->table),
+						   abs(name->number)) > 0;
 }

@@ -147,6 +147,19 @@ extern bool cvg_history_left(Oid rootid, int64 *missed);
 /* Did a table with this name stop being replicated here?  The name may be in use again. */
 extern bool cvg_gone_was_here(CvgSlice schema, CvgSlice table);
 
+/* The text of a query for the schemas and names that the replicated tables have, or have had. */
+extern const char *cvg_names_in_use_query(void);
+
+/*
+ * The OIDs of dropped tables for which no change can arrive any more: those that were dropped up to
+ * a stamp, and those in a JSON array of objects with "schema", "table" and "number", which all
+ * nodes have dropped.  The names of the latter are taken out of converge.gone_tables.
+ */
+extern List *cvg_history_outdated(const char *retired, CvgStamp until);
+
+/* Is there a record of a table with this name and number? */
+extern bool cvg_history_has_bearer(const CvgPastName *name);
+
 /* The current time, as a stamp. */
 extern CvgStamp cvg_history_now(void);
 

@@ -72,6 +72,7 @@ static const char *const table_names[] = {
 	[CVG_T_KEY_HOLDS] = "key_holds",
 	[CVG_T_SHARED_SEQUENCES] = "shared_sequences",
 	[CVG_T_SEQUENCE_MARKS] = "sequence_marks",
+	[CVG_T_RECORD_KEYS] = "record_keys",
 	[CVG_T_QUARANTINE_RULES] = "quarantine_rules"
 };
 
@@ -178,13 +179,13 @@ searched_columns(CvgTable table)
 	static const AttrNumber shelf[] = {1, 2, 0};
 	static const AttrNumber packs[] = {1, 2, 3, 4, 5, 0};
 	static const AttrNumber states[] = {2, 1, 0};
-	static const AttrNumber state_packs[] = {1, 2, 3, 0};
+	static const AttrNumber first_three[] = {1, 2, 3, 0};
 	static const AttrNumber log[] = {3, 1, 4, 0};	/* origin, seq, part */
 
 	if (table == CVG_T_STATES)
 		return states;
-	if (table == CVG_T_STATE_PACKS)
-		return state_packs;
+	if (table == CVG_T_STATE_PACKS || table == CVG_T_RECORD_KEYS)
+		return first_three;
 	if (table == CVG_T_TOMBSTONE_PACKS)
 		return packs;
 	if (table == CVG_T_TOMBSTONES || table == CVG_T_QUARANTINE)
@@ -545,6 +546,20 @@ cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanK
 	if (snapshot == NULL)
 		snapshot = rows->snapshot = RegisterSnapshot(cvg_latest_snapshot());
 	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
+}
+
+bool
+cvg_rows_scan_by(CvgRows *rows, CvgTable table, const char *index_name, int nkeys, ScanKey keys)
+{
+	Oid			index;
+	bool		usable;
+
+	*rows = (CvgRows) {table_open(cvg_table_oid(table), AccessShareLock)};
+	index = get_relname_relid(index_name, lookup_schema());
+	usable = OidIsValid(index) && get_index_isvalid(index);
+	rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
+	rows->scan = systable_beginscan(rows->rel, index, usable, rows->snapshot, nkeys, keys);
+	return usable;
 }
 
 void

@@ -60,6 +60,7 @@ typedef enum CvgTable
 	CVG_T_SHARED_SEQUENCES,
 	CVG_T_SEQUENCE_MARKS,
 	CVG_T_QUARANTINE_RULES,
+	CVG_T_RECORD_KEYS,
 	CVG_T_LOG_0,				/* .. CVG_T_LOG_0 + CVG_LOG_SEGMENTS - 1 */
 	CVG_T_OWN_0 = CVG_T_LOG_0 + CVG_LOG_SEGMENTS,
 	CVG_NUM_TABLES = CVG_T_OWN_0 + CVG_LOG_SEGMENTS
@@ -157,6 +158,13 @@ typedef struct CvgRows
 
 /* Scan the rows that match keys on the first index columns, or all rows if nkeys is 0.  snapshot may be NULL. */
 extern void cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode);
+
+/*
+ * Likewise by another index of ours, in its order.  If that index is missing, the whole table is
+ * read for the same rows, and the result is false.
+ */
+extern bool cvg_rows_scan_by(CvgRows *rows, CvgTable table, const char *index_name, int nkeys,
+							 ScanKey keys);
 
 /* Scan all rows that a snapshot sees, and unlock the table afterwards. */
 extern void cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot);

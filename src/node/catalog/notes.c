@@ -18,6 +18,18 @@
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
+/* The expressions of the table's indexes.  A stamp is padded, so that it sorts as text. */
+#define ORIGIN		"split_part(id, ':', 1) COLLATE \"C\""
+#define PADDED(stamp)	"lpad(" stamp ", 19, '0') COLLATE \"C\""
+#define STAMP		PADDED("split_part(id, ':', 2)")
+#define RANK		"COALESCE(facts -> 'round', facts -> 'number', '0')"
+#define IS_RECORD	"kind = 'migration'"
+
+/* The note is about the table that the facts of another one name. */
+#define IS_ABOUT(other) \
+	"kind <> 'migration' AND facts ->> 'table' = " other " ->> 'table'" \
+	" AND facts ->> 'schema' = " other " ->> 'schema'"
+
 static bool
 table_exists(void)
 {
@@ -40,7 +52,7 @@ find_rows(const char *source, const char *first, const char *second)
 
 	if (!table_exists())
 		return NIL;
-	caller = cvg_trusted_begin();
+	caller = cvg_trusted_begin_indexed();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
 	if (cvg_spi_execute(psprintf("SELECT id, kind, facts FROM %s", source),
@@ -73,26 +85,126 @@ cvg_note_row_find(const char *id)
 	return rows != NIL ? linitial(rows) : NULL;
 }
 
+/* The test of the kind is written so that its index is not chosen. */
 List *
 cvg_note_rows(const char *kind, const char *patterns)
 {
-	return find_rows("converge.notes WHERE kind = $1 AND "
+	return find_rows(strcmp(patterns, "[{}]") == 0 ? "converge.notes WHERE kind = $1" :
+					 "converge.notes WHERE kind IS NOT DISTINCT FROM $1 AND "
 					 "facts @> ANY (ARRAY(SELECT jsonb_array_elements($2::jsonb)))",
 					 kind, patterns);
 }
 
-Jsonb *
-cvg_notes_latest(const char *kind)
+List *
+cvg_highest_note_rows(const char *kind, const char *name)
 {
-	CvgNoteRow *row =
-		linitial(find_rows("(SELECT $2 AS id, $1 AS kind, "
-						   "jsonb_build_object('latest', jsonb_object_agg(replica, "
-						   "substring(stamp, '[0-9]{1,18}$')::int8)) AS facts "
-						   "FROM (SELECT split_part(id, ':', 1) AS replica, "
-						   "max(lpad(split_part(id, ':', 2), 19, '0') COLLATE \"C\") AS stamp "
-						   "FROM converge.notes WHERE kind = $1 GROUP BY 1) s) latest", kind, ""));
+	return find_rows("converge.notes WHERE kind = $1 AND " IS_ABOUT("$2::jsonb")
+					 " ORDER BY " RANK " DESC LIMIT 1", kind, name);
+}
 
-	return row->facts;
+CvgSlice
+cvg_latest_record_stamps(void)
+{
+	List	   *rows =
+		find_rows("(WITH RECURSIVE origins (origin) AS ("
+				  "    SELECT min(" ORIGIN ") FROM converge.notes WHERE " IS_RECORD
+				  "    UNION ALL SELECT (SELECT min(" ORIGIN ") FROM converge.notes"
+				  "      WHERE " IS_RECORD " AND " ORIGIN " > origin)"
+				  "    FROM origins WHERE origin IS NOT NULL)"
+				  "  SELECT $1 AS id, $2 AS kind, jsonb_build_object('latest',"
+				  "    jsonb_object_agg(origin, substring((SELECT " STAMP " FROM converge.notes"
+				  "      WHERE " IS_RECORD " AND " ORIGIN " >= '' AND " ORIGIN " <= origin"
+				  "      ORDER BY " ORIGIN
+				  " DESC, 1 DESC LIMIT 1), '[0-9]{1,18}$')::int8)) AS facts"
+				  "  FROM origins WHERE origin IS NOT NULL) latest",
+				  "", "");
+
+	return rows != NIL ? cvg_facts_stamps(&((CvgNoteRow *) linitial(rows))->facts->root, "latest") :
+		cvg_slice(NULL, 0);
+}
+
+/* A comparison of rows keeps the planner from the index of stamps, which has all origins. */
+List *
+cvg_record_rows_of(const char *origin, CvgStamp after, int limit)
+{
+	return find_rows(psprintf("(SELECT * FROM converge.notes WHERE " IS_RECORD
+							  "   AND (" ORIGIN ", " STAMP ") > ($1, " PADDED("$2") ")"
+							  "   AND " ORIGIN " <= $1 ORDER BY " ORIGIN ", " STAMP " LIMIT %d) n",
+							  limit), origin, psprintf(INT64_FORMAT, after));
+}
+
+List *
+cvg_record_rows_between(CvgStamp after, CvgStamp until, int limit)
+{
+	return find_rows(psprintf("converge.notes WHERE " IS_RECORD " AND " STAMP " > " PADDED("$1")
+							  " AND " STAMP " <= " PADDED("$2") " ORDER BY " STAMP
+							  " FETCH FIRST %d ROWS WITH TIES", limit),
+					 psprintf(INT64_FORMAT, after), psprintf(INT64_FORMAT, until));
+}
+
+/* ----------------------------------------------------------------
+ *		Forgetting
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_notes_any_between(CvgStamp after, CvgStamp until)
+{
+	return find_rows("converge.notes WHERE kind IN ('migration', 'dropped', 'recreated',"
+					 "   'partition_removed') AND " STAMP " > " PADDED("$1")
+					 " AND " STAMP " <= " PADDED("$2") " LIMIT 1",
+					 psprintf(INT64_FORMAT, after), psprintf(INT64_FORMAT, until)) != NIL;
+}
+
+void
+cvg_note_row_delete(const char *id)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.notes WHERE id = $1", "s", id);
+}
+
+void
+cvg_record_row_keep_steps(const char *id, const char *commands)
+{
+	(void) cvg_trusted_sql("UPDATE converge.notes SET facts = jsonb_set(facts, '{steps}',"
+						   "   (SELECT coalesce(jsonb_agg(step ORDER BY place), '[]')"
+						   "     FROM jsonb_array_elements(facts -> 'steps') WITH ORDINALITY"
+						   "       s (step, place) WHERE $2::jsonb ? (step ->> 'command')))"
+						   " WHERE id = $1", "ss", id, commands);
+}
+
+List *
+cvg_dropped_note_rows(CvgStamp until)
+{
+	return find_rows("converge.notes WHERE kind = $1 AND " STAMP " <= " PADDED("$2"), "dropped",
+					 psprintf(INT64_FORMAT, until));
+}
+
+/*
+ * Of the notes that count the tables of a name, the highest old one stays while the name is in use:
+ * a node that is restored from a backup counts on from there.
+ */
+List *
+cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
+{
+	return find_rows(psprintf("(WITH old AS (SELECT id, kind, facts AS its, row_number() OVER"
+							  "     (PARTITION BY kind, facts ->> 'schema', facts ->> 'table'"
+							  "       ORDER BY " RANK " DESC, " STAMP " DESC) > 1 AS is_overtaken"
+							  "   FROM converge.notes WHERE " STAMP " <= " PADDED("$1")
+							  "     AND kind IN ('dropped', 'recreated', 'partition_removed'))"
+							  " SELECT id, kind, its AS facts FROM old"
+							  " WHERE kind = 'partition_removed' OR is_overtaken"
+							  "   OR NOT EXISTS (SELECT FROM (%s) u (schema_name, table_name)"
+							  "       WHERE schema_name = (its ->> 'schema')::name"
+							  "         AND table_name = (its ->> 'table')::name)"
+							  "     AND NOT EXISTS (SELECT FROM converge.notes"
+							  "       WHERE " IS_ABOUT("its") " AND " STAMP " > " PADDED("$1") ")"
+							  " UNION SELECT n.* FROM old, LATERAL (SELECT id, kind, facts"
+							  "     FROM converge.notes WHERE " IS_ABOUT("its")
+							  "       AND kind IN ('key_request', 'key_release', 'key_change',"
+							  "         'options') AND " RANK " = its -> 'number'"
+							  "       AND " STAMP " <= " PADDED("$1") ") n"
+							  " WHERE old.kind = 'dropped') outdated", names_in_use),
+					 psprintf(INT64_FORMAT, until), "");
 }
 
 const char *

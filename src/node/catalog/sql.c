@@ -17,6 +17,7 @@
 #include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "optimizer/cost.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/bytea.h"
@@ -245,6 +246,15 @@ cvg_trusted_begin(void)
 	if (caller.pushed)			/* there is none at the end of a statement */
 		PushActiveSnapshot(GetTransactionSnapshot());
 	SPI_connect();
+	return caller;
+}
+
+CvgTrusted
+cvg_trusted_begin_indexed(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+
+	cvg_pin_setting(&caller.nest, !enable_seqscan, "enable_seqscan", "off");
 	return caller;
 }
 

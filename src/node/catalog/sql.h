@@ -72,6 +72,12 @@ typedef struct CvgTrusted
 extern CvgTrusted cvg_trusted_begin(void);
 extern void cvg_trusted_end(const CvgTrusted *caller);
 
+/*
+ * Like cvg_trusted_begin(), for statements that have an index.  A table that grows fast is mostly
+ * larger than the planner thinks.
+ */
+extern CvgTrusted cvg_trusted_begin_indexed(void);
+
 /* Run one statement that way.  They return the row count, or the first column of the first row (NULL if there is none). */
 extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);

@@ -80,7 +80,7 @@ look_up_descriptors(CvgApply *ap)
 	{
 		uint64		hash = cvg_body_hash(&ap->body, i);
 
-		ap->descs[i] = cvg_descriptor_lookup(hash);
+		ap->descs[i] = cvg_descriptor_use(hash);
 		if (ap->descs[i] == NULL)
 			protocol_error("peer did not send table description %016llx",
 						   (unsigned long long) hash);

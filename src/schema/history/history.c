@@ -11,6 +11,7 @@
  * Whoever changes a table's definition records the result, under that command's lock.  The first
  * record is made by replicate(), or by the update from a version without a history.  Records
  * outlive their table, because an entry for it may be in transit for as long as any node is away.
+ * group/worker/forgetting.c removes them after that.
  *
  * Adding a column gives the existing rows a value, and rows from a node that lacks the column must
  * get it too.  "fill" keeps that value, because the server forgets it when it rewrites the table.
@@ -31,11 +32,13 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/history.h"
+#include "node/catalog/versions.h"
 #include "optimizer/optimizer.h"
 #include "rewrite/rewriteHandler.h"
 #include "schema/history/alter_type_using.h"
 #include "schema/history/first_value.h"
 #include "schema/history/history.h"
+#include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
 #include "storage/table/relcache.h"
 #include "utils/inval.h"
@@ -214,7 +217,7 @@ decode_history(CvgSlice bytes)
 		name.schema = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.since = (CvgStamp) cvg_get_u64(&r);
-		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) :
+		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, CVG_MAX_TABLE_NUMBER) :
 									cvg_history_counts();
 		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
 		if (cvg_reader_ok(&r))
@@ -321,6 +324,7 @@ read_history(Relation root, CvgSlice bytes, bool of_peer)
 			return false;
 		cvg_history_add_column(relid, column);
 	}
+	pfree(numbers);
 	return h.ok;
 }
 
@@ -348,18 +352,36 @@ read_label(Relation root)
 	describe_anew(root);
 }
 
-/* A table has just got its name: keep it from the numbers of tables that were dropped. */
-static void
+/* Keep a table from the numbers of dropped tables of its name.  Returns whether that changes it. */
+static bool
 avoid_retired_numbers(Relation root)
 {
 	Oid			relid = RelationGetRelid(root);
 	int			number = cvg_first_unretired_number(relid);
 
-	if (number > 1 && number > cvg_history_table_number(relid))
-	{
-		cvg_history_set_table_number(relid, number);
-		describe_anew(root);
-	}
+	if (number == 1 || number <= cvg_history_table_number(relid))
+		return false;
+	cvg_history_set_table_number(relid, number);
+	describe_anew(root);
+	return true;
+}
+
+const char *
+cvg_dropped_arrived(const CvgNote *note)
+{
+	Oid			relid = note->dropped.repeated ? cvg_note_table(note) : InvalidOid;
+	int			nest;
+	Relation	root;
+
+	if (!OidIsValid(relid) || cvg_history_table_number(relid) > note->number)
+		return NULL;
+	nest = cvg_limit_lock_waits();
+	root = table_open(relid, ShareRowExclusiveLock);
+	AtEOXact_GUC(true, nest);
+	if (avoid_retired_numbers(root))
+		cvg_dump_label_history(RelationRelationId, relid, cvg_history_tell(relid));
+	table_close(root, NoLock);
+	return NULL;
 }
 
 void
@@ -384,9 +406,9 @@ cvg_history_note(Relation root)
 	name.table = cvg_slice_cstring(RelationGetRelationName(root));
 	name.since = cvg_history_now();
 	renamed = cvg_history_note_name(rel->rootid, &name);
-	if (renamed)
+	if (renamed && avoid_retired_numbers(root))
 	{
-		avoid_retired_numbers(root);
+		cvg_repeat_retirement(rel->rootid);
 		rel = cvg_rel(root);
 	}
 	past = cvg_history_columns(rel->rootid, &npast);

@@ -12,11 +12,15 @@
 #include "node/compat.h"
 
 #include "core/base/buf.h"
+#include "schema/notes/note_kinds.h"
 #include "upgrade/legacy/readded_columns.h"
 #include "utils/relcache.h"
 
 /* Record the current definition, unless it is recorded already. */
 extern void cvg_history_note(Relation root);
+
+/* A CvgNoteHandler: see cvg_repeat_retirement().  It may lock the table against writers. */
+extern const char *cvg_dropped_arrived(const CvgNote *note);
 
 /* Encode a table's history, for a dump or a joining node. */
 extern CvgSlice cvg_history_tell(Oid relid);

@@ -40,6 +40,7 @@ CREATE TABLE converge.table_history (
     number int4 NOT NULL DEFAULT 0
 );
 CREATE INDEX table_history_relid_idx ON converge.table_history (relid);
+CREATE INDEX table_history_name_idx ON converge.table_history (schema_name, table_name, gone DESC);
 COMMENT ON TABLE converge.table_history IS 'names that replicated tables have had';
 COMMENT ON COLUMN converge.table_history.number IS
     'generation of the table with this name; 0 or less if recorded before table descriptions '

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "init.h"
+#include "schema/history/history.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
 #include "schema/notes/removed_partitions.h"
@@ -25,6 +26,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_CHANGE] = cvg_key_change_arrived,
 	[CVG_NOTE_REPLICATED_AGAIN] = cvg_replicated_again_arrived,
 	[CVG_NOTE_RECREATED] = cvg_recreated_arrived,
+	[CVG_NOTE_DROPPED] = cvg_dropped_arrived,
 	[CVG_NOTE_PARTITION_REMOVED] = cvg_partition_removed_arrived,
 	[CVG_NOTE_OPTIONS] = cvg_options_arrived,
 	[CVG_NOTE_MADE_LOCAL] = cvg_made_local_arrived,

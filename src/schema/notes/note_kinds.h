@@ -29,6 +29,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_MADE_LOCAL,
 	CVG_NOTE_READDED,			/* upgrade/legacy/readded_columns.c */
 	CVG_NOTE_MIGRATION,			/* record.c */
+	CVG_NOTE_FORGETTING,		/* group/worker/forgetting.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -93,6 +94,11 @@ typedef struct CvgNote
 
 		struct
 		{
+			bool		repeated;	/* for the table that has just been given the name */
+		}			dropped;
+
+		struct
+		{
 			CvgStamp	seen;	/* the issuer had the writes of the note's node up to this */
 			const char *kept;	/* the partitions that cannot have taken later ones */
 		}			partition_removed;
@@ -109,6 +115,12 @@ typedef struct CvgNote
 			int64		lives;
 			bool		had_former;
 		}			readded;
+
+		struct
+		{
+			CvgStamp	until;	/* its node needs no void step up to this, */
+			CvgStamp	done;	/* and has deleted those up to this */
+		}			forgetting;
 	};
 } CvgNote;
 

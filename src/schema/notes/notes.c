@@ -66,7 +66,7 @@ static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_RECREATED] = {"recreated", {
 		FIELD(recreated, round, INTEGER), FIELD(recreated, relid, INTEGER),
 		FIELD(recreated, predecessor, INTEGER), FIELD(recreated, dropped, INTEGER)}},
-	[CVG_NOTE_DROPPED] = {"dropped"},
+	[CVG_NOTE_DROPPED] = {"dropped", {FIELD(dropped, repeated, BOOLEAN)}},
 	[CVG_NOTE_PARTITION_REMOVED] = {"partition_removed", {
 		FIELD(partition_removed, seen, INTEGER), FIELD(partition_removed, kept, STRING)}},
 	[CVG_NOTE_OPTIONS] = {"options", {
@@ -76,6 +76,8 @@ static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
 		FIELD(readded, column, STRING), FIELD(readded, lives, INTEGER),
 		FIELD(readded, had_former, BOOLEAN)}},
 	[CVG_NOTE_MIGRATION] = {CVG_MIGRATION_NOTE},
+	[CVG_NOTE_FORGETTING] = {"forgetting", {
+		FIELD(forgetting, until, INTEGER), FIELD(forgetting, done, INTEGER)}},
 };
 
 static const Field common_fields[] = {
@@ -256,8 +258,9 @@ compare_notes(const ListCell *a, const ListCell *b)
 	return (x > y) - (x < y);
 }
 
-List *
-cvg_notes_like(const CvgNote *pattern)
+/* Decode rows (CvgNoteRow *), and add the notes in the older form that are like a pattern. */
+static List *
+collect_notes(const CvgNote *pattern, List *rows)
 {
 	List	   *notes = NIL;
 
@@ -266,14 +269,27 @@ cvg_notes_like(const CvgNote *pattern)
 		if (is_like(note, pattern))
 			notes = lappend(notes, note);
 	}
-	foreach_ptr(CvgNoteRow, row,
-				cvg_note_rows(kinds[pattern->kind].name, psprintf("[%s]", encode_fields(pattern))))
+	foreach_ptr(CvgNoteRow, row, rows)
 	{
 		notes = lappend(notes, palloc_object(CvgNote));
 		(void) decode_note(row, llast(notes));
 	}
 	list_sort(notes, compare_notes);
 	return notes;
+}
+
+List *
+cvg_notes_like(const CvgNote *pattern)
+{
+	return collect_notes(pattern, cvg_note_rows(kinds[pattern->kind].name,
+												psprintf("[%s]", encode_fields(pattern))));
+}
+
+List *
+cvg_highest_notes_like(const CvgNote *pattern)
+{
+	return collect_notes(pattern,
+						 cvg_highest_note_rows(kinds[pattern->kind].name, encode_fields(pattern)));
 }
 
 List *

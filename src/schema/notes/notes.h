@@ -29,6 +29,12 @@ extern List *cvg_notes_about(Oid relid, CvgNoteKind kind);
 /* Those that are like a given one in all of its fields that are not empty, oldest first. */
 extern List *cvg_notes_like(const CvgNote *pattern);
 
+/*
+ * Fewer of those, for a pattern that has only a table's name.  Among them is the one with the
+ * highest round, or else the highest number.
+ */
+extern List *cvg_highest_notes_like(const CvgNote *pattern);
+
 /* The replicated table that has the note's name now, or InvalidOid. */
 extern Oid	cvg_note_table(const CvgNote *note);
 

@@ -4,8 +4,9 @@
  *	  The record of a migration: a note that ends its transaction.
  *
  * Its facts are "steps", each with its "touches" and "names"; the clocks "base" and "seen" as
- * objects; the nodes that were "absent"; and "keys", by which the index of converge.notes finds it.
- * A key is "c" or "u" and a hash, for what it changes or uses, or the id of one of its commands.
+ * objects; the nodes that were "absent"; "supersedes"; and "keys", by which the index of
+ * converge.notes finds it.  A key is "c" or "u" and a hash, for what it changes or uses, or the id
+ * of one of its commands.
  *
  *-------------------------------------------------------------------------
  */
@@ -168,7 +169,7 @@ cvg_record_write(const CvgRecord *record)
 	put_keys(&json, &absent, "", "");
 	put_clock(&json, "base", migration->base);
 	put_clock(&json, "seen", record->seen);
-	appendStringInfoChar(&json, '}');
+	appendStringInfoString(&json, migration->supersedes ? ", \"supersedes\": true}" : "}");
 	cvg_note_write(&(CvgNote) {CVG_NOTE_MIGRATION,.facts = json.data});
 }
 
@@ -243,6 +244,7 @@ cvg_record_decode(const CvgNoteRow *row)
 	migration->origin = cvg_slice(record->id, colon - row->id);
 	migration->stamp = cvg_command_stamp(row->id);
 	migration->base = cvg_facts_stamps(&row->facts->root, "base");
+	migration->supersedes = cvg_facts_boolean(&row->facts->root, "supersedes");
 	migration->steps = palloc0_array(CvgStep, list_length(steps));
 	record->names = palloc_array(List *, list_length(steps));
 	foreach_ptr(JsonbContainer, step, steps)
@@ -269,19 +271,18 @@ cvg_record_names(const CvgRecord *record, const char *command_id)
 static List *
 find_records(Keys *keys, const char *except)
 {
-	List	   *records = NIL;
+	List	   *records;
 	StringInfoData patterns;
 
 	if (keys->n == 0)
 		return NIL;
 	initStringInfo(&patterns);
 	put_keys(&patterns, keys, "{\"keys\": [", "]}");
-	foreach_ptr(CvgNoteRow, row, cvg_note_rows(CVG_MIGRATION_NOTE, patterns.data))
+	records = cvg_records_of_rows(cvg_note_rows(CVG_MIGRATION_NOTE, patterns.data));
+	foreach_ptr(CvgRecord, record, records)
 	{
-		CvgRecord  *record = strcmp(row->id, except) != 0 ? cvg_record_decode(row) : NULL;
-
-		if (record != NULL)
-			records = lappend(records, record);
+		if (strcmp(record->id, except) == 0)
+			return list_delete_ptr(records, record);
 	}
 	return records;
 }
@@ -321,17 +322,23 @@ cvg_records_known(List *records)
 	CvgKnown   *known = cvg_known_new();
 
 	foreach_ptr(CvgMigration, migration, records)
-	{
-		for (int i = 0; i < migration->nsteps; i++)
-			cvg_known_add(known, &migration->steps[i]);
-	}
+		(void) cvg_known_add_all(known, migration);
 	return known;
 }
 
-CvgSlice
-cvg_records_latest(void)
+List *
+cvg_records_of_rows(List *rows)
 {
-	return cvg_facts_stamps(&cvg_notes_latest(CVG_MIGRATION_NOTE)->root, "latest");
+	List	   *records = NIL;
+
+	foreach_ptr(CvgNoteRow, row, rows)
+	{
+		CvgRecord  *record = cvg_record_decode(row);
+
+		if (record != NULL)
+			records = lappend(records, record);
+	}
+	return records;
 }
 
 void

@@ -47,8 +47,8 @@ extern List *cvg_records_related(const CvgRecord *record);
 
 extern CvgKnown *cvg_records_known(List *records);
 
-/* For each origin, the stamp of its last stored record. */
-extern CvgSlice cvg_records_latest(void);
+/* The records (CvgRecord *) among rows of converge.notes. */
+extern List *cvg_records_of_rows(List *rows);
 
 /*
  * Lock the records until the transaction ends.  Of two migrations that are committed or applied

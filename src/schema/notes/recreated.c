@@ -23,6 +23,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
@@ -34,8 +35,15 @@
 #include "storage/table/relcache.h"
 #include "utils/hsearch.h"
 
-/* Histories store numbers in 16 bits, and renaming needs some.  Beyond this, numbers are reused. */
-#define MAX_RETIRED	30000
+/*
+ * Releases before 0.6.0 have 16 bits for a number, and renaming needs some.  So once this one is
+ * retired, they give every table number 1.  We do the same until all members can read higher
+ * numbers, and then retire all that those releases know.
+ */
+#define LAST_SHORT_NUMBER	30000
+
+/* A receiver that runs for months would otherwise remember every table of a job. */
+#define MAX_RECREATIONS		10000
 
 /* The first release that knows these notes. */
 #define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
@@ -49,6 +57,25 @@ typedef struct Recreation
 	int64		round;
 } Recreation;
 
+/*
+ * The highest number that is retired of the name that a note is about.  Among older releases, if
+ * two nodes drop a table at once, each DROP also hits the other's new table.  So their notes are
+ * counted as well.
+ */
+static int64
+highest_retired(List *notes)
+{
+	int64		retired = 0;
+	int			counted = 0;
+
+	foreach_ptr(CvgNote, note, notes)
+	{
+		counted += note->is_text;
+		retired = Max(retired, Max(counted, note->number));
+	}
+	return retired;
+}
+
 /* Changes that are in transit may use any name that the table has had. */
 void
 cvg_retire_table_numbers(Oid relid)
@@ -61,29 +88,49 @@ cvg_retire_table_numbers(Oid relid)
 	n = cvg_history_names(relid, &names);
 	for (int i = 0; i < n; i++)
 	{
-		cvg_note_write(&(CvgNote) {CVG_NOTE_DROPPED,.schema = cvg_slice_string(names[i].schema),
-								   .table = cvg_slice_string(names[i].table),
-								   .number = abs(names[i].number)});
+		CvgNote		note = {CVG_NOTE_DROPPED,.schema = cvg_slice_string(names[i].schema),
+		.table = cvg_slice_string(names[i].table)};
+		int64		retired = highest_retired(cvg_highest_notes_like(&note));
+
+		note.number = abs(names[i].number);
+		if (Max(retired, note.number) >= LAST_SHORT_NUMBER &&
+			cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL) && retired <= PG_INT16_MAX)
+			note.number = Max(note.number, PG_INT16_MAX + 1);
+		cvg_note_write(&note);
 	}
 }
 
-/*
- * Among older releases, if two nodes drop a table at once, each DROP also hits the other's new
- * table.  So their notes are counted as well.
- */
 int
 cvg_first_unretired_number(Oid relid)
 {
-	int64		retired = 0;
-	int			counted = 0;
+	CvgNote		pattern = cvg_note_about(CVG_NOTE_DROPPED, relid);
+	int64		retired = cvg_history_counts() ? highest_retired(cvg_highest_notes_like(&pattern)) :
+												 0;
 
-	foreach_ptr(CvgNote, note,
-				cvg_history_counts() ? cvg_notes_about(relid, CVG_NOTE_DROPPED) : NIL)
-	{
-		counted += note->is_text;
-		retired = Max(retired, Max(counted, note->number));
-	}
-	return retired < MAX_RETIRED ? retired + 1 : 1;
+	return retired < LAST_SHORT_NUMBER ||
+			(retired > PG_INT16_MAX && retired < CVG_MAX_TABLE_NUMBER) ?
+		retired + 1 :
+		1;
+}
+
+/* This node consents to forgetting nothing that is younger than converge.max_hint_age. */
+void
+cvg_repeat_retirement(Oid relid)
+{
+	CvgNote		note = cvg_note_about(CVG_NOTE_DROPPED, relid);
+	List	   *notes;
+
+	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) ||
+		!cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL))
+		return;
+	notes = cvg_highest_notes_like(&note);
+	if (notes == NIL || cvg_command_stamp(((CvgNote *) llast(notes))->id) >
+		cvg_history_now() - (int64) cvg_max_hint_age_s * USECS_PER_SEC)
+		return;
+	note.number = highest_retired(notes);
+	note.dropped.repeated = true;
+	cvg_note_write(&note);
 }
 
 /* Was the note written by the node that has this name or replica id? */
@@ -97,16 +144,15 @@ is_from(const CvgNote *note, const char *node)
 static int64
 choose_round(Oid relid, const CvgPastName *dropped)
 {
-	List	   *notes = cvg_notes_about(relid, CVG_NOTE_RECREATED);
-	int64		latest = 0;
-	bool		joined = notes == NIL;
+	CvgNote		pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
+	List	   *highest = cvg_highest_notes_like(&pattern);
+	bool		joined = highest == NIL;
 
-	foreach_ptr(CvgNote, note, notes)
-		latest = Max(latest, note->recreated.round);
-	foreach_ptr(CvgNote, note, notes)
-		joined |= note->recreated.round == latest &&
-			cvg_command_stamp(note->id) <= dropped->since;
-	return latest + joined;
+	foreach_ptr(CvgNote, note, highest)
+		pattern.recreated.round = Max(pattern.recreated.round, note->recreated.round);
+	foreach_ptr(CvgNote, note, cvg_notes_like(&pattern))
+		joined |= cvg_command_stamp(note->id) <= dropped->since;
+	return pattern.recreated.round + joined;
 }
 
 /* Another node's command needs no note: its DROP has retired the number. */
@@ -134,7 +180,13 @@ find_recreation(Oid relid)
 	static HTAB *known = NULL;
 	Recreation	found = {relid};
 	Recreation *entry;
+	CvgNote		pattern;
 
+	if (known != NULL && hash_get_num_entries(known) > MAX_RECREATIONS)
+	{
+		hash_destroy(known);
+		known = NULL;
+	}
 	if (known == NULL)
 		known = hash_create("pg_converge re-created tables", 64,
 							&(HASHCTL) {.keysize = sizeof(Oid),.entrysize = sizeof(Recreation)},
@@ -142,10 +194,11 @@ find_recreation(Oid relid)
 	entry = hash_search(known, &relid, HASH_FIND, NULL);
 	if (entry != NULL)
 		return entry;
-	foreach_ptr(CvgNote, note,
-				cvg_history_has_columns() ? cvg_notes_about(relid, CVG_NOTE_RECREATED) : NIL)
+	pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
+	pattern.recreated.relid = relid;
+	foreach_ptr(CvgNote, note, cvg_history_has_columns() ? cvg_notes_like(&pattern) : NIL)
 	{
-		if (!is_from(note, cvg_node_name) || note->recreated.relid != relid)
+		if (!is_from(note, cvg_node_name))
 			continue;
 		found.round = note->recreated.round;
 		found.dropped = note->recreated.dropped;

@@ -22,6 +22,12 @@ extern void cvg_retire_table_numbers(Oid relid);
 /* The lowest number that a table may get with its present name. */
 extern int	cvg_first_unretired_number(Oid relid);
 
+/*
+ * Call this when a table has got that number.  If the note that it follows is so old that other
+ * nodes may forget it before they learn of the table, it is written again.
+ */
+extern void cvg_repeat_retirement(Oid relid);
+
 /* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
 extern void cvg_note_if_recreated(Oid relid);
 

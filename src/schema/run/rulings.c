@@ -16,6 +16,7 @@
 #include "node/compat.h"
 
 #include "node/catalog/commands.h"
+#include "schema/notes/indexed_records.h"
 #include "schema/notes/things.h"
 #include "schema/run/rulings.h"
 #include "utils/builtins.h"
@@ -120,15 +121,18 @@ static void
 rule_on_foreseen(Foreseen *migration)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	List	   *others;
+	List	   *others = NIL;
+	CvgRecordIndex *index;
 
 	cvg_records_lock();
-	others = cvg_records_related(migration->record);
 	foreach_ptr(Foreseen, other, foreseen)
 	{
 		if (other->steps != NULL)
 			others = lappend(others, other->record);
 	}
+	index = others == NIL ? cvg_record_index() : NULL;
+	if (index == NULL || cvg_may_have_rivals(index, &migration->record->migration))
+		others = list_concat(cvg_records_related(migration->record), others);
 	migration->steps = rule_on_steps(migration->record, others);
 	MemoryContextSwitchTo(old);
 }

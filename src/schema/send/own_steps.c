@@ -19,7 +19,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
-#include "schema/notes/record.h"
+#include "schema/notes/indexed_records.h"
 #include "schema/run/run_command.h"
 #include "schema/send/own_steps.h"
 #include "schema/turns/turn.h"
@@ -125,6 +125,7 @@ write_record(void)
 {
 	CvgRecord	record = {.id = "",.absent = cvg_turn_absent()};
 	CvgMigration *migration = &record.migration;
+	CvgRecordIndex *index;
 	CvgKnown   *known;
 
 	record.seen = cvg_has_turn() ? cvg_turn_seen() : seen_at_first;
@@ -139,8 +140,11 @@ write_record(void)
 		migration->steps[migration->nsteps++] = own->step;
 	}
 	cvg_records_lock();
-	migration->base = cvg_records_latest();
-	known = cvg_records_known(cvg_records_related(&record));
+	index = cvg_record_index();
+	migration->base = index != NULL ? index->latest : cvg_latest_record_stamps();
+	migration->supersedes = cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL);
+	known = index != NULL ? cvg_known_by_index(index) :
+		cvg_records_known(cvg_records_related(&record));
 	for (int i = 0; i < migration->nsteps; i++)
 		cvg_step_number(known, &migration->steps[i]);
 	cvg_record_write(&record);

@@ -198,7 +198,7 @@ target_touches(Node *stmt, const ObjectAddress *target, CvgThing thing)
 			if (((CommentStmt *) stmt)->objtype == OBJECT_COLUMN)
 				thing.part = cvg_thing_part("column",
 											strVal(llast((List *) ((CommentStmt *) stmt)->object)));
-			return add_touch(NIL, CVG_SETS, thing, "comment", CVG_WHOLE_COMMAND);
+			return add_touch(NIL, CVG_SETS, thing, CVG_PROPERTY_COMMENT, CVG_WHOLE_COMMAND);
 		case T_CreatePolicyStmt:
 			return new_part(thing, "policy", ((CreatePolicyStmt *) stmt)->policy_name, false);
 		case T_CreateTrigStmt:

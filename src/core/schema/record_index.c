@@ -1,0 +1,252 @@
+/*-------------------------------------------------------------------------
+ *
+ * record_index.c
+ *	  Finding the few records of migrations that a step depends on.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/schema/record_index.h"
+
+#include "common/hashfn.h"
+
+/* ----------------------------------------------------------------
+ *		Keys
+ * ----------------------------------------------------------------
+ */
+
+typedef struct Keys
+{
+	int			n;
+	int			room;
+	uint64	   *keys;
+} Keys;
+
+/* The index stays on its node, so these hashes may depend on the machine. */
+static uint64
+derive_key(uint64 key, char use)
+{
+	return hash_bytes_extended((const unsigned char *) &key, sizeof(key), (uint64) use);
+}
+
+uint64
+cvg_index_key(uint64 key, bool changes)
+{
+	return derive_key(key, changes ? 'c' : 'u');
+}
+
+uint64
+cvg_index_drop_key(uint64 object_id)
+{
+	return derive_key(object_id, 'd');
+}
+
+static void
+add_key(Keys *keys, uint64 key)
+{
+	if (key != 0)
+		*CVG_PUSH(keys->keys, keys->n, keys->room) = key;
+}
+
+/* CvgKeyFns: a key of a record, and those of the records that are related to it by that key. */
+static void
+add_own_key(uint64 key, bool changes, void *keys)
+{
+	add_key(keys, cvg_index_key(key, changes));
+}
+
+static void
+add_related_keys(uint64 key, bool changes, void *keys)
+{
+	add_key(keys, cvg_index_key(key, true));
+	if (changes)
+		add_key(keys, cvg_index_key(key, false));
+}
+
+static void
+add_changing_key(uint64 key, bool changes, void *keys)
+{
+	add_key(keys, cvg_index_key(key, true));
+}
+
+static int
+compare_keys(const void *a, const void *b)
+{
+	return (*(const uint64 *) a > *(const uint64 *) b) -
+		(*(const uint64 *) a < *(const uint64 *) b);
+}
+
+/* Sort them, and remove duplicates. */
+static void
+sort_keys(Keys *keys)
+{
+	int			n = 0;
+
+	if (keys->n > 0)
+		qsort(keys->keys, keys->n, sizeof(uint64), compare_keys);
+	for (int i = 0; i < keys->n; i++)
+	{
+		if (n == 0 || keys->keys[i] != keys->keys[n - 1])
+			keys->keys[n++] = keys->keys[i];
+	}
+	keys->n = n;
+}
+
+int
+cvg_index_keys(const CvgMigration *migration, uint64 **result)
+{
+	Keys		keys = {0};
+
+	for (const CvgStep *step = migration->steps; step < migration->steps + migration->nsteps;
+		 step++)
+	{
+		add_key(&keys, step->digest);
+		cvg_step_keys(step, add_own_key, &keys);
+		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+		{
+			add_key(&keys, cvg_name_series(touch));
+			add_key(&keys, cvg_change_series(touch));
+			if (touch->kind == CVG_DROPS && touch->part_id == 0)
+				add_key(&keys, cvg_index_drop_key(touch->object_id));
+		}
+	}
+	sort_keys(&keys);
+	*result = keys.keys;
+	return keys.n;
+}
+
+/* ----------------------------------------------------------------
+ *		The end of a series
+ * ----------------------------------------------------------------
+ */
+
+/* The first or last record of an origin under a key that is later than a stamp, or NULL. */
+static const CvgMigration *
+find_one(CvgRecordIndex *index, uint64 key, CvgSlice origin, CvgStamp after, bool last)
+{
+	CvgRecordRange range = {key, origin, after, PG_INT64_MAX, last, 1};
+	const CvgMigration **found;
+
+	return index->find(index, &range, &found) > 0 ? found[0] : NULL;
+}
+
+/* Add the records of a series that a clock does not cover.  Returns what all of them have seen. */
+static CvgSlice
+fetch_beyond(CvgKnown *known, CvgRecordIndex *index, uint64 series, CvgSlice clock)
+{
+	CvgSlice	seen = clock;
+
+	cvg_vclock_foreach(entry, index->latest)
+	{
+		CvgRecordRange range = {series, entry.id, cvg_vclock_get(clock, entry.id), PG_INT64_MAX,
+		false, PG_INT32_MAX};
+		const CvgMigration **found;
+		int			n = index->find(index, &range, &found);
+		CvgBuf		less = cvg_new_buf();
+
+		for (int i = 0; i < n; i++)
+			(void) cvg_known_add_all(known, found[i]);
+
+		/* an origin's later records have seen more */
+		if (n > 0 && cvg_vclock_meet(seen, found[0]->base, &less) == CVG_OK)
+			seen = cvg_buf_slice(&less);
+	}
+	return seen;
+}
+
+/*
+ * A CvgSeriesFn.  What the latest record of the series has seen is superseded.  But a record that
+ * it has not seen may be the twin of one that it has, so we go back to where all records agree.
+ */
+static void
+fetch_end(CvgKnown *known, uint64 series, void *arg)
+{
+	CvgRecordIndex *index = arg;
+	const CvgMigration *latest = NULL;
+	CvgSlice	before;
+	CvgSlice	seen;
+
+	cvg_vclock_foreach(entry, index->latest)
+	{
+		const CvgMigration *later = find_one(index, series, entry.id,
+											 latest != NULL ? latest->stamp : 0, true);
+
+		latest = later != NULL ? later : latest;
+	}
+	if (latest == NULL)
+		return;
+	seen = latest->supersedes ? latest->base : cvg_slice(NULL, 0);
+	do
+	{
+		before = seen;
+		seen = fetch_beyond(known, index, series, before);
+	} while (!cvg_vclock_covered(before, seen));
+}
+
+CvgKnown *
+cvg_known_by_index(CvgRecordIndex *index)
+{
+	CvgKnown   *known = cvg_known_new();
+
+	cvg_known_set_fetch(known, fetch_end, index);
+	return known;
+}
+
+/* ----------------------------------------------------------------
+ *		Rivals
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A thing is lost with what it was made from, or to another thing that has got one of its names.
+ * Add the keys of the changes that could do that.
+ */
+static void
+add_base_keys(CvgRecordIndex *index, uint64 object_id, uint64 part_id, Keys *keys)
+{
+	cvg_vclock_foreach(entry, index->latest)
+	{
+		CvgRecordRange range = {cvg_definition_series(object_id, part_id), entry.id, 0,
+		PG_INT64_MAX, false, PG_INT32_MAX};
+		const CvgMigration **found;
+
+		for (int n = index->find(index, &range, &found); n > 0; n--)
+		{
+			for (int i = 0; i < found[n - 1]->nsteps; i++)
+				cvg_step_keys(&found[n - 1]->steps[i], add_changing_key, keys);
+		}
+	}
+}
+
+bool
+cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
+{
+	Keys		keys = {0};
+
+	if (cvg_vclock_covered(index->latest, migration->base))
+		return false;
+	for (const CvgStep *step = migration->steps; step < migration->steps + migration->nsteps;
+		 step++)
+	{
+		cvg_step_keys(step, add_related_keys, &keys);
+		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
+		{
+			if (touch->element == CVG_BY_THE_WAY)
+				continue;
+			add_base_keys(index, touch->object_id, 0, &keys);
+			if (touch->part_id != 0)
+				add_base_keys(index, touch->object_id, touch->part_id, &keys);
+		}
+	}
+	sort_keys(&keys);
+	cvg_vclock_foreach(entry, index->latest)
+	{
+		CvgStamp	had = cvg_vclock_get(migration->base, entry.id);
+
+		for (int i = 0; i < keys.n && had < entry.value; i++)
+		{
+			if (find_one(index, keys.keys[i], entry.id, had, false) != NULL)
+				return true;
+		}
+	}
+	return false;
+}
