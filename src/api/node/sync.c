@@ -18,6 +18,7 @@
 
 #include "access/xlog.h"
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "lib/stringinfo.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
@@ -55,6 +56,22 @@ link_touch(const CvgPeerSlot *peer)
 	return peer->failures == 0 && peer->last_error_at == 0 ? TOUCH_UNDECIDED : TOUCH_NONE;
 }
 
+/* Does a member have entries that this node wrote in a former life, and has lost? */
+static bool
+has_our_past(CvgDb *db, const CvgMemberSlot *m)
+{
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
+
+		if (origin->id != 0 && origin->id != db->origin && m->progress[i] > origin->seq &&
+			cvg_is_incarnation(cvg_slice_cstring(origin->replica_id),
+							   cvg_slice_cstring(db->node_name)))
+			return true;
+	}
+	return false;
+}
+
 /*
  * Why we still wait for a member that is in touch; NULL if each of us has the other's changes.  The
  * caller holds CvgDb.lock.
@@ -69,7 +86,7 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
 		return "has not applied all changes of this node";
-	if ((origin != NULL ? origin->seq : 0) < m->last_seq)
+	if ((origin != NULL ? origin->seq : 0) < m->last_seq || has_our_past(db, m))
 		return "has changes that this node has not applied";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
