@@ -73,6 +73,7 @@ static const char *const table_names[] = {
 	[CVG_T_SHARED_SEQUENCES] = "shared_sequences",
 	[CVG_T_SEQUENCE_MARKS] = "sequence_marks",
 	[CVG_T_RECORD_KEYS] = "record_keys",
+	[CVG_T_SEQUENCE_GAPS] = "sequence_gaps",
 	[CVG_T_QUARANTINE_RULES] = "quarantine_rules"
 };
 
@@ -539,13 +540,40 @@ cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strate
  * ----------------------------------------------------------------
  */
 
+/* The server takes predicate locks only for scans with an MVCC snapshot. */
+Snapshot
+cvg_lockless_snapshot(Snapshot snapshot)
+{
+	return IsolationIsSerializable() && IsMVCCSnapshot(snapshot) ? SnapshotAny : snapshot;
+}
+
+bool
+cvg_lockless_sees(Relation rel, TupleTableSlot *slot, Snapshot snapshot)
+{
+	return cvg_lockless_snapshot(snapshot) == snapshot ||
+		table_tuple_satisfies_snapshot(rel, slot, snapshot);
+}
+
+HeapTuple
+cvg_lockless_next(SysScanDesc scan, Snapshot snapshot)
+{
+	HeapTuple	tuple;
+
+	do
+		tuple = systable_getnext(scan);
+	while (HeapTupleIsValid(tuple) && !cvg_lockless_sees(scan->heap_rel, scan->slot, snapshot));
+	return tuple;
+}
+
 void
 cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode)
 {
 	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
 	if (snapshot == NULL)
 		snapshot = rows->snapshot = RegisterSnapshot(cvg_latest_snapshot());
-	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
+	rows->seen_by = snapshot;
+	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0,
+									cvg_lockless_snapshot(snapshot), nkeys, keys);
 }
 
 bool
@@ -557,8 +585,8 @@ cvg_rows_scan_by(CvgRows *rows, CvgTable table, const char *index_name, int nkey
 	*rows = (CvgRows) {table_open(cvg_table_oid(table), AccessShareLock)};
 	index = get_relname_relid(index_name, lookup_schema());
 	usable = OidIsValid(index) && get_index_isvalid(index);
-	rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
-	rows->scan = systable_beginscan(rows->rel, index, usable, rows->snapshot, nkeys, keys);
+	rows->seen_by = rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
+	rows->scan = systable_beginscan(rows->rel, index, usable, cvg_lockless_snapshot(rows->snapshot), nkeys, keys);
 	return usable;
 }
 
@@ -594,7 +622,7 @@ cvg_rows_lookup(CvgTable table, ScanKey key, AttrNumber attnum)
 bool
 cvg_rows_next(CvgRows *rows)
 {
-	rows->tuple = systable_getnext(rows->scan);
+	rows->tuple = cvg_lockless_next(rows->scan, rows->seen_by);
 	return HeapTupleIsValid(rows->tuple);
 }
 
@@ -668,6 +696,15 @@ cvg_rows_delete(const CvgRows *rows)
 	TM_FailureData failure;
 
 	(void) cvg_heap_delete(rows->rel, &rows->tuple->t_self, GetCurrentCommandId(true), &failure);
+}
+
+bool
+cvg_rows_try_delete(const CvgRows *rows)
+{
+	TM_FailureData failure;
+
+	return cvg_heap_try_delete(rows->rel, &rows->tuple->t_self, GetCurrentCommandId(true),
+							   &failure) == TM_Ok;
 }
 
 void

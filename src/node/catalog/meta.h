@@ -59,6 +59,7 @@ typedef enum CvgTable
 	CVG_T_KEY_HOLDS,
 	CVG_T_SHARED_SEQUENCES,
 	CVG_T_SEQUENCE_MARKS,
+	CVG_T_SEQUENCE_GAPS,
 	CVG_T_QUARANTINE_RULES,
 	CVG_T_RECORD_KEYS,
 	CVG_T_LOG_0,				/* .. CVG_T_LOG_0 + CVG_LOG_SEGMENTS - 1 */
@@ -146,12 +147,23 @@ typedef enum CvgLock
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */
 extern bool cvg_lock(CvgLock lock, uint32 object, bool wait);
 
-/* A scan.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
+/*
+ * Reading our tables without predicate locks, which would make the application's serializable
+ * transactions fail each other over rows that they know nothing of.  Scan with the snapshot that
+ * cvg_lockless_snapshot() returns, and keep the rows for which cvg_lockless_sees() is true.
+ * cvg_lockless_next() does the second for a scan by systable_beginscan().
+ */
+extern Snapshot cvg_lockless_snapshot(Snapshot snapshot);
+extern bool cvg_lockless_sees(Relation rel, TupleTableSlot *slot, Snapshot snapshot);
+extern HeapTuple cvg_lockless_next(SysScanDesc scan, Snapshot snapshot);
+
+/* A scan, without predicate locks.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
 typedef struct CvgRows
 {
 	Relation	rel;
 	LOCKMODE	unlock;			/* the lock to release at its end */
 	Snapshot	snapshot;		/* NULL if the caller has provided one */
+	Snapshot	seen_by;		/* the snapshot of the scan, whoever has made it */
 	SysScanDesc scan;
 	HeapTuple	tuple;			/* the current row */
 } CvgRows;
@@ -199,6 +211,9 @@ extern void cvg_rows_set(const CvgRows *rows, int attnum, Datum value);
 
 /* Delete the current row.  A concurrent delete is not an error. */
 extern void cvg_rows_delete(const CvgRows *rows);
+
+/* Likewise, but do not wait for another transaction.  Returns whether this call has deleted it. */
+extern bool cvg_rows_try_delete(const CvgRows *rows);
 
 /* Delete all rows about a user's table. */
 extern void cvg_rows_delete_all(CvgTable table, Oid relid);

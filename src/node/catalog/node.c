@@ -133,6 +133,13 @@ cvg_node_table(void)
 
 static uint64 numbers_version = 0;	/* cvg_meta_version when they were read */
 
+enum
+{
+	NUMBERS_NODE_NAME = 2,
+	NUMBERS_NUMBER,
+	NUMBERS_TOTAL
+};
+
 bool
 cvg_own_numbers_exist(void)
 {
@@ -144,18 +151,22 @@ cvg_own_numbers(void)
 {
 	static CvgOwnNumbers numbers;
 	uint64		version = cvg_meta_version;
-	CvgTrusted	caller;
+	CvgRows		rows;
 
 	if (numbers_version == version)
 		return numbers;
 	memset(&numbers, 0, sizeof(numbers));
 	if (!cvg_extension_exists() || !cvg_own_numbers_exist())
 		return numbers;
-	caller = cvg_trusted_begin();
-	if (cvg_sql("SELECT number::int8, total::int8 FROM converge.own_numbers WHERE node_name = $1",
-				"s", cvg_node_name) > 0)
-		numbers = (CvgOwnNumbers) {(int32) cvg_sql_int64(0, 1), (int32) cvg_sql_int64(0, 2)};
-	cvg_trusted_end(&caller);
+	cvg_rows_read(&rows, CVG_T_OWN_NUMBERS, NULL);
+	while (cvg_rows_next(&rows))
+	{
+		if (cvg_node_name != NULL &&
+			strcmp(TextDatumGetCString(cvg_rows_get(&rows, NUMBERS_NODE_NAME)), cvg_node_name) == 0)
+			numbers = (CvgOwnNumbers) {DatumGetInt32(cvg_rows_get(&rows, NUMBERS_NUMBER)),
+									   DatumGetInt32(cvg_rows_get(&rows, NUMBERS_TOTAL))};
+	}
+	cvg_rows_end(&rows);
 	numbers_version = version;
 	return numbers;
 }

@@ -321,7 +321,8 @@ shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
 {
 	bool		dirty = snapshot->snapshot_type == SNAPSHOT_DIRTY;
 	ProbeResult result = PROBE_NONE;
-	IndexScanDesc scan = cvg_index_beginscan(probe->rel, probe->index, snapshot, NULL, 2, 0);
+	IndexScanDesc scan = cvg_index_beginscan(probe->rel, probe->index,
+											 cvg_lockless_snapshot(snapshot), NULL, 2, 0);
 
 	index_rescan(scan, probe->keys, 2, NULL, 0);
 	while (result == PROBE_NONE || result == PROBE_MAYBE)
@@ -333,7 +334,8 @@ shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
 				break;
 			result = PROBE_MAYBE;
 		}
-		if (!index_fetch_heap(scan, probe->slot) || !shelf_take(probe, out))
+		if (!index_fetch_heap(scan, probe->slot) ||
+			!cvg_lockless_sees(probe->rel, probe->slot, snapshot) || !shelf_take(probe, out))
 			continue;
 		result = PROBE_FOUND;
 		if (dirty)
@@ -512,7 +514,9 @@ void
 cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapshot)
 {
 	s->rel = open_shelf(shelf, AccessShareLock);
-	s->scan = systable_beginscan(s->rel, InvalidOid, false, snapshot, 0, NULL);
+	s->snapshot = snapshot;
+	s->scan = systable_beginscan(s->rel, InvalidOid, false, cvg_lockless_snapshot(snapshot), 0,
+								 NULL);
 	s->packs = shelf == CVG_TOMBSTONES ?
 		cvg_packs_begin(InvalidOid, PG_INT64_MIN, PG_INT64_MAX, snapshot) :
 		NULL;
@@ -540,7 +544,9 @@ cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 l
 						Int64GetDatum(last));
 	}
 	s->rel = open_shelf(shelf, AccessShareLock);
-	s->scan = systable_beginscan(s->rel, cvg_index_oid(tables[shelf]), true, snapshot, n, keys);
+	s->snapshot = snapshot;
+	s->scan = systable_beginscan(s->rel, cvg_index_oid(tables[shelf]), true,
+								 cvg_lockless_snapshot(snapshot), n, keys);
 	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(relid, first, last, snapshot) : NULL;
 	s->in_packs = s->gave_tid = false;
 }
@@ -548,7 +554,7 @@ cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 l
 bool
 cvg_shelf_next(CvgShelfScan *s)
 {
-	s->tuple = s->in_packs ? NULL : systable_getnext(s->scan);
+	s->tuple = s->in_packs ? NULL : cvg_lockless_next(s->scan, s->snapshot);
 	s->in_packs = !HeapTupleIsValid(s->tuple);
 	return !s->in_packs || cvg_packs_next(s->packs, &s->packed);
 }

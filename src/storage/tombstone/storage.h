@@ -95,6 +95,7 @@ extern bool cvg_shelf_delete(CvgShelf shelf, ItemPointer tid);
 typedef struct CvgShelfScan
 {
 	Relation	rel;
+	Snapshot	snapshot;
 	SysScanDesc scan;
 	HeapTuple	tuple;			/* the row at hand; NULL once those in packs have begun */
 	CvgPackScan *packs;
