@@ -20,6 +20,7 @@
 #include "node/compat.h"
 
 #include "core/members/group_id.h"
+#include "core/schema/id_values.h"
 #include "core/stream/contention.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
@@ -72,7 +73,7 @@ int			cvg_write_level = CVG_LEVEL_ONE;
 int			cvg_read_level = CVG_LEVEL_ONE;
 int			cvg_consistency_timeout_ms = 1000;
 int			cvg_guarantees = 0;
-int			cvg_id_margin = 250000;
+int			cvg_id_margin = CVG_ID_MARGIN_DEFAULT;
 int			cvg_max_lag_ms = 0;
 int			cvg_max_staleness_ms = -1;
 int			cvg_staleness_action = CVG_STALENESS_WAIT;
@@ -545,7 +546,7 @@ cvg_guc_init(void)
 							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.id_margin",
 							"Sets how many ids of each sequence a restored, promoted, or replaced node skips.",
-							"It must exceed the ids that a node generates while its standby or its peers lag.",
+							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",
 							&cvg_id_margin, cvg_id_margin, 100, INT_MAX, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.max_lag",
 							"Sets the replication lag of a reachable node above which commits are delayed.",

@@ -58,10 +58,58 @@ check_extremes(int64 step)
 		int64		v = values[i];
 
 		CHECK(cvg_id_next(&share, v) >= v && cvg_id_after_row(&share, v) >= v &&
-			  cvg_id_after_mark(&share, v, v, PG_INT32_MAX, -1) >= v &&
+			  cvg_id_leap(&share, v, v, PG_INT32_MAX, -1) >= v &&
+			  cvg_id_count(&share, (CvgIdRun) {PG_INT64_MIN, v}) > 0 &&
 			  cvg_id_plausible(&share, v) >= Min(v, share.high), "at " INT64_FORMAT, v);
 	}
 	CHECK(!cvg_id_is_in_share(&share, PG_INT64_MAX) || step > 1, "the last value is nobody's");
+}
+
+static void
+check_margins(const CvgIdShare *serial, const CvgIdShare *pooled)
+{
+	CvgIdMargins margins = cvg_id_margins(serial, 1, CVG_ID_MARGIN_DEFAULT);
+	CvgIdDay	days[] = {{100, 9000}, {100 + CVG_ID_DAYS, 100}, {101 + CVG_ID_DAYS, 50}};
+	int64		next = 2;
+
+	CHECK(cvg_id_margin_of(margins, 3, 0) == 1000, "a quiet sequence");
+	CHECK(cvg_id_margin_of(margins, 5000, 0) == 10000, "two of its busiest days");
+	CHECK(cvg_id_margin_of(margins, 5000, 7) == 45000, "and those since the backup");
+	CHECK(cvg_id_margin_of(margins, PG_INT64_MAX, PG_INT64_MAX) == MARGIN, "at most the default");
+	CHECK(cvg_id_margins(pooled, 10, CVG_ID_MARGIN_DEFAULT).least == 10000, "blocks and caches");
+	CHECK(cvg_id_margin_of(cvg_id_margins(serial, 1, 300000), 3, 0) == 300000, "a fixed margin");
+	CHECK(cvg_id_busiest(days, 2) == 9000 && cvg_id_busiest(days, 3) == 100, "a busy day ends");
+	CHECK(cvg_id_reserve(serial, 34, margins, 3) == 34, "the first marks are exact");
+	CHECK(cvg_id_reserve(serial, 2, margins, PG_INT32_MAX) == cvg_id_covered(serial, 2, MARGIN),
+		  "no mark reserves more than 0.5.0 assumes");
+
+	/* a year of a hundred invoices a day, with the longest leaps */
+	for (int day = 0; day < 365; day++)
+	{
+		next += 100 * serial->stride;
+		if (day % 36 == 35)
+			next = cvg_id_leap(serial, next, cvg_id_reserve(serial, next, margins, 120),
+							   cvg_id_margin_of(margins, 120, 0), CVG_LEAP_PERIOD_MS - 1);
+	}
+	CHECK(next < 1000000, "six digits after ten failovers, and not " INT64_FORMAT, next);
+}
+
+static void
+check_going_back(const CvgIdShare *serial)
+{
+	CvgIdStretch skipped[] = {{5000, 9000, CVG_IDS_LEAPT}, {20000, 30000, CVG_IDS_SET}};
+	CvgIdStretch room[5];
+	CvgIdStretches before = {skipped, lengthof(skipped)};
+	CvgIdStretches after = cvg_id_go_back(before, 30098, 6002, room);
+
+	CHECK(cvg_id_first_skipped(serial, before, 100) == 5010, "the first skipped value");
+	CHECK(cvg_id_names_skipped(serial, before, 4500) &&
+			  !cvg_id_names_skipped(serial, before, 100) &&
+			  !cvg_id_names_skipped(serial, before, 19900),
+		  "only a leap may be named from before it");
+	CHECK(cvg_id_first_skipped(serial, after, 6002) == CVG_ID_EXHAUSTED, "a way back is used once");
+	CHECK(cvg_id_next_drawn(after, 6002) == 9000 && cvg_id_pass_drawn(after, 9010) == 20000 &&
+		  cvg_id_pass_drawn(after, 30002) == 30098, "what was drawn is passed");
 }
 
 int
@@ -88,6 +136,8 @@ main(void)
 	CHECK(cvg_id_continues(&serial, 2, cvg_id_covered(&serial, 2, MARGIN) + 16, MARGIN) &&
 		  !cvg_id_continues(&serial, 2, 4000002, MARGIN), "a leap begins another run");
 	CHECK(!cvg_id_share_init(&small, 1, PG_INT64_MAX, 1, PG_INT64_MAX / 4, 1, 16), "a huge step");
+	check_margins(&serial, &pooled);
+	check_going_back(&serial);
 	for (int i = 0; i < 200; i++)
 		check_partition();
 	check_extremes(1);

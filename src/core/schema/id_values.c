@@ -11,6 +11,10 @@
 
 #define MARGIN_PART		16		/* a margin is at most this part of what is left */
 #define MARKS_PER_MARGIN	16
+#define LEAST_IDS		1000	/* a margin is at least so many ids, ... */
+#define LEAST_FETCHES	20		/* ... and so many blocks or caches */
+#define MARGIN_DAYS		2		/* it lasts for so many of the busiest days */
+#define NEAR_LEAP_PART	4		/* of a leap's length: what is shortly before it */
 #define RESERVE_PART	16		/* one row leaves at least this part of what is left ... */
 #define NEAR_VALUES		100		/* ... unless it is within so many values */
 
@@ -105,6 +109,46 @@ cvg_id_plausible(const CvgIdShare *share, int64 next)
 	return Min(share->high, Max(before_reserve, advance(next, NEAR_VALUES, share->stride)));
 }
 
+/* ----------------------------------------------------------------
+ *		Margins
+ * ----------------------------------------------------------------
+ */
+
+CvgIdMargins
+cvg_id_margins(const CvgIdShare *share, int64 cache, int setting)
+{
+	int64		fetches = advance(0, advance(0, LEAST_FETCHES, cache), share->step);
+
+	if (setting != CVG_ID_MARGIN_DEFAULT)
+		return (CvgIdMargins) {setting, setting};
+	return (CvgIdMargins) {(int) Min(Max(LEAST_IDS, fetches), setting), setting};
+}
+
+int64
+cvg_id_busiest(const CvgIdDay *days, int n)
+{
+	int64		latest = 0;
+	int64		busiest = 0;
+
+	for (int i = 0; i < n; i++)
+		latest = Max(latest, days[i].day);
+	for (int i = 0; i < n; i++)
+	{
+		if (days[i].day >= latest - CVG_ID_DAYS)
+			busiest = Max(busiest, days[i].ids);
+	}
+	return busiest;
+}
+
+int
+cvg_id_margin_of(CvgIdMargins margins, int64 busiest, int64 silent_days)
+{
+	int64		days = MARGIN_DAYS + Min(Max(silent_days, 0), CVG_ID_DAYS);
+	int64		ids = advance(0, days, busiest);
+
+	return (int) Min(Max(ids, margins.least), margins.most);
+}
+
 /* The margin at a value, as a number of values of this share. */
 static int64
 margin_at(const CvgIdShare *share, int64 value, int margin)
@@ -112,6 +156,30 @@ margin_at(const CvgIdShare *share, int64 value, int margin)
 	int64		most = (int64) (room_after(share, value) / share->stride / MARGIN_PART);
 
 	return Min((margin + share->step - 1) / share->step, most);
+}
+
+/* ----------------------------------------------------------------
+ *		Marks
+ * ----------------------------------------------------------------
+ */
+
+int64
+cvg_id_count(const CvgIdShare *share, CvgIdRun run)
+{
+	uint64		more;
+
+	if (run.last < run.first)
+		return 0;
+	more = ((uint64) run.last - (uint64) run.first) / share->stride;
+	return Min(advance(share->step, (int64) Min(more, PG_INT32_MAX), share->step), PG_INT32_MAX);
+}
+
+/* The least margin does not count here, so that the marks of a quiet sequence are exact. */
+int64
+cvg_id_reserve(const CvgIdShare *share, int64 value, CvgIdMargins margins, int64 busiest)
+{
+	margins.least = 0;
+	return cvg_id_covered(share, value, cvg_id_margin_of(margins, busiest, 0));
 }
 
 int64
@@ -126,6 +194,11 @@ cvg_id_continues(const CvgIdShare *share, int64 marked, int64 value, int margin)
 	return value <= advance(marked, margin_at(share, marked, margin) / 2 + 1, share->stride);
 }
 
+/* ----------------------------------------------------------------
+ *		Leaps
+ * ----------------------------------------------------------------
+ */
+
 int64
 cvg_id_leap(const CvgIdShare *share, int64 next, int64 known, int margin, int64 clock_ms)
 {
@@ -137,16 +210,127 @@ cvg_id_leap(const CvgIdShare *share, int64 next, int64 known, int margin, int64 
 }
 
 int64
-cvg_id_after_mark(const CvgIdShare *share, int64 next, int64 marked, int margin, int64 clock_ms)
-{
-	int64		known = cvg_id_after_value(share, cvg_id_covered(share, marked, margin));
-
-	return cvg_id_leap(share, next, known, margin, clock_ms);
-}
-
-int64
 cvg_id_after_import(const CvgIdShare *share, int64 next, int64 bound, bool replayed, int margin,
 					int64 clock_ms)
 {
 	return replayed ? cvg_id_leap(share, next, bound, margin, clock_ms) : Max(next, bound);
+}
+
+/* ----------------------------------------------------------------
+ *		Going back
+ * ----------------------------------------------------------------
+ */
+
+#define foreach_stretch(s, stretches) \
+	for (const CvgIdStretch *s = (stretches).items; s < (stretches).items + (stretches).n; s++)
+
+/* The first bound from this one on that is in a drawn, or else in a skipped stretch. */
+static int64
+enter_stretches(CvgIdStretches stretches, bool drawn, int64 bound)
+{
+	int64		nearest = CVG_ID_EXHAUSTED;
+
+	foreach_stretch(s, stretches)
+	{
+		if ((s->kind == CVG_IDS_DRAWN) == drawn && Max(s->first, bound) < s->until)
+			nearest = Min(nearest, Max(s->first, bound));
+	}
+	return nearest;
+}
+
+/* The first bound from this one on that is in no drawn, or else in no skipped stretch. */
+static int64
+leave_stretches(CvgIdStretches stretches, bool drawn, int64 bound)
+{
+	int64		before;
+
+	do
+	{
+		before = bound;
+		foreach_stretch(s, stretches)
+		{
+			if ((s->kind == CVG_IDS_DRAWN) == drawn && s->first <= bound && bound < s->until)
+				bound = s->until;
+		}
+	} while (bound != before);
+	return bound;
+}
+
+int64
+cvg_id_pass_drawn(CvgIdStretches stretches, int64 bound)
+{
+	return leave_stretches(stretches, true, bound);
+}
+
+int64
+cvg_id_next_drawn(CvgIdStretches stretches, int64 bound)
+{
+	return enter_stretches(stretches, true, bound);
+}
+
+int64
+cvg_id_leap_start(const CvgIdShare *share, CvgIdStretches stretches, int64 known, int margin)
+{
+	for (;;)
+	{
+		int64		drawn = cvg_id_next_drawn(stretches, known);
+		int64		furthest = advance(known, 2 * margin_at(share, known, margin), share->stride);
+
+		if (drawn == CVG_ID_EXHAUSTED || drawn > furthest)
+			return known;
+		known = cvg_id_pass_drawn(stretches, drawn);
+	}
+}
+
+int64
+cvg_id_first_skipped(const CvgIdShare *share, CvgIdStretches stretches, int64 bound)
+{
+	int64		before;
+
+	do
+	{
+		before = bound;
+		bound = enter_stretches(stretches, false, cvg_id_next(share, bound));
+		bound = cvg_id_pass_drawn(stretches, bound);
+	} while (bound != before);
+	return bound;
+}
+
+bool
+cvg_id_names_skipped(const CvgIdShare *share, CvgIdStretches stretches, int64 bound)
+{
+	int64		value = cvg_id_next(share, bound);
+
+	foreach_stretch(s, stretches)
+	{
+		uint64		length = (uint64) s->until - (uint64) s->first;
+		int64		near = s->kind == CVG_IDS_LEAPT ? (int64) (length / NEAR_LEAP_PART) : 0;
+
+		if (s->kind != CVG_IDS_DRAWN && advance(value, 1, near) >= s->first && value < s->until)
+			return true;
+	}
+	return false;
+}
+
+CvgIdStretches
+cvg_id_go_back(CvgIdStretches stretches, int64 next, int64 to, CvgIdStretch *room)
+{
+	CvgIdStretches result = {room, 0};
+	int64		drawn = leave_stretches(stretches, false, to);
+
+	foreach_stretch(s, stretches)
+	{
+		if (s->kind == CVG_IDS_DRAWN)
+			room[result.n++] = *s;
+		else if (s->first < to)
+			room[result.n++] = (CvgIdStretch) {s->first, Min(s->until, to), s->kind};
+	}
+	while (drawn < next)
+	{
+		int64		until = Min(enter_stretches(stretches, false, drawn), next);
+
+		room[result.n++] = (CvgIdStretch) {drawn, until, CVG_IDS_DRAWN};
+		drawn = leave_stretches(stretches, false, until);
+	}
+	return result;
 }

@@ -25,7 +25,9 @@
 #include "node/shmem/member_slots.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
+#include "schema/ids/gaps.h"
 #include "schema/ids/ids.h"
+#include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/peer_objects.h"
@@ -382,6 +384,9 @@ adopt_sequence(Adoption *a, const Found *found)
 	if (seq == NULL)
 		return;
 	a->n++;
+	if (now.step != was.step || now.anchor != was.anchor || a->own.number != a->former.number ||
+		a->own.total != a->former.total)
+		cvg_gaps_forget(seq->relid);
 	if (a->updating && !now.undivided)
 		restore_start(seq);
 
@@ -389,7 +394,7 @@ adopt_sequence(Adoption *a, const Found *found)
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND : bound_after_use(seq, found);
 	cvg_sequence_move(seq, bound);
 	if (is_new && cvg_is_applying())
-		cvg_sequence_follow(seq, Max(bound, seq->start));
+		cvg_sequence_follow(seq, CVG_ID_EXHAUSTED, Max(bound, seq->start));
 	if (cvg_shared == NULL)
 	{
 		/* not preloaded, so neither our replica id nor the other nodes are known */
@@ -520,6 +525,15 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 		a.former = cvg_own_numbers();
 		cvg_run_trusted(adopt_found, &a);
 	} while (next < list_length(all));
+}
+
+int64
+cvg_ids_after_rows(CvgSequence *seq)
+{
+	List	   *found = find_sequences(&(Adoption) {cvg_registered_tables(), seq->relid,
+													cvg_own_numbers()});
+
+	return found != NIL ? bound_after_use(seq, linitial(found)) : CVG_ID_NO_BOUND;
 }
 
 /* The founder has the first share.  The roster remembers nodes that have left before 0.5.0. */

@@ -8,7 +8,7 @@
 #ifndef CVG_IDS_ADOPT_H
 #define CVG_IDS_ADOPT_H
 
-#include "node/compat.h"
+#include "schema/ids/sequence.h"
 
 #define CVG_SHARE_HINT \
 	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, " \
@@ -16,5 +16,8 @@
 
 /* Move a sequence past the rows of all replicated tables that use it. */
 extern void cvg_ids_pass_rows(Oid sequence);
+
+/* The bound after those rows. */
+extern int64 cvg_ids_after_rows(CvgSequence *seq);
 
 #endif							/* CVG_IDS_ADOPT_H */

@@ -23,6 +23,11 @@ extern Node *cvg_reroute(Node *node);
 /* Likewise for the arguments of CALL and EXECUTE, which are not planned. */
 extern void cvg_reroute_arguments(CvgUtility *u);
 
+/* The arguments of a call, with the defaults of those that it leaves out. */
+extern List *cvg_all_arguments(const FuncExpr *call);
+
+extern Node *cvg_without_casts(Node *expr);
+
 /* The sequence that an expression draws from, or InvalidOid.  schema is for a bare name. */
 extern Oid	cvg_drawn_sequence(Node *expr, Oid schema);
 
@@ -39,6 +44,12 @@ extern void cvg_unrouted_mend(void);
 /* ---- rows.c ---- */
 
 extern void cvg_id_columns_init(void);
+
+/* ---- id_types.c ---- */
+
 extern bool cvg_is_id_type(Oid type);
+
+/* Convert a value of such a type.  Returns false if it is no value of any sequence. */
+extern bool cvg_read_id(Datum value, Oid type, int64 *id);
 
 #endif							/* CVG_IDS_CALLS_H */

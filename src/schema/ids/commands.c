@@ -3,9 +3,9 @@
  * commands.c
  *	  Commands that restart, rename or drop a shared sequence.
  *
- * Only a restart at the declared start takes a sequence back, and even then it goes on after the
- * rows that exist.  RESTART WITH a later value is how identity columns are set to their table's
- * maximum, so it is treated like setval().
+ * Only a restart at the declared start repeats values, and even then the sequence goes on after the
+ * rows that exist.  RESTART WITH a later value moves it forward, or back to values that this node
+ * has skipped (way_back.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +19,9 @@
 #include "node/catalog/node.h"
 #include "schema/ids/adopt.h"
 #include "schema/ids/calls.h"
+#include "schema/ids/gaps.h"
 #include "schema/ids/ids.h"
+#include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_command.h"
@@ -41,25 +43,65 @@ sequence_option(const AlterSeqStmt *stmt, const char *name)
 	return NULL;
 }
 
-/* before: the sequence as it was, and "next" its next value then. */
-static void
-follow_restart(CvgSequence *seq, const CvgSequence *before, int64 next, DefElem *restart)
+/* The value that a RESTART names, counting up. */
+static int64
+restart_value(const CvgSequence *seq, DefElem *restart)
 {
-	int64		value = restart->arg != NULL ? cvg_upward(seq->descends, defGetInt64(restart)) :
-		seq->start;
+	return restart->arg != NULL ? cvg_upward(seq->descends, defGetInt64(restart)) : seq->start;
+}
+
+static void
+start_again(const CvgSequence *seq, bool everywhere)
+{
+	cvg_mark_restart(seq, everywhere);
+	cvg_gaps_forget(seq->relid);
+}
+
+/* Where a command may take the sequence back to; "next" if it has to stay. */
+static int64
+way_back(CvgSequence *seq, int64 next, const AlterSeqStmt *stmt)
+{
+	DefElem    *restart = sequence_option(stmt, "restart");
+	int64		to;
+
+	if (restart == NULL || restart_value(seq, restart) <= seq->start || seq->cycles ||
+		seq->share.stride == seq->share.step)
+		return next;
+	to = cvg_way_back(seq, next, cvg_id_after_row(&seq->share, restart_value(seq, restart) - 1),
+					  false);
+
+	/* these may deal the values anew */
+	return sequence_option(stmt, "increment") != NULL || sequence_option(stmt, "start") != NULL ?
+		next : to;
+}
+
+/* before: the sequence as it was; "next" its next value then, and "back" that of way_back(). */
+static void
+follow_restart(CvgSequence *seq, const CvgSequence *before, int64 next, int64 back,
+			   DefElem *restart)
+{
+	int64		value = restart_value(seq, restart);
+	int64		skipped = CVG_ID_EXHAUSTED;
 
 	if (value <= seq->start || seq->cycles || seq->descends != before->descends)
-		cvg_mark_restart(seq, cvg_command_may_be_sent());
+		start_again(seq, cvg_command_may_be_sent());
 	else
 	{
 		value = cvg_id_after_row(&seq->share, value - 1);
-		next = Min(next, before->share.high + 1);
-		cvg_sequence_report_ahead(seq, next, value);
-		cvg_sequence_move(seq, next);
+		skipped = next = Min(next, before->share.high + 1);
+		(void) cvg_sequence_move(seq, Min(next, back));
+		if (back < next)
+		{
+			cvg_gaps_go_back(seq, next, back);
+			cvg_mark_going_back(seq);
+		}
+		else if (!cvg_change_is_replayed() && seq->share.phase == before->share.phase &&
+				 seq->share.step == before->share.step)
+			cvg_gaps_add(seq, (CvgIdStretch) {next, value, CVG_IDS_SET});
 	}
-	cvg_sequence_follow(seq, value);
+	cvg_sequence_follow(seq, CVG_ID_EXHAUSTED, value);
 	if (value > before->start)
-		cvg_mark_floor(seq, value);
+		cvg_mark_floor(seq, skipped, value);
 }
 
 static void
@@ -70,6 +112,7 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 	DefElem    *low;
 	CvgSequence before;
 	int64		next;
+	int64		back;
 
 	if (seq != NULL)
 	{
@@ -89,13 +132,14 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 	if (low != NULL && low->arg != NULL && cvg_command_is_foreign())
 		cvg_sequence_move(seq, cvg_upward(seq->descends, defGetInt64(low)));
 	next = cvg_sequence_next(seq, NULL);
+	back = way_back(seq, next, stmt);
 	before = *seq;
 	cvg_utility_go_on(u);
 	CommandCounterIncrement();
 	if (cvg_sequence(before.relid) == NULL)
 		return;
 	if (restart != NULL && seq->share.stride != seq->share.step)
-		follow_restart(seq, &before, next, restart);
+		follow_restart(seq, &before, next, back, restart);
 	cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 
 	/* ALTER TABLE does this when it ends */
@@ -129,7 +173,7 @@ truncate_and_restart(CvgUtility *u)
 		if (seq == NULL)
 			continue;
 		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
-		cvg_mark_restart(seq, false);
+		start_again(seq, false);
 	}
 }
 
@@ -184,7 +228,10 @@ cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int su
 	{
 		cvg_mark_name(objectid);
 		if (access == OAT_DROP)
+		{
 			cvg_sharing_delete(objectid);
+			cvg_gaps_forget(objectid);
+		}
 	}
 	else if (access == OAT_POST_ALTER && classid == NamespaceRelationId &&
 			 cvg_sharing_is_recorded())
@@ -201,5 +248,6 @@ void
 cvg_ids_init(void)
 {
 	cvg_sequences_init();
+	cvg_leaps_init();
 	cvg_id_columns_init();
 }

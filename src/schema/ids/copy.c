@@ -22,6 +22,7 @@
 #include "parser/parse_clause.h"
 #include "parser/parse_collate.h"
 #include "schema/ids/calls.h"
+#include "schema/ids/gaps.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
 #include "steps.h"
@@ -43,11 +44,14 @@ find_sequences(Node *node, void *arg)
 	CvgSequence *seq = node != NULL ? cvg_sequence(cvg_drawn_sequence(node, defaults->schema)) :
 									  NULL;
 
+	if (seq == NULL && node != NULL && IsA(node, FuncExpr))
+		return find_sequences((Node *) cvg_all_arguments((FuncExpr *) node), arg);
 	if (seq == NULL)
 		return expression_tree_walker(node, find_sequences, arg);
 	defaults->sequences = lappend(defaults->sequences, seq);
 	defaults->reroute |= seq->cycles || seq->caches || seq->may_be_reset ||
-		seq->increment != seq->share.stride;
+		seq->increment != seq->share.stride ||
+		cvg_id_next_drawn(cvg_gaps_read(seq), cvg_sequence_next(seq, NULL)) != CVG_ID_EXHAUSTED;
 	return false;
 }
 
@@ -144,7 +148,12 @@ set_copying(List *sequences, bool copying)
 static void
 copy_and_mark(CvgUtility *u, List *sequences)
 {
+	int64	   *firsts = palloc_array(int64, list_length(sequences));
+	int			i;
+
 	(void) cvg_db();			/* wait for the leap of a new life */
+	for (i = 0; i < list_length(sequences); i++)
+		firsts[i] = cvg_sequence_next(list_nth(sequences, i), NULL);
 	set_copying(sequences, true);
 	PG_TRY();
 	{
@@ -155,10 +164,12 @@ copy_and_mark(CvgUtility *u, List *sequences)
 		set_copying(sequences, false);
 	}
 	PG_END_TRY();
-	foreach_ptr(CvgSequence, seq, sequences)
+	for (i = 0; i < list_length(sequences); i++)
 	{
+		CvgSequence *seq = list_nth(sequences, i);
+
 		cvg_forget_setval(seq->relid);
-		cvg_mark_position(seq, seq->covered);
+		cvg_mark_position(seq, firsts[i], Max(seq->covered, firsts[i] - seq->share.step));
 	}
 }
 

@@ -12,9 +12,12 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "access/xlog.h"
 #include "commands/sequence.h"
 #include "node/catalog/node.h"
 #include "schema/ids/calls.h"
+#include "schema/ids/gaps.h"
+#include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -100,11 +103,14 @@ draw(Oid relid, bool check_privileges)
 			return result;
 		value = cvg_upward(seq->descends, result);
 		if (likely(value >= bound && value <= seq->share.high &&
-				   cvg_id_next(&seq->share, value) == value))
+				   cvg_id_next(&seq->share, value) == value) &&
+			(likely(value < seq->drawn_ahead) || !cvg_gaps_pass_drawn(seq, value)))
 		{
 			seq->reached = cvg_id_next(&seq->share, value + 1);
+			if (seq->caches)
+				cvg_sequence_note_drawn(seq, value);
 			if (unlikely(value > seq->covered) && !seq->cycles)
-				cvg_mark_drawn(seq, value);
+				cvg_mark_drawn(seq, (CvgIdRun) {value, value});
 			return result;
 		}
 		if (seq->cycles && cvg_id_next(&seq->share, CVG_ID_NO_BOUND) == CVG_ID_EXHAUSTED)
@@ -144,6 +150,25 @@ sequence_to_set(Oid relid, int64 value)
 	return cvg_sequence(relid);
 }
 
+/* The value is often the largest id of a table, or the one after it. */
+static void
+set_position(CvgSequence *seq, int64 value, bool called)
+{
+	int64		bound = cvg_id_after_row(&seq->share, value) - (called ? 0 : 1);
+	int64		next = cvg_sequence_next(seq, NULL);
+
+	/* RESTART WITH the start value would begin all over */
+	if (cvg_way_back(seq, next, bound, true) < next && value + called > seq->start)
+	{
+		/* two sessions that kept this lock would wait for each other */
+		UnlockRelationOid(seq->relid, RowExclusiveLock);
+		cvg_restart_with(seq, value + called);
+		return;
+	}
+	cvg_sequence_follow(seq, CVG_ID_NO_BOUND, bound);
+	cvg_mark_floor(seq, next, bound);
+}
+
 CVG_FUNCTION(shared_setval)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -151,7 +176,6 @@ CVG_FUNCTION(shared_setval)
 	bool		called = PG_NARGS() == 2 || PG_GETARG_BOOL(2);
 	Oid			original = PG_NARGS() == 2 ? F_SETVAL_REGCLASS_INT8 : F_SETVAL_REGCLASS_INT8_BOOL;
 	CvgSequence *seq;
-	int64		bound;
 
 	if (cvg_function_aclcheck(original, GetUserId()) != ACLCHECK_OK)
 		aclcheck_error(ACLCHECK_NO_PRIV, OBJECT_FUNCTION, "setval");
@@ -162,11 +186,7 @@ CVG_FUNCTION(shared_setval)
 		return PG_NARGS() == 2 ? setval_oid(fcinfo) : setval3_oid(fcinfo);
 	}
 
-	/* the value is often the largest id of a table, or the one after it */
-	bound = cvg_id_after_row(&seq->share, cvg_upward(seq->descends, value)) - (called ? 0 : 1);
-	cvg_sequence_report_ahead(seq, cvg_sequence_next(seq, NULL), bound);
-	cvg_sequence_move(seq, bound);
-	cvg_mark_floor(seq, bound);
+	set_position(seq, cvg_upward(seq->descends, value), called);
 	if (called)
 		remember_setval(relid, value);
 	PG_RETURN_INT64(value);
@@ -180,4 +200,25 @@ CVG_FUNCTION(shared_currval)
 	if (set != NULL && pg_class_aclcheck(relid, GetUserId(), ACL_SELECT | ACL_USAGE) == ACLCHECK_OK)
 		PG_RETURN_INT64(set->value);
 	return currval_oid(fcinfo);
+}
+
+/*
+ * For pg_sequences.  After a move the server has the next value, and says that there is no last
+ * one.  Storing the share's previous value instead would put last_value before that of setval().
+ */
+CVG_FUNCTION(shared_pg_sequence_last_value)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	Datum		result = pg_sequence_last_value(fcinfo);
+	CvgSequence *seq = fcinfo->isnull ? cvg_sequence(relid) : NULL;
+	int64		next;
+
+	if (seq == NULL || (seq->unlogged && RecoveryInProgress()) ||
+		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT | ACL_USAGE) != ACLCHECK_OK)
+		return result;
+	next = cvg_sequence_next(seq, NULL);
+	if (next <= cvg_id_next(&seq->share, seq->start) || next == CVG_ID_EXHAUSTED)
+		return result;
+	fcinfo->isnull = false;
+	PG_RETURN_INT64(cvg_upward(seq->descends, next - seq->share.step));
 }

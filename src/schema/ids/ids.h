@@ -10,6 +10,8 @@
  * reroute.c   sends nextval() and setval() to draw.c, which keeps to the node's share
  * copy.c      does the same for COPY, and unrouted.c mends the calls that are missed
  * marks.c     how far sequences have got, as a replicated table
+ * leaps.c     skipping what a former life may have drawn, within the limits of narrowest.c
+ * gaps.c      what was skipped, and way_back.c whether the sequence may return there
  * rows.c      rows that come with their ids
  * commands.c  RESTART, and sequences that are renamed or dropped
  *

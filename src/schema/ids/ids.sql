@@ -46,6 +46,16 @@ CREATE TABLE converge.sequence_marks (
 COMMENT ON TABLE converge.sequence_marks IS 'how far the sequences of all nodes have got';
 @replicated_table table=sequence_marks keys=1,2,3
 
+CREATE TABLE converge.sequence_gaps (
+    sequence oid NOT NULL,
+    first int8 NOT NULL,
+    until int8 NOT NULL,
+    kind int2 NOT NULL
+);
+CREATE INDEX sequence_gaps_sequence ON converge.sequence_gaps (sequence);
+COMMENT ON TABLE converge.sequence_gaps IS
+    'values that this node has skipped, and those that it had drawn when it went back';
+
 CREATE FUNCTION converge.shared_nextval(regclass) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_nextval';
 COMMENT ON FUNCTION converge.shared_nextval(regclass) IS 'internal: called in place of nextval()';
@@ -68,6 +78,13 @@ COMMENT ON FUNCTION converge.shared_setval(regclass, int8, bool) IS
 GRANT EXECUTE ON FUNCTION converge.shared_nextval(regclass), converge.shared_currval(regclass),
     converge.shared_setval(regclass, int8), converge.shared_setval(regclass, int8, bool) TO PUBLIC;
 
+CREATE FUNCTION converge.shared_pg_sequence_last_value(regclass) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE
+    AS 'MODULE_PATHNAME', 'shared_pg_sequence_last_value';
+COMMENT ON FUNCTION converge.shared_pg_sequence_last_value(regclass) IS
+    'internal: called in place of pg_sequence_last_value()';
+GRANT EXECUTE ON FUNCTION converge.shared_pg_sequence_last_value(regclass) TO PUBLIC;
+
 CREATE FUNCTION converge.peek_sequence(sequence oid) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'peek_sequence';
 COMMENT ON FUNCTION converge.peek_sequence(oid) IS
@@ -86,10 +103,11 @@ CREATE VIEW converge.sequence_usage AS
             LEFT JOIN (SELECT r.seqrelid, max(sign(r.seqincrement::numeric) * k.last) AS last
                 FROM converge.sequence_marks k
                     JOIN pg_sequence r ON r.seqrelid = to_regclass(NULLIF(k.sequence, ''))
-                WHERE k.kind = 'drawn' GROUP BY r.seqrelid) m ON m.seqrelid = q.seqrelid),
+                WHERE k.kind IN ('drawn', 'day') GROUP BY r.seqrelid) m ON m.seqrelid = q.seqrelid),
     narrow AS (
         SELECT DISTINCT d.sequence, a.attrelid, a.attname,
-            CASE WHEN a.attlen = 2 THEN 32767 ELSE 2147483647 END AS bound
+            CASE a.attlen WHEN 2 THEN 32767 WHEN 4 THEN 2147483647
+                ELSE 10::numeric ^ (a.atttypmod >> 16) - 1 END AS bound
         FROM converge.drawn_sequences d
             CROSS JOIN LATERAL (SELECT d.relid, d.attnum
                 UNION ALL
@@ -98,7 +116,11 @@ CREATE VIEW converge.sequence_usage AS
                 WHERE e.refclassid = 'pg_class'::regclass AND e.refobjid = d.relid
                     AND e.refobjsubid = d.attnum AND e.classid = 'pg_constraint'::regclass) c
             JOIN pg_attribute a ON a.attrelid = c.relid AND a.attnum = c.attnum
-        WHERE a.atttypid IN ('int2'::regtype, 'int4'::regtype) AND a.attinhcount = 0
+        WHERE (a.atttypid IN ('int2'::regtype, 'int4'::regtype)
+                -- numeric(p), if bigint is wider
+                OR a.atttypid = 'numeric'::regtype AND (a.atttypmod & 65535) = 4
+                    AND a.atttypmod >> 16 BETWEEN 1 AND 18)
+            AND a.attinhcount = 0
             -- finding the columns takes long
             AND EXISTS (SELECT FROM positions p WHERE p.position > LEAST(p.bound, 32767) / 2))
     SELECT p.sequence, p.sign,

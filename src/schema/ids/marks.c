@@ -8,8 +8,11 @@
  * join or a resync; and an idle node writes nothing.
  *
  * Rows are inserted and deleted but never updated, so transactions do not wait for each other.  A
- * mark of the kind "drawn" stands for a run of values that one life has drawn, and replaces the
- * previous mark of that run.  converge.check() reports runs that overlap.
+ * mark of the kind "reserved" stands for a run of values that one life has drawn, and replaces the
+ * previous mark of that run.  converge.check() reports runs that overlap.  With it comes a mark of
+ * the kind "day", which counts by how much the runs of that life have grown today.
+ *
+ * While a node runs 0.5.0, which ignores both, runs are marked as "drawn" and days are not counted.
  *
  * Draws and moves survive a rollback, so what is to be marked does too, until the session next
  * writes.
@@ -26,12 +29,12 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/stamps.h"
+#include "replication/capture/capture.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
 #include "steps.h"
@@ -41,12 +44,8 @@
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/timestamp.h"
 #include "utils/varlena.h"
-
-#define DRAWN		"drawn"
-#define FLOOR		"floor"
-#define BLOCKS		"blocks"
-#define JOINED		"joined"
 
 #define RUNS_KEPT_US	(7 * USECS_PER_DAY)
 #define TEND_MS			1000
@@ -62,30 +61,21 @@ enum
 	MARK_LAST
 };
 
-/* A row.  Its values have the sign that the sequence gives them. */
-typedef struct Mark
-{
-	const char *sequence;
-	const char *replica_id;
-	CvgStamp	stamp;
-	const char *kind;
-	int			share;
-	int64		first;
-	int64		last;
-} Mark;
-
 /* What is to be marked of one sequence. */
 typedef struct Pending
 {
 	Oid			relid;
 	int64		first;
 	int64		last;			/* CVG_ID_NO_BOUND: nothing was drawn */
+	int64		ids;			/* that were drawn, also before "first" */
 	int64		floor;
+	int64		skipped;		/* from here to the floor */
 
 	/* these end with the transaction */
 	char	   *name;			/* that it had */
 	Oid			restarted_file; /* tells whether a savepoint has undone the restart */
 	bool		everywhere;
+	bool		went_back;
 	bool		blocks;
 } Pending;
 
@@ -126,10 +116,10 @@ name_of(Oid relid)
 	return name.data;
 }
 
-static Mark *
+static CvgIdMark *
 make_mark(const Datum *values)
 {
-	Mark	   *mark = palloc_object(Mark);
+	CvgIdMark	   *mark = palloc_object(CvgIdMark);
 
 	mark->sequence = TextDatumGetCString(values[MARK_SEQUENCE - 1]);
 	mark->replica_id = TextDatumGetCString(values[MARK_REPLICA_ID - 1]);
@@ -142,43 +132,48 @@ make_mark(const Datum *values)
 }
 
 static bool
-is_kind(const Mark *mark, const char *kind)
+is_own(const CvgIdMark *mark, const char *kind)
 {
-	return strcmp(mark->kind, kind) == 0;
+	return cvg_mark_is(mark, kind) && mark->share == cvg_own_numbers().number;
 }
 
-static bool
-is_own(const Mark *mark, const char *kind)
+static void
+scan_marks(CvgRows *rows, const char *name, LOCKMODE lockmode)
 {
-	return is_kind(mark, kind) && mark->share == cvg_own_numbers().number;
+	ScanKeyData key;
+
+	ScanKeyInit(&key, MARK_SEQUENCE, BTEqualStrategyNumber, F_TEXTEQ, CStringGetTextDatum(name));
+	cvg_rows_scan(rows, CVG_T_SEQUENCE_MARKS, NULL, 1, &key, lockmode);
+}
+
+static CvgIdMark *
+current_mark(const CvgRows *rows)
+{
+	Datum		values[MARK_LAST];
+
+	for (int i = 0; i < MARK_LAST; i++)
+		values[i] = cvg_rows_get(rows, i + 1);
+	return make_mark(values);
 }
 
 static List *
 read_marks(const char *name)
 {
 	List	   *marks = NIL;
-	ScanKeyData key;
 	CvgRows		rows;
 
 	if (name == NULL || !cvg_table_exists(CVG_T_SEQUENCE_MARKS))
 		return NIL;
-	ScanKeyInit(&key, MARK_SEQUENCE, BTEqualStrategyNumber, F_TEXTEQ, CStringGetTextDatum(name));
-	cvg_rows_scan(&rows, CVG_T_SEQUENCE_MARKS, NULL, 1, &key, AccessShareLock);
+	scan_marks(&rows, name, AccessShareLock);
 	while (cvg_rows_next(&rows))
-	{
-		Datum		values[MARK_LAST];
-
-		for (int i = 0; i < MARK_LAST; i++)
-			values[i] = cvg_rows_get(&rows, i + 1);
-		marks = lappend(marks, make_mark(values));
-	}
+		marks = lappend(marks, current_mark(&rows));
 	cvg_rows_end(&rows);
 	return marks;
 }
 
 /* Until the commit, marks are under the name that their sequence had when the transaction began. */
-static List *
-marks_of(Oid relid)
+List *
+cvg_marks_of(Oid relid)
 {
 	const char *name = name_of(relid);
 
@@ -192,25 +187,53 @@ marks_of(Oid relid)
 	return read_marks(name);
 }
 
-/* What a commit does to the table: lists of Mark. */
+/* What a commit does to the table: lists of CvgIdMark. */
 typedef struct Changes
 {
 	List	   *added;
 	List	   *removed;
 } Changes;
 
-/* A CvgAttemptFn. */
+/* Have a deleted row logged, by the trigger that a DELETE would fire. */
 static void
-delete_marks(void *marks)
+fire_capture_trigger(Relation rel, TupleTableSlot *row)
 {
-	foreach_ptr(Mark, mark, (List *) marks)
-		(void) cvg_sql("DELETE FROM converge.sequence_marks WHERE ctid = (SELECT ctid"
-					   " FROM converge.sequence_marks WHERE sequence = $1 AND replica_id = $2"
-					   " AND stamp = $3 FOR UPDATE SKIP LOCKED)", "ssl",
-					   mark->sequence, mark->replica_id, mark->stamp);
+	LOCAL_FCINFO(call, 0);
+	Trigger    *trigger = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	TriggerData event = {.type = T_TriggerData,.tg_event = TRIGGER_EVENT_DELETE | TRIGGER_EVENT_ROW,
+						 .tg_relation = rel,.tg_trigger = trigger,.tg_trigslot = row};
+	FmgrInfo	function;
+
+	if (trigger == NULL || !cvg_trigger_fires(trigger))
+		return;
+	fmgr_info(trigger->tgfoid, &function);
+	InitFunctionCallInfoData(*call, &function, 0, InvalidOid, (Node *) &event, NULL);
+	(void) FunctionCallInvoke(call);
 }
 
-/* A mark that is left does no harm, so a serialization failure of the delete is ignored. */
+/*
+ * Delete a mark, unless another transaction does so.  A DELETE would go by the snapshot of the
+ * application's transaction, and take predicate locks.
+ */
+static void
+delete_mark(const CvgIdMark *mark)
+{
+	CvgRows		rows;
+
+	scan_marks(&rows, mark->sequence, RowExclusiveLock);
+	while (cvg_rows_next(&rows))
+	{
+		const CvgIdMark *found = current_mark(&rows);
+
+		if (found->stamp != mark->stamp || strcmp(found->replica_id, mark->replica_id) != 0)
+			continue;
+		if (cvg_rows_try_delete(&rows))
+			fire_capture_trigger(rows.rel, rows.scan->slot);
+		break;
+	}
+	cvg_rows_end(&rows);
+}
+
 static void
 write_changes(void *arg)
 {
@@ -220,11 +243,10 @@ write_changes(void *arg)
 	cvg_pin_setting(&nest, cvg_read_level <= CVG_LEVEL_ONE, "converge.read_consistency", "one");
 	cvg_pin_setting(&nest, cvg_guarantees == 0, "converge.session_guarantees", "");
 	cvg_pin_setting(&nest, cvg_max_staleness_ms < 0, "converge.max_staleness", "-1");
-	if (changes->removed != NIL && IsolationUsesXactSnapshot())
-		cvg_attempt_obey(cvg_attempt(delete_marks, changes->removed));
-	else
-		delete_marks(changes->removed);
-	foreach_ptr(Mark, mark, changes->added)
+	foreach_ptr(CvgIdMark, mark, changes->removed)
+		delete_mark(mark);
+	CommandCounterIncrement();
+	foreach_ptr(CvgIdMark, mark, changes->added)
 		(void) cvg_sql("INSERT INTO converge.sequence_marks VALUES ($1, $2, $3, $4, $5, $6, $7)"
 					   " ON CONFLICT DO NOTHING", "sslsill", mark->sequence, mark->replica_id,
 					   mark->stamp, mark->kind, mark->share, mark->first, mark->last);
@@ -232,78 +254,77 @@ write_changes(void *arg)
 }
 
 /* ----------------------------------------------------------------
- *		Following marks
+ *		Reading
  * ----------------------------------------------------------------
  */
 
-/* Two nodes that have one share by mistake would leap over each other until no id is left. */
-static bool
-is_of_former_life(const Mark *mark)
+CvgIdMark *
+cvg_mark_in_row(TupleTableSlot *row, CvgSequence **seq)
 {
-	return mark->share == cvg_own_numbers().number &&
-		strcmp(mark->replica_id, cvg_db()->replica_id) != 0 &&
-		cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local AND state <> 'left'"
-						" AND node_name = split_part($1, '~', 1) AND id_share = $2", "si",
-						mark->replica_id, mark->share) == 0;
-}
-
-static void
-obey(CvgSequence *seq, const Mark *mark)
-{
-	int64		last = cvg_upward(seq->descends, mark->last);
-
-	if (is_kind(mark, FLOOR))
-		cvg_sequence_follow(seq, last);
-	else if (is_kind(mark, DRAWN) && is_of_former_life(mark))
-		cvg_sequence_move(seq, cvg_id_after_mark(&seq->share, cvg_sequence_next(seq, NULL), last,
-												 cvg_id_margin, cvg_leap_clock()));
-}
-
-void
-cvg_marks_obey(CvgSequence *seq)
-{
-	foreach_ptr(Mark, mark, marks_of(seq->relid))
-		obey(seq, mark);
-}
-
-void
-cvg_marks_recover(CvgSequence *seq)
-{
-	List	   *marks = marks_of(seq->relid);
-	int64		next = cvg_sequence_next(seq, NULL);
-
-	for (const Pending *p = pending; p < pending + npending; p++)
-	{
-		if (p->relid == seq->relid && OidIsValid(p->restarted_file))
-			return;
-	}
-	foreach_ptr(Mark, mark, marks)
-	{
-		int64		last = cvg_upward(seq->descends, mark->last);
-
-		if (is_own(mark, DRAWN) && next <= last)
-			cvg_sequence_leap(seq, last);
-	}
-	cvg_marks_obey(seq);
-	seq->may_be_reset = false;
-}
-
-void
-cvg_mark_arrived(TupleTableSlot *row)
-{
-	CvgSequence *seq;
-	Mark	   *mark;
+	CvgIdMark  *mark;
 	List	   *names;
 
 	slot_getsomeattrs(row, MARK_LAST);
 	if (memchr(row->tts_isnull, true, MARK_LAST) != NULL)
-		return;
+		return NULL;
 	mark = make_mark(row->tts_values);
 	if (!SplitIdentifierString(pstrdup(mark->sequence), '.', &names) || list_length(names) != 2)
-		return;
-	seq = cvg_sequence(cvg_relation_named(linitial(names), lsecond(names)));
-	if (seq != NULL)
-		obey(seq, mark);
+		return NULL;
+	*seq = cvg_sequence(cvg_relation_named(linitial(names), lsecond(names)));
+	return *seq != NULL ? mark : NULL;
+}
+
+int64
+cvg_mark_reach(const CvgSequence *seq, const CvgIdMark *mark)
+{
+	int64		last = cvg_mark_values(seq, mark).last;
+
+	return cvg_mark_is(mark, CVG_MARK_DRAWN) ? cvg_id_covered(&seq->share, last, cvg_id_margin) :
+		last;
+}
+
+static int64
+day_of(CvgStamp stamp)
+{
+	return stamp / USECS_PER_DAY;
+}
+
+/* A mark of 0.5.0 does not say when its run began.  The run has lasted at least since the mark. */
+static int64
+daily_ids(const CvgSequence *seq, CvgIdRun run, const CvgIdMark *mark)
+{
+	int64		days = day_of(GetCurrentTimestamp()) - day_of(mark->stamp);
+
+	return cvg_id_count(&seq->share, run) / Max(days, 1);
+}
+
+int64
+cvg_marks_busiest(const CvgSequence *seq, List *marks)
+{
+	CvgIdDay   *days = palloc_array(CvgIdDay, list_length(marks));
+	int64		today = day_of(GetCurrentTimestamp());
+	int64		uncounted = 0;
+	int			n = 0;
+
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		if (cvg_mark_is(mark, CVG_MARK_DAY))
+			days[n++] = (CvgIdDay) {Min(day_of(mark->stamp), today), mark->first};
+		else if (cvg_mark_is(mark, CVG_MARK_DRAWN))
+			uncounted = Max(uncounted, daily_ids(seq, cvg_mark_values(seq, mark), mark));
+	}
+	return Max(uncounted, cvg_id_busiest(days, n));
+}
+
+bool
+cvg_marks_are_obsolete(Oid relid)
+{
+	for (const Pending *p = pending; p < pending + npending; p++)
+	{
+		if (p->relid == relid && OidIsValid(p->restarted_file))
+			return true;
+	}
+	return false;
 }
 
 int64
@@ -311,17 +332,12 @@ cvg_marks_bound(const CvgSequence *seq, bool drawn)
 {
 	int64		bound = CVG_ID_NO_BOUND;
 
-	foreach_ptr(Mark, mark, marks_of(seq->relid))
+	foreach_ptr(CvgIdMark, mark, cvg_marks_of(seq->relid))
 	{
-		int64		last = cvg_upward(seq->descends, mark->last);
-
-		if (is_kind(mark, FLOOR))
-			bound = Max(bound, last);
-		else if (drawn && is_kind(mark, DRAWN))
-		{
-			last = cvg_id_after_row(&seq->share, cvg_id_covered(&seq->share, last, cvg_id_margin));
-			bound = Max(bound, last);
-		}
+		if (cvg_mark_is(mark, CVG_MARK_FLOOR))
+			bound = Max(bound, cvg_mark_values(seq, mark).last);
+		else if (drawn && cvg_mark_is_run(mark))
+			bound = Max(bound, cvg_id_after_row(&seq->share, cvg_mark_reach(seq, mark)));
 	}
 	return bound;
 }
@@ -329,9 +345,9 @@ cvg_marks_bound(const CvgSequence *seq, bool drawn)
 bool
 cvg_marks_say_blocks(Oid relid)
 {
-	foreach_ptr(Mark, mark, marks_of(relid))
+	foreach_ptr(CvgIdMark, mark, cvg_marks_of(relid))
 	{
-		if (is_kind(mark, BLOCKS))
+		if (cvg_mark_is(mark, CVG_MARK_BLOCKS))
 			return true;
 	}
 	return false;
@@ -371,33 +387,50 @@ note(Oid relid)
 }
 
 void
-cvg_mark_drawn(const CvgSequence *seq, int64 value)
+cvg_mark_drawn(const CvgSequence *seq, CvgIdRun run)
 {
 	Pending    *p = note(seq->relid);
 
-	if (p->last == CVG_ID_NO_BOUND || value < p->last ||
-		!cvg_id_continues(&seq->share, p->last, value, cvg_id_margin))
-		p->first = value;
-	p->last = value;
+	if (p->last == CVG_ID_NO_BOUND || run.last < p->last ||
+		!cvg_id_continues(&seq->share, p->last, run.first, cvg_sequence_margins(seq).least))
+		p->first = run.first;
+	p->last = run.last;
+	p->ids += cvg_id_count(&seq->share, run);
 }
 
 void
-cvg_mark_position(CvgSequence *seq, int64 covered)
+cvg_mark_position(CvgSequence *seq, int64 first, int64 covered)
 {
 	bool		called;
 	int64		next = cvg_sequence_next(seq, &called);
 	int64		last = next == CVG_ID_EXHAUSTED ? seq->share.high : next - seq->share.step;
 
 	if (called && last > covered)
-		cvg_mark_drawn(seq, last);
+		cvg_mark_drawn(seq, (CvgIdRun) {Min(first, last), last});
 }
 
 void
-cvg_mark_floor(const CvgSequence *seq, int64 bound)
+cvg_mark_floor(const CvgSequence *seq, int64 first, int64 bound)
 {
 	Pending    *p = note(seq->relid);
 
-	p->floor = Max(p->floor, bound);
+	if (bound <= p->floor)
+		return;
+	p->floor = bound;
+	p->skipped = Min(first, bound);
+
+	/* other shares have skipped their values since our last one */
+	if (first < bound && first > PG_INT64_MIN + seq->share.stride)
+		p->skipped -= seq->share.stride - 1;
+}
+
+void
+cvg_mark_going_back(const CvgSequence *seq)
+{
+	Pending    *p = note(seq->relid);
+
+	p->floor = CVG_ID_NO_BOUND;
+	p->went_back = true;
 }
 
 static Oid
@@ -412,6 +445,7 @@ cvg_mark_restart(const CvgSequence *seq, bool everywhere)
 	Pending    *p = note(seq->relid);
 
 	p->last = p->floor = CVG_ID_NO_BOUND;
+	p->ids = 0;
 	p->restarted_file = file_of(seq->relid);
 	p->everywhere = everywhere;
 }
@@ -443,63 +477,176 @@ cvg_mark_joined(void)
  * ----------------------------------------------------------------
  */
 
-static void
+static CvgIdMark *
 add_mark(Changes *changes, const CvgSequence *seq, const char *kind, int64 first, int64 last)
 {
 	CvgDb	   *db = cvg_db();
-	Mark	   *mark = palloc_object(Mark);
+	CvgIdMark	   *mark = palloc_object(CvgIdMark);
 	bool		descends = seq != NULL && seq->descends;
 
-	*mark = (Mark) {seq != NULL ? name_of(seq->relid) : "", db->replica_id, cvg_stamp_draw(db),
+	*mark = (CvgIdMark) {seq != NULL ? name_of(seq->relid) : "", db->replica_id, cvg_stamp_draw(db),
 		kind, cvg_own_numbers().number, cvg_upward(descends, first), cvg_upward(descends, last)};
 	if (mark->sequence != NULL)
 		changes->added = lappend(changes->added, mark);
+	return mark;
+}
+
+static bool
+is_of_this_life(const CvgIdMark *mark)
+{
+	return mark->share == cvg_own_numbers().number &&
+		strcmp(mark->replica_id, cvg_db()->replica_id) == 0;
+}
+
+/* The kind by which runs are marked now. */
+static const char *
+run_kind(CvgDb *db)
+{
+	char		laggard[CVG_NAME_LEN];
+
+	return cvg_known_nodes_run(db, CVG_RELEASE_RESERVED, laggard) ? CVG_MARK_RESERVED :
+		CVG_MARK_DRAWN;
+}
+
+/* Does a mark cover what was drawn?  Then the session need not look again until its end. */
+static bool
+is_covered(CvgSequence *seq, const Pending *p, List *marks, const char *kind)
+{
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		if (cvg_mark_is(mark, kind) && is_of_this_life(mark) &&
+			cvg_mark_values(seq, mark).first <= p->first && cvg_mark_reach(seq, mark) >= p->last)
+		{
+			seq->covered = cvg_mark_reach(seq, mark);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* A run that is about to be marked. */
+typedef struct NewRun
+{
+	CvgIdRun	values;
+	CvgIdRun	counted;		/* those of them that earlier marks have counted */
+	const CvgIdMark *uncounted; /* a mark of 0.5.0 that it replaces, or NULL */
+} NewRun;
+
+static CvgIdRun
+hull(CvgIdRun a, CvgIdRun b)
+{
+	return (CvgIdRun) {Min(a.first, b.first), Max(a.last, b.last)};
+}
+
+/* Join what was drawn with the runs next to it, whose marks go, as do those of old runs. */
+static NewRun
+join_runs(Changes *changes, const CvgSequence *seq, const Pending *p, List *marks, int64 busiest)
+{
+	NewRun		run = {{p->first, p->last}, {CVG_ID_EXHAUSTED, CVG_ID_NO_BOUND}};
+
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		CvgIdRun	old = cvg_mark_values(seq, mark);
+		bool		counted = cvg_mark_is(mark, CVG_MARK_RESERVED);
+		int			near = !counted ? cvg_id_margin :
+			cvg_id_margin_of(cvg_sequence_margins(seq), busiest / 4, 0);
+		bool		joins = is_of_this_life(mark) &&
+			cvg_id_continues(&seq->share, old.last, p->first, near) &&
+			cvg_id_continues(&seq->share, p->last, old.first, near);
+
+		if (!cvg_mark_is_run(mark) || mark->share != cvg_own_numbers().number)
+			continue;
+		if (joins)
+			run.values = hull(run.values, old);
+		if (joins && counted)
+			run.counted = hull(run.counted, old);
+		else if (joins)
+			run.uncounted = mark;
+		if (joins || (old.last < p->last && mark->stamp < GetCurrentTimestamp() - RUNS_KEPT_US))
+			changes->removed = lappend(changes->removed, mark);
+	}
+	return run;
+}
+
+/* The ids of this life today, once this run is marked. */
+static int64
+count_today(const CvgSequence *seq, const Pending *p, List *marks, NewRun run)
+{
+	int64		today = day_of(GetCurrentTimestamp());
+	int64		before = 0;
+	int64		more = run.uncounted != NULL ? daily_ids(seq, run.values, run.uncounted) :
+		cvg_id_count(&seq->share, run.values) - cvg_id_count(&seq->share, run.counted);
+
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		if (cvg_mark_is(mark, CVG_MARK_DAY) && is_of_this_life(mark) &&
+			day_of(mark->stamp) >= today)
+			before = Max(before, Min(mark->first, PG_INT32_MAX));
+	}
+	return before + Max(more, p->ids);
+}
+
+/* Mark today's ids.  A day that is too old, or was no busier, will never be the busiest again. */
+static void
+plan_day(Changes *changes, const CvgSequence *seq, const Pending *p, List *marks, int64 ids)
+{
+	int64		oldest = day_of(GetCurrentTimestamp()) - CVG_ID_DAYS;
+
+	foreach_ptr(CvgIdMark, mark, marks)
+	{
+		if (is_own(mark, CVG_MARK_DAY) && (mark->first <= ids || day_of(mark->stamp) < oldest))
+			changes->removed = lappend(changes->removed, mark);
+	}
+	add_mark(changes, seq, CVG_MARK_DAY, 0, p->last)->first = ids;
 }
 
 static void
 plan_drawn(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
 {
-	int64		first = p->first;
-	List	   *replaced = NIL;
+	const char *kind = run_kind(cvg_db());
+	int64		busiest = cvg_marks_busiest(seq, marks);
+	int64		reserved;
+	NewRun		run;
 
-	foreach_ptr(Mark, mark, marks)
-	{
-		int64		last = cvg_upward(seq->descends, mark->last);
-		bool		this_life = strcmp(mark->replica_id, cvg_db()->replica_id) == 0;
-		bool		same_run = this_life &&
-			cvg_id_continues(&seq->share, last, p->first, cvg_id_margin);
-
-		if (!is_own(mark, DRAWN))
-			continue;
-		if (this_life)
-			seq->covered = Max(seq->covered, cvg_id_covered(&seq->share, last, cvg_id_margin));
-		if (same_run)
-			first = Min(first, cvg_upward(seq->descends, mark->first));
-		if (same_run || (last < p->last && mark->stamp < GetCurrentTimestamp() - RUNS_KEPT_US))
-			replaced = lappend(replaced, mark);
-	}
-	if (p->last <= seq->covered)
+	if (is_covered(seq, p, marks, kind))
 		return;
-	add_mark(changes, seq, DRAWN, first, p->last);
-	changes->removed = list_concat(changes->removed, replaced);
+	run = join_runs(changes, seq, p, marks, busiest);
+	if (strcmp(kind, CVG_MARK_DRAWN) == 0)
+	{
+		(void) add_mark(changes, seq, kind, run.values.first, run.values.last);
+		return;
+	}
+	busiest = Max(busiest, count_today(seq, p, marks, run));
+	reserved = cvg_id_reserve(&seq->share, p->last, cvg_sequence_margins(seq), busiest);
+	run.values.last = Max(run.values.last, reserved);
+	(void) add_mark(changes, seq, kind, run.values.first, run.values.last);
+	plan_day(changes, seq, p, marks, count_today(seq, p, marks, run));
 }
 
-/* A rollback may have undone the RESTART that asked for the floor. */
+/* A rollback may have undone the RESTART that asked for the floor, or that went back. */
 static void
 plan_floor(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
 {
+	bool		wanted = p->floor > seq->share.low;
+	int64		next = wanted || p->went_back ? cvg_sequence_next(seq, NULL) : CVG_ID_EXHAUSTED;
 	List	   *replaced = NIL;
 
-	if (p->floor <= seq->share.low || p->floor > cvg_sequence_next(seq, NULL))
-		return;
-	foreach_ptr(Mark, mark, marks)
+	foreach_ptr(CvgIdMark, mark, marks)
 	{
-		if (is_kind(mark, FLOOR) && cvg_upward(seq->descends, mark->last) >= p->floor)
-			return;
-		if (is_own(mark, FLOOR))
+		int64		floor = cvg_mark_values(seq, mark).last;
+
+		if (!cvg_mark_is(mark, CVG_MARK_FLOOR))
+			continue;
+		if (p->went_back && floor > next)
+			changes->removed = lappend(changes->removed, mark);
+		else if (floor >= p->floor)
+			wanted = false;
+		else if (is_own(mark, CVG_MARK_FLOOR))
 			replaced = lappend(replaced, mark);
 	}
-	add_mark(changes, seq, FLOOR, p->floor, p->floor);
+	if (!wanted || p->floor > next)
+		return;
+	(void) add_mark(changes, seq, CVG_MARK_FLOOR, p->skipped, p->floor);
 	changes->removed = list_concat(changes->removed, replaced);
 }
 
@@ -512,10 +659,11 @@ plan_ddl(Changes *changes, const Pending *p)
 		p->restarted_file == file_of(p->relid);
 	List	   *kept = NIL;
 
-	foreach_ptr(Mark, mark, marks_of(p->relid))
+	foreach_ptr(CvgIdMark, mark, cvg_marks_of(p->relid))
 	{
-		bool		position = is_kind(mark, FLOOR) ||
-			(p->everywhere ? is_kind(mark, DRAWN) : is_own(mark, DRAWN));
+		bool		position = cvg_mark_is(mark, CVG_MARK_FLOOR) ||
+			((cvg_mark_is_run(mark) || cvg_mark_is(mark, CVG_MARK_DAY)) &&
+			 (p->everywhere || mark->share == cvg_own_numbers().number));
 		bool		obsolete = name == NULL ? p->name != NULL : restarted && position;
 		bool		renamed = name != NULL && strcmp(name, mark->sequence) != 0;
 
@@ -525,7 +673,7 @@ plan_ddl(Changes *changes, const Pending *p)
 			kept = lappend(kept, mark);
 		if (renamed && !obsolete)
 		{
-			Mark	   *copy = palloc_object(Mark);
+			CvgIdMark	   *copy = palloc_object(CvgIdMark);
 
 			*copy = *mark;
 			copy->sequence = name;
@@ -584,14 +732,14 @@ write_pending(void)
 	if (!may_write(db))
 		return;
 	if (joined)
-		add_mark(&changes, NULL, JOINED, 0, 0);
+		(void) add_mark(&changes, NULL, CVG_MARK_JOINED, 0, 0);
 	for (const Pending *p = pending; p < pending + npending; p++)
 	{
 		CvgSequence *seq = cvg_sequence(p->relid);
 		List	   *marks;
 
 		if (seq != NULL && p->blocks)
-			add_mark(&changes, seq, BLOCKS, 0, 0);
+			(void) add_mark(&changes, seq, CVG_MARK_BLOCKS, 0, 0);
 
 		/* the first node to join takes our positions */
 		if (p->name == NULL && !has_members(db))
@@ -637,7 +785,7 @@ cvg_marks_at_end(CvgXactEnd end)
 	if (end == CVG_COMMITTED && noted)
 		npending = 0;
 	for (Pending *p = pending; p < pending + npending; p++)
-		*p = (Pending) {p->relid, p->first, p->last, p->floor};
+		*p = (Pending) {p->relid, p->first, p->last, p->ids, p->floor, p->skipped};
 	noted = joined = false;
 }
 
@@ -646,23 +794,28 @@ cvg_marks_at_end(CvgXactEnd end)
  * ----------------------------------------------------------------
  */
 
-/* Returns false if the sequence is locked. */
+/* Returns false if the sequence is locked.  The first values are within any margin. */
 static bool
-catch_up(CvgSequence *seq)
+catch_up(CvgSequence *seq, const char *kind)
 {
+	int64		few = cvg_id_covered(&seq->share, seq->start, cvg_sequence_margins(seq).least);
 	CvgSharing	sharing;
 	bool		marked = false;
 
 	if (!ConditionalLockRelationOid(seq->relid, RowExclusiveLock))
 		return false;
 	sharing = cvg_sharing_read(seq->relid);
-	foreach_ptr(Mark, mark, marks_of(seq->relid))
-		marked |= is_own(mark, DRAWN);
+	foreach_ptr(CvgIdMark, mark, cvg_marks_of(seq->relid))
+	{
+		marked |= is_own(mark, kind);
+		if (cvg_mark_is(mark, CVG_MARK_DRAWN) && is_of_this_life(mark))
+			few = CVG_ID_NO_BOUND;
+	}
 	if (!marked)
-		cvg_mark_position(seq, cvg_id_covered(&seq->share, seq->start, cvg_id_margin));
+		cvg_mark_position(seq, CVG_ID_EXHAUSTED, few);
 	if (sharing.undivided)
 	{
-		cvg_mark_floor(seq, cvg_sequence_next(seq, NULL));
+		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, cvg_sequence_next(seq, NULL));
 		sharing.undivided = false;
 		cvg_sharing_write(seq->relid, sharing);
 	}
@@ -671,25 +824,38 @@ catch_up(CvgSequence *seq)
 	return true;
 }
 
+/* Returns the release for which marks are now complete; "done" if they are not. */
+static int
+catch_up_all(CvgDb *db, int done)
+{
+	const char *kind = run_kind(db);
+	int			release = strcmp(kind, CVG_MARK_DRAWN) == 0 ? CVG_RELEASE_MARKS :
+		CVG_RELEASE_RESERVED;
+	bool		complete = cvg_sharing_is_recorded();
+
+	if (complete && release > done && may_write(db))
+	{
+		foreach_ptr(CvgSequence, seq, cvg_sequences())
+			complete &= catch_up(seq, kind);
+	}
+	return complete ? release : done;
+}
+
 /* Once after the manager has started, and again whenever the last older node has been updated. */
 void
 cvg_ids_tend(CvgDb *db)
 {
-	static bool done = false;
+	static int	done = 0;
 	static TimestampTz tried_at = 0;
+	int			release = !has_members(db) || !cvg_members_run(db, CVG_RELEASE_MARKS, NULL) ? 0 :
+		cvg_members_run(db, CVG_RELEASE_RESERVED, NULL) ? CVG_RELEASE_RESERVED : CVG_RELEASE_MARKS;
 
-	if (!has_members(db) || !cvg_members_run(db, CVG_RELEASE_MARKS, NULL))
-		done = false;
-	else if (!done && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
+	done = Min(done, release);
+	if (done < release && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))
 	{
 		tried_at = GetCurrentTimestamp();
 		cvg_sql_begin();
-		done = cvg_sharing_is_recorded();
-		if (done && may_write(db))
-		{
-			foreach_ptr(CvgSequence, seq, cvg_sequences())
-				done &= catch_up(seq);
-		}
+		done = catch_up_all(db, done);
 		cvg_sql_end();
 	}
 }

@@ -8,18 +8,62 @@
 #ifndef CVG_IDS_MARKS_H
 #define CVG_IDS_MARKS_H
 
+#include "node/shmem.h"
 #include "schema/ids/sequence.h"
+
+/* The kinds of marks, and what their values say. */
+#define CVG_MARK_RESERVED	"reserved"	/* a life has drawn these values at most */
+#define CVG_MARK_DRAWN		"drawn"		/* the same for 0.5.0, but some after "last" too */
+#define CVG_MARK_DAY		"day"		/* first: the ids of that day; last: the latest value */
+#define CVG_MARK_FLOOR		"floor"		/* go on from "last"; from "first" on nothing is in use */
+#define CVG_MARK_BLOCKS		"blocks"
+#define CVG_MARK_JOINED		"joined"
+
+/* A row.  Its values have the sign that the sequence gives them. */
+typedef struct CvgIdMark
+{
+	const char *sequence;
+	const char *replica_id;
+	CvgStamp	stamp;
+	const char *kind;
+	int			share;
+	int64		first;
+	int64		last;
+} CvgIdMark;
+
+static inline bool
+cvg_mark_is(const CvgIdMark *mark, const char *kind)
+{
+	return strcmp(mark->kind, kind) == 0;
+}
+
+static inline bool
+cvg_mark_is_run(const CvgIdMark *mark)
+{
+	return cvg_mark_is(mark, CVG_MARK_RESERVED) || cvg_mark_is(mark, CVG_MARK_DRAWN);
+}
+
+/* The values of a mark, counting up. */
+static inline CvgIdRun
+cvg_mark_values(const CvgSequence *seq, const CvgIdMark *mark)
+{
+	return (CvgIdRun) {cvg_upward(seq->descends, mark->first),
+					   cvg_upward(seq->descends, mark->last)};
+}
 
 /* ---- These take effect when the transaction commits. ---- */
 
-/* This node has drawn a value that no mark is known to cover. */
-extern void cvg_mark_drawn(const CvgSequence *seq, int64 value);
+/* This node has drawn values that no mark is known to cover. */
+extern void cvg_mark_drawn(const CvgSequence *seq, CvgIdRun run);
 
-/* Likewise for the last value that was drawn unobserved, if it is after "covered". */
-extern void cvg_mark_position(CvgSequence *seq, int64 covered);
+/* Likewise for values that were drawn unobserved from "first" on, if they go beyond "covered". */
+extern void cvg_mark_position(CvgSequence *seq, int64 first, int64 covered);
 
-/* All nodes are to go on from this bound. */
-extern void cvg_mark_floor(const CvgSequence *seq, int64 bound);
+/* All nodes are to go on from this bound.  The values from "first" on are skipped on purpose. */
+extern void cvg_mark_floor(const CvgSequence *seq, int64 first, int64 bound);
+
+/* The sequence has gone back, and the floors ahead of it no longer hold. */
+extern void cvg_mark_going_back(const CvgSequence *seq);
 
 /* The sequence starts again, here or on all nodes. */
 extern void cvg_mark_restart(const CvgSequence *seq, bool everywhere);
@@ -43,12 +87,23 @@ extern bool cvg_marks_know_share(void);
 /* The bound after all floors, and with "drawn" after all that any node has drawn. */
 extern int64 cvg_marks_bound(const CvgSequence *seq, bool drawn);
 
-/* Put an unlogged sequence back where it was, if a crash or a promotion has reset it. */
-extern void cvg_marks_recover(CvgSequence *seq);
+/* All marks of a sequence (CvgIdMark *). */
+extern List *cvg_marks_of(Oid relid);
 
-/* Move a sequence as the marks that are here demand, or as one that arrives. */
-extern void cvg_marks_obey(CvgSequence *seq);
-extern void cvg_mark_arrived(TupleTableSlot *row);
+/*
+ * The mark in a row of the table, and the shared sequence that it is about; NULL if there is none.
+ */
+extern CvgIdMark *cvg_mark_in_row(TupleTableSlot *row, CvgSequence **seq);
+
+/* The last value that may have been drawn in a run. */
+extern int64 cvg_mark_reach(const CvgSequence *seq, const CvgIdMark *mark);
+
+/* The most ids that these marks have counted for one life on one recent day. */
+extern int64 cvg_marks_busiest(const CvgSequence *seq, List *marks);
+
+/* Has this transaction restarted the sequence, so that its marks are about to go? */
+extern bool cvg_marks_are_obsolete(Oid relid);
+
 extern bool cvg_is_marks_table(Oid relid);
 
 #endif							/* CVG_IDS_MARKS_H */

@@ -6,17 +6,20 @@
  * The server has no hook for sequences, so the calls are replaced when a query is planned.
  * Defaults, views and dumps stay as the user wrote them.  The planner inlines SQL functions after
  * that, so those that might have such a call are kept from being inlined; their queries are planned
- * by themselves.
+ * by themselves.  The defaults of a function's arguments are filled in here, before the planner
+ * does.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "catalog/pg_language.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/meta.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
+#include "optimizer/optimizer.h"
 #include "optimizer/planner.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/sequence.h"
@@ -24,6 +27,7 @@
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/formatting.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/varlena.h"
@@ -40,6 +44,7 @@ typedef struct Route
 static Route routes[] = {
 	{F_NEXTVAL, "nextval", 1},
 	{F_CURRVAL, "currval", 1},
+	{F_PG_SEQUENCE_LAST_VALUE, "pg_sequence_last_value", 1},
 	{F_SETVAL_REGCLASS_INT8, "setval", 2},
 	{F_SETVAL_REGCLASS_INT8_BOOL, "setval", 3}
 };
@@ -83,6 +88,21 @@ identity_call(NextValueExpr *next)
 	return (Expr *) call;
 }
 
+List *
+cvg_all_arguments(const FuncExpr *call)
+{
+	HeapTuple	tuple = call->funcid < FirstNormalObjectId ? NULL :
+		SearchSysCache1(PROCOID, ObjectIdGetDatum(call->funcid));
+	List	   *args = call->args;
+
+	if (!HeapTupleIsValid(tuple))
+		return args;
+	if (list_length(args) < ((Form_pg_proc) GETSTRUCT(tuple))->pronargs)
+		args = expand_function_arguments(args, false, call->funcresulttype, tuple);
+	ReleaseSysCache(tuple);
+	return args;
+}
+
 /* Replace what can be replaced without a copy.  *more is set if an identity column is left. */
 static bool
 reroute_walker(Node *node, void *more)
@@ -92,7 +112,12 @@ reroute_walker(Node *node, void *more)
 	if (IsA(node, Query))
 		return query_tree_walker((Query *) node, reroute_walker, more, QTW_IGNORE_JOINALIASES);
 	if (IsA(node, FuncExpr))
-		((FuncExpr *) node)->funcid = replacement(((FuncExpr *) node)->funcid);
+	{
+		FuncExpr   *call = (FuncExpr *) node;
+
+		call->funcid = replacement(call->funcid);
+		call->args = cvg_all_arguments(call);
+	}
 	else if (IsA(node, NextValueExpr))
 		*(bool *) more = true;
 	else if (IsA(node, TargetEntry))
@@ -171,6 +196,58 @@ cvg_reroute_arguments(CvgUtility *u)
 		(void) rename_walker((Node *) castNode(ExecuteStmt, stmt)->params, NULL);
 }
 
+/* Does a stored expression call a function? */
+static bool
+calls(const char *stored, Oid function)
+{
+	return strstr(stored, psprintf(":funcid %u ", function)) != NULL;
+}
+
+/* The functions that use a sequence in the default of an argument; in TopMemoryContext. */
+static List *drawing_defaults = NIL;
+static bool drawing_defaults_known = false;
+
+static void
+function_changed(Datum arg, int cache, uint32 hash)
+{
+	drawing_defaults_known = false;
+}
+
+static void
+find_drawing_defaults(void)
+{
+	static bool watching = false;
+	Relation	catalog = table_open(ProcedureRelationId, AccessShareLock);
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	if (!watching)
+		CacheRegisterSyscacheCallback(PROCOID, function_changed, (Datum) 0);
+	watching = true;
+	list_free(drawing_defaults);
+	drawing_defaults = NIL;
+	ScanKeyInit(&key, Anum_pg_proc_oid, BTGreaterEqualStrategyNumber, F_OIDGE,
+				ObjectIdGetDatum(FirstNormalObjectId));
+	scan = systable_beginscan(catalog, ProcedureOidIndexId, true, NULL, 1, &key);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		bool		isnull;
+		Datum		defaults = heap_getattr(tuple, Anum_pg_proc_proargdefaults,
+											RelationGetDescr(catalog), &isnull);
+		MemoryContext caller;
+
+		if (isnull || !calls(TextDatumGetCString(defaults), F_NEXTVAL))
+			continue;
+		caller = MemoryContextSwitchTo(TopMemoryContext);
+		drawing_defaults = lappend_oid(drawing_defaults, ((Form_pg_proc) GETSTRUCT(tuple))->oid);
+		MemoryContextSwitchTo(caller);
+	}
+	systable_endscan(scan);
+	table_close(catalog, AccessShareLock);
+	drawing_defaults_known = true;
+}
+
 /* A false alarm only costs the inlining. */
 static bool
 may_use_sequences(HeapTuple function)
@@ -186,7 +263,18 @@ may_use_sequences(HeapTuple function)
 	code = asc_tolower(code, strlen(code));
 	for (const Route *route = routes; route < routes + lengthof(routes); route++)
 	{
-		if (strstr(code, is_source ? route->name : psprintf(":funcid %u ", route->original)))
+		if (is_source ? strstr(code, route->name) != NULL : calls(code, route->original))
+			return true;
+	}
+	if (!drawing_defaults_known)
+		find_drawing_defaults();
+	foreach_oid(other, drawing_defaults)
+	{
+		const char *name = get_func_name(other);
+
+		if (name != NULL &&
+			(is_source ? strstr(code, asc_tolower(name, strlen(name))) != NULL :
+						 calls(code, other)))
 			return true;
 	}
 	return false;
@@ -204,14 +292,14 @@ cvg_ids_watches_function(Oid function)
 		Form_pg_proc form = (Form_pg_proc) GETSTRUCT(tuple);
 
 		result = form->prolang == SQLlanguageId && form->provolatile == PROVOLATILE_VOLATILE &&
-			may_use_sequences(tuple) && cvg_sharing_is_recorded();
+			cvg_sharing_is_recorded() && may_use_sequences(tuple);
 		ReleaseSysCache(tuple);
 	}
 	return result;
 }
 
-static Node *
-without_casts(Node *expr)
+Node *
+cvg_without_casts(Node *expr)
 {
 	for (;;)
 	{
@@ -220,6 +308,8 @@ without_casts(Node *expr)
 			expr = linitial(((FuncExpr *) expr)->args);
 		else if (IsA(expr, RelabelType))
 			expr = (Node *) ((RelabelType *) expr)->arg;
+		else if (IsA(expr, CoerceViaIO))
+			expr = (Node *) ((CoerceViaIO *) expr)->arg;
 		else if (IsA(expr, CoerceToDomain))
 			expr = (Node *) ((CoerceToDomain *) expr)->arg;
 		else
@@ -233,12 +323,12 @@ cvg_drawn_sequence(Node *expr, Oid schema)
 	const Const *name;
 	List	   *parts;
 
-	expr = without_casts(expr);
+	expr = cvg_without_casts(expr);
 	if (IsA(expr, NextValueExpr))
 		return ((NextValueExpr *) expr)->seqid;
 	if (!IsA(expr, FuncExpr) || ((FuncExpr *) expr)->funcid != F_NEXTVAL)
 		return InvalidOid;
-	name = (Const *) without_casts(linitial(((FuncExpr *) expr)->args));
+	name = (Const *) cvg_without_casts(linitial(((FuncExpr *) expr)->args));
 	if (!IsA(name, Const) || name->constisnull)
 		return InvalidOid;
 	if (name->consttype == REGCLASSOID)

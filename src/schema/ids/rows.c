@@ -14,15 +14,13 @@
  */
 #include "node/compat.h"
 
-#include "catalog/pg_type.h"
 #include "node/backend/relcache_watch.h"
 #include "schema/ids/calls.h"
 #include "schema/ids/ids.h"
+#include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "storage/table/user_tables.h"
-#include "utils/fmgrprotos.h"
 #include "utils/inval.h"
-#include "utils/numeric.h"
 
 typedef struct IdColumn
 {
@@ -172,12 +170,6 @@ cvg_id_columns_init(void)
  * ----------------------------------------------------------------
  */
 
-bool
-cvg_is_id_type(Oid type)
-{
-	return type == INT2OID || type == INT4OID || type == INT8OID || type == NUMERICOID;
-}
-
 /* False if it is null, or no value of any sequence. */
 static bool
 read_id(const IdColumn *column, TupleTableSlot *row, int64 *id)
@@ -185,18 +177,7 @@ read_id(const IdColumn *column, TupleTableSlot *row, int64 *id)
 	bool		isnull;
 	Datum		value = slot_getattr(row, column->attnum, &isnull);
 
-	if (isnull)
-		return false;
-	if (column->type == NUMERICOID)
-	{
-		if (DatumGetBool(DirectFunctionCall2(numeric_gt, DirectFunctionCall1(numeric_abs, value),
-											 NumericGetDatum(int64_to_numeric(PG_INT64_MAX)))))
-			return false;
-		value = DirectFunctionCall1(numeric_int8, value);
-	}
-	*id = column->type == INT4OID ? DatumGetInt32(value) :
-		column->type == INT2OID ? DatumGetInt16(value) : DatumGetInt64(value);
-	return true;
+	return !isnull && cvg_read_id(value, column->type, id);
 }
 
 /* The shared sequence of a column that gets a new id, or NULL.  *id counts up. */
@@ -223,11 +204,14 @@ pass_written(CvgSequence *seq, int64 id, int64 bound)
 
 	if (id > cvg_id_plausible(&seq->share, next))
 		return;
-	if (bound > next || seq->caches)
-		cvg_sequence_move(seq, bound);
+	cvg_sequence_note_row(seq, id);
+	if (bound > next)
+		(void) cvg_sequence_pass(seq, bound);
 	if (bound > next && bound > cvg_id_next(&seq->share, next + 1))
-		cvg_mark_floor(seq, bound);
-	seq->reached = cvg_id_next(&seq->share, Max(bound, next));
+		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, bound);
+
+	/* the values before the next one may still be in caches */
+	seq->reached = cvg_id_next(&seq->share, seq->caches ? bound : Max(bound, next));
 }
 
 /* A statement may draw round a whole cycle before we see its rows. */

@@ -19,26 +19,17 @@
 #include "access/xloginsert.h"
 #include "commands/sequence.h"
 #include "node/backend/relcache_watch.h"
-#include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
-#include "node/catalog/roster.h"
-#include "node/catalog/sql.h"
 #include "node/guc.h"
-#include "schema/ids/ids.h"
 #include "schema/ids/sequence.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
-#include "storage/log/identity.h"
-#include "storage/log/xactlog.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-#define MOVE_COUNTERS	256
-
-/* How far the stamps of another node may be ahead of our clock, as after its restart. */
-#define STAMP_SLACK_US	(10 * USECS_PER_SEC)
+#define CACHE_SLOTS		256
 
 enum
 {
@@ -49,7 +40,6 @@ enum
 };
 
 uint64		cvg_sequences_version = 1;
-CvgStamp	cvg_ids_entry_stamp = 0;
 
 static HTAB *sequences = NULL;
 
@@ -169,12 +159,15 @@ load(CvgSequence *seq)
 	own = cvg_own_numbers();
 	seq->descends = down = form.seqincrement < 0;
 	seq->cycles = form.seqcycle;
-	seq->may_be_reset = get_rel_persistence(seq->relid) == RELPERSISTENCE_UNLOGGED;
+	seq->unlogged = get_rel_persistence(seq->relid) == RELPERSISTENCE_UNLOGGED;
+	seq->may_be_reset = seq->unlogged;
+	seq->cache = form.seqcache;
 	seq->caches = form.seqcache > 1;
 	seq->increment = cvg_upward(down, form.seqincrement);
 	seq->start = cvg_upward(down, form.seqstart);
 	seq->end = down ? form.seqmin : form.seqmax;
-	seq->reached = seq->covered = seq->stale_before = CVG_ID_NO_BOUND;
+	seq->reached = seq->covered = seq->stale_before = seq->drawn_ahead = CVG_ID_NO_BOUND;
+	seq->margin_xid = InvalidTransactionId;
 	if (own.number == 0 || (!cvg_sharing_is_recorded() && seq->increment != own.total))
 		return false;
 	return cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
@@ -231,35 +224,90 @@ cvg_sequences(void)
 	return result;
 }
 
+CvgIdMargins
+cvg_sequence_margins(const CvgSequence *seq)
+{
+	return cvg_id_margins(&seq->share, seq->cache, cvg_id_margin);
+}
+
 /* ----------------------------------------------------------------
- *		Positions
+ *		Values that sessions have cached
  * ----------------------------------------------------------------
  */
 
-static void
-reset_counters(void *state)
+/*
+ * Sequences may share a slot, and "drawn" does not go back with a restart.  If it is too high, an
+ * imported id may stay in a cache, as it would on a single server.
+ */
+typedef struct CacheSlot
 {
-	for (int i = 0; i < MOVE_COUNTERS; i++)
-		pg_atomic_init_u32((pg_atomic_uint32 *) state + i, 0);
+	pg_atomic_uint32 moves;
+	pg_atomic_uint64 drawn;		/* the highest value that a session has drawn */
+} CacheSlot;
+
+static void
+reset_slots(void *state)
+{
+	for (CacheSlot *slot = state; slot < (CacheSlot *) state + CACHE_SLOTS; slot++)
+	{
+		pg_atomic_init_u32(&slot->moves, 0);
+		pg_atomic_init_u64(&slot->drawn, (uint64) CVG_ID_NO_BOUND);
+	}
 }
 
-static CvgDbArea moves_area = {
-	.name = "pg_converge sequence moves",
-	.size = MOVE_COUNTERS * sizeof(pg_atomic_uint32),
-	.reset = reset_counters
+static CvgDbArea caches_area = {
+	.name = "pg_converge sequence caches",
+	.size = CACHE_SLOTS * sizeof(CacheSlot),
+	.reset = reset_slots
 };
 
-static pg_atomic_uint32 *
-move_counter(const CvgDb *db, const CvgSequence *seq)
+static CacheSlot *
+cache_slot(const CvgDb *db, const CvgSequence *seq)
 {
-	return (pg_atomic_uint32 *) cvg_db_area(&moves_area, db) + seq->relid % MOVE_COUNTERS;
+	return (CacheSlot *) cvg_db_area(&caches_area, db) + seq->relid % CACHE_SLOTS;
+}
+
+static void
+void_caches(const CvgSequence *seq)
+{
+	CvgDb	   *db = seq->caches && cvg_shared != NULL ? cvg_db_find(MyDatabaseId) : NULL;
+
+	if (db != NULL)
+		pg_atomic_fetch_add_u32(&cache_slot(db, seq)->moves, 1);
 }
 
 uint32
 cvg_sequence_moves(const CvgSequence *seq)
 {
-	return pg_atomic_read_u32(move_counter(cvg_db(), seq));
+	return pg_atomic_read_u32(&cache_slot(cvg_db(), seq)->moves);
 }
+
+void
+cvg_sequence_note_drawn(const CvgSequence *seq, int64 value)
+{
+	pg_atomic_uint64 *drawn = &cache_slot(cvg_db(), seq)->drawn;
+	uint64		highest = pg_atomic_read_u64(drawn);
+
+	while ((int64) highest < value && !pg_atomic_compare_exchange_u64(drawn, &highest, value))
+		continue;
+}
+
+void
+cvg_sequence_note_row(CvgSequence *seq, int64 id)
+{
+	int64		highest;
+
+	if (!seq->caches || !cvg_id_is_in_share(&seq->share, id))
+		return;
+	highest = (int64) pg_atomic_read_u64(&cache_slot(cvg_db(), seq)->drawn);
+	if (id >= cvg_id_after_value(&seq->share, highest) && id < cvg_sequence_next(seq, NULL))
+		void_caches(seq);
+}
+
+/* ----------------------------------------------------------------
+ *		Positions
+ * ----------------------------------------------------------------
+ */
 
 /* The only row of a sequence, in its locked buffer. */
 typedef struct Position
@@ -359,17 +407,16 @@ comes_next(const CvgSequence *seq, const Position *at, int64 value)
 }
 
 /* The lock is not kept: a move is no part of the transaction, and there may be thousands. */
-void
-cvg_sequence_move(CvgSequence *seq, int64 bound)
+int64
+cvg_sequence_pass(CvgSequence *seq, int64 bound)
 {
 	Relation	rel = open_sequence(seq, RowExclusiveLock);
-	CvgDb	   *db;
 	Position	at;
 	int64		from;
 	int64		next;
 
 	if (rel == NULL)
-		return;
+		return CVG_ID_EXHAUSTED;
 	(void) GetTopTransactionId();	/* so that the commit flushes the record */
 	at = lock_position(rel);
 	from = current_bound(seq, &at);
@@ -380,20 +427,17 @@ cvg_sequence_move(CvgSequence *seq, int64 bound)
 		write_position(rel, &at, cvg_upward(seq->descends, next), false);
 	UnlockReleaseBuffer(at.buffer);
 	relation_close(rel, RowExclusiveLock);
-	if (seq->caches && bound != CVG_ID_NO_BOUND && cvg_shared != NULL &&
-		(db = cvg_db_find(MyDatabaseId)) != NULL)
-		pg_atomic_fetch_add_u32(move_counter(db, seq), 1);
+	return cvg_id_next(&seq->share, from);
 }
 
-void
-cvg_sequence_report_ahead(const CvgSequence *seq, int64 next, int64 bound)
+int64
+cvg_sequence_move(CvgSequence *seq, int64 bound)
 {
-	if (cvg_id_next(&seq->share, bound) < next)
-		ereport(NOTICE,
-				(errmsg("sequence \"%s\" is already past that value and was not moved back",
-						get_rel_name(seq->relid)),
-				 errhint("To generate its values again, use ALTER SEQUENCE ... RESTART without a "
-						 "value.")));
+	int64		next = cvg_sequence_pass(seq, bound);
+
+	if (bound != CVG_ID_NO_BOUND)
+		void_caches(seq);
+	return next;
 }
 
 /* For converge.check(), which must not wait for a migration: null if the sequence is locked. */
@@ -413,83 +457,9 @@ CVG_FUNCTION(peek_sequence)
 	PG_RETURN_INT64(value);
 }
 
-/* ----------------------------------------------------------------
- *		New lives
- * ----------------------------------------------------------------
- */
-
-void
-cvg_sequence_leap(CvgSequence *seq, int64 known)
-{
-	cvg_sequence_move(seq, cvg_id_leap(&seq->share, cvg_sequence_next(seq, NULL), known,
-									   cvg_id_margin, cvg_leap_clock()));
-}
-
-/* May a former life of this node have applied what is being applied? */
-static bool
-is_replayed(int64 slack_us)
-{
-	static int32 origin = 0;
-	static TimestampTz since = 0;
-	CvgDb	   *db = cvg_is_applying() ? cvg_db() : NULL;
-
-	if (db == NULL || strcmp(db->replica_id, db->node_name) == 0)
-		return false;
-	if (origin != db->origin)
-	{
-		CvgTrusted	caller = cvg_trusted_begin();
-
-		since = cvg_node_since();
-		origin = db->origin;
-		cvg_trusted_end(&caller);
-	}
-	return cvg_ids_entry_stamp < since + slack_us;
-}
-
-static void
-follow(CvgSequence *seq, int64 bound, int64 slack_us)
-{
-	int64		next = cvg_sequence_next(seq, NULL);
-	int64		wanted = cvg_id_after_import(&seq->share, next, bound, is_replayed(slack_us),
-											 cvg_id_margin, cvg_leap_clock());
-
-	if (wanted > next || seq->caches)
-		cvg_sequence_move(seq, wanted);
-}
-
-void
-cvg_sequence_follow(CvgSequence *seq, int64 bound)
-{
-	follow(seq, bound, STAMP_SLACK_US);
-}
-
-/*
- * The ordinary rows of the share next to ours may touch our blocks.  With any slack, two young
- * nodes would leap over each other at each of them.
- */
-void
-cvg_sequence_follow_row(CvgSequence *seq, int64 id)
-{
-	follow(seq, cvg_id_after_row(&seq->share, id), seq->share.step == 1 ? STAMP_SLACK_US : 0);
-}
-
-/*
- * Nobody draws before the new identity is committed, which follows these moves in the WAL.  After a
- * crash in between they are made once more.  A node that joins leaps when it has the positions.
- */
-static void
-begin_life(void)
-{
-	if (cvg_own_state() == CVG_NODE_JOINING || cvg_own_numbers().total < 2)
-		return;
-	foreach_ptr(CvgSequence, seq, cvg_sequences())
-		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
-}
-
 void
 cvg_sequences_init(void)
 {
-	cvg_db_area_add(&moves_area);
+	cvg_db_area_add(&caches_area);
 	create_cache();
-	cvg_new_life_hook = begin_life;
 }

@@ -14,7 +14,6 @@
 
 #include "catalog/pg_sequence.h"
 #include "core/schema/id_values.h"
-#include "utils/timestamp.h"
 
 /* What a process knows of a sequence.  It stays at its address, but is loaded again after DDL. */
 typedef struct CvgSequence
@@ -24,8 +23,10 @@ typedef struct CvgSequence
 	bool		shared;
 	bool		descends;
 	bool		cycles;
+	bool		unlogged;
 	bool		may_be_reset;	/* it is unlogged, and was not compared with its marks yet */
 	bool		caches;			/* sessions take several values at a time */
+	int64		cache;			/* so many */
 	int64		increment;		/* by which the server counts */
 	int64		start;
 	int64		end;			/* MAXVALUE or MINVALUE, as declared */
@@ -33,6 +34,10 @@ typedef struct CvgSequence
 	int64		reached;		/* a bound that is known to hold already */
 	int64		covered;		/* values up to this one need no mark */
 	int64		stale_before;	/* cached values before this one must not be used */
+	int64		drawn_ahead;	/* before this value, it has not gone back over drawn ones */
+	TransactionId margin_xid;	/* for this transaction, leaps.c has found: */
+	int			margin;
+	int64		narrowest;
 
 	/* these survive an invalidation */
 	uint32		moves;			/* cvg_sequence_moves() at the last draw */
@@ -44,12 +49,6 @@ static inline int64
 cvg_upward(bool descends, int64 value)
 {
 	return descends ? -Max(value, -PG_INT64_MAX) : value;
-}
-
-static inline int64
-cvg_leap_clock(void)
-{
-	return GetCurrentTimestamp() / 1000;
 }
 
 extern void cvg_sequences_init(void);
@@ -69,20 +68,23 @@ extern bool cvg_sequence_definition(Oid relid, FormData_pg_sequence *form);
 /* The value that the sequence gives out next.  called (may be NULL): it got there by nextval(). */
 extern int64 cvg_sequence_next(CvgSequence *seq, bool *called);
 
+/* The range within which its margin follows its use. */
+extern CvgIdMargins cvg_sequence_margins(const CvgSequence *seq);
+
 /*
- * Go on with this node's first value from a bound on.  This never moves back, and is never undone.
+ * Go on with this node's first value from a bound on, and return the value that would have been
+ * next.  This never moves back, and is never undone.  Sessions give up their cached values.
  */
-extern void cvg_sequence_move(CvgSequence *seq, int64 bound);
+extern int64 cvg_sequence_move(CvgSequence *seq, int64 bound);
 
-/* A NOTICE if the user has asked for a bound before the next value. */
-extern void cvg_sequence_report_ahead(const CvgSequence *seq, int64 next, int64 bound);
+/* Likewise, but sessions keep their cached values. */
+extern int64 cvg_sequence_pass(CvgSequence *seq, int64 bound);
 
-/* Skip the margin after a bound from which another life may have drawn. */
-extern void cvg_sequence_leap(CvgSequence *seq, int64 known);
+/* For a sequence with a cache: a session has drawn this value. */
+extern void cvg_sequence_note_drawn(const CvgSequence *seq, int64 value);
 
-/* Like cvg_sequence_move(), but leaps if this follows an entry that is older than this life. */
-extern void cvg_sequence_follow(CvgSequence *seq, int64 bound);
-extern void cvg_sequence_follow_row(CvgSequence *seq, int64 id);
+/* Have sessions give up their cached values if this id of a row may be among them. */
+extern void cvg_sequence_note_row(CvgSequence *seq, int64 id);
 
 /* A counter that changes when the values that sessions have cached must not be used. */
 extern uint32 cvg_sequence_moves(const CvgSequence *seq);

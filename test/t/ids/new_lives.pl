@@ -115,7 +115,7 @@ sync();
 for my $node ($g->nodes)
 {
 	like($node->sql($findings), qr/^fail\|table orders\|1 row was overwritten .*\{"id": $id\}$/m, $node->name . ' names the row');
-	like($node->sql($findings), qr/^fail\|sequence invoice\|.* from about $number to $number$/m, 'and the invoice number');
+	like($node->sql($findings), qr/^fail\|sequence invoice\|.* from about $number to \d+$/m, 'and the invoice number');
 	like($node->sql($findings), qr/^fail\|table imported\|1 row was overwritten/m, 'and the imported row');
 }
 

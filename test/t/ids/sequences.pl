@@ -41,12 +41,15 @@ migrate(q{DROP SEQUENCE few; CREATE SEQUENCE pet_seq INCREMENT 50;
 	CREATE TABLE pet (id int PRIMARY KEY DEFAULT nextval('pet_seq'), tag int GENERATED ALWAYS AS IDENTITY (INCREMENT 50), how text);
 	CREATE FUNCTION by_text() RETURNS int8 LANGUAGE sql AS $$SELECT NEXTVAL('pet_seq')$$;
 	CREATE FUNCTION by_body() RETURNS int8 RETURN nextval('pet_seq');
+	CREATE FUNCTION by_default(n int8 DEFAULT nextval('pet_seq')) RETURNS int8 RETURN n;
+	CREATE FUNCTION by_inlined() RETURNS int8 LANGUAGE sql AS $$SELECT by_default()$$;
 	CREATE VIEW by_view AS SELECT nextval('pet_seq');
 	CREATE PROCEDURE add_pet(int8) LANGUAGE sql AS $$INSERT INTO pet (id, how) VALUES ($1, 'call')$$;
 	GRANT INSERT ON bill TO guest});
 app($london, <<'SQL');
 INSERT INTO pet VALUES (DEFAULT, DEFAULT, 'values'), (DEFAULT, DEFAULT, 'values');
 INSERT INTO pet (id, how) VALUES (by_text(), 'text'), (by_body(), 'body'), ((TABLE by_view), 'view'), (nextval('pet' || '_seq'), 'name');
+INSERT INTO pet (id, how) VALUES (by_default(), 'default'), (by_default(), 'default'), (by_inlined(), 'inlined'), (by_inlined(), 'inlined');
 DO $$DECLARE n int := nextval('pet_seq'); BEGIN INSERT INTO pet (id, how) VALUES (n, 'do'); END$$;
 CALL add_pet(nextval('pet_seq'));
 PREPARE p (int) AS INSERT INTO pet (id, how) VALUES ($1, 'execute'); EXECUTE p(nextval('pet_seq'));
@@ -57,7 +60,7 @@ no
 copy
 \.
 SQL
-is($london->sql('SELECT count(*), string_agg(how, $$ $$) FILTER (WHERE id % 800 <> 51 OR tag % 800 <> 51) FROM pet'), '12|', 'all calls keep to the blocks of the node');
+is($london->sql('SELECT count(*), string_agg(how, $$ $$) FILTER (WHERE id % 800 <> 51 OR tag % 800 <> 51) FROM pet'), '16|', 'all calls keep to the blocks of the node');
 is(app($london, "SELECT nextval('pet_seq') = currval('pet_seq'), lastval() % 800"), 't|51', 'currval() and lastval()');
 is(($london->try('SET ROLE guest; INSERT INTO bill DEFAULT VALUES'))[2], '', 'an identity column needs no privilege on its sequence');
 $london->fails_ok("SET ROLE guest; $_", '42501', qr/permission denied|must be superuser/, "$_ does")
@@ -76,6 +79,7 @@ migrate('CREATE SEQUENCE vet_seq INCREMENT 50; CREATE TABLE vet (id numeric PRIM
 is(draw('vet_seq'), '1601 / 851', 'no block reaches back into imported rows');
 is(app($paris, "SELECT setval('ids.invoice', 7000), currval('ids.invoice')"), '7000|7000', 'setval() sets currval()');
 $paris->wait_synced;
+is(on_both("SELECT last_value FROM pg_sequences WHERE sequencename = 'invoice'"), '7008 / 7009', 'pg_sequences has a last value');
 is(draw('ids.invoice'), '7009 / 7010', 'and moves all nodes');
 like(($paris->try("SET ROLE shop; $_"))[2], qr/NOTICE: .* was not moved back/, "$_ says")
   for "SELECT setval('ids.invoice', 1, false)", 'ALTER SEQUENCE ids.invoice RESTART WITH 50';
@@ -92,6 +96,9 @@ my $session = $g->server->background_psql('london');
 $session->query_safe('INSERT INTO cached DEFAULT VALUES');
 migrate('INSERT INTO cached SELECT generate_series(3, 100)');
 is($session->query_safe('INSERT INTO cached DEFAULT VALUES RETURNING id'), '322', 'cached values are given up');
+app($_, 'INSERT INTO cached VALUES (' . $session->query_safe("SELECT nextval('cached_id_seq')") . ')') for $london, $paris, $london;
+$paris->wait_synced;
+is($session->query_safe("SELECT nextval('cached_id_seq')"), '386', 'but not for their own rows, wherever these are inserted');
 $session->quit;
 
 my $script = PostgreSQL::Test::Utils::tempdir() . '/race.sql';
@@ -136,15 +143,30 @@ is($definitions[0], $definitions[1], 'definitions are equal');
 migrate('CREATE SEQUENCE busy');
 is(app($paris, q{RESET ROLE; SET default_transaction_isolation = serializable; SET converge.id_margin = 100;
 	DO $$BEGIN FOR i IN 1..50 LOOP PERFORM nextval('busy'); COMMIT; END LOOP; END$$;
-	SELECT first, last FROM converge.sequence_marks WHERE sequence ~ 'busy'}), '1|785', 'a mark replaces the one before');
+	SELECT kind, first <= 60, last BETWEEN 700 AND 900 FROM converge.sequence_marks WHERE sequence ~ 'busy' ORDER BY 1}),
+	"day|t|t\nreserved|t|t", 'a mark replaces the one before');
+
+# Predicate locks outlive their transaction while another one is open.
+migrate(q{CREATE TABLE message (id bigserial PRIMARY KEY, n int); SET converge.default_state = outside; CREATE TABLE beside (id int8 PRIMARY KEY, n int)});
+$session = $g->server->background_psql('paris');
+$session->query_safe('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT FROM message');
+app($paris, 'SET default_transaction_isolation = serializable;' . join '', map {
+		"INSERT INTO $_ VALUES (1000), (2000); INSERT INTO $_ VALUES (3000); UPDATE $_ SET n = 1;"
+		  . "DELETE FROM $_; INSERT INTO $_ VALUES (1000); DELETE FROM $_; INSERT INTO $_ VALUES (1000), (2000);"
+	} qw(message beside));
+app($paris, q{SET default_transaction_isolation = serializable; SELECT setval('message_id_seq', 9000);} . 'INSERT INTO message DEFAULT VALUES;' x 3);
+is($paris->sql(q{SELECT string_agg(DISTINCT c.relname, ' ') FROM pg_locks l JOIN pg_class c ON c.oid = l.relation
+	WHERE l.mode = 'SIReadLock' AND c.relname !~ '_pkey'}), 'beside message', 'our own tables get no predicate locks');
+$session->quit;
 migrate('CREATE SEQUENCE lonely');
 $g->take_down('london');
 is(join('|', $paris->try(q{SET converge.write_consistency = 'all'; SET converge.read_consistency = 'all';
 	SET converge.consistency_timeout = '10ms'; SELECT nextval('lonely')})), '0|1|', 'nextval() waits for no node');
+$paris->sql("SELECT nextval('lonely') FROM generate_series(1, 10000)");
 my $clock = $paris->clock;
 $paris->sql("SELECT nextval('lonely') FROM generate_series(1, 1000)");
 is($paris->clock, $clock, 'and seldom writes');
 $g->bring_up('london');
-$g->converged_ok('the nodes are equal', qw(pet customer race branch));
+$g->converged_ok('the nodes are equal', qw(pet customer race branch converge.sequence_marks));
 
 done_testing();

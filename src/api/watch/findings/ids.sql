@@ -73,7 +73,8 @@ WHERE l.conflict_type = 'insert_exists'
                     ON b.sequence = a.sequence AND b.share = a.share
                 WHERE a.replica_id = here AND b.replica_id = there AND a.kind = 'joined')
             OR EXISTS (SELECT FROM converge.sequence_marks m, jsonb_each(l.key) k
-                WHERE m.replica_id IN (here, there) AND m.replica_id ~ '~' AND m.kind = 'drawn'
+                WHERE m.replica_id IN (here, there) AND m.replica_id ~ '~'
+                    AND m.kind IN ('drawn', 'reserved')
                     AND k.value BETWEEN SYMMETRIC to_jsonb(m.first) AND to_jsonb(m.last
                         + sign(m.last::numeric) * current_setting('converge.id_margin')::int4))))
 GROUP BY l.relid;
@@ -91,13 +92,13 @@ SELECT 'fail' AS level,
     NULL AS command
 FROM converge.sequence_marks a
     JOIN converge.sequence_marks b ON b.sequence = a.sequence AND b.share = a.share
-        AND b.kind = a.kind AND b.replica_id > a.replica_id
+        AND b.kind IN ('drawn', 'reserved') AND b.replica_id > a.replica_id
     CROSS JOIN LATERAL (SELECT GREATEST(LEAST(a.first, a.last), LEAST(b.first, b.last)) AS low,
         LEAST(GREATEST(a.first, a.last), GREATEST(b.first, b.last)) AS high) o
     JOIN (pg_class s JOIN pg_namespace n ON n.oid = s.relnamespace) ON s.relkind = 'S'
         AND a.sequence = format('"%s"."%s"', replace(n.nspname, '"', '""'),
             replace(s.relname, '"', '""'))
-WHERE a.kind = 'drawn' AND o.low <= o.high
+WHERE a.kind IN ('drawn', 'reserved') AND o.low <= o.high
     AND LEAST(a.stamp, b.stamp)
         > 1e6 * extract(epoch FROM now() - interval '7 days' - timestamptz '2000-01-01 00:00+00')
     AND (SELECT count(*) FROM converge.stat_get_nodes() m WHERE m.node_name

@@ -1,0 +1,124 @@
+/*-------------------------------------------------------------------------
+ *
+ * gaps.c
+ *	  The values of a sequence that this node has skipped: converge.sequence_gaps.
+ *
+ * A node goes back only to values of which it has recorded that it skipped them.  A move survives a
+ * rollback and its record does not, which errs on the safe side.  So does the lack of the table
+ * before ALTER EXTENSION UPDATE.  Cycles and unlogged sequences go back by themselves, and have no
+ * records.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "node/catalog/meta.h"
+#include "schema/ids/gaps.h"
+
+/* Of the skipped stretches of a sequence, the latest ones are kept. */
+#define GAPS_KEPT	16
+
+enum
+{
+	GAP_SEQUENCE = 1,
+	GAP_FIRST,
+	GAP_UNTIL,
+	GAP_KIND
+};
+
+static CvgIdStretch
+stretch_of(const CvgRows *row)
+{
+	return (CvgIdStretch) {DatumGetInt64(cvg_rows_get(row, GAP_FIRST)),
+						   DatumGetInt64(cvg_rows_get(row, GAP_UNTIL)),
+						   DatumGetInt16(cvg_rows_get(row, GAP_KIND))};
+}
+
+static void
+insert_stretch(const CvgSequence *seq, CvgIdStretch stretch)
+{
+	cvg_rows_add(CVG_T_SEQUENCE_GAPS,
+				 CVG_ROW(ObjectIdGetDatum(seq->relid), Int64GetDatum(stretch.first),
+						 Int64GetDatum(stretch.until), Int16GetDatum(stretch.kind)));
+}
+
+static bool
+has_gaps(const CvgSequence *seq)
+{
+	return !seq->cycles && !seq->unlogged && cvg_table_exists(CVG_T_SEQUENCE_GAPS);
+}
+
+CvgIdStretches
+cvg_gaps_read(const CvgSequence *seq)
+{
+	CvgIdStretches stretches = {NULL, 0};
+	int			room = 0;
+
+	if (!has_gaps(seq))
+		return stretches;
+	cvg_foreach_row(row, CVG_T_SEQUENCE_GAPS, seq->relid, AccessShareLock)
+		*CVG_PUSH(stretches.items, stretches.n, room) = stretch_of(&row);
+	return stretches;
+}
+
+/* Is an old stretch of no more use once another is added to these? */
+static bool
+is_spare(CvgIdStretch old, CvgIdStretch added, CvgIdStretches stretches)
+{
+	int			later = 1;
+
+	if (added.kind == CVG_IDS_DRAWN)
+		return old.first >= added.first && old.until <= added.until;
+	for (int i = 0; i < stretches.n; i++)
+		later += stretches.items[i].kind != CVG_IDS_DRAWN && stretches.items[i].first > old.first;
+	return old.kind != CVG_IDS_DRAWN && later >= GAPS_KEPT;
+}
+
+void
+cvg_gaps_add(const CvgSequence *seq, CvgIdStretch stretch)
+{
+	int64		ids = cvg_id_count(&seq->share, (CvgIdRun) {stretch.first, stretch.until});
+	CvgIdStretches stretches;
+
+	if (!has_gaps(seq) || (stretch.kind != CVG_IDS_DRAWN && ids / seq->share.step <= CVG_LEAST_GAP))
+		return;
+	stretches = cvg_gaps_read(seq);
+	cvg_foreach_row(row, CVG_T_SEQUENCE_GAPS, seq->relid, RowExclusiveLock)
+	{
+		if (is_spare(stretch_of(&row), stretch, stretches))
+			(void) cvg_rows_try_delete(&row);
+	}
+	insert_stretch(seq, stretch);
+}
+
+void
+cvg_gaps_go_back(const CvgSequence *seq, int64 next, int64 to)
+{
+	CvgIdStretches before = cvg_gaps_read(seq);
+	CvgIdStretches after = cvg_id_go_back(before, next, to,
+										  palloc_array(CvgIdStretch, 2 * before.n + 1));
+
+	cvg_gaps_forget(seq->relid);
+	for (int i = 0; i < after.n; i++)
+		insert_stretch(seq, after.items[i]);
+}
+
+void
+cvg_gaps_forget(Oid relid)
+{
+	cvg_rows_delete_all(CVG_T_SEQUENCE_GAPS, relid);
+}
+
+bool
+cvg_gaps_pass_drawn(CvgSequence *seq, int64 value)
+{
+	CvgIdStretches stretches = cvg_gaps_read(seq);
+	int64		bound = cvg_id_pass_drawn(stretches, value);
+
+	if (bound > value)
+		(void) cvg_sequence_move(seq, bound);
+	else
+		seq->drawn_ahead = cvg_id_next_drawn(stretches, value);
+	return bound > value;
+}
