@@ -180,13 +180,14 @@ cvg_find_option(const char *name)
  *
  * The planner is told of EXPLAIN, and hooks must not change what a query's id is made of.
  * cvg_table_beginscan() scans all rows.  cvg_heap_delete() waits for other writers, and
- * cvg_heap_try_delete() does not.
+ * cvg_heap_try_delete() does not.  The timer of a whole query has another name.
  */
 #if PG_VERSION_NUM >= 190000
 #include "commands/sequence_xlog.h"	/* was in commands/sequence.h */
 #define CVG_PLANNER_PARAM					, struct ExplainState *es
 #define CVG_PLANNER_ARG						, es
 #define CVG_JUMBLE							const JumbleState
+#define cvg_query_timer(query)				((query)->query_instr)
 #define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL, SO_NONE)
 #define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, 0, InvalidSnapshot, true, out)
 #define cvg_heap_try_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, 0, InvalidSnapshot, false, out)
@@ -194,6 +195,7 @@ cvg_find_option(const char *name)
 #define CVG_PLANNER_PARAM
 #define CVG_PLANNER_ARG
 #define CVG_JUMBLE							JumbleState
+#define cvg_query_timer(query)				((query)->totaltime)
 #define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL)
 #define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, InvalidSnapshot, true, out, false)
 #define cvg_heap_try_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, InvalidSnapshot, false, out, false)

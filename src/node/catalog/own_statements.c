@@ -42,8 +42,6 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
-#define cvg_query_timer(query)	((query)->totaltime)
-
 /* A peer's polling is audited once in this time. */
 #define AUDIT_POLLS_MS	(SECS_PER_HOUR * 1000)
 
