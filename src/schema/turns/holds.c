@@ -17,6 +17,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/join_state.h"
@@ -78,7 +79,7 @@ invalidate_tables(CvgDb *db)
 {
 	CvgTurnState *state = state_unlocked(db);
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
 	{
 		foreach_oid(relid, hold->stage != CVG_HOLD_QUIET ? held_relations(hold) : NIL)
@@ -91,7 +92,7 @@ invalidate_tables(CvgDb *db)
 			ReleaseSysCache(tuple);
 		}
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 }
 
 static bool
@@ -114,7 +115,7 @@ look_at_writers(CvgDb *db)
 	int			nfound = 0;
 	int			size = 0;
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
 	{
 		foreach_oid(relid, hold->stage != CVG_HOLD_QUIET ? held_relations(hold) : NIL)
@@ -136,7 +137,7 @@ look_at_writers(CvgDb *db)
 			pfree(holders);
 		}
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	if (writers != NULL)
 		pfree(writers);
 	writers = found;
@@ -199,7 +200,7 @@ asks_for_busy_table(const CvgMemberSlot *asker)
 {
 	bool		found = false;
 
-	StartTransactionCommand();
+	cvg_worker_begin();
 	foreach_ptr(CvgPending, pending, cvg_pending_all())
 	{
 		Oid			rootid = OidIsValid(pending->relid) ? cvg_registered_root(pending->relid) :
@@ -208,7 +209,7 @@ asks_for_busy_table(const CvgMemberSlot *asker)
 		found |= asker->turn.all_tables ||
 			(OidIsValid(rootid) && cvg_turn_asks_for(&asker->turn, cvg_turn_table_name(rootid)));
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	return found;
 }
 
@@ -219,7 +220,7 @@ put_holds(CvgDb *db, const CvgMemberSlot *asker)
 
 	if (asker->turn.all_tables)
 		return put_hold(db, asker, InvalidOid, 0);
-	StartTransactionCommand();
+	cvg_worker_begin();
 	foreach_oid(rootid, cvg_registered_tables())
 	{
 		uint32		name = cvg_turn_table_name(rootid);
@@ -227,7 +228,7 @@ put_holds(CvgDb *db, const CvgMemberSlot *asker)
 		if (cvg_turn_asks_for(&asker->turn, name))
 			fit &= put_hold(db, asker, rootid, name);
 	}
-	CommitTransactionCommand();
+	cvg_worker_commit();
 	return fit;
 }
 
