@@ -41,6 +41,7 @@ SQL_PARTS += src/api/majority/majority.sql
 SQL_PARTS += src/api/compare/digest.sql
 SQL_PARTS += src/api/watch/stats.sql
 SQL_PARTS += src/api/watch/traffic.sql
+SQL_PARTS += src/api/watch/migration_locks.sql
 SQL_PARTS += src/api/node/join.sql
 SQL_PARTS += src/api/node/resync.sql
 SQL_PARTS += src/api/node/duplicate_nodes.sql

@@ -23,6 +23,7 @@ static const CvgFinishStep before_commit[] = {
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
 	cvg_repack_before_commit,			/* tells pg_repack of rows that we have rewritten */
 	cvg_maintenance_before_commit,		/* sends an index that has become valid */
+	cvg_turn_before_commit,				/* makes sure of the claims of a migration */
 	cvg_migration_before_commit,		/* writes the record of a migration, a replicated row */
 	cvg_marks_before_commit,			/* writes marks of sequences, if there are such rows */
 	cvg_arrivals_before_commit,			/* announces that a peer's migration is arriving */
@@ -63,7 +64,7 @@ static const CvgEndStep at_end[] = {
 	/* the others only reset the state of this process, in any order */
 	cvg_descriptors_at_end,
 	cvg_guarded_at_end,
-	cvg_held_writers_at_end,
+	cvg_held_statements_at_end,
 	cvg_levels_at_end,
 	cvg_marks_at_end,
 	cvg_migration_at_end,
@@ -72,6 +73,7 @@ static const CvgEndStep at_end[] = {
 	cvg_repack_at_end,
 	cvg_runner_at_end,
 	cvg_scope_at_end,
+	cvg_statement_claims_at_end,
 	cvg_states_at_end,
 	cvg_token_at_end,
 	NULL
@@ -92,6 +94,7 @@ static const CvgSubxactStep subxact[] = {
 	cvg_migration_subxact,
 	cvg_shelves_subxact,
 	cvg_states_subxact,
+	cvg_turn_subxact,
 	cvg_xactlog_subxact,
 	NULL
 };
@@ -101,8 +104,8 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
-	cvg_held_writers_utility,			/* waits for migrations of other nodes */
-	cvg_statement_holds_utility,		/* has other nodes hold what a migration locks */
+	cvg_held_statements_utility,			/* waits for migrations of other nodes */
+	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
 	cvg_fit_tables_utility,				/* replicates a table that becomes fit for it */
@@ -123,7 +126,7 @@ static const CvgUtilityStep utility_steps[] = {
 /* After parse analysis.  The first list may replace the query, so it comes before all that look. */
 static const CvgAnalysisStep replace_query[] = {
 	cvg_repack_analyzed,				/* leaves our tables out of pg_repack's list */
-	cvg_held_writers_analyzed,			/* waits for migrations of other nodes */
+	cvg_held_statements_analyzed,			/* waits for migrations of other nodes */
 	cvg_own_statements_analyzed,		/* keeps ours out of pg_stat_statements */
 	cvg_group_analyzed,					/* and the locks of a joining node's dump */
 	NULL
@@ -131,7 +134,7 @@ static const CvgAnalysisStep replace_query[] = {
 
 static const CvgAnalysisStep examine_query[] = {
 	cvg_column_lists_analyzed,			/* refuses a value that would land in _converge */
-	cvg_statement_holds_analyzed,		/* has other nodes hold what a migration reads */
+	cvg_statement_claims_analyzed,		/* waits for the rows that a migration reads */
 	NULL
 };
 
@@ -145,7 +148,7 @@ static const CvgPlannerStep before_planner[] = {
 /* Around the four phases of the executor.  As above, the first step sees the end last. */
 static const CvgExecutorStep executor_start[] = {
 	cvg_group_executor_start,			/* picks up settings, first so that all see them */
-	cvg_statement_holds_executor_start,	/* takes the turn for a migration tool */
+	cvg_statement_claims_executor_start,	/* claims the table of a migration tool */
 	cvg_stamp_executor_start,			/* afterwards, has the plan stamp and capture rows */
 	cvg_levels_executor_start,			/* waits for what the statement must see */
 	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
@@ -178,6 +181,7 @@ static const object_access_hook_type object_access[] = {
 	cvg_partitions_object_access,		/* notices what a peer's command drops */
 	cvg_runner_object_access,			/* notices the index that is built CONCURRENTLY */
 	cvg_schema_dump_object_access,			/* records what the dump of a member creates */
+	cvg_held_statements_object_access,	/* has a function with a stored body wait for holds */
 	cvg_owner_object_access,			/* refuses functions that such a dump may not call */
 	NULL
 };
@@ -200,12 +204,14 @@ static const fmgr_hook_type function_call[] = {
 static const CvgShmemStep shmem_request[] = {
 	cvg_shmem_request,
 	cvg_saved_stamps_request,
+	cvg_waiters_request,
 	NULL
 };
 
 static const CvgShmemStep shmem_startup[] = {
 	cvg_shmem_startup,
 	cvg_saved_stamps_startup,
+	cvg_waiters_startup,
 	NULL
 };
 

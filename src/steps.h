@@ -22,6 +22,7 @@ extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_repack_before_commit(void);
 extern void cvg_maintenance_before_commit(void);
+extern void cvg_turn_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_marks_before_commit(void);
 extern void cvg_arrivals_before_commit(void);
@@ -47,7 +48,7 @@ extern void cvg_wake_workers_at_end(CvgXactEnd end);
 extern void cvg_smart_stop_at_end(CvgXactEnd end);
 extern void cvg_descriptors_at_end(CvgXactEnd end);
 extern void cvg_guarded_at_end(CvgXactEnd end);
-extern void cvg_held_writers_at_end(CvgXactEnd end);
+extern void cvg_held_statements_at_end(CvgXactEnd end);
 extern void cvg_levels_at_end(CvgXactEnd end);
 extern void cvg_marks_at_end(CvgXactEnd end);
 extern void cvg_migration_at_end(CvgXactEnd end);
@@ -56,6 +57,7 @@ extern void cvg_relcache_at_end(CvgXactEnd end);
 extern void cvg_repack_at_end(CvgXactEnd end);
 extern void cvg_runner_at_end(CvgXactEnd end);
 extern void cvg_scope_at_end(CvgXactEnd end);
+extern void cvg_statement_claims_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
 
@@ -71,14 +73,15 @@ extern void cvg_migration_subxact(SubXactEvent event, SubTransactionId subid,
 extern void cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 extern void cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
+extern void cvg_turn_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
 extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
-extern void cvg_held_writers_utility(CvgUtility *u);
-extern void cvg_statement_holds_utility(CvgUtility *u);
+extern void cvg_held_statements_utility(CvgUtility *u);
+extern void cvg_statement_claims_utility(CvgUtility *u);
 extern void cvg_maintenance_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_fit_tables_utility(CvgUtility *u);
@@ -94,18 +97,18 @@ extern void cvg_dump_utility(CvgUtility *u);
 extern void cvg_ids_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
 
-extern void cvg_held_writers_analyzed(ParseState *pstate, Query *query);
+extern void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern void cvg_repack_analyzed(ParseState *pstate, Query *query);
 extern void cvg_group_analyzed(ParseState *pstate, Query *query);
 extern void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
-extern void cvg_statement_holds_analyzed(ParseState *pstate, Query *query);
+extern void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
 
 extern Query *cvg_ids_planner(Query *parse);
 extern Query *cvg_copied_values_planner(Query *parse);
 
 extern void cvg_group_executor_start(CvgExecution *e);
-extern void cvg_statement_holds_executor_start(CvgExecution *e);
+extern void cvg_statement_claims_executor_start(CvgExecution *e);
 extern void cvg_stamp_executor_start(CvgExecution *e);
 extern void cvg_levels_executor_start(CvgExecution *e);
 extern void cvg_own_statements_executor_start(CvgExecution *e);
@@ -127,6 +130,8 @@ extern void cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid o
 									 void *arg);
 extern void cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid,
 										  int subid, void *arg);
+extern void cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid objid,
+											  int subid, void *arg);
 extern void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									void *arg);
 
@@ -140,6 +145,8 @@ extern void cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, D
 
 extern void cvg_shmem_request(void);
 extern void cvg_saved_stamps_request(void);
+extern void cvg_waiters_request(void);
+extern void cvg_waiters_startup(void);
 extern void cvg_shmem_startup(void);
 extern void cvg_saved_stamps_startup(void);
 

@@ -145,6 +145,8 @@ cvg_find_option(const char *name)
 #define cvg_identity_sequence(rel, attnum)	getIdentitySequence(rel, attnum, false)
 #define cvg_log_message(prefix, text, len)	LogLogicalMessage(prefix, text, len, false, false)
 #define cvg_index_insert_cleanup(rel, info) index_insert_cleanup(rel, info)
+#define cvg_lock_is_mine(tag, mode)			LockHeldByMe(tag, mode, false)
+#define CVG_LOCKER_LXID(instance)			((instance)->vxid.localTransactionId)
 #else
 #include "storage/backendid.h"
 #define CVG_MY_SLOT()						(MyBackendId - 1)
@@ -152,6 +154,8 @@ cvg_find_option(const char *name)
 #define cvg_identity_sequence(rel, attnum)	getIdentitySequence(RelationGetRelid(rel), attnum, false)
 #define cvg_log_message(prefix, text, len)	LogLogicalMessage(prefix, text, len, false)
 #define cvg_index_insert_cleanup(rel, info) ((void) (rel), (void) (info))
+#define cvg_lock_is_mine(tag, mode)			LockHeldByMe(tag, mode)
+#define CVG_LOCKER_LXID(instance)			((instance)->lxid)
 #endif
 
 /*
@@ -166,12 +170,16 @@ cvg_find_option(const char *name)
 #define cvg_portal_run(portal, dest)		PortalRun(portal, FETCH_ALL, true, dest, dest, NULL)
 #define cvg_update_colnos_lists(mtstate)	((mtstate)->mt_updateColnosLists)
 #define cvg_index_without_overlaps(info)	((info)->ii_WithoutOverlaps)
+#define cvg_lock_again(tag, mode, local)	LockAcquireExtended(tag, mode, false, true, true, local, false)
+#define CVG_IS_CLIENT(proc)					((proc)->isRegularBackend)
 #else
 #define CVG_RUN_ONCE_PARAM					, bool once
 #define CVG_RUN_ONCE_ARG(once)				, once
 #define cvg_portal_run(portal, dest)		PortalRun(portal, FETCH_ALL, true, true, dest, dest, NULL)
 #define cvg_update_colnos_lists(mtstate)	(((ModifyTable *) (mtstate)->ps.plan)->updateColnosLists)
 #define cvg_index_without_overlaps(info)	((void) (info), false)
+#define cvg_lock_again(tag, mode, local)	LockAcquireExtended(tag, mode, false, true, true, local)
+#define CVG_IS_CLIENT(proc)					(!(proc)->isBackgroundWorker)
 #define pg_noreturn							pg_attribute_noreturn()
 #endif
 

@@ -27,7 +27,7 @@ CREATE TABLE converge.key_holds (
     PRIMARY KEY (relid, stamp, node)
 );
 COMMENT ON TABLE converge.key_holds IS
-    'tables that reject writes on this node while another node is changing their key';
+    'tables whose writers wait on this node while another node is changing their key';
 
 CREATE FUNCTION converge.key_holder("table" oid) RETURNS text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'key_holder';

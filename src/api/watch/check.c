@@ -15,6 +15,7 @@
 #include "api/monitor/sync_status.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "storage/lmgr.h"
@@ -60,6 +61,7 @@ CVG_FUNCTION(diagnose)
 	CvgSyncFinding sync;
 	const char *level;
 	bool		on_standby;
+	CvgScope	outer;
 
 	InitMaterializedSRF(fcinfo, 0);
 	sync = cvg_sync_finding(PATIENCE_US);
@@ -71,12 +73,14 @@ CVG_FUNCTION(diagnose)
 	if (on_standby)
 		return (Datum) 0;		/* findings need the primary's shared memory */
 	asked_at = start;
+	outer = cvg_scope_begin(CVG_HOLDS, 0);
 	PG_TRY();
 	{
 		put_findings(fcinfo);
 	}
 	PG_FINALLY();
 	{
+		cvg_scope_end(outer);
 		asked_at = 0;
 	}
 	PG_END_TRY();

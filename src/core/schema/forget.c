@@ -309,7 +309,7 @@ cvg_find_void_steps(CvgRecordIndex *index, const CvgMigration *const *records, i
 	for (const Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 	{
 		if (c->is_void)
-			*CVG_PUSH(*steps, n, room) = c->step;
+			*CVG_PUSH(*steps, n, room) = c->step;	/* NOLINT */
 	}
 	return n;
 }

@@ -8,8 +8,8 @@
  *
  *  1. The migrating transaction draws a stamp, which holds its node's horizon back until it ends.
  *     A separate transaction logs a request with that stamp.
- *  2. Each member waits for its writers of the table, puts a *hold* on it, which refuses further
- *     writes, and logs an answer.  The answer follows all of that member's writes to the table.
+ *  2. Each member waits for its writers of the table, stores a *hold* on it, which makes further
+ *     writers wait, and logs an answer.  That follows all of that member's writes to the table.
  *  3. Once all answers are applied here, the transaction changes the key and logs that.  Its entry
  *     depends on the answers, so every node changes the key with the same rows in the table.
  *  4. A hold ends with that entry.  If the transaction aborts or its node crashes, the hold ends

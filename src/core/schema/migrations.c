@@ -293,7 +293,7 @@ look_up_id(CvgKnown *known, uint64 key)
 
 	fetch_series(known, key);
 	foreach_giver(link, known, key)
-		*CVG_PUSH(givers, n, room) = link;
+		*CVG_PUSH(givers, n, room) = link;	/* NOLINT */
 	if (n > 1)
 		qsort(givers, n, sizeof(Link *), compare_links);
 	for (int i = 0; i < n; i++)
@@ -389,7 +389,7 @@ find_ends(const CvgKnown *known, uint64 key, uint64 series, const CvgStep ***end
 		while (i < n && !cvg_slice_eq((*ends)[i]->migration->origin, migration->origin))
 			i++;
 		if (i == n)
-			*CVG_PUSH(*ends, n, room) = link->step;
+			*CVG_PUSH(*ends, n, room) = link->step;	/* NOLINT */
 		else if (cvg_step_is_later(link->step, (*ends)[i]))
 			(*ends)[i] = link->step;
 	}

@@ -1,149 +1,351 @@
 /*-------------------------------------------------------------------------
  *
  * turns.c
- *	  Nodes that can talk take turns to migrate, and hold their writers for each other.
+ *	  How migrations lock objects and tables on all nodes that can talk.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/schema/turns.h"
 
-void
-cvg_turn_want(CvgTurn *own, CvgStamp now)
+/* A migrator's id is its first ticket, followed by so many bits of its node's number. */
+#define NODE_BITS	12
+
+#define foreach_migrator(type, migrator, turn) \
+	for (type *migrator = (turn)->migrators; migrator < (turn)->migrators + CVG_MAX_MIGRATORS; \
+		 migrator++)
+
+#define foreach_claim(claim, turn) \
+	for (const CvgTurnClaim *claim = (turn)->claims; claim < (turn)->claims + (turn)->nclaims; \
+		 claim++)
+
+static bool
+is_claim_of(const CvgTurn *turn, const CvgTurnClaim *claim, const CvgMigrator *migrator)
 {
-	own->ticket = own->heard = Max(now, own->heard + 1);
-	own->running = 0;
+	return &turn->migrators[claim->migrator] == migrator;
+}
+
+const CvgMigrator *
+cvg_turn_find(const CvgTurn *turn, int64 id)
+{
+	foreach_migrator(const CvgMigrator, migrator, turn)
+	{
+		if (id != 0 && migrator->id == id)
+			return migrator;
+	}
+	return NULL;
+}
+
+int64
+cvg_turn_last_migration(const CvgTurn *turn)
+{
+	int64		seq = turn->migrated;
+
+	foreach_migrator(const CvgMigrator, migrator, turn)
+		seq = Max(seq, migrator->committed);
+	return seq;
+}
+
+/* ----------------------------------------------------------------
+ *		The migrators of this node
+ * ----------------------------------------------------------------
+ */
+
+int64
+cvg_turn_draw(CvgTurn *own, CvgMigrator *migrator, CvgStamp now)
+{
+	return migrator->ticket = own->heard = Max(now, own->heard + 1);
+}
+
+CvgMigrator *
+cvg_turn_enter(CvgTurn *own, CvgStamp now, uint32 node)
+{
+	foreach_migrator(CvgMigrator, migrator, own)
+	{
+		uint64		ticket;
+
+		if (migrator->id != 0)
+			continue;
+		ticket = (uint64) cvg_turn_draw(own, migrator, now);
+		migrator->id = (int64) ((ticket << NODE_BITS | node % (1U << NODE_BITS)) & PG_INT64_MAX);
+		if (own->ticket == 0)
+			own->ticket = migrator->ticket;
+		return migrator;
+	}
+	return NULL;
+}
+
+void
+cvg_turn_grant(CvgTurn *own, CvgMigrator *migrator)
+{
+	migrator->granted = migrator->ticket;
+	migrator->attempt_ms = 0;
+	own->is_running = true;
+}
+
+void
+cvg_turn_withdraw(CvgTurn *own, const CvgMigrator *migrator)
+{
+	int			kept = 0;
+
+	foreach_claim(claim, own)
+	{
+		if (!is_claim_of(own, claim, migrator))
+			own->claims[kept++] = *claim;
+	}
+	own->nclaims = kept;
+}
+
+/* Remove a migrator and its claims. */
+static void
+remove_migrator(CvgTurn *own, CvgMigrator *migrator)
+{
+	own->migrated = Max(own->migrated, migrator->committed);
+	cvg_turn_withdraw(own, migrator);
+	*migrator = (CvgMigrator) {0};
+}
+
+void
+cvg_turn_leave(CvgTurn *own, CvgMigrator *migrator, int64 seq)
+{
+	Assert(cvg_migrator_runs(migrator));
+	migrator->committed = seq;
+	if (seq == 0)
+		remove_migrator(own, migrator);
+	foreach_migrator(const CvgMigrator, other, own)
+	{
+		if (cvg_migrator_runs(other))
+			return;
+	}
+	own->ticket = 0;
+	own->is_running = false;
+}
+
+bool
+cvg_turn_retire(CvgTurn *own, int64 seq)
+{
+	bool		any = false;
+
+	foreach_migrator(CvgMigrator, migrator, own)
+	{
+		if (migrator->committed == 0 || migrator->committed > seq)
+			continue;
+		remove_migrator(own, migrator);
+		any = true;
+	}
+	return any;
 }
 
 bool
 cvg_turn_hear(CvgTurn *own, const CvgTurn *member)
 {
-	if (member->ticket <= own->heard)
-		return false;
-	own->heard = member->ticket;
-	return true;
+	int64		before = own->heard;
+
+	foreach_migrator(const CvgMigrator, migrator, member)
+		own->heard = Max(own->heard, migrator->ticket);
+	return own->heard > before;
 }
 
-/* A member with a higher ticket is running if it has passed us over, or if we have restarted. */
-CvgTurnWait
-cvg_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before, int64 applied)
-{
-	bool		is_earlier = member->ticket < own->ticket ||
-		(member->ticket == own->ticket && !before);
+/* ----------------------------------------------------------------
+ *		What a migrator waits for
+ * ----------------------------------------------------------------
+ */
 
-	if (member->ticket != 0 && (is_earlier || member->running))
+static bool
+claims_conflict(const CvgTurnClaim *a, const CvgTurnClaim *b)
+{
+	if (a->name == CVG_ALL_TABLES || b->name == CVG_ALL_TABLES)
+		return a->lock_mode != 0 && b->lock_mode != 0;
+	return a->name == b->name && a->kind + b->kind >= CVG_CLAIM_EXCLUSIVE;
+}
+
+/* Does a member's ticket come before ours?  The names of the nodes break a tie. */
+static bool
+is_earlier(int64 theirs, int64 ours, bool before)
+{
+	return theirs < ours || (theirs == ours && !before);
+}
+
+/* Steps 2 and 3 by the rule of release 0.5.0. */
+static CvgTurnWait
+whole_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before, int64 applied,
+				CvgTurnObstacle *obstacle)
+{
+	if (own->is_running)
+		return CVG_TURN_CLEAR;
+	foreach_migrator(const CvgMigrator, rival, member)
+	{
+		if (!cvg_migrator_runs(rival) ||
+			!(member->is_running || is_earlier(member->ticket, own->ticket, before)))
+			continue;
+		*obstacle = (CvgTurnObstacle) {.pid = rival->pid,.migrator = rival->id};
 		return CVG_TURN_OTHER;
+	}
 	if (member->heard < own->ticket)
 		return CVG_TURN_ANSWER;
+	obstacle->seq = cvg_turn_last_migration(member);
+	return applied < obstacle->seq ? CVG_TURN_MIGRATION : CVG_TURN_CLEAR;
+}
+
+/* A claim with a higher ticket has been granted if we were passed over, or have restarted. */
+CvgTurnWait
+cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *member, bool before,
+				int64 applied, CvgTurnObstacle *obstacle)
+{
+	*obstacle = (CvgTurnObstacle) {0};
+	if (own->is_whole || member->is_whole)
+		return whole_turn_wait(own, member, before, applied, obstacle);
+	foreach_claim(ours, own)
+	{
+		if (!is_claim_of(own, ours, migrator) || cvg_claim_is_granted(own, ours))
+			continue;
+		foreach_claim(theirs, member)
+		{
+			const CvgMigrator *rival = &member->migrators[theirs->migrator];
+
+			if (!claims_conflict(ours, theirs))
+				continue;
+			if (rival->committed > obstacle->seq)
+				*obstacle = (CvgTurnObstacle) {.name = ours->name,.seq = rival->committed};
+			if (rival->committed == 0 && (cvg_claim_is_granted(member, theirs) ||
+										  is_earlier(theirs->ticket, ours->ticket, before)))
+			{
+				*obstacle = (CvgTurnObstacle) {ours->name, rival->pid, rival->id, theirs->ticket};
+				return CVG_TURN_OTHER;
+			}
+		}
+	}
+	if (member->heard < migrator->ticket)
+		return CVG_TURN_ANSWER;
+	if (applied < obstacle->seq)
+		return CVG_TURN_MIGRATION;
+
+	/* nobody knows any more what that migration has touched */
+	*obstacle = (CvgTurnObstacle) {.seq = member->migrated};
 	return applied < member->migrated ? CVG_TURN_ARRIVAL : CVG_TURN_CLEAR;
+}
+
+/* A node's answer to the migrator's latest question, or NULL.  A whole turn has one for all. */
+static const CvgHoldAnswer *
+find_answer(const CvgMigrator *migrator, const CvgTurn *node)
+{
+	for (const CvgHoldAnswer *answer = node->answers; answer < node->answers + node->nanswers;
+		 answer++)
+	{
+		if (answer->migrator == 0 ? answer->asked >= migrator->asked :
+			answer->migrator == migrator->id && answer->asked == migrator->asked)
+			return answer;
+	}
+	return NULL;
+}
+
+CvgTurnWait
+cvg_hold_wait(const CvgMigrator *migrator, const CvgTurn *node, CvgTurnObstacle *obstacle)
+{
+	const CvgHoldAnswer *answer = find_answer(migrator, node);
+
+	*obstacle = (CvgTurnObstacle) {0};
+	if (answer == NULL || answer->state == CVG_HOLD_BEHIND)
+		return CVG_TURN_BACKLOG;
+	if (answer->state == CVG_HOLD_HELD ||
+		(answer->state == CVG_HOLD_READY && migrator->attempt_ms == 0))
+		return CVG_TURN_CLEAR;
+	*obstacle = (CvgTurnObstacle) {(uint32) answer->name, answer->pid, answer->waits_for};
+	if (answer->state == CVG_HOLD_DRAINING)
+		return CVG_TURN_LOCKERS;
+	return answer->state == CVG_HOLD_UNABLE ? CVG_TURN_HOPELESS : CVG_TURN_BUSY;
 }
 
 /* A report may name a seq that is in flight and then aborts; later ones do not. */
 CvgTurnWait
-cvg_hold_wait(const CvgTurn *own, CvgStamp asked, const CvgTurn *member, int64 last_seq,
-			  int64 applied, int64 *needed)
+cvg_rows_wait(CvgTurnWait so_far, int64 last_seq, int64 applied, int64 *needed)
 {
-	if (member->answers < asked || member->answers > own->asked ||
-		member->answer == CVG_HOLD_BEHIND)
-		return CVG_TURN_BACKLOG;
-	if (member->answer == CVG_HOLD_DRAINING)
-		return CVG_TURN_WRITERS;
-	if (member->answer != CVG_HOLD_HELD)
-		return CVG_TURN_HOPELESS;
-	*needed = Min(*needed, last_seq);
-	return applied < *needed ? CVG_TURN_ARRIVAL : CVG_TURN_CLEAR;
+	*needed = so_far == CVG_TURN_CLEAR ? Min(*needed, last_seq) : PG_INT64_MAX;
+	return so_far == CVG_TURN_CLEAR && applied < *needed ? CVG_TURN_ARRIVAL : so_far;
 }
 
+/* ----------------------------------------------------------------
+ *		Holds
+ * ----------------------------------------------------------------
+ */
+
 bool
-cvg_turn_asks_for(const CvgTurn *turn, uint32 table)
+cvg_claim_needs_hold(const CvgTurn *turn, const CvgTurnClaim *claim)
 {
-	for (int i = 0; i < turn->ntables; i++)
+	const CvgMigrator *migrator = &turn->migrators[claim->migrator];
+
+	return claim->lock_mode != 0 && cvg_migrator_runs(migrator) &&
+		(migrator->attempt_ms != 0 || cvg_claim_is_granted(turn, claim));
+}
+
+/* A claim that has gone may be that of a migration which has committed and was retired since. */
+bool
+cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim, int64 applied,
+				 int64 *needed)
+{
+	const CvgMigrator *owner = cvg_turn_find(node, migrator);
+	bool		is_wanted = false;
+
+	foreach_claim(other, node)
 	{
-		if (turn->tables[i] == table)
-			return true;
+		is_wanted |= other->name == claim->name && other->ticket == claim->ticket &&
+			is_claim_of(node, other, owner) && cvg_claim_needs_hold(node, other);
 	}
-	return turn->all_tables != 0;
-}
-
-bool
-cvg_hold_is_over(const CvgTurn *node, bool asked, int64 applied, int64 *needed)
-{
-	if (*needed < 0 && !asked)
-		*needed = node->migrated;
+	if (*needed < 0 && owner != NULL && owner->committed != 0)
+		*needed = owner->committed;
+	else if (*needed < 0 && !is_wanted)
+		*needed = owner == NULL || node->is_whole ? node->migrated : 0;
 	return *needed >= 0 && applied >= *needed;
 }
 
 /* ----------------------------------------------------------------
- *		In a report
+ *		Deadlocks
  * ----------------------------------------------------------------
  */
 
-#define PREFIX		"~~"
-#define PREFIX_LEN	2
-#define ID_SIZE		8
-
-/* An id is the prefix and one of these letters, or for a table "t" and its place. */
-static const struct
+/* The running migrator that this one waits for; NULL if there is none, or its claim has gone. */
+static const CvgMigrator *
+find_awaited(const CvgTurn *const *turns, int nturns, const CvgMigrator *waiting)
 {
-	char		letter;
-	size_t		offset;
-}			fields[] = {
-	{'A', offsetof(CvgTurn, asked)},
-	{'H', offsetof(CvgTurn, heard)},
-	{'L', offsetof(CvgTurn, all_tables)},
-	{'M', offsetof(CvgTurn, migrated)},
-	{'R', offsetof(CvgTurn, running)},
-	{'S', offsetof(CvgTurn, answers)},
-	{'T', offsetof(CvgTurn, ticket)},
-	{'W', offsetof(CvgTurn, answer)},
-};
-
-CvgSlice
-cvg_turn_encode(const CvgTurn *turn, CvgSlice horizon)
-{
-	CvgClockEntry entries[lengthof(fields) + CVG_TURN_TABLES];
-	char		ids[lengthof(entries)][ID_SIZE];
-	CvgBuf		own;
-	CvgBuf		out;
-	int			n = 0;
-
-	if (turn->heard == 0)
-		return horizon;
-	for (int i = 0; i < lengthof(fields); i++)
+	for (int i = 0; i < nturns; i++)
 	{
-		snprintf(ids[n], ID_SIZE, PREFIX "%c", fields[i].letter);
-		entries[n].id = cvg_slice_cstring(ids[n]);
-		entries[n].value = *(const int64 *) ((const char *) turn + fields[i].offset);
-		n += entries[n].value > 0;
-	}
-	for (int i = 0; i < turn->ntables; i++, n++)
-	{
-		snprintf(ids[n], ID_SIZE, PREFIX "t%02d", i % 100);
-		entries[n] = (CvgClockEntry) {cvg_slice_cstring(ids[n]), (int64) turn->tables[i] + 1};
-	}
-	cvg_buf_init(&own);
-	cvg_buf_init(&out);
-	if (cvg_vclock_from_entries(entries, n, &own) != CVG_OK ||
-		cvg_vclock_join(horizon, cvg_buf_slice(&own), &out) != CVG_OK)
-		return horizon;			/* too many entries: the others pass this node over */
-	return cvg_buf_slice(&out);
-}
+		const CvgMigrator *awaited = cvg_turn_find(turns[i], waiting->waits_for);
 
-void
-cvg_turn_decode(CvgSlice horizon, CvgTurn *turn)
-{
-	memset(turn, 0, sizeof(CvgTurn));
-	cvg_vclock_foreach(entry, horizon)
-	{
-		if (entry.id.len <= PREFIX_LEN || memcmp(entry.id.data, PREFIX, PREFIX_LEN) != 0)
+		if (awaited == NULL || !cvg_migrator_runs(awaited))
 			continue;
-		if (entry.id.data[PREFIX_LEN] == 't' && turn->ntables < CVG_TURN_TABLES)
-			turn->tables[turn->ntables++] = (uint32) (entry.value - 1);
-
-		/* the limit leaves room for higher tickets */
-		for (int i = 0; i < lengthof(fields); i++)
+		if (waiting->waits_behind == 0)
+			return awaited;
+		foreach_claim(claim, turns[i])
 		{
-			if (entry.id.data[PREFIX_LEN] == fields[i].letter)
-				*(int64 *) ((char *) turn + fields[i].offset) = Min(entry.value, PG_INT64_MAX / 2);
+			if (claim->ticket == waiting->waits_behind && is_claim_of(turns[i], claim, awaited))
+				return awaited;
 		}
 	}
+	return NULL;
+}
+
+/*
+ * As in the server's lock manager, a cycle is no deadlock if one migrator only stands in a queue
+ * behind a claim that is waiting itself.  That claim then goes to the end of the queue.  Of a real
+ * deadlock, the latest migrator is the victim.
+ */
+CvgCycle
+cvg_turn_cycle(const CvgTurn *const *turns, int nturns, const CvgMigrator *migrator)
+{
+	const CvgMigrator *at = migrator;
+	bool		is_victim = true;
+
+	for (int steps = 0; steps < nturns * CVG_MAX_MIGRATORS; steps++)
+	{
+		const CvgMigrator *next = find_awaited(turns, nturns, at);
+		bool		only_queues;
+
+		if (next == NULL)
+			break;
+		only_queues = next->is_waiting != 0 && at->waits_behind > next->granted;
+		if (next->id == migrator->id)
+			return only_queues ? CVG_CYCLE_REQUEUE : is_victim ? CVG_CYCLE_FAIL : CVG_CYCLE_NONE;
+		is_victim &= !only_queues && next->id < migrator->id;
+		at = next;
+	}
+	return CVG_CYCLE_NONE;
 }

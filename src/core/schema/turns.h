@@ -1,29 +1,42 @@
 /*-------------------------------------------------------------------------
  *
  * turns.h
- *	  Nodes that can talk take turns to migrate, and hold their writers for each other.
+ *	  How migrations lock objects and tables on all nodes that can talk.
+ *
+ * A transaction that migrates is a *migrator*.  It makes a *claim* on the name of each object that
+ * it touches.  Migrators of different nodes take turns if their claims conflict, and do not meet
+ * otherwise.  A claim on a table may also have a lock mode.  Then every node puts a *hold* on the
+ * table, which keeps out the statements that such a lock would keep out.
  *
  * Each node's part of this is a CvgTurn in its reports.  So it reaches all members, linked or not,
- * and does not queue behind entries.  Nothing is stored: a node that is silent has no turn.
+ * and does not queue behind entries.  Nothing is stored: a node that is silent has no claims.
  *
- * Turns are given as in Lamport's bakery:
+ * Conflicting claims are ordered as in Lamport's bakery:
  *
- *  1. A node takes a ticket that is higher than any it has heard of.
- *  2. It waits until each member has heard of a ticket as high, and has no lower one of its own.
- *     Whatever ticket that member takes later is higher.
- *  3. It waits until each member's last migration is applied here, and then runs its own.
+ *  1. A new claim gets a ticket that is higher than any its node has heard of.
+ *  2. It waits until each member has heard of a ticket as high, and has no conflicting claim with
+ *     a lower one.  Whatever ticket that member takes later is higher.
+ *  3. The claims of a migration that has committed stay until all members have applied it.  A
+ *     conflicting claim waits until it is applied here.
  *
- * Before the migration locks or reads a table, its node asks for a hold on it:
+ * Holds are taken in short attempts, so that a long transaction on one node stops no writers:
  *
- *  4. A member first applies what the node had written by then, so that its writers will not wait
- *     for a backlog.  It stops new writers of the table, waits for the others, and says so.
- *  5. The node goes on when it has applied all that the member had written by then.
- *  6. The hold ends when the node no longer asks for it and its last migration is applied on the
- *     member; or as soon as the node is silent, or its entries cannot be applied.
+ *  4. The migrator asks whether the members are ready.  One is if it has applied what the
+ *     migrator's node had written by then, and has no long transaction in the way.
+ *  5. It begins an attempt.  Each member stops new statements, waits a short time for the
+ *     transactions that have the table locked, and says whether they have ended.
+ *  6. If one member fails or is slow, the attempt is withdrawn, and it is step 4 again.  Otherwise
+ *     the claims are granted once the migrator's node has applied all that the members had written.
+ *  7. A hold ends when its claim is withdrawn, or when the migration is applied on the member.
+ *
+ * Each migrator also says which other one it waits for, so every node can find cycles.
  *
  * A member that is silent or cannot keep up is passed over.  Its migrations and rows are then
- * concurrent with ours, and migrations.h says what becomes of them.  The barrier for keys
- * (key_barrier.h) cannot allow that, which is why it is stored and has no time limit.
+ * concurrent with ours, and migrations.h says what becomes of them.  A change of keys cannot allow
+ * that, so it adds a barrier that is stored and has no time limit (key_barrier.h).
+ *
+ * Release 0.5.0 has one turn for all objects, which the sessions of a node share.  While a member
+ * runs it, all nodes go by that rule, and their CvgTurn is "whole".
  *
  * test/sim/turns.c has a model of this; schema/turns/turn.c and holds.c are the server's side.
  *
@@ -32,82 +45,203 @@
 #ifndef CVG_CORE_SCHEMA_TURNS_H
 #define CVG_CORE_SCHEMA_TURNS_H
 
-#include "core/base/vclock.h"
+#include "core/base/base.h"
 
-/* A node that wants more tables held asks for all of them. */
-#define CVG_TURN_TABLES		32
+/* What one node can report. */
+#define CVG_MAX_MIGRATORS	32
+#define CVG_MAX_CLAIMS		1024
+#define CVG_MAX_ANSWERS		64
+
+/* The name in the claim of a migrator that has no room left to name its tables. */
+#define CVG_ALL_TABLES		0
+
+/* The values are sent.  Each kind includes the ones before it. */
+typedef enum CvgTurnClaimKind
+{
+	CVG_CLAIM_USES = 0,			/* conflicts with CVG_CLAIM_EXCLUSIVE */
+	CVG_CLAIM_CHANGES = 1,		/* also with itself */
+	CVG_CLAIM_EXCLUSIVE = 2		/* with all: it drops or renames the object, or locks out readers */
+} CvgTurnClaimKind;
+
+typedef struct CvgTurnClaim
+{
+	int64		ticket;
+	uint32		name;			/* a hash of the object's name */
+	uint8		migrator;		/* its place in CvgTurn.migrators */
+	uint8		kind;			/* a CvgTurnClaimKind */
+	uint8		lock_mode;		/* the server's LOCKMODE for the hold; 0 if it needs none */
+	bool		is_brief;		/* the hold may end early: it only makes way for the lock */
+} CvgTurnClaim;
+
+/* All fields of this struct and the next are int64, which turn_formats.c relies on. */
+typedef struct CvgMigrator
+{
+	int64		id;				/* higher for a later one; 0: the place is free */
+	int64		pid;
+	int64		ticket;			/* its latest */
+	int64		granted;		/* its claims up to this ticket are granted */
+	int64		committed;		/* the seq of its entry, or a later one; 0 while it runs */
+	CvgStamp	asked;			/* names its latest question about holds; 0: it has had none */
+	int64		attempt_ms;		/* how long members may wait for lockers; 0 between attempts */
+	int64		is_waiting;		/* 1 while it waits for its claims */
+	int64		waits_for;		/* the migrator that it depends on, or 0 */
+	int64		waits_behind;	/* the ticket of that one's claim; 0 if it waits for a lock */
+
+	/* for people: the claim that it waits for, the node that keeps it waiting, and who there */
+	int64		awaited_name;
+	int64		awaited_node;	/* a hash of its name */
+	int64		awaited_pid;
+} CvgMigrator;
+
+/* The values are sent; release 0.5.0 has the first four. */
+typedef enum CvgHoldState
+{
+	CVG_HOLD_BEHIND = 0,		/* the member has yet to apply earlier entries */
+	CVG_HOLD_DRAINING = 1,		/* it stops new statements, and waits for lockers */
+	CVG_HOLD_HELD = 2,
+	CVG_HOLD_UNABLE = 3,		/* it cannot apply the entries of the migrator's node */
+	CVG_HOLD_BUSY = 4,			/* a long transaction is in the way, and nobody is stopped */
+	CVG_HOLD_READY = 5			/* an attempt is likely to succeed */
+} CvgHoldState;
+
+/* A node's answer to a migrator, which may be one of its own. */
+typedef struct CvgHoldAnswer
+{
+	int64		migrator;		/* its id; 0 in a whole turn */
+	CvgStamp	asked;
+	int64		state;			/* a CvgHoldState */
+
+	/* a transaction that is in the way: its table, its process, and the migrator it waits for */
+	int64		name;
+	int64		pid;
+	int64		waits_for;
+} CvgHoldAnswer;
 
 /* What a node says.  All zero while nobody migrates. */
 typedef struct CvgTurn
 {
-	int64		ticket;			/* 0: it wants no turn */
-	int64		running;		/* 1 once it has its turn */
 	int64		heard;			/* the highest ticket that it knows of */
-	int64		migrated;		/* the seq of its last migration, or a later one */
+	int64		migrated;		/* the seq of its last migration that is no longer listed */
 
-	/* its own request for holds */
-	CvgStamp	asked;			/* when a table was last added; 0: there is none */
-	int64		all_tables;		/* 1: not only those that are listed */
-	int64		ntables;
-	uint32		tables[CVG_TURN_TABLES];	/* hashes of their names */
+	/* for the rule of release 0.5.0 */
+	int64		ticket;			/* taken when it had no running migrator; 0: it has none */
+	bool		is_running;		/* a claim has been granted since */
+	bool		is_whole;
 
-	/* its answer to another node's, which is named by its "asked" */
-	CvgStamp	answers;
-	int64		answer;			/* a CvgHoldAnswer */
+	int			nclaims;
+	int			nanswers;
+	CvgMigrator migrators[CVG_MAX_MIGRATORS];
+	CvgHoldAnswer answers[CVG_MAX_ANSWERS];
+	CvgTurnClaim claims[CVG_MAX_CLAIMS];
 } CvgTurn;
 
-/* The values are sent. */
-typedef enum CvgHoldAnswer
-{
-	CVG_HOLD_BEHIND = 0,		/* it has yet to apply earlier entries, or to hear the request */
-	CVG_HOLD_DRAINING = 1,		/* it waits for transactions that write to the tables */
-	CVG_HOLD_HELD = 2,
-	CVG_HOLD_UNABLE = 3			/* it cannot apply the node's entries */
-} CvgHoldAnswer;
-
-/* What a node has to wait for, as far as one member is concerned. */
+/* What a migrator has to wait for, as far as one node is concerned. */
 typedef enum CvgTurnWait
 {
 	CVG_TURN_CLEAR,
-	CVG_TURN_ANSWER,			/* the member has not heard the ticket */
-	CVG_TURN_OTHER,				/* it goes first */
-	CVG_TURN_BACKLOG,			/* it lacks entries of ours */
-	CVG_TURN_WRITERS,			/* its transactions still write */
-	CVG_TURN_ARRIVAL,			/* we lack entries of the member */
+	CVG_TURN_ANSWER,			/* the node has not heard the ticket */
+	CVG_TURN_OTHER,				/* a migrator of that node goes first */
+	CVG_TURN_MIGRATION,			/* such a one has committed, and has yet to be applied here */
+	CVG_TURN_BACKLOG,			/* the node has not answered, or lacks entries of ours */
+	CVG_TURN_LOCKERS,			/* it waits for transactions, within an attempt */
+	CVG_TURN_BUSY,				/* it has given up on them for now */
+	CVG_TURN_ARRIVAL,			/* we lack entries of the node */
 	CVG_TURN_HOPELESS			/* it will not hold */
 } CvgTurnWait;
 
-/* Take a ticket; now is a new stamp. */
-extern void cvg_turn_want(CvgTurn *own, CvgStamp now);
+/* The details of a wait.  What does not apply is 0. */
+typedef struct CvgTurnObstacle
+{
+	uint32		name;			/* of our claim */
+	int64		pid;			/* of the other migrator or the locker */
+	int64		migrator;		/* for CvgMigrator.waits_for */
+	int64		ticket;			/* for CvgMigrator.waits_behind */
+	int64		seq;			/* the entry that has to arrive */
+} CvgTurnObstacle;
 
-/* Take note of what a member says; true if it has to be told that we have. */
+/* What a migrator is to do about a cycle of waits. */
+typedef enum CvgCycle
+{
+	CVG_CYCLE_NONE,				/* there is none, or another migrator breaks it */
+	CVG_CYCLE_REQUEUE,			/* take a new ticket for the claims that it waits for */
+	CVG_CYCLE_FAIL				/* fail, if the cycle lasts: reports may be out of date */
+} CvgCycle;
+
+static inline bool
+cvg_migrator_runs(const CvgMigrator *migrator)
+{
+	return migrator->id != 0 && migrator->committed == 0;
+}
+
+static inline bool
+cvg_claim_is_granted(const CvgTurn *turn, const CvgTurnClaim *claim)
+{
+	return claim->ticket <= turn->migrators[claim->migrator].granted;
+}
+
+/* The migrator with this id, or NULL. */
+extern const CvgMigrator *cvg_turn_find(const CvgTurn *turn, int64 id);
+
+/*
+ * Add a migrator, and return it; NULL if there is no room.  now is a new stamp, and node is any
+ * number that differs between nodes.
+ */
+extern CvgMigrator *cvg_turn_enter(CvgTurn *own, CvgStamp now, uint32 node);
+
+/* Step 1: give the migrator a new ticket, and return it. */
+extern int64 cvg_turn_draw(CvgTurn *own, CvgMigrator *migrator, CvgStamp now);
+
+/* Grant all claims of the migrator. */
+extern void cvg_turn_grant(CvgTurn *own, CvgMigrator *migrator);
+
+/* Remove all claims of the migrator. */
+extern void cvg_turn_withdraw(CvgTurn *own, const CvgMigrator *migrator);
+
+/* End a migrator.  seq is that of its entry, or 0 if it has written none. */
+extern void cvg_turn_leave(CvgTurn *own, CvgMigrator *migrator, int64 seq);
+
+/*
+ * Stop listing the migrators that have committed up to this seq.  Returns true if there were any.
+ */
+extern bool cvg_turn_retire(CvgTurn *own, int64 seq);
+
+/* Take note of the tickets of a member.  Returns true if it has to be told that we have. */
 extern bool cvg_turn_hear(CvgTurn *own, const CvgTurn *member);
 
-/* Steps 2 and 3.  before: our name sorts before the member's; applied: its last entry here. */
-extern CvgTurnWait cvg_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before,
-								 int64 applied);
+/*
+ * Steps 2 and 3, for the claims of our migrator that are not granted yet.  before says that our
+ * node's name sorts before the member's, and applied is the member's last entry here.
+ */
+extern CvgTurnWait cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator,
+								   const CvgTurn *member, bool before, int64 applied,
+								   CvgTurnObstacle *obstacle);
+
+/* The seq of the last migration that a node has committed, listed or not. */
+extern int64 cvg_turn_last_migration(const CvgTurn *turn);
+
+/* Steps 4 and 5: what does a node's answer to the latest question of our migrator mean? */
+extern CvgTurnWait cvg_hold_wait(const CvgMigrator *migrator, const CvgTurn *node,
+								 CvgTurnObstacle *obstacle);
 
 /*
- * Step 5, for the request that we made at this stamp.  last_seq is that of the member's latest
- * report.  *needed starts as PG_INT64_MAX, and keeps the entry that is waited for.
+ * Step 6: wait for what a member had written when it first left nothing else to wait for.  so_far
+ * is the result of the functions above, and last_seq is from the same report.  *needed starts as
+ * PG_INT64_MAX, and keeps the entry that is waited for.
  */
-extern CvgTurnWait cvg_hold_wait(const CvgTurn *own, CvgStamp asked, const CvgTurn *member,
-								 int64 last_seq, int64 applied, int64 *needed);
+extern CvgTurnWait cvg_rows_wait(CvgTurnWait so_far, int64 last_seq, int64 applied, int64 *needed);
 
-/* Does the node ask for a hold on the table with this hash? */
-extern bool cvg_turn_asks_for(const CvgTurn *turn, uint32 table);
-
-/*
- * Step 6, for a node that is heard.  asked: it still asks for the hold; applied: its last entry
- * here.  *needed starts as -1, and keeps the entry that is waited for.
- */
-extern bool cvg_hold_is_over(const CvgTurn *node, bool asked, int64 applied, int64 *needed);
+/* Is a node to put a hold for this claim now? */
+extern bool cvg_claim_needs_hold(const CvgTurn *turn, const CvgTurnClaim *claim);
 
 /*
- * A CvgTurn travels in the horizon clock of a report, under ids that begin with "~~".  No replica
- * id or echo (heard.h) does.  These return the clock with it, and read it from one.
+ * Step 7, for the hold that was put for a claim of a node that is heard.  applied is that node's
+ * last entry here.  *needed starts as -1, and keeps the entry that is waited for.
  */
-extern CvgSlice cvg_turn_encode(const CvgTurn *turn, CvgSlice horizon);
-extern void cvg_turn_decode(CvgSlice horizon, CvgTurn *turn);
+extern bool cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim,
+							 int64 applied, int64 *needed);
+
+/* Follow the waits of our migrator through the turns of all nodes, our own among them. */
+extern CvgCycle cvg_turn_cycle(const CvgTurn *const *turns, int nturns,
+							   const CvgMigrator *migrator);
 
 #endif							/* CVG_CORE_SCHEMA_TURNS_H */

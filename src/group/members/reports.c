@@ -40,6 +40,7 @@
 #include "core/base/backoff.h"
 #include "core/copy/newcomer.h"
 #include "core/log/horizon.h"
+#include "core/schema/turn_formats.h"
 #include "group/members/obituaries.h"
 #include "group/members/peer_list.h"
 #include "group/members/reports.h"
@@ -137,18 +138,13 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 	LWLockRelease(&db->lock);
 }
 
-/* The horizon clock with these echoes. */
+/* The horizon clock with these echoes and this turn.  If they are too many, others do without. */
 static CvgSlice
-join_echoes(Echoes *echoes, CvgSlice horizon)
+join_echoes(Echoes *echoes, CvgSlice turn, CvgSlice horizon)
 {
-	CvgBuf		out;
-
-	if (echoes->n == 0)
-		return horizon;
-	cvg_buf_init(&out);
-	if (cvg_vclock_join(horizon, cvg_make_clock(echoes->entries, echoes->n), &out) != CVG_OK)
-		return horizon;			/* too many entries: others do without them */
-	return cvg_buf_slice(&out);
+	if (echoes->n > 0)
+		horizon = cvg_horizon_with(horizon, cvg_make_clock(echoes->entries, echoes->n));
+	return cvg_horizon_with(horizon, turn);
 }
 
 /* Take in the echoes of a member's new report, under db->lock.  True if somebody must be told at once. */
@@ -268,6 +264,11 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	int64		has = 0;
 	int			own;
 	int64		claimed;
+	CvgSlice	turn_clock = cvg_turn_extract(report->horizon);
+	CvgTurn    *turn = turn_clock.len > 0 ? palloc_object(CvgTurn) : NULL;
+
+	if (turn != NULL)
+		cvg_turn_decode(turn_clock, turn);
 
 	/* a member that never talks to us directly may be the only one with entries that we have lost */
 	if ((report->flags & CVG_REPORT_FORGOTTEN) == 0)
@@ -305,7 +306,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		slot->received_at = GetCurrentTimestamp();
 		copy_clocks(db, slot, report);
 		tell = take_echoes(db, slot, report);
-		turned = cvg_turn_absorb(db, slot, report->horizon);
+		turned = cvg_turn_absorb(db, slot, turn_clock, turn);
 		cvg_figures_reported(db, slot, slot->received_at);
 	}
 	if (slot != NULL && !is_forgotten(slot))
@@ -320,7 +321,8 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		has = own >= 0 ? slot->progress[own] : 0;
 	}
 	LWLockRelease(&db->lock);
-
+	if (turn != NULL)
+		pfree(turn);
 	cvg_reach_tell(db, has);
 	if (turned)
 		cvg_turn_announce(db);
@@ -460,6 +462,8 @@ typedef struct GroupCopy
 	CvgPeerSlot peers[CVG_MAX_PEERS];
 	CvgMemberSlot members[CVG_MAX_MEMBERS];
 	CvgObituaries obituaries;
+	CvgSlice	turns[CVG_MAX_MEMBERS];
+	uint8		turn_bytes[CVG_TURNS_SIZE];
 } GroupCopy;
 
 /* May our receiver still apply what comes from the node?  Under db->lock. */
@@ -480,14 +484,14 @@ own_report(CvgDb *db, CvgReport *report)
 {
 	int64		at = cvg_boot_clock();
 	Echoes		echoes;
-	CvgTurn		turn;
+	CvgSlice	turn;
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
 	report->generation = cvg_stamp_draw(db);
 	own_echoes(db, report->generation, at, &echoes);
-	LWLockAcquire(&db->lock, LW_SHARED);
 	turn = cvg_turn_to_report(db);
+	LWLockAcquire(&db->lock, LW_SHARED);
 	report->obituaries = cvg_db_members(db)->obituaries.sum;
 	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
@@ -495,8 +499,7 @@ own_report(CvgDb *db, CvgReport *report)
 			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(cvg_db_peers(db)->slots, slot));
 	}
 	LWLockRelease(&db->lock);
-	report->horizon = join_echoes(&echoes, cvg_horizon_clock(db, &report->last_seq));
-	report->horizon = cvg_turn_encode(&turn, report->horizon);
+	report->horizon = join_echoes(&echoes, turn, cvg_horizon_clock(db, &report->last_seq));
 	report->progress = cvg_progress_clock(db);
 
 	/* the clocks were read before the positions, which cover them */
@@ -565,6 +568,7 @@ static GroupCopy *
 copy_members(CvgDb *db, uint64 members)
 {
 	GroupCopy  *copy = palloc(sizeof(GroupCopy));
+	uint8	   *next_turn = copy->turn_bytes;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	memcpy(&copy->obituaries, &cvg_db_members(db)->obituaries,
@@ -580,7 +584,13 @@ copy_members(CvgDb *db, uint64 members)
 	{
 		copy->members[i].in_use = cvg_db_members(db)->slots[i].in_use && (members >> i & 1) != 0;
 		if (copy->members[i].in_use)
+		{
+			CvgSlice	turn = cvg_turn_of_member(db, &cvg_db_members(db)->slots[i]);
+
 			cvg_member_copy(&copy->members[i], &cvg_db_members(db)->slots[i], cvg_db_origins(db)->n);
+			copy->turns[i] = cvg_slice(memcpy(next_turn, turn.data, turn.len), turn.len);
+			next_turn += turn.len;
+		}
 		else
 			strlcpy(copy->members[i].node_name, cvg_db_members(db)->slots[i].node_name, CVG_NAME_LEN);
 	}
@@ -652,7 +662,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 		echoes.n = 0;
 		for (int k = 0; k < CVG_MAX_MEMBERS; k++)
 			add_echo(&echoes, copy->members[k].node_name, slot->echoes[k]);
-		reports[n].horizon = cvg_turn_encode(&slot->turn, join_echoes(&echoes, reports[n].horizon));
+		reports[n].horizon = join_echoes(&echoes, copy->turns[i], reports[n].horizon);
 		n++;
 		passed->generation[i] = slot->generation + 1;
 	}

@@ -115,6 +115,14 @@ cvg_command_runner_stop(void)
 		TerminateBackgroundWorker(worker);
 }
 
+pid_t
+cvg_command_runner_pid(void)
+{
+	pid_t		pid;
+
+	return worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STARTED ? pid : 0;
+}
+
 /* ----------------------------------------------------------------
  *		Commands with several transactions
  * ----------------------------------------------------------------

@@ -65,7 +65,6 @@
 #define CHECK_MS			5000	/* interval for checking settings and extension */
 #define CHECK_GAP_MS		200		/* shortest such interval, when we are woken */
 #define JOIN_TURN_MS		20		/* while a join waits for something that does not wake us */
-#define HOLD_TURN_MS		10		/* likewise for a hold on writers */
 #define RESTART_GAP_MS		500		/* after a receiver that ended without an error */
 #define NO_SLOT_RETRY_MS	5000
 
@@ -509,6 +508,7 @@ turn(Manager *m, bool reloaded)
 {
 	TimestampTz now;
 	bool		wanted;
+	int			holds_ms;
 
 	if (reloaded && (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0))
 		end_for_restart(m, "converge.node_name was changed");
@@ -535,8 +535,9 @@ turn(Manager *m, bool reloaded)
 	if (cvg_join_tend(m->db))
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), JOIN_TURN_MS));
 	now = GetCurrentTimestamp();
-	if (cvg_holds_tend(m->db))
-		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(now, HOLD_TURN_MS));
+	holds_ms = cvg_holds_tend(m->db, cvg_command_runner_pid());
+	if (holds_ms != 0)
+		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(now, holds_ms));
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		reap_receiver(m, i, now);

@@ -31,6 +31,7 @@ extern void cvg_comparer_stop(void);
 /* Likewise for the process that runs pending commands. */
 extern void cvg_command_runner_tend(CvgDb *db);
 extern void cvg_command_runner_stop(void);
+extern pid_t cvg_command_runner_pid(void);	/* 0 if none runs */
 
 /*
  * Start a sender for one peer slot if it needs one; tell all its senders to stop, without

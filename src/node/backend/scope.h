@@ -36,7 +36,7 @@ typedef enum CvgSuspendable
 	/* A node that is joining or leaving refuses writes. */
 	CVG_WRITE_FENCE = 1 << 2,
 
-	/* Writers wait for other nodes' migrations.  Suspended for the one whose turn it is. */
+	/* Statements wait for the holds of migrations.  Suspended for check(), which tells of them. */
 	CVG_HOLDS = 1 << 3,
 
 	/*

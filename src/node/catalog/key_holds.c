@@ -15,6 +15,8 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/turn_state.h"
+#include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -83,10 +85,31 @@ is_over(const char *node, CvgStamp stamp)
 void
 cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
 {
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
 	cvg_key_hold_remove(rootid, node, stamp);
 	cvg_rows_add(CVG_T_KEY_HOLDS,
 				 CVG_ROW(ObjectIdGetDatum(rootid), CStringGetTextDatum(node),
 						 Int64GetDatum(stamp)));
+
+	/* our lock on the table keeps the manager from undoing this before we commit */
+	if (db != NULL)
+		cvg_db_turn_unlocked(db)->no_key_holds = false;
+}
+
+void
+cvg_key_holds_look(CvgDb *db)
+{
+	bool		any = false;
+
+	if (cvg_db_turn_unlocked(db)->no_key_holds ||
+		(cvg_table_exists(CVG_T_KEY_HOLDS) &&
+		 !ConditionalLockRelationOid(cvg_table_oid(CVG_T_KEY_HOLDS), ShareLock)))
+		return;
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, InvalidOid, AccessShareLock)
+		any |= !is_over(cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE)),
+						DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP)));
+	cvg_db_turn_unlocked(db)->no_key_holds = !any;
 }
 
 void
@@ -136,7 +159,7 @@ cvg_key_holder(Oid rootid, bool *any)
 	return found;
 }
 
-/* A writer cannot wait: the change of the key needs the lock that it has on the table. */
+/* This writer has had no chance to wait, and now has a lock that the change of the key needs. */
 bool
 cvg_key_holds_check(Oid rootid)
 {

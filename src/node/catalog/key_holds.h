@@ -14,12 +14,16 @@
 #include "node/compat.h"
 
 #include "core/schema/key_barrier.h"
+#include "node/shmem.h"
 
 /* In place of a table: the hold keeps join_group() from ending. */
 #define CVG_HOLD_ON_JOIN	InvalidOid
 
 /* Add a hold.  The caller's locks keep writers out, and it invalidates the partitions. */
 extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
+
+/* For the manager: if all holds are over, spare statements the look at them. */
+extern void cvg_key_holds_look(CvgDb *db);
 
 /* Remove that hold, and those that have ended without an entry. */
 extern void cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp);

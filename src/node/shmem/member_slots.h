@@ -13,7 +13,6 @@
 #include "node/compat.h"
 
 #include "core/members/heard.h"
-#include "core/schema/turns.h"
 #include "node/shmem.h"
 
 /* Latest report of a member (possibly via others); see core/log/wire.h. */
@@ -38,7 +37,6 @@ typedef struct CvgMemberSlot
 	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* what it had heard of others, by slot; what it asks is
 											 * its own */
 	uint64		told;			/* changes when there is an answer for it */
-	CvgTurn		turn;
 	int			release;		/* what it runs (node/catalog/versions.h), 0 old or unknown ... */
 	CvgStamp	release_at;		/* ... as of then; 0 = unknown */
 	int64		clock_ahead;	/* its clock less ours, in microseconds ... */

@@ -26,6 +26,7 @@ typedef enum CvgApplyMode
 {
 	CVG_APPLY_NORMAL = 0,
 	CVG_APPLY_ROW_BY_ROW,		/* no batches, triggers fire at once: an error names its row */
+	CVG_APPLY_POSTPONE,			/* quarantine changes of rows that are locked */
 	CVG_APPLY_QUARANTINE_LIMIT, /* quarantine changes whose merged value is too large */
 	CVG_APPLY_QUARANTINE		/* quarantine all changes that fail */
 } CvgApplyMode;

@@ -1,13 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * turn_state.c
- *	  This node's part in the turns of migrations, and the holds on its tables.
+ *	  The turns of all nodes, and the holds on the tables of this one.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "core/schema/turn_formats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
@@ -15,12 +16,8 @@
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/shmem/turn_state.h"
-#include "utils/builtins.h"
-#include "utils/lsyscache.h"
 
-#include <xxhash.h>
-
-/* Reports have a turn until nobody has wanted one for so long. */
+/* Reports have a turn until nobody has had a migrator for so long. */
 #define REPORTED_MS		60000
 
 CvgDbArea	cvg_turn_area = {"pg_converge turns", sizeof(CvgTurnState)};
@@ -44,39 +41,145 @@ cvg_turn_is_wanted(CvgDb *db)
 	state->wanted_at = cvg_boot_clock();
 }
 
-/* A new replica id counts from 1 again. */
-CvgTurn
+CvgSlice
 cvg_turn_to_report(CvgDb *db)
 {
-	const CvgTurnState *state = cvg_db_turn(db);
-	int64		last_seq = cvg_db_commits_unlocked(db)->last_committed_seq;
-	CvgTurn		turn = {0};
+	const CvgTurnState *state = cvg_db_turn_unlocked(db);
+	CvgTurn    *turn;
+	int64		last_seq;
+	CvgSlice	clock;
+	bool		is_reported;
 
-	if (state->sessions == 0 &&
-		(state->wanted_at == 0 || cvg_has_passed(state->wanted_at, cvg_boot_clock(), REPORTED_MS)))
-		return turn;
-	turn = state->own;
-	turn.migrated = Min(turn.migrated, last_seq);
-	return turn;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	is_reported = state->own.ticket != 0 ||
+		(state->wanted_at != 0 && !cvg_has_passed(state->wanted_at, cvg_boot_clock(), REPORTED_MS));
+	LWLockRelease(&db->lock);
+	if (!is_reported)
+		return cvg_slice(NULL, 0);
+	turn = palloc_object(CvgTurn);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	*turn = state->own;
+	last_seq = cvg_db_commits_unlocked(db)->last_committed_seq;
+	LWLockRelease(&db->lock);
+
+	/* a new replica id counts from 1 again */
+	turn->migrated = Min(turn->migrated, last_seq);
+	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
+		turn->migrators[i].committed = Min(turn->migrators[i].committed, Max(last_seq, 1));
+	clock = cvg_turn_encode(turn);
+	pfree(turn);
+	return clock;
+}
+
+/* Replace the turn at a place.  If there is no room, the member seems to have none. */
+static void
+store_turn(CvgTurnState *state, CvgTurnPlace *place, CvgSlice clock)
+{
+	int			end = place->offset + place->len;
+
+	memmove(state->turns + place->offset, state->turns + end, state->turns_len - end);
+	state->turns_len -= place->len;
+	for (CvgTurnPlace *other = state->places; other < state->places + CVG_MAX_MEMBERS; other++)
+		other->offset -= other != place && other->offset >= end ? place->len : 0;
+	place->offset = state->turns_len;
+	place->len = clock.len <= CVG_TURNS_SIZE - state->turns_len ? (int) clock.len : 0;
+	if (place->len > 0)
+		memcpy(state->turns + place->offset, clock.data, place->len);
+	state->turns_len += place->len;
 }
 
 bool
-cvg_turn_absorb(CvgDb *db, CvgMemberSlot *member, CvgSlice horizon)
+cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const CvgTurn *turn)
 {
 	CvgTurnState *state = cvg_db_turn(db);
-	CvgTurn		turn;
-	bool		changed;
+	CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
+	bool		changed = !cvg_slice_eq(clock, cvg_slice(state->turns + place->offset, place->len));
 
-	cvg_turn_decode(horizon, &turn);
-	changed = cvg_turn_hear(&state->own, &turn);
-	if (turn.ticket != 0)
+	place->generation = member->generation;
+	if (changed)
+		store_turn(state, place, clock);
+	if (turn == NULL)
+		return changed;
+	if (turn->ticket != 0)
 		cvg_turn_is_wanted(db);
+	state->own.is_whole |= turn->is_whole && turn->ticket != 0;
+	return cvg_turn_hear(&state->own, turn) || changed;
+}
 
-	/* only those who wait need this, and they are told of what else changes */
-	member->turn.migrated = turn.migrated;
-	changed |= memcmp(&member->turn, &turn, sizeof(turn)) != 0;
-	memcpy(&member->turn, &turn, sizeof(turn));
-	return changed;
+/* A slot may have gone to another member since. */
+CvgSlice
+cvg_turn_of_member(const CvgDb *db, const CvgMemberSlot *member)
+{
+	const CvgTurnState *state = cvg_db_turn(db);
+	const CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
+
+	return cvg_slice(state->turns + place->offset,
+					 place->generation == member->generation ? place->len : 0);
+}
+
+/* Copy a member, and its turn into a buffer.  Returns false if it has no data. */
+static bool
+copy_member(CvgDb *db, int slot, CvgNodeTurn *node, CvgBuf *clock)
+{
+	const CvgMemberSlot *member;
+	bool		counts;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = &cvg_db_members(db)->slots[slot];
+	counts = cvg_member_counts(member);
+	if (counts)
+	{
+		const CvgOriginSlot *origin =
+			cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id));
+		CvgSlice	turn = cvg_turn_of_member(db, member);
+
+		node->slot = slot;
+		strlcpy(node->name, member->node_name, CVG_NAME_LEN);
+		strlcpy(node->replica_id, member->replica_id, CVG_NAME_LEN);
+		node->generation = member->generation;
+		node->received_at = member->received_at;
+		node->last_seq = member->last_seq;
+		node->applied = origin != NULL ? origin->seq : 0;
+		node->has = cvg_own_slot(db) >= 0 ? member->progress[cvg_own_slot(db)] : 0;
+		cvg_put_bytes(clock, turn.data, turn.len);
+	}
+	LWLockRelease(&db->lock);
+	return counts;
+}
+
+List *
+cvg_node_turns(CvgDb *db)
+{
+	CvgNodeTurn *node = palloc0_object(CvgNodeTurn);
+	List	   *nodes = list_make1(node);
+	CvgBuf		clock = cvg_new_buf();
+
+	node->slot = CVG_THIS_NODE;
+	node->applied = node->has = PG_INT64_MAX;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	strlcpy(node->name, db->node_name, CVG_NAME_LEN);
+	node->turn = cvg_db_turn(db)->own;
+	LWLockRelease(&db->lock);
+
+	cvg_buf_reserve(&clock, CVG_TURNS_SIZE);	/* so that nothing fails under the lock */
+	for (int slot = 0; slot < cvg_db_members_unlocked(db)->n; slot++)
+	{
+		node = palloc_object(CvgNodeTurn);
+		cvg_buf_reset(&clock);
+		if (!copy_member(db, slot, node, &clock))
+			continue;
+		cvg_turn_decode(cvg_buf_slice(&clock), &node->turn);
+		nodes = lappend(nodes, node);
+	}
+	cvg_buf_free(&clock);
+	return nodes;
+}
+
+bool
+cvg_node_is_heard(const CvgNodeTurn *node)
+{
+	return node->slot == CVG_THIS_NODE ||
+		!cvg_has_passed(node->received_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
 }
 
 void
@@ -89,81 +192,8 @@ cvg_turn_announce(CvgDb *db)
 	cvg_wake_manager(db);
 }
 
-uint32
-cvg_turn_table_name(Oid relid)
-{
-	char	   *table = get_rel_name(relid);
-	char	   *schema = get_namespace_name(get_rel_namespace(relid));
-	char	   *name = table != NULL && schema != NULL ? psprintf("%s.%s", schema, table) : "";
-
-	return XXH32(name, strlen(name), 0);
-}
-
 /* ----------------------------------------------------------------
- *		Holds
- * ----------------------------------------------------------------
- */
-
-/* Without a manager nobody would end a hold. */
-static CvgDb *
-db_with_holds(void)
-{
-	CvgDb	   *db = cvg_shared != NULL ? cvg_db_find(MyDatabaseId) : NULL;
-
-	return db != NULL && ((CvgTurnState *) cvg_db_area(&cvg_turn_area, db))->nholds > 0 &&
-		cvg_manager_pid(db) != 0 ? db : NULL;
-}
-
-bool
-cvg_any_holds(void)
-{
-	static CvgDb *db = NULL;	/* every statement that writes asks, so the slot is kept */
-
-	if (db == NULL || db->dboid != MyDatabaseId)
-		db = cvg_db_find(MyDatabaseId);
-	return db != NULL && ((CvgTurnState *) cvg_db_area(&cvg_turn_area, db))->nholds > 0;
-}
-
-CvgHoldStage
-cvg_hold_of(Oid rootid, CvgHold *hold)
-{
-	CvgDb	   *db = db_with_holds();
-	CvgHoldStage stage = CVG_NOT_HELD;
-
-	if (db == NULL)
-		return stage;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < cvg_db_turn(db)->nholds; i++)
-	{
-		const CvgHold *found = &cvg_db_turn(db)->holds[i];
-
-		if ((found->rootid != rootid && OidIsValid(found->rootid)) || found->stage <= stage)
-			continue;
-		stage = found->stage;
-		if (hold != NULL)
-			*hold = *found;
-	}
-	LWLockRelease(&db->lock);
-	return stage;
-}
-
-TimestampTz
-cvg_holds_draining_since(CvgDb *db)
-{
-	TimestampTz since = 0;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < cvg_db_turn(db)->nholds && since == 0; i++)
-	{
-		if (cvg_db_turn(db)->holds[i].stage != CVG_HOLD_QUIET)
-			since = cvg_db_turn(db)->holds[i].since;
-	}
-	LWLockRelease(&db->lock);
-	return since;
-}
-
-/* ----------------------------------------------------------------
- *		Members
+ *		Links
  * ----------------------------------------------------------------
  */
 
@@ -176,10 +206,12 @@ waits_for_locks(const CvgStuckEntry *stuck)
 
 /* Any link will do, since entries are passed on.  An entry that fails does so on all links. */
 bool
-cvg_entries_can_come(CvgDb *db, const CvgMemberSlot *member)
+cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 {
 	bool		linked = false;
 
+	if (member->slot == CVG_THIS_NODE)
+		return true;
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgPeerSlot link = cvg_peer_get_at(db, i);
@@ -197,8 +229,101 @@ cvg_entries_can_come(CvgDb *db, const CvgMemberSlot *member)
 	return linked;
 }
 
-int64
-cvg_applied_of_member(CvgDb *db, const CvgMemberSlot *member)
+TimestampTz
+cvg_entries_blocked_since(CvgDb *db)
 {
-	return cvg_origin_get_by_name(db, cvg_slice_cstring(member->replica_id)).seq;
+	TimestampTz since = 0;
+
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		CvgStuckEntry stuck;
+
+		if (cvg_stuck_get(db, i, &stuck) && stuck.sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE &&
+			(since == 0 || stuck.since < since))
+			since = stuck.since;
+	}
+	return since;
+}
+
+bool
+cvg_postpones_changes(const CvgDb *db)
+{
+	int64		until = cvg_db_turn_unlocked(db)->postpone_until;
+
+	return until != 0 && cvg_boot_clock() < until;
+}
+
+/* ----------------------------------------------------------------
+ *		Holds
+ * ----------------------------------------------------------------
+ */
+
+/* Every statement asks this, in every database. */
+bool
+cvg_any_holds(bool writes)
+{
+	static const CvgDb *db = NULL;
+
+	for (int i = 0; (db == NULL || db->dboid != MyDatabaseId) && i <= CVG_MAX_DATABASES; i++)
+		db = i < CVG_MAX_DATABASES && cvg_shared != NULL ? &cvg_shared->db[i] : NULL;
+	return db != NULL && (cvg_db_turn_unlocked(db)->nholds > 0 ||
+						  (writes && !cvg_db_turn_unlocked(db)->no_key_holds));
+}
+
+/* Return our database if it has holds.  Without a manager nobody would end them. */
+static CvgDb *
+db_with_holds(void)
+{
+	CvgDb	   *db = cvg_any_holds(false) ? cvg_db_find(MyDatabaseId) : NULL;
+
+	return db != NULL && cvg_manager_pid(db) != 0 ? db : NULL;
+}
+
+/* A hold for a migrator of this node is over with its transaction, before the manager notices. */
+static bool
+keeps_out(const CvgTurnState *state, const CvgHold *hold, Oid relid, bool is_replicated,
+		  LOCKMODE mode)
+{
+	const CvgMigrator *own = &state->own.migrators[hold->claim.migrator];
+
+	return (OidIsValid(hold->relid) ? hold->relid == relid : is_replicated) &&
+		DoLockModesConflict(hold->claim.lock_mode, mode) &&
+		(hold->member != CVG_THIS_NODE || (own->id == hold->migrator && cvg_migrator_runs(own)));
+}
+
+CvgHoldStage
+cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold *hold)
+{
+	CvgDb	   *db = db_with_holds();
+	CvgHoldStage stage = CVG_NOT_HELD;
+	const CvgTurnState *state;
+
+	if (db == NULL)
+		return stage;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	state = cvg_db_turn(db);
+	for (const CvgHold *found = state->holds; found < state->holds + state->nholds; found++)
+	{
+		if (found->stage <= stage || found->migrator == except ||
+			!keeps_out(state, found, relid, is_replicated, mode))
+			continue;
+		stage = found->stage;
+		if (hold != NULL)
+			*hold = *found;
+	}
+	LWLockRelease(&db->lock);
+	return stage;
+}
+
+bool
+cvg_was_held_at(Oid rootid, CvgStamp stamp)
+{
+	CvgHold		hold;
+	CvgMemberSlot member;
+
+	if (cvg_hold_of(rootid, true, RowExclusiveLock, 0, &hold) != CVG_HOLD_QUIET ||
+		hold.member == CVG_THIS_NODE)
+		return false;
+	cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
+	return hold.since + member.clock_ahead - member.clock_error < stamp;
 }

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * turn_state.h
- *	  This node's part in the turns of migrations (core/schema/turns.h), and the holds on its
- *	  tables.
+ *	  The turns of all nodes (core/schema/turns.h), and the holds on the tables of this one.
  *
  * Covered by CvgDb.lock, which the functions take unless they say otherwise.
  *
@@ -13,34 +12,51 @@
 
 #include "node/compat.h"
 
+#include "core/schema/turns.h"
 #include "node/shmem/member_slots.h"
+#include "storage/lockdefs.h"
+
+/* The first release in which migrators have claims. */
+#define CVG_RELEASE_MIGRATORS		CVG_RELEASE(0, 6, 0)
 
 /*
- * A node that has a turn reports twice a second.  After so long without a report it counts as lost.
+ * A node that migrates reports twice a second.  After so long without a report it counts as lost.
  */
 #define CVG_TURN_SILENCE_MS		5000
 
-#define CVG_MAX_HOLDS			(4 * CVG_TURN_TABLES)
-#define CVG_MAX_ARRIVED			256
+/* The first attempt at holds lasts this long, and each later one twice as long, up to a limit. */
+#define CVG_FIRST_ATTEMPT_MS	500
+#define CVG_LONGEST_ATTEMPT_MS	4000
+
+#define CVG_MAX_HOLDS			(CVG_MAX_CLAIMS + 128)
+#define CVG_MAX_ARRIVED			1024
+#define CVG_MAX_TOOL_TABLES		16
 #define CVG_MAX_LOCKED_EARLY	8
+
+/* Room for the turns of all members.  One that has all the claims it can have takes 14 kB. */
+#define CVG_TURNS_SIZE			(96 * 1024)
+
+/* In place of the slot of a member. */
+#define CVG_THIS_NODE			CVG_MAX_MEMBERS
 
 /* The stages of a hold, in their order. */
 typedef enum CvgHoldStage
 {
 	CVG_NOT_HELD,
-	CVG_HOLD_CLOSING,			/* transactions that have begun to write may go on, others wait */
-	CVG_HOLD_CLOSED,			/* only those that have written to the table may go on */
+	CVG_HOLD_CLOSING,			/* transactions that have written anything may still come in */
+	CVG_HOLD_CLOSED,			/* only those that have the relation locked may go on */
 	CVG_HOLD_QUIET				/* they have ended */
 } CvgHoldStage;
 
-/* A table whose writers wait for another node's migration. */
+/* A relation whose statements wait for a migration. */
 typedef struct CvgHold
 {
-	Oid			rootid;			/* InvalidOid: all tables */
-	uint32		name;			/* as that node has asked for it */
-	char		node[CVG_NAME_LEN];
-	int64		ticket;
-	CvgHoldStage stage;
+	CvgTurnClaim claim;
+	int64		migrator;
+	Oid			relid;			/* never a partition; InvalidOid: all replicated tables */
+	uint8		member;			/* the slot of the migrator's node, or CVG_THIS_NODE */
+	uint8		stage;			/* a CvgHoldStage */
+	bool		is_whole;		/* the claim is from a whole turn, and its lock mode is a guess */
 	TimestampTz since;
 	int64		needed;			/* see cvg_hold_is_over() */
 } CvgHold;
@@ -53,36 +69,64 @@ typedef struct CvgPassedOver
 	int64		its_seq;		/* to apply this one of the member's */
 } CvgPassedOver;
 
-/* A table that another node's migration has written to, or a command of it. */
+/* Something that happened to a table, an object or a command at some time. */
 typedef struct CvgArrived
 {
 	uint64		key;
-	TimestampTz at;				/* after its commit */
+	TimestampTz at;
 } CvgArrived;
+
+/* Where a member's turn is in CvgTurnState.turns, and of which report it is. */
+typedef struct CvgTurnPlace
+{
+	int			offset;
+	int			len;
+	int64		generation;
+} CvgTurnPlace;
 
 typedef struct CvgTurnState
 {
-	/* the sessions of this node share its turn */
+	/* These three are read without the lock. */
+	volatile int nholds;
+	volatile bool no_key_holds; /* converge.key_holds is known to stop nobody */
+	volatile int64 postpone_until;	/* by cvg_boot_clock(); see schema/turns/deadlocks.c */
+
+	int			nwaiters;		/* see migration_waiters.h */
+	int64		wanted_at;		/* when any node last had a migrator, by cvg_boot_clock() */
 	CvgTurn		own;
-	int			sessions;
-	int			wanting_all;	/* those that have asked for all tables */
-	pid_t		askers[CVG_TURN_TABLES];	/* of own.tables */
-	int64		wanted_at;		/* when any node last wanted a turn, by cvg_boot_clock() */
 	CvgPassedOver passed_over[CVG_MAX_MEMBERS]; /* by the slots of the members */
 
-	/* tables that migrations have locked before their first command; see statement_holds.c */
-	CvgArrived	locked_early[CVG_MAX_LOCKED_EARLY];
-
 	/* only the manager changes these */
-	volatile int nholds;
 	CvgHold		holds[CVG_MAX_HOLDS];
+
+	/* tables that migrations have locked before their first command; see statement_claims.c */
+	CvgArrived	locked_early[CVG_MAX_LOCKED_EARLY];
 
 	/* see stale_reads.c */
 	int			arriving;		/* commits in progress */
-	TimestampTz arrived_at;		/* of the last migration */
-	TimestampTz forgotten_at;	/* of the last one whose keys are not all listed */
+	TimestampTz unknown_at;		/* when a migration arrived that may have touched anything */
+	CvgArrived	tool_tables[CVG_MAX_TOOL_TABLES];
 	CvgArrived	arrived[CVG_MAX_ARRIVED];
+
+	/* the turns of the members as they came (core/schema/turn_formats.h), without gaps */
+	CvgTurnPlace places[CVG_MAX_MEMBERS];
+	int			turns_len;
+	uint8		turns[CVG_TURNS_SIZE];
 } CvgTurnState;
+
+/* A member with the turn of its latest report, or this node with its own. */
+typedef struct CvgNodeTurn
+{
+	int			slot;			/* or CVG_THIS_NODE */
+	char		name[CVG_NAME_LEN];
+	char		replica_id[CVG_NAME_LEN];
+	int64		generation;
+	TimestampTz received_at;
+	int64		last_seq;
+	int64		applied;		/* its last entry that is applied here */
+	int64		has;			/* our last entry that is applied there */
+	CvgTurn		turn;
+} CvgNodeTurn;
 
 extern CvgDbArea cvg_turn_area;
 
@@ -94,37 +138,60 @@ cvg_db_turn(const CvgDb *db)
 	return cvg_db_area(&cvg_turn_area, db);
 }
 
-/* This node or another one wants a turn.  The caller holds CvgDb.lock exclusively. */
+/* For the volatile fields, and for the manager to read what only it changes. */
+static inline CvgTurnState *
+cvg_db_turn_unlocked(const CvgDb *db)
+{
+	return cvg_db_area(&cvg_turn_area, db);
+}
+
+/* Note that this node or another one has a migrator.  The caller holds CvgDb.lock exclusively. */
 extern void cvg_turn_is_wanted(CvgDb *db);
 
-/* What our next report says.  The caller holds CvgDb.lock, and reads the report's clocks later. */
-extern CvgTurn cvg_turn_to_report(CvgDb *db);
+/*
+ * Return our turn for the next report, as a clock.  Call before the report's other clocks are read.
+ */
+extern CvgSlice cvg_turn_to_report(CvgDb *db);
 
 /*
- * Take a member's turn from the horizon clock of its report; true if it has changed.  The caller
- * holds CvgDb.lock exclusively.
+ * Keep the turn of a member's new report, as a clock and decoded; that is NULL if the clock is
+ * empty.  Returns true if anybody has to be told.  The caller holds CvgDb.lock exclusively.
  */
-extern bool cvg_turn_absorb(CvgDb *db, CvgMemberSlot *member, CvgSlice horizon);
+extern bool cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock,
+							const CvgTurn *turn);
+
+/* Return a member's turn as a clock in shared memory.  The caller holds CvgDb.lock. */
+extern CvgSlice cvg_turn_of_member(const CvgDb *db, const CvgMemberSlot *member);
+
+/* Return this node and then all members that have data, as a list of CvgNodeTurn *. */
+extern List *cvg_node_turns(CvgDb *db);
+
+/* Has the node reported so recently that its claims count? */
+extern bool cvg_node_is_heard(const CvgNodeTurn *node);
 
 /* A turn has changed: have the reports sent at once, and wake whoever waits.  Never an error. */
 extern void cvg_turn_announce(CvgDb *db);
 
-/* The hash by which nodes name a table in a turn.  Needs a transaction. */
-extern uint32 cvg_turn_table_name(Oid relid);
-
-/* Is any table of this database held?  Takes no lock. */
-extern bool cvg_any_holds(void);
-
-/* The latest stage of the holds on a table of this database.  That hold is copied, unless NULL. */
-extern CvgHoldStage cvg_hold_of(Oid rootid, CvgHold *hold);
-
-/* Since when has a hold been waiting for writers?  0 if none is. */
-extern TimestampTz cvg_holds_draining_since(CvgDb *db);
-
 /* Can the entries of a member be expected to be applied here, without anybody's help? */
-extern bool cvg_entries_can_come(CvgDb *db, const CvgMemberSlot *member);
+extern bool cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member);
 
-/* The last entry of the member's present replica id that is applied here. */
-extern int64 cvg_applied_of_member(CvgDb *db, const CvgMemberSlot *member);
+/* Since when has a link been stuck on an entry that waits for a lock?  0 if none is. */
+extern TimestampTz cvg_entries_blocked_since(CvgDb *db);
+
+/* Are receivers to postpone changes of locked rows (schema/turns/deadlocks.c)?  Takes no lock. */
+extern bool cvg_postpones_changes(const CvgDb *db);
+
+/* May a statement of this database have to wait for a hold?  Takes no lock. */
+extern bool cvg_any_holds(bool writes);
+
+/*
+ * Return the latest stage of the holds that keep this lock off a relation, other than those of one
+ * migrator.  That hold is copied, unless hold is NULL.  is_replicated says whether the relation is.
+ */
+extern CvgHoldStage cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except,
+								CvgHold *hold);
+
+/* Have all writers of a table been held since before this stamp of the node that has asked? */
+extern bool cvg_was_held_at(Oid rootid, CvgStamp stamp);
 
 #endif							/* CVG_SHMEM_TURN_STATE_H */

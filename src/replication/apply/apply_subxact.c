@@ -9,6 +9,8 @@
  * many entries it affects.  Any other error stops the link as usual.  The rows of a resync are
  * treated like the changes of one entry.
  *
+ * And it is done while a migration has to get past rows that are locked (CVG_APPLY_POSTPONE).
+ *
  * What a subtransaction opens belongs to it.  So the table is opened and closed for each change,
  * which is slow, but only as long as the table has quarantined changes.
  *
@@ -20,10 +22,14 @@
 
 #include "access/xact.h"
 #include "node/catalog/descriptors.h"
+#include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/key_text.h"
+#include "storage/table/relcache.h"
 #include "utils/snapmgr.h"
+
+#define POSTPONE_AFTER	"20ms"
 
 typedef struct Attempt
 {
@@ -68,7 +74,7 @@ cvg_change_may_be_quarantined(CvgApply *ap)
 {
 	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
 	bool		ordered = ap->mode == CVG_APPLY_QUARANTINE ||
-		ap->mode == CVG_APPLY_QUARANTINE_LIMIT;
+		ap->mode == CVG_APPLY_QUARANTINE_LIMIT || ap->mode == CVG_APPLY_POSTPONE;
 
 	if ((!ordered && !ap->any_quarantined) || (ap->joining && ap->resync_entry == NULL) ||
 		cvg_descriptor_is_commands(desc))
@@ -81,9 +87,15 @@ apply_and_close(void *arg)
 {
 	Attempt    *attempt = arg;
 	CvgApply   *ap = attempt->ap;
+	int			nest = NewGUCNestLevel();
 
+	/* the rows of waiting sessions stay locked, also for the manager's retries */
+	if (cvg_db_turn_unlocked(ap->db)->postpone_until != 0)
+		(void) set_config_option("lock_timeout", POSTPONE_AFTER, PGC_SUSET, PGC_S_SESSION,
+								 GUC_ACTION_SAVE, true, 0, false);
 	cvg_apply_decoded(ap, attempt->bytes);
 	cvg_apply_close_tables(ap);
+	AtEOXact_GUC(true, nest);
 }
 
 /*
@@ -138,11 +150,23 @@ is_transient(int sqlerrcode)
 		sqlerrcode != ERRCODE_DATA_CORRUPTED && sqlerrcode != ERRCODE_INDEX_CORRUPTED;
 }
 
+/* Is a migration to have all changes of the table of ap->change? */
+static bool
+table_is_held(const CvgApply *ap)
+{
+	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
+
+	return cvg_hold_of(cvg_rel_named(desc->schema, desc->table), true, RowExclusiveLock, 0, NULL) ==
+		CVG_HOLD_QUIET;
+}
+
 static bool
 should_quarantine(CvgApply *ap, const char *table, int sqlerrcode)
 {
 	if (ap->fetching)
 		return false;
+	if (ap->mode == CVG_APPLY_POSTPONE && sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+		return !table_is_held(ap);
 	if (ap->mode == CVG_APPLY_QUARANTINE)
 		return sqlerrcode == ap->stuck_on || !is_transient(sqlerrcode);
 	if (sqlerrcode == ERRCODE_BASE_QUARANTINED ||

@@ -20,7 +20,7 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
-#include "schema/turns/held_writers.h"
+#include "schema/turns/held_statements.h"
 #include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategy.h"

@@ -37,6 +37,7 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
+#include "node/shmem/turn_state.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/lookahead.h"
 #include "replication/receive/intake.h"
@@ -406,10 +407,13 @@ try_unit(CvgIntake *it)
 	{
 		bool		stuck = u->header.seq == it->stuck.seq &&
 			cvg_slice_eq(u->header.origin, cvg_slice_cstring(it->stuck.origin));
+		CvgApplyMode mode = stuck ? it->stuck.mode : CVG_APPLY_NORMAL;
 
 		if (cvg_pass_is_single(it->pass))
 			contend(it, u);
-		cvg_apply_set_mode(stuck ? it->stuck.mode : CVG_APPLY_NORMAL, it->stuck.sqlerrcode);
+		if (mode == CVG_APPLY_NORMAL && (stuck || u->nparts == 0) && cvg_postpones_changes(it->db))
+			mode = CVG_APPLY_POSTPONE;
+		cvg_apply_set_mode(mode, it->stuck.sqlerrcode);
 		cvg_lookahead_expect(u + 1, it->pass->nunits - it->pass->at - 1);
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
 		if (verdict == CVG_ADMIT && u->nparts > 0 && cvg_apply_wants_foresight())

@@ -19,7 +19,9 @@
 
 #include "access/xact.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/try_catch.h"
 #include "node/peer/worker_main.h"
+#include "node/shmem/turn_state.h"
 #include "replication/receive/lock_wait.h"
 #include "storage/lmgr.h"
 #include "utils/timeout.h"
@@ -28,6 +30,9 @@
 
 /* A wait of so many ticks may end in a lock timeout. */
 #define LONG_WAIT_TICKS		4
+
+/* While we wait for a row, we look this often whether we still have to. */
+#define ROW_WAIT_MS			500
 
 /* Shared with the timer's handler, which runs only between begin and end. */
 static struct
@@ -168,19 +173,18 @@ cvg_lock_wait_awaited(void)
 }
 
 /*
+ * Wait until a lock is free.  A CvgAttemptFn.
+ *
  * This is a real wait in the lock manager, so pg_blocking_pids() names the holders.  A request
  * for a strong lock on a table would make its users queue behind us; we wait for the holders'
  * transactions instead.
  */
-void
-cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
+static void
+wait_for_release(void *arg)
 {
-	MemoryContext caller = CurrentMemoryContext;
+	const CvgAwaitedLock *lock = arg;
 	LockTagType type = lock->tag.locktag_type;
 
-	if (lock->mode == NoLock)
-		return;
-	cvg_lock_wait_set_timeout(0);
 	cvg_worker_begin();
 	if (type == LOCKTAG_TRANSACTION)
 		XactLockTableWait(lock->tag.locktag_field1, NULL, NULL, XLTW_None);
@@ -189,5 +193,27 @@ cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
 	else
 		(void) LockAcquire(&lock->tag, lock->mode, false, false);
 	cvg_worker_commit();
-	MemoryContextSwitchTo(caller);
+}
+
+/* The wait for a row ends early if its change is to be postponed. */
+void
+cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
+{
+	bool		is_row = lock->tag.locktag_type == LOCKTAG_TRANSACTION ||
+		lock->tag.locktag_type == LOCKTAG_TUPLE;
+
+	if (lock->mode == NoLock)
+		return;
+	cvg_lock_wait_set_timeout(is_row ? ROW_WAIT_MS : 0);
+	while (!is_row || !cvg_postpones_changes(watch.db))
+	{
+		ErrorData  *error = cvg_worker_attempt(wait_for_release,
+											   unconstify(CvgAwaitedLock *, lock));
+
+		if (error == NULL)
+			return;
+		if (error->sqlerrcode != ERRCODE_LOCK_NOT_AVAILABLE)
+			ReThrowError(error);
+		FreeErrorData(error);
+	}
 }

@@ -166,7 +166,7 @@ take_record(CvgStamp stamp, void *arg)
 	const Cached *cached = look_up(f->stored, f->range->origin, stamp, NULL);
 
 	if (has_key(cached, f->range->key))
-		*CVG_PUSH(f->found, f->n, f->room) = &cached->record->migration;
+		*CVG_PUSH(f->found, f->n, f->room) = &cached->record->migration;	/* NOLINT */
 	return f->n < f->range->limit;
 }
 

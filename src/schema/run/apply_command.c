@@ -114,15 +114,15 @@ announce_migration(CvgApply *ap, const char *id)
 	const CvgRecord *record = cvg_note_has_arrived(id);
 
 	if (record == NULL || ap->resyncing)
-		cvg_stale_note_arrival(0);
-	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
-		cvg_stale_note_arrival(record->migration.steps[i].digest);
+		cvg_stale_note_arrival(NULL);
+	if (record != NULL)
+		cvg_stale_note_arrival(&record->migration);
 	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		Oid			relid = cvg_rel_named(ap->descs[i]->schema, ap->descs[i]->table);
 
 		if (OidIsValid(relid) && !cvg_descriptor_is_commands(ap->descs[i]))
-			cvg_stale_note_arrival(relid);
+			cvg_stale_note_written(relid);
 	}
 }
 

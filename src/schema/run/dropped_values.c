@@ -108,17 +108,14 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* Then there is nothing to keep, and a DROP need not read the table. */
+/*
+ * Were all writers of the table held?  Then there is nothing to keep, and a DROP need not read it.
+ * A hold that began after the commit follows one that had ended.
+ */
 static bool
 all_were_held(Oid relid, const CvgRecord *dropper)
 {
-	CvgHold		hold;
-	CvgMemberSlot member;
-
-	/* a hold that began after the commit, by that node's clock, follows one that had ended */
-	return dropper->absent == NIL && cvg_hold_of(relid, &hold) == CVG_HOLD_QUIET &&
-		cvg_member_get(cvg_db(), hold.node, &member) &&
-		hold.since + member.clock_ahead - member.clock_error < dropper->migration.stamp;
+	return dropper->absent == NIL && cvg_was_held_at(relid, dropper->migration.stamp);
 }
 
 void

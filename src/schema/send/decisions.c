@@ -30,7 +30,7 @@
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
-#include "schema/turns/statement_holds.h"
+#include "schema/turns/statement_claims.h"
 #include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"

@@ -44,6 +44,7 @@
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
 #include "schema/send/touches.h"
+#include "schema/turns/statement_claims.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "tcop/cmdtag.h"
@@ -495,7 +496,9 @@ cvg_outgoing_finish(CvgOutgoing *c)
 		require_everywhere(c);
 	if (c->id != NULL)
 	{
-		cvg_step_touched(c->id, cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects));
+		c->touches = cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects);
+		cvg_migration_touched(c->touches);
+		cvg_step_touched(c->id, c->touches);
 		cvg_step_named(c->id, cvg_names_chosen(c->effects.created));
 	}
 	else if (c->barred && c->why_local[0] != '\0')

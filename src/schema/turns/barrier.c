@@ -6,6 +6,9 @@
  * This is the migrating transaction's side of core/schema/key_barrier.h.  The request has to commit
  * while that transaction goes on, so a background worker writes it.
  *
+ * First the table is held as for any migration (turn.h), so its users finish or wait.  The barrier
+ * only makes that hold survive a crash or a broken link.
+ *
  * A barrier is best raised before the table is locked, since the other nodes' last writes must be
  * applied here.  It lasts until the transaction ends, and serves all steps of a migration.
  *
@@ -30,6 +33,7 @@
 #include "schema/notes/key_notes.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/peer_objects.h"
+#include "schema/turns/turn.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "utils/memutils.h"
@@ -369,10 +373,15 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
+		int			mark = find_unreachable(cvg_db(), NIL, true) == NULL ?
+			cvg_turn_hold_for_barrier(relid) : INT_MAX;
+
 		await_other_barriers(relid);
 		barrier = raise_barrier(relid, if_ready, patient);
 		if (barrier->complete)
 			await_other_barriers(relid);	/* an earlier one that has crossed ours */
+		else
+			cvg_turn_take_back(mark);
 	}
 
 	/* the note is lost if its subtransaction is rolled back */

@@ -1,362 +1,203 @@
 /*-------------------------------------------------------------------------
  *
  * holds.c
- *	  Holding this node's writers for the migrations of other nodes.
+ *	  Holding the relations of this node for the migrators of all nodes.
  *
- * This is steps 4 and 6 of core/schema/turns.h.  A hold is no lock: the changes of other nodes, and
- * in the end the migration itself, have to get past the writers that wait (held_writers.c).
+ * This is the manager's part of core/schema/turns.h.  hold_requests.c puts holds, and deadlocks.c
+ * looks after those who wait.  Here holds end, and our turn is kept up to date.
  *
- * A hold goes through stages (CvgHoldStage).  Each is published, the table is invalidated, and then
- * we list the transactions that have it locked for writing.  Whoever locks it later sees the stage.
- * When all that were listed have let go, the next stage begins.  It takes two rounds, because a
- * statement that has no chance to wait may start to write during the first.
+ * Besides step 7, a hold ends when its migrator's node is silent, or when the entries of that node
+ * cannot be applied.  Statements then go on, and their rows count as those of a node that was
+ * apart.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/pending_commands.h"
-#include "node/catalog/replicated.h"
-#include "node/shmem/join_state.h"
-#include "node/shmem/turn_state.h"
+#include "node/catalog/change_quarantine.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/versions.h"
+#include "schema/turns/deadlocks.h"
+#include "schema/turns/hold_requests.h"
 #include "schema/turns/holds.h"
-#include "storage/lock.h"
-#include "utils/inval.h"
-#include "utils/memutils.h"
-#include "utils/syscache.h"
+#include "utils/timestamp.h"
 
-#define REPORT_MS	500
+#define REPORT_MS		500
 
-/* The request that is being answered. */
-static CvgStamp request = 0;
-static int64 backlog;			/* the last entry that its node had then */
-static bool holding;			/* its holds have been put */
+/* A brief hold ends after so long, unless its migration has committed by then. */
+#define BRIEF_MS		2000
 
-/* The writers that the holds wait for in this round, in TopMemoryContext; -1: there is no round. */
-static VirtualTransactionId *writers = NULL;
-static int	nwriters = -1;
+/* How soon we look again: while somebody is about to go on, and during a long wait. */
+#define SOON_MS			10
+#define NOW_AND_THEN_MS	100
 
-/* The holds, which nobody else changes. */
-static CvgTurnState *
-state_unlocked(CvgDb *db)
+/* Has a lock kept entries from being applied for a while?  Then the migration may be among them. */
+static bool
+entries_are_blocked(CvgDb *db)
 {
-	return cvg_db_area(&cvg_turn_area, db);
-}
+	TimestampTz since = cvg_entries_blocked_since(db);
 
-/* A held table and its partitions, or those of all tables. */
-static List *
-held_relations(const CvgHold *hold)
-{
-	List	   *relids = NIL;
-
-	foreach_oid(rootid, OidIsValid(hold->rootid) ? list_make1_oid(hold->rootid) :
-				cvg_registered_tables())
-	{
-		if (SearchSysCacheExists1(RELOID, ObjectIdGetDatum(rootid)))
-			relids = list_concat(relids, cvg_table_tree(rootid, NoLock));
-	}
-	return relids;
+	return since != 0 && cvg_has_passed(since, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
 }
 
 static bool
-is_heard(const CvgMemberSlot *member)
+is_over(const CvgHoldScene *scene, CvgHold *hold)
 {
-	return cvg_member_counts(member) &&
-		!cvg_has_passed(member->received_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
-}
-
-/* ----------------------------------------------------------------
- *		Waiting for writers
- * ----------------------------------------------------------------
- */
-
-/* Have all backends look at the holds that are not quiet yet, and plan their statements again. */
-static void
-invalidate_tables(CvgDb *db)
-{
-	CvgTurnState *state = state_unlocked(db);
-
-	cvg_worker_begin();
-	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
+	foreach_ptr(CvgNodeTurn, node, scene->nodes)
 	{
-		foreach_oid(relid, hold->stage != CVG_HOLD_QUIET ? held_relations(hold) : NIL)
-		{
-			HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
-
-			if (!HeapTupleIsValid(tuple))
-				continue;
-			CacheInvalidateRelcacheByTuple(tuple);
-			ReleaseSysCache(tuple);
-		}
-	}
-	cvg_worker_commit();
-}
-
-static bool
-is_listed(const VirtualTransactionId *list, int n, VirtualTransactionId vxid)
-{
-	for (int i = 0; i < n; i++)
-	{
-		if (VirtualTransactionIdEquals(list[i], vxid))
+		if (node->slot != hold->member)
+			continue;
+		if (!cvg_node_is_heard(node) || !cvg_entries_can_come(scene->db, node) ||
+			cvg_hold_is_over(&node->turn, hold->migrator, &hold->claim, node->applied,
+							 &hold->needed))
 			return true;
+		if (hold->needed >= 0)
+			return entries_are_blocked(scene->db);
+		return hold->claim.is_brief && cvg_claim_is_granted(&node->turn, &hold->claim) &&
+			cvg_has_passed(hold->since, GetCurrentTimestamp(), BRIEF_MS);
 	}
-	return false;
-}
-
-/* List the writers if a round begins, or else strike out those that have let go. */
-static void
-look_at_writers(CvgDb *db)
-{
-	CvgTurnState *state = state_unlocked(db);
-	VirtualTransactionId *found = NULL;
-	int			nfound = 0;
-	int			size = 0;
-
-	cvg_worker_begin();
-	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
-	{
-		foreach_oid(relid, hold->stage != CVG_HOLD_QUIET ? held_relations(hold) : NIL)
-		{
-			VirtualTransactionId *holders;
-			LOCKTAG		tag;
-			int			n;
-
-			SET_LOCKTAG_RELATION(tag, MyDatabaseId, relid);
-			holders = GetLockConflicts(&tag, ShareLock, &n);
-			MemoryContextSwitchTo(TopMemoryContext);
-			for (int i = 0; i < n; i++)
-			{
-				if ((nwriters < 0 || is_listed(writers, nwriters, holders[i])) &&
-					!is_listed(found, nfound, holders[i]))
-					*CVG_PUSH(found, nfound, size) = holders[i];
-			}
-			MemoryContextSwitchTo(CurTransactionContext);
-			pfree(holders);
-		}
-	}
-	cvg_worker_commit();
-	if (writers != NULL)
-		pfree(writers);
-	writers = found;
-	nwriters = nfound;
-}
-
-/* Advance the holds as far as their writers allow. */
-static void
-drain(CvgDb *db)
-{
-	CvgTurnState *state = state_unlocked(db);
-
-	while (cvg_holds_draining_since(db) != 0)
-	{
-		if (nwriters < 0)
-			invalidate_tables(db);
-		look_at_writers(db);
-		if (nwriters > 0)
-			return;
-		nwriters = -1;
-		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		for (CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
-			hold->stage = Min(hold->stage + 1, CVG_HOLD_QUIET);
-		LWLockRelease(&db->lock);
-	}
-}
-
-/* ----------------------------------------------------------------
- *		Beginning and end
- * ----------------------------------------------------------------
- */
-
-/* False if there is no room.  A hold that ends gives way to the next one without a gap. */
-static bool
-put_hold(CvgDb *db, const CvgMemberSlot *asker, Oid rootid, uint32 name)
-{
-	CvgTurnState *state = state_unlocked(db);
-	CvgHold		hold = {rootid, name, "", asker->turn.ticket, CVG_HOLD_CLOSING,
-	GetCurrentTimestamp(), -1};
-
-	for (const CvgHold *other = state->holds; other < state->holds + state->nholds; other++)
-	{
-		if (other->rootid == rootid && other->ticket == hold.ticket && other->needed < 0)
-			return true;
-	}
-	if (state->nholds == CVG_MAX_HOLDS)
-		return false;
-	strlcpy(hold.node, asker->node_name, CVG_NAME_LEN);
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	state->holds[state->nholds] = hold;
-	state->nholds++;
-	LWLockRelease(&db->lock);
-	nwriters = -1;
 	return true;
-}
-
-/* The migration would wait here for a command in the background, and our writers with it. */
-static bool
-asks_for_busy_table(const CvgMemberSlot *asker)
-{
-	bool		found = false;
-
-	cvg_worker_begin();
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
-	{
-		Oid			rootid = OidIsValid(pending->relid) ? cvg_registered_root(pending->relid) :
-			InvalidOid;
-
-		found |= asker->turn.all_tables ||
-			(OidIsValid(rootid) && cvg_turn_asks_for(&asker->turn, cvg_turn_table_name(rootid)));
-	}
-	cvg_worker_commit();
-	return found;
-}
-
-static bool
-put_holds(CvgDb *db, const CvgMemberSlot *asker)
-{
-	bool		fit = true;
-
-	if (asker->turn.all_tables)
-		return put_hold(db, asker, InvalidOid, 0);
-	cvg_worker_begin();
-	foreach_oid(rootid, cvg_registered_tables())
-	{
-		uint32		name = cvg_turn_table_name(rootid);
-
-		if (cvg_turn_asks_for(&asker->turn, name))
-			fit &= put_hold(db, asker, rootid, name);
-	}
-	cvg_worker_commit();
-	return fit;
-}
-
-static bool
-is_over(CvgDb *db, CvgHold *hold)
-{
-	CvgMemberSlot node;
-	bool		asked;
-
-	if (!cvg_member_get(db, hold->node, &node) || !is_heard(&node) ||
-		!cvg_entries_can_come(db, &node))
-		return true;
-	asked = node.turn.ticket == hold->ticket &&
-		(OidIsValid(hold->rootid) ? cvg_turn_asks_for(&node.turn, hold->name) :
-		 node.turn.all_tables != 0);
-	return cvg_hold_is_over(&node.turn, asked, cvg_applied_of_member(db, &node), &hold->needed);
 }
 
 /* Remove the holds that are over.  Returns true if one waits for its migration to be applied. */
 static bool
-end_holds(CvgDb *db)
+end_holds(const CvgHoldScene *scene)
 {
-	CvgTurnState *state = state_unlocked(db);
+	CvgTurnState *state = cvg_db_turn_unlocked(scene->db);
 	bool		ending = false;
 
 	for (int i = state->nholds - 1; i >= 0; i--)
 	{
-		if (!is_over(db, &state->holds[i]))
-		{
+		if (is_over(scene, &state->holds[i]))
+			cvg_remove_hold(scene->db, i);
+		else
 			ending |= state->holds[i].needed >= 0;
-			continue;
-		}
-		holding &= state->holds[i].needed >= 0;
-		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		state->nholds--;
-		state->holds[i] = state->holds[state->nholds];
-		LWLockRelease(&db->lock);
-		nwriters = -1;
-		ConditionVariableBroadcast(&db->changed);
 	}
 	return ending;
 }
 
-/* ----------------------------------------------------------------
- *		Answers
- * ----------------------------------------------------------------
- */
-
-/* The member that asks for holds; false if none does.  Two do only if they have been apart. */
-static bool
-find_asker(CvgDb *db, CvgMemberSlot *asker)
-{
-	const CvgMemberSlot *found = NULL;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	cvg_foreach_member(m, db)
-	{
-		if (m->turn.asked != 0 && is_heard(m) &&
-			(found == NULL || m->turn.ticket < found->turn.ticket))
-			found = m;
-	}
-	if (found != NULL)
-		cvg_member_copy(asker, found, 0);
-	LWLockRelease(&db->lock);
-	return found != NULL;
-}
-
-/* Put the holds if it is time for that.  Returns the answer, but for the wait for writers. */
-static CvgHoldAnswer
-consider(CvgDb *db, const CvgMemberSlot *asker)
-{
-	if (asker->turn.asked != request)
-	{
-		request = asker->turn.asked;
-		backlog = PG_INT64_MAX;
-		holding = false;
-	}
-	backlog = Min(backlog, asker->last_seq);
-
-	/* a node that is joining has no writers */
-	if (cvg_join_state(db) != CVG_JOIN_NONE)
-		return CVG_HOLD_HELD;
-	if (state_unlocked(db)->own.running || !cvg_entries_can_come(db, asker))
-		return CVG_HOLD_UNABLE;
-	if (!holding && cvg_applied_of_member(db, asker) >= backlog && !asks_for_busy_table(asker))
-		holding = put_holds(db, asker);
-	return holding ? CVG_HOLD_HELD : CVG_HOLD_BEHIND;
-}
-
-/* Also tell the others now and then that this node is alive, while anything depends on that. */
+/* Serve all migrators that ask for holds, and put the answers into our copy of our turn. */
 static void
-report(CvgDb *db, CvgStamp answers, CvgHoldAnswer answer, bool awaited)
+serve_migrators(const CvgHoldScene *scene, CvgTurn *own)
+{
+	own->nanswers = 0;
+	foreach_ptr(CvgNodeTurn, node, list_length(scene->nodes) > 1 ? scene->nodes : NIL)
+	{
+		for (int i = 0; i < CVG_MAX_MIGRATORS && cvg_node_is_heard(node); i++)
+		{
+			const CvgMigrator *migrator = &node->turn.migrators[i];
+
+			if (cvg_migrator_runs(migrator) && migrator->asked != 0 &&
+				own->nanswers < CVG_MAX_ANSWERS)
+				own->answers[own->nanswers++] = cvg_serve_migrator(scene, node, migrator);
+		}
+	}
+	cvg_forget_idle_requests();
+}
+
+/* Store the answers, and retire the migrations that all members have.  True if that is news. */
+static bool
+update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
+{
+	bool		is_whole = !cvg_members_run(scene->db, CVG_RELEASE_MIGRATORS, NULL);
+	int64		everywhere = PG_INT64_MAX;
+	size_t		size = copy->nanswers * sizeof(CvgHoldAnswer);
+	CvgTurn    *own;
+	bool		changed;
+
+	foreach_ptr(CvgNodeTurn, node, scene->nodes)
+	{
+		if (!cvg_node_is_heard(node) || node->slot == CVG_THIS_NODE)
+			continue;
+		everywhere = Min(everywhere, node->has);
+		is_whole |= node->turn.is_whole && node->turn.ticket != 0;
+	}
+	LWLockAcquire(&scene->db->lock, LW_EXCLUSIVE);
+	own = &cvg_db_turn(scene->db)->own;
+	is_whole |= own->is_whole && own->ticket != 0;
+	changed = own->is_whole != is_whole || own->nanswers != copy->nanswers ||
+		memcmp(own->answers, copy->answers, size) != 0;
+	own->is_whole = is_whole;
+	own->nanswers = copy->nanswers;
+	memcpy(own->answers, copy->answers, size);
+	(void) cvg_turn_retire(own, everywhere);
+	LWLockRelease(&scene->db->lock);
+	return changed;
+}
+
+/* Have the changes that receivers have postponed retried now, in case their rows are free. */
+static void
+retry_postponed_changes(CvgDb *db)
+{
+	CvgTurnState *state = cvg_db_turn_unlocked(db);
+
+	if (state->postpone_until == 0)
+		return;
+	if (state->nwaiters == 0 && cvg_boot_clock() > state->postpone_until)
+		state->postpone_until = 0;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_retry_requests(db)->asked += cvg_retry_requests(db)->asked == cvg_retry_requests(db)->done;
+	LWLockRelease(&db->lock);
+}
+
+/* Is there anything to look after? */
+static bool
+has_work(CvgDb *db)
+{
+	const CvgTurnState *state = cvg_db_turn_unlocked(db);
+
+	return state->nholds > 0 || state->nwaiters > 0 || !state->no_key_holds ||
+		state->postpone_until != 0 || state->own.nanswers > 0 || state->own.ticket != 0 ||
+		(state->wanted_at != 0 &&
+		 !cvg_has_passed(state->wanted_at, cvg_boot_clock(), CVG_TURN_SILENCE_MS));
+}
+
+/* Do all of it, in a transaction.  Returns when to look again. */
+static int
+look_after_holds(CvgDb *db, pid_t runner)
 {
 	static int64 reported_at = 0;
-	CvgTurn    *own;
-	bool		due;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	own = &cvg_db_turn(db)->own;
-	due = own->answers != answers || own->answer != answer ||
-		((own->ticket != 0 || awaited) && cvg_has_passed(reported_at, cvg_boot_clock(), REPORT_MS));
-	own->answers = answers;
-	own->answer = answer;
-	LWLockRelease(&db->lock);
-	if (!due)
-		return;
-	reported_at = cvg_boot_clock();
-	cvg_turn_announce(db);
-}
-
-bool
-cvg_holds_tend(CvgDb *db)
-{
-	static CvgMemberSlot asker;
-	bool		asked;
-	CvgHoldAnswer answer;
-	bool		ending;
-
-	if (state_unlocked(db)->own.heard == 0)
-		return false;
+	CvgHoldScene scene = {db, cvg_node_turns(db), cvg_waiters(db), runner};
+	CvgTurn    *own = &((CvgNodeTurn *) linitial(scene.nodes))->turn;
+	bool		is_urgent;
+	bool		is_news;
 
 	/* the holds of the next migration begin before those of the last one end */
-	asked = find_asker(db, &asker);
-	answer = asked ? consider(db, &asker) : CVG_HOLD_BEHIND;
-	ending = end_holds(db);
-	drain(db);
-	if (answer == CVG_HOLD_HELD && cvg_holds_draining_since(db) != 0)
-		answer = CVG_HOLD_DRAINING;
-	report(db, asked ? request : 0, answer, state_unlocked(db)->nholds > 0);
-	return ending || (asked && (answer == CVG_HOLD_BEHIND || answer == CVG_HOLD_DRAINING));
+	serve_migrators(&scene, own);
+	is_urgent = end_holds(&scene);
+	is_news = cvg_break_deadlocks(db, scene.nodes, scene.waiters);
+	is_news |= update_turn(&scene, own);
+	retry_postponed_changes(db);
+	cvg_key_holds_look(db);
+
+	/* tell the others now and then that this node is alive, while anything depends on that */
+	if (is_news || ((own->ticket != 0 || cvg_db_turn_unlocked(db)->nholds > 0) &&
+					cvg_has_passed(reported_at, cvg_boot_clock(), REPORT_MS)))
+	{
+		reported_at = cvg_boot_clock();
+		cvg_turn_announce(db);
+	}
+	for (int i = 0; i < own->nanswers; i++)
+		is_urgent |= own->answers[i].state == CVG_HOLD_BEHIND ||
+			own->answers[i].state == CVG_HOLD_DRAINING;
+	return is_urgent ? SOON_MS : own->nanswers > 0 || scene.waiters != NIL ? NOW_AND_THEN_MS : 0;
+}
+
+int
+cvg_holds_tend(CvgDb *db, pid_t runner)
+{
+	MemoryContext mcxt;
+	int			again_ms;
+
+	if (!has_work(db))
+		return 0;
+	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge holds", ALLOCSET_DEFAULT_SIZES);
+	cvg_worker_begin();
+	MemoryContextSwitchTo(mcxt);
+	again_ms = look_after_holds(db, runner);
+	cvg_worker_commit();
+	MemoryContextDelete(mcxt);
+	return again_ms;
 }

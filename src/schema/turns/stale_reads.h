@@ -10,6 +10,8 @@
 
 #include "node/compat.h"
 
+#include "core/schema/migrations.h"
+#include "core/schema/turns.h"
 #include "nodes/plannodes.h"
 
 /* Record that a user's statement is about to run. */
@@ -22,13 +24,19 @@ typedef enum CvgDecided
 	CVG_DECIDED_NOW				/* also the running one, such as a DO block */
 } CvgDecided;
 
-/* Call when a transaction has got its turn.  command is the digest of its first command, or 0. */
-extern void cvg_stale_check(CvgDecided decided, uint64 command);
-
 /*
- * This transaction applies another node's migration, which has written to this table, or has a
- * command with this digest.  0 stands for any.
+ * Call when a statement has got its claims (CvgTurnClaim *).  ERROR if it was decided on too early.
+ * command is the digest of the statement if that is a command, or else 0.
  */
-extern void cvg_stale_note_arrival(uint64 table_or_command);
+extern void cvg_stale_check(CvgDecided decided, uint64 command, List *claims);
+
+/* ERROR if a migration that conflicts with a claim has arrived since we began to act on that. */
+extern void cvg_stale_check_presumed(const CvgTurnClaim *claim, TimestampTz since);
+
+/* Note that this transaction applies another node's migration; NULL stands for any. */
+extern void cvg_stale_note_arrival(const CvgMigration *migration);
+
+/* Note that this migration has written to a table. */
+extern void cvg_stale_note_written(Oid relid);
 
 #endif							/* CVG_SCHEMA_TURNS_STALE_READS_H */

@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * turn.c
- *	  The turn of a transaction to migrate, and its holds on the writers of other nodes.
+ *	  The claims of this transaction on objects and tables of all nodes.
  *
- * This is the migrating side of core/schema/turns.h.  The turn is the node's: its sessions share
- * it, and their locks order them as on any server.
+ * This is the migrator of core/schema/turns.h.  It keeps its claims in a list of its own, and
+ * copies them into the node's turn whenever they change.  turn_wait.c does the waiting.
  *
- * We wait as long as it takes for another migration, and for transactions that write; lock_timeout
- * limits that, as it would on one server.  A member that is silent or behind is passed over in
- * time.  All sessions then know that, and do not wait for it again until it has caught up.
+ * Claims of one node never conflict with each other: the server's own locks order its sessions.
+ *
+ * A round trip for each command would make a large migration slow.  So only the first command and
+ * those that need a new hold wait for their claims.  The others presume that they will get them.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,437 +17,146 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
-#include "node/shmem/latency_stats.h"
+#include "node/shmem/migration_waiters.h"
 #include "node/shmem/node_clocks.h"
-#include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
-#include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/turn_state.h"
-#include "replication/session/read_wait.h"
-#include "schema/turns/held_writers.h"
+#include "schema/turns/claim_names.h"
+#include "schema/turns/stale_reads.h"
 #include "schema/turns/turn.h"
+#include "schema/turns/turn_wait.h"
 #include "steps.h"
 #include "storage/log/attach.h"
-#include "storage/log/commit_wait.h"
 #include "storage/log/xactlog.h"
-#include "utils/lsyscache.h"
-#include "utils/memutils.h"
 
 /*
- * How long we wait for an answer, for a backlog to be applied, and for one with a migration in it.
+ * A migrator claims at most so many objects without a hold.  If another node touches one of the
+ * further ones at the same time, that is settled as for nodes that are apart.
  */
-#define ANSWER_MS		10000
-#define BACKLOG_MS		60000
-#define MIGRATION_MS	600000
+#define MAX_OBJECTS		256
 
-/* Without its own link, how long after a heartbeat a member's report takes through others. */
-#define DETOUR_MS		1000
-
-/* How long we wait once the apply of changes here waits for one of our own locks. */
-#define BLOCKED_MS		1000
+/* This much room is kept, so that each migrator can claim CVG_ALL_TABLES. */
+#define MAX_NAMED		(CVG_MAX_CLAIMS - CVG_MAX_MIGRATORS)
 
 #define LOOK_AGAIN_MS	20
+
+typedef struct OwnClaim
+{
+	CvgTurnClaim claim;			/* its ticket is 0 until it is announced */
+	SubTransactionId subxact;
+	TimestampTz presumed_at;	/* 0 unless we have acted on it before it was granted */
+} OwnClaim;
 
 /* This transaction's part; the lists are in TopTransactionContext. */
 static struct
 {
-	CvgDb	   *db;				/* set while it wants or has the turn */
-	bool		taken;
-	bool		wants_all;
+	CvgDb	   *db;				/* set while it has a migrator */
+	CvgMigrator *migrator;		/* in shared memory */
+	bool		is_migration;
+	bool		has_entry;		/* it is about to commit one */
 	bool		warned;
-	List	   *held;			/* OIDs */
+	List	   *claims;			/* OwnClaim *, in the order in which they were made */
+	int			nobjects;
 	List	   *absent;			/* String */
 	CvgSlice	seen;
+	CvgPace		pace;
 }			mine;
 
-/* What one member is waited for. */
-typedef struct Awaited
-{
-	CvgTurnWait what;			/* CVG_TURN_HOPELESS once it is passed over */
-	TimestampTz since;
-	int64		needed;			/* see cvg_hold_wait() */
-	const char *why_absent;		/* a predicate, once it is passed over */
-	char		name[CVG_NAME_LEN];
-} Awaited;
-
-/* One wait for all members. */
-typedef struct Round
-{
-	CvgDb	   *db;
-	CvgStamp	asked;			/* of the holds; 0 if it is for the turn */
-	TimestampTz began;
-	TimestampTz unblocked_at;
-	int64		own_seq;		/* our last entry when it began */
-	Awaited		members[CVG_MAX_MEMBERS];	/* by their slots */
-} Round;
-
 /* ----------------------------------------------------------------
- *		Passing a member over
+ *		Beginning and end
  * ----------------------------------------------------------------
  */
-
-/* For how long may the member be silent before it counts as away?  Negative: it does already. */
-static int
-patience_with(CvgDb *db, const CvgMemberSlot *member)
-{
-	bool		own_link_is_down = false;
-	bool		other_links = false;
-
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		CvgPeerSlot link = cvg_peer_get_at(db, i);
-		bool		down = link.paused || (link.failures > 0 && !link.greeted);
-
-		if (link.in_use && strcmp(link.name, member->node_name) == 0)
-			own_link_is_down = down;
-		else
-			other_links |= link.in_use && !down;
-	}
-	if (member->received_at != 0 && !cvg_reported_lately(member->received_at))
-		return -1;
-	if (!own_link_is_down)
-		return CVG_TURN_SILENCE_MS;
-	return other_links ? Min(cvg_heartbeat_interval_ms + DETOUR_MS, CVG_TURN_SILENCE_MS) : -1;
-}
-
-static bool
-is_silent(const Round *r, const CvgMemberSlot *member, CvgPassedOver *passed)
-{
-	int			patience = patience_with(r->db, member);
-
-	if (member->generation >= passed->generation && patience >= 0 &&
-		!cvg_has_passed(Max(member->received_at, r->began), GetCurrentTimestamp(), patience))
-		return false;
-	passed->generation = member->generation + 1;
-	return true;
-}
-
-/* Has the wait lasted too long, or did one for less than this? */
-static bool
-is_too_far(const Awaited *a, int64 reached, int64 wanted, int limit_ms, int64 *given_up_on)
-{
-	if (reached >= Min(*given_up_on, wanted) &&
-		!cvg_has_passed(a->since, GetCurrentTimestamp(), limit_ms))
-		return false;
-	*given_up_on = wanted;
-	return true;
-}
-
-/* A member that pulls from us is heard, but there may be no link at all that brings its entries. */
-static int
-time_for_arrival(const Round *r, const CvgMemberSlot *member)
-{
-	if (cvg_peer_find(r->db, member->node_name) < 0 && cvg_applied_of_member(r->db, member) == 0)
-		return ANSWER_MS;
-	return r->asked != 0 ? BACKLOG_MS : MIGRATION_MS;
-}
-
-/* Why the member is to be passed over now; NULL if it is not. */
-static const char *
-why_absent(const Round *r, const Awaited *a, const CvgMemberSlot *member, const CvgTurn *own,
-		   CvgPassedOver *passed)
-{
-	int64		has = member->progress[cvg_own_slot(r->db)];
-
-	switch (a->what)
-	{
-		case CVG_TURN_ANSWER:
-			if (cvg_has_passed(a->since, GetCurrentTimestamp(), ANSWER_MS))
-				return "does not answer";
-			break;
-		case CVG_TURN_BACKLOG:
-			if (is_too_far(a, has, r->own_seq, has < own->migrated ? MIGRATION_MS : BACKLOG_MS,
-						   &passed->own_seq))
-				return "is too far behind";
-			break;
-		case CVG_TURN_ARRIVAL:
-			if (!cvg_entries_can_come(r->db, member))
-				return "has changes that cannot be applied on this node";
-			if (is_too_far(a, cvg_applied_of_member(r->db, member),
-						   r->asked != 0 ? a->needed : member->turn.migrated,
-						   time_for_arrival(r, member), &passed->its_seq))
-				return "is too far ahead";
-			break;
-		case CVG_TURN_HOPELESS:
-			return "cannot apply the changes of this node";
-		default:
-			break;
-	}
-	return is_silent(r, member, passed) ? "is not reachable" : NULL;
-}
-
-/* ----------------------------------------------------------------
- *		Waiting for all members
- * ----------------------------------------------------------------
- */
-
-/* Look at the member of a slot; false if it is not waited for. */
-static bool
-look_at_member(Round *r, int slot, CvgMemberSlot *member)
-{
-	CvgDb	   *db = r->db;
-	Awaited    *a = &r->members[slot];
-	CvgPassedOver passed;
-	CvgTurn		own;
-	CvgTurnWait what;
-	int64		applied;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	cvg_member_copy(member, &cvg_db_members(db)->slots[slot], cvg_own_slot(db) + 1);
-	own = cvg_db_turn(db)->own;
-	passed = cvg_db_turn(db)->passed_over[slot];
-	LWLockRelease(&db->lock);
-	if (!cvg_member_counts(member) || a->why_absent != NULL)
-		return false;
-	strlcpy(a->name, member->node_name, CVG_NAME_LEN);
-	applied = cvg_applied_of_member(db, member);
-	what = r->asked != 0 ?
-		cvg_hold_wait(&own, r->asked, &member->turn, member->last_seq, applied, &a->needed) :
-		cvg_turn_wait(&own, &member->turn, strcmp(db->node_name, member->node_name) < 0, applied);
-	if (what != a->what)
-		a->since = GetCurrentTimestamp();
-	a->what = what;
-	if (what == CVG_TURN_CLEAR)
-		return false;
-	a->why_absent = why_absent(r, a, member, &own, &passed);
-	if (a->why_absent == NULL)
-		return true;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_db_turn(db)->passed_over[slot] = passed;
-	LWLockRelease(&db->lock);
-	return false;
-}
-
-/* Has the apply of changes been waiting for one of our locks for a while? */
-static bool
-is_blocked(Round *r)
-{
-	if (!cvg_apply_waits_for_us(r->db))
-		r->unblocked_at = GetCurrentTimestamp();
-	return cvg_has_passed(r->unblocked_at, GetCurrentTimestamp(), BLOCKED_MS);
-}
-
-/* Wait until each member is clear or passed over.  With may_fail, see cvg_turn_hold(). */
-static bool
-await_members(Round *r, bool may_fail)
-{
-	CvgMemberSlot *member = palloc_object(CvgMemberSlot);
-	bool		waits = true;
-
-	while (waits)
-	{
-		bool		blocked = r->asked != 0 && is_blocked(r);
-
-		waits = false;
-		for (int i = 0; i < cvg_db_members_unlocked(r->db)->n; i++)
-		{
-			Awaited    *a = &r->members[i];
-
-			if (!look_at_member(r, i, member))
-				continue;
-			if (a->what == CVG_TURN_OTHER || a->what == CVG_TURN_WRITERS)
-				cvg_check_migration_timeout(a->since, a->name);
-			if (r->asked == 0 && a->what != CVG_TURN_ANSWER)
-				cvg_check_migration_deadlock(r->db, r->began, a->name);
-			if (blocked && a->what == CVG_TURN_ARRIVAL && may_fail)
-				return false;
-			if (blocked && a->what == CVG_TURN_ARRIVAL)
-				a->why_absent = "has changes that wait for a lock of this transaction";
-			else
-				waits = true;
-		}
-		if (waits)
-			(void) ConditionVariableTimedSleep(&r->db->changed, LOOK_AGAIN_MS,
-											   cvg_wait_event(CVG_WAIT_MIGRATION));
-	}
-	pfree(member);
-	return true;
-}
-
-/* A CvgHasFn. */
-static bool
-takes_part(CvgDb *db, const CvgMemberSlot *member, const void *arg)
-{
-	return ((const Round *) arg)->members[cvg_member_index(db, member)].why_absent == NULL;
-}
 
 static void
-note_seen(CvgDb *db)
+note_seen(void)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
-	mine.seen = cvg_visible_clock(db);
+	mine.seen = cvg_visible_clock(mine.db);
 	MemoryContextSwitchTo(old);
 }
 
-/* Note who was passed over, and return the first of them, or NULL.  ERROR if they are too many. */
-static const Awaited *
-end_round(const Round *r)
-{
-	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
-	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	const Awaited *first = NULL;
-	int			n;
-
-	for (const Awaited *a = r->members; a < r->members + CVG_MAX_MEMBERS; a++)
-	{
-		if (a->why_absent == NULL)
-			continue;
-		if (mine.absent == NIL)
-			note_seen(r->db);
-		mine.absent = list_append_unique(mine.absent, makeString(pstrdup(a->name)));
-		first = first != NULL ? first : a;
-	}
-	MemoryContextSwitchTo(old);
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	n = cvg_voters(r->db, takes_part, r, voters, members);
-	LWLockRelease(&r->db->lock);
-	if (first != NULL && !cvg_level_reached(cvg_ddl_level, voters, n))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 cvg_ddl_level == CVG_LEVEL_ALL ? errmsg("cannot migrate without all nodes") :
-				 errmsg("cannot migrate without a majority of the nodes"),
-				 errdetail("Node \"%s\" %s.", first->name, first->why_absent),
-				 errhint("See converge.check(), or lower converge.ddl_consistency.")));
-	return first;
-}
-
-static Round *
-begin_round(CvgDb *db, CvgStamp asked)
-{
-	Round	   *r = palloc0_object(Round);
-
-	r->db = db;
-	r->asked = asked;
-	r->began = r->unblocked_at = GetCurrentTimestamp();
-	r->own_seq = cvg_db_commits_unlocked(db)->last_committed_seq;
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		r->members[i].needed = PG_INT64_MAX;
-	cvg_turn_announce(db);
-	return r;
-}
-
-/* ----------------------------------------------------------------
- *		The turn
- * ----------------------------------------------------------------
- */
-
-/* Give up the turn and the holds.  migrated: the transaction has committed.  Never an error. */
+/* Try to get a place among the node's migrators. */
 static void
-leave(bool migrated)
+try_to_enter(CvgDb *db)
 {
-	CvgDb	   *db = mine.db;
-	CvgTurnState *state;
+	bool		is_whole = !cvg_members_run(db, CVG_RELEASE_MIGRATORS, NULL);
+	CvgStamp	now = cvg_stamp_draw(db);
+	uint32		node = cvg_claim_name(NULL, db->node_name);
 	CvgTurn    *own;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	state = cvg_db_turn(db);
-	own = &state->own;
-	if (migrated)
-		own->migrated = cvg_db_commits_unlocked(db)->last_committed_seq;
-	for (int i = own->ntables - 1; i >= 0; i--)
-	{
-		if (state->askers[i] != MyProcPid)
-			continue;
-		own->ntables--;
-		own->tables[i] = own->tables[own->ntables];
-		state->askers[i] = state->askers[own->ntables];
-	}
-	state->wanting_all -= mine.wants_all;
-	own->all_tables = state->wanting_all > 0;
-	if (own->ntables == 0 && !own->all_tables)
-		own->asked = 0;
-	if (--state->sessions == 0)
-		own->ticket = own->running = 0;
-	state->wanted_at = cvg_boot_clock();
-	LWLockRelease(&db->lock);
-	memset(&mine, 0, sizeof(mine));
-	cvg_turn_announce(db);
-}
-
-/* Get into the queue; false if this node has its turn already. */
-static bool
-queue_up(CvgDb *db)
-{
-	CvgStamp	now = cvg_stamp_draw(db);
-	CvgTurnState *state;
-	bool		running;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	state = cvg_db_turn(db);
-	if (state->sessions++ == 0)
-		cvg_turn_want(&state->own, now);
+	own = &cvg_db_turn(db)->own;
 	cvg_turn_is_wanted(db);
-	running = state->own.running != 0;
-	mine.db = db;
+	own->is_whole |= is_whole;
+	mine.migrator = cvg_turn_enter(own, now, node);
+	if (mine.migrator == NULL && cvg_turn_retire(own, PG_INT64_MAX))
+		mine.migrator = cvg_turn_enter(own, now, node);
+	if (mine.migrator != NULL)
+	{
+		mine.migrator->pid = MyProcPid;
+		mine.db = db;
+	}
 	LWLockRelease(&db->lock);
-	return !running;
 }
 
-/* A session that shares a running turn does not wait, but finds out who has been passed over. */
-static void
-await_turn(CvgDb *db, bool waits)
+/* Give this transaction a migrator, unless it has one.  Returns false if there are no turns. */
+static bool
+enter(void)
 {
-	Round	   *r = begin_round(db, 0);
-	CvgMemberSlot *member = palloc_object(CvgMemberSlot);
+	TimestampTz began = GetCurrentTimestamp();
+	CvgDb	   *db;
 
-	if (waits)
-		(void) await_members(r, false);
-	for (int i = 0; !waits && i < cvg_db_members_unlocked(db)->n; i++)
+	if (mine.db != NULL)
+		return true;
+	db = cvg_db();
+	if (!cvg_all_run(db, CVG_RELEASE_MIGRATIONS, NULL))
+		return false;
+	for (try_to_enter(db); mine.db == NULL; try_to_enter(db))
 	{
-		if (look_at_member(r, i, member))
-			r->members[i].why_absent = "was passed over by another migration of this node";
+		if (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), LockTimeout))
+			ereport(ERROR,
+					(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+					 errmsg("canceling statement due to lock timeout"),
+					 errdetail("This node already runs %d migrations.", CVG_MAX_MIGRATORS)));
+		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_MIGRATION);
 	}
-	ConditionVariableCancelSleep();
-	(void) end_round(r);
-	pfree(member);
-	pfree(r);
+	note_seen();
+	return true;
 }
 
 bool
-cvg_turn_take(void)
+cvg_turn_begin(void)
 {
-	CvgDb	   *db;
-
-	if (mine.taken)
+	if (mine.is_migration)
 		return false;
-	db = cvg_db();
 	if (cvg_ddl_level != CVG_LEVEL_ONE)
-		cvg_require_release(db, CVG_RELEASE_MIGRATIONS, "cannot enforce converge.ddl_consistency");
-	if (!cvg_all_run(db, CVG_RELEASE_MIGRATIONS, NULL))
-		return false;
-	PG_TRY();
-	{
-		await_turn(db, queue_up(db));
-	}
-	PG_CATCH();
-	{
-		/* only a subtransaction may end */
-		if (mine.db != NULL)
-			leave(false);
-		PG_RE_THROW();
-	}
-	PG_END_TRY();
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_db_turn(db)->own.running = 1;
-	LWLockRelease(&db->lock);
-	mine.taken = true;
-	cvg_suspend_in_transaction(CVG_HOLDS, true);
-	if (mine.absent == NIL)
-		note_seen(db);
-	return true;
+		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS,
+							"cannot enforce converge.ddl_consistency");
+	mine.is_migration = enter();
+	return mine.is_migration;
 }
 
 bool
 cvg_has_turn(void)
 {
-	return mine.taken;
+	return mine.is_migration;
+}
+
+bool
+cvg_turn_is_whole(void)
+{
+	return mine.db != NULL && cvg_db_turn_unlocked(mine.db)->own.is_whole;
+}
+
+int64
+cvg_turn_migrator(void)
+{
+	return mine.db != NULL ? mine.migrator->id : 0;
 }
 
 List *
@@ -461,81 +171,329 @@ cvg_turn_seen(void)
 	return mine.seen;
 }
 
-/* Give up the turn and the holds, if this transaction has asked for them. */
+/* End this transaction's wait and its migrator, if it has any. */
 void
 cvg_turn_at_end(CvgXactEnd end)
 {
-	if (mine.db != NULL)
-		leave(end == CVG_COMMITTED);
+	CvgDb	   *db = mine.db;
+
+	cvg_waiter_end();
+	if (db == NULL)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_turn_leave(&cvg_db_turn(db)->own, mine.migrator, end == CVG_COMMITTED && mine.has_entry ?
+				   cvg_db_commits_unlocked(db)->last_committed_seq : 0);
+	cvg_turn_is_wanted(db);
+	LWLockRelease(&db->lock);
+	memset(&mine, 0, sizeof(mine));
+	cvg_turn_announce(db);
 }
 
 /* ----------------------------------------------------------------
- *		Holds
+ *		Claims
  * ----------------------------------------------------------------
  */
 
-/* Add tables to the node's request, and return its new stamp. */
-static CvgStamp
-ask_for(CvgDb *db, List *rootids)
+/* Does the first claim make the second one unnecessary? */
+static bool
+covers(const CvgTurnClaim *a, const CvgTurnClaim *b)
 {
-	CvgStamp	now = cvg_stamp_draw(db);
-	bool		all = list_member_oid(rootids, InvalidOid);
-	List	   *names = NIL;
-	CvgTurnState *state;
-	CvgTurn    *own;
-
-	foreach_oid(rootid, all ? NIL : rootids)
-		names = lappend_oid(names, cvg_turn_table_name(rootid));
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	state = cvg_db_turn(db);
-	own = &state->own;
-	all |= own->ntables + list_length(names) > CVG_TURN_TABLES;
-	foreach_oid(name, all ? NIL : names)
-	{
-		state->askers[own->ntables] = MyProcPid;
-		own->tables[own->ntables++] = name;
-	}
-	state->wanting_all += all && !mine.wants_all;
-	mine.wants_all |= all;
-	own->all_tables = state->wanting_all > 0;
-	now = own->asked = Max(now, own->asked + 1);
-	LWLockRelease(&db->lock);
-	return now;
+	if (a->name == CVG_ALL_TABLES)
+		return b->lock_mode != NoLock;
+	return a->name == b->name && a->kind >= b->kind &&
+		(b->lock_mode == NoLock || (a->lock_mode >= b->lock_mode && a->is_brief <= b->is_brief));
 }
 
-static void
-warn_of_absent(const Awaited *absent)
+static bool
+add_claim(CvgTurnClaim claim)
 {
-	if (absent == NULL || mine.warned)
+	MemoryContext old;
+	OwnClaim   *own;
+
+	if (mine.db == NULL || (claim.lock_mode == NoLock && mine.nobjects == MAX_OBJECTS))
+		return false;
+	foreach_ptr(OwnClaim, other, mine.claims)
+	{
+		if (covers(&other->claim, &claim))
+			return false;
+	}
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	own = palloc_object(OwnClaim);
+	*own = (OwnClaim) {claim, GetCurrentSubTransactionId()};
+	mine.claims = lappend(mine.claims, own);
+	mine.nobjects += claim.lock_mode == NoLock;
+	MemoryContextSwitchTo(old);
+	return true;
+}
+
+bool
+cvg_turn_claim(uint32 name, CvgTurnClaimKind kind)
+{
+	return add_claim((CvgTurnClaim) {.name = name,.kind = kind});
+}
+
+bool
+cvg_turn_claim_lock(Oid relid, LOCKMODE mode, bool is_brief)
+{
+	uint32		name = mine.db != NULL ? cvg_claim_name_of_relation(cvg_held_in_place_of(relid)) :
+										 0;
+
+	Assert(mode >= ShareUpdateExclusiveLock);
+	return name != 0 && add_claim((CvgTurnClaim) {
+		.name = name,.kind = mode == AccessExclusiveLock ? CVG_CLAIM_EXCLUSIVE : CVG_CLAIM_CHANGES,
+		.lock_mode = mode,.is_brief = is_brief
+	});
+}
+
+bool
+cvg_turn_holds(Oid rootid)
+{
+	CvgTurnClaim wanted = {.lock_mode = ShareLock,.is_brief = true};
+
+	wanted.name = mine.claims != NIL ? cvg_claim_name_of_relation(rootid) : 0;
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (covers(&own->claim, &wanted))
+			return true;
+	}
+	return false;
+}
+
+/* Keep only the first so many claims. */
+static void
+cut_claims(int n)
+{
+	mine.claims = list_truncate(mine.claims, n);
+	mine.nobjects = 0;
+	foreach_ptr(OwnClaim, own, mine.claims)
+		mine.nobjects += own->claim.lock_mode == NoLock;
+}
+
+/*
+ * Copy our claims into the node's turn, and give the new ones a ticket.  Those that it has no room
+ * for are dropped, or become one claim on all tables.  The caller holds CvgDb.lock.
+ */
+static void
+copy_claims(CvgTurn *turn, int64 ticket)
+{
+	int			n = 0;
+
+	cvg_turn_withdraw(turn, mine.migrator);
+	if (turn->nclaims + list_length(mine.claims) > MAX_NAMED)
+		(void) cvg_turn_retire(turn, PG_INT64_MAX);
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (own->claim.ticket == 0 && turn->nclaims >= MAX_NAMED)
+		{
+			if (own->claim.lock_mode == NoLock)
+				continue;
+			own->claim = (CvgTurnClaim) {0, CVG_ALL_TABLES, 0, CVG_CLAIM_EXCLUSIVE,
+										AccessExclusiveLock};
+		}
+		own->claim.ticket = own->claim.ticket != 0 ? own->claim.ticket : ticket;
+		own->claim.migrator = (uint8) (mine.migrator - turn->migrators);
+		if (turn->nclaims < CVG_MAX_CLAIMS)
+			turn->claims[turn->nclaims++] = own->claim;
+		lfirst(list_nth_cell(mine.claims, n++)) = own;
+		if (own->claim.name == CVG_ALL_TABLES)
+			break;
+	}
+	cut_claims(n);
+}
+
+/* Put our claims into the node's turn, under a new ticket for those that have none. */
+static void
+publish_claims(void)
+{
+	CvgStamp	now = cvg_stamp_draw(mine.db);
+	CvgTurn    *turn;
+
+	LWLockAcquire(&mine.db->lock, LW_EXCLUSIVE);
+	turn = &cvg_db_turn(mine.db)->own;
+	copy_claims(turn, cvg_turn_draw(turn, mine.migrator, now));
+	LWLockRelease(&mine.db->lock);
+}
+
+/* Withdraw all but the first so many claims, and stop waiting.  Never an error. */
+static void
+withdraw_claims(int keep)
+{
+	CvgMigrator *migrator = mine.migrator;
+
+	cut_claims(keep);
+	LWLockAcquire(&mine.db->lock, LW_EXCLUSIVE);
+	copy_claims(&cvg_db_turn(mine.db)->own, migrator->ticket);
+	migrator->asked += migrator->asked != 0;
+	migrator->attempt_ms = migrator->is_waiting = 0;
+	LWLockRelease(&mine.db->lock);
+	cvg_turn_announce(mine.db);
+}
+
+/* Withdraw the claims of a subtransaction that is rolled back. */
+void
+cvg_turn_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
+{
+	int			keep = list_length(mine.claims);
+
+	if (event != SUBXACT_EVENT_ABORT_SUB)
+		return;
+	cvg_waiter_end();
+	while (keep > 0 && ((OwnClaim *) list_nth(mine.claims, keep - 1))->subxact >= subid)
+		keep--;
+	if (mine.db != NULL && (keep < list_length(mine.claims) || mine.migrator->is_waiting != 0))
+		withdraw_claims(keep);
+}
+
+/* ----------------------------------------------------------------
+ *		Waiting for them
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_pending(const OwnClaim *own)
+{
+	return own->claim.ticket == 0 || own->claim.ticket > mine.migrator->granted;
+}
+
+/* Move the claims that are not granted yet to the end of the queue. */
+static void
+requeue(void)
+{
+	foreach_ptr(OwnClaim, own, mine.claims)
+		own->claim.ticket = is_pending(own) ? 0 : own->claim.ticket;
+	publish_claims();
+}
+
+/* Remember who was passed over, and warn of the first one if rows may come too late. */
+static void
+note_absent(const CvgAwait *await, bool guards_rows)
+{
+	MemoryContext old;
+
+	if (mine.absent == NIL && (await->absent != NIL || mine.migrator->granted == 0))
+		note_seen();
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	foreach_node(String, name, await->absent)
+		mine.absent = list_append_unique(mine.absent, copyObject(name));
+	MemoryContextSwitchTo(old);
+	if (await->absent == NIL || !guards_rows || mine.warned || (await->options & CVG_AWAIT_QUIETLY))
 		return;
 	mine.warned = true;
 	ereport(WARNING,
-			(errmsg("migration goes on without node \"%s\"", absent->name),
+			(errmsg("migration goes on without node \"%s\"", strVal(linitial(await->absent))),
 			 errdetail("That node %s. Rows that it writes meanwhile are quarantined if they do not "
 					   "fit, and values for dropped columns are kept in converge.conflicts.",
-					   absent->why_absent),
+					   await->why_absent),
 			 errhint("To refuse such migrations, set converge.ddl_consistency to \"all\".")));
 }
 
 bool
-cvg_turn_hold(List *rootids, bool may_fail)
+cvg_turn_await(int options)
 {
-	List	   *wanted = list_difference_oid(rootids, mine.held);
-	MemoryContext old;
-	Round	   *r;
-	bool		held;
+	CvgAwait	await = {mine.db, mine.migrator, &mine.pace, requeue, options};
+	bool		guards_rows = (options & CVG_AWAIT_ROWS) != 0;
 
-	if (!mine.taken || wanted == NIL || list_member_oid(mine.held, InvalidOid))
+	if (mine.db == NULL)
 		return true;
-	r = begin_round(mine.db, ask_for(mine.db, wanted));
-	held = await_members(r, may_fail);
-	ConditionVariableCancelSleep();
-	if (!held)
+	publish_claims();
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		await.needs_holds |= is_pending(own) && own->claim.lock_mode != NoLock;
+		guards_rows |= is_pending(own) && own->claim.lock_mode >= ShareLock && !own->claim.is_brief;
+	}
+	await.guards_rows = guards_rows;
+	if (!cvg_await_nodes(&await))
 		return false;
-	warn_of_absent(end_round(r));
-	pfree(r);
-	old = MemoryContextSwitchTo(TopTransactionContext);
-	mine.held = list_concat_copy(mine.held, mine.wants_all ? list_make1_oid(InvalidOid) : wanted);
-	MemoryContextSwitchTo(old);
+	note_absent(&await, guards_rows);
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (own->presumed_at != 0)
+			cvg_stale_check_presumed(&own->claim, own->presumed_at);
+		own->presumed_at = 0;
+	}
+	LWLockAcquire(&mine.db->lock, LW_EXCLUSIVE);
+	cvg_turn_grant(&cvg_db_turn(mine.db)->own, mine.migrator);
+	mine.migrator->is_waiting = 0;
+	LWLockRelease(&mine.db->lock);
+	cvg_turn_announce(mine.db);
 	return true;
+}
+
+static bool
+has_new_claims(bool with_hold)
+{
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (own->claim.ticket == 0 && (!with_hold || own->claim.lock_mode != NoLock))
+			return true;
+	}
+	return false;
+}
+
+/* Note that we act on the claims that are not granted yet, and have the other nodes told. */
+static void
+presume_pending(void)
+{
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (is_pending(own) && own->presumed_at == 0)
+			own->presumed_at = GetCurrentTimestamp();
+	}
+	cvg_turn_announce(mine.db);
+}
+
+void
+cvg_turn_presume(void)
+{
+	Assert(!has_new_claims(true));
+	if (!has_new_claims(false))
+		return;
+	publish_claims();
+	presume_pending();
+}
+
+bool
+cvg_turn_await_if_needed(int options)
+{
+	if (!has_new_claims(false))
+		return true;
+	if (has_new_claims(true) || mine.migrator->granted == 0)
+		return cvg_turn_await(options);
+	publish_claims();
+	if (cvg_claims_have_rival(mine.db, mine.migrator))
+		return cvg_turn_await(options);
+	presume_pending();
+	return true;
+}
+
+/* Make sure of the claims that were presumed. */
+void
+cvg_turn_before_commit(void)
+{
+	bool		any = false;
+
+	if (mine.db == NULL)
+		return;
+	foreach_ptr(OwnClaim, own, mine.claims)
+		any |= own->presumed_at != 0;
+	mine.has_entry = cvg_xactlog_pending();
+	if (any && mine.has_entry)
+		(void) cvg_turn_await(0);
+}
+
+int
+cvg_turn_hold_for_barrier(Oid relid)
+{
+	int			mark = list_length(mine.claims);
+
+	if (enter() && cvg_turn_claim_lock(relid, AccessExclusiveLock, false))
+		(void) cvg_turn_await(CVG_AWAIT_QUIETLY);
+	return mark;
+}
+
+void
+cvg_turn_take_back(int mark)
+{
+	if (mark < list_length(mine.claims))
+		withdraw_claims(mark);
 }

@@ -495,7 +495,8 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, &rel->nmoves);
 	rel->has_former = cvg_former_any(rootid);
-	rel->has_holds = cvg_key_holds_any(rootid) || cvg_hold_of(rootid, NULL) != CVG_NOT_HELD;
+	rel->has_holds = cvg_key_holds_any(rootid) ||
+		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;
 	while (rel->nlive < rel->nmoves && rel->moves[rel->nlive].before == 0)
 		rel->nlive++;
 	return rel;

@@ -187,7 +187,9 @@ for my $n ($a, $b)
 my $user = $b->server->background_psql($b->dbname);
 $user->query_safe('BEGIN; SELECT count(*) FROM t');
 my $user_pid = $user->query_safe('SELECT pg_backend_pid()');
+$g->pause;    # or else the command would wait on its own node
 $id = execute($a, 'ALTER TABLE t ADD waits int');
+$g->resume;
 ok($b->wait_for("SELECT $user_pid = ANY (blocked_by) FROM converge.stuck_entries WHERE peer = 'a'"),
 	'a command waits for a transaction of a user');
 is($b->sql(q{SET lock_timeout = '20s'; SELECT count(*) > 0 FROM t}), 't', 'and nobody for it');

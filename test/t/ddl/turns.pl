@@ -28,7 +28,7 @@ tell_session($second, 'BEGIN; SELECT FROM schema_migrations; ALTER TABLE item AD
 ok($g->node('c')->wait_for($waiting, '1'), 'the second migration waits');
 $two->fails_ok("SET lock_timeout = '200ms'; UPDATE item SET price = 9", '55P03', qr/migration/, 'and so do writers of its table');
 $two->runs_ok('INSERT INTO other VALUES (1)', 'but not those of others');
-is($two->sql('SELECT sum(price) FROM item'), '3', 'nor readers');
+$two->fails_ok("SET lock_timeout = '200ms'; SELECT sum(price) FROM item", '55P03', qr/migration/, 'its readers do, as on one server');
 $first->query_safe('COMMIT');
 is(last_state($second), '40001', 'it fails when the first has arrived');
 $second->query('ROLLBACK');

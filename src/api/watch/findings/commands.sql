@@ -48,3 +48,37 @@ SELECT 'warn' AS level,
 FROM converge.conflict_log l JOIN pg_class c ON c.oid = l.relid
 WHERE l.conflict_type = 'inserted_twice'
 GROUP BY l.relid, l.origin;
+
+-- code: migration_waiting
+SELECT 'warn' AS level,
+    coalesce('table ' || l."table"::text, 'command') AS subject,
+    format('migration in process %s of node "%s" has been waiting for %s for %s s', l.pid,
+        l.node_name, concat('process ' || l.blocking_pid || ' of ', 'node "', l.blocking_node, '"'),
+        round(extract(epoch FROM clock_timestamp() - l.since))) AS finding,
+    CASE WHEN l.blocking_pid IS NULL
+        THEN format('Run converge.check() on node "%s".', l.blocking_node)
+        ELSE format('Let that transaction finish, or call pg_terminate_backend(%s) on node "%s".',
+            l.blocking_pid, l.blocking_node) END
+        || format(' To give up the migration instead, call pg_cancel_backend(%s) on node "%s".',
+            l.pid, l.node_name) AS hint,
+    NULL AS command
+FROM converge.migration_locks l
+WHERE l.state = 'waiting' AND l.blocking_node IS NOT NULL
+    AND l.since < clock_timestamp() - interval '5 s';
+
+-- code: migration_holding
+SELECT 'warn' AS level,
+    coalesce('table ' || l."table"::text, 'all tables') AS subject,
+    format('writers have been stopped for %s s by a migration %sof node "%s"; %s waiting here',
+        round(extract(epoch FROM clock_timestamp() - min(l.since))), 'in process ' || l.pid || ' ',
+        l.node_name, converge.counted(max(l.waiting_sessions), 'session is', 'sessions are'))
+        AS finding,
+    CASE WHEN l.state = 'committed'
+        THEN 'It has committed, and they go on when this node has applied it.'
+        ELSE format('Let it finish, or call pg_terminate_backend(%s) on node "%s".',
+            coalesce(l.pid::text, 'pid'), l.node_name) END AS hint,
+    NULL AS command
+FROM converge.migration_locks l
+WHERE l.state <> 'waiting' AND l.mode <> 'ShareUpdateExclusiveLock'
+    AND l.since < clock_timestamp() - interval '5 s'
+GROUP BY l.node_name, l.pid, l."table", l.state;

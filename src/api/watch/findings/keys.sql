@@ -14,7 +14,7 @@ WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
 -- code: key_changing
 SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
     format('table %s', h.relid::regclass) AS subject,
-    format('table rejects writes while node "%s" is changing its key', n.node_name) AS finding,
+    format('writers wait while node "%s" is changing its key', n.node_name) AS finding,
     CASE n.state WHEN 'unreachable'
         THEN 'Start that node, or call converge.forget_peer() if it is permanently lost.'
         ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,

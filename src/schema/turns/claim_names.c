@@ -1,0 +1,139 @@
+/*-------------------------------------------------------------------------
+ *
+ * claim_names.c
+ *	  The names by which nodes know an object in a claim.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/partition.h"
+#include "node/catalog/meta.h"
+#include "schema/turns/claim_names.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+
+#include <xxhash.h>
+
+/* Release 0.5.0 names tables in the same way.  0 is CVG_ALL_TABLES. */
+uint32
+cvg_claim_name(const char *schema, const char *object)
+{
+	const char *name = schema != NULL ? psprintf("%s.%s", schema, object) : object;
+	uint32		hash = XXH32(name, strlen(name), 0);
+
+	return Max(hash, 1);
+}
+
+/* The text is a kind of one or more words, a quoted name, and possibly arguments or "USING ...". */
+uint32
+cvg_claim_name_of_thing(CvgThing thing)
+{
+	StringInfoData name;
+	bool		is_quoted = false;
+	bool		has_schema = false;
+
+	initStringInfo(&name);
+	for (const char *c = thing.object; *c != '\0'; c++)
+	{
+		if (*c == '"' && !(is_quoted && *++c == '"'))
+		{
+			c -= is_quoted;
+			is_quoted = !is_quoted;
+		}
+		else if (!is_quoted && (*c == '(' || (*c == ' ' && has_schema)))
+			break;
+		else if (!is_quoted && *c == ' ')
+			resetStringInfo(&name);
+		else
+		{
+			has_schema |= !is_quoted && *c == '.';
+			appendStringInfoChar(&name, *c);
+		}
+	}
+	return cvg_claim_name(NULL, name.data);
+}
+
+static bool
+can_be_held(Form_pg_class form)
+{
+	return form->oid >= FirstNormalObjectId && form->relpersistence != RELPERSISTENCE_TEMP &&
+		(form->relkind == RELKIND_RELATION || form->relkind == RELKIND_PARTITIONED_TABLE ||
+		 form->relkind == RELKIND_VIEW || form->relkind == RELKIND_MATVIEW) &&
+		form->relnamespace != get_namespace_oid(CVG_SCHEMA, true);
+}
+
+/* Return a copy of a catalog's row as it was before this transaction, or NULL. */
+static HeapTuple
+read_committed_row(Oid catalog, Oid index, AttrNumber oid_column, Oid oid)
+{
+	Relation	rel = table_open(catalog, AccessShareLock);
+	Snapshot	snapshot;
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	/* what the transaction has written is invisible to its first command */
+	PushCopiedSnapshot(GetCatalogSnapshot(catalog));
+	snapshot = GetActiveSnapshot();
+	snapshot->curcid = FirstCommandId;
+	ScanKeyInit(&key, oid_column, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(oid));
+	scan = systable_beginscan(rel, index, true, snapshot, 1, &key);
+	tuple = heap_copytuple(systable_getnext(scan));
+	systable_endscan(scan);
+	PopActiveSnapshot();
+	table_close(rel, AccessShareLock);
+	return tuple;
+}
+
+uint32
+cvg_claim_name_of_relation(Oid relid)
+{
+	HeapTuple	relation = read_committed_row(RelationRelationId, ClassOidIndexId,
+											  Anum_pg_class_oid, relid);
+	Form_pg_class form = relation != NULL ? (Form_pg_class) GETSTRUCT(relation) : NULL;
+	HeapTuple	schema;
+
+	if (form == NULL || !can_be_held(form))
+		return 0;
+	schema = read_committed_row(NamespaceRelationId, NamespaceOidIndexId, Anum_pg_namespace_oid,
+								form->relnamespace);
+	return schema == NULL ? 0 :
+		cvg_claim_name(NameStr(((Form_pg_namespace) GETSTRUCT(schema))->nspname),
+					   NameStr(form->relname));
+}
+
+HTAB *
+cvg_relations_by_claim_name(void)
+{
+	HTAB	   *relations = CVG_HASH_CREATE("pg_converge claimed relations", uint32,
+											CvgNamedRelation, CurrentMemoryContext);
+	Relation	rel = table_open(RelationRelationId, AccessShareLock);
+	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, NULL, 0, NULL);
+	HeapTuple	tuple;
+
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		Form_pg_class form = (Form_pg_class) GETSTRUCT(tuple);
+		uint32		name;
+
+		if (!can_be_held(form))
+			continue;
+		name = cvg_claim_name(get_namespace_name(form->relnamespace), NameStr(form->relname));
+		((CvgNamedRelation *) hash_search(relations, &name, HASH_ENTER, NULL))->relid = form->oid;
+	}
+	systable_endscan(scan);
+	table_close(rel, AccessShareLock);
+	return relations;
+}
+
+Oid
+cvg_held_in_place_of(Oid relid)
+{
+	char		kind = get_rel_relkind(relid);
+	List	   *ancestors = (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
+		get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL;
+
+	return ancestors != NIL ? llast_oid(ancestors) : relid;
+}

@@ -1,0 +1,464 @@
+/*-------------------------------------------------------------------------
+ *
+ * held_statements.c
+ *	  What becomes of a statement that needs a relation which is held for a migration.
+ *
+ * It waits, as it would for the migration's lock on one server.  But the migration has yet to be
+ * applied here, so the statement must not keep the locks that it has taken.  The server has no hook
+ * before those, so we wait right after parse analysis: the locks are released, and afterwards the
+ * statement is analyzed again, against the new definitions.  Prepared statements come here too,
+ * since a hold invalidates their plans.
+ *
+ * A transaction that had the relation locked before goes on, and the hold waits for it.
+ *
+ * The stored holds of a key barrier (core/schema/key_barrier.h) make writers wait in the same way.
+ *
+ * A write that has had no chance to wait, such as one by C code, fails when it is captured.  That
+ * check is what a hold relies on.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/parallel.h"
+#include "access/xact.h"
+#include "core/base/backoff.h"
+#include "node/backend/scope.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/key_holds.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/replicated.h"
+#include "node/catalog/try_catch.h"
+#include "node/shmem/migration_waiters.h"
+#include "node/shmem/turn_state.h"
+#include "parser/analyze.h"
+#include "parser/parser.h"
+#include "postmaster/bgworker.h"
+#include "schema/turns/claim_names.h"
+#include "schema/turns/held_statements.h"
+#include "schema/turns/statement_locks.h"
+#include "schema/turns/turn.h"
+#include "steps.h"
+#include "storage/lmgr.h"
+#include "tcop/pquery.h"
+#include "utils/builtins.h"
+#include "utils/inval.h"
+#include "utils/lsyscache.h"
+#include "utils/plancache.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+#define LOOK_AGAIN_MS	20
+
+/* What keeps a statement out. */
+typedef struct Barred
+{
+	CvgWaiter	waiter;
+	CvgHoldStage stage;
+	char		node[CVG_NAME_LEN];
+} Barred;
+
+/* The held relations that this transaction may go on using; in TopTransactionContext. */
+static List *admitted = NIL;
+
+/* ----------------------------------------------------------------
+ *		Who may go on
+ * ----------------------------------------------------------------
+ */
+
+/* Do holds concern this process now?  Our own workers do what a migration waits for. */
+static bool
+obeys_holds(bool writes)
+{
+	return unlikely(cvg_any_holds(writes)) && !cvg_is_applying() && !cvg_is_suspended(CVG_HOLDS) &&
+		!IsInParallelMode() && IsTransactionState() &&
+		(MyBgworkerEntry == NULL || strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") != 0);
+}
+
+/* Our own tables are written by receivers and at commits, and no migration changes them. */
+static bool
+is_replicated(Oid relid)
+{
+	return cvg_registration_find(relid, NULL) &&
+		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true);
+}
+
+/* Does a migration's hold keep out this lock on a relation that is no partition? */
+static bool
+is_held(Oid relid, LOCKMODE mode, Barred *barred)
+{
+	CvgHold		hold;
+	CvgMemberSlot member;
+
+	if (!cvg_any_holds(false) || relid < FirstNormalObjectId || list_member_oid(admitted, relid))
+		return false;
+	barred->stage = cvg_hold_of(relid, is_replicated(relid), mode, cvg_turn_migrator(), &hold);
+
+	/* two migrators have one table if they have been apart, and then neither may stop the other */
+	if (barred->stage == CVG_NOT_HELD || cvg_turn_holds(relid))
+		return false;
+	barred->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
+	if (hold.member != CVG_THIS_NODE)
+		cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
+	strlcpy(barred->node, hold.member != CVG_THIS_NODE ? member.node_name :
+			cvg_db_find(MyDatabaseId)->node_name, CVG_NAME_LEN);
+	return true;
+}
+
+/* Like is_held(), for any relation, and for the holds of key barriers too. */
+static bool
+is_barred(const CvgRelationLock *lock, Barred *barred)
+{
+	Oid			relid = cvg_held_in_place_of(lock->relid);
+	const char *node = NULL;
+	bool		any;
+
+	if (is_held(relid, lock->mode, barred))
+		return true;
+	if (lock->mode == RowExclusiveLock && relid >= FirstNormalObjectId && cvg_any_holds(true))
+		node = cvg_key_holder(relid, &any);
+	if (node == NULL)
+		return false;
+	*barred = (Barred) {{.relid = relid,.admits_readers = true}, CVG_HOLD_QUIET};
+	strlcpy(barred->node, node, CVG_NAME_LEN);
+	return true;
+}
+
+static void
+admit(Oid relid)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	admitted = lappend_oid(admitted, relid);
+	MemoryContextSwitchTo(old);
+}
+
+/* Does this transaction have a lock that the hold on a relation is waiting for? */
+static bool
+is_awaited(Oid relid, Oid held)
+{
+	LOCKTAG		tag;
+
+	SET_LOCKTAG_RELATION(tag, MyDatabaseId, relid);
+	for (LOCKMODE mode = AccessShareLock; mode <= AccessExclusiveLock; mode++)
+	{
+		CvgHoldStage stage = !cvg_lock_is_mine(&tag, mode) ? CVG_NOT_HELD :
+			cvg_hold_of(held, is_replicated(held), mode, cvg_turn_migrator(), NULL);
+
+		if (stage == CVG_HOLD_CLOSING || stage == CVG_HOLD_CLOSED)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Let this transaction use a held relation if it has begun before the hold.  One that has only
+ * written elsewhere gets in at first, too, since those that are awaited may need its rows.
+ */
+static bool
+try_to_get_in(const CvgRelationLock *lock, Barred *barred)
+{
+	Oid			held = barred->waiter.relid;
+	bool		gets_in = is_awaited(lock->relid, held) || is_awaited(held, held);
+
+	if (!gets_in && barred->stage == CVG_HOLD_CLOSING && lock->mode <= RowExclusiveLock &&
+		TransactionIdIsValid(GetTopTransactionIdIfAny()) &&
+		ConditionalLockRelationOid(lock->relid, lock->mode))
+	{
+		gets_in = !is_held(held, lock->mode, barred) || barred->stage == CVG_HOLD_CLOSING;
+		if (!gets_in)
+			UnlockRelationOid(lock->relid, lock->mode);
+	}
+	if (gets_in)
+		admit(held);
+	return gets_in;
+}
+
+/* Is one of these locks kept out?  may_get_in says that the statement has none of them yet. */
+static bool
+find_barred(List *locks, bool may_get_in, Barred *barred)
+{
+	foreach_ptr(CvgRelationLock, lock, locks)
+	{
+		if (is_barred(lock, barred) &&
+			!(may_get_in && barred->waiter.migrator != 0 && try_to_get_in(lock, barred)))
+			return true;
+	}
+	return false;
+}
+
+bool
+cvg_holds_check(Oid rootid)
+{
+	Barred		barred;
+
+	/* the writer has its lock, so a hold that is not quiet yet waits for it */
+	if (is_held(rootid, RowExclusiveLock, &barred) && barred.stage == CVG_HOLD_CLOSING)
+		admit(rootid);
+	else if (is_held(rootid, RowExclusiveLock, &barred) && barred.stage == CVG_HOLD_QUIET)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("cannot modify table \"%s\" while node \"%s\" is migrating it",
+						get_rel_name(rootid), barred.node),
+				 errhint("Retry the transaction.")));
+	return cvg_key_holds_check(rootid) ||
+		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;
+}
+
+/*
+ * Forget to which held relations this transaction was admitted.  Plans that were made meanwhile
+ * must not take the session's next transaction past the wait.
+ */
+void
+cvg_held_statements_at_end(CvgXactEnd end)
+{
+	if (admitted == NIL)
+		return;
+	admitted = NIL;
+	ResetPlanCache();
+}
+
+/* ----------------------------------------------------------------
+ *		Waiting
+ * ----------------------------------------------------------------
+ */
+
+/* ERROR if a wait that began then has to end. */
+static void
+check_wait(CvgDb *db, const Barred *barred, TimestampTz began, bool nowait)
+{
+	const char *name = get_rel_name(barred->waiter.relid);
+
+	if (nowait || (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), LockTimeout)))
+		ereport(ERROR,
+				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+				 nowait ? errmsg("could not obtain lock on relation \"%s\"", name) :
+				 errmsg("canceling statement due to lock timeout"),
+				 errdetail("A migration of node \"%s\" holds table \"%s\".", barred->node, name),
+				 errhint("See converge.migration_locks.")));
+	if (cvg_waiter_waits(db, barred->waiter) == CVG_WAITER_FAILS)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),
+				 errmsg("deadlock detected"),
+				 errdetail("A migration of node \"%s\" holds table \"%s\", and waits for a lock of "
+						   "this transaction.", barred->node, name)));
+}
+
+/*
+ * Wait until none of these locks is kept out.  Where we can, we do without a snapshot meanwhile:
+ * an index that is built CONCURRENTLY would wait for it, and the migration may wait for the index.
+ */
+static void
+await_holds(List *locks, bool nowait)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	TimestampTz began = GetCurrentTimestamp();
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge held statement",
+											   ALLOCSET_SMALL_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(mcxt);
+	Barred		barred;
+
+	while (find_barred(locks, true, &barred))
+	{
+		bool		drops_snapshot = ActivePortal == NULL && MyBgworkerEntry == NULL &&
+			ActiveSnapshotSet() && !IsolationUsesXactSnapshot();
+
+		check_wait(db, &barred, began, nowait);
+		if (drops_snapshot)
+			PopActiveSnapshot();
+		InvalidateCatalogSnapshot();
+		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_MIGRATION);
+		if (drops_snapshot)
+			PushActiveSnapshot(GetTransactionSnapshot());
+		AcceptInvalidationMessages();
+		MemoryContextReset(mcxt);
+	}
+	cvg_waiter_end();
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}
+
+/* ----------------------------------------------------------------
+ *		Queries
+ * ----------------------------------------------------------------
+ */
+
+/* How to analyze a query once more. */
+typedef struct Analysis
+{
+	const ParseState *first;
+	const Query *query;
+	RawParseMode mode;
+	List	   *entries;		/* RangeTblEntry *, of the relations that it names */
+	int64	   *nlocks;			/* for each, how often the analysis takes its lock */
+	bool		fits;			/* it has come to the same query */
+} Analysis;
+
+/* Analyze the statement that the query was made from.  Returns NULL if there is none. */
+static Query *
+analyze_again(const Analysis *analysis)
+{
+	const ParseState *first = analysis->first;
+	ParseState *pstate = make_parsestate(NULL);
+	RawStmt    *raw = makeNode(RawStmt);
+	Query	   *query;
+
+	foreach_node(RawStmt, other, raw_parser(first->p_sourcetext, analysis->mode))
+	{
+		if (raw->stmt == NULL || other->stmt_location <= analysis->query->stmt_location)
+			raw->stmt = other->stmt;
+	}
+	if (raw->stmt != NULL && analysis->query->utilityStmt == NULL)
+		raw->stmt = IsA(raw->stmt, PrepareStmt) ? ((PrepareStmt *) raw->stmt)->query :
+			IsA(raw->stmt, CopyStmt) ? ((CopyStmt *) raw->stmt)->query :
+			IsA(raw->stmt, ViewStmt) ? ((ViewStmt *) raw->stmt)->query : raw->stmt;
+	if (raw->stmt == NULL)
+		return NULL;
+	raw->stmt_location = analysis->query->stmt_location;
+	raw->stmt_len = analysis->query->stmt_len;
+	pstate->p_sourcetext = first->p_sourcetext;
+	pstate->p_queryEnv = first->p_queryEnv;
+	pstate->p_pre_columnref_hook = first->p_pre_columnref_hook;
+	pstate->p_post_columnref_hook = first->p_post_columnref_hook;
+	pstate->p_paramref_hook = first->p_paramref_hook;
+	pstate->p_coerce_param_hook = first->p_coerce_param_hook;
+	pstate->p_ref_hook_state = first->p_ref_hook_state;
+	query = transformTopLevelStmt(pstate, raw);
+	query->queryId = analysis->query->queryId;
+	free_parsestate(pstate);
+	return query;
+}
+
+/* Return how often this transaction has taken the lock of an entry. */
+static int64
+count_locks(const RangeTblEntry *entry)
+{
+	LOCKTAG		tag;
+	LOCALLOCK  *local;
+
+	SET_LOCKTAG_RELATION(tag, MyDatabaseId, entry->relid);
+	if (!cvg_lock_is_mine(&tag, entry->rellockmode))
+		return 0;
+	(void) cvg_lock_again(&tag, entry->rellockmode, &local);
+	(void) LockRelease(&tag, entry->rellockmode, false);
+	return local->nLocks;
+}
+
+/*
+ * Analyze the query on trial, and count the locks that this takes.  The query itself does not
+ * tell: the parser copies some subqueries, and discards others.  A CvgAttemptFn.
+ */
+static void
+try_analysis(void *arg)
+{
+	Analysis   *analysis = arg;
+	Query	   *query;
+	int			i = 0;
+
+	foreach_ptr(RangeTblEntry, entry, analysis->entries)
+		analysis->nlocks[i++] = -count_locks(entry);
+	query = analyze_again(analysis);
+	i = 0;
+	foreach_ptr(RangeTblEntry, entry, analysis->entries)
+		analysis->nlocks[i++] += count_locks(entry);
+
+	/* in PL/pgSQL, "x = y" can be an assignment or a comparison */
+	analysis->fits = query != NULL && query->commandType == analysis->query->commandType &&
+		(analysis->mode == RAW_PARSE_DEFAULT || equal(query, analysis->query));
+}
+
+/* Find out how the query was parsed, and which locks it has taken.  False if we cannot. */
+static bool
+find_analysis(Analysis *analysis)
+{
+	static const RawParseMode modes[] = {
+		RAW_PARSE_DEFAULT, RAW_PARSE_PLPGSQL_EXPR, RAW_PARSE_PLPGSQL_ASSIGN1,
+		RAW_PARSE_PLPGSQL_ASSIGN2, RAW_PARSE_PLPGSQL_ASSIGN3
+	};
+
+	foreach_ptr(RangeTblEntry, entry, cvg_query_relations((Node *) analysis->query))
+	{
+		bool		is_listed = false;
+
+		foreach_ptr(RangeTblEntry, other, analysis->entries)
+			is_listed |= other->relid == entry->relid && other->rellockmode == entry->rellockmode;
+		if (!is_listed)
+			analysis->entries = lappend(analysis->entries, entry);
+	}
+	analysis->nlocks = palloc_array(int64, list_length(analysis->entries));
+	for (int i = 0; i < lengthof(modes) && !analysis->fits; i++)
+	{
+		analysis->mode = modes[i];
+		cvg_attempt_obey(cvg_attempt_undone(try_analysis, analysis));
+	}
+	return analysis->fits;
+}
+
+/* Have a query that needs a held relation wait, and analyze it again afterwards. */
+void
+cvg_held_statements_analyzed(ParseState *pstate, Query *query)
+{
+	List	   *locks;
+	Barred		barred;
+
+	if (!obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE) ||
+		pstate->p_sourcetext == NULL)
+		return;
+	while (find_barred(locks = cvg_query_locks((Node *) query), false, &barred))
+	{
+		Analysis	analysis = {pstate, query};
+		int			i = 0;
+
+		if (!find_analysis(&analysis))
+			return;
+		foreach_ptr(RangeTblEntry, entry, analysis.entries)
+		{
+			for (int64 n = analysis.nlocks[i++]; n > 0; n--)
+				UnlockRelationOid(entry->relid, entry->rellockmode);
+		}
+		await_holds(locks, false);
+		*query = *analyze_again(&analysis);
+	}
+}
+
+/* Have a function wait whose body is stored as a query, since that is not analyzed again. */
+void
+cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
+								  void *arg)
+{
+	HeapTuple	tuple;
+	Datum		body;
+	bool		isnull;
+	Node	   *queries;
+
+	if (access != OAT_FUNCTION_EXECUTE || objid < FirstNormalObjectId || !obeys_holds(true) ||
+		!HeapTupleIsValid(tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(objid))))
+		return;
+	body = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_prosqlbody, &isnull);
+	queries = isnull ? NULL : stringToNode(TextDatumGetCString(body));
+	ReleaseSysCache(tuple);
+	if (queries != NULL && ActivePortal != NULL)
+		await_holds(cvg_query_locks(queries), false);
+}
+
+/* The utility step. */
+void
+cvg_held_statements_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND && !IsA(stmt, TransactionStmt) &&
+		obeys_holds(IsA(stmt, CopyStmt) || IsA(stmt, TruncateStmt)))
+	{
+		List	   *locks = cvg_command_locks(stmt);
+
+		/* to a key barrier, TRUNCATE is a write like any other */
+		foreach_ptr(CvgRelationLock, lock, IsA(stmt, TruncateStmt) ? cvg_command_locks(stmt) : NIL)
+		{
+			lock->mode = RowExclusiveLock;
+			locks = lappend(locks, lock);
+		}
+		await_holds(locks, IsA(stmt, LockStmt) && ((LockStmt *) stmt)->nowait);
+	}
+	cvg_utility_go_on(u);
+}

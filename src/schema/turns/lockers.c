@@ -1,0 +1,84 @@
+/*-------------------------------------------------------------------------
+ *
+ * lockers.c
+ *	  The transactions whose locks are in the way of holds.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/shmem/peer_slots.h"
+#include "schema/turns/lockers.h"
+#include "storage/procarray.h"
+#include "utils/timestamp.h"
+
+static CvgLocker *
+find_locker(List *lockers, pid_t pid, LocalTransactionId lxid)
+{
+	foreach_ptr(CvgLocker, locker, lockers)
+	{
+		if (locker->pid == pid && (locker->lxid == lxid || locker->spans_transactions))
+			return locker;
+	}
+	return NULL;
+}
+
+/* Is it an autovacuum worker that the server would cancel for a lock? */
+static bool
+gives_way(pid_t pid)
+{
+	const PGPROC *proc = BackendPidGetProc(pid);
+
+	return proc != NULL &&
+		(proc->statusFlags & (PROC_IS_AUTOVACUUM | PROC_VACUUM_FOR_WRAPAROUND)) ==
+		PROC_IS_AUTOVACUUM;
+}
+
+/* The processes that apply entries.  They have to, until the migration is among them. */
+static List *
+receiver_pids(CvgDb *db)
+{
+	List	   *pids = list_make1_int(MyProcPid);
+
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot link = cvg_peer_get_at(db, i);
+
+		if (link.in_use && link.pid != 0)
+			pids = lappend_int(pids, link.pid);
+	}
+	return pids;
+}
+
+List *
+cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier)
+{
+	const LockData *locks = GetLockStatusData();
+	List	   *ignored = receiver_pids(db);
+	List	   *lockers = NIL;
+
+	for (const LockInstanceData *lock = locks->locks; lock < locks->locks + locks->nelements;
+		 lock++)
+	{
+		const CvgGuardedRelation *relation = lock->locktag.locktag_type != LOCKTAG_RELATION ||
+			lock->locktag.locktag_field1 != MyDatabaseId ? NULL :
+			hash_search(relations, &lock->locktag.locktag_field2, HASH_FIND, NULL);
+		const CvgLocker *known;
+		CvgLocker  *locker;
+
+		if (relation == NULL || (lock->holdMask & relation->conflicts) == 0 ||
+			lock->leaderPid != lock->pid || list_member_int(ignored, lock->pid) ||
+			find_locker(lockers, lock->pid, CVG_LOCKER_LXID(lock)) != NULL)
+			continue;
+		known = find_locker(earlier, lock->pid, CVG_LOCKER_LXID(lock));
+		locker = palloc_object(CvgLocker);
+		*locker = known != NULL ? *known : (CvgLocker) {
+			.pid = lock->pid,.lxid = CVG_LOCKER_LXID(lock),.since = GetCurrentTimestamp()
+		};
+		locker->name = relation->name;
+		locker->spans_transactions = lock->holdMask >= LOCKBIT_ON(ShareUpdateExclusiveLock);
+		locker->is_autovacuum = locker->spans_transactions && gives_way(lock->pid);
+		lockers = lappend(lockers, locker);
+	}
+	return lockers;
+}

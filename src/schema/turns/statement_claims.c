@@ -1,0 +1,391 @@
+/*-------------------------------------------------------------------------
+ *
+ * statement_claims.c
+ *	  Which statements make a transaction a migration, and what they claim.
+ *
+ * A transaction becomes a migration (turn.h) at its first command that is sent, or when it writes
+ * to the table in which a migration tool keeps its versions or its lock.  The latter covers steps
+ * that only change rows.
+ *
+ * A migration has each relation held that it locks, and in the same mode.  That has to happen
+ * before it is locked, since the other nodes' last writes must be applied here.  A command that is
+ * a transaction of its own and leaves the rows alone needs only a brief hold, which makes sure that
+ * it can be applied.  A table that a migration only reads is not held.  We just wait until what the
+ * other nodes have written so far is here.
+ *
+ * LOCK TABLE before the first command is no sign of a migration, and may block those last writes.
+ * The transaction then fails, and the next one that locks the table is taken for its second try.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "catalog/pg_authid.h"
+#include "core/base/backoff.h"
+#include "node/guc.h"
+#include "node/shmem/turn_state.h"
+#include "parser/parsetree.h"
+#include "schema/notes/things.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/background.h"
+#include "schema/run/run_command.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/send_call.h"
+#include "schema/turns/claim_names.h"
+#include "schema/turns/object_claims.h"
+#include "schema/turns/stale_reads.h"
+#include "schema/turns/statement_claims.h"
+#include "schema/turns/statement_locks.h"
+#include "schema/turns/turn.h"
+#include "steps.h"
+#include "storage/log/attach.h"
+#include "storage/table/user_tables.h"
+#include "utils/inval.h"
+
+/* For so long after such a failure, LOCK TABLE counts as the start of a migration. */
+#define SECOND_TRY_MS	600000
+
+/*
+ * The tables that this transaction has locked before it became a migration, and those whose rows
+ * it has waited for since.  In TopTransactionContext.
+ */
+static List *locked_early = NIL;
+static List *caught_up = NIL;
+
+/* Is the running command a transaction of its own? */
+static bool is_alone = false;
+
+/* Forget the tables of this transaction. */
+void
+cvg_statement_claims_at_end(CvgXactEnd end)
+{
+	locked_early = caught_up = NIL;
+}
+
+static void
+remember_table(List **tables, Oid relid)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+	*tables = list_append_unique_oid(*tables, relid);
+	MemoryContextSwitchTo(old);
+}
+
+/* ----------------------------------------------------------------
+ *		Holds
+ * ----------------------------------------------------------------
+ */
+
+/* Could the user lock the relation here?  Nobody else may have it held on all nodes. */
+static bool
+may_lock(Oid relid)
+{
+	return get_rel_name(relid) != NULL &&
+		pg_class_aclcheck(relid, GetUserId(), ACL_UPDATE | ACL_DELETE | ACL_TRUNCATE) ==
+		ACLCHECK_OK;
+}
+
+/* Claim the locks (CvgRelationLock *) that a statement will take.  True if any claim is new. */
+static bool
+claim_locks(List *locks, bool may_be_brief)
+{
+	bool		any = false;
+
+	foreach_ptr(CvgRelationLock, lock, locks)
+	{
+		if (lock->mode >= ShareUpdateExclusiveLock && may_lock(lock->relid))
+			any |= cvg_turn_claim_lock(lock->relid, lock->mode, may_be_brief && !lock->guards_rows);
+	}
+	return any;
+}
+
+/* Claim the strongest lock that this transaction has on a relation, if it stops writers. */
+static void
+claim_own_lock(Oid relid, bool is_brief)
+{
+	LOCKMODE	mode = AccessExclusiveLock;
+	LOCKTAG		tag;
+
+	SET_LOCKTAG_RELATION(tag, MyDatabaseId, relid);
+	while (mode >= ShareLock && !cvg_lock_is_mine(&tag, mode))
+		mode--;
+	if (mode >= ShareLock)
+		(void) cvg_turn_claim_lock(relid, mode, is_brief);
+}
+
+static CvgArrived *
+place_of(CvgDb *db, Oid rootid)
+{
+	return &cvg_db_turn(db)->locked_early[rootid % CVG_MAX_LOCKED_EARLY];
+}
+
+/* Has a migration that began by locking one of these tables failed lately?  That counts once. */
+static bool
+is_second_try(CvgDb *db, List *locks)
+{
+	bool		found = false;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	foreach_ptr(CvgRelationLock, lock, locks)
+	{
+		CvgArrived *failure = place_of(db, lock->relid);
+
+		if (failure->key != lock->relid)
+			continue;
+		found |= !cvg_has_passed(failure->at, GetCurrentTimestamp(), SECOND_TRY_MS);
+		*failure = (CvgArrived) {0};
+	}
+	LWLockRelease(&db->lock);
+	return found;
+}
+
+/* Wait for the new claims, if need be.  ERROR if tables that were locked early are in the way. */
+static void
+await_claims(int options)
+{
+	CvgDb	   *db;
+
+	if (cvg_turn_await_if_needed(options | (locked_early != NIL ? CVG_AWAIT_MAY_FAIL : 0)))
+		return;
+	db = cvg_db();
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	foreach_oid(relid, locked_early)
+		*place_of(db, relid) = (CvgArrived) {relid, GetCurrentTimestamp()};
+	LWLockRelease(&db->lock);
+	ereport(ERROR,
+			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+			 errmsg("could not serialize access due to writes on another node"),
+			 errdetail("They wait for a table that was locked before the first command of this "
+					   "migration."),
+			 errhint("Retry the transaction. Its LOCK TABLE will then hold on all nodes.")));
+}
+
+/* Make this transaction a migration, and claim what it has locked.  False if it is one already. */
+static bool
+begin_migration(void)
+{
+	if (!cvg_turn_begin())
+		return false;
+	foreach_oid(relid, locked_early)
+		claim_own_lock(relid, false);
+	return true;
+}
+
+/* ----------------------------------------------------------------
+ *		Commands
+ * ----------------------------------------------------------------
+ */
+
+static bool
+is_temporary(const RangeVar *name)
+{
+	return name->relpersistence == RELPERSISTENCE_TEMP ||
+		(name->schemaname != NULL && strcmp(name->schemaname, "pg_temp") == 0);
+}
+
+/*
+ * Is it the kind of command that applications run all day, and that changes no shared definition?
+ */
+static bool
+is_everyday(Node *stmt)
+{
+	bool		named;
+	List	   *targets;
+
+	if (IsA(stmt, CreateSchemaStmt) && ((CreateSchemaStmt *) stmt)->if_not_exists &&
+		((CreateSchemaStmt *) stmt)->schemaname != NULL)
+		return OidIsValid(get_namespace_oid(((CreateSchemaStmt *) stmt)->schemaname, true));
+	if (IsA(stmt, CreateStmt) && is_temporary(((CreateStmt *) stmt)->relation))
+		return true;
+	if (IsA(stmt, CreateTableAsStmt))
+		return is_temporary(((CreateTableAsStmt *) stmt)->into->rel);
+	if (IsA(stmt, ViewStmt))
+		return is_temporary(((ViewStmt *) stmt)->view);
+	if (IsA(stmt, CreateSeqStmt))
+		return is_temporary(((CreateSeqStmt *) stmt)->sequence);
+	if (IsA(stmt, CreateFunctionStmt))
+		return strcmp(strVal(linitial(((CreateFunctionStmt *) stmt)->funcname)), "pg_temp") == 0;
+	targets = cvg_statement_targets(stmt, &named);
+	foreach_ptr(ObjectAddress, target, targets)
+	{
+		if (!cvg_object_is_private(target))
+			return false;
+	}
+	return targets != NIL || (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->missing_ok);
+}
+
+/* Claim what a command needs, as the catalogs are now.  Returns true if any claim is new. */
+static bool
+claim_for_command(Node *stmt, List **claims)
+{
+	List	   *locks = cvg_command_locks(stmt);
+	bool		any = !cvg_command_is_concurrent(stmt) && claim_locks(locks, is_alone);
+
+	*claims = cvg_command_claims(stmt, locks);
+	foreach_ptr(CvgTurnClaim, claim, *claims)
+		any |= cvg_turn_claim(claim->name, claim->kind);
+	return any;
+}
+
+void
+cvg_migration_prepare(Node *stmt, const char *text, bool nested)
+{
+	bool		is_refresh = IsA(stmt, RefreshMatViewStmt);
+	uint64		digest;
+	List	   *claims;
+
+	/* an index that is missing may be on its way */
+	if (!is_everyday(stmt) ||
+		(IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX))
+		cvg_background_await(stmt, text, !nested);
+	if (is_everyday(stmt))
+		return;
+	is_alone = !nested && !IsTransactionBlock();
+	digest = cvg_command_digest(text);
+
+	/* two runs of one migration meet here, whatever their first command is about */
+	if (begin_migration())
+		(void) cvg_turn_claim((uint32) digest | 1, CVG_CLAIM_CHANGES);
+	if (!cvg_has_turn())
+		return;
+
+	/* what arrives while we wait may change what the command means */
+	(void) claim_for_command(stmt, &claims);
+	do
+	{
+		await_claims(CVG_AWAIT_MIGRATIONS);
+		AcceptInvalidationMessages();
+	} while (claim_for_command(stmt, &claims));
+	if (!is_refresh)
+		cvg_stale_check(nested ? CVG_DECIDED_NOW : CVG_DECIDED_BEFORE, digest, claims);
+	cvg_background_await(stmt, text, false);	/* for what has arrived meanwhile */
+}
+
+void
+cvg_migration_touched(List *touches)
+{
+	if (!cvg_has_turn())
+		return;
+	foreach_ptr(CvgTouch, touch, touches)
+	{
+		CvgTurnClaim claim = cvg_claim_of_touch(touch);
+
+		(void) cvg_turn_claim(claim.name, claim.kind);
+	}
+	cvg_turn_presume();
+	foreach_ptr(CvgTouch, touch, touches)
+		claim_own_lock(cvg_thing_table(touch->thing), is_alone);
+	await_claims(0);
+}
+
+/* The utility step, for LOCK TABLE and TRUNCATE. */
+void
+cvg_statement_claims_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	bool		is_lock = IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode >= ShareLock;
+	List	   *locks = (is_lock || IsA(stmt, TruncateStmt)) && cvg_sends_commands() ?
+		cvg_command_locks(stmt) : NIL;
+	bool		begins = is_lock && locks != NIL && !cvg_has_turn() &&
+		is_second_try(cvg_db(), locks) && begin_migration();
+
+	if (cvg_has_turn() && claim_locks(locks, false))
+		await_claims(is_lock && ((LockStmt *) stmt)->nowait ? CVG_AWAIT_NOWAIT : 0);
+	if (begins)
+		cvg_stale_check(CVG_DECIDED_BEFORE, 0, NIL);
+	foreach_ptr(CvgRelationLock, lock, cvg_has_turn() ? NIL : locks)
+		remember_table(&locked_early, lock->relid);
+	cvg_utility_go_on(u);
+}
+
+/* ----------------------------------------------------------------
+ *		Queries
+ * ----------------------------------------------------------------
+ */
+
+/* Is it one of our own statements (node/catalog/sql.h)? */
+static inline bool
+is_internal(void)
+{
+	return GetUserId() == BOOTSTRAP_SUPERUSERID && InLocalUserIdChange();
+}
+
+/*
+ * In a migration, wait for the other nodes' rows of the tables that a writing statement reads.  It
+ * gets the snapshot that it runs with after this, unless the transaction has only one.
+ */
+void
+cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
+{
+	const RangeTblEntry *filled;
+	bool		any = false;
+
+	if (likely(!cvg_has_turn()) || is_internal() || !cvg_sends_commands() ||
+		!(query->resultRelation > 0 || query->hasModifyingCTE ||
+		  (query->utilityStmt != NULL && IsA(query->utilityStmt, CreateTableAsStmt))))
+		return;
+	filled = query->commandType == CMD_INSERT ? rt_fetch(query->resultRelation, query->rtable) :
+												NULL;
+	foreach_ptr(RangeTblEntry, entry, cvg_query_relations((Node *) query))
+	{
+		Oid			rootid = entry->relid >= FirstNormalObjectId ?
+			cvg_registered_root(entry->relid) : InvalidOid;
+
+		if (entry == filled || !OidIsValid(rootid) || list_member_oid(caught_up, rootid) ||
+			cvg_is_migration_table(rootid) || cvg_claim_name_of_relation(rootid) == 0)
+			continue;
+		remember_table(&caught_up, rootid);
+
+		/* release 0.5.0 says how far it has written only when it holds a table */
+		if (cvg_turn_is_whole() && may_lock(rootid))
+			(void) cvg_turn_claim_lock(rootid, ShareLock, false);
+		any |= !cvg_turn_holds(rootid) || cvg_turn_is_whole();
+	}
+	if (any)
+		(void) cvg_turn_await(CVG_AWAIT_ROWS);
+}
+
+/* Every statement that writes asks this, so the tables that are none are remembered. */
+static bool
+writes_table_of_tool(const PlannedStmt *stmt)
+{
+	static Oid	ordinary[64];
+	Oid			relid;
+
+	if (stmt->resultRelations == NIL)
+		return false;
+	relid = rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid;
+	if (likely(ordinary[relid % lengthof(ordinary)] == relid))
+		return false;
+	if (cvg_is_migration_table(relid))
+		return cvg_sends_commands() && OidIsValid(cvg_registered_root(relid)) &&
+			SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA;
+	ordinary[relid % lengthof(ordinary)] = relid;
+	return false;
+}
+
+/* Note what a statement reads, and claim the table of a migration tool that it writes. */
+void
+cvg_statement_claims_executor_start(CvgExecution *e)
+{
+	const PlannedStmt *stmt = e->query->plannedstmt;
+
+	if (cvg_replicate_ddl && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !is_internal())
+	{
+		cvg_stale_note_statement(stmt);
+		if (unlikely(writes_table_of_tool(stmt)))
+		{
+			Oid			relid = rt_fetch(linitial_int(stmt->resultRelations), stmt->rtable)->relid;
+
+			(void) begin_migration();
+			if (cvg_turn_claim(cvg_claim_name(get_namespace_name(get_rel_namespace(relid)),
+											  get_rel_name(relid)), CVG_CLAIM_CHANGES))
+			{
+				await_claims(CVG_AWAIT_MIGRATIONS);
+				cvg_stale_check(CVG_DECIDED_NOW, 0, NIL);
+			}
+		}
+	}
+	cvg_executor_go_on(e);
+}
