@@ -45,6 +45,9 @@ sub live
 		proxy => "$FindBin::Bin/../perl/proxy.pl", application => Years::Application->new);
 	my $operator = Years::Operator->new($site, $opt{patience});
 	my (@told, @done, @passed_over, @wrong);
+
+	# a server that is frozen would not notice that it is told to stop
+	local @SIG{qw(HUP INT TERM)} = (sub { $site->finish; exit 130 }) x 3;
 	eval {
 		$operator->found_group;
 		for my $step (@steps)
@@ -68,7 +71,7 @@ sub live
 sub script
 {
 	my ($history) = @_;
-	my @findings = map { my ($check, @lines) = @$_; map { "# $check: " . substr s/\s+/ /gr, 0, 600 } head 6, @lines } @{ $history->{wrong} };
+	my @findings = map { my ($check, @lines) = @$_; map { "# $check: " . substr s/\s+/ /gr, 0, 600 } head 10, @lines } @{ $history->{wrong} };
 	return join '', map { "$_\n" } @findings, @{ $history->{told} };
 }
 

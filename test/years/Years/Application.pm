@@ -1,11 +1,11 @@
 # A shop that writes on all nodes, as an ordinary role, and keeps a ledger of what it was told.
 #
-# It has one session on each node, and never waits for one: work() collects the answers that have
-# come, and sends the next transactions.  Each transaction has a token, which it writes to the table
-# "mark" and to its rows.  So the marks say in the end which of the doubtful ones have committed.
+# It has two sessions on each node, one for items and one for all else, so that one goes on while the
+# other waits.  Each transaction has a token, which it writes to the table "mark" and to its rows.
+# So the marks say in the end which of the doubtful ones have committed.
 #
-# An entry of the ledger has: kind, token, node, status (as in Torture::Wire), the ids that it drew
-# by sequence, and at_risk if the only disk that had it was lost.
+# An entry of the ledger is a task of Clients.pm, with its number and token, and at_risk if the only
+# disk that had it was lost.
 package Years::Application;
 
 use strict;
@@ -13,15 +13,19 @@ use warnings;
 use Worlds::Kinds qw(pick);
 
 my $BLOCK = 50;
+
+# Once autovacuum is on and has enough to do, it takes as long as on a large table.
+my $SLOW_VACUUM = 'WITH (autovacuum_vacuum_threshold = 200, autovacuum_analyze_threshold = 100000,
+	autovacuum_vacuum_cost_limit = 1, autovacuum_vacuum_cost_delay = 100)';
 our $SCHEMA = <<"SQL";
 CREATE TABLE schema_migrations (version int PRIMARY KEY, name text);
 CREATE TABLE mark (token text PRIMARY KEY, about text);
 CREATE TABLE person (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, email text UNIQUE);
 CREATE SEQUENCE invoice_number START 1000;
 CREATE SEQUENCE line_ids INCREMENT $BLOCK START $BLOCK;
-CREATE TABLE orders (id serial PRIMARY KEY, token text NOT NULL, invoice bigint);
+CREATE TABLE orders (id serial PRIMARY KEY, token text NOT NULL, invoice bigint) $SLOW_VACUUM;
 CREATE TABLE line (id bigint PRIMARY KEY, token text NOT NULL, order_id int REFERENCES orders ON DELETE CASCADE);
-CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int, spare text);
+CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int, spare text) $SLOW_VACUUM;
 CREATE TABLE audit (token text NOT NULL);
 CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy bigint);
 CREATE TABLE month (number int PRIMARY KEY);
@@ -44,68 +48,78 @@ our $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_ro
 		AND EXISTS (SELECT FROM schema_migrations WHERE name = 'replace_column')
 	UNION SELECT 'seat ' || (lost ->> 'token') FROM converge.losses WHERE "table"::text = 'seat'};
 
-# In these statements, @ is the token and # the number of the transaction.  The last one returns
-# pairs of a sequence and an id.
+# Only the node that has stocked an item changes its price, so the last change counts.
+my $OWN_ITEM = q{SELECT token FROM item WHERE split_part(token, '.', 1) = split_part(@, '.', 1) ORDER BY md5(token || @) LIMIT 1};
+my $REPRICE = qq{WITH changed AS (UPDATE item SET price = # WHERE token = ($OWN_ITEM) RETURNING token) INSERT INTO mark VALUES (@, (TABLE changed))};
+my $STOCK = q{INSERT INTO mark VALUES (@); INSERT INTO item (token, price) VALUES (@, #) RETURNING 'item', id};
+
+# In these statements, @ is the token and # the number of the transaction.  The last one that returns
+# rows in the last part returns pairs of a sequence and an id.  The ledger knows each by its effect.
 my %TRANSACTIONS = (
 	# as with Hibernate, a value of line_ids stands for the block that ends with it
-	order => qq{INSERT INTO mark VALUES (@); INSERT INTO audit VALUES (@); INSERT INTO event SELECT max(number), @ FROM month;
+	order => { uses => [qw(audit event tally orders line)], parts => [
+		qq{INSERT INTO mark VALUES (@); INSERT INTO audit VALUES (@); INSERT INTO event SELECT max(number), @ FROM month;
 		UPDATE tally SET by_type = by_type + 1, by_strategy = by_strategy + 1;
 		INSERT INTO orders (token, invoice) VALUES (@, nextval('invoice_number'));
 		INSERT INTO line VALUES (nextval('line_ids'), @, currval('orders_id_seq'));
 		VALUES ('orders', currval('orders_id_seq')), ('invoice', currval('invoice_number'))
-		UNION ALL SELECT 'line', currval('line_ids') - i FROM generate_series(0, $BLOCK - 1) i},
-	cancel => q{WITH gone AS (DELETE FROM orders WHERE id = (SELECT id FROM orders ORDER BY md5(token || @) LIMIT 1) RETURNING token)
-		INSERT INTO mark VALUES (@, (TABLE gone))},
-	stock => q{INSERT INTO mark VALUES (@); INSERT INTO item (token, price) VALUES (@, #) RETURNING 'item', id},
-
-	# only the node that has stocked an item changes its price, so the last change counts
-	reprice => q{WITH changed AS (UPDATE item SET price = # WHERE token = (SELECT token FROM item
-			WHERE split_part(token, '.', 1) = split_part(@, '.', 1) ORDER BY md5(token || @) LIMIT 1) RETURNING token)
-		INSERT INTO mark VALUES (@, (TABLE changed))},
+		UNION ALL SELECT 'line', currval('line_ids') - i FROM generate_series(0, $BLOCK - 1) i} ] },
+	cancel => { uses => [qw(orders line)], parts => [
+		q{WITH gone AS (DELETE FROM orders WHERE id = (SELECT id FROM orders ORDER BY md5(token || @) LIMIT 1) RETURNING token)
+		INSERT INTO mark VALUES (@, (TABLE gone))} ] },
 
 	# nodes that are apart take the same address
-	sign_up => q{INSERT INTO mark VALUES (@, # / 30);
-		INSERT INTO person (email) VALUES (# / 30) ON CONFLICT (email) DO NOTHING RETURNING 'person', id},
+	sign_up => { uses => ['person'], parts => [ q{INSERT INTO mark VALUES (@, # / 40);
+		INSERT INTO person (email) VALUES (# / 40) ON CONFLICT (email) DO NOTHING RETURNING 'person', id} ] },
 
 	# and book the same seat
-	book => q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 30, @) ON CONFLICT DO NOTHING RETURNING name)
-		INSERT INTO mark VALUES (@, (TABLE taken))},
-	import => q{INSERT INTO mark VALUES (@);
+	book => { uses => ['seat'], parts => [
+		q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 40, @) ON CONFLICT DO NOTHING RETURNING name)
+		INSERT INTO mark VALUES (@, (TABLE taken))} ] },
+	stock => { uses => ['item'], parts => [$STOCK] },
+	reprice => { uses => ['item'], parts => [$REPRICE] },
+	import => { uses => ['item'], parts => [ q{INSERT INTO mark VALUES (@);
 		INSERT INTO item (id, token, price) SELECT (SELECT coalesce(max(id), 0) FROM item) + i, @ || '.' || i, # FROM generate_series(1, 40) i;
-		SELECT setval('item_id_seq', max(id)) FROM item; SELECT 'item', id FROM item WHERE starts_with(token, @ || '.')});
+		SELECT setval('item_id_seq', max(id)) FROM item; SELECT 'item', id FROM item WHERE starts_with(token, @ || '.')} ] },
 
-sub new { my ($class) = @_; return bless { ledger => [], sessions => {}, running => {} }, $class }
-sub ledger { my ($self) = @_; return @{ $self->{ledger} } }
-sub is_idle { my ($self) = @_; return !%{ $self->{running} } }
+	# these are idle in the middle, as those of an ORM are
+	read_and_stock => { effect => 'stock', uses => ['item'], parts => [ 'BEGIN; SELECT count(*) FROM item', "$STOCK; COMMIT" ] },
+	stock_and_read => { effect => 'stock', uses => ['item'], parts => [ "BEGIN; $STOCK", q{SELECT 'item', id FROM item WHERE token = @; COMMIT} ] },
+	read_and_reprice => { effect => 'reprice', uses => ['item'], selects_all_of => 'item',
+		prepares => [ 'PREPARE look AS SELECT * FROM item LIMIT 1', 'PREPARE reprice (text, int) AS ' . $REPRICE =~ s/@/\$1/gr =~ s/#/\$2/gr ],
+		parts => [ 'BEGIN; EXECUTE look', 'EXECUTE reprice (@, #); COMMIT' ] });
 
-sub begin
+# What each session chooses from.
+my %SESSIONS = (
+	shop => [qw(order order order cancel sign_up book)],
+	warehouse => [qw(stock stock reprice read_and_stock read_and_reprice)]);
+
+sub new { my ($class) = @_; return bless { ledger => [] }, $class }
+sub ledger { my ($self) = @_; return grep { $_->{began} } @{ $self->{ledger} } }
+
+# The pairs of a sequence and an id that a transaction has told its user.
+sub ids { my ($entry) = @_; return $entry->{status} eq 'ok' ? @{ $entry->{results}[-1] // [] } : () }
+
+# Returns a new transaction, which is in the ledger once it has begun.
+sub task
 {
-	my ($self, $lab, $node, $kind) = @_;
-	my ($name, $number) = ($node->{name}, 1 + @{ $self->{ledger} });
-	my $session = $self->{sessions}{$name} //= $lab->connect($node, user => 'app', application_name => 'shop') // return;
-	my $entry = { kind => $kind, number => $number, token => "$name.$number", node => $name, status => 'lost', ids => [] };
-	push @{ $self->{ledger} }, $self->{running}{$name} = $entry;
-	$session->start($TRANSACTIONS{$kind} =~ s/@/'$entry->{token}'/gr =~ s/#/$number/gr);
-	return;
-}
-
-sub collect
-{
-	my ($self, $name) = @_;
-	my $answer = $self->{sessions}{$name}->poll or return;
-	my $entry = delete $self->{running}{$name};
-	@$entry{qw(status sqlstate message)} = @$answer{qw(status sqlstate message)};
-	$entry->{ids} = $answer->{results}[-1] // [] if $answer->{status} eq 'ok';
-	delete $self->{sessions}{$name} if $answer->{status} eq 'lost';
-	return;
+	my ($self, $node, $kind) = @_;
+	my $number = 1 + @{ $self->{ledger} };
+	my $entry = { effect => $kind, %{ $TRANSACTIONS{$kind} }, role => 'write', kind => $kind, number => $number, token => "$node->{name}.$number" };
+	$entry->{parts} = [ map { s/@/'$entry->{token}'/gr =~ s/#/$number/gr } @{ $entry->{parts} } ];
+	push @{ $self->{ledger} }, $entry;
+	return $entry;
 }
 
 # Go on writing on these nodes.
 sub work
 {
-	my ($self, $lab, @nodes) = @_;
-	$self->collect($_) for sort keys %{ $self->{running} };
-	$self->begin($lab, $_, pick(qw(order order order cancel stock stock reprice sign_up book))) for grep { !$self->{running}{ $_->{name} } } @nodes;
+	my ($self, $site, @nodes) = @_;
+	for my $node (@nodes)
+	{
+		$site->{clients}->begin($site, $node, $_, $self->task($node, pick(@{ $SESSIONS{$_} })))
+		  for grep { !$site->{clients}->is_busy($node, $_) } sort keys %SESSIONS;
+	}
 	return;
 }
 
@@ -114,7 +128,7 @@ sub only_safe
 {
 	my ($self, @tokens) = @_;
 	my %safe = map { $_ => 1 } @tokens;
-	$_->{at_risk} = 1 for grep { !$safe{ $_->{token} } && $_ != ($self->{running}{ $_->{node} } // 0) } $self->ledger;
+	$_->{at_risk} = 1 for grep { $_->{ended} && !$safe{ $_->{token} } } $self->ledger;
 	return;
 }
 

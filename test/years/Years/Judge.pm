@@ -5,13 +5,12 @@ package Years::Judge;
 use strict;
 use warnings;
 use List::Util qw(uniq);
+use Time::HiRes qw(time);
 use Years::Application;
+use Years::Errors;
 
 # The manual leaves these findings to a person, who runs the command that check() prints.
 my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
-
-# What an application has to expect: a transaction to be retried, or a node that is leaving.
-my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
 
 sub new
 {
@@ -27,21 +26,22 @@ sub verdict
 	$self->{version} = $version;
 	my @wrong = $self->eventually('calls');
 	$self->{late}{$_} = 1 for @{ $site->{reported_and_lost} };    # a node may have left only now
-	$self->{first_late} = $self->{application}->ledger;
+	$self->{began} = time;
 	push @wrong, $self->eventually('writes');
 	$site->{open} = 0;
-	$site->wait_for(60, sub { $self->{application}->is_idle }) or push @wrong, [ 'writes', 'a transaction does not end' ];
+	$site->wait_for(60, sub { $site->is_idle }) or push @wrong, [ 'writes', 'a transaction does not end' ];
 	push @wrong, $self->eventually($_) for qw(check rows schemas options);
-	push @wrong, map { [ $_, $self->$_ ] } qw(ledger losses ids refusals crashes);
+	push @wrong, map { [ $_, $self->$_ ] } qw(ledger losses ids refusals waits attempts jobs migrations crashes);
 	return grep { @$_ > 1 } @wrong;
 }
 
-# Once a check has run out of patience, the others have had their time too.
+# Once a check has run out of patience, the others have had their time too.  A check can fail to read
+# a table that a job has dropped on another node.
 sub eventually
 {
 	my ($self, $check) = @_;
 	my @lines;
-	my $holds = sub { (@lines = $self->$check) or return 1; $self->{site}->pause(0.25) for 1, 2; return 0 };
+	my $holds = sub { (@lines = (eval { $self->$check }, split /\n/, $@)) or return 1; $self->{site}->pause(0.25) for 1, 2; return 0 };
 	$self->{site}->wait_for($self->{patience}, $holds) or $self->{patience} = 5;
 	return [ $check, @lines ];
 }
@@ -55,7 +55,7 @@ sub calls
 sub writes
 {
 	my ($self) = @_;
-	my %done = map { ("$_->{node} $_->{kind}" => 1) } grep { $_->{number} > $self->{first_late} && $_->{status} eq 'ok' } $self->{application}->ledger;
+	my %done = map { ("$_->{node}{name} $_->{effect}" => 1) } grep { $_->{began} > $self->{began} && $_->{status} eq 'ok' } $self->{application}->ledger;
 	my @missing = grep { !$done{"@$_"} } map { ([ $_->{name}, 'order' ], [ $_->{name}, 'stock' ]) } grep { !$_->{owes} } $self->{site}->writable;
 	$self->{site}->let_time_pass if @missing;
 	return map { "$_->[0] commits no $_->[1]" } @missing;
@@ -139,14 +139,14 @@ sub expected_rows
 {
 	my ($about, @entries) = @_;
 	my (%of, %price);
-	push @{ $of{ $_->{kind} } }, $_->{token} for @entries;
+	push @{ $of{ $_->{effect} } }, $_->{token} for @entries;
 	my @orders = @{ $of{order} // [] };
 	my %canceled = map { $about->{$_} => 1 } @{ $of{cancel} };
 	for my $entry (@entries)
 	{
 		my $token = $entry->{token};
 		my %priced = (stock => [$token], reprice => [ $about->{$token} || () ], import => [ map { "$token.$_" } 1 .. 40 ]);
-		$price{$_} = $entry->{number} for @{ $priced{ $entry->{kind} } // [] };
+		$price{$_} = $entry->{number} for @{ $priced{ $entry->{effect} } // [] };
 	}
 	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) } @orders),
 	  (map { "item $_ $price{$_}" } keys %price), (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
@@ -199,19 +199,28 @@ sub ids
 	my (%first, %example);
 	for my $entry ($self->{application}->ledger)
 	{
-		my @again = grep { ($first{"@$_"} //= $entry->{token}) ne $entry->{token} } @{ $entry->{ids} };
+		my @again = grep { ($first{"@$_"} //= $entry->{token}) ne $entry->{token} } Years::Application::ids($entry);
 		$example{ $_->[0] } //= "@$_ for $first{qq{@$_}} and $entry->{token}" for $entry->{kind} eq 'import' ? () : @again;
 		$example{ $entry->{message} } //= "$entry->{token}: $entry->{message}" if ($entry->{sqlstate} // '') eq '23505';
 	}
 	return @example{ sort keys %example };
 }
 
-sub refusals
+# The errors of these roles that one server could not have given.
+sub errors
 {
-	my ($self) = @_;
-	return uniq grep { !/^23505|$RETRY/ } map { "$_->{sqlstate} $_->{message} ($_->{kind} on $_->{node})" }
-	  grep { $_->{status} eq 'error' } $self->{application}->ledger;
+	my ($self, @roles) = @_;
+	my %wanted = map { $_ => 1 } @roles;
+	return uniq map { "$_->{sqlstate} $_->{message} ($_->{kind} on $_->{node}{name})" }
+	  grep { $wanted{ $_->{role} } } Years::Errors::unexpected($self->{site}{clients}->tasks);
 }
+
+# A duplicate key is a matter of ids().
+sub refusals { my ($self) = @_; return grep { !/^23505/ } $self->errors(qw(write read)) }
+sub waits { my ($self) = @_; return $self->{site}{waits}->findings('waits') }
+sub attempts { my ($self) = @_; return $self->{site}{waits}->findings('attempts') }
+sub jobs { my ($self) = @_; return $self->errors('job'), $self->{site}{waits}->findings('jobs') }
+sub migrations { my ($self) = @_; return $self->errors('migration'), $self->{site}{waits}->findings('migrations') }
 
 sub crashes
 {

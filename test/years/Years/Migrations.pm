@@ -4,6 +4,7 @@ package Years::Migrations;
 
 use strict;
 use warnings;
+use List::Util qw(uniq);
 
 my %CLASSES = (
 	# these need no rows
@@ -17,6 +18,9 @@ my %CLASSES = (
 			SELECT converge.set_strategy('side#.t', 'n', 'max'); INSERT INTO side#.t (n) VALUES (#);
 			CREATE TABLE side#.cache (id int PRIMARY KEY); SELECT converge.make_local('side#.cache')},
 		add_counter => q{ALTER TABLE tally ADD views# int; SELECT converge.set_strategy('tally', 'views#', 'counter')},
+
+		# an order comes to these tables in the other order, which is a deadlock on one server too
+		two_tables => 'ALTER TABLE line ADD remark# text; ALTER TABLE orders ADD remark# text',
 		add_partition => 'CREATE TABLE event_# PARTITION OF event FOR VALUES IN (#); INSERT INTO month VALUES (#)' },
 
 	# these change a key
@@ -47,12 +51,22 @@ my %SQL = map { %$_ } values %CLASSES;
 
 sub names { my (@classes) = @_; return map { sort keys %{ $CLASSES{$_} } } @classes }
 
-# As a tool runs it: under a lock, and with a row in its table of versions.
-sub sql
+sub commands { my ($name) = @_; return $SQL{$name} // die "there is no migration \"$name\"\n" }
+
+# The tables that a migration locks against readers too.  A unique index can become the key, which alters its table.
+sub exclusive_locks { my ($name) = @_; return commands($name) =~ /(?:ALTER TABLE|PARTITION OF|UNIQUE INDEX .*? ON) (\w+)/g }
+
+# All that it locks against writers, in order.
+sub locks { my ($name) = @_; return uniq exclusive_locks($name), commands($name) =~ /(?:INDEX .*? ON |set_table_options\(')(\w+)[ ']/g }
+
+# Returns a task of Clients.pm that runs a migration as a tool does: under a lock, and with a row in its table of versions.
+sub task
 {
-	my ($name, $version) = @_;
-	my $commands = $SQL{$name} // die "there is no migration \"$name\"\n";
-	return "BEGIN; SELECT pg_advisory_xact_lock(1); $commands; INSERT INTO schema_migrations VALUES (#, '$name'); COMMIT" =~ s/#/$version/gr;
+	my ($name, $version, $lock_timeout) = @_;
+	my $sql = join '; ', 'BEGIN', 'SELECT pg_advisory_xact_lock(1)', $lock_timeout ? "SET LOCAL lock_timeout = '$lock_timeout'" : (),
+	  commands($name), "INSERT INTO schema_migrations VALUES (#, '$name')", 'COMMIT';
+	return { role => 'migration', kind => $name, version => $version, lock_timeout => $lock_timeout, parts => [ $sql =~ s/#/$version/gr ],
+		uses => [ locks($name) ], excludes_readers => { map { $_ => 1 } exclusive_locks($name) } };
 }
 
 1;

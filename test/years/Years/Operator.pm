@@ -9,8 +9,11 @@ use strict;
 use warnings;
 use File::Path qw(remove_tree);
 use List::Util qw(all any max);
+use Time::HiRes qw(time);
 use Years::Application;
 use Years::Migrations;
+use Years::Obstacles;
+use Years::Waits;
 
 sub new
 {
@@ -50,13 +53,14 @@ sub step
 	my @new = $action =~ /^(join|clone|witness|inbound)$/ ? shift @words : ();
 	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
 	my $held = delete $self->{held};
+	@$site{qw(steps step_began)} = ($site->{steps} + 1, time);
 	my $why = (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
 	$site->control("heal $held") if $held;
 	$site->let_time_pass if !$self->{overlaps};
 	return $why;
 }
 
-sub at_work { my (@nodes) = @_; return all { $_->{up} && !$_->{owes} } @nodes }
+sub at_work { my (@nodes) = @_; return all { $_->{up} && !$_->{frozen} && !$_->{owes} } @nodes }
 sub can_admit { my ($node) = @_; return at_work($node) && $node->{kind} eq 'full' }
 
 # --- outages --------------------------------------------------------------------------
@@ -65,7 +69,7 @@ sub can_admit { my ($node) = @_; return at_work($node) && $node->{kind} eq 'full
 sub take_stock
 {
 	my ($self, $node) = @_;
-	return if !$node->{up} || !any { $_ == $node } $self->{site}->with_tables;
+	return if !$node->{up} || $node->{frozen} || !any { $_ == $node } $self->{site}->with_tables;
 	my ($marks, $version) = @{ $self->{site}->sql($node, q{SELECT token FROM mark;
 		SELECT coalesce(max(version), 0) FROM schema_migrations; SELECT pg_logical_emit_message(true, 'flush', '')})->{results} };
 	@$node{qw(marks version)} = ([ map { @$_ } @$marks ], $version->[0][0]);
@@ -90,20 +94,32 @@ sub do_crash
 	return;
 }
 
+sub do_freeze
+{
+	my ($self, $node) = @_;
+	return 'not running' if !$node->{up} || $node->{frozen};
+	$self->take_stock($node);
+	$self->{troubled} = 1;
+	return $self->{site}->freeze($node);
+}
+
 sub do_cut
 {
 	my ($self, $node, $other) = @_;
 	my @ends = ($node->{number}, $other ? $other->{number} : 0);
 	$self->{site}->link_quality(@$_, loss => 1000) for [@ends], [ reverse @ends ];
+	if ($other) { $_->{cut} //= 'some' for $node, $other }
+	else        { $node->{cut} = 'all' }
 	$self->{troubled} = 1;
-	return;
+	return $self->{site}->disturb;
 }
 
 sub do_pause
 {
 	my ($self, $node) = @_;
 	return 'not at work' if !at_work($node);
-	$self->{troubled} = $node->{was_paused} = 1;
+	$self->{troubled} = $node->{paused} = $node->{was_paused} = 1;
+	$self->{site}->disturb;
 	return $self->try($node, 'SELECT converge.peer_pause(name) FROM converge.stat_peers');
 }
 
@@ -111,6 +127,8 @@ sub do_mend
 {
 	my ($self) = @_;
 	my $site = $self->{site};
+	$site->await_judgment if $self->{troubled};
+	$site->thaw($_) for $site->present;
 	$site->heal_network;
 	$site->start($_) for $site->present;
 	for my $node (grep { $_->{was_paused} } $site->present)
@@ -122,6 +140,8 @@ sub do_mend
 		};
 		$site->wait_for($self->{patience}, sub { !$node->{up} || $resumed->() }) or die "$node->{name} cannot resume its links\n";
 	}
+	delete @$_{qw(cut paused)} for $site->nodes;
+	$site->disturb if $self->{troubled};
 	$self->{troubled} = 0;
 	return;
 }
@@ -136,27 +156,20 @@ sub do_age
 
 # --- calls ----------------------------------------------------------------------------
 
-# Run a statement in each session at once, while life goes on.  Returns an error or '' for each.
-sub ask
-{
-	my ($self, $sql, @sessions) = @_;
-	my @answers;
-	$_->start($sql) for @sessions;
-	$self->{site}->wait_for(2 * $self->{patience}, sub { all { $answers[$_] //= $sessions[$_]->poll } 0 .. $#sessions })
-	  or die "no answer to: $sql\n";
-	return map { $_->{status} eq 'ok' ? '' : "$_->{sqlstate} $_->{message}" } @answers;
-}
-
 # The operator does not wait long for nodes that are known to be away.
 sub seconds { my ($self) = @_; return $self->{troubled} ? 3 : 30 }
 
-sub session
+# Run a statement while life goes on.  Returns its error, or ''.
+sub try
 {
-	my ($self, $node, %opt) = @_;
-	return $self->{site}->connect($node, settings => { statement_timeout => $self->seconds . 's' }, %opt) // die "$node->{name} does not answer\n";
+	my ($self, $node, $sql) = @_;
+	my $site = $self->{site};
+	my $session = $site->connect($node, settings => { statement_timeout => $self->seconds . 's' }) // die "$node->{name} does not answer\n";
+	my $answer;
+	$session->start($sql);
+	$site->wait_for(2 * $self->{patience}, sub { $answer = $session->poll }) or die "no answer to: $sql\n";
+	return $answer->{status} eq 'ok' ? '' : "$answer->{sqlstate} $answer->{message}";
 }
-
-sub try { my ($self, $node, $sql) = @_; return ($self->ask($sql, $self->session($node)))[0] }
 
 sub await_call
 {
@@ -198,10 +211,11 @@ sub destroy
 	my ($self, $node) = @_;
 	my $site = $self->{site};
 	my @others = grep { $_ != $node } $site->with_tables;
+	$site->thaw($node);
 	$self->take_stock($_) for $node, @others;
 	return 'it has the only copy of a migration' if !any { $_->{version} == $self->{version} } @others;
 	$site->stop($node, 'immediate');
-	$site->{application}->work($site);
+	$site->{clients}->advance;
 	$self->take_stock($_) for @others;
 	$site->{application}->only_safe(map { @{ $_->{marks} } } @others);
 	push @{ $site->{reported_and_lost} }, @{ delete $node->{reports} // [] };
@@ -275,7 +289,7 @@ sub do_clone
 	if (my $why = $self->do_backup($original, 'clone')) { return $why }
 	$site->let_time_pass;
 	my $node = $site->add_node(substr $name, 1);
-	%$node = (%$node, kind => 'full', owes => 'join', member => $member, was_paused => $original->{was_paused});
+	%$node = (%$node, kind => 'full', owes => 'join', member => $member, %$original{qw(paused was_paused)});
 	$site->run_root('mv', "$original->{dir}/clone", $node->{data});
 	$site->first_start($node);
 	return $self->await_call($node);
@@ -333,18 +347,75 @@ sub do_forget
 
 # --- the application's own ------------------------------------------------------------
 
-# On one node, or on two at once.  Migrations come in order: a node must have had the earlier ones.
+# Start the tool on these nodes at once, and return its tasks when they have ended.
+sub run_tool
+{
+	my ($self, $name, $lock_timeout, $seconds, @nodes) = @_;
+	my $site = $self->{site};
+	my @tasks = map { +{ %{ Years::Migrations::task($name, $self->{version} + 1, $lock_timeout) }, settings => { statement_timeout => "${seconds}s" } } } @nodes;
+	$site->{clients}->begin($site, $nodes[$_], 'migration', $tasks[$_]) or die "$nodes[$_]{name} does not answer\n" for 0 .. $#nodes;
+	$site->wait_for(2 * $self->{patience}, sub { all { $_->{ended} } @tasks }) or die "migration $name does not end\n";
+	return @tasks;
+}
+
+# On one node, or on two at once, and with a lock_timeout if the last word is one.  Migrations come in
+# order: a node must have had the earlier ones.  One that loses a deadlock or gives up is tried again.
 sub do_migrate
 {
 	my ($self, $name, @nodes) = @_;
 	my $site = $self->{site};
+	my $lock_timeout = ref $nodes[-1] ? undef : pop @nodes;
 	return 'not at work' if !at_work(@nodes);
 	$site->wait_for($self->seconds, sub { all { $self->take_stock($_); $_->{version} == $self->{version} } @nodes })
 	  or return 'it lacks a migration';
-	my @sessions = map { $self->session($_, user => 'app') } @nodes;
-	my @errors = $self->ask(Years::Migrations::sql($name, $self->{version} + 1), @sessions);
+	my $seconds = $self->seconds + ($site->{obstacles}->count ? $Years::Obstacles::SECONDS : 0)
+	  + ((any { $_->{frozen} } $site->present) ? $Years::Waits::NOTICE_SECONDS : 0);
+	my @tasks;
+	$site->wait_for($seconds, sub {
+		$site->let_time_pass if @tasks;
+		@tasks = $self->run_tool($name, $lock_timeout, $seconds, @nodes);
+		return (any { $_->{status} eq 'ok' } @tasks) || !any { $_->{sqlstate} =~ /^(55P03|40P01)$/ } @tasks;
+	});
 	$self->take_stock($_) for @nodes;
-	return (all { $_ } @errors) ? join '; ', @errors : '';
+	return (any { $_->{status} eq 'ok' } @tasks) ? '' : join '; ', map { "$_->{sqlstate} $_->{message}" } @tasks;
+}
+
+sub has_tables { my ($node) = @_; return at_work($node) && $node->{kind} ne 'witness' }
+
+# The job works whenever its node takes writes, until the history ends.
+sub do_job
+{
+	my ($self, $kind, $node) = @_;
+	return $self->{site}{jobs}->add($kind, $node);
+}
+
+sub do_dump
+{
+	my ($self, $node) = @_;
+	return 'not at work' if !has_tables($node);
+	return $self->{site}{obstacles}->open_dump($self->{site}, $node, $self->seconds);
+}
+
+sub do_idle
+{
+	my ($self, $node, $kind) = @_;
+	return 'not at work' if !has_tables($node);
+	return $self->{site}{obstacles}->open_transaction($self->{site}, $node, $kind, $self->seconds);
+}
+
+sub do_read { my ($self, $node) = @_; return $self->do_idle($node, 'reader') }
+
+# An import that is rolled back leaves enough dead rows for autovacuum, which stays on from now on.
+sub do_vacuum
+{
+	my ($self, $node, $table) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !has_tables($node);
+	my $why = $self->try($node, "BEGIN; INSERT INTO $table (id, token) SELECT -i, rpad(i::text, 1800) FROM generate_series(1, 240) i; ROLLBACK");
+	return $why if $why;
+	$site->sql($node, $_) for 'ALTER SYSTEM SET autovacuum = on', 'SELECT pg_reload_conf()';
+	return if $site->wait_for($self->seconds + 5, sub { $site->value($node, "SELECT pid FROM pg_stat_progress_vacuum WHERE relid = '$table'::regclass") });
+	return 'autovacuum does not come';
 }
 
 # Make the database so large that a copy has positions within a table, and lasts a while.
@@ -366,10 +437,10 @@ sub do_import
 	local $site->{open} = 0;
 	my $settled = sub {
 		my %counts = map { $site->value($_, 'SELECT count(*) FROM mark') => 1 } $site->with_tables;
-		return $application->is_idle && keys %counts == 1;
+		return $site->is_idle && keys %counts == 1;
 	};
 	$site->wait_for($self->seconds, $settled) or return 'not in sync';
-	$application->begin($site, $node, 'import');
+	$site->{clients}->begin($site, $node, 'warehouse', $application->task($node, 'import'));
 	$site->wait_for($self->{patience}, $settled) or die "the import does not arrive\n";
 	return;
 }

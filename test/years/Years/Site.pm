@@ -1,8 +1,12 @@
 # The laboratory of torture, with a group whose nodes come and go, and in which life goes on:
-# whenever anybody waits, the application writes, and calls that have failed are made again.
+# whenever anybody waits, the application and its jobs work, waits are judged, and calls that have
+# failed are made again.
 #
 # Besides what Torture::Lab keeps, a node has:
 #	up        its server runs
+#	frozen    the processes of its server, while they are stopped by a signal
+#	cut       "all" or "some" of its lines are; paused: its links are
+#	stops, started_at     how often its server has been stopped, and when it was last started
 #	gone      it has left, or is lost for good
 #	kind      full, witness or inbound; an inbound node has an office
 #	owes      the call that it has yet to finish: join, leave, or sync after a restore
@@ -15,12 +19,18 @@ use warnings;
 use parent 'Torture::Lab';
 use Time::HiRes qw(time);
 use Years::Application;
+use Years::Clients;
+use Years::Jobs;
+use Years::Obstacles;
+use Years::Samples;
+use Years::Waits;
 
 my $CONF = <<'CONF';
 fsync = off
 shared_buffers = 16MB
 max_worker_processes = 32
 autovacuum = off
+autovacuum_naptime = 1s
 jit = off
 statement_timeout = 0
 lock_timeout = 0
@@ -32,13 +42,56 @@ CONF
 sub new
 {
 	my ($class, %opt) = @_;
-	return $class->SUPER::new(%opt, nodes => 0, shim => '', conf => $CONF);
+	return $class->SUPER::new(%opt, nodes => 0, shim => '', conf => $CONF, steps => 0, step_began => time, disturbed_at => 0,
+		map { lc($_) => "Years::$_"->new } qw(Clients Jobs Obstacles Samples Waits));
 }
 
 sub present { my ($self) = @_; return grep { !$_->{gone} } $self->nodes }
 sub members { my ($self) = @_; return grep { $_->{owes} ne 'join' } $self->present }
 sub with_tables { my ($self) = @_; return grep { $_->{kind} ne 'witness' } $self->members }
-sub writable { my ($self) = @_; return grep { $_->{up} && $_->{owes} ne 'sync' } $self->with_tables }
+sub writable { my ($self) = @_; return grep { $_->{up} && !$_->{frozen} && $_->{owes} ne 'sync' } $self->with_tables }
+sub is_idle { my ($self) = @_; return !$self->{clients}->running && !$self->{obstacles}->count }
+
+# An outage begins or ends, which the nodes have yet to notice.
+sub disturb { my ($self) = @_; $self->{disturbed_at} = time; return }
+
+sub connect
+{
+	my ($self, $node, %opt) = @_;
+	return $node->{frozen} ? undef : $self->SUPER::connect($node, %opt);
+}
+
+# Returns the answer to statements on a connection of their own, or undef if there is none in so many
+# seconds.  They may have to wait for an open transaction, so those go on meanwhile.
+sub answer
+{
+	my ($self, $node, $sql, $seconds, %opt) = @_;
+	my $session = $self->connect($node, %opt) or return;
+	my ($began, $answer) = (time);
+	$session->start($sql);
+	until (($answer = $session->poll) || time > $began + $seconds)
+	{
+		my $slow = time > $began + 0.5;
+		$self->carry_on if $slow;
+		$self->SUPER::pause($slow ? 0.05 : 0.003);
+	}
+	$session->close;
+	return $answer;
+}
+
+sub sql
+{
+	my ($self, $node, $sql, %opt) = @_;
+	my $answer = $self->answer($node, $sql, 60, %opt) // die "$node->{name}: no answer\n$sql\n";
+	return $answer->{status} eq 'ok' ? $answer : die "$node->{name}: $answer->{sqlstate} $answer->{message}\n$sql\n";
+}
+
+sub value
+{
+	my ($self, $node, $sql, %opt) = @_;
+	my $answer = $self->answer($node, $sql, 20, %opt);
+	return $answer && $answer->{status} eq 'ok' ? ($answer->{results}[-1] // [])->[0][0] : undef;
+}
 
 sub column
 {
@@ -64,15 +117,51 @@ sub install
 sub start
 {
 	my ($self, $node) = @_;
-	return $node->{up} ||= $self->SUPER::start($node) || die "$node->{name} does not start\n" . $self->tail($node->{log});
+	return 1 if $node->{up};
+	$self->SUPER::start($node) or die "$node->{name} does not start\n" . $self->tail($node->{log});
+	$node->{stops} //= 0;
+	$node->{started_at} = time;
+	$self->disturb;
+	return $node->{up} = 1;
 }
 
 sub stop
 {
 	my ($self, $node, $mode) = @_;
 	return if !delete $node->{up};
+	$node->{stops}++;
+	$self->thaw($node);
+	$self->disturb;
 	$self->SUPER::stop($node, $mode) or die "$node->{name} does not stop\n" . $self->tail($node->{log});
 	return;
+}
+
+# The postmaster comes first, so that it starts no more processes.
+sub freeze
+{
+	my ($self, $node) = @_;
+	my $postmaster = $self->postmaster($node) or die "$node->{name} has no postmaster\n";
+	$node->{frozen} = [$postmaster];
+	kill 'STOP', $postmaster;
+	$self->SUPER::pause(0.01) until (($self->stat_of($postmaster))[0] // 'Z') =~ /[TZ]/;
+	push @{ $node->{frozen} }, $self->children($postmaster);
+	kill 'STOP', @{ $node->{frozen} };
+	return $self->disturb;
+}
+
+sub thaw
+{
+	my ($self, $node) = @_;
+	kill 'CONT', reverse @{ delete $node->{frozen} // return };
+	return $self->disturb;
+}
+
+sub finish
+{
+	my ($self) = @_;
+	$self->thaw($_) for $self->nodes;
+	$self->{obstacles}->finish;
+	return $self->SUPER::finish;
 }
 
 # Nobody can ever connect to an inbound node.
@@ -97,6 +186,7 @@ sub owed_call
 sub pursue
 {
 	my ($self, $node) = @_;
+	return if $node->{frozen};
 	if (!$node->{call})
 	{
 		return if !$node->{up} || time < ($node->{next_try} // 0);
@@ -119,12 +209,37 @@ sub pursue
 	return;
 }
 
+# What has begun goes on, and is watched.
+sub carry_on
+{
+	my ($self) = @_;
+	return if !$self->{steps};    # the group is being founded
+	$self->{clients}->advance;
+	if (my ($at, $samples) = $self->{samples}->poll($self))
+	{
+		$self->{waits}->judge(at => $at, samples => $samples, nodes => [ $self->nodes ], disturbed_at => $self->{disturbed_at},
+			tasks => [ $self->{clients}->tasks ]);
+	}
+	return $self->{obstacles}->tend($self);
+}
+
+# Lets life go on until those who wait now for a node that is away have got on without it, or are convicted.
+sub await_judgment
+{
+	my ($self) = @_;
+	my $waits = $self->{waits};
+	$self->wait_for(3, sub { $waits->last_round > $self->{disturbed_at} }) if $self->{obstacles}->count;
+	my $now = time;
+	return $self->wait_for(30, sub { !$waits->has_suspects($now) });
+}
+
 # Long waits have fewer writes, which would only take CPU from what is waited for.
 sub pause
 {
 	my ($self, $seconds, $busy) = @_;
 	my $writes = $self->{open} && ($busy || $self->{pauses}++ % 4 == 0);
-	$self->{application}->work($self, $writes ? $self->writable : ());
+	$self->carry_on;
+	$_->work($self, $self->writable) for $writes ? @$self{qw(application jobs)} : ();
 	$self->pursue($_) for grep { $_->{owes} } $self->present;
 	return $self->SUPER::pause($seconds);
 }
