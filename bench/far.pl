@@ -7,16 +7,17 @@
 use strict;
 use warnings;
 use FindBin;
-use lib $FindBin::Bin;
+use lib $FindBin::Bin, "$FindBin::Bin/../test/torture/lib";
 use Getopt::Long;
 use Line;
-use List::Util qw(sum uniq);
+use List::Util qw(max sum uniq);
 use Pair;
 use POSIX ();
 use Servers;
 use SlowDisk;
 use Table;
 use Time::HiRes qw(sleep time);
+use Torture::Wire;
 
 my ($only, $alone, $results);
 GetOptions('only=s' => \$only, 'alone' => \$alone, 'results=s' => \$results) or exit 1;
@@ -24,6 +25,7 @@ $| = 1;
 
 my $ours = Pair::Converge->new('pg_converge', 'a', 'b');
 my @pairs = ($alone ? () : (Pair::Subscription->new('subscription', 's', 't'), Pair::Pglogical->new('pglogical', 'p', 'q')), $ours);
+my @columns = ((map { $_->name } @pairs), 'one server');
 my (%line, @rows);
 
 # --- servers and lines -------------------------------------------------------------
@@ -123,7 +125,7 @@ sub report
 	my ($figures, @titles) = @_;
 	for my $i (0 .. $#titles)
 	{
-		push @rows, [ $titles[$i], map { $figures->{ $_->name }[$i] // '' } @pairs ];
+		push @rows, [ $titles[$i], map { $figures->{$_}[$i] // '' } @columns ];
 		note join ' | ', @{ $rows[-1] };
 	}
 	return;
@@ -344,6 +346,129 @@ sub mesh_bytes
 	return;
 }
 
+my @MIGRATIONS = (
+	'ALTER TABLE account ADD note text',
+	'ALTER TABLE account ADD level int NOT NULL DEFAULT 1',
+	'CREATE INDEX ON account (level)',
+	'ALTER TABLE account ADD CHECK (level > 0)',
+	'ALTER TABLE account RENAME note TO remark',
+	q{ALTER TABLE account ALTER remark SET DEFAULT 'new'; UPDATE account SET remark = 'old'},
+	'ALTER TABLE account ALTER level TYPE bigint',
+	'CREATE TABLE invoice (id int PRIMARY KEY, account int REFERENCES account)',
+	'ALTER TABLE account ADD opened timestamptz DEFAULT now()',
+	'ALTER TABLE account DROP remark');
+
+sub session
+{
+	my ($server) = @_;
+	return Torture::Wire->connect(dir => $work, port => $port{$server}, user => 'app', dbname => 'postgres', timeout => 120)
+	  // die "$server takes no connection\n";
+}
+
+# Call a function in a process of its own.  Returns a function that waits for the numbers that it returns.
+sub in_background
+{
+	my ($function) = @_;
+	my $pid = open(my $from, '-|') // die "fork: $!\n";
+	return sub { my @numbers = split ' ', <$from> // ''; close $from or die "a client has failed\n"; return \@numbers } if $pid;
+	print join ' ', eval { $function->() };
+	warn $@ if $@;
+	POSIX::_exit($@ ? 1 : 0);
+}
+
+# Read an account and then update it, as an ORM does, until a file exists.  Returns how many transactions
+# have failed, and the seconds that the longest one has waited for the server.
+sub orm_client
+{
+	my ($server, $id, $stop) = @_;
+	my ($session, $failed, $longest) = (session($server), 0, 0);
+	until (-e $stop)
+	{
+		my $waited = 0;
+		for my $sql ("BEGIN; SELECT balance FROM account WHERE id = $id", "UPDATE account SET balance = balance + 1 WHERE id = $id; COMMIT")
+		{
+			sleep 0.02;
+			my $start = time;
+			my $answer = $session->query($sql);
+			$waited += time - $start;
+			die "$server: $answer->{message}\n" if $answer->{status} eq 'lost';
+			next if $answer->{status} eq 'ok';
+			$failed++;
+			$session->query('ROLLBACK');
+			last;
+		}
+		$longest = max($longest, $waited);
+	}
+	return $failed, $longest;
+}
+
+# Run the migrations as a careful tool does: each with a lock_timeout, and again after a second if it fails for a lock.
+sub migration_tool
+{
+	my ($server) = @_;
+	my ($session, $retries) = (session($server), 0);
+	for my $version (1 .. @MIGRATIONS)
+	{
+		sleep 0.2;
+		my $answer = $session->query("BEGIN; SET LOCAL lock_timeout = '2s'; $MIGRATIONS[$version - 1]; "
+			  . "INSERT INTO schema_migrations VALUES ($version); COMMIT");
+		next if $answer->{status} eq 'ok';
+		die "$server: migration $version: $answer->{message}\n" if $answer->{sqlstate} !~ /^(55P03|40P01|40001)$/ || ++$retries > 20;
+		$session->query('ROLLBACK');
+		sleep 0.8;
+		redo;
+	}
+	return;
+}
+
+# What clients here and there feel of the migrations here, while a reader there has the table for so many seconds.
+sub feel_migrations
+{
+	my ($here, $there, $reader_seconds, $synced) = @_;
+	my $stop = "$work/stop";
+	unlink $stop;
+	as_app($here, 'CREATE TABLE schema_migrations (version int PRIMARY KEY); CREATE TABLE account (id int PRIMARY KEY, balance int); '
+		  . 'INSERT INTO account SELECT i, 0 FROM generate_series(1, 1000) i');
+	$synced->();
+	my @clients = map { my $id = $_; in_background(sub { orm_client($id <= 4 ? $here : $there, $id, $stop) }) } 1 .. 8;
+	my $reader = $reader_seconds && in_background(sub {
+		as_app($there, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM account; SELECT pg_sleep($reader_seconds); COMMIT");
+		return;
+	});
+	until_is($there, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'", $reader ? 1 : 0);
+	my $start = time;
+	my $done = eval { migration_tool($here); $synced->(); 1 };
+	my ($error, $seconds) = ($@, time - $start);
+	open my $file, '>', $stop or die "$stop: $!\n";
+	close $file;
+	my @felt = map { $_->() } @clients;
+	die $error if !$done;
+	$reader->() if $reader;
+	$synced->();
+	as_app($here, 'DROP TABLE schema_migrations, invoice, account');
+	return [ sum(map { $_->[0] } @felt), (map { sprintf '%.0f', 1000 * max map { $_->[1] } @felt[@$_] } [ 0 .. 3 ], [ 4 .. 7 ]), seconds($seconds) ];
+}
+
+sub migrations
+{
+	ctl('plain', 'start');
+	q1('plain', 'ALTER DATABASE postgres OWNER TO app');
+	shape(150);
+	for ([ 0, '150 ms, ten migrations beside four clients on each node' ], [ 10, '150 ms, the same while the other node has a reader for 10 s' ])
+	{
+		my ($reader_seconds, $title) = @$_;
+		report(
+			{   pg_converge => feel_migrations('a', 'b', $reader_seconds, sub { $ours->synced }),
+				'one server' => feel_migrations('plain', 'plain', $reader_seconds, sub { }) },
+			"$title: transactions that fail",
+			'    longest wait of a transaction on the node that migrates, ms',
+			'    on the other node, ms',
+			'    all migrations are done after, s');
+	}
+	ctl('plain', '-m', 'fast', 'stop');
+	return;
+}
+
 # b can connect to a, but not a to b.  The nodes stay so, which is why this comes last.
 sub one_way
 {
@@ -380,7 +505,8 @@ ${\ Table::markdown(\@head, @rows) }
 All servers and lines run on one machine, with fsync = off. Delays are round trips. The lines and the slow disk are simulated: a line loses no packets
 and has no slow start and a window of 64 MB, and the disk serves any number of reads at once. pg_converge, set up as in the README, replicates in both directions, the others in one. The subscription
 has `binary = true` and no `streaming`, which would not begin below `logical_decoding_work_mem`. A commit that waits is at level `all`, or has the
-subscriber as its synchronous standby. Each figure is from one run; an empty cell was not measured.
+subscriber as its synchronous standby. During the migrations, each client reads a row and updates it 20 ms later, at READ COMMITTED; "one server" has the clients of both
+nodes, and no extension. Each figure is from one run; an empty cell was not measured.
 
 ${\ Table::environment('a', $other, $load) }
 PAGE
@@ -397,6 +523,7 @@ my @measurements = (
 	[ 'thin-line',        \&thin_line ],
 	[ 'round-trips',      \&round_trips ],
 	[ 'mesh-bytes',       \&mesh_bytes ],
+	[ 'migrations',       \&migrations ],
 	[ 'one-way',          \&one_way ]);
 my @names = map { $_->[0] } @measurements;
 my %wanted = map { $_ => 1 } $only ? split /\s*,\s*/, $only : @names;
@@ -416,6 +543,6 @@ for my $measurement (grep { $wanted{ $_->[0] } } @measurements)
 	$_->synced for @pairs;
 	note sprintf '%s took %.0f s', $measurement->[0], time - $start;
 }
-my @head = ('figure', map { $_->name } @pairs);
+my @head = ('figure', @columns);
 Table::print_rows(\@head, @rows);
 write_page($results, $load, @head) if $results;

@@ -2,10 +2,10 @@
 # bench/far.sh [--only NAME,...] [--alone] [--results]
 #
 # Nodes that are far apart, on bad lines and slow disks, beside a subscription and pglogical in the
-# same run; far.pl says what is measured.  No pass or fail.  It takes about six minutes.
+# same run; far.pl says what is measured.  No pass or fail.  It takes about seven minutes.
 #
 # Names for --only: long-line busy-line slow-disk line-that-breaks behind-a-batch thin-line
-# round-trips mesh-bytes one-way.
+# round-trips mesh-bytes migrations one-way.
 # --alone measures only pg_converge; otherwise Debian's pglogical is installed if it is missing.
 # --results writes the table to bench/RESULTS-far.md too.
 set -euo pipefail
@@ -16,6 +16,7 @@ case " $* " in *" --alone "*) others= ;; *) others=yes ;; esac
 cvg_begin_built ${others:+--peer pglogical}
 
 # the ports are those of Servers.pm; far.pl starts the servers that it needs
+bench_initdb plain 1 plain
 for server in a:2 b:3 m1:11 m2:12 m3:13 m4:14; do
 	bench_initdb "${server%:*}" "${server#*:}" pg_converge
 done
