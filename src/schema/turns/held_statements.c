@@ -261,7 +261,7 @@ await_holds(List *locks, bool nowait)
 	while (find_barred(locks, true, &barred))
 	{
 		bool		drops_snapshot = ActivePortal == NULL && MyBgworkerEntry == NULL &&
-			ActiveSnapshotSet() && !IsolationUsesXactSnapshot();
+			!IsSubTransaction() && ActiveSnapshotSet() && !IsolationUsesXactSnapshot();
 
 		check_wait(db, &barred, began, nowait);
 		if (drops_snapshot)
