@@ -124,7 +124,10 @@ $g->all('CREATE ROLE app; CREATE TABLE owned (id int PRIMARY KEY); ALTER TABLE o
 	  . 'GRANT USAGE ON SCHEMA converge TO app; GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO app');
 $g->replicate('owned');
 $reader->query_safe('BEGIN; LOCK TABLE owned IN ACCESS SHARE MODE');
+$g->pause;    # or else the command would wait on its own node
 $a->sql(q{SET ROLE app; SELECT converge.execute_ddl('ALTER TABLE owned ADD COLUMN more int')});
+$g->resume;
+$b->wait_for("SELECT $reader_pid = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'");
 $reader->query("SELECT v FROM t;\nROLLBACK");
 like($reader->{stderr}, qr/waiting for a lock held by its own transaction/, 'nor does a reader wait for a definition that its table lock holds up');
 $reader->{stderr} = '';
