@@ -22,6 +22,7 @@
 #include "core/members/group_id.h"
 #include "core/schema/id_values.h"
 #include "core/stream/contention.h"
+#include "node/backend/cache_check.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/host_list.h"
@@ -450,6 +451,9 @@ static const struct
 		"Automatically resyncs with a peer when no change log has the changes that this node "
 		"is missing.",
 		"If this is off, the node waits for converge.resync() or converge.join()."},
+	{"converge.check_caches", &cvg_check_caches, PGC_SUSET,
+		"Checks each answer of a filter or cache against the tables.",
+		"This is for developers. It slows down writes, and a wrong answer restarts the server."},
 	{"converge.compression", &cvg_compression, PGC_SUSET,
 		"Asks peers to compress the changes that they send."},
 	{"converge.exchange", &cvg_exchange, PGC_SIGHUP,

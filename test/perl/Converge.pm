@@ -241,7 +241,9 @@ sub new_server
 	}
 	my $server = PostgreSQL::Test::Cluster->new($name, %cluster);
 	Initdb::init($server, extension => $opt{extension}, extra => [ '-E', 'UTF8', '--no-locale' ], %{ $opt{init} || {} });
-	$server->append_conf('postgresql.conf', settings() . ($opt{conf} || ''));
+	# earlier releases do not know this setting
+	my $check = $opt{cluster}{install_path} ? '' : "converge.check_caches = on\n";
+	$server->append_conf('postgresql.conf', settings() . $check . ($opt{conf} || ''));
 	Pace::begin();
 	return $server;
 }

@@ -385,7 +385,7 @@ for my $node ($lab->nodes)
 		{
 			# what no fault may cause; a PANIC of a file that cannot be written is one
 			# that some do
-			ok(0, "$node->{name}: $_") if /TRAP: |terminated by signal (11|7|8): |cache lookup failed|could not read block|invalid page|ERRORDATA_STACK_SIZE/
+			ok(0, "$node->{name}: $_") if /TRAP: |wrong answer of the |terminated by signal (11|7|8): |cache lookup failed|could not read block|invalid page|ERRORDATA_STACK_SIZE/
 			  && !/PANIC:  could not/ && !$crashes++;
 		}
 	}

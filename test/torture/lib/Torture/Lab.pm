@@ -167,6 +167,7 @@ tcp_keepalives_idle = 2
 tcp_keepalives_interval = 1
 tcp_keepalives_count = 2
 tcp_user_timeout = 4000
+converge.check_caches = on
 converge.heartbeat_interval = '400ms'
 converge.max_retry_interval = '1s'
 converge.connect_timeout = '2s'
