@@ -154,7 +154,10 @@ cvg_require_preload(void)
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
 }
 
-/* Under CvgShared.lock.  InvalidOid finds a free slot. */
+/*
+ * Return the slot of a database, or NULL; InvalidOid finds a free slot.  The answer stays true only
+ * while the caller holds CvgShared.lock.
+ */
 static CvgDb *
 slot_of(Oid dboid)
 {
@@ -177,6 +180,16 @@ cvg_db_find(Oid dboid)
 	result = slot_of(dboid);
 	LWLockRelease(&cvg_shared->lock);
 	return result;
+}
+
+const CvgDb *
+cvg_db_peek(void)
+{
+	static const CvgDb *last_found = NULL;
+
+	if (cvg_shared != NULL && (last_found == NULL || last_found->dboid != MyDatabaseId))
+		last_found = slot_of(MyDatabaseId);
+	return last_found;
 }
 
 void

@@ -287,6 +287,12 @@ extern void cvg_require_preload(void);
 /* The slot if there is one (ready or not), else NULL.  Never an error. */
 extern CvgDb *cvg_db_find(Oid dboid);
 
+/*
+ * Like cvg_db_find(MyDatabaseId), but without a lock, for checks that every statement makes.  The
+ * slot may be released at any time, so use it only to decide whether a closer look is needed.
+ */
+extern const CvgDb *cvg_db_peek(void);
+
 /* Find or make the slot (not ready).  ERROR when all are taken. */
 extern CvgDb *cvg_db_acquire(Oid dboid);
 extern void cvg_db_release(Oid dboid);

@@ -229,11 +229,30 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 	return linked;
 }
 
+/* Is the link to a member at work, with no entry that fails or waits for another origin's? */
+static bool
+direct_link_is_flowing(CvgDb *db, const CvgNodeTurn *member)
+{
+	int			peer = cvg_peer_find(db, member->name);
+	CvgPeerSlot link;
+	CvgStuckEntry stuck;
+
+	if (peer < 0)
+		return false;
+	link = cvg_peer_get_at(db, peer);
+	return link.pid != 0 && link.greeted && !link.paused && !link.waits &&
+		!cvg_stuck_get(db, peer, &stuck);
+}
+
 TimestampTz
-cvg_entries_blocked_since(CvgDb *db)
+cvg_entries_blocked_since(CvgDb *db, const CvgNodeTurn *member)
 {
 	TimestampTz since = 0;
 
+	if (member->slot == CVG_THIS_NODE || direct_link_is_flowing(db, member))
+		return 0;
+
+	/* the member's entries may come on any link, and may depend on those of any origin */
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgStuckEntry stuck;
@@ -258,14 +277,11 @@ cvg_postpones_changes(const CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Every statement asks this, in every database. */
 bool
 cvg_any_holds(bool writes)
 {
-	static const CvgDb *db = NULL;
+	const CvgDb *db = cvg_db_peek();
 
-	for (int i = 0; (db == NULL || db->dboid != MyDatabaseId) && i <= CVG_MAX_DATABASES; i++)
-		db = i < CVG_MAX_DATABASES && cvg_shared != NULL ? &cvg_shared->db[i] : NULL;
 	return db != NULL && (cvg_db_turn_unlocked(db)->nholds > 0 ||
 						  (writes && !cvg_db_turn_unlocked(db)->no_key_holds));
 }

@@ -59,6 +59,7 @@ typedef struct CvgHold
 	bool		is_whole;		/* the claim is from a whole turn, and its lock mode is a guess */
 	TimestampTz since;
 	int64		needed;			/* see cvg_hold_is_over() */
+	TimestampTz committed_at;	/* when we heard that its migration has ended; 0 until then */
 } CvgHold;
 
 /* What this node has given up waiting for. */
@@ -175,8 +176,10 @@ extern void cvg_turn_announce(CvgDb *db);
 /* Can the entries of a member be expected to be applied here, without anybody's help? */
 extern bool cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member);
 
-/* Since when has a link been stuck on an entry that waits for a lock?  0 if none is. */
-extern TimestampTz cvg_entries_blocked_since(CvgDb *db);
+/*
+ * Since when has a lock on this node kept a member's entries from being applied?  0 if none does.
+ */
+extern TimestampTz cvg_entries_blocked_since(CvgDb *db, const CvgNodeTurn *member);
 
 /* Are receivers to postpone changes of locked rows (schema/turns/deadlocks.c)?  Takes no lock. */
 extern bool cvg_postpones_changes(const CvgDb *db);

@@ -22,6 +22,7 @@
 #include "core/base/backoff.h"
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
+#include "node/backend/lock_blockers.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
@@ -33,16 +34,10 @@
 #include "replication/session/read_wait.h"
 #include "storage/log/attach.h"
 #include "storage/proc.h"
-#include "storage/procarray.h"
-#include "utils/array.h"
-#include "utils/fmgrprotos.h"
 #include "utils/timestamp.h"
 
 /* Nobody tells us that a receiver waits for a lock, or has heard of somebody through others. */
 #define LOOK_AGAIN_MS	20
-
-/* The longest chain of waiting processes that we follow. */
-#define MAX_WAITERS		64
 
 /* What is here, by origin, indexed like the origin slots. */
 typedef struct Applied
@@ -252,39 +247,26 @@ read_fixed(Wait *w, Snapshot snapshot)
 }
 
 /*
- * Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile
- * does no harm.
+ * Return whether a receiver waits for a lock of this process, directly or through other processes.
+ * A wait that ends while we follow it does no harm.
  */
 bool
 cvg_apply_waits_for_us(CvgDb *db)
 {
 	int			receivers[CVG_MAX_PEERS];
-	List	   *pids = NIL;
+	List	   *blockers = NIL;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		receivers[i] = cvg_db_peers(db)->slots[i].in_use ? cvg_db_peers(db)->slots[i].pid : 0;
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		blockers = list_concat_unique_int(blockers, cvg_lock_blockers(receivers[i]));
+	for (int i = 0; i < Min(list_length(blockers), CVG_MAX_FOLLOWED_WAITS); i++)
 	{
-		PGPROC	   *proc = receivers[i] != 0 ? BackendPidGetProc(receivers[i]) : NULL;
-
-		if (proc != NULL && proc->waitLock != NULL)
-			pids = list_append_unique_int(pids, receivers[i]);
-	}
-	for (int i = 0; i < Min(list_length(pids), MAX_WAITERS); i++)
-	{
-		ArrayType  *blockers = DatumGetArrayTypeP(
-			DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(list_nth_int(pids, i))));
-		int32	   *items = (int32 *) ARR_DATA_PTR(blockers);
-		int			nitems = ArrayGetNItems(ARR_NDIM(blockers), ARR_DIMS(blockers));
-
-		for (int k = 0; k < nitems; k++)
-		{
-			if (items[k] == MyProcPid && !list_member_int(pids, MyProcPid))
-				return true;
-			pids = list_append_unique_int(pids, items[k]);
-		}
+		if (list_nth_int(blockers, i) == MyProcPid)
+			return true;
+		blockers = list_concat_unique_int(blockers, cvg_lock_blockers(list_nth_int(blockers, i)));
 	}
 	return false;
 }

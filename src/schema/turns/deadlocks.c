@@ -19,33 +19,13 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "node/backend/lock_blockers.h"
 #include "node/shmem/peer_slots.h"
 #include "schema/turns/deadlocks.h"
 #include "storage/procarray.h"
-#include "utils/array.h"
-#include "utils/fmgrprotos.h"
-
-/* We look at no more processes for one chain. */
-#define MAX_FOLLOWED	256
 
 /* Receivers postpone changes for so long after we have seen the need. */
 #define POSTPONE_MS		1000
-
-/* The processes that keep one from getting the lock it waits for. */
-static List *
-blockers_of(pid_t pid)
-{
-	const PGPROC *proc = BackendPidGetProc(pid);
-	List	   *pids = NIL;
-	ArrayType  *array;
-
-	if (proc == NULL || proc->waitLock == NULL)
-		return NIL;
-	array = DatumGetArrayTypeP(DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(pid)));
-	for (int i = 0; i < ArrayGetNItems(ARR_NDIM(array), ARR_DIMS(array)); i++)
-		pids = lappend_int(pids, ((int32 *) ARR_DATA_PTR(array))[i]);
-	return pids;
-}
 
 /* Return the chain that ends at a process; it is empty if the process is no such end. */
 static CvgWaitChain
@@ -77,7 +57,7 @@ follow(pid_t start, bool is_migrator, const CvgTurn *own, List *waiters, int64 p
 	bool		has_worker = false;
 	int			ndirect = 0;
 
-	for (int i = 0; i < Min(list_length(pids), MAX_FOLLOWED); i++)
+	for (int i = 0; i < Min(list_length(pids), CVG_MAX_FOLLOWED_WAITS); i++)
 	{
 		pid_t		pid = list_nth_int(pids, i);
 		CvgWaitChain chain = chain_ending_at(pid, own, waiters, i == 0 && is_migrator);
@@ -86,7 +66,7 @@ follow(pid_t start, bool is_migrator, const CvgTurn *own, List *waiters, int64 p
 		if (chain.waiter == NULL && chain.migrator == 0)
 		{
 			has_worker |= proc != NULL && proc->waitLock != NULL && !CVG_IS_CLIENT(proc);
-			pids = list_concat_unique_int(pids, blockers_of(pid));
+			pids = list_concat_unique_int(pids, cvg_lock_blockers(pid));
 			ndirect = i == 0 ? list_length(pids) : ndirect;
 			continue;
 		}

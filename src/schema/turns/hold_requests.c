@@ -293,9 +293,24 @@ has_postponed_changes(CvgDb *db, List *missing)
 }
 
 /*
- * Blame a locker that is in the way, unless the server will deal with it.  Returns true if it is
- * about to fail, since it waits for the migrator.  As on one server, that is so if it has not yet
- * waited for deadlock_timeout.  Otherwise the migrator fails.
+ * A transaction that has a relation locked waits for the migrator that wants it: a deadlock.
+ * Return whether the waiting session is the victim, rather than the migrator.  As on one server,
+ * that is so if the session's check for deadlocks comes after the migrator began to wait.  It also
+ * is if the hold let it in as a reader, which a lock would not have done.
+ */
+static bool
+waiter_is_deadlock_victim(const Request *request, const CvgWaitChain *chain)
+{
+	bool		in_attempt = request->stage != CVG_NOT_HELD;
+
+	Assert(chain->migrator == request->migrator && chain->waiter != NULL);
+	return chain->waiter->admits_readers ||
+		(in_attempt && !chain->has_worker && chain->waiter->checks_at > request->began);
+}
+
+/*
+ * Name in the answer a transaction whose lock is in the migrator's way, and whom it waits for in
+ * turn.  Returns true if it is about to fail as the victim of a deadlock, and so worth waiting for.
  */
 static bool
 judge_locker(const CvgHoldScene *scene, const Request *request, const CvgNodeTurn *node,
@@ -304,23 +319,34 @@ judge_locker(const CvgHoldScene *scene, const Request *request, const CvgNodeTur
 	const CvgTurn *own = &((CvgNodeTurn *) linitial(scene->nodes))->turn;
 	CvgWaitChain chain = cvg_follow_waits(locker->pid, own, scene->waiters, request->migrator);
 	const CvgWaiter *waiter = chain.waiter;
-	bool		is_held = waiter != NULL && OidIsValid(waiter->relid);
-	bool		is_doomed = false;
 
-	/* our own migrator is about to wait for it in the lock manager */
-	if (chain.migrator == request->migrator && !is_held)
+	if (chain.migrator != request->migrator)
+	{
+		blame(answer, locker->name, locker->pid, chain.migrator);
 		return false;
-	if (chain.migrator == request->migrator &&
-		waiter->ticket > cvg_turn_find(&node->turn, request->migrator)->granted)
-		chain.migrator = 0;		/* it goes on when this attempt fails */
-	else if (chain.migrator == request->migrator)
-		is_doomed = waiter->admits_readers ||
-			(request->stage != CVG_NOT_HELD && !chain.has_worker &&
-			 waiter->checks_at > request->began);
-	if (is_doomed && GetCurrentTimestamp() >= waiter->checks_at)
+	}
+
+	/* it waits for a real lock of our own migrator, so the server will find the deadlock */
+	if (waiter == NULL || !OidIsValid(waiter->relid))
+		return false;
+
+	/* it waits for a hold of this very attempt, and goes on if the attempt fails */
+	if (waiter->ticket > cvg_turn_find(&node->turn, request->migrator)->granted)
+	{
+		blame(answer, locker->name, locker->pid, 0);
+		return false;
+	}
+
+	/* the migrator fails when the answer shows it the cycle */
+	if (!waiter_is_deadlock_victim(request, &chain))
+	{
+		blame(answer, locker->name, locker->pid, request->migrator);
+		return false;
+	}
+	if (GetCurrentTimestamp() >= waiter->checks_at)
 		cvg_waiter_order(scene->db, waiter, CVG_WAITER_FAILS);
-	blame(answer, locker->name, locker->pid, is_doomed ? 0 : chain.migrator);
-	return is_doomed;
+	blame(answer, locker->name, locker->pid, 0);
+	return true;
 }
 
 /* ----------------------------------------------------------------
@@ -416,7 +442,7 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 	  CvgHoldAnswer *answer)
 {
 	int64		limit_ms = cvg_turn_find(&node->turn, request->migrator)->attempt_ms;
-	bool		any_doomed = false;
+	bool		has_victim = false;
 
 	limit_ms = limit_ms != 0 ? Min(limit_ms, CVG_LONGEST_ATTEMPT_MS) : CVG_LONGEST_ATTEMPT_MS / 2;
 	while (request->stage != CVG_HOLD_QUIET)
@@ -426,7 +452,7 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 			if (locker->is_autovacuum)
 				(void) kill(locker->pid, SIGINT);
 			if (locker->is_awaited || locker->spans_transactions)
-				any_doomed |= judge_locker(scene, request, node, locker, answer);
+				has_victim |= judge_locker(scene, request, node, locker, answer);
 		}
 		if (answer->name != 0 || has_postponed_changes(scene->db, relations))
 			break;
@@ -438,7 +464,7 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 		return CVG_HOLD_HELD;
 	}
 	if (!cvg_has_passed(request->began, GetCurrentTimestamp(),
-						limit_ms + (any_doomed ? 2 * (int64) DeadlockTimeout : 0)))
+						limit_ms + (has_victim ? 2 * (int64) DeadlockTimeout : 0)))
 		return CVG_HOLD_DRAINING;
 	foreach_ptr(CvgLocker, locker, request->lockers)
 		locker->since = locker->is_awaited ? 0 : locker->since;
@@ -474,21 +500,37 @@ consider_attempt(const CvgHoldScene *scene, Request *request, const CvgNodeTurn 
 	return drain(scene, request, node, due, answer);
 }
 
+/* Has holds.c ended the hold on one of these relations (Wanted *) in the middle of an attempt? */
+static bool
+has_lost_hold(CvgDb *db, const Request *request, List *relations)
+{
+	foreach_ptr(Wanted, wanted, relations)
+	{
+		if (stage_of(cvg_db_turn_unlocked(db), request, wanted) == CVG_NOT_HELD)
+			return true;
+	}
+	return false;
+}
+
+/* Bring the holds of a request one step closer to being in place, and return the answer's state. */
 static CvgHoldState
 serve(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, CvgHoldAnswer *answer)
 {
-	List	   *missing;
-	List	   *due = NIL;
+	List	   *missing;		/* the relations that are not held yet */
+	List	   *due = NIL;		/* those of them that the migrator wants held right now */
 
 	/* a node that is joining has no writers */
 	if (cvg_join_state(scene->db) != CVG_JOIN_NONE)
 		return CVG_HOLD_HELD;
 	if (!cvg_entries_can_come(scene->db, node))
 		return CVG_HOLD_UNABLE;
+
+	/* the claims may name tables that earlier entries of that node create */
 	if (node->applied < request->backlog)
 		return CVG_HOLD_BEHIND;
 	if (request->wanted_mcxt == NULL)
 		look_up_claims(request, &node->turn);
+
 	missing = find_missing(scene->db, request, &node->turn);
 	if (missing == NIL)
 		return CVG_HOLD_HELD;
@@ -496,15 +538,17 @@ serve(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, CvgH
 	{
 		if (cvg_claim_needs_hold(&node->turn, &wanted->claim))
 			due = lappend(due, wanted);
-
-		/* holds.c may have ended a hold in the middle of an attempt */
-		if (request->stage != CVG_NOT_HELD && cvg_claim_needs_hold(&node->turn, &wanted->claim) &&
-			stage_of(cvg_db_turn_unlocked(scene->db), request, wanted) == CVG_NOT_HELD)
-			reopen(scene->db, request);
 	}
-	look_for_lockers(scene->db, request, request->stage != CVG_NOT_HELD ? due : missing);
-	return request->stage != CVG_NOT_HELD ? drain(scene, request, node, due, answer) :
-		consider_attempt(scene, request, node, missing, due, answer);
+	if (request->stage != CVG_NOT_HELD && has_lost_hold(scene->db, request, due))
+		reopen(scene->db, request);
+
+	if (request->stage == CVG_NOT_HELD)
+	{
+		look_for_lockers(scene->db, request, missing);
+		return consider_attempt(scene, request, node, missing, due, answer);
+	}
+	look_for_lockers(scene->db, request, due);
+	return drain(scene, request, node, due, answer);
 }
 
 CvgHoldAnswer

@@ -33,15 +33,20 @@
 #define SOON_MS			10
 #define NOW_AND_THEN_MS	100
 
-/* Has a lock kept entries from being applied for a while?  Then the migration may be among them. */
+/*
+ * Has a lock on this node kept the committed migration of a hold from being applied for too long?
+ */
 static bool
-entries_are_blocked(CvgDb *db)
+migration_is_blocked(CvgDb *db, const CvgNodeTurn *node, const CvgHold *hold)
 {
-	TimestampTz since = cvg_entries_blocked_since(db);
+	TimestampTz since = cvg_entries_blocked_since(db, node);
 
-	return since != 0 && cvg_has_passed(since, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
+	Assert(hold->committed_at != 0);
+	return since != 0 &&
+		cvg_has_passed(Max(since, hold->committed_at), GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
 }
 
+/* Return whether a hold is to be removed.  Notes in it when its migration has committed. */
 static bool
 is_over(const CvgHoldScene *scene, CvgHold *hold)
 {
@@ -54,7 +59,11 @@ is_over(const CvgHoldScene *scene, CvgHold *hold)
 							 &hold->needed))
 			return true;
 		if (hold->needed >= 0)
-			return entries_are_blocked(scene->db);
+		{
+			if (hold->committed_at == 0)
+				hold->committed_at = GetCurrentTimestamp();
+			return migration_is_blocked(scene->db, node, hold);
+		}
 		return hold->claim.is_brief && cvg_claim_is_granted(&node->turn, &hold->claim) &&
 			cvg_has_passed(hold->since, GetCurrentTimestamp(), BRIEF_MS);
 	}

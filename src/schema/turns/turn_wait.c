@@ -284,7 +284,7 @@ awaits_unrelated(const Wait *w, const CvgNodeTurn *member)
 		member->applied < cvg_turn_last_migration(&member->turn) && cvg_node_is_heard(member) &&
 		!cvg_has_passed(w->began, GetCurrentTimestamp(),
 						LockTimeout > 0 ? Min(LockTimeout, UNRELATED_MS) : UNRELATED_MS) &&
-		cvg_entries_can_come(w->db, member) && cvg_entries_blocked_since(w->db) == 0;
+		cvg_entries_can_come(w->db, member) && cvg_entries_blocked_since(w->db, member) == 0;
 }
 
 /* Has the node made this attempt fail?  A whole turn cannot say that it has given up. */
