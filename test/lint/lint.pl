@@ -350,9 +350,9 @@ for my $file (@all)
 		$n++;
 		push @todo, "$file:$n" if $line =~ /\b(TODO|FIXME|XXX|HACK)\b|not (yet )?implemented/;
 		push @outside, "$file:$n" if $line =~ m{\.\./shared|/work/};
-		# the pause of a loop that looks again, in a specification, is no sleep; nor is one that keeps a pace
+		# the pause of a loop that looks again, in a test's SQL, is no sleep; nor is one that keeps a pace
 		push @sleeps, "$file:$n"
-		  if !($file =~ /\.spec$/ && $line =~ /^\s*PERFORM pg_sleep\(0\.05\);$/)
+		  if !($file =~ m{\.spec$|^test/t/} && $line =~ /^\s*PERFORM pg_sleep\(0\.05\);$/)
 		  && !($file eq 'src/node/peer/worker_main.c' && $line =~ /^\s*pg_usleep\(\(long\) us\);$/)
 		  && $file =~ m{^(src|sql|test)/}
 		  && $line =~ /\bpg_usleep\(|\busleep\s*\(|pg_sleep\(|^\s*sleep\s*\(?\s*\d/;

@@ -10,7 +10,9 @@ $g->migrate(<<'SQL');
 CREATE TABLE slow (id int PRIMARY KEY); INSERT INTO slow VALUES (1);
 CREATE TABLE orders (id int PRIMARY KEY); CREATE TABLE log (id int PRIMARY KEY);
 CREATE FUNCTION pass_gate() RETURNS bool LANGUAGE plpgsql AS $$ BEGIN
-	WHILE EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND objid = 68) LOOP PERFORM pg_sleep(0.1); END LOOP;
+	WHILE EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND objid = 68) LOOP
+		PERFORM pg_sleep(0.05);
+	END LOOP;
 	RETURN true;
 END $$
 SQL
