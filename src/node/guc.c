@@ -20,6 +20,7 @@
 #include "node/compat.h"
 
 #include "core/members/group_id.h"
+#include "core/members/id_shares.h"
 #include "core/schema/id_values.h"
 #include "core/stream/contention.h"
 #include "node/backend/cache_check.h"
@@ -82,6 +83,7 @@ CvgTopology cvg_topology;
 uint32		cvg_topology_version = 0;
 
 static char *peers_text = NULL;
+static char *id_share_range_text = NULL;	/* read by catalog/share_range.c */
 static char *guarantees_text = NULL;
 static char *topology_text = NULL;
 
@@ -122,6 +124,18 @@ check_group_id(char **newval, void **extra, GucSource source)
 		return true;
 	GUC_check_errdetail("A group id consists of %d lower-case hexadecimal digits.",
 						CVG_GROUP_ID_DIGITS);
+	return false;
+}
+
+static bool
+check_id_share_range(char **newval, void **extra, GucSource source)
+{
+	CvgShareRange range;
+
+	if (*newval == NULL || cvg_share_range_parse(*newval, &range))
+		return true;
+	GUC_check_errdetail("Give the first and the last id share, from 1 to %d, as in \"9-16\".",
+						CVG_MAX_ID_SHARES);
 	return false;
 }
 
@@ -567,6 +581,12 @@ cvg_guc_init(void)
 							   "Identifies the group that this node belongs to.",
 							   "This is set automatically. Nodes of different groups do not connect.",
 							   &cvg_group_id, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, check_group_id, NULL, NULL);
+	DefineCustomStringVariable("converge.id_share_range",
+							   "Sets the id shares that the nodes of this group may use.",
+							   "Groups with separate ranges generate different ids. An empty "
+							   "string allows all shares.",
+							   &id_share_range_text, "", PGC_SUSET, 0, check_id_share_range,
+							   NULL, NULL);
 	DefineCustomStringVariable("converge.node_database",
 							   "Identifies the database that owns the node name.",
 							   "This is set automatically. It keeps a copy made with pg_dump "

@@ -4,7 +4,8 @@
  * The model has what core/members/id_shares.h relies on: rosters that spread slowly, members that
  * grant a number once, and messages that fail.  Newcomers become members and deal numbers
  * themselves, and members leave.  What must hold: no two nodes have the same share; and when all
- * answer, every newcomer gets one while there are enough.
+ * answer, every newcomer gets one while there are enough.  Half of the groups have a range of
+ * shares, which no node may leave.
  */
 #include "seeds.h"
 
@@ -49,7 +50,8 @@ typedef struct Node
 } Node;
 
 static Node nodes[NODES];
-static int	total;
+static int	total;			/* shares in the range */
+static CvgShareRange range;
 static int	now;
 static bool faults;
 
@@ -170,6 +172,8 @@ become_member(int n)
 {
 	Node	   *node = &nodes[n];
 
+	if (node->wanted < range.first || node->wanted > range.last)
+		fail("node %d has id share %d, outside of %d-%d", n, node->wanted, range.first, range.last);
 	for (int m = 0; m < NODES; m++)
 	{
 		if (nodes[m].state == MEMBER && nodes[m].view.rows[m].number == node->wanted)
@@ -191,14 +195,14 @@ end_round(int n, bool granted)
 	CvgShareHolder holders[NODES * NODES];
 	int			nholders = survey(n, holders);
 
-	if (granted && nholders > 0 && cvg_share_is_safe(holders, nholders, node->wanted))
+	if (granted && nholders > 0 && cvg_share_is_safe(holders, nholders, range, node->wanted))
 	{
 		become_member(n);
 		return;
 	}
 	node->wanted = 0;
 	if (nholders > 0 && node->tries++ < total + NODES)
-		node->wanted = cvg_share_choose(holders, nholders, total);
+		node->wanted = cvg_share_choose(holders, nholders, range);
 	node->stamp = ++now;
 	node->next = 0;
 	node->state = node->wanted != 0 ? RESERVING : OUTSIDE;
@@ -308,9 +312,11 @@ run_history(void)
 
 	memset(nodes, 0, sizeof(nodes));
 	total = below(2) == 0 ? 3 + below(6) : 1 << NODES;
+	range.first = 1 + below(2) * below(20);
+	range.last = range.first + total - 1;
 	now = 1;
 	nodes[0].state = MEMBER;
-	nodes[0].view.rows[0] = (Row) {true, true, false, 1, now};
+	nodes[0].view.rows[0] = (Row) {true, true, false, range.first, now};
 	faults = true;
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 		step(below(NODES));

@@ -34,7 +34,7 @@ choose(const Newcomer *c, int members, bool with_rule)
 		if (c->refused[k])
 			holders[n++] = (CvgShareHolder) {k, !with_rule};
 	}
-	return cvg_share_choose(holders, n, TOTAL);
+	return cvg_share_choose(holders, n, (CvgShareRange) {1, TOTAL});
 }
 
 /* Returns whether two newcomers got the same number. */
@@ -82,10 +82,70 @@ race(bool with_rule)
 	return false;
 }
 
-#define CHOICE(total, ...) \
+/*
+ * Members outside of a new range move into it.  Each has seen any part of the other moves, as when
+ * they happen at the same time.  No two may end with the same number.
+ */
+static void
+check_moves(void)
+{
+	int			members = 1 + unit_below(MAX_MEMBERS);
+	int			first = 1 + unit_below(8);
+	CvgShareRange range = {first, first + members - 1 + unit_below(3)};
+	int			before[MAX_MEMBERS];
+	int			after[MAX_MEMBERS];
+	int			start = unit_below(members);
+	int			shift = unit_below(TOTAL);
+
+	for (int i = 0; i < members; i++)
+		before[i] = after[i] = 1 + (shift + 5 * i) % TOTAL;
+	for (int k = 0; k < members; k++)
+	{
+		int			mover = (start + k) % members;
+		CvgShareHolder holders[MAX_MEMBERS];
+		int			n = 0;
+
+		for (int i = 0; i < members; i++)
+		{
+			if (i != mover)
+				holders[n++] = (CvgShareHolder) {unit_below(2) == 0 ? before[i] : after[i], true,
+												 true, false, i < mover};
+		}
+		if (!cvg_share_range_has(range, before[mover]))
+			after[mover] = cvg_share_move_target(holders, n, range);
+	}
+	for (int i = 0; i < members; i++)
+	{
+		CHECK(cvg_share_range_has(range, after[i]), "share %d is outside of the range", after[i]);
+		for (int j = 0; j < i; j++)
+			CHECK(after[i] != after[j], "two members have moved to share %d", after[i]);
+	}
+}
+
+/* Ranges are read as people type them. */
+static void
+check_parsing(void)
+{
+	static const char *const good[] = {"9-16", " 9 - 16\n", "9..16", "9 TO 16",
+									   "09\xe2\x80\x93" "16"};
+	static const char *const bad[] = {"16-9", "0-8", "9-", "-9", "9,16", "9 16", "9-16-20", "x",
+									  "1-4096", "1-99999999999999999999", "9.5"};
+	CvgShareRange range;
+
+	for (int i = 0; i < lengthof(good); i++)
+		CHECK(cvg_share_range_parse(good[i], &range) && range.first == 9 && range.last == 16,
+			  "\"%s\" is read", good[i]);
+	for (int i = 0; i < lengthof(bad); i++)
+		CHECK(!cvg_share_range_parse(bad[i], &range), "\"%s\" is refused", bad[i]);
+	CHECK(cvg_share_range_parse("7", &range) && range.first == 7 && range.last == 7, "one share");
+	CHECK(cvg_share_range_parse(" ", &range) && range.first == 0, "no range");
+}
+
+#define CHOICE_IN(first, last, ...) \
 	cvg_share_choose((CvgShareHolder[]) {__VA_ARGS__}, \
 					 lengthof(((CvgShareHolder[]) {__VA_ARGS__})), \
-					 total)
+					 (CvgShareRange) {first, last})
+#define CHOICE(total, ...)	CHOICE_IN(1, total, __VA_ARGS__)
 #define UP(n)		{n, true, true}
 #define DOWN(n)		{n}
 #define REMOVED(n)	{n, false, false, true}
@@ -104,8 +164,13 @@ main(void)
 	CHECK(CHOICE(2, UP(1), REMOVED(2)) == 2, "and is used then");
 	CHECK(CHOICE(3, UP(1), REMOVED(2), DOWN(3)) == 0, "if all answer");
 	CHECK(CHOICE(16, UP(0)) == 0, "none if only another newcomer answers");
+	CHECK(CHOICE_IN(9, 16, UP(9)) == 10, "the lowest free one of a range");
+	CHECK(CHOICE_IN(9, 16, DOWN(9), UP(10)) == 12, "dealers are counted from its start");
+	CHECK(CHOICE_IN(9, 10, UP(9), UP(10)) == 0, "none if it is full");
+	check_parsing();
 	for (int i = 0; i < 20000; i++)
 	{
+		check_moves();
 		with += race(true);
 		without += race(false);
 	}

@@ -45,6 +45,33 @@ check_partition(void)
 	}
 }
 
+/* The window of a range of shares has exactly the ids that one of those shares can come to. */
+static void
+check_window(void)
+{
+	int			step = 1 + unit_below(2) * unit_below(12);
+	int			total = 1 + unit_below(8);
+	int			first = 1 + unit_below(total);
+	int			last = first + unit_below(total - first + 1);
+	int			own = first + unit_below(last - first + 1);
+	CvgIdShare	share = share_of(-1000, 1000, step, own, total);
+	CvgIdWindow window = cvg_id_window(&share, own - first, last - own);
+
+	for (int id = -100; id < 100; id++)
+	{
+		bool		reached = false;
+
+		for (int number = first; number <= last; number++)
+		{
+			CvgIdShare	other = share_of(-1000, 1000, step, number, total);
+
+			reached |= cvg_id_is_in_share(&other, id);
+		}
+		CHECK(cvg_id_is_in_window(&share, window, id) == reached,
+			  "id %d, shares %d-%d of %d, step %d", id, first, last, total, step);
+	}
+}
+
 /* Nothing overflows or moves back at the ends of bigint. */
 static void
 check_extremes(int64 step)
@@ -139,7 +166,10 @@ main(void)
 	check_margins(&serial, &pooled);
 	check_going_back(&serial);
 	for (int i = 0; i < 200; i++)
+	{
 		check_partition();
+		check_window();
+	}
 	check_extremes(1);
 	check_extremes(INT64CONST(1) << 49);
 	return unit_done();

@@ -136,6 +136,19 @@ COMMENT ON FUNCTION converge.own_sequences(int4, int4) IS
     'of sequences';
 REVOKE ALL ON FUNCTION converge.own_sequences(int4, int4) FROM PUBLIC;
 
+CREATE FUNCTION converge.id_share_range(OUT first_share int4, OUT last_share int4,
+    OUT id_shares int4)
+    RETURNS record
+    LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'id_share_range';
+COMMENT ON FUNCTION converge.id_share_range() IS
+    'the id shares that this group may use (null if it has no range), and the number of all shares';
+
+CREATE FUNCTION converge.set_id_share_range(range text) RETURNS int4
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_id_share_range';
+COMMENT ON FUNCTION converge.set_id_share_range(text) IS
+    'limit this node of an existing group to a range of id shares; returns its share in that range';
+REVOKE ALL ON FUNCTION converge.set_id_share_range(text) FROM PUBLIC;
+
 CREATE FUNCTION converge.next_id() RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'next_id';
 COMMENT ON FUNCTION converge.next_id() IS

@@ -14,6 +14,7 @@
 #include "core/members/quorum.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "parser/scansup.h"
 #include "utils/builtins.h"
@@ -47,6 +48,14 @@ boolean(const char *name, char *value)
 	bool		on = false;
 
 	return pstrdup(parse_bool(value, &on) && on ? "on" : "off");
+}
+
+static char *
+share_range(const char *name, char *value)
+{
+	CvgShareRange range;
+
+	return cvg_share_range_parse(value, &range) ? cvg_share_range_to_text(range) : value;
 }
 
 /* A time in the largest unit that divides it. */
@@ -149,6 +158,7 @@ static const struct
 	{"converge.accept_superuser_ddl", boolean, false, false},
 	{"converge.default_state", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
+	{CVG_SHARE_RANGE_SETTING, share_range, true, true},
 	{"converge.max_clock_skew", duration, true, true},
 	{"converge.new_schemas", lower_case, true, true},
 	{"converge.notify_channels", channel_list, true, true},

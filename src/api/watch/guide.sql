@@ -70,7 +70,8 @@ CREATE VIEW converge.help AS
         UNION ALL SELECT 2, 'set up',
             '{create_group,join_group,advise,obstacles,replicate,replicate_schema,unreplicate,'
             'make_local,set_table_options,'
-            'move_state,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7}'
+            'move_state,join,grant_peer,revoke_peer,own_sequences,id_share_range,'
+            'set_id_share_range,next_id,uuid7}'
         UNION ALL SELECT 3, 'nodes',
             '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts',

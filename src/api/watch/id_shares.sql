@@ -30,10 +30,13 @@ COMMENT ON VIEW converge.id_shares IS 'internal: the id shares of this node and 
 CREATE VIEW converge.free_id_share AS
     WITH shares AS (SELECT * FROM converge.id_shares),
     wanted AS (
-        SELECT COALESCE(max(s.total), GREATEST(16, count(*)))::int4 AS total FROM shares s),
+        SELECT COALESCE(max(s.total),
+            GREATEST(16, count(*), (converge.id_share_range()).last_share))::int4 AS total
+        FROM shares s),
     free AS (
         SELECT n AS number, row_number() OVER (ORDER BY n) AS place
-        FROM wanted w, generate_series(1, w.total) n
+        FROM wanted w, converge.id_share_range() r,
+            generate_series(COALESCE(r.first_share, 1), LEAST(r.last_share, w.total)) n
         WHERE NOT EXISTS (SELECT FROM shares s WHERE s.number = n AND s.total = w.total)),
     waiting AS (
         SELECT s.is_local, row_number() OVER (ORDER BY s.node_name COLLATE "C") AS place

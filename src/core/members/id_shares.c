@@ -1,11 +1,51 @@
 /*-------------------------------------------------------------------------
  *
  * id_shares.c
- *	  Which share of the ids a joining node may take.
+ *	  Which share of the ids a node may take.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/members/id_shares.h"
+
+static const char *
+skip_spaces(const char *text)
+{
+	return text + strspn(text, " \t\r\n");
+}
+
+/* Read a share's number and the spaces after it.  Returns 0 if there is no valid one. */
+static int
+read_number(const char **text)
+{
+	int			number = 0;
+
+	for (; **text >= '0' && **text <= '9' && number <= CVG_MAX_ID_SHARES; (*text)++)
+		number = number * 10 + (**text - '0');
+	*text = skip_spaces(*text);
+	return number <= CVG_MAX_ID_SHARES ? number : 0;
+}
+
+bool
+cvg_share_range_parse(const char *text, CvgShareRange *range)
+{
+	/* the last is an en dash in UTF-8, as word processors make it */
+	static const char *const separators[] = {"-", "..", "to", "\xe2\x80\x93"};
+
+	*range = (CvgShareRange) {0, 0};
+	text = skip_spaces(text);
+	if (*text == '\0')
+		return true;
+	range->first = range->last = read_number(&text);
+	for (int i = 0; i < lengthof(separators); i++)
+	{
+		if (pg_strncasecmp(text, separators[i], strlen(separators[i])) != 0)
+			continue;
+		text = skip_spaces(text + strlen(separators[i]));
+		range->last = read_number(&text);
+		break;
+	}
+	return *text == '\0' && range->first > 0 && range->first <= range->last;
+}
 
 /* Does a node have this number, or did a removed one have it? */
 static bool
@@ -20,8 +60,10 @@ was_used(const CvgShareHolder *holders, int nholders, int number)
 }
 
 bool
-cvg_share_is_safe(const CvgShareHolder *holders, int nholders, int number)
+cvg_share_is_safe(const CvgShareHolder *holders, int nholders, CvgShareRange usable, int number)
 {
+	int			before = usable.first - 1;
+	int			dealer_number = before + (number - before) / 2;
 	bool		all = true;
 	bool		informed = false;
 	bool		dealer = false;
@@ -34,19 +76,19 @@ cvg_share_is_safe(const CvgShareHolder *holders, int nholders, int number)
 			return false;
 		all &= h->answered;
 		informed |= h->confirmed && h->number > 0;
-		dealer |= h->confirmed && number > 1 && h->number == number / 2;
+		dealer |= h->confirmed && number > usable.first && h->number == dealer_number;
 	}
 	return (all && informed) || (dealer && !was_used(holders, nholders, number));
 }
 
 int
-cvg_share_choose(const CvgShareHolder *holders, int nholders, int total)
+cvg_share_choose(const CvgShareHolder *holders, int nholders, CvgShareRange usable)
 {
 	int			reused = 0;
 
-	for (int number = 1; number <= total; number++)
+	for (int number = usable.first; number <= usable.last; number++)
 	{
-		if (!cvg_share_is_safe(holders, nholders, number))
+		if (!cvg_share_is_safe(holders, nholders, usable, number))
 			continue;
 		if (!was_used(holders, nholders, number))
 			return number;
@@ -54,4 +96,32 @@ cvg_share_choose(const CvgShareHolder *holders, int nholders, int total)
 			reused = number;
 	}
 	return reused;
+}
+
+/*
+ * Reservations do not count here, only what members say of themselves.  So a member that is just
+ * moving either still waits or has its new number, and both give us the same result.
+ */
+int
+cvg_share_move_target(const CvgShareHolder *holders, int nholders, CvgShareRange usable)
+{
+	bool		taken[CVG_MAX_ID_SHARES + 1] = {0};
+	int			waiting_ahead = 0;
+
+	Assert(usable.first > 0 && usable.last <= CVG_MAX_ID_SHARES);
+	for (const CvgShareHolder *h = holders; h < holders + nholders; h++)
+	{
+		if (h->removed || !h->confirmed || h->number <= 0)
+			continue;
+		if (cvg_share_range_has(usable, h->number))
+			taken[h->number] = true;
+		else
+			waiting_ahead += h->precedes;
+	}
+	for (int number = usable.first; number <= usable.last; number++)
+	{
+		if (!taken[number] && waiting_ahead-- == 0)
+			return number;
+	}
+	return 0;
 }

@@ -101,6 +101,23 @@ cvg_id_is_in_share(const CvgIdShare *share, int64 id)
 	return cvg_id_next(share, first) < cvg_id_after_row(share, id);
 }
 
+/* Blocks may lie before or after their values, so with blocks the window has one more. */
+CvgIdWindow
+cvg_id_window(const CvgIdShare *share, int before, int after)
+{
+	int			overhang = share->step > 1 ? 1 : 0;
+	int64		start = share->phase - (before + overhang) * share->step;
+
+	return (CvgIdWindow) {remainder_of(start, share->stride),
+						  (before + overhang + 1 + after) * share->step};
+}
+
+bool
+cvg_id_is_in_window(const CvgIdShare *share, CvgIdWindow window, int64 id)
+{
+	return remainder_of(id % share->stride - window.offset, share->stride) < window.width;
+}
+
 int64
 cvg_id_plausible(const CvgIdShare *share, int64 next)
 {

@@ -72,6 +72,19 @@ extern int64 cvg_id_after_row(const CvgIdShare *share, int64 id);
 /* Could an application on this node come to this id? */
 extern bool cvg_id_is_in_share(const CvgIdShare *share, int64 id);
 
+/* The ids of a group: those for which (id - offset) modulo the stride is less than "width". */
+typedef struct CvgIdWindow
+{
+	int64		offset;			/* from 0 to stride - 1 */
+	int64		width;
+} CvgIdWindow;
+
+/* The window of a group that has this share, and so many shares before and after it. */
+extern CvgIdWindow cvg_id_window(const CvgIdShare *share, int before, int after);
+
+/* Could an application on some node of the group come to this id? */
+extern bool cvg_id_is_in_window(const CvgIdShare *share, CvgIdWindow window, int64 id);
+
 /*
  * The largest id that a sequence follows, if "next" is its next value.  One row with the id
  * 2147483647 must not use the sequence up.

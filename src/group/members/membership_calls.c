@@ -12,7 +12,8 @@
  * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
- * reserve   Keep this id share for me (core/members/id_shares.h).
+ * reserve   Keep this id share for me (core/members/id_shares.h).  It must be in the member's range
+ *           of id shares, unless I am "moving" to a new range.
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
  *           asks for facts, so members that were down during a join catch up.
  * forget    I am leaving, and you have all my transactions.
@@ -42,6 +43,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/catalog/members.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/catalog/versions.h"
@@ -281,6 +283,13 @@ replica_ids_object(CvgDb *db)
 	return psprintf("{%s}", out.data);
 }
 
+/* The range of id shares that we tell and enforce.  A witness's is not kept up to date. */
+static CvgShareRange
+enforced_range(void)
+{
+	return cvg_own_state() == CVG_NODE_WITNESS ? (CvgShareRange) {0, 0} : cvg_share_range();
+}
+
 char *
 cvg_own_view(CvgDb *db)
 {
@@ -304,10 +313,12 @@ cvg_own_view(CvgDb *db)
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
 							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
-							" 'quarantined', $6, 'group_id', $7)", "sssssbs", db->node_name,
+							" 'quarantined', $6, 'group_id', $7, 'id_share_range', $8)",
+							"sssssbss", db->node_name,
 							cvg_roster_read(db), psprintf("{%s}", locations.data),
 							members_object(db), psprintf("[%s]", links.data),
-							cvg_change_quarantine_count(NULL, 0) > 0, group_id);
+							cvg_change_quarantine_count(NULL, 0) > 0, group_id,
+							cvg_share_range_to_text(enforced_range()));
 }
 
 typedef enum Acquaintance
@@ -450,6 +461,13 @@ admit(CvgDb *db, const char *name, const char *request)
 
 	if (known == FORGOTTEN || (known == MEMBER && listed == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == FORGOTTEN, NULL);
+	if (enforced_range().first != 0 && !is_true(request, "knows_ranges") &&
+		!is_true(request, "witness"))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("node \"%s\" needs pg_converge 0.6.0 or later to join this group", name),
+				 errdetail("The group is limited to id shares %s, which older releases ignore.",
+						   cvg_share_range_to_text(enforced_range()))));
 	if (listed == NULL && is_true(request, "inbound"))
 		report_inbound_unlisted(db, name);
 	if (listed == NULL)
@@ -531,7 +549,8 @@ reserve(CvgDb *db, const char *name, const char *request)
 
 	if (number < 1 || number > total)
 		report_invalid_request("number");
-	granted = cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
+	granted = (cvg_share_range_has(enforced_range(), number) || is_true(request, "moving")) &&
+		cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
 	return with_field(cvg_own_view(db), "granted", granted ? "true" : "false");
 }
 

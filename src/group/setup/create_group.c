@@ -31,6 +31,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
@@ -113,6 +114,7 @@ typedef struct Table
 static struct
 {
 	CvgNewNode	node;
+	CvgShareRange range;
 	bool		in_parts;
 	int			parts_done;
 }			founding;
@@ -214,6 +216,25 @@ check_tables(CvgNewNode *node, const char *args)
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
 }
 
+/* Note an obstacle unless the node can have a share in the range.  It keeps one that it has. */
+static void
+check_range(CvgNewNode *node, int id_shares)
+{
+	CvgOwnNumbers own = cvg_own_numbers();
+	char	   *range = cvg_share_range_to_text(founding.range);
+
+	if (own.number == 0 && founding.range.last > id_shares)
+		cvg_obstacle(node,
+					 "The range %s in converge.id_share_range goes beyond the %d id shares. Pass a "
+					 "larger \"id_shares\", the same for all groups.", range, id_shares);
+	else if (own.number != 0 &&
+			 (!cvg_share_range_has(founding.range, own.number) || founding.range.last > own.total))
+		cvg_obstacle(node,
+					 "This database has id share %d of %d, which does not fit the range %s in "
+					 "converge.id_share_range. Call converge.own_sequences() first.",
+					 own.number, own.total, range);
+}
+
 static void
 check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 {
@@ -227,6 +248,7 @@ check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 					 cvg_node_name);
 	if (id_shares < 1 || id_shares > CVG_MAX_ID_SHARES)
 		cvg_obstacle(node, "Parameter \"id_shares\" must be between 1 and %d.", CVG_MAX_ID_SHARES);
+	check_range(node, id_shares);
 	check_names(node, args);
 	check_lock_space(node, tables);
 	check_tables(node, args);
@@ -567,6 +589,10 @@ report_group(const char *schemas, bool all_schemas)
 	cvg_try_own_address(node->name, node->conninfo);
 	if (node->ddl)
 		cvg_warn_of_superusers(NULL);
+	if (founding.range.first != 0)
+		ereport(NOTICE,
+				(errmsg("the group uses id shares %s of %d",
+						cvg_share_range_to_text(founding.range), cvg_own_numbers().total)));
 	ereport(NOTICE,
 			(errmsg_plural("created a group with node \"%s\" and %d replicated table",
 						   "created a group with node \"%s\" and %d replicated tables",
@@ -594,6 +620,7 @@ cvg_create_group(const char *args)
 	cvg_check_exchange(&founding.node);
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
+	founding.range = cvg_share_range_from_text(cvg_json_get(args, "id_share_range"));
 	all_schemas = cvg_json_get(args, "schemas") == NULL;
 	tables = find_tables(args);
 	sequences = find_sequences(args);
@@ -602,6 +629,8 @@ cvg_create_group(const char *args)
 	check_all(&founding.node, args, id_shares, tables);
 	announce_work(args, nrelations);
 	take_name();
+	if (founding.range.first != 0 || cvg_share_range().first != 0)
+		cvg_share_range_store(founding.range);
 	cvg_step_commit();
 
 	cvg_step_begin();

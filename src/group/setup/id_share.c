@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * id_share.c
- *	  Getting an id share that no other node has.  core/members/id_shares.h has the rules.
+ *	  Getting an id share that no other node has, for a join or in a new range of shares.
+ *
+ * core/members/id_shares.h has the rules.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,13 +12,18 @@
 #include "core/members/id_shares.h"
 #include "group/members/membership_calls.h"
 #include "group/setup/setup.h"
+#include "node/backend/result_rows.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
+#include "schema/ids/marks.h"
 #include "storage/log/attach.h"
+#include "utils/builtins.h"
 
 /*
  * From the answers in $1, one row for each number that anybody has named for a node, and for each
@@ -46,6 +53,7 @@ typedef struct Survey
 	List	   *absent;			/* names of members that have not answered */
 } Survey;
 
+/* Collect the latest answers of the contacts. */
 static Survey
 read_answers(CvgDb *db, List *contacts)
 {
@@ -64,7 +72,7 @@ read_answers(CvgDb *db, List *contacts)
 	foreach_ptr(CvgTextColumn, row, rows)
 	{
 		CvgShareHolder holder = {atoi(row[1]), row[3][0] == 't', row[4][0] == 't',
-								 row[5][0] == 't'};
+								 row[5][0] == 't', strcmp(row[0], db->node_name) < 0};
 
 		if (strcmp(row[0], db->node_name) == 0)
 			continue;
@@ -77,17 +85,34 @@ read_answers(CvgDb *db, List *contacts)
 	return survey;
 }
 
-pg_noreturn static void
-report_no_share(const Survey *survey)
+/* The names of the members that have not answered, as a list for a message. */
+static char *
+absent_names(const Survey *survey)
 {
 	StringInfoData names;
-	int			highest = 0;
 
-	for (int i = 0; i < survey->n; i++)
-		highest = Max(highest, survey->holders[i].number);
 	initStringInfo(&names);
 	foreach_node(String, name, survey->absent)
 		appendStringInfo(&names, "%s\"%s\"", names.len > 0 ? ", " : "", strVal(name));
+	return names.data;
+}
+
+/* Raise the error that explains why no id share could be reserved. */
+pg_noreturn static void
+report_no_share(const Survey *survey, CvgShareRange range)
+{
+	CvgShareRange usable = cvg_share_range_usable(range, survey->total);
+	int			highest = usable.first - 1;
+
+	for (int i = 0; i < survey->n; i++)
+		highest = Max(highest, survey->holders[i].number);
+	if (survey->absent == NIL && range.first != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
+				 errmsg("all id shares in the group's range %s are in use",
+						cvg_share_range_to_text(range)),
+				 errhint("Remove a node, or widen the range with converge.set_id_share_range() on "
+						 "every member. Then try again.")));
 	if (survey->absent == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
@@ -97,19 +122,23 @@ report_no_share(const Survey *survey)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("could not determine a free id share"),
-			 errdetail("These nodes did not answer: %s.", names.data),
+			 errdetail("These nodes did not answer: %s.", absent_names(survey)),
 			 errhint("Start them, or remove them with converge.forget_peer(). "
 					 "If no node has joined through them since, pass a free share, "
 					 "such as id_share => %d.",
-					 Min(highest + 1, survey->total))));
+					 Min(highest + 1, usable.last))));
 }
 
-/* Ask each contact that is up to reserve a number.  Returns false as soon as one refuses. */
+/*
+ * Ask each contact that is up to reserve a number.  Returns false as soon as one refuses.  A node
+ * that has a share already is moving, to a range that the contacts may not have yet.
+ */
 static bool
 reserve_everywhere(CvgDb *db, List *contacts, int number, int total)
 {
-	char	   *fields = psprintf("{\"number\": %d, \"total\": %d, \"stamp\": " INT64_FORMAT "}",
-								  number, total, cvg_stamp_draw(db));
+	char	   *fields = psprintf("{\"number\": %d, \"total\": %d, \"stamp\": " INT64_FORMAT
+								  ", \"moving\": %s}", number, total, cvg_stamp_draw(db),
+								  cvg_own_numbers().number != 0 ? "true" : "false");
 	char	   *request = cvg_membership_request("reserve", db->node_name, fields);
 
 	foreach_ptr(CvgContact, contact, contacts)
@@ -125,16 +154,19 @@ reserve_everywhere(CvgDb *db, List *contacts, int number, int total)
 	return true;
 }
 
-/* Reserve a number, and return it. */
+/* Reserve a number in the group's range, and return it.  "wanted" is the user's choice, or 0. */
 static int
 reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 {
 	int			total = survey->total;
+	CvgShareRange range = cvg_share_range();
+	CvgShareRange usable = cvg_share_range_usable(range, total);
 
-	if (wanted != 0 && (wanted < 1 || wanted > total))
+	if (wanted != 0 && !cvg_share_range_has(usable, wanted))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("parameter \"id_share\" must be between 1 and %d", total)));
+				 errmsg("parameter \"id_share\" must be between %d and %d", usable.first,
+						usable.last)));
 	if (wanted != 0 && !reserve_everywhere(db, contacts, wanted, total))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
@@ -146,35 +178,74 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 	/* each refusal tells of a number that is taken, or of a member that has gone away */
 	for (int tries = 0; tries < total + list_length(contacts); tries++)
 	{
-		int			number = cvg_share_choose(survey->holders, survey->n, total);
+		int			number = cvg_share_choose(survey->holders, survey->n, usable);
 		bool		granted = number != 0 && reserve_everywhere(db, contacts, number, total);
 
 		if (number == 0)
 			break;
 		*survey = read_answers(db, contacts);
-		if (granted && survey->n > 0 && cvg_share_is_safe(survey->holders, survey->n, number))
+		if (granted && survey->n > 0 &&
+			cvg_share_is_safe(survey->holders, survey->n, usable, number))
 			return number;
 	}
 	survey->total = total;
-	report_no_share(survey);
+	report_no_share(survey, range);
 }
 
-/* A node that is joining may not know yet that the group has shares. */
+/* Has this contact answered that it is still joining? */
+static bool
+is_joining(const CvgContact *contact)
+{
+	return cvg_trusted_sql("SELECT FROM jsonb_to_recordset($1::jsonb -> 'roster')"
+						   " r (node_name text, state text)"
+						   " WHERE node_name = $2 AND state = 'joining'",
+						   "ss", contact->answer, contact->name) > 0;
+}
+
+/*
+ * Store the range of id shares that the members have told.  A dump may have brought an old one or
+ * none, and the member that we join through may not have the range yet.
+ */
+static void
+take_range(List *contacts)
+{
+	CvgShareRange agreed = {0, 0};
+	const char *told_by = NULL;
+
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		CvgShareRange told = cvg_share_range_from_text(cvg_json_get(contact->answer,
+																	"id_share_range"));
+
+		if (told.first == 0 || is_joining(contact))
+			continue;
+		if (told_by != NULL && !cvg_share_range_equals(told, agreed))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("nodes \"%s\" and \"%s\" have different ranges of id shares", told_by,
+							contact->name),
+					 errhint("Call converge.set_id_share_range() with the same range on every "
+							 "member. Then try again.")));
+		agreed = told;
+		told_by = contact->name;
+	}
+	if (told_by != NULL && !cvg_share_range_equals(agreed, cvg_share_range()))
+		cvg_share_range_store(agreed);
+}
+
+/* Has a member answered?  A node that is joining may not know yet that the group has shares. */
 static bool
 member_has_answered(List *contacts)
 {
 	foreach_ptr(CvgContact, contact, contacts)
 	{
-		if (contact->answer != NULL &&
-			cvg_trusted_sql("SELECT FROM jsonb_to_recordset($1::jsonb -> 'roster')"
-							" r (node_name text, state text)"
-							" WHERE node_name = $2 AND state = 'joining'",
-							"ss", contact->answer, contact->name) == 0)
+		if (contact->answer != NULL && !is_joining(contact))
 			return true;
 	}
 	return false;
 }
 
+/* Raise the error for a join in which no member could be asked for an id share. */
 pg_noreturn static void
 report_no_answer(List *contacts)
 {
@@ -206,6 +277,7 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	total = survey.total;
 	if (total == 0)
 		return;
+	take_range(contacts);
 	number = reserve_number(db, contacts, &survey, wanted);
 
 	/* before we deal numbers ourselves, we must know which are taken */
@@ -218,7 +290,7 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	ereport(NOTICE, (errmsg("this node has id share %d of %d", number, total)));
 }
 
-/* A CvgAttemptFn. */
+/* Take an id share at the nodes in converge.peers.  A CvgAttemptFn. */
 static void
 take_share_from_peers(void *arg)
 {
@@ -243,4 +315,101 @@ cvg_join_id_share(const char *args)
 									error->detail != NULL ? error->detail : ""),
 				 errhint("Call converge.own_sequences() with a free number before writing on this "
 						 "node.")));
+}
+
+/* ----------------------------------------------------------------
+ *		A range of id shares for an existing group
+ * ----------------------------------------------------------------
+ */
+
+/* Raise an error unless all members have answered, and the range has a share for each. */
+static void
+check_range_fits(const Survey *survey, CvgShareRange range)
+{
+	int			nodes = 1;
+
+	if (survey->absent != NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot set a range of id shares unless all members answer"),
+				 errdetail("These nodes did not answer: %s.", absent_names(survey)),
+				 errhint("Start them, or remove them with converge.forget_peer().")));
+	for (const CvgShareHolder *h = survey->holders; h < survey->holders + survey->n; h++)
+		nodes += h->confirmed && !h->removed && h->number > 0;
+	if (nodes > range.last - range.first + 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
+				 errmsg("range %s has too few id shares for the %d nodes of the group",
+						cvg_share_range_to_text(range), nodes)));
+}
+
+/* Ask all members about a new range.  Returns this node's id share in it, which is reserved. */
+static int
+share_in_range(CvgDb *db, CvgOwnNumbers own, CvgShareRange range)
+{
+	List	   *contacts = cvg_contacts_reach(db, cvg_contacts());
+	Survey		survey = read_answers(db, contacts);
+	int			number;
+
+	/* if nobody has answered, the survey knows no members */
+	if (contacts == NIL)
+	{
+		foreach_ptr(CvgTextColumn, row,
+					cvg_json_rows("SELECT node_name FROM converge.nodes"
+								  " WHERE node_name <> $1 AND state <> 'left'", db->node_name))
+			survey.absent = lappend(survey.absent, makeString(row[0]));
+	}
+	check_range_fits(&survey, range);
+	if (cvg_share_range_has(range, own.number))
+		return own.number;
+	number = cvg_share_move_target(survey.holders, survey.n, range);
+	Assert(number != 0);
+	if (!reserve_everywhere(db, contacts, number, own.total))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("id share %d is reserved for another node", number),
+				 errhint("Wait until no node is joining, and try again.")));
+	return number;
+}
+
+/* converge.set_id_share_range(): store a range on this node, and move its id share into it. */
+CVG_FUNCTION(set_id_share_range)
+{
+	CvgShareRange range = cvg_share_range_from_text(PG_ARGISNULL(0) ? NULL :
+													text_to_cstring(PG_GETARG_TEXT_PP(0)));
+	CvgDb	   *db = cvg_db();
+	CvgOwnNumbers own = cvg_own_numbers();
+	int			number = own.number;
+
+	PreventCommandIfReadOnly("converge.set_id_share_range()");
+	if (range.first != 0)
+	{
+		cvg_check_takes_writes(db);
+		if (range.last > own.total)
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+					 own.total == 0 ? errmsg("this node has no id share") :
+					 errmsg("range %s goes beyond the %d id shares of this node",
+							cvg_share_range_to_text(range), own.total),
+					 errhint("Call converge.own_sequences() on every node first, with a total of "
+							 "at least %d.", range.last)));
+		cvg_require_release(db, CVG_RELEASE_SHARE_RANGES, "cannot set a range of id shares");
+		number = share_in_range(db, own, range);
+	}
+	cvg_share_range_store(range);
+	cvg_mark_range();
+	if (number != own.number)
+		(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", number, own.total);
+	PG_RETURN_INT32(number);
+}
+
+/* converge.id_share_range(): the range of the group, and the number of id shares. */
+CVG_FUNCTION(id_share_range)
+{
+	CvgShareRange range = cvg_share_range();
+	int			total = cvg_own_numbers().total;
+
+	return cvg_return_row(fcinfo, cvg_col_if(range.first != 0, Int32GetDatum(range.first)),
+						  cvg_col_if(range.first != 0, Int32GetDatum(range.last)),
+						  cvg_col_if(total != 0, Int32GetDatum(total)));
 }

@@ -38,6 +38,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
@@ -63,6 +64,7 @@ typedef struct Newcomer
 	bool		is_copy;		/* of a member's files */
 	bool		resumed;		/* an earlier call has made it a node */
 	int			id_share;		/* that the user has chosen, or 0 */
+	CvgShareRange range;		/* that the user has set */
 	char	   *member;			/* name of the member that we join through */
 	char	   *member_conninfo;
 	char	   *answer;			/* its answer to "describe" ... */
@@ -97,7 +99,7 @@ ask_admission(const Newcomer *j, bool dry_run)
 	char		role[NAMEDATALEN];
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
 										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
-										  "'joining', $6)",
+										  "'joining', $6, 'knows_ranges', true)",
 										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run,
 										  cvg_conninfo_inbound_role(j->node.conninfo, role),
@@ -157,6 +159,19 @@ check_lock_space(Newcomer *j)
 	cvg_check_lock_space(&j->node, locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0);
 }
 
+/* Note an obstacle if this database has a range of id shares that is not the group's. */
+static void
+check_range(Newcomer *j)
+{
+	CvgShareRange theirs = cvg_share_range_from_text(cvg_json_get(j->answer, "id_share_range"));
+
+	if (j->range.first != 0 && !cvg_share_range_equals(j->range, theirs))
+		cvg_obstacle(&j->node,
+					 "Setting converge.id_share_range is \"%s\" in this database, but \"%s\" on "
+					 "node \"%s\". Reset it to take the group's value.",
+					 cvg_share_range_to_text(j->range), cvg_share_range_to_text(theirs), j->member);
+}
+
 static void
 check_requirements(Newcomer *j)
 {
@@ -179,6 +194,7 @@ check_requirements(Newcomer *j)
 		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
 	if (j->witness || j->is_copy || cvg_own_state() == CVG_NODE_JOINING)
 		return;
+	check_range(j);
 	check_lock_space(j);
 	check_tables_empty(j);
 	cvg_check_locale(&j->node, j->group, !needs_schema(j));
@@ -708,6 +724,7 @@ cvg_join_group(const char *args)
 	j.witness = cvg_argument_is_true(args, "witness");
 	id_share = cvg_json_get(args, "id_share");
 	j.id_share = id_share != NULL ? atoi(id_share) : 0;
+	j.range = cvg_share_range_from_text(cvg_json_get(args, "id_share_range"));
 	j.is_copy = !j.witness && cvg_joins_as_copy(j.node.name);
 	if (cvg_own_state() == CVG_NODE_UNLISTED && !j.is_copy && cvg_group_id[0] != '\0')
 		cvg_new_node_set("converge.group_id", "");	/* it has come with a dump */

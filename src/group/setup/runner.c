@@ -25,6 +25,7 @@
 #include "libpq/pqmq.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/release_snapshot.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/peer/worker_main.h"
@@ -68,7 +69,10 @@ in_transaction_block(void)
 	return block || TransactionIdIsValid(GetTopTransactionIdIfAny());
 }
 
-/* The arguments of a call as a JSON object of their text forms. */
+/*
+ * The arguments of a call as a JSON object of their text forms.  The session's range of id shares
+ * counts as one, because the worker would not see a SET.
+ */
 static char *
 arguments_as_json(FunctionCallInfo fcinfo)
 {
@@ -80,6 +84,8 @@ arguments_as_json(FunctionCallInfo fcinfo)
 	StringInfoData json;
 
 	initStringInfo(&json);
+	appendStringInfoString(&json, "\"id_share_range\":");
+	escape_json(&json, cvg_latest_setting(CVG_SHARE_RANGE_SETTING));
 	for (int i = 0; i < n; i++)
 	{
 		Oid			output;
@@ -88,7 +94,7 @@ arguments_as_json(FunctionCallInfo fcinfo)
 		if (PG_ARGISNULL(i))
 			continue;
 		getTypeOutputInfo(types[i], &output, &varlena);
-		appendStringInfo(&json, "%s\"%s\":", json.len > 0 ? "," : "", names[i]);
+		appendStringInfo(&json, ",\"%s\":", names[i]);
 		escape_json(&json, OidOutputFunctionCall(output, PG_GETARG_DATUM(i)));
 	}
 	return psprintf("{%s}", json.data);

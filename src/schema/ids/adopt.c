@@ -19,6 +19,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -271,6 +272,22 @@ share_sequence(const Adoption *a, const Found *found, CvgSharing was)
  * ----------------------------------------------------------------
  */
 
+/* Returns " AND ..." for a query that leaves out the ids of other groups, or "". */
+static const char *
+window_condition(const CvgSequence *seq, const Column *column)
+{
+	long long	stride = seq->share.stride;
+
+	if (seq->window.width >= stride)
+		return "";
+
+	/* as cvg_id_is_in_window() */
+	return psprintf(" AND ((%s(%s %% %lld) - %lld) %% %lld + %lld::int8) %% %lld < %lld",
+					seq->descends ? "0::int8 - " : "0::int8 + ", column->name, stride,
+					(long long) seq->window.offset, stride, stride, stride,
+					(long long) seq->window.width);
+}
+
 /* The bound after the ids in a column.  One that is not plausible may be so after the others. */
 static int64
 bound_after_column(CvgSequence *seq, const Column *column)
@@ -280,11 +297,12 @@ bound_after_column(CvgSequence *seq, const Column *column)
 	for (;;)
 	{
 		char	   *text = cvg_ask_table(psprintf("SELECT %s(%s)::int8 FROM %s WHERE %s BETWEEN "
-												  INT64_FORMAT " AND " INT64_FORMAT,
+												  INT64_FORMAT " AND " INT64_FORMAT "%s",
 												  seq->descends ? "min" : "max", column->name,
 												  cvg_qualified_name(column->relid), column->name,
 												  seq->descends ? -limit : -PG_INT64_MAX,
-												  seq->descends ? PG_INT64_MAX : limit),
+												  seq->descends ? PG_INT64_MAX : limit,
+												  window_condition(seq, column)),
 										 column->relid);
 		int64		bound;
 
@@ -510,7 +528,7 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 	int			next = 0;
 
 	if (a.own.number == 0)
-		a.own = (CvgOwnNumbers) {1, shares};
+		a.own = (CvgOwnNumbers) {cvg_share_range_usable(cvg_share_range(), shares).first, shares};
 	all = find_sequences(&a);
 	do
 	{
@@ -527,6 +545,13 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 	} while (next < list_length(all));
 }
 
+void
+cvg_ids_resume_share(int number)
+{
+	adopt(&(Adoption) {cvg_registered_tables(),.own = {number, cvg_own_numbers().total},
+					   .all = true,.peers = "[]"});
+}
+
 int64
 cvg_ids_after_rows(CvgSequence *seq)
 {
@@ -540,8 +565,8 @@ cvg_ids_after_rows(CvgSequence *seq)
 static bool
 share_is_inherited(int number)
 {
-	return number == 1 || strcmp(cvg_db()->replica_id, cvg_db()->node_name) != 0 ||
-		cvg_marks_know_share() ||
+	return number == Max(cvg_share_range().first, 1) ||
+		strcmp(cvg_db()->replica_id, cvg_db()->node_name) != 0 || cvg_marks_know_share() ||
 		cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $1 AND node_name <> $2"
 						" AND state <> 'joining'", "is", number, cvg_db()->node_name) > 0;
 }
@@ -631,6 +656,32 @@ warn_if_taken(int number)
 				 errhint("See converge.check() for a command that uses a free share.")));
 }
 
+/*
+ * Raise an error if a change of this node's id share would give it ids of another group.  With a
+ * multiple of the former total, a share gets only ids that it had before.
+ */
+static void
+check_range(CvgOwnNumbers own, CvgOwnNumbers former)
+{
+	CvgShareRange range = cvg_share_range();
+
+	if (!cvg_share_range_has(range, own.number) || own.total < range.last)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("id share %d of %d does not fit the group's range %s", own.number,
+						own.total, cvg_share_range_to_text(range)),
+				 errhint("To change or remove the range, call converge.set_id_share_range().")));
+	if (range.first != 0 && cvg_share_range_has(range, former.number) &&
+		own.total % former.total != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("cannot change the number of id shares from %d to %d", former.total,
+						own.total),
+				 errdetail("This node would generate ids of groups outside of its range %s.",
+						   cvg_share_range_to_text(range)),
+				 errhint("Use a multiple of %d.", former.total)));
+}
+
 CVG_FUNCTION(own_sequences)
 {
 	Adoption	a = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.all = true};
@@ -651,8 +702,12 @@ CVG_FUNCTION(own_sequences)
 				 errmsg("converge.node_name is not set"),
 				 errhint("Make this database a node with converge.create_group() or "
 						 "converge.join_group().")));
+	if (former.number != a.own.number || former.total != a.own.total)
+		check_range(a.own, former);
 	if (former.number != a.own.number)
 		warn_if_taken(a.own.number);
+	if (former.number != a.own.number && former.number != 0 && cvg_share_range().first != 0)
+		cvg_mark_range();
 	a.tables = cvg_registered_tables();
 	adopt(&a);
 	if (a.n > 0 && (former.number != a.own.number || former.total != a.own.total))

@@ -20,4 +20,7 @@ extern void cvg_ids_pass_rows(Oid sequence);
 /* The bound after those rows. */
 extern int64 cvg_ids_after_rows(CvgSequence *seq);
 
+/* Change to an id share that this node had before it was restored.  Asks no peer. */
+extern void cvg_ids_resume_share(int number);
+
 #endif							/* CVG_IDS_ADOPT_H */

@@ -13,6 +13,7 @@
  * leaps.c     skipping what a former life may have drawn, within the limits of narrowest.c
  * gaps.c      what was skipped, and way_back.c whether the sequence may return there
  * rows.c      rows that come with their ids
+ * range.c     a restored node returns to its group's range of id shares
  * commands.c  RESTART, and sequences that are renamed or dropped
  *
  *-------------------------------------------------------------------------
@@ -34,8 +35,9 @@ extern void cvg_ids_follow(List *tables);
 extern void cvg_ids_follow_sequence(Oid sequence, bool unused);
 
 /*
- * For create_group(): take the first of so many id shares, unless the node has one, and share the
- * sequences in parts of a given size.  begin_part gets the OIDs of each part, and may commit.
+ * For create_group(): take the group's first of so many id shares, unless the node has one, and
+ * share the sequences in parts of a given size.  begin_part gets the OIDs of each part, and may
+ * commit.
  */
 extern void cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequences));
 

@@ -23,11 +23,13 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -84,6 +86,7 @@ static int	npending = 0;
 static int	max_pending = 0;
 static bool noted = false;		/* by this transaction */
 static bool joined = false;
+static bool range_changed = false;
 
 /* ----------------------------------------------------------------
  *		The table
@@ -259,16 +262,40 @@ write_changes(void *arg)
  */
 
 CvgIdMark *
+cvg_mark_read(TupleTableSlot *row)
+{
+	slot_getsomeattrs(row, MARK_LAST);
+	return memchr(row->tts_isnull, true, MARK_LAST) != NULL ? NULL : make_mark(row->tts_values);
+}
+
+bool
+cvg_mark_is_own_range(const CvgIdMark *mark)
+{
+	return cvg_mark_is(mark, CVG_MARK_RANGE) &&
+		cvg_is_incarnation(cvg_slice_cstring(mark->replica_id), cvg_slice_cstring(cvg_node_name));
+}
+
+List *
+cvg_marks_of_own_range(void)
+{
+	List	   *marks = NIL;
+
+	foreach_ptr(CvgIdMark, mark, read_marks(""))
+	{
+		if (cvg_mark_is_own_range(mark))
+			marks = lappend(marks, mark);
+	}
+	return marks;
+}
+
+CvgIdMark *
 cvg_mark_in_row(TupleTableSlot *row, CvgSequence **seq)
 {
-	CvgIdMark  *mark;
+	CvgIdMark  *mark = cvg_mark_read(row);
 	List	   *names;
 
-	slot_getsomeattrs(row, MARK_LAST);
-	if (memchr(row->tts_isnull, true, MARK_LAST) != NULL)
-		return NULL;
-	mark = make_mark(row->tts_values);
-	if (!SplitIdentifierString(pstrdup(mark->sequence), '.', &names) || list_length(names) != 2)
+	if (mark == NULL ||
+		!SplitIdentifierString(pstrdup(mark->sequence), '.', &names) || list_length(names) != 2)
 		return NULL;
 	*seq = cvg_sequence(cvg_relation_named(linitial(names), lsecond(names)));
 	return *seq != NULL ? mark : NULL;
@@ -470,6 +497,12 @@ void
 cvg_mark_joined(void)
 {
 	noted = joined = true;
+}
+
+void
+cvg_mark_range(void)
+{
+	noted = range_changed = true;
 }
 
 /* ----------------------------------------------------------------
@@ -733,6 +766,12 @@ write_pending(void)
 		return;
 	if (joined)
 		(void) add_mark(&changes, NULL, CVG_MARK_JOINED, 0, 0);
+	if (range_changed)
+	{
+		changes.removed = cvg_marks_of_own_range();
+		(void) add_mark(&changes, NULL, CVG_MARK_RANGE, cvg_share_range().first,
+						cvg_share_range().last);
+	}
 	for (const Pending *p = pending; p < pending + npending; p++)
 	{
 		CvgSequence *seq = cvg_sequence(p->relid);
@@ -786,7 +825,7 @@ cvg_marks_at_end(CvgXactEnd end)
 		npending = 0;
 	for (Pending *p = pending; p < pending + npending; p++)
 		*p = (Pending) {p->relid, p->first, p->last, p->ids, p->floor, p->skipped};
-	noted = joined = false;
+	noted = joined = range_changed = false;
 }
 
 /* ----------------------------------------------------------------

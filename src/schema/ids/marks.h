@@ -18,6 +18,7 @@
 #define CVG_MARK_FLOOR		"floor"		/* go on from "last"; from "first" on nothing is in use */
 #define CVG_MARK_BLOCKS		"blocks"
 #define CVG_MARK_JOINED		"joined"
+#define CVG_MARK_RANGE		"range"		/* of id shares, as set on that node; see range.c */
 
 /* A row.  Its values have the sign that the sequence gives them. */
 typedef struct CvgIdMark
@@ -77,7 +78,19 @@ extern void cvg_mark_blocks(Oid relid);
 /* This node has joined.  Whoever gets its share later must leap, even if no other mark arrives. */
 extern void cvg_mark_joined(void);
 
+/* This node has got a new range of id shares, and perhaps a new share. */
+extern void cvg_mark_range(void);
+
 /* ---- Reading ---- */
+
+/* The mark in a row of the table; NULL if a column is null. */
+extern CvgIdMark *cvg_mark_read(TupleTableSlot *row);
+
+/* Is this a mark of the kind "range" that this node has written, in any of its lives? */
+extern bool cvg_mark_is_own_range(const CvgIdMark *mark);
+
+/* All such marks (CvgIdMark *). */
+extern List *cvg_marks_of_own_range(void);
 
 extern bool cvg_marks_say_blocks(Oid relid);
 

@@ -5,7 +5,8 @@
  *
  * Each node passes the ids of its own share, which is all that it takes to repeat none.  The rows
  * that other nodes draw leave it alone.  If an id is far ahead of the sequence where it is written,
- * a floor takes all nodes there.
+ * a floor takes all nodes there.  Ids outside of the group's range of id shares belong to another
+ * group, and move nothing.
  *
  * Every session needs the columns of each table that it writes to, so they are found without the
  * view converge.drawn_sequences, which reads whole catalogs.
@@ -19,6 +20,7 @@
 #include "schema/ids/ids.h"
 #include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
+#include "schema/ids/range.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
@@ -223,7 +225,8 @@ cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 		int64		id;
 		CvgSequence *seq = new_id(column, old, row, &id);
 
-		if (seq != NULL && !seq->cycles && cvg_id_after_row(&seq->share, id) > seq->reached)
+		if (seq != NULL && !seq->cycles && cvg_id_after_row(&seq->share, id) > seq->reached &&
+			cvg_id_is_in_window(&seq->share, seq->window, id))
 			pass_written(seq, id, cvg_id_after_row(&seq->share, id));
 	}
 }
@@ -234,7 +237,10 @@ cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 	const IdColumns *table = columns_of(rel, root);
 
 	if (table->is_marks && old == NULL)
+	{
 		cvg_mark_arrived(row);
+		cvg_range_mark_arrived(row);
+	}
 	foreach_ptr(IdColumn, column, table->columns)
 	{
 		int64		id;

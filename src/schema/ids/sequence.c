@@ -21,6 +21,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
+#include "node/catalog/share_range.h"
 #include "node/guc.h"
 #include "schema/ids/sequence.h"
 #include "storage/lmgr.h"
@@ -138,6 +139,18 @@ cvg_sequence_definition(Oid relid, FormData_pg_sequence *form)
 	return true;
 }
 
+/* Returns the ids of this group in a sequence; all ids if the node is outside of its range. */
+static CvgIdWindow
+group_window(const CvgIdShare *share, CvgOwnNumbers own)
+{
+	CvgShareRange range = cvg_share_range();
+
+	if (!cvg_share_range_has(range, own.number))
+		range = (CvgShareRange) {0, 0};
+	range = cvg_share_range_usable(range, own.total);
+	return cvg_id_window(share, own.number - range.first, range.last - own.number);
+}
+
 /*
  * Returns whether the sequence is shared.  Before ALTER EXTENSION UPDATE only its increment tells.
  */
@@ -170,9 +183,12 @@ load(CvgSequence *seq)
 	seq->margin_xid = InvalidTransactionId;
 	if (own.number == 0 || (!cvg_sharing_is_recorded() && seq->increment != own.total))
 		return false;
-	return cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
-							 cvg_upward(down, down ? form.seqmin : form.seqmax), seq->start,
-							 cvg_upward(step < 0, step), own.number, own.total);
+	if (!cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),
+						   cvg_upward(down, down ? form.seqmin : form.seqmax), seq->start,
+						   cvg_upward(step < 0, step), own.number, own.total))
+		return false;
+	seq->window = group_window(&seq->share, own);
+	return true;
 }
 
 CvgSequence *

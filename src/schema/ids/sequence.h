@@ -31,6 +31,7 @@ typedef struct CvgSequence
 	int64		start;
 	int64		end;			/* MAXVALUE or MINVALUE, as declared */
 	CvgIdShare	share;
+	CvgIdWindow window;			/* the ids of this group; rows with others leave it alone */
 	int64		reached;		/* a bound that is known to hold already */
 	int64		covered;		/* values up to this one need no mark */
 	int64		stale_before;	/* cached values before this one must not be used */

@@ -32,6 +32,26 @@ SELECT 'fail' AS level,
 FROM converge.id_shares s JOIN converge.id_shares o ON o.number = s.number OR o.total <> s.total
 WHERE s.is_local AND NOT o.is_local;
 
+-- A node without a range goes by that of a peer: it may have been left out, or restored.
+-- code: id_share_outside_range
+SELECT 'fail' AS level,
+    CASE WHEN s.is_local THEN 'sequences' ELSE format('peer %s', s.node_name) END AS subject,
+    format('%s can generate ids of another group: it has id share %s of %s, but the range is %s',
+        CASE WHEN s.is_local THEN 'this node' ELSE 'peer' END, s.number, s.total, r.range)
+        AS finding,
+    CASE WHEN s.is_local THEN 'Then look for ids that the other groups have too.'
+        ELSE format('Call converge.set_id_share_range(%L) on node "%s". It needs pg_converge '
+            || '0.6.0 or later.', r.range, s.node_name) END AS hint,
+    CASE WHEN s.is_local THEN format('SELECT converge.set_id_share_range(%L);', r.range) END
+        AS command
+FROM converge.id_shares s,
+    (SELECT COALESCE(o.first_share || '-' || o.last_share,
+            (SELECT max(f.about #>> '{settings,converge.id_share_range,0}')
+                FROM converge.current_facts f)) AS range
+        FROM converge.id_share_range() o) r,
+    regexp_match(r.range, '^([0-9]{1,4})-([0-9]{1,4})$') AS m (bounds)
+WHERE s.number NOT BETWEEN m.bounds[1]::int4 AND m.bounds[2]::int4 OR s.total < m.bounds[2]::int4;
+
 -- Two inserts with the same generated key have become one row, and it can happen again.
 -- code: ids_collided
 SELECT 'fail' AS level,

@@ -1,0 +1,56 @@
+/*-------------------------------------------------------------------------
+ *
+ * share_range.c
+ *	  converge.id_share_range: the id shares that this node's group may use.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "catalog/pg_namespace.h"
+#include "node/catalog/db_settings.h"
+#include "node/catalog/share_range.h"
+#include "utils/guc.h"
+#include "utils/inval.h"
+
+CvgShareRange
+cvg_share_range_from_text(const char *text)
+{
+	CvgShareRange range;
+
+	if (!cvg_share_range_parse(text != NULL ? text : "", &range))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid range of id shares: \"%s\"", text),
+				 errhint("Give the first and the last id share, from 1 to %d, as in \"9-16\".",
+						 CVG_MAX_ID_SHARES)));
+	return range;
+}
+
+char *
+cvg_share_range_to_text(CvgShareRange range)
+{
+	return range.first == 0 ? pstrdup("") : psprintf("%d-%d", range.first, range.last);
+}
+
+/* A session or role cannot override the database's value: the range belongs to the group. */
+CvgShareRange
+cvg_share_range(void)
+{
+	const char *text = cvg_db_setting(CVG_SHARE_RANGE_SETTING);
+	const char *in_session = GetConfigOption(CVG_SHARE_RANGE_SETTING, true, false);
+
+	if (text == NULL && in_session != NULL && in_session[0] != '\0')
+		text = cvg_latest_setting(CVG_SHARE_RANGE_SETTING);
+	return cvg_share_range_from_text(text);
+}
+
+void
+cvg_share_range_store(CvgShareRange range)
+{
+	cvg_db_setting_store(CVG_SHARE_RANGE_SETTING, cvg_share_range_to_text(range));
+	cvg_db_settings_announce();
+
+	/* sessions cache the range with their sequences, which they load again after this */
+	CacheInvalidateCatalog(NamespaceRelationId);
+}

@@ -1,0 +1,69 @@
+/*-------------------------------------------------------------------------
+ *
+ * range.c
+ *	  Returning to the group's range of id shares after a restore.
+ *
+ * The range and the id share of a node are local to it.  A backup or a standby that is older than a
+ * call of converge.set_id_share_range() has the former ones, which may belong to another group by
+ * now.  So that call leaves a mark with both in the replicated table converge.sequence_marks.  The
+ * restored node gets the mark back from its peers like any other lost change, and follows it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "node/catalog/node.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/share_range.h"
+#include "node/shmem/join_state.h"
+#include "schema/ids/adopt.h"
+#include "schema/ids/marks.h"
+#include "schema/ids/range.h"
+#include "storage/log/attach.h"
+
+/* Does the mark have a valid range or none, and a share that this node could take in it? */
+static bool
+is_valid(const CvgIdMark *mark)
+{
+	int			total = cvg_own_numbers().total;
+
+	if (mark->first == 0 && mark->last == 0)
+		return mark->share >= 1 && mark->share <= total;
+	return mark->first >= 1 && mark->first <= mark->share &&
+		mark->share <= Min(mark->last, total) && mark->last <= CVG_MAX_ID_SHARES;
+}
+
+/* Has this node set its range again since the mark was written? */
+static bool
+is_superseded(const CvgIdMark *mark)
+{
+	foreach_ptr(CvgIdMark, other, cvg_marks_of_own_range())
+	{
+		if (other->stamp >= mark->stamp)
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_range_mark_arrived(TupleTableSlot *row)
+{
+	CvgIdMark  *mark = cvg_mark_read(row);
+	CvgShareRange range;
+
+	/* a node that joins under its old name has just been given the current range, and a share */
+	if (mark == NULL || !cvg_mark_is_own_range(mark) || cvg_own_state() == CVG_NODE_JOINING ||
+		cvg_join_state(cvg_db()) != CVG_JOIN_NONE || !is_valid(mark) || is_superseded(mark))
+		return;
+	range = (CvgShareRange) {(int) mark->first, (int) mark->last};
+	if (!cvg_share_range_equals(range, cvg_share_range()))
+		cvg_share_range_store(range);
+	if (!cvg_share_range_has(range, cvg_own_numbers().number))
+	{
+		cvg_ids_resume_share(mark->share);
+		ereport(LOG,
+				(errmsg("pg_converge: this node has returned to id share %d", mark->share),
+				 errdetail("It was restored to a state from before it got the range %s.",
+						   cvg_share_range_to_text(range))));
+	}
+}
