@@ -2,7 +2,7 @@
 # bench/far.sh [--only NAME,...] [--alone] [--results]
 #
 # Nodes that are far apart, on bad lines and slow disks, beside a subscription and pglogical in the
-# same run; far.pl says what is measured.  No pass or fail.  It takes about seven minutes.
+# same run; far.pl says what is measured.  No pass or fail.  It takes about eight minutes.
 #
 # Names for --only: long-line busy-line slow-disk line-that-breaks behind-a-batch thin-line
 # round-trips mesh-bytes migrations one-way.
