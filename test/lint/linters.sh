@@ -39,28 +39,26 @@ check()
 	fi
 }
 
-# The analyzer takes seconds for a file.  The short tier does without it, and has the slow linters
-# look only at the files that differ from the latest release in more than includes and comments.
+# clang-tidy takes half a second for a file, and its analyzer several.  So the short tier does without
+# the analyzer, and has the slow linters look only at the files that were changed last.
 analyzer='clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,'
-changed=
-if [ "${TIER:-long}" = short ]; then
-	analyzer=
-	latest=${CVG_RELEASES[$(printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1)]}
-	if cvg_has_commit "$latest"; then
-		changed=$(git diff -M -U0 -I'^#include' -I'^\s*/\*' -I'^\s+\*(\s|/|$)' "$latest" |
-			sed -n 's,^+++ b/,,p'; git ls-files --others src test/t)
-	fi
-fi
+[ "${TIER:-long}" = long ] || analyzer=
 
-# to_check PATTERN: those of the newer files, or the first one if none has changed
+# to_check PATTERN: those of the newer files; in the short tier, the 80 that were changed last
 to_check()
 {
 	local files
 
 	files=$(newer "$1")
-	[ "${TIER:-long}" = long ] || [ -z "$changed" ] ||
-		files=$(grep -xFf <(say "$changed") <<<"$files" || head -n 1 <<<"$files")
-	say "$files"
+	if [ "${TIER:-long}" = long ]; then
+		say "$files"
+		return
+	fi
+	{
+		git ls-files --modified --others --exclude-standard || true
+		git log -n 200 --format= --name-only || true
+		say "$files"
+	} 2>/dev/null | grep -xFf <(say "$files") | awk '!seen[$0]++ && ++n <= 80'
 }
 
 # What the server's own headers and macros make of the code is what counts.
