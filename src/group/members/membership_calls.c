@@ -9,6 +9,8 @@
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.
  * describe  All that a newcomer needs to know: converge.group_description.
+ * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
+ *           "describe" has "lists_commands".
  * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
@@ -591,6 +593,17 @@ hold_join(CvgDb *db, const char *name, const char *request)
 	return psprintf("{\"held\": \"%s\"}", db->node_name);
 }
 
+/* Return the answer to "describe". */
+static char *
+describe_group(CvgDb *db)
+{
+	char	   *answer = with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db));
+
+	answer = with_field(answer, "lists_commands", "true");
+	return with_field(answer, "group",
+					  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d", ""));
+}
+
 /* Carry out a request to this node as a member, and return the answer. */
 static char *
 answer_as_member(const char *action, const char *name, const char *request)
@@ -610,10 +623,10 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(name, db->node_name) == 0)
 		report_name_taken(name, false, NULL);
 	if (strcmp(action, "describe") == 0)
-		return with_field(with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db)),
-						  "group",
-						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
-										   ""));
+		return describe_group(db);
+	if (strcmp(action, "commands") == 0)
+		return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge.ddl_commands"
+								" EXCEPT SELECT id FROM converge.pending_commands))", "");
 	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())
 		return cvg_undumped_describe();
 	if (strcmp(action, "reserve") == 0)

@@ -55,7 +55,13 @@
 #define HOLD_MS			200		/* between two looks at a hold on the join */
 #define LINKS_MS		30000	/* for the first answers of all peers */
 #define VOTER_TRIES		3
-#define SCHEMA_TRIES	5		/* while migrations change the schema of the member */
+
+/*
+ * While migrations change the member's schema: how often we try to dump it, and to copy the rows.
+ */
+#define QUIET_DUMP_TRIES	2	/* in the hope that nothing changes meanwhile */
+#define DUMP_TRIES			10
+#define SCHEMA_TRIES		5
 
 typedef struct Newcomer
 {
@@ -69,6 +75,7 @@ typedef struct Newcomer
 	char	   *member_conninfo;
 	char	   *answer;			/* its answer to "describe" ... */
 	char	   *group;			/* ... and converge.group_description in that */
+	bool		schema_is_moving;	/* it changed during each dump that this call has made */
 	CvgDb	   *db;
 } Newcomer;
 
@@ -313,29 +320,51 @@ static const char stored_settings_query[] =
 "SELECT ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting, pg_database d"
 "   WHERE setdatabase = d.oid AND datname = current_database() AND setrole = 0)";
 
-/* Load a dump during which the member's schema did not change, so that we know what it includes. */
+/* Load a dump of the member's schema.  group is a converge.group_description that fits the dump. */
+static void
+load_dump(Newcomer *j, const char *script, const char *group)
+{
+	char	   *before = cvg_trusted_text(stored_settings_query, "");
+
+	cvg_load_schema(j->member, script, group);
+
+	/* the scripts of some extensions change the search_path of the database */
+	if (strcmp(before, cvg_trusted_text(stored_settings_query, "")) != 0)
+		cvg_copy_properties(&j->node, j->member, j->group);
+}
+
+/*
+ * Dump the member's schema and load it.  We have to know what the dump includes.  That is certain
+ * if the schema has not changed meanwhile.  If it keeps changing by replicated commands, a list of
+ * those that the dump includes will do.
+ */
 static void
 copy_schema(Newcomer *j)
 {
+	bool		can_list_commands = cvg_json_get(j->answer, "lists_commands") != NULL &&
+		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
+
 	ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
-	for (int tries = 0; tries < SCHEMA_TRIES; tries++)
+	for (int tries = 1; tries <= DUMP_TRIES; tries++)
 	{
 		char	   *version = cvg_json_get(j->group, "schema_version");
-		char	   *script = cvg_dump_schema(j->member, j->member_conninfo);
+		CvgSchemaDump dump = {j->member, j->member_conninfo, j->node.name,
+		can_list_commands && tries > QUIET_DUMP_TRIES};
+		ErrorData  *error = cvg_attempt(cvg_dump_schema, &dump);
 
+		cvg_attempt_obey(error);
 		ask_description(j);
-		if (strcmp(version, cvg_json_get(j->group, "schema_version")) == 0)
-		{
-			char	   *before = cvg_trusted_text(stored_settings_query, "");
+		j->schema_is_moving = strcmp(version, cvg_json_get(j->group, "schema_version")) != 0;
 
-			cvg_load_schema(j->member, script, j->group);
-
-			/* the scripts of some extensions change the search_path of the database */
-			if (strcmp(before, cvg_trusted_text(stored_settings_query, "")) != 0)
-				cvg_copy_properties(&j->node, j->member, j->group);
-			return;
-		}
-		pfree(script);
+		/* pg_dump also fails if an object is dropped while it runs */
+		if (error != NULL && !j->schema_is_moving)
+			ReThrowError(error);
+		if (error != NULL || (j->schema_is_moving && !dump.lists_commands))
+			continue;
+		load_dump(j, dump.script, !j->schema_is_moving ? j->group :
+				  cvg_trusted_text("SELECT jsonb_build_object('schema_version', '',"
+								   " 'commands', $1::jsonb)", "s", dump.commands));
+		return;
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -427,14 +456,17 @@ store_peers(const Newcomer *j, List *contacts)
 	}
 }
 
-/* Start the copy, unless an earlier call has left one running.  Call outside a transaction. */
+/*
+ * Start the copy, unless an earlier call has left one running.  An outdated schema is loaded again
+ * first, unless that would be outdated too and no copy has failed.  Call outside a transaction.
+ */
 static void
-start_copy(Newcomer *j)
+start_copy(Newcomer *j, bool has_failed)
 {
 	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
 		return;
 	cvg_step_begin();
-	if (cvg_schema_is_outdated(j->group))
+	if (cvg_schema_is_outdated(j->group) && (has_failed || !j->schema_is_moving))
 		copy_schema(j);
 	cvg_copy_undumped(j->member, j->member_conninfo);
 	cvg_step_commit();
@@ -485,7 +517,7 @@ copy_rows(Newcomer *j, List *contacts)
 	cvg_step_commit();
 	for (int tries = 1; !copied; tries++)
 	{
-		start_copy(j);
+		start_copy(j, tries > 1);
 		cvg_step_begin();
 		store_peers(j, contacts);
 		cvg_step_commit();

@@ -11,6 +11,10 @@
  * pg_dump locks one table after the other, so it can deadlock with a migration on the member.  It
  * therefore gives up on a lock before the server would abort either of them, and we start it again.
  *
+ * A member whose jobs run DDL all the time may never have the same schema before and after a dump.
+ * Then we export a snapshot there, list the replicated commands that it includes, and have pg_dump
+ * use it.  The joining node later runs the commands that are not in that list.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -30,6 +34,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
+#include "node/peer/conn.h"
 #include "steps.h"
 #include "storage/fd.h"
 #include "utils/builtins.h"
@@ -40,6 +45,9 @@
 /* The pause before it is started again grows to this, and after so many tries the user is told. */
 #define MAX_PAUSE_MS	5000
 #define SILENT_TRIES	5
+
+/* How long the member may take to answer a query. */
+#define ANSWER_MS		60000
 
 /* The commands that drop the objects in $1, except those that go with another object. */
 static const char drop_commands_query[] =
@@ -74,8 +82,9 @@ append_word(StringInfo command, const char *word)
 	appendStringInfoChar(command, '\'');
 }
 
+/* Return the shell command that runs pg_dump.  snapshot is the name of an exported one, or NULL. */
 static char *
-dump_command(const char *conninfo, const char *error_file)
+dump_command(const char *conninfo, const char *snapshot, const char *error_file)
 {
 	char		program[MAXPGPATH];
 	StringInfoData command;
@@ -98,6 +107,8 @@ dump_command(const char *conninfo, const char *error_file)
 						   " --no-subscriptions '--exclude-table-data=*.*'");
 	appendStringInfo(&command, " --lock-wait-timeout=%d", LOCK_WAIT_MS);
 	append_word(&command, psprintf("--encoding=%s", GetDatabaseEncodingName()));
+	if (snapshot != NULL)
+		append_word(&command, psprintf("--snapshot=%s", snapshot));
 	append_word(&command, psprintf("--dbname=%s", conninfo));
 	appendStringInfoString(&command, " 2>");
 	append_word(&command, error_file);
@@ -131,10 +142,11 @@ read_all(int fd, StringInfo text)
 
 /* Run pg_dump once and return its script, or NULL if it could not lock a table. */
 static char *
-try_dump(const char *peer, const char *conninfo)
+try_dump(const char *peer, const char *conninfo, const char *snapshot)
 {
 	File		errors = OpenTemporaryFile(false);
-	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, FilePathName(errors)), PG_BINARY_R);
+	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, snapshot, FilePathName(errors)),
+									  PG_BINARY_R);
 	char		message[2048] = {0};
 	StringInfoData script;
 	int			status;
@@ -165,23 +177,49 @@ try_dump(const char *peer, const char *conninfo)
 	return script.data;
 }
 
-char *
-cvg_dump_schema(const char *peer, const char *conninfo)
+/* Run pg_dump once in a snapshot of this connection, and list its commands.  A CvgConnFn. */
+static void
+try_dump_in_snapshot(CvgConn *conn, void *arg)
 {
-	char	   *script;
+	CvgSchemaDump *dump = arg;
+	char	   *request = cvg_membership_request("commands", dump->own_name, NULL);
+	char	   *query =
+		cvg_trusted_text("SELECT format('SELECT pg_catalog.encode(converge.membership("
+						 "pg_catalog.decode(%L, ''hex'')), ''hex'')',"
+						 " encode(textsend($1), 'hex'))",
+						 "s", request);
+	char	   *snapshot = cvg_conn_query(conn, "BEGIN ISOLATION LEVEL REPEATABLE READ;"
+										  " SELECT pg_catalog.pg_export_snapshot()", ANSWER_MS);
 
-	for (int tries = 1; (script = try_dump(peer, conninfo)) == NULL; tries++)
+	dump->commands = cvg_trusted_text("SELECT convert_from(decode($1, 'hex'), "
+									  "getdatabaseencoding())",
+									  "s", cvg_conn_query(conn, query, ANSWER_MS));
+	dump->script = try_dump(dump->peer, dump->conninfo, snapshot);
+}
+
+void
+cvg_dump_schema(void *arg)
+{
+	CvgSchemaDump *dump = arg;
+
+	for (int tries = 1;; tries++)
 	{
+		if (dump->lists_commands)
+			cvg_conn_use(dump->peer, dump->conninfo, "pg_converge schema", try_dump_in_snapshot,
+						 dump);
+		else
+			dump->script = try_dump(dump->peer, dump->conninfo, NULL);
+		if (dump->script != NULL)
+			return;
 		if (tries == SILENT_TRIES)
 			ereport(NOTICE,
 					(errmsg("waiting for a transaction on node \"%s\" that has locked a table",
-							peer),
+							dump->peer),
 					 errdetail("The schema cannot be copied while a migration is under way.")));
 		(void) cvg_wait_latch(cvg_backoff_ms(tries, LOCK_WAIT_MS, MAX_PAUSE_MS,
 											 pg_prng_uint32(&pg_global_prng_state)),
 							  CVG_WAIT_MIGRATION);
 	}
-	return script;
 }
 
 static void

@@ -204,8 +204,21 @@ extern void cvg_name_missing_properties(const char *member, const char *group);
 
 /* ---- schema_dump.c ---- */
 
-/* The output of pg_dump --schema-only for the database of a peer. */
-extern char *cvg_dump_schema(const char *peer, const char *conninfo);
+/* A run of pg_dump --schema-only on the database of a peer. */
+typedef struct CvgSchemaDump
+{
+	const char *peer;
+	const char *conninfo;
+	const char *own_name;
+	bool		lists_commands; /* find out which replicated commands the dump includes */
+
+	/* results */
+	char	   *script;
+	char	   *commands;		/* their ids, as a JSON array; NULL unless lists_commands is set */
+} CvgSchemaDump;
+
+/* Fill in the results of a CvgSchemaDump.  A CvgAttemptFn. */
+extern void cvg_dump_schema(void *arg);
 
 /*
  * Run such a script in place of the one that was loaded before, if any, and record the peer's

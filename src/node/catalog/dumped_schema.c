@@ -6,9 +6,10 @@
  * The first snapshot of a join is later than the dump, and counts as including all replicated DDL
  * up to then.  So this table records which commands the dump includes.  If the member's schema
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
- * in just before it are run right after it, and newer ones wait until then
- * (converge.held_commands).  A snapshot can also lack commands of the dump, if the member has been
- * restored in between.  It is then refused, and we load the schema again.
+ * in just before it, or all since the dump if the schema never rests, are run right after it.
+ * Newer ones wait until then (converge.held_commands).  A snapshot can also lack commands of the
+ * dump, if the member has been restored in between.  It is then refused, and we load the schema
+ * again.
  *
  * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
  * wait for join(), which skips them.

@@ -45,13 +45,40 @@ is($during->sql('SELECT count(*) FROM note, part_1'), '2', 'have their rows');
 my $early = join_beside('early', 'converge.joining', partition(2));
 ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is newer than the schema only');
 
-$_->pause('early') for $first, $during;
+# The member's schema is never the same before and after a dump.
+$first->sql('SET ROLE shop; CREATE TABLE job_ends (id int PRIMARY KEY)');
+my $job = start('first', <<'SQL');
+SET ROLE shop;
+DO $$ DECLARE n int = 100; BEGIN
+	WHILE NOT EXISTS (SELECT FROM job_ends) LOOP
+		EXECUTE format('CREATE OR REPLACE VIEW latest AS SELECT %s AS n', n);
+		IF n % 10 = 0 THEN
+			EXECUTE format('CREATE TABLE day_%1$s (id int PRIMARY KEY); INSERT INTO day_%1$s VALUES (%1$s)', n);
+			EXECUTE format('DROP TABLE IF EXISTS day_%s', n - 100);
+		END IF;
+		n = n + 1;
+		COMMIT;
+		PERFORM pg_sleep(0.05);
+	END LOOP;
+END $$
+SQL
+my $busy = $g->database('busy', 'OWNER shop');
+like(start('busy', $g->join_call('busy', 'first', 'ddl => true'))->(), qr/\A(?!.*WARNING).*has joined the group/s,
+	'a node joins while a job runs DDL all the time');
+$g->count_in('busy');
+$first->sql('SET ROLE shop; INSERT INTO job_ends VALUES (1)');
+unlike($job->(), qr/ERROR/, 'the job has not failed');
+my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
+$g->converged_ok('the new node has the rows of its tables', split /\n/, $first->sql($days));
+is($busy->sql("$days; TABLE latest"), $first->sql("$days; TABLE latest"), 'and the same objects');
+
+$_->pause('early') for $first, $during, $busy;
 $early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
 my $finish = start('early', 'SELECT converge.leave_group()');
 ok($early->wait_for('SELECT state FROM converge.nodes WHERE is_local', 'leaving'), 'a node waits to leave');
 $first->sql('SET ROLE shop; CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)');
 ok($early->wait_for('SELECT id FROM late', '1'), 'and gets a new table meanwhile');
-$_->resume('early') for $first, $during;
+$_->resume('early') for $first, $during, $busy;
 like($finish->(), qr/has left its group/, 'then it leaves');
 
 done_testing();
