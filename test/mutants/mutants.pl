@@ -438,7 +438,9 @@ my @mutants = (
 
 	# --- leaving a group
 	[ 'leave-waits-once', 'a node leaves with what has arrived while it waited', 'src/group/setup/leave_group.c',
-		'await_copies(db) > short_ms', 'await_copies(db) < 0', 'group/leave_slowly' ],
+		'if (await_copies(db, limit_ms))', 'if (limit_ms > 0)', 'group/leave_slowly' ],
+	[ 'leave-stays-open', 'a node goes on receiving during its last wait', 'src/group/setup/leave_group.c',
+		"\t\tclose_node(db);\n", "\t\t(void) close_node;\n", 'group/leave_slowly' ],
 
 	# --- a copy in parts
 	[ 'join-drops-later-spool', 'the end of a join drops the spool of a resync that has begun since', 'src/group/copy/join.c',

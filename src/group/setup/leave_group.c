@@ -8,10 +8,15 @@
  * record that it has left, and ask them to forget it.  One member that does so is enough: gossip
  * tells the rest.
  *
+ * Entries of other origins keep arriving during that wait.  If their origin is lost, this node may
+ * have the only copy.  So for a last wait the node is *closed*: its receivers are stopped, and what
+ * it has no longer grows.  It still hears how far the members are, from their requests.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "group/members/membership_calls.h"
 #include "group/members/peer_list.h"
 #include "group/setup/setup.h"
@@ -21,9 +26,11 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "replication/session/read_wait.h"
 #include "storage/ipc.h"
@@ -31,18 +38,28 @@
 #include "utils/builtins.h"
 
 #define LOOK_MS			50
-#define SHORT_WAIT_MS	1000
+#define CLOSED_WAIT_MS	5000
 #define FIRST_NOTICE_MS	2000
 #define NOTICE_MS		30000
 
-/* Take writes again unless the node has left.  Runs however the worker exits. */
+/* Have the manager stop all receivers, or start them again. */
+static void
+set_closed(CvgDb *db, bool closed)
+{
+	cvg_standing(db)->closed = closed;
+	cvg_wake_manager(db);
+}
+
+/* Take writes and entries again.  Runs however the worker exits, unless the node has left. */
 static void
 stay(int code, Datum arg)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
-	if (db != NULL)
-		cvg_standing(db)->leaving = false;
+	if (db == NULL)
+		return;
+	cvg_standing(db)->leaving = false;
+	set_closed(db, false);
 }
 
 /* Has a transaction begun to write to replicated tables, and not ended yet? */
@@ -75,12 +92,14 @@ list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
 	LWLockRelease(&db->lock);
 }
 
+/* Should the caller be told what we wait for, after this long? */
 static bool
 is_time_for_notice(int64 waited_ms)
 {
 	return waited_ms % NOTICE_MS == FIRST_NOTICE_MS;
 }
 
+/* Wait for the transactions that began to write before the node refused writes. */
 static void
 await_writers(CvgDb *db)
 {
@@ -92,9 +111,21 @@ await_writers(CvgDb *db)
 	}
 }
 
-/* Wait until every member has all that this node has now.  Returns for how many milliseconds. */
-static int64
-await_copies(CvgDb *db)
+/* Stop all receivers, and wait until they have exited. */
+static void
+close_node(CvgDb *db)
+{
+	set_closed(db, true);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		while (cvg_peer_get_at(db, i).pid != 0)
+			(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	}
+}
+
+/* Wait until every member has all that this node has now.  False if that takes over limit_ms. */
+static bool
+await_copies(CvgDb *db, int64 limit_ms)
 {
 	StringInfoData lagging;
 	CvgSlice	entries = cvg_progress_clock(db);
@@ -104,6 +135,8 @@ await_copies(CvgDb *db)
 	(void) cvg_kick(db);
 	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
 	{
+		if (waited > limit_ms)
+			return false;
 		if (is_time_for_notice(waited))
 			ereport(NOTICE,
 					(errmsg("waiting for these nodes to catch up: %s", lagging.data),
@@ -112,24 +145,38 @@ await_copies(CvgDb *db)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 		list_lagging(db, entries, &lagging);
 	}
-	return waited;
+	return true;
 }
 
 /*
- * Entries of other origins keep arriving while we wait, and if their origin is lost meanwhile, this
- * may be the last copy.  So a long wait is followed by another one.  What counts as long doubles,
- * or a busy group on slow lines would never let us go.  Call outside a transaction.
+ * Wait until the members have all that this node has, and return with the node closed.
+ *
+ * It stays closed only for a limited time, because its rows grow stale and others may be waiting
+ * for it, such as a second node that leaves.  The limit doubles with each attempt, so that slow
+ * links let us go in the end.
  */
 static void
-hand_over(CvgDb *db)
+hand_over(CvgDb *db, List *contacts)
 {
-	int64		short_ms = SHORT_WAIT_MS;
-
+	Assert(!IsTransactionState());
 	await_writers(db);
-	while (await_copies(db) > short_ms)
-		short_ms *= 2;
+	for (int64 limit_ms = CLOSED_WAIT_MS;; limit_ms *= 2)
+	{
+		(void) await_copies(db, PG_INT64_MAX);
+
+		/* our last changes may be quarantined by now, or another node may be leaving, too */
+		cvg_step_begin();
+		cvg_check_may_leave(db, contacts);
+		cvg_step_commit();
+
+		close_node(db);
+		if (await_copies(db, limit_ms))
+			return;
+		set_closed(db, false);
+	}
 }
 
+/* Ask the members to forget this node.  ERROR if none of them does. */
 static void
 ask_to_be_forgotten(CvgDb *db, List *contacts)
 {
@@ -194,13 +241,10 @@ cvg_leave_group(const char *args)
 	{
 		before_shmem_exit(stay, (Datum) 0);
 		cvg_standing(db)->leaving = true;
-		hand_over(db);
-
-		/* our last changes may be quarantined by now, or another node may be leaving, too */
-		cvg_step_begin();
-		cvg_check_may_leave(db, contacts);
+		hand_over(db, contacts);
 
 		/* the flag stays set, for transactions that have read the node's state already */
+		cvg_step_begin();
 		cvg_own_state_write(db->node_name, CVG_NODE_LEFT);
 		HOLD_INTERRUPTS();
 		cvg_step_commit();

@@ -37,6 +37,7 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/members.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
@@ -45,6 +46,7 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
+#include "node/shmem/member_slots.h"
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
@@ -348,6 +350,10 @@ read_orders(CvgDb *db)
 		LWLockRelease(&db->lock);
 		cvg_sql_begin();
 		cvg_members_load(db);
+		if (cvg_own_state() == CVG_NODE_LEFT)
+			cvg_standing(db)->closed = true;
+		else if (!cvg_standing(db)->leaving)
+			cvg_standing(db)->closed = false;
 		foreach_ptr(char, name, cvg_peer_state_paused())
 		{
 			for (int i = 0; i < CVG_MAX_PEERS; i++)
@@ -401,7 +407,8 @@ tend_peer(Manager *m, int i, TimestampTz now)
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	if (!slot->in_use)
 		 /* nothing */ ;
-	else if (!r->configured || slot->paused || !cvg_exchange || cvg_join_blocks_peer(m->db, slot->name))
+	else if (!r->configured || slot->paused || cvg_standing(m->db)->closed || !cvg_exchange ||
+			 cvg_join_blocks_peer(m->db, slot->name))
 	{
 		if (r->handle != NULL)
 			stop = true;

@@ -81,6 +81,7 @@ cvg_member_counts(const CvgMemberSlot *m)
 typedef struct CvgStanding
 {
 	volatile bool leaving;		/* writes are refused: group/setup/leave_group.c */
+	volatile bool closed;		/* no receiver may run: likewise, and once the node has left */
 	volatile bool witness;		/* as converge.roster says */
 	volatile bool has_id;		/* the group has a final id: node/catalog/versions.c */
 } CvgStanding;

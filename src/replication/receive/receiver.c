@@ -124,7 +124,7 @@ static bool
 slot_wants(Receiver *r)
 {
 	return r->db->dboid == r->dboid && r->db->ready &&
-		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused &&
+		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused && !cvg_standing(r->db)->closed &&
 		strcmp(r->slot->name, r->name) == 0;
 }
 
