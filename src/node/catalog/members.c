@@ -183,3 +183,14 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 					   "SET heard_at = excluded.heard_at, about = excluded.about",
 					   "ss", node_name, about);
 }
+
+bool
+cvg_peer_facts_have_table(const char *node_name, Oid relid)
+{
+	return cvg_table_exists(CVG_T_PEER_FACTS) &&
+		cvg_trusted_sql("SELECT FROM converge.peer_facts f, pg_class c, pg_namespace n"
+						" WHERE f.node_name = $1 AND c.oid = $2 AND n.oid = c.relnamespace"
+						"   AND f.about -> 'tables' ? format('%I.%I', n.nspname, c.relname)"
+						"   AND NOT EXISTS (SELECT FROM converge.members m"
+						"     WHERE m.node_name = $1 AND m.forgotten)", "so", node_name, relid) > 0;
+}

@@ -60,6 +60,9 @@ extern void cvg_peer_state_write(const char *peer, bool paused);
  */
 extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
+/* Did a peer that has not been forgotten replicate a table of this name when it last reported? */
+extern bool cvg_peer_facts_have_table(const char *node_name, Oid relid);
+
 /*
  * The definitions of our replicated tables, as jsonb text that lives until the next call.  Needs
  * SPI.

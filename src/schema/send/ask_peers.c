@@ -12,6 +12,7 @@
 #include "access/relation.h"
 #include "core/members/facts.h"
 #include "node/catalog/history.h"
+#include "node/catalog/members.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/try_catch.h"
@@ -26,6 +27,7 @@
 #include "schema/run/run_command.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
+#include "storage/table/user_tables.h"
 #include "upgrade/legacy/readded_columns.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
@@ -122,6 +124,116 @@ cvg_ask_about_peers(const char *unknown)
 }
 
 /* ----------------------------------------------------------------
+ *		Peers that do not answer
+ *
+ * The key and the history of a table are taken from the peers that replicate it already.  Without
+ * them this node could choose another key, or apply old entries to the wrong table or column, and
+ * neither is corrected later.  So the call fails if a peer that does not answer is needed.  Any
+ * other one only gets a NOTICE: it may be down for long, or be the next to be set up.
+ * ----------------------------------------------------------------
+ */
+
+/* One question to all peers. */
+typedef struct Survey
+{
+	const char *subject;		/* for messages */
+	List	   *relids;
+	List	   *answered;		/* names of peers */
+	List	   *silent;			/* names of the others, */
+	List	   *errors;			/* and an ErrorData for each; NULL if it was not tried */
+} Survey;
+
+/* Has the last attempt to connect to a peer failed? */
+static bool
+is_out_of_reach(const char *peer)
+{
+	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
+
+	return slot.failures > 0 && !slot.greeted;
+}
+
+/*
+ * Returns a table of the survey about which only a peer that has not answered can tell, or
+ * InvalidOid.  If this node has had a table of the same name, the peer's may still be that one.
+ */
+static Oid
+table_that_needs(const Survey *survey, const char *peer)
+{
+	foreach_oid(relid, survey->relids)
+	{
+		CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
+		CvgSlice	table = cvg_slice_cstring(get_rel_name(relid));
+		CvgPastTable past;
+		bool		needed = cvg_peer_facts_have_table(peer, relid) &&
+			!cvg_history_table(schema, table, &past) && !cvg_gone_was_here(schema, table);
+
+		foreach_ptr(char, other, needed ? survey->answered : NIL)
+			needed &= !cvg_peer_facts_have_table(other, relid);
+		if (needed)
+			return relid;
+	}
+	return InvalidOid;
+}
+
+/*
+ * Put the question to a peer, and return its answer, which is empty if there is none.  A peer that
+ * was unreachable just now is tried only if it is needed, since that can take long.
+ */
+static CvgSlice
+survey_peer(Survey *survey, const CvgPeerSpec *peer, CvgSlice request)
+{
+	bool		tried = !is_out_of_reach(peer->name) ||
+		OidIsValid(table_that_needs(survey, peer->name));
+	ErrorData  *error = NULL;
+	CvgSlice	answer = tried ? cvg_replicate_ask(peer, "converge.holds", request, &error) :
+		cvg_slice(NULL, 0);
+
+	if (tried && error == NULL)
+		survey->answered = lappend(survey->answered, peer->name);
+	else
+	{
+		survey->silent = lappend(survey->silent, peer->name);
+		survey->errors = lappend(survey->errors, error);
+	}
+	return answer;
+}
+
+/* Has a peer that we are connected to refused the question?  Its last report may be outdated. */
+static bool
+has_refused(const char *peer, const ErrorData *error)
+{
+	return error != NULL && cvg_peer_get(cvg_db(), peer).greeted &&
+		ERRCODE_TO_CATEGORY(error->sqlerrcode) != ERRCODE_CONNECTION_EXCEPTION;
+}
+
+/* Report each peer that has not answered: with an ERROR if it is needed, or else with a NOTICE. */
+static void
+report_silent_peers(const Survey *survey)
+{
+	for (int i = 0; i < list_length(survey->silent); i++)
+	{
+		const char *peer = list_nth(survey->silent, i);
+		const ErrorData *error = list_nth(survey->errors, i);
+		const char *cause = error != NULL ? error->message : "the peer is unreachable";
+		Oid			relid = table_that_needs(survey, peer);
+
+		if (OidIsValid(relid) || has_refused(peer, error))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("could not ask peer \"%s\" about %s", peer, survey->subject),
+					 OidIsValid(relid) ?
+					 errdetail("It already replicates table \"%s\". The error was: %s.",
+							   get_rel_name(relid), cause) :
+					 errdetail("The error was: %s.", cause),
+					 errhint("Try again when the peer answers. If it is permanently lost, call "
+							 "converge.forget_peer() for it.")));
+		ereport(NOTICE,
+				(errmsg("could not ask peer \"%s\" about %s", peer, survey->subject),
+				 errdetail("The error was: %s.", cause)));
+	}
+}
+
+/* ----------------------------------------------------------------
  *		The key of a table without a primary key
  *
  * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the
@@ -145,19 +257,22 @@ cvg_ask_key(Oid relid)
 	Relation	rel = try_relation_open(relid, AccessShareLock);
 	CvgPeerKey	key = {0};
 	CvgSlice	request = {NULL, 0};
-	ErrorData  *error;
+	Survey		survey = {.relids = list_make1_oid(relid)};
+	bool		has_choice;
 
 	if (rel == NULL)
 		return key;
 	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) &&
 		!cvg_registration_find(relid, NULL))
 		request = cvg_table_question(CVG_ASK_KEY, 0, list_make1_oid(relid));
+	has_choice = request.len > 0 && OidIsValid(cvg_unique_key(rel, NULL));
 	relation_close(rel, AccessShareLock);
 	if (request.len == 0)
 		return key;
+	survey.subject = psprintf("the key of table \"%s\"", get_rel_name(relid));
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
-		CvgReader	r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
+		CvgReader	r = cvg_reader(survey_peer(&survey, peer, request));
 		uint8		kind;
 		CvgSlice	columns;
 
@@ -173,6 +288,8 @@ cvg_ask_key(Oid relid)
 			key.keyless = peer->name;
 		key.has_rows |= kind == NO_KEY;
 	}
+	if (has_choice && key.columns == NULL && key.keyless == NULL)
+		report_silent_peers(&survey);
 	return key;
 }
 
@@ -227,10 +344,8 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  * A node that does not join, but reads the change logs from their start, gets entries for
  * definitions that its table never had: a column had another name then, or was dropped and its name
  * reused.  So it asks the peers for their history of the table (schema/history/history.c), and for
- * who has which columns (upgrade/legacy/readded_columns.c).  A peer that cannot be asked is
- * skipped, since it may be the next to be set up.  One that was unreachable just now is not even
- * tried, since that could take long.  If none answers, a new node cannot tell whether it is the
- * first, and says so.
+ * who has which columns (upgrade/legacy/readded_columns.c).  If no peer answers, a new node
+ * cannot tell whether it is the first, and says so.
  *
  * The answer has these two parts for each table.  They are empty if the table is missing or has
  * never changed.
@@ -259,14 +374,6 @@ cvg_past_tell(Oid relid, CvgBuf *out)
 	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
 }
 
-static bool
-is_out_of_reach(const char *peer)
-{
-	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
-
-	return slot.failures > 0 && !slot.greeted;
-}
-
 /* A node that has applied entries has witnessed the past.  Its own writes tell it nothing. */
 static bool
 has_applied_entries(void)
@@ -287,8 +394,8 @@ cvg_past_ask(List *relids)
 {
 	CvgPasts   *pasts = palloc0_object(CvgPasts);
 	List	   *peers = cvg_peers_to_ask();
+	Survey		survey = {"earlier names of tables and columns"};
 	CvgSlice	request;
-	ErrorData  *error;
 	int			npast;
 
 	if (peers == NIL || cvg_join_state(cvg_db()) != CVG_JOIN_NONE)
@@ -303,14 +410,14 @@ cvg_past_ask(List *relids)
 			palloc0(sizeof(CvgTableStory) * list_length(peers));
 		pasts->relids = lappend_oid(pasts->relids, relid);
 	}
+	if (pasts->relids == NIL)
+		return pasts;
+	survey.relids = pasts->relids;
 	request = cvg_table_question(CVG_ASK_PAST, 0, pasts->relids);
 	foreach_ptr(CvgPeerSpec, peer, peers)
 	{
-		CvgReader	r;
+		CvgReader	r = cvg_reader(survey_peer(&survey, peer, request));
 
-		if (pasts->relids == NIL || is_out_of_reach(peer->name))
-			continue;
-		r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 		if (cvg_get_u8(&r) != CVG_ASK_PAST)
 			continue;
 		for (int i = 0; i < list_length(pasts->relids); i++)
@@ -324,7 +431,8 @@ cvg_past_ask(List *relids)
 		if (cvg_reader_finish(&r, NULL) == CVG_OK)
 			pasts->n++;
 	}
-	if (pasts->relids != NIL && pasts->n == 0 && !has_applied_entries())
+	report_silent_peers(&survey);
+	if (pasts->n == 0 && !has_applied_entries())
 		ereport(NOTICE,
 				(errmsg("could not ask any peer about earlier names of tables and columns"),
 				 errdetail("If the group has reused a name, this node can apply old changes to the "

@@ -123,9 +123,26 @@ $g->converged_ok('replicated on purpose later, it is equal on both', '"Local"');
 is($b->sql('SELECT note FROM "Local"'), 'a', 'with the rows that were there first');
 
 # --- a peer that cannot be asked ---------------------------------------------------
+# its table has a history: the name has belonged to another one
+$a->sql(q{CREATE TABLE reused (id int PRIMARY KEY); SELECT converge.replicate('reused'); ALTER TABLE reused RENAME TO former;
+	CREATE TABLE reused (id int PRIMARY KEY); SELECT converge.replicate('reused');
+	CREATE TABLE coded (a int NOT NULL UNIQUE, b int NOT NULL UNIQUE); SELECT converge.replicate('coded', 'coded_b_key')});
+$b->sql('CREATE TABLE reused (id int PRIMARY KEY); CREATE TABLE coded (a int NOT NULL UNIQUE, b int NOT NULL UNIQUE); CREATE TABLE new (id int PRIMARY KEY)');
+ok($b->wait_for(q{SELECT count(*) FROM converge.check() WHERE finding ~ 'peer replicates .*coded'}, '1'), 'a peer has reported new tables');
+$a->sql('REVOKE EXECUTE ON FUNCTION converge.holds(bytea) FROM PUBLIC');
+$b->fails_ok("SELECT converge.replicate('new')", '55000', qr/could not ask peer "a" about earlier names.*permission denied/s, 'a peer that refuses the question is not passed over');
+$a->sql('GRANT EXECUTE ON FUNCTION converge.holds(bytea) TO PUBLIC');
+
 $a->server->stop;
+$b->fails_ok("SELECT converge.replicate('$_')", '55000', qr/could not ask peer "a" about .*It already replicates table "$_".*forget_peer/s,
+	"nor is one that is down, if it has the table: $_") for qw(reused coded);
+like(($b->try("SELECT converge.replicate('new')"))[2], qr/NOTICE:  could not ask peer "a" about earlier names/, 'otherwise it is named');
 $b->sql('CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)');
 like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  could not ask peer "a" whether it already has these rows/, 'one that is down does not stand in the way');
+$a->start;
+$b->sql("SELECT converge.replicate('reused'), converge.replicate('coded')");
+is($b->sql(q{SELECT key FROM converge.tables WHERE "table" = 'coded'::regclass}), 'coded_b_key', 'when it is back, the table gets its key');
+$a->server->stop;
 
 $b->server->stop;
 
