@@ -534,10 +534,10 @@ if (wanted('compare'))
 	};
 	my $count = "SELECT count(*) FROM converge.compare('cmp', 'b')";
 	$show->("two equal tables of $k k rows compared", map { [ $timed->($count) ] } 1 .. $rounds);
-	q1('b', "SET session_replication_role = replica; DELETE FROM cmp WHERE id % ($rows / 10) = 0");
+	q1('b', "SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM cmp WHERE id % ($rows / 10) = 0");
 	my @runs = map { [ $timed->($count) ] } 1 .. $rounds;
 	$show->("$runs[0][1] of $k k rows differ: found", @runs);
-	q1('b', 'SET session_replication_role = replica; DELETE FROM cmp WHERE id % 8 = 0');
+	q1('b', 'SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM cmp WHERE id % 8 = 0');
 	my @repair = $timed->("SELECT converge.repair('cmp', 'b')");
 	$relay->end;
 	$ours->synced;

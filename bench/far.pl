@@ -317,7 +317,7 @@ sub round_trips
 	make_table('lost', '(id int PRIMARY KEY, n int, pad text)', $ours);
 	q1('a', "INSERT INTO lost SELECT i, 0, 'row' FROM generate_series(0, 299) i");
 	$ours->synced;
-	q1('b', 'SET client_min_messages = error; SET session_replication_role = replica; DELETE FROM lost');
+	q1('b', 'SET client_min_messages = error; SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM lost');
 	shape(100);
 	commit_each('a', 300, 'UPDATE lost SET n = 1 WHERE id = k');
 	report({ pg_converge => [ seconds(seconds_until('b', has_row('lost', 299), 45), 45) ] },

@@ -24,6 +24,7 @@
 #include "core/schema/id_values.h"
 #include "core/stream/contention.h"
 #include "node/backend/cache_check.h"
+#include "node/backend/replica_role.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/host_list.h"
@@ -457,6 +458,10 @@ static const struct
 	{"converge.accept_superuser_ddl", &accept_superuser_ddl, PGC_SUSET,
 		"Replicates the DDL of superusers, and runs that of other nodes as a superuser.",
 		"This gives the other nodes full control of this server."},
+	{"converge.always_capture", &cvg_always_capture, PGC_SUSET,
+		"Replicates what a session writes past the triggers of a table.",
+		"This concerns session_replication_role = replica and DISABLE TRIGGER ALL, but not "
+		"subscriptions."},
 	{"converge.auto_repair", &cvg_auto_repair, PGC_SUSET,
 		"Automatically repairs rows that a comparison finds to be lost on a node.",
 		"Only differences that row clocks can decide are repaired. The others are listed in "

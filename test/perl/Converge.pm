@@ -878,7 +878,7 @@ sub put_back
 	my ($self, $table, $copy, @ids) = @_;
 	my $ids = join ', ', @ids;
 	my $of_table = "converge.states WHERE relid = '$table'::regclass";
-	$self->sql("SET session_replication_role = replica; DELETE FROM $table WHERE id IN ($ids); INSERT INTO $table SELECT * FROM $copy WHERE id IN ($ids);
+	$self->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM $table WHERE id IN ($ids); INSERT INTO $table SELECT * FROM $copy WHERE id IN ($ids);
 		DELETE FROM $of_table AND keyhash IN ($ids);
 		INSERT INTO converge.states SELECT id, relid, '\\x11'::bytea || int4send(id), c.state, c.state IS NULL
 		FROM unnest(ARRAY[$ids]) id LEFT JOIN ${copy}_states c USING (id), (SELECT relid FROM $of_table AND key = '') outside");

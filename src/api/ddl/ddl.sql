@@ -61,9 +61,11 @@ CREATE FUNCTION converge.pglogical_tables(OUT subscription text, OUT relid oid) 
 COMMENT ON FUNCTION converge.pglogical_tables() IS
     'internal: pglogical subscriptions and the tables that they have copied, if any';
 
+-- schema/replicate/own_triggers.c says how the stamp trigger tells which writes are captured.
 CREATE VIEW converge.subscribed_tables AS
     SELECT r.relid::pg_catalog.regclass AS "table", w.subscription,
-        pg_catalog.bool_and(t.tgenabled OPERATOR(pg_catalog.=) 'A') AS captured
+        pg_catalog.bool_and(t.tgenabled OPERATOR(pg_catalog.=) 'A'
+            AND t.tgnargs OPERATOR(pg_catalog.=) 0) AS captured
     FROM (SELECT s.subname::pg_catalog.text COLLATE pg_catalog."default" AS subscription, l.srrelid AS relid FROM pg_catalog.pg_subscription_rel l
             JOIN pg_catalog.pg_subscription s ON s.oid OPERATOR(pg_catalog.=) l.srsubid
         UNION ALL
@@ -71,12 +73,13 @@ CREATE VIEW converge.subscribed_tables AS
     JOIN converge.replicated r
         ON r.relid OPERATOR(pg_catalog.=) COALESCE(pg_catalog.pg_partition_root(w.relid)::pg_catalog.oid, w.relid)
     JOIN pg_catalog.pg_trigger t ON t.tgrelid OPERATOR(pg_catalog.=) w.relid
-        AND t.tgname OPERATOR(pg_catalog.=) '!converge_capture'
+        AND t.tgname OPERATOR(pg_catalog.=) '~~converge_stamp'
     GROUP BY 1, 2
     UNION ALL
     -- it may write to any of them: so somebody has thought of it where one is captured
     SELECT NULL, p.subscription, EXISTS (SELECT FROM pg_catalog.pg_trigger t
-        WHERE t.tgname OPERATOR(pg_catalog.=) '!converge_capture' AND t.tgenabled OPERATOR(pg_catalog.=) 'A')
+        WHERE t.tgname OPERATOR(pg_catalog.=) '~~converge_stamp' AND t.tgenabled OPERATOR(pg_catalog.=) 'A'
+            AND t.tgnargs OPERATOR(pg_catalog.=) 0)
     FROM converge.pglogical_tables() p WHERE p.relid IS NULL;
 COMMENT ON VIEW converge.subscribed_tables IS
     'replicated tables that a subscription writes to, and whether those writes are captured; the '

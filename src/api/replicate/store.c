@@ -22,6 +22,7 @@
 #include "funcapi.h"
 #include "node/backend/errors.h"
 #include "node/backend/relcache_watch.h"
+#include "node/backend/replica_role.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
@@ -393,7 +394,7 @@ CVG_FUNCTION(set_copies)
 void
 cvg_stores_follow(void)
 {
-	if (cvg_is_applying() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+	if (cvg_is_applying() || cvg_acts_as_replica() ||
 		!cvg_placement_any())
 		return;
 	foreach_oid(relid, cvg_registered_tables())

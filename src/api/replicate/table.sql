@@ -168,3 +168,8 @@ CREATE FUNCTION converge.capture_subscriptions("table" regclass, capture boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'capture_subscriptions';
 COMMENT ON FUNCTION converge.capture_subscriptions(regclass, boolean) IS
     'set whether writes of local subscriptions to a replicated table are sent to the other nodes';
+
+CREATE FUNCTION converge.upgrade_triggers("table" regclass) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'upgrade_triggers';
+COMMENT ON FUNCTION converge.upgrade_triggers(regclass) IS
+    'make a table that was replicated before release 0.6.0 follow converge.always_capture';

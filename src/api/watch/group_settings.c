@@ -156,6 +156,7 @@ static const struct
 {
 	{"converge.accept_ddl", lower_case, true, false},
 	{"converge.accept_superuser_ddl", boolean, false, false},
+	{"converge.always_capture", boolean, true, true},
 	{"converge.default_state", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
 	{CVG_SHARE_RANGE_SETTING, share_range, true, true},

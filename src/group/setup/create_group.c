@@ -575,6 +575,8 @@ open_group(const char *args, bool all_schemas)
 	/* last, because it locks the settings of all databases */
 	cvg_db_setting_store("converge.default_state", "outside");
 	cvg_db_setting_store("converge.new_schemas", all_schemas ? "replicated" : "local");
+	if (cvg_find_option("converge.always_capture")->source == PGC_S_DEFAULT)
+		cvg_db_setting_store("converge.always_capture", "on");
 	cvg_new_node_configure(&founding.node);
 	cvg_own_state_write(founding.node.name, CVG_NODE_ACTIVE);
 	return schemas;

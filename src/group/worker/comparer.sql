@@ -34,6 +34,15 @@ CREATE TABLE converge.found_differences (
 ALTER TABLE converge.found_differences REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.found_differences IS 'see the view converge.differences';
 
+CREATE TABLE converge.local_writes (
+    relid oid NOT NULL,
+    as_replica boolean NOT NULL,
+    since timestamptz NOT NULL
+);
+ALTER TABLE converge.local_writes REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.local_writes IS
+    'internal: replicated tables with writes that were not captured, until they are compared';
+
 CREATE VIEW converge.stat_compare AS
     SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL
         THEN c.compared_at END AS compared_at,

@@ -1,13 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.c
- *	  Automatic comparisons with peers (converge.comparisons) and their findings
- *	  (found_differences).
+ *	  Automatic comparisons with peers (converge.comparisons), their findings
+ *	  (found_differences), and the writes that call for one (local_writes).
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/table.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -25,6 +26,54 @@
 	"(c.tried_at IS NULL OR c.tried_at + pg_catalog.make_interval(secs => $1 / " \
 	CppAsString2(RETRY_PART) ") <= pg_catalog.now())"
 
+/* Columns of converge.local_writes. */
+enum
+{
+	LOCAL_WRITES_RELID = 1,
+	LOCAL_WRITES_AS_REPLICA
+};
+
+bool
+cvg_local_writes_exist(void)
+{
+	return cvg_table_exists(CVG_T_LOCAL_WRITES);
+}
+
+/*
+ * Concurrent transactions may each add a row, so that neither waits.  SQL would increment the
+ * command counter, and the running statement already has its command id.
+ */
+void
+cvg_local_write_record(Oid relid, bool as_replica)
+{
+	bool		found = false;
+	Relation	rel;
+
+	if (!cvg_local_writes_exist())
+		return;
+	cvg_foreach_row(rows, CVG_T_LOCAL_WRITES, InvalidOid, RowExclusiveLock)
+		found |= DatumGetObjectId(cvg_rows_get(&rows, LOCAL_WRITES_RELID)) == relid &&
+			DatumGetBool(cvg_rows_get(&rows, LOCAL_WRITES_AS_REPLICA)) == as_replica;
+	if (found)
+		return;
+	rel = table_open(cvg_table_oid(CVG_T_LOCAL_WRITES), RowExclusiveLock);
+	cvg_meta_insert(rel, CVG_ROW(ObjectIdGetDatum(relid), BoolGetDatum(as_replica),
+								 TimestampTzGetDatum(GetCurrentTimestamp())));
+	table_close(rel, NoLock);
+}
+
+/*
+ * Delete the records of a table's local writes, which the running statement has compared.  A write
+ * that commits meanwhile may lose its record, too; the next automatic comparison finds its rows.
+ */
+static void
+forget_local_writes(Oid relid)
+{
+	if (cvg_local_writes_exist())
+		cvg_trusted_sql("DELETE FROM converge.local_writes "
+						"WHERE relid = $1 AND since < statement_timestamp()", "o", relid);
+}
+
 bool
 cvg_comparison_is_due(int interval_s)
 {
@@ -34,6 +83,8 @@ cvg_comparison_is_due(int interval_s)
 		return false;
 	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", tables);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
+	if (cvg_local_writes_exist())
+		cvg_sql("DELETE FROM converge.local_writes WHERE relid <> ALL ($1)", "O", tables);
 	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
 			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
@@ -59,6 +110,7 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	TimestampTz started_at = GetCurrentTimestamp();
 	CvgCompared found;
 
+	forget_local_writes(relid);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
 			peer);
 	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
@@ -136,4 +188,6 @@ cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n)
 					"oss", relid, peer, keys);
 	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 "
 					"WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
+	if (n == 0)
+		forget_local_writes(relid);
 }

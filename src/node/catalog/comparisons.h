@@ -49,4 +49,13 @@ extern void cvg_comparison_of_row(Oid relid, const char *peer, const char *key, 
 /* Keep only the n findings whose keys, given as the text of a bytea[], still differ. */
 extern void cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n);
 
+/* Is there a table converge.local_writes?  It comes with the SQL objects of 0.6.0. */
+extern bool cvg_local_writes_exist(void);
+
+/*
+ * Record a write to a replicated table that is not captured, because of session_replication_role
+ * or else of disabled triggers.  The record lasts until the table is compared or repaired.
+ */
+extern void cvg_local_write_record(Oid relid, bool as_replica);
+
 #endif							/* CVG_CATALOG_COMPARISONS_H */

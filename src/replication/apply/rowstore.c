@@ -34,6 +34,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/rowstore.h"
+#include "replication/capture/capture.h"
 #include "storage/lmgr.h"
 #include "storage/table/relcache.h"
 #include "storage/table/rowhints.h"
@@ -52,8 +53,8 @@ CvgStore   *cvg_open_stores = NULL;
  */
 
 /*
- * In our copy of the triggers, disable those that do not fire here.  That includes our own ALWAYS triggers
- * for the writes of subscriptions.  For most tables the executor then has nothing to do.
+ * In our copy of the triggers, disable those that do not fire here.  That includes our own triggers,
+ * which are ENABLE ALWAYS.  For most tables the executor then has nothing to do.
  */
 static void
 filter_triggers(CvgTarget *target)
@@ -70,6 +71,7 @@ filter_triggers(CvgTarget *target)
 		if ((trigger->tgenabled != TRIGGER_FIRES_ALWAYS &&
 			 trigger->tgenabled != TRIGGER_FIRES_ON_REPLICA) ||
 			!TRIGGER_FOR_ROW(trigger->tgtype) ||
+			strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 || strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
 			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == get_namespace_oid(CVG_SCHEMA, true) &&
 			 strcmp(trigger->tgname, "invalidate") != 0))
 		{

@@ -13,8 +13,8 @@
  * quarantined it.  So we look there too (core/row/arrival.h), and wait for anyone who is changing such a row.
  * Whoever does so after that look finds our row before committing, and merges the two.
  *
- * Our triggers do nothing during apply, which writes states itself, and do not fire under
- * session_replication_role = replica.  COPY (copy_from.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
+ * Our triggers do nothing during apply, which writes states itself, nor for a process that acts as a replica
+ * (uncaptured.c).  COPY (copy_from.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
  *
  *-------------------------------------------------------------------------
  */
@@ -248,7 +248,9 @@ CVG_FUNCTION(capture)
 
 	if (cvg_is_applying())
 		return PointerGetDatum(NULL);
-	if (rel == NULL)
+	if (rel == NULL && cvg_passes_over(trigdata->tg_relation->trigdesc))
+		cvg_uncaptured_row(trigdata->tg_relation);
+	else if (rel == NULL)
 		cvg_restored_written(trigdata);
 	else if (TRIGGER_FIRED_BY_INSERT(trigdata->tg_event))
 		cvg_capture(trigdata->tg_relation, NULL, trigdata->tg_trigslot);

@@ -49,6 +49,20 @@ cvg_trigger_fires(const Trigger *trigger)
 	return trigger->tgenabled == wanted || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
 }
 
+/* Are these the triggers of a table in the default form?  See schema/replicate/own_triggers.c. */
+extern bool cvg_excepts_subscriptions(const TriggerDesc *desc);
+
+/* The part of cvg_passes_over() for session_replication_role = replica. */
+extern bool cvg_passes_over_replica(const TriggerDesc *desc);
+
+/* Must our triggers, if they fire, ignore what this process writes to the table that has them? */
+static inline bool
+cvg_passes_over(const TriggerDesc *desc)
+{
+	return unlikely(SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA) &&
+		cvg_passes_over_replica(desc);
+}
+
 /*
  * Put the state into a new row version, as the trigger does: newslot holds
  * values only, which this may replace with others in the current context.

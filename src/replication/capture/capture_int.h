@@ -45,7 +45,7 @@ cvg_is_own_state(const CvgWriter *w, CvgSlice state)
 
 /*
  * The table that a trigger was called for, or NULL if it is from a dump and the database is no
- * node.
+ * node, or if cvg_passes_over() is true.
  */
 extern CvgRel *cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function);
 extern bool cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot);
@@ -162,6 +162,9 @@ extern void cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleT
  * node is applied.
  */
 extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
+
+/* Our trigger has passed over a row: record that, unless it has been done for the statement. */
+extern void cvg_uncaptured_row(Relation rel);
 
 /* --- late_events.c --- */
 

@@ -119,7 +119,7 @@ triggers_are_usual(const TriggerDesc *desc)
 			return false;
 		ours += cvg_trigger_fires(trigger) ? 1 : 0;
 	}
-	return ours == 2;
+	return ours == 2 && !cvg_passes_over(desc);
 }
 
 static bool

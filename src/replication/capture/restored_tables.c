@@ -21,6 +21,7 @@
 
 #include "access/table.h"
 #include "node/backend/errors.h"
+#include "node/backend/replica_role.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "replication/capture/capture.h"
@@ -118,6 +119,9 @@ CVG_FUNCTION(written_detached)
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
 		cvg_report_not_trigger("written_detached");
+	if (cvg_acts_as_replica() || cvg_passes_over(NULL))
+		PG_RETURN_POINTER(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ? trigdata->tg_newtuple :
+						  trigdata->tg_trigtuple);
 	if (!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event))
 		cvg_uncaptured_note(RelationGetRelid(trigdata->tg_relation));
 	else if (TRIGGER_FIRED_BEFORE(trigdata->tg_event))

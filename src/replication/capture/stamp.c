@@ -154,7 +154,8 @@ CVG_FUNCTION(stamp)
 	TupleTableSlot *newslot = update ? trigdata->tg_newslot : trigdata->tg_trigslot;
 	CvgReplaced replaced;
 
-	if (cvg_is_applying() || TRIGGER_FIRED_BY_DELETE(trigdata->tg_event))
+	if (cvg_is_applying() || TRIGGER_FIRED_BY_DELETE(trigdata->tg_event) ||
+		cvg_passes_over(relation->trigdesc))
 		return PointerGetDatum(tuple);
 	if (rel == NULL)
 		return PointerGetDatum(cvg_restored_stamp(relation, tuple));

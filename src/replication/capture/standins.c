@@ -71,5 +71,5 @@ cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, in
 			return false;
 		ours = cvg_trigger_fires(trigger);
 	}
-	return ours;
+	return ours && !cvg_passes_over(desc);
 }

@@ -192,9 +192,11 @@ CVG_FUNCTION(capture_truncate)
 	Relation	relation = trigdata->tg_relation;
 	Trigger    *rows = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE);
 
-	if (!cvg_is_applying() && rel == NULL)
+	if (cvg_is_applying() || cvg_passes_over(relation->trigdesc))
+		return PointerGetDatum(NULL);
+	if (rel == NULL)
 		cvg_states_clear(RelationGetRelid(relation));
-	else if (!cvg_is_applying() && relation->rd_rel->relkind == RELKIND_RELATION &&
+	else if (relation->rd_rel->relkind == RELKIND_RELATION &&
 			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
 		(void) cvg_rel_each_row(rel, relation, capture_truncated,

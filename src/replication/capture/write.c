@@ -42,6 +42,8 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
 		cvg_report_not_trigger(function);
+	if (cvg_passes_over(trigdata->tg_relation->trigdesc))
+		return NULL;
 	rel = cvg_rel(trigdata->tg_relation);
 	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped() &&
 		!cvg_group_is_unfinished())

@@ -40,6 +40,7 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/send_command.h"
 #include "storage/lmgr.h"

@@ -22,6 +22,7 @@
 #include "partitioning/partbounds.h"
 #include "schema/ddl/ddl.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
 #include "steps.h"
@@ -59,6 +60,16 @@ cvg_partition_named(const AlterTableCmd *cmd)
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
 
+/* Create a trigger that notes writes to a detached partition.  The last three arguments are SQL. */
+static void
+watch_detached(Oid relid, const char *name, const char *events, const char *level,
+			   const char *arguments)
+{
+	cvg_create_trigger(psprintf("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH %s "
+								"EXECUTE FUNCTION converge.written_detached(%s)",
+								name, events, cvg_qualified_name(relid), level, arguments), relid);
+}
+
 /* Start or stop watching a partition that the command has detached or attached. */
 static void
 detached_follow(AlterTableStmt *stmt)
@@ -74,23 +85,17 @@ detached_follow(AlterTableStmt *stmt)
 		if (cmd->subtype != AT_AttachPartition)
 		{
 			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s "
-								"ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
-								TRIGGER_WRITTEN,
-								cvg_states_outside(relid, NULL) ?
-									"AFTER INSERT OR UPDATE OR DELETE" :
-									"BEFORE INSERT OR UPDATE",
-								cvg_qualified_name(relid));
+				watch_detached(relid, TRIGGER_WRITTEN,
+							   cvg_states_outside(relid, NULL) ?
+							   "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+							   "ROW", "");
 
 			/*
 			 * this one fires only for the table that the statement names, which may be a
 			 * partitioned one
 			 */
-			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE "
-							"ON %s FOR EACH STATEMENT EXECUTE FUNCTION "
-							"converge.written_detached(%s)",
-							CVG_TRIGGER_DELETED, cvg_qualified_name(relid),
-							cvg_key_arguments(parent));
+			watch_detached(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE", "STATEMENT",
+						   cvg_key_arguments(parent));
 		}
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{

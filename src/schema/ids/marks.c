@@ -24,6 +24,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
+#include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
@@ -758,7 +759,7 @@ write_pending(void)
 	CvgDb	   *db;
 
 	if (cvg_is_applying() || XactReadOnly ||
-		SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA || !cvg_sharing_is_recorded() ||
+		cvg_acts_as_replica() || !cvg_sharing_is_recorded() ||
 		cvg_own_numbers().number == 0)
 		return;
 	db = cvg_db();

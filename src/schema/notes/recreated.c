@@ -23,6 +23,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
@@ -120,7 +121,7 @@ cvg_repeat_retirement(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_DROPPED, relid);
 	List	   *notes;
 
-	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) ||
 		!cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL))
 		return;
@@ -162,7 +163,7 @@ cvg_note_if_recreated(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	CvgPastName dropped;
 
-	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		!cvg_history_predecessor(relid, &dropped) ||
 		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
 		return;

@@ -7,8 +7,8 @@
  */
 #include "node/compat.h"
 
-#include "commands/trigger.h"
 #include "node/backend/errors.h"
+#include "node/backend/replica_role.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "schema/notes/notes.h"
@@ -26,7 +26,7 @@ cvg_note_replicated_again(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
 
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) ||
-		SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		cvg_acts_as_replica())
 		return false;
 	note.replicated_again.root_schema = get_namespace_name(get_rel_namespace(root));
 	note.replicated_again.root = get_rel_name(root);

@@ -31,6 +31,7 @@
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/key_notes.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"

@@ -20,7 +20,7 @@
 #include "catalog/partition.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
-#include "parser/parser.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "storage/table/crdt_column.h"
 #include "storage/table/states.h"
@@ -85,15 +85,14 @@ make_ordinary(Oid trigger, const char *name)
 static void
 create_trigger(Oid relid, Oid parent, const char *name, bool exists)
 {
-	RawStmt    *raw = linitial(raw_parser(cvg_trigger_command(name, relid, ""), RAW_PARSE_DEFAULT));
-	CreateTrigStmt *stmt = castNode(CreateTrigStmt, raw->stmt);
+	CreateTrigStmt *stmt = cvg_default_trigger(name, relid);
 	bool		is_clone = stmt->row && OidIsValid(parent);
 	bool		internal = stmt->row && !exists &&
 		get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE;
-	ObjectAddress trigger = CreateTrigger(stmt, NULL, relid, InvalidOid, InvalidOid, InvalidOid,
-										  InvalidOid,
-										  is_clone ? get_trigger_oid(parent, name, false) :
-										  InvalidOid, NULL, internal, is_clone);
+	Oid			original = is_clone ? get_trigger_oid(parent, name, false) : InvalidOid;
+	ObjectAddress trigger = CreateTriggerFiringOn(stmt, NULL, relid, InvalidOid, InvalidOid,
+												  InvalidOid, InvalidOid, original, NULL, internal,
+												  is_clone, cvg_default_firing());
 
 	CommandCounterIncrement();
 	if (internal)
@@ -115,8 +114,8 @@ cvg_prepare_member(Oid root, Oid member)
 		const Trigger *has = cvg_find_trigger(rel->trigdesc, name);
 		bool		is_cloned = ancestors != NIL && strcmp(name, CVG_TRIGGER_TRUNCATE) != 0;
 
-		if (has == NULL || has->tgenabled != TRIGGER_FIRES_ON_ORIGIN || has->tgnargs > 0 ||
-			has->tgisclone != is_cloned)
+		if (has == NULL || has->tgenabled != cvg_default_firing() || has->tgisclone != is_cloned ||
+			has->tgnargs != list_length(cvg_default_trigger(name, member)->args))
 			create_trigger(member, ancestors != NIL ? linitial_oid(ancestors) : InvalidOid, name,
 						   has != NULL);
 	}

@@ -76,11 +76,6 @@ extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
  */
 #define CVG_LOCKS_PER_TABLE	11
 
-#define CVG_OWN_TRIGGERS	list_make3(CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE)
-
-/* The command that creates one of those.  Only the capture trigger takes the arguments. */
-extern char *cvg_trigger_command(const char *trigger, Oid relid, const char *key_arguments);
-
 /*
  * A table is about to be attached to a replicated one.  If it is replicated itself,
  * it ceases to be a table of its own, and its states move to where the root has them.
@@ -111,12 +106,6 @@ extern void cvg_replicate_finish(List *tables);
  * its partitions, under replication: triggers, stamps, capture of its rows.
  */
 extern void cvg_adopt_partition(Oid relid);
-
-/*
- * A replicated table is locked, and has a new key or a column of a new name.  The arguments of our
- * trigger follow (replication/capture/restored_tables.c).
- */
-extern void cvg_key_columns_changed(Oid relid);
 
 /*
  * Record, and ask, whether the user has named the key of a locked table.  Commands cannot drop such

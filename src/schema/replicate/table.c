@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * table.c
- *	  converge.replicate() and unreplicate(), and the triggers of a replicated table.
+ *	  converge.replicate() and unreplicate().
  *
  * replicate() locks the table and its partitions from before the first check to the end of the transaction.
  * The state column is added with a rewrite that stamps every row (state_location.c), the rows are logged as inserts,
@@ -27,6 +27,7 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
@@ -55,56 +56,6 @@ cvg_ensure_birth_index(Oid relid)
 	return get_relname_relid(name, schema);
 }
 
-char *
-cvg_trigger_command(const char *trigger, Oid relid, const char *key_arguments)
-{
-	char	   *start = psprintf("CREATE OR REPLACE TRIGGER \"%s\"", trigger);
-	char	   *table = cvg_qualified_name(relid);
-
-	if (strcmp(trigger, CVG_TRIGGER_STAMP) == 0)
-		return psprintf("%s BEFORE INSERT OR UPDATE OR DELETE ON %s "
-						"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", start, table);
-	if (strcmp(trigger, CVG_TRIGGER_CAPTURE) == 0)
-		return psprintf("%s AFTER INSERT OR UPDATE OR DELETE ON %s "
-						"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)",
-						start, table, key_arguments);
-	Assert(strcmp(trigger, CVG_TRIGGER_TRUNCATE) == 0);
-	return psprintf("%s BEFORE TRUNCATE ON %s "
-					"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()", start, table);
-}
-
-/* The server clones row triggers to partitions, but not this one. */
-static void
-create_truncate_triggers(List *tree)
-{
-	foreach_oid(member, tree)
-		cvg_run_command("%s", cvg_trigger_command(CVG_TRIGGER_TRUNCATE, member, ""));
-}
-
-static void
-create_capture_trigger(Oid relid)
-{
-	cvg_run_command("%s",
-					cvg_trigger_command(CVG_TRIGGER_CAPTURE, relid, cvg_key_arguments(relid)));
-}
-
-void
-cvg_key_columns_changed(Oid relid)
-{
-	Relation	rel = table_open(relid, NoLock);
-	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
-	char		enabled = capture != NULL ? capture->tgenabled : TRIGGER_DISABLED;
-	bool		had_arguments = capture != NULL && capture->tgnargs > 0;
-
-	table_close(rel, NoLock);
-	if ((enabled != TRIGGER_FIRES_ON_ORIGIN && enabled != TRIGGER_FIRES_ALWAYS) ||
-		(!had_arguments && *cvg_key_arguments(relid) == '\0'))
-		return;
-	create_capture_trigger(relid);
-	if (enabled == TRIGGER_FIRES_ALWAYS)
-		cvg_run_command("ALTER TABLE %s ENABLE ALWAYS TRIGGER \"%s\"", cvg_qualified_name(relid), CVG_TRIGGER_CAPTURE);
-}
-
 /* The record is a comment on our trigger, so that it goes with the trigger. */
 #define KEY_IS_NAMED	"the key of this table was chosen by name"
 
@@ -121,32 +72,6 @@ cvg_key_is_named(Oid relid)
 	char	   *comment = GetComment(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true), TriggerRelationId, 0);
 
 	return comment != NULL && strcmp(comment, KEY_IS_NAMED) == 0;
-}
-
-static void
-set_triggers(List *tree, bool always)
-{
-	foreach_oid(member, tree)
-	{
-		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
-			cvg_run_command("ALTER TABLE %s ENABLE %s TRIGGER \"%s\"", cvg_qualified_name(member), always ? "ALWAYS" : "", name);
-	}
-}
-
-/*
- * The worker of a subscription, the server's or pglogical's, writes as a replica and runs no executor hooks.
- * Its rows stay on this node without a clock, unless our triggers are set to ALWAYS.  Changes from our own
- * nodes are still not captured, since apply never fires our triggers.  This is optional because, if every
- * node subscribes to the same publisher, each of them would write every row.
- */
-CVG_FUNCTION(capture_subscriptions)
-{
-	Oid			relid = PG_GETARG_OID(0);
-
-	relation_close(cvg_open_own_table(relid, ShareRowExclusiveLock), NoLock);
-	cvg_check_registered(relid, NULL);
-	set_triggers(cvg_table_tree(relid, ShareRowExclusiveLock), PG_GETARG_BOOL(1));
-	PG_RETURN_VOID();
 }
 
 /* Capture the rows that another node's command has left without a state (replication/capture/preexisting_rows.c). */
@@ -176,16 +101,10 @@ void
 cvg_adopt_partition(Oid relid)
 {
 	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
-	Relation	root = table_open(cvg_registered_root(relid), AccessShareLock);
-	const Trigger *capture = cvg_find_trigger(root->trigdesc, CVG_TRIGGER_CAPTURE);
-	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
 
-	table_close(root, NoLock);
 	cvg_foreach_relation(member, tree, NoLock)
 		cvg_check_member(member);
-	create_truncate_triggers(tree);
-	if (always)
-		set_triggers(tree, true);
+	cvg_create_partition_triggers(cvg_registered_root(relid), tree);
 	if (cvg_states_outside(cvg_registered_root(relid), NULL))
 		cvg_keep_outside(tree, false);
 	cvg_invalidate_tree(relid);
@@ -282,9 +201,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 		cvg_adopt_rows(tree, peer);
 	else
 		capture_rows(tree, false);
-	cvg_run_command("%s", cvg_trigger_command(CVG_TRIGGER_STAMP, relid, ""));
-	create_capture_trigger(relid);
-	create_truncate_triggers(tree);
+	cvg_create_own_triggers(tree);
 }
 
 typedef struct Enrolment

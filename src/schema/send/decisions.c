@@ -15,13 +15,14 @@
 
 #include "access/xact.h"
 #include "catalog/namespace.h"
-#include "commands/trigger.h"
+#include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -47,7 +48,7 @@ CVG_FUNCTION(execute_ddl)
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
 
-	if (cvg_is_applying() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+	if (cvg_is_applying() || cvg_acts_as_replica())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot replicate a command in this context"),
@@ -415,7 +416,7 @@ why_local(const Decision *decision, Node *stmt)
 
 	if (why != NULL)
 		return why;
-	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+	if (cvg_acts_as_replica())
 		return REPLICA_ROLE;
 	if (decision->minor > 0 && !cvg_all_run(cvg_db(), CVG_RELEASE(0, decision->minor, 0), NULL))
 		return psprintf("Commands of this kind are replicated only if all nodes run pg_converge "
@@ -450,54 +451,6 @@ moves_indexes(Node *stmt)
 	return false;
 }
 
-/* One DISABLE TRIGGER (AlterTableCmd *) for each trigger that the user has put on a table. */
-static List *
-disable_user_triggers(Oid relid)
-{
-	Relation	rel = table_open(relid, ShareRowExclusiveLock);	/* the command's own lock */
-	List	   *cmds = NIL;
-
-	for (int i = 0; rel->trigdesc != NULL && i < rel->trigdesc->numtriggers; i++)
-	{
-		const Trigger *trigger = &rel->trigdesc->triggers[i];
-		AlterTableCmd *cmd = makeNode(AlterTableCmd);
-		bool		is_users = !trigger->tgisinternal;
-
-		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
-			is_users &= strcmp(trigger->tgname, name) != 0;
-		cmd->subtype = AT_DisableTrig;
-		cmd->name = pstrdup(trigger->tgname);
-		if (is_users)
-			cmds = lappend(cmds, cmd);
-	}
-	table_close(rel, NoLock);
-	return cmds;
-}
-
-/*
- * A migration that says DISABLE TRIGGER USER means the application's triggers.  With ours disabled
- * too, the rows that it writes next would stay on this node, and it does not run on the others.
- */
-static void
-keep_own_triggers(CvgUtility *u)
-{
-	AlterTableStmt *stmt = (AlterTableStmt *) u->statement->utilityStmt;
-	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
-	List	   *cmds = NIL;
-
-	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)) ||
-		!cvg_class_ownercheck(relid, GetUserId()))
-		return;
-	u->statement = copyObject(u->statement);	/* the tree may be cached */
-	stmt = (AlterTableStmt *) u->statement->utilityStmt;
-	foreach_node(AlterTableCmd, cmd, stmt->cmds)
-	{
-		cmds = cmd->subtype == AT_DisableTrigUser ?
-			list_concat(cmds, disable_user_triggers(relid)) : lappend(cmds, cmd);
-	}
-	stmt->cmds = cmds;
-}
-
 void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
@@ -506,9 +459,8 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	const Decision *decision = NULL;
 	static const Decision moving = {"REINDEX", KEEP_LOCAL, TABLESPACES};
 
-	if (whole && IsA(stmt, AlterTableStmt) && (cvg_sends_commands() || cvg_command_is_foreign()) &&
-		!cvg_is_suspended(CVG_DDL_TRACKING))
-		keep_own_triggers(u);
+	if (whole && IsA(stmt, AlterTableStmt) && !cvg_is_suspended(CVG_DDL_TRACKING))
+		cvg_spare_own_triggers(u);
 	if (whole && cvg_command_is_foreign() && !cvg_is_suspended(CVG_DDL_TRACKING))
 	{
 		cvg_run_received(u);

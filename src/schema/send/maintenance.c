@@ -19,6 +19,7 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "catalog/catalog.h"
+#include "node/backend/replica_role.h"
 #include "node/catalog/sql.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
@@ -229,7 +230,7 @@ cvg_maintenance_utility(CvgUtility *u)
 	List	   *volatile indexes = NIL;
 
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_sends_commands() &&
-		SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA)
+		!cvg_acts_as_replica())
 		indexes = indexes_to_watch(u->statement->utilityStmt);
 	if (indexes == NIL)
 	{

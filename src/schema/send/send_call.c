@@ -13,6 +13,7 @@
 
 #include "access/xact.h"
 #include "commands/extension.h"
+#include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
@@ -72,7 +73,7 @@ send_call(Oid classid, Oid objid, Oid owner, const char *text)
 	CvgTouch	touch = {CVG_USES,.detail = "",.element = CVG_WHOLE_COMMAND};
 	const char *id;
 
-	if (!cvg_sends_commands() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+	if (!cvg_sends_commands() || cvg_acts_as_replica() ||
 		!cvg_common_object_exists(classid, objid) ||
 		(superuser_arg(role) && !cvg_accepts_superusers()))
 		return false;

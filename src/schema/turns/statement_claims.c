@@ -23,6 +23,7 @@
 #include "access/xact.h"
 #include "catalog/pg_authid.h"
 #include "core/base/backoff.h"
+#include "node/backend/replica_role.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parsetree.h"
@@ -360,7 +361,7 @@ writes_table_of_tool(const PlannedStmt *stmt)
 		return false;
 	if (cvg_is_migration_table(relid))
 		return cvg_sends_commands() && OidIsValid(cvg_registered_root(relid)) &&
-			SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA;
+			!cvg_acts_as_replica();
 	ordinary[relid % lengthof(ordinary)] = relid;
 	return false;
 }

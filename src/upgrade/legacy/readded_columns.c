@@ -39,6 +39,7 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "node/backend/replica_role.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
@@ -398,7 +399,7 @@ cvg_readded_added(Oid relid, const char *column)
 		return;
 	refill_images(relid, column);
 	/* members of 0.1.0 would stop at the note; with them, old values come back */
-	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
+	if (!cvg_acts_as_replica() &&
 		cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
 		note_members(relid, column, say(relid, column, lives, true));
 }

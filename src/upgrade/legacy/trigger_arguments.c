@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
 

@@ -44,7 +44,7 @@ $a->fails_ok("SET ROLE somebody; SELECT * FROM converge.compare('t', 'b')", '425
 
 # --- damage, while all write ---------------------------------------------------------------------
 $b->sql(<<'SQL');
-SET session_replication_role = replica;
+SET converge.always_capture = off; SET session_replication_role = replica;
 UPDATE t SET v = 'changed' WHERE id = 10;
 DELETE FROM t WHERE id = 20;
 INSERT INTO t (id, v) VALUES (9999, 'smuggled');
@@ -84,7 +84,7 @@ $b->keep_rows('t', 'copy');
 $a->sql('DELETE FROM t WHERE id = 8000');
 $b->wait_for('SELECT count(*) FROM t WHERE id = 8000', 0);
 # b loses a delete, too
-$b->sql('SET session_replication_role = replica; DELETE FROM converge.tombstones WHERE relid = $$t$$::regclass');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM converge.tombstones WHERE relid = $$t$$::regclass');
 $b->put_back('t', 'copy', 8000);
 is($a->sql("SELECT kind FROM converge.compare('t', 'b') WHERE key = '{\"id\": 8000}'"), 'lost_there', 'a lost delete is found');
 is(join('|', map { $a->sql("SELECT converge.repair('$_', 'b')") } qw(t parted keyless)), '2|1|1', 'what clocks prove is repaired at once');
@@ -100,7 +100,7 @@ is(differences($a, 'b', @tables), "\n\n\n", 'and nothing differs');
 
 # Long after a delete nobody knows of it.
 $_->sql('ALTER SYSTEM SET converge.tombstone_retention = 0; SELECT pg_reload_conf()') for $g->nodes;
-$b->sql('SET session_replication_role = replica; DELETE FROM t WHERE id IN (40, 41)');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id IN (40, 41)');
 $a->wait_for("SELECT string_agg(kind, ',') FROM converge.compare('t', 'b')", 'gone,gone');
 is($a->sql("SELECT converge.repair('t', 'b')"), 0, 'then no clock decides');
 is($b->sql("SELECT converge.repair('t', 'a', 'here')"), 0, 'nor can a row be deleted elsewhere');
@@ -122,7 +122,7 @@ is($a->sql('SELECT "table", key, "row", reason FROM converge.quarantined_rows'),
 $g->all("CREATE TABLE floats (id int PRIMARY KEY, r real, d float8); SELECT converge.replicate('floats')");
 $a->sql("INSERT INTO floats VALUES (1, -'NaN'::real, -'NaN'::float8)");
 $g->converged_ok('NaN with a sign', 'floats');
-$b->sql('SET session_replication_role = replica; UPDATE floats SET r = r::text::real, d = d::text::float8');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; UPDATE floats SET r = r::text::real, d = d::text::float8');
 is(differences($a, 'b', 'floats'), '', 'is the same as the one that is read from its text');
 
 # --- an older peer, and another definition --------------------------------------------------------------

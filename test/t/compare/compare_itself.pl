@@ -17,7 +17,7 @@ $g->converged_ok('two nodes', @tables);
 sub damage
 {
 	my ($node, $sql) = @_;
-	$node->sql("SET session_replication_role = replica; $sql");
+	$node->sql("SET converge.always_capture = off; SET session_replication_role = replica; $sql");
 	return;
 }
 

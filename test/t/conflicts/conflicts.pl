@@ -128,7 +128,7 @@ is($_->sql('SELECT string_agg(id::text, \',\') FROM tr'), '77', 'removes what it
   for $g->nodes;
 
 # --- a row that has gone on one node without anybody knowing ----------------------------------
-$b->sql("SET session_replication_role = replica; DELETE FROM t WHERE id = 7");
+$b->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 7");
 $a->sql("UPDATE t SET v = 'one column' WHERE id = 7");
 $g->converged_ok('an update of a row that is not there', 't');
 is(row($b, 't', 7), 'one column|w', 'the row is fetched as a whole');

@@ -98,7 +98,7 @@ arrives_ok('once the peer has the extension', q{CREATE TABLE mail (id citext PRI
 refused_ok('a column of a temporary type', "$app CREATE TEMP TABLE t (); CREATE TABLE odd (id int PRIMARY KEY, v t)", qr/table t, which is temporary/);
 refused_ok('a new table of a superuser', "$on CREATE TABLE top (id int PRIMARY KEY)", qr/only with converge.accept_superuser_ddl/);
 refused_ok('a local command that drops a column', "$on DROP TYPE temper CASCADE", qr/changes a replicated table/);
-refused_ok('a command that is not captured', "$on SET session_replication_role = replica; ALTER TABLE bill ADD x int", qr/session_replication_role/);
+refused_ok('a command that is not captured', "$on SET converge.always_capture = off; SET session_replication_role = replica; ALTER TABLE bill ADD x int", qr/session_replication_role/);
 refused_ok('a role that the peer lacks', "GRANT CREATE ON SCHEMA public TO reader; $on SET ROLE reader; CREATE TABLE theirs (id int)", qr/Role "reader" does not exist on node "b"/);
 
 # --- the triggers of pg_converge are not the user's ---------------------------------------------

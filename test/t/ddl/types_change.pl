@@ -72,7 +72,7 @@ $a->sql(q{INSERT INTO p VALUES (1, ROW('s', 'c, "x"', 'z'), ARRAY[ROW('s', NULL,
 $b->wait_synced;
 is($b->sql('SELECT (v).city, (v).zip, (vs[1]).zip FROM p WHERE id = 1'), 'c, "x"|z|z', 'each value is in its attribute');
 is($a->sql(q{SELECT count(*) FROM converge.compare('p', 'b')}), '0', 'which is no difference');
-$b->sql('SET session_replication_role = replica; UPDATE p SET v.zip = 4 WHERE id = 1');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; UPDATE p SET v.zip = 4 WHERE id = 1');
 is($a->sql(q{SELECT kind, key FROM converge.compare('p', 'b')}), 'content|{"id": 1}', 'another value is one');
 
 # --- several casts in a row are not the same as one ------------------------------------------------

@@ -82,7 +82,7 @@ is($a->sql("SELECT kept_entries, bytes, expires_at FROM converge.hints WHERE nod
 $c->start;
 ok($c->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'a'", qr/removed from the log/), 'the third was away for too long');
 $c->sql("INSERT INTO t VALUES (-10, 'written while it was away')");
-$c->sql("SET session_replication_role = replica; INSERT INTO t VALUES (-20, 'nobody knows of it'); INSERT INTO parted VALUES (-20, 'eu')");
+$c->sql("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO t VALUES (-20, 'nobody knows of it'); INSERT INTO parted VALUES (-20, 'eu')");
 my $dir = PostgreSQL::Test::Utils::tempdir();
 PostgreSQL::Test::Utils::append_to_file("$dir/w.sql", <<'SQL');
 \set k random(1, 1000000000)

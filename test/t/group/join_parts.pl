@@ -151,7 +151,7 @@ CREATE TABLE late (id int PRIMARY KEY);
 INSERT INTO late VALUES (1);
 SQL
 push @tables, 'late';
-$first->sql('SET session_replication_role = replica; UPDATE big SET pad = pad WHERE id = 17500');
+$first->sql('SET converge.always_capture = off; SET session_replication_role = replica; UPDATE big SET pad = pad WHERE id = 17500');
 cut_log($first);
 $node->kill9;
 $node->start;

@@ -15,7 +15,7 @@ $a->sql("INSERT INTO t SELECT i, (SELECT string_agg(sha512((i || '.' || j)::byte
 	FROM generate_series(1, 16) j), repeat('filler ', 110) FROM generate_series(1, 8000) i");
 $g->all('ALTER TABLE t ADD CHECK (id <> 7) NOT VALID');
 $g->wait_converged('t');
-$b->sql('SET session_replication_role = replica; INSERT INTO t VALUES (-1)');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO t VALUES (-1)');
 
 # The line breaks once, and the copy is then held up at about 6,000 rows.
 $b->sql(<<'SQL');

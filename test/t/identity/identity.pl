@@ -112,7 +112,7 @@ sub edit_copy
 	my ($server, @sql) = @_;
 	$server->append_conf('postgresql.conf', "shared_preload_libraries = ''\n");
 	$server->start;
-	$server->safe_psql('postgres', join(';', 'SET session_replication_role = replica', @sql));
+	$server->safe_psql('postgres', join(';', 'SET converge.always_capture = off; SET session_replication_role = replica', @sql));
 	$server->stop;
 	$server->append_conf('postgresql.conf', "shared_preload_libraries = 'pg_converge'\n");
 }

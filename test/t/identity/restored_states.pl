@@ -68,7 +68,7 @@ DROP TRIGGER a_follow ON $table;
 SQL
 }
 $copy->sql("UPDATE p SET v = 'since' WHERE id = 1; UPDATE p SET id = 15 WHERE id = 2; INSERT INTO late VALUES (13, 'since')");
-$copy->sql("SET session_replication_role = replica; INSERT INTO late VALUES (14, 'without triggers')");
+$copy->sql("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO late VALUES (14, 'without triggers')");
 $copy->sql("UPDATE e SET v = 'since' WHERE id = '2'; DELETE FROM e WHERE id IN ('3', '4', '6'); INSERT INTO e VALUES ('4', 'since'), ('new', 'since')");
 $copy->sql("TRUNCATE emptied; INSERT INTO emptied VALUES (1, 'since')");
 # as in a dump of 0.2.0, whose trigger does not say what the key is

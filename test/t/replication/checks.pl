@@ -155,6 +155,7 @@ sub says
 	my ($rc, $out, $err) = $a->try($sql);
 	ok($rc == 0 && (defined $like ? $err =~ $like : $err eq ''), $name) or diag "got exit code $rc:\n$err";
 }
+$a->set('converge.always_capture', 'off');
 my $on_again = qr/WARNING:  table "ord" was modified while its pg_converge triggers were disabled/;
 my $dump = $a->server->basedir . '/ord.dump';
 my @at = ('-d', $a->connstr);
@@ -180,7 +181,7 @@ for my $case (
 says('ALTER TABLE ord DISABLE TRIGGER ALL', qr/changes to table .* are not replicated/, 'triggers are disabled');
 says('BEGIN; DELETE FROM ord; ROLLBACK', undef, 'a write that is rolled back');
 says('ALTER TABLE ord ENABLE TRIGGER ALL', undef, 'is none');
-(undef, undef, $err) = $a->try("SET session_replication_role = replica; INSERT INTO ord VALUES (21, 'x'); INSERT INTO ord VALUES (22, 'x')");
+(undef, undef, $err) = $a->try("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO ord VALUES (21, 'x'); INSERT INTO ord VALUES (22, 'x')");
 is(scalar(() = $err =~ /WARNING:  changes to table "ord" are not replicated/g), 1, 'session_replication_role = replica says so, once');
 
 done_testing();

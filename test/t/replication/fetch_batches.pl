@@ -24,7 +24,7 @@ sub batches
 	my ($table, $sql) = @_;
 	$g->wait_converged;
 	$b->pause('a');
-	$b->sql("SET session_replication_role = replica; DELETE FROM $table");
+	$b->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM $table");
 	my $offset = -s $b->server->logfile;
 	$a->sql($sql);
 	$b->resume('a');
@@ -47,7 +47,7 @@ cmp_ok(scalar @sizes, '<=', 10, 'so does one transaction');
 cmp_ok(scalar @sizes, '<=', 10, 'and a table without a key');
 
 # The last batch is still in memory, and has this row as it was.
-$b->sql('SET session_replication_role = replica; DELETE FROM keyless WHERE id = 300');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM keyless WHERE id = 300');
 $a->sql('UPDATE keyless SET id = 301 WHERE id = 300');
 $g->converged_ok('a later entry gets its row anew', 'keyless');
 

@@ -19,7 +19,7 @@ $a->sql($path . q{UPDATE t SET n = n + 10, s = s - 'old' + 'new', m = add(m, '{k
 $g->converged_ok('rows that have been updated', 't');
 
 # 1 is lost, 2 and 3 are as they were before; 4 is left alone
-$b->sql('SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
 $b->put_back('t', 'older', 2, 3);
 is($b->sql('SELECT id, n::bigint FROM t ORDER BY id'), "2|5\n3|5\n4|15", 'rows are lost, or old again');
 
@@ -48,7 +48,7 @@ $g->replicate('m');
 $a->sql("INSERT INTO m SELECT i, 'n' || i, 'gone', i, 5 FROM generate_series(1, 4) i");
 $g->converged_ok('another table', 'm');
 $b->sql($migration);
-$b->sql('SET session_replication_role = replica; DELETE FROM goods WHERE id < 3');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM goods WHERE id < 3');
 $a->sql('UPDATE m SET size = size + 10, n = n + 1 WHERE id = 1; UPDATE m SET name = name || name WHERE id = 2');
 ok($b->wait_for('SELECT id, title, size, n::bigint, price FROM goods ORDER BY id', "1|n1|11|6|7\n2|n2n2|2|5|7\n3|n3|3|5|7\n4|n4|4|5|7"),
 	'a row is fetched from a node that has not been migrated yet');
@@ -56,7 +56,7 @@ is($b->sql(q{SELECT fetches > 0 FROM converge.stat_peers}), 't', '... fetched it
 $b->pause('a');
 $a->sql('UPDATE m SET n = n + 1 WHERE id IN (3, 4)');
 $a->sql($migration);
-$b->sql('SET session_replication_role = replica; DELETE FROM goods WHERE id = 3');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM goods WHERE id = 3');
 $b->resume('a');
 $g->converged_ok('or from one that was migrated after it had written', 'goods');
 is($b->sql('SELECT id, title, size, n::bigint, price FROM goods WHERE id > 2 ORDER BY id'), "3|n3|3|6|7\n4|n4|4|6|7", 'with all its values');
@@ -69,7 +69,7 @@ $g->converged_ok('a table of which', 'w');
 ok($b->wait_for(q{SELECT converge.all_run('0.2.0')}), 'all can be told');
 my $again = 'ALTER TABLE w DROP n; ALTER TABLE w ADD n converge.pncounter DEFAULT 0';
 $a->pause('b');				# it does not hear of it
-$b->sql("$again; SET session_replication_role = replica; DELETE FROM w WHERE id < 3");
+$b->sql("$again; SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM w WHERE id < 3");
 $a->sql('UPDATE w SET n = n + 1, v = 2 WHERE id = 1');
 ok($b->wait_for('SELECT id, v, n::bigint FROM w ORDER BY id', "1|2|0\n3|1|0"), 'an old value is not fetched');
 $b->pause('a');

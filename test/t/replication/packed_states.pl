@@ -64,7 +64,7 @@ $b->sql('UPDATE t SET w = 3 WHERE id IN (9950, 9960); UPDATE t SET w = 3 WHERE i
 $g->wait_converged;
 for my $id (9950, 9960)
 {
-	$a->sql("SET session_replication_role = replica; DELETE FROM t WHERE id = $id; RESET session_replication_role; INSERT INTO t VALUES ($id, 4, 4)");
+	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = $id; RESET session_replication_role; INSERT INTO t VALUES ($id, 4, 4)");
 	is($a->sql(singles('t') . " AND keyhash = $id"), 1, "row $id, which went unnoticed and is inserted again, has one entry");
 }
 $g->converged_ok('and goes on from its state, single or packed', 't');

@@ -203,7 +203,7 @@ $b->sql("UPDATE t SET v = 'moved' WHERE id > 90; DELETE FROM t WHERE id = 16; UP
 $g->converged_ok('and all goes on', qw(t m p));
 
 # --- comparing, repairing ------------------------------------------------------------------------
-$b->sql("SET session_replication_role = replica; DELETE FROM t WHERE id = 50; UPDATE t SET v = 'lost' WHERE id = 51");
+$b->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 50; UPDATE t SET v = 'lost' WHERE id = 51");
 is($a->sql("SELECT string_agg(key::text, ' ' ORDER BY key::text) FROM converge.compare('t', 'b')"), '{"id": 50} {"id": 51}', 'compare() finds what triggers have missed');
 $a->sql("SELECT converge.repair('t', 'b', keep => 'here')");
 $g->converged_ok('repair() mends it', 't');

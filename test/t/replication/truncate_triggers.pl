@@ -32,6 +32,7 @@ $a->sql(q{CREATE OR REPLACE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 
 $g->converged_ok('a trigger may delete what goes anyway', 'audit');
 
 # --- DISABLE TRIGGER reaches the row triggers of partitions, and no others -------------------
+$a->set('converge.always_capture', 'off');
 $a->sql('INSERT INTO m VALUES (1), (2)');
 $g->converged_ok('rows in a partition', 'm');
 $a->sql('ALTER TABLE m DISABLE TRIGGER USER; TRUNCATE m; ALTER TABLE m ENABLE TRIGGER USER; INSERT INTO m VALUES (3)');

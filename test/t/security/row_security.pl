@@ -44,7 +44,7 @@ for my $state (qw(column outside))
 
 	# what an administrator does reaches all rows
 	is($a->sql("SET ROLE admin; SELECT converge.discard('$t', '{\"id\": 4}')"), '1', 'discard() with BYPASSRLS');
-	$a->sql("SET session_replication_role = replica; INSERT INTO $t (id, tenant) VALUES (9, 2)");
+	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO $t (id, tenant) VALUES (9, 2)");
 	$a->sql("SELECT converge.repair('$t', 'b', keep => 'there')");
 	$g->converged_ok('repair() deletes a row whatever the policy says', $t);
 	is($a->sql("SELECT count(*) FROM $t WHERE id = 9"), '0', 'it is gone');

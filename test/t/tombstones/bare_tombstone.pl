@@ -15,7 +15,7 @@ $a->sql(q{INSERT INTO t SELECT i, 'old', 'old', 7, 1, '{"a": 1}' FROM generate_s
 $a->sql(q{UPDATE t SET n = n + 1, doc = doc || '{"b": 2}'});
 $g->converged_ok('two rows', 't');
 
-$b->sql('SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
 $c->pause('a', 'b');
 $a->sql('DELETE FROM t');
 ok($b->wait_for('SELECT count(*) FROM t', '0'), 'are deleted, also on a node that has lost one of them');

@@ -17,7 +17,7 @@ $tokyo->pause('paris', 'london');
 $paris->pause('tokyo', 'london');
 $paris->sql("UPDATE t SET y = 'new'");
 ok($london->wait_for("SELECT count(*) FROM t WHERE y = 'new'", 2), 'an update reaches one node');
-$london->sql('SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
+$london->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
 $paris->sql("UPDATE t SET x = 'last' WHERE id = 2; DELETE FROM t");
 ok($london->wait_for('SELECT count(*) FROM t', 0), 'which loses a row before it is deleted');
 is($london->counted('fetches'), 1, 'and fetches only that one');

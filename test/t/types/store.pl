@@ -153,7 +153,7 @@ is($a->sql(q{CREATE FUNCTION again() RETURNS trigger LANGUAGE plpgsql AS $$ BEGI
 
 # --- read repair ---------------------------------------------------------------------------------------
 $g->converged_ok('all nodes', 'cart');
-$b->sql("SET session_replication_role = replica; DELETE FROM cart WHERE key = 'ann'");
+$b->sql("SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM cart WHERE key = 'ann'");
 $_->set('converge.read_repair_chance', '1') for $a;
 ok($b->wait_for("SELECT count(*) FROM cart WHERE key = 'ann'", '0'), 'a row that b has lost');
 for (1 .. 100)

@@ -14,7 +14,7 @@ $g->replicate('t', 'empty');
 $g->converged_ok('rows that were there before the table was replicated', 't');
 for my $table (qw(t empty))
 {
-	$a->sql("SET session_replication_role = replica; INSERT INTO $table VALUES (3, DEFAULT, DEFAULT), (4, 6, '{b}')");
+	$a->sql("SET converge.always_capture = off; SET session_replication_role = replica; INSERT INTO $table VALUES (3, DEFAULT, DEFAULT), (4, 6, '{b}')");
 	$a->sql("UPDATE $table SET v = 1 WHERE id > 2");
 	$g->converged_ok("rows that were inserted into $table while triggers were off, and written to since", $table);
 }

@@ -241,7 +241,7 @@ $g->converged_ok('deleted', $table);
 
 # As the manual says: the insert comes with an update of the parent, and that wins.
 $_->sql("SELECT converge.unreplicate('customer')") for $a, $b;
-$b->sql('SET session_replication_role = replica; DELETE FROM customer');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM customer');
 $_->sql("SELECT converge.replicate('customer', on_delete => 'update_wins')") for $b, $a;
 $g->converged_ok('with another option', 'customer');
 apart(
@@ -264,7 +264,7 @@ CREATE TABLE shelf (id int PRIMARY KEY);
 CREATE TABLE book (id int PRIMARY KEY, shelf code REFERENCES shelf);
 SQL
 $g->replicate('shelf', 'book');
-$a->sql("INSERT INTO shelf VALUES (1); INSERT INTO book VALUES (1, '1'); SET session_replication_role = replica; DELETE FROM shelf");
+$a->sql("INSERT INTO shelf VALUES (1); INSERT INTO book VALUES (1, '1'); SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM shelf");
 my $tables = 'SELECT * FROM converge.tables_with_orphans()';
 is($a->sql("SET ROLE somebody; $tables"), 'book|book_shelf_fkey|shelf', 'it runs as the owner');
 $a->sql('ALTER TABLE shelf OWNER TO somebody');

@@ -144,7 +144,7 @@ scrape_until('they are gone', sub { $well->(@_) && !$_[0]->($overlap) });
 
 $paris->set('converge.auto_repair', 'off');
 $paris->set('converge.compare_interval', '1s');
-$paris->sql("SET session_replication_role = replica; UPDATE t SET v = 'past the extension' WHERE id = 7");
+$paris->sql("SET converge.always_capture = off; SET session_replication_role = replica; UPDATE t SET v = 'past the extension' WHERE id = 7");
 push @history, [ scrape_until('a row differs', sub { $_[0]->('converge_compare_different_rows') == 1 }), ['ConvergeTablesDiffer'] ];
 $paris->sql("SELECT converge.repair('t', 'london', 'here')");
 scrape_until('no row differs', $well);

@@ -71,7 +71,7 @@ is($a->wait_synced, 't', 'it is back');
 
 # --- a row has to be fetched, and the peer's table is locked --------------------------------
 $b->pause('a');
-$b->sql('SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
+$b->sql('SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM t WHERE id = 1');
 $a->sql('BEGIN; UPDATE t SET v = 2 WHERE id = 2; UPDATE t SET v = 2 WHERE id = 1; COMMIT');
 $session->quit;
 $session = $a->server->background_psql('postgres');

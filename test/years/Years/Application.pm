@@ -89,10 +89,21 @@ my %TRANSACTIONS = (
 		prepares => [ 'PREPARE look AS SELECT * FROM item LIMIT 1', 'PREPARE reprice (text, int) AS ' . $REPRICE =~ s/@/\$1/gr =~ s/#/\$2/gr ],
 		parts => [ 'BEGIN; EXECUTE look', 'EXECUTE reprice (@, #); COMMIT' ] });
 
+# Scripts do the same past foreign keys and triggers.  So the lines of an order are not deleted for them.
+my $AS_REPLICA = 'SET LOCAL session_replication_role = replica';
+for my $kind (qw(order stock reprice))
+{
+	my $usual = $TRANSACTIONS{$kind};
+	$TRANSACTIONS{"${kind}_as_replica"} = { %$usual, effect => $kind, parts => ["$AS_REPLICA; $usual->{parts}[0]"] };
+}
+$TRANSACTIONS{cancel_as_replica} = { %{ $TRANSACTIONS{cancel} }, effect => 'cancel', parts => [
+	qq{$AS_REPLICA; $TRANSACTIONS{cancel}{parts}[0];
+	DELETE FROM line WHERE token = (SELECT about FROM mark WHERE token = \@)} ] };
+
 # What each session chooses from.
 my %SESSIONS = (
-	shop => [qw(order order order cancel sign_up book)],
-	warehouse => [qw(stock stock reprice read_and_stock read_and_reprice)]);
+	shop => [qw(order order order order_as_replica cancel cancel_as_replica sign_up book)],
+	warehouse => [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);
 
 sub new { my ($class) = @_; return bless { ledger => [] }, $class }
 sub ledger { my ($self) = @_; return grep { $_->{began} } @{ $self->{ledger} } }

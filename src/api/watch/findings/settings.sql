@@ -41,7 +41,9 @@ FROM pg_db_role_setting s
     LEFT JOIN pg_roles r ON r.oid = s.setrole
     LEFT JOIN pg_database d ON d.oid = s.setdatabase
 WHERE (s.setdatabase = 0 OR d.datname = current_database())
-    AND 'session_replication_role=replica' IN (SELECT lower(c) FROM unnest(s.setconfig) c);
+    AND 'session_replication_role=replica' IN (SELECT lower(c) FROM unnest(s.setconfig) c)
+    AND (current_setting('converge.always_capture', true) <> 'on' OR EXISTS (SELECT
+        FROM unnest(s.setconfig) c WHERE c ~* '^converge[.]always_capture=(of|[fn0])'));
 
 -- code: worker_slots_exhausted
 SELECT 'warn' AS level,

@@ -111,7 +111,8 @@ sub install
 	close $hba;
 	$self->first_start($node);
 	$self->sql($node, $_, dbname => 'postgres')
-	  for 'CREATE ROLE replicator LOGIN; CREATE ROLE app LOGIN', 'CREATE DATABASE torture OWNER app';
+	  for 'CREATE ROLE replicator LOGIN; CREATE ROLE app LOGIN; GRANT SET ON PARAMETER session_replication_role TO app',
+	  'CREATE DATABASE torture OWNER app';
 	$self->sql($node, 'CREATE EXTENSION pg_converge');
 }
 

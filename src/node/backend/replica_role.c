@@ -1,0 +1,46 @@
+/*-------------------------------------------------------------------------
+ *
+ * replica_role.c
+ *	  What session_replication_role = replica means in this process.
+ *
+ * The setting has two kinds of users.  Replication software sets it to apply changes that were made
+ * elsewhere, and those must not be sent on.  People set it to load data past foreign keys and
+ * triggers, and expect that data on all nodes.  With converge.always_capture we tell the two apart,
+ * and treat the second kind like any other session.  Without it, all are taken for the first kind.
+ *
+ * Subscribers are known by their replication origin, not by the type of their process: pglogical
+ * copies the initial rows through an ordinary connection, and job schedulers run the statements of
+ * people in background workers.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "commands/trigger.h"
+#include "node/backend/replica_role.h"
+#include "node/backend/scope.h"
+#include "postmaster/bgworker.h"
+#include "replication/logicalworker.h"
+#include "replication/origin.h"
+
+bool		cvg_always_capture = false;
+
+bool
+cvg_is_subscriber(void)
+{
+	return replorigin_session_origin != InvalidRepOriginId || IsLogicalWorker();
+}
+
+/* Is this process one of pg_converge's background workers? */
+static bool
+is_own_worker(void)
+{
+	return MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0;
+}
+
+bool
+cvg_acts_as_replica(void)
+{
+	return SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
+		(!cvg_always_capture || cvg_is_applying() || cvg_is_subscriber() || is_own_worker());
+}

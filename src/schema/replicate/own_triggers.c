@@ -1,0 +1,312 @@
+/*-------------------------------------------------------------------------
+ *
+ * own_triggers.c
+ *	  The triggers that pg_converge puts on a replicated table, and when they fire.
+ *
+ * The server decides by the catalog alone whether a trigger fires under session_replication_role =
+ * replica.  So ours are ENABLE ALWAYS, and their functions decide (cvg_passes_over()).  The
+ * triggers of a table are in one of three forms:
+ *
+ *	form                        enabled   argument of stamp()      captures under that role
+ *	default                     ALWAYS    'except subscriptions'   as converge.always_capture says
+ *	capture_subscriptions()     ALWAYS    none                     everything
+ *	made before release 0.6.0   ordinary  none                     nothing
+ *
+ * The argument marks the default form, because the other two are in existing databases and dumps.
+ * ALTER EXTENSION UPDATE leaves the old form alone, since it would have to lock every table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_trigger.h"
+#include "commands/tablecmds.h"
+#include "node/backend/replica_role.h"
+#include "node/backend/scope.h"
+#include "node/catalog/comparisons.h"
+#include "node/catalog/meta.h"
+#include "parser/parser.h"
+#include "schema/replicate/own_triggers.h"
+#include "schema/replicate/replicate.h"
+#include "schema/run/run_command.h"
+#include "schema/send/send_call.h"
+#include "tcop/utility.h"
+
+/* ----------------------------------------------------------------
+ *		Creating the triggers
+ * ----------------------------------------------------------------
+ */
+
+/* Until ALTER EXTENSION UPDATE, the views and an older library would misread the default form. */
+char
+cvg_default_firing(void)
+{
+	return cvg_local_writes_exist() ? TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN;
+}
+
+/* Returns the parse tree of a CREATE TRIGGER command. */
+static CreateTrigStmt *
+parse_trigger(const char *command)
+{
+	return castNode(CreateTrigStmt,
+					linitial_node(RawStmt, raw_parser(command, RAW_PARSE_DEFAULT))->stmt);
+}
+
+/* Returns the statement that creates or replaces one of our triggers.  The arguments are SQL. */
+static CreateTrigStmt *
+trigger_statement(const char *name, Oid relid, const char *arguments)
+{
+	const char *events = "BEFORE TRUNCATE";
+	const char *action = "STATEMENT EXECUTE FUNCTION converge.capture_truncate";
+
+	if (strcmp(name, CVG_TRIGGER_STAMP) == 0)
+	{
+		events = "BEFORE INSERT OR UPDATE OR DELETE";
+		action = "ROW EXECUTE FUNCTION converge.stamp";
+	}
+	else if (strcmp(name, CVG_TRIGGER_CAPTURE) == 0)
+	{
+		events = "AFTER INSERT OR UPDATE OR DELETE";
+		action = "ROW EXECUTE FUNCTION converge.capture";
+	}
+	else
+		Assert(strcmp(name, CVG_TRIGGER_TRUNCATE) == 0);
+	return parse_trigger(psprintf("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH %s(%s)",
+								  name, events, cvg_qualified_name(relid), action, arguments));
+}
+
+CreateTrigStmt *
+cvg_default_trigger(const char *name, Oid relid)
+{
+	bool		is_marked = strcmp(name, CVG_TRIGGER_STAMP) == 0 &&
+		cvg_default_firing() == TRIGGER_FIRES_ALWAYS;
+
+	return trigger_statement(name, relid, is_marked ? "'except subscriptions'" : "");
+}
+
+/*
+ * Create a trigger with the given pg_trigger.tgenabled.  The server clones a row trigger to the
+ * partitions.  SQL would need a second command, ALTER TABLE, which refuses a table that is in use.
+ */
+static void
+create_trigger(CreateTrigStmt *stmt, Oid relid, char firing)
+{
+	PreventCommandIfReadOnly("CREATE TRIGGER");
+	CVG_SUSPEND(CVG_DDL_TRACKING);
+	{
+		(void) CreateTriggerFiringOn(stmt, NULL, relid, InvalidOid, InvalidOid, InvalidOid,
+									 InvalidOid, InvalidOid, NULL, false, false, firing);
+	}
+	CVG_END_SCOPE();
+	CommandCounterIncrement();
+}
+
+void
+cvg_create_trigger(const char *command, Oid relid)
+{
+	create_trigger(parse_trigger(command), relid, cvg_default_firing());
+}
+
+/* Create the capture trigger of a replicated table, with the columns of its key as arguments. */
+static void
+create_capture_trigger(Oid relid, char firing)
+{
+	create_trigger(trigger_statement(CVG_TRIGGER_CAPTURE, relid, cvg_key_arguments(relid)), relid,
+				   firing);
+}
+
+/* Create the TRUNCATE trigger on each member of a tree. */
+static void
+create_truncate_triggers(List *tree, char firing)
+{
+	foreach_oid(member, tree)
+		create_trigger(trigger_statement(CVG_TRIGGER_TRUNCATE, member, ""), member, firing);
+}
+
+/* Create all triggers of a replicated table, in the form for subscriptions or the default one. */
+static void
+create_triggers(List *tree, bool for_subscriptions)
+{
+	Oid			relid = linitial_oid(tree);
+	char		firing = for_subscriptions ? TRIGGER_FIRES_ALWAYS : cvg_default_firing();
+
+	create_trigger(for_subscriptions ? trigger_statement(CVG_TRIGGER_STAMP, relid, "") :
+				   cvg_default_trigger(CVG_TRIGGER_STAMP, relid), relid, firing);
+	create_capture_trigger(relid, firing);
+	create_truncate_triggers(tree, firing);
+}
+
+void
+cvg_create_own_triggers(List *tree)
+{
+	create_triggers(tree, false);
+}
+
+/* Returns pg_trigger.tgenabled of a table's capture trigger; TRIGGER_DISABLED if there is none. */
+static char
+capture_firing(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	char		firing = capture != NULL ? capture->tgenabled : TRIGGER_DISABLED;
+
+	table_close(rel, NoLock);
+	return firing;
+}
+
+void
+cvg_create_partition_triggers(Oid root, List *tree)
+{
+	create_truncate_triggers(tree, capture_firing(root) == TRIGGER_FIRES_ALWAYS ?
+							 TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN);
+}
+
+void
+cvg_key_columns_changed(Oid relid)
+{
+	Relation	rel = table_open(relid, NoLock);
+	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	bool		had_arguments = capture != NULL && capture->tgnargs > 0;
+	char		firing = capture_firing(relid);
+
+	table_close(rel, NoLock);
+	if ((firing == TRIGGER_FIRES_ON_ORIGIN || firing == TRIGGER_FIRES_ALWAYS) &&
+		(had_arguments || *cvg_key_arguments(relid) != '\0'))
+		create_capture_trigger(relid, firing);
+}
+
+/* Lock the caller's replicated table and its partitions against writers, and return the tree. */
+static List *
+lock_own_tree(Oid relid)
+{
+	relation_close(cvg_open_own_table(relid, ShareRowExclusiveLock), NoLock);
+	cvg_check_registered(relid, NULL);
+	return cvg_table_tree(relid, ShareRowExclusiveLock);
+}
+
+/*
+ * Set whether the rows that subscriptions write to a table are captured.  This is optional because,
+ * if every node subscribes to the same publisher, each of them would write every row.
+ */
+CVG_FUNCTION(capture_subscriptions)
+{
+	create_triggers(lock_own_tree(PG_GETARG_OID(0)), PG_GETARG_BOOL(1));
+	PG_RETURN_VOID();
+}
+
+/* Bring the triggers of a table from the form of an earlier release into the default form. */
+CVG_FUNCTION(upgrade_triggers)
+{
+	List	   *tree = lock_own_tree(PG_GETARG_OID(0));
+
+	if (capture_firing(linitial_oid(tree)) == TRIGGER_FIRES_ON_ORIGIN)
+		cvg_create_own_triggers(tree);
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		ENABLE TRIGGER and DISABLE TRIGGER
+ *
+ * Whoever disables ALL or USER triggers means foreign keys and the application's triggers.  With
+ * ours disabled too, the rows that are written next would stay on this node.  And ENABLE TRIGGER
+ * would turn an ALWAYS trigger into an ordinary one.  So we follow such a subcommand with others
+ * that put our triggers back.  These reach the same partitions as the user's.
+ * ----------------------------------------------------------------
+ */
+
+/* Is it a subcommand that may change one of our triggers unintentionally? */
+static bool
+may_change_own_triggers(const AlterTableCmd *cmd)
+{
+	return cmd->subtype == AT_DisableTrigAll || cmd->subtype == AT_DisableTrigUser ||
+		cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser ||
+		cmd->subtype == AT_EnableTrig;
+}
+
+/*
+ * Are our triggers exempt from this DISABLE TRIGGER ALL or USER?  On the extension's own tables
+ * they are not, so that pg_restore can fill those without sending their rows again.
+ */
+static bool
+is_exempt(Relation rel, const AlterTableCmd *cmd)
+{
+	if (RelationGetNamespace(rel) == get_namespace_oid(CVG_SCHEMA, false))
+		return false;
+	return cvg_always_capture || cvg_command_is_foreign() ||
+		(cmd->subtype == AT_DisableTrigUser && cvg_sends_commands());
+}
+
+/* Returns the subcommand that restores one of our triggers after cmd, or NULL if none is needed. */
+static AlterTableCmd *
+restoring_command(Relation rel, const AlterTableCmd *cmd, const char *name)
+{
+	const Trigger *trigger = cvg_find_trigger(rel->trigdesc, name);
+	AlterTableCmd *restoring = makeNode(AlterTableCmd);
+	bool		needed;
+
+	if (trigger == NULL)
+		return NULL;
+	restoring->subtype = AT_EnableAlwaysTrig;
+	restoring->name = pstrdup(name);
+	if (cmd->subtype == AT_EnableTrig)
+		needed = strcmp(cmd->name, name) == 0 && cvg_excepts_subscriptions(rel->trigdesc);
+	else if (cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
+		needed = trigger->tgenabled == TRIGGER_FIRES_ALWAYS ||
+			cvg_excepts_subscriptions(rel->trigdesc);
+	else
+	{
+		needed = (trigger->tgenabled == TRIGGER_FIRES_ALWAYS ||
+				  trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN) && is_exempt(rel, cmd);
+		if (trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN)
+			restoring->subtype = AT_EnableTrig;
+	}
+	return needed ? restoring : NULL;
+}
+
+/* Returns the subcommands of an ALTER TABLE, each followed by those that restore our triggers. */
+static List *
+add_restoring_commands(Relation rel, List *cmds)
+{
+	List	   *result = NIL;
+
+	foreach_node(AlterTableCmd, cmd, cmds)
+	{
+		result = lappend(result, cmd);
+		foreach_ptr(char, name, may_change_own_triggers(cmd) ? CVG_OWN_TRIGGERS : NIL)
+		{
+			AlterTableCmd *restoring = restoring_command(rel, cmd, name);
+
+			if (restoring != NULL)
+				result = lappend(result, restoring);
+		}
+	}
+	return result;
+}
+
+void
+cvg_spare_own_triggers(CvgUtility *u)
+{
+	AlterTableStmt *stmt = castNode(AlterTableStmt, u->statement->utilityStmt);
+	bool		concerned = false;
+	Oid			relid;
+	Relation	rel;
+
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+		concerned |= may_change_own_triggers(cmd);
+	if (!concerned || !cvg_extension_exists())
+		return;
+	relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)) ||
+		!cvg_class_ownercheck(relid, GetUserId()))
+		return;
+	rel = try_relation_open(relid, AlterTableGetLockLevel(stmt->cmds));
+	if (rel == NULL)
+		return;
+	u->statement = copyObject(u->statement);	/* the tree may be cached */
+	stmt = (AlterTableStmt *) u->statement->utilityStmt;
+	stmt->cmds = add_restoring_commands(rel, stmt->cmds);
+	relation_close(rel, NoLock);
+}
