@@ -44,6 +44,7 @@
 #include "node/catalog/db_settings.h"
 #include "node/catalog/key_holds.h"
 #include "node/catalog/members.h"
+#include "node/catalog/pending_commands.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
@@ -625,8 +626,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(action, "describe") == 0)
 		return describe_group(db);
 	if (strcmp(action, "commands") == 0)
-		return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge.ddl_commands"
-								" EXCEPT SELECT id FROM converge.pending_commands))", "");
+		return cvg_commands_not_pending();
 	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())
 		return cvg_undumped_describe();
 	if (strcmp(action, "reserve") == 0)

@@ -93,3 +93,10 @@ cvg_pending_remove(const char *id)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.pending_commands WHERE id = $1", "s", id);
 }
+
+char *
+cvg_commands_not_pending(void)
+{
+	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge.ddl_commands"
+							" EXCEPT SELECT id FROM converge.pending_commands))", "");
+}

@@ -40,4 +40,7 @@ extern void cvg_pending_update(const CvgPending *pending, const char *error);
 
 extern void cvg_pending_remove(const char *id);
 
+/* Return the ids of the replicated commands that are here and not pending, as a JSON array. */
+extern char *cvg_commands_not_pending(void);
+
 #endif							/* CVG_CATALOG_PENDING_COMMANDS_H */
