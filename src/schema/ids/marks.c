@@ -758,9 +758,8 @@ write_pending(void)
 	Changes		changes = {NIL};
 	CvgDb	   *db;
 
-	if (cvg_is_applying() || XactReadOnly ||
-		cvg_acts_as_replica() || !cvg_sharing_is_recorded() ||
-		cvg_own_numbers().number == 0)
+	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() ||
+		!cvg_sharing_is_recorded() || cvg_own_numbers().number == 0)
 		return;
 	db = cvg_db();
 	if (!may_write(db))
