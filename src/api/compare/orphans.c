@@ -16,6 +16,7 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "api/compare/orphans.h"
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
@@ -23,6 +24,7 @@
 #include "node/catalog/try_catch.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
+#include "storage/table/foreign_keys.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
@@ -31,44 +33,32 @@
 
 #define FETCH_ROWS	1000
 
-/* How many pages check() reads at most: for one foreign key, and in total. */
-#define SMALL_PAGES	2000
-#define ALL_PAGES	10000
-
-typedef struct ForeignKey
-{
-	char	   *name;
-	Oid			table;
-	Oid			parent;
-	char	   *given;			/* the condition that row c refers to a parent */
-	char	   *matches;		/* the condition that row p is that parent */
-	char	   *parent_key;		/* arguments of jsonb_build_object() */
-	char	   *quarantined;	/* rows of the parent, as a JSON array */
-	bool		violated;		/* set by search_as_owner() */
-} ForeignKey;
-
 /*
- * Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other
- * operators.
+ * The foreign keys of table $1 and its partitions, or of all tables if $1 is 0.  The server copies
+ * a key for each partition on either side, and we skip the copies of keys that are in the result.
+ * Temporal keys are left out: they use other operators.
  */
 static const char keys_query[] =
-"SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
-"       string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
-"       string_agg(format('p.%I OPERATOR(%I.=) c.%I', pa.attname, n.nspname, ca.attname), ' AND ' "
-"ORDER BY u.i),"
-"       string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i)"
-"  FROM pg_constraint k CROSS JOIN LATERAL unnest(k.conkey, k.confkey, "
-"k.conpfeqop) WITH ORDINALITY u(c, p, op, i)"
-"  JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
-"  JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
-"  JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
-" WHERE k.contype = 'f' AND (k.conrelid = $1 OR $1 = 0::oid AND k.conparentid = 0)"
+"WITH RECURSIVE tree (relid) AS (SELECT $1 UNION ALL SELECT i.inhrelid FROM tree"
+"     JOIN pg_inherits i ON i.inhparent = tree.relid"
+"     JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),"
+"   keys AS (SELECT * FROM pg_constraint"
+"     WHERE contype = 'f' AND ($1 = 0::oid OR conrelid IN (TABLE tree)))"
+" SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
+"   string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
+"   string_agg(format('p.%I OPERATOR(%I.=) c.%I', pa.attname, n.nspname, ca.attname), ' AND '"
+"     ORDER BY u.i),"
+"   string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i)"
+" FROM keys k CROSS JOIN unnest(k.conkey, k.confkey, k.conpfeqop) WITH ORDINALITY u (c, p, op, i)"
+"   JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
+"   JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
+"   JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
+" WHERE k.conparentid NOT IN (SELECT oid FROM keys)"
 " GROUP BY k.oid, k.conname, k.conrelid, k.confrelid HAVING bool_and(o.oprname = '=')"
 " ORDER BY k.conname, k.conrelid";
 
-/* InvalidOid stands for all replicated tables. */
-static List *
-find_keys(Oid relid)
+List *
+cvg_orphan_keys(Oid relid)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n = cvg_sql(keys_query, "o", relid);
@@ -77,42 +67,29 @@ find_keys(Oid relid)
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)
 	{
-		ForeignKey *key;
+		CvgOrphanKey *key = palloc_object(CvgOrphanKey);
 
-		if (!OidIsValid(relid) && !cvg_registration_find((Oid) cvg_sql_int64(i, 2), NULL))
-			continue;
-		key = palloc(sizeof(ForeignKey));
-		*key = (ForeignKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
-							(Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
-							cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
+		*key = (CvgOrphanKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
+							   (Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
+							   cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
 		result = lappend(result, key);
-	}
-	/* do this now, since the owner may not read the quarantine */
-	if (OidIsValid(relid))
-	{
-		foreach_ptr(ForeignKey, key, result)
-			key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
 	}
 	cvg_trusted_end(&caller);
 	return result;
 }
 
-/* Like the server's own checks, ignore tables that inherit. */
-static const char *
-from_table(Oid relid)
-{
-	return psprintf("%s%s", get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ? "" : "ONLY ",
-					cvg_qualified_name(relid));
-}
-
+/* Return the FROM and WHERE clauses for the rows "c" that violate a key. */
 static char *
-orphans_of(const ForeignKey *key)
+orphans_of(const CvgOrphanKey *key)
 {
 	return psprintf("FROM %s c WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s)",
-					from_table(key->table), key->given, from_table(key->parent), key->matches);
+					cvg_own_rows(key->table), key->given, cvg_own_rows(key->parent), key->matches);
 }
 
-/* Become the owner of a table, and connect to SPI. */
+/*
+ * Become the owner of a table, and connect to SPI.  A query then fails if a policy hides rows from
+ * the owner, since a hidden parent would look like a missing one.
+ */
 static CvgAsOwner
 begin_as_owner(Oid relid)
 {
@@ -120,6 +97,7 @@ begin_as_owner(Oid relid)
 	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 
 	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));	/* for expressions of indexes */
+	cvg_pin_setting(&outer.nest, false, "row_security", "off");
 	relation_close(rel, NoLock);
 	SPI_connect();
 	return outer;
@@ -153,15 +131,27 @@ row_key(Oid relid)
 							 psprintf("pg_catalog.jsonb_build_object(%s)", columns);
 }
 
+/* Return the quarantined rows of a table or of its root, as the text of a JSON array. */
+static Datum
+quarantined_rows(Oid relid)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	char	   *rows = MemoryContextStrdup(caller.mcxt,
+										   cvg_quarantine_shown(cvg_root_table(relid)));
+
+	cvg_trusted_end(&caller);
+	return CStringGetTextDatum(rows);
+}
+
 /*
- * For each orphan of one foreign key: its key, its parent's key, and whether the parent is
- * quarantined.
+ * Add a row for each orphan of one foreign key: its key, its parent's key, and whether the parent
+ * is quarantined.
  */
 static void
-put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
+put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_key)
 {
 	Oid			argtype = TEXTOID;
-	Datum		arg = CStringGetTextDatum(key->quarantined);
+	Datum		arg = quarantined_rows(key->parent);
 	Datum		name = DirectFunctionCall1(namein, CStringGetDatum(key->name));
 	char	   *query = psprintf("SELECT %s, pg_catalog.jsonb_build_object(%s),"
 								 " CASE WHEN EXISTS (SELECT "
@@ -191,22 +181,22 @@ put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
 	SPI_cursor_close(portal);
 }
 
+/* The orphans of a table and its partitions. */
 CVG_FUNCTION(orphans)
 {
 	Oid			relid = PG_GETARG_OID(0);
-	List	   *keys;
-	const char *own_key;
-	CvgAsOwner	outer;
 
 	cvg_check_owner_of_all_rows(relid);
 	InitMaterializedSRF(fcinfo, 0);
-	keys = find_keys(relid);
-	own_key = row_key(relid);
-	outer = begin_as_owner(relid);
-	foreach_ptr(ForeignKey, key, keys)
+	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(relid))
+	{
+		const char *own_key = row_key(cvg_root_table(relid));
+		CvgAsOwner	outer = begin_as_owner(key->table);
+
 		put_orphans(fcinfo, key, own_key);
-	SPI_finish();
-	cvg_as_owner_end(&outer);
+		SPI_finish();
+		cvg_as_owner_end(&outer);
+	}
 	return (Datum) 0;
 }
 
@@ -215,61 +205,84 @@ CVG_FUNCTION(orphans)
  * ----------------------------------------------------------------
  */
 
-/* Pages of a table; -1 if somebody has locked it, or it has gone. */
-static int64
-pages_of(Oid relid)
+int64
+cvg_pages_unless_locked(Oid relid)
 {
 	Relation	rel;
-	int64		pages;
+	int64		pages = 0;
 
 	if (!ConditionalLockRelationOid(relid, AccessShareLock))
 		return -1;
 	rel = RelationIdGetRelation(relid);
 	if (!RelationIsValid(rel))
 		return -1;
-
-	/*
-	 * the size of a partitioned table is known only as of the last ANALYZE, so assume it is large
-	 */
-	pages = RELKIND_HAS_STORAGE(rel->rd_rel->relkind) ? RelationGetNumberOfBlocks(rel) :
-														SMALL_PAGES + 1;
+	if (RELKIND_HAS_STORAGE(rel->rd_rel->relkind))
+		pages = RelationGetNumberOfBlocks(rel);
 	RelationClose(rel);
+	if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+		return pages;
+
+	/* a large table may have thousands of partitions, which need not all be locked */
+	foreach_oid(partition, find_inheritance_children(relid, NoLock))
+	{
+		int64		more = pages > CVG_SMALL_PAGES ? 0 : cvg_pages_unless_locked(partition);
+
+		if (more < 0)
+			return -1;
+		pages += more;
+	}
 	return pages;
 }
 
-/* A CvgAttemptFn: the owner may have no right to read the parent, and casts may fail. */
+/* A search for the first orphan of a key. */
+typedef struct Search
+{
+	const CvgOrphanKey *key;
+	bool		found;
+} Search;
+
+/* Run a Search.  A CvgAttemptFn, since the owner may not read the parent, and casts may fail. */
 static void
 search_as_owner(void *arg)
 {
-	ForeignKey *key = arg;
-	CvgAsOwner	outer = begin_as_owner(key->table);
+	Search	   *search = arg;
+	CvgAsOwner	outer = begin_as_owner(search->key->table);
 
-	key->violated = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(key)), "") > 0;
+	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(search->key)), "") > 0;
 	SPI_finish();
 	cvg_as_owner_end(&outer);
 }
 
+bool
+cvg_has_orphans(const CvgOrphanKey *key)
+{
+	Search		search = {key};
+
+	cvg_attempt_obey(cvg_attempt(search_as_owner, &search));
+	return search.found;
+}
+
+/* The violated foreign keys of small replicated tables.  A partition's are listed for its root. */
 CVG_FUNCTION(tables_with_orphans)
 {
-	List	   *keys = find_keys(InvalidOid);
-	int64		pages_left = ALL_PAGES;
+	int64		pages_left = CVG_ALL_PAGES;
 	int			nest;
 
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();	/* not under the caller's search_path */
-	/* fail rather than see only some rows */
-	cvg_pin_setting(&nest, false, "row_security", "off");
-	foreach_ptr(ForeignKey, key, keys)
+	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(InvalidOid))
 	{
-		int64		pages = pages_of(key->table);
-		int64		parents = pages < 0 ? -1 : pages_of(key->parent);
+		Oid			root = cvg_root_table(key->table);
+		int64		pages = cvg_registration_find(root, NULL) ?
+			cvg_pages_unless_locked(key->table) :
+			-1;
+		int64		parents = pages < 0 ? -1 : cvg_pages_unless_locked(key->parent);
 
-		if (parents < 0 || pages + parents > Min(SMALL_PAGES, pages_left))
+		if (parents < 0 || pages + parents > Min(CVG_SMALL_PAGES, pages_left))
 			continue;			/* we would disturb somebody */
 		pages_left -= pages + parents;
-		cvg_attempt_obey(cvg_attempt(search_as_owner, key));
-		if (key->violated)
-			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)),
+		if (cvg_has_orphans(key))
+			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(root)),
 						cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
 						cvg_col(ObjectIdGetDatum(key->parent)));
 	}

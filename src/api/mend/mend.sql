@@ -1,18 +1,48 @@
--- Bringing rows back, and the commands that check() prints for that.
+-- Mending what conflicts have left: the choices, bringing rows back, previews, and undoing.
+
+CREATE FUNCTION converge.choices("table" regclass)
+    RETURNS TABLE (code text, subject text, choice text, meaning text, command text, proven bool)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'choices';
+COMMENT ON FUNCTION converge.choices(regclass) IS
+    'list the ways to mend the quarantined rows, orphans and losses of a table, each with its '
+    'meaning and command; changes nothing';
+
+CREATE FUNCTION converge.printed_choices("table" regclass, code text, subject text DEFAULT '',
+    OUT proven text, OUT lines text)
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'printed_choices';
+COMMENT ON FUNCTION converge.printed_choices(regclass, text, text) IS
+    'internal: the proven commands of a finding and its other choices, for the table''s owner';
 
 CREATE FUNCTION converge.restore("table" regclass, key jsonb, changes jsonb DEFAULT '{}')
     RETURNS jsonb
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore';
 COMMENT ON FUNCTION converge.restore(regclass, jsonb, jsonb) IS
-    'insert a quarantined row, or one that a conflict has lost, with some values changed; returns '
-    'its key';
+    'insert a quarantined, lost or deleted row, with some values changed; returns its key';
 
-CREATE FUNCTION converge.quarantine_commands("table" regclass) RETURNS text
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'quarantine_commands';
-COMMENT ON FUNCTION converge.quarantine_commands(regclass) IS
-    'internal: calls of unite() and restore() for quarantined rows, if the caller owns the table';
+CREATE FUNCTION converge.restore_with_references("table" regclass, key jsonb, changes jsonb,
+    columns text[] DEFAULT '{}')
+    RETURNS jsonb
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore';
+COMMENT ON FUNCTION converge.restore_with_references(regclass, jsonb, jsonb, text[]) IS
+    'like converge.restore(), and also update the listed columns, which have no foreign key';
 
-CREATE FUNCTION converge.restore_commands("table" regclass) RETURNS text
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore_commands';
-COMMENT ON FUNCTION converge.restore_commands(regclass) IS
-    'internal: calls of restore() for the losers of two inserts, if the caller owns the table';
+CREATE FUNCTION converge.preview_restore("table" regclass, key jsonb, changes jsonb DEFAULT '{}',
+    columns text[] DEFAULT '{}')
+    RETURNS TABLE (relation regclass, action text, row_key jsonb, old_row jsonb, new_row jsonb)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'preview_restore';
+COMMENT ON FUNCTION converge.preview_restore(regclass, jsonb, jsonb, text[]) IS
+    'list the rows that converge.restore() would change';
+
+CREATE FUNCTION converge.preview_unite("table" regclass, key jsonb, columns text[] DEFAULT '{}')
+    RETURNS TABLE (relation regclass, action text, row_key jsonb, old_row jsonb, new_row jsonb)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'preview_unite';
+COMMENT ON FUNCTION converge.preview_unite(regclass, jsonb, text[]) IS
+    'list the rows that converge.unite() would change';
+
+CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb DEFAULT '{}',
+    columns text[] DEFAULT '{}')
+    RETURNS TABLE (relation regclass, action text, row_key jsonb, old_row jsonb, new_row jsonb)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'undo_unite';
+COMMENT ON FUNCTION converge.undo_unite(regclass, jsonb, jsonb, text[]) IS
+    'bring back a united row with some values changed, and put back what converge.unite() has '
+    'changed; or put back only the listed columns';

@@ -8,191 +8,40 @@
  *
  * A referring row may have a *twin*: one that has the unique value which it is about to get, as
  * when both users have the default role.  It is then united with its twin in the same way, and
- * deleted.  If the two differ, that is reported as a loss, from which converge.restore() can bring
- * it back.
+ * deleted.  If the two differ, that is reported as a loss.
+ *
+ * No reference may be left behind.  So we refuse the work if a referring row could be out of reach:
+ * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
+ * changing by a trigger.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "api/mend/alike.h"
+#include "access/xact.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
-#include "catalog/namespace.h"
-#include "miscadmin.h"
 #include "node/catalog/losses.h"
+#include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
+#include "storage/table/column_roles.h"
+#include "storage/table/foreign_keys.h"
 #include "storage/table/user_tables.h"
+#include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
-#include "utils/varlena.h"
+#include "utils/snapmgr.h"
 
-/* A look ahead gives up after so many twins. */
-#define MAX_TWINS_EXAMINED	200
-
-#define SAME_ROW \
-	"c.ctid OPERATOR(pg_catalog.=) w.ctid AND c.tableoid OPERATOR(pg_catalog.=) w.tableoid"
-
-/* A foreign key, or a column that the caller has named. */
-typedef struct Link
-{
-	Oid			oid;
-	Oid			child;
-	int			n;
-	AttrNumber	referring[INDEX_MAX_KEYS];
-	AttrNumber	referred[INDEX_MAX_KEYS];
-	const char *operators[INDEX_MAX_KEYS];
-} Link;
-
-/* Some rows of a table, and their new values. */
+/* The rows that refer to some rows by one foreign key, and their new values. */
 typedef struct Move
 {
+	const CvgForeignKey *key;	/* NULL for the row that the redirection begins with */
 	Oid			relid;
-	char	   *condition;		/* on a row "c" */
-	char	  **values;			/* constants by attribute number; NULL where a column stays */
-	List	   *path;			/* OIDs of the foreign keys that lead here */
+	const char *refers;			/* does a row "c" refer to them? */
+	const char *condition;		/* is it one of the rows to be changed, too? */
+	char	  **values;			/* expressions by attribute number; NULL where a column stays */
+	bool		gets_null;		/* one of them is null, so the rows would refer to nothing */
+	List	   *path;			/* ids of the foreign keys that lead here */
 } Move;
-
-/* One call of cvg_redirect() or cvg_redirect_loses_nothing(). */
-typedef struct Work
-{
-	bool		only_look;
-	bool		loses;
-	int64		twins;
-	int64		moved;
-	List	   *uniting;		/* the rows whose references are being redirected */
-} Work;
-
-static void redirect_rows(Work *work, const CvgRedirect *redirect);
-
-/* ----------------------------------------------------------------
- *		Planning
- * ----------------------------------------------------------------
- */
-
-static List *
-foreign_keys_to(Oid parent)
-{
-	List	   *links = NIL;
-	Link	   *link = NULL;
-
-	foreach_ptr(CvgTextRow, row,
-				cvg_catalog_rows("SELECT k.oid, k.conrelid, k.conkey[i], k.confkey[i],"
-								 "   format('OPERATOR(%s.%s)', oprnamespace::regnamespace, oprname)"
-								 " FROM pg_constraint k, generate_subscripts(k.conkey, 1) i,"
-								 "   pg_operator o"
-								 " WHERE k.confrelid = $1 AND k.contype = 'f' AND k.conparentid = 0"
-								 "   AND o.oid = k.conpfeqop[i] ORDER BY k.oid, i", parent, NULL))
-	{
-		if (link == NULL || link->oid != atooid(row[0]))
-		{
-			link = palloc_object(Link);
-			*link = (Link) {atooid(row[0]), atooid(row[1])};
-			links = lappend(links, link);
-		}
-		link->referring[link->n] = pg_strtoint16(row[2]);
-		link->referred[link->n] = pg_strtoint16(row[3]);
-		link->operators[link->n++] = row[4];
-	}
-	return links;
-}
-
-static Link *
-named_link(Oid parent, text *name)
-{
-	List	   *parts = textToQualifiedNameList(name);
-	const char *column = strVal(llast(parts));
-	Link	   *link = palloc0_object(Link);
-	int			key;
-
-	if (list_length(parts) < 2)
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("\"%s\" does not have the form table.column", text_to_cstring(name))));
-	if (!bms_get_singleton_member(cvg_identifying_columns(parent), &key))
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("column \"%s\" cannot refer to table \"%s\", whose key is not one column",
-						column, get_rel_name(parent))));
-	link->child = RangeVarGetRelid(makeRangeVarFromNameList(list_delete_last(parts)),
-								   AccessShareLock, false);
-	link->n = 1;
-	link->referring[0] = get_attnum(link->child, column);
-	link->referred[0] = (AttrNumber) key;
-	link->operators[0] = "=";
-	if (link->referring[0] <= 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_COLUMN),
-				 errmsg("column \"%s\" of relation \"%s\" does not exist", column,
-						get_rel_name(link->child))));
-	return link;
-}
-
-/*
- * Add the move of the rows that refer by a link to the rows "p" of a subquery, unless none of its
- * columns has a new value.
- */
-static List *
-add_move(List *moves, const Link *link, const Move *parent, const char *rows)
-{
-	Move	   *move = palloc_object(Move);
-	const char *match = "true";
-	const char *indexable = "true"; /* follows from that, and can use an index within an OR */
-	bool		changes = false;
-
-	*move = (Move) {link->child, NULL, palloc0(sizeof(char *) * (MaxHeapAttributeNumber + 1)),
-					lappend_oid(list_copy(parent->path), link->oid)};
-	for (int i = 0; i < link->n; i++)
-	{
-		const char *referring = cvg_column_name(link->child, link->referring[i]);
-		const char *referred = cvg_column_name(parent->relid, link->referred[i]);
-
-		move->values[link->referring[i]] = parent->values[link->referred[i]];
-		changes |= parent->values[link->referred[i]] != NULL;
-		match = psprintf("%s AND c.%s %s p.%s", match, referring, link->operators[i], referred);
-		if (i == 0 || parent->values[link->referred[i]] != NULL)
-			indexable = psprintf("%s AND c.%s %s ANY (ARRAY(SELECT p.%s FROM %s p))", indexable,
-								 referring, link->operators[i], referred, rows);
-	}
-	if (!changes || list_member_oid(parent->path, link->oid))
-		return moves;
-	move->condition = psprintf("(%s AND EXISTS (SELECT FROM %s p WHERE %s))", indexable, rows,
-							   match);
-	return lappend(moves, move);
-}
-
-/* A list of Move, in which rows come before those that refer to them. */
-static List *
-plan_moves(const CvgRedirect *redirect)
-{
-	const CvgRowTexts *from = redirect->from;
-	Move		top = {from->relid, NULL, palloc0(sizeof(char *) * (from->natts + 1))};
-	List	   *links = foreign_keys_to(from->relid);
-	char	   *row = cvg_row_constant(from);
-	List	   *moves = NIL;
-
-	for (int i = 1; i <= from->natts; i++)
-	{
-		if (redirect->to->known[i] && !cvg_texts_agree(from, redirect->to, i))
-			top.values[i] = cvg_constant(redirect->to, i);
-	}
-	foreach_ptr(text, name, redirect->columns)
-		links = lappend(links, named_link(from->relid, name));
-	foreach_ptr(Link, link, links)
-		moves = add_move(moves, link, &top, row);
-	foreach_ptr(Move, move, redirect->condition != NULL ? moves : NIL)
-		move->condition = psprintf("(%s AND %s)", move->condition, redirect->condition);
-	for (int i = 0; i < list_length(moves); i++)
-	{
-		const Move *move = list_nth(moves, i);
-
-		CHECK_FOR_INTERRUPTS();
-		foreach_ptr(Link, link, foreign_keys_to(move->relid))
-			moves = add_move(moves, link, move,
-							 psprintf("(SELECT c.* FROM %s c WHERE %s)", cvg_own_rows(move->relid),
-									  move->condition));
-	}
-	return moves;
-}
 
 /* All moves of one table.  A row may refer to the same row by several columns. */
 typedef struct TableMove
@@ -204,6 +53,185 @@ typedef struct TableMove
 	List	   *moves;
 } TableMove;
 
+/* One call of cvg_redirect(). */
+typedef struct Work
+{
+	CvgMend    *mend;
+	int64		references;		/* how many have been changed or removed */
+	List	   *uniting;		/* the twins whose references are being redirected */
+} Work;
+
+static void redirect_rows(Work *work, const CvgRedirect *redirect);
+
+/* ----------------------------------------------------------------
+ *		Planning
+ * ----------------------------------------------------------------
+ */
+
+/* Return the foreign keys to a table, and the references to it that the caller has named. */
+static List *
+keys_to(const CvgMend *mend, Oid parent)
+{
+	List	   *keys = cvg_foreign_keys_to(parent);
+
+	foreach_ptr(CvgForeignKey, key, mend->named_keys)
+	{
+		if (key->parent == parent)
+			keys = lappend(keys, key);
+	}
+	return keys;
+}
+
+/* Return a subquery for those of some rows that are in the partition which a key refers to. */
+static const char *
+in_referenced_partition(const CvgForeignKey *key, const char *rows)
+{
+	char	   *bounds = key->declared_to == key->parent ? NULL :
+		cvg_trusted_text("SELECT pg_get_partition_constraintdef($1)", "o", key->declared_to);
+
+	return bounds != NULL ? psprintf("(SELECT * FROM %s p WHERE %s)", rows, bounds) : rows;
+}
+
+/* Narrow a condition on a row "c" to the partition on which a key is declared. */
+static const char *
+in_referring_partition(const CvgForeignKey *key, const char *condition)
+{
+	const char *members = "0";
+
+	if (key->declared_on == key->child)
+		return condition;
+	foreach_oid(member, cvg_table_tree(key->declared_on, RowExclusiveLock))
+		members = psprintf("%s,%u", members, member);
+	return psprintf("(%s AND c.tableoid OPERATOR(pg_catalog.=) ANY ('{%s}'::pg_catalog.oid[]))",
+					condition, members);
+}
+
+/*
+ * Return the move of the rows that refer by a key to "rows", the subquery of the parent's move.
+ * NULL if none of the key's columns gets a new value, or the key leads in a circle.
+ */
+static Move *
+follow_key(const CvgForeignKey *key, const Move *parent, const char *rows)
+{
+	Move	   *move = palloc_object(Move);
+	const char *match = "true";
+	const char *indexable = "true"; /* follows from that, and can use an index within an OR */
+	bool		changes = false;
+
+	*move = (Move) {key, key->child,
+					.values = palloc0(sizeof(char *) * (MaxHeapAttributeNumber + 1)),
+					.path = lappend_oid(list_copy(parent->path), key->id)};
+	rows = in_referenced_partition(key, rows);
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		const char *referring = cvg_column_name(key->child, pair->referring);
+		const char *referred = psprintf("p.%s%s", cvg_column_name(key->parent, pair->referred),
+										pair->as_text ? "::pg_catalog.text" : "");
+		char	   *value = parent->values[pair->referred];
+
+		move->values[pair->referring] = value;
+		changes |= value != NULL;
+		match = psprintf("%s AND c.%s %s %s", match, referring, pair->equals, referred);
+		if (pair == linitial(key->pairs) || value != NULL)
+			indexable = psprintf("%s AND c.%s %s ANY (ARRAY(SELECT %s FROM %s p))", indexable,
+								 referring, pair->equals, referred, rows);
+	}
+	if (!changes || list_member_oid(parent->path, key->id))
+		return NULL;
+	move->refers = psprintf("(%s AND EXISTS (SELECT FROM %s p WHERE %s))", indexable, rows, match);
+	move->condition = in_referring_partition(key, move->refers);
+	return move;
+}
+
+/* Return the condition that rows "a" and "b" of a key's parent have equal values in a column. */
+static char *
+are_equal(const CvgForeignKey *key, const CvgKeyPair *pair)
+{
+	const char *column = cvg_column_name(key->parent, pair->referred);
+
+	return psprintf("a.%s %s b.%s", column,
+					cvg_equals_operator(get_atttype(key->parent, pair->referred)), column);
+}
+
+/* Does a visible row have the values by which a key refers to the subquery "row"? */
+static bool
+is_shared(const CvgForeignKey *key, const char *row)
+{
+	const char *match = "true";
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+		match = psprintf("%s AND %s", match, are_equal(key, pair));
+	return cvg_sql(psprintf("SELECT FROM %s a, %s b WHERE %s LIMIT 1", row,
+							cvg_own_rows(key->declared_to), match), "") > 0;
+}
+
+/*
+ * Return the move of the rows that refer by a key to the redirected row itself, or NULL.  The
+ * server compares the two rows, since a column may be generated, or equal in another spelling.
+ */
+static Move *
+first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
+{
+	const char *from = cvg_row_constant(redirect->from);
+	const char *to = cvg_row_constant(redirect->to);
+	Move		start = {.values = palloc0(sizeof(char *) * (redirect->from->natts + 1))};
+	bool		gets_null = false;
+	Move	   *move;
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		const char *column = cvg_column_name(key->parent, pair->referred);
+
+		(void) cvg_sql(psprintf("SELECT (%s) IS TRUE, b.%s IS NULL FROM %s a, %s b",
+								are_equal(key, pair), column, from, to), "");
+		if (!cvg_sql_bool(0, 1))
+			start.values[pair->referred] = psprintf("(SELECT b.%s FROM %s b)", column, to);
+		gets_null |= cvg_sql_bool(0, 2);
+	}
+	move = follow_key(key, &start, from);
+	if (move == NULL)
+		return NULL;
+	move->gets_null = gets_null;
+	if (redirect->means_from == NULL || !is_shared(key, from))
+		return move;
+
+	/* the rows of a local table do not say when they were written, so they keep their parent */
+	if (!cvg_registration_find(key->child, NULL))
+		return NULL;
+	move->condition = psprintf("(%s AND %s)", move->condition, redirect->means_from);
+	return move;
+}
+
+/* Return a list of Move, in which rows come before those that refer to them. */
+static List *
+plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
+{
+	List	   *moves = NIL;
+
+	foreach_ptr(CvgForeignKey, key, keys_to(mend, redirect->from->relid))
+	{
+		Move	   *move = first_move(key, redirect);
+
+		moves = move != NULL ? lappend(moves, move) : moves;
+	}
+	for (int i = 0; i < list_length(moves); i++)
+	{
+		const Move *parent = list_nth(moves, i);
+		const char *rows = psprintf("(SELECT c.* FROM %s c WHERE %s)", cvg_own_rows(parent->relid),
+									parent->condition);
+
+		CHECK_FOR_INTERRUPTS();
+		foreach_ptr(CvgForeignKey, key, keys_to(mend, parent->relid))
+		{
+			Move	   *move = follow_key(key, parent, rows);
+
+			moves = move != NULL ? lappend(moves, move) : moves;
+		}
+	}
+	return moves;
+}
+
+/* Combine the moves that concern one table. */
 static TableMove *
 gather_moves(Oid relid, List *moves)
 {
@@ -224,10 +252,7 @@ gather_moves(Oid relid, List *moves)
 			if (move->values[i] == NULL)
 				continue;
 			table->values[i] = psprintf("CASE WHEN %s THEN %s::%s ELSE %s END", move->condition,
-										move->values[i],
-										format_type_extended(getBaseType(get_atttype(relid, i)), -1,
-															 FORMAT_TYPE_TYPEMOD_GIVEN |
-																 FORMAT_TYPE_FORCE_QUALIFY),
+										move->values[i], cvg_base_type_name(relid, i),
 										table->values[i]);
 			table->changed = bms_add_member(table->changed, i);
 		}
@@ -236,10 +261,10 @@ gather_moves(Oid relid, List *moves)
 	return table;
 }
 
+/* Return a TableMove for each table that has moves, in their order. */
 static List *
-plan_tables(const CvgRedirect *redirect)
+plan_tables(List *moves)
 {
-	List	   *moves = plan_moves(redirect);
 	List	   *relids = NIL;
 	List	   *tables = NIL;
 
@@ -251,16 +276,95 @@ plan_tables(const CvgRedirect *redirect)
 }
 
 /* ----------------------------------------------------------------
+ *		References that would be left behind
+ * ----------------------------------------------------------------
+ */
+
+/* ERROR if a quarantined row is among those of a move, since an UPDATE cannot reach it. */
+static void
+check_none_quarantined(const Move *move)
+{
+	Bitmapset  *referring = NULL;
+	const char *columns = "";
+	CvgTrusted	caller;
+	char	   *rows;
+
+	if (!cvg_shelf_maybe_quarantined(move->relid, NULL))
+		return;
+	caller = cvg_trusted_begin();
+	rows = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(move->relid));
+	cvg_trusted_end(&caller);
+	foreach_ptr(CvgKeyPair, pair, move->key->pairs)
+		referring = bms_add_member(referring, pair->referring);
+	for (int i = -1; (i = bms_next_member(referring, i)) >= 0;)
+		columns = psprintf("%s%s%s %s", columns, columns[0] != '\0' ? ", " : "",
+						   cvg_column_name(move->relid, i), cvg_base_type_name(move->relid, i));
+	if (cvg_sql(psprintf("SELECT FROM pg_catalog.jsonb_to_recordset($1::pg_catalog.jsonb) c (%s)"
+						 " WHERE %s LIMIT 1", columns, move->refers), "s", rows) > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("a quarantined row of table \"%s\" refers to the row of table \"%s\"",
+						get_rel_name(move->relid), get_rel_name(move->key->parent)),
+				 errdetail("It cannot be updated while it is quarantined."),
+				 errhint("First unite or discard that row, or bring it back with "
+						 "converge.restore() and the key of the parent that it is to have.")));
+}
+
+/* Does a move have rows by the latest snapshot, whatever the transaction's isolation level? */
+static bool
+has_rows(const Move *move)
+{
+	SPIPlanPtr	plan = cvg_spi_prepare(psprintf("SELECT FROM %s c WHERE %s LIMIT 1",
+												cvg_own_rows(move->relid), move->condition),
+									   0, NULL, 0);
+
+	if (plan == NULL ||
+		SPI_execute_snapshot(plan, NULL, NULL, GetLatestSnapshot(), InvalidSnapshot, false, true,
+							 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not look for referring rows");
+	return SPI_processed > 0;
+}
+
+/* ERROR unless all rows of a move can be seen, and can be given their new parent. */
+static void
+check_move(const Move *move)
+{
+	cvg_mend_check_visible(move->relid);
+	check_none_quarantined(move);
+	if (move->gets_null && has_rows(move))
+		ereport(ERROR,
+				(errcode(ERRCODE_FOREIGN_KEY_VIOLATION),
+				 errmsg("rows of table \"%s\" cannot refer to the row that stays in table \"%s\"",
+						get_rel_name(move->relid), get_rel_name(move->key->parent)),
+				 errdetail("That row is null in a referenced column."),
+				 errhint("Give it a value first.")));
+}
+
+/* ERROR if rows still refer to the redirected row after the UPDATE. */
+static void
+check_none_left(const Move *move)
+{
+	if (has_rows(move))
+		ereport(ERROR,
+				(errcode(IsolationUsesXactSnapshot() ? ERRCODE_T_R_SERIALIZATION_FAILURE :
+						 ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("could not update all rows of table \"%s\" that refer to the row",
+						get_rel_name(move->relid)),
+				 errdetail("A trigger has kept them from changing, or they were written "
+						   "concurrently.")));
+}
+
+/* ----------------------------------------------------------------
  *		Twins
  * ----------------------------------------------------------------
  */
 
-void
+int64
 cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept, bool acknowledged)
 {
 	Bitmapset  *key = cvg_identifying_columns(removed->relid);
 
-	(void) cvg_loss_record(&(CvgLoss) {
+	return cvg_loss_record(&(CvgLoss) {
 		.relid = removed->relid,
 		.kind = CVG_LOSS_UNITED,
 		.key = key != NULL ? cvg_row_jsonb(removed, key) : (Datum) 0,
@@ -271,7 +375,7 @@ cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept, bool ackn
 	});
 }
 
-/* Rows can refer to each other in a circle. */
+/* Is a row being united further up in the recursion?  Rows can refer to each other in a circle. */
 static bool
 is_being_united(const Work *work, const CvgRowTexts *row)
 {
@@ -287,28 +391,50 @@ is_being_united(const Work *work, const CvgRowTexts *row)
 	return false;
 }
 
-/* The index has the row under its present values, and its twin under those that it would get. */
+/*
+ * Does a row have a value that its twin lacks, so that check() should report its removal?  The
+ * columns of the index and of the key do not count, nor those that tell when a row was written.
+ */
+static bool
+differs_from_twin(const CvgUniqueIndex *index, const CvgRowTexts *row, const CvgRowTexts *twin)
+{
+	Relation	rel = table_open(row->relid, AccessShareLock);
+	Bitmapset  *ignored = bms_union(index->columns, cvg_identifying_columns(row->relid));
+	bool		differs = false;
+
+	for (int i = 1; i <= row->natts && !differs; i++)
+		differs = row->values[i] != NULL && !cvg_texts_agree(row, twin, i) &&
+			!bms_is_member(i, ignored) && cvg_column_role(rel, i) != CVG_ROLE_BOOKKEEPING;
+	table_close(rel, NoLock);
+	return differs;
+}
+
+/*
+ * Redirect the references to a row to its twin, and delete the row.  The index has the row under
+ * its present values, and the twin under those that the row would get.
+ */
 static void
 unite_twin(Work *work, const CvgUniqueIndex *index, CvgRowTexts *row, const CvgRowTexts *twin)
 {
-	bool		alike = cvg_look_alike(row, twin, index->columns, 0);
+	const char *rows = cvg_own_rows(row->relid);
+	int64		loss_id;
 
-	work->twins++;
-	work->loses |= !alike || work->twins > MAX_TWINS_EXAMINED;
-	if ((work->only_look && work->loses) || is_being_united(work, row))
+	work->references++;
+	if (is_being_united(work, row))
 		return;
 	work->uniting = lappend(work->uniting, row);
 	redirect_rows(work, &(CvgRedirect) {row, twin});
 	work->uniting = list_delete_last(work->uniting);
-	if (work->only_look)
-		return;
 	if (cvg_sql(psprintf("DELETE FROM %s c USING %s q, LATERAL (SELECT tableoid, ctid FROM %s"
-						 " WHERE %s) w WHERE " SAME_ROW, cvg_own_rows(row->relid),
-						 cvg_row_constant(row), cvg_own_rows(row->relid), cvg_same_value(index, 0)),
-				"") > 0)
-		cvg_record_united(row, twin, alike);
+						 " WHERE %s) w WHERE " CVG_SAME_ROW, rows, cvg_row_constant(row), rows,
+						 cvg_same_value(index, 0)), "") == 0)
+		return;
+	loss_id = cvg_record_united(row, twin, !differs_from_twin(index, row, twin));
+	work->mend->step++;
+	cvg_mend_note(work->mend, (CvgMendChange) {CVG_MEND_DELETE, row, twin, .loss_id = loss_id});
 }
 
+/* Unite each row of a table that is to be changed with its twin, if it has one. */
 static void
 unite_twins(Work *work, const TableMove *table)
 {
@@ -320,11 +446,11 @@ unite_twins(Work *work, const TableMove *table)
 
 		(void) cvg_sql(psprintf("SELECT COALESCE(c.*), w.found FROM %s c, LATERAL %s q,"
 								" LATERAL (SELECT tableoid, ctid, COALESCE(w.*) AS found FROM %s w"
-								" WHERE %s) w WHERE (%s) AND NOT (" SAME_ROW ")", rows,
+								" WHERE %s) w WHERE (%s) AND NOT (" CVG_SAME_ROW ")", rows,
 								cvg_row_source(table->relid, table->values), rows,
 								cvg_same_value(index, 0), table->condition), "");
 		twins = SPI_tuptable;
-		for (uint64 i = 0; i < twins->numvals && !(work->only_look && work->loses); i++)
+		for (uint64 i = 0; i < twins->numvals; i++)
 			unite_twin(work, index, cvg_result_row(table->relid, twins, i, 1),
 					   cvg_result_row(table->relid, twins, i, 2));
 	}
@@ -335,60 +461,73 @@ unite_twins(Work *work, const TableMove *table)
  * ----------------------------------------------------------------
  */
 
-/* Returns the number of references, which the statement counts as they were before it. */
+/* Lock the rows of a table that are to be changed, and return the number of their references. */
 static int64
-update_tables(List *tables)
+lock_rows(const TableMove *table)
 {
-	StringInfoData query;
-	StringInfoData sum;
+	int64		references = 0;
 
-	initStringInfo(&query);
-	initStringInfo(&sum);
-	foreach_ptr(TableMove, table, tables)
+	foreach_ptr(Move, move, table->moves)
 	{
-		int			n = query.len;	/* any number that differs from table to table */
-		const char *comma = "";
-
-		appendStringInfo(&query, "%s m%d AS (UPDATE %s c SET", n == 0 ? "WITH" : ",", n,
-						 cvg_own_rows(table->relid));
-		for (int i = -1; (i = bms_next_member(table->changed, i)) >= 0; comma = ",")
-			appendStringInfo(&query, "%s %s = %s", comma, cvg_column_name(table->relid, i),
-							 table->values[i]);
-		appendStringInfo(&query, " WHERE %s)", table->condition);
-		foreach_ptr(Move, move, table->moves)
-			appendStringInfo(&sum, "%sSELECT FROM %s c WHERE %s", sum.len > 0 ? " UNION ALL " : "",
-							 cvg_own_rows(table->relid), move->condition);
+		(void) cvg_sql(psprintf("SELECT pg_catalog.count(*) FROM (SELECT FROM %s c WHERE %s"
+								" FOR NO KEY UPDATE OF c) locked", cvg_own_rows(table->relid),
+								move->condition), "");
+		references += cvg_sql_int64(0, 1);
 	}
-	(void) cvg_sql(psprintf("%s SELECT pg_catalog.count(*) FROM (%s) m", query.data, sum.data), "");
-	return cvg_sql_int64(0, 1);
+	return references;
 }
 
+/* Return the UPDATE for the moves of a table. */
+static CvgUpdate *
+update_of(const TableMove *table)
+{
+	CvgUpdate  *update = palloc_object(CvgUpdate);
+
+	*update = (CvgUpdate) {
+		table->relid, table->changed, table->values,
+		psprintf("SELECT c.tableoid, c.ctid, COALESCE(c.*) AS old_row FROM %s c WHERE %s",
+				 cvg_own_rows(table->relid), table->condition),
+		table->condition
+	};
+	return update;
+}
+
+/* Redirect the references to one row, which is the mended one or a twin. */
 static void
 redirect_rows(Work *work, const CvgRedirect *redirect)
 {
-	List	   *tables = plan_tables(redirect);
+	List	   *moves = plan_moves(work->mend, redirect);
+	List	   *tables = plan_tables(moves);
+	List	   *updates = NIL;
 
 	check_stack_depth();
+	foreach_ptr(Move, move, moves)
+		check_move(move);
 	foreach_ptr(TableMove, table, tables)
 		unite_twins(work, table);
-	if (!work->only_look && tables != NIL)
-		work->moved += update_tables(tables);
+	foreach_ptr(TableMove, table, tables)
+	{
+		int64		references = lock_rows(table);
+
+		work->references += references;
+		if (references > 0)
+			updates = lappend(updates, update_of(table));
+	}
+	cvg_mend_update(work->mend, updates);
+
+	/* further down, the server's own check of the foreign key finds a row that was left */
+	foreach_ptr(Move, move, moves)
+	{
+		if (list_length(move->path) == 1)
+			check_none_left(move);
+	}
 }
 
 int64
-cvg_redirect(const CvgRedirect *redirect)
+cvg_redirect(CvgMend *mend, const CvgRedirect *redirect)
 {
-	Work		work = {0};
+	Work		work = {mend};
 
 	redirect_rows(&work, redirect);
-	return work.moved + work.twins;
-}
-
-bool
-cvg_redirect_loses_nothing(const CvgRedirect *redirect)
-{
-	Work		work = {.only_look = true};
-
-	redirect_rows(&work, redirect);
-	return !work.loses;
+	return work.references;
 }

@@ -12,25 +12,30 @@
 
 #include "node/compat.h"
 
-#include "storage/table/row_texts.h"
+#include "api/mend/mend.h"
 
 /* Which references are meant. */
 typedef struct CvgRedirect
 {
 	const CvgRowTexts *from;
 	const CvgRowTexts *to;
-	List	   *columns;		/* texts like "log.address", for columns without a foreign key */
-	const char *condition;		/* on the referring row "c"; NULL for all */
+
+	/*
+	 * A visible row may have the referenced values of "from" too.  This condition on the referring
+	 * row "c" then says whether it means "from".  NULL takes all rows.
+	 */
+	const char *means_from;
 } CvgRedirect;
 
-/* Returns how many references were changed, or removed with their rows. */
-extern int64 cvg_redirect(const CvgRedirect *redirect);
+/*
+ * Redirect all references by foreign keys and by the mend's named keys, and note the changes.
+ * Returns how many references were changed, or removed with their rows.  ERROR if a reference would
+ * be left behind.
+ */
+extern int64 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect);
 
-/* Would that remove only rows that look like those that stay?  This changes nothing. */
-extern bool cvg_redirect_loses_nothing(const CvgRedirect *redirect);
-
-/* Keep a row that is removed in favour of another in converge.losses. */
-extern void cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept,
-							  bool acknowledged);
+/* Record a row that is removed in favour of another as a loss, and return the loss's id. */
+extern int64 cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept,
+							   bool acknowledged);
 
 #endif							/* CVG_MEND_REFERENCES_H */

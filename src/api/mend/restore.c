@@ -1,250 +1,211 @@
 /*-------------------------------------------------------------------------
  *
  * restore.c
- *	  converge.restore(): a quarantined or lost row comes back, with other values where it must.
+ *	  converge.restore(): a quarantined, lost or deleted row comes back, with other values where it
+ *	  must.
  *
  * The row is inserted by an ordinary statement of the caller, which replaces a quarantined row of
- * the same key on all nodes.  If it gets another key, the rows that refer to it follow.
+ * the same key on all nodes.  If it gets another key or unique value, the rows that refer to it
+ * follow.
  *
- * The loser of two inserts has the winner's key, so a reference alone does not say which of them it
- * means.  We take those rows that the loser's node wrote between the insert and the conflict.
+ * The row that has won the conflict has that old key or value too, so a reference alone does not
+ * say which of the two it means.  We take those rows that the loser's node wrote between its write
+ * and the conflict.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/relation.h"
+#include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/sql.h"
 #include "storage/log/attach.h"
 #include "storage/quarantine/discard.h"
+#include "storage/table/deleted_parents.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
-#include "utils/jsonb.h"
+
+/* An SQL expression for CvgRedirect.means_from: did this node write row "c" between these times? */
+#define WRITTEN_BY(replica, since, until) \
+	"format('converge.writer(%1$s) OPERATOR(pg_catalog.=) %2$L" \
+	" AND converge.changed_at(%1$s) OPERATOR(pg_catalog.>=) %3$L" \
+	" AND converge.changed_at(%1$s) OPERATOR(pg_catalog.<=) %4$L'," \
+	" 'converge.state(COALESCE(c.*))', " replica ", " since ", " until ")"
+
+/*
+ * Of several losses of one row we take the first that is still reported, or else the last.  The
+ * parent of an orphan may be asked for by any columns that a foreign key refers to.
+ */
+static const char lost_row_query[] =
+"SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
+"   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged"
+" FROM converge.lost_rows WHERE relid = $1 AND (identity @> $2::jsonb"
+"   OR kind = 'deleted' AND id IN (SELECT id FROM converge.losses WHERE lost @> $2::jsonb))"
+" ORDER BY acknowledged, CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1";
 
 /* The row that the caller means. */
 typedef struct Found
 {
-	CvgRowTexts *row;
-	CvgQuarantinedRow *quarantined; /* or NULL, and then the next two are set */
-	int64		loss_id;
-	char	   *its_children;	/* a condition, as in CvgRedirect */
+	CvgRowTexts *row;			/* NULL if there is none */
+	CvgQuarantinedRow *quarantined; /* NULL unless it is quarantined */
+	int64		loss_id;		/* 0 unless it comes from a loss */
+	bool		is_acknowledged;
+	bool		is_one_of_several;
+	const char *means_it;		/* as CvgRedirect.means_from; not set for a quarantined row */
 } Found;
 
-static char *
-json_text(Jsonb *json)
-{
-	return JsonbToCString(NULL, &json->root, (int) VARSIZE(json));
-}
-
-pg_noreturn static void
-report_several(Relation relation, Jsonb *key)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_CARDINALITY_VIOLATION),
-			 errmsg("more than one quarantined or lost row of table \"%s\" matches %s",
-					RelationGetRelationName(relation), json_text(key)),
-			 errhint("Give the whole key.")));
-}
-
-/* Of several losses of one row we take the first that is still reported, or else the last. */
+/* Look for a row among the losses. */
 static Found
-find_lost(Relation relation, Jsonb *key)
+find_lost(Oid relid, Jsonb *key)
 {
-	Oid			relid = RelationGetRelid(relation);
 	CvgTrusted	caller = cvg_trusted_begin();
 	Found		found = {0};
 	bool		isnull;
 
-	if (!cvg_losses_exist() ||
-		cvg_sql("SELECT id, texts, format('converge.writer(%1$s) OPERATOR(pg_catalog.=) %2$L"
-				"     AND converge.changed_at(%1$s) OPERATOR(pg_catalog.>=) %3$L"
-				"     AND converge.changed_at(%1$s) OPERATOR(pg_catalog.<=) %4$L',"
-				"     'converge.state(COALESCE(c.*))', lost_by, written_at, at),"
-				"   count(*) OVER () > count(*) OVER (PARTITION BY identity)"
-				" FROM converge.lost_rows WHERE relid = $1 AND identity @> $2::jsonb"
-				" ORDER BY acknowledged, CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1",
-				"os", relid, json_text(key)) == 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_NO_DATA_FOUND),
-				 errmsg("no quarantined or lost row of table \"%s\" matches %s",
-						RelationGetRelationName(relation), json_text(key)),
-				 errhint("See converge.quarantined_rows and converge.losses.")));
-	if (cvg_sql_bool(0, 4))
-		report_several(relation, key);
-	MemoryContextSwitchTo(caller.mcxt);
-	found.loss_id = cvg_sql_int64(0, 1);
-	found.row = cvg_texts_from_array(relid, SPI_getbinval(SPI_tuptable->vals[0],
-														  SPI_tuptable->tupdesc, 2, &isnull));
-	found.its_children = cvg_sql_text(0, 3);
+	if (cvg_losses_exist() &&
+		cvg_sql(lost_row_query, "os", relid, cvg_json_text(JsonbPGetDatum(key))) > 0)
+	{
+		MemoryContextSwitchTo(caller.mcxt);
+		found.loss_id = cvg_sql_int64(0, 1);
+		found.row = cvg_texts_from_array(relid, SPI_getbinval(SPI_tuptable->vals[0],
+															  SPI_tuptable->tupdesc, 2, &isnull));
+		found.means_it = cvg_sql_text(0, 3);
+		found.is_one_of_several = cvg_sql_bool(0, 4);
+		found.is_acknowledged = cvg_sql_bool(0, 5);
+	}
 	cvg_trusted_end(&caller);
 	return found;
 }
 
+/* Look for a row in quarantine, among the open losses, in tombstones, and among all losses. */
 static Found
 find_row(Relation relation, Jsonb *key)
 {
+	Oid			relid = RelationGetRelid(relation);
 	List	   *rows = cvg_quarantined_rows_lock(relation, JsonbPGetDatum(key));
+	CvgRowTexts *deleted;
+	Found		found;
 
-	if (rows == NIL)
-		return find_lost(relation, key);
-	if (list_length(rows) > 1)
-		report_several(relation, key);
-	return (Found) {cvg_quarantined_texts(linitial(rows)), linitial(rows)};
+	if (rows != NIL)
+		return (Found) {cvg_quarantined_texts(linitial(rows)), linitial(rows),
+						.is_one_of_several = list_length(rows) > 1};
+	found = find_lost(relid, key);
+	if (found.row != NULL && !found.is_acknowledged)
+		return found;
+	deleted = cvg_deleted_row(relation, cvg_row_with_values(cvg_texts_new(relid), key, "key"));
+	return deleted != NULL ? (Found) {deleted, .means_it = "false"} : found;
 }
 
-/* A null for a column that cannot be null stands for its default. */
+/* ERROR unless exactly one row was found. */
 static void
-change_column(Relation relation, CvgRowTexts *row, const char *changes, const char *name)
+check_found(Relation relation, const Found *found, Datum key)
 {
-	AttrNumber	attnum = get_attnum(row->relid, name);
-	Form_pg_attribute att;
-	Datum		value;
-	bool		isnull;
-
-	if (attnum <= 0 || strcmp(name, CVG_STATE_COLUMN) == 0)
+	if (found->row == NULL)
 		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_COLUMN),
-				 errmsg("column \"%s\" of relation \"%s\" does not exist", name,
-						RelationGetRelationName(relation))));
-	att = TupleDescAttr(RelationGetDescr(relation), attnum - 1);
-	if (att->attgenerated != '\0')
+				(errcode(ERRCODE_NO_DATA_FOUND),
+				 errmsg("no quarantined or lost row of table \"%s\" matches %s",
+						RelationGetRelationName(relation), cvg_json_text(key)),
+				 errhint("See converge.quarantined_rows and converge.losses. A deleted row needs "
+						 "its whole key, and another node may still have it.")));
+	if (found->is_one_of_several)
 		ereport(ERROR,
-				(errcode(ERRCODE_GENERATED_ALWAYS),
-				 errmsg("cannot change generated column \"%s\"", name)));
-	(void) cvg_sql(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1::pg_catalog.jsonb)"
-							" r (%s %s)", quote_identifier(name),
-							format_type_extended(getBaseType(att->atttypid), -1,
-												 FORMAT_TYPE_TYPEMOD_GIVEN |
-												 FORMAT_TYPE_FORCE_QUALIFY)), "s", changes);
-	value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	cvg_texts_set(row, name, att->atttypid, value, isnull);
-	row->known[attnum] = !isnull || !att->attnotnull;
+				(errcode(ERRCODE_CARDINALITY_VIOLATION),
+				 errmsg("more than one quarantined or lost row of table \"%s\" matches %s",
+						RelationGetRelationName(relation), cvg_json_text(key)),
+				 errhint("Give the whole key.")));
 }
 
-static CvgRowTexts *
-with_changes(Relation relation, const CvgRowTexts *row, Jsonb *changes)
+/*
+ * Return the CvgRedirect.means_from of a quarantined row that is to get other values.  The loser is
+ * the node that wrote the first of the values that are replaced.
+ */
+static const char *
+means_quarantined(const Found *found, const CvgRowTexts *changed)
 {
-	CvgRowTexts *changed = cvg_texts_copy(row);
-	char	   *text = json_text(changes);
+	const CvgQuarantinedRow *quarantined = found->quarantined;
+	CvgRel	   *rel = cvg_rel(quarantined->relation);
+	CvgDot		write = cvg_rowstate_birth(quarantined->shelved.state);
 
-	if (!JB_ROOT_IS_OBJECT(changes))
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("parameter \"changes\" must be a JSON object of columns and values")));
-	foreach_ptr(CvgTextRow, name,
-				cvg_catalog_rows("SELECT jsonb_object_keys($2::jsonb)", row->relid, text))
-		change_column(relation, changed, text, name[0]);
-	return changed;
-}
-
-/* Returns the row as it was stored. */
-static CvgRowTexts *
-insert_row(Relation relation, const CvgRowTexts *row)
-{
-	StringInfoData columns;
-	StringInfoData values;
-
-	initStringInfo(&columns);
-	initStringInfo(&values);
-	cvg_foreach_column(att, relation)
+	for (int i = rel->desc->ncolumns - 1; i >= 0; i--)
 	{
-		const char *value = row->values[att->attnum];
-		const char *comma = values.len > 0 ? ", " : "";
+		const CvgRelColumn *column = &rel->columns[i];
 
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
-			continue;
-		appendStringInfo(&columns, "%s%s", comma, quote_identifier(NameStr(att->attname)));
-		appendStringInfo(&values, "%s%s", comma,
-						 !row->known[att->attnum] ? "DEFAULT" :
-						 value == NULL ? "NULL" : quote_literal_cstr(value));
+		if (column->unit >= 0 && !cvg_texts_agree(found->row, changed, column->attnum))
+			write = cvg_rowstate_unit_dot(quarantined->shelved.state, rel->units[column->unit]);
 	}
-	if (cvg_sql(psprintf("INSERT INTO %s AS c (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
-						 " RETURNING COALESCE(c.*)", cvg_qualified_name(row->relid), columns.data,
-						 values.data), "") != 1)
-		ereport(ERROR,
-				(errcode(ERRCODE_TRIGGERED_ACTION_EXCEPTION),
-				 errmsg("a trigger or rule kept the row from being inserted into table \"%s\"",
-						RelationGetRelationName(relation))));
-	return cvg_result_row(row->relid, SPI_tuptable, 0, 1);
+	return cvg_trusted_text("SELECT " WRITTEN_BY("$3", "$4", "min(since)")
+							" FROM converge.quarantined_rows"
+							" WHERE \"table\" = $1 AND COALESCE(key, \"row\") = $2::jsonb", "osst",
+							rel->rootid, cvg_json_text(quarantined->key),
+							cvg_slice_string(write.replica), (TimestampTz) write.stamp);
 }
 
-/* The old row with the key of the new one, or NULL if that is the same. */
-static CvgRowTexts *
-with_new_key(const CvgRowTexts *old, const CvgRowTexts *new, const Bitmapset *key)
+/* Has a new row the key of an old one?  A key that is spelled differently may still be the same. */
+static bool
+has_same_key(const CvgRowTexts *old_row, const CvgRowTexts *new_row, const Bitmapset *key)
 {
-	CvgRowTexts *moved = cvg_texts_copy(old);
+	CvgRowTexts *probe = cvg_texts_copy(new_row);
 	bool		differs = false;
 
 	for (int i = -1; (i = bms_next_member(key, i)) >= 0;)
 	{
-		differs |= !cvg_texts_agree(old, new, i);
-		moved->values[i] = new->values[i];
+		differs |= !cvg_texts_agree(old_row, new_row, i);
+		probe->values[i] = old_row->values[i];
 	}
-	return differs ? moved : NULL;
-}
-
-/* A key that is spelled differently may still be the same. */
-static bool
-has_old_key(const CvgRowTexts *old, const CvgRowTexts *new, const Bitmapset *key)
-{
-	CvgRowTexts *probe = with_new_key(new, old, key);
-
-	if (key == NULL || probe == NULL)
+	if (!differs)
 		return key != NULL;
-	return cvg_is_superseded(probe, cvg_blockers(probe, cvg_unique_indexes(old->relid)));
+	return cvg_is_superseded(probe, cvg_blockers(probe, cvg_unique_indexes(old_row->relid)));
 }
 
+/* End the quarantine of a row that has been inserted again, or acknowledge its loss. */
 static void
-acknowledge_loss(Oid relid, int64 id)
+end_absence(const Found *found, const CvgRowTexts *stored, const Bitmapset *key)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
+	if (found->quarantined != NULL && has_same_key(found->row, stored, key))
+		cvg_quarantined_forget(found->quarantined);
+	else if (found->quarantined != NULL)
+		cvg_discard(found->quarantined);
+	else if (found->loss_id != 0)
+	{
+		CvgTrusted	caller = cvg_trusted_begin();
 
-	(void) cvg_losses_acknowledge(cvg_db(), list_make1_oid(relid), id, id);
-	cvg_trusted_end(&caller);
+		(void) cvg_losses_acknowledge(cvg_db(), list_make1_oid(stored->relid), found->loss_id,
+									  found->loss_id);
+		cvg_trusted_end(&caller);
+	}
 }
 
+/* The body of restore(table, key, changes [, columns]), which returns the key.  A CvgMendFn. */
 static Datum
-restore_row(Relation relation, const Found *found, Jsonb *changes)
+restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
-	Bitmapset  *key = cvg_identifying_columns(found->row->relid);
-	CvgRowTexts *stored = insert_row(relation, with_changes(relation, found->row, changes));
-	CvgRowTexts *moved = with_new_key(found->row, stored, key);
+	Bitmapset  *key = cvg_identifying_columns(RelationGetRelid(relation));
+	Found		found = find_row(relation, PG_GETARG_JSONB_P(1));
+	CvgRowTexts *changed;
+	CvgRowTexts *stored;
 
-	if (found->quarantined != NULL && has_old_key(found->row, stored, key))
-		cvg_quarantined_forget(found->quarantined);
-	else
-	{
-		if (moved != NULL)
-			(void) cvg_redirect(&(CvgRedirect) {found->row, moved, NIL, found->its_children});
-		if (found->quarantined != NULL)
-			cvg_discard(found->quarantined);
-		else
-			acknowledge_loss(stored->relid, found->loss_id);
-	}
+	check_found(relation, &found, PG_GETARG_DATUM(1));
+	if (PG_NARGS() > 3)
+		mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
+	changed = cvg_row_with_values(found.row, PG_GETARG_JSONB_P(2), "changes");
+	if (found.quarantined != NULL)
+		found.means_it = means_quarantined(&found, changed);
+	stored = cvg_insert_row(changed);
+	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
+	end_absence(&found, stored, key);
+	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_it});
 	return SPI_datumTransfer(cvg_row_jsonb(stored, key), false, -1);
 }
 
+/* Also converge.restore_with_references(), which has a fourth argument. */
 CVG_FUNCTION(restore)
 {
-	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
-	Found		found;
-	Datum		key;
-	int			nest = 0;
+	return cvg_mend(fcinfo, restore_row);
+}
 
-	if (cvg_check_replicated(relation)->rootid != RelationGetRelid(relation))
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is a partition", RelationGetRelationName(relation)),
-				 errhint("Name the partitioned table instead.")));
-	found = find_row(relation, PG_GETARG_JSONB_P(1));
-	cvg_pin_input_formats(&nest);
-	SPI_connect();
-	key = restore_row(relation, &found, PG_GETARG_JSONB_P(2));
-	SPI_finish();
-	cvg_codec_leave(nest);
-	relation_close(relation, NoLock);
-	PG_RETURN_DATUM(key);
+CVG_FUNCTION(preview_restore)
+{
+	return cvg_mend_preview(fcinfo, restore_row);
 }

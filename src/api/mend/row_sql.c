@@ -34,23 +34,47 @@ cvg_catalog_rows(const char *query, Oid relid, const char *argument)
 	return rows;
 }
 
+char *
+cvg_json_text(Datum json)
+{
+	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
+}
+
+char *
+cvg_base_type_name(Oid relid, AttrNumber attnum)
+{
+	return format_type_extended(getBaseType(get_atttype(relid, attnum)), -1,
+								FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY);
+}
+
 const char *
 cvg_column_name(Oid relid, AttrNumber attnum)
 {
 	return quote_identifier(get_attname(relid, attnum, false));
 }
 
-Bitmapset *
-cvg_identifying_columns(Oid relid)
+List *
+cvg_key_columns(Oid relid)
 {
-	Bitmapset  *columns = NULL;
+	List	   *attnums = NIL;
 
 	foreach_ptr(CvgTextRow, row,
 				cvg_catalog_rows("SELECT unnest(i.indkey[0:i.indnkeyatts - 1]) FROM pg_index i"
 								 " WHERE i.indrelid = $1 AND COALESCE(i.indexrelid = (SELECT t.key"
 								 "   FROM converge.tables t WHERE t.table = $1), i.indisprimary)",
 								 relid, NULL))
-		columns = bms_add_member(columns, pg_strtoint32(row[0]));
+		attnums = lappend_int(attnums, pg_strtoint32(row[0]));
+	return attnums;
+}
+
+Bitmapset *
+cvg_identifying_columns(Oid relid)
+{
+	List	   *attnums = cvg_key_columns(relid);
+	Bitmapset  *columns = NULL;
+
+	for (int i = 0; i < list_length(attnums); i++)
+		columns = bms_add_member(columns, list_nth_int(attnums, i));
 	return columns;
 }
 
@@ -59,15 +83,13 @@ cvg_identifying_columns(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* A cast to a domain, or to a type with a length, could cut the value short. */
 char *
 cvg_constant(const CvgRowTexts *row, AttrNumber attnum)
 {
 	const char *value = row->values[attnum];
 
 	return psprintf("%s::%s", value != NULL ? quote_literal_cstr(value) : "NULL",
-					format_type_extended(getBaseType(get_atttype(row->relid, attnum)), -1,
-										 FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
+					cvg_base_type_name(row->relid, attnum));
 }
 
 char *

@@ -21,10 +21,20 @@
 typedef char *CvgTextRow;
 extern List *cvg_catalog_rows(const char *query, Oid relid, const char *argument);
 
+/* The text of a jsonb value. */
+extern char *cvg_json_text(Datum json);
+
 /* The quoted name of a column. */
 extern const char *cvg_column_name(Oid relid, AttrNumber attnum);
 
-/* The columns that identify a row: those of the key for replication, or of the primary key. */
+/* The qualified name of a column's type, without a domain or length that could cut a value. */
+extern char *cvg_base_type_name(Oid relid, AttrNumber attnum);
+
+/*
+ * The columns that identify a row: those of the key for replication, or of the primary key.  The
+ * first function returns them as a list of integers in the order of the key.
+ */
+extern List *cvg_key_columns(Oid relid);
 extern Bitmapset *cvg_identifying_columns(Oid relid);
 
 /* A value as a constant of its type. */
@@ -53,6 +63,7 @@ typedef struct CvgUniqueIndex
 	char	   *predicate;
 } CvgUniqueIndex;
 
+/* Return the CvgUniqueIndexes of a table. */
 extern List *cvg_unique_indexes(Oid relid);
 
 /* The condition for having the same value in the index, but for one column unless that is 0. */
@@ -65,7 +76,7 @@ typedef struct CvgBlocker
 	CvgRowTexts *row;
 } CvgBlocker;
 
-/* One item for each of these indexes that has such a row. */
+/* Return one CvgBlocker for each of these indexes that has such a row. */
 extern List *cvg_blockers(const CvgRowTexts *row, List *indexes);
 
 /*

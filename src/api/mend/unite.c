@@ -4,73 +4,125 @@
  *	  converge.unite(): two rows for one thing become one.
  *
  * Whatever refers to the quarantined row is made to refer to the visible one that is in its way,
- * and the quarantined row is discarded.  Its values stay in converge.losses.
+ * and the quarantined row is discarded.  Its values stay in converge.losses, and all other changes
+ * are stored with that record, for undo_unite.c.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/relation.h"
+#include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
-#include "catalog/pg_type.h"
-#include "node/catalog/sql.h"
+#include "node/catalog/losses.h"
 #include "storage/quarantine/discard.h"
-#include "utils/array.h"
 #include "utils/rel.h"
 
-static List *
-list_of_texts(ArrayType *array)
-{
-	List	   *list = NIL;
-	Datum	   *items;
-	int			n;
-
-	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &items, NULL, &n);
-	for (int i = 0; i < n; i++)
-		list = lappend(list, DatumGetPointer(items[i]));
-	return list;
-}
-
-static int64
-unite_row(const CvgQuarantinedRow *quarantined, List *columns)
+/*
+ * Discard a quarantined row, and return the redirection to the row in its way.  NULL if a row with
+ * the same key has replaced it, which is about to be merged with it anyway.
+ */
+static CvgRedirect *
+discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 {
 	CvgRowTexts *row = cvg_quarantined_texts(quarantined);
-	List	   *blockers = cvg_blockers(row, cvg_unique_indexes(row->relid));
-	CvgRowTexts *kept = cvg_sole_blocker(blockers);
-	int64		changed;
+	List	   *blockers = cvg_blockers(row, indexes);
+	CvgRedirect *redirect = palloc_object(CvgRedirect);
 
 	if (cvg_is_superseded(row, blockers))
-		return 0;
-	if (kept == NULL)
+		return NULL;
+	*redirect = (CvgRedirect) {row, cvg_sole_blocker(blockers)};
+	if (redirect->to == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("quarantined row does not conflict with exactly one row of table \"%s\"",
 						RelationGetRelationName(quarantined->relation)),
 				 errhint("Use converge.restore() to bring it back with another value, or "
 						 "converge.discard() to remove it.")));
-	changed = cvg_redirect(&(CvgRedirect) {row, kept, columns});
-	cvg_record_united(row, kept, true);
 	cvg_discard(quarantined);
-	return changed;
+	return redirect;
+}
+
+/* Return a change as it is stored.  Of an updated row, only its key and references count. */
+static CvgUnitedChange *
+stored_form(const CvgMendChange *change, const Bitmapset *key)
+{
+	CvgUnitedChange *stored = palloc_object(CvgUnitedChange);
+	CvgRowTexts *old_row = cvg_texts_copy(change->old_row);
+	CvgRowTexts *new_row = cvg_texts_copy(change->new_row);
+
+	for (int i = 1; i <= old_row->natts && change->action == CVG_MEND_UPDATE && key != NULL; i++)
+	{
+		if (!bms_is_member(i, key) &&
+			(!bms_is_member(i, change->columns) || cvg_texts_agree(old_row, new_row, i)))
+			old_row->known[i] = new_row->known[i] = false;
+	}
+	*stored = (CvgUnitedChange) {change->step, old_row->relid, change->loss_id,
+								 cvg_texts_to_array(old_row), cvg_texts_to_array(new_row)};
+	return stored;
+}
+
+/* Store the changes from number "first" on with the record of a loss. */
+static void
+store_changes(const CvgMend *mend, int first, int64 loss_id)
+{
+	List	   *stored = NIL;
+	Oid			relid = InvalidOid;
+	Bitmapset  *key = NULL;
+
+	for (int i = first; i < list_length(mend->changes); i++)
+	{
+		const CvgMendChange *change = list_nth(mend->changes, i);
+
+		if (change->old_row->relid != relid)
+			key = cvg_identifying_columns(relid = change->old_row->relid);
+		stored = lappend(stored, stored_form(change, key));
+	}
+	cvg_united_changes_store(loss_id, stored);
+}
+
+/* Redirect the references to a discarded row, record it all, and return their number. */
+static int64
+unite_row(CvgMend *mend, const CvgRedirect *redirect)
+{
+	int			first = list_length(mend->changes);
+	int64		references = cvg_redirect(mend, redirect);
+	int64		loss_id = cvg_record_united(redirect->from, redirect->to, true);
+
+	mend->step++;
+	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_DISCARD, redirect->from, redirect->to,
+										 .loss_id = loss_id});
+	store_changes(mend, first, loss_id);
+	return references;
+}
+
+/* The body of unite(table, key, columns), which returns the number of references.  A CvgMendFn. */
+static Datum
+unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
+{
+	List	   *indexes = cvg_unique_indexes(RelationGetRelid(relation));
+	List	   *redirects = NIL;
+	int64		references = 0;
+
+	mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(2));
+
+	/* all are discarded first, since one of them may refer to another */
+	foreach_ptr(CvgQuarantinedRow, row, cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1)))
+		redirects = lappend(redirects, discard_duplicate(row, indexes));
+	foreach_ptr(CvgRedirect, redirect, redirects)
+	{
+		if (redirect != NULL)
+			references += unite_row(mend, redirect);
+	}
+	return Int64GetDatum(references);
 }
 
 CVG_FUNCTION(unite)
 {
-	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
-	List	   *rows = cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
-	List	   *columns = list_of_texts(PG_GETARG_ARRAYTYPE_P(2));
-	int64		changed = 0;
-	int			nest = 0;
+	return cvg_mend(fcinfo, unite_rows);
+}
 
-	cvg_pin_input_formats(&nest);
-	foreach_ptr(CvgQuarantinedRow, row, rows)
-	{
-		SPI_connect();
-		changed += unite_row(row, columns);
-		SPI_finish();
-	}
-	cvg_codec_leave(nest);
-	relation_close(relation, NoLock);
-	PG_RETURN_INT64(changed);
+CVG_FUNCTION(preview_unite)
+{
+	return cvg_mend_preview(fcinfo, unite_rows);
 }

@@ -207,7 +207,7 @@ CREATE VIEW converge.column_writes AS
         AND c.typnamespace::regnamespace::text <> 'converge'
         AND c.relid NOT IN (SELECT n.relid FROM converge.number_tables n)
         AND NOT EXISTS (SELECT FROM converge.strategies s
-            WHERE s."table" = c.relid AND s.column_name::text = c.name AND s.strategy <> 'lww');
+            WHERE s."table" = c.relid AND s.column_name::text = c.name);
 COMMENT ON VIEW converge.column_writes IS 'internal: how columns without a strategy are written';
 
 -- "meaning" is the strategy that the column needs, or else "bounded", "list" or NULL.

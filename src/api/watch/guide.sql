@@ -52,7 +52,8 @@ CREATE FUNCTION converge.advise()
     LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
     SELECT a."table", a.column_name, a.finding, concat_ws(' -- ',
-        CASE WHEN a.places <= 11 OR a.is_complete THEN array_to_string(a.commands, ' ')
+        CASE WHEN a.places <= 11 AND NOT a.has_more_choices OR a.is_complete
+            THEN array_to_string(a.commands, ' ')
             ELSE format('SELECT * FROM converge.advice_details(%L);', a.code) END, a.hint)
     FROM converge.grouped_advice a
     ORDER BY a.severity, a.places DESC, a.finding
@@ -76,9 +77,10 @@ CREATE VIEW converge.help AS
             '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts',
             '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,'
-            'conflicts,losses,acknowledge}'
+            'conflicts,losses,choices,acknowledge}'
         UNION ALL SELECT 5, 'quarantine',
-            '{quarantined_rows,restore,discard,discard_after,unite,unite_always,quarantine_stuck,'
+            '{quarantined_rows,restore,restore_with_references,preview_restore,discard,'
+            'discard_after,unite,preview_unite,undo_unite,unite_always,quarantine_stuck,'
             'quarantined_changes,retry_quarantined}'
         UNION ALL SELECT 6, 'differences',
             '{compare,repair,differences,stat_compare,row_on_nodes,digest,orphans}'

@@ -18,15 +18,14 @@ CREATE VIEW converge.number_losses AS
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge.number_losses IS 'internal: the losses in which two numbers have met';
 
--- Numbers that need a strategy.  If we know no more than that both nodes have raised one, we choose
--- "max", which never shows a value that nobody wrote.
+-- Numbers that may need a strategy.  "strategy" is a guess, and only says which choice comes first.
 CREATE VIEW converge.raised_numbers AS
     WITH columns AS (
         SELECT l.relid, l.column_name, max(l.strategy) AS strategy,
             bool_or(NOT l.acknowledged) AS is_open
         FROM converge.number_losses l
         GROUP BY l.relid, l.column_name)
-    SELECT c.relid, c.column_name, COALESCE(c.strategy, 'max') AS strategy, c.is_open,
+    SELECT c.relid, c.column_name, COALESCE(c.strategy, 'counter') AS strategy, c.is_open,
         c.strategy IS NOT DISTINCT FROM 'max' AS gives_numbers,
         EXISTS (SELECT FROM converge.strategies s
             WHERE s."table" = c.relid AND s.column_name = a.attname) AS has_strategy
@@ -40,7 +39,7 @@ CREATE VIEW converge.raised_numbers AS
             AND ((c.relid, c.column_name) IN (SELECT n.relid, n.name FROM converge.rising_numbers n)
                 OR EXISTS (SELECT FROM converge.peer_facts f
                     WHERE f.about -> 'rising' ? (r.name || '.' || quote_ident(c.column_name))));
-COMMENT ON VIEW converge.raised_numbers IS 'internal: columns that need "max" or "counter"';
+COMMENT ON VIEW converge.raised_numbers IS 'internal: columns that may need "max" or "counter"';
 
 CREATE FUNCTION converge.key_condition(key jsonb) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
@@ -68,11 +67,6 @@ CREATE VIEW converge.lost_numbers AS
     FROM meetings GROUP BY relid, column_name, key;
 COMMENT ON VIEW converge.lost_numbers IS 'internal: what numbers should be after their conflicts';
 
-CREATE FUNCTION converge.number_commands("table" regclass, column_name text) RETURNS text
-    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'number_commands';
-COMMENT ON FUNCTION converge.number_commands(regclass, text) IS
-    'internal: the UPDATEs that correct a column after its conflicts, if the caller owns the table';
-
 -- Rows from which two nodes have drawn numbers, and the rows that got them, if that is known.
 CREATE VIEW converge.number_sources AS
     SELECT l.relid, l.column_name, l.key, converge.key_condition(l.key) AS condition,
@@ -88,15 +82,41 @@ CREATE VIEW converge.lost_rows AS
     FROM converge.loss_log l WHERE l.texts IS NOT NULL;
 COMMENT ON VIEW converge.lost_rows IS 'internal: the losses that converge.restore() can undo';
 
+-- The sequences of two nodes have generated the key of these rows, so the two inserts meant two
+-- things.  Either the sequence is not divided among the nodes and has passed the key here, or two
+-- replica ids with one share have both drawn a run of values that has it.
+CREATE VIEW converge.collided_rows AS
+    SELECT l.id, l.relid
+    FROM converge.loss_log l
+        JOIN converge.drawn_sequences d ON d.relid = l.relid AND d.certain
+        JOIN pg_attribute a ON a.attrelid = d.relid AND a.attnum = d.attnum
+        JOIN (pg_class s JOIN pg_namespace n ON n.oid = s.relnamespace) ON s.oid = d.sequence
+        JOIN pg_sequence q ON q.seqrelid = d.sequence
+    WHERE l.kind = 'replaced'
+        AND (abs(d.increment) = 1 AND NOT EXISTS (SELECT FROM converge.own_numbers)
+                AND l.key -> a.attname::text BETWEEN SYMMETRIC to_jsonb(q.seqstart)
+                    AND to_jsonb(pg_sequence_last_value(d.sequence))
+            OR EXISTS (SELECT FROM converge.sequence_marks m
+                WHERE m.sequence = format('"%s"."%s"', replace(n.nspname, '"', '""'),
+                        replace(s.relname, '"', '""'))
+                    AND m.kind IN ('drawn', 'reserved') AND l.key -> a.attname::text
+                        BETWEEN SYMMETRIC to_jsonb(m.first) AND to_jsonb(m.last)
+                GROUP BY m.share
+                HAVING count(DISTINCT m.replica_id) > 1 AND bool_or(m.replica_id = l.lost_by)));
+COMMENT ON VIEW converge.collided_rows IS
+    'internal: the replaced rows whose key two nodes have generated';
+
 -- tools/assess.sh has stand-ins for the next two views.
 CREATE VIEW converge.numbering_columns AS
     SELECT l.relid, l.column_name AS name FROM converge.loss_log l WHERE l.numbered_relid <> 0;
 COMMENT ON VIEW converge.numbering_columns IS
     'internal: columns whose numbers were seen to go into a unique index of another table';
 
+-- "updates" has the lines of the choices for a number whose conflicts nobody has acknowledged.
 CREATE VIEW converge.conflicted_columns AS
     SELECT l.relid, l.name, l.conflicts, l.had_arrays, n.strategy, n.gives_numbers,
-        CASE WHEN n.is_open THEN converge.number_commands(l.relid, l.name) END AS updates
+        CASE WHEN n.is_open THEN (converge.printed_choices(l.relid, 'number_lost', l.name)).lines
+            END AS updates
     FROM (SELECT "table"::oid AS relid, column_name AS name, count(*) AS conflicts,
                 bool_or(jsonb_typeof(lost) = 'array') AS had_arrays
             FROM converge.losses WHERE column_name IS NOT NULL GROUP BY 1, 2) l

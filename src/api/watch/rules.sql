@@ -11,6 +11,10 @@
 --   hint         like the hint of an error; it must make sense without the command
 --   command      SQL that runs on this node as printed, whatever other advice is followed; or NULL
 --
+-- A command that changes data or a strategy on the strength of a guess is only a choice.  Choices
+-- are further lines of the hint, and "command" is then a query that shows the rows.  These lines
+-- are made comments, so that pasting a suggestion runs none of them.
+--
 -- tools/assess.sh runs these views on a server without the extension.  So they call none of our
 -- functions, name other views right after FROM or JOIN, and use only tables that it has stand-ins
 -- for.
@@ -20,7 +24,8 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 -- replicate() warns of these, so they are a view of their own that is quick to plan.
 CREATE VIEW converge.row_advice AS
     SELECT r.relid, r.severity, a.attnum::int4, r.column_name COLLATE "C" AS column_name,
-        r.finding, concat_ws(' -- ', r.command, r.hint) COLLATE "C" AS suggestion
+        r.finding, concat_ws(' -- ', r.command, regexp_replace(r.hint, '[\r\n]', E'\n-- ', 'g'))
+            COLLATE "C" AS suggestion
     FROM (
 @union src/api/watch/advice/unsafe_columns.sql severity:int4 relid:oid column_name finding hint command
     ) r JOIN pg_attribute a ON a.attrelid = r.relid AND a.attname = r.column_name::name;
@@ -28,7 +33,9 @@ COMMENT ON VIEW converge.row_advice IS 'internal: columns that are unsafe with s
 GRANT SELECT ON converge.row_advice TO PUBLIC;
 
 CREATE VIEW converge.current_advice AS
-    SELECT r.*, concat(r.finding, ': ' || r.detail) AS full_finding,
+    SELECT r.code, r.severity, r.relid, r.column_name, r.finding, r.detail,
+        regexp_replace(r.hint, '[\r\n]', E'\n-- ', 'g') AS hint, r.command,
+        concat(r.finding, ': ' || r.detail) AS full_finding,
         COALESCE(r.relid::regclass::text
             || COALESCE(' (' || COALESCE(r.column_name, r.detail) || ')', ''), r.detail) AS place
     FROM (
@@ -38,7 +45,7 @@ COMMENT ON VIEW converge.current_advice IS 'internal: all advice, for each table
 GRANT SELECT ON converge.current_advice TO PUBLIC;
 
 -- The first place is shown in full, and up to ten others by name.  What must be changed before
--- replicate() is listed completely.
+-- replicate() is listed completely, with the choices for each place.
 CREATE VIEW converge.grouped_advice AS
     WITH ranked AS (
         SELECT a.*, row_number() OVER (PARTITION BY a.code, a.finding ORDER BY a.place) AS n,
@@ -52,8 +59,11 @@ CREATE VIEW converge.grouped_advice AS
                 FILTER (WHERE n > 1 AND (n <= 11 OR is_complete)),
             ' and ' || NULLIF(count(*) FILTER (WHERE n > 11 AND NOT is_complete), 0) || ' more')
             AS finding,
-        (array_agg(hint ORDER BY command IS NULL, n))[1] AS hint,
-        array_agg(command ORDER BY n) FILTER (WHERE command IS NOT NULL) AS commands
+        concat((array_agg(split_part(hint, E'\n', 1) ORDER BY command IS NULL, n))[1],
+            string_agg(substring(hint, E'\n.*'), '' ORDER BY n) FILTER (WHERE n = 1 OR is_complete))
+            AS hint,
+        array_agg(command ORDER BY n) FILTER (WHERE command IS NOT NULL) AS commands,
+        bool_or(strpos(hint, E'\n') > 0 AND n > 1 AND NOT is_complete) AS has_more_choices
     FROM ranked
     GROUP BY code, ranked.finding;
 COMMENT ON VIEW converge.grouped_advice IS 'internal: each piece of advice once, for all tables';

@@ -57,8 +57,10 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply.h"
+#include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/table/deleted_parents.h"
 #include "storage/table/state_packer.h"
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
@@ -159,20 +161,28 @@ advance_stable(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* A CvgKeyedRowFn that also adds a forgotten tombstone to the CvgExpiringTombstones. */
 static bool
-is_forgotten(const CvgKeyedRow *row, void *db)
+is_forgotten(const CvgKeyedRow *row, void *expiring)
 {
-	return cvg_tombstone_forgotten(db, row->relid, row->keyhash, cvg_keyed_state(row));
+	if (!cvg_tombstone_forgotten(cvg_db(), row->relid, row->keyhash, cvg_keyed_state(row)))
+		return false;
+	cvg_expiring_add_packed(expiring, row);
+	return true;
 }
 
 static int
-drop_pack_batch(CvgDb *db)
+drop_pack_batch(void)
 {
+	CvgExpiringTombstones expiring = {0};
 	int			dropped = 0;
+	bool		done;
 
 	cvg_sql_begin();
-	sweep.done = cvg_packs_sweep(is_forgotten, db, &dropped);
+	done = cvg_packs_sweep(is_forgotten, &expiring, &dropped);
+	cvg_expiring_keep_parents(&expiring);
 	cvg_sql_end();
+	sweep.done = done;
 	return dropped;
 }
 
@@ -183,6 +193,7 @@ drop_pack_batch(CvgDb *db)
 static int
 drop_tombstone_batch(CvgDb *db)
 {
+	CvgExpiringTombstones expiring = {0};
 	const CvgTombstone *rows;
 	int			dropped = 0;
 	uint64		n;
@@ -194,9 +205,13 @@ drop_tombstone_batch(CvgDb *db)
 	{
 		ItemPointerData tid = rows[i].tid;
 
-		if (cvg_tombstone_forgotten(db, rows[i].relid, rows[i].keyhash, rows[i].state) && cvg_shelf_delete(CVG_TOMBSTONES, &tid))
+		if (!cvg_tombstone_forgotten(db, rows[i].relid, rows[i].keyhash, rows[i].state))
+			continue;
+		cvg_expiring_add_single(&expiring, &rows[i]);
+		if (cvg_shelf_delete(CVG_TOMBSTONES, &tid))
 			dropped++;
 	}
+	cvg_expiring_keep_parents(&expiring);
 	sweep.in_packs = n < TOMBSTONE_BATCH;
 	if (!sweep.in_packs)
 	{
@@ -204,7 +219,7 @@ drop_tombstone_batch(CvgDb *db)
 		sweep.keyhash = rows[n - 1].keyhash;
 	}
 	cvg_sql_end();
-	return dropped + (sweep.in_packs ? drop_pack_batch(db) : 0);
+	return dropped + (sweep.in_packs ? drop_pack_batch() : 0);
 }
 
 /*
@@ -225,7 +240,7 @@ drop_tombstones(CvgDb *db)
 		memset(&sweep, 0, sizeof(sweep));
 		sweep.version = version;
 	}
-	while ((sweep.in_packs ? drop_pack_batch(db) : drop_tombstone_batch(db)) > TOMBSTONE_BATCH / 2 && !sweep.done &&
+	while ((sweep.in_packs ? drop_pack_batch() : drop_tombstone_batch(db)) > TOMBSTONE_BATCH / 2 && !sweep.done &&
 		   GetCurrentTimestamp() < enough)
 		CHECK_FOR_INTERRUPTS();
 }

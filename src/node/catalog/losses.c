@@ -106,10 +106,84 @@ cvg_loss_record(const CvgLoss *loss)
 	return id;
 }
 
+bool
+cvg_loss_is_recorded(const CvgLoss *loss)
+{
+	return cvg_trusted_sql("SELECT FROM converge.loss_log"
+						   " WHERE relid = $1 AND kind = $2 AND lost = $3::jsonb LIMIT 1", "oss",
+						   loss->relid, kind_names[loss->kind],
+						   DatumGetCString(DirectFunctionCall1(jsonb_out, loss->lost))) > 0;
+}
+
 void
 cvg_loss_retract(int64 id)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.loss_log WHERE id = $1", "l", id);
+}
+
+/* Return the OID of converge.united_changes, which is invalid before ALTER EXTENSION UPDATE. */
+static Oid
+united_changes_table(void)
+{
+	return cvg_relation_named(CVG_SCHEMA, "united_changes");
+}
+
+void
+cvg_united_changes_store(int64 loss_id, List *changes)
+{
+	int32		place = 0;
+	Relation	rel;
+
+	if (!OidIsValid(united_changes_table()))
+		return;
+	rel = table_open(united_changes_table(), RowExclusiveLock);
+	foreach_ptr(CvgUnitedChange, change, changes)
+	{
+		place++;
+		cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(loss_id), Int64GetDatum(change->removed_as),
+									 Int32GetDatum(place), Int32GetDatum(change->step),
+									 ObjectIdGetDatum(change->relid), change->old_texts,
+									 change->new_texts));
+	}
+	table_close(rel, NoLock);
+}
+
+/* Return a copy of an array in the latest result. */
+static Datum
+copy_array(uint64 row, int column)
+{
+	bool		isnull;
+
+	return PointerGetDatum(PG_DETOAST_DATUM_COPY(
+		SPI_getbinval(SPI_tuptable->vals[row], SPI_tuptable->tupdesc, column, &isnull)));
+}
+
+List *
+cvg_united_changes(int64 loss_id)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql("SELECT step::int8, relid::int8, removed_as, old_texts, new_texts"
+							" FROM converge.united_changes WHERE loss_id = $1"
+							" ORDER BY place DESC", "l", loss_id);
+	List	   *changes = NIL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		CvgUnitedChange *change = palloc_object(CvgUnitedChange);
+
+		*change = (CvgUnitedChange) {(int32) cvg_sql_int64(i, 1), (Oid) cvg_sql_int64(i, 2),
+									 cvg_sql_int64(i, 3), copy_array(i, 4), copy_array(i, 5)};
+		changes = lappend(changes, change);
+	}
+	cvg_trusted_end(&caller);
+	return changes;
+}
+
+void
+cvg_united_changes_delete(int64 loss_id)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.united_changes WHERE loss_id = $1", "l", loss_id);
 }
 
 bool
@@ -163,6 +237,20 @@ cvg_losses_follow_peer(const char *facts)
 }
 
 /*
+ * Return the statement that deletes the records whose ids a query selects, together with what
+ * converge.unite() has stored for them.
+ */
+static char *
+delete_losses(const char *ids)
+{
+	const char *changes =
+		"DELETE FROM converge.united_changes WHERE loss_id = ANY (ARRAY(TABLE gone))";
+
+	return psprintf("WITH gone AS (DELETE FROM converge.loss_log WHERE id IN (%s) RETURNING id) %s",
+					ids, OidIsValid(united_changes_table()) ? changes : "SELECT");
+}
+
+/*
  * At the limit, the most frequent losses give way first, so that one hot column hides no other.
  * That takes a sort, so the table may grow by a tenth in between.
  */
@@ -171,18 +259,17 @@ cvg_losses_trim(TimestampTz oldest, int limit)
 {
 	if (!cvg_losses_exist())
 		return;
-	(void) cvg_sql("DELETE FROM converge.loss_log WHERE id IN ("
-				   "  SELECT id FROM converge.loss_log WHERE at < $1"
-				   "    AND (acknowledged"
-				   "      OR dropped_table IS NULL AND relid NOT IN (SELECT oid FROM pg_class))"
-				   "  FOR UPDATE SKIP LOCKED)", "t", oldest);
+	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE at < $1 AND (acknowledged"
+								 " OR dropped_table IS NULL"
+								 "   AND relid NOT IN (SELECT oid FROM pg_class))"
+								 " FOR UPDATE SKIP LOCKED"), "t", oldest);
 	if (cvg_sql("SELECT FROM converge.loss_log HAVING max(id) - min(id) >= $1", "i", limit) == 0 ||
 		cvg_sql("SELECT FROM converge.loss_log HAVING count(*) > 1.1 * $1", "i", limit) == 0)
 		return;
-	(void) cvg_sql("DELETE FROM converge.loss_log WHERE id IN ("
-				   "  SELECT id FROM converge.loss_log WHERE id IN ("
-				   "    SELECT id FROM converge.loss_log ORDER BY acknowledged, row_number() OVER"
-				   "      (PARTITION BY relid, kind, column_name, acknowledged ORDER BY id DESC)"
-				   "    OFFSET $1)"
-				   "  FOR UPDATE SKIP LOCKED)", "i", limit);
+	(void) cvg_sql(delete_losses("SELECT id FROM converge.loss_log WHERE id IN ("
+								 "   SELECT id FROM converge.loss_log ORDER BY acknowledged,"
+								 "     row_number() OVER (PARTITION BY relid, kind, column_name,"
+								 "       acknowledged ORDER BY id DESC)"
+								 "   OFFSET $1)"
+								 " FOR UPDATE SKIP LOCKED"), "i", limit);
 }

@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * losses.h
- *	  What merges have probably taken from users: converge.loss_log and converge.acknowledgments.
+ *	  What merges have probably taken from users: converge.loss_log, converge.acknowledgments and
+ *	  converge.united_changes.
  *
  * Most conflicts lose nothing, and push older ones out of converge.conflict_log.  So a loss has a
  * record of its own, which stays until somebody has acknowledged it.
@@ -27,7 +28,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_MISCOUNTED,		/* two changes have led to the same number, and count as one */
 	CVG_LOSS_NUMBER_REUSED,		/* two nodes have drawn the same number from this column */
 	CVG_LOSS_REPLACED,			/* a new row, by another one with its key */
-	CVG_LOSS_DELETED,			/* a write, by a concurrent delete */
+	CVG_LOSS_DELETED,			/* a write, by a concurrent delete; or the parent of an orphan */
 	CVG_LOSS_REVIVED,			/* a delete, by a concurrent write */
 	CVG_LOSS_DOUBLED,			/* a row that was deleted here is deleted and inserted again */
 	CVG_LOSS_UNITED,			/* a row, by converge.unite() */
@@ -66,8 +67,30 @@ extern bool cvg_losses_exist(void);
 /* Insert a record, and return its id.  This does nothing without the tables. */
 extern int64 cvg_loss_record(const CvgLoss *loss);
 
-/* Delete a record of the current transaction, which has turned out to be no loss. */
+/* Is there a record with the table, kind and lost row of this one? */
+extern bool cvg_loss_is_recorded(const CvgLoss *loss);
+
+/* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
+
+/* A row that converge.unite() has changed.  losses.sql explains the fields. */
+typedef struct CvgUnitedChange
+{
+	int32		step;
+	Oid			relid;
+	int64		removed_as;
+	Datum		old_texts;		/* cvg_texts_to_array(), like the next one */
+	Datum		new_texts;
+} CvgUnitedChange;
+
+/* Store the CvgUnitedChanges that belong to a loss.  This does nothing without their table. */
+extern void cvg_united_changes_store(int64 loss_id, List *changes);
+
+/* Return the CvgUnitedChanges of a loss, the last one first. */
+extern List *cvg_united_changes(int64 loss_id);
+
+/* Delete the CvgUnitedChanges of a loss. */
+extern void cvg_united_changes_delete(int64 loss_id);
 
 /* Is there a record that nobody has acknowledged? */
 extern bool cvg_losses_are_open(void);

@@ -38,6 +38,27 @@ COMMENT ON COLUMN converge.loss_log.numbered_relid IS
     'table in which two rows got the reused number; 0 if it is not known';
 COMMENT ON COLUMN converge.loss_log.numbered_key IS 'key of one of those rows';
 
+CREATE TABLE converge.united_changes (
+    loss_id int8,
+    removed_as int8 NOT NULL,
+    place int4,
+    step int4 NOT NULL,
+    relid oid NOT NULL,
+    old_texts text[] NOT NULL,
+    new_texts text[] NOT NULL,
+    PRIMARY KEY (loss_id, place)
+);
+COMMENT ON TABLE converge.united_changes IS
+    'internal: the rows that converge.unite() has changed, for converge.undo_unite()';
+COMMENT ON COLUMN converge.united_changes.loss_id IS 'the loss of the row that was quarantined';
+COMMENT ON COLUMN converge.united_changes.removed_as IS
+    'the loss that records a row that was removed; 0 if the row was updated';
+COMMENT ON COLUMN converge.united_changes.step IS 'equal for the changes of one statement';
+COMMENT ON COLUMN converge.united_changes.old_texts IS
+    'a removed row, or the key and the changed columns before an update';
+COMMENT ON COLUMN converge.united_changes.new_texts IS
+    'the row that stayed in place of a removed one, or those columns after an update';
+
 CREATE TABLE converge.acknowledgments (
     relid oid,
     subject text,

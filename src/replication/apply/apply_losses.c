@@ -361,7 +361,7 @@ cvg_losses_note_change(RowWork *w, bool refused)
  * ----------------------------------------------------------------
  */
 
-/* A tally is taken to go up, unless its transaction has removed a row or only changed others. */
+/* A count is taken to go up, unless its transaction has removed a row or only changed others. */
 static bool
 was_raised(const Judging *j, const Value *here, const Value *there)
 {
@@ -436,7 +436,8 @@ judge_column(const Judging *j, int column, bool inserted)
 		role == CVG_ROLE_NEXT_NUMBER ? CVG_LOSS_NUMBER_REUSED : CVG_LOSS_MISCOUNTED;
 	loss.strategy = role == CVG_ROLE_NEXT_NUMBER ? "max" :
 		role == CVG_ROLE_TALLY || role == CVG_ROLE_AMOUNT ? "counter" : NULL;
-	loss.was_raised = role == CVG_ROLE_TALLY && was_raised(j, &here, &there);
+	loss.was_raised = cvg_type_is_integer(type) && role != CVG_ROLE_AMOUNT &&
+		was_raised(j, &here, &there);
 	if (!inserted || loss.strategy != NULL)
 		(void) cvg_loss_record(&loss);
 	return differ && loss.strategy == NULL;

@@ -9,6 +9,7 @@
 
 #include <math.h>
 
+#include "access/sysattr.h"
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "storage/table/column_roles.h"
@@ -39,13 +40,6 @@ static const char tally[] =
 
 static const char amount[] = "(^|_)(stock|balance|points)$";
 
-static const char running_number[] =
-"(^|_)(no|nr|num|number|index|idx|iid|seq|sequence|position|ordinal|version|revision)$";
-
-/* These have their numbers from elsewhere. */
-static const char given_number[] =
-"phone|(^|_)(mobile|fax|seat|room|house|card|account|port|tax|day|week|month|schema)";
-
 /* "lastSeen" becomes "last_seen". */
 static char *
 in_snake_case(const char *name)
@@ -62,6 +56,7 @@ in_snake_case(const char *name)
 	return out.data;
 }
 
+/* Does a name match a regular expression? */
 static bool
 matches(const char *name, const char *pattern)
 {
@@ -70,6 +65,7 @@ matches(const char *name, const char *pattern)
 												CStringGetTextDatum(pattern)));
 }
 
+/* Is a column part of a foreign key? */
 static bool
 is_in_foreign_key(Relation rel, AttrNumber attnum)
 {
@@ -82,6 +78,14 @@ is_in_foreign_key(Relation rel, AttrNumber attnum)
 		}
 	}
 	return false;
+}
+
+/* Is a column part of a unique index?  Then it tells rows apart, whatever its name. */
+static bool
+is_unique(Relation rel, AttrNumber attnum)
+{
+	return bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
+						 RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_KEY));
 }
 
 bool
@@ -100,7 +104,7 @@ cvg_column_role(Relation rel, AttrNumber attnum)
 	Oid			type = getBaseType(att->atttypid);
 	bool		is_integer = cvg_type_is_integer(type);
 
-	if (matches(name, bookkeeping))
+	if (matches(name, bookkeeping) && !is_unique(rel, attnum))
 		return CVG_ROLE_BOOKKEEPING;
 	if (is_in_foreign_key(rel, attnum))
 		return CVG_ROLE_REFERENCE;
@@ -114,9 +118,6 @@ cvg_column_role(Relation rel, AttrNumber attnum)
 		return CVG_ROLE_TALLY;
 	if ((is_integer || type == NUMERICOID || type == FLOAT8OID) && matches(name, amount))
 		return CVG_ROLE_AMOUNT;
-	if (is_integer && matches(name, running_number) &&
-		!matches(matches(name, "_") ? name : table, given_number))
-		return CVG_ROLE_RUNNING_NUMBER;
 	return CVG_ROLE_DATA;
 }
 

@@ -3,7 +3,8 @@
  * column_roles.h
  *	  What a column is probably for, judging by its name and its values.
  *
- * These are guesses.  They decide what check() reports and proposes, and never how rows are merged.
+ * These are guesses.  They decide what check() reports and which choices it offers.  They never
+ * decide how rows are merged, nor make check() print a command that writes without an alternative.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,8 +23,7 @@ typedef enum CvgColumnRole
 	CVG_ROLE_REFERENCE,			/* the id of something else */
 	CVG_ROLE_NEXT_NUMBER,		/* the number that is given out next, or was last */
 	CVG_ROLE_TALLY,				/* how many there are of something */
-	CVG_ROLE_AMOUNT,			/* a stock or a balance, which goes up and down */
-	CVG_ROLE_RUNNING_NUMBER		/* the number of a ticket or a version */
+	CVG_ROLE_AMOUNT				/* a stock or a balance, which goes up and down */
 } CvgColumnRole;
 
 extern CvgColumnRole cvg_column_role(Relation rel, AttrNumber attnum);

@@ -7,3 +7,6 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 --- end
+-- converge.printed_choices() has taken their place.
+DROP FUNCTION converge.quarantine_commands(regclass), converge.restore_commands(regclass),
+    converge.number_commands(regclass, text);

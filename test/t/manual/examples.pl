@@ -54,7 +54,7 @@ my %before = (
 		$g->wait_converged;
 		$printed = $paris->sql('SET converge.replicate_ddl = off; DROP INDEX taken; SELECT id FROM converge.command_results WHERE error IS NOT NULL');
 	},
-	"converge.unite('address'" => sub {
+	"converge.preview_unite('address'" => sub {
 		$paris->as_owner->sql('DELETE FROM address');
 		$g->wait_converged;
 		apart(map { "INSERT INTO address VALUES ($_, 'ann')" } 1, 2);

@@ -2,8 +2,10 @@
 # parent, and how they are prevented.  What there is to call.
 use strict;
 use warnings;
+use Choices;
 use Converge;
 use File::Basename;
+use JSON::PP;
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1,
@@ -14,16 +16,15 @@ my ($a, $b) = $g->nodes;
 sub advice
 {
 	my ($table) = @_;
-	my %advice = map { split /\|/, $_, 2 } split /\n/,
-	  $a->sql("SELECT coalesce(column_name, '') || ': ' || rtrim(left(finding, 20)), suggestion FROM converge.advise('$table')");
-	return \%advice;
+	return decode_json($a->sql("SELECT coalesce(jsonb_object_agg(coalesce(column_name, '') || ': ' || rtrim(left(finding, 20)), suggestion), '{}')
+		FROM converge.advise('$table')"));
 }
 
-# What can be run as it is: a line that begins with a command.
+# The command of each line: its first choice, or else the one that it begins with.
 sub commands
 {
 	my ($table, $like) = @_;
-	return grep { /$like/ } map { /^((?:ALTER|SELECT|CREATE|DROP) .*?;)/ ? $1 : () } values %{ advice($table) };
+	return grep { /$like/ } map { (Choices::in_suggestion($_), /^((?:ALTER|SELECT|CREATE|DROP) .*?;)/, '')[0] } values %{ advice($table) };
 }
 
 # --- columns as applications have them, and what is right for each (labelled by a model) -----------------------
@@ -68,9 +69,10 @@ for my $column (@columns)
 }
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
 	CASE WHEN suggestion LIKE '%It is also assigned%' THEN 'set' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
-	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'TYPE converge\.(\w+)')) END FROM converge.advise('thing')});
+	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'type converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
 is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
+is(join(' ', grep { /^(?!SELECT \w+ FROM public\.thing LIMIT 10; --)[A-Z]{2,} / } values %{ advice('thing') }), '', 'a guess is no command, but a choice');
 
 # Followed, it does no harm: what both set is what both have set.
 my @merge = commands('thing', qr/^ALTER/);
@@ -222,7 +224,7 @@ sub apart
 	$g->converged_ok('concurrent writes', 'customer', $table);
 }
 apart(a => "UPDATE $table SET name = 'a', weight = 1, views = 1", b => "UPDATE $table SET name = 'b', weight = 2, views = 2");
-is($a->sql("SELECT column_name, substring(suggestion, '(\\w+).\\);') FROM converge.advise('$table') WHERE finding ~ ': 1 conflict so far\$' ORDER BY 1"),
+is($a->sql("SELECT column_name, substring(suggestion, 'the strategy .(\\w+)') FROM converge.advise('$table') WHERE finding ~ ': 1 conflict so far\$' ORDER BY 1"),
 	"name|siblings\nviews|counter\nweight|siblings", 'columns that two nodes have written');
 $a->sql($_) for commands($table, qr/'siblings'|'counter'/);
 is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name IN ('name', 'weight')"), '0', 'and now keep both values');

@@ -1,7 +1,8 @@
 # What a merge takes from a user is reported until somebody has looked at it, and a healthy busy
-# group stays quiet.  Numbers that two nodes have raised get a strategy, and the UPDATE that mends them.
+# group stays quiet.  Numbers that two nodes have raised are offered strategies, and the UPDATEs that mend them.
 use strict;
 use warnings;
+use Choices;
 use Converge;
 use Gaps;
 use Test::More;
@@ -44,12 +45,12 @@ sub apart
 my $open = q{SELECT "table", kind, column_name, lost, kept FROM converge.losses WHERE NOT acknowledged ORDER BY 1, 2, 3, id};
 sub found { my ($node, $what, $code) = @_; return $node->sql("SELECT $what FROM converge.diagnostics WHERE code ~ '$code' ORDER BY subject, finding") }
 
-# Run what check() prints on the first node, until both are quiet.
+# Run what check() prints alone on the first node, until both are quiet.
 sub follow_ok
 {
 	my ($what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	for (1 .. 3)
+	for (1 .. 2)
 	{
 		$p->sql(found($p, 'command', '_lost|rows_quarantined') . ';');
 		$g->wait_converged;
@@ -92,7 +93,8 @@ $g->node('a')->set('converge.conflict_retention', 0);
 $p->wait_for('SELECT count(*) FROM converge.conflicts', '0');
 is($p->sql('SELECT count(*) FROM converge.losses'), '4', 'losses outlive the log of conflicts');
 
-my $command = found($p, 'command', 'data_lost');
+is(join(' ', map { "$_->{choice} " . ($_->{subject} // '') } Choices::offered($p, 'person')), 'restore {"id": 2} acknowledge ', 'a deleted row is a choice');
+my ($command) = Choices::commands($p, 'person', 'acknowledge');
 apart(map { "UPDATE person SET city = '$_' WHERE id = 1" } qw(Rome Bern));
 like($p->sql($command), qr/^person\|overwritten\|\{"id": 1\}\|name\|"Anna"\|"Anne"\|a$/m, 'the command shows what it acknowledges');
 my $later = 'person|overwritten|city|"Rome"|"Bern"';
@@ -127,8 +129,18 @@ UPDATE public.post SET likes = 14 WHERE id = '1' AND likes = 11; UPDATE public.p
 UPDATE public.post SET stage = 3 WHERE id = '1' AND stage < 3; SELECT converge.set_strategy('public.post', 'stage', 'max');
 SELECT converge.set_strategy('public.post', 'stock', 'counter');
 END
-ok($_->happens("SELECT command FROM converge.diagnostics WHERE code = 'number_lost' ORDER BY finding", $mend), 'numbers get their commands on ' . $_->name) for $p, $q;
-is($p->sql(q{SELECT split_part(suggestion, ' -- ', 1) FROM converge.advise('post') WHERE column_name <> 'price'}), $mend, 'advise() says the same');
+for my $node ($p, $q)
+{
+	ok($node->happens("SELECT count(*) FROM converge.diagnostics WHERE code = 'number_lost'", '3'), 'numbers are reported on ' . $node->name);
+	is(join("\n", map { Choices::commands($node, 'post', @$_) } [qw(counter likes)], [qw(max stage)], [qw(counter stock)]), $mend, 'with their choices');
+}
+is(join(' ', map { $_->{choice} } Choices::offered($p, 'post')), 'counter max lww ' x 3 . 'acknowledge', 'each has all of them, whatever its name');
+like((Choices::commands($p, 'post', 'counter', 'stage'))[0], qr/SET stage = 4 WHERE/, 'a count is corrected under any name');
+$p->sql(found($p, 'command', '_lost'));
+is($p->sql('SELECT count(*) FROM converge.strategies WHERE "table"::text = $$post$$') . found($p, 'count(*) OVER ()', 'number_lost'), "03\n3\n3",
+	'what is printed alone neither decides nor ends the question');
+is(join(' ', Choices::in_suggestion($p->sql(q{SELECT suggestion FROM converge.advise('post') WHERE column_name = 'likes'}))),
+	join(' ', map { Choices::commands($p, 'post', $_, 'likes') } qw(counter max lww)), 'advise() has the same choices');
 $g->pause;
 $_->sql($mend) for $p, $q, $p;
 $g->resume;
@@ -142,6 +154,14 @@ for my $round ([ 3, 1, 4 ], [ 1, 1, 8 ], [ 2, 3, 15 ])
 {
 	my ($here, $there, $all) = @$round;
 	apart($ticket x $here, $ticket x $there);
+	if ($all == 4)
+	{
+		ok($p->happens("SELECT count(*) FROM converge.diagnostics WHERE code = 'number_lost'", '1'), 'the number is reported');
+		like(join(' ', map { "$_->{choice}: $_->{meaning}" } Choices::offered($p, 'project')), qr/^max: [^:]*rows of table public\.ticket have had the same numbers/,
+			'the conflicts suggest "max"');
+		Choices::take($p, 'project', 'max');
+	}
+	Choices::take($p, 'ticket', 'restore');
 	follow_ok("$here and $there tickets");
 	is($q->sql('SELECT count(*), max(code), (SELECT array_agg(n ORDER BY id) FROM project) FROM ticket'), "$all|$all|{$all,7}", 'all are there, and counted');
 	for my $node ($p, $q)

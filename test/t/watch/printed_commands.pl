@@ -1,6 +1,8 @@
 # Every command that check(), advise() and tools/assess.sh print runs as printed, and has an effect.
+# So does the first choice of each piece of advice, whose lines are comments.
 use strict;
 use warnings;
+use Choices;
 use Group;
 use PostgreSQL::Test::Utils;
 use Test::More;
@@ -36,14 +38,23 @@ SQL
 $schema .= "CREATE TABLE child$_ (id serial PRIMARY KEY, company uuid REFERENCES company);\n" for 1 .. 12;
 my $deferrable = q{SET ROLE shop; CREATE TABLE "It's".seat (id int PRIMARY KEY DEFERRABLE INITIALLY DEFERRED)};
 
+# The commands in the runs of lines that are comments.  Of several strategies only the first is taken.
+sub first_choices
+{
+	my @lines = @_;
+	my @choices = map { [ Choices::in_suggestion($_) ] } join("\n", @lines, '') =~ /((?:^--.*\n)+)/mg;
+	return map { (shift(@$_) // (), grep { !/set_strategy/ } @$_) } @choices;
+}
+
 # Paste each line that has a command into psql, with its comment.  Returns how many there were.
 sub paste
 {
 	my ($node, $what, @lines) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	is(join("\n", grep { /\b(SELECT|ALTER|CREATE|DROP|UPDATE|INSERT|DELETE) [^;]*;/ } grep { !/^[A-Z]+ / } @lines), '',
+	is(join("\n", grep { /\b(SELECT|ALTER|CREATE|DROP|UPDATE|INSERT|DELETE) [^;]*;/ } grep { !/^(-- )?[A-Z]+ / } @lines), '',
 		"$what: no command hides in a sentence");
-	@lines = grep { /^[A-Z]{2,} / } @lines;
+	is(join("\n", grep { /^(?!--)(.(?! --))*\b(set_strategy|unreplicate|unite|TYPE|IDENTITY)\b/ && /^[A-Z]{2,} / } @lines), '', "$what: no guess is printed alone");
+	@lines = grep { /^[A-Z]{2,} / } @lines, $what =~ /advise|assess/ ? first_choices(@lines) : ();
 	for my $line (@lines)
 	{
 		my ($rc, undef, $err) = $node->try("$line\n");
@@ -121,14 +132,15 @@ sub followed_ok
 ok($p->wait_for($codes, 'warn ids_not_divided, ok in_sync'), 'ids can overlap');
 $p->pause('q');
 $q->pause('p');
-$p->sql(q{INSERT INTO person (name) VALUES ('Ann'); INSERT INTO "Account's" VALUES (1, 'it''s')});
-$q->sql(q{INSERT INTO person (name) VALUES ('Bob'); INSERT INTO "Account's" VALUES (2, 'it''s')});
+$p->sql(q{INSERT INTO person (name) VALUES ('Ann'); INSERT INTO "Account's" VALUES (101, 'it''s')});
+$q->sql(q{INSERT INTO person (name) VALUES ('Bob'); INSERT INTO "Account's" VALUES (102, 'it''s')});
 $p->resume('q');
 $q->resume('p');
-ok($p->wait_for("SET ROLE shop; SELECT command FROM converge.diagnostics WHERE code = 'rows_quarantined'", qr/^SELECT converge\.unite\(/),
-	'the owner gets the exact unite()');
-is($p->sql("SET ROLE replicator; SELECT command IS NULL FROM converge.diagnostics WHERE code = 'rows_quarantined'"), 't', 'others see no key');
-followed_ok('collisions', qr/^warn data_lost, fail ids_collided, warn ids_not_divided, ok in_sync, warn rows_quarantined$/);
+my $quarantined = "SELECT what_to_do FROM converge.diagnostics WHERE code = 'rows_quarantined'";
+ok($p->wait_for("SET ROLE shop; $quarantined", qr/^SELECT key, .* -- .*\sSELECT converge\.unite\('public\."Account''s"', '\{"id": 102\}'\);/s), 'the owner is offered the exact unite()');
+unlike($p->sql("SET ROLE replicator; $quarantined"), qr/102/, 'others see no key');
+Choices::take($p, q{"Account's"}, 'unite');
+followed_ok('collisions', qr/^warn data_lost, fail ids_collided, warn ids_not_divided, ok in_sync$/);
 is($q->sql('SELECT name FROM person ORDER BY 1'), "Ann\nBob", 'the row that was overwritten is back');
 
 $q->sql('SELECT converge.own_sequences(3, 16)');

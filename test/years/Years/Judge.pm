@@ -9,8 +9,17 @@ use Time::HiRes qw(time);
 use Years::Application;
 use Years::Errors;
 
-# The manual leaves these findings to a person, who runs the command that check() prints.
-my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined', 'data_lost')};
+# The manual leaves these findings to a person.  This is what the shop's operator makes of each: he
+# resumes a link, unites two persons with one address, brings back an item whose id another import has
+# taken, and acknowledges all other losses.
+my $DECISION = <<'SQL';
+CASE WHEN code = 'link_paused' THEN command
+	WHEN code = 'data_lost' AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
+	WHEN code IN ('rows_quarantined', 'data_lost') THEN (
+		SELECT string_agg(c.command, ' ') FROM converge.choices(substring(d.subject, '^table (.*)')::regclass) c
+		WHERE c.code = d.code AND (c.choice IN ('unite', 'acknowledge') OR c.choice = 'restore' AND c.command ~ '"id": null'))
+END
+SQL
 
 sub new
 {
@@ -69,7 +78,7 @@ sub check
 	for my $node ($site->members)
 	{
 		$self->{late}{$_} = 1 for $node->{kind} eq 'witness' ? () : $site->column($node, $Years::Application::LATE);
-		my $found = $site->sql($node, "SELECT d::text, code, level, CASE WHEN $DECISIONS THEN command END FROM converge.diagnostics d");
+		my $found = $site->sql($node, "SELECT d::text, code, level, $DECISION FROM converge.diagnostics d");
 		for (@{ $found->{results}[0] })
 		{
 			my ($text, $code, $level, $command) = @$_;

@@ -1,22 +1,37 @@
 -- Columns for which "last write wins" loses data.
+--
+-- What a column means is guessed from statements and names.  So the command only shows its values,
+-- and the hint lists the strategies to choose from, the likely one first.
 
 -- code: needs_strategy
 SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     concat(CASE WHEN c.meaning = 'counter' AND '=' = ANY (c.how)
             THEN 'It is also assigned directly; proceed only if no two nodes do that at once. ' END,
-        format('Give it the strategy "%s" with converge.set_strategy()', c.meaning),
-        CASE WHEN NOT c.replicated THEN ', once the table is replicated' END,
-        '. See docs/strategies.md.') AS hint,
-    CASE WHEN c.replicated AND (NOT c.is_grouped OR c.meaning = 'siblings')
-            AND (c.meaning <> 'counter'
-                OR c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[]))
-        THEN concat_ws(' ', c.updates,
-            format('SELECT converge.set_strategy(%L, %L, %L);', c."table", c.name, c.meaning))
-        END AS command
+        format('It probably needs the strategy "%s", but its meaning is not known. ', c.meaning),
+        'See docs/strategies.md, and choose with converge.set_strategy()',
+        CASE WHEN NOT c.replicated THEN ' once the table is replicated' END, '.',
+        COALESCE(c.updates, (
+            SELECT string_agg(format(E'\nIf %s:\nSELECT converge.set_strategy(%L, %L, %L);',
+                o.premise, c."table", c.name, o.strategy), ''
+                ORDER BY o.strategy <> c.meaning, o.place)
+            FROM (VALUES (1, 'counter', 'concurrent changes should add up'),
+                (2, 'max', 'it gives out numbers, or the highest value should win'),
+                (3, 'min', 'the lowest value should win'),
+                (4, 'union', 'the elements that both nodes add should stay'),
+                (5, 'jsonb_merge', 'changes to different keys should both stay'),
+                (6, 'siblings', 'both values should be kept until somebody decides'),
+                (7, 'lww', 'the later write should simply win')) o (place, strategy, premise)
+            WHERE c.replicated AND (NOT c.is_grouped OR c.meaning = 'siblings')
+                AND (o.strategy IN (c.meaning, 'lww')
+                    OR o.place <= 2 AND c.typcategory = 'N' AND NOT c.is_grouped)
+                AND (o.strategy <> 'counter'
+                    OR c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[])))))
+        AS hint,
+    format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
 FROM converge.column_meanings c JOIN (VALUES
-    ('counter', 'column is a counter, and one of two concurrent changes is lost'),
-    ('max', 'column is a maximum, and a larger value is lost to a later write'),
-    ('min', 'column is a minimum, and a smaller value is lost to a later write'),
+    ('counter', 'column looks like a counter, and one of two concurrent changes is lost'),
+    ('max', 'column looks like a maximum, and a larger value is lost to a later write'),
+    ('min', 'column looks like a minimum, and a smaller value is lost to a later write'),
     ('union', 'array is appended to, and one of two concurrent additions is lost'),
     ('jsonb_merge', 'document is changed in parts, and one of two concurrent changes is lost'),
     ('siblings', 'column was written by two nodes at once, and the earlier value is lost')
@@ -26,13 +41,15 @@ FROM converge.column_meanings c JOIN (VALUES
 SELECT c.severity, c.relid, c.name AS column_name,
     'column is counted down to a limit, and two nodes can both take the last unit' AS finding,
     c.detail,
-    'Change its type to converge.bcounter on every node: see docs/types.md.' AS hint,
-    CASE WHEN NOT c.has_dependents AND current_setting('converge.node_name', true) <> '' THEN
-        format('ALTER TABLE %s %sALTER COLUMN %3$s TYPE converge.bcounter '
-                || 'USING %3$s::converge.bcounter;', c."table",
-            CASE WHEN c.value_default IS NOT NULL
-                THEN format('ALTER COLUMN %s DROP DEFAULT, ', c.quoted) END, c.quoted)
-        END AS command
+    concat('It is not known whether the limit must hold across nodes. The type converge.bcounter '
+            || 'ensures that: see docs/types.md.',
+        CASE WHEN NOT c.has_dependents AND current_setting('converge.node_name', true) <> '' THEN
+            format(E'\nIf it must, change the type on every node:\nALTER TABLE %s '
+                    || '%sALTER COLUMN %3$s TYPE converge.bcounter USING %3$s::converge.bcounter;',
+                c."table", CASE WHEN c.value_default IS NOT NULL
+                    THEN format('ALTER COLUMN %s DROP DEFAULT, ', c.quoted) END, c.quoted)
+            || E'\nIf only one node counts it down, leave it as it is.' END) AS hint,
+    format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
 FROM converge.column_meanings c
 WHERE c.meaning = 'bounded';
 

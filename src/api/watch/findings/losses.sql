@@ -1,17 +1,27 @@
--- What conflicts have taken from users.  See ../losses.sql.
+-- What conflicts have taken from users.  See ../losses.sql, and api/mend/offer.h for the rule that
+-- says which commands are printed alone.
 
--- Rows that can be restored come first, since nobody would be told of them afterwards.
 -- code: data_lost
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
     format('conflicts have probably lost data: %s', string_agg(concat(
             converge.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
             ' (' || converge.some_of(l.columns) || ')'), ', ' ORDER BY l.kind)) AS finding,
-    CASE WHEN max(r.commands) IS NOT NULL THEN 'This brings back the replaced rows under free '
-            || 'keys. See converge.losses.'
-        ELSE 'This lists the losses, and ends the warning. They stay in converge.losses, and '
-            || 'converge.restore() brings back a lost row.' END AS hint,
-    COALESCE(max(r.commands), format('SELECT * FROM converge.acknowledge(%L, %s);',
+    CASE WHEN p.proven ~ '^SELECT converge.restore'
+            THEN 'Sequences of two nodes have generated the same keys. This brings back the '
+                || 'replaced rows under new ones.'
+        WHEN p.proven IS NOT NULL OR max(l.dropped) IS NOT NULL
+            THEN 'This lists the losses, and ends the warning. They stay in converge.losses, from '
+                || 'where converge.restore() and converge.undo_unite() bring back rows.'
+        ELSE 'This shows the losses. It is not known which of the writes were meant to stay.'
+            || COALESCE(' Decide about the table''s numbers first, if any are reported, and then '
+                    || 'choose:' || p.lines,
+                ' The table''s owner can bring back a row with converge.restore(), or end the '
+                    || 'warning with converge.acknowledge().') END AS hint,
+    COALESCE(p.proven, format(CASE WHEN max(l.dropped) IS NOT NULL
+            THEN 'SELECT * FROM converge.acknowledge(%L, %s);'
+            ELSE 'SELECT kind, key, column_name, lost, kept FROM converge.losses '
+                || 'WHERE "table" = %L::regclass AND NOT acknowledged;' END,
         converge.qualified(l.relid), max(l.last))) AS command
 FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lost)) AS rows,
             array_agg(DISTINCT quote_ident(column_name)) FILTER (WHERE column_name IS NOT NULL)
@@ -26,26 +36,24 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice'),
         ('united', 'removed by converge.unite()'),
         ('column_dropped', 'with a value for a dropped column'),
-        ('table_dropped', 'written while the table was dropped')) k (kind, text) USING (kind),
-    converge.restore_commands(CASE l.kind WHEN 'replaced' THEN l.relid END) AS r (commands)
+        ('table_dropped', 'written while the table was dropped')) k (kind, text) USING (kind)
+    JOIN (SELECT t.relid, c.proven, c.lines
+        FROM (SELECT DISTINCT relid FROM converge.loss_log WHERE NOT acknowledged) t,
+            converge.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
 WHERE l.dropped IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c)
-GROUP BY l.relid;
+GROUP BY l.relid, p.proven, p.lines;
 
 -- code: number_lost
 SELECT 'warn' AS level,
     format('table %s', n.relid::regclass) AS subject,
-    format(CASE n.strategy WHEN 'max' THEN 'column %I was raised on two nodes, and %s'
-            ELSE 'column %I was changed on two nodes, and one change is not counted' END,
-        n.column_name, CASE WHEN u.commands IS NULL THEN 'can go back' ELSE 'has gone back' END)
-        AS finding,
-    CASE WHEN n.gives_numbers THEN 'Otherwise it gives out numbers that are already in use.'
-        WHEN n.strategy = 'max' THEN 'If the changes should add up, choose "counter" instead.'
-        WHEN u.commands IS NULL THEN 'Correct its values first; see converge.losses.'
-        ELSE 'This assumes that both nodes added to it. Recount instead if you can.' END AS hint,
-    NULLIF(concat_ws(' ', u.commands, CASE WHEN NOT n.has_strategy AND NOT c.is_grouped THEN
-        format('SELECT converge.set_strategy(%L, %L, %L);', converge.qualified(n.relid),
-            n.column_name, n.strategy) END), '') AS command
-FROM converge.raised_numbers n
-    JOIN converge.judged_columns c ON c.relid = n.relid AND c.name = n.column_name,
-    converge.number_commands(n.relid, n.column_name) AS u (commands)
-WHERE n.is_open AND (NOT n.has_strategy OR u.commands IS NOT NULL);
+    format('column %I was changed on two nodes, and may now be wrong', n.column_name) AS finding,
+    'This shows the values. It is not known what the number means.'
+        || COALESCE(' Choose:' || p.lines,
+            ' The table''s owner can correct it, and choose with converge.set_strategy() whether '
+                || 'concurrent changes add up, or the highest or the later one wins.') AS hint,
+    format('SELECT key, lost, kept FROM converge.losses WHERE "table" = %L::regclass '
+        || 'AND column_name = %L AND NOT acknowledged;', converge.qualified(n.relid),
+        n.column_name) AS command
+FROM (SELECT * FROM converge.raised_numbers WHERE is_open OFFSET 0) n,
+    converge.printed_choices(n.relid, 'number_lost', n.column_name) p
+WHERE NOT n.has_strategy OR p.lines IS NOT NULL;

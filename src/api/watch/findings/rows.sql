@@ -1,18 +1,19 @@
--- Rows that need a decision.
+-- Rows that need a decision.  api/mend/offer.h has the rule for which commands are printed alone.
 
 -- code: rows_quarantined
 SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
     converge.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
-    CASE WHEN u.commands IS NOT NULL THEN 'This unites rows that look like one thing, and brings '
-            || 'back others with a free value. See converge.quarantined_rows. Afterwards, restart '
-            || 'applications that keep such rows in memory.'
-        ELSE 'See converge.quarantined_rows. A row returns as soon as it violates no constraint. '
-            || 'converge.restore() brings it back with other values, converge.unite() merges it '
-            || 'into the row in its way, and converge.discard() removes it.' END AS hint,
-    u.commands AS command
+    'This shows them. A row returns by itself once it violates no constraint. Whether a duplicate '
+        || 'is the same thing as the row in its way is not known. converge.unite() merges the two, '
+        || 'converge.restore() brings it back with other values, and converge.discard() removes it.'
+        || COALESCE(' converge.preview_unite() and preview_restore() show what would change. '
+            || 'Afterwards, restart applications that keep such rows in memory. Choose:'
+            || p.lines, '') AS hint,
+    format('SELECT key, "row", reason, detail FROM converge.quarantined_rows '
+        || 'WHERE "table" = %L::regclass;', converge.qualified(q.relid)) AS command
 FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
-    converge.quarantine_commands(q.relid) AS u (commands);
+    converge.printed_choices(q.relid, 'rows_quarantined') p;
 
 -- code: rows_differ
 SELECT 'fail' AS level,
@@ -30,10 +31,13 @@ SELECT 'warn' AS level,
     format('table %s', o."table") AS subject,
     format('rows violate foreign key "%s": their parent is not in table %s',
         o.foreign_key, o.parent) AS finding,
-    'This lists them. Bring back the parents, with converge.restore() if they are quarantined, or '
-        || 'delete the rows if they are no longer needed.' AS hint,
+    'This lists them. If a parent is quarantined, decide about that row. If it is missing, it is '
+        || 'not known whether its delete or the rows that refer to it should stand.'
+        || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring it back with '
+            || 'converge.restore(), or delete the rows.') AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
-FROM converge.tables_with_orphans() o;
+FROM (SELECT DISTINCT * FROM converge.tables_with_orphans()) o,
+    converge.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
 
 -- code: changes_quarantined
 SELECT 'fail' AS level,

@@ -1,0 +1,155 @@
+/*-------------------------------------------------------------------------
+ *
+ * choices.c
+ *	  converge.choices(), and the lines in which check() and advise() print the choices.
+ *
+ * offer.h has the rule for what is a choice.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "api/mend/choices.h"
+#include "funcapi.h"
+#include "node/backend/result_rows.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/user_settings.h"
+#include "storage/lmgr.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+
+/* In the order in which they are best decided: acknowledging the losses comes last. */
+static const struct
+{
+	const char *code;
+	CvgOfferFn	fn;
+}			findings[] = {
+	{"number_lost", cvg_offer_for_numbers},
+	{"rows_quarantined", cvg_offer_for_quarantined},
+	{"rows_orphaned", cvg_offer_for_orphans},
+	{"data_lost", cvg_offer_for_losses}
+};
+
+/*
+ * Return the CvgChoices of a locked table: of all findings, or only those of a code and a subject.
+ *
+ * The table's functions may run, so we work as its owner.  Forced policies of the owner's tables
+ * are lifted only if they do not apply to the caller either.
+ */
+static List *
+collect_choices(Relation relation, const char *code, const char *subject)
+{
+	Oid			owner = relation->rd_rel->relowner;
+	CvgOffer	offer = {relation,
+						 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(relation))),
+						 .subject = subject, .is_brief = code != NULL,
+						 .mcxt = CurrentMemoryContext};
+	CvgAsOwner	outer = has_bypassrls_privilege(GetUserId()) ? cvg_as_owner_of_all_rows(owner) :
+		cvg_as_owner_begin(owner);
+
+	cvg_pin_user_path(&outer.nest, RelationGetNamespace(relation));
+	cvg_pin_input_formats(&outer.nest);
+	cvg_pin_setting(&outer.nest, !offer.is_brief, "lock_timeout", "10ms");
+	cvg_pin_setting(&outer.nest, false, "jit", "off");
+	for (int i = 0; i < lengthof(findings); i++)
+	{
+		offer.code = findings[i].code;
+		if (code == NULL || strcmp(code, offer.code) == 0)
+			cvg_try_offer(&offer, findings[i].fn, NULL);
+	}
+	cvg_as_owner_end(&outer);
+	return offer.choices;
+}
+
+/* All choices for a table, as a set. */
+CVG_FUNCTION(choices)
+{
+	Relation	relation = cvg_open_own_table(PG_GETARG_OID(0), AccessShareLock);
+	CvgRegistration registration;
+
+	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
+	cvg_check_registered(RelationGetRelid(relation), &registration);
+	InitMaterializedSRF(fcinfo, 0);
+	foreach_ptr(CvgChoice, choice, collect_choices(relation, NULL, NULL))
+		cvg_put_row(fcinfo, cvg_col_text(choice->code), cvg_col_text(choice->subject),
+					cvg_col_text(choice->name), cvg_col_text(choice->meaning),
+					cvg_col_text(choice->command), cvg_col_bool(choice->is_proven));
+	relation_close(relation, NoLock);
+	return (Datum) 0;
+}
+
+/*
+ * Append the choices that are not proven, each as a line with its meaning and one with its command.
+ * To keep a finding short, they are only those of the first subject and of the whole table.
+ */
+static void
+append_choices(StringInfo lines, List *choices, Oid relid)
+{
+	const char *first = NULL;
+	bool		has_more = false;
+
+	foreach_ptr(CvgChoice, choice, choices)
+	{
+		if (choice->is_proven)
+			continue;
+		first = first != NULL ? first : choice->subject;
+		if (choice->subject != NULL && strcmp(choice->subject, first) != 0)
+			has_more = true;
+		else
+			appendStringInfo(lines, "\n%s\n%s", choice->meaning, choice->command);
+	}
+	if (has_more)
+		appendStringInfo(lines, "\nThis lists the choices for further rows:\n"
+						 "SELECT subject, choice, command FROM converge.choices(%s);",
+						 quote_literal_cstr(cvg_qualified_name(relid)));
+}
+
+/*
+ * The proven commands of one finding, and the lines of its other choices.  They show keys and
+ * values, so both are null unless the caller owns the table and sees all rows.  They are also null
+ * while the table is locked, since check() waits for no migration.
+ */
+CVG_FUNCTION(printed_choices)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	char	   *subject = text_to_cstring(PG_GETARG_TEXT_PP(2));
+	List	   *choices = NIL;
+	StringInfoData proven;
+	StringInfoData lines;
+
+	if (ConditionalLockRelationOid(relid, AccessShareLock) && get_rel_name(relid) != NULL &&
+		cvg_class_ownercheck(relid, GetUserId()) && !cvg_rows_are_hidden(relid))
+	{
+		Relation	relation = relation_open(relid, NoLock);
+
+		choices = collect_choices(relation, text_to_cstring(PG_GETARG_TEXT_PP(1)),
+								  subject[0] != '\0' ? subject : NULL);
+		relation_close(relation, NoLock);
+	}
+	initStringInfo(&proven);
+	initStringInfo(&lines);
+	foreach_ptr(CvgChoice, choice, choices)
+	{
+		if (choice->is_proven)
+			appendStringInfo(&proven, "%s%s", proven.len > 0 ? " " : "", choice->command);
+	}
+	append_choices(&lines, choices, relid);
+	return cvg_return_row(fcinfo, cvg_col_text(proven.data), cvg_col_text(lines.data));
+}
+
+/* The next three are for the SQL objects of 0.5.0, until ALTER EXTENSION UPDATE. */
+CVG_FUNCTION(quarantine_commands)
+{
+	PG_RETURN_NULL();
+}
+
+CVG_FUNCTION(restore_commands)
+{
+	PG_RETURN_NULL();
+}
+
+CVG_FUNCTION(number_commands)
+{
+	PG_RETURN_NULL();
+}

@@ -1,0 +1,23 @@
+/*-------------------------------------------------------------------------
+ *
+ * choices.h
+ *	  The CvgOfferFns behind converge.choices(), one for each finding.  They take no argument.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MEND_CHOICES_H
+#define CVG_MEND_CHOICES_H
+
+#include "node/compat.h"
+
+#include "api/mend/offer.h"
+
+/* row_choices.c: for the findings rows_quarantined, data_lost and rows_orphaned */
+extern void cvg_offer_for_quarantined(CvgOffer *offer, void *arg);
+extern void cvg_offer_for_losses(CvgOffer *offer, void *arg);
+extern void cvg_offer_for_orphans(CvgOffer *offer, void *arg);
+
+/* number_choices.c: for the finding number_lost */
+extern void cvg_offer_for_numbers(CvgOffer *offer, void *arg);
+
+#endif							/* CVG_MEND_CHOICES_H */

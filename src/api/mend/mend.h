@@ -1,0 +1,96 @@
+/*-------------------------------------------------------------------------
+ *
+ * mend.h
+ *	  What unite(), restore() and undo_unite() share: the list of the rows that they change.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MEND_MEND_H
+#define CVG_MEND_MEND_H
+
+#include "node/compat.h"
+
+#include "storage/table/row_texts.h"
+#include "utils/jsonb.h"
+
+typedef enum CvgMendAction
+{
+	CVG_MEND_INSERT,
+	CVG_MEND_UPDATE,
+	CVG_MEND_DELETE,
+	CVG_MEND_DISCARD,			/* of a quarantined row */
+	CVG_MEND_SKIP				/* undo_unite() has left a row alone that was changed since */
+} CvgMendAction;
+
+/* What a mend has done to one row. */
+typedef struct CvgMendChange
+{
+	CvgMendAction action;
+	const CvgRowTexts *old_row; /* NULL if an inserted row has no earlier version */
+	const CvgRowTexts *new_row; /* of a removed row: the one that stays in its place */
+	int32		step;			/* equal for the changes of one statement */
+	int64		loss_id;		/* the record of a removed row */
+	const Bitmapset *columns;	/* those that an UPDATE has set, as opposed to its triggers */
+} CvgMendChange;
+
+/* One call of such a function.  Its parts live in the memory of the SPI connection. */
+typedef struct CvgMend
+{
+	List	   *named_keys;		/* CvgForeignKeys that the caller has named */
+	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
+	int32		step;			/* of the statement that is being run */
+} CvgMend;
+
+/*
+ * The body of an SQL function whose first argument is a table that the caller must own.  For a
+ * partition, "relation" is its root.  It runs with SPI connected, and a result that is passed by
+ * reference must survive SPI_finish().
+ */
+typedef Datum (*CvgMendFn) (CvgMend *mend, Relation relation, FunctionCallInfo fcinfo);
+
+/* Run such a body, and return its result. */
+extern Datum cvg_mend(FunctionCallInfo fcinfo, CvgMendFn fn);
+
+/* Run such a body, and return its changes as the set of the SQL function. */
+extern Datum cvg_mend_and_list(FunctionCallInfo fcinfo, CvgMendFn fn);
+
+/* Run such a body in a subtransaction, return its changes as that set, and roll it back. */
+extern Datum cvg_mend_preview(FunctionCallInfo fcinfo, CvgMendFn fn);
+
+/* Add a change to the list, as part of the current step. */
+extern void cvg_mend_note(CvgMend *mend, CvgMendChange change);
+
+/* The condition that rows "c" and "w" are the same row version. */
+#define CVG_SAME_ROW \
+	"c.ctid OPERATOR(pg_catalog.=) w.ctid AND c.tableoid OPERATOR(pg_catalog.=) w.tableoid"
+
+/* An UPDATE of locked rows "c" of one table. */
+typedef struct CvgUpdate
+{
+	Oid			relid;
+	const Bitmapset *columns;	/* those that are set */
+	char	  **values;			/* their expressions by attribute number, which may read "w" */
+	const char *rows;			/* the query "w", with tableoid, ctid and old_row of each row */
+	const char *condition;		/* true of all these rows; it lets the server use an index */
+} CvgUpdate;
+
+/*
+ * Run CvgUpdates as one statement, so that foreign keys between their rows are only checked at its
+ * end.  The changes are noted as a new step.  No row may be in two of them.
+ */
+extern void cvg_mend_update(CvgMend *mend, List *updates);
+
+/* ERROR if row-level security could hide rows of a table that a mend has to change. */
+extern void cvg_mend_check_visible(Oid relid);
+
+/*
+ * Return a copy of a row with the values of a JSON object.  A null for a column that cannot be null
+ * stands for its default.  "parameter" is the name of the object in error messages.
+ */
+extern CvgRowTexts *cvg_row_with_values(const CvgRowTexts *row, Jsonb *values,
+										const char *parameter);
+
+/* Insert a row with an ordinary statement, and return it as it was stored. */
+extern CvgRowTexts *cvg_insert_row(const CvgRowTexts *row);
+
+#endif							/* CVG_MEND_MEND_H */

@@ -1,0 +1,151 @@
+/*-------------------------------------------------------------------------
+ *
+ * number_choices.c
+ *	  The choices for a number that two nodes have changed at once.
+ *
+ * Such a column is a count, or the last number that was given out, or a value of which the later
+ * one should win.  The conflicts look the same in all three cases, so no choice is ever proven.
+ *
+ * A choice may begin with UPDATEs that correct the column.  Each can be run twice, or on two nodes,
+ * and then does no more than once: a maximum is only ever raised, and a count is only changed if it
+ * still has the value that we saw.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/mend/choices.h"
+#include "api/mend/row_sql.h"
+#include "node/catalog/sql.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+
+/* Columns of columns_query. */
+enum
+{
+	COLUMN_NAME,
+	COLUMN_LIKELY_STRATEGY,
+	COLUMN_STRATEGY,			/* the one that is set, or NULL */
+	COLUMN_IS_GROUPED,			/* it cannot get a strategy of its own */
+	COLUMN_CAN_COUNT,
+	COLUMN_NUMBERED_TABLE		/* whose quarantined rows got the same numbers, or NULL */
+};
+
+static const char columns_query[] =
+"SELECT n.column_name, n.strategy, s.strategy, c.is_grouped,"
+"   c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[]),"
+"   (SELECT min(t.oid::regclass::text) FROM converge.number_sources u"
+"     JOIN pg_class t ON t.oid = u.numbered_relid"
+"     WHERE u.relid = n.relid AND u.column_name = n.column_name)"
+" FROM converge.raised_numbers n"
+"   JOIN converge.judged_columns c ON c.relid = n.relid AND c.name = n.column_name"
+"   LEFT JOIN converge.strategies s ON s.table = n.relid AND s.column_name::text = n.column_name"
+" WHERE n.relid = $1 AND n.is_open AND n.column_name = COALESCE($2, n.column_name) ORDER BY 1";
+
+static const char rows_query[] =
+"SELECT condition, highest, missing FROM converge.lost_numbers"
+" WHERE relid = $1 AND column_name = $2 ORDER BY condition LIMIT 1000";
+
+/*
+ * Return the UPDATEs that raise a column to the highest value that was written, or else add to it
+ * what a count lacks.  Each is followed by a space.
+ */
+static const char *
+corrections(Oid relid, const char *name, bool to_highest)
+{
+	const char *table = cvg_qualified_name(relid);
+	const char *column = quote_identifier(name);
+	StringInfoData updates;
+
+	initStringInfo(&updates);
+	foreach_ptr(CvgTextRow, row, cvg_catalog_rows(rows_query, relid, name))
+	{
+		const char *wanted = to_highest ? row[1] :
+			psprintf("%s + %s", column, row[2] != NULL ? row[2] : "0");
+
+		if (cvg_sql(psprintf("SELECT %s, %s FROM %s WHERE %s AND %s < %s", column, wanted, table,
+							 row[0], column, wanted), "") == 1)
+			appendStringInfo(&updates, "UPDATE %s SET %s = %s WHERE %s AND %s %s %s; ", table,
+							 column, cvg_sql_text(0, 2), row[0], column, to_highest ? "<" : "=",
+							 to_highest ? row[1] : cvg_sql_text(0, 1));
+	}
+	return updates.data;
+}
+
+/* Can a column still get a strategy? */
+static bool
+lacks_strategy(const CvgTextRow *column)
+{
+	return column[COLUMN_STRATEGY] == NULL && column[COLUMN_IS_GROUPED][0] == 'f';
+}
+
+/* Offer to run some UPDATEs, and to set a strategy if the column can still get one. */
+static void
+offer_strategy(CvgOffer *offer, const CvgTextRow *column, const char *strategy,
+			   const char *updates, const char *meaning)
+{
+	const char *command = lacks_strategy(column) ?
+		psprintf("%sSELECT converge.set_strategy(%s, %s, '%s');", updates, offer->table,
+				 quote_literal_cstr(column[COLUMN_NAME]), strategy) :
+		pnstrdup(updates, Max(strlen(updates), 1) - 1);
+
+	if (command[0] != '\0')
+		cvg_offer(offer, (CvgChoice) {column[COLUMN_NAME], strategy, meaning, command});
+}
+
+/* Offer "counter".  What a count lacks must be added once, and the strategy says that it was. */
+static void
+offer_counter(CvgOffer *offer, const CvgTextRow *column)
+{
+	const char *updates;
+
+	if (!lacks_strategy(column) || column[COLUMN_CAN_COUNT][0] == 'f')
+		return;
+	updates = corrections(RelationGetRelid(offer->relation), column[COLUMN_NAME], false);
+	offer_strategy(offer, column, "counter", updates,
+				   updates[0] != '\0' ?
+				   "If it is a count or an amount, let concurrent changes add up. The UPDATE "
+				   "assumes that each write added 1, so recount instead if you can:" :
+				   "If it is a count or an amount, correct its values yourself, and then let "
+				   "concurrent changes add up:");
+}
+
+/* Offer "max", or only its UPDATEs if the column has that strategy already. */
+static void
+offer_max(CvgOffer *offer, const CvgTextRow *column)
+{
+	const char *meaning = "If it gives out numbers or keeps a maximum, let the highest value win";
+
+	if (column[COLUMN_STRATEGY] != NULL && strcmp(column[COLUMN_STRATEGY], "max") != 0)
+		return;
+	if (column[COLUMN_NUMBERED_TABLE] != NULL)
+		meaning = psprintf("%s. Quarantined rows of table %s have had the same numbers", meaning,
+						   column[COLUMN_NUMBERED_TABLE]);
+	offer_strategy(offer, column, "max",
+				   corrections(RelationGetRelid(offer->relation), column[COLUMN_NAME], true),
+				   psprintf("%s:", meaning));
+}
+
+/* Offer the strategies for one column, the likely one first.  A CvgOfferFn for its CvgTextRow. */
+static void
+offer_for_column(CvgOffer *offer, void *arg)
+{
+	const CvgTextRow *column = arg;
+	bool		max_first = strcmp(column[COLUMN_LIKELY_STRATEGY], "max") == 0;
+
+	if (max_first)
+		offer_max(offer, column);
+	offer_counter(offer, column);
+	if (!max_first)
+		offer_max(offer, column);
+	offer_strategy(offer, column, "lww", "",
+				   "If the later write should simply win, stop reporting its conflicts:");
+}
+
+void
+cvg_offer_for_numbers(CvgOffer *offer, void *arg)
+{
+	foreach_ptr(CvgTextRow, column,
+				cvg_catalog_rows(columns_query, RelationGetRelid(offer->relation), offer->subject))
+		cvg_try_offer(offer, offer_for_column, column);
+}

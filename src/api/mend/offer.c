@@ -1,0 +1,67 @@
+/*-------------------------------------------------------------------------
+ *
+ * offer.c
+ *	  Collecting the choices that check() offers for the conflicts of a table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/mend/offer.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "utils/rel.h"
+
+typedef struct Call
+{
+	CvgOffer   *offer;
+	CvgOfferFn	fn;
+	void	   *arg;
+} Call;
+
+void
+cvg_offer(CvgOffer *offer, CvgChoice choice)
+{
+	MemoryContext outer = MemoryContextSwitchTo(offer->mcxt);
+	CvgChoice  *copy = palloc_object(CvgChoice);
+
+	*copy = (CvgChoice) {choice.subject != NULL ? pstrdup(choice.subject) : NULL,
+						 pstrdup(choice.name), pstrdup(choice.meaning), pstrdup(choice.command),
+						 choice.is_proven, offer->code};
+	offer->choices = lappend(offer->choices, copy);
+	MemoryContextSwitchTo(outer);
+}
+
+/* Run a CvgOfferFn with SPI connected.  A CvgAttemptFn for a Call. */
+static void
+run_call(void *arg)
+{
+	Call	   *call = arg;
+
+	SPI_connect();
+	call->fn(call->offer, call->arg);
+	SPI_finish();
+}
+
+void
+cvg_try_offer(CvgOffer *offer, CvgOfferFn fn, void *arg)
+{
+	ErrorData  *error = cvg_attempt(run_call, &(Call) {offer, fn, arg});
+
+	cvg_attempt_obey(error);
+	if (error != NULL)
+		ereport(DEBUG1,
+				(errcode(error->sqlerrcode),
+				 errmsg("could not work out a choice for table \"%s\": %s",
+						RelationGetRelationName(offer->relation), error->message)));
+}
+
+List *
+cvg_would_offer(const CvgOffer *offer, CvgOfferFn fn)
+{
+	CvgOffer	other = *offer;
+
+	other.choices = NIL;
+	cvg_try_offer(&other, fn, NULL);
+	return other.choices;
+}

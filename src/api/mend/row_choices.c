@@ -1,0 +1,320 @@
+/*-------------------------------------------------------------------------
+ *
+ * row_choices.c
+ *	  The choices for quarantined rows, lost rows and orphans.
+ *
+ * A unique constraint says that two rows cannot both stay, but not whether they are one thing: a
+ * tag that was made twice looks like two bookings of one day.  And rows that refer to one of them
+ * may have no foreign key, or may still be on their way.  So nothing is proven about duplicates.
+ *
+ * Two inserts of one key are proven to be two things only if the sequences of both nodes have
+ * generated that key.  Otherwise both nodes may have been told to write the same row.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/compare/orphans.h"
+#include "api/mend/choices.h"
+#include "api/mend/free_values.h"
+#include "api/mend/loose_references.h"
+#include "api/mend/row_sql.h"
+#include "catalog/pg_type.h"
+#include "core/row/rowstate.h"
+#include "node/catalog/sql.h"
+#include "storage/quarantine/discard.h"
+#include "storage/table/foreign_keys.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+
+/* One call has choices for so many rows of a finding.  The next one goes on when they are done. */
+#define MAX_ROWS	100
+
+/* A quarantined or lost row. */
+typedef struct Candidate
+{
+	const char *key;			/* JSON */
+	CvgRowTexts *row;
+	bool		was_deleted;	/* as opposed to replaced by another insert */
+	bool		has_collided;	/* the sequences of two nodes have generated its key */
+	CvgValueSearch *values;
+	const CvgLooseReferences *loose;
+} Candidate;
+
+/* ----------------------------------------------------------------
+ *		References without a foreign key
+ * ----------------------------------------------------------------
+ */
+
+/* Return a list of strings with commas between them. */
+static const char *
+joined(List *names)
+{
+	const char *text = NULL;
+
+	foreach_ptr(char, name, names)
+		text = text == NULL ? name : psprintf("%s, %s", text, name);
+	return text;
+}
+
+/* Return the argument "columns" of a call, after a comma, or nothing if no column is likely. */
+static const char *
+columns_argument(const CvgLooseReferences *loose)
+{
+	List	   *constants = NIL;
+
+	foreach_ptr(char, name, loose->likely)
+		constants = lappend(constants, quote_literal_cstr(name));
+	return constants != NIL ? psprintf(", columns => ARRAY[%s]", joined(constants)) : "";
+}
+
+/* Return sentences about the columns that may refer to a row, each after a full stop. */
+static const char *
+doubts(const CvgLooseReferences *loose)
+{
+	const char *text = "";
+
+	if (loose->likely != NIL)
+		text = ". The listed columns have no foreign key, and are taken for references by their "
+			"names";
+	if (loose->possible != NIL)
+		text = psprintf("%s. Such a key also occurs in %s. List a column under \"columns\" if it "
+						"refers to this table, or its rows are left behind", text,
+						joined(loose->possible));
+	if (!loose->is_complete)
+		text = psprintf("%s. Not all tables were searched for references without a foreign key",
+						text);
+	return text;
+}
+
+/* ----------------------------------------------------------------
+ *		Quarantined and lost rows
+ * ----------------------------------------------------------------
+ */
+
+/* Offer to bring a row back with other values, if we find some.  "premise" says when to do that. */
+static void
+offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const char *premise)
+{
+	const CvgLooseReferences *loose = c->loose;
+	CvgFreeValues found;
+	bool		has_loose;
+
+	if (!cvg_free_values(c->values, c->row, c->key, blockers, &found))
+		return;
+	has_loose = found.changes_key && (loose->likely != NIL || loose->possible != NIL);
+	cvg_offer(offer, (CvgChoice) {
+		c->key, "restore",
+		psprintf("%s, bring it back with %s%s:", premise,
+				 found.only_draws_key ? "a new key" : "another value, such as this one",
+				 found.changes_key ? doubts(loose) : ""),
+		psprintf("%sSELECT converge.restore%s(%s, %s, %s%s);", found.updates,
+				 has_loose ? "_with_references" : "", offer->table, quote_literal_cstr(c->key),
+				 quote_literal_cstr(found.changes), has_loose ? columns_argument(loose) : ""),
+		c->has_collided && found.only_draws_key && !has_loose && loose->is_complete
+	});
+}
+
+/* Offer to unite a quarantined row with the one in its way, or to keep both.  A CvgOfferFn. */
+static void
+offer_for_duplicate(CvgOffer *offer, void *arg)
+{
+	const Candidate *c = arg;
+	List	   *blockers = cvg_blockers(c->row, c->values->indexes);
+	CvgRowTexts *kept = cvg_sole_blocker(blockers);
+
+	if (blockers == NIL || cvg_is_superseded(c->row, blockers))
+		return;
+	if (kept != NULL)
+		cvg_offer(offer, (CvgChoice) {
+			c->key, "unite",
+			psprintf("If row %s is the same thing as row %s, keep only the latter, and make all "
+					 "references point to it%s:", c->key,
+					 cvg_json_text(cvg_row_jsonb(kept, cvg_identifying_columns(kept->relid))),
+					 doubts(c->loose)),
+			psprintf("SELECT converge.unite(%s, %s%s);", offer->table, quote_literal_cstr(c->key),
+					 columns_argument(c->loose))
+		});
+	offer_other_values(offer, c, blockers, psprintf("If row %s is a thing of its own", c->key));
+}
+
+/* Offer to bring back a row that was replaced or deleted.  A CvgOfferFn for a Candidate. */
+static void
+offer_for_lost_row(CvgOffer *offer, void *arg)
+{
+	const Candidate *c = arg;
+	List	   *blockers = cvg_blockers(c->row, c->values->indexes);
+	const char *premise = c->was_deleted ?
+		psprintf("If row %s should not have been deleted", c->key) :
+		psprintf("If the two inserts of %s meant different things, and the lost one is needed",
+				 c->key);
+
+	if (blockers == NIL)
+		cvg_offer(offer, (CvgChoice) {
+			c->key, "restore", psprintf("%s, bring it back:", premise),
+			psprintf("SELECT converge.restore(%s, %s);", offer->table, quote_literal_cstr(c->key))
+		});
+	else if (!c->was_deleted || !cvg_is_superseded(c->row, blockers))
+		offer_other_values(offer, c, blockers, premise);
+}
+
+/* Give Candidates what they share: the search for free values, and the loose references. */
+static void
+prepare_candidates(const CvgOffer *offer, List *candidates, TimestampTz first_written)
+{
+	Oid			relid = RelationGetRelid(offer->relation);
+	CvgValueSearch *values = palloc_object(CvgValueSearch);
+	CvgLooseReferences *loose = palloc_object(CvgLooseReferences);
+	List	   *rows = NIL;
+
+	if (candidates == NIL)
+		return;
+	foreach_ptr(Candidate, c, candidates)
+	{
+		rows = lappend(rows, c->row);
+		c->values = values;
+		c->loose = loose;
+	}
+	*values = (CvgValueSearch) {offer->relation, cvg_unique_indexes(relid), CurrentMemoryContext};
+	*loose = cvg_loose_references(relid, rows, first_written);
+}
+
+/* Return the Candidates for which check() prints choices, or all for converge.choices(). */
+static List *
+wanted_candidates(const CvgOffer *offer, List *candidates)
+{
+	return offer->is_brief ? list_truncate(candidates, CVG_BRIEF_ROWS) : candidates;
+}
+
+void
+cvg_offer_for_quarantined(CvgOffer *offer, void *arg)
+{
+	TimestampTz first_written = DT_NOEND;
+	List	   *candidates = NIL;
+
+	foreach_ptr(CvgQuarantinedRow, row, cvg_quarantined_rows(offer->relation, (Datum) 0, MAX_ROWS))
+	{
+		Candidate  *c = palloc_object(Candidate);
+
+		*c = (Candidate) {cvg_json_text(row->key), cvg_quarantined_texts(row)};
+		candidates = lappend(candidates, c);
+		first_written = Min(first_written, (TimestampTz) cvg_rowstate_born_at(row->shelved.state));
+	}
+	prepare_candidates(offer, candidates, first_written);
+	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
+	{
+		cvg_try_offer(offer, offer_for_duplicate, c);
+		cvg_offer(offer, (CvgChoice) {
+			c->key, "discard",
+			psprintf("If nobody needs row %s, remove it for good. It is not kept in "
+					 "converge.losses, and rows that refer to it lose their parent:", c->key),
+			psprintf("SELECT converge.discard(%s, %s);", offer->table, quote_literal_cstr(c->key))
+		});
+	}
+}
+
+/* Columns of lost_rows_query. */
+enum
+{
+	LOST_KEY,
+	LOST_TEXTS,
+	LOST_WAS_DELETED,
+	LOST_HAS_COLLIDED,
+	LOST_WRITTEN_AT
+};
+
+/* converge.restore() takes the first open loss of a key, so later ones wait for their turn. */
+static const char lost_rows_query[] =
+"SELECT identity, texts, kind = 'deleted', id IN (SELECT c.id FROM converge.collided_rows c"
+"     WHERE c.relid = $1), written_at"
+" FROM (SELECT DISTINCT ON (identity) * FROM converge.lost_rows WHERE relid = $1"
+"   AND NOT acknowledged AND kind IN ('replaced', 'deleted') ORDER BY identity, id) l"
+" ORDER BY id LIMIT " CppAsString2(MAX_ROWS);
+
+/* Return the Candidates among the losses that nobody has acknowledged. */
+static List *
+lost_candidates(const CvgOffer *offer)
+{
+	Oid			relid = RelationGetRelid(offer->relation);
+	TimestampTz first_written = DT_NOEND;
+	List	   *candidates = NIL;
+
+	foreach_ptr(CvgTextRow, row, cvg_catalog_rows(lost_rows_query, relid, NULL))
+	{
+		Candidate  *c = palloc_object(Candidate);
+		Datum		texts = OidInputFunctionCall(F_ARRAY_IN, row[LOST_TEXTS], TEXTOID, -1);
+		Datum		written = OidInputFunctionCall(F_TIMESTAMPTZ_IN, row[LOST_WRITTEN_AT],
+												   TIMESTAMPTZOID, -1);
+
+		*c = (Candidate) {row[LOST_KEY], cvg_texts_from_array(relid, texts),
+						  row[LOST_WAS_DELETED][0] == 't', row[LOST_HAS_COLLIDED][0] == 't'};
+		candidates = lappend(candidates, c);
+		first_written = Min(first_written, DatumGetTimestampTz(written));
+	}
+	prepare_candidates(offer, candidates, first_written);
+	return candidates;
+}
+
+/*
+ * Acknowledging changes no data, but it ends the other choices for the table's losses.  So it is
+ * printed alone only if there are none.
+ */
+void
+cvg_offer_for_losses(CvgOffer *offer, void *arg)
+{
+	Oid			relid = RelationGetRelid(offer->relation);
+	char	   *last = cvg_trusted_text("SELECT max(id) FROM converge.losses"
+										" WHERE \"table\" = $1 AND NOT acknowledged", "o", relid);
+	List	   *candidates;
+
+	if (last == NULL)
+		return;
+
+	/* two records of a migration are one thing, whatever they say */
+	candidates = cvg_is_migration_table(relid) ? NIL : lost_candidates(offer);
+	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
+		cvg_try_offer(offer, offer_for_lost_row, c);
+	cvg_offer(offer, (CvgChoice) {
+		NULL, "acknowledge",
+		"If the table is right as it is now, list its losses and end this warning:",
+		psprintf("SELECT * FROM converge.acknowledge(%s, %s);", offer->table, last),
+		candidates == NIL && cvg_would_offer(offer, cvg_offer_for_numbers) == NIL
+	});
+}
+
+/* ----------------------------------------------------------------
+ *		Orphans
+ * ----------------------------------------------------------------
+ */
+
+/* Both commands leave out the rows whose parent is only quarantined. */
+void
+cvg_offer_for_orphans(CvgOffer *offer, void *arg)
+{
+	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(RelationGetRelid(offer->relation)))
+	{
+		Oid			parent = cvg_root_table(key->parent);
+		const char *missing = psprintf("SELECT DISTINCT parent_key FROM converge.orphans(%s) WHERE "
+									   "foreign_key = %s AND finding = 'missing'",
+									   quote_literal_cstr(cvg_qualified_name(key->table)),
+									   quote_literal_cstr(key->name));
+
+		/* check() names a key that it has found violated */
+		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 : !cvg_has_orphans(key))
+			continue;
+		if (cvg_registration_find(parent, NULL))
+			cvg_offer(offer, (CvgChoice) {
+				key->name, "restore",
+				"If the parents should not have been deleted, bring them back as they were:",
+				psprintf("SELECT converge.restore(%s, parent_key) FROM (%s) o;",
+						 quote_literal_cstr(cvg_qualified_name(parent)), missing)
+			});
+		cvg_offer(offer, (CvgChoice) {
+			key->name, "delete",
+			"If the rows should have gone with their parents, delete them for good:",
+			psprintf("DELETE FROM %s c WHERE jsonb_build_object(%s) IN (%s);",
+					 cvg_own_rows(key->table), key->parent_key, missing)
+		});
+	}
+}

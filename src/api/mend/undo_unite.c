@@ -1,0 +1,397 @@
+/*-------------------------------------------------------------------------
+ *
+ * undo_unite.c
+ *	  converge.undo_unite(): what converge.unite() has changed is put back.
+ *
+ * The stored changes are undone in reverse order, by ordinary statements.  So the row that was
+ * quarantined is inserted first, with the values that get it past the row in its way.  Then each
+ * UPDATE is reversed as one statement again, and the duplicates that were deleted are inserted.
+ *
+ * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/mend/mend.h"
+#include "api/mend/named_keys.h"
+#include "api/mend/row_sql.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/sql.h"
+#include "storage/quarantine/discard.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+
+/* Updated rows of one table and step that are found by the same columns. */
+typedef struct Batch
+{
+	Oid			relid;
+	Bitmapset  *compared;		/* the key and the changed columns; without a key, all columns */
+	Bitmapset  *changed;
+	List	   *changes;		/* of CvgMendChange */
+} Batch;
+
+/* ----------------------------------------------------------------
+ *		What is to be undone
+ * ----------------------------------------------------------------
+ */
+
+/* Return the id of the latest loss that unite() has recorded for the row with this key. */
+static int64
+find_loss(Relation relation, Datum key)
+{
+	List	   *rows = cvg_catalog_rows("SELECT max(id) FROM converge.lost_rows WHERE relid = $1"
+										" AND kind = 'united' AND identity @> $2::jsonb"
+										" GROUP BY identity", RelationGetRelid(relation),
+										cvg_json_text(key));
+
+	if (rows == NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_NO_DATA_FOUND),
+				 errmsg("no united row of table \"%s\" matches %s",
+						RelationGetRelationName(relation), cvg_json_text(key)),
+				 errhint("Only the node that has united a row lists it in converge.losses, and "
+						 "can undo that.")));
+	if (list_length(rows) > 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_CARDINALITY_VIOLATION),
+				 errmsg("more than one united row of table \"%s\" matches %s",
+						RelationGetRelationName(relation), cvg_json_text(key)),
+				 errhint("Give the whole key.")));
+	return pg_strtoint64(((CvgTextRow *) linitial(rows))[0]);
+}
+
+/*
+ * Return the CvgMendChanges of a loss, the last one first.  Those of dropped tables are left out.
+ */
+static List *
+read_changes(Relation relation, int64 loss_id)
+{
+	List	   *changes = NIL;
+
+	foreach_ptr(CvgUnitedChange, stored, cvg_united_changes(loss_id))
+	{
+		CvgMendChange *change = palloc_object(CvgMendChange);
+
+		if (get_rel_name(stored->relid) == NULL)
+			continue;
+		*change = (CvgMendChange) {
+			stored->removed_as == loss_id ? CVG_MEND_DISCARD :
+			stored->removed_as != 0 ? CVG_MEND_DELETE : CVG_MEND_UPDATE,
+			cvg_texts_from_array(stored->relid, stored->old_texts),
+			cvg_texts_from_array(stored->relid, stored->new_texts), stored->step, stored->removed_as
+		};
+		changes = lappend(changes, change);
+	}
+	if (changes == NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("no changes are recorded for the united row of table \"%s\"",
+						RelationGetRelationName(relation)),
+				 errdetail("It was removed along with a row of another table, or by an earlier "
+						   "release."),
+				 errhint("Undo the uniting of that other row, or bring this one back with "
+						 "converge.restore().")));
+	return changes;
+}
+
+/* Return the columns that a change has altered, as far as the caller wants them put back. */
+static Bitmapset *
+columns_to_undo(const CvgMend *mend, const CvgMendChange *change)
+{
+	const CvgRowTexts *row = change->old_row;
+	Bitmapset  *named = NULL;
+	Bitmapset  *columns = NULL;
+
+	foreach_ptr(CvgForeignKey, key, mend->named_keys)
+	{
+		foreach_ptr(CvgKeyPair, pair, key->child == row->relid ? key->pairs : NIL)
+			named = bms_add_member(named, pair->referring);
+	}
+	for (int i = 1; i <= row->natts; i++)
+	{
+		if (OidIsValid(get_atttype(row->relid, i)) && !cvg_texts_agree(row, change->new_row, i) &&
+			(mend->named_keys == NIL || bms_is_member(i, named)))
+			columns = bms_add_member(columns, i);
+	}
+	return columns;
+}
+
+/* ----------------------------------------------------------------
+ *		Rows that were updated
+ * ----------------------------------------------------------------
+ */
+
+/* Add an updated row to the Batch that has its columns, and return the list of batches. */
+static List *
+add_to_batch(List *batches, CvgMendChange *change, Bitmapset *changed)
+{
+	const CvgRowTexts *row = change->new_row;
+	Bitmapset  *compared = NULL;
+	Batch	   *batch;
+
+	for (int i = 1; i <= row->natts; i++)
+	{
+		if (row->known[i] && OidIsValid(get_atttype(row->relid, i)))
+			compared = bms_add_member(compared, i);
+	}
+	foreach_ptr(Batch, other, batches)
+	{
+		if (other->relid == row->relid && bms_equal(other->compared, compared))
+		{
+			other->changed = bms_add_members(other->changed, changed);
+			other->changes = lappend(other->changes, change);
+			return batches;
+		}
+	}
+	batch = palloc_object(Batch);
+	*batch = (Batch) {row->relid, compared, changed, list_make1(change)};
+	return lappend(batches, batch);
+}
+
+/* Return a condition on a row "c" with which the server can find a batch's rows by an index. */
+static char *
+key_condition(const Batch *batch)
+{
+	List	   *key = cvg_key_columns(batch->relid);
+	StringInfoData condition;
+	AttrNumber	attnum;
+
+	if (key == NIL || !bms_is_member(linitial_int(key), batch->compared))
+		return pstrdup("true");
+	attnum = (AttrNumber) linitial_int(key);
+	initStringInfo(&condition);
+	appendStringInfo(&condition, "c.%s %s ANY (VALUES (NULL)",
+					 cvg_column_name(batch->relid, attnum),
+					 cvg_equals_operator(get_atttype(batch->relid, attnum)));
+	foreach_ptr(CvgMendChange, change, batch->changes)
+		appendStringInfo(&condition, ", (%s)", cvg_constant(change->new_row, attnum));
+	appendStringInfoChar(&condition, ')');
+	return condition.data;
+}
+
+/* Return the compared values of a row as one text, as locate_rows() computes it in SQL. */
+static char *
+fingerprint(const Batch *batch, const CvgRowTexts *row)
+{
+	StringInfoData text;
+
+	initStringInfo(&text);
+	for (int i = -1; (i = bms_next_member(batch->compared, i)) >= 0;)
+		appendStringInfo(&text, "%s,",
+						 row->values[i] != NULL ? quote_literal_cstr(row->values[i]) : "NULL");
+	return text.data;
+}
+
+/*
+ * Lock the rows that still are as unite() has left them.  SPI_tuptable then has one row for each
+ * change of the batch: the tableoid and ctid of its row, or nulls.  Values are compared as texts,
+ * since not every type has an equality.  Equal rows of a table without a key are paired in turn.
+ */
+static void
+locate_rows(const Batch *batch, const char *condition)
+{
+	const char *computed = "''";
+	StringInfoData wanted;
+	int			nest = cvg_codec_enter();
+
+	initStringInfo(&wanted);
+	for (int i = 0; i < list_length(batch->changes); i++)
+	{
+		const CvgMendChange *change = list_nth(batch->changes, i);
+
+		appendStringInfo(&wanted, "%s(%d, %s)", i > 0 ? ", " : "", i,
+						 quote_literal_cstr(fingerprint(batch, change->new_row)));
+	}
+	for (int i = -1; (i = bms_next_member(batch->compared, i)) >= 0;)
+		computed = psprintf("%s || format('%%L,', c.%s) COLLATE \"C\"", computed,
+							cvg_column_name(batch->relid, i));
+	(void) cvg_sql(psprintf("WITH wanted (place, print) AS (VALUES %s),"
+							" found AS (SELECT c.tableoid AS relid, c.ctid AS tid, %s AS print"
+							"   FROM %s c WHERE %s AND %s IN (SELECT print FROM wanted)"
+							"   FOR NO KEY UPDATE OF c)"
+							" SELECT f.relid, f.tid"
+							" FROM (SELECT *, row_number() OVER (PARTITION BY print) FROM wanted) w"
+							"   LEFT JOIN (SELECT *, row_number() OVER (PARTITION BY print)"
+							"     FROM found) f USING (print, row_number) ORDER BY w.place",
+							wanted.data, computed, cvg_own_rows(batch->relid), condition, computed),
+				   "");
+	cvg_codec_leave(nest);
+}
+
+/* Return the UPDATE that gives a batch's rows their old values, or NULL if none of them is left. */
+static CvgUpdate *
+update_of(CvgMend *mend, const Batch *batch)
+{
+	CvgUpdate  *update = palloc_object(CvgUpdate);
+	const char *aliases = "relid, tid";
+	StringInfoData rows;
+
+	*update = (CvgUpdate) {batch->relid, batch->changed,
+						   palloc0(sizeof(char *) * (MaxHeapAttributeNumber + 1)),
+						   .condition = key_condition(batch)};
+	for (int i = -1; (i = bms_next_member(batch->changed, i)) >= 0;)
+	{
+		aliases = psprintf("%s, v%d", aliases, i);
+		update->values[i] = psprintf("w.v%d", i);
+	}
+	locate_rows(batch, update->condition);
+	initStringInfo(&rows);
+	for (int n = 0; n < list_length(batch->changes); n++)
+	{
+		const CvgMendChange *change = list_nth(batch->changes, n);
+
+		if (cvg_sql_text(n, 1) == NULL)
+		{
+			cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_SKIP, change->new_row, change->old_row});
+			continue;
+		}
+		appendStringInfo(&rows, "%s('%s'::pg_catalog.oid, '%s'::pg_catalog.tid",
+						 rows.len > 0 ? ", " : "", cvg_sql_text(n, 1), cvg_sql_text(n, 2));
+		for (int i = -1; (i = bms_next_member(batch->changed, i)) >= 0;)
+			appendStringInfo(&rows, ", %s", cvg_constant(change->old_row, i));
+		appendStringInfoChar(&rows, ')');
+	}
+	update->rows = psprintf("SELECT c.tableoid, c.ctid, COALESCE(c.*) AS old_row, v.*"
+							" FROM %s c JOIN (VALUES %s) v (%s) ON c.ctid OPERATOR(pg_catalog.=)"
+							" v.tid AND c.tableoid OPERATOR(pg_catalog.=) v.relid",
+							cvg_own_rows(batch->relid), rows.data, aliases);
+	return rows.len > 0 ? update : NULL;
+}
+
+/* Reverse the updates of one step by one statement. */
+static void
+undo_updates(CvgMend *mend, List *batches)
+{
+	List	   *updates = NIL;
+
+	foreach_ptr(Batch, batch, batches)
+	{
+		CvgUpdate  *update;
+
+		cvg_mend_check_visible(batch->relid);
+		update = update_of(mend, batch);
+		updates = update != NULL ? lappend(updates, update) : updates;
+	}
+	cvg_mend_update(mend, updates);
+}
+
+/* ----------------------------------------------------------------
+ *		Rows that were removed
+ * ----------------------------------------------------------------
+ */
+
+/* Insert the row that was quarantined, unless converge.restore() has brought it back already. */
+static void
+undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
+{
+	const CvgRowTexts *old_row = change->old_row;
+	CvgRowTexts *row = cvg_row_with_values(old_row, values, "changes");
+	Bitmapset  *key = cvg_identifying_columns(row->relid);
+	List	   *blockers;
+
+	for (int i = -1; (i = bms_next_member(key, i)) >= 0;)
+	{
+		if (!cvg_texts_agree(old_row, row, i))
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+					 errmsg("cannot change key column \"%s\" while undoing",
+							get_attname(row->relid, i, false)),
+					 errdetail("The references that are put back have the old key.")));
+	}
+	blockers = cvg_blockers(row, cvg_unique_indexes(row->relid));
+	if (cvg_is_superseded(row, blockers))
+		return;
+	if (blockers != NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNIQUE_VIOLATION),
+				 errmsg("united row still conflicts with another row of table \"%s\"",
+						get_rel_name(row->relid)),
+				 errdetail("Both have %s.",
+						   cvg_json_text(cvg_row_jsonb(
+							   row, ((CvgBlocker *) linitial(blockers))->index->columns))),
+				 errhint("Give it another value in parameter \"changes\", or change the other row "
+						 "first.")));
+	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
+}
+
+/* Insert a duplicate that was deleted, unless another row has taken its place since. */
+static void
+undo_delete(CvgMend *mend, const CvgMendChange *change)
+{
+	const CvgRowTexts *row = change->old_row;
+
+	cvg_mend_check_visible(row->relid);
+	if (cvg_blockers(row, cvg_unique_indexes(row->relid)) != NIL)
+	{
+		cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_SKIP, NULL, row});
+		return;
+	}
+	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
+	cvg_loss_retract(change->loss_id);
+}
+
+/* ----------------------------------------------------------------
+ *		The function
+ * ----------------------------------------------------------------
+ */
+
+/* Warn of the rows that were left alone, since the caller may not look at the result. */
+static void
+warn_of_skipped(const CvgMend *mend)
+{
+	int			skipped = 0;
+
+	foreach_ptr(CvgMendChange, change, mend->changes)
+		skipped += change->action == CVG_MEND_SKIP;
+	if (skipped > 0)
+		ereport(WARNING,
+				(errmsg_plural("%d row was changed after it was united, and is left as it is",
+							   "%d rows were changed after they were united, and are left as they "
+							   "are", skipped, skipped),
+				 errhint("The result lists them with the action \"skip\".")));
+}
+
+/* The body of undo_unite(table, key, changes, columns).  A CvgMendFn. */
+static Datum
+undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
+{
+	List	   *batches = NIL;
+	int32		step = 0;
+	int64		loss_id;
+
+	/* this keeps out another mend of the table */
+	(void) cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
+	loss_id = find_loss(relation, PG_GETARG_DATUM(1));
+	mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
+	foreach_ptr(CvgMendChange, change, read_changes(relation, loss_id))
+	{
+		Bitmapset  *columns = columns_to_undo(mend, change);
+
+		if (change->step != step)
+		{
+			undo_updates(mend, batches);
+			batches = NIL;
+			step = change->step;
+		}
+		if (change->action == CVG_MEND_DISCARD && mend->named_keys == NIL)
+			undo_discard(mend, change, PG_GETARG_JSONB_P(2));
+		else if (change->action == CVG_MEND_DELETE && columns != NULL)
+			undo_delete(mend, change);
+		else if (change->action == CVG_MEND_UPDATE && columns != NULL)
+			batches = add_to_batch(batches, change, columns);
+	}
+	undo_updates(mend, batches);
+	warn_of_skipped(mend);
+	if (mend->named_keys == NIL)
+	{
+		cvg_united_changes_delete(loss_id);
+		cvg_loss_retract(loss_id);
+	}
+	return (Datum) 0;
+}
+
+CVG_FUNCTION(undo_unite)
+{
+	return cvg_mend_and_list(fcinfo, undo_changes);
+}
