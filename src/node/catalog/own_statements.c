@@ -115,6 +115,7 @@ cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
  * ----------------------------------------------------------------
  */
 
+/* Is it the text of the statement that we are running? */
 static bool
 is_own(const char *text)
 {
@@ -128,6 +129,7 @@ is_within_bookkeeping(void)
 	return running != NULL && running->is_bookkeeping && superuser();
 }
 
+/* Is the query bookkeeping, as the comment at the top of this file defines it? */
 static bool
 is_bookkeeping(const QueryDesc *query)
 {
@@ -203,7 +205,7 @@ peer_function(const PlannedStmt *stmt)
 	return call->funcid;
 }
 
-/* Is it a call with which a peer polls, and has the audit lately seen the like in this session? */
+/* Is it a peer's polling call, of a function that was audited in this session within the hour? */
 static bool
 is_repeated_poll(const PlannedStmt *stmt)
 {

@@ -26,10 +26,10 @@
 
 #define MOVED_COLUMN	CVG_STATE_COLUMN "_moved"
 
-/* Rewriting so many pages takes no time that anybody would plan for. */
+/* A table of up to this many pages is rewritten so quickly that we always do it. */
 #define SMALL_PAGES		1024
 
-/* A table that has the column, and what goes with the column there. */
+/* A table that has the column _converge, and what must be restored when that has been moved. */
 typedef struct Member
 {
 	Oid			relid;
@@ -38,6 +38,7 @@ typedef struct Member
 	List	   *publications;
 } Member;
 
+/* Is the table replicated without a key of its own? */
 static bool
 is_keyless(Oid relid)
 {
@@ -46,7 +47,7 @@ is_keyless(Oid relid)
 	return cvg_registration_find(relid, &reg) && cvg_is_birth_index(reg.key_index);
 }
 
-/* Has the table the column of its own, for lack of a key, and before another one? */
+/* Does a table without a key have a column _converge that is neither inherited nor the last? */
 static bool
 is_out_of_order(Oid relid)
 {
@@ -81,6 +82,7 @@ may_route_rows(List *tables)
 	return found;
 }
 
+/* Do the table and its children have at most SMALL_PAGES together? */
 static bool
 is_small(Oid relid)
 {
@@ -107,6 +109,7 @@ release_column(Oid relid)
 	return member;
 }
 
+/* Restore what release_column() has removed. */
 static void
 restore_column(const Member *member)
 {
@@ -145,6 +148,7 @@ move_to_end(void *arg)
 	CommandCounterIncrement();
 }
 
+/* Warn that the column _converge of a table was not moved to the end. */
 static void
 warn_of_order(Oid relid, const char *why)
 {
@@ -155,6 +159,7 @@ warn_of_order(Oid relid, const char *why)
 			 errhint("That column is dropped when the table gets a primary key.")));
 }
 
+/* Move a child's column _converge to the end, if it is small or is_needed; otherwise warn. */
 static void
 put_in_order(Oid relid, bool is_needed)
 {

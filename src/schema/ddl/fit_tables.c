@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * fit_tables.c
- *	  Replicating a table when a command makes it fit for that.
+ *	  Starting to replicate a table when a command makes it eligible.
  *
  * A new table is replicated if its schema asks for that, and it is neither unlogged nor typed.  SET
  * LOGGED, NOT OF and SET SCHEMA can make all that true later, and then the table is replicated with
@@ -42,7 +42,7 @@ changed_table(Node *stmt)
 	return NULL;
 }
 
-/* ERROR if a peer would refuse the table: without a key, it takes no rows to those that it has. */
+/* ERROR if the table has no key and has rows on a peer, which could not match them with ours. */
 static void
 check_peers_rows(const ObjectAddress *table)
 {
@@ -59,7 +59,7 @@ check_peers_rows(const ObjectAddress *table)
 				 errdetail("Give it a key, or truncate it on that node.")));
 }
 
-/* A CvgAttemptFn.  All nodes are taken to have the table, as they are for the command. */
+/* A CvgAttemptFn: replicate the table.  If the command was sent, all nodes have the table. */
 static void
 replicate_with_rows(void *arg)
 {
@@ -75,6 +75,7 @@ replicate_with_rows(void *arg)
 	SPI_finish();
 }
 
+/* Replicate a table that has just become eligible, and tell the user whether that has worked. */
 static void
 table_became_fit(Oid relid)
 {
@@ -101,7 +102,7 @@ table_became_fit(Oid relid)
 				 errhint("Correct the problem, then call converge.replicate().")));
 }
 
-/* The utility step. */
+/* The utility step: run a statement, and replicate its table if that has become eligible. */
 void
 cvg_fit_tables_utility(CvgUtility *u)
 {

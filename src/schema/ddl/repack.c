@@ -11,7 +11,7 @@
  * what was written meanwhile.  When pg_repack lists the tables of the database we leave ours out,
  * as its option --exclude-extension would.  If it comes to one all the same, we refuse the trigger.
  *
- * storage/table/repack_log.c has what our writes to users' tables owe to pg_repack.
+ * storage/table/repack_log.c tells pg_repack of our writes to users' tables that fire no trigger.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,6 +36,7 @@
 /* With --only-indexes, the copy of an index is called so, followed by the OID of the original. */
 #define INDEX_PREFIX	"index_"
 
+/* Could this session be pg_repack's?  It needs its extension, and runs as a superuser. */
 static bool
 may_be_repack(void)
 {
@@ -106,6 +107,7 @@ is_in_repack_schema(const RangeVar *name)
 	return name != NULL && name->schemaname != NULL && strcmp(name->schemaname, REPACK_SCHEMA) == 0;
 }
 
+/* Is it the name that pg_repack gives to its copy of an existing index? */
 static bool
 is_index_copy(const char *name)
 {
@@ -113,6 +115,7 @@ is_index_copy(const char *name)
 		get_rel_relkind(atooid(name + strlen(INDEX_PREFIX))) == RELKIND_INDEX;
 }
 
+/* Does the statement drop pg_repack's trigger, or one of its work objects? */
 static bool
 drops_repack_object(const DropStmt *stmt)
 {
@@ -150,6 +153,7 @@ sets_up_trigger(Node *stmt)
 	return cmd->subtype == AT_EnableAlwaysTrig && strcmp(cmd->name, CVG_REPACK_TRIGGER) == 0;
 }
 
+/* Is the statement one of those that pg_repack issues, judging by the names in it? */
 static bool
 is_repack_command(Node *stmt)
 {
@@ -186,7 +190,8 @@ check_trigger(const CreateTrigStmt *stmt)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot repack table \"%s.%s\"", CVG_SCHEMA, stmt->relation->relname),
-				 errdetail("What is written to it meanwhile would be lost."),
+				 errdetail("Rows that are written to the table while it is repacked would be "
+						   "lost."),
 				 errhint("Use VACUUM FULL or REINDEX CONCURRENTLY.")));
 	if (db != NULL && cvg_join_state(db) != CVG_JOIN_NONE)
 		ereport(ERROR,

@@ -12,9 +12,10 @@
  * Another node runs the command, and renames those of its new objects that it finds in the list.
  * If the name is taken there, the two objects exchange their names:
  *
- * - An object that only this node has gives way.
- * - If a migration has made it that the command's node did not have, that node is in the same
- *   position.  Both let the object with the smaller hash have the name.
+ * - If only this node has the object that holds the name, the new object gets the name.
+ * - If the holder comes from a concurrent migration, the issuer of the command meets the same
+ *   collision when it receives that migration.  Both nodes give the name to the object with the
+ *   smaller hash.
  *
  * All renaming is done with the privileges of the command.  Where these do not suffice, the names
  * stay as they are, and the log says so.
@@ -68,6 +69,7 @@ typedef struct Named
  * ----------------------------------------------------------------
  */
 
+/* Call a function such as pg_get_indexdef(). */
 static char *
 definition_by(PGFunction deparse, Oid oid)
 {
@@ -83,6 +85,7 @@ without_name(const char *command, const char *keyword, const char *name)
 	return psprintf("%.*s%s", (int) (at - command), command, at + strlen(name));
 }
 
+/* Is an object in a list of ObjectAddress? */
 static bool
 is_among(List *objects, Oid classid, Oid objid)
 {
@@ -94,7 +97,7 @@ is_among(List *objects, Oid classid, Oid objid)
 	return false;
 }
 
-/* A partition's copies of two equal indexes differ only in their parents. */
+/* Define an index.  Its parent counts: a partition's copies of two equal indexes differ only so. */
 static char *
 define_index(Named *named, List *created)
 {
@@ -109,6 +112,7 @@ define_index(Named *named, List *created)
 	return psprintf("%s OF %s", text, get_rel_name(parent));
 }
 
+/* Define a sequence by the column that owns it. */
 static char *
 define_sequence(Named *named)
 {
@@ -123,6 +127,7 @@ define_sequence(Named *named)
 					get_attname(table, column, false));
 }
 
+/* Define a relation, if it is an index or a sequence. */
 static char *
 define_relation(Named *named, List *created)
 {
@@ -137,7 +142,7 @@ define_relation(Named *named, List *created)
 	return kind == RELKIND_SEQUENCE ? define_sequence(named) : NULL;
 }
 
-/* A constraint is renamed with its index, and one that children inherit with that of the parent. */
+/* Define a constraint, unless its name follows that of its index or of a parent's constraint. */
 static char *
 define_constraint(Named *named)
 {
@@ -162,6 +167,7 @@ define_constraint(Named *named)
 					cvg_slice_string(cvg_type_name(form->contypid)));
 }
 
+/* Define a statistics object. */
 static char *
 define_statistics(Named *named)
 {
@@ -178,7 +184,7 @@ define_statistics(Named *named)
 						quote_qualified_identifier(get_namespace_name(named->schema), named->name));
 }
 
-/* The name of a multirange type never varies: the server refuses one that is taken. */
+/* Define an array type.  Multirange types need nothing: the server refuses a name that is taken. */
 static char *
 define_type(Named *named)
 {
@@ -193,7 +199,10 @@ define_type(Named *named)
 	return cvg_slice_string(cvg_type_name(row.oid));
 }
 
-/* Returns NULL if it is no such object.  "created" are the new objects of the command. */
+/*
+ * Return the name of an object and the hash of its definition, or NULL if the server never chooses
+ * a name for it.  "created" are the new objects of the command.
+ */
 static Named *
 describe(const ObjectAddress *address, List *created)
 {
@@ -218,6 +227,7 @@ describe(const ObjectAddress *address, List *created)
 	return named;
 }
 
+/* Return a Named for each new object whose name the server may have chosen. */
 static List *
 describe_all(List *created)
 {
@@ -253,7 +263,7 @@ cvg_names_chosen(List *created)
  * ----------------------------------------------------------------
  */
 
-/* ERROR unless the current role may rename the object.  No event trigger fires. */
+/* Rename an object, without firing event triggers.  ERROR unless the current role may do that. */
 static void
 rename_object(const Named *named, const char *from, const char *to)
 {
@@ -314,7 +324,10 @@ typedef struct Renaming
 	List	   *created;
 } Renaming;
 
-/* A CvgAttemptFn.  An earlier exchange may have changed the object's name. */
+/*
+ * A CvgAttemptFn: give a new object the name that it has on the issuing node, exchanging names with
+ * the holder if need be.  We look up its present name, which an earlier exchange may have changed.
+ */
 static void
 take_name(void *arg)
 {
@@ -344,6 +357,7 @@ take_name(void *arg)
 						r->name, named->name)));
 }
 
+/* Call take_name().  A failure is only a WARNING, unless the command can be retried for it. */
 static void
 try_name(const Named *named, const char *name, List *created)
 {
@@ -362,7 +376,10 @@ try_name(const Named *named, const char *name, List *created)
 			 errdetail_internal("%s", error->message)));
 }
 
-/* Remove the first name for this object from a list, and return it; or NULL. */
+/*
+ * Remove from "names" the first one whose definition is that of the object, and return it; or NULL.
+ * With only_present, it must also be the name that the object has now.
+ */
 static const char *
 claim_name(List **names, const Named *named, bool only_present)
 {
@@ -379,7 +396,10 @@ claim_name(List **names, const Named *named, bool only_present)
 	return NULL;
 }
 
-/* Of several objects with the same definition, those that have one of its names keep that. */
+/*
+ * Rename the new objects of a command as its record says.  If several have the same definition,
+ * those that already have one of the recorded names keep it.
+ */
 static void
 adopt_names(const char *command_id, const CvgRecord *record, List *created)
 {
@@ -411,6 +431,7 @@ adopt_names(const char *command_id, const CvgRecord *record, List *created)
  * ----------------------------------------------------------------
  */
 
+/* Is the relation an invalid index? */
 static bool
 is_failed_index(Oid relid)
 {
@@ -461,7 +482,10 @@ cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int sub
 	MemoryContextSwitchTo(old);
 }
 
-/* A command with CONCURRENTLY ends in another transaction, and without a snapshot. */
+/*
+ * Run another node's command by calling run(arg), and then rename its new objects.  We push our own
+ * snapshots, because a command with CONCURRENTLY ends in another transaction, and without one.
+ */
 void
 cvg_run_with_names(const char *command_id, const CvgRecord *record, Node *stmt,
 				   void (*run) (void *arg), void *arg)

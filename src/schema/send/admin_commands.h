@@ -12,12 +12,13 @@
 
 #include "node/compat.h"
 
-/* Is it such a statement?  That depends on the current role, too. */
+/* Is the statement a change of privileges or owners by a superuser who lacks that consent? */
 extern bool cvg_is_admin_command(Node *stmt);
 
 /*
- * Before it runs, sends commands of ordinary roles that have the same effect; ERROR if there are
- * none.  Returns why it changes some object on this node only, or an empty string.
+ * Send commands of ordinary roles that have the same effect as the statement; ERROR if there are
+ * none.  Call it before the statement runs.  Returns why the statement changes some object on this
+ * node only, or an empty string.
  */
 extern const char *cvg_send_admin_command(Node *stmt, const char *text);
 

@@ -59,13 +59,17 @@ new_span(int start, int end, const char *replacement)
 	return span;
 }
 
+/* Note that the bytes from start up to end are to be replaced; edited_text() does it. */
 static void
 replace(Editing *e, int start, int end, const char *replacement)
 {
 	e->edits = lappend(e->edits, new_span(start, end, replacement));
 }
 
-/* The scanner ends the token at hand with a NUL, in its own copy of the text. */
+/*
+ * Return the tokens (Span *) of the text.  We find the length of each by the NUL that the scanner
+ * puts after it, in its own copy of the text.
+ */
 static List *
 tokens_of(Editing *e)
 {
@@ -85,6 +89,7 @@ tokens_of(Editing *e)
 	return e->tokens;
 }
 
+/* Is the token this word, in any case? */
 static bool
 token_is(const Editing *e, const Span *token, const char *word)
 {
@@ -98,6 +103,7 @@ compare_spans(const ListCell *a, const ListCell *b)
 	return ((const Span *) lfirst(a))->start - ((const Span *) lfirst(b))->start;
 }
 
+/* Return the text with all replacements made. */
 static char *
 edited_text(Editing *e)
 {
@@ -122,7 +128,10 @@ edited_text(Editing *e)
  * ----------------------------------------------------------------
  */
 
-/* On another node the session is that of a worker, and the command may run as the table's owner. */
+/*
+ * Replace CURRENT_USER, CURRENT_ROLE and SESSION_USER with the role's name.  On another node the
+ * session is that of a worker, and the command may run as the table's owner.
+ */
 static void
 fix_roles(Editing *e, Node *stmt)
 {
@@ -154,7 +163,10 @@ setting_text(const char *name)
 	return text;
 }
 
-/* The options of a function have no location, but come in the order of the text. */
+/*
+ * Replace FROM CURRENT in the options of a function with the setting's value.  The options have no
+ * location, so we rely on their being in the order of the text.
+ */
 static void
 fix_settings(Editing *e, List *options)
 {
@@ -185,6 +197,7 @@ fix_settings(Editing *e, List *options)
  * ----------------------------------------------------------------
  */
 
+/* Return all expressions of a range or list bound. */
 static List *
 datums_of(const PartitionBoundSpec *bound)
 {
@@ -309,7 +322,10 @@ parse_bound(const char *text, int location)
 	return bound;
 }
 
-/* What is wrong with the parent is left for the server to report. */
+/*
+ * If a statement has a partition bound that depends on the session or the clock, put its values
+ * into both the text and the statement.  A bad parent table is left for the server to report.
+ */
 static void
 fix_bound(Editing *e, Node *stmt)
 {

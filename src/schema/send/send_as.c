@@ -59,7 +59,10 @@ find_obstacle(Node *stmt, List *targets, const CvgEffects *effects)
 	return unsent;
 }
 
-/* A CvgAttemptFn.  It fails if the role may not even look up what the command names. */
+/*
+ * A CvgAttemptFn: examine the command as its role, and send it if all nodes will run it.  Raises an
+ * error if the role may not even look up the objects that the command names.
+ */
 static void
 send_as_role(void *arg)
 {

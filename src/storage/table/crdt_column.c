@@ -269,7 +269,7 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	return cvg_buf_slice(&buf);
 }
 
-/* Does a value read as the given one does?  In a map, sets have an order of their own. */
+/* Do two values have the same content?  The order of the sets within a map does not count. */
 static bool
 reads_as(CvgCrdtValue value, CvgCrdtValue given)
 {
@@ -296,10 +296,12 @@ reads_as(CvgCrdtValue value, CvgCrdtValue given)
 }
 
 /*
- * Has an assignment that turned old into value dropped any of what was given?  A plain value is
- * reached or refused, except by an extremum, which may also be in a map.  The column's own value
- * has had its effect if it brought updates, whatever others have added.  Types that cannot tell
- * their own value from another are judged by the result alone.
+ * Did an assignment of "given" to a column that held "old" leave a "value" that lacks some of it?
+ *
+ * A plain value is either reached or refused with an error, except by an extremum, which may also
+ * be inside of a map.  A value that derives from the column's own has had its effect if it brought
+ * new updates, whatever other writers have added.  Types that cannot tell whether a value derives
+ * from the column's (no "akin" operation) are judged by comparing the contents.
  */
 static bool
 is_dropped(const CvgCrdtOps *ops, CvgCrdtValue old, CvgCrdtValue given, CvgCrdtValue value)
@@ -315,8 +317,8 @@ is_dropped(const CvgCrdtOps *ops, CvgCrdtValue old, CvgCrdtValue given, CvgCrdtV
 }
 
 /*
- * Tell the client that a column does not read as what was assigned, once in a command.  For an
- * extremum that is its daily work, and kept out of the server's log.
+ * Tell the client that a column does not equal what was assigned, once for each command.  That is
+ * routine for a maxreg or minreg, so they get a NOTICE, which stays out of the server's log.
  */
 static void
 report_dropped(const CvgRel *rel, int column, bool anew)

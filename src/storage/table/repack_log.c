@@ -40,7 +40,10 @@ typedef struct RowVersion
 
 static List *unlogged = NIL;	/* of RowVersion, in TopTransactionContext */
 
-/* We call it with our own rights, so it must be in C, which only a superuser can have created. */
+/*
+ * Is it pg_repack's trigger function?  We call it with our own privileges, so it must be written in
+ * C: only a superuser can create such a function.
+ */
 static bool
 is_repack_function(Oid function)
 {
@@ -109,7 +112,10 @@ cvg_repack_log_later(Relation rel, ItemPointer tid)
 	MemoryContextSwitchTo(caller);
 }
 
-/* After a rollback to a savepoint, or a TRUNCATE, the place may be gone or have another's row. */
+/*
+ * Log a row version if it is still the current one, and this transaction's.  After a rollback to a
+ * savepoint or a TRUNCATE, its TID may be gone, or belong to another row.
+ */
 static void
 log_if_current(RowVersion *version)
 {

@@ -679,7 +679,7 @@ relabel_fields(StringInfo out, const char **p, const char *ends, List *types)
 	}
 }
 
-/* For a range or a multirange, whose bounds have this type. */
+/* Return a range or multirange literal with the present labels.  Its bounds have type "bound". */
 static char *
 relabel_ranges(Oid bound, const char *p)
 {
@@ -696,7 +696,7 @@ relabel_ranges(Oid bound, const char *p)
 	return out.data;
 }
 
-/* A TextFn. */
+/* A TextFn: return an element of an array with the present labels. */
 static char *
 relabel_element(Oid type, List *members, const char *text)
 {
