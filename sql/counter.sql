@@ -205,10 +205,10 @@ DROP FUNCTION receive(regtype, bytea);
 SELECT p.oid::regprocedure
 FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f'
-  AND p.oid::regprocedure::text ~ 'counter' AND p.oid::regprocedure::text !~ 'bcounter'
+  AND p.oid::regprocedure::text ~ 'counter' AND p.oid::regprocedure::text !~ 'bcounter|operand_in'
   AND (obj_description(p.oid, 'pg_proc') IS NULL
        OR (p.provolatile = 'i' AND p.proparallel = 's')
-          = (p.proname ~ '_(plus|minus|in|recv|to_json)$|_from_|reset' OR p.oid::regprocedure::text ~ 'counter\((bigint|integer)\)'));
+          = (p.proname ~ '_(plus|minus|in|recv)$|_from_|reset' OR p.oid::regprocedure::text ~ 'counter\((bigint|integer)\)'));
 SELECT o.oid::regoperator
 FROM pg_operator o
 WHERE ('pncounter'::regtype IN (o.oprleft, o.oprright) OR 'gcounter'::regtype IN (o.oprleft, o.oprright))

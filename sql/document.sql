@@ -191,7 +191,7 @@ FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.oid::regprocedure::text ~ 'document'
   AND (obj_description(p.oid, 'pg_proc') IS NULL
        OR (p.provolatile = 'i' AND p.proparallel = 's')
-          = (p.proname ~ '^(insert|delete|edit)$|_(in|recv|to_json)$' OR p.oid::regprocedure::text ~ 'document\(text\)'));
+          = (p.proname ~ '^(insert|delete|edit)$|_(in|recv)$' OR p.oid::regprocedure::text ~ 'document\(text\)'));
 SELECT o.oid::regoperator FROM pg_operator o
 WHERE 'document'::regtype IN (o.oprleft, o.oprright) AND obj_description(o.oid, 'pg_operator') IS NULL;
 

@@ -8,7 +8,7 @@ SET search_path = public, converge;
 
 CREATE TEMP VIEW types AS
 SELECT t.oid, t.typname, t.oid::regtype::text AS name, n.oid AS nsp,
-    (CASE WHEN t.typname ~ '^(g|twop)set' THEN 'i' ELSE 's' END)::"char" AS input,
+    (CASE WHEN t.typname ~ '^(g|twop)set|^m(ax|in)reg' THEN 'i' ELSE 's' END)::"char" AS input,
     (CASE WHEN t.typname ~ '^(g|twop)set|^m(ax|in)reg' THEN 's' ELSE 'r' END)::"char" AS input_parallel
 FROM pg_type t JOIN pg_namespace n ON n.oid = t.typnamespace
 WHERE n.nspname = 'converge' AND t.typname <> 'vclock' AND EXISTS (SELECT FROM pg_proc p WHERE p.pronamespace = n.oid AND p.proname = 'merge' AND p.prokind = 'f' AND p.prorettype = t.oid);
@@ -52,12 +52,12 @@ FROM types t, LATERAL (VALUES
 WHERE NOT c.there
 ORDER BY 1, 2;
 
--- Every function of such a type has a comment, and is an update, or parallel safe and immutable (stable if it depends on settings)
+-- Every function of such a type has a comment, and is an update, or parallel safe and immutable
 SELECT p.oid::regprocedure AS "neither update nor immutable"
 FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.proargtypes[0] IS DISTINCT FROM 'regclass'::regtype AND EXISTS (SELECT FROM types t WHERE t.oid = p.prorettype OR t.oid = ANY (p.proargtypes))
   AND (obj_description(p.oid, 'pg_proc') IS NULL
-       OR NOT ((p.provolatile::text = CASE WHEN p.proname ~ '_to_json$|^m(ax|in)reg_(in|recv)$' THEN 's' ELSE 'i' END AND p.proparallel = 's')
+       OR NOT ((p.provolatile = 'i' AND p.proparallel = 's')
                OR (p.provolatile IN ('v', 's') AND p.proparallel = 'r' AND EXISTS (SELECT FROM types t WHERE t.oid = p.prorettype))))
 ORDER BY 1;
 
@@ -67,7 +67,7 @@ FROM pg_proc p
 WHERE p.pronamespace = 'converge'::regnamespace AND p.prokind = 'f' AND p.proargtypes[0] IS DISTINCT FROM 'regclass'::regtype AND p.oid::regprocedure::text ~ '(set|reg|ormap|cart)\M|(g|twop|or|rw)set_|(lww|mv|max|min)reg_|(ormap|cart)_'
   AND EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ '(set|reg|ormap|cart)$')
   AND (p.provolatile = 'i' AND p.proparallel = 's')
-      = CASE WHEN p.proname ~ '_from_|_to_json$' OR p.proname ~ '_(in|recv)$' AND p.proname !~ '^(g|twop)set' THEN true
+      = CASE WHEN p.proname ~ '_from_' OR p.proname ~ '_(in|recv)$' AND p.proname !~ '^(g|twop)set|^m(ax|in)reg' THEN true
              WHEN EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ 'set$')
                   THEN p.proname ~ '^(reset|[a-z]+set_(add|remove)(_everywhere)?)$' OR p.oid::regprocedure::text ~ 'set\(text\[\]\)'
              WHEN EXISTS (SELECT FROM types t WHERE (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes)) AND t.typname ~ '^(ormap|cart)$')

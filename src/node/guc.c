@@ -41,7 +41,7 @@ char	   *cvg_node_name = NULL;
 bool		cvg_exchange = true;
 bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
-bool		cvg_plain_json = false;
+bool		cvg_legacy_literals = false;
 bool		cvg_compression = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
@@ -571,6 +571,11 @@ cvg_guc_init(void)
 							"Sets how many ids of each sequence a restored, promoted, or replaced node skips.",
 							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",
 							&cvg_id_margin, cvg_id_margin, 100, INT_MAX, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomBoolVariable("converge.legacy_literals",
+							 "Reads literals of the types that merge as releases before 0.6.0 do.",
+							 "[] is then an mvreg without a value, and an unquoted NULL in a gset "
+							 "is that word.",
+							 &cvg_legacy_literals, false, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.max_lag",
 							"Sets the replication lag of a reachable node above which commits are delayed.",
 							"0 disables lag control.",
@@ -612,11 +617,6 @@ cvg_guc_init(void)
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
 							   &peers_text, "", PGC_SUSET,
 							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
-	DefineCustomBoolVariable("converge.plain_json",
-							 "Makes to_json() and its relatives show the plain value of a type "
-							 "that merges.",
-							 "Otherwise they show its text form, as a string.",
-							 &cvg_plain_json, false, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.read_consistency",
 							 "Sets the number of nodes whose committed changes a statement must see.",
 							 NULL,

@@ -18,7 +18,7 @@ extern char *cvg_node_name;
 extern bool cvg_exchange;
 extern bool cvg_ready;
 extern bool cvg_mark_origins;
-extern bool cvg_plain_json;
+extern bool cvg_legacy_literals;
 extern bool cvg_compression;
 extern char *cvg_notify_channels;
 extern char *cvg_node_database;

@@ -125,4 +125,3 @@ COMMENT ON OPERATOR FAMILY converge.cart_gin_ops USING gin IS
 -- Further casts
 
 @cast_from_text_of type=cart p=json
-@cast_to_json type=cart

@@ -156,7 +156,7 @@ CVG_FUNCTION(counter_accum)
 	return cvg_call_transition(fcinfo, int8_avg_accum, value);
 }
 
-/* Return what "choose" picks of a bigint and the value of a counter, leaving out a NULL. */
+/* The transition of min() and max(): apply "choose" to the state and a counter, ignoring NULLs. */
 static Datum
 choose_value(FunctionCallInfo fcinfo, PGFunction choose)
 {

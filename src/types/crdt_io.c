@@ -6,12 +6,13 @@
  * Input is either a state, in the form that output gives it, or a value of the plain type
  * (plain_input.c).  Whatever is a valid state is taken for one, and all else is plain.
  *
- * Two forms that releases before 0.6.0 print are also plain values with another meaning: [] for an
- * mvreg that was never written, and a bare NULL for that word in a gset.  We print these states as
- * "[] seen {}" and with quotes, which all releases read.  The former spellings mean the plain
- * value, except where only a node can have written them: in the script of a dump, and in values
- * that travel between nodes.  The latter are also still printed in that way, since nodes compare
- * them by their bytes.
+ * Releases before 0.6.0 print two states in a way that is also a plain value with another meaning:
+ * [] for an mvreg that was never written, and an unquoted NULL for that word in a gset.  We call
+ * these "legacy literals".  They now mean the plain value, except in a dump, in values and commands
+ * from other nodes that need the old meaning, and with converge.legacy_literals.
+ *
+ * We print those states as "[] seen {}" and with quotes, which all releases read.  Only values that
+ * travel between nodes keep the legacy form, because nodes compare them byte by byte.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +21,6 @@
 #include "catalog/pg_type.h"
 #include "mb/pg_wchar.h"
 #include "utils/fmgroids.h"
-#include "utils/json.h"
 
 #include "core/crdt/ormap.h"
 #include "node/backend/errors.h"
@@ -73,7 +73,7 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 	}
 }
 
-/* The datum for a value from outside, after checking what is opaque to core. */
+/* Return the datum for a state from outside, after checking the JSON and the documents in it. */
 static Datum
 accept_value(CvgSlice value, bool from_text)
 {
@@ -127,6 +127,7 @@ is_null_word(CvgSlice element)
 	return element.len == 4 && pg_strncasecmp((const char *) element.data, "null", 4) == 0;
 }
 
+/* Is the value a gset that has the word NULL as an element? */
 static bool
 is_gset_with_null_word(CvgSlice value)
 {
@@ -142,11 +143,17 @@ is_gset_with_null_word(CvgSlice value)
 	return false;
 }
 
+bool
+cvg_reads_legacy_literals(void)
+{
+	return cvg_legacy_literals || cvg_is_suspended(CVG_PLAIN_LITERALS) || cvg_has_dump_settings();
+}
+
 /* Does a text that can be read as this state mean a plain value instead? */
 static bool
 means_plain(CvgSlice state, char *text)
 {
-	if (cvg_is_suspended(CVG_PLAIN_TEXTS) || cvg_has_dump_settings())
+	if (cvg_reads_legacy_literals())
 		return false;
 	if (state.data[1] == CVG_CRDT_MVREG)
 		return is_empty_json(state, text);
@@ -157,6 +164,7 @@ means_plain(CvgSlice state, char *text)
 			DatumGetArrayTypeP(OidInputFunctionCall(F_ARRAY_IN, text, TEXTOID, -1)));
 }
 
+/* Append the text form of a gset, with the word NULL in double quotes. */
 static void
 print_gset_with_quotes(CvgSlice gset, CvgBuf *out)
 {
@@ -189,7 +197,8 @@ print_unambiguously(CvgSlice value, CvgBuf *out)
 /* --- text ---------------------------------------------------------------- */
 
 /*
- * Is this the text form of a value that stands for what it reads as?
+ * Is this the text form of a value that is flagged as plain, and so is compared and assigned by its
+ * content and not by its history?
  *
  * Such a form ends in a space; without that mark, a dumped CHECK (n <> '5') would change its
  * meaning.  An extremum has no history and needs no mark.  Nor does {} for a map or cart, so that
@@ -229,8 +238,12 @@ cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext)
 Datum
 cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {
-	Datum		result = cvg_crdt_from_text(ops, PG_GETARG_CSTRING(0), fcinfo->context);
+	char	   *text = PG_GETARG_CSTRING(0);
+	Datum		result = cvg_crdt_from_text(ops, text, fcinfo->context);
 
+	if (result != (Datum) 0 && cvg_is_extremum(ops->bottom) &&
+		!cvg_check_immutable_input(fcinfo, cvg_datum_slice(result), text))
+		result = (Datum) 0;
 	fcinfo->isnull = result == (Datum) 0;
 	return result;
 }
@@ -241,7 +254,7 @@ text_form(CvgSlice value)
 {
 	CvgBuf		buf = cvg_new_buf();
 
-	if (cvg_is_suspended(CVG_PLAIN_TEXTS))
+	if (cvg_is_suspended(CVG_UNAMBIGUOUS_OUTPUT))
 		cvg_crdt_print(value, &buf);
 	else
 		print_unambiguously(value, &buf);
@@ -257,7 +270,7 @@ cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 	PG_RETURN_CSTRING(text_form(PG_GETARG_CVG_SLICE(0)));
 }
 
-/* --- bytes and JSON ------------------------------------------------------ */
+/* --- bytes --------------------------------------------------------------- */
 
 Datum
 cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
@@ -276,29 +289,4 @@ cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 	}
 	verify_encoding(bytes);
 	return accept_value(bytes, false);
-}
-
-/*
- * The cast to json, which gives what a value reads as.
- *
- * to_json() and its relatives also call it, though not through an expression.  Programs rely on
- * them to keep the state, as in jsonb_populate_record(NULL::t, to_jsonb(OLD)).  So they get the
- * text form as a string, as for a type without this cast, unless converge.plain_json is on.
- */
-CVG_FUNCTION(crdt_to_json)
-{
-	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-	CvgBuf		json = cvg_new_varlena();
-
-	if (cvg_plain_json || OidIsValid(get_fn_expr_rettype(fcinfo->flinfo)))
-		cvg_crdt_print_plain(value, &json);
-	else
-	{
-		StringInfoData string;
-
-		initStringInfo(&string);
-		escape_json(&string, text_form(value));
-		cvg_put_bytes(&json, string.data, string.len);
-	}
-	return cvg_varlena_finish(&json);
 }

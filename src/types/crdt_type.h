@@ -125,13 +125,19 @@ extern void cvg_check_map_key(CvgSlice key);
  */
 extern Datum cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext);
 
+/* Do [] for an mvreg and an unquoted NULL in a gset mean what they meant before 0.6.0?  crdt_io.c */
+extern bool cvg_reads_legacy_literals(void);
+
 /*
- * Return an extremum as one of the kind that another holds; extremum_type.c.  Only an infinity is
- * both a number and a time.  Any other value is returned as it is.
+ * If "value" is an infinite extremum, return it as a number or as a time, whichever "other" holds.
+ * Any other value is returned as it is.  extremum_type.c
  */
 extern CvgSlice cvg_extremum_like(CvgSlice value, CvgSlice other);
 
-/* Return what to merge into a column that is assigned an extremum.  Refuses the other kind. */
+/*
+ * Return the value to merge into a column that holds the extremum "old" and is assigned "new".
+ * ERROR if one is a number and the other a time.
+ */
 extern CvgSlice cvg_extremum_assigned(CvgSlice old, CvgSlice new);
 
 /* The bodies of the functions that every type has; I/O is in crdt_io.c, comparisons in reading.c. */

@@ -62,4 +62,3 @@ COMMENT ON CAST (text AS converge.document) IS
 -- Further casts
 
 @cast_from_text_of type=document p=varchar
-@cast_to_json type=document

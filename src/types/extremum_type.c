@@ -26,7 +26,7 @@ infinite_sign(CvgExtremum e)
 		cvg_slice_eq(e.number, cvg_slice_cstring("-Infinity"));
 }
 
-/* Return a register with its infinity as one of this kind, or as it is if it holds none. */
+/* If a register holds an infinity, return it as a number or time ("kind"); else as it is. */
 static CvgSlice
 as_kind(CvgSlice reg, CvgExtremumKind kind)
 {
@@ -77,7 +77,7 @@ cvg_extremum_assigned(CvgSlice old, CvgSlice new)
 	new = cvg_extremum_like(new, old);
 	kind = cvg_extremum_get(new).kind;
 
-	/* an infinity that a column began with does not fix its kind, if a merge gets rid of it */
+	/* an infinity in the column may be of the other kind, if the new value replaces it */
 	if (kind != CVG_EXTREMUM_EMPTY &&
 		(infinite_sign(cvg_extremum_get(old)) == 0 || cvg_crdt_compare(old, new) != CVG_BEFORE))
 		(void) get_kind(old, kind, &empty);

@@ -15,3 +15,7 @@ COMMENT ON TYPE converge.gcounter IS
 -- As a number
 
 @counter_as_number type=gcounter
+
+-- A gcounter cannot count down, so its - only computes.
+
+@arithmetic_operator op=- function=gcounter_minus_int8 left=converge.gcounter right=int8 returns=int8

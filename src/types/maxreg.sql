@@ -2,7 +2,7 @@
  * Type converge.maxreg: the largest number or time seen.
  */
 
-@crdt type=maxreg what=values in="STABLE STRICT PARALLEL SAFE"
+@crdt type=maxreg what=values in="IMMUTABLE STRICT PARALLEL SAFE"
 COMMENT ON TYPE converge.maxreg IS
 	'largest number or time seen, as in 42.5 or 2024-02-29T12:00:00Z';
 

@@ -2,7 +2,7 @@
  * Type converge.minreg: the smallest number or time seen.
  */
 
-@crdt type=minreg what=values in="STABLE STRICT PARALLEL SAFE"
+@crdt type=minreg what=values in="IMMUTABLE STRICT PARALLEL SAFE"
 COMMENT ON TYPE converge.minreg IS
 	'smallest number or time seen, as in 42.5 or 2024-02-29T12:00:00Z';
 

@@ -240,4 +240,3 @@ COMMENT ON OPERATOR FAMILY converge.ormap_gin_ops USING gin IS
 -- Further casts
 
 @cast_from_text_of type=ormap p=json
-@cast_to_json type=ormap

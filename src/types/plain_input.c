@@ -6,14 +6,18 @@
  * We know no syntax here.  The plain type's own input or receive function reads the value, so every
  * spelling that the server accepts means the same for us, under the same settings.
  *
- * An extremum has two plain types.  What can be a numeric is one, and all else a timestamptz.
+ * An extremum (maxreg or minreg) has two plain types.  Its input is read as a numeric if possible,
+ * and otherwise as a timestamptz.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "catalog/pg_type.h"
+#include "nodes/nodeFuncs.h"
+#include "optimizer/optimizer.h"
 #include "utils/builtins.h"
+#include "utils/datetime.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
@@ -23,7 +27,7 @@
 #include "types/crdt_type.h"
 #include "types/plain_input.h"
 
-/* Return the plain type of one of ours; for an extremum, the first of the two. */
+/* Return the plain type of a CRDT type.  For an extremum that is numeric. */
 static Oid
 plain_type(const CvgCrdtOps *ops)
 {
@@ -40,7 +44,10 @@ plain_type(const CvgCrdtOps *ops)
 
 /* --- from a plain value to ours ------------------------------------------ */
 
-/* Append a new value that reads as a plain one.  CVG_E_MALFORMED if the type cannot hold that. */
+/*
+ * Append to "out" a new CRDT value whose content is "plain", a datum of the plain type "type".
+ * Returns CVG_E_MALFORMED if the CRDT type cannot hold that content.
+ */
 static CvgStatus
 build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgBuf *out)
 {
@@ -75,7 +82,7 @@ build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgBuf *out)
 	}
 }
 
-/* Return a sentence on the plain values that a type cannot hold. */
+/* Return the error detail that says which plain values a CRDT type can hold. */
 static const char *
 describe_restriction(const CvgCrdtOps *ops)
 {
@@ -88,7 +95,10 @@ describe_restriction(const CvgCrdtOps *ops)
 	return "The value must be an object.";
 }
 
-/* Return the datum for a plain value, or report it.  text is the input, or NULL for bytes. */
+/*
+ * Convert a datum of the plain type to the CRDT type, or report why that cannot be done.  "text" is
+ * the input for the error message, or NULL if the input was binary.
+ */
 static Datum
 convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *escontext)
 {
@@ -108,9 +118,11 @@ convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *es
 /* --- text ---------------------------------------------------------------- */
 
 /*
- * Before PostgreSQL 16, an input function can only object by raising an error.  We catch it without
- * a subtransaction, which a parallel worker could not start.  That is safe because the functions of
- * our plain types hold nothing but memory when they find fault with a text.
+ * Call the input function of a built-in type, and return its error if the text is invalid.
+ *
+ * Before PostgreSQL 16, an input function has no way to report an error but to raise it.  We catch
+ * it without a subtransaction, which a parallel worker could not start.  That is safe because the
+ * functions of our plain types hold nothing but memory when they reject a text.
  */
 ErrorData *
 cvg_try_input(Oid type, char *text, Datum *value)
@@ -142,6 +154,7 @@ cvg_try_input(Oid type, char *text, Datum *value)
 	return error;
 }
 
+/* Is the error about the syntax of a text, and not about the range of its value? */
 static bool
 is_syntax_error(const ErrorData *error)
 {
@@ -150,8 +163,9 @@ is_syntax_error(const ErrorData *error)
 }
 
 /*
- * Report a text that is neither a state nor a plain value.  It was meant as a state if it has a
- * dot, or if the syntax of one was right.
+ * Report a text that is neither a state nor a plain value, with the more helpful of the two errors.
+ * We assume that a state was meant if the text has an "@", as in "london@5", or if it has the
+ * syntax of a state and only its content is wrong.
  */
 static void
 report_neither(const CvgCrdtOps *ops, const char *text, const CvgError *as_state,
@@ -199,6 +213,94 @@ cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state,
 		return convert(ops, type, plain, text, escontext);
 	report_neither(ops, text, as_state, error, escontext);
 	return (Datum) 0;
+}
+
+/* --- times that depend on the session ------------------------------------ */
+
+/*
+ * The input functions of maxreg and minreg, and their comparisons with a text, are immutable, and
+ * indexes and generated columns rely on that.  But what '2026-03-01' or 'today' means depends on
+ * the session.  So we refuse such a time if its text comes from a column.  Literals, parameters and
+ * COPY are read once, before anything is stored, and may use any spelling.
+ */
+
+/* Is the text a date that begins with its year, followed by a time and an offset from UTC? */
+static bool
+is_iso_time_with_offset(const char *text)
+{
+	char		buffer[MAXDATELEN + MAXDATEFIELDS];
+	char	   *fields[MAXDATEFIELDS];
+	int			kinds[MAXDATEFIELDS];
+	int			nfields;
+	bool		has_offset = false;
+
+	if (ParseDateTime(text, buffer, sizeof(buffer), fields, kinds, MAXDATEFIELDS, &nfields) != 0 ||
+		nfields == 0 || kinds[0] != DTK_DATE || strspn(fields[0], "0123456789") < 4)
+		return false;
+	for (int i = 1; i < nfields; i++)
+	{
+		if (kinds[i] == DTK_TZ || strcmp(fields[i], "z") == 0 || strcmp(fields[i], "utc") == 0)
+			has_offset = true;
+		else if (kinds[i] != DTK_TIME && strcmp(fields[i], "t") != 0 &&
+				 strcmp(fields[i], "bc") != 0)
+			return false;
+	}
+	return has_offset;
+}
+
+bool
+cvg_extremum_text_is_mutable(char *text)
+{
+	CvgBuf		state = cvg_new_buf();
+	Datum		number;
+
+	return cvg_crdt_parse(&cvg_maxreg_ops, cvg_slice_cstring(text), &state, NULL) != CVG_OK &&
+		!is_iso_time_with_offset(text) && cvg_try_input(NUMERICOID, text, &number) != NULL;
+}
+
+bool
+cvg_call_reads_text_column(FunctionCallInfo fcinfo)
+{
+	Node	   *call = fcinfo->flinfo != NULL ? fcinfo->flinfo->fn_expr : NULL;
+	List	   *args = NIL;
+
+	if (call == NULL)
+		return false;
+	if (IsA(call, CoerceViaIO))
+	{
+		CoerceViaIO *cast = (CoerceViaIO *) call;
+
+		/* the cast of an array gets each element in a CaseTestExpr */
+		return contain_var_clause((Node *) cast->arg) ||
+			(IsA(cast->arg, CaseTestExpr) && cast->coerceformat == COERCE_EXPLICIT_CAST);
+	}
+	if (IsA(call, FuncExpr))
+		args = ((FuncExpr *) call)->args;
+	else if (IsA(call, OpExpr))
+		args = ((OpExpr *) call)->args;
+	foreach_ptr(Node, arg, args)
+	{
+		if ((exprType(arg) == TEXTOID || exprType(arg) == CSTRINGOID) && contain_var_clause(arg))
+			return true;
+	}
+	return false;
+}
+
+bool
+cvg_check_immutable_input(FunctionCallInfo fcinfo, CvgSlice value, char *text)
+{
+	Assert(cvg_is_extremum(value));
+	if (cvg_extremum_get(value).kind != CVG_EXTREMUM_TIME || !cvg_call_reads_text_column(fcinfo) ||
+		!cvg_extremum_text_is_mutable(text))
+		return true;
+	errsave(fcinfo->context,
+			(errcode(ERRCODE_INVALID_TEXT_REPRESENTATION),
+			 errmsg("cannot read time \"%s\" from a text column as type %s", text,
+					cvg_crdt_type_name(value)),
+			 errdetail("This conversion is immutable, so a time must be in ISO format and have an "
+					   "offset from UTC."),
+			 errhint("Cast the column to timestamptz first.")));
+	return false;
 }
 
 /* --- bytes --------------------------------------------------------------- */

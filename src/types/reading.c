@@ -24,7 +24,7 @@
 #include "nodes/supportnodes.h"
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
+#include "utils/fmgroids.h"
 #include "utils/timestamp.h"
 
 #include "core/crdt/document.h"
@@ -47,7 +47,10 @@ compare_readings(CvgSlice a, CvgSlice b)
 																  1;
 }
 
-/* Order the readings where one side is plain.  There an infinity is of the other side's kind. */
+/*
+ * Compare the contents of two values of which at least one is plain.  An infinite extremum counts
+ * as a number or as a time, whichever the other value is.
+ */
 static int
 compare_with_plain(CvgSlice a, CvgSlice b)
 {
@@ -189,48 +192,42 @@ compare_document(CvgSlice document, Datum text, bool *isnull)
 CVG_EQUALITY(document, text, compare_document);
 
 /*
- * The text is read as an extremum, and as a time if the register holds one and the text can be
- * both, such as 20260301.  An empty one compares as NULL.
+ * Compare a maxreg or minreg with a text, which is read as a value of the same type.  The result of
+ * the call is NULL if either is empty.
+ *
+ * A text such as 20260301 is both a number and a date.  It is read as a date if the register holds
+ * a time, unless it comes from a column: a date depends on the session's time zone.
  */
 static int
-compare_extremum(CvgSlice reg, Datum given, bool *isnull)
+compare_extremum(FunctionCallInfo fcinfo, CvgSlice reg, Datum given)
 {
 	char	   *str = TextDatumGetCString(given);
 	CvgSlice	other = cvg_datum_slice(cvg_crdt_from_text(cvg_crdt_ops_of(reg), str, NULL));
 	CvgExtremum e = cvg_extremum_get(reg);
 	Datum		time;
 
+	(void) cvg_check_immutable_input(fcinfo, other, str);
 	if (e.kind == CVG_EXTREMUM_TIME && cvg_extremum_get(other).kind == CVG_EXTREMUM_NUMBER &&
-		cvg_try_input(TIMESTAMPTZOID, str, &time) == NULL)
+		!cvg_call_reads_text_column(fcinfo) && cvg_try_input(TIMESTAMPTZOID, str, &time) == NULL)
 		return timestamp_cmp_internal(e.time, DatumGetTimestampTz(time));
-	*isnull = is_empty_extremum(reg) || is_empty_extremum(other);
+	fcinfo->isnull = is_empty_extremum(reg) || is_empty_extremum(other);
 	return compare_with_plain(reg, other);
 }
 
-CVG_ORDERING(extremum, text, compare_extremum);
+#define COMPARE_EXTREMUM(reg, given, isnull)	compare_extremum(fcinfo, reg, given)
 
-static Expr *
-cast_via_io(Expr *arg, Oid type)
-{
-	CoerceViaIO *cast = makeNode(CoerceViaIO);
-
-	cast->arg = arg;
-	cast->resulttype = type;
-	cast->resultcollid = get_typcollation(type);
-	cast->coerceformat = COERCE_EXPLICIT_CAST;
-	cast->location = -1;
-	return (Expr *) cast;
-}
+CVG_ORDERING(extremum, text, COMPARE_EXTREMUM);
 
 /*
- * Planner support of these comparisons.  They are immutable, since indexes have conditions such as
- * top > '5'.  But what '2026-03-01' or 'today' means depends on the session.  So a constant that is
- * no text form is passed through the type's input function, which makes the expression stable.
+ * Planner support for these comparisons: make the call stable if its text is a constant whose
+ * meaning depends on the session, such as '2026-03-01' or 'today'.
+ *
+ * The functions are immutable, since indexes have conditions such as top > '5'.  Passing the
+ * constant through concat(), which is stable, keeps it out of such conditions.
  */
 CVG_FUNCTION(extremum_text_support)
 {
 	SupportRequestSimplify *request = (SupportRequestSimplify *) PG_GETARG_POINTER(0);
-	CvgBuf		state = cvg_new_buf();
 	FuncExpr   *call;
 	Const	   *given;
 	int			at;
@@ -240,13 +237,12 @@ CVG_FUNCTION(extremum_text_support)
 	at = exprType(linitial(request->fcall->args)) == TEXTOID ? 0 : 1;
 	given = list_nth(request->fcall->args, at);
 	if (!IsA(given, Const) || given->consttype != TEXTOID || given->constisnull ||
-		cvg_crdt_parse(&cvg_maxreg_ops, cvg_datum_slice(given->constvalue), &state, NULL) == CVG_OK)
+		!cvg_extremum_text_is_mutable(TextDatumGetCString(given->constvalue)))
 		PG_RETURN_POINTER(NULL);
 	call = (FuncExpr *) copyObjectImpl(request->fcall);
 	lfirst(list_nth_cell(call->args, at)) =
-		cast_via_io(cast_via_io((Expr *) given,
-								getBaseType(exprType(list_nth(call->args, 1 - at)))),
-					TEXTOID);
+		makeFuncExpr(F_CONCAT, TEXTOID, list_make1(given), given->constcollid, given->constcollid,
+					 COERCE_EXPLICIT_CALL);
 	PG_RETURN_POINTER(call);
 }
 

@@ -131,7 +131,6 @@ CVG_FUNCTION(check_merge)
 	char	   *samples = text_to_cstring(PG_GETARG_TEXT_PP(1));
 	Oid			table = row_function_table(name);
 	List	   *statements = pg_parse_query(samples);
-	int			nest = 0;
 	char	   *sql;
 
 	/* the text becomes a subquery; if it is a valid query by itself, it cannot close the parentheses around it */
@@ -141,13 +140,11 @@ CVG_FUNCTION(check_merge)
 				 errmsg("\"%s\" is not a single query", samples)));
 	sql = OidIsValid(table) ? row_check(table, f, samples) : psprintf(value_query, samples, f);
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
-	cvg_pin_json_states(&nest);
 	SPI_connect();
 	if (SPI_execute(sql, true, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not test the merge function");
 	for (uint64 i = 0; i < SPI_processed; i++)
 		cvg_put_row(fcinfo, cvg_col_text(cvg_sql_text(i, 1)), cvg_col_text(cvg_sql_text(i, 2)));
 	SPI_finish();
-	cvg_codec_leave(nest);
 	return (Datum) 0;
 }

@@ -67,11 +67,16 @@ typedef enum CvgSuspendable
 	CVG_REPLICATE_FOLLOW_UP = 1 << 9,
 
 	/*
-	 * Texts of types that merge are written and read with plain values in mind, so that [] is a
-	 * JSON array (types/crdt_io.c).  Suspended for what travels between nodes, which stays the
-	 * same in all releases.
+	 * [] is read as a JSON array for an mvreg, and an unquoted NULL as a null for a gset
+	 * (types/crdt_io.c).  Suspended, they mean what they meant before 0.6.0.
 	 */
-	CVG_PLAIN_TEXTS = 1 << 10
+	CVG_PLAIN_LITERALS = 1 << 10,
+
+	/*
+	 * The states that those two texts used to stand for are printed in another way.  Suspended for
+	 * values that travel between nodes, whose bytes must be the same in all releases.
+	 */
+	CVG_UNAMBIGUOUS_OUTPUT = 1 << 11
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */

@@ -13,7 +13,7 @@
 #include "core/base/base.h"
 
 /* A command as its origin issued it.  Strings live in the context it was read into. */
-#define CVG_COMMAND_SETTINGS	18
+#define CVG_COMMAND_SETTINGS	19
 typedef struct CvgCommand
 {
 	const char *id;

@@ -16,7 +16,6 @@
 #include "node/backend/worker_xact.h"
 #include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
-#include "node/guc.h"
 #include "optimizer/cost.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -89,12 +88,6 @@ cvg_pin_input_formats(int *nestlevel)
 }
 
 void
-cvg_pin_json_states(int *nestlevel)
-{
-	cvg_pin_setting(nestlevel, !cvg_plain_json, "converge.plain_json", "off");
-}
-
-void
 cvg_pin_formats(int *nestlevel)
 {
 	cvg_pin_input_formats(nestlevel);
@@ -102,7 +95,6 @@ cvg_pin_formats(int *nestlevel)
 	cvg_pin_setting(nestlevel, IntervalStyle == INTSTYLE_POSTGRES, "intervalstyle", "postgres");
 	cvg_pin_setting(nestlevel, extra_float_digits == 1, "extra_float_digits", "1");
 	cvg_pin_setting(nestlevel, bytea_output == BYTEA_OUTPUT_HEX, "bytea_output", "hex");
-	cvg_pin_json_states(nestlevel);
 	cvg_pin_setting(nestlevel, !quote_all_identifiers, "quote_all_identifiers", "off");
 	cvg_pin_setting(nestlevel,
 					session_timezone != NULL && strcmp(pg_get_timezone_name(session_timezone), "UTC") == 0,

@@ -34,13 +34,10 @@ extern void cvg_pin_path(int *nestlevel);
 extern void cvg_pin_formats(int *nestlevel);
 extern void cvg_pin_input_formats(int *nestlevel);
 
-/* Make JSON keep the states of types that merge, so that a row can be rebuilt from it. */
-extern void cvg_pin_json_states(int *nestlevel);
-
 /* Is search_path our own, without any schema of users? */
 extern bool cvg_path_is_pinned(void);
 
-/* Has the session the settings that every script of pg_dump starts by making? */
+/* Are search_path and check_function_bodies set as at the start of every script of pg_dump? */
 extern bool cvg_has_dump_settings(void);
 
 /* Start a transaction with a snapshot and connect to SPI; cvg_sql_end() commits it. */

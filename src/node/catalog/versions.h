@@ -52,6 +52,9 @@
 /* The first release that respects converge.id_share_range. */
 #define CVG_RELEASE_SHARE_RANGES	CVG_RELEASE(0, 6, 0)
 
+/* The first release that reads [] for an mvreg as a JSON array (types/crdt_io.c). */
+#define CVG_RELEASE_PLAIN_LITERALS	CVG_RELEASE(0, 6, 0)
+
 /*
  * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is
  * set to one that is older or unknown.  Removed members do not count; an absent one counts with its

@@ -17,9 +17,11 @@
 #include "access/xact.h"
 #include "catalog/namespace.h"
 #include "common/keywords.h"
+#include "node/catalog/sql.h"
 #include "parser/scanner.h"
 #include "schema/run/run_command.h"
 #include "tcop/tcopprot.h"
+#include "types/crdt_type.h"
 #include "utils/builtins.h"
 #include "utils/formatting.h"
 #include "utils/lsyscache.h"
@@ -44,11 +46,15 @@ static const char *const new_table_settings[] = {
 	[CVG_NEW_TABLE_LOCAL] = "new_table=local"
 };
 
-/* The last place has this, and a TimestampTz.  Nodes before 0.6.0 ignore it. */
+/*
+ * Then come the issuer's time, as a TimestampTz, and a setting.  Nodes before 0.6.0 have neither.
+ */
 #define TIME_SETTING	"now="
 #define TIME_PLACE		(lengthof(setting_names) + 1)
+#define LITERALS_NAME	"converge.legacy_literals"
+#define LITERALS_PLACE	(TIME_PLACE + 1)
 
-StaticAssertDecl(TIME_PLACE + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
+StaticAssertDecl(LITERALS_PLACE + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
 
 /* The effective search path, because "$user" means something else on another node. */
 static char *
@@ -76,13 +82,14 @@ cvg_command_settings(char **settings, CvgNewTable new_table)
 							   GetConfigOption(setting_names[i], false, false));
 	settings[lengthof(setting_names)] = pstrdup(new_table_settings[new_table]);
 	settings[TIME_PLACE] = pstrdup("");
+	settings[LITERALS_PLACE] = psprintf(LITERALS_NAME "=%s",
+										cvg_reads_legacy_literals() ? "on" : "off");
 }
 
 void
-cvg_command_set_time(CvgCommand *command)
+cvg_command_set_time(CvgCommand *command, TimestampTz time)
 {
-	command->settings[TIME_PLACE] = psprintf(TIME_SETTING INT64_FORMAT,
-											 GetCurrentTransactionStartTimestamp());
+	command->settings[TIME_PLACE] = psprintf(TIME_SETTING INT64_FORMAT, time);
 }
 
 static bool
@@ -91,7 +98,10 @@ is_letter(char c)
 	return isalpha((unsigned char) c) || c == '_';
 }
 
-/* Such a word may also be in an array, a range or a row, but it is no call. */
+/*
+ * Does the text have a word that stands for the current time in a literal?  The word may be inside
+ * of an array, a range or a row, so we look at all of the text, except for calls such as now().
+ */
 bool
 cvg_names_the_time(const char *text)
 {
@@ -111,8 +121,12 @@ cvg_names_the_time(const char *text)
 }
 
 /*
- * Other commands keep our time, since rows that were written later must pass a CHECK (at <= now()).
- * The partitions in a CREATE SCHEMA have no parent before it runs, so their bounds are not fixed.
+ * Return the time that "now" is to mean while a received command runs.
+ *
+ * That is the issuer's time if the command may store a value of it: in a literal, in the rows of a
+ * query, or in a partition bound within CREATE SCHEMA, which fixed_text.c cannot compute ahead.
+ * Other commands run at this node's time, since rows that were written after the command was issued
+ * must pass a new CHECK (at <= now()).
  */
 TimestampTz
 cvg_command_time(const CvgCommand *command, Node *stmt)
@@ -128,17 +142,24 @@ cvg_command_time(const CvgCommand *command, Node *stmt)
 }
 
 /*
- * This is how a parallel worker gets the time of its leader, and the server asserts that it is one.
+ * Set the start time of the current transaction, and return the former one.
+ *
+ * now() and the input of 'now' read a static variable of xact.c, with no hook on the way.  Its only
+ * setter is the one with which a parallel worker adopts the time of its leader.  That function does
+ * nothing but two assignments, and asserts that it runs in such a worker.  So we claim to be one
+ * for that call, during which nothing can raise an error or handle an interrupt.
  */
 TimestampTz
 cvg_set_transaction_time(TimestampTz time)
 {
 	TimestampTz former = GetCurrentTransactionStartTimestamp();
-	int			number = ParallelWorkerNumber;
+	int			worker_number = ParallelWorkerNumber;
 
+	if (time == former)
+		return former;
 	ParallelWorkerNumber = 0;
 	SetParallelStartTimestamps(time, GetCurrentStatementStartTimestamp());
-	ParallelWorkerNumber = number;
+	ParallelWorkerNumber = worker_number;
 	return former;
 }
 
@@ -278,6 +299,7 @@ int
 cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
+	bool		legacy = strcmp(command->settings[LITERALS_PLACE], LITERALS_NAME "=off") != 0;
 
 	for (int i = 0; i < lengthof(setting_names); i++)
 	{
@@ -291,5 +313,10 @@ cvg_command_enter(const CvgCommand *command)
 	set_option("check_function_bodies", "off");
 	set_option("session_replication_role", "origin");
 	set_option("lock_timeout", LOCK_TIMEOUT);
+
+	/* an empty search_path in quotes keeps these settings from being taken for those of a dump */
+	set_option(LITERALS_NAME, legacy ? "on" : "off");
+	if (!legacy && cvg_has_dump_settings())
+		set_option("search_path", "\"\"");
 	return nest;
 }

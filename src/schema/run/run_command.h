@@ -28,16 +28,16 @@ typedef enum CvgNewTable
 /* This session's settings that the meaning of a command depends on, palloc'ed. */
 extern void cvg_command_settings(char **settings, CvgNewTable new_table);
 
-/* Add the time of this transaction to a command's settings. */
-extern void cvg_command_set_time(CvgCommand *command);
+/* Record in a command's settings which time "now" has meant for its issuer. */
+extern void cvg_command_set_time(CvgCommand *command, TimestampTz time);
 
 /* May the text have a literal, such as 'now', whose value depends on the time? */
 extern bool cvg_names_the_time(const char *text);
 
-/* The time that is "now" for a command's statement: that of its node's transaction, or of ours. */
+/* Return the time that "now" means in a received command: the issuer's, or this transaction's. */
 extern TimestampTz cvg_command_time(const CvgCommand *command, Node *stmt);
 
-/* Make this the start of the current transaction.  Returns the former one. */
+/* Set the time that now() returns in the current transaction.  Returns the former one. */
 extern TimestampTz cvg_set_transaction_time(TimestampTz time);
 
 /* What a command's settings say about its new table. */

@@ -9,10 +9,14 @@
 
 #include "access/xact.h"
 #include "commands/extension.h"
+#include "node/backend/scope.h"
+#include "node/catalog/versions.h"
 #include "schema/ddl/ddl.h"
 #include "schema/send/fixed_text.h"
 #include "schema/send/issue_command.h"
+#include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
+#include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
 /* Replicate the command's new tables, as our event trigger would at its end. */
@@ -57,7 +61,7 @@ cvg_command_before_trigger(void)
 
 /* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
 static void
-run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
+run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 {
 	CvgOutgoing   *outer = cvg_outgoing;
 	bool		explained = u != NULL && IsA(u->statement->utilityStmt, ExplainStmt);
@@ -90,6 +94,24 @@ run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	PG_END_TRY();
 	if (cvg_extension_exists())
 		cvg_outgoing_finish(c);
+}
+
+/*
+ * Call run_and_send().  While some node runs a release before 0.6.0, a command that is to be sent
+ * reads the literals of CRDTs as that node will (types/crdt_io.c), so that all get the same values.
+ */
+static void
+run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
+{
+	char		laggard[CVG_NAME_LEN];
+	bool		has_older_node = c->why_local == NULL && cvg_has_other_nodes() &&
+		!cvg_known_nodes_run(cvg_db(), CVG_RELEASE_PLAIN_LITERALS, laggard);
+
+	CVG_SUSPEND(has_older_node ? CVG_PLAIN_LITERALS : 0);
+	{
+		run_and_send(c, u, raw);
+	}
+	CVG_END_SCOPE();
 }
 
 /* Where the statement begins in the query string. */

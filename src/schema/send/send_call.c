@@ -47,6 +47,12 @@ cvg_sends_commands(void)
 const char *
 cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 {
+	return cvg_send_text_at(text, role, new_table, GetCurrentTransactionStartTimestamp());
+}
+
+const char *
+cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz time)
+{
 	CvgDb	   *db = cvg_db();
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
@@ -58,7 +64,7 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
 	cvg_truncated_make_final();
-	cvg_command_set_time(&sent);
+	cvg_command_set_time(&sent, time);
 	cvg_command_write(&sent);
 	cvg_command_note(sent.id, NULL);
 	cvg_step_sent(sent.id, text);

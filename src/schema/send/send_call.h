@@ -20,6 +20,10 @@ extern bool cvg_sends_commands(void);
 /* Add a command of the given role to this transaction's log entry, and return its id. */
 extern const char *cvg_send_text(const char *text, Oid role, CvgNewTable new_table);
 
+/* Likewise, for a command that has read literals such as 'now' at the given time. */
+extern const char *cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table,
+									TimestampTz time);
+
 /* Call this before a table is replicated: it tells the other nodes if it replaces a dropped one. */
 extern void cvg_announce_new_table(Oid relid);
 

@@ -83,15 +83,13 @@ static void
 send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 {
 	ListCell   *lc;
-	TimestampTz now;
 
 	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
 		c->objection = find_objection(c);
 
 	/* with CONCURRENTLY, this is not the transaction that has read the command's literals */
-	now = cvg_set_transaction_time(c->began);
-	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
-	(void) cvg_set_transaction_time(now);
+	c->id = cvg_send_text_at(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table,
+							 c->began);
 	for_each_from(lc, texts, 1)
 		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
 }

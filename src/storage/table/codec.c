@@ -268,12 +268,13 @@ put_datum(CvgCodec *codec, Datum value, CvgBuf *out)
 	}
 }
 
+/* Return the text of a value.  CRDTs inside of it are printed as in every release. */
 static char *
 output_text(CvgCodec *codec, Datum value)
 {
 	char	   *str;
 
-	CVG_SUSPEND(CVG_PLAIN_TEXTS);
+	CVG_SUSPEND(CVG_UNAMBIGUOUS_OUTPUT);
 	{
 		str = OutputFunctionCall(&codec->out, value);
 	}
@@ -475,12 +476,13 @@ enter_domains(Oid type)
 	return nestlevel;
 }
 
+/* Read the text of a value.  If the type travels as text, output_text() has written it. */
 static Datum
 input_text(CvgCodec *codec, const char *str)
 {
 	Datum		value;
 
-	CVG_SUSPEND(codec->text ? CVG_PLAIN_TEXTS : 0);
+	CVG_SUSPEND(codec->text ? CVG_PLAIN_LITERALS : 0);
 	{
 		value = InputFunctionCall(&codec->in_text, unconstify(char *, str), codec->ioparam, codec->typmod);
 	}

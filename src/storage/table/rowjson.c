@@ -53,7 +53,6 @@ build_object(List *members)
 
 	if (n == 0)
 		return (Datum) 0;
-	cvg_pin_json_states(&nest);
 	fmgr_info(F_JSONB_BUILD_OBJECT_ANY, &flinfo);
 	fmgr_info_set_expr((Node *) makeFuncExpr(F_JSONB_BUILD_OBJECT_ANY, JSONBOID, members,
 											 InvalidOid, InvalidOid, COERCE_EXPLICIT_CALL),

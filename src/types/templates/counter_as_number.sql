@@ -1,9 +1,10 @@
 -- A counter in the place of a bigint.
 --
--- With the counter on their left, + and - are updates.  They have only their operator for bigint,
--- since with any other the server would take "hits + $1" to mean something else.
+-- With the counter on their left and an integer on their right, + and - are updates.  They must
+-- remain the only such operators that name the counter's type: with a second one, "hits + $1" would
+-- be ambiguous.  See operand_type.sql for other operands.
 
-@number via=int8 c=counter final=numeric_poly
+@number via=int8 c=counter value=counter_value final=numeric_poly
 @counter_extreme name=min which=smaller
 @counter_extreme name=max which=larger
 
@@ -11,7 +12,6 @@
 @cast_from via=int8 p=numeric
 @cast_from via=int8 p=float4
 @cast_from via=int8 p=float8
-@cast_to_json
 
 @counter_arithmetic op=* name=times
 @counter_arithmetic op=/ name=div

@@ -1,6 +1,4 @@
 -- The {largest} value seen.
---
--- It has no cast to json, because json_object_agg() refuses a type with one as a key.
 
 CREATE FUNCTION converge.{type}(numeric) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', '{type}_from_numeric' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
@@ -79,7 +77,7 @@ COMMENT ON CAST (timestamp with time zone AS converge.{type}) IS
 @cast_from_text_of p=float8
 @cast_to via=numeric p=int8
 
-@number via=numeric c=extremum final=numeric
+@number via=numeric c=extremum value=extremum_to_numeric final=numeric
 @arithmetic op=+ name=plus p=numeric returns=numeric
 @arithmetic op=- name=minus p=numeric returns=numeric
 @arithmetic op=* name=times p=numeric returns=numeric

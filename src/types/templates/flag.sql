@@ -29,5 +29,3 @@ CREATE CAST (boolean AS converge.{type})
 	WITH FUNCTION converge.{type}(boolean) AS ASSIGNMENT;
 COMMENT ON CAST (boolean AS converge.{type}) IS
 	'a new flag, enabled or disabled by this node';
-
-@cast_to_json

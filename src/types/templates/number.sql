@@ -1,8 +1,10 @@
--- What counters and extrema have as numbers of the plain type {via}.  {c}: of the C functions.
+-- The casts, aggregates and negation that make a counter or an extremum act like its plain type
+-- {via}.  {c}: the prefix of its C functions.
 --
--- There is no implicit cast, which would make "hits + 1" and "hits = 5" ambiguous.  Nor are
--- functions like abs() and stddev() overloaded: beside ours, abs($1) would no longer be resolved.
+-- There is no implicit cast to {via}, which would make "hits + 1" and "hits = 5" ambiguous.
+-- {value}: the C function that returns the value.
 
+@cast_to_operand
 @cast_to p=int2
 @cast_to p=int4
 @cast_to p=float4

@@ -37,4 +37,3 @@ COMMENT ON CAST (jsonb AS converge.{type}) IS
 	'a new register, with this value written by this node';
 
 @cast_from_text_of p=json
-@cast_to_json

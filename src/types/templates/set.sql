@@ -259,4 +259,3 @@ COMMENT ON OPERATOR FAMILY converge.{type}_gin_ops USING gin IS
 @with_sets name=overlaps op=&&
 
 @cast_from via=text[] p=_varchar
-@cast_to_json

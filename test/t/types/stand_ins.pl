@@ -173,9 +173,11 @@ $g->converged_ok('the other node has all that was assigned', map { $_->{table} }
 my @operands = ('3', '(-7)::int2', '5000000000', '1.5', '0', q{'3'}, 'NULL::int');
 my @of_numbers = (
 	(map { my $op = $_; map { ("v $op $_", "$_ $op v") } @operands } qw(* / %)),
-	'100 - v', '5000000000 + v', '-v', (map { "v::$_" } qw(int2 int4 int8 numeric float4 float8)),
+	'100 - v', '5000000000 + v', '-v', 'abs(v)', 'v - v', 'v + v', 'v + 0.5', '0.5 - v',
+	(map { ("v $_ 1.5", "0.0 $_ v") } qw(= <> < <= > >=)), (map { "v::$_" } qw(int2 int4 int8 numeric float4 float8)),
 	(map { ("$_(v) OVER ()", "$_(v) OVER (ORDER BY id ROWS 2 PRECEDING)", "$_(v) FILTER (WHERE false) OVER ()") } qw(sum avg)));
-my @of_counters = (@of_numbers, 'v * v', 'v / v', 'v * 0.5::float8', '1::float4 / v', 'min(v) OVER ()', 'max(v) OVER (ORDER BY id)');
+my @of_counters = (@of_numbers, 'v * v', 'v / v', 'v * 0.5::float8', '1::float4 / v', 'v - 0.5::float8', 'v > 0.5::float4',
+	'min(v) OVER ()', 'max(v) OVER (ORDER BY id)');
 
 for my $t (grep { $_->{plain} =~ /^(int8|numeric)$/ } @types)
 {
@@ -199,21 +201,28 @@ for my $t (grep { $_->{plain} =~ /^(int8|numeric)$/ } @types)
 	like($a->sql("$parallel EXPLAIN ${totals}ours_$type"), qr/Partial Aggregate/, "$type is summed in parallel");
 	is($a->sql("$parallel ${totals}ours_$type"), $a->sql("${totals}plain_$type"), 'to the same totals');
 }
+is($a->sql(q{SELECT p - g, (p + g) / 2, p / g, g - 5, top - low, coalesce(NULL::converge.pncounter, '0')::int
+	FROM (SELECT 7::converge.pncounter p, 2::converge.gcounter g, 2.5::converge.maxreg top, 1::converge.minreg low) x}),
+	'5|4|3|-3|1.5|0', 'different types compute with each other');
 is($a->sql(q{SELECT sum(v), avg(v)::int FROM (VALUES (converge.maxreg()), ('4')) t(v)}), '4|4', 'an empty register counts as NULL');
 is($a->sql(q{TRUNCATE judge.ours_pncounter; INSERT INTO judge.ours_pncounter VALUES (1, 5::int2), (2, 2.5), (3, 3.5::float8);
 	UPDATE judge.ours_pncounter SET v = v * 1.5; SELECT array_agg(v::int ORDER BY id) FROM judge.ours_pncounter}),
 	'{8,5,6}', 'other numbers are rounded into a counter as into a bigint');
 
 # --- JSON ---------------------------------------------------------------------------------------
-for my $t (grep { $_->{type} !~ /^m(ax|in)reg/ } @types)
+for my $t (@types)
 {
 	my ($plain, $table) = @$t{qw(plain table)};
-	my $count = "SELECT bool_and(%s) FROM $table t WHERE c::$plain IS NOT NULL;";
-	is($a->sql(sprintf "$count SET converge.plain_json = on; $count",
-			"to_json(c)::text = to_json(format('%s', c))::text AND c::json::jsonb = to_jsonb(c::$plain)",
-			"to_json(c)::jsonb = to_jsonb(c::$plain) AND to_jsonb(t) -> 'c' = to_jsonb(c::$plain)"),
-		"t\nt", "$table: JSON has the state, or the plain value on request");
+
+	# an infinity is spelled as a number or as a time, whichever the register took it for
+	my $same = "converge.plain_json(c)::jsonb = to_jsonb(c::$plain)" . ($plain =~ /numeric|timestamptz/ ? q{ OR c::text ~* 'inf'} : '');
+	is($a->sql(qq{SELECT bool_and(to_json(c)::text = to_json(format('%s', c))::text), bool_and($same),
+			bool_and(converge.plain_json(t)::jsonb -> 'c' = converge.plain_json(c)::jsonb) FROM $table t WHERE c::$plain IS NOT NULL}),
+		't|t|t', "$table: to_json() has the state, and plain_json() the plain value");
 }
+is($a->sql(q{CREATE DOMAIN judge.hits AS converge.pncounter; SELECT converge.plain_json(x) FROM
+	(SELECT 5::judge.hits "a""b", '{{1},{NULL}}'::converge.gcounter[] grid, ARRAY[ROW(converge.lwwreg(), 'x'::text)] rows, NULL::int n) x}),
+	'{"a\\"b":5,"grid":[[1],[null]],"rows":[{"f1":null,"f2":"x"}],"n":null}', 'also within domains, arrays and rows');
 
 # --- states that are assigned -------------------------------------------------------------------
 $g->all(q{CREATE TABLE own (id int PRIMARY KEY, n converge.pncounter, l converge.lwwreg, m converge.mvreg, s converge.twopset,
@@ -246,9 +255,24 @@ is($a->sql(q{SELECT top > '2026-02-28', top < '20260302', top <= '1 March 2026',
 $a->runs_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01T00:00:00Z'}, 'an index may depend on a text form');
 $a->fails_ok(q{CREATE INDEX ON own (id) WHERE top > '2026-01-01'}, '42P17', qr/IMMUTABLE/, 'but not on the time zone');
 
-$a->sql('DELETE FROM own WHERE id = 2');
-like($a->sql(q{SET converge.plain_json = on; SELECT converge.show_row(relid, image) ->> 'n' FROM converge.tombstones WHERE relid = 'own'::regclass}),
-	qr/^6 \{a /m, 'our own JSON of a row keeps its states in any session');
+$a->sql(q{CREATE TABLE judge.times (s text, top converge.maxreg GENERATED ALWAYS AS (s::converge.maxreg) STORED)});
+$a->runs_ok(q{INSERT INTO judge.times VALUES ('1e3'), ('2026-03-01 10:00+01'), ('2026-03-01T10:00:00.5Z'), ('infinity')},
+	'a text column is cast to a maxreg if it means the same in all sessions');
+$a->fails_ok($_, '22P02', qr/cannot read time .* from a text column/, "and not otherwise: $_")
+  for (map { "INSERT INTO judge.times VALUES ('$_')" } '2026-03-01 10:00', '01/03/2026 10:00+01', '2026-03-01 10:00 IST', 'today'),
+  q{SELECT top > day FROM own, unnest('{2026-03-01}'::text[]) u(day)},
+  q{SELECT s::converge.maxreg[] FROM (VALUES (ARRAY['now']), (NULL)) v(s)};
+
+# --- literals that meant something else before 0.6.0 ----------------------------------------------
+is($a->sql(q{SET converge.legacy_literals = on; SELECT '[]'::converge.mvreg::jsonb IS NULL, '{NULL}'::converge.gset::text[]}),
+	't|{"NULL"}', 'a setting brings back their old meaning');
+$a->as_owner->sql(q{CREATE TABLE defaults (id int PRIMARY KEY, a converge.mvreg DEFAULT '[]');
+	SET search_path = ''; ALTER TABLE public.defaults ADD b converge.mvreg DEFAULT '[]';
+	SET converge.legacy_literals = on; ALTER TABLE public.defaults ADD c converge.mvreg DEFAULT '[]'});
+$g->wait_converged;
+is($_->sql('BEGIN; INSERT INTO defaults VALUES (1) RETURNING a::jsonb, b::jsonb, c::jsonb; ROLLBACK'), '[]|[]|',
+	'in a command they mean what they meant for its issuer, on node ' . $_->name)
+  for $a, $b;
 
 $a->sql(q{CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter); INSERT INTO judge.late VALUES (1, 5)});
 $b->sql(q{CREATE SCHEMA judge; CREATE TABLE judge.late (id int PRIMARY KEY, n converge.pncounter)});

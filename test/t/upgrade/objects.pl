@@ -1,5 +1,6 @@
 # A database of an older version, updated, has the same objects as a new one:
-# definitions, rights, comments, what pg_dump takes along.
+# definitions, rights, comments, what pg_dump takes along.  And no released object loses a property
+# that the indexes, views and queries of users may depend on.
 use strict;
 use warnings;
 use Converge;
@@ -67,7 +68,8 @@ sub objects
 
 my @new = objects('new', 'CREATE EXTENSION pg_converge');
 cmp_ok(scalar(@new), '>', 500, 'a new database has all objects');
-for my $old ('0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0')
+my @releases = qw(0.1.0 0.2.0 0.3.0 0.4.0 0.5.0);
+for my $old (@releases)
 {
 	my @updated = objects('updated_' . $old =~ tr/.//dr,
 		"CREATE EXTENSION pg_converge VERSION '$old'", 'ALTER EXTENSION pg_converge UPDATE');
@@ -78,6 +80,33 @@ for my $old ('0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0')
 	is("@missing[0 .. ($#missing < 9 ? $#missing : 9)]", '', "after an update from $old nothing is missing");
 	is("@other[0 .. ($#other < 9 ? $#other : 9)]", '', "after an update from $old nothing differs or is left over");
 }
+
+# --- what the last release has promised --------------------------------------------------------
+# A line for each property.  An immutable function also counts as stable: to promise more is no break.
+# Parallel safety affects only plans, and only the server can call a function that takes "internal".
+my $promises = <<'SQL';
+SET search_path = pg_catalog;
+SET enable_nestloop = off;
+SET jit = off;
+WITH member AS (SELECT classid, objid FROM pg_depend d JOIN pg_extension e ON refobjid = e.oid
+	WHERE refclassid = 'pg_extension'::regclass AND deptype = 'e' AND extname = 'pg_converge'),
+promise AS MATERIALIZED (
+	SELECT tableoid, oid, unnest(ARRAY['returns ' || pg_get_function_result(oid), 'strict: ' || proisstrict,
+		CASE WHEN provolatile = 'i' THEN 'immutable' END, CASE WHEN provolatile <> 'v' THEN 'stable' END]) what
+	FROM pg_proc WHERE oid >= 16384 AND 'internal'::regtype <> ALL (proargtypes) AND obj_description(oid, 'pg_proc') !~ '^internal'
+	UNION ALL SELECT tableoid, oid, concat_ws(' ', oprcode::regprocedure, oprcanhash, oprcanmerge) FROM pg_operator
+	UNION ALL SELECT tableoid, oid, concat_ws(' ', castfunc::regprocedure, castcontext, castmethod) FROM pg_cast
+	UNION ALL SELECT tableoid, oid, 'category ' || typcategory::text FROM pg_type
+	UNION ALL SELECT tableoid, oid, 'may be a key in JSON' FROM pg_type t
+	WHERE NOT EXISTS (SELECT FROM pg_cast WHERE castsource = t.oid AND casttarget = 'json'::regtype))
+SELECT pg_describe_object(classid, objid, 0) || ': ' || what FROM member JOIN promise ON (classid, objid) = (tableoid, oid)
+WHERE what IS NOT NULL
+SQL
+$server->safe_psql('postgres', 'CREATE DATABASE released');
+my @promised = split /\n/, $server->safe_psql('released', "CREATE EXTENSION pg_converge VERSION '$releases[-1]'; $promises");
+my %kept = map { $_ => 1 } split /\n/, $server->safe_psql('new', $promises);
+cmp_ok(scalar(grep { /: immutable$/ } @promised), '>', 300, "many functions of $releases[-1] are immutable");
+is(join("\n", grep { !$kept{$_} } @promised), '', 'functions, operators, casts and types keep what they have promised');
 
 # --- what somebody has made of our functions ---------------------------------------------------
 $server->safe_psql('postgres', 'CREATE ROLE guest');

@@ -19,7 +19,10 @@ $new->sql('ALTER EXTENSION pg_converge UPDATE');
 # --- states whose text in 0.5.0 is also a plain value -------------------------------------------
 $g->migrate(<<'SQL');
 CREATE TABLE t (id int PRIMARY KEY, m converge.mvreg, s converge.gset, top converge.maxreg, ms converge.mvreg[], ss converge.gset[]);
-CREATE INDEX ON t (id) WHERE top > '5'
+CREATE INDEX ON t (id) WHERE top > '5';
+CREATE TABLE texts (id int PRIMARY KEY, s text, top converge.maxreg GENERATED ALWAYS AS (s::converge.maxreg) STORED);
+CREATE INDEX ON texts ((s::converge.minreg::timestamptz));
+INSERT INTO texts VALUES (1, '2026-03-01T00:00:00Z')
 SQL
 my $insert = q{INSERT INTO t SELECT %d, m, s, 7, ARRAY[m], ARRAY[s] FROM converge.merge(converge.mvreg(), converge.mvreg()) m, converge.gset(ARRAY['NULL']) s};
 $old->sql(sprintf $insert, 1);
@@ -38,15 +41,21 @@ for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $ne
 {
 	my ($from, $to, @options) = @$case;
 	my $what = join ' ', 'a dump of the', $from->name, 'node', @options, 'on the', $to->name, 'one';
-	system_or_bail('pg_dump', '-t', 't', '--no-security-labels', '--no-owner', '-f', $dump, @options, $from->connstr);
+	system_or_bail('pg_dump', '-t', 't', '-t', 'texts', '--no-security-labels', '--no-owner', '-f', $dump, @options, $from->connstr);
 	$to->sql($_) for 'DROP DATABASE IF EXISTS loaded WITH (FORCE)', 'CREATE DATABASE loaded TEMPLATE template0';
 	$to->server->safe_psql('loaded', "CREATE EXTENSION pg_converge;\n" . slurp_file($dump) =~ s/^CREATE (CONSTRAINT )?TRIGGER .*//mgr);
 	is($to->server->safe_psql('loaded', $read), $rows, "$what has the same values");
+	is($to->server->safe_psql('loaded', 'SELECT top FROM texts'), '2026-03-01T00:00:00Z', 'and may cast a text to a maxreg in an index or generated column');
 }
 
 # --- a schema that is copied from the old node --------------------------------------------------
 $old->as_owner->sql(q{CREATE TABLE d (id int PRIMARY KEY, m converge.mvreg DEFAULT '[]')});
-$old->wait_synced;
+$_->wait_synced for $old, $new;
+$new->as_owner->sql(q{ALTER TABLE d ADD n converge.mvreg DEFAULT '[]', ADD s converge.gset DEFAULT '{NULL}'});
+$_->wait_synced for $new, $old;
+is($_->sql('BEGIN; INSERT INTO d VALUES (0) RETURNING m::jsonb, n::jsonb, s::text[]; ROLLBACK'), '||{"NULL"}',
+	'literals in the commands of both nodes mean the same on the ' . $_->name . ' node')
+  for $old, $new;
 $new->sql('CREATE DATABASE db_third');
 my $third = $g->{nodes}{third} = Converge::Node->new('third', $new->server, 'db_third');
 $third->sql('CREATE EXTENSION pg_converge');
@@ -69,7 +78,7 @@ EXCEPTION WHEN syntax_error_or_access_rule_violation THEN RETURN NULL;
 END $$;
 WITH ours AS (SELECT 'converge.' || t t FROM unnest('{gcounter,pncounter,bcounter,maxreg,lwwreg,ewflag,gset,orset,ormap,document}'::text[]) t),
 other AS (SELECT 'NULL::' || t o FROM unnest('{int2,int4,int8,numeric,float8,text,varchar,varchar[],date,json,converge.pncounter}'::text[]) t
-	UNION ALL SELECT '$1'),
+	UNION ALL SELECT '$1' UNION ALL SELECT 'NULL::float4'),
 expression AS (
 	SELECT unnest(ARRAY[format('NULL::%s %s %s', t, op, o), format('%s %s NULL::%s', o, op, t)]) e
 	FROM ours, other, unnest('{+,-,*,/,%,=,<,>=,||}'::text[]) op
@@ -86,5 +95,13 @@ for my $path ('public', 'public, converge')
 my $json = q{SELECT to_json(n), to_jsonb(x), json_object_agg(top, 1) OVER ()
 	FROM (SELECT '5 {a 5@7}'::converge.pncounter n, '{"a\"b"}'::converge.gset s, '5'::converge.maxreg top) x};
 is($new->sql($json), $old->sql($json), 'to_json() gives what it gave');
+my $keys = join '', map { "SELECT json_build_object(v, 1), jsonb_object_agg(v, 1) OVER () FROM converge.$_() v;" }
+  qw(gcounter pncounter bcounter maxreg minreg lwwreg ewflag dwflag gset twopset orset rwset ormap cart document);
+is($new->sql($keys), $old->sql($keys), 'and the types are keys of JSON objects as they were');
+
+my $overloaded = q{CREATE FUNCTION pg_temp.f(numeric) RETURNS text RETURN 'number'; CREATE FUNCTION pg_temp.f(bigint) RETURNS text RETURN 'integer';
+	CREATE FUNCTION pg_temp.f(anyelement) RETURNS text LANGUAGE sql AS $$SELECT 'other'$$;
+	SELECT pg_temp.f(converge.pncounter()), pg_temp.f(converge.maxreg())};
+is($new->sql($overloaded), $old->sql($overloaded), "users' overloaded functions are chosen as they were");
 
 done_testing();
