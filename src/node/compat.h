@@ -497,6 +497,13 @@ cvg_truncated_tuple_desc(TupleDesc desc, int n)
 #endif
 }
 
+/* Is an action of ALTER TABLE a SET EXPRESSION, which is new in 17? */
+#if PG_VERSION_NUM >= 170000
+#define cvg_sets_expression(cmd)	((cmd)->subtype == AT_SetExpression)
+#else
+#define cvg_sets_expression(cmd)	false
+#endif
+
 /*
  * Is the statement CLUSTER, or REPACK as 19 calls it?  If so, *table is the table that it sorts, or NULL
  * if it names none or does not sort.

@@ -108,6 +108,12 @@ REVOKE TEMP ON DATABASE :"here" FROM @role;
 GRANT SELECT, UPDATE ON LARGE OBJECT :object TO reader;
 REVOKE ALL ON LARGE OBJECT :object FROM reader;
 
+-- form: OWNER TO of a database and a tablespace
+-- as: superuser
+SELECT current_database() AS here \gset
+ALTER DATABASE :"here" OWNER TO application;
+ALTER TABLESPACE roomy OWNER TO CURRENT_USER;
+
 -- form: a privilege that was passed on
 -- given: item granted
 -- as: superuser

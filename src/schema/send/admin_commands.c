@@ -69,6 +69,7 @@ cvg_is_admin_command(Node *stmt)
  * ----------------------------------------------------------------
  */
 
+/* Is the object one of the server or of an extension, or has this session made it here only? */
 static bool
 is_managed_on_each_node(const ObjectAddress *object)
 {
@@ -83,7 +84,10 @@ is_managed_on_each_node(const ObjectAddress *object)
 		list_member_oid(made_locally, object->objectId);
 }
 
-/* Returns the objects that other nodes have.  If the user should hear of the rest, sets *why. */
+/*
+ * Return those of the objects (ObjectAddress *) that other nodes have.  If the user should be told
+ * that one of the rest is changed on this node only, set *why to the reason.
+ */
 static List *
 shared_objects(List *objects, const char **why)
 {
@@ -101,7 +105,7 @@ shared_objects(List *objects, const char **why)
 			asked = lappend(asked, object);
 	}
 
-	/* as a rule, one request tells that all are everywhere */
+	/* usually all nodes have all of them, which takes only one request to find out */
 	if (cvg_objects_in_doubt(asked, true) == NIL)
 		return asked;
 	foreach_ptr(ObjectAddress, object, asked)
@@ -136,12 +140,14 @@ select_objects(const char *query, Oid oid, const char *kinds)
 	return objects;
 }
 
+/* Refuse a command that other nodes could only run as a superuser. */
 pg_noreturn static void
 refuse_without_consent(const char *why)
 {
 	cvg_refuse_command(psprintf("%s %s", why, CVG_NO_CONSENT), cvg_superuser_hint());
 }
 
+/* Send a text as a command of the role.  ERROR if some node would not run it. */
 static void
 send_or_refuse(Oid role, const char *text)
 {
@@ -156,12 +162,14 @@ send_or_refuse(Oid role, const char *text)
  * ----------------------------------------------------------------
  */
 
+/* Append an item to a comma-separated list. */
 static void
 append_item(StringInfo list, const char *item)
 {
 	appendStringInfo(list, "%s%s", list->len > 0 ? ", " : "", item);
 }
 
+/* Return the privileges of a GRANT or REVOKE, with their columns, as SQL. */
 static char *
 privileges_text(const GrantStmt *stmt)
 {
@@ -176,7 +184,7 @@ privileges_text(const GrantStmt *stmt)
 		foreach_node(String, column, privilege->cols)
 			append_item(&columns, quote_identifier(strVal(column)));
 
-		/* the grammar takes any name here, and SELECT needs no quotes */
+		/* the name is the user's text; quote it unless it is a simple word, such as "select" */
 		append_item(&list, privilege->priv_name == NULL ? "ALL" :
 					strspn(privilege->priv_name, "abcdefghijklmnopqrstuvwxyz") ==
 					strlen(privilege->priv_name) ? privilege->priv_name :
@@ -230,7 +238,7 @@ kind_of_objects(const GrantStmt *stmt)
 	}
 }
 
-/* Returns the grantees that matter elsewhere: a role that no peer has can lose nothing there. */
+/* Return the grantees to name on other nodes.  A REVOKE leaves out roles that no peer has. */
 static List *
 shared_grantees(const GrantStmt *stmt)
 {
@@ -270,6 +278,10 @@ granted_objects(GrantStmt *stmt)
 
 #define ONLY_LOCAL_ROLES	"The other nodes have none of these roles."
 
+/*
+ * Send a GRANT or REVOKE as one command for each owner of its objects.  Like the other send_...()
+ * functions here, returns why some object is changed on this node only, or an empty string.
+ */
 static const char *
 send_grant(GrantStmt *stmt)
 {
@@ -323,6 +335,7 @@ schemas_clause(AlterDefaultPrivilegesStmt *stmt, const char **why)
 	return names.len > 0 ? psprintf(" IN SCHEMA %s", names.data) : NULL;
 }
 
+/* Send ALTER DEFAULT PRIVILEGES as one command for each role in its FOR ROLE. */
 static const char *
 send_default_privileges(AlterDefaultPrivilegesStmt *stmt)
 {
@@ -336,7 +349,8 @@ send_default_privileges(AlterDefaultPrivilegesStmt *stmt)
 	if (grantees == NIL)
 		return ONLY_LOCAL_ROLES;
 	if (creators == NIL)
-		refuse_without_consent("Without FOR ROLE, it is about the objects of a superuser.");
+		refuse_without_consent("Without FOR ROLE, the command applies to the objects of a "
+							   "superuser.");
 	foreach_node(RoleSpec, creator, creators)
 	{
 		Oid			role = get_rolespec_oid(creator, false);
@@ -360,6 +374,7 @@ send_default_privileges(AlterDefaultPrivilegesStmt *stmt)
  * ----------------------------------------------------------------
  */
 
+/* Send OWNER TO as a command of the old owner or of the new one.  ERROR if neither may run it. */
 static const char *
 send_new_owner(Node *stmt, const char *text)
 {
@@ -375,7 +390,7 @@ send_new_owner(Node *stmt, const char *text)
 	object = linitial(objects);
 	owner = cvg_object_owner(object);
 	if (IsA(stmt, AlterTableStmt) && list_length(((AlterTableStmt *) stmt)->cmds) > 1)
-		refuse_without_consent("It changes more than the owner.");
+		refuse_without_consent("The command changes more than the owner.");
 	if (owner == new_owner)
 		return "";
 	foreach_oid(role, list_make2_oid(owner, new_owner))
@@ -391,7 +406,11 @@ send_new_owner(Node *stmt, const char *text)
 									getObjectDescription(object, false)));
 }
 
-/* "kinds" are those of pg_shdepend that the statement acts on. */
+/*
+ * ERROR if DROP OWNED or REASSIGN OWNED for these roles would change an object that other nodes
+ * have.  Otherwise return why it stays local.  "kinds" are the values of pg_shdepend.deptype that
+ * the statement acts on.
+ */
 static const char *
 check_owned(List *roles, const char *kinds)
 {

@@ -348,7 +348,10 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 	return superuser() ? NULL : cvg_peers_objection(false, &hint);
 }
 
-/* Nobody needs to hear of our own statements, which have our search path. */
+/*
+ * A GRANT or REVOKE stays local if its objects are not replicated.  Our own statements, which we
+ * recognize by their search path, get no NOTICE.
+ */
 static const char *
 why_grant_stays(const GrantStmt *stmt)
 {
@@ -440,6 +443,7 @@ effective_statement(Node *stmt)
 	return inner != NULL && IsA(inner, CreateTableAsStmt) ? inner : stmt;
 }
 
+/* Is it a REINDEX that moves indexes to another tablespace? */
 static bool
 moves_indexes(Node *stmt)
 {
@@ -451,13 +455,32 @@ moves_indexes(Node *stmt)
 	return false;
 }
 
+/*
+ * Return the decision for a statement: that of its command tag, except for some forms of commands
+ * that are otherwise passed over in silence.  A user may expect these to reach all nodes.
+ */
+static const Decision *
+decision_for(Node *stmt)
+{
+	static const Decision new_tablespace = {"REINDEX", KEEP_LOCAL, TABLESPACES};
+	static const Decision new_owner =
+		{"DATABASE", KEEP_LOCAL,
+		 "The owner of a database or tablespace must be changed on each node."};
+
+	if (moves_indexes(stmt))
+		return &new_tablespace;
+	if (IsA(stmt, AlterOwnerStmt) && (((AlterOwnerStmt *) stmt)->objectType == OBJECT_DATABASE ||
+									  ((AlterOwnerStmt *) stmt)->objectType == OBJECT_TABLESPACE))
+		return &new_owner;
+	return find_decision(stmt);
+}
+
 void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
 	Node	   *stmt = effective_statement(u->statement->utilityStmt);
 	bool		whole = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
-	static const Decision moving = {"REINDEX", KEEP_LOCAL, TABLESPACES};
 
 	if (whole && IsA(stmt, AlterTableStmt) && !cvg_is_suspended(CVG_DDL_TRACKING))
 		cvg_spare_own_triggers(u);
@@ -467,9 +490,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		return;
 	}
 	if (whole && (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)))
-		decision = find_decision(stmt);
-	if (decision != NULL && moves_indexes(stmt))
-		decision = &moving;
+		decision = decision_for(stmt);
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
 		!cvg_sends_commands())

@@ -12,6 +12,10 @@
  * changes it.  A statement may have many transactions, and fail in a later one.  Indexes go by
  * their names, since REINDEX CONCURRENTLY replaces them.  Nothing here makes the statement fail.
  *
+ * A command from another node must not rebuild such an index.  The issuer does not have it, so the
+ * rows may well violate it, which would fail the command here; and if they do not, only this node
+ * would enforce it.  So in that case we drop the invalid index, and say so in the log.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -19,19 +23,24 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "catalog/catalog.h"
+#include "catalog/dependency.h"
 #include "node/backend/replica_role.h"
+#include "node/backend/scope.h"
+#include "node/catalog/commands.h"
 #include "node/catalog/sql.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_as.h"
 #include "schema/send/send_call.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
+/* The change of an index that we wait for; IS_SENT once there is none left. */
 typedef enum Change
 {
 	BECOMES_VALID,
@@ -54,6 +63,7 @@ static List *watched = NIL;
  * ----------------------------------------------------------------
  */
 
+/* Append an index to a list of Watched, unless it is temporary, ours, or on a TOAST table. */
 static List *
 add_index(List *indexes, Oid index, Change awaited)
 {
@@ -91,6 +101,7 @@ add_invalid(List *indexes, Oid table)
 	return indexes;
 }
 
+/* Append the invalid indexes of a table and of its partitions or children. */
 static List *
 add_invalid_of_tree(List *indexes, const RangeVar *name)
 {
@@ -101,6 +112,7 @@ add_invalid_of_tree(List *indexes, const RangeVar *name)
 	return indexes;
 }
 
+/* Append the index that CLUSTER ... USING names, unless it is marked for clustering already. */
 static List *
 add_clustered(List *indexes, const RangeVar *table, const char *name)
 {
@@ -111,6 +123,7 @@ add_clustered(List *indexes, const RangeVar *table, const char *name)
 		add_index(indexes, index, BECOMES_CLUSTERED) : indexes;
 }
 
+/* Is it a VACUUM with the option FULL? */
 static bool
 is_vacuum_full(Node *stmt)
 {
@@ -151,7 +164,10 @@ indexes_to_watch(Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Has this transaction made the change?  Another session's index is invalid while it is built. */
+/*
+ * Has the index changed as awaited, in this transaction?  It may also have become valid because
+ * another session has finished building it, and that session sends it.
+ */
 static bool
 has_changed(Oid index, Change awaited)
 {
@@ -168,7 +184,10 @@ has_changed(Oid index, Change awaited)
 	return changed;
 }
 
-/* The other nodes have the index if it became invalid here by a DROP INDEX that did not finish. */
+/*
+ * Return a CREATE INDEX CONCURRENTLY for an index.  It says IF NOT EXISTS, because the other nodes
+ * still have the index if it became invalid here by a DROP INDEX CONCURRENTLY that did not finish.
+ */
 static char *
 create_text(Oid index)
 {
@@ -180,6 +199,7 @@ create_text(Oid index)
 	return psprintf("%.*sCONCURRENTLY IF NOT EXISTS %s", (int) (name - plain), plain, name);
 }
 
+/* Send a command of the index's owner that makes the same change.  Gives a NOTICE if that fails. */
 static void
 send_change(Oid index, Change change)
 {
@@ -222,13 +242,103 @@ cvg_maintenance_before_commit(void)
 	}
 }
 
-/* The utility step.  A statement that commits runs in the memory of its portal. */
+/* ----------------------------------------------------------------
+ *		Commands from other nodes
+ * ----------------------------------------------------------------
+ */
+
+/* Does an action of ALTER TABLE usually rebuild indexes?  The server decides only as it runs. */
+static bool
+action_rebuilds(const AlterTableCmd *cmd)
+{
+	foreach_node(Constraint, constraint,
+				 cmd->subtype == AT_AddColumn ? castNode(ColumnDef, cmd->def)->constraints : NIL)
+	{
+		if (constraint->contype == CONSTR_GENERATED || constraint->contype == CONSTR_IDENTITY)
+			return true;
+	}
+	return cmd->subtype == AT_AlterColumnType || cmd->subtype == AT_SetAccessMethod ||
+		cmd->subtype == AT_SetLogged || cmd->subtype == AT_SetUnLogged ||
+		cvg_sets_expression(cmd);
+}
+
+/* Is a statement likely to rebuild the indexes of its table? */
+static bool
+statement_rebuilds(Node *stmt)
+{
+	if (!IsA(stmt, AlterTableStmt))
+		return true;
+	foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+	{
+		if (action_rebuilds(cmd))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Drop a watched index that only this node has: if it is still invalid, or with "if_rebuilt", if
+ * this transaction has made it valid.  The current role must own it.
+ */
+static void
+drop_local_index(const Watched *item, bool if_rebuilt)
+{
+	Oid			index = get_relname_relid(item->name, item->schema);
+	Oid			table = IndexGetRelation(index, true);
+
+	if (!OidIsValid(table) || !cvg_class_ownercheck(table, GetUserId()))
+		return;
+
+	/* this waits for a session that is still building the index */
+	LockRelationOid(table, if_rebuilt ? AccessShareLock : AccessExclusiveLock);
+	if (get_rel_relkind(index) != RELKIND_INDEX || get_rel_relispartition(index) ||
+		(if_rebuilt ? !has_changed(index, BECOMES_VALID) : get_index_isvalid(index)) ||
+		cvg_common_object_exists(RelationRelationId, index))
+		return;
+	performDeletion(&(ObjectAddress) {RelationRelationId, index}, DROP_RESTRICT,
+					PERFORM_DELETION_INTERNAL);
+	CommandCounterIncrement();
+	ereport(LOG,
+			(errmsg("dropped invalid index \"%s\" because a replicated command rebuilds its table",
+					item->name),
+			 errhint("Create the index again to have it on all nodes.")));
+}
+
+/* Run a command from another node, and keep it from making this node's invalid indexes valid. */
+static void
+run_received(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	List	   *indexes = NIL;
+
+	if ((IsA(stmt, AlterTableStmt) && !cvg_command_is_concurrent(stmt)) ||
+		IsA(stmt, RefreshMatViewStmt))
+		indexes = indexes_to_watch(stmt);
+	foreach_ptr(Watched, item, statement_rebuilds(stmt) ? indexes : NIL)
+		drop_local_index(item, false);
+	cvg_utility_go_on(u);
+	if (indexes != NIL)
+		CommandCounterIncrement();
+	foreach_ptr(Watched, item, indexes)
+		drop_local_index(item, true);
+}
+
+/*
+ * The utility step: run a statement, and send the changes of indexes that it makes.  The list of
+ * indexes survives a statement that commits, since that runs in the memory context of its portal.
+ */
 void
 cvg_maintenance_utility(CvgUtility *u)
 {
 	List	   *outer = watched;
 	List	   *volatile indexes = NIL;
 
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_command_is_foreign() &&
+		!cvg_is_suspended(CVG_DDL_TRACKING))
+	{
+		run_received(u);
+		return;
+	}
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_sends_commands() &&
 		!cvg_acts_as_replica())
 		indexes = indexes_to_watch(u->statement->utilityStmt);

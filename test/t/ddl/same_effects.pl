@@ -82,6 +82,20 @@ on_both_is(indexes_of('part'), '', 'a REINDEX that is rolled back sends nothing'
 $admin->sql('REINDEX INDEX CONCURRENTLY once; VACUUM FULL part');
 on_both_is(indexes_of('part'), 'inverse, once', "a superuser's maintenance sends the indexes that it makes valid");
 
+$g->all('CREATE DOMAIN level int CHECK (VALUE > 0); CREATE TABLE bin (id int PRIMARY KEY, n int); INSERT INTO bin VALUES (1, 0), (2, 0)');
+my $all_indexes = q{SELECT count(*) FROM pg_index WHERE indrelid = 'bin'::regclass AND NOT indisprimary};
+said($second, 'CREATE UNIQUE INDEX CONCURRENTLY violated ON bin (n)');
+$first->sql('ALTER TABLE bin ADD note text');
+catch_up();
+is($second->sql($all_indexes), '1', "an invalid index outlasts another node's command that does not rebuild it");
+$first->sql('ALTER TABLE bin ALTER n TYPE bigint');
+on_both_is($all_indexes, '0', 'but does not fail one that would: it is dropped');
+said($second, 'CREATE UNIQUE INDEX CONCURRENTLY fitting ON bin (n)');
+$second->sql('UPDATE bin SET n = id');
+catch_up();
+$first->sql('ALTER TABLE bin ADD level level');
+on_both_is($all_indexes, '0', 'nor does it become valid on one node');
+
 # --- SET LOGGED ---------------------------------------------------------------------------------
 $g->all('CREATE UNLOGGED TABLE town (id serial PRIMARY KEY, name text); CREATE UNLOGGED TABLE heap (n int)');
 $first->sql(q{INSERT INTO town (name) SELECT 'town' FROM generate_series(1, 3000); INSERT INTO heap VALUES (1)});
