@@ -77,6 +77,10 @@ my %before = (
 		new_outsider('CREATE EXTENSION pg_converge');
 		$afterwards = sub { $outsider->sql('SELECT converge.leave_group()') };
 	},
+	'invoice_no RESTART WITH' => sub {
+		$paris->as_owner->sql(q{SELECT nextval('invoice_no'); SELECT setval('invoice_no', 100000)});
+		$g->wait_converged;
+	},
 	'ALTER likes TYPE' => sub { $g->all('CREATE TABLE page (id int PRIMARY KEY, likes converge.pncounter)') });
 
 # The example that removes the extension is for a node that has left.

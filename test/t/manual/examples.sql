@@ -16,6 +16,7 @@ CREATE TABLE price (id int PRIMARY KEY);
 -- ids.md
 CREATE TABLE messages (id serial PRIMARY KEY, body text);
 CREATE TABLE search (id int PRIMARY KEY, words tsvector);
+CREATE SEQUENCE invoice_no;
 
 -- migrations.md
 CREATE TABLE cart (id serial PRIMARY KEY, item text);
