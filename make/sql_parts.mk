@@ -58,6 +58,7 @@ SQL_PARTS += src/api/watch/verdict.sql
 SQL_PARTS += src/api/watch/properties.sql
 SQL_PARTS += src/schema/ids/ids.sql
 SQL_PARTS += src/group/members/undumped.sql
+SQL_PARTS += src/shards/regions.sql
 SQL_PARTS += src/api/watch/facts.sql
 SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/api/watch/id_shares.sql

@@ -89,7 +89,7 @@ my %text = map { $_ => slurp($_) } @c;
 # --- layers -------------------------------------------------------------
 # The folders below src/, from the bottom up.  A file may use its own folder and those before it.
 my @folders = qw(core/base core/crdt core/row core/log core/stream core/members core/schema core/copy core/majority
-  node types storage replication schema group api);
+  node types storage replication schema group api shards);
 
 # The place of a file in that order.  "upgrade" stands beside the others: like init.c and steps.c it may use
 # all of them, and it is open to those that deal with other nodes.

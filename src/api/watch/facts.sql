@@ -70,6 +70,8 @@ CREATE VIEW converge.own_facts AS
         'undumped', (SELECT COALESCE(jsonb_agg(d), '[]') FROM converge.undumped_digests d),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
+        'subscription', (SELECT max(c.state) FROM converge.subscribed_copies c
+            WHERE c.state NOT IN ('streaming', 'loading')),
         'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
             FROM converge.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
         -- the last values of sequences that belong to no column, which no rows can tell

@@ -92,7 +92,8 @@ CREATE VIEW converge.help AS
         UNION ALL SELECT 9, 'one node at a time',
             '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters,unique_everywhere,'
             'unique_here,only_at}'
-        UNION ALL SELECT 10, 'feeds', '{publish,capture_subscriptions}'
+        UNION ALL SELECT 10, 'feeds',
+            '{publish,capture_subscriptions,make_subscribed_copy,subscribed_copies}'
         UNION ALL SELECT 11, 'rows', '{writer,changed_at,clock,describe,birth}'
     ),
     objects AS (
