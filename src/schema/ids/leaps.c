@@ -56,9 +56,9 @@ margin_of(const CvgSequence *seq, int64 busiest, int64 silent_us)
 	return cvg_id_margin_of(cvg_sequence_margins(seq), busiest, silent_us / USECS_PER_DAY);
 }
 
-/* Leap after "known".  The values before "unused" are not recorded as skipped. */
+/* Move a sequence one to two margins past "known", and record the values between as skipped. */
 static void
-leap(CvgSequence *seq, int64 known, int64 unused, int margin)
+leap(CvgSequence *seq, int64 known, int margin)
 {
 	CvgIdShare	share = share_up_to(seq, cvg_narrowest_limit(seq, known));
 	int64		start = cvg_id_leap_start(&share, cvg_gaps_read(seq), known, margin);
@@ -66,7 +66,7 @@ leap(CvgSequence *seq, int64 known, int64 unused, int margin)
 									leap_clock());
 	int64		next = cvg_sequence_move(seq, bound);
 
-	cvg_gaps_add(seq, (CvgIdStretch) {Max(Max(next, start), unused), bound, CVG_IDS_LEAPT});
+	cvg_gaps_add(seq, (CvgIdStretch) {Max(next, start), bound, CVG_IDS_LEAPT});
 }
 
 /*
@@ -89,30 +89,42 @@ unmarked_ids(const CvgSequence *seq, List *marks, int64 bound)
 	return cvg_id_count(&seq->share, (CvgIdRun) {explained, bound});
 }
 
+/* Returns the bound after all values that a life may have drawn without replacing this mark. */
+static int64
+bound_after_run(CvgSequence *seq, const CvgIdMark *mark)
+{
+	int64		last = cvg_mark_values(seq, mark).last;
+	int64		reach = cvg_mark_reach(seq, mark);
+
+	/* a mark of 0.5.0 may cover more than a column can hold */
+	if (reach > last)
+	{
+		CvgIdShare	share = share_up_to(seq, cvg_narrowest_limit(seq, last));
+
+		if (reach > share.high)
+			reach = cvg_id_covered(&share, last, cvg_id_margin);
+	}
+	return cvg_id_after_value(&seq->share, reach);
+}
+
 /*
- * The life that has got to "known" may have gone on without another mark, as far as it had
- * reserved.
+ * Leap after a life that has got to "known", and was last heard of so long ago.  It may have gone
+ * on as far as its marks cover, and no peer could tell us of that.
  */
 static void
 leap_after_silence(CvgSequence *seq, int64 known, int64 silent_us)
 {
 	List	   *marks = cvg_marks_of(seq->relid);
 	int64		busiest = Max(cvg_marks_busiest(seq, marks), unmarked_ids(seq, marks, known));
-	int64		reserved = known;
-	int64		unused = known;
+	int64		covered = known;
 
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
-		int64		after = cvg_id_after_value(&seq->share, cvg_mark_reach(seq, mark));
-
-		if (!cvg_mark_is_run(mark) || mark->share != cvg_own_numbers().number ||
-			cvg_mark_values(seq, mark).first > known)
-			continue;
-		unused = Max(unused, after);
-		if (cvg_mark_is(mark, CVG_MARK_RESERVED))
-			reserved = Max(reserved, after);
+		if (cvg_mark_is_run(mark) && mark->share == cvg_own_numbers().number &&
+			cvg_mark_values(seq, mark).first <= known)
+			covered = Max(covered, bound_after_run(seq, mark));
 	}
-	leap(seq, reserved, unused, margin_of(seq, busiest, silent_us));
+	leap(seq, covered, margin_of(seq, busiest, silent_us));
 }
 
 void
@@ -186,8 +198,7 @@ void
 cvg_sequence_follow(CvgSequence *seq, int64 first, int64 bound)
 {
 	if (cvg_change_is_replayed())
-		leap(seq, bound, bound,
-			 margin_of(seq, cvg_marks_busiest(seq, cvg_marks_of(seq->relid)), 0));
+		leap(seq, bound, margin_of(seq, cvg_marks_busiest(seq, cvg_marks_of(seq->relid)), 0));
 	else if (first < bound)
 	{
 		int64		next = cvg_sequence_move(seq, bound);
@@ -263,16 +274,9 @@ margin_after(const CvgSequence *seq, const CvgIdMark *mark, List *marks)
 static void
 leap_after_run(CvgSequence *seq, const CvgIdMark *mark, List *marks)
 {
-	int64		last = cvg_mark_values(seq, mark).last;
-	int64		reach = cvg_mark_reach(seq, mark);
-	CvgIdShare	share = share_up_to(seq, cvg_narrowest_limit(seq, last));
-	int64		known;
+	int64		known = bound_after_run(seq, mark);
 
-	/* a mark of 0.5.0 may cover more than a column can hold */
-	if (reach > share.high)
-		reach = cvg_id_covered(&share, last, cvg_id_margin);
-	known = cvg_id_after_value(&seq->share, reach);
-	leap(seq, known, known, margin_after(seq, mark, marks));
+	leap(seq, known, margin_after(seq, mark, marks));
 	cvg_gaps_add(seq, (CvgIdStretch) {CVG_ID_NO_BOUND, known, CVG_IDS_DRAWN});
 }
 
@@ -290,7 +294,7 @@ leap_after_day(CvgSequence *seq, const CvgIdMark *day, List *marks)
 			known = Max(known, cvg_mark_reach(seq, mark));
 	}
 	known = cvg_id_after_value(&seq->share, known);
-	leap(seq, known, known, margin_after(seq, day, marks));
+	leap(seq, known, margin_after(seq, day, marks));
 }
 
 static void
