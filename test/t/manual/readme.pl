@@ -18,11 +18,11 @@ my ($cart, $insert, @selects) = statements($sql);
 $node{paris}->sql($_) for $cart, $insert;
 ok($node{london}->wait_for($selects[0], '1|tea'), 'a table and its row are on the other node');
 ok($node{paris}->wait_for($selects[1], qr/^ok\|sync\|[^\n]*$/), 'and there is nothing to be done');
-is($node{paris}->sql($selects[2]), '', 'nor a conflict');
+is($node{paris}->sql($selects[2]), '', 'nor a loss');
 ok($node{paris}->wait_for($selects[3], qr/^london\|f\|active.*\nparis\|t\|active/), 'both nodes are listed');
 
-my ($table, $row, $one, $two, $sum) = statements($counter);
-$node{paris}->sql($_) for $table, $row;
+my ($table, $strategy, $row, $one, $two, $sum) = statements($counter);
+$node{paris}->sql($_) for $table, $strategy, $row;
 $node{london}->wait_for($sum, '0');
 $node{paris}->pause('london');
 $node{london}->pause('paris');
