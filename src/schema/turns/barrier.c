@@ -22,6 +22,7 @@
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/key_holds.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/peer/conn.h"
@@ -29,6 +30,7 @@
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/turn_state.h"
 #include "replication/session/read_wait.h"
 #include "schema/notes/key_notes.h"
 #include "schema/replicate/replicate.h"
@@ -113,6 +115,14 @@ send_request(const Barrier *barrier)
 	return RegisterDynamicBackgroundWorker(&worker, NULL);
 }
 
+/* Is the member still joining?  It has no writers then, and may be too busy to report. */
+static bool
+is_joining(const char *name)
+{
+	return cvg_trusted_sql("SELECT FROM converge.roster_now WHERE node_name = $1"
+						   " AND state = 'joining'", "s", name) > 0;
+}
+
 /* Ask the peers that are joining to hold their joins.  Returns the names of those that do. */
 static List *
 hold_joins(CvgDb *db, CvgStamp stamp)
@@ -126,8 +136,7 @@ hold_joins(CvgDb *db, CvgStamp stamp)
 		ErrorData  *error;
 		CvgSlice	answer;
 
-		if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE node_name = $1"
-							" AND state = 'joining'", "s", peer->name) == 0)
+		if (!is_joining(peer->name))
 			continue;
 		answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge key barrier",
 							  "converge.membership", cvg_slice_cstring(request), WAIT_MS, &error);
@@ -198,7 +207,27 @@ find_silent(List *replies)
 	return NULL;
 }
 
-/* A member that has not been heard of lately, and whose link fails or is paused; or NULL. */
+/*
+ * Is a member known to be silent?  The writers of the table are held on all other nodes, so we do
+ * not wait for such a one.  A paused link is a reason only with or_paused.  Under CvgDb.lock.
+ */
+static bool
+is_unreachable(CvgDb *db, const CvgMemberSlot *member, bool or_paused)
+{
+	const CvgPeerSlot *link = cvg_peer_slot(db, member->node_name);
+
+	if (link != NULL && link->paused)
+		return or_paused && !cvg_reported_lately(member->received_at);
+	if (member->received_at == 0)
+		return link != NULL && link->failures > 0 && !link->greeted;
+
+	/* one that this migration has passed over was asked for a report, and has sent none */
+	return !cvg_reported_lately(member->received_at) ||
+		(is_among(cvg_turn_absent(), member->node_name) &&
+		 cvg_has_passed(member->received_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS));
+}
+
+/* Return the name of a member that is known to be silent and is not joining, or NULL. */
 static const char *
 find_unreachable(CvgDb *db, List *joining, bool or_paused)
 {
@@ -207,10 +236,8 @@ find_unreachable(CvgDb *db, List *joining, bool or_paused)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
 	{
-		const CvgPeerSlot *peer = cvg_member_counts(m) ? cvg_peer_slot(db, m->node_name) : NULL;
-
-		if (peer != NULL && (peer->paused ? or_paused : peer->failures > 0 && !peer->greeted) &&
-			!cvg_reported_lately(m->received_at) && !is_among(joining, m->node_name))
+		if (cvg_member_counts(m) && is_unreachable(db, m, or_paused) &&
+			!is_among(joining, m->node_name))
 			strlcpy(name, m->node_name, sizeof(name));
 	}
 	LWLockRelease(&db->lock);
@@ -373,7 +400,10 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
-		int			mark = find_unreachable(cvg_db(), NIL, true) == NULL ?
+		const char *silent = find_unreachable(cvg_db(), NIL, true);
+
+		/* nobody is held for a barrier that is sure to fail */
+		int			mark = silent == NULL || (cvg_roster_exists() && is_joining(silent)) ?
 			cvg_turn_hold_for_barrier(relid) : INT_MAX;
 
 		await_other_barriers(relid);

@@ -7,7 +7,7 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b frozen)]);
 my ($a, $b, $frozen) = $g->nodes;
-$g->all('CREATE TABLE orders (id int PRIMARY KEY)');
+$g->all('CREATE TABLE orders (id int PRIMARY KEY, code int NOT NULL)');
 
 # The kernel still accepts its connections, but nobody answers on them.
 my @processes = ($frozen->server->{_pid}, split /\n/, $frozen->sql('SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid()'));
@@ -21,6 +21,11 @@ my ($rc, undef, $said) = $a->try("SET converge.connect_timeout = '1h'; SET state
 is($rc, 0, 'a migration commits') or diag $said;
 like($said, qr/migration goes on without node "frozen"/, 'and says whom it has passed over');
 ok($b->wait_for('SELECT count(note) FROM orders, log', '0'), 'the healthy node gets it');
+
+# A change of a key needs all nodes.  It would wait for their answers as long as converge.consistency_timeout says.
+$a->as_owner->fails_ok("SET converge.consistency_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s'; $_",
+	'55000', qr/Node "frozen" is not reachable/, "refused without a wait: $_")
+  for 'ALTER TABLE orders DROP CONSTRAINT orders_pkey, ADD PRIMARY KEY (code)', q{SELECT converge.set_table_options('orders', granularity => 'row')};
 
 Pace::thaw($_) for splice @processes;
 ok($frozen->wait_for('SELECT count(note) FROM orders, log', '0'), 'so does the other one when it is back');
