@@ -106,7 +106,10 @@ handle_write(Relation rel)
 		warn_once(rel);
 	else
 		cvg_uncaptured_note(info->rootid);
-	cvg_local_write_record(info->rootid, as_replica);
+
+	/* a subscription has a finding of its own, and every node may be subscribed */
+	if (!cvg_is_subscriber())
+		cvg_local_write_record(info->rootid, as_replica);
 }
 
 void
