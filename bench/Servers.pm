@@ -6,6 +6,7 @@ package Servers;
 use strict;
 use warnings;
 use Exporter 'import';
+use POSIX ();
 use Time::HiRes qw(time);
 
 our @EXPORT = qw($bin $work %port %database q1 as_app ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
@@ -96,35 +97,47 @@ sub processes
 	return @found;
 }
 
-# Seconds of all processes, ended ones included: those that the postmaster has
+# Seconds of all processes of a server, ended ones included: those that the postmaster has
 # not taken note of yet must not be missed or counted twice.
+sub cpu_so_far
+{
+	my ($server) = @_;
+	my ($sum, $before, $now) = (0, 'none', '');
+	until ($before eq $now)
+	{
+		my @p = processes($server);
+		($sum, $before, $now) = (0, $now, join ' ', map { $_->[0] } @p);
+		$sum += $_->[12] + $_->[13] + ($_->[0] == postmaster($server) ? $_->[14] + $_->[15] : 0) for @p;
+	}
+	return $sum / POSIX::sysconf(POSIX::_SC_CLK_TCK());
+}
+
+# The sum of that for some servers, once the sessions of pgbench have ended.
 sub cpu
 {
-	my $hz = 0 + `getconf CLK_TCK`;
 	my $all = 0;
 	for my $server (@_)
 	{
 		until_is($server, "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pgbench'", 0);
-		my ($sum, $before, $now) = (0, 'none', '');
-		until ($before eq $now)
-		{
-			my @p = processes($server);
-			($sum, $before, $now) = (0, $now, join ' ', map { $_->[0] } @p);
-			$sum += $_->[12] + $_->[13] + ($_->[0] == postmaster($server) ? $_->[14] + $_->[15] : 0) for @p;
-		}
-		$all += $sum;
+		$all += cpu_so_far($server);
 	}
-	return $all / $hz;
+	return $all;
 }
 
 sub lsn { return q1($_[0], "SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), '0/0')") }
 
-# pgbench: (tps, transactions)
-sub start_pgbench
+# Returns the command line of pgbench for a server, with prepared statements unless told.
+sub pgbench_command
 {
 	my ($server, @args) = @_;
 	unshift @args, '-M', 'prepared' unless grep { $_ eq '-M' } @args;
-	open my $p, '-|', "$bin/pgbench", '-n', '-h', $work, '-p', $port{$server}, '-U', 'postgres', @args, $database{$server} // 'postgres' or die;
+	return "$bin/pgbench", '-n', '-h', $work, '-p', $port{$server}, '-U', 'postgres', @args, $database{$server} // 'postgres';
+}
+
+# pgbench: (tps, transactions)
+sub start_pgbench
+{
+	open my $p, '-|', pgbench_command(@_) or die;
 	return $p;
 }
 sub pgbench { return finish_pgbench(start_pgbench(@_)) }

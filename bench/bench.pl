@@ -6,10 +6,8 @@
 # Throughput: pgbench, 2 clients, tables of 100,000 rows, fsync = off unless a line
 # says otherwise.  In each round plain, the other extension and ours take turns, and what
 # was written has arrived before the next one begins; the table shows medians over the rounds
-# and the ratios of medians.  CPU: user and system time of all processes of the
+# and of their ratios, with the range.  CPU: user and system time of all processes of the
 # servers involved, including what the receiving side needs to catch up.
-#
-# --results FILE writes the table as a page too.
 use strict;
 use warnings;
 use FindBin;
@@ -23,9 +21,9 @@ use Servers;
 use Table;
 use Time::HiRes qw(time);
 
-my ($quick, $rounds, $seconds, $only, $results, $peer);
+my ($quick, $rounds, $seconds, $only, $peer);
 GetOptions('quick' => \$quick, 'rounds=i' => \$rounds, 'seconds=i' => \$seconds, 'only=s' => \$only,
-	'results=s' => \$results, 'peer=s' => \$peer) or exit 1;
+	'peer=s' => \$peer) or exit 1;
 $rounds  ||= $quick ? 1 : 3;
 $seconds ||= 3;
 my %only = map { $_ => 1 } split /,/, $only // '';
@@ -40,11 +38,13 @@ $| = 1;
 my $ours  = Pair::Converge->new('pg_converge', 'a', 'b');
 my $other = $peer ? Pair::Pglogical->new($peer, 'p', 'q') : undef;
 my @pairs = grep { defined } $other, $ours;
-my $table = Table->new(peer => $peer, rounds => $rounds, seconds => $seconds);
+my $table = Table->new(peer => $peer, rounds => $rounds, seconds => $seconds, quick => $quick);
 note "PostgreSQL ${\ q1('plain', 'SHOW server_version') }, $rounds rounds of $seconds s";
 $_->set_up for @pairs;
+Results::print_row($table->head);
 
-sub wanted { my ($name) = @_; return !%only || $only{$name} }
+# Begin a part; false if it was not asked for, or is saved.
+sub wanted { my ($name) = @_; return (!%only || $only{$name}) && $table->begin($name) }
 sub servers { return ('plain', map { ($_->here, $_->there) } @pairs) }
 sub migrate { my ($sql) = @_; q1('plain', $sql); $_->migrate($sql) for @pairs; return }
 
@@ -624,7 +624,7 @@ if (wanted('tables'))
 # --- many sessions ---------------------------------------------------------------
 
 # How much speed is left with more of them, where commits wait for the other node, and on a plain server.
-if (wanted('sessions') && !$quick)
+if (!$quick && wanted('sessions'))
 {
 	my @sessions = (100, 1000);
 	ctl($_, '-m', 'fast', '-o', "-c max_connections=${\ ($sessions[1] + 100) }", 'restart') for qw(plain a b);
@@ -682,7 +682,6 @@ sub places
 		$table->medians("$title, row states $place, tps", '%.0f', { plain => $tps{plain}, pg_converge => $tps{$place} });
 		$table->medians("$title, row states $place, WAL with full pages, bytes", '%.0f', { plain => $wal{plain}, pg_converge => $wal{$place} });
 	}
-	$table->medians("$title, row states in the column, and outside, tps", '%.0f', { plain => $tps{column}, pg_converge => $tps{outside} });
 	return;
 }
 
@@ -700,5 +699,4 @@ if (wanted('state'))
 	}
 }
 
-$table->print_text;
-$table->write_page($results) if $results;
+$table->finish;

@@ -3,7 +3,7 @@
 #
 # Each system has a pair of servers, of which "here" is written to, and lines between them
 # (Line.pm).  Where the line is the limit the systems run at the same time, each on lines of its
-# own; where CPU counts they take turns.  Every figure is from one run.
+# own; where CPU counts they take turns.
 use strict;
 use warnings;
 use FindBin;
@@ -13,20 +13,21 @@ use Line;
 use List::Util qw(max sum uniq);
 use Pair;
 use POSIX ();
+use Results;
 use Servers;
 use SlowDisk;
-use Table;
 use Time::HiRes qw(sleep time);
 use Torture::Wire;
 
-my ($only, $alone, $results);
-GetOptions('only=s' => \$only, 'alone' => \$alone, 'results=s' => \$results) or exit 1;
+my ($only, $alone);
+GetOptions('only=s' => \$only, 'alone' => \$alone) or exit 1;
 $| = 1;
 
 my $ours = Pair::Converge->new('pg_converge', 'a', 'b');
 my @pairs = ($alone ? () : (Pair::Subscription->new('subscription', 's', 't'), Pair::Pglogical->new('pglogical', 'p', 'q')), $ours);
 my @columns = ((map { $_->name } @pairs), 'one server');
-my (%line, @rows);
+my %line;
+my $results = Results->new(options => "@columns", beside => $alone ? '' : 'pglogical', page => \&page);
 
 # --- servers and lines -------------------------------------------------------------
 
@@ -125,8 +126,7 @@ sub report
 	my ($figures, @titles) = @_;
 	for my $i (0 .. $#titles)
 	{
-		push @rows, [ $titles[$i], map { $figures->{$_}[$i] // '' } @columns ];
-		note join ' | ', @{ $rows[-1] };
+		$results->add_row($titles[$i], map { $figures->{$_}[$i] } @columns);
 	}
 	return;
 }
@@ -491,27 +491,22 @@ sub one_way
 
 # --- main --------------------------------------------------------------------------
 
-sub write_page
+sub page
 {
-	my ($file, $load, @head) = @_;
-	my $other = $alone ? '' : 'pglogical ' . q1('p', "SELECT extversion FROM pg_extension WHERE extname = 'pglogical'");
-	open my $out, '>', $file or die "$file: $!\n";
-	print $out <<"PAGE";
+	return <<"PAGE";
 # Results of `make bench-far`
 
 Written by `make bench-far BENCH=--results`; do not edit.
 
-${\ Table::markdown(\@head, @rows) }
+${\ Results::markdown([ 'figure', @columns ], $results->rows) }
 All servers and lines run on one machine, with fsync = off. Delays are round trips. The lines and the slow disk are simulated: a line loses no packets
 and has no slow start and a window of 64 MB, and the disk serves any number of reads at once. pg_converge, set up as in the README, replicates in both directions, the others in one. The subscription
 has `binary = true` and no `streaming`, which would not begin below `logical_decoding_work_mem`. A commit that waits is at level `all`, or has the
 subscriber as its synchronous standby. During the migrations, each client reads a row and updates it 20 ms later, at READ COMMITTED; "one server" has the clients of both
-nodes, and no extension. Each figure is from one run; an empty cell was not measured.
+nodes, and no extension. A figure is the median of the runs, with the lowest and the highest in parentheses if they differ; an empty cell was not measured.
 
-${\ Table::environment('a', $other, $load) }
+${\ $results->circumstances }
 PAGE
-	close $out or die "$file: $!\n";
-	return;
 }
 
 my @measurements = (
@@ -532,17 +527,16 @@ for my $name (keys %wanted)
 	die "there is no measurement \"$name\"; there are: @names\n" if !grep { $_ eq $name } @names;
 }
 
-my $load = Table::load();
+Results::print_row([ 'figure', @columns ]);
 start_servers($_->here, $_->there) for @pairs;
 $_->set_up for @pairs;
 for my $measurement (grep { $wanted{ $_->[0] } } @measurements)
 {
+	next if !$results->begin($measurement->[0]);
 	my $start = time;
 	$measurement->[1]->();
 	shape(0);
 	$_->synced for @pairs;
 	note sprintf '%s took %.0f s', $measurement->[0], time - $start;
 }
-my @head = ('figure', @columns);
-Table::print_rows(\@head, @rows);
-write_page($results, $load, @head) if $results;
+$results->finish;

@@ -2,16 +2,18 @@
 # bench/far.sh [--only NAME,...] [--alone] [--results]
 #
 # Nodes that are far apart, on bad lines and slow disks, beside a subscription and pglogical in the
-# same run; far.pl says what is measured.  No pass or fail.  It takes about eight minutes.
+# same run; far.pl says what is measured.  No pass or fail.  Each of ROUNDS runs, 3 unless told,
+# takes about eight minutes.
 #
 # Names for --only: long-line busy-line slow-disk line-that-breaks behind-a-batch thin-line
 # round-trips mesh-bytes migrations one-way.
 # --alone measures only pg_converge; otherwise Debian's pglogical is installed if it is missing.
-# --results writes the table to bench/RESULTS-far.md too.
+# --results writes bench/RESULTS-far.md.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
 
+bench_in_rounds "$@"
 case " $* " in *" --alone "*) others= ;; *) others=yes ;; esac
 cvg_begin_built ${others:+--peer pglogical}
 

@@ -1,13 +1,14 @@
 #!/usr/bin/perl
-# How the cost of a transaction grows with nodes, tables, columns and rows; a table in
-# Markdown.  Started by growth.sh with the servers "plain" and "a" up.  The nodes are databases
-# of "a".  Figures are user and system time of all processes of a server, so other work
-# on the machine matters little, and beside ours is what the same costs without us.
+# How the cost of a transaction grows with nodes, tables, columns and rows.
+# Started by growth.sh with the servers "plain" and "a" up.  The nodes are databases
+# of "a".  Figures are user and system time of all processes of a server, and
+# beside ours is what the same costs without us.
 use strict;
 use warnings;
 use FindBin;
 use lib $FindBin::Bin;
 use Pair;
+use Results;
 use Servers;
 
 my $seconds = $ENV{SECONDS_EACH} || 5;
@@ -26,7 +27,22 @@ if (my @only = split ' ', $ENV{ONLY} // '')
 }
 sub sizes { my ($what) = @_; return @{ $sizes{$what} // [] } }
 
-$| = 1;
+my @head = ('what grows', 'size', 'plain, us', 'pg_converge, us', 'ratio');
+my $results = Results->new(options => $seconds, page => \&page);
+
+sub page
+{
+	return <<"PAGE";
+# Results of `make bench-growth`
+
+Written by `make bench-growth BENCH=--results`; do not edit. CPU time of a single-row UPDATE, with all that follows from it on the other nodes,
+beside the same on one server without the extension. A group as in the README; two nodes, where nothing else is said, and 2 clients.
+A figure is the median of runs of $seconds s, with the lowest and the highest in parentheses.
+
+${\ Results::markdown(\@head, $results->rows) }
+${\ $results->circumstances }
+PAGE
+}
 
 # A group of the databases n1 to nK, with what this SQL makes.
 sub make_mesh
@@ -67,14 +83,14 @@ sub cost
 sub line
 {
 	my ($what, $size, $plain, $ours) = @_;
-	printf "| %s | %s | %.0f | %.0f | %.2f |\n", $what, $size, $plain, $ours, $ours / $plain;
-	return;
+	return $results->add_row($what, $size, (map { sprintf '%.0f', $_ } $plain, $ours), sprintf '%.2f', $ours / $plain);
 }
 
 # The same in two nodes and in a database without us.
 sub compare
 {
 	my ($what, $size, $make, $fill, @args) = @_;
+	return if !$results->begin("$what $size");
 	my @names = make_mesh(2, $make);
 	q1($names[0], $fill);
 	synced($names[0]);
@@ -90,14 +106,15 @@ sub compare
 	return;
 }
 
-print "| what grows | size | plain, us | pg_converge, us | ratio |\n| --- | ---: | ---: | ---: | ---: |\n";
+Results::print_row(\@head);
 
 my $update = script('update', "\\set i random(1, 10000)\nUPDATE t SET v = v + 1 WHERE id = :i;\n");
 my $rows = 'INSERT INTO t SELECT i, 0 FROM generate_series(1, 10000) i';
 q1('plain', "CREATE TABLE t (id int PRIMARY KEY, v int); $rows");
-my $plain = cost('plain', 'plain', '-f', $update);
 for my $n (sizes('nodes'))
 {
+	next if !$results->begin("nodes $n");
+	my $plain = cost('plain', 'plain', '-f', $update);
 	my @names = make_mesh($n, 'CREATE TABLE t (id int PRIMARY KEY, v int)');
 	q1($names[0], $rows);
 	synced($names[0]);
@@ -127,3 +144,4 @@ for my $n (sizes('rows'))
 	compare('rows', $n, 'CREATE TABLE t (id int PRIMARY KEY, v int)', "INSERT INTO t SELECT i, 0 FROM generate_series(1, $n) i",
 		'-f', script("rows$n", "\\set i random(1, $n)\nUPDATE t SET v = v + 1 WHERE id = :i;\n"));
 }
+$results->finish;

@@ -2,22 +2,22 @@
 # The measurements of "make bench-large"; started by large.sh, which has made the servers.
 #
 # The table is made on "a".  It is dumped and restored into "s", copied from there by a subscription
-# of "t", and copied from "a" by join_group() on "b", one after the other.  Every figure is from one
-# run.
+# of "t", and copied from "a" by join_group() on "b", one after the other.
 use strict;
 use warnings;
 use FindBin;
 use lib $FindBin::Bin;
 use Getopt::Long;
 use List::Util qw(max);
+use Machine;
 use Pair;
 use POSIX ();
+use Results;
 use Servers;
-use Table;
 use Time::HiRes qw(sleep time);
 
-my ($sizes, $minutes, $results) = ('1000000,10000000', 60);
-GetOptions('rows=s' => \$sizes, 'minutes=f' => \$minutes, 'results=s' => \$results) or exit 1;
+my ($sizes, $minutes) = ('1000000,10000000', 60);
+GetOptions('rows=s' => \$sizes, 'minutes=f' => \$minutes) or exit 1;
 my @sizes = grep { $_ ne '0' } split /\s*,\s*/, $sizes;
 die "--rows takes numbers, as in 1000000,10000000\n" if grep { !/^\d+$/ } @sizes;
 $| = 1;
@@ -26,6 +26,8 @@ my @servers = qw(a b s t);
 my $samples = 12;    # of the sizes, during the updates
 my $rate    = 500;   # transactions a second on each node
 my $mb      = 1e6;
+my $step    = max(1, int($minutes * 60 / $samples));    # seconds between two samples
+my $results = Results->new(options => '', page => \&page);
 
 sub fresh_databases
 {
@@ -56,7 +58,7 @@ sub memory
 {
 	my ($server) = @_;
 	return 1024 * max(0, grep { /^\d+$/ }
-		map { Table::first_match("/proc/$_->[0]/status", qr/^RssAnon:\s*(\d+)/m) } Servers::processes($server));
+		map { Machine::first_match("/proc/$_->[0]/status", qr/^RssAnon:\s*(\d+)/m) } Servers::processes($server));
 }
 
 # Watch a server in another process.  Returns the function that ends that, and returns the most
@@ -209,7 +211,6 @@ my @kinds = ([ 'row states', '^state' ], [ 'tombstones', '^tombstone' ], [ 'chan
 # Tombstones are kept for a day, so here they are kept for the time between two samples.
 sub updates
 {
-	my $step = max(1, int($minutes * 60 / $samples));
 	fresh_databases();
 	Pair::Converge::set_up_nodes('a', 'b');
 	q1($_, "ALTER DATABASE shop SET converge.tombstone_retention = '${step}s'") for 'a', 'b';
@@ -223,16 +224,16 @@ UPDATE accounts SET balance = balance + 1 WHERE id = :i;
 INSERT INTO jobs (note) VALUES ('to do') RETURNING id AS job \gset
 DELETE FROM jobs WHERE id = :job;
 SQL
-	my ($rounds, @rows) = (0);
+	my $rounds = 0;
 	for my $sample (1 .. $samples)
 	{
 		my @loads = map { start_pgbench($_, '-f', $script, '-R', $rate, '-T', $step, '-c', 2) } 'a', 'b';
 		$rounds += (finish_pgbench($_))[1] for @loads;
 		my $theirs = q1('a', "SELECT pg_total_relation_size('accounts') + pg_total_relation_size('jobs')");
-		push @rows, [ sprintf('%.3g', $sample * $step / 60), $rounds,
-			map { sprintf '%.1f', $_ / $mb } $theirs, map { size_of('a', $_->[1]) } @kinds ];
+		$results->add_row(sprintf('%.3g', $sample * $step / 60), $rounds,
+			map { sprintf '%.1f', $_ / $mb } $theirs, map { size_of('a', $_->[1]) } @kinds);
 	}
-	return ($step, @rows);
+	return;
 }
 
 # --- main --------------------------------------------------------------------------
@@ -247,38 +248,48 @@ if (open my $old, '<', "$FindBin::Bin/RESULTS-large.md")
 	close $old;
 }
 
-sub write_section
+my @heads = ([ 'figure', 'pg_dump and psql', 'subscription', 'pg_converge', 'of pg_dump and psql' ],
+	[ 'minutes', 'rounds', 'the two tables, MB', map { "$_->[0], MB" } @kinds ]);
+my $updates = "updates for $minutes minutes";
+
+# Replace a section of the page with the rows of these parts, if they have any.
+sub set_section
 {
-	my ($title, $options, $load, $text, @table) = @_;
-	Table::print_rows(@table);
-	$section{$title} = join "\n", $text, Table::markdown(@table),
-	  "Measured with `make bench-large BENCH=\"$options --results\"`:\n", Table::environment('a', '', $load);
+	my ($number, $options, $text, @parts) = @_;
+	my @rows = map { $results->rows($_) } @parts or return;
+	$section{ $titles[$number] } = join "\n", $text, Results::markdown($heads[$number], @rows),
+	  "Measured with `make bench-large BENCH=\"$options --results\"`:\n", $results->circumstances(grep { $results->rows($_) } @parts);
 	return;
 }
 
-ctl($_, 'start') for @servers;
-if (@sizes)
+sub page
 {
-	my $load = Table::load();
-	my @table = ([ 'figure', 'pg_dump and psql', 'subscription', 'pg_converge', 'of pg_dump and psql' ], map { copies($_) } @sizes);
-	write_section($titles[0], "--rows $sizes --minutes 0", $load, <<"PAGE", @table);
+	set_section(0, "--rows $sizes --minutes 0", <<"PAGE", map { "$_ rows" } @sizes);
 `create_group()` runs beside one writer. The copy is `join_group()`, the output of `pg_dump` piped into `psql`, or the first copy of a
 subscription with `binary = true` into a table that has its indexes. WAL, disk and memory are those of the new server. All servers
-have shared_buffers = 256MB, fsync = off and default autovacuum, and share the same cores.
+have shared_buffers = 256MB, fsync = off and default autovacuum, and share the same cores. A figure is the median of the runs, with the
+lowest and the highest in parentheses if they differ.
 PAGE
-}
-if ($minutes > 0)
-{
-	my $load = Table::load();
-	my ($step, @rows) = updates();
-	my @table = ([ 'minutes', 'rounds', 'the two tables, MB', map { "$_->[0], MB" } @kinds ], @rows);
-	write_section($titles[1], "--rows 0 --minutes $minutes", $load, <<"PAGE", @table);
+	set_section(1, "--rows 0 --minutes $minutes", <<"PAGE", $updates);
 Each of two nodes does $rate rounds a second: it updates one of 100,000 rows, inserts a row with a new key, and deletes it.
-Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day. Sizes are those of the first node.
+Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day. Sizes are those of the first node, in one run.
 PAGE
+	return join '', "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=--results`; do not edit.\n",
+	  map { "\n## $_\n\n" . $section{$_} =~ s/\n*\z/\n/r } grep { $section{$_} } @titles;
 }
-exit if !$results;
-open my $out, '>', $results or die "$results: $!\n";
-print $out "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=--results`; do not edit.\n",
-  map { "\n## $_\n\n" . $section{$_} =~ s/\n*\z/\n/r } grep { $section{$_} } @titles;
-close $out or die "$results: $!\n";
+
+ctl($_, 'start') for @servers;
+Results::print_row($heads[0]) if @sizes;
+for my $rows (@sizes)
+{
+	next if !$results->begin("$rows rows");
+	$results->add_row(@$_) for copies($rows);
+}
+
+# sizes at a fixed rate of writes hardly vary, so one round is enough
+if ($minutes > 0 && ($ENV{ROUND} || 1) == 1)
+{
+	Results::print_row($heads[1]);
+	updates() if $results->begin($updates);
+}
+$results->finish;

@@ -6,12 +6,14 @@
 # No pass or fail.  The temporary folder takes about 12 GB.
 #
 # --rows has the sizes of the table, 1000000,10000000 unless told; 0 leaves that part out.
+# It runs ROUNDS times, 3 unless told.
 # --minutes is the length of the updates, 60 unless told; 0 leaves them out.
-# --results writes the tables to bench/RESULTS-large.md too; a part that is left out stays as it is.
+# --results writes bench/RESULTS-large.md; a part that is left out stays as it is.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$CVG_ROOT/bench/lib.sh"
 
+bench_in_rounds "$@"
 cvg_begin_built
 
 # the ports are those of Servers.pm; large.pl starts the servers

@@ -50,6 +50,7 @@ line()
 		awk -v what="$1" '{ us[NR] = $1 } END { printf "| %s | %.3f | %.3f |\n", what, us[int((NR + 1) / 2)] / 1000, us[int(NR * 0.95) + 1] / 1000 }'
 }
 
+bench_await_quiet
 echo "| one client, three nodes on $(nproc) cores | median, ms | 95 %, ms |"
 echo "| --- | --- | --- |"
 line "UPDATE" update.sql ""

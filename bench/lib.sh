@@ -28,24 +28,17 @@ bench_group()
 	done
 }
 
-# bench_initdb NAME PORT KIND: make a server.  KIND is plain, pg_converge, subscription or pglogical.
-bench_initdb()
+# bench_default_initdb NAME PORT KIND: make a server with no settings but those of cvg_initdb and
+# those that its KIND needs: plain, pg_converge, subscription or pglogical.
+bench_default_initdb()
 {
 	local conf=$CVG_WORK/$1/postgresql.conf
 
 	cvg_initdb "$CVG_WORK/$1" "$2"
 	bench_roles "$CVG_WORK/$1"
-	as_user tee -a "$conf" >/dev/null <<-CONF
-		shared_buffers = '256MB'
-		max_wal_size = '16GB'
-		checkpoint_timeout = '1h'
-		autovacuum = off
-		synchronous_commit = on
-		max_locks_per_transaction = 256
-	CONF
 	case $3 in
-		pg_converge) printf '%s\n' "shared_preload_libraries = 'pg_converge'" "converge.max_retry_interval = '500ms'" ;;
-		subscription) printf '%s\n' "wal_level = logical" "wal_retrieve_retry_interval = '500ms'" ;;
+		pg_converge) say "shared_preload_libraries = 'pg_converge'" ;;
+		subscription) say "wal_level = logical" ;;
 		pglogical)
 			printf '%s\n' "shared_preload_libraries = 'pglogical'" "wal_level = logical" "track_commit_timestamp = on"
 			# newer servers want to be told which libraries may decode the WAL
@@ -56,20 +49,69 @@ bench_initdb()
 	esac | as_user tee -a "$conf" >/dev/null
 }
 
-# bench_perl SCRIPT PAGE ARGUMENT...: run a script of bench/.  With --results it writes that page.
+# bench_initdb NAME PORT KIND: make such a server for short measurements, which nothing in the
+# background may disturb.
+bench_initdb()
+{
+	bench_default_initdb "$@"
+	as_user tee -a "$CVG_WORK/$1/postgresql.conf" >/dev/null <<-CONF
+		shared_buffers = '256MB'
+		max_wal_size = '16GB'
+		checkpoint_timeout = '1h'
+		autovacuum = off
+		synchronous_commit = on
+		max_locks_per_transaction = 256
+		converge.max_retry_interval = '500ms'
+		wal_retrieve_retry_interval = '500ms'
+	CONF
+}
+
+# bench_in_rounds ARGUMENT...: run the calling script ROUNDS times, each time on new servers, and
+# exit.  Within a round it does nothing.  Results.pm puts the samples of all rounds together.
+bench_in_rounds()
+{
+	local round
+
+	[ -z "${ROUND:-}" ] || return 0
+	for ((round = 1; round <= ${ROUNDS:-3}; round++)); do
+		say "# round $round of ${ROUNDS:-3}"
+		ROUND=$round bash "$0" "$@"
+	done
+	exit 0
+}
+
+# bench_await_quiet: wait until the machine has no other work, or fail.
+bench_await_quiet()
+{
+	CVG_WORK=$CVG_WORK perl -I"$CVG_ROOT/bench" -MMachine \
+		-e 'printf "Cores busy with other work at the start: %.2f.\n\n", Machine::await_quiet()'
+}
+
+# bench_perl SCRIPT PAGE ARGUMENT...: run a script of bench/, which writes the page to build/bench/,
+# or with --results to bench/.  Its rows are saved for as long as the library and the scripts stay
+# the same; see Results.pm.
 bench_perl()
 {
-	local script=$1 page=$2 args=() results= arg commit
+	local script=$1 folder=$CVG_ROOT/build/bench page saved args=() arg commit rc=0
 
+	page=$folder/$2
 	for arg in "${@:3}"; do
 		case $arg in
-			--results) results=$CVG_WORK/$page && args+=(--results "$results") ;;
+			--results) page=$CVG_ROOT/bench/$2 ;;
 			*) args+=("$arg") ;;
 		esac
 	done
-	commit=$(git -C "$CVG_ROOT" -c safe.directory='*' describe --always --dirty --exclude '*' 2>/dev/null || echo unknown)
-	as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" CVG_COMMIT="$commit" \
-		CVG_EXTVERSION="$(sed -n "s/^default_version *= *'\(.*\)'/\1/p" "$CVG_ROOT/pg_converge.control")" \
-		perl "$CVG_SRC/bench/$script" ${args[@]+"${args[@]}"}
-	[ -z "$results" ] || cat "$results" >"$CVG_ROOT/bench/$page"
+	[ "$page" = "$folder/$2" ] || [ "${BUILD:-ship}${BUSY:-}" = ship ] ||
+		die "--results takes neither BUSY nor another build than the one that ships"
+	saved=$folder/${2%.md}${BUSY:+-busy}-$(cat "$("$PG_CONFIG" --pkglibdir)/pg_converge.so" \
+		"$CVG_SRC"/bench/*.{pl,pm,sh,sql,c} | cksum | cut -d' ' -f1).rows
+	mkdir -p "$folder"
+	touch "$saved"
+	install -m 644 "$saved" "$CVG_WORK/saved.rows"
+	commit=$(git -C "$CVG_ROOT" -c safe.directory='*' describe --always --exclude '*' 2>/dev/null || echo unknown)
+	git -C "$CVG_ROOT" -c safe.directory='*' diff --quiet HEAD -- . ':!*.md' 2>/dev/null || commit+=-dirty
+	as_user env CVG_BIN="$CVG_BIN" CVG_WORK="$CVG_WORK" CVG_COMMIT="$commit" CVG_SAVED="$CVG_WORK/saved.rows" \
+		perl "$CVG_SRC/bench/$script" ${args[@]+"${args[@]}"} 3>>"$saved" 4<>"$page" || rc=$?
+	if [ -s "$page" ]; then say "# the page is ${page#"$CVG_ROOT"/}"; else rm "$page"; fi
+	return $rc
 }

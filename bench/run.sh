@@ -7,7 +7,7 @@
 #
 # Names for --only: update insert orders tpcb state store large copy bulk memory apply latency idle compare comparing join
 # check tables sessions.
-# --results writes the table to bench/RESULTS.md too.  PEER=pglogical measures two
+# --results writes bench/RESULTS.md.  PEER=pglogical measures two
 # nodes with that extension beside ours; Debian's package is installed if it is missing.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# bench/types.sh: what the data types that merge cost, beside plain ones; a
-# table in Markdown.  See types.sql.  Everything happens in a temporary folder.
+# bench/types.sh: what the data types that merge cost, beside plain ones.
+# --results writes bench/RESULTS-types.md.  See types.sql.  Everything happens in a temporary folder.
 # TRACE=file.json.gz adds a recorded editing session: trace.sql.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -22,22 +22,13 @@ q 1 postgres "CREATE SCHEMA app AUTHORIZATION app"
 q 1 postgres "SELECT converge.create_group('london', 'host=$CVG_WORK port=1 dbname=postgres user=replicator',
 	ddl => true, schemas => '{app}')" >/dev/null
 q 1 postgres "CREATE EXTENSION hstore" 2>/dev/null || say "# without hstore, which is not installed"
-cat <<-HEAD
-	# Results of \`make bench-types\`
-
-	Written by \`make -s bench-types > bench/RESULTS-types.md\`; do not edit. $(q 1 postgres "SELECT split_part(version(), ' on ', 1)"),
-	$(nproc) cores, $(date -u +%F). Each type that merges stands beside plain types that do the same job without merging.
-
-	"bytes" is the value in memory, "stored" as it is in its table; "delta" is what travels for one update. Rates are of expressions
-	over a stored value, reading it included: the best of three tries of a tenth of a second.
-
-HEAD
+PGOPTIONS+=' -c search_path=public,converge -c jit=off -c max_parallel_workers_per_gather=0'
 as_user "$CVG_BIN/psql" -X -q -h "$CVG_WORK" -p 1 -U postgres -d postgres -f "$CVG_SRC/bench/types.sql"
 if [ -n "${TRACE:-}" ]; then
 	q 1 postgres "CREATE TABLE bench_raw (line text)"
 	# one line, without the two characters that would mean anything
 	zcat "$TRACE" | as_user "$CVG_BIN/psql" -X -q -h "$CVG_WORK" -p 1 -U postgres -d postgres \
 		-c "COPY bench_raw FROM STDIN (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')"
-	as_user "$CVG_BIN/psql" -X -q -h "$CVG_WORK" -p 1 -U postgres -d postgres -f "$CVG_SRC/bench/trace.sql"
 fi
+bench_perl types.pl RESULTS-types.md "$@"
 cvg_stop "$CVG_WORK/node"

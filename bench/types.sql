@@ -1,34 +1,31 @@
 -- bench/types.sql: what the data types that merge cost, beside plain types of
--- the server doing the same job without merging.  Run by bench/types.sh.
+-- the server doing the same job without merging.  Loaded by bench/types.sh;
+-- types.pl runs the cases.
 --
 -- A case is a type at a size.  The value is stored in a table, so reading it
 -- includes getting it out of TOAST, on both sides.  update and read are
 -- expressions on v (the value), w (the value after one update) and i (a
--- running number); each is evaluated for a tenth of a second, three times,
--- and the best counts.  bytes is the value as it is in memory, stored as it is
+-- running number); each is evaluated for a tenth of a second, three times.
+-- bytes is the value as it is in memory, stored as it is
 -- in the table.
 \set QUIET on
 \set ON_ERROR_STOP on
-SET client_min_messages = warning;
-SET search_path = public, converge;
-SET jit = off;
-SET max_parallel_workers_per_gather = 0;
 
 CREATE TABLE bench_case (
     job text, type text, elements int,
     make text,          -- the value
     update text,        -- one update of it
     read text,          -- one typical read
-    merge text);        -- merge with the value after one update; NULL: there is none
-CREATE TABLE bench_result (
-    no serial, job text, type text, elements int, bytes bigint, stored bigint, delta bigint,
-    updates numeric, reads numeric, merges numeric);
+    merge text,         -- merge with the value after one update; NULL: there is none
+    no serial);
+CREATE TYPE bench_result AS (
+    bytes bigint, stored bigint, delta bigint, updates numeric[], reads numeric[], merges numeric[]);
 
--- Evaluations of an expression per second.
-CREATE FUNCTION bench_rate(type text, expr text) RETURNS numeric LANGUAGE plpgsql AS $$
+-- Evaluations of an expression per second, in each of three tries.
+CREATE FUNCTION bench_rate(type text, expr text) RETURNS numeric[] LANGUAGE plpgsql AS $$
 DECLARE
     k bigint := 1;
-    best numeric := 0;
+    rates numeric[];
     started timestamptz;
     took numeric;
 BEGIN
@@ -43,12 +40,12 @@ BEGIN
             EXIT WHEN took >= 0.1;
             k := greatest(k * 2, (k * 0.12 / greatest(took, 0.0001))::bigint);
         END LOOP;
-        best := greatest(best, k / took);
+        rates := rates || k / took;
     END LOOP;
-    RETURN best;
+    RETURN rates;
 END $$;
 
-CREATE FUNCTION bench_run(c bench_case) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION bench_run(c bench_case) RETURNS bench_result LANGUAGE plpgsql AS $$
 DECLARE
     r bench_result;
 BEGIN
@@ -60,9 +57,10 @@ BEGIN
     IF c.merge IS NOT NULL THEN
         SELECT pg_column_size(delta) INTO r.delta FROM bench_delta();
     END IF;
-    INSERT INTO bench_result (job, type, elements, bytes, stored, delta, updates, reads, merges)
-    VALUES (c.job, c.type, c.elements, r.bytes, r.stored, r.delta, bench_rate(c.type, c.update),
-            bench_rate(c.type, c.read), bench_rate(c.type, c.merge));
+    r.updates := bench_rate(c.type, c.update);
+    r.reads := bench_rate(c.type, c.read);
+    r.merges := bench_rate(c.type, c.merge);
+    RETURN r;
 END $$;
 
 CREATE FUNCTION bench_delta() RETURNS TABLE (delta bytea) LANGUAGE plpgsql AS $$
@@ -149,19 +147,3 @@ SELECT 'cart', t, n, format('(SELECT jsonb_object_agg(''article '' || i, 5) FROM
            ELSE format('quantity(v, ''article '' || (i %% %s + 1))', n) END,
     CASE WHEN t = 'cart' THEN 'merge(v, w)' END
 FROM unnest(ARRAY[1, 100, 10000]) n, unnest(ARRAY['jsonb', 'cart']) t;
-
-SELECT bench_run(c) FROM bench_case c \g /dev/null
-
--- A Markdown table, in the order of the cases.
-\pset format unaligned
-\pset tuples_only on
-\pset fieldsep ' | '
-\echo '| job | type | elements | bytes | stored | delta of an update | updates/s | reads/s | merges/s |'
-\echo '| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |'
-SELECT '| ' || concat_ws(' | ', job, type, elements, bytes, stored, coalesce(delta::text, '-'), f.u, f.r, f.m) || ' |'
-FROM bench_result, LATERAL (
-    SELECT max(s) FILTER (WHERE c = 1), max(s) FILTER (WHERE c = 2), max(s) FILTER (WHERE c = 3)
-    FROM (VALUES (1, updates), (2, reads), (3, merges)) v(c, n),
-         LATERAL (SELECT CASE WHEN n IS NULL THEN '-' WHEN n >= 1e6 THEN round(n / 1e6, 1) || ' M'
-                              WHEN n >= 1e4 THEN round(n / 1e3) || ' k' ELSE round(n)::text END) t(s)) f(u, r, m)
-ORDER BY no;

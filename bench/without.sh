@@ -11,6 +11,7 @@ set -euo pipefail
 turns=${TURNS:-20}
 
 cvg_begin_built
+bench_await_quiet
 library=$("$PG_CONFIG" --pkglibdir)/pg_converge.so
 as_user cp "$library" "$CVG_WORK/with.so"
 

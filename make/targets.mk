@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo bench bench-far bench-large bench-types bench-levels bench-without bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo bench bench-sustained bench-far bench-large bench-types bench-levels bench-without bench-growth bench-sizing coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -82,6 +82,9 @@ bench:
 	@PEER="$(PEER)" bash bench/run.sh $(BENCH)
 	@[ -n "$(BENCH)" ] || { bash bench/levels.sh && bash bench/without.sh; }
 
+bench-sustained:
+	@bash bench/sustained.sh $(BENCH)
+
 bench-far:
 	@bash bench/far.sh $(BENCH)
 
@@ -89,7 +92,7 @@ bench-large:
 	@bash bench/large.sh $(BENCH)
 
 bench-types:
-	@bash bench/types.sh
+	@bash bench/types.sh $(BENCH)
 
 bench-levels:
 	@SECONDS_EACH="$(SECONDS)" bash bench/levels.sh
@@ -98,7 +101,7 @@ bench-without:
 	@TURNS="$(TURNS)" bash bench/without.sh
 
 bench-growth:
-	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh
+	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
 
 bench-sizing:
 	@ROWS="$(ROWS)" bash bench/sizing.sh

@@ -331,14 +331,14 @@ cvg_run_levels()
 }
 
 # Prepare a benchmark: what the machine lacks, a work folder, and the build that ships;
-# arguments go to setup.sh.  Sets pc.
+# BUILD names one of the tests instead.  Arguments go to setup.sh.  Sets pc.
 cvg_begin_built()
 {
 	"$CVG_ROOT/tools/setup.sh" "$@"
 	pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 	cvg_work_begin
 	cvg_private_install "$pc"
-	cvg_install ship || die "the build failed"
+	CVG_STRICT=${BUILD:+1} cvg_install "${BUILD:-ship}" || die "the build failed"
 }
 
 # One small server for demo and bench: cvg_initdb DIR PORT, then cvg_start DIR.
