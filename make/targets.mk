@@ -103,6 +103,10 @@ bench-without:
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
 
+.PHONY: bench-counts
+bench-counts:
+	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" bash bench/counts.sh
+
 bench-sizing:
 	@ROWS="$(ROWS)" bash bench/sizing.sh
 
