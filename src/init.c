@@ -41,6 +41,7 @@
 #include "storage/log/throttle.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/crdt_column.h"
+#include "storage/table/key_filter.h"
 #include "storage/tombstone/tombstone.h"
 #include "upgrade/legacy/transfer.h"
 
@@ -57,7 +58,7 @@ extern PGDLLEXPORT void _PG_init(void);
 static CvgDbArea *const db_areas[] = {
 	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
-	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area
+	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area
 };
 
 void

@@ -203,6 +203,7 @@ static const fmgr_hook_type function_call[] = {
 /* At the start of the server. */
 static const CvgShmemStep shmem_request[] = {
 	cvg_shmem_request,
+	cvg_key_filters_request,
 	cvg_saved_stamps_request,
 	cvg_waiters_request,
 	NULL
@@ -210,6 +211,7 @@ static const CvgShmemStep shmem_request[] = {
 
 static const CvgShmemStep shmem_startup[] = {
 	cvg_shmem_startup,
+	cvg_key_filters_startup,
 	cvg_saved_stamps_startup,
 	cvg_waiters_startup,
 	NULL

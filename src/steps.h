@@ -145,6 +145,8 @@ extern void cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, D
 
 extern void cvg_shmem_request(void);
 extern void cvg_saved_stamps_request(void);
+extern void cvg_key_filters_request(void);
+extern void cvg_key_filters_startup(void);
 extern void cvg_waiters_request(void);
 extern void cvg_waiters_startup(void);
 extern void cvg_shmem_startup(void);

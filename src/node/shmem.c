@@ -15,12 +15,10 @@
 #include "utils/timestamp.h"
 
 CvgShared  *cvg_shared = NULL;
-CvgGraves  *cvg_graves = NULL;
 pg_atomic_uint64 *cvg_row_hints = NULL;
 CvgBidderSlot *cvg_bidders = NULL;
 
 #define SHARED_SIZE		add_size(offsetof(CvgShared, inflight), mul_size(MaxBackends, sizeof(CvgInflight)))
-#define GRAVES_SIZE		mul_size(CVG_MAX_DATABASES, sizeof(CvgGraves))
 #define HINTS_SIZE		mul_size(CVG_ROW_HINTS, sizeof(pg_atomic_uint64))
 #define BIDDERS_SIZE	mul_size(MaxBackends, sizeof(CvgBidderSlot))
 
@@ -38,7 +36,7 @@ cvg_db_area_add(CvgDbArea *area)
 void
 cvg_shmem_request(void)
 {
-	RequestAddinShmemSpace(add_size(add_size(SHARED_SIZE, BIDDERS_SIZE), add_size(GRAVES_SIZE, HINTS_SIZE)));
+	RequestAddinShmemSpace(add_size(add_size(SHARED_SIZE, BIDDERS_SIZE), HINTS_SIZE));
 	for (CvgDbArea *area = areas; area != NULL; area = area->next)
 		RequestAddinShmemSpace(CACHELINEALIGN(mul_size(CVG_MAX_DATABASES, area->size)));
 	RequestNamedLWLockTranche("pg_converge", 1);
@@ -78,15 +76,6 @@ init_majority(CvgMajority *m, int tranche)
 }
 
 void
-cvg_graves_distrust(CvgGraves *graves)
-{
-	uint32		version = pg_atomic_read_u32(&graves->version);
-
-	pg_atomic_write_u32(&graves->version, version + (version & 1));
-	pg_memory_barrier();
-}
-
-void
 cvg_shmem_startup(void)
 {
 	bool		found;
@@ -118,16 +107,9 @@ cvg_shmem_startup(void)
 		for (int i = 0; i < MaxBackends; i++)
 		{
 			pg_atomic_init_u64(&cvg_shared->inflight[i].first_stamp, 0);
+			pg_atomic_init_u64(&cvg_shared->inflight[i].seq, 0);
 			pg_atomic_init_u64(&cvg_shared->inflight[i].wait_seq, 0);
 		}
-	}
-	cvg_graves = ShmemInitStruct("pg_converge tombstone filters", GRAVES_SIZE, &found);
-	for (int i = 0; !found && i < CVG_MAX_DATABASES; i++)
-	{
-		/* the bits are cleared when a filter is made */
-		pg_atomic_init_u32(&cvg_graves[i].version, 0);
-		pg_atomic_init_u32(&cvg_graves[i].vain, 0);
-		cvg_graves[i].rows = 0;
 	}
 	cvg_row_hints = ShmemInitStruct("pg_converge hints", HINTS_SIZE, &found);
 	for (int i = 0; !found && i < (int) CVG_ROW_HINTS; i++)
@@ -209,7 +191,6 @@ static void
 reset_db(CvgDb *db)
 {
 	db->ready = false;
-	cvg_graves_distrust(&cvg_graves[db - cvg_shared->db]);
 	db->origin = 0;
 	db->replica_id[0] = db->node_name[0] = '\0';
 	db->boot_id = 0;

@@ -11,13 +11,13 @@
  *
  * Locks of a CvgDb, to be taken in this order, never around I/O, SPI, or anything that can raise an
  * error.  Several areas share one, so that they can be read in one critical section.
- *	 commit_lock  node/shmem/own_commits.h, the insert position of storage/log/ownlog.c, and the seq fields of
- *	              this database's in-flight slots.  Taken by every commit that captured something.
+ *	 commit_lock  the last seq that was taken (node/shmem/own_commits.h) and the insert position of
+ *	              storage/log/ownlog.c.  Taken once by every commit that captured something.
  *	 lock         in shmem/: origin_slots, member_slots, peer_slots, join_state, own_past,
  *	              manager_state, report_requests, read_repairs; CvgFigures; and the areas that are
  *	              private to other modules, unless they say otherwise.
- *	 neither      node/shmem/stamps.h, storage/quarantine/counter.c and storage/tombstone/deleters.c use atomics.  So does
- *	              an in-flight slot's first_stamp, which only its owner writes.
+ *	 neither      node/shmem/stamps.h, storage/quarantine/counter.c and storage/tombstone/deleters.c use atomics.  So do
+ *	              the in-flight slots, which only their owners write, and what own_commits.h says of ended commits.
  *
  * An accessor such as cvg_db_members() asserts the lock.  Its twin cvg_db_members_unlocked() marks
  * the few places that do without, and says what they may rely on.
@@ -81,11 +81,14 @@ typedef struct CvgFigures
 	CvgHistogram here[CVG_MAX_ORIGINS]; /* from commit there to commit here; indexed like the origin slots */
 } CvgFigures;
 
+/* Makes a field begin a cache line, so that writes to it do not slow down the readers of earlier fields. */
+#define CVG_NEW_CACHE_LINE	pg_attribute_aligned(PG_CACHE_LINE_SIZE)
+
 typedef struct CvgDb
 {
-	Oid			dboid;			/* InvalidOid = free; under CvgShared.lock */
-	LWLock		commit_lock;
-	LWLock		lock;
+	LWLock		commit_lock CVG_NEW_CACHE_LINE;
+	LWLock		lock CVG_NEW_CACHE_LINE;
+	Oid			dboid CVG_NEW_CACHE_LINE;	/* InvalidOid = free; under CvgShared.lock */
 
 	/*
 	 * The identity is set by storage/log/identity.c under both locks, before "ready".  It then stays the same
@@ -102,17 +105,20 @@ typedef struct CvgDb
 	 * Several, because a backend that waits for news for its peer must not wake up
 	 * whenever something is applied here that the peer gets elsewhere.
 	 */
-	ConditionVariable changed;	/* progress moves, or config changes */
+	ConditionVariable changed CVG_NEW_CACHE_LINE;	/* progress moves, or config changes */
 	ConditionVariable hurry;	/* ends pauses: a commit waits, or there was a kick */
 	ConditionVariable news;		/* a peer may be served: a seq has ended, kick */
 } CvgDb;
 
-/* One per backend.  seq is under the database's commit_lock. */
+/*
+ * One per backend, in a cache line of its own.  Others read it without a lock; see
+ * cvg_inflight_read() in node/shmem/own_commits.h.
+ */
 typedef struct CvgInflight
 {
-	pg_atomic_uint64 first_stamp;	/* lower bound of its stamps, 0 = none drawn */
+	pg_atomic_uint64 first_stamp CVG_NEW_CACHE_LINE;	/* lower bound of its stamps, 0 = none drawn */
 	int			db;				/* index of its CvgDb; valid if first_stamp <> 0 */
-	int64		seq;			/* taken, not yet committed or aborted; 0 none */
+	pg_atomic_uint64 seq;		/* taken, not yet committed or aborted; 0 none */
 	TransactionId xid;			/* valid while seq is */
 
 	/* after the commit; written by its owner only, see storage/log/commit_wait.c */
@@ -230,31 +236,12 @@ typedef struct CvgShared
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;
 
-/*
- * Which keys may have a tombstone: storage/tombstone/filter.c.  One for each of
- * CvgShared.db, apart from it, so that memory is used only where there are some.
- */
-#define CVG_GRAVE_BITS		(2 * 1024 * 1024)
-#define CVG_GRAVE_TABLES	(64 * 1024)
-
-typedef struct CvgGraves
-{
-	pg_atomic_uint32 version;	/* odd: an unset bit says that there is none */
-	pg_atomic_uint32 vain;		/* looks that found nothing though a bit was set */
-	uint32		rows;			/* tombstones that it was made from; the manager's */
-	pg_atomic_uint32 bits[(CVG_GRAVE_BITS + CVG_GRAVE_TABLES) / 32];	/* of keys, then of tables */
-} CvgGraves;
-
 /* Hints for as many rows as fit into shared_buffers, shared by all databases: storage/table/rowhints.c. */
 #define CVG_ROW_HINTS		(Min((uint32) NBuffers, 512 * 1024) * 8)
 
 extern CvgShared *cvg_shared;	/* NULL when not preloaded */
-extern CvgGraves *cvg_graves;	/* likewise */
 extern pg_atomic_uint64 *cvg_row_hints;	/* likewise */
 extern CvgBidderSlot *cvg_bidders;	/* likewise; by CVG_MY_SLOT() */
-
-/* Stop using the filter until the manager has rebuilt it. */
-extern void cvg_graves_distrust(CvgGraves *graves);
 
 /*
  * Shared state of one module, once for each database.  When a database takes or releases a slot, it is
@@ -325,8 +312,8 @@ extern void cvg_tell_all(CvgDb *db);
 extern CvgInflight *cvg_my_inflight(void);
 
 /*
- * How many in-flight slots have ever been used.  Each commit scans them, and max_connections may
- * be much larger.
+ * How many in-flight slots have ever been used.  Scans stop there, since max_connections may be
+ * much larger.
  */
 static inline int
 cvg_inflight_used(void)

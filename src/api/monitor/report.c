@@ -234,7 +234,7 @@ put_gaps(StringInfo out)
 	{
 		CvgOriginSlot *origin = j == 0 ? cvg_origin_slot(db, db->origin) :
 			cvg_origin_slot_by_name(db, cvg_slice_cstring(members[j]->replica_id));
-		int64		written = j == 0 ? cvg_db_commits_unlocked(db)->last_committed_seq :
+		int64		written = j == 0 ? cvg_committed_seq(db) :
 									   members[j]->last_seq;
 
 		for (int i = 0; i < nodes.n; i++)

@@ -169,15 +169,13 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 	TimestampTz since = GetCurrentTimestamp();
 	Question	q = {.asked_at = since};
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	q.norigins = cvg_db_origins(db)->n;
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 		q.ours[i] = cvg_db_origins(db)->slots[i].id == db->origin ?
-			cvg_db_commits(db)->last_committed_seq :
+			cvg_committed_seq(db) :
 			cvg_db_origins(db)->slots[i].seq;
 	LWLockRelease(&db->lock);
-	LWLockRelease(&db->commit_lock);
 	q.kick = patience_us > 0 ? cvg_kick(db) : 0;
 	ConditionVariablePrepareToSleep(&db->changed);
 	do

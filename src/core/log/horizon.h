@@ -13,8 +13,9 @@
  *	watermark Every entry up to it has committed or never will.  Transactions
  *			  with a seq hold it back.
  *
- * The caller reads the clock first, and then looks at all transactions under the
- * lock that protects taking and ending seqs.
+ * The caller reads the clock first, and then looks at all transactions.  They may take and end
+ * seqs meanwhile.  So for the watermark it reads the last seq that was taken before that look, and
+ * for the last seq after it.  A horizon stays true for all later entries.
  *
  *-------------------------------------------------------------------------
  */

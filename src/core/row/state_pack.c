@@ -34,6 +34,9 @@
 /* The latest forms that a row is compared with. */
 #define FORMS_TRIED		32
 
+/* A reader notes where the varying bytes of every so many rows start; as many forms fit a word. */
+#define ROWS_PER_START	8
+
 /* Bounds the lengths in a pack that is read. */
 #define MAX_LENGTH		(1 << 28)
 
@@ -320,33 +323,69 @@ get_form(CvgReader *r, CvgPackForm *form)
 					   CVG_E_MALFORMED);
 }
 
-/* Returns the number of all varying bytes. */
+/* Return the number of the form of row i. */
+static inline uint64
+form_of(const CvgStatePack *pack, int i)
+{
+	return pack->form_width == 1 ? pack->row_forms[i] :
+		get_fixed(pack->row_forms, pack->form_width, i);
+}
+
+/* Are there ROWS_PER_START rows from row i on, all with the same form?  That is the usual case. */
+static inline bool
+is_run(const CvgStatePack *pack, int i)
+{
+	uint64		forms;
+
+	if (pack->form_width != 1 || pack->n - i < ROWS_PER_START)
+		return false;
+	memcpy(&forms, pack->row_forms + i, sizeof(forms));
+	return forms == pack->row_forms[i] * UINT64CONST(0x0101010101010101);
+}
+
+/* Check the form of each row, fill in pack->starts, and return the number of all varying bytes. */
 static uint64
 find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
 {
-	const CvgPackForm *forms = pack->forms;
-	const uint8 *row_forms = pack->row_forms;
-	int			width = pack->form_width;
-	int			n = pack->n;
+	const CvgStatePack p = *pack;
 	uint32	   *starts;
 	uint64		size = 0;
 
 	if (nforms == 1)
-		return (uint64) n * forms[0].nvarying;
-	pack->starts = starts = palloc(sizeof(uint32) * n);
-	for (int i = 0; i < n; i++)
+		return (uint64) p.n * p.forms[0].nvarying;
+	pack->starts = starts = palloc(sizeof(uint32) * (p.n / ROWS_PER_START + 1));
+	for (int i = 0, count; i < p.n; i += count)
 	{
-		uint64		form = width == 1 ? row_forms[i] : get_fixed(row_forms, width, i);
+		uint64		form = form_of(&p, i);
 
 		if (form >= nforms)
 		{
 			cvg_reader_fail(r, CVG_E_MALFORMED);
 			break;
 		}
-		starts[i] = (uint32) size;
-		size += forms[form].nvarying;
+		count = 1;
+		if (i % ROWS_PER_START == 0)
+		{
+			starts[i / ROWS_PER_START] = (uint32) size;
+			count = is_run(&p, i) ? ROWS_PER_START : 1;
+		}
+		size += (uint64) count * p.forms[form].nvarying;
 	}
 	return size;
+}
+
+/* Return the position of the varying bytes of row i. */
+static size_t
+start_of(const CvgStatePack *pack, int i)
+{
+	size_t		start;
+
+	if (pack->starts == NULL)
+		return (size_t) i * pack->forms[0].nvarying;
+	start = pack->starts[i / ROWS_PER_START];
+	for (int k = i - i % ROWS_PER_START; k < i; k++)
+		start += pack->forms[form_of(pack, k)].nvarying;
+	return start;
 }
 
 CvgStatus
@@ -425,9 +464,8 @@ cvg_state_pack_seek(const CvgStatePack *pack, int64 keyhash)
 CvgPackRow
 cvg_state_pack_row(const CvgStatePack *pack, int i)
 {
-	const CvgPackForm *form = &pack->forms[get_fixed(pack->row_forms, pack->form_width, i)];
-	const uint8 *varying = pack->varying +
-		(pack->starts != NULL ? pack->starts[i] : (size_t) i * form->nvarying);
+	const CvgPackForm *form = &pack->forms[form_of(pack, i)];
+	const uint8 *varying = pack->varying + start_of(pack, i);
 	uint8	   *bytes = memcpy(palloc(length_of(form)), form->bytes, length_of(form));
 
 	for (uint32 at = 0; at < mask_length(form); at++)

@@ -52,7 +52,7 @@ typedef struct CvgStatePack
 	const uint8 *row_forms;
 	const uint8 *varying;
 	struct CvgPackForm *forms;
-	uint32	   *starts;			/* in varying, of each row; NULL if there is one form */
+	uint32	   *starts;			/* in varying, of every few rows; NULL if there is one form */
 } CvgStatePack;
 
 /*

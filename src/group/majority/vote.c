@@ -148,10 +148,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	}
 	if (ours)
 		cvg_guard_add(table, index, definition);
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id),
-						   cvg_db_commits(db)->last_committed_seq};
-	LWLockRelease(&db->commit_lock);
+	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id), cvg_committed_seq(db)};
 	cvg_vote_say_clock(cvg_make_clock(&last, 1), out);
 }
 

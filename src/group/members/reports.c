@@ -503,9 +503,7 @@ own_report(CvgDb *db, CvgReport *report)
 	report->progress = cvg_progress_clock(db);
 
 	/* the clocks were read before the positions, which cover them */
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	lsn = cvg_db_commits(db)->last_commit_lsn;
-	LWLockRelease(&db->commit_lock);
+	lsn = cvg_committed_lsn(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	lsn = Max(lsn, cvg_db_origins(db)->apply_lsn);
 	report->node_name = cvg_slice_cstring(pstrdup(db->node_name));

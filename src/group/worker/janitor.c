@@ -62,6 +62,7 @@
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/deleted_parents.h"
 #include "storage/table/state_packer.h"
+#include "storage/table/state_singles.h"
 #include "storage/table/states.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/inval.h"
@@ -494,6 +495,7 @@ static Task tasks[] = {
 	{"describe tables with numbers", begin_to_count, 1000},
 	{"remove old tombstones", drop_tombstones, 1000},
 	{"build the tombstone filter", cvg_graves_learn, 500},
+	{"build the filter of row states", cvg_singles_tend_filter, 500},
 	{"switch to the next log segment", rotate_log, 2000},
 	{"trim the conflict log", trim_conflicts, 5000},
 	{"look for quarantined rows", look_for_quarantine, 1000},

@@ -365,7 +365,8 @@ insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizi
 			else
 				insert_other_entry(rel, index, tuples[i]);
 		}
-		index_close(index, NoLock);
+		/* like the executor; the lock would take up one of the backend's few fast-path slots */
+		index_close(index, RowExclusiveLock);
 	}
 	list_free(indexes);
 	return alone;

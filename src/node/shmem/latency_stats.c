@@ -18,10 +18,15 @@ cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 {
 	CvgFigures *f = cvg_figures(db);
 
-	f->probe_at = at;
-	f->probe_origin = db->origin;
-	pg_write_barrier();
-	pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
+	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
+	if (!cvg_figures_is_watching(db))
+	{
+		f->probe_at = at;
+		f->probe_origin = db->origin;
+		pg_write_barrier();
+		pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
+	}
+	LWLockRelease(&db->commit_lock);
 }
 
 /*
@@ -73,9 +78,8 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
 		int64		here = cvg_db_origins(db)->slots[i].id == db->origin ?
-			cvg_db_commits_unlocked(db)->last_committed_seq :
+			cvg_committed_seq(db) :
 			cvg_db_origins(db)->slots[i].seq;
 		int64		there = member->progress[i];
 

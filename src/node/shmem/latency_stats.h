@@ -26,7 +26,7 @@
 #include "node/shmem/member_slots.h"
 #include "utils/timestamp.h"
 
-/* An own entry was committed at this time.  Under commit_lock; cannot fail. */
+/* An own entry was committed at this time.  Takes commit_lock; cannot fail. */
 extern void cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at);
 
 static inline bool

@@ -71,21 +71,27 @@ cvg_progress_clock(CvgDb *db)
 	return clock_of(&o);
 }
 
+/*
+ * Compute a horizon of our own stamps, and the first seq in flight, from the in-flight slots.  No
+ * lock is needed; own_commits.h says what may be concluded.
+ */
 void
-cvg_horizon_inflight(CvgDb *db, bool unseen, CvgHorizon *own)
+cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 {
-	int			dbno = db - cvg_shared->db;
+	const CvgInflight *skipped = by == CVG_OTHER_WRITERS ? cvg_my_inflight() : NULL;
 
 	cvg_horizon_begin(own, cvg_last_stamp(db));
 	pg_memory_barrier();
-	for (int i = 0; i < cvg_inflight_used(); i++)
+	for (int i = 0, n = cvg_inflight_used(); i < n; i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
-		uint64		first = pg_atomic_read_u64(&slot->first_stamp);
+		int64		seq;
+		CvgStamp	first = cvg_inflight_read(db, slot, &seq);
 
-		if (first != 0 && slot->db == dbno)
-			cvg_horizon_add(own, (CvgStamp) first, unseen ? 0 : slot->seq);
+		if (first != 0 && slot != skipped)
+			cvg_horizon_add(own, first, by == CVG_UNSEEN_WRITERS ? 0 : seq);
 	}
+	pg_read_barrier();
 }
 
 static CvgSlice
@@ -122,12 +128,9 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 	 */
 	cvg_stamp_observe(db, cvg_believed_time(db));
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	cvg_horizon_inflight(db, false, &own);
+	cvg_horizon_inflight(db, CVG_ALL_WRITERS, &own);
 	if (own_last_seq != NULL)
-		*own_last_seq = cvg_horizon_last_seq(&own, cvg_db_commits(db)->last_seq,
-											 cvg_db_commits(db)->last_committed_seq);
-	LWLockRelease(&db->commit_lock);
+		*own_last_seq = cvg_horizon_last_seq(&own, cvg_last_seq(db), cvg_committed_seq(db));
 	cvg_horizon_cap(&own, ceiling);
 	return make_horizon(db, &o, own.stamp);
 }
@@ -139,9 +142,7 @@ cvg_visible_clock(CvgDb *db)
 	Origins		o;
 
 	copy_origins(db, &o);
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	cvg_horizon_inflight(db, true, &own);
-	LWLockRelease(&db->commit_lock);
+	cvg_horizon_inflight(db, CVG_UNSEEN_WRITERS, &own);
 	return make_horizon(db, &o, own.stamp);
 }
 

@@ -27,12 +27,15 @@
 /* Clock of some entries, palloc'ed; sorts them. */
 extern CvgSlice cvg_make_clock(CvgClockEntry *entries, int n);
 
-/*
- * Begin a horizon of our own stamps, held back for transactions in progress; under
- * commit_lock.  unseen: for those, too, whose seq is taken and whose rows may not be
- * visible yet.
- */
-extern void cvg_horizon_inflight(CvgDb *db, bool unseen, CvgHorizon *own);
+/* Which transactions in progress hold back a horizon of our own stamps. */
+typedef enum CvgHeldBack
+{
+	CVG_ALL_WRITERS,			/* those that have no seq yet */
+	CVG_OTHER_WRITERS,			/* the same, except for the caller's, which is about to take one */
+	CVG_UNSEEN_WRITERS			/* all, since their rows may not be visible yet */
+} CvgHeldBack;
+
+extern void cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own);
 
 /*
  * Clocks of the node, palloc'ed vclock bytes; they take db->lock (and
@@ -63,7 +66,7 @@ extern CvgSlice cvg_past_clock(CvgDb *db);
 extern CvgStamp cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member);
 
 /*
- * Has every member the writes that a clock of stamps covers?  Takes commit_lock, then CvgDb.lock.
+ * Has every member the writes that a clock of stamps covers?  Takes CvgDb.lock.
  */
 extern bool cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock);
 

@@ -153,7 +153,14 @@ cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
 CvgStamp
 cvg_stamp_draw(CvgDb *db)
 {
-	return draw_stamps(db, cvg_believed_time(db), 1);
+	return cvg_stamp_draw_at(db, cvg_believed_time(db));
+}
+
+/* Like cvg_stamp_draw(), for a caller that has called cvg_believed_time() before it took a lock. */
+CvgStamp
+cvg_stamp_draw_at(CvgDb *db, TimestampTz believed)
+{
+	return draw_stamps(db, believed, 1);
 }
 
 void

@@ -25,6 +25,7 @@ extern CvgStamp cvg_latest_stamp(void);
 
 /* A stamp for something other than a write. */
 extern CvgStamp cvg_stamp_draw(CvgDb *db);
+extern CvgStamp cvg_stamp_draw_at(CvgDb *db, TimestampTz believed);
 
 /*
  * The wall clock, without leaps that are in doubt (core/base/wall_clock.h).  Use it for all that

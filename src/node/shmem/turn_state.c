@@ -37,7 +37,7 @@ cvg_turn_is_wanted(CvgDb *db)
 	CvgTurnState *state = cvg_db_turn(db);
 
 	if (state->wanted_at == 0)
-		state->own.migrated = cvg_db_commits_unlocked(db)->last_committed_seq;
+		state->own.migrated = cvg_committed_seq(db);
 	state->wanted_at = cvg_boot_clock();
 }
 
@@ -59,7 +59,7 @@ cvg_turn_to_report(CvgDb *db)
 	turn = palloc_object(CvgTurn);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	*turn = state->own;
-	last_seq = cvg_db_commits_unlocked(db)->last_committed_seq;
+	last_seq = cvg_committed_seq(db);
 	LWLockRelease(&db->lock);
 
 	/* a new replica id counts from 1 again */

@@ -26,6 +26,7 @@
 #include "replication/apply/prefetch_open.h"
 #include "replication/apply/prefetch_pages.h"
 #include "storage/table/rowhints.h"
+#include "storage/table/state_pack_search.h"
 #include "storage/table/state_packs.h"
 #include "storage/table/state_singles.h"
 #include "utils/datum.h"

@@ -14,7 +14,8 @@
  * Whoever does so after that look finds our row before committing, and merges the two.
  *
  * Our triggers do nothing during apply, which writes states itself, nor for a process that acts as a replica
- * (uncaptured.c).  COPY (copy_from.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
+ * (uncaptured.c).  COPY (copy_from.c), plain INSERTs (execinserted.c) and plain UPDATEs and DELETEs (execwritten.c)
+ * come here without them.
  *
  *-------------------------------------------------------------------------
  */

@@ -150,6 +150,10 @@ extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int1
  */
 extern void cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri);
 
+/* --- execinserted.c --- */
+
+extern void cvg_watch_insert(ModifyTableState *mtstate, ResultRelInfo *rri, const CvgRel *rel);
+
 /* --- guarded.c: a row is about to be written, or has been; oldslot is NULL for an insert --- */
 
 extern void cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);

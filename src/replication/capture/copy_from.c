@@ -27,6 +27,7 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "catalog/pg_authid.h"
 #include "catalog/pg_trigger.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
@@ -154,7 +155,8 @@ static bool
 may_be_for_us(const CopyStmt *copy)
 {
 	return copy->is_from && copy->relation != NULL && copy->whereClause == NULL &&
-		!copy->is_program && (copy->filename == NULL || superuser()) &&
+		!copy->is_program &&
+		(copy->filename == NULL || has_privs_of_role(GetUserId(), ROLE_PG_READ_SERVER_FILES)) &&
 		options_are_known(copy->options) &&
 		!XactReadOnly && !IsInParallelMode() && !cvg_is_applying();
 }
@@ -378,14 +380,19 @@ load(Node *stmt, const char *query_string, QueryCompletion *qc)
 	return usual;
 }
 
+/* Run COPY FROM ourselves where we can, and tell the row states when any COPY has ended. */
 void
 cvg_load_utility(CvgUtility *u)
 {
-	bool		is_copy = IsA(u->statement->utilityStmt, CopyStmt);
+	Node	   *stmt = u->statement->utilityStmt;
+	const CopyStmt *copy = IsA(stmt, CopyStmt) ? (const CopyStmt *) stmt : NULL;
 	CommandId	command = GetCurrentCommandId(false);
 
-	if (!cvg_utility_is_last() || !load(u->statement->utilityStmt, u->text, u->completion))
+	if (!cvg_utility_is_last() || !load(stmt, u->text, u->completion))
 		cvg_utility_go_on(u);
-	if (is_copy)
-		cvg_states_statement_ends(command);
+	if (copy == NULL)
+		return;
+	cvg_states_statement_ends(command);
+	if (copy->is_from && strcmp(copy->relation->relname, CVG_STATES_TABLE_NAME) == 0)
+		cvg_states_written_by_sql(RangeVarGetRelid(copy->relation, NoLock, true));
 }

@@ -122,6 +122,18 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	cvg_watch_scan(mtstate, rri);
 }
 
+/* Leave out our triggers of an INSERT into a replicated table, as far as possible. */
+static void
+take_over_insert(ModifyTableState *mtstate, ResultRelInfo *rri)
+{
+	CvgRel	   *info;
+
+	if (rri->ri_RelationDesc->rd_rel->relkind == RELKIND_RELATION &&
+		cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_INSERT) &&
+		(info = cvg_rel(rri->ri_RelationDesc)) != NULL)
+		cvg_watch_insert(mtstate, rri, info);
+}
+
 static void
 take_over_node(PlanState *node)
 {
@@ -136,10 +148,8 @@ take_over_node(PlanState *node)
 		cvg_uncaptured_check(rri->ri_RelationDesc, rri->ri_TrigDesc);
 		if (mtstate->operation == CMD_UPDATE)
 			take_over(mtstate, rri, i);
-		else if (mtstate->operation == CMD_INSERT && rri->ri_RelationDesc->rd_rel->relkind == RELKIND_RELATION &&
-				 cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_INSERT) &&
-				 cvg_needs_no_stamp(rri->ri_RelationDesc, cvg_rel(rri->ri_RelationDesc)))
-			rri->ri_TrigDesc->trig_insert_before_row = false;
+		else if (mtstate->operation == CMD_INSERT)
+			take_over_insert(mtstate, rri);
 		else if (mtstate->operation == CMD_DELETE && cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
 		{
 			/* before a row is deleted ours has nothing to do, and the server would lock the row for it */
@@ -171,6 +181,14 @@ cvg_stamp_executor_finish(CvgExecution *e)
 	QueryDesc  *queryDesc = e->query;
 
 	cvg_executor_go_on(e);
-	if (queryDesc->operation != CMD_SELECT || queryDesc->plannedstmt->hasModifyingCTE)
-		cvg_states_statement_ends(queryDesc->estate->es_output_cid);
+	if (queryDesc->operation == CMD_SELECT && !queryDesc->plannedstmt->hasModifyingCTE)
+		return;
+	cvg_states_statement_ends(queryDesc->estate->es_output_cid);
+	if (queryDesc->operation == CMD_DELETE && !queryDesc->plannedstmt->hasModifyingCTE)
+		return;
+	foreach_ptr(ResultRelInfo, rri, queryDesc->estate->es_opened_result_relations)
+	{
+		if (strcmp(RelationGetRelationName(rri->ri_RelationDesc), CVG_STATES_TABLE_NAME) == 0)
+			cvg_states_written_by_sql(RelationGetRelid(rri->ri_RelationDesc));
+	}
 }

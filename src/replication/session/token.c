@@ -77,20 +77,23 @@ static int64
 last_visible(CvgDb *db)
 {
 	Ended	   *ended = palloc(sizeof(Ended) * MaxBackends);
-	int			dbno = db - cvg_shared->db;
 	int64		last;
 	int			n = 0;
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	last = cvg_db_commits(db)->last_committed_seq;
+	/* a seq that leaves its slot meanwhile has ended, so the committed seq is read afterwards */
 	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
+		int64		seq;
 
-		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == dbno && slot->seq > last)
-			ended[n++] = (Ended) {slot->seq, slot->xid};
+		if (cvg_inflight_read(db, slot, &seq) == 0 || seq == 0)
+			continue;
+		pg_read_barrier();
+		ended[n] = (Ended) {seq, slot->xid};
+		pg_read_barrier();
+		n += (int64) pg_atomic_read_u64(&slot->seq) == seq;
 	}
-	LWLockRelease(&db->commit_lock);
+	last = cvg_committed_seq(db);
 	for (int i = 0; i < n; i++)
 	{
 		if (ended[i].seq > last && !TransactionIdIsInProgress(ended[i].xid) &&

@@ -339,7 +339,10 @@ cvg_maintenance_utility(CvgUtility *u)
 		run_received(u);
 		return;
 	}
-	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_sends_commands() &&
+
+	/* BEGIN and COMMIT come too often for the questions that follow */
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND &&
+		!IsA(u->statement->utilityStmt, TransactionStmt) && cvg_sends_commands() &&
 		!cvg_acts_as_replica())
 		indexes = indexes_to_watch(u->statement->utilityStmt);
 	if (indexes == NIL)

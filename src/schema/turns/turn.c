@@ -182,7 +182,7 @@ cvg_turn_at_end(CvgXactEnd end)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_turn_leave(&cvg_db_turn(db)->own, mine.migrator, end == CVG_COMMITTED && mine.has_entry ?
-				   cvg_db_commits_unlocked(db)->last_committed_seq : 0);
+				   cvg_committed_seq(db) : 0);
 	cvg_turn_is_wanted(db);
 	LWLockRelease(&db->lock);
 	memset(&mine, 0, sizeof(mine));

@@ -441,7 +441,7 @@ begin_round(Wait *w, int attempt_ms)
 
 	w->attempt_ms = attempt_ms;
 	w->round_began = w->looked_at = GetCurrentTimestamp();
-	w->own_seq = cvg_db_commits_unlocked(w->db)->last_committed_seq;
+	w->own_seq = cvg_committed_seq(w->db);
 	for (Awaited *a = w->nodes; a <= w->nodes + CVG_THIS_NODE; a++)
 	{
 		a->what = CVG_TURN_CLEAR;

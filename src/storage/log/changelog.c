@@ -32,6 +32,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/origins.h"
 #include "node/catalog/sql.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "storage/bufmgr.h"
@@ -333,27 +334,16 @@ cvg_log_last_now(int32 origin, CvgStamp *stamp)
 int64
 cvg_log_own_watermark(CvgDb *db)
 {
-	int			dbno = db - cvg_shared->db;
+	int64		taken = cvg_last_seq(db);
 	CvgHorizon	horizon;
-	int64		watermark;
 	XLogRecPtr	lsn;
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	cvg_horizon_begin(&horizon, 0);
-	lsn = cvg_db_commits(db)->last_commit_lsn;
-	for (int i = 0; i < cvg_inflight_used(); i++)
-	{
-		CvgInflight *slot = &cvg_shared->inflight[i];
-
-		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == dbno)
-			cvg_horizon_add(&horizon, 0, slot->seq);
-	}
-	watermark = cvg_horizon_watermark(&horizon, cvg_db_commits(db)->last_seq);
-	LWLockRelease(&db->commit_lock);
-
+	/* in this order: see own_commits.h */
+	cvg_horizon_inflight(db, CVG_ALL_WRITERS, &horizon);
+	lsn = cvg_committed_lsn(db);
 	if (!XLogRecPtrIsInvalid(lsn) && !RecoveryInProgress())
 		XLogFlush(lsn);
-	return watermark;
+	return cvg_horizon_watermark(&horizon, taken);
 }
 
 void
@@ -365,7 +355,7 @@ cvg_log_skip_entry(CvgDb *db)
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	seq = ++cvg_db_commits(db)->last_seq;
-	cvg_db_commits(db)->last_committed_seq = seq;
+	cvg_commit_ended(db, seq, InvalidXLogRecPtr, 0, 0);
 	cvg_origin_slot(db, db->origin)->floor = seq;
 	LWLockRelease(&db->lock);
 	LWLockRelease(&db->commit_lock);

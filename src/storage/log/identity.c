@@ -66,6 +66,7 @@
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/own_past.h"
@@ -306,13 +307,11 @@ publish(CvgDb *db, const Loaded *l)
 		db->boot_id = l->boot_id;
 		cvg_db_past(db)->boot_seq = l->last_seq;
 		cvg_current_segment_set(db, l->node.log_segment);
-		cvg_db_commits(db)->last_seq = cvg_db_commits(db)->last_committed_seq = l->last_seq;
+		cvg_commits_restart(db, l->last_seq);
 		cvg_ownlog_forget_segment(db);
 		cvg_db_past(db)->claimed_seq = 0;
 		cvg_db_past(db)->confirmed_seq = l->confirmed_seq;
 		resume_stamps(db, l);
-		/* what the log has of these may be from another incarnation */
-		cvg_db_commits(db)->deps_logged = cvg_db_commits(db)->stable_logged = 0;
 		/* sessions that see "ready" must also see that they may not write */
 		if (cvg_join_state(db) == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
 			*cvg_db_join(db) = l->join;
@@ -385,19 +384,10 @@ cvg_identity_load(CvgDb *db)
 static bool
 seqs_in_flight(CvgDb *db)
 {
-	int			dbno = db - cvg_shared->db;
-	bool		found = false;
+	CvgHorizon	own;
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	for (int i = 0; i < cvg_inflight_used() && !found; i++)
-	{
-		CvgInflight *slot = &cvg_shared->inflight[i];
-
-		found = pg_atomic_read_u64(&slot->first_stamp) != 0 &&
-			slot->db == dbno && slot->seq != 0;
-	}
-	LWLockRelease(&db->commit_lock);
-	return found;
+	cvg_horizon_inflight(db, CVG_ALL_WRITERS, &own);
+	return own.first_seq != 0;
 }
 
 /* node_name, or node_name~xxxx when that has been somebody's id. */

@@ -83,9 +83,8 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 			everywhere = Min(everywhere, cvg_db_members(db)->slots[i].progress[own]);
 	}
 
-	/* the seq is read without commit_lock: it only grows, and may be a moment old */
 	cvg_commit_times_add(&control->commits,
-						 (CvgLagMark) {cvg_db_commits_unlocked(db)->last_committed_seq, now},
+						 (CvgLagMark) {cvg_committed_seq(db), now},
 						 everywhere);
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{

@@ -11,15 +11,17 @@
  *	 1. descriptors that the log does not have yet are stored;
  *	 2. the parts of a spilled transaction are copied to the log, under
  *	    a stamp that is drawn for them, for the seq is not known;
- *	 3. under commit_lock: seq, commit stamp, horizon and a place in the log
- *	    (ownlog.c) are taken, and the seq is entered in our in-flight slot;
+ *	 3. under commit_lock: seq, commit stamp and a place in the log (ownlog.c)
+ *	    are taken, and the seq is entered in our in-flight slot.  The entry's
+ *	    horizon was computed before, by us or by a recent commit;
  *	 4. the entry is inserted there, and the transaction goes on to commit.
  * Late assignment keeps the time between 3 and the end of the commit short,
  * for during it the watermark, and so delivery of all later seqs, waits.
  *
  * In the COMMIT callback the transaction is visible to others already; the seq
  * leaves the in-flight slot, and whoever waits for entries is woken.  In ABORT
- * the seq leaves too, and is a hole for ever.
+ * the seq leaves too, and is a hole for ever.  Neither takes the lock
+ * (node/shmem/own_commits.h).
  *
  * Crash: before the commit record is flushed nothing of it is ever told to
  * anyone (the watermark flushes), so the seq may be taken again; after it,
@@ -75,6 +77,10 @@
 /* After so many draws a transaction's clock moves in steps.  Stamps in between are consecutive, which compresses well. */
 #define STEPS_AFTER		100
 #define STEP_US			2000
+
+/* A horizon is used again for so long for each in-flight slot that a scan would read, up to a limit. */
+#define HORIZON_US_PER_SLOT	5
+#define HORIZON_MAX_US		1000
 
 /* What the temporary file holds. */
 typedef struct Spilled
@@ -163,7 +169,6 @@ start_xactlog(CvgDb *db)
 	 * only grows.
 	 */
 	slot->db = db - cvg_shared->db;
-	slot->seq = 0;
 	pg_write_barrier();
 	pg_atomic_write_u64(&slot->first_stamp, cvg_last_stamp(db) + 1);
 	pg_memory_barrier();
@@ -543,8 +548,8 @@ add_clocks(CvgDb *db, CvgBody *body)
 {
 	uint64		deps_version = cvg_progress_version(db);
 	uint64		stable_version = cvg_stable_version(db);
-	uint64		deps_said = cvg_db_commits_unlocked(db)->deps_logged;
-	uint64		stable_said = cvg_db_commits_unlocked(db)->stable_logged;
+	uint64		deps_said = cvg_ended_read(&cvg_db_commits_unlocked(db)->ended.deps_logged);
+	uint64		stable_said = cvg_ended_read(&cvg_db_commits_unlocked(db)->ended.stable_logged);
 
 	pg_memory_barrier();
 	if (deps_said < deps_version)
@@ -560,20 +565,55 @@ add_clocks(CvgDb *db, CvgBody *body)
 }
 
 /*
+ * Return a horizon that holds once this transaction has its seq, or 0 if a recent commit has left
+ * one that will do.  An older horizon promises less, so it is always safe.
+ */
+static CvgStamp
+fresh_horizon(CvgDb *db, TimestampTz now)
+{
+	int64		age = now - cvg_db_commits_unlocked(db)->horizon_at;
+	CvgHorizon	horizon;
+
+	if (age >= 0 && age < Min(cvg_inflight_used() * HORIZON_US_PER_SLOT, HORIZON_MAX_US))
+		return 0;
+	cvg_horizon_inflight(db, CVG_OTHER_WRITERS, &horizon);
+	return horizon.stamp;
+}
+
+/* Take the next seq, and leave a fresh horizon, if there is one, to later commits.  Under commit_lock. */
+static void
+enter_seq(CvgDb *db, TransactionId xid, CvgStamp fresh, TimestampTz now)
+{
+	CvgOwnCommits *commits = cvg_db_commits(db);
+	CvgInflight *slot = cvg_my_inflight();
+
+	xl.seq = ++commits->last_seq;
+	slot->xid = xid;
+	pg_write_barrier();
+	pg_atomic_write_u64(&slot->seq, (uint64) xl.seq);
+	if (fresh == 0)
+		return;
+	commits->horizon = Max(commits->horizon, fresh);
+	commits->horizon_at = now;
+}
+
+/*
  * Take seq, commit stamp, horizon and a place in the log; see the header of
  * this file.  The body is complete but for the horizon and the seal.
  */
 static void
 take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHeader *header)
 {
-	CvgInflight *slot = cvg_my_inflight();
 	TransactionId xid = GetTopTransactionId();
-	CvgHorizon	horizon;
+	TimestampTz now;
+	CvgStamp	fresh;
 	int64		lag;
 
 	for (;;)
 	{
 		cvg_ownlog_open(db, place);
+		now = cvg_believed_time(db);
+		fresh = fresh_horizon(db, now);
 		LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
 		if (!db->ready || db->origin != xl.origin)
 		{
@@ -583,22 +623,20 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 					 errmsg("replica id of this node has changed since the transaction began"),
 					 errhint("Retry the transaction.")));
 		}
-		slot->seq = cvg_db_commits(db)->last_seq + 1;
-		slot->xid = xid;
 
 		/* own stamps up to the horizon are in this entry or an earlier one */
-		cvg_horizon_inflight(db, false, &horizon);
-		header->stamp = cvg_stamp_draw(db);
-		lag = header->stamp - horizon.stamp;
+		header->stamp = cvg_stamp_draw_at(db, now);
+		lag = header->stamp - Max(cvg_db_commits(db)->horizon, fresh);
 		if (cvg_ownlog_reserve(db, place, cvg_sealed_body_size(body, lag), spilled))
 			break;
-		slot->seq = 0;
 		LWLockRelease(&db->commit_lock);
 		table_close(place->rel, NoLock);
 	}
-	xl.seq = ++cvg_db_commits(db)->last_seq;
-	strlcpy(xl.replica_id, db->replica_id, CVG_NAME_LEN);
+	enter_seq(db, xid, fresh, now);
 	LWLockRelease(&db->commit_lock);
+
+	/* the identity stays as it is while a seq is in flight */
+	strlcpy(xl.replica_id, db->replica_id, CVG_NAME_LEN);
 	header->seq = xl.seq;
 	header->origin = cvg_slice_cstring(xl.replica_id);
 	cvg_body_set_lag(body, lag);
@@ -667,23 +705,16 @@ end_xactlog(bool commit)
 	CvgInflight *slot = cvg_my_inflight();
 	bool		wake = xl.seq != 0;
 
-	if (xl.seq != 0)
+	if (xl.seq != 0 && commit)
 	{
-		LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
-		slot->seq = 0;
-		if (commit)
-		{
-			cvg_db_commits(db)->last_committed_seq = Max(cvg_db_commits(db)->last_committed_seq, xl.seq);
-			cvg_db_commits(db)->last_commit_lsn = Max(cvg_db_commits(db)->last_commit_lsn, XactLastCommitEnd);
-			cvg_db_commits(db)->deps_logged = Max(cvg_db_commits(db)->deps_logged, xl.deps_version);
-			cvg_db_commits(db)->stable_logged = Max(cvg_db_commits(db)->stable_logged, xl.stable_version);
-			if (!cvg_figures_is_watching(db))
-				cvg_figures_watch(db, xl.seq, GetCurrentTransactionStopTimestamp());
-		}
-		LWLockRelease(&db->commit_lock);
-		if (commit)
-			cvg_reach_committed(db, xl.origin, xl.seq, xl.nchanges);
+		cvg_commit_ended(db, xl.seq, XactLastCommitEnd, xl.deps_version, xl.stable_version);
+		if (!cvg_figures_is_watching(db))
+			cvg_figures_watch(db, xl.seq, GetCurrentTransactionStopTimestamp());
 	}
+	pg_memory_barrier();
+	pg_atomic_write_u64(&slot->seq, 0);
+	if (xl.seq != 0 && commit)
+		cvg_reach_committed(db, xl.origin, xl.seq, xl.nchanges);
 	if (xl.file != 0)
 		cvg_open_spill_withdraw(xl.db);
 	pg_atomic_write_u64(&slot->first_stamp, 0);

@@ -87,9 +87,11 @@ init_replaced(CvgReplaced *replaced, int more)
 	int			max = 2 + more;
 
 	replaced->n = 0;
-	replaced->attnums = palloc(max * sizeof(int));
-	replaced->values = palloc(max * sizeof(Datum));
-	replaced->nulls = palloc(max * sizeof(bool));
+
+	/* one allocation, since this is done for each row */
+	replaced->values = palloc(max * (sizeof(Datum) + sizeof(int) + sizeof(bool)));
+	replaced->attnums = (int *) (replaced->values + max);
+	replaced->nulls = (bool *) (replaced->attnums + max);
 }
 
 void

@@ -13,14 +13,7 @@
  * their earlier states are among those.  A short lock keeps two writers from choosing the same
  * place.  The packer merges all layers into the lowest one (state_packer.c).
  *
- * Searches for the latest state use a dirty snapshot, because an MVCC snapshot would make
- * serializable transactions fail over unrelated keys.  They never wait.
- *
- * What is remembered.  A process knows where each layer of a relation ends, so a new key above all
- * others needs no search.  For each layer, a transaction also keeps the pack that it has read last,
- * or the range that it has found empty: keys that are numbers mostly come in order.  Where keys
- * come at random, it keeps all packs that it reads, as memory allows.  All of that is dropped when
- * somebody writes packs (state_watch.h).
+ * The search for a key is in state_pack_search.c.
  *
  * Crash.  Packs are ordinary rows of the transaction that writes them.
  *
@@ -29,15 +22,16 @@
 #include "node/compat.h"
 
 #include "access/htup_details.h"
+#include "access/itup.h"
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/sql.h"
+#include "storage/table/rowhints.h"
 #include "storage/table/state_packs.h"
 #include "storage/table/state_watch.h"
-#include "storage/table/waiting_rows.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
@@ -59,12 +53,6 @@ enum
  */
 #define ROWS_PER_PACK_BELOW		8
 
-/* Relations of which a transaction keeps packs at a time. */
-#define VIEWS	4
-
-/* After so many searches below the last pack of their layer, keys count as random. */
-#define TURNS_BEFORE_KEEPING	32
-
 struct CvgPackCursor
 {
 	Oid			relid;
@@ -72,59 +60,15 @@ struct CvgPackCursor
 	LOCKMODE	lockmode;
 	IndexScanDesc scan;
 	TupleTableSlot *slot;
+	Datum		body;			/* of the pack that was just found */
 	SnapshotData dirty;
 	bool		others;			/* skip the packs of this transaction */
 	int			layer;
 	int64		until;			/* where the index scan ends for now */
-	uint64		width;			/* of a usual pack's range; 0 if not known */
 };
 
-/* While this stays the same, so do the packs that a search finds. */
-typedef struct Moment
-{
-	uint64		epoch;			/* 0 matches nothing */
-	uint64		changes;		/* these two without a snapshot, */
-	uint64		packer;
-	CvgSnapshotId snapshot;		/* and these with one */
-	bool		others;
-} Moment;
-
-/* Where the layers of a relation end. */
-typedef struct CvgPackLayers
-{
-	Moment		moment;
-	uint32		used;			/* a bit for each */
-	int64		last[CVG_STATE_LAYERS];
-	uint64		width[CVG_STATE_LAYERS];	/* of the pack that was read last */
-} CvgPackLayers;
-
-/* A range of one layer, with one pack or none. */
-typedef struct Window
-{
-	bool		known;
-	int64		from;
-	int64		until;
-	CvgPackHead head;
-	void	   *body;			/* NULL: there is no pack */
-	CvgStatePack pack;
-} Window;
-
-typedef struct View
-{
-	Oid			relid;
-	Moment		moment;
-	CvgPackLayers layers;		/* only with a snapshot; else they are in the CvgRel */
-	MemoryContext mcxt;			/* has the packs */
-	Window		windows[CVG_STATE_LAYERS];
-	int			turns;
-	List	   *kept[CVG_STATE_LAYERS]; /* more windows, each with a pack; in order */
-	Size		kept_bytes;
-} View;
-
-static View views[2][VIEWS];	/* without a snapshot, and with one */
-static Size kept_bytes = 0;		/* in all views */
-static uint64 view_epoch = 1;	/* changes with each transaction, and when it writes packs */
-static uint64 layers_epoch = 1; /* changes with a rollback, which may bring packs back */
+/* How often this process has inserted or deleted packs. */
+static uint64 own_changes = 0;
 
 bool
 cvg_state_packs_exist(void)
@@ -195,55 +139,70 @@ scan_index(CvgPackCursor *c, int layer, int64 from, int64 until)
 }
 
 /*
- * An index scan copies all that matches of a page before it returns anything, so it first goes only
- * as far as two packs are likely to reach.
+ * Like cvg_pack_cursor_seek(), for a caller that wants only the first pack.  "width" is that of a
+ * usual pack's range, or 0.  An index scan copies all that matches of a page before it returns
+ * anything, so it first goes only as far as two packs are likely to reach.
  */
 void
-cvg_pack_cursor_seek(CvgPackCursor *c, int layer, int64 keyhash)
+cvg_pack_cursor_seek_near(CvgPackCursor *c, int layer, int64 keyhash, uint64 width)
 {
 	uint64		room = (uint64) PG_INT64_MAX - (uint64) keyhash;
 
 	scan_index(c, layer, keyhash,
-			   c->width > 0 && c->width < room / 2 ? (int64) (keyhash + 2 * c->width) :
-													 PG_INT64_MAX);
+			   width > 0 && width < room / 2 ? (int64) (keyhash + 2 * width) : PG_INT64_MAX);
 }
 
+void
+cvg_pack_cursor_seek(CvgPackCursor *c, int layer, int64 keyhash)
+{
+	scan_index(c, layer, keyhash, PG_INT64_MAX);
+}
+
+/* Have a cursor leave out the packs that this transaction has written. */
+void
+cvg_pack_cursor_skip_own(CvgPackCursor *c)
+{
+	c->others = true;
+}
+
+/* Describe a row of converge.state_packs in *head, except for its writer, and return its body. */
 static Datum
-column(const CvgPackCursor *c, AttrNumber attnum)
+read_head(HeapTuple tuple, TupleDesc desc, CvgPackHead *head)
 {
 	bool		isnull;
+	Datum		body = heap_getattr(tuple, PACK_BODY, desc, &isnull);
 
-	return slot_getattr(c->slot, attnum, &isnull);
+	head->tid = tuple->t_self;
+	head->layer = DatumGetInt16(heap_getattr(tuple, PACK_LAYER, desc, &isnull));
+	head->first = DatumGetInt64(heap_getattr(tuple, PACK_FIRST, desc, &isnull));
+	head->last = DatumGetInt64(heap_getattr(tuple, PACK_LAST, desc, &isnull));
+	head->nrows = DatumGetInt32(heap_getattr(tuple, PACK_COUNT, desc, &isnull));
+	head->size = VARSIZE_ANY(DatumGetPointer(body));
+	head->writer = InvalidTransactionId;
+	head->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	head->command = head->ours ? HeapTupleHeaderGetCmin(tuple->t_data) : InvalidCommandId;
+	return body;
 }
 
-/* The index allocates as it goes, and the caller's context may be that of one row. */
+/* Go to the next pack of the index scan, and describe it in *head.  False at the end. */
 static bool
 step(CvgPackCursor *c, ScanDirection direction, CvgPackHead *head)
 {
+	/* the index allocates as it goes, and the caller's context may be that of one row */
 	MemoryContext old = MemoryContextSwitchTo(GetMemoryChunkContext(c));
-	HeapTupleHeader header = NULL;
 	bool		found;
 
 	while ((found = index_getnext_slot(c->scan, direction, c->slot)))
 	{
 		CHECK_FOR_INTERRUPTS();
-		header = ExecFetchSlotHeapTuple(c->slot, false, NULL)->t_data;
-		head->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header));
+		c->body = read_head(ExecFetchSlotHeapTuple(c->slot, false, NULL), RelationGetDescr(c->rel),
+							head);
+		head->writer = c->dirty.xmin;
 		if (!(head->ours && c->others))
 			break;
 	}
 	MemoryContextSwitchTo(old);
-	if (!found)
-		return false;
-	head->tid = c->slot->tts_tid;
-	head->layer = DatumGetInt16(column(c, PACK_LAYER));
-	head->first = DatumGetInt64(column(c, PACK_FIRST));
-	head->last = DatumGetInt64(column(c, PACK_LAST));
-	head->nrows = DatumGetInt32(column(c, PACK_COUNT));
-	head->size = VARSIZE_ANY(DatumGetPointer(column(c, PACK_BODY)));
-	head->writer = c->dirty.xmin;
-	head->command = head->ours ? HeapTupleHeaderGetCmin(header) : InvalidCommandId;
-	return true;
+	return found;
 }
 
 bool
@@ -272,11 +231,26 @@ cvg_pack_cursor_last(CvgPackCursor *c, int layer, CvgPackHead *head)
 	return step(c, BackwardScanDirection, head) && head->layer >= 0;
 }
 
-/* Open a copy of the pack that was just found, and return that copy. */
-static void *
-open_pack(const CvgPackCursor *c, const CvgPackHead *head, CvgStatePack *pack)
+/* Find out which layers have packs, and where each of them ends. */
+void
+cvg_pack_cursor_layers(CvgPackCursor *c, CvgLayerEnds *layers)
 {
-	struct varlena *body = PG_DETOAST_DATUM_COPY(column(c, PACK_BODY));
+	CvgPackHead head = {.layer = CVG_STATE_LAYERS};
+
+	layers->used = 0;
+	while (head.layer > 0 && cvg_pack_cursor_last(c, head.layer - 1, &head))
+	{
+		layers->used |= 1 << head.layer;
+		layers->last[head.layer] = head.last;
+		layers->width[head.layer] = (uint64) head.last - (uint64) head.first;
+	}
+}
+
+/* Open a copy of the body of a pack, and return that copy. */
+static void *
+open_pack(Datum stored, const CvgPackHead *head, CvgStatePack *pack)
+{
+	struct varlena *body = PG_DETOAST_DATUM_COPY(stored);
 	CvgStatus	status = cvg_state_pack_open(cvg_varlena_slice(body), head->first, head->last,
 											 pack);
 
@@ -292,11 +266,18 @@ open_pack(const CvgPackCursor *c, const CvgPackHead *head, CvgStatePack *pack)
 	return body;
 }
 
+/* Open a copy of the pack that was just found.  Returns that copy, which the caller frees. */
+void *
+cvg_pack_cursor_read(const CvgPackCursor *c, const CvgPackHead *head, CvgStatePack *pack)
+{
+	return open_pack(c->body, head, pack);
+}
+
 CvgPackRow *
 cvg_pack_cursor_rows(CvgPackCursor *c, const CvgPackHead *head)
 {
 	CvgStatePack pack;
-	void	   *body = open_pack(c, head, &pack);
+	void	   *body = open_pack(c->body, head, &pack);
 	CvgPackRow *rows = palloc(sizeof(CvgPackRow) * pack.n);
 
 	for (int i = 0; i < pack.n; i++)
@@ -310,7 +291,14 @@ static void
 note_change(Oid relid)
 {
 	cvg_state_changed(relid, CVG_PACKED_STATES);
-	view_epoch++;
+	own_changes++;
+}
+
+/* Return a number that grows whenever this process inserts or deletes a pack. */
+uint64
+cvg_state_packs_own_changes(void)
+{
+	return own_changes;
 }
 
 void
@@ -342,305 +330,61 @@ cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int 
 }
 
 /* ----------------------------------------------------------------
- *		Searching
+ *		Places in the lowest layer
  * ----------------------------------------------------------------
  */
 
-static void
-clear_view(View *view)
+/*
+ * Read up to "most" index entries of a relation's lowest layer, from the highest hash down, and
+ * return their number.  The table is not read, so some may be of packs that are gone.
+ */
+int
+cvg_state_packs_read_places(Oid relid, CvgPackPlace *places, int most)
 {
-	MemoryContext mcxt = view->mcxt;
+	CvgPackCursor *c = cvg_pack_cursor_open(relid, NULL, AccessShareLock);
+	IndexScanDesc scan = c->scan;
+	int			n = 0;
+	bool		isnull;
 
-	if (mcxt != NULL)
-		MemoryContextReset(mcxt);
-	kept_bytes -= view->kept_bytes;
-	memset(view, 0, sizeof(View));
-	view->mcxt = mcxt;
-}
-
-void
-cvg_state_packs_forget(bool aborted)
-{
-	for (int i = 0; kept_bytes > 0 && i < 2 * VIEWS; i++)
-		clear_view(&views[i / VIEWS][i % VIEWS]);
-	view_epoch++;
-	layers_epoch += aborted;
-}
-
-static Moment
-moment_of(Oid relid, Snapshot snapshot, bool others)
-{
-	Moment		m = {cvg_shared != NULL ? view_epoch : 0};
-
-	if (snapshot == NULL)
+	scan->xs_want_itup = true;
+	cvg_pack_cursor_seek(c, 0, PG_INT64_MIN);
+	while (n < most && index_getnext_tid(scan, BackwardScanDirection) != NULL)
 	{
-		m.changes = cvg_state_changes(cvg_state_watch_of(relid), CVG_PACKED_STATES);
-		m.packer = cvg_packer_version(relid);
-		return m;
+		Datum		last = index_getattr(scan->xs_itup, PACK_LAST, scan->xs_itupdesc, &isnull);
+
+		places[n++] = (CvgPackPlace) {DatumGetInt64(last), scan->xs_heaptid};
 	}
-	m.snapshot = cvg_snapshot_id(snapshot);
-	m.others = others;
-	return m;
-}
-
-static inline bool
-is_same_moment(const Moment *a, const Moment *b)
-{
-	return a->epoch != 0 && a->epoch == b->epoch && a->changes == b->changes &&
-		a->packer == b->packer && cvg_same_snapshot(a->snapshot, b->snapshot) &&
-		a->others == b->others;
-}
-
-static void
-read_layers(CvgPackCursor *c, CvgPackLayers *layers)
-{
-	CvgPackHead head = {.layer = CVG_STATE_LAYERS};
-
-	layers->used = 0;
-	while (head.layer > 0 && cvg_pack_cursor_last(c, head.layer - 1, &head))
-	{
-		layers->used |= 1 << head.layer;
-		layers->last[head.layer] = head.last;
-		layers->width[head.layer] = (uint64) head.last - (uint64) head.first;
-	}
-}
-
-/* One search.  Mostly it needs no cursor. */
-typedef struct Search
-{
-	Oid			relid;
-	Snapshot	snapshot;
-	Moment		moment;
-	CvgPackCursor *cursor;
-} Search;
-
-static CvgPackCursor *
-cursor_of(Search *s)
-{
-	if (s->cursor == NULL)
-	{
-		s->cursor = cvg_pack_cursor_open(s->relid, s->snapshot, AccessShareLock);
-		s->cursor->others = s->moment.others;
-	}
-	return s->cursor;
-}
-
-static void
-update_layers(Search *s, CvgPackLayers *layers, const Moment *now)
-{
-	if (is_same_moment(&layers->moment, now))
-		return;
-	layers->moment.epoch = 0;
-	read_layers(cursor_of(s), layers);
-	layers->moment = *now;
-}
-
-/* The latest layers, which outlast the transaction. */
-static CvgPackLayers *
-layers_of(Search *s, CvgRel *rel)
-{
-	Moment		now = s->moment;
-
-	if (rel->pack_layers == NULL)
-		rel->pack_layers = MemoryContextAllocZero(rel->mcxt, sizeof(CvgPackLayers));
-	if (now.epoch != 0)
-		now.epoch = layers_epoch;
-	update_layers(s, rel->pack_layers, &now);
-	return rel->pack_layers;
-}
-
-static inline bool
-may_have(const CvgPackLayers *layers, int layer, int64 keyhash)
-{
-	return (layers->used >> layer & 1) && keyhash <= layers->last[layer];
-}
-
-static View *
-view_of(const Search *s)
-{
-	View	   *view = &views[s->snapshot != NULL][s->relid % VIEWS];
-
-	if (view->relid == s->relid && is_same_moment(&view->moment, &s->moment))
-		return view;
-	clear_view(view);
-	if (view->mcxt == NULL)
-		view->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge packs of states",
-										   ALLOCSET_DEFAULT_SIZES);
-	view->relid = s->relid;
-	view->moment = s->moment;
-	return view;
+	cvg_pack_cursor_close(c);
+	return n;
 }
 
 /*
- * Move a window to a hash.  An uncommitted pack of another writer shows that no other one has its
- * range.  Those of the packer do not, since they lie over the ones that it replaces.
+ * If the row at tid is a pack of the relation's lowest layer that has the hash in its range, and is
+ * committed or ours, open it like cvg_pack_cursor_read().  Otherwise return NULL.  Any tid may be
+ * given.  Such packs do not overlap, so it is the pack that a search of the index would find.
  */
-static void
-move_window(Search *s, View *view, int layer, uint64 *width, int64 keyhash)
+void *
+cvg_state_pack_read_at(Oid relid, ItemPointerData tid, int64 keyhash, CvgPackHead *head,
+					   CvgStatePack *pack)
 {
-	Window	   *w = &view->windows[layer];
-	CvgPackCursor *c = cursor_of(s);
-	CvgPackHead *head = &w->head;
-	bool		found;
+	Relation	packs = table_open(cvg_state_packs_table(), AccessShareLock);
+	HeapTupleData tuple;
+	Buffer		buffer = cvg_hint_follow(packs, tid, SnapshotSelf, 0, &tuple);
+	void	   *copy = NULL;
 
-	w->known = false;
-	cvg_state_pack_close(&w->pack);
-	if (w->body != NULL)
-		pfree(w->body);
-	w->body = NULL;
-	c->width = *width;
-	cvg_pack_cursor_seek(c, layer, keyhash);
-	do
-		found = cvg_pack_cursor_next(c, head);
-	while (found && TransactionIdIsValid(head->writer) &&
-		   head->writer == cvg_packer_xid(s->moment.packer));
-
-	w->from = keyhash;
-	if (!found || head->first > keyhash)
-		w->until = found ? head->first - 1 : PG_INT64_MAX;
-	else if (TransactionIdIsValid(head->writer))
-		return;					/* it may commit at any moment */
-	else
+	if (BufferIsValid(buffer))
 	{
-		MemoryContext old = MemoryContextSwitchTo(view->mcxt);
+		TupleDesc	desc = RelationGetDescr(packs);
+		Datum		body = read_head(&tuple, desc, head);
+		bool		isnull;
 
-		w->body = open_pack(c, head, &w->pack);
-		MemoryContextSwitchTo(old);
-		w->from = head->first;
-		w->until = head->last;
-		*width = (uint64) head->last - (uint64) head->first;
+		if (DatumGetObjectId(heap_getattr(&tuple, PACK_RELID, desc, &isnull)) == relid &&
+			head->layer == 0 && head->first <= keyhash && keyhash <= head->last)
+			copy = open_pack(body, head, pack);
+		ReleaseBuffer(buffer);
 	}
-	w->known = true;
-}
-
-static inline bool
-shows(const Window *w, int64 keyhash)
-{
-	return w->known && keyhash >= w->from && keyhash <= w->until;
-}
-
-/* The position of the first kept window that ends at or after a hash. */
-static int
-kept_position(const List *kept, int64 keyhash)
-{
-	int			low = 0;
-	int			high = list_length(kept);
-
-	while (low < high)
-	{
-		int			middle = low + (high - low) / 2;
-
-		if (((Window *) list_nth(kept, middle))->until < keyhash)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
-}
-
-static const Window *
-keep_window(View *view, int layer, int position)
-{
-	MemoryContext old = MemoryContextSwitchTo(view->mcxt);
-	Window	   *kept = palloc(sizeof(Window));
-	Size		size;
-
-	*kept = view->windows[layer];
-	view->windows[layer] = (Window) {0};
-	view->kept[layer] = list_insert_nth(view->kept[layer], position, kept);
-	MemoryContextSwitchTo(old);
-	size = MemoryContextMemAllocated(view->mcxt, false);
-	kept_bytes += size - view->kept_bytes;
-	view->kept_bytes = size;
-	return kept;
-}
-
-static const Window *
-window_at(Search *s, View *view, int layer, uint64 *width, int64 keyhash)
-{
-	Window	   *w = &view->windows[layer];
-	List	   *kept = view->kept[layer];
-	int			i;
-
-	if (shows(w, keyhash))
-		return w;
-	i = kept_position(kept, keyhash);
-	if (i < list_length(kept) && shows(list_nth(kept, i), keyhash))
-		return list_nth(kept, i);
-	view->turns += w->known && keyhash < w->from && view->turns < TURNS_BEFORE_KEEPING;
-	move_window(s, view, layer, width, keyhash);
-	if (w->body != NULL && view->turns == TURNS_BEFORE_KEEPING && kept_bytes < cvg_waiting_memory())
-		return keep_window(view, layer, i);
-	return w;
-}
-
-static bool
-find_in_window(const Window *w, const CvgStateKey *key, CvgStoredState *out)
-{
-	for (int i = cvg_state_pack_seek(&w->pack, key->keyhash);
-		 i < w->pack.n && cvg_state_pack_hash(&w->pack, i) == key->keyhash; i++)
-	{
-		CvgPackRow	row = cvg_state_pack_row(&w->pack, i);
-
-		*out = (CvgStoredState) {.state = cvg_pack_row_state(&row),.deleted = row.state_len == 0,
-								 .packed = true,.ours = w->head.ours,.command = w->head.command};
-		if (cvg_state_key_matches(cvg_pack_row_key(&row), unconstify(CvgStateKey *, key)))
-			return true;
-	}
-	return false;
-}
-
-static bool
-search_layers(Search *s, const CvgStateKey *key, CvgStoredState *out)
-{
-	View	   *view = s->snapshot != NULL ? view_of(s) : NULL;
-	CvgPackLayers *layers = view != NULL ? &view->layers : layers_of(s, key->rel);
-
-	if (view != NULL)
-		update_layers(s, layers, &s->moment);
-	for (int layer = CVG_STATE_LAYERS - 1; layers->used != 0 && layer >= 0; layer--)
-	{
-		const Window *w;
-
-		if (!may_have(layers, layer, key->keyhash))
-			continue;
-		if (view == NULL)
-			view = view_of(s);
-		w = window_at(s, view, layer, &layers->width[layer], key->keyhash);
-		if (w->body != NULL && find_in_window(w, key, out))
-			return true;
-	}
-	return false;
-}
-
-bool
-cvg_packed_state_find(const CvgStateKey *key, Snapshot snapshot, bool others, CvgStoredState *out)
-{
-	for (;;)
-	{
-		Search		s = {key->relid, snapshot, moment_of(key->relid, snapshot, others)};
-		bool		found = search_layers(&s, key, out);
-
-		if (s.cursor == NULL)
-			return found;
-		cvg_pack_cursor_close(s.cursor);
-		if (snapshot != NULL || cvg_packer_version(key->relid) == s.moment.packer)
-			return found;
-	}
-}
-
-uint32
-cvg_state_packs_layers(CvgRel *rel, int64 keyhash)
-{
-	Search		s = {rel->relid, NULL, moment_of(rel->relid, NULL, false)};
-	const CvgPackLayers *layers = layers_of(&s, rel);
-	uint32		result = 0;
-
-	if (s.cursor != NULL)
-		cvg_pack_cursor_close(s.cursor);
-	for (int layer = 0; layer < CVG_STATE_LAYERS; layer++)
-		result |= (uint32) may_have(layers, layer, keyhash) << layer;
-	return result;
+	table_close(packs, AccessShareLock);
+	return copy;
 }
 
 /* ----------------------------------------------------------------
@@ -652,15 +396,15 @@ cvg_state_packs_layers(CvgRel *rel, int64 keyhash)
 static int
 choose_layer(CvgPackCursor *c, int64 first, int64 last, int most)
 {
-	CvgPackLayers layers;
+	CvgLayerEnds layers;
 	int			result = 0;
 
-	read_layers(c, &layers);
+	cvg_pack_cursor_layers(c, &layers);
 	for (int layer = 0; layer < CVG_STATE_LAYERS; layer++)
 	{
 		CvgPackHead head;
 
-		if (!may_have(&layers, layer, first))
+		if (!cvg_layer_may_have(&layers, layer, first))
 			continue;
 		cvg_pack_cursor_seek(c, layer, first);
 		while (cvg_pack_cursor_next(c, &head) && head.first <= last)
@@ -700,14 +444,14 @@ cvg_packed_states_each(Oid relid, Snapshot snapshot, CvgPackRowFn fn, void *arg)
 	CvgPackCursor *c = cvg_pack_cursor_open(relid, used, AccessShareLock);
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge pack of states",
 											   ALLOCSET_DEFAULT_SIZES);
-	CvgPackLayers layers;
+	CvgLayerEnds layers;
 	CvgPackHead head;
 	bool		go_on = true;
 
-	read_layers(c, &layers);
+	cvg_pack_cursor_layers(c, &layers);
 	for (int layer = CVG_STATE_LAYERS - 1; layer >= 0 && go_on; layer--)
 	{
-		if (!may_have(&layers, layer, PG_INT64_MIN))
+		if (!cvg_layer_may_have(&layers, layer, PG_INT64_MIN))
 			continue;
 		cvg_pack_cursor_seek(c, layer, PG_INT64_MIN);
 		while (go_on && cvg_pack_cursor_next(c, &head))

@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * state_packs.h
- *	  converge.state_packs: row states that are stored many to a row.  For states.c and
- *	  state_packer.c.
+ *	  converge.state_packs: row states that are stored many to a row.  For the other files about
+ *	  row states.
  *
  * Before ALTER EXTENSION UPDATE has made the table, only cvg_state_packs_exist() may be called.
  *
@@ -27,23 +27,12 @@ extern Oid	cvg_state_packs_table(void);
 extern Oid	cvg_state_packs_index(void);
 
 /*
- * Find what the highest layer says of a key.  Without a snapshot: what is committed now, and our
- * own.  With one, "others" leaves out the packs of this transaction.
- */
-extern bool cvg_packed_state_find(const CvgStateKey *key, Snapshot snapshot, bool others,
-								  CvgStoredState *out);
-
-/* A bit for each layer that may have the hash. */
-extern uint32 cvg_state_packs_layers(CvgRel *rel, int64 keyhash);
-
-/*
  * Store rows, sorted by hash, above all other packs in their range.  Returns false and stores
  * nothing if there is no layer left, or the rows are too few for that range.
  */
 extern bool cvg_state_packs_add(Oid relid, const CvgPackRow *rows, int n);
 
-/* Forget the packs that this process has read. */
-extern void cvg_state_packs_forget(bool aborted);
+extern uint64 cvg_state_packs_own_changes(void);
 
 /* ---- pack by pack ---- */
 
@@ -62,23 +51,56 @@ typedef struct CvgPackHead
 	CommandId	command;		/* if ours */
 } CvgPackHead;
 
+/* Where the layers of a relation end. */
+typedef struct CvgLayerEnds
+{
+	uint32		used;			/* a bit for each */
+	int64		last[CVG_STATE_LAYERS];
+	uint64		width[CVG_STATE_LAYERS];	/* of the range of one of its packs */
+} CvgLayerEnds;
+
+/* Has a layer any pack that ends at or after a hash? */
+static inline bool
+cvg_layer_may_have(const CvgLayerEnds *layers, int layer, int64 keyhash)
+{
+	return (layers->used >> layer & 1) && keyhash <= layers->last[layer];
+}
+
 /* A cursor without a snapshot also finds the packs that others have not committed yet. */
 extern CvgPackCursor *cvg_pack_cursor_open(Oid relid, Snapshot snapshot, LOCKMODE lockmode);
 extern void cvg_pack_cursor_close(CvgPackCursor *c);
+extern void cvg_pack_cursor_skip_own(CvgPackCursor *c);
+extern void cvg_pack_cursor_layers(CvgPackCursor *c, CvgLayerEnds *layers);
 
 /* Go through the packs of a layer that end at or after a hash. */
 extern void cvg_pack_cursor_seek(CvgPackCursor *c, int layer, int64 keyhash);
+extern void cvg_pack_cursor_seek_near(CvgPackCursor *c, int layer, int64 keyhash, uint64 width);
 extern bool cvg_pack_cursor_next(CvgPackCursor *c, CvgPackHead *head);
 
 /* Go to the last pack of the highest layer that has one, up to this layer. */
 extern bool cvg_pack_cursor_last(CvgPackCursor *c, int layer, CvgPackHead *head);
 
+extern void *cvg_pack_cursor_read(const CvgPackCursor *c, const CvgPackHead *head,
+								  CvgStatePack *pack);
+
 /* The head->nrows rows of the pack that was just found, palloc'ed. */
 extern CvgPackRow *cvg_pack_cursor_rows(CvgPackCursor *c, const CvgPackHead *head);
 
-/* For the packer, which has cvg_state_packs_lock().  n may be 0. */
+/* The caller has cvg_state_packs_lock(), or keeps all writers from the relation.  n may be 0. */
 extern void cvg_pack_cursor_delete(CvgPackCursor *c, const CvgPackHead *head);
 extern void cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int n);
+
+/* ---- places in the lowest layer ---- */
+
+typedef struct CvgPackPlace
+{
+	int64		last;			/* hash */
+	ItemPointerData tid;
+} CvgPackPlace;
+
+extern int	cvg_state_packs_read_places(Oid relid, CvgPackPlace *places, int most);
+extern void *cvg_state_pack_read_at(Oid relid, ItemPointerData tid, int64 keyhash,
+									CvgPackHead *head, CvgStatePack *pack);
 
 /* ---- all of a relation ---- */
 

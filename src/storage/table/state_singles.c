@@ -6,13 +6,17 @@
  * An entry is found by relation and key, like a tombstone.  Updates of it are HOT where the page
  * has room, since no indexed column changes.  Its place is usually remembered (rowhints.c).
  *
- * Surveys.  Most rows of a large statement have no entry, and searching the index for each would
- * cost as much as the statement itself.  So after some searches in vain, a transaction reads the
- * next hashes in the index into memory.  It does not look at the table: entries that are dead or
- * uncommitted count as well.  A survey holds until somebody adds to the index (state_watch.h), and
- * for a snapshot that is older than it, for good.  If it did not reach the end, or has spared less
- * than it cost, the next one comes later and reads more.  A search that finds nothing in the index
- * is a survey of one hash, which serves apply: that looks again once it has locked the row.
+ * Most keys have no entry, and a filter in shared memory knows that of the latest rows
+ * (state_filter.c).
+ *
+ * Surveys.  The filter does not help a search with a snapshot, nor while it is full or being built.
+ * Searching the index for each row of a large statement would then cost as much as the statement
+ * itself.  So after some searches in vain, a transaction reads the next hashes in the index into
+ * memory.  It does not look at the table: entries that are dead or uncommitted count as well.  A
+ * survey holds until somebody adds to the index (state_watch.h), and for a snapshot that is older
+ * than it, for good.  If it did not reach the end, or has spared less than it cost, the next one
+ * comes later and reads more.  A search that finds nothing in the index is a survey of one hash,
+ * which serves apply: that looks again once it has locked the row.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,10 +28,13 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "node/backend/cache_check.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/sql.h"
+#include "storage/table/key_filter.h"
 #include "storage/table/rowhints.h"
+#include "storage/table/state_filter.h"
 #include "storage/table/state_singles.h"
 #include "storage/table/state_watch.h"
 #include "utils/fmgroids.h"
@@ -287,8 +294,10 @@ find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *entry)
 	return found;
 }
 
+/* Search the index for a key.  *survey is set to what that has shown of the key's hash. */
 static bool
-find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, CvgStoredState *entry)
+find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, CvgStoredState *entry,
+			  Survey *survey)
 {
 	static Size length = BLCKSZ;	/* of the last one */
 	Relation	index = index_open(cvg_index_oid(CVG_T_STATES), AccessShareLock);
@@ -323,8 +332,43 @@ find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, Cvg
 	ExecDropSingleTupleTableSlot(slot);
 	index_endscan(scan);
 	index_close(index, AccessShareLock);
-	last_search = search;
+	*survey = search;
 	return found;
+}
+
+/* Return the name of a filter or survey that says that a key has no entry, or NULL if none does. */
+static inline const char *
+excluded_by(const CvgStateKey *key, Snapshot snapshot)
+{
+	if (snapshot == NULL && key->bytes.len > 0 &&
+		cvg_state_filter_excludes(key->relid, key->keyhash))
+		return "filter of single row states";
+	if (is_known_absent(&surveys[key->relid % SURVEYS], key, snapshot) ||
+		(snapshot == NULL && is_known_absent(&last_search, key, NULL)))
+		return "survey of single row states";
+	return NULL;
+}
+
+/*
+ * For converge.check_caches: search for the entry of an excluded key.  One that another transaction
+ * has written since the answer is no mistake, so the question is asked again.
+ */
+static void
+check_excluded(const CvgStateKey *key, Snapshot snapshot)
+{
+	uint64		version = cvg_state_filter_version();
+	Relation	states = table_open(cvg_singles_table(), AccessShareLock);
+	CvgStoredState entry;
+	Survey		unused;
+	const char *cache = NULL;
+
+	if (find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, &entry, &unused))
+		cache = excluded_by(key, snapshot);
+	table_close(states, AccessShareLock);
+	if (cache != NULL && version == cvg_state_filter_version())
+		cvg_report_wrong_cache(cache, key->relid,
+							   psprintf("The key with hash " INT64_FORMAT
+										" has a row in converge.states.", key->keyhash));
 }
 
 bool
@@ -333,14 +377,21 @@ cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode, Cv
 	Relation	states;
 	bool		found;
 
-	if (is_known_absent(&surveys[key->relid % SURVEYS], key, snapshot) ||
-		(snapshot == NULL && is_known_absent(&last_search, key, NULL)))
+	if (excluded_by(key, snapshot) != NULL)
+	{
+		if (unlikely(cvg_check_caches))
+			check_excluded(key, snapshot);
 		return false;
+	}
 	states = table_open(cvg_singles_table(), lockmode);
 	found = (snapshot == NULL && find_by_hints(states, key, out)) ||
-		find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, out);
+		find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, out, &last_search);
 	if (!found && key->bytes.len > 0)
+	{
 		note_vain_search(states, key, snapshot);
+		if (snapshot == NULL)
+			cvg_state_filter_missed();
+	}
 	table_close(states, lockmode == AccessShareLock ? lockmode : NoLock);
 	return found;
 }
@@ -371,9 +422,11 @@ prepare_change(const CvgStoredState *entry)
 		CommandCounterIncrement();
 }
 
+/* Tell the filter, the surveys and the hints of an entry that has just been put into the index. */
 static void
 note_indexed(const CvgStateKey *key, const ItemPointerData *tid)
 {
+	cvg_state_filter_add(key->relid, key->keyhash);
 	cvg_state_changed(key->relid, CVG_SINGLE_STATES);
 	cvg_hint_note(CVG_HINTED_STATE, key->relid, key->keyhash, tid);
 }
@@ -463,12 +516,58 @@ cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n)
 		cvg_meta_insert_tuples(states, tuples, count);
 		for (int i = 0; i < count; i++)
 		{
+			cvg_state_filter_add(relid, rows[i].keyhash);
 			cvg_hint_note(CVG_HINTED_STATE, relid, rows[i].keyhash, &tuples[i]->t_self);
 			heap_freetuple(tuples[i]);
 		}
 	}
 	cvg_state_changed(relid, CVG_SINGLE_STATES);
 	table_close(states, NoLock);
+}
+
+/* ----------------------------------------------------------------
+ *		Building the filter
+ * ----------------------------------------------------------------
+ */
+
+/* Add the key of an entry to the filter, and count it in *count.  A CvgTupleFn. */
+static bool
+add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
+{
+	bool		isnull;
+
+	cvg_state_filter_add(DatumGetObjectId(heap_getattr(tuple, STATE_RELID, desc, &isnull)),
+						 DatumGetInt64(heap_getattr(tuple, STATE_KEYHASH, desc, &isnull)));
+	(*(int64 *) count)++;
+	return true;
+}
+
+/* Open converge.states, if it exists.  A CvgFilterOpenFn. */
+static Relation
+open_for_filter(int table)
+{
+	return cvg_singles_exist() ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
+}
+
+/* Add the entries in a block to the filter.  A CvgFilterBlockFn. */
+static int64
+add_block_to_filter(CvgDb *db, Relation states, BlockNumber block, BufferAccessStrategy strategy)
+{
+	SnapshotData dirty;
+	int64		count = 0;
+
+	InitDirtySnapshot(dirty);
+	cvg_meta_read_block(states, block, strategy, &dirty, add_to_filter, &count);
+	return count;
+}
+
+/* Build the filter of single states when that is due.  This is a task of the manager. */
+void
+cvg_singles_tend_filter(CvgDb *db)
+{
+	static CvgFilterBuild build = {CVG_FILTER_SINGLES, 1, open_for_filter, add_block_to_filter};
+
+	cvg_key_filter_tend(db, &build);
 }
 
 /* ----------------------------------------------------------------
@@ -521,13 +620,14 @@ cvg_singles_hash_again(CvgRel *rel)
 	{
 		MemoryContext old = MemoryContextSwitchTo(mcxt);
 		CvgSlice	key = get_bytes(rows.tuple, STATE_KEY, RelationGetDescr(rows.rel), false);
+		int64		stored = DatumGetInt64(cvg_rows_get(&rows, STATE_KEYHASH));
 		int64		hash;
-		bool		wrong = key.len > 0 && cvg_key_hash_again(rel, key, &hash) &&
-			hash != DatumGetInt64(cvg_rows_get(&rows, STATE_KEYHASH));
+		bool		wrong = key.len > 0 && cvg_key_hash_again(rel, key, &hash) && hash != stored;
 
 		CHECK_FOR_INTERRUPTS();
 		if (wrong)
 			cvg_rows_set(&rows, STATE_KEYHASH, Int64GetDatum(hash));
+		cvg_state_filter_add(rel->relid, wrong ? hash : stored);
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(mcxt);
 	}

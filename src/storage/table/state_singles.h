@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * state_singles.h
- *	  converge.states: row states that are stored one to a row.  For states.c and state_packer.c.
+ *	  converge.states: row states that are stored one to a row.  For states.c, state_packer.c and
+ *	  the manager.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,6 +12,7 @@
 #include "node/compat.h"
 
 #include "core/row/state_pack.h"
+#include "node/shmem.h"
 #include "storage/table/state_search.h"
 
 /* The entry with the empty key is the first of its relation. */
@@ -74,6 +76,8 @@ extern bool cvg_singles_any_new(Oid relid);
 /* These need SPI. */
 extern void cvg_singles_hide(void);
 extern void cvg_singles_drop_left(int max);
+
+extern void cvg_singles_tend_filter(CvgDb *db);
 
 /* Forget what this transaction has learned. */
 extern void cvg_singles_forget(void);

@@ -48,6 +48,8 @@
 #include "node/catalog/sql.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/table/state_filter.h"
+#include "storage/table/state_pack_search.h"
 #include "storage/table/state_packs.h"
 #include "storage/table/state_singles.h"
 #include "storage/table/state_watch.h"
@@ -727,6 +729,18 @@ cvg_is_states_table(Oid relid)
 {
 	return (cvg_singles_exist() && relid == cvg_singles_table()) ||
 		(cvg_state_packs_exist() && relid == cvg_state_packs_table());
+}
+
+/*
+ * A statement has stored rows in a table with this OID.  If that is converge.states, the filter
+ * does not have their keys.  The trigger load_state() cannot add them: it runs before a row is
+ * stored, and pg_restore may have disabled it.
+ */
+void
+cvg_states_written_by_sql(Oid relid)
+{
+	if (cvg_extension_exists() && cvg_singles_exist() && relid == cvg_singles_table())
+		cvg_state_filter_distrust();
 }
 
 static bool

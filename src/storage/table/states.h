@@ -69,6 +69,10 @@ extern bool cvg_states_exist(void);
 extern bool cvg_is_states_table(Oid relid);
 extern bool cvg_states_public(void);
 
+/* Call after a statement has stored rows in a table that has this name. */
+#define CVG_STATES_TABLE_NAME	"states"
+extern void cvg_states_written_by_sql(Oid relid);
+
 /* Revoke that right.  Call as the superuser, with SPI connected. */
 extern void cvg_states_hide(void);
 

@@ -3,33 +3,12 @@
  * filter.c
  *	  Which keys have no tombstone, without a look at the table.
  *
- * Every insert has to know whether its key was deleted.  Most were not, so
- * shared memory has a bit for each key, by its hash, that is set if there may be a
- * tombstone: an unset one spares the look into the index.  Each table has such a bit too, so that
- * millions of deletes in one table cost nothing in those that have had none.
+ * Every insert has to know whether its key was deleted.  Most were not, and a filter in shared
+ * memory (storage/table/key_filter.c) spares those the search of the index.
  *
- * Order.  Whoever writes a tombstone sets its bit when the row is in, and before
- * doing anything that relies on it: before it looks for a live row, and before the
- * commit.  So to others an unset bit is the same as a row that is not in yet,
- * and what storage/tombstone/storage.c and capture.c say of two who write to one key stays true.
- *
- * Learning.  Bits are never unset one by one.  The manager makes the filter after
- * the start of the server: it unsets all bits, then reads the table, uncommitted
- * rows too.  A row that was in before it began is there to be read; one that came
- * later has its bit set after all were unset.  So nobody has to be waited for, and
- * the table can be read in pieces.  It begins again when the table has got another
- * file, since rows may have moved from what is still to be read to what has been.
- *
- * Until it is through the version is even, and everybody looks into the index.
- * A process that finds a bit unset looks at the version again: it may have been unset
- * just now.
- *
- * Tombstones go, and their bits stay, as do those of aborted transactions.  When
- * more looks were in vain than the table had rows, reading it again is cheap
- * against that.
- *
- * Place.  Keys that are numbers have these as hashes, and neighbours are often
- * written to together: 512 of them share a cache line, and have a bit each.
+ * Order.  Whoever writes a tombstone adds it to the filter when the row is in, and before it looks
+ * for a live row.  So what storage/tombstone/storage.c and capture.c say of two who write to one
+ * key stays true.
  *
  * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come
  * back.  A transaction that has looked in vain very often therefore reads the table's tombstones
@@ -39,33 +18,18 @@
  * (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
  * rewrites a table's tombstones has a lock that keeps its writers out.
  *
- * Crash: shared memory begins anew, without a filter.
- *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include "access/table.h"
 #include "access/xact.h"
-#include "common/hashfn.h"
-#include "miscadmin.h"
-#include "node/backend/worker_xact.h"
+#include "node/backend/cache_check.h"
 #include "steps.h"
-#include "storage/bufmgr.h"
 #include "storage/log/attach.h"
+#include "storage/table/key_filter.h"
 #include "storage/tombstone/storage.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
-#include "utils/timestamp.h"
-
-#define LINE_SHIFT		9
-#define LINE_BITS		(1 << LINE_SHIFT)
-
-/* So many looks in vain are nothing. */
-#define VAIN_MIN		1000
-
-/* The manager reads for so long at a time. */
-#define LEARN_BUDGET_MS	200
 
 /*
  * Looks in vain before the first survey of a table, and how many tombstones can be read in the time
@@ -96,56 +60,10 @@ static struct
 	List	   *tables;
 }			surveys;
 
-/* How far the manager is. */
-static struct
-{
-	bool		running;
-	bool		packs;			/* which table is being read: that of packs comes first */
-	Oid			file;			/* number of the table's file */
-	BlockNumber next;
-	BlockNumber nblocks;
-	uint32		rows;
-}			learning;
-
-static CvgGraves *
-graves_of(CvgDb *db)
-{
-	return &cvg_graves[db - cvg_shared->db];
-}
-
-static bool
-is_complete(uint32 version)
-{
-	return (version & 1) != 0;
-}
-
-/* The bit of a key in a filter whose size is a power of two. */
-static uint32
-bit_of(Oid relid, int64 keyhash, uint32 nbits)
-{
-	uint64		high = (uint64) keyhash >> LINE_SHIFT;
-	uint64		line = hash_bytes_uint32_extended((uint32) high, (high >> 32) << 32 | relid);
-
-	return ((uint32) line * LINE_BITS + ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS) &
-		(nbits - 1);
-}
-
 static uint32
 mask_of(uint32 bit)
 {
 	return (uint32) 1 << (bit % 32);
-}
-
-static uint32
-table_bit_of(Oid relid)
-{
-	return CVG_GRAVE_BITS + relid % CVG_GRAVE_TABLES;
-}
-
-static bool
-is_set(CvgGraves *graves, uint32 bit)
-{
-	return (pg_atomic_read_u32(&graves->bits[bit / 32]) & mask_of(bit)) != 0;
 }
 
 /* ----------------------------------------------------------------
@@ -203,7 +121,7 @@ static bool
 survey_key(const CvgKeyedRow *row, void *arg)
 {
 	Survey	   *survey = arg;
-	uint32		bit = bit_of(row->relid, row->keyhash, survey->nbits);
+	uint32		bit = cvg_key_filter_bit(row->relid, row->keyhash, survey->nbits);
 
 	survey->bits[bit / 32] |= mask_of(bit);
 	return true;
@@ -239,7 +157,7 @@ survey_allows(const CvgShelfKey *key)
 	if (survey == NULL || survey->bits == NULL || key->keyhash < survey->first ||
 		survey->calm != key->calm)
 		return true;
-	bit = bit_of(key->relid, key->keyhash, survey->nbits);
+	bit = cvg_key_filter_bit(key->relid, key->keyhash, survey->nbits);
 	return (survey->bits[bit / 32] & mask_of(bit)) != 0;
 }
 
@@ -251,34 +169,48 @@ survey_allows(const CvgShelfKey *key)
 void
 cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 {
-	uint32		bit = bit_of(relid, keyhash, CVG_GRAVE_BITS);
 	Survey	   *survey = survey_of(relid);
 
 	if (survey != NULL && survey->bits != NULL)
 		(void) survey_key(&(CvgKeyedRow) {keyhash, relid}, survey);
+	cvg_key_filter_add(db, CVG_FILTER_TOMBSTONES, relid, keyhash);
+}
 
-	/* a barrier, whether it is set or not: the row is in before, what follows is after */
-	pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
-	bit = table_bit_of(relid);
-	if (!is_set(graves_of(db), bit))
-		pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
+/* Does the shared filter, or a survey of this transaction, say that the key has no tombstone? */
+static inline bool
+is_excluded(CvgDb *db, const CvgShelfKey *key)
+{
+	return cvg_key_filter_excludes(db, CVG_FILTER_TOMBSTONES, key->relid, key->keyhash) ||
+		!survey_allows(key);
+}
+
+/*
+ * For converge.check_caches: search for the tombstone of an excluded key.  One that another
+ * transaction has written since the answer is no mistake, so the question is asked again.
+ */
+static void
+check_excluded(CvgDb *db, CvgShelfKey key)
+{
+	uint64		version = cvg_key_filter_version(db, CVG_FILTER_TOMBSTONES);
+	CvgShelved	found;
+
+	if (!cvg_shelf_search(CVG_TOMBSTONES, &key, NULL, &found))
+		return;
+	key.calm = cvg_deleters_calm(db, key.relid);
+	if (is_excluded(db, &key) && version == cvg_key_filter_version(db, CVG_FILTER_TOMBSTONES))
+		cvg_report_wrong_cache("filter of tombstones", key.relid,
+							   psprintf("The key with hash " INT64_FORMAT " has a tombstone.",
+										key.keyhash));
 }
 
 bool
 cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 {
-	CvgGraves  *graves = graves_of(db);
-	uint32		version;
-
-	pg_memory_barrier();
-	version = pg_atomic_read_u32(&graves->version);
-	pg_read_barrier();
-	if (!is_complete(version) ||
-		(is_set(graves, table_bit_of(key->relid)) &&
-		 is_set(graves, bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS))))
-		return survey_allows(key);
-	pg_read_barrier();
-	return pg_atomic_read_u32(&graves->version) != version;
+	if (!is_excluded(db, key))
+		return true;
+	if (unlikely(cvg_check_caches))
+		check_excluded(db, *key);
+	return false;
 }
 
 void
@@ -286,7 +218,7 @@ cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 {
 	Survey	   *survey;
 
-	pg_atomic_fetch_add_u32(&graves_of(db)->vain, 1);
+	cvg_key_filter_missed(db, CVG_FILTER_TOMBSTONES);
 	if (key->calm == 0)
 		return;
 	survey = survey_of(key->relid);
@@ -306,23 +238,6 @@ cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 		make_survey(survey);
 }
 
-/* ----------------------------------------------------------------
- *		Learning
- * ----------------------------------------------------------------
- */
-
-static void
-begin_learning(CvgGraves *graves)
-{
-	cvg_graves_distrust(graves);
-	for (int i = 0; i < lengthof(graves->bits); i++)
-		pg_atomic_write_u32(&graves->bits[i], 0);
-	pg_memory_barrier();
-	learning.running = learning.packs = true;
-	learning.file = InvalidOid;
-	learning.rows = 0;
-}
-
 bool
 cvg_grave_written(const CvgKeyedRow *row, void *arg)
 {
@@ -330,68 +245,49 @@ cvg_grave_written(const CvgKeyedRow *row, void *arg)
 	return true;
 }
 
-static bool
-learn_key(const CvgKeyedRow *row, void *arg)
+/* ----------------------------------------------------------------
+ *		Building the shared filter
+ * ----------------------------------------------------------------
+ */
+
+typedef struct BlockKeys
 {
-	cvg_grave_note(arg, row->relid, row->keyhash);
-	learning.rows++;
+	CvgDb	   *db;
+	int64		count;
+} BlockKeys;
+
+/* Add a tombstone to the filter, and count it.  A CvgKeyedRowFn. */
+static bool
+add_key(const CvgKeyedRow *row, void *arg)
+{
+	BlockKeys  *keys = arg;
+
+	cvg_key_filter_add(keys->db, CVG_FILTER_TOMBSTONES, row->relid, row->keyhash);
+	keys->count++;
 	return true;
 }
 
-/* Go on reading the table for a while; true when it is through. */
-static bool
-learn_on(CvgDb *db, Relation rel)
+/* Open the table of packs first, and then that of single tombstones.  A CvgFilterOpenFn. */
+static Relation
+open_table(int table)
 {
-	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), LEARN_BUDGET_MS);
-	BufferAccessStrategy strategy = GetAccessStrategy(BAS_BULKREAD);
+	return cvg_tombstones_open(table == 0);
+}
 
-	if (learning.file != CVG_FILE_NUMBER(rel))
-	{
-		learning.file = CVG_FILE_NUMBER(rel);
-		learning.next = 0;
-		learning.nblocks = RelationGetNumberOfBlocks(rel);
-	}
-	while (learning.next < learning.nblocks)
-	{
-		CHECK_FOR_INTERRUPTS();
-		cvg_tombstones_read_block(rel, learning.next, strategy, learn_key, db);
-		learning.next++;
-		if (learning.next % 64 == 0 && GetCurrentTimestamp() >= enough)
-			break;
-	}
-	FreeAccessStrategy(strategy);
-	return learning.next >= learning.nblocks;
+/* Add the tombstones in a block of either table to the filter.  A CvgFilterBlockFn. */
+static int64
+add_block(CvgDb *db, Relation rel, BlockNumber block, BufferAccessStrategy strategy)
+{
+	BlockKeys	keys = {db};
+
+	cvg_tombstones_read_block(rel, block, strategy, add_key, &keys);
+	return keys.count;
 }
 
 void
 cvg_graves_learn(CvgDb *db)
 {
-	CvgGraves  *graves = graves_of(db);
-	Relation	rel;
+	static CvgFilterBuild build = {CVG_FILTER_TOMBSTONES, 2, open_table, add_block};
 
-	if (!learning.running)
-	{
-		if (is_complete(pg_atomic_read_u32(&graves->version)) &&
-			pg_atomic_read_u32(&graves->vain) <= Max(VAIN_MIN, graves->rows))
-			return;
-		begin_learning(graves);
-	}
-	cvg_worker_begin();
-	if (learning.packs)
-	{
-		rel = cvg_tombstones_open(true);
-		learning.packs = rel != NULL && !learn_on(db, rel);
-		if (rel != NULL)
-			table_close(rel, AccessShareLock);
-	}
-	rel = cvg_tombstones_open(false);
-	if (!learning.packs && learn_on(db, rel))
-	{
-		learning.running = false;
-		graves->rows = learning.rows;
-		pg_atomic_write_u32(&graves->vain, 0);
-		pg_atomic_fetch_add_u32(&graves->version, 1);
-	}
-	table_close(rel, AccessShareLock);
-	cvg_worker_commit();
+	cvg_key_filter_tend(db, &build);
 }

@@ -162,7 +162,7 @@ sub entries_ok
 sub singly { my ($range) = @_; return "DO 'BEGIN FOR i IN $range LOOP INSERT INTO h VALUES (i, 0); END LOOP; END'" }
 entries_ok('rows in order', singly('1 .. 1000'));
 my $scans = q{SELECT pg_stat_get_xact_numscans('converge.states_key_idx'::regclass)};
-my ($scans_before, $scans_after) = split /\n/, $a->sql("BEGIN; $scans; UPDATE h SET v = v + 1 WHERE id BETWEEN 101 AND 900; $scans; COMMIT");
+my ($scans_before, $scans_after) = split /\n/, $a->sql("SET converge.check_caches = off; BEGIN; $scans; UPDATE h SET v = v + 1 WHERE id BETWEEN 101 AND 900; $scans; COMMIT");
 note 'searches of the index: ', $scans_after - $scans_before;
 cmp_ok($scans_after - $scans_before, '<', 100, 'entries are mostly found without their index');
 entries_ok('the table of entries has another file', 'DELETE FROM h WHERE id % 3 = 0', 'VACUUM FULL converge.states');

@@ -5,7 +5,7 @@ use Converge;
 use List::Util qw(min);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, conf => "converge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, conf => "converge.tombstone_retention = '1d'\nconverge.check_caches = off\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE words (id text PRIMARY KEY, v text)');
 $g->replicate(qw(t words));

@@ -16,7 +16,7 @@ sub looks
 {
 	my ($node, $insert) = @_;
 	my $scans = "SELECT pg_stat_get_xact_numscans('converge.tombstones_key_idx'::regclass)";
-	my ($before, $after) = split ' ', $node->sql("BEGIN; $insert; ROLLBACK; BEGIN; $scans; $insert; $scans; ROLLBACK");
+	my ($before, $after) = split ' ', $node->sql("SET converge.check_caches = off; BEGIN; $insert; ROLLBACK; BEGIN; $scans; $insert; $scans; ROLLBACK");
 	return $after - $before;
 }
 

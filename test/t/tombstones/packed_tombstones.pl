@@ -122,7 +122,7 @@ my $drop = "SAVEPOINT s; DELETE FROM converge.tombstone_packs WHERE relid = 'swe
 for my $order ('i', '-i', 'md5(i::text)')
 {
 	my $passed = "SELECT pg_stat_get_xact_tuples_returned('converge.tombstone_packs_idx'::regclass)";
-	my ($from, $to) = split /\n/, $a->sql("BEGIN; $drop; $passed; INSERT INTO swept SELECT i FROM generate_series(2001, 6000) i ORDER BY $order; $passed; ROLLBACK");
+	my ($from, $to) = split /\n/, $a->sql("SET converge.check_caches = off; BEGIN; $drop; $passed; INSERT INTO swept SELECT i FROM generate_series(2001, 6000) i ORDER BY $order; $passed; ROLLBACK");
 	cmp_ok($to - $from, '<', 4000, "fewer index entries are read than keys, in the order of $order");
 }
 $a->sql("BEGIN; $drop; INSERT INTO swept VALUES (2001); ROLLBACK TO s; INSERT INTO swept SELECT generate_series(3001, 3100); COMMIT");

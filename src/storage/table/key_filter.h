@@ -1,0 +1,57 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_filter.h
+ *	  Filters in shared memory that say which keys one of our tables cannot have.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_TABLE_KEY_FILTER_H
+#define CVG_TABLE_KEY_FILTER_H
+
+#include "node/compat.h"
+
+#include "node/shmem.h"
+
+/* Each database has these filters. */
+typedef enum CvgKeyFilter
+{
+	CVG_FILTER_TOMBSTONES,		/* storage/tombstone/filter.c */
+	CVG_FILTER_SINGLES,			/* storage/table/state_filter.c */
+	CVG_NUM_FILTERS
+} CvgKeyFilter;
+
+/* Opens one of the tables with AccessShareLock.  NULL if ALTER EXTENSION has not made it yet. */
+typedef Relation (*CvgFilterOpenFn) (int table);
+
+/* Adds the keys in one block of a table, uncommitted ones included, and returns their number. */
+typedef int64 (*CvgFilterBlockFn) (CvgDb *db, Relation rel, BlockNumber block,
+								   BufferAccessStrategy strategy);
+
+/* How a filter is built, and how far the manager has got with that. */
+typedef struct CvgFilterBuild
+{
+	CvgKeyFilter filter;
+	int			ntables;		/* that have the keys */
+	CvgFilterOpenFn open_table;
+	CvgFilterBlockFn add_block;
+
+	/* private */
+	uint64		version;		/* of the filter when the build began; 0 if none is running */
+	int			table;			/* index of the table that is being read */
+	Oid			file;			/* its file number */
+	BlockNumber next;
+	BlockNumber end;
+	int64		cost;			/* keys and blocks that were read */
+} CvgFilterBuild;
+
+extern CvgDbArea cvg_key_filters_area;
+
+extern uint32 cvg_key_filter_bit(Oid relid, int64 keyhash, uint32 nbits);
+extern void cvg_key_filter_add(CvgDb *db, CvgKeyFilter filter, Oid relid, int64 keyhash);
+extern bool cvg_key_filter_excludes(CvgDb *db, CvgKeyFilter filter, Oid relid, int64 keyhash);
+extern void cvg_key_filter_missed(CvgDb *db, CvgKeyFilter filter);
+extern uint64 cvg_key_filter_version(CvgDb *db, CvgKeyFilter filter);
+extern void cvg_key_filter_distrust(CvgDb *db, CvgKeyFilter filter);
+extern void cvg_key_filter_tend(CvgDb *db, CvgFilterBuild *build);
+
+#endif							/* CVG_TABLE_KEY_FILTER_H */
