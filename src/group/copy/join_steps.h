@@ -89,7 +89,9 @@ extern CvgLoad *cvg_load_begin(Oid relid, const CvgDescriptor *theirs);
 extern int64 cvg_load_rows(CvgLoad *load, CvgSlice changes);
 extern void cvg_load_end(CvgLoad *load);
 
-/* Build one invalid index, or else analyze the table and set its stage to done. */
+/*
+ * Pack spooled states, or else build one invalid index, or else analyze and set the stage to done.
+ */
 extern void cvg_load_finish_step(CvgCopiedTable *table);
 
 /* Analyze those of cvg_join_filled_tables() that have no statistics. */

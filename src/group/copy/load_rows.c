@@ -24,10 +24,12 @@
 #include "commands/defrem.h"
 #include "commands/vacuum.h"
 #include "group/copy/join_steps.h"
+#include "group/copy/load_states.h"
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/resyncs.h"
 #include "node/catalog/try_catch.h"
 #include "node/shmem/stamps.h"
 #include "nodes/makefuncs.h"
@@ -55,9 +57,7 @@ struct CvgLoad
 	CvgChange	change;
 	int			n;
 	TupleTableSlot *slots[BATCH_ROWS];	/* NULL until they are needed */
-	int			nstated;
-	TupleTableSlot *stated[BATCH_ROWS]; /* those of them that need an entry in converge.states */
-	CvgSlice	states[BATCH_ROWS];
+	CvgLoadedStates states;		/* of those that keep theirs outside */
 };
 
 /* ----------------------------------------------------------------
@@ -180,6 +180,8 @@ cvg_load_finish_step(CvgCopiedTable *table)
 
 	if (rel != NULL)
 		table_close(rel, NoLock);
+	if (rel != NULL && cvg_loaded_states_pack(table->relid))
+		return;
 	if (invalid != NIL)
 		build_index(table->relid, linitial_oid(invalid));
 	else
@@ -288,6 +290,7 @@ cvg_load_undo(CvgCopiedTable *table)
 		cvg_truncate(table->relid);
 	}
 	CVG_END_SCOPE();
+	cvg_spool_delete_states(table->relid);
 	cvg_join_take_first_state(table->relid, table->leaf.first_state);
 	foreach_oid(index, invalid)
 		build_index(table->relid, index);
@@ -323,6 +326,7 @@ cvg_load_begin(Oid relid, const CvgDescriptor *theirs)
 		.has_generated = constr != NULL && constr->has_generated_stored,
 		.has_not_null = constr != NULL && constr->has_not_null,
 	};
+	load->states = (CvgLoadedStates) {load->target.info, load->target.estate->es_query_cxt};
 	InitResultRelInfo(load->target.rri, rel, 1, NULL, 0);
 	outer = cvg_as_owner_of(rel);
 	cvg_rowcheck_init(&load->target);
@@ -333,6 +337,7 @@ cvg_load_begin(Oid relid, const CvgDescriptor *theirs)
 void
 cvg_load_end(CvgLoad *load)
 {
+	cvg_loaded_states_store(&load->states);
 	FreeExecutorState(load->target.estate);
 	table_close(load->target.rel, NoLock);
 }
@@ -400,12 +405,9 @@ add_row(CvgLoad *load, CvgReader *r)
 	}
 	if (info->state_attnum != 0)
 		cvg_rel_set_state(info, slot, cvg_varlena_copy(change->state));
-	else if (!cvg_slice_eq(change->state, info->first_state))
-	{
-		load->stated[load->nstated] = slot;
-		load->states[load->nstated++] = change->state;
-	}
 	check_row(&load->target, slot);
+	if (info->state_attnum == 0 && !cvg_slice_eq(change->state, info->first_state))
+		cvg_loaded_states_add(&load->states, slot, change->state);
 	load->n++;
 }
 
@@ -429,9 +431,7 @@ write_batch(CvgLoad *load)
 		cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, load->slots[i]);
 	table_multi_insert(target->rel, load->slots, load->n, GetCurrentCommandId(true), 0, bulk);
 	ReleaseBulkInsertStatePin(bulk);
-	if (load->nstated > 0)
-		cvg_states_write_rows(target->info, load->stated, load->states, load->nstated);
-	load->n = load->nstated = 0;
+	load->n = 0;
 }
 
 int64

@@ -9,8 +9,8 @@
  *
  * A claim is a session lock, so it ends with its process.  Workers do not depend on the receiver,
  * which exits whenever its connection breaks: an index that takes an hour is still finished.  What
- * a worker leaves behind after an error, the receiver takes.  Only the receiver writes to the
- * spool.
+ * a worker leaves behind after an error, the receiver takes.  Only the receiver writes rows to the
+ * spool; row states that wait there are the business of load_states.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,6 +18,7 @@
 
 #include "group/copy/join.h"
 #include "group/copy/join_steps.h"
+#include "group/copy/load_states.h"
 #include "group/members/reports.h"
 #include "node/backend/errors.h"
 #include "node/backend/worker_xact.h"
@@ -662,4 +663,8 @@ cvg_load_tables(CvgResync *rs, const CvgCopying *copying)
 			(void) cvg_wait_latch(Min(rounds, 5) * LOOK_MS, CVG_WAIT_TRANSFER);
 	}
 	cvg_decompressor_free(&l.decompressor);
+	cvg_sql_begin();
+	cvg_loaded_states_release();
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
 }

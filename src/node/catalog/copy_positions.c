@@ -10,6 +10,7 @@
 #include "node/catalog/copy_positions.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/resyncs.h"
 #include "node/catalog/sql.h"
 
 #define SELECT_TABLES \
@@ -79,6 +80,7 @@ cvg_copying_end(void)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.copying", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.copy_positions", "");
+	cvg_spool_delete_states(InvalidOid);
 }
 
 void

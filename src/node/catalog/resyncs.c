@@ -11,6 +11,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/resyncs.h"
 #include "node/catalog/sql.h"
+#include "storage/lmgr.h"
 
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};
 static const char *const reason_names[] = {"gap in the log", "damaged log", "join", "requested"};
@@ -147,4 +148,68 @@ cvg_spool_delete(const char *peer, CvgSpoolPass pass)
 	(void) cvg_trusted_sql("DELETE FROM converge.resync_spool "
 						   "WHERE peer = $1 AND (pass = $2 OR $3)",
 						   "sib", peer, (int32) pass, pass == CVG_SPOOL_ALL);
+}
+
+/* ----------------------------------------------------------------
+ *		Row states of a first copy.  They have no peer, and their relation for a stamp.
+ * ----------------------------------------------------------------
+ */
+
+#define NO_PEER		""
+#define STATES_OF	"FROM converge.resync_spool WHERE peer = '' AND pass = $1 AND stamp = $2"
+
+/* Add a message with row states of a relation. */
+void
+cvg_spool_add_states(Oid relid, CvgSlice message)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.resync_spool "
+						   "SELECT '', $1, $2, coalesce(max(number), 0) + 1, $3 " STATES_OF,
+						   "ily", (int32) CVG_SPOOL_STATES, (int64) relid, &message);
+}
+
+/* Does the spool have row states of this relation? */
+bool
+cvg_spool_has_states(Oid relid)
+{
+	return cvg_trusted_sql("SELECT " STATES_OF " LIMIT 1",
+						   "il", (int32) CVG_SPOOL_STATES, (int64) relid) > 0;
+}
+
+/*
+ * Read the message of a relation that follows *number, which is 0 at first, into the current
+ * context.  Returns false at the end.
+ */
+bool
+cvg_spool_next_states(Oid relid, int64 *number, CvgSlice *message)
+{
+	CvgSpoolCursor cursor = {NO_PEER, CVG_SPOOL_STATES, relid, *number};
+	bool		found = cvg_spool_next(&cursor, message) && cursor.stamp == relid;
+
+	*number = cursor.number;
+	return found;
+}
+
+/* Delete the row states of a relation, or those of all relations for InvalidOid. */
+void
+cvg_spool_delete_states(Oid relid)
+{
+	if (OidIsValid(relid))
+		(void) cvg_trusted_sql("DELETE " STATES_OF, "il", (int32) CVG_SPOOL_STATES, (int64) relid);
+	else
+		cvg_spool_delete(NO_PEER, CVG_SPOOL_STATES);
+}
+
+/*
+ * If the spool has pages but no rows, and nobody else uses it, lock it exclusively and return its
+ * OID.  Otherwise return InvalidOid.
+ */
+Oid
+cvg_spool_lock_if_empty(void)
+{
+	Oid			relid = cvg_relation_named(CVG_SCHEMA, "resync_spool");
+
+	return ConditionalLockRelationOid(relid, AccessExclusiveLock) &&
+		cvg_trusted_sql("SELECT WHERE pg_relation_size($1) > 0 "
+						"AND NOT EXISTS (SELECT FROM converge.resync_spool)", "o", relid) > 0 ?
+		relid : InvalidOid;
 }

@@ -76,6 +76,7 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_WHOLE,			/* the tables that are copied whole: group/copy/resync_whole.c */
 	CVG_SPOOL_PROMISES,			/* 'H', of the last answer */
 	CVG_SPOOL_LOG,				/* 'F', 'E' and 'P', likewise: group/copy/log_tail.h */
+	CVG_SPOOL_STATES,			/* of no peer, by relation: group/copy/load_states.c */
 	CVG_SPOOL_ALL
 } CvgSpoolPass;
 
@@ -95,6 +96,14 @@ extern bool cvg_spool_next(CvgSpoolCursor *cursor, CvgSlice *message);
 
 /* Delete one pass, or all, of a peer's spool. */
 extern void cvg_spool_delete(const char *peer, CvgSpoolPass pass);
+
+/* ---- CVG_SPOOL_STATES, which is written by the process that loads the relation ---- */
+
+extern void cvg_spool_add_states(Oid relid, CvgSlice message);
+extern bool cvg_spool_has_states(Oid relid);
+extern bool cvg_spool_next_states(Oid relid, int64 *number, CvgSlice *message);
+extern void cvg_spool_delete_states(Oid relid);
+extern Oid	cvg_spool_lock_if_empty(void);
 
 /* The names (char *) of the peers that have a spool, in the current context. */
 extern List *cvg_resyncs_unfinished(void);
