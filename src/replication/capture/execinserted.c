@@ -30,6 +30,7 @@
 
 #include "catalog/pg_trigger.h"
 #include "executor/executor.h"
+#include "node/backend/scope.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "storage/table/guarded.h"
@@ -138,7 +139,7 @@ is_plain(const ModifyTableState *mtstate, const ResultRelInfo *rri)
 static bool
 needs_only_state(Relation relation, const CvgRel *rel)
 {
-	return (rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges &&
+	return (rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges && !cvg_is_applying() &&
 		!relation->rd_rel->relispartition && cvg_guards_of(relation) == NULL;
 }
 
