@@ -14,7 +14,7 @@ set -euo pipefail
 
 loads=${ONLY:-first again insert tpcb copy}
 times=${TIMES:-1000}
-copy_rows=50000
+copy_rows=20000
 declare -A ports=([plain]=1 [pg_converge]=2) counts
 
 # Callgrind writes a profile, and begins the next one, whenever a backend calls this function.
