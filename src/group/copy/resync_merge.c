@@ -79,6 +79,7 @@ typedef struct Merge
 	bool		again;			/* it was rolled back, to be made with what it has found out */
 	bool		has_looked;		/* an attempt has looked for bystanders, */
 	List	   *bystanders;		/* whose rows of the first snapshot precede the commands */
+	CvgRepeatedInserts repeated;	/* kept between attempts, for the rows of bystanders */
 	bool		renewed;		/* a table was replicated anew, so rows may be absent for that */
 	int			timeouts;		/* that the transaction at hand has had */
 	int64		priority_since; /* when it lost its first deadlock, or 0 */
@@ -706,7 +707,7 @@ merge_all(Merge *m)
 	}
 	take_progress(m);
 	allow_quarantine(m);
-	cvg_apply_resyncing();
+	cvg_apply_resyncing(m->rs->sent_ahead.len > 0 ? NULL : &m->repeated);	/* not for a join */
 	m->stable_version = cvg_stable_version(m->rs->db);
 	m->stable = cvg_stable_clock(m->rs->db);
 	cvg_apply_stable(m->stable);
@@ -772,6 +773,7 @@ cvg_resync_merge(CvgResync *rs)
 {
 	Merge		m = {rs};
 
+	m.repeated.mcxt = rs->mcxt;
 	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
 	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
 	cvg_check_message(cvg_join_start_decode(rs->row.start, &m.start, NULL), rs->peer,

@@ -25,6 +25,7 @@
 #include "core/log/wire.h"
 #include "node/shmem.h"
 #include "node/shmem/stuck_entry.h"
+#include "replication/apply/repeated_inserts.h"
 
 /*
  * How apply gets the whole state of a row when the entry does not carry all
@@ -106,8 +107,9 @@ extern void cvg_apply_check_table(uint64 descriptor);
 /*
  * Call after cvg_apply_begin() if the rows are those of a resync, which meet rows that are here:
  * commands among them are run, and conflicts are named as if the peer had made the change.
+ * "repeated" is filled as commands arrive, and must last until the commit.  It may be NULL.
  */
-extern void cvg_apply_resyncing(void);
+extern void cvg_apply_resyncing(CvgRepeatedInserts *repeated);
 
 /*
  * Let rows of the resync in this transaction be quarantined like changes of an entry.  "entry" is the

@@ -47,6 +47,16 @@ pass_over_change(CvgApply *ap, CvgMap *map)
 	MemoryContextReset(ap->row_mcxt);
 }
 
+/* In a resync: find out whether the current row comes from a migration that has run here too. */
+static void
+notice_repeated_insert(CvgApply *ap, CvgMap *map)
+{
+	ap->twin_entry = cvg_is_repeated_insert(ap->repeated_inserts, map->store->relid,
+											ap->change.state);
+	if (ap->twin_entry)
+		cvg_bulk_flush(ap);		/* it is applied alone, after the rows before it */
+}
+
 void
 cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 {
@@ -59,6 +69,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	if (*map == NULL)
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
 	ap->at_change = singly;
+	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
+		notice_repeated_insert(ap, *map);
 	if (OidIsValid((*map)->gone))
 		pass_over_change(ap, *map);
 	else if ((*map)->translation != NULL)

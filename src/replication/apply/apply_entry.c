@@ -434,11 +434,12 @@ cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
 }
 
 void
-cvg_apply_resyncing(void)
+cvg_apply_resyncing(CvgRepeatedInserts *repeated)
 {
 	CvgApply   *ap = cvg_apply_state();
 
 	ap->resyncing = true;
+	ap->repeated_inserts = repeated;
 	cvg_progress_mark(ap, cvg_slice_cstring(ap->peer));
 }
 

@@ -77,6 +77,7 @@ typedef struct CvgApply
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
 	bool		resyncing;		/* ... and merge them into ours */
+	CvgRepeatedInserts *repeated_inserts;	/* of a resync; otherwise NULL */
 	const CvgEntryHeader *resync_entry; /* see cvg_apply_resync_may_quarantine() */
 	CvgSlice	resync_horizons;
 	CvgApplyMode mode;
@@ -87,7 +88,8 @@ typedef struct CvgApply
 	bool		sifting;		/* rows pass through the quarantine: schema/run/late_rows.c */
 	bool		has_commands;	/* or notes */
 	bool		foreseeing;		/* the current entry has notes, and was not looked through yet */
-	bool		twin_entry;		/* it is a migration of which something has been run here too */
+	bool		twin_entry;		/* the change is part of a migration of which something has been
+								 * run here too */
 	bool		twinned;		/* that is true of the last command */
 	bool		isolated;		/* the change runs in a subtransaction of its own */
 	bool		at_change;		/* any error now is due to "change" */

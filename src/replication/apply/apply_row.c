@@ -298,7 +298,7 @@ conflict_type(RowWork *w)
 
 	if (op == CVG_OP_INSERT && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
 		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
-	if (op == CVG_OP_INSERT && w->at.place == CVG_ROW_ABSENT && w->ap->twin_entry &&
+	if (op == CVG_OP_INSERT && w->at.place == CVG_ROW_ABSENT && w->at.alive && w->ap->twin_entry &&
 		!cvg_slice_eq(w->map->theirs->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return CVG_CT_INSERTED_TWICE;
 	if (op == CVG_OP_INSERT)

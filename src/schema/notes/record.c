@@ -4,9 +4,9 @@
  *	  The record of a migration: a note that ends its transaction.
  *
  * Its facts are "steps", each with its "touches" and "names"; the clocks "base" and "seen" as
- * objects; the nodes that were "absent"; "supersedes"; and "keys", by which the index of
- * converge.notes finds it.  A key is "c" or "u" and a hash, for what it changes or uses, or the id
- * of one of its commands.
+ * objects; the nodes that were "absent"; "supersedes"; where it has "inserted" rows; and "keys", by
+ * which the index of converge.notes finds it.  A key is "c" or "u" and a hash, for what it changes
+ * or uses, or the id of one of its commands.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,6 +17,7 @@
 #include "node/catalog/meta.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/record.h"
+#include "storage/log/xactlog.h"
 #include "utils/json.h"
 
 static char *
@@ -144,6 +145,25 @@ put_clock(StringInfo json, const char *name, CvgSlice clock)
 	appendStringInfoChar(json, '}');
 }
 
+/* Append the member "inserted" for a list of CvgInsertedRows, unless that is empty. */
+static void
+put_inserted(StringInfo json, List *inserted)
+{
+	if (inserted == NIL)
+		return;
+	appendStringInfoString(json, ", \"inserted\": [");
+	foreach_ptr(CvgInsertedRows, rows, inserted)
+	{
+		appendStringInfo(json, "%s{\"number\": %d, \"first\": " INT64_FORMAT ", \"last\": "
+						 INT64_FORMAT, rows != linitial(inserted) ? ", " : "", rows->number,
+						 rows->first, rows->last);
+		put_string(json, "schema", rows->schema);
+		put_string(json, "table", rows->table);
+		appendStringInfoChar(json, '}');
+	}
+	appendStringInfoChar(json, ']');
+}
+
 void
 cvg_record_write(const CvgRecord *record)
 {
@@ -169,6 +189,7 @@ cvg_record_write(const CvgRecord *record)
 	put_keys(&json, &absent, "", "");
 	put_clock(&json, "base", migration->base);
 	put_clock(&json, "seen", record->seen);
+	put_inserted(&json, record->inserted);
 	appendStringInfoString(&json, migration->supersedes ? ", \"supersedes\": true}" : "}");
 	cvg_note_write(&(CvgNote) {CVG_NOTE_MIGRATION,.facts = json.data});
 }
@@ -225,6 +246,26 @@ get_names(JsonbContainer *step)
 	return names;
 }
 
+/* Read the member "inserted" of a record, as a list of CvgInsertedRows. */
+static List *
+get_inserted(JsonbContainer *record)
+{
+	List	   *inserted = NIL;
+
+	foreach_ptr(JsonbContainer, facts, cvg_facts_objects(record, "inserted"))
+	{
+		CvgInsertedRows *rows = palloc_object(CvgInsertedRows);
+
+		*rows = (CvgInsertedRows) {
+			cvg_facts_string(facts, "schema"), cvg_facts_string(facts, "table"),
+			(int) cvg_facts_integer(facts, "number"), cvg_facts_integer(facts, "first"),
+			cvg_facts_integer(facts, "last")
+		};
+		inserted = lappend(inserted, rows);
+	}
+	return inserted;
+}
+
 CvgRecord *
 cvg_record_decode(const CvgNoteRow *row)
 {
@@ -241,6 +282,7 @@ cvg_record_decode(const CvgNoteRow *row)
 	record->id = pstrdup(row->id);
 	record->seen = cvg_facts_stamps(&row->facts->root, "seen");
 	record->absent = cvg_facts_strings(&row->facts->root, "absent");
+	record->inserted = get_inserted(&row->facts->root);
 	migration->origin = cvg_slice(record->id, colon - row->id);
 	migration->stamp = cvg_command_stamp(row->id);
 	migration->base = cvg_facts_stamps(&row->facts->root, "base");

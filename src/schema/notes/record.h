@@ -29,6 +29,7 @@ typedef struct CvgRecord
 	CvgSlice	seen;			/* the writes that its node had when it began */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
 	List	  **names;			/* for each step, of CvgChosenName */
+	List	   *inserted;		/* of CvgInsertedRows: by these a resync recognizes its rows */
 } CvgRecord;
 
 extern void cvg_record_write(const CvgRecord *record);

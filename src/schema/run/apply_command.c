@@ -111,8 +111,11 @@ cvg_entry_foreseen(CvgApply *ap)
 static void
 announce_migration(CvgApply *ap, const char *id)
 {
-	const CvgRecord *record = cvg_note_has_arrived(id);
+	bool		is_repeated;
+	const CvgRecord *record = cvg_note_has_arrived(id, &is_repeated);
 
+	if (is_repeated && ap->repeated_inserts != NULL)
+		cvg_repeated_inserts_add(ap->repeated_inserts, record->migration.origin, record->inserted);
 	if (record == NULL || ap->resyncing)
 		cvg_stale_note_arrival(NULL);
 	if (record != NULL)

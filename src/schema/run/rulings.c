@@ -57,14 +57,28 @@ cvg_foresee_note(const CvgNoteRow *row)
 	MemoryContextSwitchTo(old);
 }
 
-const CvgRecord *
-cvg_note_has_arrived(const char *id)
+/* Has any step of a migration been ruled a twin? */
+static bool
+has_twin(const Foreseen *migration)
 {
+	for (int i = 0; migration->steps != NULL && i < migration->record->migration.nsteps; i++)
+	{
+		if (migration->steps[i].ruling.is_twin)
+			return true;
+	}
+	return false;
+}
+
+const CvgRecord *
+cvg_note_has_arrived(const char *id, bool *is_repeated)
+{
+	*is_repeated = false;
 	foreach_ptr(Foreseen, migration, foreseen)
 	{
 		if (strcmp(migration->record->id, id) != 0)
 			continue;
 		foreseen = list_delete_ptr(foreseen, migration);
+		*is_repeated = has_twin(migration);
 		return migration->record;
 	}
 	return NULL;
@@ -170,15 +184,12 @@ bool
 cvg_foreseen_has_twin(void)
 {
 	Foreseen   *migration = foreseen != NIL ? llast(foreseen) : NULL;
-	bool		found = false;
 
 	if (migration == NULL || migration->steps != NULL ||
 		cvg_command_was_seen(migration->record->id))
 		return false;
 	rule_on_foreseen(migration);
-	for (int i = 0; i < migration->record->migration.nsteps; i++)
-		found |= migration->steps[i].ruling.is_twin;
-	return found;
+	return has_twin(migration);
 }
 
 const CvgArrivedStep *

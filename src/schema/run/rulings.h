@@ -35,8 +35,11 @@ extern const CvgArrivedStep *cvg_ruling_on(const char *command);
 /* Rule on the migration that was foreseen last, unless it has run here: is any of it a twin? */
 extern bool cvg_foreseen_has_twin(void);
 
-/* The note has arrived.  Returns its record, or NULL if it was not foreseen. */
-extern const CvgRecord *cvg_note_has_arrived(const char *id);
+/*
+ * The note has arrived.  Returns its record, or NULL if it was not foreseen.  *is_repeated is set
+ * if any of its steps is a twin.
+ */
+extern const CvgRecord *cvg_note_has_arrived(const char *id, bool *is_repeated);
 
 /* The ruling on a command that has arrived earlier, or NULL if it is in no record. */
 extern const CvgArrivedStep *cvg_ruling_again(const char *command);

@@ -129,6 +129,7 @@ write_record(void)
 	CvgKnown   *known;
 
 	record.seen = cvg_has_turn() ? cvg_turn_seen() : seen_at_first;
+	record.inserted = cvg_xactlog_inserts();
 	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
 	migration->stamp = PG_INT64_MAX;	/* it is yet to be drawn */
 	migration->steps = palloc_array(CvgStep, list_length(steps));

@@ -106,6 +106,8 @@ typedef struct XactDescriptor
 {
 	uint64		hash;
 	CvgSlice	bytes;			/* copied into the transaction's context */
+	CvgStamp	first_insert;	/* see CvgInsertedRows; both are 0 if there is none */
+	CvgStamp	last_insert;
 } XactDescriptor;
 
 typedef struct XactLog
@@ -339,11 +341,25 @@ spill(void)
 		cvg_open_spill_publish(xl.db, FilePathName(xl.file), xl.spilled.nparts);
 }
 
+/* Extend the range of stamps in which the transaction has inserted into a table. */
+static inline void
+note_insert(XactDescriptor *table, CvgSlice state)
+{
+	if (table->first_insert == 0)
+		table->first_insert = Max(cvg_rowstate_birth(state).stamp, xl.first_stamp);
+	table->last_insert = xl.last_stamp;
+}
+
 CvgBuf *
 cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 {
+	int			index;
+
 	prepare_change();
-	xl.change_start = cvg_change_start(&xl.tail, op, descriptor_index(hash, descriptor), state);
+	index = descriptor_index(hash, descriptor);
+	if (op == CVG_OP_INSERT)
+		note_insert(&xl.descriptors[index], state);
+	xl.change_start = cvg_change_start(&xl.tail, op, index, state);
 	return &xl.tail;
 }
 
@@ -813,4 +829,26 @@ int64
 cvg_xactlog_changes(void)
 {
 	return xl.nchanges;
+}
+
+List *
+cvg_xactlog_inserts(void)
+{
+	List	   *result = NIL;
+
+	for (int i = 0; i < xl.ndescriptors; i++)
+	{
+		const XactDescriptor *table = &xl.descriptors[i];
+		CvgInsertedRows *rows;
+		CvgDescriptor desc;
+
+		if (table->first_insert == 0 || cvg_descriptor_decode(table->bytes, &desc, NULL) != CVG_OK ||
+			cvg_slice_eq(desc.schema, cvg_slice_cstring(CVG_SCHEMA)))
+			continue;
+		rows = palloc_object(CvgInsertedRows);
+		*rows = (CvgInsertedRows) {cvg_slice_string(desc.schema), cvg_slice_string(desc.table),
+								   desc.number, table->first_insert, table->last_insert};
+		result = lappend(result, rows);
+	}
+	return result;
 }

@@ -60,4 +60,17 @@ extern bool cvg_xactlog_has(uint64 hash);
 /* How many changes has it captured? */
 extern int64 cvg_xactlog_changes(void);
 
+/* The rows that a transaction has inserted into one table were born between these two stamps. */
+typedef struct CvgInsertedRows
+{
+	const char *schema;
+	const char *table;
+	int			number;			/* which table of this name, as in a descriptor */
+	CvgStamp	first;
+	CvgStamp	last;
+} CvgInsertedRows;
+
+/* The inserts of this transaction into users' tables, as a palloc'ed list of CvgInsertedRows. */
+extern List *cvg_xactlog_inserts(void);
+
 #endif							/* CVG_LOG_XACTLOG_H */

@@ -1,0 +1,57 @@
+/*-------------------------------------------------------------------------
+ *
+ * repeated_inserts.c
+ *	  Recognizing, in a resync, the rows of a migration that two nodes have both run.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/row/rowstate.h"
+#include "core/schema/tables.h"
+#include "node/catalog/history.h"
+#include "replication/apply/repeated_inserts.h"
+#include "storage/log/xactlog.h"
+
+/* The rows of a table that one origin has inserted between two stamps. */
+typedef struct InsertRange
+{
+	Oid			relid;
+	CvgSlice	origin;
+	CvgStamp	first;
+	CvgStamp	last;
+} InsertRange;
+
+void
+cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *inserted)
+{
+	foreach_ptr(CvgInsertedRows, rows, inserted)
+	{
+		Oid			relid = cvg_history_oid(cvg_slice_cstring(rows->schema),
+											cvg_numbered_name(cvg_slice_cstring(rows->table),
+															  rows->number));
+		MemoryContext old = MemoryContextSwitchTo(repeated->mcxt);
+		InsertRange *range = palloc_object(InsertRange);
+
+		*range = (InsertRange) {relid, cvg_slice_copy(origin), rows->first, rows->last};
+		repeated->ranges = lappend(repeated->ranges, range);
+		MemoryContextSwitchTo(old);
+	}
+}
+
+bool
+cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice state)
+{
+	foreach_ptr(InsertRange, range, repeated->ranges)
+	{
+		CvgDot		birth;
+
+		if (range->relid != relid)
+			continue;
+		birth = cvg_rowstate_birth(state);
+		if (cvg_slice_eq(birth.replica, range->origin) && birth.stamp >= range->first &&
+			birth.stamp <= range->last)
+			return true;
+	}
+	return false;
+}
