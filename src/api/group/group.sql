@@ -86,11 +86,38 @@ CREATE VIEW converge.roster_now AS
     WHERE node_name NOT IN (SELECT own.node_name FROM own);
 COMMENT ON VIEW converge.roster_now IS 'internal: the roster that this node reports to others';
 
+-- See src/node/catalog/reported_voters.h.
+CREATE TABLE converge.reported_voters (
+    node_name text PRIMARY KEY,
+    stamp int8 NOT NULL,
+    recency int8 NOT NULL,
+    voters text[] NOT NULL
+);
+COMMENT ON TABLE converge.reported_voters IS
+    'internal: the latest set of voters that each other node knows from its own votes';
+
+CREATE FUNCTION converge.own_voters(OUT recency int8, OUT voters text[])
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'own_voters';
+COMMENT ON FUNCTION converge.own_voters() IS
+    'internal: the latest set of voters that this node knows from its own votes';
+
+-- A node that does not report its set of voters runs a release before 0.6.0, and may be the only
+-- one to know that it votes.  So unless this node is a voter, we take its word for that.
 CREATE VIEW converge.nodes AS
+    WITH members AS (SELECT * FROM converge.stat_get_nodes()),
+        latest AS (
+            SELECT o.recency, o.voters FROM converge.own_voters() o
+            UNION ALL
+            SELECT v.recency, v.voters
+            FROM converge.reported_voters v JOIN members USING (node_name)
+            ORDER BY recency DESC, voters LIMIT 1)
     SELECT n.node_name, n.is_local, COALESCE(n.state, r.state, 'active') AS state, n.version,
         n.lag, r.number AS id_share, r.total AS id_shares,
-        COALESCE(n.voter, r.voter, false) AS voter, COALESCE(r.witness, false) AS witness
-    FROM converge.stat_get_nodes() n LEFT JOIN converge.roster_now r USING (node_name)
+        CASE WHEN n.voter IS NULL AND v.node_name IS NULL THEN COALESCE(r.voter, false)
+            ELSE n.node_name IN (SELECT unnest(l.voters) FROM latest l) END AS voter,
+        COALESCE(r.witness, false) AS witness
+    FROM members n LEFT JOIN converge.roster_now r USING (node_name)
+        LEFT JOIN converge.reported_voters v USING (node_name)
     ORDER BY n.node_name;
 COMMENT ON VIEW converge.nodes IS 'one row for each member of the group, including this node';
 COMMENT ON COLUMN converge.nodes.state IS 'joining, active, unreachable, leaving, or left';

@@ -13,6 +13,7 @@
 #include "group/setup/setup.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/db_settings.h"
+#include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
@@ -171,7 +172,22 @@ lag_column(int64 lag_us)
 	return cvg_col_if(lag_us >= 0, IntervalPGetDatum(lag));
 }
 
-/* Only a voter is sure to know who the voters are; for others the view goes by the roster. */
+/* The latest set of voters in this node's votes, for the view converge.nodes. */
+CVG_FUNCTION(own_voters)
+{
+	CvgElectorate *voters = palloc_object(CvgElectorate);
+	int64		recency = cvg_own_voters(voters);
+	CvgNames	names = {0};
+
+	for (int i = 0; i < voters->n; i++)
+		cvg_names_add(&names, voters->electors[i].node_name);
+	return cvg_return_row(fcinfo, cvg_col_int8(recency), cvg_col_names(&names));
+}
+
+/*
+ * The members, as far as shared memory describes them.  "voter" is what this node's own votes say,
+ * and for other nodes it is NULL unless this one is a voter.
+ */
 CVG_FUNCTION(stat_get_nodes)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);

@@ -15,6 +15,7 @@
 #include "group/members/witness.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/reported_voters.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/catalog/votes.h"
@@ -47,13 +48,10 @@ voter_self(CvgDb *db)
 bool
 cvg_is_voter(const char *node_name)
 {
-	CvgVoteStore store = cvg_votes();
-	CvgSlice	next = cvg_vote_value(store.get(store.arg, CVG_VOTE_SUCCESSOR));
-	CvgSlice	value = next.len > 0 ? next : cvg_vote_value(store.get(store.arg, CVG_VOTE_SET));
-	CvgElectorate voters = {0};
+	CvgElectorate voters;
 
-	return value.len > 0 && cvg_electorate_decode(value, &voters) == CVG_OK &&
-		cvg_electorate_find(&voters, node_name) != NULL;
+	(void) cvg_own_voters(&voters);
+	return cvg_electorate_find(&voters, node_name) != NULL;
 }
 
 /* ----------------------------------------------------------------

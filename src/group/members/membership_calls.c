@@ -45,6 +45,7 @@
 #include "node/catalog/key_holds.h"
 #include "node/catalog/members.h"
 #include "node/catalog/pending_commands.h"
+#include "node/catalog/reported_voters.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
@@ -176,17 +177,20 @@ cvg_gossip_request(CvgDb *db)
 {
 	char	   *own = cvg_peer_list_find(db->node_name);
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('roster', $1::jsonb,"
-										  " 'location', $2)", "ss", cvg_roster_read(db),
-										  own != NULL ? cvg_conninfo_location(own) : NULL);
+										  " 'location', $2, 'voters', $3::jsonb)", "sss",
+										  cvg_roster_read(db),
+										  own != NULL ? cvg_conninfo_location(own) : NULL,
+										  cvg_reported_voters_read(db));
 
 	return cvg_membership_request("gossip", db->node_name, fields);
 }
 
-/* Store the roster in a request or answer, and mark the witnesses that it names. */
+/* Store the roster and the voters in a request or answer, and mark its witnesses. */
 static void
 take_roster(CvgDb *db, const char *message)
 {
 	cvg_roster_merge(db, cvg_json_get(message, "roster"));
+	cvg_reported_voters_merge(db, cvg_json_get(message, "voters"));
 	cvg_members_mark_witnesses(db);
 }
 
@@ -316,12 +320,13 @@ cvg_own_view(CvgDb *db)
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
 							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
-							" 'quarantined', $6, 'group_id', $7, 'id_share_range', $8)",
-							"sssssbss", db->node_name,
+							" 'quarantined', $6, 'group_id', $7, 'id_share_range', $8,"
+							" 'voters', $9::jsonb)", "sssssbsss", db->node_name,
 							cvg_roster_read(db), psprintf("{%s}", locations.data),
 							members_object(db), psprintf("[%s]", links.data),
 							cvg_change_quarantine_count(NULL, 0) > 0, group_id,
-							cvg_share_range_to_text(enforced_range()));
+							cvg_share_range_to_text(enforced_range()),
+							cvg_reported_voters_read(db));
 }
 
 typedef enum Acquaintance

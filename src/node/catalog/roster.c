@@ -37,9 +37,8 @@ enum
 	"r.total))" \
 	"       IS DISTINCT FROM (r.state, r.witness, r.voter, r.number, r.total)"
 
-/* Writers take turns, so that they neither deadlock nor reserve a number twice. */
-static void
-lock_roster(void)
+void
+cvg_roster_lock(void)
 {
 	(void) cvg_lock(CVG_LOCK_MEMBERS, 1, true);
 }
@@ -101,7 +100,7 @@ cvg_own_state(void)
 CvgNodeState
 cvg_own_state_lock(void)
 {
-	lock_roster();
+	cvg_roster_lock();
 	return read_own_state();
 }
 
@@ -112,7 +111,7 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 		state == CVG_NODE_LEFT ? "left" : "active";
 
 	/* a witness that leaves stays one: it has no tables for the entries of a full node */
-	lock_roster();
+	cvg_roster_lock();
 	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, witness)"
 						   " VALUES ($1, $2, $3) ON CONFLICT (node_name)"
 						   " DO UPDATE SET state = $2, witness = $3 OR ($2 = 'left' AND r.witness)",
@@ -219,7 +218,7 @@ cvg_roster_merge(CvgDb *db, const char *rows)
 {
 	if (cvg_trusted_sql(NEWS, "ssl", rows, db->node_name, cvg_latest_stamp()) == 0)
 		return;
-	lock_roster();
+	cvg_roster_lock();
 	(void) cvg_trusted_sql("INSERT INTO converge.roster AS o"
 						   " (node_name, state, witness, voter, number, total, stamp) " NEWS
 						   " ON CONFLICT (node_name) DO UPDATE SET state = excluded.state,"
@@ -232,7 +231,7 @@ cvg_roster_merge(CvgDb *db, const char *rows)
 bool
 cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp)
 {
-	lock_roster();
+	cvg_roster_lock();
 	if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $2 AND node_name <> $1"
 						" AND node_name NOT IN (SELECT node_name FROM converge.stat_get_members()"
 						"   WHERE forgotten)", "si", name, number) > 0)
@@ -247,7 +246,7 @@ cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp)
 void
 cvg_roster_expect(const char *name, bool witness)
 {
-	lock_roster();
+	cvg_roster_lock();
 	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, witness)"
 						   " VALUES ($1, 'joining', $2) ON CONFLICT (node_name) DO NOTHING",
 						   "sb", name, witness);
@@ -299,7 +298,7 @@ cvg_roster_note_listed(const char *name)
 {
 	if (cvg_roster_was_listed(name))
 		return;
-	lock_roster();
+	cvg_roster_lock();
 	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, was_listed)"
 						   " VALUES ($1, 'active', true) ON CONFLICT (node_name)"
 						   " DO UPDATE SET was_listed = true", "s", name);

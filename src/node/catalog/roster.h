@@ -19,6 +19,9 @@
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_roster_exists(void);
 
+/* Lock the roster until the transaction ends, so that writers do not reserve a number twice. */
+extern void cvg_roster_lock(void);
+
 typedef enum CvgNodeState
 {
 	CVG_NODE_UNLISTED,			/* configured by hand, or no node at all */
