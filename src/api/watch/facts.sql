@@ -85,11 +85,99 @@ CREATE VIEW converge.own_facts AS
                     AND d.objid = s.oid AND d.deptype IN ('a', 'i')))) AS about;
 COMMENT ON VIEW converge.own_facts IS 'internal: what converge.facts() reports about this node';
 
+-- The objects whose owners and privileges are compared.  Those of extensions are left out, and so
+-- are local tables with their sequences.  A row has the privileges on an object, on one of its
+-- columns, or the default ones that a role gives to new objects of some kind.
+CREATE VIEW converge.object_privileges AS
+    WITH schemas AS (
+            SELECT n.oid, n.nspname, n.nspowner, n.nspacl FROM pg_namespace n
+            WHERE n.nspname !~ '^(pg_|converge$|information_schema$)'),
+        relations AS (
+            SELECT c.oid, c.relkind, c.relowner, c.relacl, d.refobjid IS NOT NULL AS follows_table,
+                format('%s %I.%I', CASE c.relkind WHEN 'v' THEN 'view' WHEN 'S' THEN 'sequence'
+                    WHEN 'm' THEN 'materialized view' WHEN 'f' THEN 'foreign table'
+                    ELSE 'table' END, n.nspname, c.relname) AS name
+            FROM pg_class c JOIN schemas n ON n.oid = c.relnamespace
+                LEFT JOIN pg_depend d ON c.relkind = 'S' AND d.classid = 'pg_class'::regclass
+                    AND d.objid = c.oid AND d.refclassid = 'pg_class'::regclass
+                    AND d.deptype IN ('a', 'i')
+            WHERE c.relkind IN ('v', 'm', 'f') OR c.relkind = 'S' AND d.refobjid IS NULL
+                OR c.relkind IN ('r', 'p', 'S') AND c.relpersistence = 'p'
+                    AND COALESCE(d.refobjid, pg_partition_root(c.oid), c.oid)
+                        IN (SELECT r.relid FROM converge.replicated r)),
+        objects (classid, objid, name, kind, part, owner, acl) AS (
+            SELECT 'pg_class'::regclass, c.oid, c.name,
+                CASE WHEN c.follows_table THEN 'privileges' ELSE 'all' END, '', c.relowner,
+                COALESCE(c.relacl, acldefault(CASE c.relkind WHEN 'S' THEN 's' ELSE 'r' END::"char",
+                    c.relowner))
+            FROM relations c
+            UNION ALL
+            SELECT 'pg_class'::regclass, c.oid, c.name, 'privileges', a.attname::text, c.relowner,
+                a.attacl
+            FROM relations c JOIN pg_attribute a ON a.attrelid = c.oid
+            WHERE a.attacl IS NOT NULL AND NOT a.attisdropped AND a.attname <> '_converge'
+            UNION ALL
+            SELECT 'pg_proc'::regclass, p.oid, format('function %s', p.oid::regprocedure), 'all',
+                '', p.proowner, COALESCE(p.proacl, acldefault('f', p.proowner))
+            FROM pg_proc p JOIN schemas n ON n.oid = p.pronamespace
+            WHERE NOT EXISTS (SELECT FROM pg_depend d
+                WHERE d.classid = 'pg_proc'::regclass AND d.objid = p.oid AND d.deptype = 'i')
+            UNION ALL
+            SELECT 'pg_type'::regclass, t.oid, format('type %I.%I', n.nspname, t.typname), 'all',
+                '', t.typowner, COALESCE(t.typacl, acldefault('T', t.typowner))
+            FROM pg_type t JOIN schemas n ON n.oid = t.typnamespace
+            WHERE t.typtype IN ('d', 'e', 'r')
+                OR t.typrelid IN (SELECT c.oid FROM pg_class c WHERE c.relkind = 'c')
+            UNION ALL
+            SELECT 'pg_namespace'::regclass, n.oid, format('schema %I', n.nspname), 'all', '',
+                n.nspowner, COALESCE(n.nspacl, acldefault('n', n.nspowner))
+            FROM schemas n
+            UNION ALL
+            -- the database is listed even if it has no default privileges
+            SELECT 'pg_namespace'::regclass, n.oid, n.name, 'defaults', d.defaclobjtype::text,
+                d.defaclrole, d.defaclacl
+            FROM (SELECT oid, format('schema %I', nspname) FROM schemas
+                    UNION ALL SELECT 0, 'database') n (oid, name)
+                LEFT JOIN pg_default_acl d ON d.defaclnamespace = n.oid)
+    SELECT o.name, o.kind, o.part, o.owner, o.acl FROM objects o
+    WHERE NOT EXISTS (SELECT FROM pg_depend d
+        WHERE d.classid = o.classid AND d.objid = o.objid AND d.deptype = 'e');
+COMMENT ON VIEW converge.object_privileges IS
+    'internal: owners and access control lists of the objects that nodes have in common';
+
+-- For each object, hashes of its owner, its privileges and its default privileges.  They ignore
+-- what differs without any effect: the order of grants, who made them, and which superuser is
+-- named.  MAINTAIN is ignored because only PostgreSQL 17 and later have it.
+CREATE VIEW converge.own_access AS
+    WITH roles AS (
+            SELECT oid, CASE WHEN rolsuper THEN '' ELSE rolname::text END AS name FROM pg_roles),
+        grants AS (
+            SELECT o.name, o.kind, w.name AS owner,
+                CASE WHEN a.privilege_type <> 'MAINTAIN' AND g.name IS DISTINCT FROM '' THEN
+                    ROW(o.part, CASE o.kind WHEN 'defaults' THEN w.name END,
+                        CASE WHEN a.grantee = o.owner THEN '' ELSE g.name END, a.privilege_type,
+                        a.is_grantable)::text END COLLATE "C" AS text
+            FROM converge.object_privileges o
+                LEFT JOIN roles w ON w.oid = o.owner
+                LEFT JOIN aclexplode(NULLIF(o.acl, '{}')) a ON true
+                LEFT JOIN roles g ON g.oid = a.grantee)
+    SELECT name, jsonb_build_array(
+        left(md5(min(owner) FILTER (WHERE kind = 'all')), 6),
+        left(md5(concat(string_agg(DISTINCT text, ',' ORDER BY text)
+            FILTER (WHERE kind <> 'defaults'))), 6),
+        left(md5(concat(string_agg(DISTINCT text, ',' ORDER BY text)
+            FILTER (WHERE kind = 'defaults'))), 6)) AS hashes
+    FROM grants GROUP BY name;
+COMMENT ON VIEW converge.own_access IS
+    'internal: hashes of owners and privileges, to compare with those of peers';
+
 -- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
 -- All but the first include the text of expressions, which depends on the server's version.
 -- Nodes of different releases compare these hashes, so the texts must stay as they are.
+-- Releases before 0.6.0 neither send nor read "access".
 CREATE VIEW converge.own_definitions AS
     SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
+        'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge.own_access a),
         'tables', COALESCE(jsonb_object_agg(r.name, (
         SELECT jsonb_agg(left(md5(d.text), 6) ORDER BY d.place) FROM (
             SELECT 1 AS place, string_agg(concat_ws(' ', a.attname,
@@ -145,18 +233,21 @@ CREATE FUNCTION converge.defined_otherwise(there jsonb, OUT name text, OUT kinds
     RETURNS SETOF record
     LANGUAGE sql STABLE PARALLEL SAFE ROWS 10 SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    SELECT ours.key, string_agg(k.kind, ', ' ORDER BY k.n)
+    SELECT s.prefix || ours.key, string_agg(k.kind, ', ' ORDER BY s.place, k.n)
     FROM converge.definitions() here
-        CROSS JOIN jsonb_each(here -> 'tables') ours
-        JOIN jsonb_each(there -> 'tables') theirs ON theirs.key = ours.key
-        JOIN unnest(ARRAY['columns', 'defaults', 'constraints', 'triggers', 'policies'])
-            WITH ORDINALITY AS k (kind, n)
-            ON ours.value -> k.n::int4 - 1 <> theirs.value -> k.n::int4 - 1
-    WHERE k.kind = 'columns' OR here -> 'server' = there -> 'server'
-    GROUP BY ours.key
+        CROSS JOIN (VALUES
+            (1, 'tables', 'table ', '{columns,defaults,constraints,triggers,policies}'::text[]),
+            (2, 'access', '', '{owner,privileges,default privileges}'))
+            s (place, section, prefix, kinds)
+        CROSS JOIN jsonb_each(here -> s.section) ours
+        JOIN unnest(s.kinds) WITH ORDINALITY AS k (kind, n)
+            ON ours.value -> k.n::int4 - 1 <> there -> s.section -> ours.key -> k.n::int4 - 1
+    WHERE k.kind = 'columns' OR s.section = 'access' OR here -> 'server' = there -> 'server'
+    GROUP BY 1
     $$;
 COMMENT ON FUNCTION converge.defined_otherwise(jsonb) IS
-    'internal: replicated tables whose definition differs from what a peer reports, and in what';
+    'internal: objects of both nodes whose definition differs from what a peer reports, and in '
+    'what';
 
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,

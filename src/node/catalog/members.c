@@ -108,7 +108,7 @@ cvg_peer_state_write(const char *peer, bool paused)
  * ----------------------------------------------------------------
  */
 
-/* Cached until a table or function changes, because there may be thousands of tables. */
+/* Cached until an object or a role changes, because there may be thousands of tables. */
 static char *definitions = NULL;
 static uint64 definitions_of = 0;	/* value of "changes" when cached */
 static uint64 changes = 1;
@@ -144,6 +144,10 @@ cvg_own_definitions(void)
 	{
 		cvg_watch_relcache(forget_definitions_of_table);
 		CacheRegisterSyscacheCallback(PROCOID, forget_definitions, 0);
+		CacheRegisterSyscacheCallback(TYPEOID, forget_definitions, 0);
+		CacheRegisterSyscacheCallback(NAMESPACEOID, forget_definitions, 0);
+		CacheRegisterSyscacheCallback(AUTHOID, forget_definitions, 0);
+		CacheRegisterSyscacheCallback(DEFACLROLENSPOBJ, forget_definitions, 0);
 		registered = true;
 	}
 	if (definitions_of != now)

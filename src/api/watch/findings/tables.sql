@@ -95,9 +95,15 @@ GROUP BY n.oid, n.nspname;
 -- A migration takes a while to reach all nodes, so the difference must have lasted 60 heartbeats.
 -- code: definition_differs
 SELECT 'warn' AS level,
-    format('table %s', d.name) AS subject,
+    d.name AS subject,
     format('definition differs on peer "%s": %s', f.node_name, d.kinds) AS finding,
-    'Compare the output of \d in psql on both nodes, and apply the missing changes.' AS hint,
+    concat_ws(' ',
+        CASE WHEN d.kinds !~ '^(owner|privileges|default privileges)'
+            THEN 'Compare the output of \d in psql on both nodes, and apply the missing changes.'
+            END,
+        CASE WHEN d.kinds ~ 'owner|privileges'
+            THEN 'In psql, \dt, \dp, \df+, \dn+ and \ddp show owners and privileges. Correct them '
+                || 'on the node that is wrong, with converge.replicate_ddl off.' END) AS hint,
     NULL AS command
 FROM converge.current_facts f, converge.defined_otherwise(f.about -> 'definitions') d
 WHERE f.settled_since
