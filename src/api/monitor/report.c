@@ -51,6 +51,7 @@ static const char page_head[] =
 	"h1::first-letter { text-transform: uppercase; }\n"
 	"h2 { font-size: 1.2rem; margin: 0 0 .7rem; }\n"
 	"p { margin: .4rem 0; }\n"
+	".advice { white-space: pre-wrap; }\n"
 	".quiet, th { color: var(--muted); }\n"
 	"main { display: grid; gap: 2.6rem 3.5rem; margin-top: 2.4rem; grid-template-columns: "
 	"repeat(auto-fit, minmax(min(100%, 21rem), 1fr)); }\n"
@@ -134,18 +135,22 @@ begin_section(StringInfo out, const char *title, int height)
 
 /* ---- Is all well? ---- */
 
+/* Make the worst finding of check() the headline, and list the others below it. */
 static void
 put_verdict(StringInfo out)
 {
-	uint64		n = cvg_sql("SELECT level, subject, finding, what_to_do FROM converge.check()", "");
+	uint64		n = cvg_sql("SELECT level, subject, finding, what_to_do,"
+							" concat(NULLIF(subject, 'sync') || ': ', finding)"
+							" FROM converge.check()", "");
 
 	if (n > 0)
-		put_row(out, 0, "<h1 class=\"$1\">$3</h1>\n<p>$4</p>\n");
+		put_row(out, 0, "<h1 class=\"$1\">$5</h1>\n<p class=\"advice\">$4</p>\n");
 	if (n < 2)
 		return;
 	appendStringInfoString(out, "<dl>\n");
 	for (uint64 i = 1; i < n; i++)
-		put_row(out, i, "<dt class=\"$1\">$2</dt><dd>$3<br><span class=\"quiet\">$4</span></dd>\n");
+		put_row(out, i, "<dt class=\"$1\">$2</dt><dd>$3<br>"
+				"<span class=\"quiet advice\">$4</span></dd>\n");
 	appendStringInfoString(out, "</dl>\n");
 }
 
@@ -471,7 +476,7 @@ put_differences(StringInfo out)
 				"ORDER BY differences DESC, repaired DESC, \"table\"::text LIMIT 12", "");
 	appendStringInfoString(out,
 						   n == 0 ?
-							   "<p class=\"quiet\">No table has been compared yet.</p>\n" :
+							   "<p class=\"quiet\">No table of yours has been compared.</p>\n" :
 							   "<table><tr><th>table<th>differ<th>repaired<th>compared</tr>\n");
 	for (uint64 i = 0; i < n; i++)
 		put_row(out, i, psprintf("<tr><td>$1<br><span class=\"quiet\">with "

@@ -84,6 +84,7 @@ owes_answer(CvgDb *db, const CvgMemberSlot *m, const Question *q)
 	return peer != NULL && peer->state != CVG_PEER_PAUSED && m->received_at < q->asked_at;
 }
 
+/* Compare the latest report of each member with what this node has, and fill *v. */
 static void
 look_around(CvgDb *db, const Question *q, Verdict *v)
 {
@@ -205,6 +206,7 @@ list_nodes(const CvgNames *list)
 	return s.data;
 }
 
+/* Say how many transactions are missing, here and on other nodes. */
 static char *
 describe_lag(const Verdict *v)
 {
@@ -218,63 +220,86 @@ describe_lag(const Verdict *v)
 	return v->here > 0 ? here : there;
 }
 
+/* Describe the worst condition that any member is in. */
 static CvgSyncFinding
 in_words(const Verdict *v)
 {
 	if (v->members == 0)
 		return (CvgSyncFinding) {
-			"no_peers", "partitioned", "no other node is known, so nothing is replicated",
+			"no_peers", "fail", "partitioned", "no other node is known, so nothing is replicated",
 			"Add a node with converge.join_group(), or set converge.peers on all nodes."
 		};
 	if (v->silent.n > 0)
 		return (CvgSyncFinding) {
-			"node_unreachable", "partitioned",
+			"node_unreachable", "fail", "partitioned",
 			psprintf("%s %s unreachable", list_nodes(&v->silent), v->silent.n == 1 ? "is" : "are"),
 			"Check that it is running, and see last_error in converge.stat_peers on both sides. "
 			"If it is permanently gone, remove it with converge.forget_peer()."
 		};
 	if (v->stalled.n > 0)
 		return (CvgSyncFinding) {
-			"replication_stalled", "stalled",
+			"replication_stalled", "fail", "stalled",
 			psprintf("replication with %s is stalled: %s", list_nodes(&v->stalled),
 					 describe_lag(v)),
 			"See state, last_error and blocked_by in converge.stat_peers on both sides."};
 	if (v->syncing.n > 0)
 		return (CvgSyncFinding) {
-			"replication_lag", "syncing",
+			"replication_lag", "warn", "syncing",
 			v->here + v->there == 0 ? psprintf("no answer yet from %s", list_nodes(&v->syncing)) :
 			psprintf("replication with %s lags: %s", list_nodes(&v->syncing), describe_lag(v)),
 			"If this lasts, see state and lag_entries in converge.stat_peers."
 		};
 	return (CvgSyncFinding) {
-		"in_sync", "converged", psprintf("all %d nodes are in sync", v->members + 1)
+		"in_sync", "ok", "converged", psprintf("all %d nodes are in sync", v->members + 1)
 	};
 }
 
-/* Fills *v, which is zeroed and stays so if this database is no running node. */
+/*
+ * Find out whether this node is in sync with its group.  The figures go into *v, which the caller
+ * has zeroed, and which stays so if this database is not a running member of a group.
+ */
 static CvgSyncFinding
 judge(int64 patience_us, Verdict *v)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgSyncFinding words;
 
 	if (RecoveryInProgress() && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
 		return (CvgSyncFinding) {
-			"standby", "stalled",
+			"standby", "ok", "stalled",
 			psprintf("this server is a standby of node \"%s\"", cvg_node_name),
 			"Call converge.check() on the primary. A standby has no links until it is promoted."
 		};
 	if (cvg_name_is_dumped())
 		return (CvgSyncFinding) {
-			"node_name_copied", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
+			"node_name_copied", "fail", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
 		};
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {
-			"not_running", "stalled", "pg_converge is not running in this database",
+			"not_running", "fail", "stalled", "pg_converge is not running in this database",
 			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
 			"already, see the server log."
 		};
+	if (cvg_own_state() == CVG_NODE_LEFT)
+		return (CvgSyncFinding) {
+			"node_left", "fail", "partitioned",
+			psprintf("node \"%s\" has left its group, receives no changes, and rejects writes",
+					 cvg_node_name),
+			"To rejoin, use a new database and a new name."
+		};
 	find_verdict(db, patience_us, v);
-	return in_words(v);
+	words = in_words(v);
+
+	/* reports count transactions, and do not show that rows are still to be copied */
+	if (strcmp(words.code, "in_sync") == 0 &&
+		(cvg_own_state() == CVG_NODE_JOINING || cvg_join_state(db) != CVG_JOIN_NONE))
+		return (CvgSyncFinding) {
+			"join_unfinished", "fail", "syncing",
+			psprintf("node \"%s\" has not finished joining, and rejects writes", cvg_node_name),
+			"See converge.stat_join. If converge.join_group() has failed or was canceled, call it "
+			"again."
+		};
+	return words;
 }
 
 CvgSyncFinding

@@ -12,10 +12,11 @@
 
 #include "node/shmem.h"
 
-/* The first line of converge.check().  Strings are constant, or in the current memory context. */
+/* The row "sync" of converge.check().  Strings are constant, or in the current memory context. */
 typedef struct CvgSyncFinding
 {
 	const char *code;			/* see docs/findings.md */
+	const char *level;			/* ok, warn or fail */
 	const char *state;			/* converged, syncing, stalled or partitioned */
 	const char *finding;
 	const char *hint;			/* NULL if there is nothing to do */

@@ -6,7 +6,7 @@
 --   level     'fail', 'warn', or 'ok' for what is probably intended
 --   subject   what it is about: "peer paris", "table orders"
 --   finding   like the primary message of an error
---   hint      like the hint of an error, or NULL
+--   hint      like the hint of an error, or NULL; a command in it must end its line
 --   command   SQL that runs on this node as printed, or NULL
 --
 -- Anybody may read findings, so they must not show the contents of rows to everybody.  Codes are
@@ -67,11 +67,23 @@ CREATE VIEW converge.local_tables AS
     WHERE converge.is_application_table(c.relid);
 COMMENT ON VIEW converge.local_tables IS 'internal: tables that stay local, perhaps by mistake';
 
+-- Findings read converge.commands past its policy, so they quote a command and its error only to
+-- those who would see it in pg_stat_activity.
+CREATE VIEW converge.quotable_commands AS
+    SELECT c.id, left(regexp_replace(c.command, '\s+', ' ', 'g'), 100) AS beginning
+    FROM converge.commands c
+    WHERE pg_has_role('pg_read_all_stats', 'USAGE')
+        OR c.role IN (SELECT r.rolname::text FROM pg_roles r WHERE pg_has_role(r.oid, 'USAGE'));
+COMMENT ON VIEW converge.quotable_commands IS
+    'internal: the replicated commands whose text the current user may be shown';
+
 -- A view, so that users who may not read our tables can see the findings.  The hint follows the
--- command as a comment, on one line, so that all of what_to_do can be pasted into psql.
+-- command as a comment, and so does each further line of it.  So pasting all of what_to_do into
+-- psql runs the command and nothing else.
 CREATE VIEW converge.current_findings AS
     SELECT f.code, f.level, f.subject, f.finding,
-        concat_ws(' -- ', f.command, translate(f.hint, E'\r\n', '  ')) AS what_to_do, f.command
+        concat_ws(' -- ', f.command, regexp_replace(f.hint, '[\r\n]', E'\\&-- ', 'g'))
+            AS what_to_do, f.command
     FROM (
 @union src/api/watch/findings/*.sql level subject finding hint command
     ) f;
@@ -88,7 +100,7 @@ CREATE VIEW converge.findings AS
     SELECT f.level, f.subject, f.finding COLLATE "C" AS finding, f.what_to_do
     FROM converge.list_findings() f;
 COMMENT ON VIEW converge.findings IS
-    'findings of converge.check() without the summary row, and without contacting the peers';
+    'findings of converge.check() without the row "sync", and without contacting the peers';
 GRANT SELECT ON converge.findings TO PUBLIC;
 
 CREATE FUNCTION converge.diagnose(OUT code text, OUT level text, OUT subject text, OUT finding text,
@@ -112,4 +124,9 @@ CREATE FUNCTION converge.check(OUT level text, OUT subject text, OUT finding tex
     LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
     AS $$ SELECT d.level, d.subject, d.finding, d.what_to_do FROM converge.diagnose() d $$;
 COMMENT ON FUNCTION converge.check() IS
-    'report whether all nodes are in sync, followed by any problems and how to correct them';
+    'list all problems and how to correct them, the worst first, and whether all nodes are in sync';
+
+CREATE FUNCTION converge.check_text(width int4 DEFAULT 100) RETURNS SETOF text
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 30 AS 'MODULE_PATHNAME', 'check_text';
+COMMENT ON FUNCTION converge.check_text(int4) IS
+    'the findings of converge.check() as lines that fit a terminal';

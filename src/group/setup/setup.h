@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "lib/stringinfo.h"
+#include "node/peer/conn.h"
 #include "node/shmem.h"
 #include "storage/lockdefs.h"
 
@@ -105,6 +106,15 @@ typedef struct CvgDestination
 	char	   *node_name;		/* "" if the database is no node */
 	bool		is_peer_role;	/* our role there may call the peer protocol */
 } CvgDestination;
+
+/* Find out where a connection leads, and store that in the CvgDestination "arg".  A CvgConnFn. */
+extern void cvg_ask_destination(CvgConn *conn, void *arg);
+
+/* Describe the error of a login, for CvgDestination.problem.  A cancel request is thrown on. */
+extern char *cvg_login_problem(ErrorData *error);
+
+/* Why a link to the peer of this name would fail at that destination; NULL if it would not. */
+extern char *cvg_link_problem(const char *name, const CvgDestination *found);
 
 /* Log in with a valid connection string that is not inbound.  name is for messages. */
 extern CvgDestination cvg_try_address(const char *name, const char *conninfo);

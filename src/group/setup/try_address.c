@@ -38,9 +38,8 @@ typedef struct Trial
 	CvgDestination found;
 } Trial;
 
-/* A CvgConnFn. */
-static void
-ask_destination(CvgConn *conn, void *arg)
+void
+cvg_ask_destination(CvgConn *conn, void *arg)
 {
 	CvgDestination *found = arg;
 	char	   *there = cvg_conn_query(conn, destination_query, ANSWER_MS);
@@ -58,8 +57,16 @@ log_in(void *arg)
 {
 	Trial	   *trial = arg;
 
-	cvg_conn_use(trial->name, trial->conninfo, "pg_converge address check", ask_destination,
+	cvg_conn_use(trial->name, trial->conninfo, "pg_converge address check", cvg_ask_destination,
 				 &trial->found);
+}
+
+char *
+cvg_login_problem(ErrorData *error)
+{
+	cvg_attempt_obey(error);
+	return psprintf("The error was: %s%s%s", error->message, error->detail != NULL ? ": " : ".",
+					error->detail != NULL ? error->detail : "");
 }
 
 CvgDestination
@@ -68,12 +75,8 @@ cvg_try_address(const char *name, const char *conninfo)
 	Trial		trial = {name, conninfo, {.node_name = ""}};
 	ErrorData  *error = cvg_attempt(log_in, &trial);
 
-	if (error != NULL && error->sqlerrcode == ERRCODE_QUERY_CANCELED)
-		ReThrowError(error);
 	if (error != NULL)
-		trial.found.problem = psprintf("The error was: %s%s%s", error->message,
-									   error->detail != NULL ? ": " : ".",
-									   error->detail != NULL ? error->detail : "");
+		trial.found.problem = cvg_login_problem(error);
 	return trial.found;
 }
 
@@ -96,9 +99,8 @@ cvg_try_own_address(const char *name, const char *conninfo)
 						 "converge.add_peer(%s, ...) on this node.", quote_literal_cstr(name))));
 }
 
-/* Why a link to this destination would fail; NULL if it would not. */
-static char *
-link_problem(const char *name, const CvgDestination *found)
+char *
+cvg_link_problem(const char *name, const CvgDestination *found)
 {
 	if (found->problem != NULL)
 		return found->problem;
@@ -136,7 +138,7 @@ would_cut_link(const char *name, const char *conninfo)
 	if (cvg_conninfo_inbound_role(listed, role))
 		return db != NULL && cvg_peer_get(db, name).state == CVG_PEER_STREAMING;
 	found = cvg_try_address(name, listed);
-	return link_problem(name, &found) == NULL;
+	return cvg_link_problem(name, &found) == NULL;
 }
 
 void
@@ -154,7 +156,7 @@ cvg_try_peer_address(const char *name, const char *conninfo)
 	{
 		CvgDestination found = cvg_try_address(name, conninfo);
 
-		problem = link_problem(name, &found);
+		problem = cvg_link_problem(name, &found);
 		if (found.problem == NULL && !found.is_self && found.node_name[0] == '\0')
 			level = NOTICE;		/* it is about to join */
 	}

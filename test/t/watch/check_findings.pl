@@ -103,6 +103,31 @@ ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_
 $a->sql($definition);
 well_ok('both have the same definition');
 
+# Each change is made on one node, found on the other, and then made there too.
+$a->sql('CREATE ROLE clerk; CREATE ROLE admin SUPERUSER');
+$g->all(q{CREATE VIEW names AS SELECT v FROM t; CREATE SEQUENCE ticket; CREATE SCHEMA tools; CREATE TYPE mood AS ENUM ('fine');
+	CREATE TABLE kept_local (id serial); GRANT SELECT ON t TO somebody});
+$_->sql(q{SELECT converge.replicate_schema('public', '{kept_local}', future => true)}) for $a, $b;
+my @changes = (
+	[ 'REVOKE SELECT ON t FROM somebody', 'table public.t', 'privileges' ],
+	[ 'GRANT UPDATE (t_id) ON child TO clerk', 'table public.child', 'privileges' ],
+	[ 'ALTER VIEW names OWNER TO clerk', 'view public.names', 'owner, privileges' ],
+	[ 'GRANT USAGE ON SEQUENCE ticket TO PUBLIC', 'sequence public.ticket', 'privileges' ],
+	[ 'REVOKE EXECUTE ON FUNCTION noted FROM PUBLIC', 'function public.noted()', 'privileges' ],
+	[ 'REVOKE USAGE ON TYPE mood FROM PUBLIC', 'type public.mood', 'privileges' ],
+	[ 'GRANT CREATE ON SCHEMA tools TO clerk', 'schema tools', 'privileges' ],
+	[ 'ALTER DEFAULT PRIVILEGES FOR ROLE clerk IN SCHEMA public GRANT SELECT ON TABLES TO somebody', 'schema public', 'default privileges' ],
+	[ 'ALTER DEFAULT PRIVILEGES FOR ROLE clerk GRANT SELECT ON TABLES TO somebody', 'database', 'default privileges' ]);
+$b->sql($_->[0]) for @changes;
+found_ok($a, $_->[0], qr/^warn \Q$_->[1]\E: definition differs on peer "b": $_->[2]$/m) for @changes;
+$a->sql($_->[0]) for @changes;
+$a->sql('GRANT SELECT ON child TO somebody, clerk; GRANT ALL ON kept_local, kept_local_id_seq TO clerk; CREATE VIEW only_here AS SELECT 1');
+$b->sql('GRANT SELECT ON child TO clerk, somebody, admin; ALTER SEQUENCE ticket OWNER TO admin; GRANT SELECT ON names TO PUBLIC; REVOKE SELECT ON names FROM PUBLIC');
+well_ok('both have the same owners and privileges');
+is($a->sql(q{SELECT d.* FROM converge.peer_facts f, converge.defined_otherwise(f.about -> 'definitions') d}), '',
+	'the order of grants, the names of superusers and local objects do not count');
+$g->all(q{SELECT converge.replicate_schema('public', '{kept_local}', future => false); DROP TABLE kept_local});
+
 sub apart
 {
 	my (%sql) = @_;
@@ -144,6 +169,24 @@ found_ok($b, 'a command of another node that was not run', qr/^fail command: cou
 $b->sql('CREATE INDEX made ON t (v)');
 $b->sql($b->sql("SELECT substring(what_to_do FROM 'DELETE .*') FROM converge.check() WHERE subject = 'command'"));
 well_ok('it was done by hand');
+
+# --- migrations that wait, and that keep others waiting -------------------------------------------
+for my $node ($a, $b)
+{
+	$node->set('converge.accept_ddl', 'all');
+	$node->set('converge.accept_superuser_ddl', 'on');
+}
+well_ok('both accept migrations');
+my ($migration, $reader) = map { $server->background_psql($_->dbname) } $a, $b;
+my ($pid) = $reader->query('SELECT pg_backend_pid()');
+$reader->query_safe('BEGIN; SELECT FROM child');
+$migration->query_until(qr/started/, "\\echo started\nSET converge.replicate_ddl = on; BEGIN; ALTER TABLE child ADD note text;\n");
+found_ok($a, 'a migration that waits for a reader', qr/^warn table child: migration in process \d+ of node "a" has been waiting for process $pid of node "b"/m);
+$reader->query_safe('COMMIT');
+found_ok($b, 'one that holds a table', qr/^warn table child: writers have been stopped for \d+ s by a migration in process \d+ of node "a"/m);
+$migration->query('COMMIT');
+$_->quit for $migration, $reader;
+well_ok('it has committed');
 
 # --- ids ----------------------------------------------------------------------------------------
 $g->all('CREATE TABLE s (id serial PRIMARY KEY)');
@@ -189,6 +232,23 @@ well_ok('they are together again');
 $server->safe_psql('postgres', 'CREATE DATABASE plain');
 $server->safe_psql('plain', 'CREATE EXTENSION pg_converge');
 like($server->safe_psql('plain', 'SELECT * FROM converge.check()'), qr/^fail\|sync\|pg_converge is not running in this database\|/, 'a database without a node name');
+
+# --- a group that is half created ---------------------------------------------------------------------------
+# create_group() takes 100 tables at a time, and is canceled while it waits for a writer of the last one.
+my $plain = Converge::Node->new('plain', $server, 'plain');
+my $create = "SELECT converge.create_group('plain', '" . $plain->conninfo . "')";
+$plain->sql(join ';', 'BEGIN', (map { "CREATE TABLE t$_ (id int PRIMARY KEY)" } 100 .. 200), 'COMMIT');
+my ($writer, $founder) = map { $server->background_psql('plain', on_error_stop => 0) } 1, 2;
+$writer->query_safe('BEGIN; INSERT INTO t200 VALUES (1)');
+$founder->query_until(qr/started/, "\\echo started\n$create;\n");
+$plain->wait_for('SELECT count(*) FROM converge.tables', '100');
+$plain->sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE starts_with(query, 'SELECT converge.create_group')");
+$founder->query('SELECT 1');
+$_->quit for $writer, $founder;
+found_ok($plain, 'a create_group() that was canceled', qr/^fail node plain: converge.create_group\(\) has not finished/m);
+$plain->sql($create);
+is($plain->sql(q{SELECT string_agg(code, ' ') FROM converge.diagnostics}), 'no_peers', 'the second call has finished it');
+$server->safe_psql('postgres', 'DROP DATABASE plain');
 
 # --- processes ------------------------------------------------------------------------------------------------
 my $used = $a->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge%' OR backend_type = 'logical replication launcher'");

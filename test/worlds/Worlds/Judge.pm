@@ -471,7 +471,7 @@ sub check_links
 	{
 		my @bad = $self->{servers}->column($name, q{SELECT concat_ws(' ', name, state, last_error) FROM converge.stat_peers WHERE state <> 'streaming'});
 		wrong('link', "$name: @bad") if @bad;
-		$self->{servers}->until($name, 'SELECT level FROM converge.check() LIMIT 1', 'ok') or wrong('check()', join "\n", "$name:", $self->{servers}->column($name, 'SELECT c::text FROM converge.check() c'));
+		$self->{servers}->until($name, q{SELECT level FROM converge.check() WHERE subject = 'sync'}, 'ok') or wrong('check()', join "\n", "$name:", $self->{servers}->column($name, 'SELECT c::text FROM converge.check() c'));
 	}
 	return;
 }

@@ -1,0 +1,124 @@
+/*-------------------------------------------------------------------------
+ *
+ * peer_logins.c
+ *	  Trying whether this server can log in to all peers of its node.
+ *
+ * A standby has the addresses of the peers, since they are settings of the database.  But password
+ * files and certificates are mostly outside the data directory, and the peers may not admit its
+ * host.  Without a trial, that would show only after a failover.
+ *
+ * We do not call the peer protocol, so a peer cannot mistake this server for a second one with the
+ * name of the node.  All connections are opened at once, because a firewall makes each of them wait
+ * for its timeout.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "group/members/peer_list.h"
+#include "group/setup/peer_logins.h"
+#include "group/setup/setup.h"
+#include "node/catalog/try_catch.h"
+#include "node/guc.h"
+#include "node/peer/conn.h"
+#include "node/peer/conninfo.h"
+
+#define POLL_MS		1000
+
+typedef struct Trial
+{
+	CvgPeerLogin login;			/* the result */
+	const char *conninfo;
+	CvgConn    *conn;			/* NULL before the first step */
+	bool		is_over;
+} Trial;
+
+/* Start or continue to connect, and examine the peer once that has succeeded.  A CvgAttemptFn. */
+static void
+advance_trial(void *arg)
+{
+	Trial	   *trial = arg;
+	CvgDestination found = {0};
+	bool		has_function;
+
+	if (trial->conn == NULL)
+		trial->conn = cvg_conn_start(trial->login.name, trial->conninfo,
+									 "pg_converge login check", NULL);
+	if (!cvg_conn_poll_start(trial->conn, &has_function))
+		return;
+	cvg_ask_destination(trial->conn, &found);
+	trial->login.problem = cvg_link_problem(trial->login.name, &found);
+	trial->is_over = true;
+}
+
+/* Advance all trials until each has its result. */
+static void
+run_trials(List *trials)
+{
+	CvgConn   **pending = palloc_array(CvgConn *, list_length(trials));
+	int			npending;
+
+	do
+	{
+		npending = 0;
+		foreach_ptr(Trial, trial, trials)
+		{
+			ErrorData  *error = trial->is_over ? NULL : cvg_attempt(advance_trial, trial);
+
+			if (error != NULL)
+			{
+				trial->login.problem = cvg_login_problem(error);
+				trial->is_over = true;
+			}
+			if (!trial->is_over)
+				pending[npending++] = trial->conn;
+		}
+		if (npending > 0)
+			cvg_conns_wait(pending, npending, POLL_MS, CVG_WAIT_CONNECT);
+	} while (npending > 0);
+}
+
+/* Return a Trial that has not started for each peer that this node connects to. */
+static List *
+make_trials(void)
+{
+	List	   *trials = NIL;
+
+	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
+	{
+		char		role[NAMEDATALEN];
+		Trial	   *trial;
+
+		if (strcmp(peer->name, cvg_node_name) == 0 ||
+			cvg_conninfo_inbound_role(peer->conninfo, role))
+			continue;
+		trial = palloc0_object(Trial);
+		trial->login.name = peer->name;
+		trial->conninfo = peer->conninfo;
+		trials = lappend(trials, trial);
+	}
+	return trials;
+}
+
+List *
+cvg_try_peer_logins(void)
+{
+	List	   *trials = make_trials();
+	List	   *logins = NIL;
+
+	Assert(IsTransactionState());
+	PG_TRY();
+	{
+		run_trials(trials);
+	}
+	PG_FINALLY();
+	{
+		foreach_ptr(Trial, trial, trials)
+			cvg_conn_close(trial->conn);
+	}
+	PG_END_TRY();
+	foreach_ptr(Trial, trial, trials)
+		logins = lappend(logins, &trial->login);
+	return logins;
+}
