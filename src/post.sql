@@ -2,3 +2,4 @@
 -- been revoked from PUBLIC where they are made.
 GRANT SELECT ON converge.stat_peers, converge.stat_node, converge.hints,
     converge.tables, converge.conflicts TO PUBLIC;
+GRANT SELECT ON converge.origins TO PUBLIC;

@@ -21,6 +21,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "storage/table/key_text.h"
+#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
 #define POLL_MS				200
@@ -28,21 +29,36 @@
 /* The attempt that is under way may fail, having begun before the request; the next must not. */
 #define ALLOWED_ERRORS		1
 
+/* Does the current user own this table, and see all its rows?  The name is qualified, or empty. */
+static bool
+owns_table(const char *name)
+{
+	List	   *parts = name[0] != '\0' ? cvg_name_list(name) : NIL;
+	Oid			relid = list_length(parts) == 2 ?
+		cvg_relation_named(strVal(linitial(parts)), strVal(lsecond(parts))) : InvalidOid;
+
+	return OidIsValid(relid) && cvg_class_ownercheck(relid, GetUserId()) &&
+		!cvg_rows_are_hidden(relid);
+}
+
+/* The rows of converge.stuck_entries. */
 CVG_FUNCTION(stat_get_stuck)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
-	bool		allowed = has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS);
 
 	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
 	{
 		CvgStuckEntry e;
 		pid_t		pid = cvg_peer_get_at(db, i).pid;
+		bool		allowed;
 		char	   *key;
 
 		if (!cvg_stuck_get(db, i, &e))
 			continue;
 
 		/* keys and messages may show the contents of rows */
+		allowed = has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS) ||
+			owns_table(e.site.table);
 		key = allowed ? cvg_packed_key_text(cvg_slice(e.site.key, e.site.key_len)) : NULL;
 		cvg_put_row(fcinfo, cvg_col_text(e.peer), cvg_col_text(e.origin), cvg_col_int8(e.seq),
 					cvg_col_time(e.stamp), cvg_col_text(e.site.table),

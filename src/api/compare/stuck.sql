@@ -23,12 +23,18 @@ CREATE INDEX change_quarantine_table_idx ON converge.change_quarantine (table_na
 COMMENT ON TABLE converge.change_quarantine IS
     'replicated changes that failed on this node; see the view converge.quarantined_changes';
 
-CREATE VIEW converge.quarantined_changes AS
+-- A change may be for a table that does not exist here, and then only superusers see it.
+CREATE VIEW converge.quarantined_changes WITH (security_barrier) AS
     SELECT q.id, q.origin, q.seq, q.table_name AS "table", q.operation, q.key, q.sqlstate,
         q.error, q.since
-    FROM converge.change_quarantine q;
+    FROM converge.change_quarantine q
+    WHERE (SELECT r.rolsuper FROM pg_catalog.pg_roles r
+            WHERE r.rolname OPERATOR(pg_catalog.=) CURRENT_USER)
+        OR q.table_name OPERATOR(pg_catalog.=) ANY (SELECT o.name FROM converge.owned_tables o);
 COMMENT ON VIEW converge.quarantined_changes IS
-    'replicated changes that failed on this node and will be retried, with the latest error';
+    'replicated changes to your tables that failed on this node and will be retried, with the '
+    'latest error';
+GRANT SELECT ON converge.quarantined_changes TO PUBLIC;
 
 CREATE FUNCTION converge.stat_get_stuck(
     OUT peer text, OUT origin text, OUT seq int8, OUT committed_at timestamptz,

@@ -84,6 +84,7 @@ CREATE VIEW converge.subscribed_tables AS
 COMMENT ON VIEW converge.subscribed_tables IS
     'replicated tables that a subscription writes to, and whether those writes are captured; the '
     'table is null if pglogical does not report it';
+GRANT SELECT ON converge.subscribed_tables TO PUBLIC;
 
 CREATE FUNCTION converge.ddl_subscription() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_subscription';

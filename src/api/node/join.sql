@@ -63,7 +63,9 @@ COMMENT ON FUNCTION converge.stat_get_join() IS
 
 CREATE VIEW converge.stat_join AS
     SELECT s.peer, s.state, s.table_name, s.rows, s.bytes, j.started_at,
-        CASE WHEN j.last_error IS NULL THEN p.last_error ELSE j.last_error END AS last_error,
+        CASE WHEN j.last_error IS NULL THEN p.last_error
+            WHEN pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE') THEN j.last_error
+            ELSE '<insufficient privilege>' END AS last_error,
         t.tables, t.tables_done, t.time_left
     FROM converge.stat_get_join() s
     LEFT JOIN (
@@ -95,6 +97,7 @@ COMMENT ON COLUMN converge.stat_join.table_name IS 'table that was copied most r
 COMMENT ON COLUMN converge.stat_join.tables IS
     'tables and partitions with rows; null unless they are being copied';
 COMMENT ON COLUMN converge.stat_join.time_left IS 'estimate for their rows and indexes';
+GRANT SELECT ON converge.stat_join, converge.copying, converge.copy_positions TO PUBLIC;
 
 CREATE FUNCTION converge.copy_start(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'copy_start';

@@ -42,3 +42,4 @@ CREATE TABLE converge.former_members (
 );
 COMMENT ON TABLE converge.former_members IS
     'recent former replica ids of other nodes, for which the change log is still retained';
+GRANT SELECT ON converge.former_members TO PUBLIC;

@@ -32,6 +32,7 @@ COMMENT ON FUNCTION converge.stat_get_ring() IS 'see the view converge.ring';
 CREATE VIEW converge.ring AS SELECT * FROM converge.stat_get_ring();
 COMMENT ON VIEW converge.ring IS
     'nodes of the hash ring, and the fraction of keys that each owns first';
+GRANT SELECT ON converge.ring TO PUBLIC;
 
 CREATE FUNCTION converge.store_put(store regclass, key text, value jsonb,
     context converge.mvreg DEFAULT NULL,

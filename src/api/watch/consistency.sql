@@ -25,6 +25,7 @@ COMMENT ON COLUMN converge.stat_consistency.timeouts IS
 COMMENT ON COLUMN converge.stat_consistency.within_bound IS
     'statements whose lag was within converge.max_staleness; waited_for_bound counts those that '
     'waited, beyond_bound those that failed or warned';
+GRANT SELECT ON converge.stat_consistency TO PUBLIC;
 
 CREATE FUNCTION converge.adaptive_level(OUT level text, OUT since timestamptz,
     OUT failing int8, OUT slow int8, OUT back int8)

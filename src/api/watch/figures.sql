@@ -38,12 +38,19 @@ COMMENT ON FUNCTION converge.estimate_convergence(int4, text, interval, interval
     'estimate the time until all nodes have a change, from the topology (mesh, star, ring, chain, '
     'random 2), round-trip time, and apply time';
 
-CREATE VIEW converge.stat_conflicts AS
-    SELECT c."table" AS table_name, c.conflict_type AS kind, c.decision,
-        pg_catalog.count(*) AS count,
-        pg_catalog.count(DISTINCT c.key) AS keys, pg_catalog.max(c.at) AS last_at
-    FROM converge.conflicts c GROUP BY c."table", c.conflict_type, c.decision;
+-- It shows no values, so those who may read all statistics get the counts of all tables.
+CREATE VIEW converge.stat_conflicts WITH (security_barrier) AS
+    SELECT COALESCE(c.oid::pg_catalog.regclass::pg_catalog.text,
+            pg_catalog.format('%I.%I', l.schema_name, l.table_name)) AS table_name,
+        l.conflict_type AS kind, l.decision, pg_catalog.count(*) AS count,
+        pg_catalog.count(DISTINCT l.key) AS keys, pg_catalog.max(l.at) AS last_at
+    FROM converge.conflict_log l
+        LEFT JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) l.relid
+    WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
+        OR l.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o)
+    GROUP BY 1, 2, 3;
 COMMENT ON VIEW converge.stat_conflicts IS
-    'number of logged conflicts on tables that you own, by table, conflict type, and decision';
+    'number of logged conflicts by table, conflict type, and decision; of your tables, or of all '
+    'for pg_monitor';
 COMMENT ON COLUMN converge.stat_conflicts.keys IS 'number of distinct rows';
 GRANT SELECT ON converge.stat_conflicts TO PUBLIC;

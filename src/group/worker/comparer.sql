@@ -43,25 +43,30 @@ ALTER TABLE converge.local_writes REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.local_writes IS
     'internal: replicated tables with writes that were not captured, until they are compared';
 
-CREATE VIEW converge.stat_compare AS
+CREATE VIEW converge.stat_compare WITH (security_barrier) AS
     SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL
         THEN c.compared_at END AS compared_at,
-        c.seconds, c.differences, c.repaired, c.last_error
-    FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) c.relid;
+        c.seconds, c.differences, c.repaired,
+        CASE WHEN c.last_error IS NULL OR pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
+            THEN c.last_error ELSE '<insufficient privilege>' END AS last_error
+    FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) c.relid
+    WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
+        OR c.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o);
 COMMENT ON VIEW converge.stat_compare IS
     'latest automatic comparison of each table (converge.compare_interval), and the total of '
     'repaired rows';
 GRANT SELECT ON converge.stat_compare TO pg_monitor;
+GRANT SELECT ON converge.stat_compare TO PUBLIC;
 
-CREATE VIEW converge.differences AS
-    SELECT t.oid::pg_catalog.regclass AS "table", d.peer, converge.show_key(d.relid, d.key) AS key,
-        d.kind,
-        d.here_clock, d.there_clock, d.found_at
-    FROM converge.found_differences d JOIN pg_catalog.pg_class t
-        ON t.oid OPERATOR(pg_catalog.=) d.relid;
+CREATE VIEW converge.differences WITH (security_barrier) AS
+    SELECT d.relid::pg_catalog.regclass AS "table", d.peer,
+        converge.show_key(d.relid, d.key) AS key, d.kind, d.here_clock, d.there_clock, d.found_at
+    FROM converge.found_differences d
+    WHERE d.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o);
 COMMENT ON VIEW converge.differences IS
-    'unrepaired rows that were found to differ from a peer; converge.compare() shows their '
-    'current state';
+    'unrepaired rows of your tables that were found to differ from a peer; converge.compare() '
+    'shows their current state';
+GRANT SELECT ON converge.differences TO PUBLIC;
 
 CREATE FUNCTION converge.compare_rows("table" regclass, peer text, keys bytea[], mend boolean,
     OUT key bytea, OUT kind text, OUT here_clock converge.vclock, OUT there_clock converge.vclock,

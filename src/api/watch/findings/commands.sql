@@ -3,12 +3,15 @@
 -- code: ddl_failed
 SELECT 'fail' AS level,
     'command' AS subject,
-    format('could not run replicated command "%s": %s',
-        left(regexp_replace(c.command, '\s+', ' ', 'g'), 100), r.error) AS finding,
+    CASE WHEN q.id IS NULL
+        THEN format('could not run replicated command %s of role "%s"', c.id, c.role)
+        ELSE format('could not run replicated command "%s": %s', q.beginning, r.error)
+        END AS finding,
     'Correct the problem first. If you make the change manually instead, dismiss this with '
         || format('DELETE FROM converge.command_results WHERE id = %L;', r.id) AS hint,
     format('SELECT converge.run_ddl(%L);', r.id) AS command
 FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
+    LEFT JOIN converge.quotable_commands q ON q.id = c.id
 WHERE r.error NOT LIKE 'migration "%" conflicts with %';
 
 -- code: migration_conflict
@@ -18,7 +21,9 @@ SELECT 'fail' AS level,
     'Run this on each node that reports the conflict. A DROP then wins, and otherwise the later '
         || 'command; values that are dropped are kept in converge.conflicts.' AS hint,
     format('SELECT converge.settle_migration(%L);', split_part(e.error, '"', 2)) AS command
-FROM (SELECT error FROM converge.command_results
+FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge.quotable_commands q WHERE q.id = r.id)
+            THEN r.error ELSE split_part(r.error, ': Node "', 1) END AS error
+        FROM converge.command_results r WHERE r.error IS NOT NULL
     UNION SELECT error FROM converge.stuck_entries
     UNION SELECT last_error FROM converge.stat_resync WHERE ended_at IS NULL) e
 WHERE e.error LIKE 'migration "%" conflicts with %';
@@ -26,12 +31,15 @@ WHERE e.error LIKE 'migration "%" conflicts with %';
 -- code: ddl_pending
 SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
     'command' AS subject,
-    format('replicated command "%s" has not finished yet%s',
-        left(regexp_replace(c.command, '\s+', ' ', 'g'), 100), ': ' || p.error) AS finding,
+    CASE WHEN q.id IS NULL
+        THEN format('replicated command %s of role "%s" has not finished yet', c.id, c.role)
+        ELSE format('replicated command "%s" has not finished yet%s', q.beginning, ': ' || p.error)
+        END AS finding,
     'It runs in the background, and waits for older transactions; see pg_stat_activity. '
         || 'Later commands about its table wait for it.' AS hint,
     NULL AS command
-FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id;
+FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
+    LEFT JOIN converge.quotable_commands q ON q.id = c.id;
 
 -- code: migration_rows_twice
 SELECT 'warn' AS level,

@@ -41,7 +41,7 @@ FROM (SELECT DISTINCT * FROM converge.tables_with_orphans()) o,
 
 -- code: changes_quarantined
 SELECT 'fail' AS level,
-    format('table %s', q."table") AS subject,
+    format('table %s', q.table_name) AS subject,
     format('%s quarantined, the first from entry %s of %s: %s %s',
         converge.counted(n.changes, 'replicated change is', 'replicated changes are'),
         q.seq, q.origin, q.operation,
@@ -50,6 +50,6 @@ SELECT 'fail' AS level,
     'Correct the problem first; see converge.quarantined_changes. They are also retried '
         || 'automatically.' AS hint,
     'SELECT converge.retry_quarantined();' AS command
-FROM (SELECT min(id) AS id, count(*) AS changes FROM converge.quarantined_changes
-        GROUP BY "table") n
-    JOIN converge.quarantined_changes q USING (id);
+FROM (SELECT min(id) AS id, count(*) AS changes FROM converge.change_quarantine
+        GROUP BY table_name) n
+    JOIN converge.change_quarantine q USING (id);
