@@ -1,4 +1,5 @@
 # Alerts for Prometheus (rule_files), on what queries.yaml brings.  "runbook" is what to do first.
+# The label "severity" is "page" for what is critical, and "warn" for what can wait for the next day.
 # The label "code" is the finding of converge.check() that docs/findings.md explains.
 groups:
   - name: pg_converge
@@ -26,6 +27,15 @@ groups:
         annotations:
           summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
           runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/troubleshooting.md explains the messages.'
+
+      # The codes are added up, because a link that retries shows them in turns.
+      - alert: ConvergeLinkStuck
+        expr: sum by (node) (converge_finding_count{code=~"entry_stuck|apply_failed|resync_failed|replication_stalled"}) > 0
+        for: 5m
+        labels: {severity: page, code: entry_stuck}
+        annotations:
+          summary: 'Replication between {{ $labels.node }} and a peer is stuck'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck entries" in docs/troubleshooting.md.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
@@ -78,12 +88,12 @@ groups:
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails
-        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|apply_failed|entry_stuck|rows_differ|clock_skew"} > 0
+        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|apply_failed|entry_stuck|resync_failed|rows_differ|clock_skew"} > 0
         for: 5m
         labels: {severity: page}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} fails with {{ $labels.code }}'
-          runbook: 'SELECT * FROM converge.check() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
 
       - alert: ConvergeCheckWarns
         expr: converge_finding_count{level="warn", code!~"replication_lag|link_paused|log_nearly_full|rows_quarantined|clock_skew"} > 0
@@ -91,4 +101,4 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} warns of {{ $labels.code }}'
-          runbook: 'SELECT * FROM converge.check() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'

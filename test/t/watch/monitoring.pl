@@ -99,7 +99,9 @@ $session->query_safe("BEGIN; UPDATE t SET v = 'is not committed'");
 $london->sql("UPDATE t SET v = 'waits'");
 my $behind = scrape_until('paris is behind', sub { ($_[0]->('converge_link_lag_entries') // 0) > 0 && $_[0]->('converge_link_up') == 1 });
 my $lag = value($behind, 'converge_link_lag_seconds');
-push @history, [ scrape_until('the lag grows', sub { $_[0]->('converge_link_lag_seconds') > $lag }), ['ConvergeLagHigh'], 'converge_link_lag_seconds' ];
+my $stalled = 'converge_finding_count{code="replication_stalled"';
+push @history, [ scrape_until('the lag grows', sub { $_[0]->('converge_link_lag_seconds') > $lag && $_[0]->($stalled) }),
+	[qw(ConvergeLagHigh ConvergeLinkStuck)], 'converge_link_lag_seconds' ];
 $session->query_safe('ROLLBACK');
 $session->quit;
 
