@@ -103,6 +103,7 @@ static const CvgSubxactStep subxact[] = {
 static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
+	cvg_unknown_names_utility,			/* warns of node names that match no node */
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
 	cvg_held_statements_utility,			/* waits for migrations of other nodes */
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */

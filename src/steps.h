@@ -79,6 +79,7 @@ extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
+extern void cvg_unknown_names_utility(CvgUtility *u);
 extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);
 extern void cvg_statement_claims_utility(CvgUtility *u);

@@ -30,6 +30,7 @@
 #include "node/guc.h"
 #include "replication/capture/capture.h"
 #include "storage/log/attach.h"
+#include "storage/table/key_names.h"
 #include "storage/table/lookup.h"
 #include "storage/table/relog.h"
 #include "storage/table/rowhash.h"
@@ -384,6 +385,8 @@ read_key(Relation rel, CvgRel *info, Datum json)
 				 errmsg("cannot look up a row of table \"%s\" because the table has no key",
 						RelationGetRelationName(rel)),
 				 errhint("See converge.compare().")));
+	if (JB_ROOT_IS_OBJECT(DatumGetJsonbP(json)))
+		cvg_check_column_names(rel, DatumGetJsonbP(json));
 	outer = cvg_as_owner_begin(info->owner);
 	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
 	SPI_connect();

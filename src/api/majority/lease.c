@@ -129,9 +129,13 @@ CVG_FUNCTION(revoke_lease)
 	CvgQuestion question = {.wish = CVG_ASK_END};
 
 	ask(cvg_db(), &question, name);
-	if (question.lease.holder.node_name[0] == '\0')
-		PG_RETURN_NULL();
-	PG_RETURN_TEXT_P(cstring_to_text(question.lease.holder.node_name));
+	if (question.lease.holder.node_name[0] != '\0')
+		PG_RETURN_TEXT_P(cstring_to_text(question.lease.holder.node_name));
+	ereport(WARNING,
+			(errcode(ERRCODE_UNDEFINED_OBJECT),
+			 errmsg("no node holds lease \"%s\"", name),
+			 errhint("See converge.leases() for the current leases.")));
+	PG_RETURN_NULL();
 }
 
 CVG_FUNCTION(leases)

@@ -16,6 +16,7 @@
 #include "api/mend/row_sql.h"
 #include "node/catalog/losses.h"
 #include "storage/quarantine/discard.h"
+#include "storage/table/key_names.h"
 #include "utils/rel.h"
 
 /*
@@ -104,6 +105,7 @@ unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	List	   *redirects = NIL;
 	int64		references = 0;
 
+	cvg_check_key_names(relation, PG_GETARG_JSONB_P(1));
 	mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(2));
 
 	/* all are discarded first, since one of them may refer to another */

@@ -26,6 +26,7 @@
 #include "storage/log/attach.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
+#include "storage/table/key_names.h"
 #include "storage/table/rowjson.h"
 #include "storage/table/typeform.h"
 #include "storage/table/user_tables.h"
@@ -113,6 +114,7 @@ find_row(Oid relid, Datum key)
 	bool		whole;
 	StringInfoData sql;
 
+	cvg_check_column_names(relation, DatumGetJsonbP(key));
 	initStringInfo(&sql);
 	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_own_rows(relid));
 	SPI_connect();

@@ -17,6 +17,7 @@
 #include "storage/merge/merge_function.h"
 #include "storage/merge/strategies.h"
 #include "storage/merge/strategy.h"
+#include "storage/table/key_names.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
@@ -163,6 +164,7 @@ CVG_FUNCTION(reset_counter)
 	bool		counter = at >= 0 && info->columns[at].strategy != NULL && info->columns[at].strategy->kind == CVG_STRATEGY_COUNTER;
 	uint64		rows;
 
+	cvg_check_column_names(rel, PG_GETARG_JSONB_P(2));
 	table_close(rel, NoLock);
 	if (!counter)
 		ereport(ERROR,

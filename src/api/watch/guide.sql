@@ -36,13 +36,21 @@ CREATE FUNCTION converge.advise("table" regclass)
 COMMENT ON FUNCTION converge.advise(regclass) IS
     'list the risks of writing to a table on several nodes, by column, with suggestions';
 
+CREATE FUNCTION converge.check_choice(parameter text, value text, choices text[]) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'check_choice';
+COMMENT ON FUNCTION converge.check_choice(text, text, text[]) IS
+    'internal: raise an error unless the value of a parameter is one of the choices';
+
 CREATE FUNCTION converge.advice_details(code text)
     RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
     LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
     SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
+    SELECT converge.check_choice('code', $1, ARRAY[
+@codes src/api/watch/advice/*.sql
+    ]);
     SELECT a.relid, a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
-    FROM converge.current_advice a WHERE a.code = $1 ORDER BY a.place
+    FROM converge.current_advice a WHERE a.code = lower($1) ORDER BY a.place
     $$;
 COMMENT ON FUNCTION converge.advice_details(text) IS
     'list all tables that a row of converge.advise() refers to, each with its command';
@@ -64,7 +72,7 @@ COMMENT ON FUNCTION converge.advise() IS
 CREATE VIEW converge.help AS
     WITH topics AS (
         SELECT 1 AS number, 'look' AS topic,
-            '{check,report,diagnostics,nodes,stat_peers,stuck_entries,stat_convergence,'
+            '{check,check_text,report,diagnostics,nodes,stat_peers,stuck_entries,stat_convergence,'
             'stat_conflicts,stat_node,stat_traffic,stat_join,stat_resync,hints,tables,node_info,'
             'sync_verdict,sync_status,ready,wait_for_sync,staleness_probability,'
             'estimate_convergence,stat_reset,all_run}'::text[] AS names

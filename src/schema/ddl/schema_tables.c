@@ -256,10 +256,11 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 	/* a mistyped name must not let the table be replicated */
 	foreach_ptr(char, name, note.exclude)
 	{
-		if (given && !future && !OidIsValid(excluded_table(name, schema)))
-			ereport(ERROR,
+		if (given && !OidIsValid(excluded_table(name, schema)))
+			ereport(future ? WARNING : ERROR,
 					(errcode(ERRCODE_UNDEFINED_TABLE),
 					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),
+					 future ? errdetail("A table that gets this name later will stay local.") : 0,
 					 errhint("Parameter \"exclude\" takes unqualified names, "
 							 "as in '{audit,\"Old Orders\"}'.")));
 	}

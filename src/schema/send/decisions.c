@@ -90,6 +90,14 @@ CVG_FUNCTION(settle_migration)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid id of a replicated command: \"%s\"", id),
 				 errhint("See converge.check() for the conflicts, and the call for each.")));
+	if (!cvg_command_find(id, &command) &&
+		cvg_trusted_sql("SELECT FROM converge.stuck_entries WHERE strpos(error, $1) > 0",
+						"s", psprintf("\"%s\"", id)) == 0)
+		ereport(WARNING,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("replicated command \"%s\" is not known on this node", id),
+				 errdetail("If it arrives later and conflicts with another, it is settled then."),
+				 errhint("See converge.check() for the conflicts, and the call for each.")));
 	cvg_records_lock();			/* so that the entry waits for our commit */
 	cvg_command_settle(id);
 	cvg_stuck_retry_now(cvg_db());

@@ -26,6 +26,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/quarantine/discard.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/table/key_names.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/rowjson.h"
 #include "storage/table/user_tables.h"
@@ -146,6 +147,7 @@ CVG_FUNCTION(discard)
 	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
 	List	   *rows = cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
 
+	cvg_check_key_names(relation, PG_GETARG_JSONB_P(1));
 	foreach_ptr(CvgQuarantinedRow, row, rows)
 		cvg_discard(row);
 	relation_close(relation, NoLock);
@@ -236,7 +238,10 @@ CVG_FUNCTION(end_quarantined)
  * ----------------------------------------------------------------
  */
 
-/* NULL for a table that is gone, or is not replicated any more. */
+/*
+ * Decode a key or a row, for the owner of its table.  Returns NULL if the table is gone, or is not
+ * replicated any more.
+ */
 static Datum
 show(FunctionCallInfo fcinfo, bool is_key)
 {
@@ -247,6 +252,7 @@ show(FunctionCallInfo fcinfo, bool is_key)
 
 	if (relation == NULL)
 		PG_RETURN_NULL();
+	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
 	rel = cvg_rel(relation);
 	if (rel != NULL && (is_key || bytes.len > sizeof(uint64)))
 	{

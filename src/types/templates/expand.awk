@@ -4,7 +4,7 @@
 #
 # A line "@union FILES COLUMN ..." stands for the UNION ALL of the queries in FILES, a glob.  Each follows a line
 # "-- code: NAME", ends with a semicolon, and returns these columns; "code" is put before them.  A column is of
-# type text unless it is given as NAME:TYPE.
+# type text unless it is given as NAME:TYPE.  A line "@codes FILES" stands for the list of their codes, as literals.
 
 function value(key, scope,    at) {
 	at = index(scope, "\n" key "=")
@@ -78,6 +78,14 @@ function union(    list, file, line, i, part, columns, open, n) {
 	close(list)
 }
 
+function codes(    list, line, n) {
+	list = "sed -n \"s/^-- code: //p\" " $2 " | LC_ALL=C sort -u"
+	while ((list | getline line) > 0)
+		print "        " (n++ ? ", " : "") "'" line "'"
+	close(list)
+}
+
+/^@codes / { codes(); next }
 /^@union / { union(); next }
 /^@/ { use($0, "\n"); next }
 { print }

@@ -278,9 +278,9 @@ $a->server->safe_psql('plain', 'CREATE TABLE host (id bigserial PRIMARY KEY, nam
 	CREATE TABLE map (id int PRIMARY KEY, image oid); CREATE TABLE job (id uuid PRIMARY KEY, locked_by text, run_at timestamptz)');
 my $conninfo = $a->server->connstr('plain');
 my $page = qx{"@{[ dirname(__FILE__) ]}/../../../tools/assess.sh" "$conninfo" 2>&1};
-like($page, qr/^Database plain, 3 tables.*^1\. public\.map \(image\): .*large objects.*^2\. public\.host \(id\): sequence generates.*public\.job: table looks like a job queue/ms,
+like($page, qr/^Database plain, 3 tables.*^\d\. database: a superuser owns tables[^\n]*: public\.host, public\.job, public\.map\..*^\d\. public\.map \(image\): .*large objects.*public\.job: table looks like a job queue/ms,
 	'is assessed by the same rules, the worst first');
-unlike($page, qr/\bstate\b|ERROR/, 'and nothing is said of what is right');
+unlike($page, qr/\bstate\b|ERROR|sequence/, 'and nothing is said of what is right, or of what create_group() solves');
 is($a->server->safe_psql('plain', 'SELECT count(*) FROM pg_namespace WHERE nspname = $$converge$$'), '0', 'nothing is changed there');
 
 # --- help -------------------------------------------------------------------------------------------------------------

@@ -15,7 +15,8 @@ WHERE c.in_key AND NOT c.tied AND c.value_default IS NULL AND c.typname IN ('int
     AND (c.relid, c.attnum) NOT IN (SELECT s.relid, s.attnum FROM converge.drawn_sequences s)
 GROUP BY c.relid, c.name;
 
--- Which share is free is for check() to say, since it asks the peers.
+-- Which share is free is for check() to say, since it asks the peers.  This and the next two rules
+-- are only for nodes, because create_group() divides all sequences by itself.
 -- code: shared_sequence
 SELECT 1 AS severity, c.relid, c.name AS column_name,
     'sequence generates the same values on every node' AS finding,
@@ -28,7 +29,8 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     NULL AS command
 FROM converge.judged_columns c
 WHERE (c.relid, c.attnum) IN (
-    SELECT s.relid, s.attnum FROM converge.drawn_sequences s WHERE abs(s.increment) = 1);
+    SELECT s.relid, s.attnum FROM converge.drawn_sequences s WHERE abs(s.increment) = 1)
+    AND current_setting('converge.node_name', true) <> '';
 
 -- code: sequence_in_blocks
 SELECT 1 AS severity, c.relid, c.name AS column_name,
@@ -38,7 +40,8 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     NULL AS command
 FROM converge.judged_columns c
     JOIN converge.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
-WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM converge.own_numbers);
+WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM converge.own_numbers)
+    AND current_setting('converge.node_name', true) <> '';
 
 -- code: loose_sequence
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
@@ -47,7 +50,8 @@ SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'It is divided once the node has an id share, and a table of its schema is replicated.' AS hint,
     NULL AS command
 FROM converge.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence AND NOT q.seqcycle
-WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.judged_tables j);
+WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.judged_tables j)
+    AND current_setting('converge.node_name', true) <> '';
 
 -- The widest of the other indexes is our guess at the natural key.
 -- code: rows_replaced

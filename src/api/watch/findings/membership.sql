@@ -23,7 +23,7 @@ FROM converge.nodes n
 WHERE n.is_local AND n.state = 'joining';
 
 -- code: node_left
-SELECT 'warn' AS level,
+SELECT 'fail' AS level,
     format('node %s', n.node_name) AS subject,
     'node has left its group, and rejects writes' AS finding,
     'To rejoin, use a new database and a new name.' AS hint,
@@ -49,3 +49,28 @@ SELECT 'fail' AS level,
         AS hint,
     NULL AS command
 FROM converge.duplicate_nodes() d;
+
+-- A node with that name may be about to join, so this is no failure.
+-- code: node_name_unknown
+SELECT 'warn' AS level,
+    u.subject,
+    format('%s names node "%s", which is not a member of the group', u.user_of_name, u.name)
+        AS finding,
+    concat(u.effect, ' Unless that node is yet to join, take the exact name from converge.nodes.')
+        AS hint,
+    NULL AS command
+FROM (SELECT 'setting converge.topology' AS subject, 'the setting' AS user_of_name,
+            split_part(place, '=', 1) AS name,
+            'The node that was meant may be counted in the wrong datacenter.' AS effect
+        FROM converge.group_settings() s, string_to_table(s.value, ', ') place
+        WHERE s.name = 'converge.topology'
+        UNION ALL
+        SELECT format('table %s', t.tgrelid::regclass), format('trigger "%s"', t.tgname),
+            split_part(encode(t.tgargs, 'escape'), E'\\000', 1),
+            'The trigger rejects writes on all nodes.'
+        FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+        WHERE p.proname = 'only_at' AND p.pronamespace = 'converge'::regnamespace
+            AND t.tgparentid = 0 AND t.tgenabled <> 'D') u
+WHERE EXISTS (SELECT FROM converge.nodes n WHERE n.is_local AND n.state = 'active')
+    AND u.name NOT IN (SELECT n.node_name FROM converge.stat_get_nodes() n
+        UNION ALL SELECT p.name FROM converge.stat_get_peers() p);
