@@ -128,3 +128,12 @@ CVG_FUNCTION(preview_unite)
 {
 	return cvg_mend_preview(fcinfo, unite_rows);
 }
+
+/* The rule runs in the background, so a reference that names nothing is refused here. */
+CVG_FUNCTION(unite_always)
+{
+	cvg_change_unite_rule(fcinfo);
+	if (!PG_ARGISNULL(1))
+		(void) cvg_named_keys(PG_GETARG_OID(0), PG_GETARG_ARRAYTYPE_P(1));
+	PG_RETURN_VOID();
+}

@@ -180,10 +180,10 @@ change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value),
 	cvg_trusted_end(&caller);
 }
 
-CVG_FUNCTION(unite_always)
+void
+cvg_change_unite_rule(FunctionCallInfo fcinfo)
 {
 	change_rule(fcinfo, cvg_quarantine_rule_unite, F_ARRAY_OUT);
-	PG_RETURN_VOID();
 }
 
 CVG_FUNCTION(discard_after)

@@ -39,4 +39,7 @@ extern void cvg_quarantined_forget(const CvgQuarantinedRow *row);
 /* Discard a locked row on all nodes. */
 extern void cvg_discard(const CvgQuarantinedRow *quarantined);
 
+/* Set or remove the rule of converge.unite_always(), given the arguments of that function. */
+extern void cvg_change_unite_rule(FunctionCallInfo fcinfo);
+
 #endif							/* CVG_QUARANTINE_DISCARD_H */

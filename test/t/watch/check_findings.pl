@@ -12,12 +12,13 @@ my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, one_server => 1,
 my ($a, $b) = $g->nodes;
 my $server = $a->server;
 
+my $found_once = q{SELECT level || ' ' || subject || ': ' || finding FROM converge.check() GROUP BY 1 HAVING count(*) = 1};
+
 sub found_ok
 {
 	my ($node, $what, $like) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	my $found = $node->wait_for("SELECT level || ' ' || subject || ': ' || finding FROM converge.check()", $like);
-	return ok($found && $node->sql('SELECT count(*) - count(DISTINCT (subject, finding)) FROM converge.findings') eq '0', "found, and once: $what");
+	return ok($node->wait_for($found_once, $like), "found, and once: $what");
 }
 
 sub well_ok
@@ -118,9 +119,12 @@ my @changes = (
 	[ 'GRANT CREATE ON SCHEMA tools TO clerk', 'schema tools', 'privileges' ],
 	[ 'ALTER DEFAULT PRIVILEGES FOR ROLE clerk IN SCHEMA public GRANT SELECT ON TABLES TO somebody', 'schema public', 'default privileges' ],
 	[ 'ALTER DEFAULT PRIVILEGES FOR ROLE clerk GRANT SELECT ON TABLES TO somebody', 'database', 'default privileges' ]);
-$b->sql($_->[0]) for @changes;
-found_ok($a, $_->[0], qr/^warn \Q$_->[1]\E: definition differs on peer "b": $_->[2]$/m) for @changes;
-$a->sql($_->[0]) for @changes;
+my $all_changes = join ';', map { $_->[0] } @changes;
+$b->sql($all_changes);
+$a->wait_for(q{SELECT count(*) FROM converge.diagnostics WHERE code = 'definition_differs'}, scalar @changes);
+my $found = $a->sql($found_once);
+like($found, qr/^warn \Q$_->[1]\E: definition differs on peer "b": $_->[2]$/m, "found: $_->[0]") for @changes;
+$a->sql($all_changes);
 $a->sql('GRANT SELECT ON child TO somebody, clerk; GRANT ALL ON kept_local, kept_local_id_seq TO clerk; CREATE VIEW only_here AS SELECT 1');
 $b->sql('GRANT SELECT ON child TO clerk, somebody, admin; ALTER SEQUENCE ticket OWNER TO admin; GRANT SELECT ON names TO PUBLIC; REVOKE SELECT ON names FROM PUBLIC');
 well_ok('both have the same owners and privileges');

@@ -58,6 +58,9 @@ is(too_wide(100, @lines), '', 'and by default 100 columns');
 my $words = join ' ', split ' ', "@lines";
 is(join("\n", grep { index($words, $_) < 0 } split /\n/, $paris->sql('SELECT finding FROM converge.check()')), '', 'and has every finding');
 note encode_utf8($_) for @lines;
+my ($choice) = join("\n", @lines) =~ /^( {11}SELECT converge\.unite\([^;]*;)$/m;
+$paris->sql($choice);
+is($paris->sql('SELECT count(*) FROM converge.quarantined_rows'), '0', 'a choice is on lines of its own, and is no comment');
 $paris->fails_ok('SELECT converge.check_text(39)', '22023', qr/at least 40/, 'there is a smallest width');
 
 $paris->sql('ALTER TABLE orders DISABLE TRIGGER ALL');

@@ -33,6 +33,7 @@ my @refused = (
 	q{repair('stock', 'london', 'Nix')}, q{set_strategy('stock', 'Nix', 'max')}, q{set_strategy('stock', 'n', 'function:"Nix"')},
 	q{set_voters('{Nix}')}, q{store_get('cart', 'ann', 'Nix')}, q{store_put('cart', 'ann', '1', level => 'Nix')},
 	q{restore('stock', '{"Nix": 7}')}, q{check_merge('"Nix"', 'SELECT 1')}, q{estimate_convergence(3, 'Nix')},
+	q{unite('stock', '{}', '{"\"Nix\".id"}')}, q{unite_always('stock', '{"\"Nix\".id"}')},
 	q{replicate_schema('public', '{Nix}', false)});
 for my $call (@refused)
 {
