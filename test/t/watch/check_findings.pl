@@ -174,24 +174,6 @@ $b->sql('CREATE INDEX made ON t (v)');
 $b->sql($b->sql("SELECT substring(what_to_do FROM 'DELETE .*') FROM converge.check() WHERE subject = 'command'"));
 well_ok('it was done by hand');
 
-# --- migrations that wait, and that keep others waiting -------------------------------------------
-for my $node ($a, $b)
-{
-	$node->set('converge.accept_ddl', 'all');
-	$node->set('converge.accept_superuser_ddl', 'on');
-}
-well_ok('both accept migrations');
-my ($migration, $reader) = map { $server->background_psql($_->dbname) } $a, $b;
-my ($pid) = $reader->query('SELECT pg_backend_pid()');
-$reader->query_safe('BEGIN; SELECT FROM child');
-$migration->query_until(qr/started/, "\\echo started\nSET converge.replicate_ddl = on; BEGIN; ALTER TABLE child ADD note text;\n");
-found_ok($a, 'a migration that waits for a reader', qr/^warn table child: migration in process \d+ of node "a" has been waiting for process $pid of node "b"/m);
-$reader->query_safe('COMMIT');
-found_ok($b, 'one that holds a table', qr/^warn table child: writers have been stopped for \d+ s by a migration in process \d+ of node "a"/m);
-$migration->query('COMMIT');
-$_->quit for $migration, $reader;
-well_ok('it has committed');
-
 # --- ids ----------------------------------------------------------------------------------------
 $g->all('CREATE TABLE s (id serial PRIMARY KEY)');
 $g->replicate('s');
@@ -262,5 +244,22 @@ found_ok($a, 'no process is free', qr/^warn setting max_worker_processes: $used 
 server_set('max_worker_processes');
 $server->restart;
 well_ok('some are');
+
+# --- migrations that wait, and that keep others waiting: these need a group that replicates DDL ------------
+$server->stop;
+my $group = Converge->new_group(names => [qw(paris london)]);
+my ($paris, $london) = $group->nodes;
+$group->migrate('CREATE TABLE orders (id int PRIMARY KEY)');
+my ($migration, $reader) = map { $_->server->background_psql($_->dbname, extra_params => [qw(-U application)]) } $paris, $london;
+my ($pid) = $reader->query('SELECT pg_backend_pid()');
+$reader->query_safe('BEGIN; SELECT FROM orders');
+$migration->query_until(qr/started/, "\\echo started\nBEGIN; ALTER TABLE orders ADD note text;\n");
+found_ok($paris, 'a migration that waits for a reader',
+	qr/^warn table orders: migration in process \d+ of node "paris" has been waiting for process $pid of node "london"/m);
+$reader->query_safe('COMMIT');
+found_ok($london, 'one that holds a table', qr/^warn table orders: writers have been stopped for \d+ s by a migration in process \d+ of node "paris"/m);
+$migration->query('COMMIT');
+$_->quit for $migration, $reader;
+ok($_->wait_for(q{SELECT count(*) FROM converge.diagnostics WHERE code ~ '^migration'}, '0'), 'both are gone on ' . $_->name) for $paris, $london;
 
 done_testing();
