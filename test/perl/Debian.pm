@@ -1,9 +1,10 @@
-# Programs of Debian packages that would start a service if they were installed.
+# Programs and files of Debian packages that would start a service if they were installed.
 #
 #   my $promtool = Debian::program('promtool', 'prometheus');
+#   my $schema = Debian::file('usr/share/bacula-director/make_postgresql_tables', 'bacula-director-pgsql');
 #
-# The path of one that is there, or of one from the package, which is unpacked for this test only;
-# nothing if it is not to be had.
+# The path of a program that is there, or of a file from the package, which is unpacked for this test
+# only; nothing if it is not to be had.
 package Debian;
 
 use strict;
@@ -12,6 +13,18 @@ use PostgreSQL::Test::Utils;
 
 my %unpacked;
 
+sub file
+{
+	my ($path, $package) = @_;
+	my $dir = $unpacked{$package} //= PostgreSQL::Test::Utils::tempdir();
+	my $log = "$PostgreSQL::Test::Utils::log_path/$package.log";
+	if (!-d "$dir/usr")
+	{
+		return if system "cd '$dir' && apt-get download $package >'$log' 2>&1 && dpkg-deb -x $package*.deb . >>'$log' 2>&1";
+	}
+	return -e "$dir/$path" ? "$dir/$path" : undef;
+}
+
 sub program
 {
 	my ($name, $package) = @_;
@@ -19,13 +32,7 @@ sub program
 	{
 		return "$dir/$name" if -x "$dir/$name";
 	}
-	my $dir = $unpacked{$package} //= PostgreSQL::Test::Utils::tempdir();
-	my $log = "$PostgreSQL::Test::Utils::log_path/$package.log";
-	if (!-d "$dir/usr")
-	{
-		return if system "cd '$dir' && apt-get download $package >'$log' 2>&1 && dpkg-deb -x $package*.deb . >>'$log' 2>&1";
-	}
-	return -x "$dir/usr/bin/$name" ? "$dir/usr/bin/$name" : undef;
+	return file("usr/bin/$name", $package);
 }
 
 1;

@@ -1,20 +1,24 @@
-# Gitea and JupyterHub are used on both sides of a partition.  With nothing but what check() prints,
-# they work again, and have all that their users wrote.
+# Gitea, JupyterHub and Bacula's catalog are used on both sides of a network partition.  After an
+# operator has chosen among what check() offers, they work again, and have all that their users wrote.
 use strict;
 use warnings;
+use Choices;
 use Conda;
 use Converge;
+use Debian;
 use File::Basename;
 use HTTP::Tiny;
 use IPC::Run ();
 use JSON::PP;
+use List::Util qw(uniq);
 use MIME::Base64;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $gitea = Conda::program('gitea', 'gitea');
 my $jupyterhub = Conda::program('jupyterhub', 'jupyterhub-base', 'psycopg2');
-plan skip_all => 'Gitea and JupyterHub are not installed, and micromamba does not get them' if !$gitea && !$jupyterhub;
+my $bacula = Debian::file('usr/share/dbconfig-common/data/bacula-director-pgsql/install/pgsql', 'bacula-director-pgsql');
+plan skip_all => 'neither micromamba nor apt gets any of the applications' if !$gitea && !$jupyterhub && !$bacula;
 
 my $http = HTTP::Tiny->new(timeout => $Converge::timeout, proxy => undef, http_proxy => undef, keep_alive => 0);
 my @running;
@@ -43,25 +47,35 @@ sub serve
 
 sub must { my ($answer) = @_; return ref $answer ? $answer : Carp::confess("the call has failed with $answer") }
 
-# The operator pastes what check() prints on one node, and does so again until it has nothing more.
-# Returns all that it has printed.
+# The operator pastes what check() prints on one node, takes the choices that he knows to be right, and
+# does so again until check() has nothing more.  $decide is given a row of converge.choices() and the
+# table, and returns the name of the right choice.  Returns all that check() has printed.
 sub follow_check_ok
 {
-	my ($g) = @_;
+	my ($g, $decide) = @_;
 	my $open = q{FROM converge.diagnostics WHERE level <> 'ok' AND code NOT IN ('durability_off', 'replication_lag')};
-	my ($first) = $g->nodes;
+	my $node = ($g->nodes)[0]->as_owner;
 	my $printed = '';
 	for (1 .. 5)
 	{
 		$g->wait_converged;
-		my $commands = $first->as_owner->sql("SELECT what_to_do $open AND command IS NOT NULL") or last;
-		note $first->sql("SELECT subject, finding $open"), "\n$commands";
-		$first->as_owner->runs_ok("$commands\n", 'the commands run');
-		$printed .= $commands;
+		my @findings = @{ decode_json($node->sql("SELECT coalesce(jsonb_agg(d), '[]') FROM (SELECT * $open) d")) } or last;
+		my $lines = join '', map { "$_->{what_to_do}\n" } grep { $_->{command} } @findings;
+		note map({ "$_->{subject}: $_->{finding}\n" } @findings), $lines;
+		$node->runs_ok($lines, 'what is printed alone runs');
+		$printed .= $lines;
+		for my $table (uniq map { $_->{subject} =~ /^table (.*)/ } @findings)
+		{
+			my @chosen = map { $_->{command} } grep { $_->{choice} eq $decide->($_, $table) } Choices::offered($node, $table) or next;
+			$node->runs_ok("@chosen", "the choices for table $table run");
+		}
 	}
 	ok($_->happens("SELECT code, subject, finding $open", ''), 'check() is quiet on ' . $_->name) for $g->nodes;
 	return $printed;
 }
+
+# The decision for an application in which a name stands for one thing, whichever node has made its row.
+sub are_one_thing { my ($choice) = @_; return $choice->{code} eq 'data_lost' ? 'acknowledge' : 'unite' }
 
 sub new_group { return Converge->new_group(names => [@_], one_server => 1) }
 
@@ -137,7 +151,11 @@ sub test_gitea
 	$g->wait_converged;
 	is($here->(POST => "$repo/issues", { title => 'refused' }), 500, 'after the partition, no issue can be opened');
 
-	follow_check_ok($g);
+	# issues and users with one number or name are different things, and of the numbers only one is no count
+	follow_check_ok($g, sub {
+		my ($choice) = @_;
+		return { rows_quarantined => 'restore', data_lost => 'acknowledge' }->{ $choice->{code} } // ($choice->{subject} eq 'max_index' ? 'max' : 'counter');
+	});
 	for my $i (0, 1)
 	{
 		$open_issue->($sites[$i], "after$i");
@@ -205,7 +223,7 @@ sub test_jupyterhub
 	my $who = sub { my $user = $_[0]->(GET => '/user', undef, Authorization => "token $_[1]"); return ref $user ? $user->{name} : $user };
 	isnt($who->($hubs[0], $tokens[1]), 'cy', 'after the partition, one token of the doubled user is refused');
 
-	like(follow_check_ok($g), qr/restart applications that keep such rows in memory/, 'check() says to restart the hubs');
+	like(follow_check_ok($g, \&are_one_thing), qr/restart applications that keep such rows in memory/, 'check() says to restart the hubs');
 	stop_programs();
 	@hubs = $start->();
 	for my $i (0, 1)
@@ -219,6 +237,51 @@ sub test_jupyterhub
 	return stop_programs();
 }
 
+# Record a job in Bacula's catalog, which has no foreign keys: each directory and each name is entered
+# once, and files refer to them by their ids.  Later releases have the name in the file's row.
+sub back_up
+{
+	my ($node, $job, $has_names) = @_;
+	my $files = q{(SELECT '/srv/' || i % 5 || '/' AS path, 'file' || i / 5 AS name, i FROM generate_series(0, 99) i) f};
+	my ($column, $value, $join) = $has_names ? ('filenameid', 'n.filenameid', 'JOIN filename n USING (name)') : ('filename', 'f.name', '');
+	return $node->as_owner->sql(<<"SQL");
+INSERT INTO client (name, uname) SELECT 'host-fd', 'Linux' WHERE NOT EXISTS (SELECT FROM client);
+INSERT INTO job (job, name, type, level, jobstatus, clientid) SELECT '$job', 'nightly', 'B', 'F', 'T', clientid FROM client;
+INSERT INTO path (path) SELECT path FROM $files EXCEPT SELECT path FROM path;
+@{[ $has_names ? "INSERT INTO filename (name) SELECT name FROM $files EXCEPT SELECT name FROM filename;" : '' ]}
+INSERT INTO file (fileindex, jobid, pathid, $column, lstat, md5)
+	SELECT i + 1, currval('job_jobid_seq'), p.pathid, $value, 'A', md5(f.path || f.name) FROM $files JOIN path p USING (path) $join;
+SQL
+}
+
+sub test_bacula
+{
+	plan skip_all => 'Bacula is not to be had' if !$bacula;
+	my $g = new_group(qw(catalog1 catalog2));
+	my ($here, $there) = $g->nodes;
+	$g->migrate(slurp_file($bacula));
+	my $has_names = $here->sql("SELECT to_regclass('filename') IS NOT NULL") eq 't';
+	my $name = $has_names ? '(SELECT name FROM filename n WHERE n.filenameid = f.filenameid)' : 'f.filename';
+
+	# a file can be restored if its client, directory and name are found, and are its own
+	my $restorable = "SELECT count(*), count(DISTINCT (jobid, fileindex)), max(fileindex) FROM file f JOIN job USING (jobid)
+		JOIN client USING (clientid) JOIN path USING (pathid) WHERE f.md5 = md5(path || $name)";
+
+	$g->pause;
+	back_up($_, $_->name, $has_names) for $here, $there;
+	$g->resume;
+	$g->wait_converged;
+	is($there->sql($restorable), '100|100|100', 'after the partition, the files of one job cannot be restored');
+
+	like(follow_check_ok($g, \&are_one_thing), qr/columns => ARRAY\['public\.file\.pathid'\]/, 'the choice has the column that refers to a directory');
+	is($_->sql($restorable), '200|200|100', 'all files can be restored on ' . $_->name) for $here, $there;
+	back_up($there, 'later', $has_names);
+	$g->wait_converged;
+	is($here->sql($restorable), '300|300|100', 'and so can those of the next job');
+	return;
+}
+
+subtest Bacula => \&test_bacula;
 subtest Gitea => \&test_gitea;
 subtest JupyterHub => \&test_jupyterhub;
 done_testing();
