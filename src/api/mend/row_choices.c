@@ -266,13 +266,14 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	Oid			relid = RelationGetRelid(offer->relation);
 	char	   *last = cvg_trusted_text("SELECT max(id) FROM converge.losses"
 										" WHERE \"table\" = $1 AND NOT acknowledged", "o", relid);
-	List	   *candidates;
+	List	   *candidates = NIL;
 
 	if (last == NULL)
 		return;
 
 	/* two records of a migration are one thing, whatever they say */
-	candidates = cvg_is_migration_table(relid) ? NIL : lost_candidates(offer);
+	if (cvg_registration_find(relid, NULL) && !cvg_is_migration_table(relid))
+		candidates = lost_candidates(offer);
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
 		cvg_try_offer(offer, offer_for_lost_row, c);
 	cvg_offer(offer, (CvgChoice) {

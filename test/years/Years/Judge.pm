@@ -16,7 +16,8 @@ my $DECISION = <<'SQL';
 CASE WHEN code = 'link_paused' THEN command
 	WHEN code = 'data_lost' AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
 	WHEN code IN ('rows_quarantined', 'data_lost') THEN (
-		SELECT string_agg(c.command, ' ') FROM converge.choices(substring(d.subject, '^table (.*)')::regclass) c
+		SELECT coalesce(string_agg(c.command, ' ') FILTER (WHERE c.choice <> 'acknowledge'), min(c.command))
+		FROM converge.choices(substring(d.subject, '^table (.*)')::regclass) c
 		WHERE c.code = d.code AND (c.choice IN ('unite', 'acknowledge') OR c.choice = 'restore' AND c.command ~ '"id": null'))
 END
 SQL
