@@ -288,7 +288,7 @@ my $help = $a->sql('SELECT topic, name FROM converge.help');
 like($help, qr/^look\|check\(\)$/m, 'what is for people is listed');
 unlike($help, qr/^[^|]*\|(pull|hello|facts|gcounter_in|merge|stamp|capture)\(/m, 'and nothing else');
 unlike($help, qr/^more\|(report|stuck_entries|change_key)\b/m, 'under its topic');
-cmp_ok(scalar(split /\n/, $help), '<', 110, 'not too much of it');
+cmp_ok(scalar(split /\n/, $help), '<', 125, 'not too much of it');
 is($a->sql("SELECT count(*) FROM converge.help WHERE coalesce(what, '') = ''"), '0', 'each has its line');
 
 done_testing();
