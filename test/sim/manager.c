@@ -2,6 +2,7 @@
  * manager.c: start of a node, its identity, and the housekeeping:
  * identity.c, manager.c, janitor.c.
  */
+#include "core/log/ceiling.h"
 #include "sim.h"
 
 #include "core/log/horizon.h"
@@ -313,11 +314,19 @@ static void
 extend_ceiling(Manager *m)
 {
 	Node	   *node = m->proc.node;
-	CvgStamp	now = wall_clock(node);
+	CvgCeilingFacts facts;
+	CvgStamp	ceiling;
 	Record	   *r;
 
 	load_members(node);
-	if (cvg_ceiling_holds(node->shm.ceiling, node->shm.hlc, now, w.lead / 2))
+	facts = (CvgCeilingFacts) {node->shm.ceiling, node->shm.hlc, wall_clock(node),
+		.drawn = node->shm.drawn || w.idle_lag == 0,
+		.confirmed = node->shm.confirmed_seq != node->mem.confirmed};
+	node->shm.drawn = false;
+	if (MUTANT(M_CEILING_IDLE) && w.idle_lag != 0)
+		facts = (CvgCeilingFacts) {facts.ceiling, facts.ceiling, facts.now};
+	ceiling = cvg_ceiling_to_store(&facts, w.lead, w.idle_lag);
+	if (ceiling == 0)
 	{
 		go(m, PC_MEMBERS, 1);
 		return;
@@ -325,7 +334,8 @@ extend_ceiling(Manager *m)
 	r = new_record(node);
 	r->confirmed = node->shm.confirmed_seq;
 	r->noted_at = w.now;
-	r->ceiling = cvg_next_ceiling(node->shm.hlc, now, w.lead * (below(2) ? LEAD_IDLE : 1));
+	r->ceiling = w.idle_lag != 0 || !below(2) ? ceiling :
+		cvg_next_ceiling(facts.last, facts.now, w.lead * LEAD_IDLE);
 	commit(m, r, true, PC_CEILING_DONE);
 }
 

@@ -2,6 +2,7 @@
  * policy.c: what the server keeps in shared memory, and decides from it:
  * stamps, horizons, reports, members, the stable clock.
  */
+#include "core/log/ceiling.h"
 #include "sim.h"
 
 #include "core/log/horizon.h"
@@ -21,7 +22,16 @@ is_taking(const Node *node, int peer)
 CvgStamp
 stamp_draw(Node *node)
 {
+	node->shm.drawn = true;
 	return node->shm.hlc = cvg_hlc_next(node->shm.hlc, wall_clock(node));
+}
+
+/* Return the time up to which reports advance the clock of a node. */
+static CvgStamp
+time_for_reports(Node *node)
+{
+	return w.idle_lag == 0 ? wall_clock(node) :
+		cvg_time_for_reports(wall_clock(node), node->shm.ceiling);
 }
 
 void
@@ -63,7 +73,7 @@ own_horizon(Node *node, CvgStamp *own, int64 *last)
 {
 	CvgHorizon	h;
 
-	stamp_observe(node, wall_clock(node));
+	stamp_observe(node, time_for_reports(node));
 	look_at_transactions(node, false, &h);
 	*last = cvg_horizon_last_seq(&h, node->shm.last_seq, node->shm.last_committed_seq);
 	if (!MUTANT(M_NO_CEILING))
@@ -225,7 +235,7 @@ report_step(Node *node, ReportJob *job, int64 *delay)
 	{
 		case 0:
 			job->id = node->mem.self;
-			job->generation = stamp_draw(node);
+			job->generation = node->shm.hlc = cvg_hlc_next(node->shm.hlc, time_for_reports(node));
 			own_echoes(node, job->generation, job->echoes);
 			job->obituaries = obituary_sum(node);
 			return false;

@@ -42,6 +42,7 @@ static const struct
 	{"ack-before-flush", 1u << F_CRASH, false},
 	{"serve-before-flush", (1u << F_CRASH) | (1u << F_ASYNC) | (1u << F_SLOW_DISK), true},
 	{"no-ceiling", (1u << F_CRASH) | (1u << F_CLOCK_JUMP) | (1u << F_ASYNC), false},
+	{"ceiling-idle", ~0u, false},
 	{"saved-stamp-kept", (1u << F_CRASH) | (1u << F_CLOCK_JUMP), false},
 	{"no-deps", ~0u, false},
 	{"said-early", ~0u, false},
@@ -265,6 +266,8 @@ config_from_seed(Config *cfg, uint64 seed)
 	cfg->line_delay = seed % 3 == 0 ? 40 * MS : 0;
 	cfg->bandwidth = seed % 5 < 2 ? 30000 : 0;
 	cfg->saves_stamps = seed % 11 % 2 == 1;
+	/* an idle node moves its ceiling always, now and then, or in effect never */
+	cfg->idle_leads = seed % 13 < 3 ? 0 : seed % 13 < 7 ? 4 : 1000000;
 	cfg->hot = chance(0.5);
 	if (cfg->hot)
 		cfg->nkeys = 1 + below(2);
@@ -378,6 +381,7 @@ set_leads(void)
 	bool		past = (w.cfg.faults & FROM_THE_PAST) != 0;
 
 	w.lead = past ? w.cfg.turn + 20 * MS : 2 * SECOND;
+	w.idle_lag = w.lead * w.cfg.idle_leads;
 	w.log_turn = past && !MUTANT(M_TURN_AT_ONCE) ? w.lead * LOG_TURN_LEADS : 0;
 }
 
@@ -551,6 +555,8 @@ static void
 config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 {
 	config_from_seed(cfg, seed);
+	if (m != 0 && m != M_CEILING_IDLE)
+		cfg->idle_leads = 0;	/* horizons that move all the time show more of the others */
 	if (mutants[m].faults != ~0u)
 		cfg->faults = mutants[m].faults;
 	if (m >= M_LAST_CLAIM && m <= M_BLIND_INSERT && cfg->rivals == 0)

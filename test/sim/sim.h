@@ -93,6 +93,7 @@ typedef enum Mutant
 	M_ACK_BEFORE_FLUSH,
 	M_SERVE_BEFORE_FLUSH,
 	M_NO_CEILING,				/* stamps after a crash start at the wall clock */
+	M_CEILING_IDLE,				/* an active node moves its ceiling as seldom as an idle one */
 	M_SAVED_STAMP_KEPT,			/* the last stamp of one run counts for the next one, too */
 	M_NO_DEPS,
 	M_SAID_EARLY,				/* what an entry says counts as said before it has committed */
@@ -328,6 +329,7 @@ typedef struct Shm
 {
 	bool		ready;
 	bool		renewing;
+	bool		drawn;			/* a stamp, since the manager last looked at the ceiling */
 	uint64		boot_id;
 	int64		boot_seq;
 	int64		claimed_seq;
@@ -667,6 +669,7 @@ typedef struct Config
 	bool		busy;			/* entries are taken for ones that come one after the other */
 	bool		hot;			/* mostly deletes and inserts */
 	bool		forget;			/* converge.forget_tombstones */
+	int			idle_leads;		/* World.idle_lag, in leads */
 	Mutant		mutant;
 	CvgOnDelete policy[MAX_KEYS];
 	CvgGranularity granularity[MAX_KEYS];
@@ -693,6 +696,7 @@ typedef struct World
 	int			loss;			/* in a thousand messages */
 	int			doubles;
 	int64		latency;
+	int64		idle_lag;		/* of the ceiling; 0: it is always kept ahead, as up to 0.5.0 */
 	int64		lead;			/* of the ceiling, with which what is confirmed is noted */
 	int64		log_turn;		/* a segment of the log is left after no less */
 	int64		hint_age;		/* converge.max_hint_age, 0: as long as it takes */

@@ -1,6 +1,7 @@
 /*
  * Admission of entries and the stable clock.
  */
+#include "core/log/ceiling.h"
 #include "recode.h"
 #include "core/log/horizon.h"
 #include "core/members/membership.h"
@@ -288,6 +289,17 @@ test_horizon(void)
 	CHECK(cvg_ceiling_holds(30, 30, 19, 10) && !cvg_ceiling_holds(30, 30, 20, 10) &&
 		  !cvg_ceiling_holds(30, 31, 19, 10), "moved in time");
 	CHECK(cvg_next_ceiling(5, 20, 10) == 30 && cvg_next_ceiling(40, 20, 10) == 40, "ahead of the clock, not of stamps");
+	CHECK(cvg_ceiling_to_store(&(CvgCeilingFacts) {30, 35, 129}, 10, 100) == 0 &&
+		  cvg_ceiling_to_store(&(CvgCeilingFacts) {30, 35, 130}, 10, 100) == 130, "seldom while idle");
+	CHECK(cvg_ceiling_to_store(&(CvgCeilingFacts) {30, 35, 50,.drawn = true}, 10, 100) == 60 &&
+		  cvg_ceiling_to_store(&(CvgCeilingFacts) {60, 51, 51,.drawn = true}, 10, 100) == 0,
+		  "past a stamp that was drawn");
+	CHECK(cvg_ceiling_to_store(&(CvgCeilingFacts) {30, 35, 50,.confirmed = true}, 10, 100) == 60,
+		  "a confirmation is stored");
+	CHECK(cvg_ceiling_to_store(&(CvgCeilingFacts) {30, 30 + CVG_STAMP_RESERVE, 50}, 10, 100) != 0,
+		  "before reports have used up the reserve");
+	CHECK(cvg_stamp_lasts(cvg_time_for_reports(1000000, 30) + 1, 30, 0),
+		  "the stamp of a report is not drawn again");
 	CHECK(cvg_resume_stamp(5, 30, 12) == 12 && cvg_resume_stamp(15, 30, 12) == 15, "a stop leaves no lead");
 	CHECK(cvg_resume_stamp(5, 30, PG_INT64_MAX) == cvg_resume_stamp(5, 30, 0), "and never more than a crash");
 	CHECK(cvg_stamp_lasts(1030, 30, 0) && !cvg_stamp_lasts(cvg_resume_stamp(5, 30, 0) + 1, 30, 0) &&

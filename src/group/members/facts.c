@@ -85,7 +85,7 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 						cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
 		return;
 	asked->versions_at = now;
-	old.stamp = cvg_stamp_draw(db);
+	old.stamp = cvg_stamp_now(db);
 	asked->has_versions = asked->has_versions ||
 		cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
 	if (asked->has_versions)

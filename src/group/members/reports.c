@@ -488,7 +488,7 @@ own_report(CvgDb *db, CvgReport *report)
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
-	report->generation = cvg_stamp_draw(db);
+	report->generation = cvg_stamp_draw_for_report(db);
 	own_echoes(db, report->generation, at, &echoes);
 	turn = cvg_turn_to_report(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -677,7 +677,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 static void
 load_member(CvgDb *db, const CvgMemberRow *row)
 {
-	CvgStamp	generation = cvg_stamp_draw(db);
+	CvgStamp	generation = cvg_stamp_now(db);
 	CvgReport	saved = {.node_name = cvg_slice_cstring(row->node_name),.replica_id = cvg_slice_cstring(row->replica_id),
 	.generation = generation,.flags = row->forgotten ? CVG_REPORT_FORGOTTEN : 0};
 	CvgMemberSlot *slot;

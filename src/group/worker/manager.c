@@ -3,7 +3,7 @@
  * manager.c
  *	  The process that runs pg_converge in one database.
  *
- * It establishes the node's identity, keeps the stamp ceiling ahead, runs one receiver per entry of
+ * It establishes the node's identity, moves the stamp ceiling, runs one receiver per entry of
  * converge.peers, and does the housekeeping (janitor.c).
  *
  * A session does not see a later ALTER DATABASE SET, so the manager checks pg_db_role_setting at least

@@ -209,7 +209,7 @@ cvg_roster_read(CvgDb *db)
 {
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT node_name, state, witness, voter,"
 							" number, total, coalesce(stamp, $1) AS stamp"
-							" FROM converge.roster_now) r", "l", cvg_stamp_draw(db));
+							" FROM converge.roster_now) r", "l", cvg_stamp_now(db));
 }
 
 /* A node that is joining has no number of its own yet, which must not erase its reservation. */

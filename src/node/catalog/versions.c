@@ -265,7 +265,7 @@ cvg_versions_known(CvgDb *db)
 	CvgBuf		out = cvg_new_buf();
 
 	runs[0].release = own_release();
-	runs[0].stamp = cvg_stamp_draw(db);
+	runs[0].stamp = cvg_stamp_now(db);
 	cvg_versions_encode(runs, n, &out);
 	return cvg_buf_slice(&out);
 }

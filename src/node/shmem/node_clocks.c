@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "core/base/vclock.h"
+#include "core/log/ceiling.h"
 #include "core/log/progress.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -126,7 +127,7 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 	 * Without a write the clock does not move: bring it to now, so that an
 	 * idle node's horizon advances.
 	 */
-	cvg_stamp_observe(db, cvg_believed_time(db));
+	cvg_stamp_observe(db, cvg_time_for_reports(cvg_believed_time(db), ceiling));
 
 	cvg_horizon_inflight(db, CVG_ALL_WRITERS, &own);
 	if (own_last_seq != NULL)

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "core/base/wall_clock.h"
+#include "core/log/ceiling.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/stamps.h"
@@ -17,6 +18,7 @@ typedef struct Stamps
 {
 	pg_atomic_uint64 hlc;		/* last stamp drawn or seen */
 	pg_atomic_uint64 ceiling;
+	pg_atomic_uint32 drawn;		/* see cvg_stamps_were_drawn() */
 	slock_t		wall_lock;
 	CvgWallClock wall;			/* under wall_lock, which may be taken under any other */
 } Stamps;
@@ -129,8 +131,9 @@ cvg_wall_clock_check(CvgDb *db)
 						   db->node_name)));
 }
 
-static CvgStamp
-draw_stamps(CvgDb *db, TimestampTz now, int n)
+/* Advance the clock by n stamps from "now" or later, and return the first. */
+static inline CvgStamp
+advance_clock(CvgDb *db, TimestampTz now, int n)
 {
 	uint64		last = pg_atomic_read_u64(&stamps_of(db)->hlc);
 
@@ -142,6 +145,51 @@ draw_stamps(CvgDb *db, TimestampTz now, int n)
 										   (uint64) (next + n - 1)))
 			return next;
 	}
+}
+
+/* Draw n stamps that our horizon is to pass soon, and return the first. */
+static CvgStamp
+draw_stamps(CvgDb *db, TimestampTz now, int n)
+{
+	CvgStamp	first = advance_clock(db, now, n);
+
+	if (unlikely(pg_atomic_read_u32(&stamps_of(db)->drawn) == 0))
+		pg_atomic_write_u32(&stamps_of(db)->drawn, 1);
+	return first;
+}
+
+/*
+ * Return whether a stamp was drawn since the last call, apart from those for reports.  Only the
+ * manager calls this.  A later cvg_last_stamp() covers all the stamps that the answer is about.
+ */
+bool
+cvg_stamps_were_drawn(CvgDb *db)
+{
+	return pg_atomic_exchange_u32(&stamps_of(db)->drawn, 0) != 0;
+}
+
+/*
+ * Draw a stamp that only orders what this node says about itself.  It does not make the manager
+ * move the ceiling, and on an idle node it may be a minute old (core/log/ceiling.h).
+ */
+CvgStamp
+cvg_stamp_draw_for_report(CvgDb *db)
+{
+	return advance_clock(db, cvg_time_for_reports(cvg_believed_time(db), cvg_stamp_ceiling(db)), 1);
+}
+
+/*
+ * Return the present time as a stamp, for news that nodes exchange at intervals and compare with
+ * each other's.  It does not make the manager move the ceiling, so it promises nothing after a
+ * crash.
+ */
+CvgStamp
+cvg_stamp_now(CvgDb *db)
+{
+	CvgStamp	stamp = cvg_stamp_draw_for_report(db);
+	TimestampTz now = cvg_believed_time(db);
+
+	return Max(stamp, now);
 }
 
 CvgStamp

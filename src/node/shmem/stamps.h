@@ -38,6 +38,10 @@ extern void cvg_wall_clock_check(CvgDb *db);	/* by the manager */
 /* The last stamp that was drawn or seen. */
 extern CvgStamp cvg_last_stamp(CvgDb *db);
 
+extern CvgStamp cvg_stamp_draw_for_report(CvgDb *db);
+extern CvgStamp cvg_stamp_now(CvgDb *db);
+extern bool cvg_stamps_were_drawn(CvgDb *db);
+
 /* No horizon above the ceiling is told to other nodes. */
 extern CvgStamp cvg_stamp_ceiling(CvgDb *db);
 

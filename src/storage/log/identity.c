@@ -52,7 +52,7 @@
 #include "access/xlog.h"
 #include "catalog/pg_db_role_setting.h"
 #include "commands/dbcommands.h"
-#include "core/log/horizon.h"
+#include "core/log/ceiling.h"
 #include "core/log/incarnation.h"
 #include "node/backend/errors.h"
 #include "node/backend/snapshot.h"
@@ -87,6 +87,9 @@
  */
 #define CEILING_LEAD_US		(2 * USECS_PER_SEC)
 
+/* How far the ceiling of an idle node falls behind the wall clock. */
+#define CEILING_IDLE_LAG_US	(60 * USECS_PER_SEC)
+
 StaticAssertDecl(CEILING_LEAD_US <= CVG_NOTE_LAG_US,
 				 "what is confirmed is noted when the ceiling is moved");
 
@@ -96,6 +99,9 @@ StaticAssertDecl(CEILING_LEAD_US <= CVG_NOTE_LAG_US,
 #define SUFFIX_LEN			4
 
 void		(*cvg_new_life_hook) (void) = NULL;
+
+/* What the manager has last stored as confirmed_seq; -1 if it has stored none under this id. */
+static int64 stored_confirmed_seq = -1;
 
 /* Everything that goes into shared memory. */
 typedef struct Loaded
@@ -491,6 +497,7 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 {
 	CvgPast		past = {0};
 
+	stored_confirmed_seq = -1;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	past.boot_seq = cvg_db_past(db)->boot_seq;
 	past.confirmed_seq = cvg_db_past(db)->confirmed_seq;
@@ -529,20 +536,24 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 void
 cvg_identity_extend_ceiling(CvgDb *db)
 {
-	CvgStamp	last = cvg_last_stamp(db);
-	CvgStamp	ceiling = cvg_stamp_ceiling(db);
-	TimestampTz now = cvg_believed_time(db);
+	CvgCeilingFacts facts = {.drawn = cvg_stamps_were_drawn(db)};
+	CvgStamp	ceiling;
 	int64		confirmed;
 
-	if (cvg_ceiling_holds(ceiling, last, now, CEILING_LEAD_US / 2))
-		return;
-	ceiling = cvg_next_ceiling(last, now, CEILING_LEAD_US);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	confirmed = cvg_db_past(db)->confirmed_seq;
 	LWLockRelease(&db->lock);
+	facts.confirmed = confirmed != stored_confirmed_seq;
+	facts.ceiling = cvg_stamp_ceiling(db);
+	facts.last = cvg_last_stamp(db);
+	facts.now = cvg_believed_time(db);
+	ceiling = cvg_ceiling_to_store(&facts, CEILING_LEAD_US, CEILING_IDLE_LAG_US);
+	if (ceiling == 0)
+		return;
 	cvg_sql_begin();
 	cvg_node_write_ceiling(ceiling, confirmed);
 	cvg_sql_end();
+	stored_confirmed_seq = confirmed;
 
 	/* only what is durable may be told */
 	cvg_stamp_ceiling_set(db, ceiling);

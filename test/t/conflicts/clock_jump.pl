@@ -23,10 +23,11 @@ sub written_ok
 }
 
 # Until a has reported to b, and its manager has made the ceiling of its stamps durable, once more.
+# A question to the peers draws a stamp, without which that would take a minute.
 sub idle_a_while
 {
 	my $ceiling = $a->sql('SELECT stamp_ceiling FROM converge.node');
-	$a->wait_for("SELECT stamp_ceiling > $ceiling FROM converge.node");
+	$a->wait_for("SELECT converge.wait_for_sync('1ms') IS NOT NULL AND stamp_ceiling > $ceiling FROM converge.node");
 	return $b->counted('entries');
 }
 
