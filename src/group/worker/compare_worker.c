@@ -19,6 +19,7 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "group/worker/workers.h"
+#include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/comparisons.h"
 #include "node/catalog/sql.h"
@@ -97,6 +98,28 @@ start_worker(CvgDb *db)
 			 errhint("Increase max_worker_processes.")));
 }
 
+/*
+ * Return whether a table is due for a comparison.  The list of tables is read only if relations
+ * have changed, or the oldest comparison has come of age.
+ */
+static bool
+any_table_is_due(TimestampTz now)
+{
+	static uint64 listed_version = 0;
+	static TimestampTz oldest = 0;
+	uint64		version = cvg_relations_version();
+	bool		due;
+
+	if (version == listed_version && now - oldest < cvg_compare_interval_s * USECS_PER_SEC)
+		return false;
+	cvg_sql_begin();
+	due = cvg_comparison_is_due(cvg_compare_interval_s);
+	oldest = cvg_oldest_comparison();
+	cvg_sql_end();
+	listed_version = version;
+	return due;
+}
+
 void
 cvg_comparer_tend(CvgDb *db)
 {
@@ -104,7 +127,6 @@ cvg_comparer_tend(CvgDb *db)
 	TimestampTz now = GetCurrentTimestamp();
 	char		peer[CVG_NAME_LEN] = "";
 	pid_t		pid;
-	bool		due;
 
 	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
 	{
@@ -120,10 +142,7 @@ cvg_comparer_tend(CvgDb *db)
 			 choose_peer(db, NULL, peer))
 	{
 		looked_at = now;
-		cvg_sql_begin();
-		due = cvg_comparison_is_due(cvg_compare_interval_s);
-		cvg_sql_end();
-		if (due)
+		if (any_table_is_due(now))
 			start_worker(db);
 	}
 }

@@ -7,6 +7,9 @@
  * logged and retried with backoff.  This is the only place where the manager continues after an error,
  * because a bad row in one table must not end the exchange with all peers.
  *
+ * An idle node must not read what grows with its data.  So a task that reads such a table first
+ * checks in memory whether anything has happened that could give it work.
+ *
  * The log is a ring of segments.  We move on when the current one exceeds converge.log_segment_size and
  * the next may be emptied: all members have acknowledged its contents, or they are older than
  * converge.max_hint_age, or the log exceeds converge.max_log_size.  Otherwise the current one keeps
@@ -31,6 +34,7 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "common/hashfn.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "core/log/incarnation.h"
@@ -40,6 +44,7 @@
 #include "group/members/reports.h"
 #include "group/worker/workers.h"
 #include "node/backend/errors.h"
+#include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/conflictlog.h"
@@ -53,6 +58,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
+#include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
@@ -81,7 +87,11 @@
  * tombstone retention, and at least at this interval.
  */
 #define STABLE_STEPS		100
-#define STABLE_INTERVAL_MAX_S	60
+#define STABLE_INTERVAL_MAX_S	600
+
+/* Without new entries, expired conflicts are looked for this many times per retention. */
+#define EXPIRY_STEPS		100
+#define EXPIRY_INTERVAL_MAX_S	3600
 
 #define RETRY_BASE_MS		1000
 #define RETRY_MAX_MS		300000
@@ -104,11 +114,20 @@ typedef struct Task
 static struct
 {
 	uint64		version;		/* of the stable clock when the sweep began */
+	uint64		rows_version;	/* likewise */
+	CvgStamp	oldest_kept;	/* the least stamp that would cover a tombstone that stays */
 	bool		done;
 	bool		in_packs;		/* single tombstones are done, and packs follow */
 	Oid			relid;
 	int64		keyhash;
 }			sweep;
+
+/* Return a number that grows whenever replicated rows are written, applied or quarantined. */
+static uint64
+rows_version(CvgDb *db)
+{
+	return cvg_committed_seq(db) + cvg_progress_version(db) + cvg_quarantine_version(db);
+}
 
 /* ----------------------------------------------------------------
  *		Stable clock
@@ -162,14 +181,40 @@ advance_stable(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Return whether a tombstone can be dropped.  If not, note how long it has to stay at least. */
+static bool
+may_drop(CvgDb *db, Oid relid, int64 keyhash, CvgSlice state)
+{
+	if (cvg_tombstone_forgotten(db, relid, keyhash, state))
+		return true;
+	sweep.oldest_kept = Min(sweep.oldest_kept, cvg_rowstate_last_dot(state).stamp);
+	return false;
+}
+
 /* A CvgKeyedRowFn that also adds a forgotten tombstone to the CvgExpiringTombstones. */
 static bool
 is_forgotten(const CvgKeyedRow *row, void *expiring)
 {
-	if (!cvg_tombstone_forgotten(cvg_db(), row->relid, row->keyhash, cvg_keyed_state(row)))
+	if (!may_drop(cvg_db(), row->relid, row->keyhash, cvg_keyed_state(row)))
 		return false;
 	cvg_expiring_add_packed(expiring, row);
 	return true;
+}
+
+/* Return whether a new sweep could drop a tombstone that the finished one has kept or missed. */
+static bool
+another_sweep_may_pay(CvgDb *db)
+{
+	if (sweep.version == cvg_stable_version(db))
+		return false;
+	if (sweep.rows_version != rows_version(db))
+		return true;
+	cvg_vclock_foreach(entry, cvg_stable_clock(db))
+	{
+		if (entry.value >= sweep.oldest_kept)
+			return true;
+	}
+	return false;
 }
 
 static int
@@ -206,8 +251,9 @@ drop_tombstone_batch(CvgDb *db)
 	{
 		ItemPointerData tid = rows[i].tid;
 
-		if (!cvg_tombstone_forgotten(db, rows[i].relid, rows[i].keyhash, rows[i].state))
+		if (!may_drop(db, rows[i].relid, rows[i].keyhash, rows[i].state))
 			continue;
+		sweep.oldest_kept = 0;	/* look again: this one or one with its hash may be missed */
 		cvg_expiring_add_single(&expiring, &rows[i]);
 		if (cvg_shelf_delete(CVG_TOMBSTONES, &tid))
 			dropped++;
@@ -225,7 +271,7 @@ drop_tombstone_batch(CvgDb *db)
 
 /*
  * Continue the sweep with one batch, and with more for a while if that pays.  After it ends, another
- * begins when the stable clock has grown.
+ * begins when the stable clock has grown far enough.
  */
 static void
 drop_tombstones(CvgDb *db)
@@ -234,12 +280,19 @@ drop_tombstones(CvgDb *db)
 	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TOMBSTONE_BUDGET_MS);
 
 	/* a quarantined change may yet meet any of them */
-	if ((sweep.done && sweep.version == version) || cvg_change_quarantine_any(db))
+	if (cvg_change_quarantine_any(db))
+	{
+		sweep.oldest_kept = 0;
+		return;
+	}
+	if (sweep.done && !another_sweep_may_pay(db))
 		return;
 	if (sweep.done || (sweep.relid == InvalidOid && !sweep.in_packs))
 	{
 		memset(&sweep, 0, sizeof(sweep));
 		sweep.version = version;
+		sweep.rows_version = rows_version(db);
+		sweep.oldest_kept = PG_INT64_MAX;
 	}
 	while ((sweep.in_packs ? drop_pack_batch() : drop_tombstone_batch(db)) > TOMBSTONE_BATCH / 2 && !sweep.done &&
 		   GetCurrentTimestamp() < enough)
@@ -389,33 +442,67 @@ rotate_log(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Delete conflicts that are too old or too many, in batches. */
+/*
+ * Delete conflicts and losses that are too old or too many, in batches.  To find old ones takes a
+ * scan, which is made seldom unless rows or settings have changed.
+ */
 static void
 trim_conflicts(CvgDb *db)
 {
-	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), CONFLICT_BUDGET_MS);
+	static TimestampTz scanned_at = 0;
+	static uint64 scanned_version = 0;
+	TimestampTz now = GetCurrentTimestamp();
+	TimestampTz enough = TimestampTzPlusMilliseconds(now, CONFLICT_BUDGET_MS);
 	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
+	uint64		version = hash_combine64(rows_version(db), cvg_conflict_limit);
+	int			interval_s = Min(cvg_conflict_retention_s / EXPIRY_STEPS, EXPIRY_INTERVAL_MAX_S);
+	bool		scan = version != scanned_version || cvg_has_passed(scanned_at, now, interval_s * 1000);
 	bool		more;
 
 	do
 	{
 		CHECK_FOR_INTERRUPTS();
 		cvg_sql_begin();
-		more = cvg_conflicts_trim(oldest, cvg_conflict_limit, CONFLICT_BATCH);
+		more = scan && cvg_conflicts_expire(oldest, CONFLICT_BATCH);
+		more |= cvg_conflicts_trim(cvg_conflict_limit, CONFLICT_BATCH);
 		cvg_sql_end();
 	} while (more && GetCurrentTimestamp() < enough);
+	if (!scan)
+		return;
 	cvg_sql_begin();
 	cvg_losses_trim(oldest, cvg_conflict_limit);
 	cvg_sql_end();
+	scanned_at = more ? 0 : now;
+	scanned_version = version;
+}
+
+/*
+ * Call "step" in a transaction, unless no relation has changed since a call that found nothing to
+ * write.  *settled remembers that call.
+ */
+static void
+follow_relations(void (*step) (void), uint64 *settled)
+{
+	uint64		version = cvg_relations_version();
+	bool		has_written;
+
+	if (version == *settled)
+		return;
+	cvg_sql_begin();
+	step();
+	has_written = TransactionIdIsValid(GetTopTransactionIdIfAny());
+	cvg_sql_end();
+	if (!has_written)
+		*settled = version;
 }
 
 /* Record the indexes that took the place of key indexes; see node/catalog/replicated.c. */
 static void
 note_key_indexes(CvgDb *db)
 {
-	cvg_sql_begin();
-	cvg_registrations_follow_keys();
-	cvg_sql_end();
+	static uint64 settled = 0;
+
+	follow_relations(cvg_registrations_follow_keys, &settled);
 }
 
 static void
@@ -457,11 +544,18 @@ look_for_quarantine(CvgDb *db)
 
 /* Delete a batch of the states of one table that no longer keeps them outside. */
 static void
+drop_state_batch(void)
+{
+	cvg_states_drop_left(STATE_BATCH);
+}
+
+/* Delete the states that tables have left behind when they were dropped or changed. */
+static void
 drop_row_states(CvgDb *db)
 {
-	cvg_sql_begin();
-	cvg_states_drop_left(STATE_BATCH);
-	cvg_sql_end();
+	static uint64 settled = 0;
+
+	follow_relations(drop_state_batch, &settled);
 }
 
 /* Once all members can read numbers, make sessions describe their tables again (core/schema/columns.h). */

@@ -11,6 +11,7 @@
 
 static RelcacheCallbackFunction callbacks[16];
 static int	ncallbacks = 0;
+static uint64 invalidations = 0;
 
 static void
 call_all(Datum arg, Oid relid)
@@ -27,4 +28,26 @@ cvg_watch_relcache(RelcacheCallbackFunction callback)
 	if (ncallbacks == 0)
 		CacheRegisterRelcacheCallback(call_all, (Datum) 0);
 	callbacks[ncallbacks++] = callback;
+}
+
+/* Count one invalidation. */
+static void
+count_invalidation(Datum arg, Oid relid)
+{
+	invalidations++;
+}
+
+/*
+ * Return a number above 0 that grows whenever this process hears that some relation was created,
+ * changed or dropped.  It hears of that when it begins a transaction or takes a lock.
+ */
+uint64
+cvg_relations_version(void)
+{
+	if (invalidations == 0)
+	{
+		cvg_watch_relcache(count_invalidation);
+		invalidations = 1;
+	}
+	return invalidations;
 }

@@ -15,4 +15,6 @@
 /* Like CacheRegisterRelcacheCallback(), of which the server allows ten for all its libraries. */
 extern void cvg_watch_relcache(RelcacheCallbackFunction callback);
 
+extern uint64 cvg_relations_version(void);
+
 #endif							/* CVG_BACKEND_RELCACHE_WATCH_H */

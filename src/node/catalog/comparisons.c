@@ -90,6 +90,17 @@ cvg_comparison_is_due(int interval_s)
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
 }
 
+/* Return a time before which no listed table was last compared. */
+TimestampTz
+cvg_oldest_comparison(void)
+{
+	if (!cvg_table_exists(CVG_T_COMPARISONS))
+		return 0;
+	cvg_sql("SELECT coalesce(pg_catalog.min(compared_at), pg_catalog.now()) "
+			"FROM converge.comparisons", "");
+	return cvg_sql_int64(0, 1);
+}
+
 bool
 cvg_comparison_next(int interval_s, CvgDueTable *due)
 {

@@ -16,6 +16,7 @@
 
 /* Bring the list of tables up to date, and return whether any is due. */
 extern bool cvg_comparison_is_due(int interval_s);
+extern TimestampTz cvg_oldest_comparison(void);
 
 /* The table that has waited longest; false if none is due.  Strings live until SPI_finish(). */
 typedef struct CvgDueTable

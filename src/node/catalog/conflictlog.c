@@ -131,16 +131,18 @@ cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
 }
 
 bool
-cvg_conflicts_trim(TimestampTz oldest, int limit, int max)
+cvg_conflicts_expire(TimestampTz oldest, int max)
 {
-	bool		more;
-
-	more = cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
+	return cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
 				   "(SELECT id FROM converge.conflict_log ORDER BY id LIMIT $2) AND at < $1",
 				   "ti", oldest, max) == max;
-	more |= cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
-					"(SELECT id FROM converge.conflict_log WHERE id <= "
-					"(SELECT pg_catalog.max(id) FROM converge.conflict_log) - $1 "
-					"ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
-	return more;
+}
+
+bool
+cvg_conflicts_trim(int limit, int max)
+{
+	return cvg_sql("DELETE FROM converge.conflict_log WHERE id IN "
+				   "(SELECT id FROM converge.conflict_log WHERE id <= "
+				   "(SELECT pg_catalog.max(id) FROM converge.conflict_log) - $1 "
+				   "ORDER BY id LIMIT $2)", "li", (int64) limit, max) == max;
 }

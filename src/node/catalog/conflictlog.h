@@ -64,9 +64,10 @@ extern void cvg_conflict_log(const CvgConflict *conflict);
 extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, const char *equal);
 
 /*
- * Delete up to max records that are older than oldest, and up to max beyond limit.  Returns true if more
- * may be left.  Call inside cvg_sql_begin().
+ * Delete up to "max" conflicts from before a time, or up to "max" of the oldest beyond a limit.
+ * Both return whether there may be more, and need SPI connected.
  */
-extern bool cvg_conflicts_trim(TimestampTz oldest, int limit, int max);
+extern bool cvg_conflicts_expire(TimestampTz oldest, int max);
+extern bool cvg_conflicts_trim(int limit, int max);
 
 #endif							/* CVG_CATALOG_CONFLICTLOG_H */

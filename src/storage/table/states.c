@@ -55,6 +55,7 @@
 #include "storage/table/state_watch.h"
 #include "storage/table/states.h"
 #include "storage/table/waiting_rows.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
@@ -538,6 +539,8 @@ cvg_states_end(Oid relid)
 		return;
 	(void) cvg_single_delete(&entry);
 	show_all();
+	if (get_rel_name(relid) != NULL)
+		CacheInvalidateRelcacheByRelid(relid);	/* has the manager delete the other states */
 	if (cvg_state_packs_exist() && get_rel_name(relid) != NULL)
 		cvg_state_packs_delete(relid);
 	CommandCounterIncrement();
