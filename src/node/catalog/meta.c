@@ -636,12 +636,26 @@ cvg_rows_end(CvgRows *rows)
 	table_close(rows->rel, rows->unlock);
 }
 
+/*
+ * Lock one of our tables, and return whether it has any page.  Several of those that describe
+ * users' tables are empty in most databases, and this costs a quarter of a search.
+ */
+static bool
+has_pages(CvgTable table, LOCKMODE lockmode)
+{
+	Relation	rel = table_open(cvg_table_oid(table), lockmode);
+	bool		result = cvg_has_block(rel, 0);
+
+	table_close(rel, NoLock);
+	return result;
+}
+
 bool
 cvg_rows_step(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode)
 {
 	if (rows->rel == NULL)
 	{
-		if (!cvg_table_exists(table))
+		if (!cvg_table_exists(table) || !has_pages(table, lockmode))
 			return false;
 		cvg_rows_begin(rows, table, relid, lockmode);
 	}

@@ -76,9 +76,17 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 static uint32
 present_unit(const CvgRel *rel, AttrNumber attnum)
 {
-	char	   *name = get_attname(rel->rootid, attnum, true);
-	int			i = name != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(name)) : -1;
+	char	   *name;
+	int			i;
 
+	/* a partition may number its columns differently, so only the root can do without the name */
+	for (i = 0; rel->relid == rel->rootid && i < rel->desc->ncolumns; i++)
+	{
+		if (rel->columns[i].attnum == attnum)
+			return rel->desc->columns[i].unit;
+	}
+	name = get_attname(rel->rootid, attnum, true);
+	i = name != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(name)) : -1;
 	return i >= 0 ? rel->desc->columns[i].unit : 0;
 }
 
@@ -127,10 +135,8 @@ by_before(const void *a, const void *b)
 }
 
 CvgUnitMove *
-cvg_history_moves(const CvgRel *rel, int *n)
+cvg_history_moves(const CvgRel *rel, const CvgPastColumn *past, int npast, int *n)
 {
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(rel->rootid, &npast);
 	CvgUnitMove *moves = palloc(sizeof(CvgUnitMove) * npast);
 	int			found = 0;
 

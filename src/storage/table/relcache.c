@@ -313,18 +313,18 @@ set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 	index_close(index, AccessShareLock);
 }
 
-/* Describe the root, in the current context. */
+/* Describe the root, in the current context.  "past" is the history of its columns. */
 static CvgDescriptor *
-build_descriptor(Relation root, const CvgRegistration *reg)
+build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn *past, int npast)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
 	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
 	bool		members = members_read_numbers();
 	bool		counts = (members && cvg_history_counts()) ||
 		cvg_history_has_numbers(RelationGetRelid(root));
-	int			npast = 0;
-	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(root), &npast) : NULL;
 
+	if (!counts)
+		npast = 0;
 	waits_for_members |= !members;
 	desc->on_delete = reg->on_delete;
 	desc->granularity = reg->granularity;
@@ -469,6 +469,8 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	Relation	root = rootid == RelationGetRelid(relation) ? relation :
 															  table_open(rootid, AccessShareLock);
 	CvgBuf		buf = cvg_new_buf();
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
 
 	rel->mcxt = CurrentMemoryContext;
 	rel->relid = RelationGetRelid(relation);
@@ -476,7 +478,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	rel->partitioned = relation->rd_rel->relkind == RELKIND_PARTITIONED_TABLE;
 	rel->owner = root->rd_rel->relowner;
 	note_sources(rel, root);
-	desc = build_descriptor(root, reg);
+	desc = build_descriptor(root, reg, past, npast);
 	if (root != relation)
 		table_close(root, NoLock);
 	rel->key_index = rootid == rel->relid ? reg->key_index :
@@ -493,7 +495,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	map_columns(rel, relation);
 	set_units(rel);
 	cvg_rel_init_key(rel);
-	rel->moves = cvg_history_moves(rel, &rel->nmoves);
+	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);
 	rel->has_former = cvg_former_any(rootid);
 	rel->has_holds = cvg_key_holds_any(rootid) ||
 		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;

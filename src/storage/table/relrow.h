@@ -13,6 +13,8 @@
 #include "core/log/entry.h"
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
+
+struct CvgPastColumn;
 #include "storage/table/states.h"
 
 /*
@@ -112,7 +114,8 @@ extern void cvg_shed_deleted_rows(Relation rel);
  * The moves from former units to the present ones, or NULL.  Those with "before" come last: live
  * rows do not need them.
  */
-extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);
+extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, const struct CvgPastColumn *past,
+									  int npast, int *n);
 
 /*
  * The value that an image has for a present column, whatever the column was called when the

@@ -15,6 +15,8 @@
 
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "node/backend/cache_check.h"
+#include "node/backend/snapshot.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "node/shmem/node_clocks.h"
@@ -258,6 +260,28 @@ cvg_shelf_maybe_quarantined(Oid relid, const int64 *keyhash)
 		cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
 }
 
+/*
+ * Return whether the manager has found no quarantined row in any table, at this value of the
+ * counter.  converge.check_caches verifies that for one table.
+ */
+static bool
+quarantine_is_empty(Oid relid, uint64 version)
+{
+	Snapshot	snapshot;
+
+	if (!cvg_quarantine_was_empty(cvg_db(), version))
+		return false;
+	if (likely(!cvg_check_caches))
+		return true;
+	snapshot = RegisterSnapshot(cvg_latest_snapshot());
+	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot) &&
+		cvg_quarantine_version(cvg_db()) == version)
+		cvg_report_wrong_cache("counter of quarantined rows", relid,
+							   "The table has a quarantined row that was not counted.");
+	UnregisterSnapshot(snapshot);
+	return true;
+}
+
 bool
 cvg_shelf_any_quarantined(Oid relid, uint64 *none)
 {
@@ -267,7 +291,7 @@ cvg_shelf_any_quarantined(Oid relid, uint64 *none)
 	pg_memory_barrier();
 	if (quarantined == *none)
 		return false;
-	if (cvg_shelf_maybe_quarantined(relid, NULL) ||
+	if ((!quarantine_is_empty(relid, quarantined) && cvg_shelf_maybe_quarantined(relid, NULL)) ||
 		cvg_shelf_has(CVG_TOMBSTONES, relid, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL))
 		return true;
 	*none = quarantined;

@@ -763,7 +763,9 @@ void
 cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 {
 	int			n;
-	CvgUnitMove *moves = cvg_history_moves(root_rel, &n);
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(root_rel->rootid, &npast);
+	CvgUnitMove *moves = cvg_history_moves(root_rel, past, npast, &n);
 	Following	following = {moves};
 
 	for (int i = 0; i < n; i++)
