@@ -272,6 +272,26 @@ is($a->sql("SET ROLE somebody; $tables"), 'book|book_shelf_fkey|shelf', 'it runs
 $a->sql('ALTER TABLE shelf OWNER TO somebody');
 is($a->sql($tables), '', 'who may not read the parents is not asked');
 
+# --- tables in which the column _converge would pay ---------------------------------------------
+$a->sql(<<'SQL');
+CREATE TABLE "Hot one" (id int PRIMARY KEY, n int) PARTITION BY HASH (id);
+CREATE TABLE hot_part PARTITION OF "Hot one" FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+CREATE TABLE calm (id int PRIMARY KEY, n int);
+INSERT INTO "Hot one" SELECT generate_series(1, 10000), 0;
+INSERT INTO calm SELECT generate_series(1, 10), 0;
+DO $$ BEGIN FOR i IN 1 .. 10 LOOP UPDATE "Hot one" SET n = i; UPDATE calm SET n = i; END LOOP; END $$;
+DELETE FROM "Hot one";
+SQL
+$a->wait_for("SELECT n_tup_upd FROM pg_stat_all_tables WHERE relname = 'hot_part'", 100000);
+my $pays = "SELECT relid::regclass FROM converge.current_advice WHERE code = 'state_column_pays'";
+is($a->sql($pays), '', 'a local table has no row states to move');
+$a->sql(q{SELECT converge.replicate(t, state => 'outside') FROM unnest(ARRAY['"Hot one"', 'calm']::regclass[]) t});
+is($a->sql($pays), '"Hot one"', 'the table that is updated all the time is named');
+like($a->sql(q{SELECT finding, suggestion FROM converge.advise('"Hot one"') WHERE finding ~ 'faster'}),
+	qr/100000 updates.*move_state.*SELECT \*/, 'with the evidence, and what the application would notice');
+$a->sql($a->sql("SELECT command FROM converge.current_advice WHERE code = 'state_column_pays'"));
+is($a->sql($pays), '', 'and no longer once the advice is followed');
+
 # --- a server without the extension ------------------------------------------------------------------------------------
 $a->server->safe_psql('postgres', 'CREATE DATABASE plain');
 $a->server->safe_psql('plain', 'CREATE TABLE host (id bigserial PRIMARY KEY, name text UNIQUE, state int DEFAULT 0);
