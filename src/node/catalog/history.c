@@ -390,7 +390,8 @@ typedef enum Bearers
 {
 	ALL_BEARERS,
 	REPLICATED_BEARERS,
-	LAST_GONE					/* at least that one */
+	LAST_GONE,					/* at least that one */
+	FIRST_TWO
 } Bearers;
 
 /* Read records of one name, and return their number.  The index came with 0.6.0. */
@@ -411,10 +412,22 @@ read_bearers(CvgSlice schema, CvgSlice table, Bearers which, CvgPastName **names
 	ScanKeyInit(&keys[2], TABLE_GONE, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(0));
 	ordered = cvg_rows_scan_by(&rows, CVG_T_TABLE_HISTORY, "table_history_name_idx",
 							   which == REPLICATED_BEARERS ? 3 : 2, keys);
-	while (!(which == LAST_GONE && ordered && n > 0) && cvg_rows_next(&rows))
+	while (!(which == LAST_GONE && ordered && n > 0) && !(which == FIRST_TWO && n == 2) &&
+		   cvg_rows_next(&rows))
 		n = append_name(&rows, names, n);
 	cvg_rows_end(&rows);
 	return n;
+}
+
+/* Return whether the history knows of another table that has had this table's name. */
+bool
+cvg_history_has_namesake(Oid relid)
+{
+	CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
+	CvgPastName *names;
+	int			n = read_bearers(schema, cvg_slice_cstring(get_rel_name(relid)), FIRST_TWO, &names);
+
+	return n > 1 || (n == 1 && names[0].id != relid);
 }
 
 /* The number that a table has under a name, or would get with it. */

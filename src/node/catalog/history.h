@@ -107,6 +107,7 @@ extern void cvg_history_count_tables(void);
  * replicated before.
  */
 extern bool cvg_history_predecessor(Oid relid, CvgPastName *dropped);
+extern bool cvg_history_has_namesake(Oid relid);
 
 /* Record that the table was dropped or unreplicated. */
 extern void cvg_history_end(Oid rootid);

@@ -139,4 +139,6 @@ extern void cvg_retry_changes(CvgDb *db);
 /* Is it a descriptor of converge.commands or converge.notes, whose rows are obeyed as they come? */
 extern bool cvg_descriptor_is_commands(const CvgDescriptor *desc);
 
+extern bool cvg_apply_shared_batch_failed(void);
+
 #endif							/* CVG_APPLY_APPLY_H */

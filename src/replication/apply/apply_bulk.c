@@ -15,6 +15,11 @@
  * A batch is open only while inserts into one table follow each other, and is
  * written before anything else is applied.
  *
+ * Small entries that insert into the same table share a batch, which then stays open at the end of
+ * an entry.  Its rows cannot be applied one by one later, since their entries are no longer at
+ * hand, and an error could not be blamed on the right entry.  So if such a batch fails in any way,
+ * the transaction is retried, and entries share no batches for a while.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -22,13 +27,19 @@
 #include "core/row/arrival.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_int.h"
+#include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
-/* Entries with fewer changes are not worth it. */
+/* An entry with fewer changes joins a batch only after MIN_RUN inserts into its table in a row. */
 #define MIN_CHANGES		32
+#define MIN_RUN			2
+
+/* After a shared batch has failed, this many transactions make none. */
+#define UNSHARED_TRANSACTIONS	100
+
 #define MAX_ROWS		1000
 #define MAX_BYTES		(256 * 1024)
 
@@ -47,6 +58,11 @@ typedef struct Bulk
 	CvgSlice	states[MAX_ROWS];	/* of the rows */
 	int			nslots;			/* made for this target, */
 	MemoryContext slots_mcxt;	/* in here */
+	const CvgMap *run_map;		/* the last changes of the transaction were inserts with this map, */
+	int			run_length;		/* this many of them */
+	bool		shared;			/* the batch has rows of an entry that has ended */
+	bool		writing_shared; /* such a batch is being written; stays set after an error */
+	int			unshared;		/* transactions to come that make no such batch */
 } Bulk;
 
 static Bulk bulk;
@@ -59,15 +75,46 @@ cvg_bulk_begin(void)
 	bulk.nslots = 0;
 	bulk.shelf_empty = true;
 	bulk.mcxt = bulk.slots_mcxt = NULL;
+	bulk.run_map = NULL;
+	bulk.unshared = bulk.writing_shared ? UNSHARED_TRANSACTIONS : Max(bulk.unshared - 1, 0);
+	bulk.shared = bulk.writing_shared = false;
+}
+
+/* Return whether the current error was raised for a batch with the rows of several entries. */
+bool
+cvg_apply_shared_batch_failed(void)
+{
+	return bulk.writing_shared;
+}
+
+/* Count a change, and return whether it continues a run of inserts that is worth a batch. */
+static bool
+continues_run(const CvgMap *map, const CvgChange *change)
+{
+	const CvgMap *run_map = change->op == CVG_OP_INSERT ? map : NULL;
+
+	bulk.run_length = run_map == bulk.run_map ? Min(bulk.run_length + 1, MIN_RUN) : 0;
+	bulk.run_map = run_map;
+	return run_map != NULL && bulk.run_length == MIN_RUN;
+}
+
+/* Return whether the current entry is small, and may leave its batch open for the next one. */
+static bool
+may_share(const CvgApply *ap)
+{
+	return bulk.unshared == 0 && ap->counts.entries > 0 && ap->body.nchanges < MIN_CHANGES &&
+		ap->body.ndescriptors == 1 && !ap->incomplete && cvg_lookahead_has_more();
 }
 
 /* May this change go into a batch? */
 static bool
 is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
 {
+	bool		in_run = continues_run(map, change);
+
 	return !ap->bulk_off && !cvg_invalid_allowed &&
 		change->op == CVG_OP_INSERT &&
-		ap->body.nchanges >= MIN_CHANGES &&
+		(ap->body.nchanges >= MIN_CHANGES || (in_run && (bulk.n > 0 || may_share(ap)))) &&
 		map->store->info->desc->nkeys > 0 &&
 		!cvg_quarantine_any(map->store) &&
 		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
@@ -162,6 +209,7 @@ cvg_bulk_flush(CvgApply *ap)
 		return;
 	cvg_apply_context(NULL, NULL);
 	cvg_owner_enter(ap, bulk.map->store);
+	bulk.writing_shared = bulk.shared;
 	old = MemoryContextSwitchTo(bulk.mcxt);
 	cvg_read_sample_begin(&sample, bulk.n);
 	ok = cvg_rows_insert(bulk.target, bulk.slots, bulk.states, bulk.n, any_buried, ap);
@@ -169,11 +217,26 @@ cvg_bulk_flush(CvgApply *ap)
 	MemoryContextSwitchTo(old);
 	if (ok)
 		ap->counts.rows += bulk.n;
-	else
+	else if (!bulk.shared)
 		apply_singly(ap);
+	else
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("rows of several entries could not be inserted together")));
 	bulk.n = 0;
+	bulk.shared = bulk.writing_shared = false;
 	UpdateActiveSnapshotCommandId();
 	MemoryContextReset(bulk.mcxt);
+}
+
+/* The changes of an entry or part are done.  Flush the batch, unless the next entry may join it. */
+void
+cvg_bulk_end_changes(CvgApply *ap)
+{
+	if (bulk.n > 0 && may_share(ap))
+		bulk.shared = true;
+	else
+		cvg_bulk_flush(ap);
 }
 
 void
@@ -218,7 +281,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	{
 		if (!target->has_unique || target->rri->ri_TrigDesc != NULL)
 		{
-			ap->bulk_off = true;
+			ap->bulk_off = ap->body.nchanges >= MIN_CHANGES;
 			return false;
 		}
 		if (bulk.target != target)
@@ -230,6 +293,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	if (!bulk.shelf_empty && !clear_key(map, change, &key))
 		return false;
 	fill_slot(map, target, change, next_slot(ap));
+	cvg_row_announce(target, bulk.slots[bulk.n]);
 	bulk.states[bulk.n] = change->state;
 	bulk.changes[bulk.n++] = bytes;
 	bulk.bytes += bytes.len;

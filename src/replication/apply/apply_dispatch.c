@@ -63,6 +63,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	CvgMap	  **map = &ap->entry_maps[ap->change.descriptor];
 	bool		singly = ap->mode == CVG_APPLY_ROW_BY_ROW || ap->isolated;
 
+	if (singly || ap->twin_entry)
+		cvg_bulk_flush(ap);		/* an earlier entry may have left its batch open */
 	if (*map == NULL && ap->owner_of != NULL && ap->owner_of->runs_code)
 		cvg_owner_leave(ap);	/* its settings are not meant for another table */
 	ap->at_change = true;

@@ -149,7 +149,7 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 			break;
 		apply_next_change(ap, &reader, cvg_slice(left.data, size));
 	}
-	cvg_bulk_flush(ap);
+	cvg_bulk_end_changes(ap);
 	cvg_owner_leave(ap);
 	ap->unread = cvg_slice(NULL, 0);
 	return reader.pos;
@@ -495,6 +495,8 @@ cvg_apply_commit(void)
 					   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
 	ap->committing = true;
 	PushActiveSnapshot(GetTransactionSnapshot());
+	cvg_bulk_flush(ap);
+	cvg_owner_leave(ap);
 	cvg_apply_finish_commands(ap);
 	cvg_quarantine_recheck(ap);
 	cvg_maps_close(ap);

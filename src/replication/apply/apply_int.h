@@ -263,6 +263,7 @@ extern void cvg_bulk_begin(void);
  */
 extern bool cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes);
 extern void cvg_bulk_flush(CvgApply *ap);
+extern void cvg_bulk_end_changes(CvgApply *ap);
 
 /* Flush the batch before its tables are closed. */
 extern void cvg_bulk_close(CvgApply *ap);

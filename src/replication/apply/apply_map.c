@@ -246,15 +246,39 @@ cvg_maps_close(CvgApply *ap)
 	cvg_stores_close();
 }
 
+/* Return the map that this transaction has made for a replica's changes, or NULL. */
+static CvgMap *
+known_map(CvgApply *ap, const CvgDescriptor *desc, CvgSlice writer)
+{
+	CvgMap	   *map = ap->maps;
+
+	while (map != NULL && !(map->strict && map->theirs->hash == desc->hash && is_for(map, writer)))
+		map = map->next;
+	return map;
+}
+
+/*
+ * Return the replicated table that has a descriptor's name here, or InvalidOid.  That needs no
+ * search if the descriptor's map (or NULL) has a table open that is described in the same way.
+ */
+static Oid
+table_of_name(const CvgDescriptor *desc, const CvgMap *map)
+{
+	if (map != NULL && map->store != NULL && map->store->info->desc->hash == desc->hash)
+		return map->store->relid;
+	return cvg_rel_named(desc->schema, desc->table);
+}
+
 CvgMap *
 cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 {
 	/* rows of a snapshot are as the peer has them now */
 	CvgSlice	writer = ap->joining ? cvg_slice_cstring(ap->peer) : ap->header.origin;
 	CvgPastTable past;
-	CvgMap	   *map;
+	CvgMap	   *map = known_map(ap, desc, writer);
 	CvgRel	   *rel;
-	Oid			relid = ap->joining ? InvalidOid : cvg_dropped_predecessor(desc, writer, ap->header.stamp);
+	Oid			relid = ap->joining ? InvalidOid :
+		cvg_dropped_predecessor(desc, table_of_name(desc, map), writer, ap->header.stamp);
 
 	if (OidIsValid(relid))
 	{
@@ -262,11 +286,8 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 		map->gone = relid;
 		return map;
 	}
-	for (map = ap->maps; map != NULL; map = map->next)
-	{
-		if (map->strict && map->theirs->hash == desc->hash && is_for(map, writer))
-			return map;
-	}
+	if (map != NULL)
+		return map;
 	relid = cvg_rel_named(desc->schema, desc->table);
 	/* unreplicate() may commit while we wait for the lock */
 	rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;

@@ -51,6 +51,13 @@ cvg_lookahead_clear(void)
 	nexpected = 0;
 }
 
+/* Return whether the peer's answer goes on after the entry that is being applied. */
+bool
+cvg_lookahead_has_more(void)
+{
+	return nexpected > 0;
+}
+
 uint64
 cvg_lookahead_entry_number(void)
 {

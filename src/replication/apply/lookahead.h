@@ -21,6 +21,8 @@ extern void cvg_lookahead_expect(const CvgUnit *units, int nunits);
 /* For apply_entry.c: forget them. */
 extern void cvg_lookahead_clear(void);
 
+extern bool cvg_lookahead_has_more(void);
+
 /* A number for the entry that is being applied.  Later entries have larger ones. */
 extern uint64 cvg_lookahead_entry_number(void);
 

@@ -10,9 +10,10 @@
  *
  * Looking up each row twice is wasted where pages come from the kernel's cache, so this is done
  * only while reads really wait.  Some of the changes that read pages are measured: time that has
- * passed and was not CPU time counts as waiting.  One such sample can be due to the scheduler, so
- * it takes three in close succession.  Prefetching hides the waits, so it stops after a while, and
- * the next slow sample starts it again.
+ * passed and was not CPU time counts as waiting, if the process has given up the CPU by itself.  On
+ * a busy machine it also loses the CPU to others, and that says nothing about the disk.  One slow
+ * sample can be due to a lock, so it takes three in close succession.  Prefetching hides the waits,
+ * so it stops after a while, and the next slow sample starts it again.
  *
  * Like the server's prefetching in recovery, it is off if maintenance_io_concurrency is 0.
  *
@@ -20,6 +21,7 @@
  */
 #include "node/compat.h"
 
+#include <sys/resource.h>
 #include <time.h>
 
 #include "executor/instrument.h"
@@ -65,6 +67,16 @@ idle_time(void)
 	return cvg_boot_clock() - (cpu.tv_sec * USECS_PER_SEC + cpu.tv_nsec / 1000);
 }
 
+/* Return how often this process has gone to sleep, as opposed to being preempted. */
+static int64
+count_sleeps(void)
+{
+	struct rusage usage = {0};
+
+	(void) getrusage(RUSAGE_SELF, &usage);
+	return usage.ru_nvcsw;
+}
+
 /* Start to measure these changes, if it is their turn. */
 void
 cvg_read_sample_begin(CvgReadSample *sample, int changes)
@@ -81,7 +93,7 @@ cvg_read_sample_begin(CvgReadSample *sample, int changes)
 		return;
 	}
 	p->blocks = pgBufferUsage.shared_blks_read;
-	*sample = (CvgReadSample) {changes, p->blocks, idle_time()};
+	*sample = (CvgReadSample) {changes, p->blocks, idle_time(), count_sleeps()};
 }
 
 /* Count the sample, and start prefetching if that was enough. */
@@ -90,6 +102,7 @@ cvg_read_sample_end(const CvgReadSample *sample)
 {
 	Prefetcher *p = &prefetcher;
 	int64		reads;
+	int64		waits = 0;
 
 	if (sample->changes == 0)
 		return;
@@ -97,7 +110,9 @@ cvg_read_sample_end(const CvgReadSample *sample)
 	/* a batch of inserts counts like the samples that it would have given one by one */
 	reads = Min(pgBufferUsage.shared_blks_read - sample->blocks, sample->changes);
 	if (reads > 0 && idle_time() - sample->idle_us >= SLOW_READ_US * reads)
-		p->score += SCORE_SLOW * (int) Max(reads / SAMPLE_EVERY, 1);
+		waits = count_sleeps() - sample->sleeps;
+	if (waits > 0)
+		p->score += SCORE_SLOW * (int) Max(Min(reads, waits) / SAMPLE_EVERY, 1);
 	else
 		p->score = Max(p->score - 1, 0);
 	if (p->score < SCORE_TO_START)

@@ -22,6 +22,7 @@ typedef struct CvgReadSample
 	int			changes;		/* 0: these are not measured */
 	int64		blocks;
 	int64		idle_us;
+	int64		sleeps;
 } CvgReadSample;
 
 /* Call these before and after applying some changes. */

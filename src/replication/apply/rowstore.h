@@ -188,8 +188,9 @@ extern CvgWrite cvg_row_delete(CvgTarget *target);
 /*
  * Insert many rows with their states, without looking for them first.  The target must have a unique index
  * and no triggers.  Returns false and leaves none inserted if one fails a CHECK, another row is in its
- * way, or refuse(arg) returns true once all are in.
+ * way, or refuse(arg) returns true once all are in.  Call cvg_row_announce() for each row first.
  */
+extern void cvg_row_announce(CvgTarget *target, TupleTableSlot *slot);
 extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
 							bool (*refuse) (void *arg), void *arg);
 

@@ -129,10 +129,17 @@ insert_speculatively(CvgTarget *target)
 	return inserted;
 }
 
+/* Tell the table's sequences of a row that is to be inserted, while its entry is being applied. */
+void
+cvg_row_announce(CvgTarget *target, TupleTableSlot *slot)
+{
+	cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, slot);
+}
+
 CvgWrite
 cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 {
-	cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, target->fresh);
+	cvg_row_announce(target, target->fresh);
 	begin_write(target);
 	if (TRIGGER_FOR_INSERT(target->fires_before) &&
 		!ExecBRInsertTriggers(target->estate, target->rri, target->fresh))
@@ -181,8 +188,6 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *state
 {
 	bool		ok = true;
 
-	for (int i = 0; i < n; i++)
-		cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, slots[i]);
 	begin_write(target);
 	for (int i = 0; i < n; i++)
 	{

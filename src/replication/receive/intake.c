@@ -447,6 +447,8 @@ why_failed(CvgIntake *it, int sqlerrcode)
 {
 	if (it->fetching)
 		return CVG_FAIL_ERROR;
+	if (cvg_apply_shared_batch_failed() && sqlerrcode != ERRCODE_QUERY_CANCELED)
+		return CVG_FAIL_CONFLICT;	/* the next attempt shows which entry is the cause */
 	if (cvg_invalid_error(sqlerrcode))
 		return CVG_FAIL_VALUE;
 	if (sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||

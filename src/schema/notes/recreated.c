@@ -23,6 +23,7 @@
  */
 #include "node/compat.h"
 
+#include "node/backend/cache_check.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
@@ -53,6 +54,8 @@
 typedef struct Recreation
 {
 	Oid			relid;			/* hash key */
+	bool		notes_read;		/* or else the fields below are not known yet */
+	bool		has_namesake;	/* another table has had its name, so there may be a note */
 	Oid			predecessor;
 	CvgStamp	dropped;
 	int64		round;
@@ -174,14 +177,16 @@ cvg_note_if_recreated(Oid relid)
 	cvg_note_write(&note);
 }
 
-/* The note commits together with the table's registration, so the answer can be kept. */
-static const Recreation *
-find_recreation(Oid relid)
+/*
+ * Return the cache entry of a table, which is valid until the next call.  The note commits together
+ * with the table's registration, so what is known of it can be kept.
+ */
+static Recreation *
+recreation_entry(Oid relid)
 {
 	static HTAB *known = NULL;
-	Recreation	found = {relid};
 	Recreation *entry;
-	CvgNote		pattern;
+	bool		has_namesake;
 
 	if (known != NULL && hash_get_num_entries(known) > MAX_RECREATIONS)
 	{
@@ -195,29 +200,61 @@ find_recreation(Oid relid)
 	entry = hash_search(known, &relid, HASH_FIND, NULL);
 	if (entry != NULL)
 		return entry;
+	has_namesake = cvg_history_has_namesake(relid);
+	entry = hash_search(known, &relid, HASH_ENTER, NULL);
+	*entry = (Recreation) {relid,.has_namesake = has_namesake};
+	return entry;
+}
+
+/* Return what this node's note says about a table.  The first call takes two queries. */
+static const Recreation *
+find_recreation(Oid relid)
+{
+	Recreation *entry = recreation_entry(relid);
+	CvgNote		pattern;
+
+	if (entry->notes_read)
+		return entry;
 	pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	pattern.recreated.relid = relid;
 	foreach_ptr(CvgNote, note, cvg_history_has_columns() ? cvg_notes_like(&pattern) : NIL)
 	{
 		if (!is_from(note, cvg_node_name))
 			continue;
-		found.round = note->recreated.round;
-		found.dropped = note->recreated.dropped;
-		found.predecessor = (Oid) note->recreated.predecessor;
+		entry->round = note->recreated.round;
+		entry->dropped = note->recreated.dropped;
+		entry->predecessor = (Oid) note->recreated.predecessor;
 	}
-	entry = hash_search(known, &relid, HASH_ENTER, NULL);
-	*entry = found;
+	entry->notes_read = true;
 	return entry;
 }
 
-Oid
-cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp)
+/*
+ * Return whether a change with this stamp is older than the DROP of a table whose name this one has
+ * taken.  Notes are not read for a table that is the only one of its name in the history: a dropped
+ * table stays there for as long as changes to it can arrive.
+ */
+static bool
+precedes_recreation(Oid relid, CvgStamp stamp)
 {
-	Oid			relid = cvg_rel_named(desc->schema, desc->table);
-	const Recreation *own = OidIsValid(relid) ? find_recreation(relid) : NULL;
+	if (recreation_entry(relid)->has_namesake)
+		return stamp < find_recreation(relid)->dropped;
+	if (unlikely(cvg_check_caches) && stamp < find_recreation(relid)->dropped)
+		cvg_report_wrong_cache("history of table names", relid,
+							   "A note says that the table has replaced another one.");
+	return false;
+}
 
-	if (own == NULL || stamp >= own->dropped || cvg_history_table_number(relid) != desc->number)
+/* relid is the replicated table that has the descriptor's name here, or InvalidOid. */
+Oid
+cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin, CvgStamp stamp)
+{
+	const Recreation *own;
+
+	if (!OidIsValid(relid) || !precedes_recreation(relid, stamp) ||
+		cvg_history_table_number(relid) != desc->number)
 		return InvalidOid;
+	own = find_recreation(relid);
 	foreach_ptr(CvgNote, note, cvg_notes_about(relid, CVG_NOTE_RECREATED))
 	{
 		if (is_from(note, cvg_slice_string(origin)) && note->recreated.round >= own->round)

@@ -35,6 +35,7 @@ extern void cvg_note_if_recreated(Oid relid);
 extern const char *cvg_recreated_arrived(const CvgNote *note);
 
 /* The dropped table that an origin's entry with this stamp was written to, or InvalidOid. */
-extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp);
+extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin,
+									CvgStamp stamp);
 
 #endif							/* CVG_SCHEMA_NOTES_RECREATED_H */
