@@ -650,7 +650,7 @@ my @model = (
 	[ 'model-ack-before-flush', 'what is not on disk is acknowledged', 'sim -m ack-before-flush -s 1' ],
 	[ 'model-serve-before-flush', 'what is not on disk is served', 'sim -m serve-before-flush -s 1' ],
 	[ 'model-no-ceiling', 'stamps after a crash start at the wall clock', 'sim -m no-ceiling -s 4' ],
-	[ 'model-ceiling-idle', 'an active node moves its ceiling as seldom as an idle one', 'sim -m ceiling-idle -s 1' ],
+	[ 'model-ceiling-idle', 'an active node moves its ceiling as seldom as an idle one', 'sim -m ceiling-idle -s 8' ],
 	[ 'model-saved-stamp-kept', 'the last stamp of one run counts for the next one, too', 'sim -m saved-stamp-kept -s 278' ],
 	[ 'model-no-deps', 'entries name no dependencies', 'sim -m no-deps -s 2' ],
 	[ 'model-said-early', 'what an entry says counts as said before it has committed', 'sim -m said-early -s 131' ],
