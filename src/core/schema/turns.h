@@ -36,7 +36,7 @@
  * that, so it adds a barrier that is stored and has no time limit (key_barrier.h).
  *
  * Release 0.5.0 has one turn for all objects, which the sessions of a node share.  While a member
- * runs it, all nodes go by that rule, and their CvgTurn is "whole".
+ * is known to run it, all nodes go by that rule, and their CvgTurn is "whole".
  *
  * test/sim/turns.c has a model of this; schema/turns/turn.c and holds.c are the server's side.
  *

@@ -157,6 +157,19 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 	return !found;
 }
 
+bool
+cvg_member_is_known_to_predate(CvgDb *db, int release)
+{
+	bool		found = false;
+
+	(void) cvg_members_known_soon(db);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+		found |= cvg_member_votes(m) && m->release_at != 0 && m->release < release;
+	LWLockRelease(&db->lock);
+	return found;
+}
+
 /* Without a manager, go by what the last one has saved. */
 static bool
 saved_members_run(int release, char *laggard)

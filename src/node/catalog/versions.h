@@ -79,6 +79,12 @@ extern bool cvg_members_known_soon(CvgDb *db);
 /* Like cvg_all_run(), but ignores this node and needs no transaction.  Takes CvgDb.lock. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 
+/*
+ * Has any member said that it runs a release before this one?  Unlike for cvg_members_run(), one
+ * that has not said yet does not count.  Takes CvgDb.lock.
+ */
+extern bool cvg_member_is_known_to_predate(CvgDb *db, int release);
+
 /* Has every member said that it runs this library's release, or a later one?  Takes CvgDb.lock. */
 extern bool cvg_versions_settled(CvgDb *db);
 

@@ -84,7 +84,7 @@ note_seen(void)
 static void
 try_to_enter(CvgDb *db)
 {
-	bool		is_whole = !cvg_members_run(db, CVG_RELEASE_MIGRATORS, NULL);
+	bool		is_whole = cvg_member_is_known_to_predate(db, CVG_RELEASE_MIGRATORS);
 	CvgStamp	now = cvg_stamp_draw(db);
 	uint32		node = cvg_claim_name(NULL, db->node_name);
 	CvgTurn    *own;
