@@ -11,7 +11,8 @@
  * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c).  One with
  * priority never does.  It asks the others to check again, as the startup process of a standby
  * does, because the cycle may have closed after their only check.  They then fail with the
- * ordinary "deadlock detected", and only if there is one.
+ * ordinary "deadlock detected", and only if there is one.  A migration is never made the victim:
+ * while one waits for a table, the receiver checks as if it had no priority.
  *
  *-------------------------------------------------------------------------
  */
@@ -80,6 +81,27 @@ request_checks(const LOCKTAG *tag)
 		request_check(&ProcGlobal->allProcs[i]);
 }
 
+/* Does a migration of this node wait for the lock on a relation? */
+static bool
+migration_waits_for_table(void)
+{
+	const CvgTurn *own = &cvg_db_turn_unlocked(watch.db)->own;
+
+	for (int i = 0; i < MaxBackends && own->ticket != 0; i++)
+	{
+		const PGPROC *proc = &ProcGlobal->allProcs[i];
+
+		if (proc->wait_event_info != (PG_WAIT_LOCK | LOCKTAG_RELATION))
+			continue;
+		for (int k = 0; k < CVG_MAX_MIGRATORS; k++)
+		{
+			if (cvg_migrator_runs(&own->migrators[k]) && own->migrators[k].pid == proc->pid)
+				return true;
+		}
+	}
+	return false;
+}
+
 /* The timer's signal handler. */
 static void
 look_at_wait(void)
@@ -101,8 +123,15 @@ look_at_wait(void)
 	if (++watch.ticks == LONG_WAIT_TICKS)
 		watch.awaited = watch.current;
 
-	/* a check locks the whole lock table, so they get rarer: at ticks 1, 2, 4, 8 and so on */
-	if (watch.priority_since != 0 && (watch.ticks & (watch.ticks - 1)) == 0)
+	if (watch.priority_since == 0)
+		return;
+
+	/*
+	 * a check locks the whole lock table, so we ask others less often: at ticks 1, 2, 4 and so on
+	 */
+	if (migration_waits_for_table())
+		CheckDeadLockAlert();
+	else if ((watch.ticks & (watch.ticks - 1)) == 0)
 		request_checks(&tag);
 }
 
