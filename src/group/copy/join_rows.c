@@ -4,7 +4,8 @@
  *	  The transactions in which a joining node takes a snapshot of its peer (snapshot.c).
  *
  * The first takes the basis, the list of tables and, in a first copy, the rows of our own schema.
- * join_copy.c goes on from there.
+ * join_copy.c goes on from there.  If the peer's schema keeps changing, that snapshot is read
+ * twice: first to give our tables the definitions that they have in it, and then as any other.
  *
  * A node that has rows keeps them until all of the peer's are in the spool, and then replaces them
  * here.  The step to catching up is always part of the transaction that replaces rows.
@@ -403,24 +404,128 @@ take_message(FirstSnapshot *s, CvgSlice message)
 	}
 }
 
-/* Take all messages of converge.copy_start(). */
+/* Ask the peer for the first snapshot. */
 static void
-take_answer(FirstSnapshot *s)
+ask_for_snapshot(CvgResync *rs)
+{
+	CvgBuf		request = cvg_new_buf();
+
+	cvg_join_set_counts(rs->db, 0, 0);
+	cvg_put_u8(&request, CVG_COPY_VERSION);
+	cvg_put_varint(&request, (uint64) cvg_committed_seq(rs->db));
+	cvg_put_u8(&request, cvg_compression);
+	cvg_conn_send(rs->conn, "converge.copy_start", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
+}
+
+/* Receive all messages of the first snapshot, as a list of CvgSlice * in the current context. */
+static List *
+receive_all(CvgResync *rs)
+{
+	CvgDecompressor decompressor = {0};
+	CvgSlice	message;
+	List	   *messages = NIL;
+
+	while (cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
+	{
+		CvgSlice   *copy = palloc_object(CvgSlice);
+
+		*copy = cvg_slice_copy(message);
+		messages = lappend(messages, copy);
+	}
+	cvg_decompressor_free(&decompressor);
+	return messages;
+}
+
+/*
+ * Take all messages of the first snapshot: those that were received before, or else as they come.
+ */
+static void
+take_answer(FirstSnapshot *s, List *received)
 {
 	CvgResync  *rs = s->t.rs;
 	CvgDecompressor decompressor = {0};
 	CvgSlice	message;
 
 	MemoryContextSwitchTo(s->t.mcxt);
-	while (cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
+	for (int i = 0; received != NIL ? i < list_length(received) :
+		 cvg_join_receive(rs->conn, rs->peer, &decompressor, &message); i++)
 	{
-		take_message(s, message);
+		take_message(s, received != NIL ? *(CvgSlice *) list_nth(received, i) : message);
 		MemoryContextSwitchTo(s->t.mcxt);
 		MemoryContextReset(s->t.mcxt);
 	}
 	cvg_decompressor_free(&decompressor);
 	if (!s->t.ended || !s->has_basis)
 		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+}
+
+/* Store the rows of our own schema that a snapshot has, among them the commands, and commit. */
+static void
+take_commands(CvgResync *rs, List *messages)
+{
+	CvgTaking	t = cvg_taking_begin(rs);
+	CvgTrusted	caller;
+
+	cvg_apply_begin();
+	foreach_ptr(CvgSlice, message, messages)
+	{
+		MemoryContextSwitchTo(t.mcxt);
+		if (cvg_taking_message(&t, *message) == CVG_MESSAGE_ROWS && !has_users_rows(*message))
+			cvg_taking_rows(&t, *message, 0);
+		MemoryContextSwitchTo(t.mcxt);
+		MemoryContextReset(t.mcxt);
+	}
+	if (!t.ended)
+		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+	caller = cvg_trusted_begin();
+	check_schema(&t);
+	cvg_commands_note_all();
+	cvg_trusted_end(&caller);
+	(void) cvg_apply_commit();
+}
+
+/*
+ * Bring our schema to where it is in a snapshot, as if the dump had been made then, and replicate
+ * the tables that the snapshot lists.  This takes the place of cvg_taking_prepare().
+ */
+static void
+follow_snapshot(CvgTaking *t, List *messages)
+{
+	MemoryContext caller = CurrentMemoryContext;
+	CvgBuf		list = cvg_new_buf();
+
+	Assert(!IsTransactionState());
+	take_commands(t->rs, messages);
+	cvg_sql_begin();
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_schema_run_missed(cvg_accept_ddl == CVG_ACCEPT_ALL);
+	}
+	CVG_END_SCOPE();
+	cvg_sql_end();
+
+	MemoryContextSwitchTo(caller);
+	foreach_ptr(CvgSlice, message, messages)
+	{
+		if (message->data[0] == CVG_MESSAGE_TABLE)
+			cvg_put_slice(&list, *message);
+	}
+	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id,
+							cvg_join_decode_tables(cvg_buf_slice(&list), t->rs->peer));
+	cvg_taking_set_tables(t, cvg_buf_slice(&list));
+}
+
+/* Do we have to expect that the peer's tables differ from ours?  Call outside a transaction. */
+static bool
+schema_is_moving(CvgResync *rs)
+{
+	bool		is_moving;
+
+	cvg_sql_begin();
+	is_moving = cvg_roster_exists() && cvg_schema_is_moving();
+	cvg_sql_end();
+	MemoryContextSwitchTo(rs->mcxt);
+	return is_moving;
 }
 
 /* Record the copy, with an empty spool, and commit. */
@@ -455,19 +560,27 @@ CvgSlice
 cvg_join_take_start(CvgResync *rs, bool again)
 {
 	FirstSnapshot s = {cvg_taking_begin(rs), again};
-	CvgBuf		request = cvg_new_buf();
+	bool		is_moving = !again && schema_is_moving(rs);
+	MemoryContext answer_mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge first snapshot",
+													  ALLOCSET_DEFAULT_SIZES);
+	List	   *received = NIL;
 
-	if (!again)
+	if (is_moving)
+		s.t.beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+	else if (!again)
 		(void) cvg_taking_prepare(&s.t);
-	cvg_join_set_counts(rs->db, 0, 0);
-	cvg_put_u8(&request, CVG_COPY_VERSION);
-	cvg_put_varint(&request, (uint64) cvg_committed_seq(rs->db));
-	cvg_put_u8(&request, cvg_compression);
-	cvg_conn_send(rs->conn, "converge.copy_start", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
+	ask_for_snapshot(rs);
+	if (is_moving)
+	{
+		MemoryContextSwitchTo(answer_mcxt);
+		received = receive_all(rs);
+		follow_snapshot(&s.t, received);
+	}
 	cvg_apply_begin();
-	take_answer(&s);
+	take_answer(&s, received);
 	record_copy(&s);
 	MemoryContextSwitchTo(rs->mcxt);
+	MemoryContextDelete(answer_mcxt);
 	return s.t.beside;
 }
 

@@ -252,7 +252,16 @@ begin_table(CvgRel *root, void *arg)
 {
 	Copy	   *copy = arg;
 	CvgJoinTable table = {0};
+	CvgRegistration registration;
 
+	/* a node that follows the commands of this snapshot replicates the table by this message */
+	if (cvg_registration_find(root->relid, &registration))
+	{
+		table.on_delete = registration.on_delete;
+		table.granularity = registration.granularity;
+		if ((root->desc->flags & CVG_DESC_KEYLESS) == 0)
+			table.key_index = cvg_slice_cstring(get_rel_name(registration.key_index));
+	}
 	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(root->relid)));
 	table.table = cvg_slice_cstring(get_rel_name(root->relid));
 	table.history = cvg_history_tell(root->relid);

@@ -60,7 +60,7 @@
  * While migrations change the member's schema: how often we try to dump it, and to copy the rows.
  */
 #define QUIET_DUMP_TRIES	2	/* in the hope that nothing changes meanwhile */
-#define DUMP_TRIES			10
+#define DUMP_TRIES			20
 #define SCHEMA_TRIES		5
 
 typedef struct Newcomer
@@ -75,7 +75,7 @@ typedef struct Newcomer
 	char	   *member_conninfo;
 	char	   *answer;			/* its answer to "describe" ... */
 	char	   *group;			/* ... and converge.group_description in that */
-	bool		schema_is_moving;	/* it changed during each dump that this call has made */
+	bool		schema_is_moving;	/* see node/catalog/dumped_schema.c */
 	CvgDb	   *db;
 } Newcomer;
 
@@ -336,12 +336,12 @@ load_dump(Newcomer *j, const char *script, const char *group)
 /*
  * Dump the member's schema and load it.  We have to know what the dump includes.  That is certain
  * if the schema has not changed meanwhile.  If it keeps changing by replicated commands, a list of
- * those that the dump includes will do.
+ * those that the dump includes will do.  has_changed says that it has, since an earlier dump.
  */
 static void
-copy_schema(Newcomer *j)
+copy_schema(Newcomer *j, bool has_changed)
 {
-	bool		can_list_commands = cvg_json_get(j->answer, "lists_commands") != NULL &&
+	bool		can_follow = cvg_json_get(j->answer, "lists_commands") != NULL &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
 
 	ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
@@ -349,18 +349,20 @@ copy_schema(Newcomer *j)
 	{
 		char	   *version = cvg_json_get(j->group, "schema_version");
 		CvgSchemaDump dump = {j->member, j->member_conninfo, j->node.name,
-		can_list_commands && tries > QUIET_DUMP_TRIES};
+		can_follow && (has_changed || tries > QUIET_DUMP_TRIES)};
 		ErrorData  *error = cvg_attempt(cvg_dump_schema, &dump);
+		bool		was_quiet;
 
 		cvg_attempt_obey(error);
 		ask_description(j);
-		j->schema_is_moving = strcmp(version, cvg_json_get(j->group, "schema_version")) != 0;
+		was_quiet = strcmp(version, cvg_json_get(j->group, "schema_version")) == 0;
 
 		/* pg_dump also fails if an object is dropped while it runs */
-		if (error != NULL && !j->schema_is_moving)
+		if (error != NULL && was_quiet)
 			ReThrowError(error);
-		if (error != NULL || (j->schema_is_moving && !dump.lists_commands))
+		if (error != NULL || (!was_quiet && !dump.lists_commands))
 			continue;
+		j->schema_is_moving = dump.lists_commands;
 		load_dump(j, dump.script, !j->schema_is_moving ? j->group :
 				  cvg_trusted_text("SELECT jsonb_build_object('schema_version', '',"
 								   " 'commands', $1::jsonb)", "s", dump.commands));
@@ -386,7 +388,7 @@ become_node(Newcomer *j)
 		check_tables_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
 		if (needs_schema(j))
-			copy_schema(j);
+			copy_schema(j, false);
 		else
 			cvg_load_schema(j->member, NULL, j->group);
 	}
@@ -467,7 +469,7 @@ start_copy(Newcomer *j, bool has_failed)
 		return;
 	cvg_step_begin();
 	if (cvg_schema_is_outdated(j->group) && (has_failed || !j->schema_is_moving))
-		copy_schema(j);
+		copy_schema(j, has_failed);
 	cvg_copy_undumped(j->member, j->member_conninfo);
 	cvg_step_commit();
 	ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));

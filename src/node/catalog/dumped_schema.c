@@ -6,10 +6,13 @@
  * The first snapshot of a join is later than the dump, and counts as including all replicated DDL
  * up to then.  So this table records which commands the dump includes.  If the member's schema
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
- * in just before it, or all since the dump if the schema never rests, are run right after it.
- * Newer ones wait until then (converge.held_commands).  A snapshot can also lack commands of the
- * dump, if the member has been restored in between.  It is then refused, and we load the schema
- * again.
+ * in just before it are run right after it, and newer ones wait until then
+ * (converge.held_commands).  A snapshot can also lack commands of the dump, if the member has been
+ * restored in between.  It is then refused, and we load the schema again.
+ *
+ * If the member's schema never rests, loading it again would not end.  It is then recorded as
+ * "moving", by an empty version, and the snapshot's commands run before anything else is done with
+ * the snapshot (group/copy/join_rows.c).
  *
  * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
  * wait for join(), which skips them.
@@ -68,13 +71,18 @@ run_command(void *id)
 	(void) cvg_trusted_sql("SELECT converge.run_ddl($1)", "s", (char *) id);
 }
 
+bool
+cvg_schema_is_moving(void)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema"
+						   " WHERE version = '' AND NOT caught_up", "") > 0;
+}
+
 void
-cvg_schema_catch_up(bool run)
+cvg_schema_run_missed(bool run)
 {
 	char	   *id;
 
-	if (cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE commands IS NOT NULL", "") == 0)
-		return;
 	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
 	{
 		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
@@ -83,9 +91,19 @@ cvg_schema_catch_up(bool run)
 		cvg_attempt_obey(error);
 		if (!run || error != NULL)
 			cvg_command_note(id, cause);
-		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
-							   "s", id);
+
+		/* the commands that drop the loaded schema would miss what this one has created */
+		(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
+							   " SET commands = commands || $1, drop_commands = NULL", "s", id);
 	}
+}
+
+void
+cvg_schema_catch_up(bool run)
+{
+	if (cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE commands IS NOT NULL", "") == 0)
+		return;
+	cvg_schema_run_missed(run);
 	(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
 						   " SET caught_up = true, commands = '{}', drop_commands = NULL", "");
 }

@@ -28,7 +28,15 @@ extern char *cvg_schema_surplus_command(void);
 /* Has cvg_schema_catch_up() committed? */
 extern bool cvg_schema_is_caught_up(void);
 
-/* After the first snapshot: run the commands that the schema lacks, or record them as not run. */
+/* Was the schema loaded from a member whose replicated commands keep changing it? */
+extern bool cvg_schema_is_moving(void);
+
+/* Run the commands of a snapshot that the schema lacks, or record them as not run. */
+extern void cvg_schema_run_missed(bool run);
+
+/*
+ * After the first snapshot: like cvg_schema_run_missed(), and let newer commands run from now on.
+ */
 extern void cvg_schema_catch_up(bool run);
 
 /* For a session that is restoring a dump of the schema alone. */

@@ -52,9 +52,14 @@ SET ROLE shop;
 DO $$ DECLARE n int = 100; BEGIN
 	WHILE NOT EXISTS (SELECT FROM job_ends) LOOP
 		EXECUTE format('CREATE OR REPLACE VIEW latest AS SELECT %s AS n', n);
-		IF n % 10 = 0 THEN
+		IF n % 20 = 0 THEN
+			DROP TABLE IF EXISTS staging;
+			CREATE TABLE staging (id serial PRIMARY KEY, n int);
+			INSERT INTO staging (n) VALUES (n);
+		END IF;
+		IF n % 4 = 0 THEN
 			EXECUTE format('CREATE TABLE day_%1$s (id int PRIMARY KEY); INSERT INTO day_%1$s VALUES (%1$s)', n);
-			EXECUTE format('DROP TABLE IF EXISTS day_%s', n - 100);
+			EXECUTE format('DROP TABLE IF EXISTS day_%s', n - 40);
 		END IF;
 		n = n + 1;
 		COMMIT;
@@ -69,7 +74,7 @@ $g->count_in('busy');
 $first->sql('SET ROLE shop; INSERT INTO job_ends VALUES (1)');
 unlike($job->(), qr/ERROR/, 'the job has not failed');
 my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
-$g->converged_ok('the new node has the rows of its tables', split /\n/, $first->sql($days));
+$g->converged_ok('the new node has the rows of its tables', 'staging', split /\n/, $first->sql($days));
 is($busy->sql("$days; TABLE latest"), $first->sql("$days; TABLE latest"), 'and the same objects');
 
 $_->pause('early') for $first, $during, $busy;
