@@ -76,7 +76,7 @@ dist:
 	@echo dist/$(EXTENSION)-$(EXTVERSION).zip
 
 demo:
-	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" bash tools/demo.sh
+	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" bash tools/demo$(if $(SHARDS),_shards).sh
 
 bench:
 	@PEER="$(PEER)" bash bench/run.sh $(BENCH)
@@ -106,6 +106,10 @@ bench-growth:
 .PHONY: bench-counts
 bench-counts:
 	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" bash bench/counts.sh
+
+.PHONY: bench-shards
+bench-shards:
+	@bash bench/shards.sh
 
 bench-sizing:
 	@ROWS="$(ROWS)" bash bench/sizing.sh

@@ -18,6 +18,7 @@
  * comes as late as it can, since peers get no later entry until this one has committed.
  */
 static const CvgFinishStep before_commit[] = {
+	cvg_router_before_commit,			/* warns of a level that a router has not applied */
 	cvg_truncated_before_commit,		/* drops the deletes of rows that were put back */
 	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
@@ -71,8 +72,10 @@ static const CvgEndStep at_end[] = {
 	cvg_partitions_at_end,
 	cvg_relcache_at_end,
 	cvg_repack_at_end,
+	cvg_router_at_end,
 	cvg_runner_at_end,
 	cvg_scope_at_end,
+	cvg_shard_guard_at_end,
 	cvg_statement_claims_at_end,
 	cvg_states_at_end,
 	cvg_token_at_end,
@@ -117,6 +120,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_copy_utility,					/* COPY means no column of ours */
 	cvg_uncaptured_utility,				/* warns of writes that stay here */
 	cvg_make_way_utility,				/* for DROP DATABASE and the like */
+	cvg_router_utility,					/* refuses a COPY that a router cannot do right */
 	cvg_statement_utility,				/* waits for what it must see */
 	cvg_dump_utility,					/* labels in dumps */
 	cvg_ids_copy_utility,				/* keeps the defaults of COPY in the id share */
@@ -146,10 +150,17 @@ static const CvgPlannerStep before_planner[] = {
 	NULL
 };
 
+/* When the planner has looked up a relation. */
+static const CvgRelationStep plan_relation[] = {
+	cvg_router_plan_relation,			/* limits the scan of a shard to its buckets */
+	NULL
+};
+
 /* Around the four phases of the executor.  As above, the first step sees the end last. */
 static const CvgExecutorStep executor_start[] = {
 	cvg_group_executor_start,			/* picks up settings, first so that all see them */
 	cvg_statement_claims_executor_start,	/* claims the table of a migration tool */
+	cvg_router_executor_start,			/* refuses what a router cannot do right */
 	cvg_stamp_executor_start,			/* afterwards, has the plan stamp and capture rows */
 	cvg_levels_executor_start,			/* waits for what the statement must see */
 	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
@@ -231,8 +242,8 @@ cvg_steps_install(bool preloaded)
 		executor_start, executor_run, executor_finish, executor_end
 	};
 	static const CvgHookSteps hooks = {
-		replace_query, examine_query, before_planner, object_access, watches_function,
-		function_call, shmem_request, shmem_startup
+		replace_query, examine_query, before_planner, plan_relation, object_access,
+		watches_function, function_call, shmem_request, shmem_startup
 	};
 
 	/* caches follow transactions even where nothing is replicated */

@@ -18,6 +18,7 @@
 /* Register our callbacks and hooks; only the few that the types need, unless we are preloaded. */
 extern void cvg_steps_install(bool preloaded);
 
+extern void cvg_router_before_commit(void);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_repack_before_commit(void);
@@ -55,8 +56,10 @@ extern void cvg_migration_at_end(CvgXactEnd end);
 extern void cvg_partitions_at_end(CvgXactEnd end);
 extern void cvg_relcache_at_end(CvgXactEnd end);
 extern void cvg_repack_at_end(CvgXactEnd end);
+extern void cvg_router_at_end(CvgXactEnd end);
 extern void cvg_runner_at_end(CvgXactEnd end);
 extern void cvg_scope_at_end(CvgXactEnd end);
+extern void cvg_shard_guard_at_end(CvgXactEnd end);
 extern void cvg_statement_claims_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
@@ -93,6 +96,7 @@ extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_uncaptured_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
+extern void cvg_router_utility(CvgUtility *u);
 extern void cvg_statement_utility(CvgUtility *u);
 extern void cvg_dump_utility(CvgUtility *u);
 extern void cvg_ids_copy_utility(CvgUtility *u);
@@ -108,8 +112,11 @@ extern void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
 extern Query *cvg_ids_planner(Query *parse);
 extern Query *cvg_copied_values_planner(Query *parse);
 
+extern void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel);
+
 extern void cvg_group_executor_start(CvgExecution *e);
 extern void cvg_statement_claims_executor_start(CvgExecution *e);
+extern void cvg_router_executor_start(CvgExecution *e);
 extern void cvg_stamp_executor_start(CvgExecution *e);
 extern void cvg_levels_executor_start(CvgExecution *e);
 extern void cvg_own_statements_executor_start(CvgExecution *e);

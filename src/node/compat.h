@@ -188,13 +188,18 @@ cvg_find_option(const char *name)
  *
  * The planner is told of EXPLAIN, and hooks must not change what a query's id is made of.
  * cvg_table_beginscan() scans all rows.  cvg_heap_delete() waits for other writers, and
- * cvg_heap_try_delete() does not.  The timer of a whole query has another name.
+ * cvg_heap_try_delete() does not.  The timer of a whole query has another name, and so has the
+ * planner's hook for a relation.
  */
 #if PG_VERSION_NUM >= 190000
 #include "commands/sequence_xlog.h"	/* was in commands/sequence.h */
 #define CVG_PLANNER_PARAM					, struct ExplainState *es
 #define CVG_PLANNER_ARG						, es
 #define CVG_JUMBLE							const JumbleState
+#define CVG_RELATION_INFO_PARAMS			RelOptInfo *rel, RangeTblEntry *rte
+#define CVG_RELATION_INFO_ARGS				rel, rte
+#define get_relation_info_hook				build_simple_rel_hook
+#define get_relation_info_hook_type			build_simple_rel_hook_type
 #define cvg_query_timer(query)				((query)->query_instr)
 #define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL, SO_NONE)
 #define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, 0, InvalidSnapshot, true, out)
@@ -203,6 +208,8 @@ cvg_find_option(const char *name)
 #define CVG_PLANNER_PARAM
 #define CVG_PLANNER_ARG
 #define CVG_JUMBLE							JumbleState
+#define CVG_RELATION_INFO_PARAMS			Oid relid, bool inherits, RelOptInfo *rel
+#define CVG_RELATION_INFO_ARGS				relid, inherits, rel
 #define cvg_query_timer(query)				((query)->totaltime)
 #define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL)
 #define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, InvalidSnapshot, true, out, false)

@@ -73,7 +73,12 @@ CREATE VIEW converge.judged_tables AS
     WHERE c.relkind IN ('r', 'p') AND c.relpersistence = 'p' AND NOT c.relispartition
         AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge')
         AND NOT EXISTS (SELECT FROM pg_depend d
-            WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e');
+            WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e')
+        -- the routers of shards
+        AND NOT EXISTS (SELECT FROM pg_partitioned_table p
+            JOIN pg_opclass o ON o.oid = p.partclass[0] AND o.opcname ~ '^shard_'
+            JOIN pg_namespace s ON s.oid = o.opcnamespace AND s.nspname = 'converge'
+            WHERE p.partrelid = c.oid);
 COMMENT ON VIEW converge.judged_tables IS 'internal: tables that are or could be replicated';
 
 CREATE VIEW converge.refused_tables AS

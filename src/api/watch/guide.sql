@@ -103,6 +103,9 @@ CREATE VIEW converge.help AS
         UNION ALL SELECT 10, 'feeds',
             '{publish,capture_subscriptions,make_subscribed_copy,subscribed_copies}'
         UNION ALL SELECT 11, 'rows', '{writer,changed_at,clock,describe,birth}'
+        UNION ALL SELECT 12, 'shards',
+            '{add_shard,remove_shard,shard_table,unshard_table,create_router,shards,sharded_tables,'
+            'shard_of,bucket_of,lock_shard_key,rebalance_shards,move_buckets,finish_move}'
     ),
     objects AS (
         SELECT p.proname AS name,

@@ -9,6 +9,8 @@
 
 #include "miscadmin.h"
 #include "node/backend/hooks.h"
+#include "optimizer/pathnode.h"
+#include "optimizer/plancat.h"
 #include "optimizer/planner.h"
 #include "parser/analyze.h"
 #include "storage/ipc.h"
@@ -18,6 +20,7 @@ static const CvgHookSteps *steps = NULL;
 /* The hooks of other extensions, or NULL. */
 static post_parse_analyze_hook_type next_analyze;
 static planner_hook_type next_planner;
+static get_relation_info_hook_type next_relation_info;
 static object_access_hook_type next_object_access;
 static needs_fmgr_hook_type next_needs_fmgr;
 static fmgr_hook_type next_fmgr;
@@ -43,6 +46,15 @@ plan_query(Query *query, const char *text, int options, ParamListInfo params CVG
 	for (const CvgPlannerStep *step = steps->planner; *step != NULL; step++)
 		query = (*step) (query);
 	return next(query, text, options, params CVG_PLANNER_ARG);
+}
+
+static void
+plan_relation(PlannerInfo *root, CVG_RELATION_INFO_PARAMS)
+{
+	if (next_relation_info != NULL)
+		next_relation_info(root, CVG_RELATION_INFO_ARGS);
+	for (const CvgRelationStep *step = steps->plan_relation; *step != NULL; step++)
+		(*step) (root, rel);
 }
 
 static void
@@ -103,6 +115,8 @@ cvg_hooks_init(const CvgHookSteps *all_steps)
 	post_parse_analyze_hook = post_parse_analyze;
 	next_planner = planner_hook;
 	planner_hook = plan_query;
+	next_relation_info = get_relation_info_hook;
+	get_relation_info_hook = plan_relation;
 	next_object_access = object_access_hook;
 	object_access_hook = object_access;
 	next_needs_fmgr = needs_fmgr_hook;

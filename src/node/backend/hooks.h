@@ -16,10 +16,12 @@
 
 #include "catalog/objectaccess.h"
 #include "fmgr.h"
+#include "nodes/pathnodes.h"
 #include "parser/parse_node.h"
 
 typedef void (*CvgAnalysisStep) (ParseState *pstate, Query *query);
 typedef Query *(*CvgPlannerStep) (Query *query);
+typedef void (*CvgRelationStep) (PlannerInfo *root, RelOptInfo *rel);
 typedef void (*CvgShmemStep) (void);
 
 /* Each list ends with NULL. */
@@ -31,6 +33,9 @@ typedef struct CvgHookSteps
 
 	/* Before other extensions and the planner.  Each step returns the query to go on with. */
 	const CvgPlannerStep *planner;
+
+	/* The planner has looked up a relation, and has not yet given it its conditions. */
+	const CvgRelationStep *plan_relation;
 
 	const object_access_hook_type *object_access;
 

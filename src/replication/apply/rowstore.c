@@ -73,7 +73,7 @@ filter_triggers(CvgTarget *target)
 			!TRIGGER_FOR_ROW(trigger->tgtype) ||
 			strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 || strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
 			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == get_namespace_oid(CVG_SCHEMA, true) &&
-			 strcmp(trigger->tgname, "invalidate") != 0))
+			 strcmp(trigger->tgname, "invalidate") != 0 && strcmp(trigger->tgname, "!converge_shard_changes") != 0))
 		{
 			trigger->tgenabled = TRIGGER_DISABLED;
 			continue;

@@ -1,0 +1,244 @@
+/*-------------------------------------------------------------------------
+ *
+ * guard.c
+ *	  The triggers of a sharded table: they refuse rows of other shards, and record changes for a
+ *	  move.
+ *
+ * A transaction that writes a row first takes a shared lock on the row's bucket, and then looks
+ * into the newest map.  A move first commits its pause, and then waits for those who hold such a
+ * lock.  So each writer either sees the pause, or has ended before the move reads the last changes.
+ * Nobody takes the lock exclusively, so it never makes a writer wait.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/pg_type.h"
+#include "node/backend/errors.h"
+#include "node/backend/scope.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/sql.h"
+#include "replication/capture/capture.h"
+#include "shards/guard.h"
+#include "shards/map.h"
+#include "steps.h"
+#include "storage/lmgr.h"
+#include "storage/table/relcache.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgrprotos.h"
+#include "utils/guc.h"
+#include "utils/lsyscache.h"
+
+/* The last field of a bucket's advisory lock.  SQL can take only locks that have 1 or 2 there. */
+#define BUCKET_LOCK_CLASS	0x6376
+
+/* The application_name of the sessions that move rows; nodes.sql sets it. */
+#define MOVER_NAME			"pg_converge shards"
+
+/* What this transaction has done so far. */
+static bool has_locks = false;
+static bool has_read_moving = false;
+static CvgShardMap moving_map;		/* valid if has_read_moving, except for its names */
+
+/* Has this transaction written to a sharded table of this node, or locked one of its keys? */
+bool
+cvg_shard_guard_has_locks(void)
+{
+	return has_locks;
+}
+
+/* Forget what the transaction has done. */
+void
+cvg_shard_guard_at_end(CvgXactEnd end)
+{
+	has_locks = has_read_moving = false;
+}
+
+/*
+ * Lock a bucket until the end of the transaction, and raise error 40001 unless this node may write
+ * to it.  The error releases the lock, so a transaction that holds it has passed the test before.
+ * Such a transaction may finish during a pause.
+ */
+static void
+lock_bucket(int bucket)
+{
+	LOCKTAG		tag;
+	CvgShardMap map;
+
+	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, 0, bucket, BUCKET_LOCK_CLASS);
+	has_locks = true;
+	if (LockAcquire(&tag, ShareLock, false, false) != LOCKACQUIRE_OK)
+		return;
+	cvg_shard_map_read(InvalidSnapshot, &map);
+	if (map.paused && map.moving[bucket])
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("bucket %d is being moved to another shard", bucket),
+				 errhint("Retry the transaction. If this lasts, see converge.check().")));
+	cvg_shard_require_owner(&map, bucket);
+}
+
+/* SQL: make sure that this group owns a key, and keeps it until the transaction ends. */
+CVG_FUNCTION(lock_shard_key)
+{
+	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
+											  get_fn_expr_argtype(fcinfo->flinfo, 0));
+	CvgShardMap map;
+
+	cvg_shard_map_await(bucket, !has_locks && !TransactionIdIsValid(GetTopTransactionIdIfAny()),
+						&map);
+	lock_bucket(bucket);
+	PG_RETURN_VOID();
+}
+
+/* SQL: wait for the transactions that hold the lock of a bucket now, within lock_timeout. */
+CVG_FUNCTION(await_bucket_writers)
+{
+	LOCKTAG		tag;
+
+	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, 0, PG_GETARG_INT32(0), BUCKET_LOCK_CLASS);
+	WaitForLockers(tag, ExclusiveLock, false);
+	PG_RETURN_VOID();
+}
+
+/* Return the bytes of a row's shard key, and its bucket in *bucket. */
+static CvgSlice
+row_shard_key(Relation rel, TupleTableSlot *row, int *bucket)
+{
+	const Trigger *trigger = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_SHARD_KEY);
+	bool		isnull;
+	Datum		key;
+	Oid			type;
+
+	if (trigger == NULL || trigger->tgnattr != 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has no shard key", RelationGetRelationName(rel)),
+				 errhint("Call converge.shard_table() or converge.unshard_table().")));
+	key = slot_getattr(row, trigger->tgattr[0], &isnull);
+	if (isnull)
+		ereport(ERROR,
+				(errcode(ERRCODE_NOT_NULL_VIOLATION),
+				 errmsg("shard key of table \"%s\" must not be null",
+						RelationGetRelationName(rel))));
+	type = TupleDescAttr(rel->rd_att, trigger->tgattr[0] - 1)->atttypid;
+	*bucket = cvg_shard_key_bucket(key, type);
+	return cvg_shard_key_bytes(key, type);
+}
+
+/* Refuse to truncate a table while it may have rows that belong to another shard. */
+static void
+check_truncate(Relation rel)
+{
+	CvgShardMap map;
+
+	cvg_shard_map_read(InvalidSnapshot, &map);
+	if (memchr(map.moving, true, sizeof(map.moving)) != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("cannot truncate table \"%s\" while buckets are being moved",
+						RelationGetRelationName(rel))));
+}
+
+/* Trigger: refuse a write to a row that another shard owns, and a change of the shard key. */
+CVG_FUNCTION(guard_shard)
+{
+	TriggerData *event = (TriggerData *) fcinfo->context;
+	CvgSlice	key;
+	int			bucket;
+
+	if (!CALLED_AS_TRIGGER(fcinfo))
+		cvg_report_not_trigger("guard_shard");
+	if (cvg_is_applying() || (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
+							  strcmp(application_name, MOVER_NAME) == 0))
+		return PointerGetDatum(NULL);
+	if (!TRIGGER_FIRED_FOR_ROW(event->tg_event))
+	{
+		check_truncate(event->tg_relation);
+		return PointerGetDatum(NULL);
+	}
+	key = row_shard_key(event->tg_relation, event->tg_trigslot, &bucket);
+	if (TRIGGER_FIRED_BY_UPDATE(event->tg_event) &&
+		!cvg_slice_eq(key, row_shard_key(event->tg_relation, event->tg_newslot, &bucket)))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot change the shard key of a row of table \"%s\"",
+						RelationGetRelationName(event->tg_relation)),
+				 errhint("Insert a row with the new key, and delete the old one.")));
+	lock_bucket(bucket);
+	return PointerGetDatum(NULL);
+}
+
+/* Return the key that identifies a row, as a jsonb object with the text of each key column. */
+static Datum
+row_identity(const CvgRel *info, TupleTableSlot *row)
+{
+	Datum		texts[2 * CVG_MAX_KEY_COLUMNS];
+	int			n = 0;
+	int			nestlevel = cvg_codec_enter();
+
+	for (int i = 0; i < info->desc->nkeys; i++)
+	{
+		AttrNumber	attnum = info->columns[info->desc->keycols[i]].attnum;
+		Form_pg_attribute column = TupleDescAttr(row->tts_tupleDescriptor, attnum - 1);
+		Oid			output;
+		bool		is_varlena;
+		bool		isnull;
+
+		getTypeOutputInfo(column->atttypid, &output, &is_varlena);
+		texts[n++] = CStringGetTextDatum(NameStr(column->attname));
+		texts[n++] = CStringGetTextDatum(
+			OidOutputFunctionCall(output, slot_getattr(row, attnum, &isnull)));
+	}
+	cvg_codec_leave(nestlevel);
+	return DirectFunctionCall1(
+		jsonb_object, PointerGetDatum(construct_array(texts, n, TEXTOID, -1, false, TYPALIGN_INT)));
+}
+
+/* Add a row's key to converge_shards.changes, if the row is in a moving bucket. */
+static void
+record_change(Relation rel, TupleTableSlot *row)
+{
+	const CvgRel *info = cvg_rel(rel);
+	Relation	changes;
+	TupleTableSlot *change;
+	int			bucket;
+
+	(void) row_shard_key(rel, row, &bucket);
+	if (!moving_map.moving[bucket] || info == NULL || info->desc->nkeys == 0)
+		return;
+	changes = cvg_shard_table_open("changes", OIDOID, JSONBOID, RowExclusiveLock);
+	if (changes == NULL)
+		return;					/* the move fails when it looks for that table */
+	change = ExecStoreAllNullTuple(table_slot_create(changes, NULL));
+	change->tts_values[0] = ObjectIdGetDatum(info->rootid);
+	change->tts_values[1] = row_identity(info, row);
+	change->tts_isnull[0] = change->tts_isnull[1] = false;
+	simple_table_tuple_insert(changes, change);
+	ExecDropSingleTupleTableSlot(change);
+	table_close(changes, NoLock);
+}
+
+/*
+ * Trigger: record which rows of the moving buckets have changed, by a local write or by apply.
+ *
+ * A move enables this trigger after it has stored its map, and needs a lock on the table for that.
+ * So the map that a transaction reads on its first call here is new enough until it ends.
+ */
+CVG_FUNCTION(record_shard_change)
+{
+	TriggerData *event = (TriggerData *) fcinfo->context;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_FOR_ROW(event->tg_event))
+		cvg_report_not_trigger("record_shard_change");
+	if (!has_read_moving)
+		cvg_shard_map_read(InvalidSnapshot, &moving_map);
+	has_read_moving = true;
+	record_change(event->tg_relation, event->tg_trigslot);
+	if (TRIGGER_FIRED_BY_UPDATE(event->tg_event))
+		record_change(event->tg_relation, event->tg_newslot);
+	return PointerGetDatum(NULL);
+}

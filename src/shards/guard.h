@@ -1,0 +1,19 @@
+/*-------------------------------------------------------------------------
+ *
+ * guard.h
+ *	  The triggers of a sharded table.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SHARDS_GUARD_H
+#define CVG_SHARDS_GUARD_H
+
+#include "node/compat.h"
+
+/* The trigger that makes a table a sharded one.  Its UPDATE OF clause names the shard key. */
+#define CVG_TRIGGER_SHARD_KEY	"!converge_shard_key"
+
+/* Has this transaction written to a sharded table of this node, or locked one of its keys? */
+extern bool cvg_shard_guard_has_locks(void);
+
+#endif							/* CVG_SHARDS_GUARD_H */

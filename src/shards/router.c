@@ -1,0 +1,435 @@
+/*-------------------------------------------------------------------------
+ *
+ * router.c
+ *	  Sending statements to the shards that own their rows.
+ *
+ * A router is a table that is partitioned by hash, with a foreign partition for each shard.  Its
+ * hash function returns the number of the shard that owns a key, so the server routes rows and
+ * prunes partitions by the shard map, and a move needs no DDL.  A function that is not immutable
+ * does no harm there, because a router stores no rows.  A transaction keeps the map that it has
+ * read first.
+ *
+ * That map may be outdated, and a shard may have rows that it does not own, while they are moved.
+ * So each scan tells its shard which buckets it wants.  The shard returns only their rows, and
+ * raises an error unless it owns them all.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/parallel.h"
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/partition.h"
+#include "catalog/pg_opclass.h"
+#include "catalog/pg_partitioned_table.h"
+#include "catalog/pg_type.h"
+#include "common/hashfn.h"
+#include "node/backend/errors.h"
+#include "node/backend/varlena.h"
+#include "node/catalog/meta.h"
+#include "node/guc.h"
+#include "nodes/makefuncs.h"
+#include "nodes/nodeFuncs.h"
+#include "optimizer/pathnode.h"
+#include "parser/parse_func.h"
+#include "partitioning/partbounds.h"
+#include "partitioning/partdesc.h"
+#include "shards/guard.h"
+#include "shards/map.h"
+#include "steps.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/plancache.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+/* How the names of the operator classes of routers begin. */
+#define OPCLASS_PREFIX	"shard_"
+
+/* The owner of each bucket in this transaction if has_routed, and else in the last that routed. */
+static uint8 routed_owner[CVG_BUCKETS];
+static bool has_routed = false;
+
+/* Has this transaction written or locked rows through a router? */
+static bool has_remote_locks = false;
+
+/* Forget what the transaction has done. */
+void
+cvg_router_at_end(CvgXactEnd end)
+{
+	has_routed = has_remote_locks = false;
+}
+
+/* Does this transaction hold no locks on rows or buckets, here or in a shard? */
+static bool
+may_wait_for_move(void)
+{
+	return !has_routed && !cvg_shard_guard_has_locks() &&
+		!TransactionIdIsValid(GetTopTransactionIdIfAny());
+}
+
+/*
+ * Fill routed_owner, unless this transaction has done so.  Returns true if buckets have moved since
+ * the session last did that, in which case its cached plans are invalidated.
+ */
+static bool
+begin_routing(int bucket)
+{
+	CvgShardMap map;
+	bool		have_moved;
+
+	if (has_routed)
+		return false;
+	cvg_shard_map_await(bucket, may_wait_for_move(), &map);
+	have_moved = routed_owner[0] != 0 && memcmp(routed_owner, map.owner, CVG_BUCKETS) != 0;
+	memcpy(routed_owner, map.owner, CVG_BUCKETS);
+	has_routed = true;
+	if (have_moved)
+		ResetPlanCache();
+	return have_moved;
+}
+
+/* SQL: the hash function of a router.  The server makes the number of the key's shard of it. */
+CVG_FUNCTION(route_key)
+{
+	Oid		   *types = fcinfo->flinfo->fn_extra;
+	int			ntypes;
+	int			bucket;
+
+	if (types == NULL)
+	{
+		MemoryContext old = MemoryContextSwitchTo(fcinfo->flinfo->fn_mcxt);
+
+		(void) get_func_signature(fcinfo->flinfo->fn_oid, &types, &ntypes);
+		fcinfo->flinfo->fn_extra = types;
+		MemoryContextSwitchTo(old);
+	}
+	bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0), types[0]);
+	(void) begin_routing(bucket);
+	PG_RETURN_UINT64(routed_owner[bucket] - hash_combine64(0, 0));
+}
+
+/* SQL: return the name of the shard that owns a key.  The map is read once for each query. */
+CVG_FUNCTION(shard_of)
+{
+	CvgShardMap *map = fcinfo->flinfo->fn_extra;
+	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
+											  get_fn_expr_argtype(fcinfo->flinfo, 0));
+
+	if (map == NULL)
+	{
+		MemoryContext old = MemoryContextSwitchTo(fcinfo->flinfo->fn_mcxt);
+
+		map = palloc_object(CvgShardMap);
+		cvg_shard_map_await(bucket, may_wait_for_move(), map);
+		fcinfo->flinfo->fn_extra = map;
+		MemoryContextSwitchTo(old);
+	}
+	PG_RETURN_TEXT_P(cstring_to_text(cvg_shard_owner_name(map, bucket)));
+}
+
+/* ----------------------------------------------------------------
+ *		Scans.  A set of buckets is a bytea with a bit for each.
+ * ----------------------------------------------------------------
+ */
+
+/* Is a bucket in a set? */
+static bool
+set_has_bucket(CvgSlice set, int bucket)
+{
+	return bucket / 8 < set.len && (set.data[bucket / 8] >> bucket % 8 & 1) != 0;
+}
+
+/* SQL: is the bucket of a key in a set? */
+CVG_FUNCTION(is_in_buckets)
+{
+	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
+											  get_fn_expr_argtype(fcinfo->flinfo, 0));
+
+	PG_RETURN_BOOL(set_has_bucket(cvg_datum_slice(PG_GETARG_DATUM(1)), bucket));
+}
+
+/*
+ * SQL: return true if this group owns a set of buckets, and else raise error 40001.  The map is
+ * read with the statement's snapshot, which shows all rows of the buckets that this map gives us.
+ */
+CVG_FUNCTION(require_buckets)
+{
+	CvgSlice	set = cvg_datum_slice(PG_GETARG_DATUM(0));
+	CvgShardMap map;
+
+	cvg_shard_map_read(GetActiveSnapshot(), &map);
+	for (int bucket = 0; bucket < CVG_BUCKETS; bucket++)
+	{
+		if (set_has_bucket(set, bucket))
+			cvg_shard_require_owner(&map, bucket);
+	}
+	PG_RETURN_BOOL(true);
+}
+
+/* Is a relation a router?  It need not be locked. */
+static bool
+is_router(Oid relid)
+{
+	HeapTuple	tuple = SearchSysCache1(PARTRELID, ObjectIdGetDatum(relid));
+	Form_pg_opclass opclass;
+	Datum		classes;
+	Oid			first_class;
+	bool		isnull;
+	bool		result;
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	classes = SysCacheGetAttr(PARTRELID, tuple, Anum_pg_partitioned_table_partclass, &isnull);
+	first_class = ((oidvector *) DatumGetPointer(classes))->values[0];
+	ReleaseSysCache(tuple);
+	tuple = SearchSysCache1(CLAOID, ObjectIdGetDatum(first_class));
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	opclass = (Form_pg_opclass) GETSTRUCT(tuple);
+	result = strncmp(NameStr(opclass->opcname), OPCLASS_PREFIX, strlen(OPCLASS_PREFIX)) == 0 &&
+		opclass->opcnamespace == get_namespace_oid(CVG_SCHEMA, true);
+	ReleaseSysCache(tuple);
+	return result;
+}
+
+/* Return the number of the shard that a partition of a router stands for: its remainder. */
+static int
+partition_shard(Oid relid)
+{
+	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
+	Datum		bound;
+	bool		isnull;
+	int			shard;
+
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for relation %u", relid);
+	bound = SysCacheGetAttr(RELOID, tuple, Anum_pg_class_relpartbound, &isnull);
+	shard = isnull ? 0 :
+		castNode(PartitionBoundSpec, stringToNode(TextDatumGetCString(bound)))->remainder;
+	ReleaseSysCache(tuple);
+	return shard;
+}
+
+/* Return the bucket of a condition "key = constant" on a router, or else CVG_ANY_BUCKET. */
+static int
+only_bucket(const RelOptInfo *router)
+{
+	foreach_node(RestrictInfo, condition, router->baserestrictinfo)
+	{
+		OpExpr	   *op = (OpExpr *) condition->clause;
+
+		if (!is_opclause(op) || !op_in_opfamily(op->opno, router->part_scheme->partopfamily[0]) ||
+			op->inputcollid != router->part_scheme->partcollation[0])
+			continue;
+		for (int side = 0; side < 2; side++)
+		{
+			Node	   *column = strip_implicit_coercions(list_nth(op->args, side));
+			Const	   *value = list_nth(op->args, 1 - side);
+
+			if (equal(column, linitial(router->partexprs[0])) && IsA(value, Const) &&
+				!value->constisnull)
+				return cvg_shard_key_bucket(value->constvalue, value->consttype);
+		}
+	}
+	return CVG_ANY_BUCKET;
+}
+
+/* Return a call of one of our boolean functions. */
+static Expr *
+make_condition(const char *name, List *args)
+{
+	Oid			function = LookupFuncName(cvg_name_list(name), -1, NULL, false);
+
+	return (Expr *) makeFuncExpr(function, BOOLOID, args, InvalidOid, InvalidOid,
+								 COERCE_EXPLICIT_CALL);
+}
+
+/* Return the conditions for a scan of one shard of a router, whose key column is given. */
+static List *
+shard_conditions(const RelOptInfo *router, int shard, Node *key)
+{
+	int			wanted = only_bucket(router);
+	uint8		bits[CVG_BUCKETS / 8] = {0};
+	bool		is_empty = true;
+	Const	   *set;
+
+	(void) begin_routing(wanted);
+	for (int bucket = 0; bucket < CVG_BUCKETS; bucket++)
+	{
+		if (routed_owner[bucket] != shard || (wanted != CVG_ANY_BUCKET && bucket != wanted))
+			continue;
+		bits[bucket / 8] |= 1 << bucket % 8;
+		is_empty = false;
+	}
+	if (is_empty)
+		return list_make1(makeBoolConst(false, false));
+	set = makeConst(BYTEAOID, -1, InvalidOid, -1, cvg_varlena_copy(cvg_slice(bits, sizeof(bits))),
+					false, false);
+	return list_make2(make_condition("converge.require_buckets", list_make1(set)),
+					  make_condition("converge.is_in_buckets", list_make2(key, set)));
+}
+
+/*
+ * If the planner is about to scan a partition of a router, limit the scan to the buckets of that
+ * shard.  The planner takes conditions for a single partition only as security quals, and does not
+ * evaluate them, so postgres_fdw sends them to the shard.
+ */
+void
+cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel)
+{
+	RangeTblEntry *rte = root->simple_rte_array[rel->relid];
+	AppendRelInfo *link;
+	RelOptInfo *router;
+	Node	   *key;
+
+	if (rel->reloptkind != RELOPT_OTHER_MEMBER_REL || rte->relkind != RELKIND_FOREIGN_TABLE)
+		return;
+	link = root->append_rel_array[rel->relid];
+	router = find_base_rel(root, link->parent_relid);
+	if (router->part_scheme == NULL || !is_router(link->parent_reloid) ||
+		!IsA(linitial(router->partexprs[0]), Var))
+		return;
+	key = list_nth(link->translated_vars, linitial_node(Var, router->partexprs[0])->varattno - 1);
+	rte->securityQuals = list_make1(shard_conditions(router, partition_shard(rte->relid),
+													 copyObject(key)));
+	root->qual_security_level = Max(root->qual_security_level, 1);
+
+	/* a cached plan is made again after any commit, which may have been that of a new map */
+	root->glob->transientPlan = true;
+}
+
+/* ----------------------------------------------------------------
+ *		What is refused
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Refuse the consistency levels that a shard cannot give through postgres_fdw, which takes its
+ * snapshot there before it sends anything of ours, and drops the warning for a missed level.
+ */
+static void
+check_levels(bool writes)
+{
+	const char *setting = cvg_read_level > CVG_LEVEL_ONE ? "converge.read_consistency" :
+		cvg_guarantees != 0 ? "converge.session_guarantees" :
+		cvg_max_staleness_ms >= 0 ? "converge.max_staleness" :
+		writes && cvg_write_level > CVG_LEVEL_ONE ? "converge.write_consistency" : NULL;
+
+	if (setting != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot apply %s through the router", setting),
+				 errhint("Connect to the shard that converge.shard_of() returns, or turn the "
+						 "setting off for this transaction.")));
+}
+
+/* Warn if the session has asked for a level after it wrote through a router. */
+void
+cvg_router_before_commit(void)
+{
+	/* postgres_fdw has committed by now, so an error would mislead */
+	if (has_remote_locks && cvg_write_level > CVG_LEVEL_ONE)
+		ereport(WARNING,
+				(errcode(CVG_ERRCODE_NOT_REACHED),
+				 errmsg("commit did not wait for consistency level \"%s\"",
+						cvg_level_name(cvg_write_level)),
+				 errdetail("The level was set after a write through the router, where it cannot "
+						   "be applied.")));
+}
+
+/* Raise the error for a transaction whose two sessions could wait for each other for ever. */
+pg_noreturn static void
+report_both_ways(void)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+			 errmsg("cannot write to sharded tables both directly and through the router in one "
+					"transaction"),
+			 errdetail("The router uses another session, so the transaction could block itself.")));
+}
+
+/* Raise an error if a shard that owns buckets has no partition in a router. */
+static void
+check_partitions(Oid relid)
+{
+	Relation	router = relation_open(relid, AccessShareLock);
+	PartitionBoundInfo bounds = RelationGetPartitionDesc(router, true)->boundinfo;
+
+	Assert(has_routed);
+	for (int bucket = 0; bucket < CVG_BUCKETS; bucket++)
+	{
+		if (bounds == NULL || bounds->nindexes != CVG_BUCKETS ||
+			bounds->indexes[routed_owner[bucket]] < 0)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("router \"%s\" does not know all shards",
+							RelationGetRelationName(router)),
+					 errhint("Call converge.create_router() on this node.")));
+	}
+	relation_close(router, NoLock);
+}
+
+/* Does a table have a shard key? */
+static bool
+is_sharded(Oid relid)
+{
+	return OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_SHARD_KEY, true));
+}
+
+/* Check a statement that uses a relation, if that is a router, its partition or a sharded table. */
+static void
+check_relation(Oid relid, char relkind, bool locks_rows, bool scans_partitions)
+{
+	if (relkind == RELKIND_FOREIGN_TABLE && get_rel_relispartition(relid))
+		relid = get_partition_parent(relid, true);
+	if (relkind == RELKIND_RELATION || !is_router(relid))
+	{
+		if (locks_rows && has_remote_locks && is_sharded(relid))
+			report_both_ways();
+		return;
+	}
+	check_levels(locks_rows);
+	if (locks_rows && cvg_shard_guard_has_locks())
+		report_both_ways();
+
+	/* a cached plan has the buckets of its own time, but would be pruned by those of now */
+	if (begin_routing(CVG_ANY_BUCKET) && scans_partitions)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("buckets were moved since the statement was planned"),
+				 errhint("Retry the transaction.")));
+	check_partitions(relid);
+	has_remote_locks |= locks_rows;
+}
+
+/* Check the routers and the sharded tables of a statement before it runs. */
+void
+cvg_router_executor_start(CvgExecution *e)
+{
+	bool		runs = (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !IsParallelWorker();
+
+	foreach_node(RangeTblEntry, rte, runs ? e->query->plannedstmt->rtable : NIL)
+	{
+		if (rte->rtekind == RTE_RELATION)
+			check_relation(rte->relid, rte->relkind, rte->rellockmode > AccessShareLock, rte->inh);
+	}
+	cvg_executor_go_on(e);
+}
+
+/* Check the target of COPY FROM, which does not start the executor. */
+void
+cvg_router_utility(CvgUtility *u)
+{
+	CopyStmt   *copy = (CopyStmt *) u->statement->utilityStmt;
+
+	if (IsA(copy, CopyStmt) && copy->is_from)
+	{
+		Oid			relid = RangeVarGetRelid(copy->relation, RowExclusiveLock, true);
+
+		if (OidIsValid(relid))
+			check_relation(relid, get_rel_relkind(relid), true, false);
+	}
+	cvg_utility_go_on(u);
+}
