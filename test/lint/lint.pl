@@ -413,7 +413,7 @@ for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.
 	my $sql = slurp($path);
 	my $pinned = $sql =~ /^SET LOCAL search_path = pg_catalog, pg_temp;$/m;
 	$sql =~ s/--[^\n]*|\/\*.*?\*\///gs;
-	while ($sql =~ /(CREATE (?:OR REPLACE )?VIEW\b.*?;|CREATE TABLE\b.*?;|\bLANGUAGE sql\b.*?;|^(?:SELECT|INSERT|UPDATE|DELETE)\b.*?;)/gms)
+	while ($sql =~ /(CREATE (?:OR REPLACE )?VIEW\b.*?;|(?<!')CREATE TABLE\b.*?;|\bLANGUAGE sql\b.*?;|^(?:SELECT|INSERT|UPDATE|DELETE)\b.*?;)/gms)
 	{
 		my $statement = $1;
 		next if $pinned && $statement =~ /^CREATE VIEW|^LANGUAGE sql[^\$]*SET search_path TO pg_catalog/;
