@@ -138,7 +138,7 @@ report_damaged(const char *table)
 			 errmsg("table \"%s.%s\" is not as pg_converge has made it", CVG_SHARD_SCHEMA, table)));
 }
 
-/* Open a table of CVG_SHARD_SCHEMA that begins with columns of these types; NULL if it is absent. */
+/* Open a table of CVG_SHARD_SCHEMA whose first columns have these types, or return NULL. */
 Relation
 cvg_shard_table_open(const char *name, Oid type1, Oid type2, LOCKMODE mode)
 {

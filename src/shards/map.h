@@ -51,7 +51,7 @@ extern char *cvg_shard_owner_name(const CvgShardMap *map, int bucket);
 /* Raise error 40001 unless this node's group owns the bucket. */
 extern void cvg_shard_require_owner(const CvgShardMap *map, int bucket);
 
-/* Open a table of CVG_SHARD_SCHEMA that begins with columns of these types; NULL if it is absent. */
+/* Open a table of CVG_SHARD_SCHEMA whose first columns have these types, or return NULL. */
 extern Relation cvg_shard_table_open(const char *name, Oid type1, Oid type2, LOCKMODE mode);
 
 #endif							/* CVG_SHARDS_MAP_H */

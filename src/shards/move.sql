@@ -22,7 +22,8 @@ BEGIN
             MESSAGE = format('shards "%s" and "%s" have different encodings', pair.one, pair.other);
     ELSIF FOUND THEN
         RAISE object_not_in_prerequisite_state USING
-            MESSAGE = format('shards "%s" and "%s" can generate the same ids', pair.one, pair.other),
+            MESSAGE = format('shards "%s" and "%s" can generate the same ids', pair.one,
+                pair.other),
             HINT = 'All groups need the same number of id shares, and ranges of them that do not '
                 || 'overlap; see converge.set_id_share_range().';
     END IF;
@@ -109,9 +110,10 @@ END $$;
 COMMENT ON FUNCTION converge.shard_record_changes(text, bool) IS
     'internal: start or stop recording which moving rows change on a node';
 
--- A batch has up to 2,000 values, and about 4 MB if the values before it are any guide.
-CREATE FUNCTION converge.shard_pipe(reader text, query text, writer text, before_batch text,
-    after_batch text, everywhere bool) RETURNS int8
+-- The batch goes between the parts of the command.  It has up to 2,000 values, and about 4 MB if
+-- the values before it are any guide.
+CREATE FUNCTION converge.shard_pipe(reader text, query text, writer text, command text[],
+    everywhere bool) RETURNS int8
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -122,8 +124,8 @@ DECLARE
     total int8 := 0;
 BEGIN
     WHILE batch <> '{}' LOOP
-        PERFORM converge.shard_write(writer, concat('SET LOCAL session_replication_role = replica; ',
-            before_batch, quote_literal(batch), after_batch), everywhere);
+        PERFORM converge.shard_write(writer, 'SET LOCAL session_replication_role = replica; '
+            || array_to_string(command, quote_literal(batch)), everywhere);
         total := total + cardinality(batch);
         EXIT WHEN cardinality(batch) < size;
         size := LEAST(2000, 1 + 4e6 * size / octet_length(batch::text));
@@ -132,7 +134,7 @@ BEGIN
     PERFORM converge.shard_query(reader, 'CLOSE batches');
     RETURN total;
 END $$;
-COMMENT ON FUNCTION converge.shard_pipe(text, text, text, text, text, bool) IS
+COMMENT ON FUNCTION converge.shard_pipe(text, text, text, text[], bool) IS
     'internal: put the values of a query on one link, as arrays, into a command on another; '
     'returns their number';
 
@@ -141,12 +143,38 @@ CREATE FUNCTION converge.shard_delete_rows(reader text, keys_query text, writer 
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT converge.shard_pipe(reader, keys_query, writer,
-        format('DELETE FROM %s t USING unnest(', t.relation),
+        ARRAY[format('DELETE FROM %s t USING unnest(', t.relation),
         format('::jsonb[]) k (key) WHERE %s AND converge.bucket_of(t.%s) = ANY (%L)', t.matches,
-            t.shard_key, buckets), everywhere)
+            t.shard_key, buckets)], everywhere)
     $$;
 COMMENT ON FUNCTION converge.shard_delete_rows(text, text, text, converge.shard_layouts, int4[],
     bool) IS 'internal: delete the rows of these buckets whose keys a query returns';
+
+-- Over a tombstone, an mvreg takes only the latest of its concurrent values.  So they are written
+-- again in their order: the first replaces what the column has, and the others have seen nothing.
+CREATE FUNCTION converge.shard_insert_command(t converge.shard_layouts) RETURNS text[]
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+DECLARE
+    parts text[] := ARRAY[format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s '
+        'FROM unnest(', t.name, t.insert_columns, t.insert_values)];
+    rest text := format('::%s[]) t', t.name);
+    register text;
+BEGIN
+    FOREACH register IN ARRAY COALESCE(t.mvreg_columns, '{}') LOOP
+        parts := parts || format('%s; UPDATE %s t SET %3$I = (SELECT converge.merge(converge.set('
+            'CASE v.n WHEN 1 THEN t.%3$I ELSE converge.mvreg() END, v.value)) '
+            'FROM (SELECT value, row_number() OVER (ORDER BY stamp, replica) AS n '
+            'FROM converge.values(k.given)) v) '
+            'FROM (SELECT t.%3$I AS given, %4$s AS key FROM unnest(',
+            rest, t.relation, register, t.identity);
+        rest := format('::%s[]) t WHERE converge.is_conflicted(t.%2$I)) k '
+            'WHERE %3$s AND NOT converge.is_conflicted(t.%2$I)', t.name, register, t.matches);
+    END LOOP;
+    RETURN parts || rest;
+END $$;
+COMMENT ON FUNCTION converge.shard_insert_command(converge.shard_layouts) IS
+    'internal: the parts of the command that inserts a batch of moving rows';
 
 -- A changed row is deleted and inserted again, so that it starts over with the values that it is
 -- given.  An UPDATE would merge them with what an earlier round, or an earlier stay, has left.
@@ -184,9 +212,7 @@ BEGIN
                 CASE WHEN only_changes THEN format('(%s) k, LATERAL (SELECT * FROM %s t '
                     'WHERE %s OFFSET 0)', keys, t.relation, t.matches) ELSE t.relation END,
                 t.shard_key, map.moving),
-            writer, format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM unnest(',
-                t.name, t.insert_columns, t.insert_values),
-            format('::%s[]) t', t.name), everywhere);
+            writer, converge.shard_insert_command(t), everywhere);
         total := total + CASE WHEN only_changes THEN 0 ELSE inserted END;
     END LOOP;
     PERFORM converge.shard_fingerprint(writer, fingerprints[2]);
@@ -283,7 +309,7 @@ BEGIN
         RETURN map;
     END LOOP;
     RAISE object_in_use USING MESSAGE = 'could not find a moment to pause the writers',
-        DETAIL = 'Transactions on these buckets are too long, or write faster than rows are copied.',
+        DETAIL = 'Transactions on these buckets are long, or write faster than rows are copied.',
         HINT = 'Move fewer buckets at a time, or when there is less load.';
 END $$;
 COMMENT ON FUNCTION converge.shard_copy(converge.shard_map) IS
@@ -307,7 +333,7 @@ BEGIN
         RETURN converge.shard_publish(map, 'moved', map.target,
             CASE WHEN converge.shard_is_complete(map.target) THEN ARRAY[map.target] ELSE '{}' END);
     END IF;
-    -- no node of the target that answers has the rows; if all answer, the source's are the only ones
+    -- if all nodes of the target answer and none has the rows, only the source has them
     PERFORM converge.shard_require(map, map.target, true),
         converge.shard_require(map, map.source, true);
     RAISE WARNING 'shard "%" has lost the moved rows, so shard "%" keeps them',
@@ -333,7 +359,7 @@ BEGIN
     END IF;
     map := converge.shard_end_pause(map);
     IF NOT (converge.shard_is_complete(map.source) AND converge.shard_is_complete(map.target)) THEN
-        RAISE WARNING 'the move is not finished, because a node of shard "%" or "%" does not answer',
+        RAISE WARNING 'the move is not finished, as a node of shard "%" or "%" does not answer',
             map.names[map.source], map.names[map.target]
             USING DETAIL = format('Shard "%s" owns the buckets, and the other still has copies.',
                 map.names[map.owners[map.moving[1] + 1]]),
@@ -367,8 +393,8 @@ BEGIN
     IF map.step <> 'idle' THEN
         map := converge.shard_finish(map);
     ELSE
-        -- A shard may have missed the end of the last move.  If all shards answer, no later move can
-        -- be hidden on the nodes that do not.
+        -- A shard may have missed the end of the last move.  If all shards answer, no later move
+        -- can be hidden on the nodes that do not.
         PERFORM converge.shard_require(map, s, false) FROM unnest(converge.shard_numbers(map)) s;
         PERFORM converge.shard_publish(map, 'idle', map.this_shard, '{}');
     END IF;

@@ -382,7 +382,8 @@ BEGIN
     FOREACH shard IN ARRAY first || array_remove(converge.shard_numbers(map), first) LOOP
         map.this_shard := shard;
         PERFORM converge.shard_write(
-            converge.shard_link(shard, CASE shard WHEN map.target THEN map.copied_version ELSE 0 END),
+            converge.shard_link(shard,
+                CASE shard WHEN map.target THEN map.copied_version ELSE 0 END),
             format('SELECT converge.store_shard_map(%L)', map), shard = ANY (confirming));
         EXIT WHEN only_first;
     END LOOP;

@@ -118,7 +118,8 @@ DECLARE
     changes text;
 BEGIN
     FOR s IN SELECT * FROM converge.router_servers LOOP
-        EXECUTE format('CREATE SERVER IF NOT EXISTS %I FOREIGN DATA WRAPPER postgres_fdw', s.server);
+        EXECUTE format('CREATE SERVER IF NOT EXISTS %I FOREIGN DATA WRAPPER postgres_fdw',
+            s.server);
         SELECT string_agg(CASE WHEN w.value IS NULL THEN format('DROP %I', key)
             ELSE format('%s %I %L', CASE WHEN p.value IS NULL THEN 'ADD' ELSE 'SET' END, key,
                 w.value) END, ', ') INTO changes
@@ -154,7 +155,8 @@ BEGIN
             FROM unnest(r.table_columns[kept + 1:]) c;
         RETURN QUERY SELECT DISTINCT format('REVOKE ALL ON %s FROM %s CASCADE', parent,
                 CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
-            FROM pg_class c, aclexplode(c.relacl) a WHERE c.oid = r.router AND a.grantee <> c.relowner;
+            FROM pg_class c, aclexplode(c.relacl) a
+            WHERE c.oid = r.router AND a.grantee <> c.relowner;
     ELSE
         RETURN QUERY SELECT format('DROP TABLE %s', parent) WHERE r.router IS NOT NULL;
         IF r."table" IS NULL THEN
@@ -162,8 +164,8 @@ BEGIN
         END IF;
         RETURN QUERY SELECT format('CREATE SCHEMA %1$I; GRANT USAGE ON SCHEMA %1$I TO PUBLIC',
             r.schema) WHERE to_regnamespace(quote_ident(r.schema)) IS NULL;
-        RETURN QUERY SELECT format('CREATE TABLE %s (%s) PARTITION BY HASH (%I converge.%I)', parent,
-                array_to_string(r.table_columns, ', '), r.shard_key,
+        RETURN QUERY SELECT format('CREATE TABLE %s (%s) PARTITION BY HASH (%I converge.%I)',
+                parent, array_to_string(r.table_columns, ', '), r.shard_key,
                 converge.router_opclass(a.atttypid))
             FROM pg_attribute a WHERE a.attrelid = r."table" AND a.attname = r.shard_key;
     END IF;

@@ -30,7 +30,7 @@ GRANT SELECT ON converge.sharded_tables TO PUBLIC;
 CREATE VIEW converge.shard_layouts AS
     SELECT n.name, concat(CASE c.relkind WHEN 'r' THEN 'ONLY ' END, n.name) AS relation,
         quote_ident(s.shard_key) AS shard_key, k.identity, k.matches,
-        a.row_values, a.insert_columns, a.insert_values,
+        a.row_values, a.insert_columns, a.insert_values, a.mvreg_columns,
         concat_ws('; ', s.shard_key, k.identity, a.definition) AS definition
     FROM converge.sharded_tables s
         JOIN pg_class c ON c.oid = s."table"
@@ -56,10 +56,13 @@ CREATE VIEW converge.shard_layouts AS
                         '+ (%1$s::int8 - converge.bound(%1$s)) END', value)
                     ELSE value END, ', ' ORDER BY a.attnum)
                     FILTER (WHERE NOT is_ours AND a.attgenerated = '') AS insert_values,
+                array_agg(a.attname::text) FILTER (WHERE a.attgenerated = ''
+                    AND 'converge.mvreg'::regtype IN (t.oid, t.typbasetype)) AS mvreg_columns,
                 string_agg(format('%I %s', a.attname, format_type(a.atttypid, a.atttypmod)), ', '
                     ORDER BY a.attname) FILTER (WHERE NOT is_ours) AS definition
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid,
-                LATERAL (SELECT format('t.%I', a.attname), a.attname = '_converge') v (value, is_ours)
+                LATERAL (SELECT format('t.%I', a.attname), a.attname = '_converge')
+                    v (value, is_ours)
             WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped) a;
 COMMENT ON VIEW converge.shard_layouts IS 'internal: how the rows of sharded tables are copied';
 GRANT SELECT ON converge.shard_layouts TO PUBLIC;
@@ -73,7 +76,7 @@ CREATE VIEW converge.shard_node_state AS
         md5(concat(ARRAY(SELECT l.definition FROM converge.shard_layouts l ORDER BY l.name),
             ARRAY(SELECT ROW(c.oid, c.relfilenode, g.tgname, g.tgenabled)
                 FROM pg_trigger k JOIN pg_class c ON c.oid = k.tgrelid
-                    JOIN pg_trigger g ON g.tgrelid = c.oid AND g.tgname ~ '^!converge_'
+                    JOIN pg_trigger g ON g.tgrelid = c.oid AND g.tgname ~ '^(!|~~)converge_'
                 WHERE k.tgname = '!converge_shard_key' ORDER BY c.oid, g.tgname))) AS fingerprint;
 COMMENT ON VIEW converge.shard_node_state IS 'internal: what must not change during a move';
 GRANT SELECT ON converge.shard_node_state TO PUBLIC;
@@ -111,7 +114,8 @@ BEGIN
     WHERE c.oid = relation;
     IF problem IS NOT NULL THEN
         RAISE object_not_in_prerequisite_state USING DETAIL = problem,
-            MESSAGE = format('cannot shard table %s by "%s" on node "%s"', relation, key_name, node);
+            MESSAGE = format('cannot shard table %s by "%s" on node "%s"', relation, key_name,
+                node);
     END IF;
     EXECUTE format('SELECT EXISTS (SELECT FROM %s WHERE converge.bucket_of(%I) = ANY (%L)) '
         'WHERE %L', relation, key_name, foreign_buckets, foreign_buckets <> '{}') INTO has_strays;
@@ -153,7 +157,8 @@ BEGIN
         END IF;
     END LOOP;
     IF EXISTS (SELECT FROM pg_trigger g
-        WHERE g.tgrelid = "table" AND g.tgname = '!converge_capture' AND g.tgenabled <> 'A')
+        WHERE g.tgrelid = "table" AND g.tgname = '~~converge_stamp' AND (g.tgenabled <> 'A'
+            OR g.tgnargs > 0 AND NOT current_setting('converge.always_capture')::bool))
     THEN
         PERFORM converge.capture_subscriptions("table");
     END IF;

@@ -20,13 +20,15 @@ WHERE m.step <> 'idle';
 -- code: shard_unguarded
 SELECT 'fail' AS level,
     format('table %s', s."table") AS subject,
-    'triggers of a sharded table are disabled, so rows can be written to the wrong shard' AS finding,
+    'triggers of a sharded table are disabled, so rows can be written to the wrong shard'
+        AS finding,
     'This also looks for such rows.' AS hint,
     format('SELECT converge.shard_table(%L, %L);', converge.qualified(s."table"), s.shard_key)
         AS command
 FROM converge.sharded_tables s
 WHERE 2 > (SELECT count(*) FROM pg_trigger g WHERE g.tgrelid = s."table"
-    AND g.tgname IN ('!converge_shard_key', '!converge_shard_update') AND g.tgenabled IN ('O', 'A'));
+    AND g.tgname IN ('!converge_shard_key', '!converge_shard_update')
+    AND g.tgenabled IN ('O', 'A'));
 
 -- code: shard_hosts_incomplete
 SELECT 'warn' AS level,
