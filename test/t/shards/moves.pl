@@ -183,8 +183,8 @@ $east->migrate('DROP TABLE note; ALTER TABLE account ADD extra int');
 refused_ok('42P16', qr/public.account differs/, 'tables must be alike');
 $west->migrate('ALTER TABLE account ADD extra int');
 $_->sql('SELECT converge.create_router()') for $shards->nodes;
-like(during_move($boston, 'east', sub { $denver->as_owner->sql('ALTER TABLE event ALTER ratio TYPE float8 USING ratio * 2') }),
-	qr/55006: a sharded table was altered/, 'a rewrite during a move ends it');
+like(during_move($boston, 'east', sub { $denver->as_owner->sql("CREATE TABLE event_2 PARTITION OF event FOR VALUES FROM ('2040-01-01') TO (MAXVALUE)") }),
+	qr/55006: a sharded table was altered/, 'a new partition ends a move');
 is($paris->sql('SELECT converge.shard_of(1), (SELECT count(*) FROM event)'), 'west|0', 'and the move is undone');
 
 # --- a ledger under load -----------------------------------------------------------------------------
