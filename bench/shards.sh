@@ -39,7 +39,8 @@ add_group()
 		SELECT converge.add_shard('$db', 'host=$CVG_WORK,$CVG_WORK port=1,2 dbname=$db')"
 	[ "$1" != 1 ] || q 1 g1 "SELECT converge.shard_table('t', 'id')"
 	q 1 g1 "SELECT converge.create_router();
-		CREATE USER MAPPING FOR PUBLIC SERVER converge_$db OPTIONS (user 'app', password_required 'false')"
+		CREATE USER MAPPING FOR PUBLIC SERVER converge_$db OPTIONS (user 'app', password_required 'false')" \
+		2>"$CVG_WORK/router.err" || die "$(cat "$CVG_WORK/router.err")"
 } >/dev/null
 
 # on_second_nodes GROUPS QUERY: a line for each group, once its second node has caught up.

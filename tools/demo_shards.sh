@@ -39,7 +39,7 @@ say "Starting $SHARDS groups of two nodes ..."
 	for port in $ports; do
 		sql "$port" "SELECT converge.create_router(); $(for g in $groups; do
 			say "CREATE USER MAPPING FOR PUBLIC SERVER converge_g$g OPTIONS (user 'app', password_required 'false');"
-		done)"
+		done)" 2>"$CVG_WORK/router.err" || die "$(cat "$CVG_WORK/router.err")"
 	done
 	sql 11 "SELECT converge.rebalance_shards()"
 } >/dev/null
