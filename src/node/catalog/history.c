@@ -111,11 +111,17 @@ cvg_history_first(Oid rootid, AttrNumber attnum)
 void
 cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 {
+	changes_recorded++;
+	cvg_history_complete_column(rootid, column);
+}
+
+void
+cvg_history_complete_column(Oid rootid, const CvgPastColumn *column)
+{
 	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;
 	Datum		derived = column->derived != NULL ? CStringGetTextDatum(column->derived) :
 													(Datum) 0;
 
-	changes_recorded++;
 	cvg_rows_add(CVG_T_COLUMN_HISTORY,
 				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(column->attnum),
 						 cvg_name_datum(column->name), cvg_varlena_copy(column->type_name),

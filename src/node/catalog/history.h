@@ -56,6 +56,9 @@ extern void cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_
 /* Add one record. */
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 
+/* Add a record that follows from an earlier command, and so is no change by the present one. */
+extern void cvg_history_complete_column(Oid rootid, const CvgPastColumn *column);
+
 /*
  * A replica that may still write to the dropped column.  It has the new column once it has applied
  * our writes up to the stamp "since".  "renewed" means that it does, but older changes are still in

@@ -105,10 +105,11 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 							 .number = counts ?
 								 cvg_past_next_number(past, npast, attnum, column->name, anew) :
 								 0};
-
-		if (last != NULL && derived == NULL && last->unit == column->unit &&
+		bool		is_same = last != NULL && derived == NULL &&
 			cvg_slice_eq(last->name, column->name) &&
-			cvg_slice_eq(last->type_name, column->type_name))
+			cvg_slice_eq(last->type_name, column->type_name);
+
+		if (is_same && last->unit == column->unit)
 			continue;
 		if (last != NULL)
 			now.derived = derived;
@@ -116,7 +117,13 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 			now.derived = cvg_derived_text(root, attnum);
 		if (now.derived == NULL)
 			now.fill = get_fill(root, &rel->columns[i], last == NULL && npast > 0);
-		cvg_history_add_column(rel->rootid, &now);
+
+		/* the record that gave a column a new number still has the unit of its former one */
+		if (is_same && last->derived != NULL && last->number > 1 &&
+			column->unit == cvg_unit_id(cvg_numbered_name(column->name, last->number)))
+			cvg_history_complete_column(rel->rootid, &now);
+		else
+			cvg_history_add_column(rel->rootid, &now);
 	}
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);

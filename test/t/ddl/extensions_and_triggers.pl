@@ -67,6 +67,12 @@ $_->sql('ALTER EVENT TRIGGER add_index ENABLE ALWAYS') for $g->nodes;
 $g->migrate('CREATE SEQUENCE each_node');
 is($_->sql($indexes), '3', 'the commands of one that fires everywhere are not sent: ' . $_->name) for $g->nodes;
 
+$g->migrate('CREATE TABLE price (id int PRIMARY KEY, cents int); INSERT INTO price VALUES (1, 1)');
+$g->migrate('ALTER TABLE price ALTER cents TYPE int USING cents * 100');
+$_->as_owner->runs_ok('ALTER TABLE price DISABLE TRIGGER USER; ALTER TABLE price ENABLE TRIGGER USER; UPDATE price SET cents = cents + 1',
+	'a command that stays on its node can follow a conversion: ' . $_->name) for $g->nodes;
+$g->converged_ok('and the nodes stay equal', 'price');
+
 $g->migrate('CREATE MATERIALIZED VIEW counted AS SELECT count(*) FROM item');
 my $c = Converge::Node->new('c', Converge::new_server('c'), 'postgres');
 $c->start;
