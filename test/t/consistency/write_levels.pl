@@ -43,7 +43,7 @@ is($a->sql("SELECT level, commits, reached, timeouts, p99_ms > 0 FROM converge.s
 
 # --- datacenters: c is far away, and does not answer ------------------------------------------
 $c->pause('a', 'b');
-my $topology = "SET converge.topology = 'a=eu:r1, \"B\" = eu, c=asia'; ";
+my $topology = "SET converge.topology = 'a=eu:r1, \"b\" = eu, c=asia'; ";
 my ($rc, $out, $err) = notices($a, $topology . at('local_quorum') . "INSERT INTO t VALUES (101, 'x')");
 is("$rc$err", '0', 'a quorum of the own datacenter does not need another one');
 ($rc, $out, $err) = notices($a, $topology . at('each_quorum') . "SET converge.consistency_timeout = '50ms'; INSERT INTO t VALUES (102, 'x');\nSELECT reached, missing FROM converge.last_write()");

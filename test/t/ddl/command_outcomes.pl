@@ -68,7 +68,7 @@ arrives_ok('replicate()', q{CREATE SCHEMA single; CREATE TABLE single.t (id int 
 $a->sql(q{SELECT converge.replicate_schema('single', future => true)});
 arrives_ok('a schema that only the issuer replicates', 'CREATE TABLE single.u (id int PRIMARY KEY); INSERT INTO single.u VALUES (2)', 'SELECT id FROM single.u', '2');
 $g->all('CREATE ROLE intern; GRANT intern TO app');
-arrives_ok('DROP OWNED', 'CREATE POLICY p ON bill TO intern USING (true); DROP OWNED BY intern; CREATE POLICY p ON bill USING (false)', 'SELECT qual FROM pg_policies', 'false');
+arrives_ok('DROP OWNED', 'CREATE POLICY p ON bill TO intern USING (true); DROP OWNED BY intern; CREATE POLICY p ON bill USING (false)', q{SELECT qual FROM pg_policies WHERE tablename = 'bill'}, 'false');
 arrives_ok('a column that is computed from tableoid', q{CREATE TABLE own (id int PRIMARY KEY, t regclass GENERATED ALWAYS AS (tableoid) STORED); INSERT INTO own VALUES (1), (2)},
 	'SELECT DISTINCT t FROM own', 'own');
 

@@ -55,7 +55,10 @@ for my $first (1000, 3000)
 {
 	$copy->sql("CALL write($first, $first + 1200)");
 	my $ceiling = $copy->sql('SELECT stamp_ceiling FROM converge.node');
-	ok($copy->wait_for("SELECT converge.wait_for_sync('1ms') IS NOT NULL AND stamp_ceiling > $ceiling + 6000000 FROM converge.node"), 'the manager has looked at a full segment');
+
+	# the ceiling moves only while the node writes
+	my $write = 'WITH written AS (INSERT INTO t VALUES (0, random()) ON CONFLICT (id) DO UPDATE SET v = excluded.v)';
+	ok($copy->wait_for("$write SELECT stamp_ceiling > $ceiling + 6000000 FROM converge.node"), 'the manager has looked at a full segment');
 }
 is($copy->sql($current), ($next + 7) % 8, 'the log has stopped before the parts');
 is($copy->sql('SELECT count(*) FROM converge.log WHERE seq < 0'), $parts, 'which are kept for c');

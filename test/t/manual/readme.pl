@@ -17,7 +17,7 @@ sub statements { my ($block) = @_; return map { $set_role . s/--.*//r } grep { !
 my ($cart, $insert, @selects) = statements($sql);
 $node{paris}->sql($_) for $cart, $insert;
 ok($node{london}->wait_for($selects[0], '1|tea'), 'a table and its row are on the other node');
-ok($node{paris}->wait_for($selects[1], qr/^ok\|sync\|[^\n]*$/), 'and there is nothing to be done');
+ok($node{paris}->wait_for($selects[1], qr/^OK +sync: [^\n]*$/), 'and there is nothing to be done');
 is($node{paris}->sql($selects[2]), '', 'nor a loss');
 ok($node{paris}->wait_for($selects[3], qr/^london\|f\|active.*\nparis\|t\|active/), 'both nodes are listed');
 
