@@ -260,7 +260,7 @@ SQL
 $g->converged_ok('other definitions travel', 'converge.commands');
 my $made = q{SELECT (SELECT count(*) FROM pg_constraint WHERE contypid = 'shop.percent'::regtype), to_regtype('shop.vain') IS NULL, to_regtype('shop.span') IS NOT NULL,
 	(SELECT string_agg(attname, ' ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = 'shop.address'::regclass), (SELECT count(*) FROM pg_trigger WHERE tgname = 'fill'),
-	(SELECT count(*) FROM pg_policies WHERE schemaname = 'shop'), has_table_privilege('other', 'shop.cheap', 'SELECT'), obj_description('shop.cheap'::regclass), to_regproc('shop.vain') IS NULL};
+	(SELECT count(*) FROM pg_policies WHERE schemaname <> 'converge'), has_table_privilege('other', 'shop.cheap', 'SELECT'), obj_description('shop.cheap'::regclass), to_regproc('shop.vain') IS NULL};
 ok($_->wait_for($made, '1|t|t|city code land|1|1|t|cheap|t'), 'domains, attributes, triggers, policies, views and grants are there on ' . $_->name) for $g->nodes;
 my (undef, undef, $stays) = $a->try(q{SET ROLE app; CREATE TABLE copied AS SELECT 1 AS i});
 like($stays, qr/NOTICE:  command was run on this node only/, 'it is said of what stays here');
