@@ -111,7 +111,9 @@ next_segment('a goes on alone, once around the ring') for 1 .. 7;
 my $segment = $a->sql('SELECT log_segment FROM converge.node');
 write_some(1200);
 my $ceiling = $a->sql('SELECT stamp_ceiling FROM converge.node');
-ok($a->wait_for("SELECT converge.wait_for_sync('1ms') IS NOT NULL AND stamp_ceiling > $ceiling + 6000000 FROM converge.node"), 'the manager has looked at the log since');
+
+# the ceiling moves only while stamps are drawn, as an operation on a counter does
+ok($a->wait_for("SELECT '0'::converge.pncounter + 1 IS NOT NULL AND stamp_ceiling > $ceiling + 6000000 FROM converge.node"), 'the manager has looked at the log since');
 is($a->sql('SELECT log_segment FROM converge.node'), $segment, 'the next segment is not emptied: b has not all of it');
 $g->heal('a', 'b');
 $g->converged_ok('entries of several segments are found', 't');

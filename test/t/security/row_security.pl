@@ -39,8 +39,10 @@ for my $state (qw(column outside))
 	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/row-level security hides rows/, $_)
 	  for "compare('$t', 'b')", "repair('$t', 'b')", "row_on_nodes('$t', '2')", "digest('$t')", "orphans('$t')",
 	  "discard('$t', '{}')", "unite('$t', '{}')";
+	my $quarantined = 'SELECT count(*) > 0 FROM converge.quarantined_rows';
+	is(join(' ', map { $a->sql($_) } tenant(1, $quarantined), $quarantined), 'f t', 'converge.quarantined_rows shows a tenant nothing');
 	$a->fails_ok(tenant(1, "SELECT * FROM converge.$_"), '42501', qr/permission denied/, $_)
-	  for qw(quarantined_rows quarantine tombstones conflict_log log), $state eq 'outside' ? 'states' : ();
+	  for qw(quarantine tombstones conflict_log log), $state eq 'outside' ? 'states' : ();
 
 	# what an administrator does reaches all rows
 	is($a->sql("SET ROLE admin; SELECT converge.discard('$t', '{\"id\": 4}')"), '1', 'discard() with BYPASSRLS');
