@@ -26,7 +26,9 @@ CREATE VIEW converge.quarantined_rows WITH (security_barrier) AS
     SELECT q.relid::regclass AS "table", converge.show_key(q.relid, q.key) AS key,
         converge.show_row(q.relid, q.image) AS "row", q.reason, q.detail, q.since
     FROM converge.quarantine q
-    WHERE q.relid IN (SELECT o.relid FROM converge.owned_tables o);
+    WHERE q.relid IN (SELECT o.relid FROM converge.owned_tables o)
+        OR (SELECT converge.is_granted_by_name('quarantined_rows'))
+            AND q.relid IN (SELECT c.oid FROM pg_class c);
 COMMENT ON VIEW converge.quarantined_rows IS
     'rows of your tables that are quarantined because they violate a constraint on this node';
 GRANT SELECT ON converge.quarantined_rows TO PUBLIC;

@@ -30,6 +30,7 @@ CREATE VIEW converge.quarantined_changes WITH (security_barrier) AS
     FROM converge.change_quarantine q
     WHERE (SELECT r.rolsuper FROM pg_catalog.pg_roles r
             WHERE r.rolname OPERATOR(pg_catalog.=) CURRENT_USER)
+        OR (SELECT converge.is_granted_by_name('quarantined_changes'))
         OR q.table_name OPERATOR(pg_catalog.=) ANY (SELECT o.name FROM converge.owned_tables o);
 COMMENT ON VIEW converge.quarantined_changes IS
     'replicated changes to your tables that failed on this node and will be retried, with the '

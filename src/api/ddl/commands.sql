@@ -78,21 +78,37 @@ COMMENT ON TABLE converge.pending_commands IS
     'replicated commands that have arrived, and are run in the background on this node';
 COMMENT ON COLUMN converge.pending_commands.error IS 'why the last attempt failed, if it did';
 
+-- Every role may read the documented views, and sees its own rows.  One that an administrator has
+-- granted SELECT by name sees all.
+CREATE FUNCTION converge.is_granted_by_name(relation name) RETURNS bool
+    LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+SELECT EXISTS (SELECT FROM pg_class c, aclexplode(c.relacl) a
+    WHERE c.relnamespace = 'converge'::regnamespace AND c.relname = relation
+        AND a.privilege_type = 'SELECT'
+        AND CASE WHEN a.grantee <> 0 THEN pg_has_role(a.grantee, 'USAGE') END)
+$$;
+COMMENT ON FUNCTION converge.is_granted_by_name(name) IS
+    'internal: may the current user read this table or view of ours other than through PUBLIC';
+
 -- The text of a command may have secrets, and its error the values of rows.  So a role sees only
 -- the commands that it could have issued, and their results.
 ALTER TABLE converge.commands ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.commands FOR SELECT
     USING (pg_catalog.pg_has_role('pg_read_all_data', 'USAGE')
+        OR (SELECT converge.is_granted_by_name('commands'))
         OR role OPERATOR(pg_catalog.=) ANY (SELECT r.rolname::pg_catalog.text
             FROM pg_catalog.pg_roles r WHERE pg_catalog.pg_has_role(r.oid, 'USAGE')));
 ALTER TABLE converge.command_results ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.command_results FOR SELECT
-    USING (EXISTS (SELECT FROM converge.commands c
-        WHERE c.id OPERATOR(pg_catalog.=) command_results.id));
+    USING ((SELECT converge.is_granted_by_name('command_results'))
+        OR EXISTS (SELECT FROM converge.commands c
+            WHERE c.id OPERATOR(pg_catalog.=) command_results.id));
 ALTER TABLE converge.pending_commands ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.pending_commands FOR SELECT
-    USING (EXISTS (SELECT FROM converge.commands c
-        WHERE c.id OPERATOR(pg_catalog.=) pending_commands.id));
+    USING ((SELECT converge.is_granted_by_name('pending_commands'))
+        OR EXISTS (SELECT FROM converge.commands c
+            WHERE c.id OPERATOR(pg_catalog.=) pending_commands.id));
 GRANT SELECT ON converge.commands, converge.command_results, converge.pending_commands TO PUBLIC;
 
 -- Dumped, and so readable by all who may dump the database.

@@ -51,6 +51,7 @@ CREATE VIEW converge.stat_compare WITH (security_barrier) AS
             THEN c.last_error ELSE '<insufficient privilege>' END AS last_error
     FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) c.relid
     WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
+        OR (SELECT converge.is_granted_by_name('stat_compare'))
         OR c.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o);
 COMMENT ON VIEW converge.stat_compare IS
     'latest automatic comparison of each table (converge.compare_interval), and the total of '
@@ -62,7 +63,9 @@ CREATE VIEW converge.differences WITH (security_barrier) AS
     SELECT d.relid::pg_catalog.regclass AS "table", d.peer,
         converge.show_key(d.relid, d.key) AS key, d.kind, d.here_clock, d.there_clock, d.found_at
     FROM converge.found_differences d
-    WHERE d.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o);
+    WHERE d.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o)
+        OR (SELECT converge.is_granted_by_name('differences'))
+            AND d.relid OPERATOR(pg_catalog.=) ANY (SELECT c.oid FROM pg_catalog.pg_class c);
 COMMENT ON VIEW converge.differences IS
     'unrepaired rows of your tables that were found to differ from a peer; converge.compare() '
     'shows their current state';

@@ -105,6 +105,15 @@ ok($peeked =~ /bob_secret/ && $peeked !~ /ann_secret/, "a function in a role's q
 $two->fails_ok("SET ROLE ann; DELETE FROM converge.$_", '42501', qr/permission denied/, "$_ is read-only")
   for qw(commands command_results quarantined_changes);
 
+# --- an administrator's grant still shows all rows ---
+for my $relation (qw(commands command_results quarantined_rows quarantined_changes differences stat_compare))
+{
+	my $counted = "SELECT count(*) FROM converge.$relation";
+	my ($all, $granted) = split /\n/, $two->sql("BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL converge.replicate_ddl = off; $counted;
+		GRANT SELECT ON converge.$relation TO visitor; SET LOCAL ROLE visitor; $counted; ROLLBACK");
+	ok($all > 0 && $granted == $all, "a role that is granted $relation sees all of it");
+}
+
 $two->sql('ALTER TABLE ann_names ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY');
 is($two->sql("SET ROLE ann; SELECT count(*) FROM converge.$_"), '0', "row-level security also hides an owner's $_") for qw(quarantined_rows differences);
 
