@@ -99,7 +99,7 @@ my $definition = q{CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS '
 $b->sql($definition);
 found_ok($a, 'a table that is another one at a peer', qr/^warn table public.t: definition differs on peer "b": defaults, triggers$/m);
 found_ok($b, 'and here', qr/^warn table public.child: definition differs on peer "a": constraints$/m);
-ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%definition differs%'; ROLLBACK},
+ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%table public.%definition differs%'; ROLLBACK},
 	'2'), 'also for a role that may not use its schema');
 $a->sql($definition);
 well_ok('both have the same definition');

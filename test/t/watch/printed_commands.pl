@@ -5,6 +5,7 @@ use warnings;
 use Choices;
 use Group;
 use PostgreSQL::Test::Utils;
+use List::Util ();
 use Test::More;
 
 my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "fsync = on\nmax_prepared_transactions = 1\n");
@@ -183,8 +184,11 @@ is($p->sql("SELECT level, command IS NULL FROM converge.diagnostics WHERE code =
 
 # --- the manual has every code ---------------------------------------------------------------------------
 my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/watch/findings/*.sql";
-my @codes = ($source =~ /^-- code: (\w+)$/mg, slurp_file("$ENV{TESTDIR}/src/api/monitor/sync_status.c") =~ /"(\w+)", "(?:converged|syncing|stalled|partitioned)"/g);
-is_deeply([ sort +(slurp_file("$ENV{TESTDIR}/docs/findings.md") =~ /^\| `(\w+)` \| (?:ok|warn|fail)/mg) ], [ sort @codes ],
+my @codes = List::Util::uniq($source =~ /^-- code: (\w+)$/mg,
+	slurp_file("$ENV{TESTDIR}/src/api/monitor/sync_status.c") =~ /"(\w+)", "(?:ok|warn|fail)", "(?:converged|syncing|stalled|partitioned)"/g,
+	slurp_file("$ENV{TESTDIR}/src/api/watch/check.c") =~ /cvg_col_text\("(\w+)"\), cvg_col_text\("(?:ok|warn|fail)"\)/g);
+my @explained = map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/findings.md") =~ /^\| (`[^|]*`) \| (?:ok|warn|fail)/mg;
+is_deeply([ sort @explained ], [ sort @codes ],
 	'docs/findings.md explains each code');
 
 done_testing();
