@@ -83,10 +83,12 @@ COMMENT ON COLUMN converge.pending_commands.error IS 'why the last attempt faile
 CREATE FUNCTION converge.is_granted_by_name(relation name) RETURNS bool
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
-SELECT EXISTS (SELECT FROM pg_class c, aclexplode(c.relacl) a
-    WHERE c.relnamespace = 'converge'::regnamespace AND c.relname = relation
-        AND a.privilege_type = 'SELECT'
-        AND CASE WHEN a.grantee <> 0 THEN pg_has_role(a.grantee, 'USAGE') END)
+SELECT EXISTS (SELECT FROM pg_catalog.pg_class c, pg_catalog.aclexplode(c.relacl) a
+    WHERE c.relnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace
+        AND c.relname OPERATOR(pg_catalog.=) relation
+        AND a.privilege_type OPERATOR(pg_catalog.=) 'SELECT'
+        AND CASE WHEN a.grantee OPERATOR(pg_catalog.<>) 0
+            THEN pg_catalog.pg_has_role(a.grantee, 'USAGE') END)
 $$;
 COMMENT ON FUNCTION converge.is_granted_by_name(name) IS
     'internal: may the current user read this table or view of ours other than through PUBLIC';
