@@ -63,7 +63,7 @@ $paris->sql($choice);
 is($paris->sql('SELECT count(*) FROM converge.quarantined_rows'), '0', 'a choice is on lines of its own, and is no comment');
 $paris->fails_ok('SELECT converge.check_text(39)', '22023', qr/at least 40/, 'there is a smallest width');
 
-$paris->sql('ALTER TABLE orders DISABLE TRIGGER ALL');
+$paris->sql('SET converge.always_capture = off; ALTER TABLE orders DISABLE TRIGGER ALL');
 like($paris->sql('SELECT level, finding FROM converge.check() LIMIT 1'), qr/^fail\|replication triggers are disabled/, 'a failure comes first');
 unlike($paris->sql('SELECT finding FROM converge.check()'), qr/in sync/, 'and then no row says "in sync"');
 $paris->sql('ALTER TABLE orders ENABLE TRIGGER ALL');
