@@ -69,65 +69,51 @@ CREATE FUNCTION converge.advise()
 COMMENT ON FUNCTION converge.advise() IS
     'list the risks in all tables that are or could be replicated, most serious first';
 
+-- The descriptions are shorter than the objects' comments, so that a row fits 100 columns.
 CREATE VIEW converge.help AS
-    WITH topics AS (
-        SELECT 1 AS number, 'look' AS topic,
-            '{check,check_text,report,diagnostics,nodes,stat_peers,stuck_entries,stat_convergence,'
-            'stat_conflicts,stat_node,stat_traffic,stat_join,stat_resync,hints,tables,node_info,'
-            'sync_verdict,sync_status,ready,wait_for_sync,staleness_probability,'
-            'estimate_convergence,stat_reset,all_run}'::text[] AS names
-        UNION ALL SELECT 2, 'set up',
-            '{create_group,join_group,advise,obstacles,replicate,replicate_schema,unreplicate,'
-            'make_local,set_table_options,'
-            'move_state,join,grant_peer,revoke_peer,own_sequences,id_share_range,'
-            'set_id_share_range,next_id,uuid7}'
-        UNION ALL SELECT 3, 'nodes',
-            '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
-        UNION ALL SELECT 4, 'conflicts',
-            '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,'
-            'conflicts,losses,choices,acknowledge}'
-        UNION ALL SELECT 5, 'quarantine',
-            '{quarantined_rows,restore,restore_with_references,preview_restore,discard,'
-            'discard_after,unite,preview_unite,undo_unite,unite_always,quarantine_stuck,'
-            'quarantined_changes,retry_quarantined}'
-        UNION ALL SELECT 6, 'differences',
-            '{compare,repair,differences,stat_compare,row_on_nodes,digest,orphans}'
-        UNION ALL SELECT 7, 'definitions',
-            '{change_key,execute_ddl,run_ddl,settle_migration,pending_commands,set_owner}'
-        UNION ALL SELECT 8, 'consistency',
-            '{last_write,row_status,staleness,nodes_with,adaptive_level,stat_consistency,'
-            'set_copies,owners,ring}'
-        UNION ALL SELECT 9, 'one node at a time',
-            '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters,unique_everywhere,'
-            'unique_here,only_at}'
-        UNION ALL SELECT 10, 'feeds',
-            '{publish,capture_subscriptions,make_subscribed_copy,subscribed_copies}'
-        UNION ALL SELECT 11, 'rows', '{writer,changed_at,clock,describe,birth}'
-        UNION ALL SELECT 12, 'shards',
-            '{add_shard,remove_shard,shard_table,unshard_table,create_router,shards,sharded_tables,'
-            'shard_of,bucket_of,lock_shard_key,rebalance_shards,move_buckets,finish_move}'
-    ),
+    WITH listed (number, topic, name, what) AS (VALUES
+        (1, 'set up', 'advise', 'what would go wrong if several nodes wrote here'),
+        (2, 'set up', 'create_group', 'make this database the first node of a group'),
+        (3, 'set up', 'join_group', 'make this empty database a further node'),
+        (4, 'set up', 'set_owner', 'give the application''s objects to an ordinary role'),
+        (5, 'set up', 'make_local', 'stop replicating a table, on all nodes'),
+        (6, 'look', 'check_text', 'is everything in sync, and what needs fixing?'),
+        (7, 'look', 'check', 'the same findings as rows, for monitoring'),
+        (8, 'look', 'report', 'the state of the group as a web page'),
+        (9, 'look', 'ready', 'should clients be sent to this node?'),
+        (10, 'look', 'wait_for_sync', 'wait until the nodes have each other''s changes'),
+        (11, 'look', 'nodes', 'the members, and how far behind each is'),
+        (12, 'look', 'stat_peers', 'the links to other nodes, and their errors'),
+        (13, 'look', 'stuck_entries', 'transactions that cannot be applied, and why'),
+        (14, 'look', 'tables', 'the replicated tables'),
+        (15, 'nodes', 'leave_group', 'take this node out of its group'),
+        (16, 'nodes', 'add_peer', 'connect to a member, or change its address'),
+        (17, 'nodes', 'forget_peer', 'remove a node that is lost for good'),
+        (18, 'conflicts', 'set_strategy', 'choose how concurrent writes to a column merge'),
+        (19, 'conflicts', 'set_table_options', 'choose how updates and deletes of a row merge'),
+        (20, 'conflicts', 'losses', 'values and rows that conflicts have overwritten'),
+        (21, 'conflicts', 'choices', 'the ways to mend a table, with what each one means'),
+        (22, 'conflicts', 'acknowledge', 'list the losses, and end the warning about them'),
+        (23, 'mend', 'quarantined_rows', 'replicated rows that violate a constraint here'),
+        (24, 'mend', 'unite', 'merge a quarantined duplicate into the row it met'),
+        (25, 'mend', 'preview_unite', 'the rows that unite() would change'),
+        (26, 'mend', 'restore', 'bring back a lost, deleted or quarantined row'),
+        (27, 'mend', 'preview_restore', 'the rows that restore() would change'),
+        (28, 'mend', 'discard', 'delete a quarantined row on all nodes'),
+        (29, 'mend', 'orphans', 'rows whose parent was deleted on another node'),
+        (30, 'mend', 'repair', 'make a table equal to a peer''s'),
+        (31, 'migrations', 'commands', 'the replicated DDL'),
+        (32, 'migrations', 'migration_locks', 'what migrations hold and wait for')),
     objects AS (
-        SELECT p.proname AS name,
-            format('%s(%s)', p.proname,
-                regexp_replace(pg_get_function_identity_arguments(p.oid), '(, )?OUT .*', ''))
-                AS call,
-            obj_description(p.oid, 'pg_proc') AS what,
-            EXISTS (SELECT FROM pg_type t WHERE t.typnamespace = p.pronamespace
-                AND (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes))) AS of_type
-        FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace
+        SELECT p.proname AS name, format('%s()', p.proname) AS call,
+            min(obj_description(p.oid, 'pg_proc')) AS what
+        FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace GROUP BY p.proname
         UNION ALL
-        SELECT c.relname, c.relname::text, obj_description(c.oid, 'pg_class'), false
-        FROM pg_class c WHERE c.relnamespace = 'converge'::regnamespace AND c.relkind = 'v'
+        SELECT c.relname, c.relname::text, obj_description(c.oid, 'pg_class')
+        FROM pg_class c WHERE c.relnamespace = 'converge'::regnamespace
     )
-    SELECT COALESCE(t.topic, 'more') AS topic, o.call AS name, o.what
-    FROM objects o LEFT JOIN topics t ON o.name::text = ANY (t.names)
-    WHERE (t.topic = 'rows' OR NOT o.of_type)
-        AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks',
-            'end_quarantined', 'subscribed_tables', 'duplicate_nodes', 'owner_search_path')
-        AND o.name::text !~ '^stat_get_'
-        AND o.what !~* '^(peer protocol|for peers|internal|implementation|(event )?trigger|'
-            'marks a value|support)|for the view'
-    ORDER BY t.number, array_position(t.names, o.name::text), o.call;
-COMMENT ON VIEW converge.help IS 'user-facing functions and views, by topic';
+    SELECT l.topic, o.call AS name, COALESCE(l.what, o.what) AS what
+    FROM listed l JOIN objects o ON o.name::text = l.name
+    ORDER BY l.number;
+COMMENT ON VIEW converge.help IS 'the functions and views that most groups need, by topic';
 GRANT SELECT ON converge.help TO PUBLIC;

@@ -307,8 +307,8 @@ is($a->server->safe_psql('plain', 'SELECT count(*) FROM pg_namespace WHERE nspna
 my $help = $a->sql('SELECT topic, name FROM converge.help');
 like($help, qr/^look\|check\(\)$/m, 'what is for people is listed');
 unlike($help, qr/^[^|]*\|(pull|hello|facts|gcounter_in|merge|stamp|capture)\(/m, 'and nothing else');
-unlike($help, qr/^more\|(report|stuck_entries|change_key)\b/m, 'under its topic');
-cmp_ok(scalar(split /\n/, $help), '<', 125, 'not too much of it');
+is(scalar(split /\n/, $help), 32, 'each name in the list means one object');
+cmp_ok($a->sql('SELECT max(length(topic)) + max(length(name)) + max(length(what)) + 8 FROM converge.help'), '<=', 100, 'it fits a terminal');
 is($a->sql("SELECT count(*) FROM converge.help WHERE coalesce(what, '') = ''"), '0', 'each has its line');
 
 done_testing();
