@@ -496,23 +496,26 @@ follow_snapshot(CvgTaking *t, List *messages)
 
 	Assert(!IsTransactionState());
 	take_commands(t->rs, messages);
-	cvg_sql_begin();
-	CVG_SUSPEND(CVG_JOIN_SETUP);
-	{
-		cvg_schema_run_missed(cvg_accept_ddl == CVG_ACCEPT_ALL);
-	}
-	CVG_END_SCOPE();
-	cvg_sql_end();
-
 	MemoryContextSwitchTo(caller);
 	foreach_ptr(CvgSlice, message, messages)
 	{
 		if (message->data[0] == CVG_MESSAGE_TABLE)
 			cvg_put_slice(&list, *message);
 	}
-	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id,
-							cvg_join_decode_tables(cvg_buf_slice(&list), t->rs->peer));
 	cvg_taking_set_tables(t, cvg_buf_slice(&list));
+
+	cvg_sql_begin();
+	CVG_SUSPEND(CVG_JOIN_SETUP);
+	{
+		cvg_schema_run_missed(cvg_accept_ddl == CVG_ACCEPT_ALL);
+
+		/* CREATE TABLE replicates its table, but calls such as make_local() are not commands */
+		cvg_join_unreplicate_unlike(t->tables);
+	}
+	CVG_END_SCOPE();
+	cvg_sql_end();
+	MemoryContextSwitchTo(caller);
+	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id, t->tables);
 }
 
 /* Do we have to expect that the peer's tables differ from ours?  Call outside a transaction. */

@@ -39,6 +39,12 @@ extern void cvg_join_prepare_tables(const char *peer, const char *replica_id, Li
 /* Likewise for the empty tables that a user has created here since, and cannot replicate. */
 extern void cvg_join_prepare_late_tables(CvgResync *rs);
 
+/*
+ * Stop replicating the empty tables that the peer's list (CvgJoinTable *) lacks, or has with
+ * another key or other options.  In a transaction.
+ */
+extern void cvg_join_unreplicate_unlike(List *tables);
+
 /* The users' replicated tables that have pages, in themselves or in a partition. */
 extern List *cvg_join_filled_tables(void);
 

@@ -19,6 +19,7 @@
 #include "node/shmem/join_state.h"
 #include "node/shmem/stamps.h"
 #include "schema/history/history.h"
+#include "schema/replicate/replicate.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
@@ -239,6 +240,36 @@ tree_has_pages(Oid root)
 			return true;
 	}
 	return false;
+}
+
+/* Does the peer's list (CvgJoinTable *) have a table with the key and options that it has here? */
+static bool
+is_listed_alike(const CvgNamedRegistration *ours, List *tables)
+{
+	foreach_ptr(CvgJoinTable, theirs, tables)
+	{
+		if (cvg_slice_eq(theirs->schema, cvg_slice_cstring(ours->schema)) &&
+			cvg_slice_eq(theirs->table, cvg_slice_cstring(ours->table)))
+			return theirs->on_delete == ours->on_delete &&
+				theirs->granularity == ours->granularity &&
+				cvg_slice_eq(theirs->key_index,
+							 cvg_slice_cstring(ours->key_index != NULL ? ours->key_index : ""));
+	}
+	return false;
+}
+
+void
+cvg_join_unreplicate_unlike(List *tables)
+{
+	uint64		n;
+	const CvgNamedRegistration *named = cvg_registrations_named(&n);
+
+	for (uint64 i = 0; i < n; i++)
+	{
+		if (strcmp(named[i].schema, CVG_SCHEMA) != 0 && !is_listed_alike(&named[i], tables) &&
+			!cvg_has_rows(named[i].relid, "true"))
+			cvg_unreplicate(named[i].relid, false);
+	}
 }
 
 void

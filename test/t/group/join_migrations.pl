@@ -59,7 +59,10 @@ DO $$ DECLARE n int = 100; BEGIN
 		END IF;
 		IF n % 4 = 0 THEN
 			EXECUTE format('CREATE TABLE day_%1$s (id int PRIMARY KEY); INSERT INTO day_%1$s VALUES (%1$s)', n);
-			EXECUTE format('DROP TABLE IF EXISTS day_%s', n - 40);
+			EXECUTE format('DROP TABLE IF EXISTS day_%s, cache_%1$s', n - 40);
+			PERFORM converge.set_table_options(format('day_%s', n)::regclass, on_delete => 'delete_wins');
+			EXECUTE format('CREATE TABLE cache_%s (id int PRIMARY KEY)', n);
+			PERFORM converge.make_local(format('cache_%s', n)::regclass);
 		END IF;
 		n = n + 1;
 		COMMIT;
@@ -75,7 +78,8 @@ $first->sql('SET ROLE shop; INSERT INTO job_ends VALUES (1)');
 unlike($job->(), qr/ERROR/, 'the job has not failed');
 my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
 $g->converged_ok('the new node has the rows of its tables', 'staging', split /\n/, $first->sql($days));
-is($busy->sql("$days; TABLE latest"), $first->sql("$days; TABLE latest"), 'and the same objects');
+my $objects = qq{$days; TABLE latest; SELECT "table"::text, on_delete FROM converge.tables ORDER BY 1};
+is($busy->sql($objects), $first->sql($objects), 'and the same objects, replicated in the same way');
 
 $_->pause('early') for $first, $during, $busy;
 $early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
