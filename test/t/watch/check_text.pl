@@ -84,7 +84,7 @@ for my $width (40, 41, 100)
 
 my $table = q{U&"Two\000Alines; ""a"" \\\\"};
 $g->migrate("CREATE TABLE $table (id int PRIMARY KEY)");
-$paris->sql("ALTER TABLE $table DISABLE TRIGGER ALL");
+$paris->sql("SET converge.always_capture = off; ALTER TABLE $table DISABLE TRIGGER ALL");
 $paris->sql(command_of('triggers_disabled', on_screen('SELECT converge.check_text(60)')));
 is($paris->sql('SELECT bool_and(capturing) FROM converge.tables'), 't', 'so is a name with a newline');
 
