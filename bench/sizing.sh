@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench/sizing.sh: the tables of docs/sizing.md.   make -s bench-sizing [ROWS=n]
+# bench/sizing.sh: the tables of docs/start/sizing.md.   make -s bench-sizing [ROWS=n]
 #
 # Two nodes as in the README; the first server also has an ordinary database to compare with.  Only
 # bytes and counts are measured, so neither the load of the machine nor the build matters.

@@ -1,6 +1,6 @@
 # Alerts for Prometheus (rule_files), on what queries.yaml brings.  "runbook" is what to do first.
 # The label "severity" is "page" for what is critical, and "warn" for what can wait for the next day.
-# The label "code" is the finding of converge.check() that docs/findings.md explains.
+# The label "code" is the finding of converge.check() that docs/reference/findings.md explains.
 groups:
   - name: pg_converge
     rules:
@@ -26,7 +26,7 @@ groups:
         labels: {severity: warn, code: link_failed}
         annotations:
           summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
-          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/troubleshooting.md explains the messages.'
+          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/operations/troubleshooting.md explains the messages.'
 
       # The codes are added up, because a link that retries shows them in turns.
       - alert: ConvergeLinkStuck
@@ -35,7 +35,7 @@ groups:
         labels: {severity: page, code: entry_stuck}
         annotations:
           summary: 'Replication between {{ $labels.node }} and a peer is stuck'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck entries" in docs/troubleshooting.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck entries" in docs/operations/troubleshooting.md.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
@@ -60,7 +60,7 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: '{{ $labels.node }} has resolved {{ $value | humanize }} conflicts in ten minutes, far more than usual'
-          runbook: 'SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC. Check whether a job has started to run on two nodes. If both writes must be kept, see docs/strategies.md.'
+          runbook: 'SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC. Check whether a job has started to run on two nodes. If both writes must be kept, see docs/applications/strategies.md.'
 
       - alert: ConvergeRowsQuarantined
         expr: converge_node_quarantined_rows > 0
@@ -84,7 +84,7 @@ groups:
         labels: {severity: warn, code: clock_skew}
         annotations:
           summary: 'A clock in the group is {{ $value | humanizeDuration }} ahead of that of {{ $labels.node }}'
-          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win conflicts until the other clocks catch up; see "Clocks" in docs/operations.md.'
+          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win conflicts until the other clocks catch up; see "Clocks" in docs/operations/monitoring.md.'
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails
@@ -93,7 +93,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} fails with {{ $labels.code }}'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/reference/findings.md.'
 
       - alert: ConvergeCheckWarns
         expr: converge_finding_count{level="warn", code!~"replication_lag|link_paused|log_nearly_full|rows_quarantined|clock_skew"} > 0
@@ -101,4 +101,4 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} warns of {{ $labels.code }}'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/reference/findings.md.'

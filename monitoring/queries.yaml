@@ -1,5 +1,5 @@
 # What postgres_exporter asks a node: prometheus-postgres-exporter --extend.query-path=queries.yaml
-# One exporter for each database that is a node.  docs/operations.md says how to start it.
+# One exporter for each database that is a node.  docs/operations/monitoring.md says how to start it.
 
 converge_node:
   query: |
@@ -62,7 +62,7 @@ converge_finding:
     FROM converge.node_info() i, converge.diagnostics d GROUP BY 1, 2, 3
   metrics:
     - node: {usage: LABEL, description: Name of the node}
-    - code: {usage: LABEL, description: "Kind of finding: see docs/findings.md"}
+    - code: {usage: LABEL, description: "Kind of finding: see docs/reference/findings.md"}
     - level: {usage: LABEL, description: "ok, warn or fail"}
     - count: {usage: GAUGE, description: Rows of converge.check() with that code and level}
 

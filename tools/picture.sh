@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tools/picture.sh: write docs/report.png, the report of three nodes that sell tea for ten seconds.
+# tools/picture.sh: write docs/operations/report.png, the report of three nodes that sell tea for ten seconds.
 # It needs chromium, and a machine that has nothing else to do.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -43,4 +43,4 @@ q 1 shop "SELECT converge.report()" >"$CVG_WORK/report.html"
 options=(--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync)
 [ "$(id -u)" != 0 ] || options+=(--no-sandbox)
 chromium "${options[@]}" --user-data-dir="$CVG_WORK/profile" --hide-scrollbars --window-size=1000,960 \
-	--screenshot="$CVG_ROOT/docs/report.png" "file://$CVG_WORK/report.html" 2>/dev/null
+	--screenshot="$CVG_ROOT/docs/operations/report.png" "file://$CVG_WORK/report.html" 2>/dev/null

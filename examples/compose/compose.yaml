@@ -1,4 +1,4 @@
-# Three nodes of one database: "In containers" in docs/setup.md.
+# Three nodes of one database: "In containers" in docs/start/setup.md.
 x-node: &node
   image: pg_converge
   build:

@@ -15,7 +15,7 @@
 /* The row "sync" of converge.check().  Strings are constant, or in the current memory context. */
 typedef struct CvgSyncFinding
 {
-	const char *code;			/* see docs/findings.md */
+	const char *code;			/* see docs/reference/findings.md */
 	const char *level;			/* ok, warn or fail */
 	const char *state;			/* converged, syncing, stalled or partitioned */
 	const char *finding;

@@ -129,7 +129,7 @@ put_standby_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 										  "The cause is shown to pg_read_all_stats.")),
 					cvg_col_text("If the peer is running, copy the password file and certificates "
 								 "from the primary, and admit this host in pg_hba.conf of the "
-								 "peer. See docs/setup.md."),
+								 "peer. See docs/start/setup.md."),
 					cvg_col_text(NULL));
 	}
 	if (all_work)

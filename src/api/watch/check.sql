@@ -10,7 +10,7 @@
 --   command   SQL that runs on this node as printed, or NULL
 --
 -- Anybody may read findings, so they must not show the contents of rows to everybody.  Codes are
--- stable, and are explained in docs/findings.md.
+-- stable, and are explained in docs/reference/findings.md.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

@@ -95,7 +95,7 @@ cvg_report_out_of_ids(void)
 			 errdetail("The limit is %d, and each incarnation of each node uses one.",
 					   CVG_MAX_ORIGINS),
 			 errhint("Start the nodes that are down, or rebuild the group; "
-					 "see \"Replica ids\" in docs/operations.md.")));
+					 "see \"Replica ids\" in docs/operations/monitoring.md.")));
 }
 
 /* The number of a replica id that has a slot, or 0. */
@@ -179,7 +179,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 						   "A node reuses a former replica id only if all other nodes are "
 						   "reachable and none of them needs it."),
 				 errhint("Make sure that all nodes are running when a node is restored or "
-						 "promoted; see \"Replica ids\" in docs/operations.md.")));
+						 "promoted; see \"Replica ids\" in docs/operations/monitoring.md.")));
 	return id;
 }
 

@@ -101,7 +101,7 @@ verify_relation(Oid relid)
 				 errmsg("column \"%s\" of replicated table \"%s\" is required for replication",
 						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
 				 errdetail("It stores the row state that is used to resolve conflicts."),
-				 errhint("Exclude the column from the application's model; see docs/row_states.md. To stop replicating the table, use converge.unreplicate().")));
+				 errhint("Exclude the column from the application's model; see docs/operations/row_states.md. To stop replicating the table, use converge.unreplicate().")));
 	verify_triggers(rel);
 	cvg_check_member(rel);
 	if (cvg_registration_find(relid, &reg))

@@ -714,6 +714,6 @@ CVG_FUNCTION(own_sequences)
 		ereport(NOTICE,
 				(errmsg("ids will not reflect the order in which rows arrive"),
 				 errhint("An application that polls for ids above the last one it has seen will "
-						 "miss rows. See \"New rows\" in docs/ids.md.")));
+						 "miss rows. See \"New rows\" in docs/applications/ids.md.")));
 	PG_RETURN_INT32(a.n);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# worker.pl URL STOPFILE: a worker of Minion, as in docs/queues.md: it works while its node has the lease.
+# worker.pl URL STOPFILE: a worker of Minion, as in docs/applications/queues.md: it works while its node has the lease.
 use strict;
 use warnings;
 use Minion;

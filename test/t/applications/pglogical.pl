@@ -24,7 +24,7 @@ $shop->sql('INSERT INTO item SELECT i FROM generate_series(1, 20) i');
 my $rows = q{SELECT string_agg(concat(id, '=', stock), ' ' ORDER BY id) FROM item};
 my $findings = q{SELECT string_agg(subject || ': ' || finding, ', ') FROM converge.check() WHERE what_to_do ~ 'capture_subscriptions'};
 
-# --- in: what docs/moving.md says -------------------------------------------------------------------
+# --- in: what docs/start/moving.md says -------------------------------------------------------------------
 my $load = $shop->start_counting;
 for ($shop, $a)
 {

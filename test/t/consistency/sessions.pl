@@ -240,7 +240,7 @@ $g->all('CREATE TABLE orders (id int PRIMARY KEY, amount int); CREATE TABLE stoc
 $g->replicate(qw(orders stock profile));
 $a->sql("CREATE DATABASE app; INSERT INTO stock VALUES (7, 1); INSERT INTO profile VALUES (1, 'Bob')");
 $g->converged_ok('tables for them', qw(orders stock profile));
-my @examples = PostgreSQL::Test::Utils::slurp_file("$FindBin::Bin/../../../docs/consistency.md") =~ /^```sql\n(.*?)^```/msg;
+my @examples = PostgreSQL::Test::Utils::slurp_file("$FindBin::Bin/../../../docs/applications/consistency.md") =~ /^```sql\n(.*?)^```/msg;
 cmp_ok(scalar(@examples), '>=', 5, 'examples');
 for my $example (@examples)
 {

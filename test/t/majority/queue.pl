@@ -1,4 +1,4 @@
-# The queue of docs/queues.md, with workers on three nodes that are linked, apart, and killed: no job
+# The queue of docs/applications/queues.md, with workers on three nodes that are linked, apart, and killed: no job
 # runs twice, and each runs in the end.
 use strict;
 use warnings;
@@ -10,7 +10,7 @@ my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(ra
 my ($paris, $london, $tokyo) = $g->nodes;
 
 # As the manual has it.
-my $page = PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../../docs/queues.md');
+my $page = PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../../docs/applications/queues.md');
 my ($queue) = $page =~ /^## A queue\n.*?^```sql\n(.*?)^```/ms or die;
 $g->all('CREATE TABLE ran (task text); CREATE FUNCTION do_task(text) RETURNS void LANGUAGE sql AS $$ INSERT INTO ran VALUES ($1) $$');
 $g->all($queue);

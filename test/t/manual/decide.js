@@ -1,4 +1,4 @@
-// The page docs/decide/index.html, used as a person does: what is typed into its fields,
+// The page docs/applications/decide/index.html, used as a person does: what is typed into its fields,
 // and what it then says.  For manual/decide.pl.
 'use strict';
 

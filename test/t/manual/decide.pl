@@ -1,4 +1,4 @@
-# docs/decide/index.html computes what nodes do: how values merge, how long a change
+# docs/applications/decide/index.html computes what nodes do: how values merge, how long a change
 # travels.  Every statement that it shows can be run.
 use strict;
 use warnings;
@@ -39,7 +39,7 @@ my @times = (
 	{ nodes => 2, topology => 'ring' }, { nodes => 6, topology => 'mesh' }, { nodes => 7, topology => 'star' }, { nodes => 9, topology => 'ring' },
 	{ nodes => 9, topology => 'chain' }, { nodes => 3, topology => 'random', fanout => 2 },
 	map { my $nodes = $_; map { { nodes => $nodes, topology => 'random', fanout => $_ } } 1 .. 4 } 4, 16, 64);
-my $page = slurp_file(dirname(__FILE__) . '/../../../docs/decide/index.html');
+my $page = slurp_file(dirname(__FILE__) . '/../../../docs/applications/decide/index.html');
 my $answer = Browser::run($page, slurp_file(dirname(__FILE__) . '/decide.js'), {
 	page   => $page,
 	merges => [ @merges, { kind => 'other', table => 'booking', column => 'state' } ],

@@ -192,7 +192,8 @@ sub clean_up
 }
 
 $g->all("GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO $owner");
-my %path = map { basename($_) => $_ } "$ENV{TESTDIR}/README.md", glob "$ENV{TESTDIR}/docs/*.md";
+my %path = map { basename($_) => $_ } "$ENV{TESTDIR}/README.md",
+  glob "$ENV{TESTDIR}/docs/{start,applications,operations,reference}/*.md";
 my @pages = $ENV{PAGES} ? split ' ', $ENV{PAGES} : keys %path;
 # last the page that takes a node away
 for my $page (sort { ($a eq 'moving.md') <=> ($b eq 'moving.md') || $a cmp $b } @pages)

@@ -1,6 +1,6 @@
 -- What the examples of each page take for granted.  examples.pl runs it as a migration.
 
--- applications.md
+-- overview.md
 CREATE TABLE letters (id int PRIMARY KEY, document oid);
 CREATE TABLE orders (id serial PRIMARY KEY, amount int);
 
@@ -26,7 +26,7 @@ INSERT INTO login VALUES ('ann');
 -- moving.md
 CREATE TABLE item (id int PRIMARY KEY, stock int);
 
--- operations.md
+-- monitoring.md
 CREATE TABLE t (id int PRIMARY KEY);
 CREATE TABLE customer (id int PRIMARY KEY, orders int);
 CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customer);

@@ -1,10 +1,10 @@
-# The commands of docs/setup.md work as they are typed, with passwords and roles that are no superusers.
+# The commands of docs/start/setup.md work as they are typed, with passwords and roles that are no superusers.
 use strict;
 use warnings;
 use Manual;
 use Test::More;
 
-sub block { return Manual::blocks('docs/setup.md', $_[0]) }
+sub block { return Manual::blocks('docs/start/setup.md', $_[0]) }
 
 my $servers = Manual->new(qw(paris london oslo));
 my ($paris, $london, $oslo) = map { $servers->node($_) } qw(paris london oslo);

@@ -40,7 +40,7 @@ $a->sql($rows);
 my @tables = qw(t keyless part outside);
 $g->converged_ok('a group', @tables);
 
-# --- in the right order: docs/moving.md ----------------------------------------------------------
+# --- in the right order: docs/start/moving.md ----------------------------------------------------------
 $a->sql($_) for 'SELECT converge.own_sequences(1, 1)', 'SELECT converge.unreplicate("table") FROM converge.tables',
 	'DROP EXTENSION pg_converge', 'DROP SCHEMA converge', map { "ALTER DATABASE postgres RESET converge.$_" } qw(node_name peers node_database);
 is($a->sql('SELECT count(*) FROM t'), '2', 'rows stay');

@@ -1,4 +1,4 @@
-# What the password of the peers' role is good for, and whom a node serves: see docs/security.md.
+# What the password of the peers' role is good for, and whom a node serves: see docs/start/security.md.
 use strict;
 use warnings;
 use Group;

@@ -10,7 +10,7 @@ use PostgreSQL::Test::RecursiveCopy;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my ($section) = slurp_file("$ENV{TESTDIR}/docs/regions.md") =~ /^## Regions$(.*?)(?:^## |\z)/ms or die 'the page has no "Regions"';
+my ($section) = slurp_file("$ENV{TESTDIR}/docs/applications/regions.md") =~ /^## Regions$(.*?)(?:^## |\z)/ms or die 'the page has no "Regions"';
 my ($publish, $define, $subscribe, $unload) = map { $_->{text} } Examples::of_page($section);
 
 my %server = map {

@@ -44,7 +44,7 @@ my ($level, $subject, $finding) = split /\|/, $a->sql('SELECT * FROM converge.ch
 is("$level $subject: $finding", 'fail sync: This database is a copy of node "a" made with pg_dump, so it does not replicate.', 'check() says what is the matter');
 like(slurp_file($new->logfile), qr/LOG: .*pg_converge is not running in database "shop".*HINT: .*see "A new major version"/s, 'the log does, too');
 
-# --- and comes back, as docs/upgrade.md says --------------------------------------------------
+# --- and comes back, as docs/operations/upgrade.md says --------------------------------------------------
 my %since = ('t' => 't_since', '"Outside"' => 'o_since');
 $a->sql("CREATE TABLE $since{$_} AS SELECT * FROM $_ t WHERE converge.state(t) IS NULL; DELETE FROM $_ t WHERE converge.state(t) IS NULL") for @tables;
 $a->sql('ALTER DATABASE shop RESET converge.node_database');

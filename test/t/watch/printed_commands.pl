@@ -187,8 +187,8 @@ my $source = join '', map { slurp_file($_) } glob "$ENV{TESTDIR}/src/api/watch/f
 my @codes = List::Util::uniq($source =~ /^-- code: (\w+)$/mg,
 	slurp_file("$ENV{TESTDIR}/src/api/monitor/sync_status.c") =~ /"(\w+)", "(?:ok|warn|fail)", "(?:converged|syncing|stalled|partitioned)"/g,
 	slurp_file("$ENV{TESTDIR}/src/api/watch/check.c") =~ /cvg_col_text\("(\w+)"\), cvg_col_text\("(?:ok|warn|fail)"\)/g);
-my @explained = map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/findings.md") =~ /^\| (`[^|]*`) \| (?:ok|warn|fail)/mg;
+my @explained = map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/reference/findings.md") =~ /^\| (`[^|]*`) \| (?:ok|warn|fail)/mg;
 is_deeply([ sort @explained ], [ sort @codes ],
-	'docs/findings.md explains each code');
+	'docs/reference/findings.md explains each code');
 
 done_testing();

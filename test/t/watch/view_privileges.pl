@@ -1,4 +1,4 @@
-# Every view and table of docs/reference.md can be read by every role, and shows it only its own
+# Every view and table of docs/reference/sql.md can be read by every role, and shows it only its own
 # rows.  pg_monitor reads the statistics of all tables, but none of their rows.
 use strict;
 use warnings;
@@ -60,7 +60,7 @@ $two->wait_for('SELECT count(*) FROM converge.stat_peers WHERE last_error IS NOT
 
 # --- all relations that the first column of the reference names ---
 my %named = map { $_ => 1 } 'help', 'origins',
-  map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/reference.md") =~ /^\| (`[^|]*) \|/mg;
+  map { /`(\w+)`/g } slurp_file("$ENV{TESTDIR}/docs/reference/sql.md") =~ /^\| (`[^|]*) \|/mg;
 my @relations = grep { $named{$_} } split /\n/,
   $two->sql("SELECT relname FROM pg_class WHERE relnamespace = 'converge'::regnamespace AND relkind IN ('r', 'v') ORDER BY 1");
 cmp_ok(scalar @relations, '>=', 33, 'the reference names the views');

@@ -389,7 +389,7 @@ sub must
 	return;
 }
 
-# A wrong statement, and then a table from yesterday's dump, as docs/backup.md describes it.
+# A wrong statement, and then a table from yesterday's dump, as docs/operations/backup.md describes it.
 sub restore
 {
 	my ($self, $item) = @_;

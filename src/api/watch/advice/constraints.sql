@@ -47,7 +47,7 @@ SELECT 3 AS severity, j.relid,
     'another node can delete the parent of a new row' AS finding,
     NULL AS detail,
     'converge.orphans() lists such rows. To prevent them, see "Rows without a parent" in '
-        || 'docs/operations.md.' AS hint,
+        || 'docs/operations/monitoring.md.' AS hint,
     NULL AS command
 FROM converge.judged_tables j
     JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0
@@ -59,7 +59,7 @@ SELECT 2 AS severity, j.relid, NULL AS column_name,
     'table looks like a job queue, and workers on two nodes can take the same job' AS finding,
     NULL AS detail,
     'Row locks are local to a node. Run the workers only on the node that holds a '
-        || 'converge.lease(): see docs/queues.md.' AS hint,
+        || 'converge.lease(): see docs/applications/queues.md.' AS hint,
     NULL AS command
 FROM converge.judged_tables j
 WHERE (SELECT bool_or(a.attname
@@ -75,7 +75,7 @@ WHERE (SELECT bool_or(a.attname
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'application takes advisory locks, which are local to a node' AS finding,
     NULL AS detail,
-    'For a lock across all nodes, use converge.lease(): see docs/queues.md.' AS hint,
+    'For a lock across all nodes, use converge.lease(): see docs/applications/queues.md.' AS hint,
     NULL AS command
 WHERE EXISTS (SELECT FROM converge.seen_code s
     WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M');

@@ -8,7 +8,7 @@ SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     concat(CASE WHEN c.meaning = 'counter' AND '=' = ANY (c.how)
             THEN 'It is also assigned directly; proceed only if no two nodes do that at once. ' END,
         format('It probably needs the strategy "%s", but its meaning is not known. ', c.meaning),
-        'See docs/strategies.md, and choose with converge.set_strategy()',
+        'See docs/applications/strategies.md, and choose with converge.set_strategy()',
         CASE WHEN NOT c.replicated THEN ' once the table is replicated' END, '.',
         COALESCE(c.updates, (
             SELECT string_agg(format(E'\nIf %s:\nSELECT converge.set_strategy(%L, %L, %L);',
@@ -42,7 +42,7 @@ SELECT c.severity, c.relid, c.name AS column_name,
     'column is counted down to a limit, and two nodes can both take the last unit' AS finding,
     c.detail,
     concat('It is not known whether the limit must hold across nodes. The type converge.bcounter '
-            || 'ensures that: see docs/types.md.',
+            || 'ensures that: see docs/applications/types.md.',
         CASE WHEN NOT c.has_dependents AND current_setting('converge.node_name', true) <> '' THEN
             format(E'\nIf it must, change the type on every node:\nALTER TABLE %s '
                     || '%sALTER COLUMN %3$s TYPE converge.bcounter USING %3$s::converge.bcounter;',

@@ -9,7 +9,7 @@ SELECT 4 AS severity, j.relid, NULL AS column_name,
     'Move its row states into the column, which locks and rewrites the table. The application '
         || 'then gets the column from SELECT *, RETURNING * and OLD.*, needs a column list in '
         || 'INSERT once another column is added, and has to make its schema tools ignore it. '
-        || 'See docs/row_states.md.' AS hint,
+        || 'See docs/operations/row_states.md.' AS hint,
     format('SELECT converge.move_state(%L, ''column'');', j."table") AS command
 FROM converge.judged_tables j,
     LATERAL (SELECT sum(pg_stat_get_tuples_updated(t.relid)) AS updates,

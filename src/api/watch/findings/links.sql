@@ -5,7 +5,7 @@ SELECT 'fail' AS level,
     format('peer %s', p.name) AS subject,
     concat('could not receive changes', ': ' || p.last_error) AS finding,
     'Correct the problem; the connection is retried automatically. '
-        || 'See docs/troubleshooting.md.' AS hint,
+        || 'See docs/operations/troubleshooting.md.' AS hint,
     NULL AS command
 FROM converge.stat_peers p
 WHERE p.state = 'failed';

@@ -6,7 +6,7 @@ SELECT 'fail' AS level,
     format('no subscription on this node writes to %s',
         converge.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
     'Run CREATE SUBSCRIPTION on this node, or ALTER SUBSCRIPTION ... REFRESH PUBLICATION for a new '
-        || 'table. See "Regions" in docs/regions.md.' AS hint,
+        || 'table. See "Regions" in docs/applications/regions.md.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
 WHERE c.state = 'missing'
@@ -28,7 +28,8 @@ SELECT 'fail' AS level,
     format('subscription does not apply the changes of %s',
         converge.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
     'See the server log for its error, or pg_locks for what it waits for. If its publisher or its '
-        || 'slot is lost, load the copies again; see "Regions" in docs/regions.md.' AS hint,
+        || 'slot is lost, load the copies again; see "Regions" in '
+        || 'docs/applications/regions.md.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
 WHERE c.state = 'stuck'
@@ -61,7 +62,8 @@ SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     'this node was restored or promoted, so its copies of shared tables may lack changes'
         AS finding,
-    'Load them again; see "Regions" in docs/regions.md. This finding ends after a week.' AS hint,
+    'Load them again; see "Regions" in docs/applications/regions.md. '
+        || 'This finding ends after a week.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
 WHERE c.may_be_stale
