@@ -35,7 +35,7 @@ groups:
         labels: {severity: page, code: entry_stuck}
         annotations:
           summary: 'Replication between {{ $labels.node }} and a peer is stuck'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck entries" in docs/operations/troubleshooting.md.'
+          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck transactions" in docs/operations/troubleshooting.md.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1

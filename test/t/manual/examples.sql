@@ -28,20 +28,18 @@ CREATE TABLE item (id int PRIMARY KEY, stock int);
 
 -- monitoring.md
 CREATE TABLE t (id int PRIMARY KEY);
-CREATE TABLE customer (id int PRIMARY KEY, orders int);
-CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customer);
 INSERT INTO t VALUES (5);
-INSERT INTO customer VALUES (1, 0);
 
 -- conflicts.md
 CREATE TABLE model (name text, version int, source text, PRIMARY KEY (name, version));
-
--- quarantine.md
 CREATE TABLE ticket (id int PRIMARY KEY, number int UNIQUE);
 CREATE TABLE report (region text, day date, PRIMARY KEY (region, day));
 CREATE TABLE address (id int PRIMARY KEY, mail text UNIQUE);
 CREATE TABLE member (id int PRIMARY KEY, address int REFERENCES address);
 CREATE TABLE log (id int PRIMARY KEY, address int);
+CREATE TABLE customer (id int PRIMARY KEY, orders int);
+CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customer);
+INSERT INTO customer VALUES (1, 0);
 
 -- queues.md
 CREATE FUNCTION send_digest() RETURNS int RETURN 1;

@@ -47,7 +47,7 @@ SELECT 3 AS severity, j.relid,
     'another node can delete the parent of a new row' AS finding,
     NULL AS detail,
     'converge.orphans() lists such rows. To prevent them, see "Rows without a parent" in '
-        || 'docs/operations/monitoring.md.' AS hint,
+        || 'docs/operations/conflicts.md.' AS hint,
     NULL AS command
 FROM converge.judged_tables j
     JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0
