@@ -95,7 +95,7 @@ SELECT * FROM refused($$SELECT converge.replicate('t', on_delete => NULL)$$);
 SELECT * FROM refused($$SELECT converge.replicate('t', on_delete => 'never')$$);
 SELECT * FROM refused($$SELECT converge.replicate('t', key => 'nothing')$$);
 SELECT * FROM refused($$SELECT converge.replicate(1::oid)$$);
-SELECT * FROM refused($$SELECT converge.initial_state()$$);
+SELECT * FROM refused($$SELECT converge_internal.initial_state()$$);
 
 --
 -- A table without a key

@@ -78,7 +78,7 @@ CREATE TABLE bill (id int DEFAULT nextval('"My shop"."Texts"'::text) PRIMARY KEY
 	draft bigint GENERATED ALWAYS AS IDENTITY (INCREMENT BY -1), receipt text);
 CREATE TRIGGER number_it BEFORE INSERT ON bill FOR EACH ROW EXECUTE FUNCTION number_it();
 INSERT INTO bill DEFAULT VALUES;
-SELECT d.sequence::regclass, a.attname FROM converge.drawn_sequences d JOIN pg_attribute a ON attrelid = relid AND a.attnum = d.attnum
+SELECT d.sequence::regclass, a.attname FROM converge_internal.drawn_sequences d JOIN pg_attribute a ON attrelid = relid AND a.attnum = d.attnum
 WHERE relid = 'bill'::regclass ORDER BY a.attnum;
 DELETE FROM converge.own_numbers;
 \c -

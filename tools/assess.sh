@@ -22,12 +22,12 @@ SQL
 stand_ins='tables replicated strategies conflicted_columns numbering_columns own_numbers guards nodes refused_tables seen_statements'
 views=$(awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql |
 	awk -v stand_ins="$stand_ins" '
-	/^CREATE VIEW converge\.[a-z_]+ AS/ { name = $3; sub(/^converge\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
+	/^CREATE VIEW converge(_internal)?\.[a-z_]+ AS/ { name = $3; sub(/^[a-z_]+\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
 	open { text[n] = text[n] $0 "\n"; if (/;$/) { sub(/;\n$/, "", text[n]); open = 0 } }
 	END {
 		for (i = 1; i <= n; i++) {
 			if (index(" " stand_ins " ", " " names[i] " ")) continue
-			gsub(/FROM converge\./, "FROM ", text[i]); gsub(/JOIN converge\./, "JOIN ", text[i])
+			gsub(/FROM converge(_internal)?\./, "FROM ", text[i]); gsub(/JOIN converge(_internal)?\./, "JOIN ", text[i])
 			printf "%s AS (%s),\n", names[i], text[i]
 		}
 	}')

@@ -2,7 +2,7 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE VIEW converge.publishable AS
+CREATE VIEW converge_internal.publishable AS
     SELECT r.relid, format('%I.%I', n.nspname, c.relname) AS name,
         -- the server needs all columns for REPLICA IDENTITY FULL, and takes no list of columns then
         CASE WHEN a.attname IS NULL OR c.relreplident = 'f' THEN ''
@@ -19,7 +19,7 @@ CREATE VIEW converge.publishable AS
         JOIN pg_namespace n ON n.oid = c.relnamespace AND n.nspname <> 'converge'
         LEFT JOIN pg_attribute a
             ON a.attrelid = c.oid AND a.attname = '_converge' AND NOT a.attisdropped;
-COMMENT ON VIEW converge.publishable IS
+COMMENT ON VIEW converge_internal.publishable IS
     'internal: replicated tables as converge.publish() names them in a publication';
 
 CREATE FUNCTION converge.publish(publication name) RETURNS int4

@@ -2,32 +2,33 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.shard_guard_table(map converge.shard_map, shards int4[], name text,
+CREATE FUNCTION converge_internal.shard_guard_table(map converge.shard_map, shards int4[],
+    name text,
     key name) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
     -- rows are checked again once no more can be written to the wrong shard
     FOR pass IN 1..2 LOOP
-        PERFORM converge.shard_catch_up(converge.shard_link(s)),
-            converge.shard_query(converge.shard_link(s),
-                format('SELECT converge.check_sharded_table(%L, %L, %L)', name, key,
+        PERFORM converge_internal.shard_catch_up(converge_internal.shard_link(s)),
+            converge_internal.shard_query(converge_internal.shard_link(s),
+                format('SELECT converge_internal.check_sharded_table(%L, %L, %L)', name, key,
                     ARRAY(SELECT b FROM generate_series(0, 255) b WHERE map.owners[b + 1] <> s)))
         FROM unnest(shards) s;
         EXIT WHEN pass = 2;
-        PERFORM converge.shard_write(link,
-            format('SELECT converge.create_shard_triggers(%L, %L)', name, key), true)
-        FROM unnest(converge.shard_links(shards)) link;
+        PERFORM converge_internal.shard_write(link,
+            format('SELECT converge_internal.create_shard_triggers(%L, %L)', name, key), true)
+        FROM unnest(converge_internal.shard_links(shards)) link;
     END LOOP;
 END $$;
-COMMENT ON FUNCTION converge.shard_guard_table(converge.shard_map, int4[], text, name) IS
+COMMENT ON FUNCTION converge_internal.shard_guard_table(converge.shard_map, int4[], text, name) IS
     'internal: make a table a sharded one on all nodes of these shards';
 
 CREATE FUNCTION converge.add_shard(name text, conninfo text) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    own int4 := (converge.current_shard_map()).this_shard;
+    own int4 := (converge_internal.current_shard_map()).this_shard;
     map converge.shard_map;
     shard int4;
 BEGIN
@@ -35,31 +36,34 @@ BEGIN
         RAISE invalid_name USING MESSAGE = 'invalid name for a shard',
             HINT = 'Use up to 30 letters, digits, underscores, and hyphens.';
     END IF;
-    map := converge.shard_begin(name, converge.normalize_conninfo(COALESCE(conninfo, '')));
-    shard := converge.shard_number(map, name);
+    map := converge_internal.shard_begin(name,
+        converge_internal.normalize_conninfo(COALESCE(conninfo, '')));
+    shard := converge_internal.shard_number(map, name);
     IF shard > 255 THEN
         RAISE program_limit_exceeded USING MESSAGE = 'cannot add more than 255 shards';
     END IF;
-    PERFORM converge.shard_require(map, s, true)
+    PERFORM converge_internal.shard_require(map, s, true)
     FROM unnest(ARRAY[shard, own, map.source]) s WHERE s IS NOT NULL;
-    IF own IS NULL AND NOT EXISTS (SELECT FROM converge.shard_members(shard) m
+    IF own IS NULL AND NOT EXISTS (SELECT FROM converge_internal.shard_members(shard) m
         WHERE m.node = current_setting('converge.node_name'))
     THEN
         RAISE object_not_in_prerequisite_state USING MESSAGE = 'this node belongs to no shard',
             HINT = 'Declare its own group first, or call this on a node of an existing shard.';
     END IF;
-    PERFORM converge.check_shards_agree(map);
-    IF converge.shard_link(shard, 1) IS NULL THEN
-        PERFORM converge.shard_write(link, 'SELECT converge.create_shard_schema()', true)
-        FROM unnest(converge.shard_links(ARRAY[shard])) link;
-        PERFORM converge.shard_guard_table(map, ARRAY[shard], t."table"::text, t.shard_key)
+    PERFORM converge_internal.check_shards_agree(map);
+    IF converge_internal.shard_link(shard, 1) IS NULL THEN
+        PERFORM converge_internal.shard_write(link,
+            'SELECT converge_internal.create_shard_schema()', true)
+        FROM unnest(converge_internal.shard_links(ARRAY[shard])) link;
+        PERFORM converge_internal.shard_guard_table(map, ARRAY[shard], t."table"::text, t.shard_key)
         FROM converge.sharded_tables t;
     END IF;
-    PERFORM converge.shard_publish(map, map.step, COALESCE(own, shard), ARRAY(
-        SELECT s FROM unnest(converge.shard_numbers(map)) s WHERE converge.shard_is_complete(s)));
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_publish(map, map.step, COALESCE(own, shard), ARRAY(
+        SELECT s FROM unnest(converge_internal.shard_numbers(map)) s
+            WHERE converge_internal.shard_is_complete(s)));
+    PERFORM converge_internal.shard_disconnect();
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.add_shard(text, text) IS
@@ -69,8 +73,8 @@ CREATE FUNCTION converge.remove_shard(name text) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    map converge.shard_map := converge.current_shard_map();
-    shard int4 := converge.shard_number(map, name);
+    map converge.shard_map := converge_internal.current_shard_map();
+    shard int4 := converge_internal.shard_number(map, name);
     own int4 := map.this_shard;
 BEGIN
     IF shard = own THEN
@@ -79,23 +83,25 @@ BEGIN
     END IF;
     PERFORM converge.move_buckets(array_agg(b), target)
     FROM unnest((SELECT s.buckets FROM converge.shards s WHERE s.name = remove_shard.name)) b,
-        converge.ring_owner(b::text, array_remove(map.names, name)) target
+        converge_internal.ring_owner(b::text, array_remove(map.names, name)) target
     GROUP BY target;
-    map := converge.shard_begin();
-    PERFORM converge.shard_require_idle(map), converge.shard_require(map, own, true);
-    PERFORM converge.shard_require(map, s, false)
-    FROM unnest(converge.shard_numbers(map)) s WHERE s <> shard;
+    map := converge_internal.shard_begin();
+    PERFORM converge_internal.shard_require_idle(map),
+        converge_internal.shard_require(map, own, true);
+    PERFORM converge_internal.shard_require(map, s, false)
+    FROM unnest(converge_internal.shard_numbers(map)) s WHERE s <> shard;
     IF shard = ANY (map.owners) THEN
         RAISE object_in_use USING MESSAGE = format('shard "%s" has just got buckets', name);
     END IF;
     map.names[shard] := NULL;
     map.conninfos[shard] := NULL;
-    PERFORM converge.shard_publish(map, 'idle', own, ARRAY[own]);
-    PERFORM converge.shard_write(converge.shard_link(shard), 'DELETE FROM converge_shards.maps',
+    PERFORM converge_internal.shard_publish(map, 'idle', own, ARRAY[own]);
+    PERFORM converge_internal.shard_write(converge_internal.shard_link(shard),
+        'DELETE FROM converge_shards.maps',
         false);
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.remove_shard(text) IS
@@ -107,13 +113,14 @@ CREATE FUNCTION converge.shard_table("table" regclass, shard_key name) RETURNS v
 DECLARE
     map converge.shard_map;
 BEGIN
-    map := converge.shard_begin();
-    PERFORM converge.shard_require_idle(map), converge.shard_require(map, s, true)
-    FROM unnest(converge.shard_numbers(map)) s;
-    PERFORM converge.shard_guard_table(map, converge.shard_numbers(map), "table"::text, shard_key);
-    PERFORM converge.shard_disconnect();
+    map := converge_internal.shard_begin();
+    PERFORM converge_internal.shard_require_idle(map), converge_internal.shard_require(map, s, true)
+    FROM unnest(converge_internal.shard_numbers(map)) s;
+    PERFORM converge_internal.shard_guard_table(map, converge_internal.shard_numbers(map),
+        "table"::text, shard_key);
+    PERFORM converge_internal.shard_disconnect();
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.shard_table(regclass, name) IS
@@ -125,16 +132,16 @@ CREATE FUNCTION converge.unshard_table("table" regclass) RETURNS void
 DECLARE
     map converge.shard_map;
 BEGIN
-    map := converge.shard_begin();
-    PERFORM converge.shard_require_idle(map), converge.shard_require(map, s, true)
-    FROM unnest(converge.shard_numbers(map)) s;
-    PERFORM converge.shard_write(link, (SELECT string_agg(format(
+    map := converge_internal.shard_begin();
+    PERFORM converge_internal.shard_require_idle(map), converge_internal.shard_require(map, s, true)
+    FROM unnest(converge_internal.shard_numbers(map)) s;
+    PERFORM converge_internal.shard_write(link, (SELECT string_agg(format(
             'DROP TRIGGER IF EXISTS "!converge_shard_%s" ON %s', suffix, "table"), '; ')
         FROM unnest(ARRAY['changes', 'truncate', 'update', 'key']) suffix), true)
-    FROM unnest(converge.shard_links()) link;
-    PERFORM converge.shard_disconnect();
+    FROM unnest(converge_internal.shard_links()) link;
+    PERFORM converge_internal.shard_disconnect();
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.unshard_table(regclass) IS

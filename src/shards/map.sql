@@ -19,9 +19,9 @@ CREATE TYPE converge.shard_map AS (
 );
 COMMENT ON TYPE converge.shard_map IS 'internal: the shards, their buckets, and the current move';
 
-CREATE FUNCTION converge.current_shard_map() RETURNS converge.shard_map
+CREATE FUNCTION converge_internal.current_shard_map() RETURNS converge.shard_map
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'current_shard_map';
-COMMENT ON FUNCTION converge.current_shard_map() IS
+COMMENT ON FUNCTION converge_internal.current_shard_map() IS
     'internal: the newest shard map of this node, or null';
 
 CREATE FUNCTION converge.bucket_of(key anycompatible) RETURNS int4
@@ -37,30 +37,30 @@ CREATE FUNCTION converge.lock_shard_key(key anycompatible) RETURNS void
 COMMENT ON FUNCTION converge.lock_shard_key(anycompatible) IS
     'fail unless this group owns a key, and keep the key from moving until the transaction ends';
 
-CREATE FUNCTION converge.ring_owner(key text, names text[]) RETURNS text
+CREATE FUNCTION converge_internal.ring_owner(key text, names text[]) RETURNS text
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'ring_owner';
-COMMENT ON FUNCTION converge.ring_owner(text, text[]) IS
+COMMENT ON FUNCTION converge_internal.ring_owner(text, text[]) IS
     'internal: the first of converge.owners() on a ring of these names';
 
-CREATE FUNCTION converge.normalize_conninfo(conninfo text) RETURNS text
+CREATE FUNCTION converge_internal.normalize_conninfo(conninfo text) RETURNS text
     LANGUAGE C STABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'normalize_conninfo';
-COMMENT ON FUNCTION converge.normalize_conninfo(text) IS
+COMMENT ON FUNCTION converge_internal.normalize_conninfo(text) IS
     'internal: the connection string of a shard as keywords and values; refuses passwords';
 
-CREATE FUNCTION converge.conninfo_options(conninfo text) RETURNS jsonb
+CREATE FUNCTION converge_internal.conninfo_options(conninfo text) RETURNS jsonb
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT jsonb_object_agg(m[1], regexp_replace(COALESCE(m[2], m[3]), E'\\\\(.)', E'\\1', 'g'))
     FROM regexp_matches(conninfo, E'(\\w+)=(?:''((?:[^''\\\\]|\\\\.)*)''|([^'' ]+))', 'g') m
     $$;
-COMMENT ON FUNCTION converge.conninfo_options(text) IS
+COMMENT ON FUNCTION converge_internal.conninfo_options(text) IS
     'internal: the options of a normalized connection string';
 
 CREATE VIEW converge.shards AS
     SELECT s.name, s.number = m.this_shard AS is_local, s.conninfo,
         ARRAY(SELECT b - 1 FROM unnest(array_positions(m.owners, s.number::int4)) b) AS buckets,
         CASE WHEN s.number IN (m.source, m.target) THEN m.moving ELSE '{}' END AS moving_buckets
-    FROM converge.current_shard_map() m,
+    FROM converge_internal.current_shard_map() m,
         unnest(m.names, m.conninfos) WITH ORDINALITY s (name, conninfo, number)
     WHERE s.name IS NOT NULL;
 COMMENT ON VIEW converge.shards IS 'the groups that are shards, and the buckets that each owns';

@@ -2,16 +2,18 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.check_shards_agree(map converge.shard_map) RETURNS void
+CREATE FUNCTION converge_internal.check_shards_agree(map converge.shard_map) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     pair record;
 BEGIN
-    PERFORM converge.shard_require(map, s, false) FROM unnest(converge.shard_numbers(map)) s;
+    PERFORM converge_internal.shard_require(map, s, false)
+        FROM unnest(converge_internal.shard_numbers(map)) s;
     WITH shards AS MATERIALIZED (
         SELECT map.names[s] AS name, f[1]::int4range AS shares, f[2] AS total, f[3] AS encoding
-        FROM unnest(converge.shard_numbers(map)) s, converge.shard_query(converge.shard_link(s),
+        FROM unnest(converge_internal.shard_numbers(map)) s,
+            converge_internal.shard_query(converge_internal.shard_link(s),
             'SELECT unnest(ARRAY[int4range(first_share, last_share + 1)::text, id_shares::text, '
             'getdatabaseencoding()]) FROM converge.id_share_range()') f)
     SELECT a.name AS one, b.name AS other, a.encoding <> b.encoding AS by_encoding INTO pair
@@ -28,15 +30,17 @@ BEGIN
                 || 'overlap; see converge.set_id_share_range().';
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.check_shards_agree(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.check_shards_agree(converge.shard_map) IS
     'internal: fail unless all shards answer, have one encoding, and generate different ids';
 
-CREATE FUNCTION converge.shard_fingerprint(link text, expected text DEFAULT NULL) RETURNS text
+CREATE FUNCTION converge_internal.shard_fingerprint(link text, expected text DEFAULT NULL)
+    RETURNS text
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    state text[] := converge.shard_query(link, 'SELECT unnest(ARRAY[has_quarantine::text, '
-        'fingerprint, current_setting(''converge.node_name'')]) FROM converge.shard_node_state');
+    state text[] := converge_internal.shard_query(link, 'SELECT unnest(ARRAY[has_quarantine::text, '
+        'fingerprint, current_setting(''converge.node_name'')]) '
+        'FROM converge_internal.shard_node_state');
 BEGIN
     IF state[1]::bool THEN
         RAISE object_not_in_prerequisite_state USING
@@ -49,54 +53,57 @@ BEGIN
     END IF;
     RETURN state[2];
 END $$;
-COMMENT ON FUNCTION converge.shard_fingerprint(text, text) IS
+COMMENT ON FUNCTION converge_internal.shard_fingerprint(text, text) IS
     'internal: return the fingerprint of a node; fail if it has changed, or rows are quarantined';
 
-CREATE FUNCTION converge.shard_layouts_of(link text) RETURNS converge.shard_layouts[]
+CREATE FUNCTION converge_internal.shard_layouts_of(link text)
+    RETURNS converge_internal.shard_layouts[]
     LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
-    SELECT converge.shard_query(link,
-        'SELECT l FROM converge.shard_layouts l ORDER BY name')::converge.shard_layouts[]
+    SELECT converge_internal.shard_query(link,
+        'SELECT l FROM converge_internal.shard_layouts l ORDER BY name'
+        )::converge_internal.shard_layouts[]
     $$;
-COMMENT ON FUNCTION converge.shard_layouts_of(text) IS 'internal: the sharded tables of a node';
+COMMENT ON FUNCTION converge_internal.shard_layouts_of(text) IS
+    'internal: the sharded tables of a node';
 
-CREATE FUNCTION converge.shard_await_writers(links text[], buckets int4[], timeout text)
+CREATE FUNCTION converge_internal.shard_await_writers(links text[], buckets int4[], timeout text)
     RETURNS bool
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
-    PERFORM converge.shard_query(link, format('SELECT set_config(''lock_timeout'', '
+    PERFORM converge_internal.shard_query(link, format('SELECT set_config(''lock_timeout'', '
         'COALESCE(%L, current_setting(''lock_timeout'')), true); '
-        'SELECT count(converge.await_bucket_writers(b)) FROM unnest(%L::int4[]) b',
+        'SELECT count(converge_internal.await_bucket_writers(b)) FROM unnest(%L::int4[]) b',
         timeout, buckets))
     FROM unnest(links) link;
     RETURN true;
 EXCEPTION WHEN lock_not_available THEN
     RETURN false;
 END $$;
-COMMENT ON FUNCTION converge.shard_await_writers(text[], int4[], text) IS
+COMMENT ON FUNCTION converge_internal.shard_await_writers(text[], int4[], text) IS
     'internal: wait for the present writers of buckets on these links; false after the timeout';
 
 -- Other writers queue behind ALTER TABLE, so it first waits for long transactions without a lock,
 -- and then tries briefly.  The last tries outlast deadlock_timeout, which cancels autovacuum.
-CREATE FUNCTION converge.shard_record_changes(link text, enable bool) RETURNS void
+CREATE FUNCTION converge_internal.shard_record_changes(link text, enable bool) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     name text;
 BEGIN
-    FOREACH name IN ARRAY converge.shard_query(link, format('SELECT tgrelid::regclass '
+    FOREACH name IN ARRAY converge_internal.shard_query(link, format('SELECT tgrelid::regclass '
         'FROM pg_trigger WHERE tgname = ''!converge_shard_changes'' AND tgparentid = 0 '
         'AND (%L OR tgenabled <> ''D'')', enable))
     LOOP
         FOR attempt IN 0..5 LOOP
             BEGIN
-                PERFORM converge.shard_query(link, format('SET LOCAL lock_timeout = %s; '
+                PERFORM converge_internal.shard_query(link, format('SET LOCAL lock_timeout = %s; '
                     'ALTER TABLE %s %s TRIGGER "!converge_shard_changes"', 100 << attempt, name,
                     CASE WHEN enable THEN 'ENABLE ALWAYS' ELSE 'DISABLE' END));
                 EXIT;
             EXCEPTION WHEN lock_not_available THEN
-                IF attempt = 5 OR NOT converge.shard_await_writers(ARRAY[link],
+                IF attempt = 5 OR NOT converge_internal.shard_await_writers(ARRAY[link],
                     ARRAY(SELECT generate_series(0, 255)), NULL)
                 THEN
                     RAISE lock_not_available USING
@@ -107,52 +114,55 @@ BEGIN
         END LOOP;
     END LOOP;
 END $$;
-COMMENT ON FUNCTION converge.shard_record_changes(text, bool) IS
+COMMENT ON FUNCTION converge_internal.shard_record_changes(text, bool) IS
     'internal: start or stop recording which moving rows change on a node';
 
 -- The batch goes between the parts of the command.  It has up to 2,000 values, and about 4 MB if
 -- the values before it are any guide.
-CREATE FUNCTION converge.shard_pipe(reader text, query text, writer text, command text[],
+CREATE FUNCTION converge_internal.shard_pipe(reader text, query text, writer text, command text[],
     everywhere bool) RETURNS int8
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     size int4 := 20;
-    batch text[] := converge.shard_query(reader, format(
+    batch text[] := converge_internal.shard_query(reader, format(
         'DECLARE batches NO SCROLL CURSOR %s FOR %s; FETCH %s FROM batches',
         CASE WHEN reader = writer THEN 'WITH HOLD' END, query, size));
     total int8 := 0;
 BEGIN
     WHILE batch <> '{}' LOOP
-        PERFORM converge.shard_write(writer, 'SET LOCAL session_replication_role = replica; '
+        PERFORM converge_internal.shard_write(writer,
+            'SET LOCAL session_replication_role = replica; '
             || array_to_string(command, quote_literal(batch)), everywhere);
         total := total + cardinality(batch);
         EXIT WHEN cardinality(batch) < size;
         size := LEAST(2000, 1 + 4e6 * size / octet_length(batch::text));
-        batch := converge.shard_query(reader, format('FETCH %s FROM batches', size));
+        batch := converge_internal.shard_query(reader, format('FETCH %s FROM batches', size));
     END LOOP;
-    PERFORM converge.shard_query(reader, 'CLOSE batches');
+    PERFORM converge_internal.shard_query(reader, 'CLOSE batches');
     RETURN total;
 END $$;
-COMMENT ON FUNCTION converge.shard_pipe(text, text, text, text[], bool) IS
+COMMENT ON FUNCTION converge_internal.shard_pipe(text, text, text, text[], bool) IS
     'internal: put the values of a query on one link, as arrays, into a command on another; '
     'returns their number';
 
-CREATE FUNCTION converge.shard_delete_rows(reader text, keys_query text, writer text,
-    t converge.shard_layouts, buckets int4[], everywhere bool) RETURNS int8
+CREATE FUNCTION converge_internal.shard_delete_rows(reader text, keys_query text, writer text,
+    t converge_internal.shard_layouts, buckets int4[], everywhere bool) RETURNS int8
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
-    SELECT converge.shard_pipe(reader, keys_query, writer,
+    SELECT converge_internal.shard_pipe(reader, keys_query, writer,
         ARRAY[format('DELETE FROM %s t USING unnest(', t.relation),
         format('::jsonb[]) k (key) WHERE %s AND converge.bucket_of(t.%s) = ANY (%L)', t.matches,
             t.shard_key, buckets)], everywhere)
     $$;
-COMMENT ON FUNCTION converge.shard_delete_rows(text, text, text, converge.shard_layouts, int4[],
+COMMENT ON FUNCTION converge_internal.shard_delete_rows(text, text, text,
+    converge_internal.shard_layouts, int4[],
     bool) IS 'internal: delete the rows of these buckets whose keys a query returns';
 
 -- Over a tombstone, an mvreg takes only the latest of its concurrent values.  So they are written
 -- again in their order: the first replaces what the column has, and the others have seen nothing.
-CREATE FUNCTION converge.shard_insert_command(t converge.shard_layouts) RETURNS text[]
+CREATE FUNCTION converge_internal.shard_insert_command(t converge_internal.shard_layouts)
+    RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -173,70 +183,76 @@ BEGIN
     END LOOP;
     RETURN parts || rest;
 END $$;
-COMMENT ON FUNCTION converge.shard_insert_command(converge.shard_layouts) IS
+COMMENT ON FUNCTION converge_internal.shard_insert_command(converge_internal.shard_layouts) IS
     'internal: the parts of the command that inserts a batch of moving rows';
 
 -- A changed row is deleted and inserted again, so that it starts over with the values that it is
 -- given.  An UPDATE would merge them with what an earlier round, or an earlier stay, has left.
-CREATE FUNCTION converge.shard_copy_round(map converge.shard_map, tables converge.shard_layouts[],
+CREATE FUNCTION converge_internal.shard_copy_round(map converge.shard_map,
+    tables converge_internal.shard_layouts[],
     fingerprints text[], only_changes bool, everywhere bool) RETURNS int8
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    reader text := converge.shard_link(map.source);
-    writer text := converge.shard_link(map.target);
+    reader text := converge_internal.shard_link(map.source);
+    writer text := converge_internal.shard_link(map.target);
     changed text[];
     keys text;
-    t converge.shard_layouts;
+    t converge_internal.shard_layouts;
     inserted int8;
     total int8 := 0;
 BEGIN
-    changed := converge.shard_query(reader, concat('BEGIN ISOLATION LEVEL REPEATABLE READ; ',
+    changed := converge_internal.shard_query(reader,
+        concat('BEGIN ISOLATION LEVEL REPEATABLE READ; ',
         'SET LOCAL converge.read_consistency = ''all''; ',
         (SELECT string_agg(format('LOCK %s IN ACCESS SHARE MODE; ', l.relation), '')
             FROM unnest(tables) l),
         'SELECT DISTINCT relid::regclass FROM converge_shards.changes'));
-    PERFORM converge.shard_fingerprint(reader, fingerprints[1]);
+    PERFORM converge_internal.shard_fingerprint(reader, fingerprints[1]);
     FOREACH t IN ARRAY tables LOOP
         CONTINUE WHEN only_changes AND t.name <> ALL (changed);
         keys := format('SELECT DISTINCT key FROM converge_shards.changes '
             'WHERE relid = %L::regclass', t.name);
         IF only_changes THEN
             total := total
-                + converge.shard_delete_rows(reader, keys, writer, t, map.moving, everywhere);
+                + converge_internal.shard_delete_rows(reader, keys, writer, t, map.moving,
+                    everywhere);
         END IF;
-        inserted := converge.shard_pipe(reader,
+        inserted := converge_internal.shard_pipe(reader,
             format('SELECT %s ROW(%s)::text COLLATE "C" FROM %s t '
                 'WHERE converge.bucket_of(t.%s) = ANY (%L)',
                 CASE WHEN only_changes THEN 'DISTINCT' END, t.row_values,
                 CASE WHEN only_changes THEN format('(%s) k, LATERAL (SELECT * FROM %s t '
                     'WHERE %s OFFSET 0)', keys, t.relation, t.matches) ELSE t.relation END,
                 t.shard_key, map.moving),
-            writer, converge.shard_insert_command(t), everywhere);
+            writer, converge_internal.shard_insert_command(t), everywhere);
         total := total + CASE WHEN only_changes THEN 0 ELSE inserted END;
     END LOOP;
-    PERFORM converge.shard_fingerprint(writer, fingerprints[2]);
-    PERFORM converge.shard_query(reader, 'DELETE FROM converge_shards.changes; COMMIT');
+    PERFORM converge_internal.shard_fingerprint(writer, fingerprints[2]);
+    PERFORM converge_internal.shard_query(reader, 'DELETE FROM converge_shards.changes; COMMIT');
     RETURN total;
 END $$;
-COMMENT ON FUNCTION converge.shard_copy_round(converge.shard_map, converge.shard_layouts[], text[],
+COMMENT ON FUNCTION converge_internal.shard_copy_round(converge.shard_map,
+    converge_internal.shard_layouts[], text[],
     bool, bool) IS
     'internal: make the moving rows of the target equal to one snapshot of the source; returns the '
     'number of rows that were copied or had changed';
 
-CREATE FUNCTION converge.check_shard_move(map converge.shard_map) RETURNS converge.shard_layouts[]
+CREATE FUNCTION converge_internal.check_shard_move(map converge.shard_map)
+    RETURNS converge_internal.shard_layouts[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    writer text := converge.shard_link(map.target);
-    tables converge.shard_layouts[] := converge.shard_layouts_of(writer);
+    writer text := converge_internal.shard_link(map.target);
+    tables converge_internal.shard_layouts[] := converge_internal.shard_layouts_of(writer);
     problem text;
 BEGIN
-    PERFORM converge.check_shards_agree(map), converge.shard_require(map, map.source, true);
-    PERFORM converge.shard_query(link, 'SELECT converge.check_shard_movable()')
-    FROM unnest(converge.shard_links(ARRAY[map.source, map.target])) link;
+    PERFORM converge_internal.check_shards_agree(map),
+        converge_internal.shard_require(map, map.source, true);
+    PERFORM converge_internal.shard_query(link, 'SELECT converge_internal.check_shard_movable()')
+    FROM unnest(converge_internal.shard_links(ARRAY[map.source, map.target])) link;
     SELECT name INTO problem
-    FROM unnest(converge.shard_layouts_of(converge.shard_link(map.source))) s
+    FROM unnest(converge_internal.shard_layouts_of(converge_internal.shard_link(map.source))) s
         FULL JOIN unnest(tables) t USING (name)
     WHERE s.definition IS DISTINCT FROM t.definition;
     IF FOUND THEN
@@ -245,9 +261,10 @@ BEGIN
                 map.names[map.source], map.names[map.target]),
             HINT = 'It must be sharded in both, with the same columns, types, and keys.';
     END IF;
-    SELECT node INTO problem FROM unnest(converge.shard_links()) link,
-        unnest(converge.shard_query(link, format('SELECT current_setting(''converge.node_name'') '
-            'FROM converge.routers WHERE router IS NOT NULL AND %L <> ALL (shards)',
+    SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
+        unnest(converge_internal.shard_query(link,
+            format('SELECT current_setting(''converge.node_name'') '
+            'FROM converge_internal.routers WHERE router IS NOT NULL AND %L <> ALL (shards)',
             map.names[map.target]))) node;
     IF FOUND THEN
         RAISE object_not_in_prerequisite_state USING
@@ -255,49 +272,50 @@ BEGIN
                 map.names[map.target]),
             HINT = 'Call converge.create_router() on that node.';
     END IF;
-    PERFORM converge.shard_query(writer, format('SELECT converge.check_sharded_table("table", '
+    PERFORM converge_internal.shard_query(writer,
+        format('SELECT converge_internal.check_sharded_table("table", '
         'shard_key, %L) FROM converge.sharded_tables', map.moving));
-    PERFORM converge.shard_fingerprint(converge.shard_link(map.source)),
-        converge.shard_fingerprint(writer);
+    PERFORM converge_internal.shard_fingerprint(converge_internal.shard_link(map.source)),
+        converge_internal.shard_fingerprint(writer);
     RETURN tables;
 END $$;
-COMMENT ON FUNCTION converge.check_shard_move(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.check_shard_move(converge.shard_map) IS
     'internal: fail unless a move can begin, and return the sharded tables of its target';
 
-CREATE FUNCTION converge.shard_copy(map converge.shard_map) RETURNS converge.shard_map
+CREATE FUNCTION converge_internal.shard_copy(map converge.shard_map) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    tables converge.shard_layouts[] := converge.check_shard_move(map);
-    sources text[] := converge.shard_links(ARRAY[map.source]);
-    everywhere bool := converge.shard_is_complete(map.target);
+    tables converge_internal.shard_layouts[] := converge_internal.check_shard_move(map);
+    sources text[] := converge_internal.shard_links(ARRAY[map.source]);
+    everywhere bool := converge_internal.shard_is_complete(map.target);
     fingerprints text[];
     is_quiet bool;
     copied int8;
     changed int8;
     bucket int4;
 BEGIN
-    map := converge.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
-    PERFORM converge.shard_record_changes(sources[1], true);
-    fingerprints := ARRAY[converge.shard_fingerprint(sources[1]),
-        converge.shard_fingerprint(converge.shard_link(map.target))];
-    copied := converge.shard_copy_round(map, tables, fingerprints, false, everywhere);
-    PERFORM converge.shard_query(converge.shard_link(map.target),
-        'SELECT converge.check_shard_parents()');
+    map := converge_internal.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
+    PERFORM converge_internal.shard_record_changes(sources[1], true);
+    fingerprints := ARRAY[converge_internal.shard_fingerprint(sources[1]),
+        converge_internal.shard_fingerprint(converge_internal.shard_link(map.target))];
+    copied := converge_internal.shard_copy_round(map, tables, fingerprints, false, everywhere);
+    PERFORM converge_internal.shard_query(converge_internal.shard_link(map.target),
+        'SELECT converge_internal.check_shard_parents()');
     FOR attempt IN 1..20 LOOP
         -- pause only when the writers are brief, and few changes are left to copy
-        is_quiet := converge.shard_await_writers(sources, map.moving, NULL);
-        changed := converge.shard_copy_round(map, tables, fingerprints, true, everywhere);
-        PERFORM converge.shard_query(sources[1], 'VACUUM converge_shards.changes');
+        is_quiet := converge_internal.shard_await_writers(sources, map.moving, NULL);
+        changed := converge_internal.shard_copy_round(map, tables, fingerprints, true, everywhere);
+        PERFORM converge_internal.shard_query(sources[1], 'VACUUM converge_shards.changes');
         CONTINUE WHEN NOT is_quiet OR changed > 1000;
 
-        map := converge.shard_publish(map, 'paused', map.source, ARRAY[map.source]);
-        IF NOT converge.shard_await_writers(sources, map.moving, '1s') THEN
-            map := converge.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
+        map := converge_internal.shard_publish(map, 'paused', map.source, ARRAY[map.source]);
+        IF NOT converge_internal.shard_await_writers(sources, map.moving, '1s') THEN
+            map := converge_internal.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
             CONTINUE;
         END IF;
-        changed := converge.shard_copy_round(map, tables, fingerprints, true, everywhere);
-        map := converge.shard_publish(map, 'paused', map.target,
+        changed := converge_internal.shard_copy_round(map, tables, fingerprints, true, everywhere);
+        map := converge_internal.shard_publish(map, 'paused', map.target,
             CASE WHEN everywhere THEN ARRAY[map.target] ELSE '{}' END, true);
         RAISE NOTICE 'copied % rows of % buckets from shard "%" to "%", and % during the pause',
             copied, cardinality(map.moving), map.names[map.source], map.names[map.target], changed;
@@ -312,42 +330,44 @@ BEGIN
         DETAIL = 'Transactions on these buckets are long, or write faster than rows are copied.',
         HINT = 'Move fewer buckets at a time, or when there is less load.';
 END $$;
-COMMENT ON FUNCTION converge.shard_copy(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.shard_copy(converge.shard_map) IS
     'internal: copy the moving buckets and pause their writers; returns the map that releases '
     'them, which is not stored yet';
 
-CREATE FUNCTION converge.shard_end_pause(map converge.shard_map) RETURNS converge.shard_map
+CREATE FUNCTION converge_internal.shard_end_pause(map converge.shard_map) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     bucket int4;
 BEGIN
     IF map.step IN ('copying', 'paused', 'undoing') THEN
-        PERFORM converge.shard_require(map, map.source, false);
-        RETURN converge.shard_publish(map, 'undoing', map.source, '{}');
+        PERFORM converge_internal.shard_require(map, map.source, false);
+        RETURN converge_internal.shard_publish(map, 'undoing', map.source, '{}');
     ELSIF map.step = 'released' THEN
-        PERFORM converge.shard_require(map, map.source, true);
-        map := converge.shard_publish(map, 'released', map.source, ARRAY[map.source], true);
+        PERFORM converge_internal.shard_require(map, map.source, true);
+        map := converge_internal.shard_publish(map, 'released', map.source, ARRAY[map.source],
+            true);
     END IF;
-    IF converge.shard_link(map.target, map.copied_version) IS NOT NULL THEN
-        RETURN converge.shard_publish(map, 'moved', map.target,
-            CASE WHEN converge.shard_is_complete(map.target) THEN ARRAY[map.target] ELSE '{}' END);
+    IF converge_internal.shard_link(map.target, map.copied_version) IS NOT NULL THEN
+        RETURN converge_internal.shard_publish(map, 'moved', map.target,
+            CASE WHEN converge_internal.shard_is_complete(map.target) THEN ARRAY[map.target]
+                ELSE '{}' END);
     END IF;
     -- if all nodes of the target answer and none has the rows, only the source has them
-    PERFORM converge.shard_require(map, map.target, true),
-        converge.shard_require(map, map.source, true);
+    PERFORM converge_internal.shard_require(map, map.target, true),
+        converge_internal.shard_require(map, map.source, true);
     RAISE WARNING 'shard "%" has lost the moved rows, so shard "%" keeps them',
         map.names[map.target], map.names[map.source];
     FOREACH bucket IN ARRAY map.moving LOOP
         map.owners[bucket + 1] := map.source;
     END LOOP;
     map.copied_version := 0;
-    RETURN converge.shard_publish(map, 'undoing', map.source, ARRAY[map.source]);
+    RETURN converge_internal.shard_publish(map, 'undoing', map.source, ARRAY[map.source]);
 END $$;
-COMMENT ON FUNCTION converge.shard_end_pause(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.shard_end_pause(converge.shard_map) IS
     'internal: let the target take writes if the source has released the buckets, else the source';
 
-CREATE FUNCTION converge.shard_finish(map converge.shard_map) RETURNS converge.shard_map
+CREATE FUNCTION converge_internal.shard_finish(map converge.shard_map) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -357,8 +377,9 @@ BEGIN
     IF map.step = 'idle' THEN
         RETURN map;
     END IF;
-    map := converge.shard_end_pause(map);
-    IF NOT (converge.shard_is_complete(map.source) AND converge.shard_is_complete(map.target)) THEN
+    map := converge_internal.shard_end_pause(map);
+    IF NOT (converge_internal.shard_is_complete(map.source)
+        AND converge_internal.shard_is_complete(map.target)) THEN
         RAISE WARNING 'the move is not finished, as a node of shard "%" or "%" does not answer',
             map.names[map.source], map.names[map.target]
             USING DETAIL = format('Shard "%s" owns the buckets, and the other still has copies.',
@@ -366,21 +387,22 @@ BEGIN
             HINT = 'Call converge.finish_move() when all their nodes answer.';
         RETURN map;
     END IF;
-    PERFORM converge.shard_record_changes(link, false),
-        converge.shard_query(link, 'DELETE FROM converge_shards.changes')
-    FROM unnest(converge.shard_links(ARRAY[map.source])) link;
-    loser := converge.shard_link(CASE map.step WHEN 'moved' THEN map.source ELSE map.target END);
-    PERFORM converge.shard_catch_up(loser),
-        converge.shard_query(loser, 'SELECT converge.check_shard_movable()');
-    PERFORM converge.shard_delete_rows(loser,
+    PERFORM converge_internal.shard_record_changes(link, false),
+        converge_internal.shard_query(link, 'DELETE FROM converge_shards.changes')
+    FROM unnest(converge_internal.shard_links(ARRAY[map.source])) link;
+    loser := converge_internal.shard_link(CASE map.step WHEN 'moved' THEN map.source
+        ELSE map.target END);
+    PERFORM converge_internal.shard_catch_up(loser),
+        converge_internal.shard_query(loser, 'SELECT converge_internal.check_shard_movable()');
+    PERFORM converge_internal.shard_delete_rows(loser,
         format('SELECT %s FROM %s t WHERE converge.bucket_of(t.%s) = ANY (%L)', t.identity,
             t.relation, t.shard_key, map.moving), loser, t, map.moving, true)
-    FROM unnest(converge.shard_layouts_of(loser)) t;
-    PERFORM converge.shard_fingerprint(loser);
+    FROM unnest(converge_internal.shard_layouts_of(loser)) t;
+    PERFORM converge_internal.shard_fingerprint(loser);
     SELECT '{}', NULL, NULL, 0 INTO map.moving, map.source, map.target, map.copied_version;
-    RETURN converge.shard_publish(map, 'idle', parties[1], parties);
+    RETURN converge_internal.shard_publish(map, 'idle', parties[1], parties);
 END $$;
-COMMENT ON FUNCTION converge.shard_finish(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.shard_finish(converge.shard_map) IS
     'internal: complete or undo the move of a map, as far as the nodes that answer allow';
 
 CREATE FUNCTION converge.finish_move() RETURNS bool
@@ -389,19 +411,20 @@ CREATE FUNCTION converge.finish_move() RETURNS bool
 DECLARE
     map converge.shard_map;
 BEGIN
-    map := converge.shard_begin();
+    map := converge_internal.shard_begin();
     IF map.step <> 'idle' THEN
-        map := converge.shard_finish(map);
+        map := converge_internal.shard_finish(map);
     ELSE
         -- A shard may have missed the end of the last move.  If all shards answer, no later move
         -- can be hidden on the nodes that do not.
-        PERFORM converge.shard_require(map, s, false) FROM unnest(converge.shard_numbers(map)) s;
-        PERFORM converge.shard_publish(map, 'idle', map.this_shard, '{}');
+        PERFORM converge_internal.shard_require(map, s, false)
+            FROM unnest(converge_internal.shard_numbers(map)) s;
+        PERFORM converge_internal.shard_publish(map, 'idle', map.this_shard, '{}');
     END IF;
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RETURN map.step = 'idle';
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.finish_move() IS
@@ -419,46 +442,46 @@ BEGIN
     IF (0 <= ALL (buckets) AND 255 >= ALL (buckets)) IS NOT TRUE THEN
         RAISE invalid_parameter_value USING MESSAGE = 'buckets must be numbers from 0 to 255';
     END IF;
-    map := converge.shard_finish(converge.shard_begin());
-    target := converge.shard_number(map, shard);
+    map := converge_internal.shard_finish(converge_internal.shard_begin());
+    target := converge_internal.shard_number(map, shard);
     FOR move IN SELECT map.owners[b + 1] AS source, array_agg(DISTINCT b) AS buckets
         FROM unnest(buckets) b WHERE map.owners[b + 1] <> target GROUP BY 1 ORDER BY 1
     LOOP
-        PERFORM converge.shard_require_idle(map);
+        PERFORM converge_internal.shard_require_idle(map);
         SELECT move.buckets, move.source, target INTO map.moving, map.source, map.target;
-        map := converge.shard_finish(converge.shard_copy(map));
+        map := converge_internal.shard_finish(converge_internal.shard_copy(map));
         moved := moved + cardinality(move.buckets);
     END LOOP;
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RETURN moved;
 EXCEPTION WHEN OTHERS OR query_canceled THEN
     IF map.source IS NOT NULL THEN
         BEGIN
-            PERFORM converge.shard_finish(converge.shard_begin());
+            PERFORM converge_internal.shard_finish(converge_internal.shard_begin());
         EXCEPTION WHEN OTHERS OR query_canceled THEN
             RAISE WARNING 'the move is not finished: %', SQLERRM
                 USING HINT = 'Call converge.finish_move().';
         END;
     END IF;
-    PERFORM converge.shard_disconnect();
+    PERFORM converge_internal.shard_disconnect();
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.move_buckets(int4[], text) IS
     'move buckets and their rows to a shard while the application runs; returns their number';
 
-CREATE FUNCTION converge.spread_buckets(names text[]) RETURNS int4
+CREATE FUNCTION converge_internal.spread_buckets(names text[]) RETURNS int4
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT sum(converge.move_buckets(buckets, name))::int4
-    FROM (SELECT converge.ring_owner(b::text, names) AS name, array_agg(b) AS buckets
+    FROM (SELECT converge_internal.ring_owner(b::text, names) AS name, array_agg(b) AS buckets
         FROM generate_series(0, 255) b GROUP BY 1 ORDER BY 1) wanted
     $$;
-COMMENT ON FUNCTION converge.spread_buckets(text[]) IS
+COMMENT ON FUNCTION converge_internal.spread_buckets(text[]) IS
     'internal: move each bucket to the shard that a hash ring of these names has for it';
 
 CREATE FUNCTION converge.rebalance_shards() RETURNS int4
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
-    AS $$ SELECT converge.spread_buckets(array_agg(name)) FROM converge.shards $$;
+    AS $$ SELECT converge_internal.spread_buckets(array_agg(name)) FROM converge.shards $$;
 COMMENT ON FUNCTION converge.rebalance_shards() IS
     'move buckets so that each shard has its share; returns their number';
 

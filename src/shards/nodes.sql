@@ -5,7 +5,7 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.dblink_function(name text) RETURNS text
+CREATE FUNCTION converge_internal.dblink_function(name text) RETURNS text
     LANGUAGE plpgsql STABLE SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -18,60 +18,64 @@ BEGIN
     END IF;
     RETURN format('%s.%I', schema, name);
 END $$;
-COMMENT ON FUNCTION converge.dblink_function(text) IS
+COMMENT ON FUNCTION converge_internal.dblink_function(text) IS
     'internal: the qualified name of a function of dblink';
 
-CREATE FUNCTION converge.shard_query(link text, query text) RETURNS text[]
+CREATE FUNCTION converge_internal.shard_query(link text, query text) RETURNS text[]
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     result text[];
 BEGIN
     EXECUTE format('SELECT ARRAY(SELECT value FROM %s($1, $2) AS remote (value text))',
-        converge.dblink_function('dblink')) INTO result USING link, query;
+        converge_internal.dblink_function('dblink')) INTO result USING link, query;
     RETURN result;
 END $$;
-COMMENT ON FUNCTION converge.shard_query(text, text) IS
+COMMENT ON FUNCTION converge_internal.shard_query(text, text) IS
     'internal: run statements on a link, and return the one column of the last';
 
-CREATE FUNCTION converge.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
+CREATE FUNCTION converge_internal.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     names text[];
 BEGIN
-    EXECUTE format('SELECT %s()', converge.dblink_function('dblink_get_connections')) INTO names;
+    EXECUTE format('SELECT %s()', converge_internal.dblink_function('dblink_get_connections'))
+        INTO names;
     RETURN ARRAY(SELECT link FROM unnest(names) link,
             regexp_match(link, '^converge:([0-9]+):([0-9]+)$') m
         WHERE m IS NOT NULL AND (shards IS NULL OR m[1]::int4 = ANY (shards))
         ORDER BY m::int4[]);
 END $$;
-COMMENT ON FUNCTION converge.shard_links(int4[]) IS
+COMMENT ON FUNCTION converge_internal.shard_links(int4[]) IS
     'internal: the open links to these shards, or to all, in the order of their hosts';
 
-CREATE FUNCTION converge.shard_link(shard int4, version int8 DEFAULT 0) RETURNS text
+CREATE FUNCTION converge_internal.shard_link(shard int4, version int8 DEFAULT 0) RETURNS text
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
-    SELECT link FROM unnest(converge.shard_links(ARRAY[shard])) link
-    WHERE CASE WHEN version = 0 THEN true ELSE version <= (converge.shard_query(link,
-        'SELECT version FROM converge.current_shard_map()'))[1]::int8 END
+    SELECT link FROM unnest(converge_internal.shard_links(ARRAY[shard])) link
+    WHERE CASE WHEN version = 0 THEN true ELSE version <= (converge_internal.shard_query(link,
+        'SELECT version FROM converge_internal.current_shard_map()'))[1]::int8 END
     LIMIT 1
     $$;
-COMMENT ON FUNCTION converge.shard_link(int4, int8) IS
+COMMENT ON FUNCTION converge_internal.shard_link(int4, int8) IS
     'internal: the first link to a node of a shard that has this version of the map, or null';
 
-CREATE FUNCTION converge.shard_disconnect(links text[] DEFAULT converge.shard_links()) RETURNS void
+CREATE FUNCTION converge_internal.shard_disconnect(links text[]
+    DEFAULT converge_internal.shard_links()) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
     EXECUTE format('SELECT %s(link) FROM unnest($1) link',
-        converge.dblink_function('dblink_disconnect')) USING links;
+        converge_internal.dblink_function('dblink_disconnect')) USING links;
 END $$;
-COMMENT ON FUNCTION converge.shard_disconnect(text[]) IS 'internal: close links, by default all';
+COMMENT ON FUNCTION converge_internal.shard_disconnect(text[]) IS
+    'internal: close links, by default all';
 
 -- The settings make values read on one node as they were printed on another, keep the settings of
 -- the application away, and have rows looked up by index whatever the statistics say.
-CREATE FUNCTION converge.prepare_shard_session(shard int4, name text, timeout_ms int4) RETURNS text
+CREATE FUNCTION converge_internal.prepare_shard_session(shard int4, name text, timeout_ms int4)
+    RETURNS text
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -94,7 +98,7 @@ BEGIN
     IF pg_is_in_recovery() THEN
         RETURN NULL;
     END IF;
-    map := converge.current_shard_map();
+    map := converge_internal.current_shard_map();
     IF (map.this_shard, map.names[map.this_shard]) <> (shard, name) THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = format('a host of shard "%s" belongs to another shard, "%s"', name,
@@ -110,15 +114,15 @@ BEGIN
     RETURN (SELECT n.node_name FROM converge.nodes n
         WHERE n.is_local AND n.state = 'active' AND NOT n.witness);
 END $$;
-COMMENT ON FUNCTION converge.prepare_shard_session(int4, text, int4) IS
+COMMENT ON FUNCTION converge_internal.prepare_shard_session(int4, text, int4) IS
     'internal: set up the session of a link, and return the name of its node if that takes writes';
 
 -- The owner of the map can edit its connection strings, so links log in as that role and no other.
-CREATE FUNCTION converge.shard_connect(shard int4, name text, conninfo text) RETURNS void
+CREATE FUNCTION converge_internal.shard_connect(shard int4, name text, conninfo text) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    options jsonb := converge.conninfo_options(conninfo);
+    options jsonb := converge_internal.conninfo_options(conninfo);
     role text := COALESCE(
         (SELECT pg_get_userbyid(nspowner) FROM pg_namespace WHERE nspname = 'converge_shards'),
         options ->> 'user',
@@ -141,7 +145,7 @@ BEGIN
     LOOP
         link := format('converge:%s:%s', shard, host.number);
         BEGIN
-            EXECUTE format('SELECT %s($1, $2)', converge.dblink_function('dblink_connect'))
+            EXECUTE format('SELECT %s($1, $2)', converge_internal.dblink_function('dblink_connect'))
             USING link, (SELECT string_agg(format('%s=''%s''', o.key,
                     regexp_replace(o.value, E'[''\\\\]', E'\\\\\\&', 'g')), ' ')
                 FROM jsonb_each_text(jsonb_strip_nulls(
@@ -157,45 +161,48 @@ BEGIN
                 USING DETAIL = reason, ERRCODE = 'sqlclient_unable_to_establish_sqlconnection';
             CONTINUE;
         END;
-        node := (converge.shard_query(link, format('SET search_path = pg_catalog, pg_temp; '
-            'SELECT converge.prepare_shard_session(%s, %L, %s)', shard, name, timeout_ms)))[1];
+        node := (converge_internal.shard_query(link,
+            format('SET search_path = pg_catalog, pg_temp; '
+            'SELECT converge_internal.prepare_shard_session(%s, %L, %s)', shard, name,
+                timeout_ms)))[1];
         IF node IS NULL OR node = ANY (nodes) THEN
-            PERFORM converge.shard_disconnect(ARRAY[link]);
+            PERFORM converge_internal.shard_disconnect(ARRAY[link]);
         END IF;
         nodes := nodes || node;
     END LOOP;
 END $$;
-COMMENT ON FUNCTION converge.shard_connect(int4, text, text) IS
+COMMENT ON FUNCTION converge_internal.shard_connect(int4, text, text) IS
     'internal: open a link to each node of a shard that answers';
 
-CREATE FUNCTION converge.shard_members(shard int4, OUT node text, OUT is_linked bool)
+CREATE FUNCTION converge_internal.shard_members(shard int4, OUT node text, OUT is_linked bool)
     RETURNS SETOF record
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT (member::text[])[1], bool_or((member::text[])[2]::bool)
-    FROM unnest(converge.shard_links(ARRAY[shard])) link,
-        unnest(converge.shard_query(link, 'SELECT ARRAY[node_name, is_local::text] '
+    FROM unnest(converge_internal.shard_links(ARRAY[shard])) link,
+        unnest(converge_internal.shard_query(link, 'SELECT ARRAY[node_name, is_local::text] '
             'FROM converge.nodes WHERE state <> ''left'' AND NOT witness')) member
     GROUP BY 1
     $$;
-COMMENT ON FUNCTION converge.shard_members(int4) IS
+COMMENT ON FUNCTION converge_internal.shard_members(int4) IS
     'internal: the nodes of a shard that its linked nodes know of';
 
-CREATE FUNCTION converge.shard_is_complete(shard int4) RETURNS bool
+CREATE FUNCTION converge_internal.shard_is_complete(shard int4) RETURNS bool
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
-    AS $$ SELECT COALESCE(bool_and(is_linked), false) FROM converge.shard_members(shard) $$;
-COMMENT ON FUNCTION converge.shard_is_complete(int4) IS
+    AS $$ SELECT COALESCE(bool_and(is_linked), false)
+        FROM converge_internal.shard_members(shard) $$;
+COMMENT ON FUNCTION converge_internal.shard_is_complete(int4) IS
     'internal: whether there is a link to every node of a shard';
 
-CREATE FUNCTION converge.shard_require(map converge.shard_map, shard int4, all_nodes bool)
+CREATE FUNCTION converge_internal.shard_require(map converge.shard_map, shard int4, all_nodes bool)
     RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     absent text := (SELECT string_agg(format('"%s"', node), ', ' ORDER BY node)
-        FROM converge.shard_members(shard) WHERE all_nodes AND NOT is_linked);
+        FROM converge_internal.shard_members(shard) WHERE all_nodes AND NOT is_linked);
 BEGIN
-    IF converge.shard_link(shard) IS NULL THEN
+    IF converge_internal.shard_link(shard) IS NULL THEN
         RAISE connection_failure USING
             MESSAGE = format('no node of shard "%s" answers', map.names[shard]);
     ELSIF absent IS NOT NULL THEN
@@ -206,18 +213,18 @@ BEGIN
                 || 'converge.forget_peer().';
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.shard_require(converge.shard_map, int4, bool) IS
+COMMENT ON FUNCTION converge_internal.shard_require(converge.shard_map, int4, bool) IS
     'internal: fail unless one node of a shard answers, or all of them';
 
-CREATE FUNCTION converge.shard_numbers(map converge.shard_map) RETURNS int4[]
+CREATE FUNCTION converge_internal.shard_numbers(map converge.shard_map) RETURNS int4[]
     LANGUAGE sql IMMUTABLE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT ARRAY(SELECT s FROM generate_subscripts(map.names, 1) s WHERE map.names[s] IS NOT NULL)
     $$;
-COMMENT ON FUNCTION converge.shard_numbers(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.shard_numbers(converge.shard_map) IS
     'internal: the numbers of the shards in a map';
 
-CREATE FUNCTION converge.shard_number(map converge.shard_map, name text) RETURNS int4
+CREATE FUNCTION converge_internal.shard_number(map converge.shard_map, name text) RETURNS int4
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
@@ -226,10 +233,10 @@ BEGIN
     END IF;
     RETURN array_position(map.names, name);
 END $$;
-COMMENT ON FUNCTION converge.shard_number(converge.shard_map, text) IS
+COMMENT ON FUNCTION converge_internal.shard_number(converge.shard_map, text) IS
     'internal: the number of the shard with this name';
 
-CREATE FUNCTION converge.shard_require_idle(map converge.shard_map) RETURNS void
+CREATE FUNCTION converge_internal.shard_require_idle(map converge.shard_map) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
@@ -239,17 +246,18 @@ BEGIN
             HINT = 'Call converge.finish_move() when all nodes of its two shards answer.';
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.shard_require_idle(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.shard_require_idle(converge.shard_map) IS
     'internal: fail if a map has an unfinished move';
 
 -- Each call begins a new million of versions.  So its maps replace those that an interrupted call
 -- has left on a node that does not answer now.
-CREATE FUNCTION converge.shard_begin(new_name text DEFAULT NULL, new_conninfo text DEFAULT NULL)
+CREATE FUNCTION converge_internal.shard_begin(new_name text DEFAULT NULL, new_conninfo text
+    DEFAULT NULL)
     RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
-    newest converge.shard_map := converge.current_shard_map();
+    newest converge.shard_map := converge_internal.current_shard_map();
     known converge.shard_map;
     map converge.shard_map;
     shard int4;
@@ -271,45 +279,46 @@ BEGIN
         END IF;
         EXIT WHEN newest.conninfos = known.conninfos;
         known := newest;
-        PERFORM converge.shard_disconnect();
-        PERFORM converge.shard_connect(s, map.names[s], map.conninfos[s])
-        FROM unnest(converge.shard_numbers(map)) s;
+        PERFORM converge_internal.shard_disconnect();
+        PERFORM converge_internal.shard_connect(s, map.names[s], map.conninfos[s])
+        FROM unnest(converge_internal.shard_numbers(map)) s;
         SELECT m.node INTO twice
-        FROM unnest(converge.shard_numbers(map)) s, converge.shard_members(s) m
+        FROM unnest(converge_internal.shard_numbers(map)) s, converge_internal.shard_members(s) m
         GROUP BY m.node HAVING count(*) > 1;
         IF FOUND THEN
             RAISE duplicate_object USING MESSAGE = format('two shards have a node "%s"', twice),
                 DETAIL = 'Values that merge record updates under the name of the node.';
         END IF;
         BEGIN
-            PERFORM converge.shard_query(link, 'SELECT pg_advisory_lock(1668704115, 0)')
-            FROM unnest(converge.shard_links()) link;
+            PERFORM converge_internal.shard_query(link, 'SELECT pg_advisory_lock(1668704115, 0)')
+            FROM unnest(converge_internal.shard_links()) link;
         EXCEPTION WHEN lock_not_available THEN
             RAISE object_in_use USING MESSAGE = 'another session is changing the shards';
         END;
         SELECT m.* INTO newest
-        FROM unnest(known || ARRAY(SELECT (converge.shard_query(link,
-            'SELECT converge.current_shard_map()'))[1]::converge.shard_map
-            FROM unnest(converge.shard_links()) link)) m
+        FROM unnest(known || ARRAY(SELECT (converge_internal.shard_query(link,
+            'SELECT converge_internal.current_shard_map()'))[1]::converge.shard_map
+            FROM unnest(converge_internal.shard_links()) link)) m
         ORDER BY m.version DESC NULLS LAST, m.stored_at DESC LIMIT 1;
     END LOOP;
     map.version := (map.version / 1000000 + 1) * 1000000;
     RETURN map;
 END $$;
-COMMENT ON FUNCTION converge.shard_begin(text, text) IS
+COMMENT ON FUNCTION converge_internal.shard_begin(text, text) IS
     'internal: link to all nodes that answer, lock them, and return the newest map, into which a '
     'shard can be entered';
 
-CREATE FUNCTION converge.shard_write(link text, command text, everywhere bool) RETURNS void
+CREATE FUNCTION converge_internal.shard_write(link text, command text, everywhere bool) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     missing text;
 BEGIN
-    PERFORM converge.shard_query(link, format('SET LOCAL converge.write_consistency = %L; %s',
+    PERFORM converge_internal.shard_query(link,
+        format('SET LOCAL converge.write_consistency = %L; %s',
         CASE WHEN everywhere THEN 'all' ELSE 'one' END, command));
     IF everywhere THEN
-        missing := (converge.shard_query(link,
+        missing := (converge_internal.shard_query(link,
             'SELECT array_to_string(missing, '', '') FROM converge.last_write() WHERE NOT reached'
         ))[1];
     END IF;
@@ -319,20 +328,20 @@ BEGIN
             HINT = 'See converge.check() there, or raise converge.consistency_timeout.';
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.shard_write(text, text, bool) IS
+COMMENT ON FUNCTION converge_internal.shard_write(text, text, bool) IS
     'internal: commit statements on a link, and optionally wait for all nodes of its group';
 
-CREATE FUNCTION converge.shard_catch_up(link text) RETURNS void
+CREATE FUNCTION converge_internal.shard_catch_up(link text) RETURNS void
     LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
-    SELECT converge.shard_query(link, 'SET LOCAL converge.read_consistency = ''all''; '
+    SELECT converge_internal.shard_query(link, 'SET LOCAL converge.read_consistency = ''all''; '
         'SELECT count(*) FROM converge_shards.maps')
     $$;
-COMMENT ON FUNCTION converge.shard_catch_up(text) IS
+COMMENT ON FUNCTION converge_internal.shard_catch_up(text) IS
     'internal: wait until the node of a link has what all nodes of its group have committed';
 
 -- In a group that replicates DDL, only the first node finds anything to do.
-CREATE FUNCTION converge.create_shard_schema() RETURNS void
+CREATE FUNCTION converge_internal.create_shard_schema() RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
@@ -347,15 +356,15 @@ BEGIN
         PERFORM converge.replicate('converge_shards.maps');
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.create_shard_schema() IS
+COMMENT ON FUNCTION converge_internal.create_shard_schema() IS
     'internal: create the tables for the shard map and for the changes during a move';
 
-CREATE FUNCTION converge.store_shard_map(new_map converge.shard_map) RETURNS void
+CREATE FUNCTION converge_internal.store_shard_map(new_map converge.shard_map) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
     IF new_map.target = new_map.this_shard
-        AND (converge.current_shard_map()).version < new_map.copied_version
+        AND (converge_internal.current_shard_map()).version < new_map.copied_version
     THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = 'node does not have the rows of the buckets that it is given',
@@ -366,10 +375,10 @@ BEGIN
         ON CONFLICT (version) DO UPDATE SET map = excluded.map;
     DELETE FROM converge_shards.maps WHERE version < new_map.version;
 END $$;
-COMMENT ON FUNCTION converge.store_shard_map(converge.shard_map) IS
+COMMENT ON FUNCTION converge_internal.store_shard_map(converge.shard_map) IS
     'internal: store a map on this node, from where it is replicated to its group';
 
-CREATE FUNCTION converge.shard_publish(map converge.shard_map, step text, first int4,
+CREATE FUNCTION converge_internal.shard_publish(map converge.shard_map, step text, first int4,
     confirming int4[], only_first bool DEFAULT false) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -379,19 +388,20 @@ BEGIN
     map.version := map.version + 1;
     map.stored_at := NULL;
     map.step := step;
-    FOREACH shard IN ARRAY first || array_remove(converge.shard_numbers(map), first) LOOP
+    FOREACH shard IN ARRAY first || array_remove(converge_internal.shard_numbers(map), first) LOOP
         map.this_shard := shard;
-        PERFORM converge.shard_write(
-            converge.shard_link(shard,
+        PERFORM converge_internal.shard_write(
+            converge_internal.shard_link(shard,
                 CASE shard WHEN map.target THEN map.copied_version ELSE 0 END),
-            format('SELECT converge.store_shard_map(%L)', map), shard = ANY (confirming));
+            format('SELECT converge_internal.store_shard_map(%L)', map), shard = ANY (confirming));
         EXIT WHEN only_first;
     END LOOP;
     RETURN map;
 END $$;
-COMMENT ON FUNCTION converge.shard_publish(converge.shard_map, text, int4, int4[], bool) IS
+COMMENT ON FUNCTION converge_internal.shard_publish(converge.shard_map, text, int4, int4[], bool) IS
     'internal: store the next version of the map in one shard, and then in the others that answer; '
     'waits for all nodes of the confirming shards';
 
-REVOKE ALL ON FUNCTION converge.shard_connect(int4, text, text), converge.shard_begin(text, text)
+REVOKE ALL ON FUNCTION converge_internal.shard_connect(int4, text, text),
+    converge_internal.shard_begin(text, text)
     FROM PUBLIC;

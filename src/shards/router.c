@@ -267,8 +267,8 @@ shard_conditions(const RelOptInfo *router, int shard, Node *key)
 		return list_make1(makeBoolConst(false, false));
 	set = makeConst(BYTEAOID, -1, InvalidOid, -1, cvg_varlena_copy(cvg_slice(bits, sizeof(bits))),
 					false, false);
-	return list_make2(make_condition("converge.require_buckets", list_make1(set)),
-					  make_condition("converge.is_in_buckets", list_make2(key, set)));
+	return list_make2(make_condition("converge_internal.require_buckets", list_make1(set)),
+					  make_condition("converge_internal.is_in_buckets", list_make2(key, set)));
 }
 
 /*

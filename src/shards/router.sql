@@ -19,7 +19,7 @@ ALTER OPERATOR FAMILY converge.shard_integer_ops USING hash ADD
 @shard_key type=timestamp family=""
 @shard_key type=timestamptz family=""
 
-CREATE FUNCTION converge.router_opclass(type oid) RETURNS name
+CREATE FUNCTION converge_internal.router_opclass(type oid) RETURNS name
     LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
     WITH RECURSIVE bases (oid) AS (
@@ -28,24 +28,24 @@ CREATE FUNCTION converge.router_opclass(type oid) RETURNS name
     WHERE o.opcnamespace = 'converge'::regnamespace AND o.opcname ~ '^shard_'
         AND o.opcintype = CASE b.oid WHEN 'varchar'::regtype THEN 'text'::regtype ELSE b.oid END
     $$;
-COMMENT ON FUNCTION converge.router_opclass(oid) IS
+COMMENT ON FUNCTION converge_internal.router_opclass(oid) IS
     'internal: the operator class of a router whose shard key has this type, or null';
 
-CREATE FUNCTION converge.is_in_buckets(key anycompatible, buckets bytea) RETURNS bool
+CREATE FUNCTION converge_internal.is_in_buckets(key anycompatible, buckets bytea) RETURNS bool
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'is_in_buckets';
-COMMENT ON FUNCTION converge.is_in_buckets(anycompatible, bytea) IS
+COMMENT ON FUNCTION converge_internal.is_in_buckets(anycompatible, bytea) IS
     'internal: whether the bit for the bucket of a key is set';
 
 -- It is declared immutable so that postgres_fdw sends it, and so that the shard calls it while it
 -- plans the statement, even if no row matches.
-CREATE FUNCTION converge.require_buckets(buckets bytea) RETURNS bool
+CREATE FUNCTION converge_internal.require_buckets(buckets bytea) RETURNS bool
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'require_buckets';
-COMMENT ON FUNCTION converge.require_buckets(bytea) IS
+COMMENT ON FUNCTION converge_internal.require_buckets(bytea) IS
     'internal: fail unless this group owns the buckets whose bits are set';
 
 -- The shard computes generated columns and identities that are GENERATED ALWAYS.  postgres_fdw
 -- leaves a column to it only if the column is generated here as well.
-CREATE VIEW converge.router_columns AS
+CREATE VIEW converge_internal.router_columns AS
     SELECT a.attrelid AS relid, a.attnum, a.attname AS name,
         concat_ws(' ', quote_ident(a.attname), format_type(a.atttypid, a.atttypmod),
             'COLLATE ' || NULLIF(a.attcollation, t.typcollation)::regcollation,
@@ -56,19 +56,19 @@ CREATE VIEW converge.router_columns AS
             AND (a.attrelid, a.attname) NOT IN (SELECT * FROM converge.sharded_tables))
             c (is_computed)
     WHERE a.attnum > 0 AND NOT a.attisdropped AND a.attname <> '_converge';
-COMMENT ON VIEW converge.router_columns IS 'internal: columns as a router declares them';
+COMMENT ON VIEW converge_internal.router_columns IS 'internal: columns as a router declares them';
 
-CREATE VIEW converge.router_servers AS
+CREATE VIEW converge_internal.router_servers AS
     SELECT s.name AS shard, 'converge_' || s.name AS server, f.oid, o.wanted, o.present
     FROM converge.shards s LEFT JOIN pg_foreign_server f ON f.srvname = 'converge_' || s.name,
-        LATERAL (SELECT converge.conninfo_options(s.conninfo) - 'user',
+        LATERAL (SELECT converge_internal.conninfo_options(s.conninfo) - 'user',
             (SELECT jsonb_object_agg(option_name, option_value)
                 FROM pg_options_to_table(f.srvoptions))) o (wanted, present);
-COMMENT ON VIEW converge.router_servers IS
+COMMENT ON VIEW converge_internal.router_servers IS
     'internal: the foreign server of each shard, and the connection options that it needs and has';
 
 -- A row without a table is a router whose table was renamed, dropped or unsharded.
-CREATE VIEW converge.routers AS
+CREATE VIEW converge_internal.routers AS
     WITH wanted AS (
         SELECT s."table", s.shard_key, c.relname, c.relowner, c.relkind,
             (CASE n.nspname WHEN 'public' THEN 'router' ELSE 'router_' || n.nspname END)::name
@@ -84,40 +84,42 @@ CREATE VIEW converge.routers AS
         WHERE o.opcnamespace = 'converge'::regnamespace AND o.opcname ~ '^shard_'
             AND n.nspname ~ '^router(_|$)')
     SELECT *,
-        ARRAY(SELECT c.definition FROM converge.router_columns c WHERE c.relid = w."table"
+        ARRAY(SELECT c.definition FROM converge_internal.router_columns c WHERE c.relid = w."table"
             ORDER BY c.attnum) AS table_columns,
-        ARRAY(SELECT c.definition FROM converge.router_columns c WHERE c.relid = p.router
+        ARRAY(SELECT c.definition FROM converge_internal.router_columns c WHERE c.relid = p.router
             ORDER BY c.attnum) AS router_columns,
         ARRAY(SELECT substr(s.srvname, length('converge_') + 1) FROM pg_inherits i
                 JOIN pg_foreign_table f ON f.ftrelid = i.inhrelid
                 JOIN pg_foreign_server s ON s.oid = f.ftserver
             WHERE i.inhparent = p.router) COLLATE "default" AS shards
     FROM wanted w FULL JOIN present p USING (schema, relname);
-COMMENT ON VIEW converge.routers IS 'internal: each sharded table, and its router on this node';
-GRANT SELECT ON converge.routers TO PUBLIC;
+COMMENT ON VIEW converge_internal.routers IS
+    'internal: each sharded table, and its router on this node';
+GRANT SELECT ON converge_internal.routers TO PUBLIC;
 
 -- A join copies user mappings without their options.
-CREATE VIEW converge.missing_router_mappings AS
+CREATE VIEW converge_internal.missing_router_mappings AS
     SELECT DISTINCT pg_get_userbyid(r.relowner) AS role, s.shard,
         format('%s USER MAPPING FOR %I SERVER %I OPTIONS (user %2$L, password ''...'')',
             CASE WHEN m.oid IS NULL THEN 'CREATE' ELSE 'ALTER' END, pg_get_userbyid(r.relowner),
             s.server) AS command
-    FROM converge.routers r JOIN converge.router_servers s ON s.shard = ANY (r.shards)
+    FROM converge_internal.routers r JOIN converge_internal.router_servers s
+        ON s.shard = ANY (r.shards)
         LEFT JOIN pg_user_mapping m ON m.umserver = s.oid AND m.umuser = r.relowner
     WHERE r."table" IS NOT NULL AND NOT EXISTS (SELECT FROM pg_user_mapping u
         WHERE u.umserver = s.oid AND u.umoptions IS NOT NULL);
-COMMENT ON VIEW converge.missing_router_mappings IS
+COMMENT ON VIEW converge_internal.missing_router_mappings IS
     'internal: the foreign servers of the router that no role can log in to';
 
 -- The lock timeout ends deadlocks between shards, which no server can see.
-CREATE FUNCTION converge.create_router_servers() RETURNS void
+CREATE FUNCTION converge_internal.create_router_servers() RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
     s record;
     changes text;
 BEGIN
-    FOR s IN SELECT * FROM converge.router_servers LOOP
+    FOR s IN SELECT * FROM converge_internal.router_servers LOOP
         EXECUTE format('CREATE SERVER IF NOT EXISTS %I FOREIGN DATA WRAPPER postgres_fdw',
             s.server);
         SELECT string_agg(CASE WHEN w.value IS NULL THEN format('DROP %I', key)
@@ -133,13 +135,13 @@ BEGIN
         END IF;
     END LOOP;
 END $$;
-COMMENT ON FUNCTION converge.create_router_servers() IS
+COMMENT ON FUNCTION converge_internal.create_router_servers() IS
     'internal: create or update the foreign servers; options that were set by hand stay';
 
 -- A router that only lacks columns at its end is kept, and with it the views on it.  Defaults name
 -- their sequences as text, so that the router does not keep a migration from dropping the table.
 -- postgres_fdw updates rows by ctid, which is ambiguous in a partitioned table.
-CREATE FUNCTION converge.router_commands(r converge.routers) RETURNS SETOF text
+CREATE FUNCTION converge_internal.router_commands(r converge_internal.routers) RETURNS SETOF text
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -166,7 +168,7 @@ BEGIN
             r.schema) WHERE to_regnamespace(quote_ident(r.schema)) IS NULL;
         RETURN QUERY SELECT format('CREATE TABLE %s (%s) PARTITION BY HASH (%I converge.%I)',
                 parent, array_to_string(r.table_columns, ', '), r.shard_key,
-                converge.router_opclass(a.atttypid))
+                converge_internal.router_opclass(a.atttypid))
             FROM pg_attribute a WHERE a.attrelid = r."table" AND a.attname = r.shard_key;
     END IF;
     RETURN NEXT format('ALTER TABLE %s OWNER TO %s', parent, r.relowner::regrole);
@@ -175,7 +177,7 @@ BEGIN
                 'nextval[(](''(?:[^'']|'''')*'')::regclass[)]', E'nextval(\\1::text)', 'g'),
             'SET DEFAULT nextval(' || quote_literal(pg_get_serial_sequence(r."table"::text, c.name))
                 || '::text)', 'DROP DEFAULT'))
-        FROM converge.router_columns c
+        FROM converge_internal.router_columns c
             LEFT JOIN pg_attrdef d ON d.adrelid = c.relid AND d.adnum = c.attnum
         WHERE c.relid = r."table" AND NOT c.is_computed;
     RETURN QUERY SELECT format('GRANT %s ON %s TO %s', a.privilege_type, parent,
@@ -188,12 +190,13 @@ BEGIN
                 'FOR VALUES WITH (MODULUS 256, REMAINDER %s) SERVER %I '
                 'OPTIONS (schema_name %L, table_name %L, updatable %L); '
                 'ALTER TABLE %1$s OWNER TO %8$s', partition, parent,
-                converge.shard_number(converge.current_shard_map(), shard), 'converge_' || shard,
+                converge_internal.shard_number(converge_internal.current_shard_map(), shard),
+                    'converge_' || shard,
                 n.nspname, r.relname, (r.relkind = 'r')::text, r.relowner::regrole)
             FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.oid = r."table";
     END LOOP;
 END $$;
-COMMENT ON FUNCTION converge.router_commands(converge.routers) IS
+COMMENT ON FUNCTION converge_internal.router_commands(converge_internal.routers) IS
     'internal: the commands that create, update or drop the router of a table';
 
 CREATE FUNCTION converge.create_router() RETURNS void
@@ -202,7 +205,7 @@ CREATE FUNCTION converge.create_router() RETURNS void
     SET client_min_messages TO warning
     AS $$
 DECLARE
-    r converge.routers;
+    r converge_internal.routers;
     command text;
     commands text;
 BEGIN
@@ -214,14 +217,14 @@ BEGIN
             MESSAGE = 'extension "postgres_fdw" is needed for the router',
             HINT = 'Run CREATE EXTENSION postgres_fdw on this node.';
     END IF;
-    PERFORM converge.create_router_servers();
-    FOR r IN SELECT * FROM converge.routers LOOP
-        FOR command IN SELECT * FROM converge.router_commands(r) LOOP
+    PERFORM converge_internal.create_router_servers();
+    FOR r IN SELECT * FROM converge_internal.routers LOOP
+        FOR command IN SELECT * FROM converge_internal.router_commands(r) LOOP
             EXECUTE command;
         END LOOP;
     END LOOP;
     SELECT string_agg(m.command || ';', ' ' ORDER BY m.shard) INTO commands
-    FROM converge.missing_router_mappings m;
+    FROM converge_internal.missing_router_mappings m;
     IF commands IS NOT NULL THEN
         RAISE WARNING 'the router needs a password for each shard' USING HINT = 'Run ' || commands;
     END IF;

@@ -12,9 +12,9 @@ CREATE FUNCTION converge.record_shard_change() RETURNS trigger
 COMMENT ON FUNCTION converge.record_shard_change() IS
     'trigger: records the keys of rows that change while their bucket is copied';
 
-CREATE FUNCTION converge.await_bucket_writers(bucket int4) RETURNS void
+CREATE FUNCTION converge_internal.await_bucket_writers(bucket int4) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'await_bucket_writers';
-COMMENT ON FUNCTION converge.await_bucket_writers(int4) IS
+COMMENT ON FUNCTION converge_internal.await_bucket_writers(int4) IS
     'internal: wait for the transactions of this node that have written to a bucket';
 
 CREATE VIEW converge.sharded_tables AS
@@ -27,7 +27,7 @@ GRANT SELECT ON converge.sharded_tables TO PUBLIC;
 -- Parts of statements, in which "t" is the table and "k.key" identifies a row.  A row travels as
 -- a literal of the target's row type.  The rights of a bcounter go to the node that inserts it,
 -- because those of the source's nodes would be of no use there.
-CREATE VIEW converge.shard_layouts AS
+CREATE VIEW converge_internal.shard_layouts AS
     SELECT n.name, concat(CASE c.relkind WHEN 'r' THEN 'ONLY ' END, n.name) AS relation,
         quote_ident(s.shard_key) AS shard_key, k.identity, k.matches,
         a.row_values, a.insert_columns, a.insert_values, a.mvreg_columns,
@@ -64,24 +64,27 @@ CREATE VIEW converge.shard_layouts AS
                 LATERAL (SELECT format('t.%I', a.attname), a.attname = '_converge')
                     v (value, is_ours)
             WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped) a;
-COMMENT ON VIEW converge.shard_layouts IS 'internal: how the rows of sharded tables are copied';
-GRANT SELECT ON converge.shard_layouts TO PUBLIC;
+COMMENT ON VIEW converge_internal.shard_layouts IS
+    'internal: how the rows of sharded tables are copied';
+GRANT SELECT ON converge_internal.shard_layouts TO PUBLIC;
 
 -- The fingerprint changes when rows may have changed without a trigger: by a rewrite, by attaching
 -- or removing a partition, or while a trigger was off.
-CREATE VIEW converge.shard_node_state AS
+CREATE VIEW converge_internal.shard_node_state AS
     SELECT EXISTS (SELECT FROM converge.change_quarantine) OR EXISTS (
             SELECT FROM converge.quarantine q, converge.sharded_tables s WHERE q.relid = s."table")
             AS has_quarantine,
-        md5(concat(ARRAY(SELECT l.definition FROM converge.shard_layouts l ORDER BY l.name),
+        md5(concat(ARRAY(SELECT l.definition
+            FROM converge_internal.shard_layouts l ORDER BY l.name),
             ARRAY(SELECT ROW(c.oid, c.relfilenode, g.tgname, g.tgenabled)
                 FROM pg_trigger k JOIN pg_class c ON c.oid = k.tgrelid
                     JOIN pg_trigger g ON g.tgrelid = c.oid AND g.tgname ~ '^(!|~~)converge_'
                 WHERE k.tgname = '!converge_shard_key' ORDER BY c.oid, g.tgname))) AS fingerprint;
-COMMENT ON VIEW converge.shard_node_state IS 'internal: what must not change during a move';
-GRANT SELECT ON converge.shard_node_state TO PUBLIC;
+COMMENT ON VIEW converge_internal.shard_node_state IS
+    'internal: what must not change during a move';
+GRANT SELECT ON converge_internal.shard_node_state TO PUBLIC;
 
-CREATE FUNCTION converge.check_sharded_table(relation regclass, key_name name,
+CREATE FUNCTION converge_internal.check_sharded_table(relation regclass, key_name name,
     foreign_buckets int4[]) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -101,7 +104,7 @@ BEGIN
         WHEN attribute.attname IS NULL THEN 'It has no such column.'
         WHEN NOT attribute.attnotnull THEN 'The column can be null.'
         WHEN attribute.attgenerated <> '' THEN 'The column is generated.'
-        WHEN converge.router_opclass(attribute.atttypid) IS NULL
+        WHEN converge_internal.router_opclass(attribute.atttypid) IS NULL
             THEN format('Type %s cannot be a shard key.', attribute.atttypid::regtype)
         WHEN NOT l.collisdeterministic THEN 'The collation of the column is not deterministic.'
         WHEN s.shard_key <> key_name THEN format('It is sharded by "%s".', s.shard_key) END
@@ -127,12 +130,12 @@ BEGIN
                 || 'is sharded already, call converge.unshard_table() for that time.';
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.check_sharded_table(regclass, name, int4[]) IS
+COMMENT ON FUNCTION converge_internal.check_sharded_table(regclass, name, int4[]) IS
     'internal: fail if a table cannot be sharded by a column, or has rows of these buckets';
 
 -- The guard fires ALWAYS, so that it also stops subscriptions.  A move writes as a replica, to keep
 -- the application's triggers and foreign keys from acting, and needs those writes replicated.
-CREATE FUNCTION converge.create_shard_triggers("table" regclass, key name) RETURNS void
+CREATE FUNCTION converge_internal.create_shard_triggers("table" regclass, key name) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -163,10 +166,10 @@ BEGIN
         PERFORM converge.capture_subscriptions("table");
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.create_shard_triggers(regclass, name) IS
+COMMENT ON FUNCTION converge_internal.create_shard_triggers(regclass, name) IS
     'internal: give a table of this node the triggers of a sharded table, as far as it lacks them';
 
-CREATE FUNCTION converge.check_shard_movable() RETURNS void
+CREATE FUNCTION converge_internal.check_shard_movable() RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -195,14 +198,14 @@ BEGIN
                 k.conname, k.child),
             HINT = 'Shard both tables, and include their shard keys in the foreign key.';
     END IF;
-    PERFORM converge.check_sharded_table(s."table", s.shard_key, '{}'),
-        converge.create_shard_triggers(s."table", s.shard_key)
+    PERFORM converge_internal.check_sharded_table(s."table", s.shard_key, '{}'),
+        converge_internal.create_shard_triggers(s."table", s.shard_key)
     FROM converge.sharded_tables s;
 END $$;
-COMMENT ON FUNCTION converge.check_shard_movable() IS
+COMMENT ON FUNCTION converge_internal.check_shard_movable() IS
     'internal: fail unless rows can be moved from and to this node, and mend its triggers';
 
-CREATE FUNCTION converge.check_shard_parents() RETURNS void
+CREATE FUNCTION converge_internal.check_shard_parents() RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -220,5 +223,5 @@ BEGIN
             orphan."table", orphan.parent, current_setting('converge.node_name'));
     END IF;
 END $$;
-COMMENT ON FUNCTION converge.check_shard_parents() IS
+COMMENT ON FUNCTION converge_internal.check_shard_parents() IS
     'internal: fail if sharded rows of this node refer to missing rows of an unsharded table';

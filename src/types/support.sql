@@ -25,7 +25,7 @@ COMMENT ON FUNCTION converge.row_state_eq_support(internal) IS
 
 -- An extremum and a text
 
-CREATE FUNCTION converge.extremum_text_support(internal) RETURNS internal
+CREATE FUNCTION converge_internal.extremum_text_support(internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'extremum_text_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.extremum_text_support(internal) IS
+COMMENT ON FUNCTION converge_internal.extremum_text_support(internal) IS
 	'support for the planner: a time in a text may depend on the settings of the session';

@@ -73,7 +73,7 @@ if (defined $library)
 		next if $symbol =~ /^(Pg_magic_func|_PG_init|pg_finfo_\w+)$/ || $functions{$symbol};
 		next if $symbol =~ /^(_init|_fini|__bss_start|_edata|_end)$|^__gcov|^mangle_path$|^cvg_\w+_main$/;
 		# a SQL function without an explicit link name
-		next if $sql =~ /FUNCTION converge\.\Q$symbol\E\b/;
+		next if $sql =~ /FUNCTION converge(?:_internal)?\.\Q$symbol\E\b/;
 		# any function with a finfo record is one that SQL calls
 		next if $exported{"pg_finfo_$symbol"};
 		push @extra, $symbol;

@@ -89,7 +89,7 @@ sub findings
 	my ($self) = @_;
 	$self->wait_converged;
 	return join ' ', grep { $_ ne '' } map {
-		$_->sql("SELECT string_agg(code, ' ') FROM converge.current_findings WHERE level <> 'ok' AND code <> 'durability_off'")
+		$_->sql("SELECT string_agg(code, ' ') FROM converge_internal.current_findings WHERE level <> 'ok' AND code <> 'durability_off'")
 	} $self->nodes;
 }
 

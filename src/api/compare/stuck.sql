@@ -30,21 +30,23 @@ CREATE VIEW converge.quarantined_changes WITH (security_barrier) AS
     FROM converge.change_quarantine q
     WHERE (SELECT r.rolsuper FROM pg_catalog.pg_roles r
             WHERE r.rolname OPERATOR(pg_catalog.=) CURRENT_USER)
-        OR (SELECT converge.is_granted_by_name('quarantined_changes'))
-        OR q.table_name OPERATOR(pg_catalog.=) ANY (SELECT o.name FROM converge.owned_tables o);
+        OR (SELECT converge_internal.is_granted_by_name('quarantined_changes'))
+        OR q.table_name OPERATOR(pg_catalog.=) ANY (SELECT o.name
+            FROM converge_internal.owned_tables o);
 COMMENT ON VIEW converge.quarantined_changes IS
     'replicated changes to your tables that failed on this node and will be retried, with the '
     'latest error';
 GRANT SELECT ON converge.quarantined_changes TO PUBLIC;
 
-CREATE FUNCTION converge.stat_get_stuck(
+CREATE FUNCTION converge_internal.stat_get_stuck(
     OUT peer text, OUT origin text, OUT seq int8, OUT committed_at timestamptz,
     OUT "table" text, OUT operation text, OUT key text,
     OUT sqlstate text, OUT error text, OUT context text,
     OUT attempts int8, OUT since timestamptz, OUT pid int4, OUT can_quarantine bool)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'stat_get_stuck';
-COMMENT ON FUNCTION converge.stat_get_stuck() IS 'internal: for the view converge.stuck_entries';
+COMMENT ON FUNCTION converge_internal.stat_get_stuck() IS
+    'internal: for the view converge.stuck_entries';
 
 CREATE VIEW converge.stuck_entries AS
     SELECT s.peer, s.origin, s.seq, s.committed_at, s."table", s.operation, s.key,
@@ -54,7 +56,7 @@ CREATE VIEW converge.stuck_entries AS
         WHEN s.sqlstate OPERATOR(pg_catalog.=) '55P03' AND b.blocked_by[1] OPERATOR(pg_catalog.>) 0
             THEN pg_catalog.format('SELECT pg_terminate_backend(%s)', b.blocked_by[1])
         END AS command
-    FROM converge.stat_get_stuck() s,
+    FROM converge_internal.stat_get_stuck() s,
         LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by) b;
 COMMENT ON VIEW converge.stuck_entries IS
     'one row per peer whose next entry cannot be applied, with the failing change and its error';

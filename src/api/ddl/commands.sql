@@ -80,7 +80,7 @@ COMMENT ON COLUMN converge.pending_commands.error IS 'why the last attempt faile
 
 -- Every role may read the documented views, and sees its own rows.  One that an administrator has
 -- granted SELECT by name sees all.
-CREATE FUNCTION converge.is_granted_by_name(relation name) RETURNS bool
+CREATE FUNCTION converge_internal.is_granted_by_name(relation name) RETURNS bool
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
 SELECT EXISTS (SELECT FROM pg_catalog.pg_class c, pg_catalog.aclexplode(c.relacl) a
@@ -90,7 +90,7 @@ SELECT EXISTS (SELECT FROM pg_catalog.pg_class c, pg_catalog.aclexplode(c.relacl
         AND CASE WHEN a.grantee OPERATOR(pg_catalog.<>) 0
             THEN pg_catalog.pg_has_role(a.grantee, 'USAGE') END)
 $$;
-COMMENT ON FUNCTION converge.is_granted_by_name(name) IS
+COMMENT ON FUNCTION converge_internal.is_granted_by_name(name) IS
     'internal: may the current user read this table or view of ours other than through PUBLIC';
 
 -- The text of a command may have secrets, and its error the values of rows.  So a role sees only
@@ -98,17 +98,17 @@ COMMENT ON FUNCTION converge.is_granted_by_name(name) IS
 ALTER TABLE converge.commands ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.commands FOR SELECT
     USING (pg_catalog.pg_has_role('pg_read_all_data', 'USAGE')
-        OR (SELECT converge.is_granted_by_name('commands'))
+        OR (SELECT converge_internal.is_granted_by_name('commands'))
         OR role OPERATOR(pg_catalog.=) ANY (SELECT r.rolname::pg_catalog.text
             FROM pg_catalog.pg_roles r WHERE pg_catalog.pg_has_role(r.oid, 'USAGE')));
 ALTER TABLE converge.command_results ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.command_results FOR SELECT
-    USING ((SELECT converge.is_granted_by_name('command_results'))
+    USING ((SELECT converge_internal.is_granted_by_name('command_results'))
         OR EXISTS (SELECT FROM converge.commands c
             WHERE c.id OPERATOR(pg_catalog.=) command_results.id));
 ALTER TABLE converge.pending_commands ENABLE ROW LEVEL SECURITY;
 CREATE POLICY own_commands ON converge.pending_commands FOR SELECT
-    USING ((SELECT converge.is_granted_by_name('pending_commands'))
+    USING ((SELECT converge_internal.is_granted_by_name('pending_commands'))
         OR EXISTS (SELECT FROM converge.commands c
             WHERE c.id OPERATOR(pg_catalog.=) pending_commands.id));
 GRANT SELECT ON converge.commands, converge.command_results, converge.pending_commands TO PUBLIC;

@@ -56,9 +56,9 @@ COMMENT ON EVENT TRIGGER converge_ddl_sequences IS
     'applies the id share of this node to new sequences';
 ALTER EVENT TRIGGER converge_ddl_sequences ENABLE ALWAYS;
 
-CREATE FUNCTION converge.pglogical_tables(OUT subscription text, OUT relid oid) RETURNS SETOF record
+CREATE FUNCTION converge_internal.pglogical_tables(OUT subscription text, OUT relid oid) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'pglogical_tables';
-COMMENT ON FUNCTION converge.pglogical_tables() IS
+COMMENT ON FUNCTION converge_internal.pglogical_tables() IS
     'internal: pglogical subscriptions and the tables that they have copied, if any';
 
 -- schema/replicate/own_triggers.c says how the stamp trigger tells which writes are captured.
@@ -69,7 +69,7 @@ CREATE VIEW converge.subscribed_tables AS
     FROM (SELECT s.subname::pg_catalog.text COLLATE pg_catalog."default" AS subscription, l.srrelid AS relid FROM pg_catalog.pg_subscription_rel l
             JOIN pg_catalog.pg_subscription s ON s.oid OPERATOR(pg_catalog.=) l.srsubid
         UNION ALL
-        SELECT p.subscription, p.relid FROM converge.pglogical_tables() p) w
+        SELECT p.subscription, p.relid FROM converge_internal.pglogical_tables() p) w
     JOIN converge.replicated r
         ON r.relid OPERATOR(pg_catalog.=) COALESCE(pg_catalog.pg_partition_root(w.relid)::pg_catalog.oid, w.relid)
     JOIN pg_catalog.pg_trigger t ON t.tgrelid OPERATOR(pg_catalog.=) w.relid
@@ -80,7 +80,7 @@ CREATE VIEW converge.subscribed_tables AS
     SELECT NULL, p.subscription, EXISTS (SELECT FROM pg_catalog.pg_trigger t
         WHERE t.tgname OPERATOR(pg_catalog.=) '~~converge_stamp' AND t.tgenabled OPERATOR(pg_catalog.=) 'A'
             AND t.tgnargs OPERATOR(pg_catalog.=) 0)
-    FROM converge.pglogical_tables() p WHERE p.relid IS NULL;
+    FROM converge_internal.pglogical_tables() p WHERE p.relid IS NULL;
 COMMENT ON VIEW converge.subscribed_tables IS
     'replicated tables that a subscription writes to, and whether those writes are captured; the '
     'table is null if pglogical does not report it';

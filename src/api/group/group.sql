@@ -64,15 +64,16 @@ CREATE FUNCTION converge.membership(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.membership(bytea) IS
     'peer protocol: join, leave, and exchange what is known about the nodes';
 
-CREATE FUNCTION converge.stat_get_nodes(OUT node_name text, OUT is_local bool, OUT state text,
+CREATE FUNCTION converge_internal.stat_get_nodes(OUT node_name text, OUT is_local bool,
+    OUT state text,
     OUT version text, OUT lag interval, OUT voter bool) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 5 AS 'MODULE_PATHNAME', 'stat_get_nodes';
-COMMENT ON FUNCTION converge.stat_get_nodes() IS
+COMMENT ON FUNCTION converge_internal.stat_get_nodes() IS
     'internal: node status from shared memory; see the view converge.nodes';
 
 -- Releases before 0.4.0 tell their id share only among their facts.
-CREATE VIEW converge.roster_now AS
-    WITH own AS (SELECT * FROM converge.stat_get_nodes() WHERE is_local)
+CREATE VIEW converge_internal.roster_now AS
+    WITH own AS (SELECT * FROM converge_internal.stat_get_nodes() WHERE is_local)
     SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
         o.number, o.total, NULL::int8 AS stamp
     FROM own LEFT JOIN converge.roster r USING (node_name)
@@ -84,7 +85,8 @@ CREATE VIEW converge.roster_now AS
         GREATEST(r.stamp, CASE WHEN f.about IS NULL THEN 0 ELSE 1 END)
     FROM converge.roster r FULL JOIN converge.peer_facts f USING (node_name)
     WHERE node_name NOT IN (SELECT own.node_name FROM own);
-COMMENT ON VIEW converge.roster_now IS 'internal: the roster that this node reports to others';
+COMMENT ON VIEW converge_internal.roster_now IS
+    'internal: the roster that this node reports to others';
 
 -- See src/node/catalog/reported_voters.h.
 CREATE TABLE converge.reported_voters (
@@ -96,17 +98,17 @@ CREATE TABLE converge.reported_voters (
 COMMENT ON TABLE converge.reported_voters IS
     'internal: the latest set of voters that each other node knows from its own votes';
 
-CREATE FUNCTION converge.own_voters(OUT recency int8, OUT voters text[])
+CREATE FUNCTION converge_internal.own_voters(OUT recency int8, OUT voters text[])
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'own_voters';
-COMMENT ON FUNCTION converge.own_voters() IS
+COMMENT ON FUNCTION converge_internal.own_voters() IS
     'internal: the latest set of voters that this node knows from its own votes';
 
 -- A node that does not report its set of voters runs a release before 0.6.0, and may be the only
 -- one to know that it votes.  So unless this node is a voter, we take its word for that.
 CREATE VIEW converge.nodes AS
-    WITH members AS (SELECT * FROM converge.stat_get_nodes()),
+    WITH members AS (SELECT * FROM converge_internal.stat_get_nodes()),
         latest AS (
-            SELECT o.recency, o.voters FROM converge.own_voters() o
+            SELECT o.recency, o.voters FROM converge_internal.own_voters() o
             UNION ALL
             SELECT v.recency, v.voters
             FROM converge.reported_voters v JOIN members USING (node_name)
@@ -116,7 +118,7 @@ CREATE VIEW converge.nodes AS
         CASE WHEN n.voter IS NULL AND v.node_name IS NULL THEN COALESCE(r.voter, false)
             ELSE n.node_name IN (SELECT unnest(l.voters) FROM latest l) END AS voter,
         COALESCE(r.witness, false) AS witness
-    FROM members n LEFT JOIN converge.roster_now r USING (node_name)
+    FROM members n LEFT JOIN converge_internal.roster_now r USING (node_name)
         LEFT JOIN converge.reported_voters v USING (node_name)
     ORDER BY n.node_name;
 COMMENT ON VIEW converge.nodes IS 'one row for each member of the group, including this node';
@@ -132,44 +134,45 @@ COMMENT ON COLUMN converge.nodes.witness IS
     'whether the node is a witness, which has no copy of the data';
 GRANT SELECT ON converge.nodes TO PUBLIC;
 
-CREATE VIEW converge.group_ids AS
+CREATE VIEW converge_internal.group_ids AS
     SELECT m.node_name, COALESCE(f.about ->> 'group_id', '') AS group_id
     FROM converge.stat_get_members() m LEFT JOIN converge.peer_facts f USING (node_name)
     WHERE NOT m.forgotten
         AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness);
-COMMENT ON VIEW converge.group_ids IS
+COMMENT ON VIEW converge_internal.group_ids IS
     'internal: the converge.group_id that each other member with data has reported';
 
-CREATE FUNCTION converge.sequence_position(sequence oid) RETURNS int8
+CREATE FUNCTION converge_internal.sequence_position(sequence oid) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
-COMMENT ON FUNCTION converge.sequence_position(oid) IS
+COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
     'internal: the last value of a sequence, or its next one if it was set to that';
-REVOKE ALL ON FUNCTION converge.sequence_position(oid) FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;
 
 -- Rows of converge.commands that begin with "-- " are notes about tables.
-CREATE VIEW converge.ddl_commands AS
+CREATE VIEW converge_internal.ddl_commands AS
     SELECT c.id, c.issued_at FROM converge.commands c WHERE NOT starts_with(c.command, '-- ');
-COMMENT ON VIEW converge.ddl_commands IS 'internal: the replicated DDL that has reached this node';
+COMMENT ON VIEW converge_internal.ddl_commands IS
+    'internal: the replicated DDL that has reached this node';
 
-CREATE VIEW converge.group_description AS
+CREATE VIEW converge_internal.group_description AS
     WITH relations AS (
         SELECT c.oid, c.relkind, c.relispopulated, c.relowner,
             format('%I.%I', n.nspname, c.relname) AS name
         FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-        WHERE n.nspname !~ '^(pg_|converge$|information_schema$)')
+        WHERE n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)')
     SELECT (SELECT CASE WHEN witness THEN 'a witness' ELSE state END FROM converge.nodes
             WHERE is_local) AS state,
         pg_get_userbyid(d.datdba) AS owner,
         current_setting('converge.replicate_ddl')::bool AS ddl,
         converge.all_run('0.4.0') AS knows_witnesses,
-        (SELECT jsonb_object_agg(name, value) FROM converge.group_settings()) AS settings,
+        (SELECT jsonb_object_agg(name, value) FROM converge_internal.group_settings()) AS settings,
         c.commands,
-        md5(c.commands::text || converge.definitions()::text
+        md5(c.commands::text || converge_internal.definitions()::text
             || ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.key_index = oid
                 ORDER BY 1)::text) COLLATE "default" AS schema_version,
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
         ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
-        (SELECT COALESCE(jsonb_object_agg(name, converge.sequence_position(oid)), '{}')
+        (SELECT COALESCE(jsonb_object_agg(name, converge_internal.sequence_position(oid)), '{}')
             FROM relations WHERE relkind = 'S') AS sequences,
         -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser
         ARRAY(SELECT pg_get_userbyid(s.refobjid) FROM pg_shdepend s
@@ -184,16 +187,17 @@ CREATE VIEW converge.group_description AS
             UNION SELECT rolname FROM pg_roles r
                 WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
         ARRAY(SELECT extname FROM pg_extension) AS extensions,
-        converge.properties() AS properties,
+        converge_internal.properties() AS properties,
         -- that loading the schema takes: one for each relation, and two more for each table
         (SELECT count(*) + 2 * count(*) FILTER (WHERE relkind IN ('r', 'p')) FROM pg_class
             WHERE oid >= 16384 AND relpersistence <> 't'
-                AND relnamespace <> 'converge'::regnamespace) AS locks
+                AND relnamespace NOT IN ('converge'::regnamespace,
+                    'converge_internal'::regnamespace)) AS locks
     FROM pg_database d,
-        (SELECT ARRAY(SELECT id FROM converge.ddl_commands
+        (SELECT ARRAY(SELECT id FROM converge_internal.ddl_commands
             EXCEPT SELECT id FROM converge.pending_commands ORDER BY id) AS commands) c
     WHERE d.datname = current_database();
-COMMENT ON VIEW converge.group_description IS
+COMMENT ON VIEW converge_internal.group_description IS
     'internal: what a joining node is told about the group';
 
 -- schema_dump.c explains this table and the views after it.
@@ -212,25 +216,26 @@ COMMENT ON COLUMN converge.dumped_schema.commands IS
 COMMENT ON COLUMN converge.dumped_schema.drop_commands IS
     'commands that drop the schema, if converge.join_group() loaded it';
 
-CREATE VIEW converge.fresh_database AS
-    SELECT WHERE NOT EXISTS (SELECT FROM converge.replicated_names)
+CREATE VIEW converge_internal.fresh_database AS
+    SELECT WHERE NOT EXISTS (SELECT FROM converge_internal.replicated_names)
         AND NOT EXISTS (SELECT FROM converge.seen_commands)
         AND NOT EXISTS (SELECT FROM converge.seen_until);
-COMMENT ON VIEW converge.fresh_database IS
+COMMENT ON VIEW converge_internal.fresh_database IS
     'internal: has a row if there is no replicated table, and no replicated DDL has run';
 
-CREATE VIEW converge.held_commands AS
-    SELECT c.id FROM converge.ddl_commands c, converge.dumped_schema d
+CREATE VIEW converge_internal.held_commands AS
+    SELECT c.id FROM converge_internal.ddl_commands c, converge.dumped_schema d
     WHERE CASE WHEN d.commands IS NOT NULL THEN NOT d.caught_up
         ELSE c.issued_at < d.loaded_at
             AND NOT EXISTS (SELECT FROM converge.joining j WHERE j.state <> 'failed') END;
-COMMENT ON VIEW converge.held_commands IS 'internal: replicated DDL that must wait for a join';
+COMMENT ON VIEW converge_internal.held_commands IS
+    'internal: replicated DDL that must wait for a join';
 
 -- An id ends with the stamp of its command.
-CREATE VIEW converge.missed_commands AS
-    SELECT c.id FROM converge.ddl_commands c
+CREATE VIEW converge_internal.missed_commands AS
+    SELECT c.id FROM converge_internal.ddl_commands c
     WHERE EXISTS (SELECT FROM converge.dumped_schema d WHERE NOT d.caught_up)
         AND c.id NOT IN (SELECT unnest(d.commands) FROM converge.dumped_schema d)
     ORDER BY substring(c.id, '[0-9]{1,18}$')::int8;
-COMMENT ON VIEW converge.missed_commands IS
+COMMENT ON VIEW converge_internal.missed_commands IS
     'internal: replicated DDL that is newer than the dumped schema, and older than the copied rows';

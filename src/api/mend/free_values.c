@@ -79,7 +79,7 @@ static const char sources_query[] =
 "     AND s.highest BETWEEN (a -> 'number')::numeric AND (a -> 'highest')::numeric + 1"
 "     AND (a -> 'group' = '{}' OR EXISTS (SELECT FROM jsonb_each(a -> 'group') g"
 "       JOIN jsonb_each(s.key) k USING (value))) AS is_likely"
-"   FROM converge.number_sources s, CAST($2 AS jsonb) a)"
+"   FROM converge_internal.number_sources s, CAST($2 AS jsonb) a)"
 " SELECT relid::regclass, quote_ident(column_name), condition, min((numbered_relid <> $1)::int4)"
 " FROM fit WHERE is_seen OR is_likely AND NOT EXISTS (SELECT FROM fit WHERE is_seen)"
 " GROUP BY 1, 2, 3 ORDER BY 1, 2, 3";
@@ -158,7 +158,7 @@ static bool
 is_generated_key(Oid relid, const CvgUniqueIndex *index, AttrNumber attnum)
 {
 	return index->nterms == 1 &&
-		cvg_catalog_rows("SELECT FROM converge.judged_columns WHERE relid = $1"
+		cvg_catalog_rows("SELECT FROM converge_internal.judged_columns WHERE relid = $1"
 						 " AND attnum = $2::int4 AND in_key AND attnotnull"
 						 " AND (attidentity <> '' OR value_default ~ '^nextval[(]')",
 						 relid, psprintf("%d", attnum)) != NIL;

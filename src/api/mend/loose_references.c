@@ -36,13 +36,13 @@ enum
  * "repository" and repo_id, unless there is a table "repo".
  */
 static const char candidates_query[] =
-"WITH tables AS MATERIALIZED (SELECT lower(relname) AS name FROM converge.judged_tables)"
+"WITH tables AS MATERIALIZED (SELECT lower(relname) AS name FROM converge_internal.judged_tables)"
 " SELECT c.relid, c.attnum, format('%s.%I', c.table, c.name),"
 "   lower(k.name) <> 'id' AND right(lower(c.name), length(k.name)) = lower(k.name)"
 "     OR length(stem) >= 3 AND (right(stem, length(singular)) = singular"
 "       OR starts_with(word, rtrim(stem, 'y')) AND stem NOT IN (TABLE tables)),"
 "   c.typcategory = 'S' AND k.typcategory <> 'S'"
-" FROM converge.judged_columns k, converge.judged_columns c,"
+" FROM converge_internal.judged_columns k, converge_internal.judged_columns c,"
 "   regexp_replace(lower(c.name), '_?(uu)?id$', '') stem,"
 "   substring(lower(k.relname), '[^_]*$') word, regexp_replace(word, '(.)s$', '\\1') singular"
 " WHERE k.relid = $1 AND k.attnum = $2::int4 AND (c.relid, c.attnum) <> (k.relid, k.attnum)"

@@ -7,10 +7,11 @@ COMMENT ON FUNCTION converge.choices(regclass) IS
     'list the ways to mend the quarantined rows, orphans and losses of a table, each with its '
     'meaning and command; changes nothing';
 
-CREATE FUNCTION converge.printed_choices("table" regclass, code text, subject text DEFAULT '',
+CREATE FUNCTION converge_internal.printed_choices("table" regclass, code text, subject text
+    DEFAULT '',
     OUT proven text, OUT lines text)
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'printed_choices';
-COMMENT ON FUNCTION converge.printed_choices(regclass, text, text) IS
+COMMENT ON FUNCTION converge_internal.printed_choices(regclass, text, text) IS
     'internal: the proven commands of a finding and its other choices, for the table''s owner';
 
 CREATE FUNCTION converge.restore("table" regclass, key jsonb, changes jsonb DEFAULT '{}')

@@ -34,16 +34,16 @@ enum
 static const char columns_query[] =
 "SELECT n.column_name, n.strategy, s.strategy, c.is_grouped,"
 "   c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[]),"
-"   (SELECT min(t.oid::regclass::text) FROM converge.number_sources u"
+"   (SELECT min(t.oid::regclass::text) FROM converge_internal.number_sources u"
 "     JOIN pg_class t ON t.oid = u.numbered_relid"
 "     WHERE u.relid = n.relid AND u.column_name = n.column_name)"
-" FROM converge.raised_numbers n"
-"   JOIN converge.judged_columns c ON c.relid = n.relid AND c.name = n.column_name"
+" FROM converge_internal.raised_numbers n"
+"   JOIN converge_internal.judged_columns c ON c.relid = n.relid AND c.name = n.column_name"
 "   LEFT JOIN converge.strategies s ON s.table = n.relid AND s.column_name::text = n.column_name"
 " WHERE n.relid = $1 AND n.is_open AND n.column_name = COALESCE($2, n.column_name) ORDER BY 1";
 
 static const char rows_query[] =
-"SELECT condition, highest, missing FROM converge.lost_numbers"
+"SELECT condition, highest, missing FROM converge_internal.lost_numbers"
 " WHERE relid = $1 AND column_name = $2 ORDER BY condition LIMIT 1000";
 
 /*

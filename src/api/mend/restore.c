@@ -41,7 +41,7 @@
 static const char lost_row_query[] =
 "SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
 "   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged"
-" FROM converge.lost_rows WHERE relid = $1 AND (identity @> $2::jsonb"
+" FROM converge_internal.lost_rows WHERE relid = $1 AND (identity @> $2::jsonb"
 "   OR kind = 'deleted' AND id IN (SELECT id FROM converge.losses WHERE lost @> $2::jsonb))"
 " ORDER BY acknowledged, CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1";
 

@@ -226,9 +226,10 @@ enum
 
 /* converge.restore() takes the first open loss of a key, so later ones wait for their turn. */
 static const char lost_rows_query[] =
-"SELECT identity, texts, kind = 'deleted', id IN (SELECT c.id FROM converge.collided_rows c"
+"SELECT identity, texts, kind = 'deleted', id IN (SELECT c.id "
+"FROM converge_internal.collided_rows c"
 "     WHERE c.relid = $1), written_at"
-" FROM (SELECT DISTINCT ON (identity) * FROM converge.lost_rows WHERE relid = $1"
+" FROM (SELECT DISTINCT ON (identity) * FROM converge_internal.lost_rows WHERE relid = $1"
 "   AND NOT acknowledged AND kind IN ('replaced', 'deleted') ORDER BY identity, id) l"
 " ORDER BY id LIMIT " CppAsString2(MAX_ROWS);
 

@@ -40,10 +40,10 @@ typedef struct Batch
 static int64
 find_loss(Relation relation, Datum key)
 {
-	List	   *rows = cvg_catalog_rows("SELECT max(id) FROM converge.lost_rows WHERE relid = $1"
-										" AND kind = 'united' AND identity @> $2::jsonb"
-										" GROUP BY identity", RelationGetRelid(relation),
-										cvg_json_text(key));
+	List	   *rows = cvg_catalog_rows("SELECT max(id) FROM converge_internal.lost_rows "
+										"WHERE relid = $1 AND kind = 'united' "
+										"AND identity @> $2::jsonb GROUP BY identity",
+										RelationGetRelid(relation), cvg_json_text(key));
 
 	if (rows == NIL)
 		ereport(ERROR,

@@ -43,7 +43,7 @@ enum
 };
 
 static const char findings_query[] =
-"SELECT code, level, subject, finding, what_to_do, command FROM converge.diagnose()";
+"SELECT code, level, subject, finding, what_to_do, command FROM converge_internal.diagnose()";
 
 /* ERROR unless the text is SQL.  A CvgAttemptFn. */
 static void

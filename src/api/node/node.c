@@ -346,7 +346,7 @@ CVG_FUNCTION(publish)
 	int64		n;
 
 	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg('ONLY ' || name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
-				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge.publishable", "");
+				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge_internal.publishable", "");
 	MemoryContextSwitchTo(caller.mcxt);
 	n = cvg_sql_int64(0, 1);
 	tables = cvg_sql_text(0, 2);

@@ -12,7 +12,7 @@ COMMENT ON TABLE converge.own_numbers IS 'id share of this node; see converge.ow
 
 -- The source code that gives a column its values: its default, or what a trigger before INSERT
 -- assigns to it, and the functions that these call.
-CREATE VIEW converge.value_code AS
+CREATE VIEW converge_internal.value_code AS
     SELECT s.relid, s.attnum::int4 AS attnum, f.code
     FROM (
         SELECT a.attrelid AS relid, a.attnum,
@@ -46,10 +46,10 @@ CREATE VIEW converge.value_code AS
                 AND l.lanname NOT IN ('c', 'internal'))
         SELECT c.code FROM called c) f
     WHERE s.code ~ '\(';
-COMMENT ON VIEW converge.value_code IS
+COMMENT ON VIEW converge_internal.value_code IS
     'internal: expressions and functions from which columns get their values';
 
-CREATE VIEW converge.drawn_sequences AS
+CREATE VIEW converge_internal.drawn_sequences AS
     SELECT x.sequence, x.relid, x.attnum,
         q.seqincrement AS increment, q.seqmin AS min, q.seqmax AS max, x.certain
     FROM (SELECT y.sequence, y.relid, y.attnum, bool_or(y.certain) AS certain
@@ -71,7 +71,7 @@ CREATE VIEW converge.drawn_sequences AS
             UNION ALL
             -- named in a string, for which no dependency is recorded
             SELECT s.oid, v.relid, v.attnum, true
-            FROM converge.value_code v
+            FROM converge_internal.value_code v
                 JOIN pg_class t ON t.oid = v.relid
                 CROSS JOIN LATERAL regexp_matches(v.code,
                     'nextval\s*\([\s(]*''("[^"'']+"\.|\w+\.)?("[^"'']+"|\w+)''', 'gi') m
@@ -113,20 +113,20 @@ CREATE VIEW converge.drawn_sequences AS
     JOIN pg_sequence q ON q.seqrelid = x.sequence
     JOIN pg_class s ON s.oid = x.sequence
     WHERE s.relpersistence <> 't';
-COMMENT ON VIEW converge.drawn_sequences IS
+COMMENT ON VIEW converge_internal.drawn_sequences IS
     'internal: sequences behind table columns: owned, identity, used in a default or trigger, or '
     'guessed from their names';
-GRANT SELECT ON converge.drawn_sequences TO PUBLIC;
+GRANT SELECT ON converge_internal.drawn_sequences TO PUBLIC;
 
-CREATE VIEW converge.loose_sequences AS
+CREATE VIEW converge_internal.loose_sequences AS
     SELECT s.oid AS sequence, s.relnamespace AS schema,
         q.seqincrement AS increment, q.seqmin AS min, q.seqmax AS max
     FROM pg_class s JOIN pg_sequence q ON q.seqrelid = s.oid
     WHERE s.relpersistence <> 't'
-        AND s.oid NOT IN (SELECT d.sequence FROM converge.drawn_sequences d)
+        AND s.oid NOT IN (SELECT d.sequence FROM converge_internal.drawn_sequences d)
         AND NOT EXISTS (SELECT FROM pg_depend d
             WHERE d.classid = 'pg_class'::regclass AND d.objid = s.oid AND d.deptype = 'e');
-COMMENT ON VIEW converge.loose_sequences IS
+COMMENT ON VIEW converge_internal.loose_sequences IS
     'internal: sequences that belong to no column and that the application calls directly';
 
 CREATE FUNCTION converge.own_sequences(number int4, "of" int4) RETURNS int4

@@ -29,9 +29,9 @@ CREATE TABLE converge.key_holds (
 COMMENT ON TABLE converge.key_holds IS
     'tables whose writers wait on this node while another node is changing their key';
 
-CREATE FUNCTION converge.key_holder("table" oid) RETURNS text
+CREATE FUNCTION converge_internal.key_holder("table" oid) RETURNS text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'key_holder';
-COMMENT ON FUNCTION converge.key_holder(oid) IS
+COMMENT ON FUNCTION converge_internal.key_holder(oid) IS
     'internal: the node that is changing the key of a table, if any';
 
 CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
@@ -79,9 +79,9 @@ CREATE FUNCTION converge.set_strategy("table" regclass, column_name name, strate
 COMMENT ON FUNCTION converge.set_strategy(regclass, name, text) IS
     'set how concurrent writes to a column are merged';
 
-CREATE FUNCTION converge.initial_state() RETURNS converge.row_state
+CREATE FUNCTION converge_internal.initial_state() RETURNS converge.row_state
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'initial_state';
-COMMENT ON FUNCTION converge.initial_state() IS
+COMMENT ON FUNCTION converge_internal.initial_state() IS
     'internal: row state of a row that exists when replicate() is called';
 
 CREATE VIEW converge.tables AS

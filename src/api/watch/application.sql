@@ -3,37 +3,40 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.statements() RETURNS SETOF text
+CREATE FUNCTION converge_internal.statements() RETURNS SETOF text
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 100 AS 'MODULE_PATHNAME', 'statements';
-COMMENT ON FUNCTION converge.statements() IS
+COMMENT ON FUNCTION converge_internal.statements() IS
     'internal: what pg_stat_statements has recorded for this database, if it is installed';
 
-CREATE VIEW converge.seen_statements AS SELECT s AS query FROM converge.statements() s;
-COMMENT ON VIEW converge.seen_statements IS 'internal: statements that were run in this database';
-GRANT SELECT ON converge.seen_statements TO PUBLIC;
+CREATE VIEW converge_internal.seen_statements AS
+    SELECT s AS query FROM converge_internal.statements() s;
+COMMENT ON VIEW converge_internal.seen_statements IS
+    'internal: statements that were run in this database';
+GRANT SELECT ON converge_internal.seen_statements TO PUBLIC;
 
-CREATE VIEW converge.seen_code AS
+CREATE VIEW converge_internal.seen_code AS
     SELECT p.prosrc AS code
     FROM pg_proc p
         JOIN pg_language l ON l.oid = p.prolang
         JOIN pg_namespace n ON n.oid = p.pronamespace
     WHERE l.lanname NOT IN ('c', 'internal')
-        AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge')
+        AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge', 'converge_internal')
         AND NOT EXISTS (SELECT FROM pg_depend d
             WHERE d.classid = 'pg_proc'::regclass AND d.objid = p.oid AND d.deptype = 'e')
     UNION ALL
-    SELECT s.query FROM converge.seen_statements s;
-COMMENT ON VIEW converge.seen_code IS 'internal: statements of the application, and its functions';
+    SELECT s.query FROM converge_internal.seen_statements s;
+COMMENT ON VIEW converge_internal.seen_code IS
+    'internal: statements of the application, and its functions';
 
 -- The assignments of UPDATE statements.  "how" is the operator or function that is applied to the
 -- column itself, or = for any other value.  "tail" is what follows the assignments.
-CREATE VIEW converge.seen_changes AS
+CREATE VIEW converge_internal.seen_changes AS
     WITH updates AS (
         SELECT lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"')) AS relname,
             regexp_replace(lower(regexp_replace(m[2], '\m(?:where|from|returning)\M.*', '', 'i')),
                 '["\s]|::\w+', '', 'g') AS assignments,
             substring(lower(m[2]), '\m(?:where|from|returning)\M.*') AS tail
-        FROM converge.seen_code c,
+        FROM converge_internal.seen_code c,
             unnest(ARRAY[
                 '\mupdate\s+(?:only\s+)?((?:"[^"]+"|[\w.$])+)\s+(?:as\s+)?'
                     || '(?:(?!set\M)"?\w+"?\s+)?set\s+([^;]*)',
@@ -49,10 +52,10 @@ CREATE VIEW converge.seen_changes AS
     FROM updates u,
         regexp_matches(u.assignments, '(\w+)=((?:[^=](?!\w*=))*)', 'g') a,
         concat('^\(*(coalesce\()?(\w+\.)*', a[1], '\M') itself;
-COMMENT ON VIEW converge.seen_changes IS 'internal: how the application changes columns';
+COMMENT ON VIEW converge_internal.seen_changes IS 'internal: how the application changes columns';
 
 -- "key" is the index that replicate() has chosen, or would choose.
-CREATE VIEW converge.judged_tables AS
+CREATE VIEW converge_internal.judged_tables AS
     SELECT c.oid AS relid, c.relname, c.relnamespace, r."table" IS NOT NULL AS replicated,
         CASE WHEN r."table" IS NOT NULL THEN r.key::oid ELSE (
             SELECT i.indexrelid FROM pg_index i
@@ -71,7 +74,7 @@ CREATE VIEW converge.judged_tables AS
         JOIN pg_namespace n ON n.oid = c.relnamespace
         LEFT JOIN converge.tables r ON r."table" = c.oid
     WHERE c.relkind IN ('r', 'p') AND c.relpersistence = 'p' AND NOT c.relispartition
-        AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge')
+        AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge', 'converge_internal')
         AND NOT EXISTS (SELECT FROM pg_depend d
             WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e')
         -- the routers of shards
@@ -79,15 +82,17 @@ CREATE VIEW converge.judged_tables AS
             JOIN pg_opclass o ON o.oid = p.partclass[0] AND o.opcname ~ '^shard_'
             JOIN pg_namespace s ON s.oid = o.opcnamespace AND s.nspname = 'converge'
             WHERE p.partrelid = c.oid);
-COMMENT ON VIEW converge.judged_tables IS 'internal: tables that are or could be replicated';
+COMMENT ON VIEW converge_internal.judged_tables IS
+    'internal: tables that are or could be replicated';
 
-CREATE VIEW converge.refused_tables AS
+CREATE VIEW converge_internal.refused_tables AS
     SELECT j.relid, o.message, concat_ws(' ', o.detail, o.hint) AS hint
-    FROM converge.judged_tables j, converge.obstacles(ARRAY[j."table"]) o
+    FROM converge_internal.judged_tables j, converge.obstacles(ARRAY[j."table"]) o
     WHERE o.refused;
-COMMENT ON VIEW converge.refused_tables IS 'internal: tables that replicate() would refuse';
+COMMENT ON VIEW converge_internal.refused_tables IS
+    'internal: tables that replicate() would refuse';
 
-CREATE VIEW converge.judged_columns AS
+CREATE VIEW converge_internal.judged_columns AS
     SELECT a.attrelid AS relid, a.attnum::int4 AS attnum, a.attname::text AS name,
         quote_ident(a.attname) AS quoted, t.typname, t.typcategory, t.typbasetype, a.atttypid,
         pg_get_expr(d.adbin, d.adrelid) AS value_default,
@@ -115,20 +120,21 @@ CREATE VIEW converge.judged_columns AS
                 AND u.classid <> 'pg_constraint'::regclass AND NOT EXISTS (
                     SELECT FROM pg_trigger g JOIN pg_proc p ON p.oid = g.tgfoid
                     WHERE g.oid = u.objid AND p.proname = 'lo_manage')) AS has_dependents
-    FROM converge.judged_tables j
+    FROM converge_internal.judged_tables j
         JOIN pg_attribute a ON a.attrelid = j.relid
         JOIN pg_type t ON t.oid = a.atttypid
         LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
     WHERE a.attnum > 0 AND NOT a.attisdropped AND a.attname <> '_converge' AND a.attgenerated = '';
-COMMENT ON VIEW converge.judged_columns IS 'internal: the columns of converge.judged_tables';
+COMMENT ON VIEW converge_internal.judged_columns IS
+    'internal: the columns of converge_internal.judged_tables';
 
-CREATE VIEW converge.judged_indexes AS
+CREATE VIEW converge_internal.judged_indexes AS
     SELECT j.relid, j."table", j.on_delete, j.granularity, i.indexrelid, x.relname AS name,
         i.indisunique, i.indisexclusion, i.indnkeyatts, i.indkey::int2[] AS attnums,
         i.indexprs IS NOT NULL AS has_expression, i.indnullsnotdistinct,
         i.indexrelid IS NOT DISTINCT FROM j.key AS is_key, c.names, c.quoted,
         c.n = i.indnatts AS is_plain
-    FROM converge.judged_tables j
+    FROM converge_internal.judged_tables j
         JOIN pg_index i ON i.indrelid = j.relid
         JOIN pg_class x ON x.oid = i.indexrelid,
         LATERAL (SELECT string_agg(a.attname, ', ' ORDER BY k.place) AS names,
@@ -140,10 +146,11 @@ CREATE VIEW converge.judged_indexes AS
         -- not the index by which we find the rows of a table without a key
         AND i.indexrelid NOT IN (SELECT r.key_index FROM converge.replicated r
             WHERE r.relid = j.relid AND j.key IS NULL);
-COMMENT ON VIEW converge.judged_indexes IS 'internal: the indexes of converge.judged_tables';
+COMMENT ON VIEW converge_internal.judged_indexes IS
+    'internal: the indexes of converge_internal.judged_tables';
 
 -- Unique and exclusion constraints that neither a majority nor a single node enforces for all.
-CREATE VIEW converge.local_constraints AS
+CREATE VIEW converge_internal.local_constraints AS
     SELECT i.*,
         -- the trigger that has all writes to its columns go through this node
         CASE WHEN current_setting('converge.node_name', true) <> '' THEN
@@ -151,7 +158,7 @@ CREATE VIEW converge.local_constraints AS
                     || 'FOR EACH ROW EXECUTE FUNCTION converge.only_at(%L);', i.name,
                 CASE WHEN i.is_plain AND NOT i.indnullsnotdistinct THEN ' OF ' || i.quoted END,
                 i."table", current_setting('converge.node_name', true)) END AS only_at
-    FROM converge.judged_indexes i
+    FROM converge_internal.judged_indexes i
     WHERE (i.indisunique OR i.indisexclusion) AND NOT i.is_key
         AND NOT EXISTS (SELECT FROM converge.guards g
             WHERE g.index_name::name = i.name AND parse_ident(g.table_name)
@@ -162,61 +169,66 @@ CREATE VIEW converge.local_constraints AS
                 AND g.tgtype & 23 = 23 AND g.tgqual IS NULL
                 AND (g.tgattr::text = ''
                     OR NOT i.indnullsnotdistinct AND g.tgattr::int2[] @> i.attnums));
-COMMENT ON VIEW converge.local_constraints IS
+COMMENT ON VIEW converge_internal.local_constraints IS
     'internal: constraints that each node checks only locally';
 
-CREATE VIEW converge.judged_triggers AS
+CREATE VIEW converge_internal.judged_triggers AS
     SELECT j.relid, j."table", g.tgname AS name, g.tgtype & 1 = 1 AS is_for_rows,
         g.tgenabled = 'O' AS is_local, g.tgenabled IN ('A', 'R') AS is_replica, p.prosrc AS code
-    FROM converge.judged_tables j
+    FROM converge_internal.judged_tables j
         JOIN pg_trigger g ON g.tgrelid = j.relid
         JOIN pg_proc p ON p.oid = g.tgfoid
     WHERE NOT g.tgisinternal AND g.tgname !~ '^(~~|!)converge_';
-COMMENT ON VIEW converge.judged_triggers IS 'internal: the triggers of the application';
+COMMENT ON VIEW converge_internal.judged_triggers IS 'internal: the triggers of the application';
 
 -- Tables in which the application keeps its next id, as Zabbix and JPA's table generators do.  Not
 -- those whose numbers were seen to go into a unique column besides the key: a duplicate there is
 -- quarantined, and loses nothing.
-CREATE VIEW converge.number_tables AS
+CREATE VIEW converge_internal.number_tables AS
     SELECT c.relid, c.attnum, c.name, c.quoted, j.relnamespace, j."table", j.replicated, j.is_meant
-    FROM converge.judged_columns c JOIN converge.judged_tables j ON j.relid = c.relid
+    FROM converge_internal.judged_columns c JOIN converge_internal.judged_tables j
+        ON j.relid = c.relid
     WHERE c.atttypid::regtype IN ('int4'::regtype, 'int8'::regtype, 'numeric'::regtype)
         AND NOT c.tied
-        AND (c.relid, c.name) NOT IN (SELECT n.relid, n.name FROM converge.numbering_columns n)
+        AND (c.relid, c.name) NOT IN (SELECT n.relid, n.name
+            FROM converge_internal.numbering_columns n)
         AND (c.name ~* ('^(next_?(id|val|value|hi|hi_value|no|nr|num|number|key|seq)'
                     || '|seq(uence)?_(id|count|value|next_hi_value))$')
-                AND (SELECT count(*) FROM converge.judged_columns o WHERE o.relid = c.relid) <= 4
+                AND (SELECT count(*) FROM converge_internal.judged_columns o
+                    WHERE o.relid = c.relid) <= 4
             OR (lower(j.relname), lower(c.name)) IN (
-                SELECT s.relname, s.column_name FROM converge.seen_changes s
+                SELECT s.relname, s.column_name FROM converge_internal.seen_changes s
                 WHERE s.how = '+' AND s.tail ~ concat('\mreturning\M.*\m', s.column_name, '\M')));
-COMMENT ON VIEW converge.number_tables IS 'internal: columns that hold the next id';
+COMMENT ON VIEW converge_internal.number_tables IS 'internal: columns that hold the next id';
 
 -- For each column in which the last write wins: how it is updated, and its past conflicts.
-CREATE VIEW converge.column_writes AS
+CREATE VIEW converge_internal.column_writes AS
     WITH updated AS (
         SELECT c.relid, c.attnum, array_agg(DISTINCT s.how) AS how
-        FROM converge.judged_columns c
-            JOIN (SELECT DISTINCT * FROM converge.seen_changes s) s
+        FROM converge_internal.judged_columns c
+            JOIN (SELECT DISTINCT * FROM converge_internal.seen_changes s) s
                 ON s.relname = lower(c.relname) AND s.column_name = lower(c.name)
         -- n = n + 1 for a range of rows renumbers them, and is no counter
         WHERE s.tail IS NULL OR s.tail !~ '\mwhere\M' OR s.tail !~ '[<>]'
-            OR EXISTS (SELECT FROM converge.judged_columns k WHERE k.relid = c.relid AND k.in_key
+            OR EXISTS (SELECT FROM converge_internal.judged_columns k WHERE k.relid = c.relid
+                AND k.in_key
                 AND s.tail ~ concat('\m', regexp_replace(lower(k.name), '\W', '.', 'g'),
                     '\M"?\s*='))
         GROUP BY c.relid, c.attnum)
     SELECT c.*, COALESCE(u.how, '{}') AS how, COALESCE(o.conflicts, 0) AS conflicts, o.had_arrays
-    FROM converge.judged_columns c
+    FROM converge_internal.judged_columns c
         LEFT JOIN updated u ON u.relid = c.relid AND u.attnum = c.attnum
-        LEFT JOIN converge.conflicted_columns o ON o.relid = c.relid AND o.name = c.name
+        LEFT JOIN converge_internal.conflicted_columns o ON o.relid = c.relid AND o.name = c.name
     WHERE (u.how IS NOT NULL OR o.conflicts > 0) AND NOT c.in_key AND NOT c.tied
         AND c.typnamespace::regnamespace::text <> 'converge'
-        AND c.relid NOT IN (SELECT n.relid FROM converge.number_tables n)
+        AND c.relid NOT IN (SELECT n.relid FROM converge_internal.number_tables n)
         AND NOT EXISTS (SELECT FROM converge.strategies s
             WHERE s."table" = c.relid AND s.column_name::text = c.name);
-COMMENT ON VIEW converge.column_writes IS 'internal: how columns without a strategy are written';
+COMMENT ON VIEW converge_internal.column_writes IS
+    'internal: how columns without a strategy are written';
 
 -- "meaning" is the strategy that the column needs, or else "bounded", "list" or NULL.
-CREATE VIEW converge.column_meanings AS
+CREATE VIEW converge_internal.column_meanings AS
     SELECT c.*, CASE WHEN c.conflicts > 0 THEN 1 ELSE 2 END AS severity,
         NULLIF(c.conflicts, 0) || CASE c.conflicts WHEN 1 THEN ' conflict' ELSE ' conflicts' END
             || ' so far' AS detail,
@@ -238,6 +250,6 @@ CREATE VIEW converge.column_meanings AS
             WHEN c.typcategory = 'S' AND c.how && '{||,concat}' THEN 'list'
             WHEN c.conflicts > 0 THEN COALESCE(o.strategy, 'siblings') END AS meaning,
         o.updates
-    FROM converge.column_writes c
-        LEFT JOIN converge.conflicted_columns o ON o.relid = c.relid AND o.name = c.name;
-COMMENT ON VIEW converge.column_meanings IS 'internal: how columns should be merged';
+    FROM converge_internal.column_writes c
+        LEFT JOIN converge_internal.conflicted_columns o ON o.relid = c.relid AND o.name = c.name;
+COMMENT ON VIEW converge_internal.column_meanings IS 'internal: how columns should be merged';

@@ -24,6 +24,7 @@
 #include "group/setup/peer_logins.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
@@ -51,7 +52,7 @@ enum
 
 /* Within a level, what has happened to tables is more serious than what a setting might cause. */
 static const char findings_query[] =
-"SELECT code, level, subject, finding, what_to_do, command FROM converge.current_findings"
+"SELECT code, level, subject, finding, what_to_do, command FROM converge_internal.current_findings"
 " ORDER BY pg_catalog.array_position(ARRAY['fail', 'warn'], level),"
 "   NOT pg_catalog.starts_with(subject, 'table '), pg_catalog.starts_with(subject, 'setting '),"
 "   subject, finding";
@@ -71,7 +72,9 @@ precedes_sync(const char *level, const CvgSyncFinding *sync)
 	return strcmp(sync->level, "fail") != 0 && strcmp(level, "ok") != 0;
 }
 
-/* Add the rows of converge.current_findings, read as the calling user, and the row "sync". */
+/*
+ * Add the rows of converge_internal.current_findings, read as the calling user, and the row "sync".
+ */
 static void
 put_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 {
@@ -80,11 +83,11 @@ put_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 	uint64		row = 0;
 
 	SPI_connect();
-	plan = SPI_prepare(findings_query, 0, NULL);
+	plan = SPI_prepare(cvg_locate_internal_names(findings_query), 0, NULL);
 	if (plan == NULL ||
 		SPI_execute_snapshot(plan, NULL, NULL, GetLatestSnapshot(), InvalidSnapshot,
 							 false, true, 0) != SPI_OK_SELECT)
-		elog(ERROR, "could not read converge.current_findings");
+		elog(ERROR, "could not read converge_internal.current_findings");
 
 	/* after a failure, such as rows that differ, "in sync" would promise too much */
 	if (strcmp(sync.code, "in_sync") == 0 && SPI_processed > 0 &&

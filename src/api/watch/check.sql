@@ -14,44 +14,45 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.some_of(names text[]) RETURNS text
+CREATE FUNCTION converge_internal.some_of(names text[]) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT concat(array_to_string(names[1:5], ', '),
         CASE WHEN cardinality(names) > 5 THEN format(' and %s more', cardinality(names) - 5) END)
     $$;
-COMMENT ON FUNCTION converge.some_of(text[]) IS
+COMMENT ON FUNCTION converge_internal.some_of(text[]) IS
     'internal: the first five names of a list, and the number of the others';
 
-CREATE FUNCTION converge.counted(n int8, singular text, plural text) RETURNS text
+CREATE FUNCTION converge_internal.counted(n int8, singular text, plural text) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$ SELECT n::text || ' ' || CASE n WHEN 1 THEN singular ELSE plural END $$;
-COMMENT ON FUNCTION converge.counted(int8, text, text) IS 'internal: "1 row is" or "2 rows are"';
+COMMENT ON FUNCTION converge_internal.counted(int8, text, text) IS
+    'internal: "1 row is" or "2 rows are"';
 
-CREATE FUNCTION converge.qualified(relation regclass) RETURNS text
+CREATE FUNCTION converge_internal.qualified(relation regclass) RETURNS text
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$ SELECT relation::text $$;
-COMMENT ON FUNCTION converge.qualified(regclass) IS
+COMMENT ON FUNCTION converge_internal.qualified(regclass) IS
     'internal: the name of a relation with its schema, for commands that run under any search_path';
 
-CREATE FUNCTION converge.tables_with_orphans(OUT "table" regclass, OUT foreign_key name,
+CREATE FUNCTION converge_internal.tables_with_orphans(OUT "table" regclass, OUT foreign_key name,
     OUT parent regclass)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'tables_with_orphans';
-COMMENT ON FUNCTION converge.tables_with_orphans() IS
+COMMENT ON FUNCTION converge_internal.tables_with_orphans() IS
     'internal: small replicated tables that have rows without a parent';
 
-CREATE FUNCTION converge.is_application_table("table" regclass) RETURNS boolean
+CREATE FUNCTION converge_internal.is_application_table("table" regclass) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_application_table';
-COMMENT ON FUNCTION converge.is_application_table(regclass) IS
+COMMENT ON FUNCTION converge_internal.is_application_table(regclass) IS
     'internal: false for the table of a migration tool, and while a table is locked';
 
 -- Tables that are not replicated, although nobody has excluded them.
-CREATE VIEW converge.local_tables AS
+CREATE VIEW converge_internal.local_tables AS
     WITH candidates AS MATERIALIZED (
         SELECT j.relid, j.relnamespace, format('%s.%I', j.relnamespace::regnamespace, j.relname)
             AS name
-        FROM converge.judged_tables j
+        FROM converge_internal.judged_tables j
         WHERE NOT j.replicated
             AND NOT EXISTS (SELECT FROM converge.replicated_schemas s, unnest(s.exclude) x
                 WHERE s.schema = j.relnamespace AND j.relname::text IN (x, lower(x)))
@@ -62,54 +63,57 @@ CREATE VIEW converge.local_tables AS
         WHERE o.refused) AS can_be_replicated,
         EXISTS (SELECT FROM converge.common_objects o
             WHERE o.classid = 'pg_class'::regclass AND o.objid = c.relid) AS is_common,
-        c.name IN (SELECT converge.tables_filled_twice()) AS is_filled_twice
+        c.name IN (SELECT converge_internal.tables_filled_twice()) AS is_filled_twice
     FROM candidates c
-    WHERE converge.is_application_table(c.relid);
-COMMENT ON VIEW converge.local_tables IS 'internal: tables that stay local, perhaps by mistake';
+    WHERE converge_internal.is_application_table(c.relid);
+COMMENT ON VIEW converge_internal.local_tables IS
+    'internal: tables that stay local, perhaps by mistake';
 
 -- Findings read converge.commands past its policy, so they quote a command and its error only to
 -- those who would see it in pg_stat_activity.
-CREATE VIEW converge.quotable_commands AS
+CREATE VIEW converge_internal.quotable_commands AS
     SELECT c.id, left(regexp_replace(c.command, '\s+', ' ', 'g'), 100) AS beginning
     FROM converge.commands c
     WHERE pg_has_role('pg_read_all_stats', 'USAGE')
         OR c.role IN (SELECT r.rolname::text FROM pg_roles r WHERE pg_has_role(r.oid, 'USAGE'));
-COMMENT ON VIEW converge.quotable_commands IS
+COMMENT ON VIEW converge_internal.quotable_commands IS
     'internal: the replicated commands whose text the current user may be shown';
 
 -- A view, so that users who may not read our tables can see the findings.  The hint follows the
 -- command as a comment, and so does each further line of it.  So pasting all of what_to_do into
 -- psql runs the command and nothing else.
-CREATE VIEW converge.current_findings AS
+CREATE VIEW converge_internal.current_findings AS
     SELECT f.code, f.level, f.subject, f.finding,
         concat_ws(' -- ', f.command, regexp_replace(f.hint, '[\r\n]', E'\\&-- ', 'g'))
             AS what_to_do, f.command
     FROM (
 @union src/api/watch/findings/*.sql level subject finding hint command
     ) f;
-COMMENT ON VIEW converge.current_findings IS 'internal: all findings, without asking the peers';
-GRANT SELECT ON converge.current_findings TO PUBLIC;
+COMMENT ON VIEW converge_internal.current_findings IS
+    'internal: all findings, without asking the peers';
+GRANT SELECT ON converge_internal.current_findings TO PUBLIC;
 
 -- By its estimates the server would JIT-compile the findings, which takes seconds.
-CREATE FUNCTION converge.list_findings() RETURNS SETOF converge.current_findings
+CREATE FUNCTION converge_internal.list_findings() RETURNS SETOF converge_internal.current_findings
     LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off
-    AS $$ SELECT * FROM converge.current_findings $$;
-COMMENT ON FUNCTION converge.list_findings() IS 'internal: see the view converge.findings';
+    AS $$ SELECT * FROM converge_internal.current_findings $$;
+COMMENT ON FUNCTION converge_internal.list_findings() IS 'internal: see the view converge.findings';
 
 CREATE VIEW converge.findings AS
     SELECT f.level, f.subject, f.finding COLLATE "C" AS finding, f.what_to_do
-    FROM converge.list_findings() f;
+    FROM converge_internal.list_findings() f;
 COMMENT ON VIEW converge.findings IS
     'findings of converge.check() without the row "sync", and without contacting the peers';
 GRANT SELECT ON converge.findings TO PUBLIC;
 
-CREATE FUNCTION converge.diagnose(OUT code text, OUT level text, OUT subject text, OUT finding text,
+CREATE FUNCTION converge_internal.diagnose(OUT code text, OUT level text, OUT subject text,
+    OUT finding text,
     OUT what_to_do text, OUT command text)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off AS 'MODULE_PATHNAME', 'diagnose';
-COMMENT ON FUNCTION converge.diagnose() IS 'internal: see the view converge.diagnostics';
+COMMENT ON FUNCTION converge_internal.diagnose() IS 'internal: see the view converge.diagnostics';
 
-CREATE VIEW converge.diagnostics AS SELECT * FROM converge.diagnose();
+CREATE VIEW converge.diagnostics AS SELECT * FROM converge_internal.diagnose();
 COMMENT ON VIEW converge.diagnostics IS
     'rows of converge.check(), each with a stable code and a command, for alerts and scripts';
 COMMENT ON COLUMN converge.diagnostics.code IS 'stable identifier of the kind of finding';
@@ -122,7 +126,7 @@ CREATE FUNCTION converge.check(OUT level text, OUT subject text, OUT finding tex
     OUT what_to_do text)
     RETURNS SETOF record
     LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
-    AS $$ SELECT d.level, d.subject, d.finding, d.what_to_do FROM converge.diagnose() d $$;
+    AS $$ SELECT d.level, d.subject, d.finding, d.what_to_do FROM converge_internal.diagnose() d $$;
 COMMENT ON FUNCTION converge.check() IS
     'list all problems and how to correct them, the worst first, and whether all nodes are in sync';
 

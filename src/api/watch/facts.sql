@@ -3,17 +3,18 @@
 -- A view resolves its names when it is created, so with this path they need no schema.
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE VIEW converge.replicated_names AS
+CREATE VIEW converge_internal.replicated_names AS
     SELECT r.relid, format('%I.%I', n.nspname, c.relname) COLLATE "default" AS name, r.since
     FROM converge.replicated r
         JOIN pg_class c ON c.oid = r.relid
         JOIN pg_namespace n ON n.oid = c.relnamespace
     WHERE n.nspname <> 'converge' AND NOT c.relispartition;
-COMMENT ON VIEW converge.replicated_names IS 'internal: replicated tables, by their full names';
+COMMENT ON VIEW converge_internal.replicated_names IS
+    'internal: replicated tables, by their full names';
 
 -- Numbers that a peer has counted up in equal steps, while this node had got as far as the first
 -- of them or further.  Only the node that has written less often can see that, so peers are told.
-CREATE VIEW converge.rising_numbers AS
+CREATE VIEW converge_internal.rising_numbers AS
     SELECT DISTINCT w.relid, w.name
     FROM (SELECT c.relid, r.key AS name, r.value::numeric AS there,
             (c.local_row -> r.key)::numeric AS here,
@@ -26,19 +27,21 @@ CREATE VIEW converge.rising_numbers AS
         WHERE jsonb_typeof(r.value) = 'number' AND jsonb_typeof(c.local_row -> r.key) = 'number'
         WINDOW run AS (PARTITION BY c.relid, c.key, c.origin, r.key ORDER BY c.id)) w
     WHERE w.here >= w.there AND (w.step = 1 OR w.step > 0 AND w.step = w.next_step);
-COMMENT ON VIEW converge.rising_numbers IS 'internal: columns that two nodes were seen to raise';
+COMMENT ON VIEW converge_internal.rising_numbers IS
+    'internal: columns that two nodes were seen to raise';
 
 -- Tables that are not replicated, and have had rows.  We look at the files, which takes no lock.
-CREATE VIEW converge.filled_tables AS
+CREATE VIEW converge_internal.filled_tables AS
     SELECT DISTINCT format('%s.%I', t.relnamespace::regnamespace, t.relname) AS name
     FROM pg_class c JOIN pg_class t ON t.oid = COALESCE(pg_partition_root(c.oid), c.oid)
     WHERE CASE WHEN c.relkind = 'r' AND c.relpersistence = 'p'
-            AND t.relnamespace::regnamespace::text !~ '^(pg_catalog|information_schema|converge)$'
+            AND t.relnamespace::regnamespace::text
+                !~ '^(pg_catalog|information_schema|converge(_internal)?)$'
             AND t.oid NOT IN (SELECT r.relid FROM converge.replicated r)
         THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
-COMMENT ON VIEW converge.filled_tables IS 'internal: local tables that may have rows';
+COMMENT ON VIEW converge_internal.filled_tables IS 'internal: local tables that may have rows';
 
-CREATE VIEW converge.own_facts AS
+CREATE VIEW converge_internal.own_facts AS
     SELECT jsonb_build_object(
         'group_id', COALESCE((SELECT split_part(c, '=', 2)
             FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase,
@@ -46,12 +49,13 @@ CREATE VIEW converge.own_facts AS
             WHERE d.datname = current_database() AND s.setrole = 0
                 AND starts_with(c, 'converge.group_id=')), ''),
         'peers', (SELECT COALESCE(jsonb_agg(p.name), '[]') FROM converge.stat_get_peers() p),
-        'tables', (SELECT COALESCE(jsonb_agg(r.name), '[]') FROM converge.replicated_names r),
+        'tables', (SELECT COALESCE(jsonb_agg(r.name), '[]')
+            FROM converge_internal.replicated_names r),
         -- the arguments of replicate(), for the tables that do not have the defaults
         'options', (SELECT COALESCE(jsonb_object_agg(r.name, jsonb_build_object(
                 'key', CASE WHEN NOT i.indisprimary THEN x.relname END,
                 'granularity', t.granularity, 'on_delete', t.on_delete)), '{}')
-            FROM converge.replicated_names r
+            FROM converge_internal.replicated_names r
                 JOIN converge.tables t ON t."table" = r.relid
                 LEFT JOIN pg_index i ON i.indexrelid = t.key
                 LEFT JOIN pg_class x ON x.oid = t.key
@@ -59,21 +63,23 @@ CREATE VIEW converge.own_facts AS
         'schemas', (SELECT COALESCE(jsonb_agg(n.nspname), '[]')
             FROM converge.replicated_schemas s JOIN pg_namespace n ON n.oid = s.schema),
         'settings', (SELECT jsonb_object_agg(s.name, jsonb_build_array(s.value, s.is_default))
-            FROM converge.group_settings() s WHERE s.is_compared),
-        'properties', converge.properties(),
+            FROM converge_internal.group_settings() s WHERE s.is_compared),
+        'properties', converge_internal.properties(),
         'acknowledged', (SELECT COALESCE(jsonb_agg(jsonb_build_object(
                 'name', r.name, 'subject', a.subject, 'clock', a.clock::text)), '[]')
-            FROM converge.acknowledgments a JOIN converge.replicated_names r USING (relid)),
+            FROM converge.acknowledgments a
+                JOIN converge_internal.replicated_names r USING (relid)),
         'rising', (SELECT COALESCE(jsonb_agg(r.name || '.' || quote_ident(n.name)), '[]')
-            FROM converge.rising_numbers n JOIN converge.replicated_names r USING (relid)),
-        'filled', (SELECT COALESCE(jsonb_agg(t.name), '[]') FROM converge.filled_tables t),
-        'undumped', (SELECT COALESCE(jsonb_agg(d), '[]') FROM converge.undumped_digests d),
+            FROM converge_internal.rising_numbers n
+                JOIN converge_internal.replicated_names r USING (relid)),
+        'filled', (SELECT COALESCE(jsonb_agg(t.name), '[]') FROM converge_internal.filled_tables t),
+        'undumped', (SELECT COALESCE(jsonb_agg(d), '[]') FROM converge_internal.undumped_digests d),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
         'subscription', (SELECT max(c.state) FROM converge.subscribed_copies c
             WHERE c.state NOT IN ('streaming', 'loading')),
         'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
-            FROM converge.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
+            FROM converge_internal.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
         -- the last values of sequences that belong to no column, which no rows can tell
         'sequences', (SELECT jsonb_object_agg(format('%I.%I', n.nspname, s.relname),
                 pg_sequence_last_value(s.oid))
@@ -83,15 +89,16 @@ CREATE VIEW converge.own_facts AS
             WHERE s.relpersistence = 'p' AND has_sequence_privilege(q.seqrelid, 'SELECT')
                 AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
                     AND d.objid = s.oid AND d.deptype IN ('a', 'i')))) AS about;
-COMMENT ON VIEW converge.own_facts IS 'internal: what converge.facts() reports about this node';
+COMMENT ON VIEW converge_internal.own_facts IS
+    'internal: what converge.facts() reports about this node';
 
 -- The objects whose owners and privileges are compared.  Those of extensions are left out, and so
 -- are local tables with their sequences.  A row has the privileges on an object, on one of its
 -- columns, or the default ones that a role gives to new objects of some kind.
-CREATE VIEW converge.object_privileges AS
+CREATE VIEW converge_internal.object_privileges AS
     WITH schemas AS (
             SELECT n.oid, n.nspname, n.nspowner, n.nspacl FROM pg_namespace n
-            WHERE n.nspname !~ '^(pg_|converge$|information_schema$)'),
+            WHERE n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)'),
         relations AS (
             SELECT c.oid, c.relkind, c.relowner, c.relacl, d.refobjid IS NOT NULL AS follows_table,
                 format('%s %I.%I', CASE c.relkind WHEN 'v' THEN 'view' WHEN 'S' THEN 'sequence'
@@ -142,13 +149,13 @@ CREATE VIEW converge.object_privileges AS
     SELECT o.name, o.kind, o.part, o.owner, o.acl FROM objects o
     WHERE NOT EXISTS (SELECT FROM pg_depend d
         WHERE d.classid = o.classid AND d.objid = o.objid AND d.deptype = 'e');
-COMMENT ON VIEW converge.object_privileges IS
+COMMENT ON VIEW converge_internal.object_privileges IS
     'internal: owners and access control lists of the objects that nodes have in common';
 
 -- For each object, hashes of its owner, its privileges and its default privileges.  They ignore
 -- what differs without any effect: the order of grants, who made them, and which superuser is
 -- named.  MAINTAIN is ignored because only PostgreSQL 17 and later have it.
-CREATE VIEW converge.own_access AS
+CREATE VIEW converge_internal.own_access AS
     WITH roles AS (
             SELECT oid, CASE WHEN rolsuper THEN '' ELSE rolname::text END AS name FROM pg_roles),
         grants AS (
@@ -157,7 +164,7 @@ CREATE VIEW converge.own_access AS
                     ROW(o.part, CASE o.kind WHEN 'defaults' THEN w.name END,
                         CASE WHEN a.grantee = o.owner THEN '' ELSE g.name END, a.privilege_type,
                         a.is_grantable)::text END COLLATE "C" AS text
-            FROM converge.object_privileges o
+            FROM converge_internal.object_privileges o
                 LEFT JOIN roles w ON w.oid = o.owner
                 LEFT JOIN aclexplode(NULLIF(o.acl, '{}')) a ON true
                 LEFT JOIN roles g ON g.oid = a.grantee)
@@ -168,16 +175,16 @@ CREATE VIEW converge.own_access AS
         left(md5(concat(string_agg(DISTINCT text, ',' ORDER BY text)
             FILTER (WHERE kind = 'defaults'))), 6)) AS hashes
     FROM grants GROUP BY name;
-COMMENT ON VIEW converge.own_access IS
+COMMENT ON VIEW converge_internal.own_access IS
     'internal: hashes of owners and privileges, to compare with those of peers';
 
 -- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
 -- All but the first include the text of expressions, which depends on the server's version.
 -- Nodes of different releases compare these hashes, so the texts must stay as they are.
 -- Releases before 0.6.0 neither send nor read "access".
-CREATE VIEW converge.own_definitions AS
+CREATE VIEW converge_internal.own_definitions AS
     SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
-        'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge.own_access a),
+        'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge_internal.own_access a),
         'tables', COALESCE(jsonb_object_agg(r.name, (
         SELECT jsonb_agg(left(md5(d.text), 6) ORDER BY d.place) FROM (
             SELECT 1 AS place, string_agg(concat_ws(' ', a.attname,
@@ -213,28 +220,28 @@ CREATE VIEW converge.own_definitions AS
                 FROM pg_policies p
                 WHERE p.schemaname = n.nspname AND p.tablename = c.relname))) d)), '{}'))
         AS definitions
-    FROM converge.replicated_names r
+    FROM converge_internal.replicated_names r
         JOIN pg_class c ON c.oid = r.relid
         JOIN pg_namespace n ON n.oid = c.relnamespace;
-COMMENT ON VIEW converge.own_definitions IS
+COMMENT ON VIEW converge_internal.own_definitions IS
     'internal: hashes of the definitions of replicated tables, to compare with those of peers';
-GRANT SELECT ON converge.own_definitions TO PUBLIC;
+GRANT SELECT ON converge_internal.own_definitions TO PUBLIC;
 
-CREATE FUNCTION converge.definitions() RETURNS jsonb
+CREATE FUNCTION converge_internal.definitions() RETURNS jsonb
     LANGUAGE sql STABLE PARALLEL SAFE SET search_path TO pg_catalog SET datestyle TO iso
     SET intervalstyle TO postgres SET timezone TO utc SET quote_all_identifiers TO off
     SET jit TO off
-    AS $$ SELECT d.definitions FROM converge.own_definitions d $$;
-COMMENT ON FUNCTION converge.definitions() IS
-    'internal: converge.own_definitions, independent of the settings of the session';
+    AS $$ SELECT d.definitions FROM converge_internal.own_definitions d $$;
+COMMENT ON FUNCTION converge_internal.definitions() IS
+    'internal: converge_internal.own_definitions, independent of the settings of the session';
 
 -- A separate function, because its estimated cost would make the server JIT-compile all findings.
-CREATE FUNCTION converge.defined_otherwise(there jsonb, OUT name text, OUT kinds text)
+CREATE FUNCTION converge_internal.defined_otherwise(there jsonb, OUT name text, OUT kinds text)
     RETURNS SETOF record
     LANGUAGE sql STABLE PARALLEL SAFE ROWS 10 SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
     SELECT s.prefix || ours.key, string_agg(k.kind, ', ' ORDER BY s.place, k.n)
-    FROM converge.definitions() here
+    FROM converge_internal.definitions() here
         CROSS JOIN (VALUES
             (1, 'tables', 'table ', '{columns,defaults,constraints,triggers,policies}'::text[]),
             (2, 'access', '', '{owner,privileges,default privileges}'))
@@ -245,7 +252,7 @@ CREATE FUNCTION converge.defined_otherwise(there jsonb, OUT name text, OUT kinds
     WHERE k.kind = 'columns' OR s.section = 'access' OR here -> 'server' = there -> 'server'
     GROUP BY 1
     $$;
-COMMENT ON FUNCTION converge.defined_otherwise(jsonb) IS
+COMMENT ON FUNCTION converge_internal.defined_otherwise(jsonb) IS
     'internal: objects of both nodes whose definition differs from what a peer reports, and in '
     'what';
 
@@ -265,32 +272,33 @@ CREATE FUNCTION converge.facts(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.facts(bytea) IS
     'peer protocol: the clock, tables and settings of this node';
 
-CREATE FUNCTION converge.facts_valid_since() RETURNS timestamptz
+CREATE FUNCTION converge_internal.facts_valid_since() RETURNS timestamptz
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'facts_valid_since';
-COMMENT ON FUNCTION converge.facts_valid_since() IS
+COMMENT ON FUNCTION converge_internal.facts_valid_since() IS
     'internal: when the running check() asked the peers; outside of one, five seconds ago';
 
 -- A peer that has not answered is not judged by what was true before.  But a link that is stuck
 -- on an entry asks only when it tries again, and its peer's last answer may explain why it is
 -- stuck.
-CREATE VIEW converge.current_facts AS
+CREATE VIEW converge_internal.current_facts AS
     SELECT f.node_name, f.about, f.heard_at, f.settled_since
     FROM converge.peer_facts f
     WHERE f.node_name IN (SELECT p.name FROM converge.stat_get_peers() p)
-        AND (f.heard_at >= converge.facts_valid_since()
+        AND (f.heard_at >= converge_internal.facts_valid_since()
             OR f.node_name IN (SELECT s.peer FROM converge.stuck_entries s));
-COMMENT ON VIEW converge.current_facts IS 'internal: what peers have just reported';
+COMMENT ON VIEW converge_internal.current_facts IS 'internal: what peers have just reported';
 
 -- Everybody may see that something differs, but no hash.  A table counts if both nodes have it.
-CREATE FUNCTION converge.undumped_differences(OUT node_name text, OUT kind text, OUT name text,
+CREATE FUNCTION converge_internal.undumped_differences(OUT node_name text, OUT kind text,
+    OUT name text,
     OUT here text, OUT there text, OUT is_secret bool)
     RETURNS SETOF record
     LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
     SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    WITH own AS MATERIALIZED (SELECT * FROM converge.undumped_digests)
+    WITH own AS MATERIALIZED (SELECT * FROM converge_internal.undumped_digests)
     SELECT f.node_name, d.*
-    FROM converge.current_facts f, LATERAL (
+    FROM converge_internal.current_facts f, LATERAL (
         SELECT kind, name, o.summary, t.summary, o.hash IS NULL AND t.hash IS NULL
         FROM own o FULL JOIN jsonb_to_recordset(f.about -> 'undumped')
             t (kind text, name text, summary text, hash text, version text) USING (kind, name)
@@ -299,25 +307,25 @@ CREATE FUNCTION converge.undumped_differences(OUT node_name text, OUT kind text,
             ELSE o.summary IS DISTINCT FROM t.summary END) d
     WHERE f.about ? 'undumped'
     $$;
-COMMENT ON FUNCTION converge.undumped_differences() IS
+COMMENT ON FUNCTION converge_internal.undumped_differences() IS
     'internal: configuration of extensions and user mappings in which peers differ from this node';
 
 -- Replicating such a table would merge rows that have the same key, and lose one of them.  A peer
 -- may have rows if it replicates the table, or has not told us.
-CREATE FUNCTION converge.tables_filled_twice() RETURNS SETOF text
+CREATE FUNCTION converge_internal.tables_filled_twice() RETURNS SETOF text
     LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
     SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
     WITH peers AS (
             SELECT f.about FROM converge.stat_get_members() m
-                LEFT JOIN converge.current_facts f USING (node_name)
+                LEFT JOIN converge_internal.current_facts f USING (node_name)
             WHERE NOT m.forgotten
                 AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness)),
-        filled AS (SELECT t.name COLLATE "default" FROM converge.filled_tables t
+        filled AS (SELECT t.name COLLATE "default" FROM converge_internal.filled_tables t
             UNION ALL SELECT jsonb_array_elements_text(p.about -> 'filled') FROM peers p)
     SELECT t.name FROM filled t GROUP BY t.name
     HAVING count(*) > 1 OR EXISTS (SELECT FROM peers p
         WHERE p.about -> 'filled' IS NULL OR p.about -> 'tables' ? t.name)
     $$;
-COMMENT ON FUNCTION converge.tables_filled_twice() IS
+COMMENT ON FUNCTION converge_internal.tables_filled_twice() IS
     'internal: local tables that may have rows on several nodes';

@@ -47,7 +47,7 @@ CREATE VIEW converge.stat_conflicts WITH (security_barrier) AS
     FROM converge.conflict_log l
         LEFT JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) l.relid
     WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
-        OR l.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o)
+        OR l.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge_internal.owned_tables o)
     GROUP BY 1, 2, 3;
 COMMENT ON VIEW converge.stat_conflicts IS
     'number of logged conflicts by table, conflict type, and decision; of your tables, or of all '

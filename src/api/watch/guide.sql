@@ -23,7 +23,7 @@ CREATE FUNCTION converge.advise("table" regclass)
     SELECT a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
     FROM (
         SELECT severity, column_name, full_finding, hint, command
-        FROM converge.current_advice WHERE relid = $1
+        FROM converge_internal.current_advice WHERE relid = $1
         UNION ALL
         SELECT 3, NULL, format('%s: %s', k.object, k.finding), 'This command shows a replacement.',
             format('SELECT * FROM converge.table_risks(%L);', $1)
@@ -36,9 +36,10 @@ CREATE FUNCTION converge.advise("table" regclass)
 COMMENT ON FUNCTION converge.advise(regclass) IS
     'list the risks of writing to a table on several nodes, by column, with suggestions';
 
-CREATE FUNCTION converge.check_choice(parameter text, value text, choices text[]) RETURNS void
+CREATE FUNCTION converge_internal.check_choice(parameter text, value text, choices text[])
+    RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'check_choice';
-COMMENT ON FUNCTION converge.check_choice(text, text, text[]) IS
+COMMENT ON FUNCTION converge_internal.check_choice(text, text, text[]) IS
     'internal: raise an error unless the value of a parameter is one of the choices';
 
 CREATE FUNCTION converge.advice_details(code text)
@@ -46,11 +47,11 @@ CREATE FUNCTION converge.advice_details(code text)
     LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
     SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    SELECT converge.check_choice('code', $1, ARRAY[
+    SELECT converge_internal.check_choice('code', $1, ARRAY[
 @codes src/api/watch/advice/*.sql
     ]);
     SELECT a.relid, a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
-    FROM converge.current_advice a WHERE a.code = lower($1) ORDER BY a.place
+    FROM converge_internal.current_advice a WHERE a.code = lower($1) ORDER BY a.place
     $$;
 COMMENT ON FUNCTION converge.advice_details(text) IS
     'list all tables that a row of converge.advise() refers to, each with its command';
@@ -63,7 +64,7 @@ CREATE FUNCTION converge.advise()
         CASE WHEN a.places <= 11 AND NOT a.has_more_choices OR a.is_complete
             THEN array_to_string(a.commands, ' ')
             ELSE format('SELECT * FROM converge.advice_details(%L);', a.code) END, a.hint)
-    FROM converge.grouped_advice a
+    FROM converge_internal.grouped_advice a
     ORDER BY a.severity, a.places DESC, a.finding
     $$;
 COMMENT ON FUNCTION converge.advise() IS

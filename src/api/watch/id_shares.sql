@@ -3,14 +3,14 @@
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- A share is valid if no other node has its number, and no node divides the ids into more shares.
-CREATE VIEW converge.id_shares AS
+CREATE VIEW converge_internal.id_shares AS
     WITH told AS (
         SELECT n.node_name, true AS is_local, o.number, o.total
         FROM converge.node n LEFT JOIN converge.own_numbers o ON o.node_name = n.node_name
         UNION ALL
         SELECT f.node_name, false, (f.about #>> '{numbers,0}')::int4,
             (f.about #>> '{numbers,1}')::int4
-        FROM converge.current_facts f
+        FROM converge_internal.current_facts f
         WHERE f.about -> 'tables' <> '[]' OR f.about -> 'numbers' <> 'null'),
     shares AS (
         SELECT * FROM told
@@ -22,13 +22,13 @@ CREATE VIEW converge.id_shares AS
         s.number IS NOT NULL AND s.total = max(s.total) OVER ()
             AND count(*) OVER (PARTITION BY s.number, s.total) = 1 AS is_valid
     FROM shares s;
-COMMENT ON VIEW converge.id_shares IS 'internal: the id shares of this node and its peers';
+COMMENT ON VIEW converge_internal.id_shares IS 'internal: the id shares of this node and its peers';
 
 -- Nodes that need a share take the free numbers in the order of their names, so their commands
 -- agree even if all are printed before any is run.  There is no command while the share of a
 -- member is unknown.
-CREATE VIEW converge.free_id_share AS
-    WITH shares AS (SELECT * FROM converge.id_shares),
+CREATE VIEW converge_internal.free_id_share AS
+    WITH shares AS (SELECT * FROM converge_internal.id_shares),
     wanted AS (
         SELECT COALESCE(max(s.total),
             GREATEST(16, count(*), (converge.id_share_range()).last_share))::int4 AS total
@@ -45,23 +45,23 @@ CREATE VIEW converge.free_id_share AS
     FROM wanted w, free f JOIN waiting n ON n.place = f.place AND n.is_local
     WHERE NOT EXISTS (SELECT FROM converge.nodes m
         WHERE NOT m.is_local AND NOT m.witness AND m.id_share IS NULL
-            AND m.node_name NOT IN (SELECT c.node_name FROM converge.current_facts c));
-COMMENT ON VIEW converge.free_id_share IS
+            AND m.node_name NOT IN (SELECT c.node_name FROM converge_internal.current_facts c));
+COMMENT ON VIEW converge_internal.free_id_share IS
     'internal: the command that gives this node a valid id share, if it needs one';
 
 -- A sequence that counts in steps is taken to be divided by hand, unless other nodes have shares:
 -- then it has come with a dump of one of them.
-CREATE VIEW converge.sequence_columns AS
-    WITH shares AS (SELECT * FROM converge.id_shares)
+CREATE VIEW converge_internal.sequence_columns AS
+    WITH shares AS (SELECT * FROM converge_internal.id_shares)
     SELECT d.relid, format('%s.%I', d.relid::regclass, a.attname) AS name,
         EXISTS (SELECT FROM pg_index i
             WHERE i.indexrelid = r.key_index AND d.attnum = ANY (i.indkey)) AS in_key,
         abs(d.increment) = 1
             OR EXISTS (SELECT FROM shares s WHERE s.is_local AND s.number IS NULL)
                 AND EXISTS (SELECT FROM shares s WHERE s.number IS NOT NULL) AS is_undivided
-    FROM converge.drawn_sequences d
+    FROM converge_internal.drawn_sequences d
         JOIN converge.replicated r ON r.relid = d.relid
         JOIN pg_attribute a ON a.attrelid = d.relid AND a.attnum = d.attnum
     WHERE EXISTS (SELECT FROM converge.members m WHERE NOT m.forgotten);
-COMMENT ON VIEW converge.sequence_columns IS
+COMMENT ON VIEW converge_internal.sequence_columns IS
     'internal: columns of replicated tables that take their values from sequences';

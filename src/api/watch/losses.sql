@@ -12,49 +12,53 @@ COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
     'them on this node and its peers';
 
 -- The test of the size keeps us from unpacking large values.
-CREATE VIEW converge.number_losses AS
+CREATE VIEW converge_internal.number_losses AS
     SELECT l.* FROM converge.loss_log l
     WHERE CASE WHEN pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
-COMMENT ON VIEW converge.number_losses IS 'internal: the losses in which two numbers have met';
+COMMENT ON VIEW converge_internal.number_losses IS
+    'internal: the losses in which two numbers have met';
 
 -- Numbers that may need a strategy.  "strategy" is a guess, and only says which choice comes first.
-CREATE VIEW converge.raised_numbers AS
+CREATE VIEW converge_internal.raised_numbers AS
     WITH columns AS (
         SELECT l.relid, l.column_name, max(l.strategy) AS strategy,
             bool_or(NOT l.acknowledged) AS is_open
-        FROM converge.number_losses l
+        FROM converge_internal.number_losses l
         GROUP BY l.relid, l.column_name)
     SELECT c.relid, c.column_name, COALESCE(c.strategy, 'counter') AS strategy, c.is_open,
         c.strategy IS NOT DISTINCT FROM 'max' AS gives_numbers,
         EXISTS (SELECT FROM converge.strategies s
             WHERE s."table" = c.relid AND s.column_name = a.attname) AS has_strategy
     FROM columns c
-        JOIN converge.replicated_names r USING (relid)
+        JOIN converge_internal.replicated_names r USING (relid)
         JOIN pg_attribute a ON a.attrelid = c.relid AND a.attname = c.column_name::name
     WHERE c.strategy IS NOT NULL
         OR c.column_name !~ '(^|_)u?id$|Id$'
             AND NOT EXISTS (SELECT FROM pg_constraint k WHERE k.conrelid = c.relid
                 AND k.contype IN ('f', 'u', 'x') AND a.attnum = ANY (k.conkey))
-            AND ((c.relid, c.column_name) IN (SELECT n.relid, n.name FROM converge.rising_numbers n)
+            AND ((c.relid, c.column_name) IN (SELECT n.relid, n.name
+                FROM converge_internal.rising_numbers n)
                 OR EXISTS (SELECT FROM converge.peer_facts f
                     WHERE f.about -> 'rising' ? (r.name || '.' || quote_ident(c.column_name))));
-COMMENT ON VIEW converge.raised_numbers IS 'internal: columns that may need "max" or "counter"';
+COMMENT ON VIEW converge_internal.raised_numbers IS
+    'internal: columns that may need "max" or "counter"';
 
-CREATE FUNCTION converge.key_condition(key jsonb) RETURNS text
+CREATE FUNCTION converge_internal.key_condition(key jsonb) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT string_agg(format('%I = %L', k.key, k.value), ' AND ') FROM jsonb_each_text($1) k
     $$;
-COMMENT ON FUNCTION converge.key_condition(jsonb) IS 'internal: a key as the text of a condition';
+COMMENT ON FUNCTION converge_internal.key_condition(jsonb) IS
+    'internal: a key as the text of a condition';
 
 -- For each row: the highest number that was written, and how much a counter lacks at least.  Both
 -- nodes have begun below the lowest value that they wrote, and what one of them added is lost.
-CREATE VIEW converge.lost_numbers AS
+CREATE VIEW converge_internal.lost_numbers AS
     WITH writes AS (
         SELECT l.*, (CASE WHEN l.was_here THEN l.lost ELSE l.kept END)::numeric AS here,
             (CASE WHEN l.was_here THEN l.kept ELSE l.lost END)::numeric AS there
-        FROM converge.number_losses l
+        FROM converge_internal.number_losses l
         WHERE l.key IS NOT NULL AND NOT l.acknowledged),
     meetings AS (
         SELECT relid, column_name, key, max(GREATEST(here, there)) AS highest,
@@ -62,33 +66,37 @@ CREATE VIEW converge.lost_numbers AS
                 THEN CASE WHEN bool_or(was_here) THEN max(here) ELSE max(there) END
                     - min(LEAST(here, there)) + 1 END AS missing
         FROM writes GROUP BY relid, column_name, key, stamp_here)
-    SELECT relid, column_name, converge.key_condition(key) AS condition, max(highest) AS highest,
+    SELECT relid, column_name, converge_internal.key_condition(key) AS condition,
+        max(highest) AS highest,
         sum(missing) AS missing
     FROM meetings GROUP BY relid, column_name, key;
-COMMENT ON VIEW converge.lost_numbers IS 'internal: what numbers should be after their conflicts';
+COMMENT ON VIEW converge_internal.lost_numbers IS
+    'internal: what numbers should be after their conflicts';
 
 -- Rows from which two nodes have drawn numbers, and the rows that got them, if that is known.
-CREATE VIEW converge.number_sources AS
-    SELECT l.relid, l.column_name, l.key, converge.key_condition(l.key) AS condition,
+CREATE VIEW converge_internal.number_sources AS
+    SELECT l.relid, l.column_name, l.key, converge_internal.key_condition(l.key) AS condition,
         l.numbered_relid, l.numbered_key, GREATEST(l.lost, l.kept)::numeric AS highest
-    FROM converge.number_losses l
+    FROM converge_internal.number_losses l
         JOIN pg_attribute a ON a.attrelid = l.relid AND a.attname = l.column_name::name
     WHERE l.strategy = 'max' AND l.key IS NOT NULL;
-COMMENT ON VIEW converge.number_sources IS 'internal: rows that hold the next number of something';
+COMMENT ON VIEW converge_internal.number_sources IS
+    'internal: rows that hold the next number of something';
 
-CREATE VIEW converge.lost_rows AS
+CREATE VIEW converge_internal.lost_rows AS
     SELECT l.id, l.relid, l.kind, l.key, COALESCE(l.key, l.lost) AS identity, l.texts, l.lost_by,
         l.written_at, l.at, l.acknowledged
     FROM converge.loss_log l WHERE l.texts IS NOT NULL;
-COMMENT ON VIEW converge.lost_rows IS 'internal: the losses that converge.restore() can undo';
+COMMENT ON VIEW converge_internal.lost_rows IS
+    'internal: the losses that converge.restore() can undo';
 
 -- The sequences of two nodes have generated the key of these rows, so the two inserts meant two
 -- things.  Either the sequence is not divided among the nodes and has passed the key here, or two
 -- replica ids with one share have both drawn a run of values that has it.
-CREATE VIEW converge.collided_rows AS
+CREATE VIEW converge_internal.collided_rows AS
     SELECT l.id, l.relid
     FROM converge.loss_log l
-        JOIN converge.drawn_sequences d ON d.relid = l.relid AND d.certain
+        JOIN converge_internal.drawn_sequences d ON d.relid = l.relid AND d.certain
         JOIN pg_attribute a ON a.attrelid = d.relid AND a.attnum = d.attnum
         JOIN (pg_class s JOIN pg_namespace n ON n.oid = s.relnamespace) ON s.oid = d.sequence
         JOIN pg_sequence q ON q.seqrelid = d.sequence
@@ -103,22 +111,25 @@ CREATE VIEW converge.collided_rows AS
                         BETWEEN SYMMETRIC to_jsonb(m.first) AND to_jsonb(m.last)
                 GROUP BY m.share
                 HAVING count(DISTINCT m.replica_id) > 1 AND bool_or(m.replica_id = l.lost_by)));
-COMMENT ON VIEW converge.collided_rows IS
+COMMENT ON VIEW converge_internal.collided_rows IS
     'internal: the replaced rows whose key two nodes have generated';
 
 -- tools/assess.sh has stand-ins for the next two views.
-CREATE VIEW converge.numbering_columns AS
+CREATE VIEW converge_internal.numbering_columns AS
     SELECT l.relid, l.column_name AS name FROM converge.loss_log l WHERE l.numbered_relid <> 0;
-COMMENT ON VIEW converge.numbering_columns IS
+COMMENT ON VIEW converge_internal.numbering_columns IS
     'internal: columns whose numbers were seen to go into a unique index of another table';
 
 -- "updates" has the lines of the choices for a number whose conflicts nobody has acknowledged.
-CREATE VIEW converge.conflicted_columns AS
+CREATE VIEW converge_internal.conflicted_columns AS
     SELECT l.relid, l.name, l.conflicts, l.had_arrays, n.strategy, n.gives_numbers,
-        CASE WHEN n.is_open THEN (converge.printed_choices(l.relid, 'number_lost', l.name)).lines
+        CASE WHEN n.is_open
+            THEN (converge_internal.printed_choices(l.relid, 'number_lost', l.name)).lines
             END AS updates
     FROM (SELECT "table"::oid AS relid, column_name AS name, count(*) AS conflicts,
                 bool_or(jsonb_typeof(lost) = 'array') AS had_arrays
             FROM converge.losses WHERE column_name IS NOT NULL GROUP BY 1, 2) l
-        LEFT JOIN converge.raised_numbers n ON n.relid = l.relid AND n.column_name = l.name;
-COMMENT ON VIEW converge.conflicted_columns IS 'internal: columns in which values were lost';
+        LEFT JOIN converge_internal.raised_numbers n ON n.relid = l.relid
+            AND n.column_name = l.name;
+COMMENT ON VIEW converge_internal.conflicted_columns IS
+    'internal: columns in which values were lost';

@@ -7,28 +7,30 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-CREATE FUNCTION converge.group_settings(OUT name text, OUT value text, OUT is_default boolean,
+CREATE FUNCTION converge_internal.group_settings(OUT name text, OUT value text,
+    OUT is_default boolean,
     OUT is_compared boolean, OUT is_copied boolean)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 6 AS 'MODULE_PATHNAME', 'group_settings';
-COMMENT ON FUNCTION converge.group_settings() IS
+COMMENT ON FUNCTION converge_internal.group_settings() IS
     'internal: settings that nodes compare or copy, as a new session would have them';
 
-CREATE VIEW converge.this_database AS
+CREATE VIEW converge_internal.this_database AS
     SELECT d.oid, d.datdba, d.datconnlimit, d.datcollate, d.datctype, d.datlocprovider,
         -- these columns depend on the server's version
         COALESCE(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale') AS locale,
         to_jsonb(d) ->> 'daticurules' AS rules
     FROM pg_database d WHERE d.datname = current_database();
-COMMENT ON VIEW converge.this_database IS 'internal: the row of this database in pg_database';
+COMMENT ON VIEW converge_internal.this_database IS
+    'internal: the row of this database in pg_database';
 
 -- The roles that the database names, their members, and the roles that all those are members of.
-CREATE VIEW converge.database_roles AS
+CREATE VIEW converge_internal.database_roles AS
     WITH RECURSIVE users (oid) AS (
-            SELECT s.refobjid FROM pg_shdepend s, converge.this_database d
+            SELECT s.refobjid FROM pg_shdepend s, converge_internal.this_database d
             WHERE s.refclassid = 'pg_authid'::regclass
                 AND (s.dbid = d.oid OR (s.classid = 'pg_database'::regclass AND s.objid = d.oid))
-            UNION SELECT s.setrole FROM pg_db_role_setting s, converge.this_database d
+            UNION SELECT s.setrole FROM pg_db_role_setting s, converge_internal.this_database d
             WHERE s.setdatabase = d.oid
             UNION SELECT r.oid FROM pg_roles r
             WHERE r.rolname IN ('pg_read_all_data', 'pg_write_all_data')
@@ -37,15 +39,16 @@ CREATE VIEW converge.database_roles AS
             SELECT oid FROM users
             UNION SELECT m.roleid FROM pg_auth_members m JOIN granted g ON g.oid = m.member)
     SELECT oid FROM granted;
-COMMENT ON VIEW converge.database_roles IS 'internal: the roles that have to do with this database';
+COMMENT ON VIEW converge_internal.database_roles IS
+    'internal: the roles that have to do with this database';
 
 -- A secret has no value here.  A library that the other server lacks would keep sessions out.
-CREATE VIEW converge.stored_settings AS
+CREATE VIEW converge_internal.stored_settings AS
     SELECT s.setrole AS role, s.setdatabase = 0 AS is_server_wide, c.name, c.place,
         CASE WHEN NOT x.is_secret THEN c.value END AS value,
         NOT x.is_secret AND COALESCE(k.context, 'user') = 'user'
             AND c.name !~ '_preload_libraries$' AS is_copied
-    FROM converge.this_database d
+    FROM converge_internal.this_database d
         JOIN pg_db_role_setting s ON s.setdatabase IN (0, d.oid)
         CROSS JOIN LATERAL (SELECT split_part(t, '=', 1) AS name,
             substr(t, strpos(t, '=') + 1) AS value, place
@@ -57,25 +60,26 @@ CREATE VIEW converge.stored_settings AS
     -- each node has its own values of these, or gets them in another way
     WHERE c.name !~ '^converge[.](node_|accept_|group_id|peers|ready)'
         AND (s.setrole <> 0 OR c.name <> 'converge.replicate_ddl'
-            AND c.name NOT IN (SELECT g.name FROM converge.group_settings() g WHERE g.is_copied));
-COMMENT ON VIEW converge.stored_settings IS
+            AND c.name NOT IN (SELECT g.name FROM converge_internal.group_settings() g
+                WHERE g.is_copied));
+COMMENT ON VIEW converge_internal.stored_settings IS
     'internal: what ALTER DATABASE and ALTER ROLE have set for sessions in this database';
 
-CREATE FUNCTION converge.server_defaults() RETURNS json
+CREATE FUNCTION converge_internal.server_defaults() RETURNS json
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'server_defaults';
-COMMENT ON FUNCTION converge.server_defaults() IS
+COMMENT ON FUNCTION converge_internal.server_defaults() IS
     'internal: settings of the server that change the results of an application';
 
 -- "place" keeps the order of settings and grants, and puts a grant after the one that allows it.
-CREATE VIEW converge.own_properties AS
+CREATE VIEW converge_internal.own_properties AS
     WITH acl AS (
         SELECT a.*, d.datdba FROM pg_database d,
             aclexplode(COALESCE(d.datacl, acldefault('d', d.datdba))) WITH ORDINALITY a
         WHERE d.datname = current_database()),
-    stored AS (SELECT * FROM converge.stored_settings),
+    stored AS (SELECT * FROM converge_internal.stored_settings),
     found (kind, role, name, value, is_copied, grantor, place) AS (
         SELECT v.kind, 0::oid, v.name, v.value COLLATE "default", v.is_copied, NULL::oid, 0::int8
-        FROM converge.this_database d, LATERAL (VALUES
+        FROM converge_internal.this_database d, LATERAL (VALUES
             ('locale', 'LC_COLLATE', d.datcollate::text, false),
             ('locale', 'LC_CTYPE', d.datctype, false),
             ('locale', 'LOCALE_PROVIDER', CASE d.datlocprovider WHEN 'i' THEN 'icu'
@@ -91,7 +95,7 @@ CREATE VIEW converge.own_properties AS
         WHERE v.value IS NOT NULL
         UNION ALL
         SELECT 'privilege', v.role, v.name, 'revoked', true, NULL, 0
-        FROM converge.this_database d, LATERAL (SELECT a.grantee, a.privilege_type
+        FROM converge_internal.this_database d, LATERAL (SELECT a.grantee, a.privilege_type
                 FROM aclexplode(acldefault('d', d.datdba)) a
             EXCEPT SELECT grantee, privilege_type FROM acl) AS v (role, name)
         UNION ALL
@@ -106,7 +110,7 @@ CREATE VIEW converge.own_properties AS
         FROM stored
         UNION ALL
         SELECT 'setting', 0, name, value, false, NULL, 0
-        FROM json_each_text(converge.server_defaults()) AS d (name, value)
+        FROM json_each_text(converge_internal.server_defaults()) AS d (name, value)
         WHERE name NOT IN (SELECT s.name FROM stored s WHERE s.role = 0 AND NOT s.is_server_wide)
         UNION ALL
         SELECT DISTINCT 'membership', m.member, pg_get_userbyid(m.roleid), 'granted', false,
@@ -121,20 +125,22 @@ CREATE VIEW converge.own_properties AS
                 'EXECUTE')) AS is_compared,
         f.kind NOT IN ('membership', 'server-wide setting') OR f.role = 0
             OR (r.rolname !~ '^pg_' AND NOT r.rolsuper
-                AND f.role IN (SELECT u.oid FROM converge.database_roles u)) AS is_reported
+                AND f.role IN (SELECT u.oid FROM converge_internal.database_roles u)) AS is_reported
     FROM found f LEFT JOIN pg_roles r ON r.oid = f.role;
-COMMENT ON VIEW converge.own_properties IS 'internal: the properties of this database';
-GRANT SELECT ON converge.own_properties TO PUBLIC;
+COMMENT ON VIEW converge_internal.own_properties IS 'internal: the properties of this database';
+GRANT SELECT ON converge_internal.own_properties TO PUBLIC;
 
-CREATE FUNCTION converge.properties() RETURNS jsonb
+CREATE FUNCTION converge_internal.properties() RETURNS jsonb
     LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    SELECT jsonb_agg(to_jsonb(p) - 'is_reported') FROM converge.own_properties p WHERE p.is_reported
+    SELECT jsonb_agg(to_jsonb(p) - 'is_reported') FROM converge_internal.own_properties p
+        WHERE p.is_reported
     $$;
-COMMENT ON FUNCTION converge.properties() IS 'internal: the properties that peers are told';
+COMMENT ON FUNCTION converge_internal.properties() IS
+    'internal: the properties that peers are told';
 
 -- The items of some lists are stored with quotes, and SET must get them one by one.
-CREATE FUNCTION converge.setting_literals(name text, value text) RETURNS text
+CREATE FUNCTION converge_internal.setting_literals(name text, value text) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT COALESCE(string_agg(quote_literal(COALESCE(replace(m[1], '""', '"'),
@@ -143,11 +149,12 @@ CREATE FUNCTION converge.setting_literals(name text, value text) RETURNS text
     FROM regexp_matches(value, '"((?:[^"]|"")*)"|([^",[:space:]]+)', 'g') WITH ORDINALITY i (m, n)
     WHERE name ~ '^(search_path|temp_tablespaces|(local|session)_preload_libraries)$'
     $$;
-COMMENT ON FUNCTION converge.setting_literals(text, text) IS
+COMMENT ON FUNCTION converge_internal.setting_literals(text, text) IS
     'internal: the stored value of a setting as the arguments of SET';
 
 -- The arguments come from a peer, so each is quoted or checked.
-CREATE FUNCTION converge.property_command(kind text, role text, name text, value text) RETURNS text
+CREATE FUNCTION converge_internal.property_command(kind text, role text, name text, value text)
+    RETURNS text
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT CASE
@@ -164,29 +171,30 @@ CREATE FUNCTION converge.property_command(kind text, role text, name text, value
         WHEN kind IN ('setting', 'server-wide setting') THEN format('ALTER %s SET %I = %s',
             CASE WHEN kind <> 'setting' THEN 'ROLE ' || COALESCE(quoted_role, 'ALL')
                 ELSE concat('ROLE ' || quoted_role || ' IN ', 'DATABASE ', quote_ident(db)) END,
-            name, converge.setting_literals(name, value))
+            name, converge_internal.setting_literals(name, value))
         END || ';'
     FROM current_database() db, quote_ident(NULLIF(role, '')) quoted_role
     $$;
-COMMENT ON FUNCTION converge.property_command(text, text, text, text) IS
+COMMENT ON FUNCTION converge_internal.property_command(text, text, text, text) IS
     'internal: the command that gives this database a property; null if there is none';
 
-CREATE FUNCTION converge.comparable(name text, value text) RETURNS text
+CREATE FUNCTION converge_internal.comparable(name text, value text) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT CASE WHEN name ~* '^lc_|_locale$' THEN replace(translate(v, '-_', ''), 'posix', 'c')
         WHEN name = 'TimeZone' THEN regexp_replace(v, '^(etc/)?(utc|gmt)$', 'utc')
         WHEN name ~ 'Style$' THEN replace(v, ' ', '')
         WHEN name = 'default_text_search_config' THEN replace(value, 'pg_catalog.', '')
-        ELSE converge.setting_literals(name, value) END
+        ELSE converge_internal.setting_literals(name, value) END
     FROM lower(value COLLATE "C") v
     $$;
-COMMENT ON FUNCTION converge.comparable(text, text) IS
+COMMENT ON FUNCTION converge_internal.comparable(text, text) IS
     'internal: the value of a property, without differences of spelling';
 
 -- What a role has only on this server is for the peer to report.  A setting of the peer's database
 -- is copied even if it is this server's default.
-CREATE FUNCTION converge.property_differences(properties jsonb, OUT kind text, OUT name text,
+CREATE FUNCTION converge_internal.property_differences(properties jsonb, OUT kind text,
+    OUT name text,
     OUT subject text, OUT here text, OUT there text, OUT command text, OUT is_secret bool,
     OUT missing_role text, OUT is_copied bool, OUT is_compared bool, OUT grantor text,
     OUT place int8)
@@ -201,7 +209,7 @@ CREATE FUNCTION converge.property_differences(properties jsonb, OUT kind text, O
         CASE WHEN o.place IS NOT NULL THEN COALESCE(o.value, '(secret)') END,
         CASE WHEN t.place IS NOT NULL THEN COALESCE(t.value, '(secret)') END,
         CASE WHEN t.place IS NOT NULL
-            THEN converge.property_command(kind, role, name, COALESCE(t.value, '...')) END,
+            THEN converge_internal.property_command(kind, role, name, COALESCE(t.value, '...')) END,
         t.place IS NOT NULL AND t.value IS NULL,
         (SELECT min(r) FROM unnest(ARRAY[role,
                 CASE kind WHEN 'membership' THEN name WHEN 'owner' THEN t.value END]) r
@@ -211,13 +219,14 @@ CREATE FUNCTION converge.property_differences(properties jsonb, OUT kind text, O
                 WHERE s.context <> 'user'),
         o.is_compared IS NOT FALSE AND t.is_compared IS NOT FALSE AND c.is_equal IS NOT TRUE,
         t.grantor, t.place
-    FROM converge.own_properties o
+    FROM converge_internal.own_properties o
         FULL JOIN jsonb_to_recordset(properties) t (kind text, role text, name text, value text,
             is_copied bool, is_compared bool, grantor text, place int8) USING (kind, role, name),
-        LATERAL (SELECT converge.comparable(name, o.value) = converge.comparable(name, t.value)
+        LATERAL (SELECT converge_internal.comparable(name, o.value)
+            = converge_internal.comparable(name, t.value)
             AS is_equal) c
     WHERE CASE WHEN t.place IS NULL THEN kind NOT IN ('membership', 'server-wide setting')
         ELSE o.place IS NULL OR NOT c.is_equal OR (t.is_copied AND NOT o.is_copied) END
     $$;
-COMMENT ON FUNCTION converge.property_differences(jsonb) IS
-    'internal: how this database differs from the converge.properties() of a peer';
+COMMENT ON FUNCTION converge_internal.property_differences(jsonb) IS
+    'internal: how this database differs from the converge_internal.properties() of a peer';

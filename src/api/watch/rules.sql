@@ -22,17 +22,18 @@
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- replicate() warns of these, so they are a view of their own that is quick to plan.
-CREATE VIEW converge.row_advice AS
+CREATE VIEW converge_internal.row_advice AS
     SELECT r.relid, r.severity, a.attnum::int4, r.column_name COLLATE "C" AS column_name,
         r.finding, concat_ws(' -- ', r.command, regexp_replace(r.hint, '[\r\n]', E'\n-- ', 'g'))
             COLLATE "C" AS suggestion
     FROM (
 @union src/api/watch/advice/unsafe_columns.sql severity:int4 relid:oid column_name finding hint command
     ) r JOIN pg_attribute a ON a.attrelid = r.relid AND a.attname = r.column_name::name;
-COMMENT ON VIEW converge.row_advice IS 'internal: columns that are unsafe with several nodes';
-GRANT SELECT ON converge.row_advice TO PUBLIC;
+COMMENT ON VIEW converge_internal.row_advice IS
+    'internal: columns that are unsafe with several nodes';
+GRANT SELECT ON converge_internal.row_advice TO PUBLIC;
 
-CREATE VIEW converge.current_advice AS
+CREATE VIEW converge_internal.current_advice AS
     SELECT r.code, r.severity, r.relid, r.column_name, r.finding, r.detail,
         regexp_replace(r.hint, '[\r\n]', E'\n-- ', 'g') AS hint, r.command,
         concat(r.finding, ': ' || r.detail) AS full_finding,
@@ -41,16 +42,17 @@ CREATE VIEW converge.current_advice AS
     FROM (
 @union src/api/watch/advice/*.sql severity:int4 relid:oid column_name finding detail hint command
     ) r;
-COMMENT ON VIEW converge.current_advice IS 'internal: all advice, for each table and column';
-GRANT SELECT ON converge.current_advice TO PUBLIC;
+COMMENT ON VIEW converge_internal.current_advice IS
+    'internal: all advice, for each table and column';
+GRANT SELECT ON converge_internal.current_advice TO PUBLIC;
 
 -- The first place is shown in full, and up to ten others by name.  What must be changed before
 -- replicate() is listed completely, with the choices for each place.
-CREATE VIEW converge.grouped_advice AS
+CREATE VIEW converge_internal.grouped_advice AS
     WITH ranked AS (
         SELECT a.*, row_number() OVER (PARTITION BY a.code, a.finding ORDER BY a.place) AS n,
             a.severity = 0 OR a.code = 'no_key' AS is_complete
-        FROM converge.current_advice a)
+        FROM converge_internal.current_advice a)
     SELECT code, min(severity) AS severity, count(*) AS places, bool_or(is_complete) AS is_complete,
         min(relid) FILTER (WHERE n = 1)::regclass AS "table",
         min(column_name) FILTER (WHERE n = 1) AS column_name,
@@ -66,5 +68,6 @@ CREATE VIEW converge.grouped_advice AS
         bool_or(strpos(hint, E'\n') > 0 AND n > 1 AND NOT is_complete) AS has_more_choices
     FROM ranked
     GROUP BY code, ranked.finding;
-COMMENT ON VIEW converge.grouped_advice IS 'internal: each piece of advice once, for all tables';
-GRANT SELECT ON converge.grouped_advice TO PUBLIC;
+COMMENT ON VIEW converge_internal.grouped_advice IS
+    'internal: each piece of advice once, for all tables';
+GRANT SELECT ON converge_internal.grouped_advice TO PUBLIC;

@@ -266,7 +266,7 @@ CVG_FUNCTION(facts)
 	caller = cvg_trusted_begin();
 	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
 				   "pg_catalog.jsonb_build_object('definitions', "
-				   "$1::pg_catalog.jsonb))::pg_catalog.text FROM converge.own_facts",
+				   "$1::pg_catalog.jsonb))::pg_catalog.text FROM converge_internal.own_facts",
 				   "s", cvg_own_definitions());
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);

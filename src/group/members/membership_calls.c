@@ -8,7 +8,7 @@
  *
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.
- * describe  All that a newcomer needs to know: converge.group_description.
+ * describe  All that a newcomer needs to know: converge_internal.group_description.
  * commands  The ids of the replicated commands that have run here.  Since 0.6.0, whose answer to
  *           "describe" has "lists_commands".
  * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
@@ -607,7 +607,8 @@ describe_group(CvgDb *db)
 
 	answer = with_field(answer, "lists_commands", "true");
 	return with_field(answer, "group",
-					  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d", ""));
+					  cvg_trusted_text("SELECT to_jsonb(d) FROM "
+									   "converge_internal.group_description d", ""));
 }
 
 /* Carry out a request to this node as a member, and return the answer. */

@@ -17,6 +17,7 @@
 #include "group/members/membership_calls.h"
 #include "group/members/own_group.h"
 #include "node/catalog/db_settings.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
@@ -36,7 +37,7 @@ cvg_group_id_draw(void)
 static bool
 is_agreed(const char *proposal)
 {
-	uint64		n = cvg_sql("SELECT group_id FROM converge.group_ids", "");
+	uint64		n = cvg_sql("SELECT group_id FROM converge_internal.group_ids", "");
 	const char **told = palloc(sizeof(char *) * n);
 
 	for (uint64 i = 0; i < n; i++)
@@ -107,7 +108,7 @@ cvg_group_id_agree(const char *facts)
 	theirs = cvg_json_get(facts, "group_id");
 	if (theirs != NULL)
 		update_id(theirs, cvg_own_state() == CVG_NODE_ACTIVE &&
-				  OidIsValid(cvg_relation_named(CVG_SCHEMA, "group_ids")));
+				  cvg_internal_view_exists("group_ids"));
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 }

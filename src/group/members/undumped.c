@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "group/members/undumped.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/try_catch.h"
@@ -27,7 +28,7 @@
 bool
 cvg_undumped_exists(void)
 {
-	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "extension_tables"));
+	return cvg_internal_view_exists("extension_tables");
 }
 
 /* A column of a result that later statements have replaced in SPI_tuptable. */
@@ -71,7 +72,7 @@ cvg_undumped_describe(void)
 	char	   *answer;
 
 	initStringInfo(&items);
-	(void) cvg_sql("SELECT relid, condition, withheld FROM converge.extension_tables", "");
+	(void) cvg_sql("SELECT relid, condition, withheld FROM converge_internal.extension_tables", "");
 	tables = SPI_tuptable;
 	for (uint64 i = 0; i < tables->numvals; i++)
 	{
@@ -82,7 +83,7 @@ cvg_undumped_describe(void)
 			appendStringInfo(&items, "%s%s", items.len > 0 ? "," : "", item);
 	}
 	(void) cvg_sql("SELECT json_build_object('tables', $1::json, 'objects',"
-				   " ARRAY(SELECT o FROM converge.uncopied_objects o))",
+				   " ARRAY(SELECT o FROM converge_internal.uncopied_objects o))",
 				   "s", psprintf("[%s]", items.data));
 	answer = MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1));
 	cvg_trusted_end(&caller);
@@ -140,7 +141,7 @@ insert_rows(void *arg)
 static const char *
 take_table(const char *name, char *rows)
 {
-	char	   *relid = cvg_trusted_text("SELECT relid FROM converge.extension_tables"
+	char	   *relid = cvg_trusted_text("SELECT relid FROM converge_internal.extension_tables"
 										 " WHERE relid = to_regclass($1)", "s", name);
 	ErrorData  *error;
 
@@ -186,7 +187,7 @@ cvg_undumped_take(const char *member, const char *answer)
 
 	if (answer == NULL)
 	{
-		if (cvg_trusted_sql("SELECT FROM converge.extension_tables"
+		if (cvg_trusted_sql("SELECT FROM converge_internal.extension_tables"
 							" UNION ALL SELECT FROM pg_user_mapping", "") > 0)
 			ereport(WARNING,
 					(errmsg("configuration of extensions and options of user mappings were not "
@@ -199,7 +200,8 @@ cvg_undumped_take(const char *member, const char *answer)
 	take_tables(member, answer);
 	n = cvg_sql("SELECT what, hint FROM json_to_recordset($1::json -> 'objects')"
 				" o (what text, hint text) WHERE o IS NOT NULL"
-				" EXCEPT SELECT what, hint FROM converge.uncopied_objects ORDER BY 1", "s", answer);
+				" EXCEPT SELECT what, hint FROM converge_internal.uncopied_objects ORDER BY 1",
+				"s", answer);
 	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
 				(errmsg("did not copy %s from node \"%s\"", cvg_sql_text(i, 1), member),

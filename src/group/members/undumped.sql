@@ -4,7 +4,7 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- Peers are trusted with the application's data.  What only a superuser can read may be a secret,
 -- unless the extension is known to have none.
-CREATE VIEW converge.extension_tables AS
+CREATE VIEW converge_internal.extension_tables AS
     SELECT t.relid, t.condition,
         CASE WHEN has_jobs THEN 'Scheduled jobs would run on both nodes.'
             WHEN c.relrowsecurity OR e.extname !~ '^(postgis|pg_partman$|address_standardizer)'
@@ -21,10 +21,10 @@ CREATE VIEW converge.extension_tables AS
         LATERAL (SELECT e.extname IN ('pg_cron', 'pgagent', 'pg_dbms_job') AS has_jobs) j
     WHERE c.oid = t.relid AND c.relkind = 'r' AND e.extname <> 'pg_converge'
         AND NOT EXISTS (SELECT FROM converge.replicated r WHERE r.relid = c.oid);
-COMMENT ON VIEW converge.extension_tables IS
+COMMENT ON VIEW converge_internal.extension_tables IS
     'internal: configuration tables of extensions, and why a new node does not get their rows';
 
-CREATE VIEW converge.uncopied_objects AS
+CREATE VIEW converge_internal.uncopied_objects AS
     SELECT format('the options of the user mapping for "%s" on server "%s"', m.usename, m.srvname)
             AS what,
         format('They may be secret. Run ALTER USER MAPPING FOR %I SERVER %I OPTIONS (%s);',
@@ -44,21 +44,22 @@ CREATE VIEW converge.uncopied_objects AS
         'They are not replicated. To copy them once, run pg_dump --blobs --exclude-schema=''*'' '
             '--data-only --extension=plpgsql on that node, and load the output here.'
     WHERE EXISTS (SELECT FROM pg_largeobject_metadata);
-COMMENT ON VIEW converge.uncopied_objects IS
+COMMENT ON VIEW converge_internal.uncopied_objects IS
     'internal: what a dump of this database has, and a new node does not get';
 
-CREATE FUNCTION converge.extension_digest(relid oid, condition text, is_secret bool) RETURNS text[]
+CREATE FUNCTION converge_internal.extension_digest(relid oid, condition text, is_secret bool)
+    RETURNS text[]
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'extension_digest';
-COMMENT ON FUNCTION converge.extension_digest(oid, text, bool) IS
+COMMENT ON FUNCTION converge_internal.extension_digest(oid, text, bool) IS
     'internal: the number of rows that an extension would dump, and their hash unless secret';
-REVOKE ALL ON FUNCTION converge.extension_digest(oid, text, bool) FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.extension_digest(oid, text, bool) FROM PUBLIC;
 
 -- What nodes tell each other of these things.  Of a user mapping that is the names of its options.
-CREATE VIEW converge.undumped_digests AS
+CREATE VIEW converge_internal.undumped_digests AS
     SELECT 'table' AS kind, t.relid::regclass::text AS name, d[1] AS summary, d[2] AS hash,
         t.extversion AS version
-    FROM converge.extension_tables t,
-        converge.extension_digest(t.relid, t.condition, t.withheld IS NOT NULL) d
+    FROM converge_internal.extension_tables t,
+        converge_internal.extension_digest(t.relid, t.condition, t.withheld IS NOT NULL) d
     WHERE NOT t.has_jobs AND d IS NOT NULL
     UNION ALL
     SELECT 'user mapping', format('FOR %s SERVER %I',
@@ -66,5 +67,5 @@ CREATE VIEW converge.undumped_digests AS
         (SELECT COALESCE(string_agg(option_name, ', ' ORDER BY option_name COLLATE "C"), '')
             FROM pg_options_to_table(m.umoptions)), NULL, NULL
     FROM pg_user_mapping m JOIN pg_foreign_server s ON s.oid = m.umserver;
-COMMENT ON VIEW converge.undumped_digests IS
+COMMENT ON VIEW converge_internal.undumped_digests IS
     'internal: configuration of extensions and user mappings, as nodes compare them';

@@ -52,7 +52,7 @@
 /* The schemas that the arguments in $1 name, or else all that belong to the application. */
 #define SCHEMAS \
 	"SELECT n.oid, n.nspname FROM pg_namespace n" \
-	" WHERE n.nspname !~ '^pg_' AND n.nspname NOT IN ('information_schema', 'converge')" \
+	" WHERE n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)'" \
 	"   AND CASE WHEN $1::jsonb ? 'schemas' THEN n.nspname IN (" NAMED_SCHEMAS ")" \
 	"     ELSE NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_namespace'::regclass" \
 	"       AND d.objid = n.oid AND d.deptype = 'e') END"

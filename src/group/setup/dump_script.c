@@ -14,6 +14,7 @@
 #include "commands/defrem.h"
 #include "commands/tablespace.h"
 #include "group/setup/dump_script.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
@@ -187,7 +188,8 @@ is_for_missing_role(const GrantStmt *stmt)
 		schema = strVal(linitial(((ObjectWithArgs *) object)->objname));
 	else if (IsA(object, RangeVar))
 		schema = ((RangeVar *) object)->schemaname;
-	return schema != NULL && strcmp(schema, CVG_SCHEMA) == 0 &&
+	return schema != NULL &&
+		(strcmp(schema, CVG_SCHEMA) == 0 || strcmp(schema, CVG_INTERNAL_SCHEMA) == 0) &&
 		grantee->roletype == ROLESPEC_CSTRING && !OidIsValid(get_role_oid(grantee->rolename, true));
 }
 

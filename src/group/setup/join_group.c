@@ -74,7 +74,7 @@ typedef struct Newcomer
 	char	   *member;			/* name of the member that we join through */
 	char	   *member_conninfo;
 	char	   *answer;			/* its answer to "describe" ... */
-	char	   *group;			/* ... and converge.group_description in that */
+	char	   *group;			/* ... and converge_internal.group_description in that */
 	bool		schema_is_moving;	/* see node/catalog/dumped_schema.c */
 	CvgDb	   *db;
 } Newcomer;
@@ -135,7 +135,7 @@ needs_schema(const Newcomer *j)
 						"   WHERE refclassid = 'pg_namespace'::regclass AND objid >= 16384"
 						"     AND classid <> 'pg_extension'::regclass"
 						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
-						"     AND nspname !~ '^(pg_|converge$|public$)'"
+						"     AND nspname !~ '^(pg_|converge(_internal)?$|public$)'"
 						"     AND oid NOT IN (SELECT extnamespace FROM pg_extension)"
 						"   EXCEPT SELECT classid, objid FROM pg_depend "
 						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
@@ -311,7 +311,7 @@ take_settings(const Newcomer *j)
 {
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
-							  "s JOIN converge.group_settings() own ON own.name = s.key"
+							  "s JOIN converge_internal.group_settings() own ON own.name = s.key"
 							  " WHERE own.is_copied AND s.value <> own.value", j->group))
 		cvg_new_node_set(row[0], row[1]);
 }
@@ -320,7 +320,10 @@ static const char stored_settings_query[] =
 "SELECT ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting, pg_database d"
 "   WHERE setdatabase = d.oid AND datname = current_database() AND setrole = 0)";
 
-/* Load a dump of the member's schema.  group is a converge.group_description that fits the dump. */
+/*
+ * Load a dump of the member's schema.  group is a converge_internal.group_description that fits the
+ * dump.
+ */
 static void
 load_dump(Newcomer *j, const char *script, const char *group)
 {

@@ -20,7 +20,7 @@
 #include "utils/acl.h"
 #include "utils/builtins.h"
 
-#define DIFFERENCES	"converge.property_differences($1::jsonb -> 'properties')"
+#define DIFFERENCES	"converge_internal.property_differences($1::jsonb -> 'properties')"
 
 void
 cvg_check_locale(CvgNewNode *node, const char *group, bool tolerate)

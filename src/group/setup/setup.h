@@ -201,7 +201,7 @@ extern void cvg_copy_leave_original(void);
 extern void cvg_copy_await_identity(void);
 extern void cvg_copy_catch_up(CvgDb *db, const char *member);
 
-/* ---- properties.c: "group" is the member's converge.group_description ---- */
+/* ---- properties.c: "group" is the member's converge_internal.group_description ---- */
 
 /* Another locale is an obstacle, or with "tolerate" a warning. */
 extern void cvg_check_locale(CvgNewNode *node, const char *group, bool tolerate);
@@ -232,8 +232,8 @@ extern void cvg_dump_schema(void *arg);
 
 /*
  * Run such a script in place of the one that was loaded before, if any, and record the peer's
- * schema as of group, its converge.group_description.  Without a script, the user has loaded the
- * schema.
+ * schema as of group, its converge_internal.group_description.  Without a script, the user has
+ * loaded the schema.
  */
 extern void cvg_load_schema(const char *peer, const char *script, const char *group);
 

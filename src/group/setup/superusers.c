@@ -44,7 +44,7 @@ static const char objects_query[] =
 "   o (classid, objid, owner, schema, stays)"
 "   JOIN pg_roles r ON r.oid = o.owner JOIN pg_namespace n ON n.oid = o.schema,"
 "   pg_identify_object(o.classid, o.objid, 0) i"
-" WHERE r.rolsuper AND n.nspname !~ '^(pg_|converge$|information_schema$)'"
+" WHERE r.rolsuper AND n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)'"
 "   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = o.classid AND d.objid = o.objid"
 "     AND d.objsubid = 0 AND d.deptype IN ('e', 'i'))"
 " ORDER BY o.objid";
@@ -57,7 +57,7 @@ cvg_warn_of_superusers(const char *group)
 
 	if (cvg_accepts_superusers())
 		return;
-	table = cvg_trusted_text("SELECT min(t.name) FROM converge.replicated_names t"
+	table = cvg_trusted_text("SELECT min(t.name) FROM converge_internal.replicated_names t"
 							 " JOIN pg_class c ON c.oid = t.relid"
 							 " JOIN pg_roles r ON r.oid = c.relowner WHERE r.rolsuper", "");
 	if (group != NULL && cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'settings'"

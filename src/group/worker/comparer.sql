@@ -51,8 +51,9 @@ CREATE VIEW converge.stat_compare WITH (security_barrier) AS
             THEN c.last_error ELSE '<insufficient privilege>' END AS last_error
     FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) c.relid
     WHERE pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
-        OR (SELECT converge.is_granted_by_name('stat_compare'))
-        OR c.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o);
+        OR (SELECT converge_internal.is_granted_by_name('stat_compare'))
+        OR c.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid
+            FROM converge_internal.owned_tables o);
 COMMENT ON VIEW converge.stat_compare IS
     'latest automatic comparison of each table (converge.compare_interval), and the total of '
     'repaired rows';
@@ -63,19 +64,20 @@ CREATE VIEW converge.differences WITH (security_barrier) AS
     SELECT d.relid::pg_catalog.regclass AS "table", d.peer,
         converge.show_key(d.relid, d.key) AS key, d.kind, d.here_clock, d.there_clock, d.found_at
     FROM converge.found_differences d
-    WHERE d.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge.owned_tables o)
-        OR (SELECT converge.is_granted_by_name('differences'))
+    WHERE d.relid OPERATOR(pg_catalog.=) ANY (SELECT o.relid FROM converge_internal.owned_tables o)
+        OR (SELECT converge_internal.is_granted_by_name('differences'))
             AND d.relid OPERATOR(pg_catalog.=) ANY (SELECT c.oid FROM pg_catalog.pg_class c);
 COMMENT ON VIEW converge.differences IS
     'unrepaired rows of your tables that were found to differ from a peer; converge.compare() '
     'shows their current state';
 GRANT SELECT ON converge.differences TO PUBLIC;
 
-CREATE FUNCTION converge.compare_rows("table" regclass, peer text, keys bytea[], mend boolean,
+CREATE FUNCTION converge_internal.compare_rows("table" regclass, peer text, keys bytea[],
+    mend boolean,
     OUT key bytea, OUT kind text, OUT here_clock converge.vclock, OUT there_clock converge.vclock,
         OUT mended boolean)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'compare_rows';
-COMMENT ON FUNCTION converge.compare_rows(regclass, text, bytea[], boolean) IS
+COMMENT ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], boolean) IS
     'internal: for the worker that compares tables';
-REVOKE ALL ON FUNCTION converge.compare_rows(regclass, text, bytea[], boolean) FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.compare_rows(regclass, text, bytea[], boolean) FROM PUBLIC;

@@ -171,7 +171,8 @@ cvg_command_errors(void)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n = cvg_sql("SELECT error FROM converge.command_results WHERE error IS NOT NULL"
-							" AND id IN (SELECT id FROM converge.ddl_commands) ORDER BY done_at",
+							" AND id IN (SELECT id FROM converge_internal.ddl_commands) "
+							"ORDER BY done_at",
 							"");
 	List	   *errors = NIL;
 

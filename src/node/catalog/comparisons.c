@@ -124,10 +124,11 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	forget_local_writes(relid);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
 			peer);
-	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
-			"$2, NULL, false)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
-			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
-			"there_clock, NOT mended FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
+	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM "
+			"converge_internal.compare_rows($1::pg_catalog.regclass, $2, NULL, false)), "
+			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, "
+			"there_clock, tried) SELECT $1, $2, key, kind, here_clock, there_clock, NOT mended "
+			"FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
 			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
 			"os", relid, peer);
 	found = (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
@@ -162,7 +163,7 @@ cvg_comparison_repair(Oid relid, const char *peer, int max)
 			"SELECT ctid FROM converge.found_differences "
 			"WHERE relid = $1 AND peer = $2 AND NOT tried LIMIT $3)) "
 			"RETURNING key), r AS MATERIALIZED (SELECT * "
-			"FROM converge.compare_rows($1::pg_catalog.regclass, $2, "
+			"FROM converge_internal.compare_rows($1::pg_catalog.regclass, $2, "
 			"(SELECT COALESCE(pg_catalog.array_agg(DISTINCT key), '{}') "
 			"FROM b), true)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
 			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
@@ -178,8 +179,9 @@ cvg_comparison_repair(Oid relid, const char *peer, int max)
 void
 cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
 {
-	cvg_sql("WITH r AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
-			"$2, ARRAY[pg_catalog.decode($3, 'hex')], $4)), "
+	cvg_sql("WITH r AS MATERIALIZED (SELECT * FROM "
+			"converge_internal.compare_rows($1::pg_catalog.regclass, $2, "
+			"ARRAY[pg_catalog.decode($3, 'hex')], $4)), "
 			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, "
 			"there_clock, tried) SELECT $1, $2, key, kind, here_clock, there_clock, $4 FROM r "
 			"WHERE NOT mended AND NOT EXISTS (SELECT FROM converge.found_differences d "

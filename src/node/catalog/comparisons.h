@@ -4,8 +4,8 @@
  *	  Automatic comparisons with peers (converge.comparisons) and their findings
  *	  (found_differences).
  *
- * group/worker/compare_worker.c drives them, and converge.compare_rows() compares the rows.  Call
- * these functions as the superuser, with SPI connected.
+ * group/worker/compare_worker.c drives them, and converge_internal.compare_rows() compares the
+ * rows.  Call these functions as the superuser, with SPI connected.
  *
  *-------------------------------------------------------------------------
  */

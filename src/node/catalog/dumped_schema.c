@@ -7,8 +7,8 @@
  * up to then.  So this table records which commands the dump includes.  If the member's schema
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
  * in just before it are run right after it, and newer ones wait until then
- * (converge.held_commands).  A snapshot can also lack commands of the dump, if the member has been
- * restored in between.  It is then refused, and we load the schema again.
+ * (converge_internal.held_commands).  A snapshot can also lack commands of the dump, if the member
+ * has been restored in between.  It is then refused, and we load the schema again.
  *
  * If the member's schema never rests, loading it again would not end.  It is then recorded as
  * "moving", by an empty version, and the snapshot's commands run before anything else is done with
@@ -55,7 +55,7 @@ cvg_schema_surplus_command(void)
 {
 	return cvg_trusted_text("SELECT min(id) FROM (SELECT unnest(commands)"
 							"   FROM converge.dumped_schema"
-							"   EXCEPT SELECT id FROM converge.ddl_commands) c (id)", "");
+							"   EXCEPT SELECT id FROM converge_internal.ddl_commands) c (id)", "");
 }
 
 bool
@@ -83,7 +83,8 @@ cvg_schema_run_missed(bool run)
 {
 	char	   *id;
 
-	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
+	while ((id = cvg_trusted_text("SELECT id FROM converge_internal.missed_commands LIMIT 1",
+								  "")) != NULL)
 	{
 		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
 		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
@@ -112,6 +113,6 @@ void
 cvg_schema_note_restore(void)
 {
 	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
-						   " SELECT now() FROM converge.fresh_database"
+						   " SELECT now() FROM converge_internal.fresh_database"
 						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
 }

@@ -11,8 +11,8 @@
 #include "node/compat.h"
 
 /*
- * Record the schema of a member as of its converge.group_description.  drop_commands is an array,
- * or NULL if the user has loaded the schema.
+ * Record the schema of a member as of its converge_internal.group_description.  drop_commands is an
+ * array, or NULL if the user has loaded the schema.
  */
 extern void cvg_schema_note_load(const char *group, const char *drop_commands);
 

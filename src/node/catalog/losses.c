@@ -230,7 +230,7 @@ cvg_losses_follow_peer(const char *facts)
 		(void) cvg_sql("UPDATE converge.loss_log SET acknowledged = true WHERE id IN ("
 					   "  SELECT l.id FROM jsonb_to_recordset($1::jsonb -> 'acknowledged')"
 					   "      a (name text, subject text, clock converge.vclock)"
-					   "    JOIN converge.replicated_names r USING (name)"
+					   "    JOIN converge_internal.replicated_names r USING (name)"
 					   "    JOIN converge.loss_log l ON l.relid = r.relid AND a.subject = " SUBJECT
 					   "  WHERE NOT l.acknowledged AND converge.vclock_le(l.clock, a.clock)"
 					   "  FOR UPDATE OF l SKIP LOCKED)", "s", facts);

@@ -154,7 +154,7 @@ cvg_own_definitions(void)
 	{
 		char	   *old = definitions;
 
-		(void) cvg_sql("SELECT converge.definitions()::pg_catalog.text", "");
+		(void) cvg_sql("SELECT converge_internal.definitions()::pg_catalog.text", "");
 		definitions = MemoryContextStrdup(TopMemoryContext, cvg_sql_text(0, 1));
 		definitions_of = now;
 		if (old != NULL)

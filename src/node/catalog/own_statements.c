@@ -35,6 +35,7 @@
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/own_statements.h"
 #include "nodes/nodeFuncs.h"
@@ -71,14 +72,15 @@ int
 cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const char *nulls,
 				bool read_only, long count)
 {
-	OwnStatement statement = {text};
+	OwnStatement statement = {cvg_locate_internal_names(text)};
 	OwnStatement *outer = running;
 	volatile int result = 0;
 
 	running = &statement;
 	PG_TRY();
 	{
-		result = SPI_execute_with_args(text, nargs, types, values, nulls, read_only, count);
+		result = SPI_execute_with_args(statement.text, nargs, types, values, nulls, read_only,
+									   count);
 		resume_audit(statement.nest);
 	}
 	PG_FINALLY();
@@ -92,14 +94,14 @@ cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const ch
 SPIPlanPtr
 cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
 {
-	OwnStatement statement = {text};
+	OwnStatement statement = {cvg_locate_internal_names(text)};
 	OwnStatement *outer = running;
 	volatile SPIPlanPtr plan = NULL;
 
 	running = &statement;
 	PG_TRY();
 	{
-		plan = SPI_prepare_cursor(text, nargs, types, options);
+		plan = SPI_prepare_cursor(statement.text, nargs, types, options);
 		resume_audit(statement.nest);
 	}
 	PG_FINALLY();
@@ -135,16 +137,16 @@ is_bookkeeping(const QueryDesc *query)
 {
 	const PlannedStmt *plan = query->plannedstmt;
 	bool		writes = plan->commandType != CMD_SELECT || plan->hasModifyingCTE;
-	Oid			ours;
 
 	if (is_own(query->sourceText) ? writes && !cvg_is_worker() : writes || !is_within_bookkeeping())
 		return false;
-	ours = get_namespace_oid(CVG_SCHEMA, true);
 	foreach_node(RangeTblEntry, entry, plan->rtable)
 	{
-		Oid			schema = OidIsValid(entry->relid) ? get_rel_namespace(entry->relid) : ours;
+		Oid			schema = OidIsValid(entry->relid) ? get_rel_namespace(entry->relid) :
+														InvalidOid;
 
-		if (schema != ours && schema != PG_CATALOG_NAMESPACE)
+		if (OidIsValid(entry->relid) && schema != PG_CATALOG_NAMESPACE &&
+			!cvg_is_own_schema(schema))
 			return false;
 	}
 	return true;

@@ -97,6 +97,6 @@ cvg_pending_remove(const char *id)
 char *
 cvg_commands_not_pending(void)
 {
-	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge.ddl_commands"
+	return cvg_trusted_text("SELECT to_jsonb(ARRAY(SELECT id FROM converge_internal.ddl_commands"
 							" EXCEPT SELECT id FROM converge.pending_commands))", "");
 }

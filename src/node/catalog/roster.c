@@ -191,7 +191,7 @@ void
 cvg_check_runs_command(const char *id)
 {
 	if (cvg_roster_exists() &&
-		cvg_trusted_sql("SELECT FROM converge.held_commands WHERE id = $1", "s", id) > 0)
+		cvg_trusted_sql("SELECT FROM converge_internal.held_commands WHERE id = $1", "s", id) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot run replicated DDL before this node has joined"),
@@ -209,7 +209,7 @@ cvg_roster_read(CvgDb *db)
 {
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT node_name, state, witness, voter,"
 							" number, total, coalesce(stamp, $1) AS stamp"
-							" FROM converge.roster_now) r", "l", cvg_stamp_now(db));
+							" FROM converge_internal.roster_now) r", "l", cvg_stamp_now(db));
 }
 
 /* A node that is joining has no number of its own yet, which must not erase its reservation. */
@@ -232,8 +232,9 @@ bool
 cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp)
 {
 	cvg_roster_lock();
-	if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $2 AND node_name <> $1"
-						" AND node_name NOT IN (SELECT node_name FROM converge.stat_get_members()"
+	if (cvg_trusted_sql("SELECT FROM converge_internal.roster_now "
+						"WHERE number = $2 AND node_name <> $1 "
+						"AND node_name NOT IN (SELECT node_name FROM converge.stat_get_members()"
 						"   WHERE forgotten)", "si", name, number) > 0)
 		return false;
 	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, number, total, "

@@ -15,6 +15,7 @@
  */
 #include "node/compat.h"
 
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
@@ -40,7 +41,7 @@ needs_view(Oid relid)
 {
 	return cvg_extension_exists() && cvg_is_states_table(relid) &&
 		pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
-		OidIsValid(get_relname_relid(view_of(get_rel_name(relid)), get_rel_namespace(relid)));
+		cvg_internal_view_exists(view_of(get_rel_name(relid)));
 }
 
 static bool
@@ -62,8 +63,8 @@ select_from_view(const char *table, List *columns)
 
 		list = list != NULL ? psprintf("%s, %s", list, name) : name;
 	}
-	return linitial(pg_parse_query(psprintf("SELECT %s FROM " CVG_SCHEMA ".%s",
-											list != NULL ? list : "*", view_of(table))));
+	return linitial(pg_parse_query(psprintf("SELECT %s FROM %s.%s", list != NULL ? list : "*",
+											cvg_internal_schema(), view_of(table))));
 }
 
 /* A copy of the statement that we may change; the original may be cached. */

@@ -17,6 +17,7 @@
 #include "access/xact.h"
 #include "core/members/id_shares.h"
 #include "node/backend/scope.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/share_range.h"
@@ -56,9 +57,9 @@
  */
 static const char uses_query[] =
 "SELECT sequence::int8, relid::int8, attnum::int8, certain"
-"  FROM (SELECT sequence, relid, attnum, certain FROM converge.drawn_sequences"
+"  FROM (SELECT sequence, relid, attnum, certain FROM converge_internal.drawn_sequences"
 "         WHERE relid = ANY ($1)"
-"        UNION ALL SELECT sequence, NULL, NULL, false FROM converge.loose_sequences"
+"        UNION ALL SELECT sequence, NULL, NULL, false FROM converge_internal.loose_sequences"
 "         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))"
 "            OR schema NOT IN (SELECT relnamespace FROM pg_class WHERE relkind IN ('r', 'p'))"
 "            OR $4 > 1 AND increment IN ($4, -$4)"
@@ -67,7 +68,7 @@ static const char uses_query[] =
 
 /* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns. */
 static const char uses_query_0_2[] =
-"SELECT sequence::int8, relid::int8, attnum::int8, true FROM converge.drawn_sequences"
+"SELECT sequence::int8, relid::int8, attnum::int8, true FROM converge_internal.drawn_sequences"
 " WHERE relid = ANY ($1) AND $2 IN (0::oid, sequence) ORDER BY sequence";
 
 typedef struct Column
@@ -107,7 +108,7 @@ static List *
 find_sequences(const Adoption *a)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	bool		updated = OidIsValid(cvg_relation_named(CVG_SCHEMA, "loose_sequences"));
+	bool		updated = cvg_internal_view_exists("loose_sequences");
 	uint64		n = cvg_sql(updated ? uses_query : uses_query_0_2, "OoOi", a->tables, a->only,
 							a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL, a->own.total);
 	List	   *result = NIL;
@@ -487,7 +488,7 @@ adopt(Adoption *a)
  * cheaper than find_sequences(), which would otherwise run for each statement of a large schema.
  */
 static const char doubt_query[] =
-"SELECT FROM converge.unshared_sequences WHERE $2 IN (0::oid, sequence)"
+"SELECT FROM converge_internal.unshared_sequences WHERE $2 IN (0::oid, sequence)"
 " UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
 "    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
 "  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
@@ -567,8 +568,9 @@ share_is_inherited(int number)
 {
 	return number == Max(cvg_share_range().first, 1) ||
 		strcmp(cvg_db()->replica_id, cvg_db()->node_name) != 0 || cvg_marks_know_share() ||
-		cvg_trusted_sql("SELECT FROM converge.roster_now WHERE number = $1 AND node_name <> $2"
-						" AND state <> 'joining'", "is", number, cvg_db()->node_name) > 0;
+		cvg_trusted_sql("SELECT FROM converge_internal.roster_now "
+						"WHERE number = $1 AND node_name <> $2 AND state <> 'joining'",
+						"is", number, cvg_db()->node_name) > 0;
 }
 
 /*
@@ -588,7 +590,8 @@ cvg_ids_joined(const char *positions)
 						   "   AND d.objid = q.seqrelid AND d.deptype = 'e'"
 						   " WHERE s.value::int8 BETWEEN q.seqmin AND q.seqmax"
 						   "   AND sign(q.seqincrement::numeric) * (s.value::numeric"
-						   "     - converge.sequence_position(q.seqrelid)) >= 0", "s", positions);
+						   "     - converge_internal.sequence_position(q.seqrelid)) >= 0",
+						   "s", positions);
 	if (a.own.number == 0)
 		return;
 	a.peers = psprintf("[{\"sequences\": %s}]", positions);

@@ -11,15 +11,16 @@ CREATE TABLE converge.shared_sequences (
 COMMENT ON TABLE converge.shared_sequences IS
     'sequences that generate only values of the id share of this node, with their declared steps';
 
-CREATE VIEW converge.sequence_blocks AS
+CREATE VIEW converge_internal.sequence_blocks AS
     SELECT s.sequence, format('%I.%I', n.nspname, c.relname) COLLATE "default" AS name,
         jsonb_build_array(s.step, s.anchor) AS blocks
     FROM converge.shared_sequences s
         JOIN pg_class c ON c.oid = s.sequence
         JOIN pg_namespace n ON n.oid = c.relnamespace;
-COMMENT ON VIEW converge.sequence_blocks IS 'internal: what nodes must agree on for each sequence';
+COMMENT ON VIEW converge_internal.sequence_blocks IS
+    'internal: what nodes must agree on for each sequence';
 
-CREATE VIEW converge.unshared_sequences AS
+CREATE VIEW converge_internal.unshared_sequences AS
     SELECT q.seqrelid AS sequence
     FROM pg_sequence q LEFT JOIN converge.shared_sequences s ON s.sequence = q.seqrelid
     WHERE CASE WHEN (q.seqincrement = CASE WHEN s.step IN (1, -1) THEN s.step
@@ -29,7 +30,7 @@ CREATE VIEW converge.unshared_sequences AS
                 AND s.step <> (SELECT o.total FROM converge.own_numbers o) THEN false
         ELSE (SELECT c.relnamespace <> 'converge'::regnamespace AND c.relpersistence <> 't'
             FROM pg_class c WHERE c.oid = q.seqrelid) END;
-COMMENT ON VIEW converge.unshared_sequences IS
+COMMENT ON VIEW converge_internal.unshared_sequences IS
     'internal: sequences that are not shared, or were altered since';
 
 CREATE TABLE converge.sequence_marks (
@@ -56,47 +57,51 @@ CREATE INDEX sequence_gaps_sequence ON converge.sequence_gaps (sequence);
 COMMENT ON TABLE converge.sequence_gaps IS
     'values that this node has skipped, and those that it had drawn when it went back';
 
-CREATE FUNCTION converge.shared_nextval(regclass) RETURNS int8
+CREATE FUNCTION converge_internal.shared_nextval(regclass) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_nextval';
-COMMENT ON FUNCTION converge.shared_nextval(regclass) IS 'internal: called in place of nextval()';
+COMMENT ON FUNCTION converge_internal.shared_nextval(regclass) IS
+    'internal: called in place of nextval()';
 
-CREATE FUNCTION converge.shared_currval(regclass) RETURNS int8
+CREATE FUNCTION converge_internal.shared_currval(regclass) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_currval';
-COMMENT ON FUNCTION converge.shared_currval(regclass) IS 'internal: called in place of currval()';
+COMMENT ON FUNCTION converge_internal.shared_currval(regclass) IS
+    'internal: called in place of currval()';
 
-CREATE FUNCTION converge.shared_setval(regclass, int8) RETURNS int8
+CREATE FUNCTION converge_internal.shared_setval(regclass, int8) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_setval';
-COMMENT ON FUNCTION converge.shared_setval(regclass, int8) IS
+COMMENT ON FUNCTION converge_internal.shared_setval(regclass, int8) IS
     'internal: called in place of setval()';
 
-CREATE FUNCTION converge.shared_setval(regclass, int8, bool) RETURNS int8
+CREATE FUNCTION converge_internal.shared_setval(regclass, int8, bool) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_setval';
-COMMENT ON FUNCTION converge.shared_setval(regclass, int8, bool) IS
+COMMENT ON FUNCTION converge_internal.shared_setval(regclass, int8, bool) IS
     'internal: called in place of setval()';
 
 -- Every insert needs them, whatever the default privileges are.
-GRANT EXECUTE ON FUNCTION converge.shared_nextval(regclass), converge.shared_currval(regclass),
-    converge.shared_setval(regclass, int8), converge.shared_setval(regclass, int8, bool) TO PUBLIC;
+GRANT EXECUTE ON FUNCTION converge_internal.shared_nextval(regclass),
+    converge_internal.shared_currval(regclass),
+    converge_internal.shared_setval(regclass, int8),
+        converge_internal.shared_setval(regclass, int8, bool) TO PUBLIC;
 
-CREATE FUNCTION converge.shared_pg_sequence_last_value(regclass) RETURNS int8
+CREATE FUNCTION converge_internal.shared_pg_sequence_last_value(regclass) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE
     AS 'MODULE_PATHNAME', 'shared_pg_sequence_last_value';
-COMMENT ON FUNCTION converge.shared_pg_sequence_last_value(regclass) IS
+COMMENT ON FUNCTION converge_internal.shared_pg_sequence_last_value(regclass) IS
     'internal: called in place of pg_sequence_last_value()';
-GRANT EXECUTE ON FUNCTION converge.shared_pg_sequence_last_value(regclass) TO PUBLIC;
+GRANT EXECUTE ON FUNCTION converge_internal.shared_pg_sequence_last_value(regclass) TO PUBLIC;
 
-CREATE FUNCTION converge.peek_sequence(sequence oid) RETURNS int8
+CREATE FUNCTION converge_internal.peek_sequence(sequence oid) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'peek_sequence';
-COMMENT ON FUNCTION converge.peek_sequence(oid) IS
+COMMENT ON FUNCTION converge_internal.peek_sequence(oid) IS
     'internal: the next value of a shared sequence; null if it is locked';
-REVOKE ALL ON FUNCTION converge.peek_sequence(oid) FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.peek_sequence(oid) FROM PUBLIC;
 
 -- A sequence ends at its own bound, or where the narrowest column that holds its values does.
-CREATE VIEW converge.sequence_usage AS
+CREATE VIEW converge_internal.sequence_usage AS
     WITH positions AS MATERIALIZED (
         SELECT q.seqrelid AS sequence, d.sign, d.sign * q.seqstart AS start,
             GREATEST(d.sign * q.seqmin, d.sign * q.seqmax) AS bound,
-            GREATEST(d.sign * converge.peek_sequence(q.seqrelid), m.last) AS position
+            GREATEST(d.sign * converge_internal.peek_sequence(q.seqrelid), m.last) AS position
         FROM converge.shared_sequences s
             JOIN pg_sequence q ON q.seqrelid = s.sequence AND NOT q.seqcycle
             CROSS JOIN LATERAL (SELECT sign(q.seqincrement::numeric)) d
@@ -108,7 +113,7 @@ CREATE VIEW converge.sequence_usage AS
         SELECT DISTINCT d.sequence, a.attrelid, a.attname,
             CASE a.attlen WHEN 2 THEN 32767 WHEN 4 THEN 2147483647
                 ELSE 10::numeric ^ (a.atttypmod >> 16) - 1 END AS bound
-        FROM converge.drawn_sequences d
+        FROM converge_internal.drawn_sequences d
             CROSS JOIN LATERAL (SELECT d.relid, d.attnum
                 UNION ALL
                 SELECT f.conrelid, f.conkey[array_position(f.confkey, d.attnum::int2)]
@@ -131,10 +136,11 @@ CREATE VIEW converge.sequence_usage AS
     FROM positions p LEFT JOIN narrow n ON n.sequence = p.sequence
     WHERE p.position >= p.start
     GROUP BY p.sequence, p.sign, p.start, p.bound, p.position;
-COMMENT ON VIEW converge.sequence_usage IS
+COMMENT ON VIEW converge_internal.sequence_usage IS
     'internal: how much of each sequence is used on the node that has got furthest';
 
-CREATE FUNCTION converge.scarce_sequences(OUT sequence regclass, OUT percent int4, OUT command text)
+CREATE FUNCTION converge_internal.scarce_sequences(OUT sequence regclass, OUT percent int4,
+    OUT command text)
     RETURNS SETOF record
     LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
     SET search_path TO pg_catalog, pg_temp SET jit TO off
@@ -142,6 +148,7 @@ CREATE FUNCTION converge.scarce_sequences(OUT sequence regclass, OUT percent int
             format(E'SET ROLE %s\x3b %sALTER SEQUENCE %s AS bigint NO %s\x3b RESET ROLE\x3b',
                 c.relowner::regrole, u.widening, u.sequence::regclass,
                 CASE WHEN u.sign > 0 THEN 'MAXVALUE' ELSE 'MINVALUE' END)
-        FROM converge.sequence_usage u JOIN pg_class c ON c.oid = u.sequence
+        FROM converge_internal.sequence_usage u JOIN pg_class c ON c.oid = u.sequence
         WHERE u.percent >= 75 $$;
-COMMENT ON FUNCTION converge.scarce_sequences() IS 'internal: sequences that will soon run out';
+COMMENT ON FUNCTION converge_internal.scarce_sequences() IS
+    'internal: sequences that will soon run out';

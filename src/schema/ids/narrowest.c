@@ -40,7 +40,7 @@
  */
 
 static const char columns_query[] =
-"SELECT d.sequence::int8, c.relid::int8, c.attnum::int8 FROM converge.drawn_sequences d,"
+"SELECT d.sequence::int8, c.relid::int8, c.attnum::int8 FROM converge_internal.drawn_sequences d,"
 "  LATERAL (SELECT d.relid, d.attnum"
 "    UNION ALL SELECT f.conrelid, f.conkey[array_position(f.confkey, d.attnum::int2)]"
 "    FROM pg_depend e JOIN pg_constraint f ON f.oid = e.objid AND f.confrelid = d.relid"

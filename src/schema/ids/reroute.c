@@ -16,6 +16,7 @@
 #include "access/table.h"
 #include "catalog/pg_language.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
@@ -60,10 +61,11 @@ replacement(Oid function)
 		if (route->original != function || !cvg_sharing_is_recorded())
 			continue;
 		if (route->version != cvg_meta_version || !OidIsValid(route->ours))
-			route->ours = GetSysCacheOid3(PROCNAMEARGSNSP, Anum_pg_proc_oid,
-										  CStringGetDatum(psprintf("shared_%s", route->name)),
-										  PointerGetDatum(buildoidvector(types, route->nargs)),
-										  ObjectIdGetDatum(get_namespace_oid(CVG_SCHEMA, false)));
+			route->ours =
+				GetSysCacheOid3(PROCNAMEARGSNSP, Anum_pg_proc_oid,
+								CStringGetDatum(psprintf("shared_%s", route->name)),
+								PointerGetDatum(buildoidvector(types, route->nargs)),
+								ObjectIdGetDatum(get_namespace_oid(cvg_internal_schema(), false)));
 		route->version = cvg_meta_version;
 		return OidIsValid(route->ours) ? route->ours : function;
 	}
@@ -174,7 +176,7 @@ rename_walker(Node *node, void *unused)
 				 strcmp(strVal(linitial(call->funcname)), "pg_catalog") == 0) &&
 				list_length(call->args) == route->nargs &&
 				replacement(route->original) != route->original)
-				call->funcname = list_make2(makeString(CVG_SCHEMA),
+				call->funcname = list_make2(makeString(pstrdup(cvg_internal_schema())),
 											makeString(psprintf("shared_%s", route->name)));
 		}
 	}

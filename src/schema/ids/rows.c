@@ -9,7 +9,7 @@
  * group, and move nothing.
  *
  * Every session needs the columns of each table that it writes to, so they are found without the
- * view converge.drawn_sequences, which reads whole catalogs.
+ * view converge_internal.drawn_sequences, which reads whole catalogs.
  *
  *-------------------------------------------------------------------------
  */

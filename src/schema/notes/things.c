@@ -20,6 +20,7 @@
 #include "catalog/pg_trigger.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/history.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
@@ -72,7 +73,8 @@ main_object(const ObjectAddress *address)
 static bool
 is_users_schema(const char *name)
 {
-	return after("pg_", name) == NULL && strcmp(name, CVG_SCHEMA) != 0;
+	return after("pg_", name) == NULL && strcmp(name, CVG_SCHEMA) != 0 &&
+		strcmp(name, CVG_INTERNAL_SCHEMA) != 0;
 }
 
 static bool

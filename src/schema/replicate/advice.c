@@ -12,6 +12,7 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/sql.h"
 #include "nodes/value.h"
 #include "parser/parse_func.h"
@@ -34,14 +35,15 @@ cvg_advise_rows(List *tables)
 	CvgTrusted	caller;
 
 	/* not there before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "row_advice")))
+	if (!cvg_internal_view_exists("row_advice"))
 		return;
 	caller = cvg_trusted_begin();
 	definitions_only = true;
 	PG_TRY();
 	{
 		(void) cvg_sql("SELECT column_name, finding, suggestion, relid::int8 "
-					   "FROM converge.row_advice WHERE relid = ANY ($1) ORDER BY relid, attnum",
+					   "FROM converge_internal.row_advice WHERE relid = ANY ($1) "
+					   "ORDER BY relid, attnum",
 					   "O", tables);
 	}
 	PG_FINALLY();

@@ -35,8 +35,8 @@ extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function,
 								  ErrorData **error);
 
 /*
- * The peers' converge.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE says what
- * stays unknown.
+ * The peers' converge_internal.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE
+ * says what stays unknown.
  */
 extern char *cvg_ask_about_peers(const char *unknown);
 

@@ -106,7 +106,7 @@ cvg_add_state_column(Oid relid, bool filled)
 
 	if (!cvg_has_state_column(relid))
 		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
-						filled ? " DEFAULT converge.initial_state()" : "");
+						filled ? " DEFAULT converge_internal.initial_state()" : "");
 
 	/* values are nearly unique and never searched for */
 	cvg_run_command("ALTER TABLE %1$s ALTER COLUMN %2$s DROP DEFAULT, "

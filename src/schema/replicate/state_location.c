@@ -247,7 +247,7 @@ CVG_FUNCTION(initial_state)
 	if (!cvg_is_suspended(CVG_DDL_TRACKING))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("converge.initial_state() can only be called by converge.replicate()")));
+				 errmsg("initial_state() can only be called by converge.replicate()")));
 	cvg_varlena_begin(&buf);
 	cvg_put_first_state(&buf);
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));

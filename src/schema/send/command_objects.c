@@ -38,6 +38,7 @@
 #include "commands/tablespace.h"
 #include "node/backend/scope.h"
 #include "node/catalog/commands.h"
+#include "node/catalog/internal_schema.h"
 #include "nodes/makefuncs.h"
 #include "schema/notes/things.h"
 #include "schema/run/rights.h"
@@ -578,7 +579,7 @@ cvg_object_is_private(const ObjectAddress *object)
 		return object->objectId == get_extension_oid("pg_converge", true);
 	return IsSharedRelation(object->classId) || object->classId == EventTriggerRelationId ||
 		object->classId == LargeObjectRelationId || cvg_object_is_temporary(object) ||
-		object_schema(object) == get_namespace_oid(CVG_SCHEMA, false);
+		cvg_is_own_schema(object_schema(object));
 }
 
 /* The object that decides where this one exists: its extension, element type, or table. */

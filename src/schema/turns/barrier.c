@@ -119,7 +119,7 @@ send_request(const Barrier *barrier)
 static bool
 is_joining(const char *name)
 {
-	return cvg_trusted_sql("SELECT FROM converge.roster_now WHERE node_name = $1"
+	return cvg_trusted_sql("SELECT FROM converge_internal.roster_now WHERE node_name = $1"
 						   " AND state = 'joining'", "s", name) > 0;
 }
 

@@ -8,6 +8,7 @@
 #include "node/compat.h"
 
 #include "catalog/partition.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "schema/turns/claim_names.h"
 #include "utils/fmgroids.h"
@@ -61,7 +62,7 @@ can_be_held(Form_pg_class form)
 	return form->oid >= FirstNormalObjectId && form->relpersistence != RELPERSISTENCE_TEMP &&
 		(form->relkind == RELKIND_RELATION || form->relkind == RELKIND_PARTITIONED_TABLE ||
 		 form->relkind == RELKIND_VIEW || form->relkind == RELKIND_MATVIEW) &&
-		form->relnamespace != get_namespace_oid(CVG_SCHEMA, true);
+		!cvg_is_own_schema(form->relnamespace);
 }
 
 /* Return a copy of a catalog's row as it was before this transaction, or NULL. */

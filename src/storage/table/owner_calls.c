@@ -25,6 +25,7 @@
 #include "catalog/pg_language.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "steps.h"
 #include "storage/table/owner_calls.h"
@@ -80,7 +81,7 @@ begin_call(Oid function)
 	bool		changed = row.prosecdef || (InSecurityRestrictedOperation() && !superuser());
 	Oid			role = changed ? GetUserId() : get_role_oid(object_owner, false);
 	bool		ours = (!from_dump || InLocalUserIdChange()) &&
-		row.pronamespace == get_namespace_oid(CVG_SCHEMA, true);
+		cvg_is_own_schema(row.pronamespace);
 
 	switched = !ours && row.prorettype != EVENT_TRIGGEROID;
 	if (!switched)

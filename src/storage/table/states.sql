@@ -36,16 +36,16 @@ COMMENT ON TABLE converge.states IS
 GRANT SELECT ON converge.states TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.states', '');
 
-CREATE VIEW converge.readable_states WITH (security_barrier) AS
+CREATE VIEW converge_internal.readable_states WITH (security_barrier) AS
     SELECT s.keyhash, s.relid, s.key, s.state, s.deleted FROM converge.states s
     WHERE s.relid::pg_catalog.oid OPERATOR(pg_catalog.=) ANY (
         SELECT c.oid FROM pg_catalog.pg_class c
         WHERE pg_catalog.has_schema_privilege(c.relnamespace, 'USAGE')
             AND pg_catalog.has_table_privilege(c.oid, 'SELECT')
             AND NOT pg_catalog.row_security_active(c.oid));
-COMMENT ON VIEW converge.readable_states IS
+COMMENT ON VIEW converge_internal.readable_states IS
     'internal: row states of the tables that the user can read in full, for pg_dump';
-GRANT SELECT ON converge.readable_states TO PUBLIC;
+GRANT SELECT ON converge_internal.readable_states TO PUBLIC;
 
 CREATE TABLE converge.state_packs (
     relid converge.relation NOT NULL,
@@ -62,16 +62,16 @@ COMMENT ON TABLE converge.state_packs IS
 GRANT SELECT ON converge.state_packs TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.state_packs', '');
 
-CREATE VIEW converge.readable_state_packs WITH (security_barrier) AS
+CREATE VIEW converge_internal.readable_state_packs WITH (security_barrier) AS
     SELECT p.relid, p.layer, p.last_hash, p.first_hash, p.states, p.body FROM converge.state_packs p
     WHERE p.relid::pg_catalog.oid OPERATOR(pg_catalog.=) ANY (
         SELECT c.oid FROM pg_catalog.pg_class c
         WHERE pg_catalog.has_schema_privilege(c.relnamespace, 'USAGE')
             AND pg_catalog.has_table_privilege(c.oid, 'SELECT')
             AND NOT pg_catalog.row_security_active(c.oid));
-COMMENT ON VIEW converge.readable_state_packs IS
+COMMENT ON VIEW converge_internal.readable_state_packs IS
     'internal: packed row states of the tables that the user can read in full, for pg_dump';
-GRANT SELECT ON converge.readable_state_packs TO PUBLIC;
+GRANT SELECT ON converge_internal.readable_state_packs TO PUBLIC;
 
 CREATE FUNCTION converge.load_state() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'load_state';

@@ -22,6 +22,7 @@
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
 #include "node/backend/relcache_watch.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/sql.h"
 #include "nodes/nodeFuncs.h"
@@ -94,7 +95,7 @@ is_user_function(Oid function, void *schema)
 	if (function < FirstNormalObjectId)
 		return false;
 	*(Oid *) schema = get_func_namespace(function);
-	return *(Oid *) schema != get_namespace_oid(CVG_SCHEMA, true);
+	return !cvg_is_own_schema(*(Oid *) schema);
 }
 
 static bool

@@ -2,6 +2,6 @@
 
 @comparison
 ALTER FUNCTION converge.{type}_{name}_text(converge.{type}, text)
-	SUPPORT converge.extremum_text_support;
+	SUPPORT converge_internal.extremum_text_support;
 ALTER FUNCTION converge.text_{name}_{type}(text, converge.{type})
-	SUPPORT converge.extremum_text_support;
+	SUPPORT converge_internal.extremum_text_support;

@@ -11,22 +11,22 @@
 @cast_to p=float8
 @cast_from_text_of p=int2
 
-CREATE FUNCTION converge.{type}_accum(internal, converge.{type}) RETURNS internal
+CREATE FUNCTION converge_internal.{type}_accum(internal, converge.{type}) RETURNS internal
 	AS 'MODULE_PATHNAME', '{c}_accum' LANGUAGE C IMMUTABLE PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_accum(internal, converge.{type}) IS
+COMMENT ON FUNCTION converge_internal.{type}_accum(internal, converge.{type}) IS
 	'transition of sum() and avg()';
 
 @summation name=sum
 @summation name=avg
 
-CREATE FUNCTION converge.{type}_negated(converge.{type}) RETURNS {via}
+CREATE FUNCTION converge_internal.{type}_negated(converge.{type}) RETURNS {via}
 	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
 	AS 'SELECT OPERATOR(pg_catalog.-) $1::pg_catalog.{via}';
-COMMENT ON FUNCTION converge.{type}_negated(converge.{type}) IS
+COMMENT ON FUNCTION converge_internal.{type}_negated(converge.{type}) IS
 	'implementation of operator -';
 
 CREATE OPERATOR pg_catalog.- (
-	FUNCTION = converge.{type}_negated,
+	FUNCTION = converge_internal.{type}_negated,
 	RIGHTARG = converge.{type}
 );
 COMMENT ON OPERATOR pg_catalog.- (NONE, converge.{type}) IS

@@ -8,19 +8,19 @@
 
 CREATE TYPE converge.{type};
 
-CREATE FUNCTION converge.{type}_in(cstring, oid, integer) RETURNS converge.{type}
+CREATE FUNCTION converge_internal.{type}_in(cstring, oid, integer) RETURNS converge.{type}
 	AS '{input}' LANGUAGE internal IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_in(cstring, oid, integer) IS
+COMMENT ON FUNCTION converge_internal.{type}_in(cstring, oid, integer) IS
 	'I/O';
 
-CREATE FUNCTION converge.{type}_out(converge.{type}) RETURNS cstring
+CREATE FUNCTION converge_internal.{type}_out(converge.{type}) RETURNS cstring
 	AS '{output}' LANGUAGE internal IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_out(converge.{type}) IS
+COMMENT ON FUNCTION converge_internal.{type}_out(converge.{type}) IS
 	'I/O';
 
 CREATE TYPE converge.{type} (
-	INPUT = converge.{type}_in,
-	OUTPUT = converge.{type}_out,
+	INPUT = converge_internal.{type}_in,
+	OUTPUT = converge_internal.{type}_out,
 	LIKE = pg_catalog.{via},
 	CATEGORY = 'N'
 );

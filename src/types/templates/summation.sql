@@ -1,7 +1,7 @@
 -- The aggregate {name}() of a number, with the server's state for the plain type {via}.
 
 CREATE AGGREGATE pg_catalog.{name}(converge.{type}) (
-	SFUNC = converge.{type}_accum,
+	SFUNC = converge_internal.{type}_accum,
 	STYPE = internal,
 	SSPACE = 128,
 	FINALFUNC = pg_catalog.{final}_{name},

@@ -7,7 +7,14 @@
 # BY-HAND.sql has what a comparison cannot find out.  Each of its parts starts with a line "--- begin",
 # "--- before WORDS" (the first statement that starts with these words) or "--- end".
 
-function name(s, words) { split(s, words, /[ (]+/); return words[2] " " words[3] }
+# The kind and name of the object that a statement creates.  BY-HAND.sql moves objects between our
+# two schemas, so the schema does not count.
+function name(s, words)
+{
+	split(s, words, /[ (]+/)
+	sub(/^converge_internal\./, "converge.", words[3])
+	return words[2] " " words[3]
+}
 
 function put_part(place)
 {
@@ -36,6 +43,9 @@ FILENAME == ARGV[1] {
 
 	text = statement
 	gsub(/[ \t\n]+/, " ", text)
+	# An object that has moved keeps the privileges that an administrator has set.
+	if (text ~ /^(GRANT|REVOKE) /)
+		gsub(/converge_internal\./, "converge.", text)
 	if (FILENAME == ARGV[2])
 	{
 		old[text]

@@ -37,8 +37,8 @@ $a->fails_ok("$row('two', '{\"x\": 1}')", '22023', qr/key has no value for colum
 $a->fails_ok("$row('keyless', '1')", '55000', qr/table "keyless" because the table has no key/, 'nor has such a table one');
 $a->sql('CREATE TABLE plain (id int PRIMARY KEY)');
 $a->fails_ok("$row('plain', '1')", '55000', qr/not replicated/, 'a table of one node');
-$a->fails_ok(q{SELECT converge.compare_rows('t', NULL, NULL, false)}, '22004', qr/parameter "peer" must not be null/, 'the function of the worker needs a peer');
-$a->fails_ok(q{SELECT converge.compare_rows('t', 'b', '{NULL}', false)}, '22004', qr/null array element/, 'and takes no null for a key');
+$a->fails_ok(q{SELECT converge_internal.compare_rows('t', NULL, NULL, false)}, '22004', qr/parameter "peer" must not be null/, 'the function of the worker needs a peer');
+$a->fails_ok(q{SELECT converge_internal.compare_rows('t', 'b', '{NULL}', false)}, '22004', qr/null array element/, 'and takes no null for a key');
 
 # --- compared by itself ----------------------------------------------------------------
 is($a->sql('SELECT count(*) FROM converge.comparisons WHERE peer IS NOT NULL'), '0', 'a new table is not due');

@@ -43,7 +43,7 @@ $paris->fails_ok($_, '55000', qr/cannot replicate this command.*accept_superuser
   q{SELECT converge.execute_ddl('CREATE SEQUENCE vain')};
 $paris->fails_ok('SET ROLE other; CREATE TABLE page (id int PRIMARY KEY)',
 	'55000', qr/On node "london", role "other" cannot create tables in schema "public"/, 'so is a table for which only this node has granted the privilege');
-is($paris->sql('SELECT count(*) FROM converge.ddl_commands'), '0', 'nothing was sent');
+is($paris->sql('SELECT count(*) FROM converge_internal.ddl_commands'), '0', 'nothing was sent');
 
 # --- with consent -------------------------------------------------------------------------------
 my $session = $paris->server->background_psql('paris');

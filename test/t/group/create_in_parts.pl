@@ -50,7 +50,7 @@ $app->query_safe('INSERT INTO t1 DEFAULT VALUES; INSERT INTO t105 DEFAULT VALUES
 $_->quit for $app, $blocker;
 $admin->quit;
 ok($paris->wait_for('SELECT count(*) FROM converge.tables', 106), 'and ends, while a session from before writes to tables of all parts');
-is($paris->sql('SELECT count(*) FROM converge.unshared_sequences'), 0, 'all sequences are shared');
+is($paris->sql('SELECT count(*) FROM converge_internal.unshared_sequences'), 0, 'all sequences are shared');
 is($paris->sql(<<'SQL'), '324|214|0', 'the triggers of the partitions are clones, as CREATE TRIGGER would have made them');
 SELECT count(*), count(*) FILTER (WHERE tgparentid <> 0), count(*) FILTER (WHERE tgisinternal)
 FROM pg_trigger WHERE tgrelid::regclass::text LIKE 'event%'

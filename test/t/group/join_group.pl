@@ -50,7 +50,7 @@ sub held_join
 sub definitions_ok
 {
 	my ($name, $what) = @_;
-	my $query = "SELECT converge.definitions(), array_agg(indexname ORDER BY indexname) FROM pg_indexes WHERE schemaname = 'public'";
+	my $query = "SELECT converge_internal.definitions(), array_agg(indexname ORDER BY indexname) FROM pg_indexes WHERE schemaname = 'public'";
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	return ok($g->node($name)->wait_for($query, $a->sql($query)), $what);
 }

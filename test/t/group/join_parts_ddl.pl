@@ -66,6 +66,6 @@ like(
 	qr/has joined the group/, 'a node joins across a new key and converted values');
 $g->node('second')->sql("UPDATE item SET price = price + 1 WHERE code = 'c1'");
 $g->converged_ok('and has the same rows', 'big', 'item');
-is($g->node('second')->sql('SELECT converge.definitions()'), $first->sql('SELECT converge.definitions()'), 'and definitions');
+is($g->node('second')->sql('SELECT converge_internal.definitions()'), $first->sql('SELECT converge_internal.definitions()'), 'and definitions');
 
 done_testing();

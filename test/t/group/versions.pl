@@ -76,7 +76,7 @@ for (q{converge.check()}, q{converge.advise('t')}, q{converge.compare('t', 'y')}
 	my ($status, undef, $error) = $x->try("SELECT count(*) FROM $_");
 	is($status, 0, "$_ works") or diag $error;
 }
-for my $view (split /\n/, $x->sql(q{SELECT oid::regclass FROM pg_class WHERE relnamespace = 'converge'::regnamespace AND relkind = 'v'}))
+for my $view (split /\n/, $x->sql(q{SELECT oid::regclass FROM pg_class WHERE relnamespace::regnamespace::text ~ '^converge' AND relkind = 'v'}))
 {
 	my ($status, undef, $error) = $x->try("SELECT * FROM $view");
 	is($status, 0, "$view can be read") or diag $error;

@@ -64,7 +64,7 @@ is($london->sql('SELECT count(*), string_agg(how, $$ $$) FILTER (WHERE id % 800 
 is(app($london, "SELECT nextval('pet_seq') = currval('pet_seq'), lastval() % 800"), 't|51', 'currval() and lastval()');
 is(($london->try('SET ROLE guest; INSERT INTO bill DEFAULT VALUES'))[2], '', 'an identity column needs no privilege on its sequence');
 $london->fails_ok("SET ROLE guest; $_", '42501', qr/permission denied|must be superuser/, "$_ does")
-  for "SELECT nextval('bill_id_seq')", "SELECT converge.shared_nextval('bill_id_seq')", "SELECT setval('pet_seq', 5)", 'COPY pet (how) FROM STDIN';
+  for "SELECT nextval('bill_id_seq')", "SELECT converge_internal.shared_nextval('bill_id_seq')", "SELECT setval('pet_seq', 5)", 'COPY pet (how) FROM STDIN';
 $london->fails_ok("SET ROLE shop; COPY pet (how) FROM '${\ PostgreSQL::Test::Utils::tempdir()}/pets'", '42501', qr/pg_read_server_files/, 'as does COPY from a file');
 $london->fails_ok("SELECT setval('pet_seq', 0)", '22003', qr/out of bounds/, 'setval() checks its value');
 

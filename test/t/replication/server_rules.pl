@@ -57,12 +57,12 @@ sub failures
 	return grep { $_ ne '' } map { ($a->try("$parallel; CREATE TEMP TABLE result AS SELECT x::text FROM ($_) x"))[2] =~ s/^(?=.)/$_: /r } @_;
 }
 
-my $ours = q{'converge'::regnamespace};
+my $ours = q{ANY ('{converge,converge_internal}'::regnamespace[])};
 my @views = split /\n/, $a->sql("SELECT 'TABLE ' || oid::regclass FROM pg_class WHERE relnamespace = $ours AND relkind = 'v'");
 cmp_ok(scalar @views, '>', 50, 'there are views');
 is_deeply([ failures(@views) ], [], 'all views can be read in a parallel query');
 
-my @calls = split /\n/, $a->sql("SELECT format('SELECT converge.%I()', proname) FROM pg_proc
+my @calls = split /\n/, $a->sql("SELECT format('SELECT %s.%I()', pronamespace::regnamespace, proname) FROM pg_proc
 	WHERE pronamespace = $ours AND prokind = 'f' AND proparallel <> 'u' AND pronargs = pronargdefaults");
 cmp_ok(scalar @calls, '>', 20, 'there are functions');
 is_deeply([ failures(@calls) ], [], 'and so can all functions without arguments that claim it');
@@ -72,7 +72,7 @@ is_deeply(
 	[   failures(
 			map { "SELECT $_" } "converge.all_run('0.5.0')", "converge.nodes_with('$token')", "converge.staleness_probability('1 s')",
 			"converge.sync_verdict('10 ms')", "converge.owner_search_path('payment')", "converge.table_risks('payment')",
-			'converge.defined_otherwise(converge.definitions())', "converge.qualified('payment')", "'payment'::converge.relation",
+			'converge_internal.defined_otherwise(converge_internal.definitions())', "converge_internal.qualified('payment')", "'payment'::converge.relation",
 			'1::converge.pncounter OPERATOR(converge.+) 1', "'{a}'::converge.orset + 'b'::text", 'true::converge.ewflag',
 			q{'{"a": 1}'::jsonb::converge.ormap}, q{'1'::jsonb::converge.mvreg}, "'text'::text::converge.document")
 	],

@@ -57,7 +57,7 @@ ok($rome->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'london'"
 is($london->sql("SELECT count(*) FROM converge.stat_peers WHERE name = 'rome'"), '0', 'without connecting to them');
 
 # --- functions ---------------------------------------------------------------------------------
-my $ours = "FROM pg_proc p WHERE pronamespace = 'converge'::regnamespace";
+my $ours = "FROM pg_proc p WHERE pronamespace = ANY ('{converge,converge_internal}'::regnamespace[])";
 is($paris->sql("SELECT proname, pronargs, 'search_path=pg_catalog, pg_temp' = ANY (proconfig) $ours AND prosecdef ORDER BY 1"),
 	"scarce_sequences|0|t\ntables_filled_twice|0|t\nundumped_differences|0|t", 'three functions run with the rights of their owner');
 my @calls = split /\n/, $paris->sql(<<"SQL");

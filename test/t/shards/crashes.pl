@@ -26,7 +26,7 @@ sub whole_ok
 	my $rows = $london->sql('SELECT count(*) FROM account') + $denver->sql('SELECT count(*) FROM account');
 	$denver->sql($pay);
 	$total++;
-	return is("$rows " . $london->sql('SELECT count(*), sum(balance), sum(visits), step FROM router.account, converge.current_shard_map() GROUP BY step'),
+	return is("$rows " . $london->sql('SELECT count(*), sum(balance), sum(visits), step FROM router.account, converge_internal.current_shard_map() GROUP BY step'),
 		"300 300|$total|$total|idle", $what);
 }
 
@@ -63,7 +63,7 @@ for my $case (
 	{
 		# its sessions must not go on for it
 		$side->{$where}->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge shards'", '0');
-		is($side->{$where}->sql("SELECT level FROM converge.current_findings WHERE code = 'move_unfinished'"),
+		is($side->{$where}->sql("SELECT level FROM converge_internal.current_findings WHERE code = 'move_unfinished'"),
 			$step eq 'moved' ? 'fail' : 'warn', 'check() reports the move');
 	}
 	$victim eq $where ? forget($stop) : $stop->quit;

@@ -92,7 +92,7 @@ my $output = during_move($boston, 'east', sub {
 		is($london->sql($total), $before, 'but the router shows them once');
 		$paris->fails_ok('DELETE FROM account WHERE id = 1', '40001', qr/belongs to shard "west"/, 'the copies cannot be written');
 		$london->fails_ok('TRUNCATE merged', '55006', qr/being moved/, 'nor truncated');
-		is($paris->sql("SELECT level FROM converge.current_findings WHERE code = 'move_unfinished'"), 'ok', 'check() shows the move');
+		is($paris->sql("SELECT level FROM converge_internal.current_findings WHERE code = 'move_unfinished'"), 'ok', 'check() shows the move');
 		$paris->fails_ok("SET converge.consistency_timeout = 1; " . move(2, 'west'), '55006', qr/another session/, 'there is one at a time');
 		$denver->sql('INSERT INTO entry (account_id, amount) VALUES (1, 0)');
 	});
@@ -106,13 +106,13 @@ Shards::wait_stopped($paris);
 $writer->query_safe('BEGIN; INSERT INTO entry (account_id, amount) VALUES (1, 1000)');
 my $resumes = Shards::stop_at($paris, 'copying');
 $stop->quit;
-$paris->wait_for("SELECT step FROM converge.current_shard_map()", 'paused');
+$paris->wait_for("SELECT step FROM converge_internal.current_shard_map()", 'paused');
 Shards::wait_stopped($paris);
 $paris->fails_ok('UPDATE account SET balance = 0 WHERE id = 1', '40001', qr/is being moved/, 'the pause refuses new writers');
 $paris->runs_ok('UPDATE router.account SET balance = balance WHERE id = 2', 'but not those of other buckets');
 $writer->query_safe('INSERT INTO entry (account_id, amount) VALUES (1, 2000)');
 $resumes->quit;
-$paris->wait_for("SELECT step FROM converge.current_shard_map()", 'copying');
+$paris->wait_for("SELECT step FROM converge_internal.current_shard_map()", 'copying');
 $paris->runs_ok('INSERT INTO entry (account_id, amount) VALUES (1, 4000)', 'a long transaction ends the pause');
 $writer->query_safe('COMMIT');
 $mover->();
@@ -157,7 +157,7 @@ sub refused_ok
 	my ($sqlstate, $message, $what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	$paris->fails_ok(move(4, 'west'), $sqlstate, $message, $what);
-	return is($boston->sql('SELECT step, converge.shard_of(4), (SELECT count(*) FROM account WHERE id = 4) FROM converge.current_shard_map()'),
+	return is($boston->sql('SELECT step, converge.shard_of(4), (SELECT count(*) FROM account WHERE id = 4) FROM converge_internal.current_shard_map()'),
 		'idle|east|0', 'and nothing is left of the move');
 }
 

@@ -115,7 +115,7 @@ for my $i (0 .. $#types)
 		twice int GENERATED ALWAYS AS (id * 2) STORED); GRANT SELECT ON "Odd"."T%$i" TO reader});
 	$london->sql(qq{SELECT converge.shard_table('"Odd"."T%$i"', 'K''')});
 }
-is($paris->sql("SELECT code FROM converge.current_findings WHERE code ~ '^router'"), 'router_missing', 'check() misses the routers of new tables');
+is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), 'router_missing', 'check() misses the routers of new tables');
 $_->sql('SELECT converge.create_router()') for $shards->nodes;
 for my $i (0 .. $#types)
 {
@@ -149,7 +149,7 @@ unlike($refusal . join('', map { slurp_file($_->server->logfile) } $shards->node
 # --- migrations --------------------------------------------------------------------------------------
 $shards->migrate('ALTER TABLE customer ADD city text DEFAULT \'Rome\'; DROP TABLE "Odd"."T%0"');
 $shards->migrate('DROP TABLE nullable');
-is($paris->sql("SELECT code FROM converge.current_findings WHERE code ~ '^router'"), 'router_outdated', 'check() sees a new column');
+is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), 'router_outdated', 'check() sees a new column');
 $_->sql('SELECT converge.create_router()') for $shards->nodes;
 is($app->sql("INSERT INTO router.customer (name) VALUES ('Bob') RETURNING city"), 'Rome', 'the router follows');
 $paris->sql("SELECT converge.unshard_table('purchase')");
@@ -158,7 +158,7 @@ $paris->sql("SELECT converge.shard_table('purchase', 'customer_id')");
 $_->sql('SELECT converge.create_router()') for $shards->nodes;
 is($app->sql("SELECT count(*) FROM router.purchase WHERE customer_id = $west"), 1, 'a shard key can get another type');
 $london->sql('ALTER TABLE purchase DISABLE TRIGGER USER');
-$london->sql($london->sql("SELECT command FROM converge.current_findings WHERE code = 'shard_unguarded'"));
+$london->sql($london->sql("SELECT command FROM converge_internal.current_findings WHERE code = 'shard_unguarded'"));
 $london->as_owner->fails_ok($insert, '40001', qr/belongs to shard/, 'check() has the command for a disabled guard');
 
 # --- a node joins ------------------------------------------------------------------------------------
@@ -170,7 +170,7 @@ $denver->sql('CREATE ROLE reader; CREATE EXTENSION pg_converge');
 my ($own, $member) = map { $_->conninfo . ' user=replicator' } $denver, $boston;
 like(($denver->try("SELECT converge.join_group('denver', '$own', '$member', ddl => true)"))[2],
 	qr/ALTER USER MAPPING FOR $owner SERVER converge_east OPTIONS \(ADD "?user"? '...', ADD password '...'\)/, 'a new node is told of the passwords');
-is($denver->sql("SELECT string_agg(code, ' ' ORDER BY code) FROM converge.current_findings WHERE code ~ '^(router|shard)'"),
+is($denver->sql("SELECT string_agg(code, ' ' ORDER BY code) FROM converge_internal.current_findings WHERE code ~ '^(router|shard)'"),
 	'router_password_missing router_password_missing shard_hosts_incomplete', 'also by check()');
 $denver->sql($_ =~ s/'\.\.\.'/'$password'/r) for $denver->sql('SELECT what_to_do FROM converge.findings') =~ /filled in, run (.*)/g;
 is($denver->as_owner->sql('SELECT count(*) FROM router.purchase'), 200, 'and then has a router');

@@ -231,7 +231,7 @@ for my $node ($g->nodes)
 		is($a->sql("SELECT converge.all_run('$version')"), 'f', 'new formats wait for the other node');
 		if (!$by_hand)
 		{
-			my $differing = q{SELECT 'differing: ' || count(*) FROM converge.peer_facts f, converge.defined_otherwise(f.about -> 'definitions')};
+			my $differing = q{SELECT 'differing: ' || count(*) FROM converge.peer_facts f, converge_internal.defined_otherwise(f.about -> 'definitions')};
 			ok($_->wait_for("SELECT FROM converge.check() LIMIT 1; $differing", qr/^differing: 0$/m), 'the definitions are equal, says ' . $_->name)
 			  for $release eq '0.5.0' ? $g->nodes : ();
 			visit_ok('c', $b, "a new node joins through one of $release");

@@ -120,4 +120,25 @@ is($server->safe_psql('used', q{SELECT pg_get_function_arguments(p.oid) LIKE '%s
 	FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace AND p.proname = 'replicate'}), 't|f|t|t',
 	'functions with further arguments are those that users call, with the rights that were given');
 
+# --- the schema converge_internal --------------------------------------------------------------
+is($server->safe_psql('new', q{SELECT string_agg(name, ' ') FROM (
+		SELECT proname, obj_description(oid, 'pg_proc') FROM pg_proc WHERE pronamespace = 'converge'::regnamespace
+		UNION ALL SELECT relname, obj_description(oid, 'pg_class') FROM pg_class
+		WHERE relnamespace = 'converge'::regnamespace AND relkind = 'v') o (name, comment)
+	WHERE comment ~ '^internal'}), 'has_objects', 'of the internal views and functions, converge has only the one that peers call');
+
+$server->safe_psql('released', q{GRANT CREATE ON DATABASE released TO guest; SET ROLE guest;
+	CREATE SCHEMA converge_internal;
+	CREATE VIEW converge_internal.publishable AS SELECT true AS has_identity, 1 / (random() * 0)::int || '' AS name, '' AS columns});
+like(($server->psql('released', "SELECT converge.publish('p')"))[2], qr/there is no table to publish/,
+	'before the update, the library finds its view, and ignores one in a user\'s schema of that name');
+like(($server->psql('released', 'ALTER EXTENSION pg_converge UPDATE'))[2], qr/schema "converge_internal" already exists/,
+	'the update does not adopt that schema');
+$server->safe_psql('released', $_) for 'DROP SCHEMA converge_internal CASCADE',
+	'REVOKE SELECT ON converge.readable_states FROM PUBLIC', 'ALTER EXTENSION pg_converge UPDATE';
+is($server->safe_psql('released', "SELECT has_table_privilege('guest', 'converge_internal.readable_states', 'SELECT')"), 'f',
+	'a view that has moved keeps its privileges');
+$server->safe_psql('new', 'DROP EXTENSION pg_converge');
+is($server->safe_psql('new', "SELECT to_regnamespace('converge_internal') IS NULL"), 't', 'the schema goes with the extension');
+
 done_testing();

@@ -267,7 +267,7 @@ CREATE TABLE book (id int PRIMARY KEY, shelf code REFERENCES shelf);
 SQL
 $g->replicate('shelf', 'book');
 $a->sql("INSERT INTO shelf VALUES (1); INSERT INTO book VALUES (1, '1'); SET converge.always_capture = off; SET session_replication_role = replica; DELETE FROM shelf");
-my $tables = 'SELECT * FROM converge.tables_with_orphans()';
+my $tables = 'SELECT * FROM converge_internal.tables_with_orphans()';
 is($a->sql("SET ROLE somebody; $tables"), 'book|book_shelf_fkey|shelf', 'it runs as the owner');
 $a->sql('ALTER TABLE shelf OWNER TO somebody');
 is($a->sql($tables), '', 'who may not read the parents is not asked');
@@ -283,13 +283,13 @@ DO $$ BEGIN FOR i IN 1 .. 10 LOOP UPDATE "Hot one" SET n = i; UPDATE calm SET n 
 DELETE FROM "Hot one";
 SQL
 $a->wait_for("SELECT n_tup_upd FROM pg_stat_all_tables WHERE relname = 'hot_part'", 100000);
-my $pays = "SELECT relid::regclass FROM converge.current_advice WHERE code = 'state_column_pays'";
+my $pays = "SELECT relid::regclass FROM converge_internal.current_advice WHERE code = 'state_column_pays'";
 is($a->sql($pays), '', 'a local table has no row states to move');
 $a->sql(q{SELECT converge.replicate(t, state => 'outside') FROM unnest(ARRAY['"Hot one"', 'calm']::regclass[]) t});
 is($a->sql($pays), '"Hot one"', 'the table that is updated all the time is named');
 like($a->sql(q{SELECT finding, suggestion FROM converge.advise('"Hot one"') WHERE finding ~ 'faster'}),
 	qr/100000 updates.*move_state.*SELECT \*/, 'with the evidence, and what the application would notice');
-$a->sql($a->sql("SELECT command FROM converge.current_advice WHERE code = 'state_column_pays'"));
+$a->sql($a->sql("SELECT command FROM converge_internal.current_advice WHERE code = 'state_column_pays'"));
 is($a->sql($pays), '', 'and no longer once the advice is followed');
 
 # --- a server without the extension ------------------------------------------------------------------------------------

@@ -128,7 +128,7 @@ $a->sql($all_changes);
 $a->sql('GRANT SELECT ON child TO somebody, clerk; GRANT ALL ON kept_local, kept_local_id_seq TO clerk; CREATE VIEW only_here AS SELECT 1');
 $b->sql('GRANT SELECT ON child TO clerk, somebody, admin; ALTER SEQUENCE ticket OWNER TO admin; GRANT SELECT ON names TO PUBLIC; REVOKE SELECT ON names FROM PUBLIC');
 well_ok('both have the same owners and privileges');
-is($a->sql(q{SELECT d.* FROM converge.peer_facts f, converge.defined_otherwise(f.about -> 'definitions') d}), '',
+is($a->sql(q{SELECT d.* FROM converge.peer_facts f, converge_internal.defined_otherwise(f.about -> 'definitions') d}), '',
 	'the order of grants, the names of superusers and local objects do not count');
 $g->all(q{SELECT converge.replicate_schema('public', '{kept_local}', future => false); DROP TABLE kept_local});
 

@@ -17,15 +17,15 @@ SELECT 2 AS severity, i.relid, i.names AS column_name,
                     AND t.typname IN ('text', 'varchar', 'int2', 'int4', 'int8', 'uuid', 'date'))
         THEN format('SELECT converge.unique_everywhere(%L);', i.indexrelid::regclass)
         ELSE i.only_at END AS command
-FROM converge.local_constraints i
+FROM converge_internal.local_constraints i
 WHERE i.indisunique
     -- no two nodes generate the same value; a uuid among other columns may refer to something
-    AND NOT EXISTS (SELECT FROM converge.judged_columns c
+    AND NOT EXISTS (SELECT FROM converge_internal.judged_columns c
         WHERE c.relid = i.relid AND c.attnum = ANY (i.attnums[0:i.indnkeyatts - 1])
             AND (c.typname = 'uuid' AND i.indnkeyatts = 1
                 OR c.value_default ~ 'next_id\(|uuid\w*\('
                 OR (c.relid, c.attnum) IN (
-                    SELECT s.relid, s.attnum FROM converge.drawn_sequences s)))
+                    SELECT s.relid, s.attnum FROM converge_internal.drawn_sequences s)))
     -- two rows that link the same things say the same, so one of them is enough
     AND NOT (i.is_plain AND i.attnums <@ ARRAY(SELECT unnest(k.conkey) FROM pg_constraint k
         WHERE k.conrelid = i.relid AND k.contype = 'f'));
@@ -37,7 +37,7 @@ SELECT 2 AS severity, i.relid, i.names AS column_name,
     'To prevent this, restrict writes to one node with a converge.only_at() trigger on every node.'
         AS hint,
     i.only_at AS command
-FROM converge.local_constraints i
+FROM converge_internal.local_constraints i
 WHERE NOT i.indisunique;
 
 -- code: foreign_key
@@ -49,7 +49,7 @@ SELECT 3 AS severity, j.relid,
     'converge.orphans() lists such rows. To prevent them, see "Rows without a parent" in '
         || 'docs/operations/conflicts.md.' AS hint,
     NULL AS command
-FROM converge.judged_tables j
+FROM converge_internal.judged_tables j
     JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0
     LEFT JOIN converge.tables parent ON parent."table" = k.confrelid
 WHERE parent.on_delete IS DISTINCT FROM 'update_wins';
@@ -61,14 +61,14 @@ SELECT 2 AS severity, j.relid, NULL AS column_name,
     'Row locks are local to a node. Run the workers only on the node that holds a '
         || 'converge.lease(): see docs/applications/queues.md.' AS hint,
     NULL AS command
-FROM converge.judged_tables j
+FROM converge_internal.judged_tables j
 WHERE (SELECT bool_or(a.attname
             ~* '^(lock(ed)?_?(by|at|until|token|id)|(attempted|picked|claimed)_by|reserved_at)$')
             AND bool_or(a.attname
                 ~* '^((run|scheduled)_at|(max_)?attempts|priority|queue(_name)?|retry_?count)$')
         FROM pg_attribute a WHERE a.attrelid = j.relid)
     OR lower(j.relname) IN (SELECT lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"'))
-        FROM converge.seen_code s, regexp_matches(s.code,
+        FROM converge_internal.seen_code s, regexp_matches(s.code,
             '\mfrom\s+(?:only\s+)?((?:"[^"]+"|[\w.$])+)[^;]*\mskip\s+locked', 'gi') m);
 
 -- code: advisory_locks
@@ -77,5 +77,5 @@ SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     NULL AS detail,
     'For a lock across all nodes, use converge.lease(): see docs/applications/queues.md.' AS hint,
     NULL AS command
-WHERE EXISTS (SELECT FROM converge.seen_code s
+WHERE EXISTS (SELECT FROM converge_internal.seen_code s
     WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M');

@@ -6,13 +6,14 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     string_agg(DISTINCT n."table"::text, ', ') AS detail,
     'If it does, keep that table local and give each node its own range.' AS hint,
     NULL AS command
-FROM converge.judged_columns c
-    JOIN converge.judged_tables j ON j.relid = c.relid
+FROM converge_internal.judged_columns c
+    JOIN converge_internal.judged_tables j ON j.relid = c.relid
     JOIN pg_index i ON i.indexrelid = j.key AND i.indnkeyatts = 1
-    JOIN converge.number_tables n ON n.relnamespace = j.relnamespace AND n.relid <> c.relid
+    JOIN converge_internal.number_tables n ON n.relnamespace = j.relnamespace AND n.relid <> c.relid
 WHERE c.in_key AND NOT c.tied AND c.value_default IS NULL AND c.typname IN ('int4', 'int8')
     AND (n.replicated OR NOT j.replicated)
-    AND (c.relid, c.attnum) NOT IN (SELECT s.relid, s.attnum FROM converge.drawn_sequences s)
+    AND (c.relid, c.attnum) NOT IN (SELECT s.relid, s.attnum
+        FROM converge_internal.drawn_sequences s)
 GROUP BY c.relid, c.name;
 
 -- Which share is free is for check() to say, since it asks the peers.  This and the next two rules
@@ -27,9 +28,9 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
             || 'share; for nodes that were set up manually, converge.check() prints the command.'
         END AS hint,
     NULL AS command
-FROM converge.judged_columns c
+FROM converge_internal.judged_columns c
 WHERE (c.relid, c.attnum) IN (
-    SELECT s.relid, s.attnum FROM converge.drawn_sequences s WHERE abs(s.increment) = 1)
+    SELECT s.relid, s.attnum FROM converge_internal.drawn_sequences s WHERE abs(s.increment) = 1)
     AND current_setting('converge.node_name', true) <> '';
 
 -- code: sequence_in_blocks
@@ -38,8 +39,8 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     format('%s increments by %s', s.sequence::regclass, s.increment) AS detail,
     'The blocks are divided among the nodes once they have id shares.' AS hint,
     NULL AS command
-FROM converge.judged_columns c
-    JOIN converge.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
+FROM converge_internal.judged_columns c
+    JOIN converge_internal.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
 WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM converge.own_numbers)
     AND current_setting('converge.node_name', true) <> '';
 
@@ -49,8 +50,10 @@ SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     s.sequence::regclass AS detail,
     'It is divided once the node has an id share, and a table of its schema is replicated.' AS hint,
     NULL AS command
-FROM converge.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence AND NOT q.seqcycle
-WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.judged_tables j)
+FROM converge_internal.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence
+    AND NOT q.seqcycle
+WHERE abs(s.increment) = 1
+    AND s.schema IN (SELECT j.relnamespace FROM converge_internal.judged_tables j)
     AND current_setting('converge.node_name', true) <> '';
 
 -- The widest of the other indexes is our guess at the natural key.
@@ -58,14 +61,14 @@ WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.
 SELECT 2 AS severity, j.relid, NULL AS column_name,
     'rows are deleted and inserted under new ids, so a row that two nodes replace is duplicated'
         AS finding,
-    (SELECT format('natural key may be (%s)', i.quoted) FROM converge.judged_indexes i
+    (SELECT format('natural key may be (%s)', i.quoted) FROM converge_internal.judged_indexes i
         WHERE i.relid = j.relid AND NOT i.indisunique AND i.is_plain
         ORDER BY i.indnkeyatts DESC, i.indexrelid LIMIT 1) AS detail,
     'If the rows have a natural key, create a unique index on it on every node.' AS hint,
     NULL AS command
-FROM converge.judged_tables j JOIN pg_stat_all_tables t ON t.relid = j.relid
+FROM converge_internal.judged_tables j JOIN pg_stat_all_tables t ON t.relid = j.relid
 WHERE t.n_tup_del > 1 AND t.n_tup_del * 5 >= t.n_tup_ins
-    AND j.key IN (SELECT i.indexrelid FROM converge.drawn_sequences s
+    AND j.key IN (SELECT i.indexrelid FROM converge_internal.drawn_sequences s
         JOIN pg_index i ON i.indrelid = s.relid AND i.indkey[0] = s.attnum)
     AND NOT EXISTS (SELECT FROM pg_index i
         WHERE i.indrelid = j.relid AND i.indisunique AND i.indexrelid <> j.key);

@@ -8,7 +8,7 @@ SELECT 0 AS severity, j.relid, NULL AS column_name,
     format('ALTER TABLE %s DROP CONSTRAINT %2$I, ADD CONSTRAINT %2$I %3$s;', j."table", k.conname,
         regexp_replace(pg_get_constraintdef(k.oid), ' DEFERRABLE( INITIALLY DEFERRED)?$', ''))
         AS command
-FROM converge.judged_tables j JOIN pg_constraint k ON k.conrelid = j.relid
+FROM converge_internal.judged_tables j JOIN pg_constraint k ON k.conrelid = j.relid
 WHERE k.contype = 'p' AND k.condeferrable AND NOT j.replicated;
 
 -- code: table_refused
@@ -18,7 +18,7 @@ SELECT 0 AS severity, r.relid, NULL AS column_name,
     translate(concat_ws(' ', NULLIF(r.hint, ''), 'Change the table, or keep it local.'),
         E'\r\n', '  ') AS hint,
     NULL AS command
-FROM converge.refused_tables r
+FROM converge_internal.refused_tables r
 WHERE NOT EXISTS (SELECT FROM pg_constraint k
     WHERE k.conrelid = r.relid AND k.contype = 'p' AND k.condeferrable);
 
@@ -34,7 +34,7 @@ SELECT 1 AS severity, j.relid, NULL AS column_name,
             j."table", (SELECT n FROM unnest('{id,row_id,row_key,row_uuid}'::name[]) n
                 WHERE n NOT IN (SELECT a.attname FROM pg_attribute a WHERE a.attrelid = j.relid)
                 UNION ALL SELECT 'converge_row_id' LIMIT 1)) END AS command
-FROM converge.judged_tables j
+FROM converge_internal.judged_tables j
 WHERE j.key IS NULL
     AND NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary);
 
@@ -45,7 +45,7 @@ SELECT 2 AS severity, j.relid, NULL AS column_name,
     'Replicate each child too, or queries on the parent return different rows on each node.'
         AS hint,
     NULL AS command
-FROM converge.judged_tables j JOIN pg_inherits i ON i.inhparent = j.relid
+FROM converge_internal.judged_tables j JOIN pg_inherits i ON i.inhparent = j.relid
 WHERE j.relkind = 'r' AND j.is_meant
     AND NOT EXISTS (SELECT FROM converge.tables c WHERE c."table" = i.inhrelid)
 GROUP BY j.relid;
@@ -66,7 +66,8 @@ SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'Keep their contents in columns of type bytea.' AS hint,
     NULL AS command
 WHERE EXISTS (SELECT FROM pg_largeobject_metadata)
-    AND NOT EXISTS (SELECT FROM converge.judged_columns c WHERE c.base_type = 'oid'::regtype);
+    AND NOT EXISTS (SELECT FROM converge_internal.judged_columns c
+        WHERE c.base_type = 'oid'::regtype);
 
 -- code: statements_unknown
 SELECT 4 AS severity, NULL::oid AS relid, NULL AS column_name,
@@ -75,4 +76,4 @@ SELECT 4 AS severity, NULL::oid AS relid, NULL AS column_name,
     NULL AS detail,
     'Install the extension pg_stat_statements, and run this again after a day.' AS hint,
     NULL AS command
-WHERE NOT EXISTS (SELECT FROM converge.seen_statements);
+WHERE NOT EXISTS (SELECT FROM converge_internal.seen_statements);

@@ -28,7 +28,7 @@ SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
                     OR c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[])))))
         AS hint,
     format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
-FROM converge.column_meanings c JOIN (VALUES
+FROM converge_internal.column_meanings c JOIN (VALUES
     ('counter', 'column looks like a counter, and one of two concurrent changes is lost'),
     ('max', 'column looks like a maximum, and a larger value is lost to a later write'),
     ('min', 'column looks like a minimum, and a smaller value is lost to a later write'),
@@ -50,7 +50,7 @@ SELECT c.severity, c.relid, c.name AS column_name,
                     THEN format('ALTER COLUMN %s DROP DEFAULT, ', c.quoted) END, c.quoted)
             || E'\nIf only one node counts it down, leave it as it is.' END) AS hint,
     format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
-FROM converge.column_meanings c
+FROM converge_internal.column_meanings c
 WHERE c.meaning = 'bounded';
 
 -- code: list_column
@@ -59,5 +59,5 @@ SELECT c.severity, c.relid, c.name AS column_name,
     c.detail,
     'Store the elements in a separate table, with one row for each.' AS hint,
     NULL AS command
-FROM converge.column_meanings c
+FROM converge_internal.column_meanings c
 WHERE c.meaning = 'list';

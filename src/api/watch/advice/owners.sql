@@ -14,7 +14,7 @@ SELECT 0 AS severity, NULL::oid AS relid, NULL AS column_name,
         || 'superusers, with converge.accept_superuser_ddl.' AS hint,
     NULL AS command
 FROM (SELECT array_agg(j."table"::text ORDER BY j."table"::text) AS names
-        FROM converge.judged_tables j
+        FROM converge_internal.judged_tables j
             JOIN pg_class c ON c.oid = j.relid
             JOIN pg_roles r ON r.oid = c.relowner
         WHERE r.rolsuper AND j.is_meant) t

@@ -11,7 +11,7 @@ SELECT 4 AS severity, j.relid, NULL AS column_name,
         || 'INSERT once another column is added, and has to make its schema tools ignore it. '
         || 'See docs/operations/row_states.md.' AS hint,
     format('SELECT converge.move_state(%L, ''column'');', j."table") AS command
-FROM converge.judged_tables j,
+FROM converge_internal.judged_tables j,
     LATERAL (SELECT sum(pg_stat_get_tuples_updated(t.relid)) AS updates,
             sum(pg_stat_get_tuples_inserted(t.relid)) AS inserts,
             sum(pg_stat_get_live_tuples(t.relid)) AS live

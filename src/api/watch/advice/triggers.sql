@@ -6,7 +6,7 @@ SELECT 2 AS severity, t.relid, NULL AS column_name,
     t.name AS detail,
     'If it must, make it a row-level trigger.' AS hint,
     NULL AS command
-FROM converge.judged_triggers t
+FROM converge_internal.judged_triggers t
 WHERE t.is_replica AND NOT t.is_for_rows;
 
 -- code: writing_trigger
@@ -16,11 +16,11 @@ SELECT 2 AS severity, t.relid, NULL AS column_name,
     t.name AS detail,
     'Let it fire for local changes only, on every node. What it writes is replicated.' AS hint,
     format('ALTER TABLE %s ENABLE TRIGGER %I;', t."table", t.name) AS command
-FROM converge.judged_triggers t
+FROM converge_internal.judged_triggers t
 WHERE t.is_replica AND t.is_for_rows AND EXISTS (
     SELECT FROM regexp_matches(t.code, '\m(?:insert\s+into|update|delete\s+from|merge\s+into)\s+'
             || '(?:only\s+)?((?:"[^"]+"|[\w.$])+)', 'gi') m
-        JOIN converge.judged_tables target
+        JOIN converge_internal.judged_tables target
             ON lower(target.relname) = lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"'))
     WHERE target.is_meant);
 
@@ -30,6 +30,6 @@ SELECT 2 AS severity, t.relid, NULL AS column_name,
     t.name AS detail,
     'Let it fire for replicated changes too, on every node.' AS hint,
     format('ALTER TABLE %s ENABLE ALWAYS TRIGGER %I;', t."table", t.name) AS command
-FROM converge.judged_triggers t
+FROM converge_internal.judged_triggers t
 WHERE t.is_local AND t.is_for_rows AND t.code ~* '\mpg_notify\M|\mnotify\s'
     AND t.code !~* '\m(insert\s+into|update|delete\s+from|merge\s+into|execute)\s';

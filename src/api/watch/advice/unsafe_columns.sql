@@ -15,7 +15,7 @@ SELECT 0 AS severity, n.relid, n.name AS column_name,
             || E'SELECT converge.unreplicate(%L);\nIf it does not, leave the table as it is.',
             n."table") END) AS hint,
     format('SELECT * FROM %s LIMIT 10;', n."table") AS command
-FROM converge.number_tables n
+FROM converge_internal.number_tables n
 WHERE n.is_meant;
 
 -- code: id_from_local_state
@@ -34,13 +34,13 @@ SELECT 0 AS severity, c.relid, c.name AS column_name,
             || E'\nIf the numbers must have no gaps, write this table on one node only.' END)
         AS hint,
     format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
-FROM converge.judged_columns c
-WHERE EXISTS (SELECT FROM converge.value_code v
+FROM converge_internal.judged_columns c
+WHERE EXISTS (SELECT FROM converge_internal.value_code v
         WHERE v.relid = c.relid AND v.attnum = c.attnum
             AND v.code ~* '\m(txid_current|pg_current_xact_id)\M')
     OR (lower(c.relname), lower(c.name)) IN (
         SELECT lower(btrim(substring(m[2], '("[^"]+"|[\w$]+)$'), '"')), lower(m[1])
-        FROM converge.seen_code s, regexp_matches(s.code,
+        FROM converge_internal.seen_code s, regexp_matches(s.code,
             '\mmax\s*\(\s*(?:[\w"]+\.)*"?(\w+)"?\s*\)[\s,)$\w]*\+\s*[$\w]+\s*\)?\s*'
                 || '(?:as\s+\w+\s*|into\s+[\w."]+\s*)?from\s+((?:"[^"]+"|[\w.$])+)', 'gi') m);
 
@@ -62,5 +62,5 @@ SELECT 0 AS severity, c.relid, c.name AS column_name,
     format('SELECT c.%1$s, m.oid IS NOT NULL AS is_large_object FROM %2$s c '
         || 'LEFT JOIN pg_largeobject_metadata m ON m.oid = c.%1$s LIMIT 10;', c.quoted, c."table")
         AS command
-FROM converge.judged_columns c
+FROM converge_internal.judged_columns c
 WHERE c.base_type = 'oid'::regtype OR c.typname = 'lo';

@@ -11,7 +11,7 @@ SELECT 'fail' AS level,
         || format('DELETE FROM converge.command_results WHERE id = %L;', r.id) AS hint,
     format('SELECT converge.run_ddl(%L);', r.id) AS command
 FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
-    LEFT JOIN converge.quotable_commands q ON q.id = c.id
+    LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id
 WHERE r.error NOT LIKE 'migration "%" conflicts with %';
 
 -- code: migration_conflict
@@ -21,7 +21,7 @@ SELECT 'fail' AS level,
     'Run this on each node that reports the conflict. A DROP then wins, and otherwise the later '
         || 'command; values that are dropped are kept in converge.conflicts.' AS hint,
     format('SELECT converge.settle_migration(%L);', split_part(e.error, '"', 2)) AS command
-FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge.quotable_commands q WHERE q.id = r.id)
+FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge_internal.quotable_commands q WHERE q.id = r.id)
             THEN r.error ELSE split_part(r.error, ': Node "', 1) END AS error
         FROM converge.command_results r WHERE r.error IS NOT NULL
     UNION SELECT error FROM converge.stuck_entries
@@ -39,7 +39,7 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
         || 'Later commands about its table wait for it.' AS hint,
     NULL AS command
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
-    LEFT JOIN converge.quotable_commands q ON q.id = c.id;
+    LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id;
 
 -- code: migration_rows_twice
 SELECT 'warn' AS level,
@@ -47,7 +47,8 @@ SELECT 'warn' AS level,
     format('node "%s" has run the same migration, and its rows may double those of this node%s',
         split_part(l.origin, '~', 1),
         CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
-            THEN ': ' || converge.some_of(array_agg(coalesce(l.key, l.remote_row)::text)) END)
+            THEN ': ' || converge_internal.some_of(array_agg(coalesce(l.key,
+                l.remote_row)::text)) END)
         AS finding,
     'See converge.conflicts (conflict_type "inserted_twice"). Delete the surplus rows on one node, '
         || format('then dismiss this with DELETE FROM converge.conflict_log WHERE relid = %s '
@@ -79,7 +80,8 @@ SELECT 'warn' AS level,
     coalesce('table ' || l."table"::text, 'all tables') AS subject,
     format('writers have been stopped for %s s by a migration %sof node "%s"; %s waiting here',
         round(extract(epoch FROM clock_timestamp() - min(l.since))), 'in process ' || l.pid || ' ',
-        l.node_name, converge.counted(max(l.waiting_sessions), 'session is', 'sessions are'))
+        l.node_name, converge_internal.counted(max(l.waiting_sessions), 'session is',
+            'sessions are'))
         AS finding,
     CASE WHEN l.state = 'committed'
         THEN 'It has committed, and they go on when this node has applied it.'

@@ -11,7 +11,8 @@ SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT 
         COALESCE('"' || d.here || '"', 'the default'),
         COALESCE('"' || d.there || '"', 'the default'),
         CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
-        converge.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name))) AS finding,
+        converge_internal.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name)))
+            AS finding,
     CASE WHEN d.kind = 'locale' THEN 'Text can be sorted and converted differently. '
             || 'Replace one node with a database that has the locale of the others.'
         WHEN d.there IS NULL THEN 'Call converge.check() on the peer, or undo it on this node.'
@@ -20,7 +21,8 @@ SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT 
         WHEN d.is_secret THEN format('With the value that the peer has, run %s', d.command)
         ELSE 'This adopts the value of the peer.' END AS hint,
     CASE WHEN d.missing_role IS NULL AND NOT d.is_secret THEN d.command END AS command
-FROM converge.current_facts f, converge.property_differences(f.about -> 'properties') d
+FROM converge_internal.current_facts f,
+    converge_internal.property_differences(f.about -> 'properties') d
 WHERE d.is_compared
 GROUP BY d.kind, d.name, d.subject, d.here, d.there, d.command, d.is_secret, d.missing_role;
 
@@ -32,7 +34,7 @@ SELECT CASE WHEN d.is_secret THEN 'ok' ELSE 'warn' END AS level,
         d.node_name, d.there, d.here) AS finding,
     'They are not replicated. Make the same change on every node.' AS hint,
     NULL AS command
-FROM converge.undumped_differences() d
+FROM converge_internal.undumped_differences() d
 WHERE d.kind = 'table';
 
 -- code: user_mapping_differs
@@ -44,5 +46,5 @@ SELECT 'warn' AS level,
     'Options may be secret, and are not copied. Add what is missing with CREATE or ALTER USER '
         || 'MAPPING.' AS hint,
     NULL AS command
-FROM converge.undumped_differences() d
+FROM converge_internal.undumped_differences() d
 WHERE d.kind = 'user mapping';

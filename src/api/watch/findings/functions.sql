@@ -27,4 +27,4 @@ WHERE NOT EXISTS (SELECT FROM unnest(f.proconfig) s WHERE starts_with(s, 'search
     AND NOT EXISTS (SELECT FROM pg_proc p WHERE p.proname = called.proname
         AND strpos(', ' || converge.owner_search_path(u.relid),
             format(', %s, ', p.pronamespace::regnamespace)) > 0)
-    AND called.pronamespace <> 'converge'::regnamespace;
+    AND called.pronamespace NOT IN ('converge'::regnamespace, 'converge_internal'::regnamespace);

@@ -4,10 +4,10 @@
 SELECT 'warn' AS level,
     'sequences' AS subject,
     format('other nodes can generate the same ids for %s',
-        converge.some_of(array_agg(DISTINCT c.name))) AS finding,
+        converge_internal.some_of(array_agg(DISTINCT c.name))) AS finding,
     'Give each node its own id share with converge.own_sequences().' AS hint,
-    (SELECT f.command FROM converge.free_id_share f) AS command
-FROM converge.sequence_columns c
+    (SELECT f.command FROM converge_internal.free_id_share f) AS command
+FROM converge_internal.sequence_columns c
 WHERE c.is_undivided
 HAVING count(*) > 0;
 
@@ -17,8 +17,9 @@ SELECT 'warn' AS level,
     'peer has no id share, so its sequences can overlap with those of this node' AS finding,
     format('Run converge.check() on node "%s" for the command.', o.node_name) AS hint,
     NULL AS command
-FROM converge.id_shares o, converge.own_numbers s JOIN converge.node n USING (node_name)
-WHERE NOT o.is_local AND o.number IS NULL AND EXISTS (SELECT FROM converge.sequence_columns);
+FROM converge_internal.id_shares o, converge.own_numbers s JOIN converge.node n USING (node_name)
+WHERE NOT o.is_local AND o.number IS NULL
+    AND EXISTS (SELECT FROM converge_internal.sequence_columns);
 
 -- code: id_shares_overlap
 SELECT 'fail' AS level,
@@ -28,8 +29,9 @@ SELECT 'fail' AS level,
     CASE WHEN s.is_valid THEN format('Run converge.check() on node "%s" for the command.',
             o.node_name)
         ELSE 'Give each node its own id share with converge.own_sequences().' END AS hint,
-    (SELECT f.command FROM converge.free_id_share f) AS command
-FROM converge.id_shares s JOIN converge.id_shares o ON o.number = s.number OR o.total <> s.total
+    (SELECT f.command FROM converge_internal.free_id_share f) AS command
+FROM converge_internal.id_shares s JOIN converge_internal.id_shares o ON o.number = s.number
+    OR o.total <> s.total
 WHERE s.is_local AND NOT o.is_local;
 
 -- A node without a range goes by that of a peer: it may have been left out, or restored.
@@ -44,10 +46,10 @@ SELECT 'fail' AS level,
             || '0.6.0 or later.', r.range, s.node_name) END AS hint,
     CASE WHEN s.is_local THEN format('SELECT converge.set_id_share_range(%L);', r.range) END
         AS command
-FROM converge.id_shares s,
+FROM converge_internal.id_shares s,
     (SELECT COALESCE(o.first_share || '-' || o.last_share,
             (SELECT max(f.about #>> '{settings,converge.id_share_range,0}')
-                FROM converge.current_facts f)) AS range
+                FROM converge_internal.current_facts f)) AS range
         FROM converge.id_share_range() o) r,
     regexp_match(r.range, '^([0-9]{1,4})-([0-9]{1,4})$') AS m (bounds)
 WHERE s.number NOT BETWEEN m.bounds[1]::int4 AND m.bounds[2]::int4 OR s.total < m.bounds[2]::int4;
@@ -57,16 +59,17 @@ WHERE s.number NOT BETWEEN m.bounds[1]::int4 AND m.bounds[2]::int4 OR s.total < 
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
     format('%s because sequences of two nodes generated the same id',
-        converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'))
+        converge_internal.counted(count(DISTINCT l.key), 'row was overwritten',
+            'rows were overwritten'))
         AS finding,
     'Give each node its own id share. Then bring back the lost rows with converge.restore(); see '
         || 'converge.losses.' AS hint,
-    (SELECT f.command FROM converge.free_id_share f) AS command
+    (SELECT f.command FROM converge_internal.free_id_share f) AS command
 FROM converge.conflict_log l
 WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remote_row
-    AND l.relid IN (SELECT c.relid FROM converge.sequence_columns c
+    AND l.relid IN (SELECT c.relid FROM converge_internal.sequence_columns c
         WHERE c.in_key AND (c.is_undivided OR (SELECT count(s.number) > 0
-            AND NOT bool_and(s.is_valid) FROM converge.id_shares s)))
+            AND NOT bool_and(s.is_valid) FROM converge_internal.id_shares s)))
 GROUP BY l.relid;
 
 -- Two lives of one id share have inserted the same key, or a new life has drawn one of an import
@@ -75,16 +78,17 @@ GROUP BY l.relid;
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
     format('%s because a restored, promoted or replaced node generated the same id again%s',
-        converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'),
+        converge_internal.counted(count(DISTINCT l.key), 'row was overwritten',
+            'rows were overwritten'),
         CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
-            THEN ': ' || converge.some_of(array_agg(DISTINCT l.key::text)) END) AS finding,
+            THEN ': ' || converge_internal.some_of(array_agg(DISTINCT l.key::text)) END) AS finding,
     'Bring back the lost rows with converge.restore(); see converge.losses. Raise '
         || 'converge.id_margin.' AS hint,
     NULL AS command
 FROM converge.conflict_log l
 WHERE l.conflict_type = 'insert_exists'
-    AND l.relid IN (SELECT c.relid FROM converge.sequence_columns c WHERE c.in_key)
-    AND NOT EXISTS (SELECT FROM converge.lost_rows r
+    AND l.relid IN (SELECT c.relid FROM converge_internal.sequence_columns c WHERE c.in_key)
+    AND NOT EXISTS (SELECT FROM converge_internal.lost_rows r
         WHERE r.relid = l.relid AND r.key = l.key AND r.acknowledged)
     AND EXISTS (SELECT FROM jsonb_object_keys(converge.vclock_to_jsonb(l.local_clock)) here,
             jsonb_object_keys(converge.vclock_to_jsonb(l.remote_clock)) there
@@ -121,7 +125,7 @@ FROM converge.sequence_marks a
 WHERE a.kind IN ('drawn', 'reserved') AND o.low <= o.high
     AND LEAST(a.stamp, b.stamp)
         > 1e6 * extract(epoch FROM now() - interval '7 days' - timestamptz '2000-01-01 00:00+00')
-    AND (SELECT count(*) FROM converge.stat_get_nodes() m WHERE m.node_name
+    AND (SELECT count(*) FROM converge_internal.stat_get_nodes() m WHERE m.node_name
         IN (split_part(a.replica_id, '~', 1), split_part(b.replica_id, '~', 1))) < 2
 GROUP BY s.oid, a.replica_id, b.replica_id;
 
@@ -133,9 +137,9 @@ SELECT 'fail' AS level,
             ELSE format('increment is %s', t.value -> 0) END) AS finding,
     'Run the same ALTER SEQUENCE on every node.' AS hint,
     NULL AS command
-FROM converge.current_facts f
+FROM converge_internal.current_facts f
     CROSS JOIN jsonb_each(f.about -> 'blocks') t
-    JOIN converge.sequence_blocks b ON b.name = t.key AND b.blocks <> t.value;
+    JOIN converge_internal.sequence_blocks b ON b.name = t.key AND b.blocks <> t.value;
 
 -- code: ids_running_out
 SELECT CASE WHEN s.percent >= 95 THEN 'fail' ELSE 'warn' END AS level,
@@ -144,4 +148,4 @@ SELECT CASE WHEN s.percent >= 95 THEN 'fail' ELSE 'warn' END AS level,
     'Widen it and its columns, which rewrites their tables. Without replicated DDL, do so on '
         || 'every node.' AS hint,
     s.command
-FROM converge.scarce_sequences() s;
+FROM converge_internal.scarce_sequences() s;

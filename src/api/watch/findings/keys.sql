@@ -5,7 +5,7 @@ SELECT 'warn' AS level,
     format('table %s', t."table") AS subject,
     'table has a primary key, but is still replicated without a key' AS finding,
     'Run this on one node, when all nodes have the primary key and are in sync.' AS hint,
-    format('SELECT converge.change_key(%L);', converge.qualified(t."table")) AS command
+    format('SELECT converge.change_key(%L);', converge_internal.qualified(t."table")) AS command
 FROM converge.tables t
 WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
     WHERE i.indrelid = t."table" AND i.indisprimary AND i.indimmediate AND i.indisvalid
@@ -20,7 +20,7 @@ SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
         ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,
     NULL AS command
 FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
-    JOIN converge.nodes n ON n.node_name = converge.key_holder(h.relid);
+    JOIN converge.nodes n ON n.node_name = converge_internal.key_holder(h.relid);
 
 -- code: key_change_missed
 SELECT 'fail' AS level,

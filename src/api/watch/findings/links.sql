@@ -36,7 +36,7 @@ SELECT 'warn' AS level,
         AS finding,
     format('On node "%s", call converge.add_peer() for "%s".', f.node_name, n.node_name) AS hint,
     NULL AS command
-FROM converge.current_facts f, converge.node n
+FROM converge_internal.current_facts f, converge.node n
 WHERE NOT (f.about -> 'peers') ? n.node_name;
 
 -- code: clock_skew

@@ -9,13 +9,13 @@ SELECT 'warn' AS level,
             ELSE 'disabled triggers' END, ' and ')) AS finding,
     format('This lists the rows that differ. Call converge.repair(%L, %L, keep) with ''here'' or '
         || '''there'', follow its notices, and repeat it. Decide before the daily comparison, '
-        || 'which brings deleted rows back.', converge.qualified(w.relid), p.name)
+        || 'which brings deleted rows back.', converge_internal.qualified(w.relid), p.name)
         || CASE WHEN current_setting('converge.always_capture', true) = 'on' THEN ''
             ELSE ' To replicate such writes, set converge.always_capture.' END AS hint,
-    format('SELECT * FROM converge.compare(%L, %L);', converge.qualified(w.relid), p.name)
+    format('SELECT * FROM converge.compare(%L, %L);', converge_internal.qualified(w.relid), p.name)
         AS command
 FROM converge.local_writes w
-    JOIN converge.replicated_names r USING (relid),
+    JOIN converge_internal.replicated_names r USING (relid),
     (SELECT s.name FROM converge.stat_get_peers() s
         WHERE s.name NOT IN (SELECT n.node_name FROM converge.roster n WHERE n.witness)
         ORDER BY s.state <> 'streaming', s.name LIMIT 1) p
@@ -25,11 +25,11 @@ GROUP BY w.relid, p.name;
 SELECT 'warn' AS level,
     'setting converge.always_capture' AS subject,
     format('writes with session_replication_role = replica are not replicated for %s',
-        converge.some_of(array_agg(r.name ORDER BY r.name))) AS finding,
+        converge_internal.some_of(array_agg(r.name ORDER BY r.name))) AS finding,
     'The triggers were made by an earlier release. Each call briefly locks out writers.' AS hint,
     string_agg(format('SELECT converge.upgrade_triggers(%L);', r.name), ' ' ORDER BY r.name)
         AS command
-FROM converge.replicated_names r
+FROM converge_internal.replicated_names r
     JOIN pg_trigger t ON t.tgrelid = r.relid AND t.tgname = '!converge_capture'
 WHERE t.tgenabled = 'O' AND current_setting('converge.always_capture', true) = 'on'
 HAVING count(*) > 0;

@@ -5,8 +5,8 @@
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
     format('conflicts have probably lost data: %s', string_agg(concat(
-            converge.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
-            ' (' || converge.some_of(l.columns) || ')'), ', ' ORDER BY l.kind)) AS finding,
+            converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
+            ' (' || converge_internal.some_of(l.columns) || ')'), ', ' ORDER BY l.kind)) AS finding,
     CASE WHEN p.proven ~ '^SELECT converge.restore'
             THEN 'Sequences of two nodes have generated the same keys. This brings back the '
                 || 'replaced rows under new ones.'
@@ -22,7 +22,7 @@ SELECT 'warn' AS level,
             THEN 'SELECT * FROM converge.acknowledge(%L, %s);'
             ELSE 'SELECT kind, key, column_name, lost, kept FROM converge.losses '
                 || 'WHERE "table" = %L::regclass AND NOT acknowledged;' END,
-        converge.qualified(l.relid), max(l.last))) AS command
+        converge_internal.qualified(l.relid), max(l.last))) AS command
 FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lost)) AS rows,
             array_agg(DISTINCT quote_ident(column_name)) FILTER (WHERE column_name IS NOT NULL)
                 AS columns, string_agg(DISTINCT dropped_table, ', ') AS dropped
@@ -39,7 +39,7 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('table_dropped', 'written while the table was dropped')) k (kind, text) USING (kind)
     JOIN (SELECT t.relid, c.proven, c.lines
         FROM (SELECT DISTINCT relid FROM converge.loss_log WHERE NOT acknowledged) t,
-            converge.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
+            converge_internal.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
 WHERE l.dropped IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c)
 GROUP BY l.relid, p.proven, p.lines;
 
@@ -52,8 +52,8 @@ SELECT 'warn' AS level,
             ' The table''s owner can correct it, and choose with converge.set_strategy() whether '
                 || 'concurrent changes add up, or the highest or the later one wins.') AS hint,
     format('SELECT key, lost, kept FROM converge.losses WHERE "table" = %L::regclass '
-        || 'AND column_name = %L AND NOT acknowledged;', converge.qualified(n.relid),
+        || 'AND column_name = %L AND NOT acknowledged;', converge_internal.qualified(n.relid),
         n.column_name) AS command
-FROM (SELECT * FROM converge.raised_numbers WHERE is_open OFFSET 0) n,
-    converge.printed_choices(n.relid, 'number_lost', n.column_name) p
+FROM (SELECT * FROM converge_internal.raised_numbers WHERE is_open OFFSET 0) n,
+    converge_internal.printed_choices(n.relid, 'number_lost', n.column_name) p
 WHERE NOT n.has_strategy OR p.lines IS NOT NULL;

@@ -62,7 +62,7 @@ SELECT 'warn' AS level,
 FROM (SELECT 'setting converge.topology' AS subject, 'the setting' AS user_of_name,
             split_part(place, '=', 1) AS name,
             'The node that was meant may be counted in the wrong datacenter.' AS effect
-        FROM converge.group_settings() s, string_to_table(s.value, ', ') place
+        FROM converge_internal.group_settings() s, string_to_table(s.value, ', ') place
         WHERE s.name = 'converge.topology'
         UNION ALL
         SELECT format('table %s', t.tgrelid::regclass), format('trigger "%s"', t.tgname),
@@ -72,5 +72,5 @@ FROM (SELECT 'setting converge.topology' AS subject, 'the setting' AS user_of_na
         WHERE p.proname = 'only_at' AND p.pronamespace = 'converge'::regnamespace
             AND t.tgparentid = 0 AND t.tgenabled <> 'D') u
 WHERE EXISTS (SELECT FROM converge.nodes n WHERE n.is_local AND n.state = 'active')
-    AND u.name NOT IN (SELECT n.node_name FROM converge.stat_get_nodes() n
+    AND u.name NOT IN (SELECT n.node_name FROM converge_internal.stat_get_nodes() n
         UNION ALL SELECT p.name FROM converge.stat_get_peers() p);

@@ -4,7 +4,7 @@
 SELECT 'fail' AS level,
     'subscribed copies' AS subject,
     format('no subscription on this node writes to %s',
-        converge.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
+        converge_internal.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
     'Run CREATE SUBSCRIPTION on this node, or ALTER SUBSCRIPTION ... REFRESH PUBLICATION for a new '
         || 'table. See "Regions" in docs/applications/regions.md.' AS hint,
     NULL AS command
@@ -26,7 +26,7 @@ GROUP BY c.subscription;
 SELECT 'fail' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription does not apply the changes of %s',
-        converge.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
+        converge_internal.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
     'See the server log for its error, or pg_locks for what it waits for. If its publisher or its '
         || 'slot is lost, load the copies again; see "Regions" in '
         || 'docs/applications/regions.md.' AS hint,
@@ -39,7 +39,7 @@ GROUP BY c.subscription;
 SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription has not yet copied the rows of %s',
-        converge.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
+        converge_internal.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
     'Keep clients away from this node until it has.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
@@ -53,7 +53,7 @@ SELECT 'warn' AS level,
         f.about ->> 'subscription') AS finding,
     format('Run converge.check() on node "%s".', f.node_name) AS hint,
     NULL AS command
-FROM converge.current_facts f
+FROM converge_internal.current_facts f
 WHERE f.about ->> 'subscription' IN ('missing', 'disabled', 'stuck');
 
 -- A publisher does not send again what it has sent to the server that this node has replaced.
@@ -74,7 +74,8 @@ SELECT DISTINCT 'warn' AS level,
     format('table %s', r.root) AS subject,
     'subscribed copy does not refuse all writes' AS finding,
     'A trigger is disabled, or is missing on a new partition.' AS hint,
-    format('SELECT converge.make_subscribed_copy(%L);', converge.qualified(r.root)) AS command
+    format('SELECT converge.make_subscribed_copy(%L);', converge_internal.qualified(r.root))
+        AS command
 FROM converge.subscribed_copies c,
     LATERAL (SELECT COALESCE(pg_partition_root(c."table"), c."table") AS root) r
 WHERE NOT c.refuses_writes;

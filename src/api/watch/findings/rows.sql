@@ -3,7 +3,7 @@
 -- code: rows_quarantined
 SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
-    converge.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
+    converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
     'This shows them. A row returns by itself once it violates no constraint. Whether a duplicate '
         || 'is the same thing as the row in its way is not known. converge.unite() merges the two, '
         || 'converge.restore() brings it back with other values, and converge.discard() removes it.'
@@ -11,18 +11,19 @@ SELECT 'warn' AS level,
             || 'Afterwards, restart applications that keep such rows in memory. Choose:'
             || p.lines, '') AS hint,
     format('SELECT key, "row", reason, detail FROM converge.quarantined_rows '
-        || 'WHERE "table" = %L::regclass;', converge.qualified(q.relid)) AS command
+        || 'WHERE "table" = %L::regclass;', converge_internal.qualified(q.relid)) AS command
 FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
-    converge.printed_choices(q.relid, 'rows_quarantined') p;
+    converge_internal.printed_choices(q.relid, 'rows_quarantined') p;
 
 -- code: rows_differ
 SELECT 'fail' AS level,
     format('table %s', d.relid::regclass) AS subject,
-    format('%s from peer "%s"', converge.counted(count(*), 'row differs', 'rows differ'),
+    format('%s from peer "%s"', converge_internal.counted(count(*), 'row differs', 'rows differ'),
         d.peer) AS finding,
     'If rows remain, converge.compare() shows both versions, '
         || 'and the parameter "keep" chooses one.' AS hint,
-    format('SELECT converge.repair(%L, %L);', converge.qualified(d.relid), d.peer) AS command
+    format('SELECT converge.repair(%L, %L);', converge_internal.qualified(d.relid), d.peer)
+        AS command
 FROM converge.found_differences d
 GROUP BY d.relid, d.peer;
 
@@ -35,15 +36,15 @@ SELECT 'warn' AS level,
         || 'not known whether its delete or the rows that refer to it should stand.'
         || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring it back with '
             || 'converge.restore(), or delete the rows.') AS hint,
-    format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
-FROM (SELECT DISTINCT * FROM converge.tables_with_orphans()) o,
-    converge.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
+    format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
+FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
+    converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
 
 -- code: changes_quarantined
 SELECT 'fail' AS level,
     format('table %s', q.table_name) AS subject,
     format('%s quarantined, the first from entry %s of %s: %s %s',
-        converge.counted(n.changes, 'replicated change is', 'replicated changes are'),
+        converge_internal.counted(n.changes, 'replicated change is', 'replicated changes are'),
         q.seq, q.origin, q.operation,
         CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN concat_ws(': ', q.key, q.error)
             ELSE '<insufficient privilege>' END) AS finding,

@@ -65,13 +65,14 @@ SELECT 'warn' AS level,
     format('setting %s', s.name) AS subject,
     format('%s is "%s" on this node, but "%s" on %s %s', s.name, s.value, t.value ->> 0,
         CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
-        converge.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name))) AS finding,
+        converge_internal.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name)))
+            AS finding,
     CASE WHEN t.value -> 1 = 'true' THEN 'The peer uses the default. Set it there as well.'
         ELSE 'This adopts the value of the peer. All nodes should use the same value.' END AS hint,
     CASE WHEN t.value -> 1 = 'false' THEN format('ALTER DATABASE %I SET %s = %L;',
         current_database(), s.name, t.value ->> 0) END AS command
-FROM converge.current_facts f
+FROM converge_internal.current_facts f
     CROSS JOIN jsonb_each(f.about -> 'settings') t
-    JOIN converge.group_settings() s ON s.name = t.key AND s.value <> t.value ->> 0
+    JOIN converge_internal.group_settings() s ON s.name = t.key AND s.value <> t.value ->> 0
 WHERE s.is_compared
 GROUP BY s.name, s.value, t.value;

@@ -5,13 +5,13 @@
 SELECT CASE WHEN r.is_running THEN 'ok'
         WHEN m.step IN ('paused', 'released') THEN 'fail' ELSE 'warn' END AS level,
     format('shard %s', m.names[m.source]) AS subject,
-    format('move of %s to shard "%s" %s', converge.counted(cardinality(m.moving), 'bucket',
+    format('move of %s to shard "%s" %s', converge_internal.counted(cardinality(m.moving), 'bucket',
         'buckets'), m.names[m.target], CASE WHEN r.is_running THEN 'is running'
         WHEN m.step IN ('paused', 'released') THEN 'was interrupted, and their writers are refused'
         ELSE 'is not finished, so some of their rows are in both shards' END) AS finding,
     CASE WHEN NOT r.is_running THEN 'All nodes of both shards should be up for this.' END AS hint,
     CASE WHEN NOT r.is_running THEN 'SELECT converge.finish_move();' END AS command
-FROM converge.current_shard_map() m,
+FROM converge_internal.current_shard_map() m,
     LATERAL (SELECT EXISTS (SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.database
         WHERE l.locktype = 'advisory' AND l.classid = 1668704115
             AND d.datname = current_database()) AS is_running) r
@@ -23,7 +23,8 @@ SELECT 'fail' AS level,
     'triggers of a sharded table are disabled, so rows can be written to the wrong shard'
         AS finding,
     'This also looks for such rows.' AS hint,
-    format('SELECT converge.shard_table(%L, %L);', converge.qualified(s."table"), s.shard_key)
+    format('SELECT converge.shard_table(%L, %L);', converge_internal.qualified(s."table"),
+        s.shard_key)
         AS command
 FROM converge.sharded_tables s
 WHERE 2 > (SELECT count(*) FROM pg_trigger g WHERE g.tgrelid = s."table"
@@ -39,30 +40,30 @@ SELECT 'warn' AS level,
     NULL AS command
 FROM converge.shards s
 WHERE s.is_local
-    AND cardinality(string_to_array(converge.conninfo_options(s.conninfo) ->> 'host', ','))
+    AND cardinality(string_to_array(converge_internal.conninfo_options(s.conninfo) ->> 'host', ','))
         < (SELECT count(*) FROM converge.nodes n WHERE n.state <> 'left' AND NOT n.witness);
 
 -- code: router_missing
 SELECT 'warn' AS level,
     'router' AS subject,
-    format('this node has no router for %s', converge.some_of(
-        array_agg(converge.qualified(r."table") ORDER BY r.schema, r.relname))) AS finding,
+    format('this node has no router for %s', converge_internal.some_of(
+        array_agg(converge_internal.qualified(r."table") ORDER BY r.schema, r.relname))) AS finding,
     'It needs extension "postgres_fdw".' AS hint,
     'SELECT converge.create_router();' AS command
-FROM converge.routers r
+FROM converge_internal.routers r
 WHERE r.router IS NULL
 HAVING count(*) > 0;
 
 -- code: router_outdated
 SELECT 'warn' AS level,
     'router' AS subject,
-    format('columns, shards, or hosts have changed since %s was made', converge.some_of(
-        array_agg(converge.qualified(r.router) ORDER BY r.schema, r.relname))) AS finding,
+    format('columns, shards, or hosts have changed since %s was made', converge_internal.some_of(
+        array_agg(converge_internal.qualified(r.router) ORDER BY r.schema, r.relname))) AS finding,
     NULL AS hint,
     'SELECT converge.create_router();' AS command
-FROM converge.routers r
+FROM converge_internal.routers r
 WHERE r.router IS NOT NULL AND (r.router_columns <> r.table_columns
-    OR EXISTS (SELECT FROM converge.router_servers s
+    OR EXISTS (SELECT FROM converge_internal.router_servers s
         WHERE s.shard <> ALL (r.shards) OR NOT s.present @> s.wanted))
 HAVING count(*) > 0;
 
@@ -72,4 +73,4 @@ SELECT 'warn' AS level,
     format('router has no login for role "%s" on shard "%s"', m.role, m.shard) AS finding,
     format('With the password filled in, run %s;', m.command) AS hint,
     NULL AS command
-FROM converge.missing_router_mappings m;
+FROM converge_internal.missing_router_mappings m;

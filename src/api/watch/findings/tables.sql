@@ -6,7 +6,7 @@ SELECT 'fail' AS level,
     'replication triggers are disabled, so local writes are not replicated' AS finding,
     'Then call converge.repair() to send the rows that were written in the meantime.' AS hint,
     format('ALTER TABLE %s ENABLE TRIGGER %I, ENABLE TRIGGER %I, ENABLE TRIGGER %I;',
-        converge.qualified(t."table"),
+        converge_internal.qualified(t."table"),
         '~~converge_stamp', '!converge_capture', '~~converge_truncate') AS command
 FROM converge.tables t
 WHERE NOT t.capturing;
@@ -18,7 +18,7 @@ SELECT 'warn' AS level,
     CASE WHEN s."table" IS NULL THEN 'Call converge.capture_subscriptions() for its tables, unless'
         ELSE 'Skip this if' END || ' every node has such a subscription.' AS hint,
     'SELECT converge.capture_subscriptions('
-        || quote_literal(converge.qualified(s."table")) || ');' AS command
+        || quote_literal(converge_internal.qualified(s."table")) || ');' AS command
 FROM converge.subscribed_tables s
 WHERE NOT s.captured;
 
@@ -27,12 +27,12 @@ WHERE NOT s.captured;
 SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer does not replicate %s, but this node does',
-        converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
+        converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
     format('On node "%s", create what is missing and call converge.replicate(). ', f.node_name)
         || 'Until then, a write to such a table stops replication.' AS hint,
     NULL AS command
-FROM converge.current_facts f,
-    LATERAL (SELECT r.name FROM converge.replicated_names r
+FROM converge_internal.current_facts f,
+    LATERAL (SELECT r.name FROM converge_internal.replicated_names r
         WHERE r.since < f.heard_at - interval '2 seconds'
         EXCEPT SELECT jsonb_array_elements_text(f.about -> 'tables')) t
 GROUP BY f.node_name;
@@ -41,7 +41,7 @@ GROUP BY f.node_name;
 SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer replicates %s, but this node does not',
-        converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
+        converge_internal.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
     'Create what is missing and call converge.replicate(); a table that has different rows must '
         || 'be emptied first. Until then, a write to such a table stops replication.' AS hint,
     string_agg(format('SELECT converge.replicate(%L%s);', l.name,
@@ -49,21 +49,21 @@ SELECT 'fail' AS level,
                 FROM jsonb_each_text(f.about -> 'options' -> t.name) o WHERE o.value IS NOT NULL)),
         ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice
             AND f.about ? 'options') AS command
-FROM converge.current_facts f,
+FROM converge_internal.current_facts f,
     LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
-        EXCEPT SELECT r.name FROM converge.replicated_names r) t
-    LEFT JOIN converge.local_tables l ON l.name = t.name
+        EXCEPT SELECT r.name FROM converge_internal.replicated_names r) t
+    LEFT JOIN converge_internal.local_tables l ON l.name = t.name
 GROUP BY f.node_name;
 
 -- A schema of which nothing is replicated, while other tables are, is probably meant to be local.
 -- code: table_local
 SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_schemas s
-                UNION SELECT j.relnamespace FROM converge.judged_tables j WHERE j.is_meant)
+                UNION SELECT j.relnamespace FROM converge_internal.judged_tables j WHERE j.is_meant)
             OR bool_or(l.is_common) AND current_setting('converge.new_schemas', true) <> 'local'
         THEN 'warn' ELSE 'ok' END AS level,
     format('schema %s', l.relnamespace::regnamespace) AS subject,
-    format('%s not replicated: %s', converge.counted(count(*), 'table is', 'tables are'),
-        converge.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
+    format('%s not replicated: %s', converge_internal.counted(count(*), 'table is', 'tables are'),
+        converge_internal.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
             THEN 'Some cannot be replicated; see converge.advise(). ' END,
         CASE WHEN bool_or(l.is_filled_twice) THEN 'Some may have rows on several nodes, and rows '
@@ -72,9 +72,9 @@ SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_sch
             || 'converge.replicate_schema() with future => true.') AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
         FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice) AS command
-FROM converge.local_tables l
+FROM converge_internal.local_tables l
 WHERE l.name NOT IN (
-    SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge.current_facts f)
+    SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge_internal.current_facts f)
 GROUP BY l.relnamespace;
 
 -- code: future_tables_local
@@ -83,11 +83,11 @@ SELECT 'warn' AS level,
     format('new tables are replicated on peer "%s", but not on this node', min(f.node_name))
         AS finding,
     'Add parameter "exclude" if some tables of the schema should stay local.' AS hint,
-    CASE WHEN NOT EXISTS (SELECT FROM converge.local_tables l
+    CASE WHEN NOT EXISTS (SELECT FROM converge_internal.local_tables l
             WHERE l.relnamespace = n.oid AND (NOT l.can_be_replicated OR l.is_filled_twice))
         THEN format('SELECT converge.replicate_schema(%L, future => true);', n.nspname)
         END AS command
-FROM converge.current_facts f JOIN pg_namespace n ON f.about -> 'schemas' ? n.nspname
+FROM converge_internal.current_facts f JOIN pg_namespace n ON f.about -> 'schemas' ? n.nspname
 WHERE n.oid NOT IN (SELECT s.schema FROM converge.replicated_schemas s)
     AND EXISTS (SELECT FROM converge.nodes o WHERE o.is_local AND o.state = 'active')
 GROUP BY n.oid, n.nspname;
@@ -105,6 +105,7 @@ SELECT 'warn' AS level,
             THEN 'In psql, \dt, \dp, \df+, \dn+ and \ddp show owners and privileges. Correct them '
                 || 'on the node that is wrong, with converge.replicate_ddl off.' END) AS hint,
     NULL AS command
-FROM converge.current_facts f, converge.defined_otherwise(f.about -> 'definitions') d
+FROM converge_internal.current_facts f,
+    converge_internal.defined_otherwise(f.about -> 'definitions') d
 WHERE f.settled_since
     < f.heard_at - 60 * current_setting('converge.heartbeat_interval', true)::interval;
