@@ -1,21 +1,32 @@
 /*-------------------------------------------------------------------------
  *
  * apply_command.c
- *	  Obeying a command or a note that arrives as a row.  That happens between
- *	  the changes before it and those after it, which may need what it creates.
+ *	  Applying a replicated command or note at its place among the changes of a transaction.
  *
- * The command, its row, its outcome and the entry's progress are one local transaction that has no
- * other entry.  So the command runs once, whatever crashes, and holds its locks no longer than its
- * own entry needs.  It waits for a lock only as long as users may be kept waiting behind it; then
- * the whole transaction is tried again.  If the command fails, that is recorded and the entry goes
- * on.
+ * The apply code (replication/apply) calls this file for each new row of converge.commands or
+ * converge.notes.  We store the row and act on it at once, because later changes of the same
+ * transaction may need what the command creates.
  *
- * It may change tables that this transaction has open, so they are closed first, and opened again
- * when the next change needs them.
+ * The command, its row, its result and the replication progress commit in one local transaction,
+ * which applies no other entry.  So the command runs exactly once, even after a crash, and keeps
+ * its locks no longer than its own entry needs.  Its lock timeout is short, because users queue
+ * behind it; after a timeout the whole transaction is retried.  If the command fails for a lasting
+ * reason, the error is recorded and the rest of the entry is applied.
  *
- * A node made from a dump or copy of another one has its tables as the commands left them, and
- * converge.seen_commands lists those commands.  Running them again might drop what was created
- * since.
+ * A command may alter tables that this transaction has open.  They are closed first, and opened
+ * again when the next change needs them.
+ *
+ * A node that was created from a dump or copy already has the effects of the commands that
+ * converge.seen_commands lists.  Those are skipped: running them again might drop newer objects.
+ *
+ * Terms:
+ * - command: a DDL statement that is replicated, as a row of the table converge.commands.
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - entry: one transaction in a node's change log.
+ * - twin: a step that this node has already run itself, with the same text and definitions.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,7 +58,10 @@ close_tables(CvgApply *ap)
 	cvg_log_flush();
 }
 
-/* A row of converge.notes, from the change that inserts it; false if a column is missing. */
+/*
+ * Fill *row from a change that inserts into converge.notes.  Returns false if the change lacks the
+ * kind or the facts, as a row of converge.commands does.
+ */
 static bool
 read_note_row(const CvgDescriptor *desc, const CvgChange *change, CvgNoteRow *row)
 {
@@ -69,7 +83,12 @@ read_note_row(const CvgDescriptor *desc, const CvgChange *change, CvgNoteRow *ro
 	return row->kind != NULL && row->facts != NULL;
 }
 
-/* What is wrong with a change is reported when it is applied. */
+/*
+ * Scan encoded changes ahead of applying them, and pass each note to rulings.c, which needs a
+ * migration's record before its first command.  Returns the number of bytes in complete changes.
+ *
+ * A malformed change is skipped here; it is reported when it is applied.
+ */
 size_t
 cvg_foresee_changes(CvgApply *ap, CvgSlice bytes)
 {
@@ -99,6 +118,7 @@ cvg_foresee_changes(CvgApply *ap, CvgSlice bytes)
 	return used;
 }
 
+/* End the look-ahead over the current entry, and note whether it contains a twin. */
 void
 cvg_entry_foreseen(CvgApply *ap)
 {
@@ -107,15 +127,21 @@ cvg_entry_foreseen(CvgApply *ap)
 	ap->twin_entry = cvg_accept_ddl != CVG_ACCEPT_OFF && cvg_foreseen_has_twin();
 }
 
-/* Let this node's sessions know what has become outdated.  A resync does not say who wrote what. */
+/*
+ * Tell this node's sessions which objects and tables a received migration has changed, so that they
+ * notice outdated reads (schema/turns/stale_reads.c).  id is the id of its record.
+ */
 static void
 announce_migration(CvgApply *ap, const char *id)
 {
 	bool		is_repeated;
 	const CvgRecord *record = cvg_note_has_arrived(id, &is_repeated);
 
+	/* a resync has to recognize the rows that a migration inserted when it ran a second time */
 	if (is_repeated && ap->repeated_inserts != NULL)
 		cvg_repeated_inserts_add(ap->repeated_inserts, record->migration.origin, record->inserted);
+
+	/* a resync does not say which migration wrote which rows, so anything may have changed */
 	if (record == NULL || ap->resyncing)
 		cvg_stale_note_arrival(NULL);
 	if (record != NULL)
@@ -129,9 +155,14 @@ announce_migration(CvgApply *ap, const char *id)
 	}
 }
 
-/* The key that a twin has given its new table is that of ours, or an earlier one. */
+/*
+ * Call the handler of a received note, and mark the note as seen or as failed.
+ *
+ * A change of key that follows a twin is ignored: our own run of the command has given the table
+ * that key, or a later one.
+ */
 static void
-obey_note(CvgApply *ap, const CvgNote *note)
+handle_note(CvgApply *ap, const CvgNote *note)
 {
 	CvgNoteHandler handler = ap->twinned && note->kind == CVG_NOTE_KEY_CHANGE ? NULL :
 		cvg_note_handlers[note->kind];
@@ -148,9 +179,9 @@ obey_note(CvgApply *ap, const CvgNote *note)
 		cvg_command_seen(note->id);
 }
 
-/* Do what a row of converge.commands or converge.notes says. */
+/* Run the command, or handle the note, that is stored under this id, unless it was seen before. */
 static void
-obey(CvgApply *ap, const char *id)
+handle_command_or_note(CvgApply *ap, const char *id)
 {
 	CvgCommand	command;
 	CvgNote		note;
@@ -159,16 +190,22 @@ obey(CvgApply *ap, const char *id)
 	if (cvg_command_was_seen(id))
 		return;
 	is_command = cvg_command_find(id, &command);
+
+	/* releases before 0.5.0 send notes as rows of converge.commands */
 	if (is_command ? cvg_text_note_read(&command, &note) : cvg_note_find(id, &note))
-		obey_note(ap, &note);
+		handle_note(ap, &note);
 	else if (is_command)
 	{
 		cvg_check_runs_command(id);
-		ap->twinned = !cvg_background_take(&command, cvg_command_is_due, ap->resyncing) &&
+		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing) &&
 			!cvg_command_arrived(&command);
 	}
 }
 
+/*
+ * Do the work that this transaction's commands have deferred until the end of their entry.  Does
+ * nothing if the transaction has applied no command or note.
+ */
 void
 cvg_apply_finish_commands(CvgApply *ap)
 {
@@ -177,11 +214,11 @@ cvg_apply_finish_commands(CvgApply *ap)
 	if (!ap->alone)
 		return;
 	close_tables(ap);
-	tables = cvg_command_finish();
+	tables = cvg_command_run_deferred();
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 
-	/* any row of these may have changed, so look at all that are quarantined */
+	/* any row of these tables may have changed, so check all their quarantined rows again */
 	foreach_oid(relid, tables)
 	{
 		Oid			root = cvg_registered_root(relid);
@@ -191,18 +228,26 @@ cvg_apply_finish_commands(CvgApply *ap)
 	}
 }
 
+/*
+ * Apply a change that inserts into converge.commands or converge.notes, and act on the new row.
+ * Raises a serialization failure if this transaction has already applied another entry.
+ */
 void
 cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 {
 	MemoryContext old;
 	char	   *id;
 
+	Assert(IsTransactionState());
+	Assert(ActiveSnapshotSet());
 	cvg_apply_context(change, map);
 	if (ap->counts.entries > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("replicated command must run in a transaction of its own")));
 	cvg_bulk_close(ap);
+
+	/* the id has to outlive the memory of the change */
 	id = MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(change->keys[0].bytes));
 	cvg_apply_change(ap, map, change);
 	cvg_apply_context(NULL, NULL);
@@ -211,7 +256,7 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	UpdateActiveSnapshotCommandId();
 
 	old = MemoryContextSwitchTo(ap->xact_mcxt);
-	obey(ap, id);
+	handle_command_or_note(ap, id);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 	cvg_entry_adopt_strategies(ap);
@@ -219,12 +264,18 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	ap->alone = true;
 }
 
+/*
+ * Run a command from the background queue (background.c) in the current apply transaction, together
+ * with the work that it defers.
+ */
 void
 cvg_apply_pending(const CvgCommand *command)
 {
 	CvgApply   *ap = cvg_apply_state();
 
-	cvg_command_is_due(command);
+	Assert(IsTransactionState());
+	Assert(ActiveSnapshotSet());
+	cvg_command_run_pending(command);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 	ap->alone = true;

@@ -1,12 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * arrival.c
- *	  What becomes of a command that has arrived.
+ *	  Running or skipping a command that was received from another node, and recording the result.
  *
- * A migration runs whole or not at all.  Its rows are written between its commands, and outside any
- * subtransaction.  So if a command fails after others have run, the transaction is tried again, and
- * we remember to run none of them then.  A command that this node's converge.accept_ddl does not
- * allow is no such failure: its node has been told, and somebody may approve it here.
+ * apply_command.c calls this file for each command that is not left to the background.
+ *
+ * A migration runs completely or not at all.  Its rows are written between its commands, outside
+ * any subtransaction, so it cannot be rolled back by itself.  If a command fails after others have
+ * run, we remember the migration and abort the transaction.  The retry then skips all its commands.
+ *
+ * A command that converge.accept_ddl does not allow is no such failure: the issuing node has been
+ * told, and somebody may still approve the command here with converge.run_ddl().
+ *
+ * Terms:
+ * - command: a DDL statement that is replicated, as a row of the table converge.commands.
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - twin: a step that this node has already run itself, with the same text and definitions.
+ * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,36 +37,40 @@
 /* How long the failure of a migration is remembered.  Its cause may have been corrected. */
 #define REMEMBER_US		(5 * USECS_PER_SEC)
 
-/* A migration of which nothing is to run.  A resync may bring several. */
-typedef struct Doomed
+/* A migration of which one command has failed, so that none may run. */
+typedef struct FailedMigration
 {
-	char	   *record;
-	char	   *command;		/* that has failed */
-	char	   *error;
-} Doomed;
+	char	   *record;			/* id of the migration's record */
+	char	   *command;		/* id of the command that has failed */
+	char	   *error;			/* the error of that command */
+} FailedMigration;
 
-static MemoryContext doomed_mcxt = NULL;
-static List *doomed = NIL;
-static int64 doomed_at;
-static TimestampTz looked_in;	/* the transaction that has last looked at them */
+/* The failed migrations (FailedMigration *).  One transaction of a resync may have several. */
+static MemoryContext failed_mcxt = NULL;
+static List *failed_migrations = NIL;
+static int64 failed_at;			/* time of the latest failure, by cvg_boot_clock() */
+static TimestampTz last_read_in;	/* start of the last transaction that read the list */
 
+/* The argument of attempt_command(). */
 typedef struct Attempt
 {
 	const CvgCommand *command;
 	const CvgArrivedStep *arrived;	/* NULL if its node has sent no record */
 } Attempt;
 
-static const Doomed *
-find_doomed(const CvgRecord *record)
+/* Return the remembered failure of a migration, or NULL. */
+static const FailedMigration *
+find_failed_migration(const CvgRecord *record)
 {
-	if (doomed != NIL && looked_in != GetCurrentTransactionStartTimestamp() &&
-		cvg_boot_clock() - doomed_at > REMEMBER_US)
+	/* expire the list only between transactions, so that all steps of a migration fare alike */
+	if (failed_migrations != NIL && last_read_in != GetCurrentTransactionStartTimestamp() &&
+		cvg_boot_clock() - failed_at > REMEMBER_US)
 	{
-		doomed = NIL;
-		MemoryContextReset(doomed_mcxt);
+		failed_migrations = NIL;
+		MemoryContextReset(failed_mcxt);
 	}
-	looked_in = GetCurrentTransactionStartTimestamp();
-	foreach_ptr(Doomed, migration, doomed)
+	last_read_in = GetCurrentTransactionStartTimestamp();
+	foreach_ptr(FailedMigration, migration, failed_migrations)
 	{
 		if (strcmp(migration->record, record->id) == 0)
 			return migration;
@@ -62,21 +78,27 @@ find_doomed(const CvgRecord *record)
 	return NULL;
 }
 
+/*
+ * Remember that a step has failed, so that all steps of its migration are skipped.  Unless it is
+ * the first step, raise an ERROR that undoes the earlier ones and has the transaction retried.
+ */
 static void
-doom(const CvgArrivedStep *arrived, const char *error)
+fail_migration(const CvgArrivedStep *arrived, const char *error)
 {
 	MemoryContext old;
-	Doomed	   *migration;
+	FailedMigration *migration;
 
-	if (doomed_mcxt == NULL)
-		doomed_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge failed migrations",
+	Assert(error != NULL);
+	Assert(arrived->record->migration.nsteps > 1);
+	if (failed_mcxt == NULL)
+		failed_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge failed migrations",
 											ALLOCSET_SMALL_SIZES);
-	old = MemoryContextSwitchTo(doomed_mcxt);
-	migration = palloc_object(Doomed);
-	*migration = (Doomed) {pstrdup(arrived->record->id), pstrdup(arrived->step->command),
+	old = MemoryContextSwitchTo(failed_mcxt);
+	migration = palloc_object(FailedMigration);
+	*migration = (FailedMigration) {pstrdup(arrived->record->id), pstrdup(arrived->step->command),
 	pstrdup(error)};
-	doomed = lappend(doomed, migration);
-	doomed_at = cvg_boot_clock();
+	failed_migrations = lappend(failed_migrations, migration);
+	failed_at = cvg_boot_clock();
 	MemoryContextSwitchTo(old);
 	if (arrived->step != arrived->record->migration.steps)
 		ereport(ERROR,
@@ -85,7 +107,10 @@ doom(const CvgArrivedStep *arrived, const char *error)
 				 errdetail_internal("%s", error)));
 }
 
-/* A CvgAttemptFn. */
+/*
+ * Run the command of an Attempt.  A command without a record, as releases before 0.5.0 send it,
+ * cannot be ruled on; it loses the parts that later commands have overridden.  A CvgAttemptFn.
+ */
 static void
 attempt_command(void *arg)
 {
@@ -98,46 +123,55 @@ attempt_command(void *arg)
 							   unconstify(CvgCommand *, attempt->command));
 }
 
-/* Returns NULL, or the error as it is to be recorded. */
+/*
+ * Run a command in a subtransaction.  Returns NULL on success, or else the error text to record.  A
+ * transient error is rethrown.  arrived and record may be NULL.
+ */
 static const char *
-run(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgRecord *record)
+try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgRecord *record)
 {
 	Attempt		attempt = {command, arrived};
-	int			nleft = cvg_command_left();
+	int			ndeferred = cvg_command_deferred_count();
 	ErrorData  *error = cvg_attempt(attempt_command, &attempt);
 
+	/* rows that the issuing node had not seen may be the cause; if so, retry without them */
 	if (error != NULL && cvg_command_is_accepted(command))
 	{
 		int			nest = cvg_command_enter(command);
 
-		cvg_command_take_back(nleft);
+		cvg_command_discard_deferred(ndeferred);
 		error = cvg_run_without_late_rows(cvg_command_parse(command->text)->stmt, record, error,
 										  attempt_command, &attempt);
 		AtEOXact_GUC(false, nest);
 	}
 	if (error == NULL)
 		return NULL;
-	cvg_command_take_back(nleft);
+	cvg_command_discard_deferred(ndeferred);
 	if (cvg_command_may_retry(error))
 		ThrowErrorData(error);
 	return cvg_command_describe_error(command, error);
 }
 
+/*
+ * Run one step of a migration, unless the migration has failed before or the step has an unsettled
+ * conflict.  Returns NULL on success, or else the error text to record.
+ */
 static const char *
 run_step(const CvgCommand *command, const CvgArrivedStep *arrived)
 {
-	const Doomed *migration = find_doomed(arrived->record);
+	const FailedMigration *migration = find_failed_migration(arrived->record);
 	const char *error;
 
+	Assert(!arrived->ruling.is_twin);
 	if (migration != NULL)
 		return strcmp(migration->command, command->id) == 0 ? migration->error :
 			psprintf("command skipped: command \"%s\" of its migration has failed: %s",
 					 migration->command, migration->error);
 	if (arrived->conflict != NULL)
 		return arrived->conflict;
-	error = run(command, arrived, arrived->record);
+	error = try_command(command, arrived, arrived->record);
 	if (error != NULL && arrived->record->migration.nsteps > 1 && cvg_command_is_accepted(command))
-		doom(arrived, error);
+		fail_migration(arrived, error);
 	return error;
 }
 
@@ -146,6 +180,7 @@ cvg_command_arrived(const CvgCommand *command)
 {
 	const CvgArrivedStep *arrived;
 
+	Assert(IsTransactionState());
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
 	{
 		cvg_command_record(command, "command skipped: converge.accept_ddl is off");
@@ -158,12 +193,13 @@ cvg_command_arrived(const CvgCommand *command)
 		return false;
 	}
 	cvg_command_record(command, arrived != NULL ? run_step(command, arrived) :
-					   run(command, NULL, NULL));
+					   try_command(command, NULL, NULL));
 	return true;
 }
 
 void
-cvg_command_is_due(const CvgCommand *command)
+cvg_command_run_pending(const CvgCommand *command)
 {
-	cvg_command_record(command, run(command, NULL, cvg_record_of_command(command->id)));
+	Assert(IsTransactionState());
+	cvg_command_record(command, try_command(command, NULL, cvg_record_of_command(command->id)));
 }

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * arrival.h
- *	  What becomes of a command that has arrived.
+ *	  Running or skipping a command that was received from another node, and recording the result.
  *
- * These are for a transaction that applies, while its tables are closed.  They record the command's
- * result, and raise an ERROR only if the whole transaction is to be tried again.
+ * Call these functions in a transaction that applies changes, while its tables are closed.  A
+ * failure of the command is recorded as its result.  They raise an ERROR only if the whole
+ * transaction has to be retried.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,10 +16,13 @@
 
 #include "node/catalog/commands.h"
 
-/* Run it, or leave it out, as converge.accept_ddl and the ruling on it say.  False for a twin. */
+/*
+ * Run or skip a received command, as converge.accept_ddl and the ruling on it (rulings.h) say.
+ * Returns false only if the command is a twin, which this node has already run itself.
+ */
 extern bool cvg_command_arrived(const CvgCommand *command);
 
-/* Run one that was left for later. */
-extern void cvg_command_is_due(const CvgCommand *command);
+/* Run a command that had been queued for the background (background.h). */
+extern void cvg_command_run_pending(const CvgCommand *command);
 
 #endif							/* CVG_SCHEMA_RUN_ARRIVAL_H */

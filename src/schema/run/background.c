@@ -1,21 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * background.c
- *	  Commands of other nodes that run beside replication, and what has to wait for them.
+ *	  Queuing received commands for a background worker, and waiting for the queued ones.
  *
- * A command that arrives runs in the transaction that applies its entry.  That is wrong for those
- * that are meant to take long and to block nobody: CREATE INDEX, DROP INDEX and DETACH PARTITION
- * with CONCURRENTLY, which cannot run in a transaction, and VALIDATE CONSTRAINT.  No row needs
- * them, so the entry only adds them to converge.pending_commands, and group/worker/command_runner.c
- * runs them in that order.
+ * A replicated DDL command normally runs in the transaction that applies it.  That is wrong for
+ * commands that are meant to take long and to block nobody: CREATE INDEX, DROP INDEX and DETACH
+ * PARTITION with CONCURRENTLY, which cannot run in a transaction, and VALIDATE CONSTRAINT.  No row
+ * depends on them, so apply_command.c only has them added to converge.pending_commands.  A worker
+ * (group/worker/command_runner.c) runs these "pending" commands in that order.
  *
- * A later command may need one, or undo what it needs.  So it waits, and its entry with it, unless
- * it is plainly about something else: it only creates or alters, and its text has none of the names
- * of the pending command.  The text decides because an index that is yet to be built cannot be
- * looked up.
+ * A later command may need the result of a pending one, or remove what it needs.  So the later
+ * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
+ * only objects that it names, and its text has none of the pending command's names.  We go by the
+ * text because an index that is yet to be built cannot be looked up.  Commands that users issue on
+ * this node wait in the same way (schema/turns/statement_claims.c).
  *
  * A pending command has no result and does not count as seen, so a node that is copied from this
  * one meanwhile runs it itself.
+ *
+ * Terms:
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - twin: a step that this node has already run itself, with the same text and definitions.
+ * - rival: a concurrent step: one that this node has run and the issuing node did not have.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,12 +49,13 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
+/* How often a waiting session checks the queue again. */
 #define LOOK_MS			100
 
 /* The server may cut a table's name to about this length when it names an index after it. */
 #define KEPT_OF_NAME	24
 
-/* From the last call of cvg_background_take(), whose caller is in a higher layer. */
+/* The "run" argument of the last cvg_background_take(), whose caller is in a higher layer. */
 static CvgRunFn run_now = NULL;
 
 /* ----------------------------------------------------------------
@@ -74,6 +83,7 @@ cvg_is_detaching(Oid relid)
 						relid) > 0;
 }
 
+/* Is the statement an ALTER TABLE whose subcommands are all VALIDATE CONSTRAINT? */
 static bool
 only_validates(Node *stmt)
 {
@@ -87,6 +97,7 @@ only_validates(Node *stmt)
 	return true;
 }
 
+/* Is the statement of a kind that the background worker runs? */
 static bool
 belongs_in_background(Node *stmt)
 {
@@ -94,7 +105,10 @@ belongs_in_background(Node *stmt)
 		only_validates(stmt);
 }
 
-/* Fill in the table and the names, under the command's search path. */
+/*
+ * Set pending->relid to the table of a background statement, and pending->names to the relation
+ * names by which a later command could concern it.  The command's search path must be in effect.
+ */
 static void
 find_relations(CvgPending *pending, Node *stmt)
 {
@@ -129,14 +143,17 @@ find_relations(CvgPending *pending, Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Does a word of the text have this name, or begin like the name of an index that is made of it? */
+/*
+ * Does a word in the text match a relation name?  A word that only begins with the name, as a
+ * generated index name does, matches too.  In doubt the answer is true.
+ */
 static bool
 mentions(const char *text, const char *name)
 {
 	size_t		len = Min(strlen(name), KEPT_OF_NAME);
 
 	if (strchr(name, '"') != NULL)
-		return true;			/* it is spelled differently */
+		return true;			/* SQL doubles the quote, so we cannot search for the name */
 	for (const char *c = text; *c != '\0'; c++)
 	{
 		if (pg_strncasecmp(c, name, len) == 0 &&
@@ -147,9 +164,11 @@ mentions(const char *text, const char *name)
 	return false;
 }
 
-/* Does a statement leave alone all that it does not name, and remove no name? */
+/*
+ * Does a statement affect only objects that its text names?  A DROP ... CASCADE, for one, does not.
+ */
 static bool
-keeps_to_its_names(Node *stmt)
+affects_only_named_objects(Node *stmt)
 {
 	switch (nodeTag(stmt))
 	{
@@ -173,10 +192,11 @@ keeps_to_its_names(Node *stmt)
 	}
 }
 
+/* May a statement, with this text, depend on a pending command or interfere with it? */
 static bool
-may_need(Node *stmt, const char *text, const CvgPending *pending)
+may_depend_on(Node *stmt, const char *text, const CvgPending *pending)
 {
-	if (!keeps_to_its_names(stmt))
+	if (!affects_only_named_objects(stmt))
 		return true;
 	foreach_ptr(char, name, pending->names)
 	{
@@ -186,17 +206,19 @@ may_need(Node *stmt, const char *text, const CvgPending *pending)
 	return false;
 }
 
+/* Return the first pending command that a statement may depend on, or NULL. */
 static const CvgPending *
-first_needed(Node *stmt, const char *text)
+first_dependency(Node *stmt, const char *text)
 {
 	foreach_ptr(CvgPending, pending, cvg_pending_all())
 	{
-		if (may_need(stmt, text, pending))
+		if (may_depend_on(stmt, text, pending))
 			return pending;
 	}
 	return NULL;
 }
 
+/* Raise the ERROR that says that a pending command has not finished yet. */
 pg_noreturn static void
 report_pending(const CvgPending *pending)
 {
@@ -210,33 +232,38 @@ report_pending(const CvgPending *pending)
 			 errhint("Try again when it has left converge.pending_commands.")));
 }
 
-static void make_way_for(Node *stmt, const char *text, const char *own_id);
+static void require_dependencies(Node *stmt, const char *text, const char *own_id);
 
 /*
- * A pending command is needed.  The worker cannot see one that this transaction has queued, so that
- * is run now, after all that it needs itself.
+ * Make sure that a pending command is done, or else raise an ERROR.  The worker cannot see a
+ * command that this transaction has queued, so we run such a command now, after those that it
+ * depends on.
  */
 static void
-need(const CvgPending *pending)
+require_finished(const CvgPending *pending)
 {
 	CvgCommand	command;
 
 	if (!pending->is_uncommitted || !cvg_command_find(pending->id, &command))
 		report_pending(pending);
-	make_way_for(cvg_command_parse(command.text)->stmt, command.text, command.id);
+	require_dependencies(cvg_command_parse(command.text)->stmt, command.text, command.id);
 	cvg_pending_remove(command.id);
 	run_now(&command);
 }
 
+/*
+ * Call require_finished() for each pending command that a statement may depend on.  If the
+ * statement is itself queued, as own_id, only the commands before it count.
+ */
 static void
-make_way_for(Node *stmt, const char *text, const char *own_id)
+require_dependencies(Node *stmt, const char *text, const char *own_id)
 {
 	foreach_ptr(CvgPending, pending, cvg_pending_all())
 	{
 		if (strcmp(pending->id, own_id) == 0)
 			return;
-		if (may_need(stmt, text, pending))
-			need(pending);
+		if (may_depend_on(stmt, text, pending))
+			require_finished(pending);
 	}
 }
 
@@ -247,11 +274,14 @@ cvg_background_check_table(Oid relid, bool routing)
 	{
 		if (OidIsValid(pending->relid) && cvg_registered_root(pending->relid) == relid &&
 			(!routing || (pending->detaches && !cvg_is_detaching(pending->relid))))
-			need(pending);
+			require_finished(pending);
 	}
 }
 
-/* Could a pending command be waiting for this transaction, which has given up its snapshot? */
+/*
+ * Could a pending command be waiting for this transaction?  CONCURRENTLY waits for old snapshots
+ * and for writers.  The caller has released its snapshots; we release the catalog snapshot.
+ */
 static bool
 may_be_in_the_way(void)
 {
@@ -272,7 +302,6 @@ has_locked_any(void)
 	return false;
 }
 
-/* The deadlock detector cannot see this wait, so we must hold nothing that the worker waits for. */
 void
 cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 {
@@ -281,13 +310,15 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 	MemoryContext scratch;
 	MemoryContext caller;
 
-	if (first_needed(stmt, text) == NULL)
+	Assert(IsTransactionState());
+	if (first_dependency(stmt, text) == NULL)
 		return;
 	scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge pending commands",
 									ALLOCSET_DEFAULT_SIZES);
 	caller = MemoryContextSwitchTo(scratch);
-	while ((pending = first_needed(stmt, text)) != NULL)
+	while ((pending = first_dependency(stmt, text)) != NULL)
 	{
+		/* the deadlock detector cannot see this wait, so hold nothing that the worker waits for */
 		if (!is_top_level || has_locked_any() ||
 			(LockTimeout > 0 && TimestampDifferenceExceeds(began, GetCurrentTimestamp(),
 														   LockTimeout)))
@@ -308,21 +339,28 @@ cvg_background_await(Node *stmt, const char *text, bool is_top_level)
  * ----------------------------------------------------------------
  */
 
-/* A callback of the transaction's memory, which goes after the commit. */
+/*
+ * Tell the manager to look at the queue.  This is a reset callback of TopTransactionContext, so it
+ * runs after the commit, when the new row is visible.
+ */
 static void
 tell_manager(void *db)
 {
 	cvg_orders_give(db);
 }
 
+/* A received command, and what read_command() finds out about it. */
 typedef struct Arrival
 {
 	const CvgCommand *command;
-	Node	   *stmt;
-	CvgPending	pending;
+	Node	   *stmt;			/* the parsed command */
+	CvgPending	pending;		/* its row for the queue, if it belongs in the background */
 } Arrival;
 
-/* A CvgAttemptFn. */
+/*
+ * Parse the command of an Arrival under its own settings, and look up its relations if it belongs
+ * in the background.  A CvgAttemptFn.
+ */
 static void
 read_command(void *arg)
 {
@@ -335,7 +373,10 @@ read_command(void *arg)
 	AtEOXact_GUC(false, nest);
 }
 
-/* Has this node done something meanwhile that the command has to be reconciled with? */
+/*
+ * Is the command a twin, or does it have rivals?  Then it has to be adapted to its ruling
+ * (rulings.h), which the background worker does not do.
+ */
 static bool
 is_contested(const CvgCommand *command)
 {
@@ -352,6 +393,8 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 	CvgDb	   *db = cvg_db();
 	ErrorData  *error;
 
+	Assert(IsTransactionState());
+	Assert(run != NULL);
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF || !cvg_pending_exists())
 		return false;
 	run_now = run;
@@ -360,11 +403,11 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
 
-	/* the rows that a resync brings are those of a partition that has left its table */
+	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
 		(resyncing && cvg_concurrent_detach(a.stmt) != NULL))
 	{
-		make_way_for(a.stmt, command->text, command->id);
+		require_dependencies(a.stmt, command->text, command->id);
 		return false;
 	}
 	a.pending.concurrent = !only_validates(a.stmt);

@@ -1,9 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * background.h
- *	  Commands of other nodes that run beside replication, and what has to wait for them.
+ *	  Queuing received commands for a background worker, and waiting for the queued ones.
  *
- * All functions need a transaction.
+ * A queued command is called pending.  All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,27 +15,37 @@
 #include "node/catalog/commands.h"
 
 /*
- * The subcommand of a statement that detaches a partition CONCURRENTLY, or finishes that; or NULL.
+ * Return the subcommand of an ALTER TABLE ... DETACH PARTITION that says CONCURRENTLY or FINALIZE,
+ * or NULL for any other statement.
  */
 extern AlterTableCmd *cvg_concurrent_detach(Node *stmt);
 
 /* Has a partition of this table begun to be detached concurrently? */
 extern bool cvg_is_detaching(Oid relid);
 
-/*
- * For a command that has just arrived.  Returns true if it is left to the background.  Otherwise
- * it may be run now: ERROR, to be retried, while it may need a command that is not done yet.
- * "run" is for a command that this transaction has left to the background, and then needs.
- */
+/* Runs a pending command in the current transaction. */
 typedef void (*CvgRunFn) (const CvgCommand *command);
+
+/*
+ * Queue a received command if it belongs in the background, and return true.  Otherwise return
+ * false, and the caller runs it.
+ *
+ * Raises ERRCODE_LOCK_NOT_AVAILABLE, to be retried, if the command may depend on a pending one.  If
+ * this transaction has queued that pending command itself, it is passed to "run" instead.
+ */
 extern bool cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing);
 
 /*
- * That ERROR for a note about a table.  With "routing", only until a partition takes no more rows.
+ * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a
+ * note about the table waits.  With "routing", only a DETACH that has not begun counts, since rows
+ * are still routed to its partition.
  */
 extern void cvg_background_check_table(Oid relid, bool routing);
 
-/* For a user's command: wait until it needs no such command, or raise that ERROR if we cannot. */
+/*
+ * Make a user's statement wait until it depends on no pending command.  Raises
+ * ERRCODE_LOCK_NOT_AVAILABLE at lock_timeout, and at once if waiting could deadlock.
+ */
 extern void cvg_background_await(Node *stmt, const char *text, bool is_top_level);
 
 #endif							/* CVG_SCHEMA_RUN_BACKGROUND_H */

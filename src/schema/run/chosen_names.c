@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * chosen_names.c
- *	  The names that the server chooses for a command's objects, on all nodes alike.
+ *	  Making the names that the server generates for a command's objects the same on all nodes.
  *
  * The server names an index, constraint, sequence, statistics object or array type after what it
  * belongs to, and adds a number if that name is taken.  What is taken differs between nodes, and so
@@ -19,6 +19,13 @@
  *
  * All renaming is done with the privileges of the command.  Where these do not suffice, the names
  * stay as they are, and the log says so.
+ *
+ * The issuing node collects the names in schema/send/send_command.c.  The others adopt them in
+ * run_command.c and group/worker/command_runner.c.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
  *
  *-------------------------------------------------------------------------
  */
@@ -51,25 +58,25 @@
 #include "utils/syscache.h"
 
 /* An object whose name the server may have chosen. */
-typedef struct Named
+typedef struct NamedObject
 {
 	ObjectAddress address;
 	ObjectType	type;
 	Oid			schema;
-	Oid			holder;			/* of a constraint: its table or domain */
+	Oid			holder;			/* for a constraint, its table or domain */
 	char	   *name;
-	uint64		definition;		/* a hash of all about it but its name */
-} Named;
+	uint64		definition;		/* a hash of its definition, without the name */
+} NamedObject;
 
 /* ----------------------------------------------------------------
  *		Definitions
  *
- * These functions fill in a Named, except for its hash.  They return the text for that, or NULL if
- * the object is gone or has no name of its own.
+ * The define_...() functions fill in a NamedObject, except for the hash.  They return the text to
+ * be hashed, or NULL if the object is gone or has no name of its own.
  * ----------------------------------------------------------------
  */
 
-/* Call a function such as pg_get_indexdef(). */
+/* Return the text that a function such as pg_get_indexdef() produces for an object. */
 static char *
 definition_by(PGFunction deparse, Oid oid)
 {
@@ -97,9 +104,12 @@ is_among(List *objects, Oid classid, Oid objid)
 	return false;
 }
 
-/* Define an index.  Its parent counts: a partition's copies of two equal indexes differ only so. */
+/*
+ * Return the definition of an index, without its name.  The name of an existing parent index is
+ * included, because a partition's copies of two equal indexes differ in nothing else.
+ */
 static char *
-define_index(Named *named, List *created)
+define_index(NamedObject *named, List *created)
 {
 	Oid			oid = named->address.objectId;
 	Oid			parent = get_rel_relispartition(oid) ? get_partition_parent(oid, true) : InvalidOid;
@@ -112,9 +122,9 @@ define_index(Named *named, List *created)
 	return psprintf("%s OF %s", text, get_rel_name(parent));
 }
 
-/* Define a sequence by the column that owns it. */
+/* Return a text that identifies a sequence by the column that owns it; NULL if none does. */
 static char *
-define_sequence(Named *named)
+define_sequence(NamedObject *named)
 {
 	Oid			table;
 	int32		column;
@@ -127,9 +137,9 @@ define_sequence(Named *named)
 					get_attname(table, column, false));
 }
 
-/* Define a relation, if it is an index or a sequence. */
+/* Fill in *named for an index or a sequence, and return its definition; otherwise NULL. */
 static char *
-define_relation(Named *named, List *created)
+define_relation(NamedObject *named, List *created)
 {
 	char		kind = get_rel_relkind(named->address.objectId);
 
@@ -142,9 +152,12 @@ define_relation(Named *named, List *created)
 	return kind == RELKIND_SEQUENCE ? define_sequence(named) : NULL;
 }
 
-/* Define a constraint, unless its name follows that of its index or of a parent's constraint. */
+/*
+ * Fill in *named for a constraint, and return its definition.  Returns NULL if the constraint is
+ * gone, or takes its name from its index, its trigger or a parent's constraint.
+ */
 static char *
-define_constraint(Named *named)
+define_constraint(NamedObject *named)
 {
 	HeapTuple	tuple = SearchSysCacheCopy1(CONSTROID, ObjectIdGetDatum(named->address.objectId));
 	Form_pg_constraint form;
@@ -167,9 +180,9 @@ define_constraint(Named *named)
 					cvg_slice_string(cvg_type_name(form->contypid)));
 }
 
-/* Define a statistics object. */
+/* Fill in *named for a statistics object, and return its definition; NULL if it is gone. */
 static char *
-define_statistics(Named *named)
+define_statistics(NamedObject *named)
 {
 	HeapTuple	tuple = SearchSysCacheCopy1(STATEXTOID, ObjectIdGetDatum(named->address.objectId));
 	Form_pg_statistic_ext form;
@@ -184,9 +197,12 @@ define_statistics(Named *named)
 						quote_qualified_identifier(get_namespace_name(named->schema), named->name));
 }
 
-/* Define an array type.  Multirange types need nothing: the server refuses a name that is taken. */
+/*
+ * Fill in *named for an array type, and return a text that identifies it; NULL for other types.  A
+ * multirange type needs no renaming, because the server refuses a name that is taken.
+ */
 static char *
-define_type(Named *named)
+define_type(NamedObject *named)
 {
 	FormData_pg_type row;
 
@@ -203,10 +219,10 @@ define_type(Named *named)
  * Return the name of an object and the hash of its definition, or NULL if the server never chooses
  * a name for it.  "created" are the new objects of the command.
  */
-static Named *
+static NamedObject *
 describe(const ObjectAddress *address, List *created)
 {
-	Named	   *named = palloc0_object(Named);
+	NamedObject *named = palloc0_object(NamedObject);
 	int			nest = cvg_codec_enter();
 	char	   *text = NULL;
 
@@ -222,12 +238,14 @@ describe(const ObjectAddress *address, List *created)
 	cvg_codec_leave(nest);
 	if (text == NULL || isAnyTempNamespace(named->schema))
 		return NULL;
+
+	/* the hash must not depend on the encoding of the database */
 	text = pg_server_to_any(text, strlen(text), PG_UTF8);
 	named->definition = XXH64(text, strlen(text), 0);
 	return named;
 }
 
-/* Return a Named for each new object whose name the server may have chosen. */
+/* Return a NamedObject for each new object whose name the server may have chosen. */
 static List *
 describe_all(List *created)
 {
@@ -235,7 +253,7 @@ describe_all(List *created)
 
 	foreach_ptr(ObjectAddress, address, created)
 	{
-		Named	   *named = describe(address, created);
+		NamedObject *named = describe(address, created);
 
 		if (named != NULL)
 			all = lappend(all, named);
@@ -248,7 +266,7 @@ cvg_names_chosen(List *created)
 {
 	List	   *names = NIL;
 
-	foreach_ptr(Named, named, describe_all(created))
+	foreach_ptr(NamedObject, named, describe_all(created))
 	{
 		CvgChosenName *chosen = palloc_object(CvgChosenName);
 
@@ -265,7 +283,7 @@ cvg_names_chosen(List *created)
 
 /* Rename an object, without firing event triggers.  ERROR unless the current role may do that. */
 static void
-rename_object(const Named *named, const char *from, const char *to)
+rename_object(const NamedObject *named, const char *from, const char *to)
 {
 	RenameStmt *stmt = makeNode(RenameStmt);
 	char	   *schema = get_namespace_name(named->schema);
@@ -289,9 +307,9 @@ rename_object(const Named *named, const char *from, const char *to)
 	CommandCounterIncrement();
 }
 
-/* Returns the object that keeps this one from having a name; its objectId is 0 if there is none. */
+/* Return the object that uses a name which "named" is to get; its objectId is 0 if none does. */
 static ObjectAddress
-find_occupant(const Named *named, const char *name)
+find_occupant(const NamedObject *named, const char *name)
 {
 	Oid			oid;
 
@@ -316,25 +334,26 @@ find_occupant(const Named *named, const char *name)
 	return (ObjectAddress) {named->address.classId, oid};
 }
 
-/* A new object, and the name that it has on the command's node. */
+/* The argument of take_name(): a new object, and its name on the issuing node. */
 typedef struct Renaming
 {
 	const ObjectAddress *object;
 	const char *name;
-	List	   *created;
+	List	   *created;		/* all new objects of the command */
 } Renaming;
 
 /*
- * A CvgAttemptFn: give a new object the name that it has on the issuing node, exchanging names with
- * the holder if need be.  We look up its present name, which an earlier exchange may have changed.
+ * Give a new object the name that it has on the issuing node, exchanging names with another object
+ * if need be.  We look up the present name, which an earlier exchange may have changed.  A
+ * CvgAttemptFn.
  */
 static void
 take_name(void *arg)
 {
 	const Renaming *r = arg;
-	Named	   *named = describe(r->object, r->created);
+	NamedObject *named = describe(r->object, r->created);
 	ObjectAddress occupant = find_occupant(named, r->name);
-	Named	   *other = OidIsValid(occupant.objectId) ? describe(&occupant, r->created) : NULL;
+	NamedObject *other = OidIsValid(occupant.objectId) ? describe(&occupant, r->created) : NULL;
 	char	   *interim = psprintf("pg_converge_%u", occupant.objectId);
 
 	if (strcmp(named->name, r->name) == 0)
@@ -344,6 +363,8 @@ take_name(void *arg)
 		rename_object(named, named->name, r->name);
 		return;
 	}
+
+	/* between objects of concurrent migrations, the smaller hash gets the name on all nodes */
 	if (!is_among(r->created, occupant.classId, occupant.objectId) &&
 		cvg_common_object_exists(occupant.classId, occupant.objectId) &&
 		other->definition <= named->definition)
@@ -357,9 +378,12 @@ take_name(void *arg)
 						r->name, named->name)));
 }
 
-/* Call take_name().  A failure is only a WARNING, unless the command can be retried for it. */
+/*
+ * Rename a new object with take_name(), in a subtransaction.  A lock timeout or deadlock is
+ * rethrown, so that the command is retried.  Any other failure is only a WARNING.
+ */
 static void
-try_name(const Named *named, const char *name, List *created)
+try_name(const NamedObject *named, const char *name, List *created)
 {
 	ErrorData  *error = cvg_attempt(take_name, &(Renaming) {&named->address, name, created});
 
@@ -381,7 +405,7 @@ try_name(const Named *named, const char *name, List *created)
  * With only_present, it must also be the name that the object has now.
  */
 static const char *
-claim_name(List **names, const Named *named, bool only_present)
+pop_recorded_name(List **names, const NamedObject *named, bool only_present)
 {
 	foreach_ptr(CvgChosenName, chosen, *names)
 	{
@@ -412,14 +436,14 @@ adopt_names(const char *command_id, const CvgRecord *record, List *created)
 	if (all == NIL || record == NULL)
 		return;
 	names = list_copy(cvg_record_names(record, command_id));
-	foreach_ptr(Named, named, all)
+	foreach_ptr(NamedObject, named, all)
 	{
-		if (claim_name(&names, named, true) == NULL)
+		if (pop_recorded_name(&names, named, true) == NULL)
 			misnamed = lappend(misnamed, named);
 	}
-	foreach_ptr(Named, named, misnamed)
+	foreach_ptr(NamedObject, named, misnamed)
 	{
-		const char *name = claim_name(&names, named, false);
+		const char *name = pop_recorded_name(&names, named, false);
 
 		if (name != NULL)
 			try_name(named, name, created);
@@ -442,7 +466,7 @@ is_failed_index(Oid relid)
 static void
 move_failed_index(const IndexStmt *stmt)
 {
-	Named		index = {.type = OBJECT_INDEX};
+	NamedObject	index = {.type = OBJECT_INDEX};
 	Oid			relid;
 	char	   *name;
 
@@ -451,7 +475,7 @@ move_failed_index(const IndexStmt *stmt)
 	if (!is_failed_index(relid) || !cvg_class_ownercheck(relid, GetUserId()))
 		return;
 
-	/* it may still be being built */
+	/* an index is also invalid while it is being built, so wait for the builder */
 	LockRelationOid(IndexGetRelation(relid, false), ShareUpdateExclusiveLock);
 	if (!is_failed_index(relid))
 		return;
@@ -465,7 +489,7 @@ move_failed_index(const IndexStmt *stmt)
 /* Where the new objects of the running command are listed, or NULL. */
 static List **collected = NULL;
 
-/* List what another node's command creates. */
+/* Object access hook: list the objects that a received command creates. */
 void
 cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -482,10 +506,6 @@ cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int sub
 	MemoryContextSwitchTo(old);
 }
 
-/*
- * Run another node's command by calling run(arg), and then rename its new objects.  We push our own
- * snapshots, because a command with CONCURRENTLY ends in another transaction, and without one.
- */
 void
 cvg_run_with_names(const char *command_id, const CvgRecord *record, Node *stmt,
 				   void (*run) (void *arg), void *arg)
@@ -493,6 +513,7 @@ cvg_run_with_names(const char *command_id, const CvgRecord *record, Node *stmt,
 	List	  **outer = collected;
 	List	  **created = palloc0_object(List *);
 
+	Assert(IsTransactionState());
 	if (IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->idxname != NULL)
 	{
 		PushActiveSnapshot(GetTransactionSnapshot());
@@ -509,6 +530,8 @@ cvg_run_with_names(const char *command_id, const CvgRecord *record, Node *stmt,
 		collected = outer;
 	}
 	PG_END_TRY();
+
+	/* a command with CONCURRENTLY ends in another transaction, and without a snapshot */
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetTransactionSnapshot());
 	adopt_names(command_id, record, *created);

@@ -1,11 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * command_text.c
- *	  The text of a replicated command: its words, and the settings that it depends on.
+ *	  Parsing and hashing the text of a replicated DDL command, and the settings that it depends on.
  *
  * A command carries some settings of the session that issued it, so that its names and constants
- * mean the same everywhere.  Only the settings listed below are accepted.  It also carries the time
- * of its transaction, which is what 'now' and 'today' mean.
+ * mean the same on every node.  Only the settings listed below are accepted.  It also carries the
+ * time of its transaction, which is what 'now' and 'today' mean.  The issuing node fills in
+ * CvgCommand.settings (schema/send), and the other nodes adopt them (run_command.c).
+ *
+ * The functions are declared and described in run_command.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,6 +33,7 @@
 /* How long users may have to wait behind a command that waits for a lock. */
 #define LOCK_TIMEOUT	"200ms"
 
+/* The first elements of CvgCommand.settings are "name=value" for these, in this order. */
 static const char *const setting_names[] = {
 	"search_path", "timezone", "datestyle", "intervalstyle", "standard_conforming_strings",
 	"converge.replicate_ddl",	/* which new tables are replicated: schema/ddl/schema_tables.c */
@@ -39,7 +43,7 @@ static const char *const setting_names[] = {
 	"default_table_access_method", "row_security"
 };
 
-/* The next place of a command's settings has one of these. */
+/* The element after those says whether the issuer has replicated the command's new table. */
 static const char *const new_table_settings[] = {
 	[CVG_NEW_TABLE_UNSAID] = "",
 	[CVG_NEW_TABLE_REPLICATED] = "new_table=replicated",
@@ -47,7 +51,8 @@ static const char *const new_table_settings[] = {
 };
 
 /*
- * Then come the issuer's time, as a TimestampTz, and a setting.  Nodes before 0.6.0 have neither.
+ * The last two elements are the issuer's time, as a TimestampTz, and converge.legacy_literals.
+ * Nodes before 0.6.0 send neither.
  */
 #define TIME_SETTING	"now="
 #define TIME_PLACE		(lengthof(setting_names) + 1)
@@ -56,7 +61,10 @@ static const char *const new_table_settings[] = {
 
 StaticAssertDecl(LITERALS_PLACE + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
 
-/* The effective search path, because "$user" means something else on another node. */
+/*
+ * Return the effective search path as a setting, without temporary schemas.  The setting itself
+ * would not do, because "$user" can mean something else on another node.
+ */
 static char *
 present_path(void)
 {
@@ -92,6 +100,7 @@ cvg_command_set_time(CvgCommand *command, TimestampTz time)
 	command->settings[TIME_PLACE] = psprintf(TIME_SETTING INT64_FORMAT, time);
 }
 
+/* Is the character a letter or an underscore? */
 static bool
 is_letter(char c)
 {
@@ -100,7 +109,7 @@ is_letter(char c)
 
 /*
  * Does the text have a word that stands for the current time in a literal?  The word may be inside
- * of an array, a range or a row, so we look at all of the text, except for calls such as now().
+ * an array, a range or a row, so we search the whole text, except for calls such as now().
  */
 bool
 cvg_names_the_time(const char *text)
@@ -164,7 +173,7 @@ cvg_set_transaction_time(TimestampTz time)
 }
 
 CvgNewTable
-cvg_command_says_of_table(const CvgCommand *command)
+cvg_command_new_table_setting(const CvgCommand *command)
 {
 	for (int i = 0; i < lengthof(new_table_settings); i++)
 	{
@@ -174,9 +183,9 @@ cvg_command_says_of_table(const CvgCommand *command)
 	return CVG_NEW_TABLE_UNSAID;
 }
 
-/* Why a statement cannot be sent; NULL if it can. */
+/* Return why statements of this kind cannot be replicated, as an error detail; NULL if they can. */
 static const char *
-why_not(Node *stmt)
+why_unreplicable(Node *stmt)
 {
 	if ((IsA(stmt, SelectStmt) && ((SelectStmt *) stmt)->intoClause != NULL) ||
 		(IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE &&
@@ -200,7 +209,10 @@ why_not(Node *stmt)
 	}
 }
 
-/* Make error positions refer to the command, rather than to the statement that contains it. */
+/*
+ * Error context callback: make an error position refer to the command's text (arg), rather than to
+ * the statement that contains the command.
+ */
 static void
 parse_error_context(void *arg)
 {
@@ -231,7 +243,7 @@ cvg_command_parse(const char *text)
 				 errmsg("expected one command, but found %d", list_length(stmts)),
 				 errhint("Call converge.execute_ddl() once for each command.")));
 	raw = linitial_node(RawStmt, stmts);
-	why = why_not(raw->stmt);
+	why = why_unreplicable(raw->stmt);
 	if (why != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -240,9 +252,9 @@ cvg_command_parse(const char *text)
 	return raw;
 }
 
-/* One spelling for words that mean the same, and none for those that can be left out. */
+/* Return the canonical spelling of a lowercase token, or "" if the token is optional. */
 static const char *
-plain_word(const char *word)
+canonical_word(const char *word)
 {
 	static const char *const synonyms[][2] = {
 		{";", ""}, {"column", ""}, {"integer", "int"}, {"int4", "int"}, {"int8", "bigint"},
@@ -257,7 +269,6 @@ plain_word(const char *word)
 	return word;
 }
 
-/* The scanner ends the token at hand with a NUL, in its own copy of the text. */
 uint64
 cvg_command_digest(const char *text)
 {
@@ -267,15 +278,17 @@ cvg_command_digest(const char *text)
 	core_yyscan_t scanner = scanner_init(text, &extra, &ScanKeywords, ScanKeywordTokens);
 	core_YYSTYPE value;
 	YYLTYPE		place;
-	bool		in_condition = false;	/* IF NOT EXISTS makes no other command of it */
+	bool		in_condition = false;	/* within IF [NOT] EXISTS, which is not hashed */
 
 	extra.escape_string_warning = false;
 	while (core_yylex(&value, &place, scanner) != 0)
 	{
+		/* the scanner ends the current token with a NUL, in its own copy of the text */
 		const char *word = extra.scanbuf + place;
 
+		/* fold the case of unquoted words, and drop needless quotes around identifiers */
 		if (strpbrk(word, "'\"$") == NULL)
-			word = plain_word(asc_tolower(word, strlen(word)));
+			word = canonical_word(asc_tolower(word, strlen(word)));
 		else if (word[0] == '"' && strcmp(quote_identifier(value.str), value.str) == 0)
 			word = value.str;
 		in_condition = strcmp(word, "if") == 0 ||
@@ -287,6 +300,7 @@ cvg_command_digest(const char *text)
 	return digest;
 }
 
+/* Change a setting until the current GUC nesting level ends. */
 static void
 set_option(const char *name, const char *value)
 {
@@ -294,13 +308,13 @@ set_option(const char *name, const char *value)
 							 false);
 }
 
-/* Only the settings that we know are adopted, whatever else a peer may send. */
 int
 cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
 	bool		legacy = strcmp(command->settings[LITERALS_PLACE], LITERALS_NAME "=off") != 0;
 
+	/* adopt only the settings that we know, whatever else a peer may send */
 	for (int i = 0; i < lengthof(setting_names); i++)
 	{
 		size_t		len = strlen(setting_names[i]);
@@ -309,12 +323,12 @@ cvg_command_enter(const CvgCommand *command)
 			command->settings[i][len] == '=')
 			set_option(setting_names[i], command->settings[i] + len + 1);
 	}
-	/* the issuing node has checked them if it was to, and they may name its temporary tables */
+	/* the issuer has checked function bodies if it was to, and they may name its temp tables */
 	set_option("check_function_bodies", "off");
 	set_option("session_replication_role", "origin");
 	set_option("lock_timeout", LOCK_TIMEOUT);
 
-	/* an empty search_path in quotes keeps these settings from being taken for those of a dump */
+	/* the settings of a dump imply legacy literals; quoting the empty path avoids that match */
 	set_option(LITERALS_NAME, legacy ? "on" : "off");
 	if (!legacy && cvg_has_dump_settings())
 		set_option("search_path", "\"\"");

@@ -1,15 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * dropped_values.c
- *	  Keeping in converge.conflicts the values whose column or table another node has dropped.
+ *	  Saving in converge.conflicts the values whose column or table another node has dropped.
  *
- * Each node keeps those that it would lose: the writer's side when the DROP arrives, and the other
- * side when the write does.  Nulls are not kept.
+ * One node may write to a column while another, which is disconnected, drops it.  The DROP wins,
+ * and each node saves the values that it would lose.  The writer's side does so when the DROP
+ * arrives (run_step.c), and the other side when the write arrives (replication/apply).  Nulls are
+ * not saved.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - row state: the metadata that records which write has set each column of a row.
+ * - dot: the replica id and timestamp that identify one write.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "catalog/pg_authid.h"
 #include "mb/pg_wchar.h"
 #include "node/catalog/commands.h"
@@ -38,6 +48,7 @@ cvg_lock_for_migration(Oid relid)
 	int			nest = cvg_limit_lock_waits();
 	List	   *tree;
 
+	Assert(IsTransactionState());
 	LockRelationOid(relid, AccessExclusiveLock);
 	tree = cvg_table_tree(relid, AccessExclusiveLock);
 	AtEOXact_GUC(true, nest);
@@ -45,18 +56,25 @@ cvg_lock_for_migration(Oid relid)
 }
 
 /* ----------------------------------------------------------------
- *		Values that are here
+ *		Values that are stored here when the DROP arrives
  * ----------------------------------------------------------------
  */
 
-typedef struct Keeping
+/* A scan of one table or partition for values that are about to be dropped. */
+typedef struct DropScan
 {
 	Relation	leaf;
-	int			column;			/* of its description; -1 for whole rows */
-	const CvgRecord *dropper;
-} Keeping;
+	int			column;			/* index in the table's descriptor; -1 for whole rows */
+	const CvgRecord *dropper;	/* record of the dropping migration; NULL to save all values */
+} DropScan;
 
-/* A node that was waited for goes on writing, too, if it restarts or loses its link. */
+/*
+ * Was a write unknown to the dropping migration?  That is so if it is later than the migration, or
+ * if the migration went on without the writer's node and had not received the write.
+ *
+ * The first case covers nodes that the migration did wait for: such a node resumes writing if it
+ * restarts or loses its link.
+ */
 static bool
 is_unseen(const CvgRecord *dropper, CvgDot dot)
 {
@@ -66,9 +84,12 @@ is_unseen(const CvgRecord *dropper, CvgDot dot)
 					 makeString(cvg_command_author(cvg_slice_string(dot.replica)))));
 }
 
-/* The unseen write that has left the values, if there is one. */
+/*
+ * Did a write that the migration had not seen set any of the row's values that are to be dropped?
+ * If so, *dot is set to that write.
+ */
 static bool
-find_write(const Keeping *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
+find_unseen_write(const DropScan *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 {
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
@@ -76,15 +97,20 @@ find_write(const Keeping *k, CvgRel *rel, CvgSlice state, CvgDot *dot)
 		if ((k->column < 0 || k->column == i) && is_unseen(k->dropper, *dot))
 			return true;
 	}
+
+	/* a CRDT column has no dot of its own, so go by the row's last write */
 	*dot = cvg_rowstate_last_dot(state);
 	return (k->column < 0 || rel->columns[k->column].crdt != NULL) && is_unseen(k->dropper, *dot);
 }
 
-/* A CvgRowFn. */
+/*
+ * Log a conflict with the row's key and the values to be dropped, if the migration had not seen
+ * them.  Always returns true, to continue the scan.  A CvgRowFn.
+ */
 static bool
 keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const Keeping *k = arg;
+	const DropScan *k = arg;
 	bool	   *include = palloc0_array(bool, slot->tts_tupleDescriptor->natts);
 	CvgConflict conflict = {rel->rootid,
 							k->column < 0 ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
@@ -92,12 +118,14 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	CvgAsOwner	outer;
 	CvgDot		dot;
 
-	if (conflict.local_state.len == 0 || !find_write(k, rel, conflict.local_state, &dot) ||
+	if (conflict.local_state.len == 0 || !find_unseen_write(k, rel, conflict.local_state, &dot) ||
 		(k->column >= 0 && slot_attisnull(slot, rel->columns[k->column].attnum)))
 		return true;
 	for (int i = 0; i < rel->desc->nkeys; i++)
 		include[rel->columns[rel->desc->keycols[i]].attnum - 1] = true;
 	conflict.key = cvg_conflict_row(k->leaf, slot, include);
+
+	/* without a key, only the whole row identifies the value */
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 		include[rel->columns[i].attnum - 1] |= k->column < 0 || k->column == i || conflict.key == 0;
 	conflict.local_row = cvg_conflict_row(k->leaf, slot, include);
@@ -109,8 +137,10 @@ keep_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Were all writers of the table held?  Then there is nothing to keep, and a DROP need not read it.
- * A hold that began after the commit follows one that had ended.
+ * Have the table's writers on this node been held since before the migration committed, and did it
+ * wait for all nodes?  Then there is nothing to save, and a DROP need not read the table.
+ *
+ * A hold that began after the commit does not count: an earlier one had ended in between.
  */
 static bool
 all_were_held(Oid relid, const CvgRecord *dropper)
@@ -132,7 +162,7 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
 		CvgRel	   *rel = cvg_rel(leaf);
-		Keeping		k = {leaf, -1, dropper};
+		DropScan	k = {leaf, -1, dropper};
 
 		if (rel != NULL && column != NULL)
 			k.column = cvg_descriptor_column(rel->desc, cvg_slice_cstring(column));
@@ -142,11 +172,15 @@ cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper)
 }
 
 /* ----------------------------------------------------------------
- *		Values that arrive
+ *		Values that arrive after the DROP
  * ----------------------------------------------------------------
  */
 
-/* Only the server's own types and enums are read, for we have no owner to run other code as. */
+/*
+ * Append "column": value to a list of JSON members.  Only values of built-in types are decoded,
+ * since there may be no table owner to run other code as.  Other values are written as text if they
+ * are text, and otherwise in hex.
+ */
 static void
 put_value(StringInfo json, const CvgColumn *column, CvgValue value)
 {
@@ -176,6 +210,7 @@ put_value(StringInfo json, const CvgColumn *column, CvgValue value)
 	}
 }
 
+/* Return a jsonb object with these members, or 0 if there are none. */
 static Datum
 object_of(StringInfo members)
 {
@@ -183,6 +218,10 @@ object_of(StringInfo members)
 		OidInputFunctionCall(F_JSONB_IN, psprintf("{%s}", members->data), JSONBOID, -1);
 }
 
+/*
+ * Is the i-th value of a change lost here, and worth saving?  If the table is gone (to == NULL),
+ * all are.  Otherwise its column must be dropped and not generated, and the value not null.
+ */
 static bool
 is_lost(const CvgDescriptor *desc, const CvgChange *change, const int *to, int i)
 {
@@ -192,18 +231,19 @@ is_lost(const CvgDescriptor *desc, const CvgChange *change, const int *to, int i
 						  !(column->flags & CVG_COL_GENERATED));
 }
 
-typedef struct Late
+/* A received change with values for dropped columns. */
+typedef struct LateChange
 {
-	CvgConflict conflict;
+	CvgConflict	conflict;		/* what is to be logged */
 	const CvgChange *change;
-	const int  *to;
-} Late;
+	const int  *to;				/* see cvg_keep_late_values() */
+} LateChange;
 
-/* A CvgAttemptFn. */
+/* Log the conflict of a LateChange, with its key and its lost values.  A CvgAttemptFn. */
 static void
 keep_change(void *arg)
 {
-	Late	   *late = arg;
+	LateChange *late = arg;
 	const CvgDescriptor *desc = late->conflict.gone;
 	const CvgChange *change = late->change;
 	CvgAsOwner	outer = cvg_as_owner_begin(BOOTSTRAP_SUPERUSERID);
@@ -223,17 +263,18 @@ keep_change(void *arg)
 	cvg_as_owner_end(&outer);
 }
 
-/* A value that cannot be read here, as in another encoding, must not stop replication. */
 void
 cvg_keep_late_values(Oid relid, const CvgDescriptor *desc, const CvgChange *change, const int *to,
 					 CvgSlice origin)
 {
-	Late		late = {{relid, to == NULL ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
+	LateChange	late = {{relid, to == NULL ? CVG_CT_TABLE_DROPPED : CVG_CT_COLUMN_DROPPED,
 	CVG_CD_KEEP_LOCAL, origin,.remote_state = change->state,.gone = desc}, change, to};
 	bool		any = false;
 
 	for (int i = 0; i < change->ncolumns && change->op != CVG_OP_DELETE; i++)
 		any |= is_lost(desc, change, to, i);
+
+	/* a value that cannot be read here, as in another encoding, must not stop replication */
 	if (any && cvg_invalid_allowed)
 		(void) cvg_invalid_attempt(keep_change, &late);
 	else if (any)

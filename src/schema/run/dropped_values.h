@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * dropped_values.h
- *	  Keeping in converge.conflicts the values whose column or table another node has dropped.
+ *	  Saving in converge.conflicts the values whose column or table another node has dropped.
  *
  * All functions need a transaction, and the rights of a superuser.
  *
@@ -16,21 +16,22 @@
 #include "schema/notes/record.h"
 
 /*
- * Before a thing is dropped: keep its values that were written without the knowledge of a
- * migration, or with NULL all of them.  Does nothing unless it is a replicated table or a column of
- * one.
+ * Before a replicated table or one of its columns is dropped, save the values that the dropping
+ * migration had not seen.  If dropper is NULL, all values are saved.  Does nothing for other
+ * objects.  Locks the table exclusively if it has to be read.
  */
 extern void cvg_keep_dropped_values(CvgThing thing, const CvgRecord *dropper);
 
 /*
- * Keep the values of a change that have no column here.  to[] is negative for those columns of the
- * change's descriptor; it is NULL if the whole table is gone.
+ * Save the values of a received change whose columns have been dropped here.  to[] maps the columns
+ * of desc to ours, and is negative for the dropped ones; it is NULL if the whole table is gone.
  */
 extern void cvg_keep_late_values(Oid relid, const CvgDescriptor *desc, const CvgChange *change,
 								 const int *to, CvgSlice origin);
 
 /*
- * Lock a table and its partitions exclusively, without making users queue for long; returns them.
+ * Lock a table and its partitions exclusively, and return their OIDs.  The lock timeout is short,
+ * so that users do not queue behind us for long.
  */
 extern List *cvg_lock_for_migration(Oid relid);
 

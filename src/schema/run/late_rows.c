@@ -1,16 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * late_rows.c
- *	  Rows that keep another node's command from running here.
+ *	  Retrying a received command without the rows that made it fail on this node.
  *
- * A row that arrives after a new constraint or type is quarantined if it does not fit.  The same
- * must become of it where it was first.  We cannot tell which rows a command refuses, so all that
- * its node had not seen go into the quarantine, the command runs, and the usual look at quarantined
- * rows brings back those that fit.  That is the code that decides on the other side, too.
+ * Suppose that london adds CHECK (price > 0) while paris, disconnected, inserts a row with price 0.
+ * When that "late" row reaches london, it is quarantined.  On paris the row was there first, and
+ * makes the command fail.  For the nodes to converge, paris has to quarantine it too.  arrival.c
+ * calls this file after such a failure.
  *
- * If that is not enough, all rows are moved.  In a resync, rows that the node had seen may be
- * outdated here.  And an index is also built from the rows that its transaction has deleted, which
- * only an empty table can get rid of.
+ * We cannot tell which rows a command rejects.  So all rows that the issuing node had not seen are
+ * moved into the quarantine, the command runs, and the usual recheck of quarantined rows brings
+ * back those that fit.  That is the same code that decides on the issuing node.
+ *
+ * If the command still fails, all rows are moved, for two reasons.  In a resync, rows that the
+ * issuing node had seen may be outdated here.  And an index build also reads the rows that its own
+ * transaction has deleted, which we can only discard from an empty table.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - quarantine: converge.quarantine, where rows wait that violate a constraint on this node.
+ * - row state: the metadata that records which write has set each column of a row.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,15 +40,16 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-typedef struct Moving
+/* A scan that moves rows of one table into the quarantine. */
+typedef struct RowMover
 {
 	CvgApply   *ap;
-	CvgStore   *store;
-	const CvgSlice *seen;		/* NULL: all rows are moved */
-	int64		moved;
-} Moving;
+	CvgStore   *store;			/* the table, opened for applying */
+	const CvgSlice *seen;		/* rows with only these writes stay; NULL to move all */
+	int64		moved;			/* number of rows moved so far */
+} RowMover;
 
-/* The replicated table whose rows may have caused the error, or InvalidOid. */
+/* Return the replicated table whose rows may have caused the error, or InvalidOid. */
 static Oid
 blamed_table(Node *stmt, const ErrorData *error)
 {
@@ -56,11 +68,14 @@ blamed_table(Node *stmt, const ErrorData *error)
 	return OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 }
 
-/* A CvgRowFn. */
+/*
+ * Move a row into the quarantine, unless the issuing node had seen all its writes.  Always returns
+ * true, to continue the scan.  A CvgRowFn.
+ */
 static bool
 move_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	Moving	   *m = arg;
+	RowMover   *m = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	uint64		version = cvg_row_version(&slot->tts_tid);
 	CvgKey		key;
@@ -69,24 +84,31 @@ move_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
 	m->moved += cvg_row_move(m->ap, m->store, key.bytes, state, &version);
+
+	/* no recheck may bring rows back before the command has run */
 	m->store->recheck.n = 0;
 	return true;
 }
 
+/* Close the tables that the apply has open, and make its changes visible. */
 static void
 close_tables(CvgApply *ap)
 {
+	Assert(ActiveSnapshotSet());
 	cvg_apply_close_tables(ap);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 }
 
-/* Returns the number of rows that were moved into the quarantine. */
+/*
+ * Lock a table, and quarantine the rows that have writes beyond the clock *seen; all rows if seen
+ * is NULL.  Returns how many were moved.  The moves do not count in the apply's statistics.
+ */
 static int64
 move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 {
 	List	   *tree = cvg_lock_for_migration(rootid);
-	Moving		m = {ap, cvg_store_open(rootid), seen};
+	RowMover	m = {ap, cvg_store_open(rootid), seen};
 	CvgApplyCounts counts = ap->counts;
 
 	ap->sifting = true;
@@ -100,13 +122,14 @@ move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 	return m.moved;
 }
 
-/* A CvgRowFn. */
+/* Stop a scan at its first row, to test whether there is one.  A CvgRowFn. */
 static bool
 stop_at_once(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	return false;
 }
 
+/* Physically discard the deleted rows of a table, in each partition that is empty now. */
 static void
 shed_moved_rows(Oid rootid)
 {
@@ -117,7 +140,7 @@ shed_moved_rows(Oid rootid)
 	}
 }
 
-/* Store a quarantined row again, with what keeps it out. */
+/* Store a quarantined row again, with the violation that keeps it out of its table. */
 static void
 give_reason(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
@@ -135,7 +158,10 @@ give_reason(CvgApply *ap, CvgStore *store, CvgShelved *row)
 						   &violation);
 }
 
-/* Rows that stay in the quarantine were put there before there was a reason. */
+/*
+ * Record a reason for each quarantined row of a table.  The rows that we have moved had none, since
+ * the command had not run yet.
+ */
 static void
 give_reasons(CvgApply *ap, Oid rootid)
 {
@@ -164,6 +190,10 @@ give_reasons(CvgApply *ap, Oid rootid)
 	close_tables(ap);
 }
 
+/*
+ * Put the quarantined rows of these tables (OIDs) back if they fit the present definitions, and
+ * record why the others stay.
+ */
 static void
 bring_back(CvgApply *ap, List *tables)
 {
@@ -174,6 +204,7 @@ bring_back(CvgApply *ap, List *tables)
 	cvg_invalid_allowed = true;
 	PG_TRY();
 	{
+		/* closing the tables runs the recheck */
 		close_tables(ap);
 		foreach_oid(rootid, tables)
 			give_reasons(ap, rootid);
@@ -185,20 +216,24 @@ bring_back(CvgApply *ap, List *tables)
 	PG_END_TRY();
 }
 
-/* A domain's constraint may fail on one table after another. */
 ErrorData *
 cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error, CvgAttemptFn fn,
 						  void *arg)
 {
 	CvgApply   *ap = cvg_apply_state();
-	List	   *sifted = NIL;
-	List	   *emptied = NIL;
+	List	   *sifted = NIL;	/* tables whose late rows were moved */
+	List	   *emptied = NIL;	/* tables of which all rows were moved */
 	int64		moved = 0;
 	Oid			rootid;
+
+	Assert(IsTransactionState());
+	Assert(error != NULL);
 
 	/* without a record nobody knows which rows are late */
 	if (record == NULL && !ap->resyncing)
 		return error;
+
+	/* a domain's constraint may fail on one table after another */
 	while (error != NULL && OidIsValid(rootid = blamed_table(stmt, error)))
 	{
 		bool		again = list_member_oid(sifted, rootid);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * late_rows.h
- *	  Rows that keep another node's command from running here.
+ *	  Retrying a received command without the rows that made it fail on this node.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,9 +14,12 @@
 #include "schema/notes/record.h"
 
 /*
- * A command has failed with this error.  If rows that its migration has not seen are to blame,
- * quarantine those, and run it again by fn(arg).  Returns NULL if that has helped, and otherwise
- * the last error.  For a transaction that applies, while its tables are closed.
+ * Retry a command that has failed with "error", if rows that its migration had not seen may be the
+ * cause.  Those rows are quarantined, fn(arg) runs the command again, and the rows that fit are put
+ * back.  Returns NULL if the command has succeeded now, and otherwise the last error.
+ *
+ * record is that of the command's migration, or NULL.  Call in a transaction that applies changes,
+ * while its tables are closed.
  */
 extern ErrorData *cvg_run_without_late_rows(Node *stmt, const CvgRecord *record, ErrorData *error,
 											CvgAttemptFn fn, void *arg);

@@ -1,15 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * rights.c
- *	  The role that a command of another node runs as.
+ *	  Choosing the role that a replicated command runs as on the nodes that receive it.
  *
- * If converge.accept_ddl is "tables", a command may only alter a table that is replicated here, or
- * create or drop an index on one, and it runs as the table's owner.  With "all" it may be anything,
- * and runs as the role with the issuer's name.
+ * If converge.accept_ddl is "tables", a DDL command from another node may only alter a table that
+ * is replicated here, or manage its indexes and policies, and it runs as the table's owner.  With
+ * "all" it may be anything, and runs as the role that has the name of the issuing role.
  *
  * Any peer can name any role.  So a command runs as a superuser only if this node has consented,
- * with converge.accept_superuser_ddl, which nothing but a superuser's own command sets.  Without
- * that, whatever "tables" allows still runs, as the owner.
+ * with converge.accept_superuser_ddl, which only a superuser's own command can set.  Without
+ * consent, a superuser's command still runs if "tables" would allow it, as the table's owner.
+ *
+ * run_command.c applies these rules on the receiving node.  The issuing node (schema/send) uses
+ * them to predict whether the others will run a command.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,6 +21,7 @@
 #include "access/htup_details.h"
 #include "access/relation.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "catalog/index.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
@@ -56,7 +60,7 @@ cvg_superuser_hint(void)
 					"run this on every node: %s", cvg_consent_command());
 }
 
-/* The table of a DROP INDEX, if all its indexes belong to the same one. */
+/* Return the table of the indexes in a DROP INDEX; InvalidOid unless all are on one table. */
 static Oid
 dropped_index_table(const DropStmt *drop)
 {
@@ -74,7 +78,10 @@ dropped_index_table(const DropStmt *drop)
 	return result;
 }
 
-/* The table that a command alters, or whose index or policy it concerns; otherwise InvalidOid. */
+/*
+ * Return the table that a statement alters, or whose index or policy it concerns.  Returns
+ * InvalidOid for other statements, and if the table does not exist.  Takes no lock.
+ */
 static Oid
 command_table(Node *stmt)
 {
@@ -106,12 +113,13 @@ command_table(Node *stmt)
 	{
 		List	   *policy = linitial_node(List, ((DropStmt *) stmt)->objects);
 
+		/* the last element is the policy's own name */
 		table = makeRangeVarFromNameList(list_truncate(list_copy(policy), list_length(policy) - 1));
 	}
 	return table != NULL ? RangeVarGetRelid(table, NoLock, true) : InvalidOid;
 }
 
-/* InvalidOid if there is no such table. */
+/* Return the owner of a table, or InvalidOid if there is no such table. */
 static Oid
 owner_of(Oid table)
 {
@@ -144,7 +152,6 @@ cvg_object_owner(const ObjectAddress *object)
 	return DatumGetObjectId(owner);
 }
 
-/* The new owner must be able to create it where it is; for a schema, the role that gives it. */
 bool
 cvg_role_can_give(Oid role, const ObjectAddress *object, Oid new_owner)
 {
@@ -153,6 +160,8 @@ cvg_role_can_give(Oid role, const ObjectAddress *object, Oid new_owner)
 	if (superuser_arg(role) || !has_privs_of_role(role, cvg_object_owner(object)) ||
 		!cvg_member_can_set_role(role, new_owner))
 		return false;
+
+	/* as in the server, CREATE is required: of the giver for a schema, else of the new owner */
 	if (object->classId == NamespaceRelationId)
 		return cvg_create_aclcheck(DatabaseRelationId, MyDatabaseId, role) == ACLCHECK_OK;
 	schema = get_object_namespace(object);
@@ -195,7 +204,7 @@ cvg_command_is_barred(Node *stmt)
 	return superuser() && !cvg_command_runs_as_owner(stmt) && !cvg_accepts_superusers();
 }
 
-/* ERROR: this node has not consented. */
+/* Raise the ERROR for a command that would have to run as a superuser without consent. */
 pg_noreturn static void
 refuse_superuser(const char *detail)
 {
@@ -207,7 +216,7 @@ refuse_superuser(const char *detail)
 					 "SET converge.accept_superuser_ddl = on.")));
 }
 
-/* Is it a user's replicated table?  The command will lock it again. */
+/* Is the relation a replicated table, other than one of ours?  Keeps no lock. */
 static bool
 is_replicated(Oid table)
 {
@@ -222,9 +231,12 @@ is_replicated(Oid table)
 	return result;
 }
 
-/* The owner of a table; ERROR unless the command's issuer may alter it. */
+/*
+ * Return the owner of a table, as the role to run a command as.  ERROR if the owner is a superuser,
+ * or if the issuing role exists here and lacks the owner's privileges.
+ */
 static Oid
-table_owner(const CvgCommand *command, Oid table)
+checked_table_owner(const CvgCommand *command, Oid table)
 {
 	Oid			issuer = get_role_oid(command->role, true);
 	Oid			owner = owner_of(table);
@@ -248,12 +260,13 @@ cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
 	Oid			role = get_role_oid(command->role, true);
 	Oid			table;
 
+	Assert(IsTransactionState());
 	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) &&
 		(!superuser_arg(role) || cvg_accepts_superusers()))
 		return role;
 	table = command_table(stmt);
 	if (is_replicated(table))
-		return table_owner(command, table);
+		return checked_table_owner(command, table);
 	if (accept != CVG_ACCEPT_ALL)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),

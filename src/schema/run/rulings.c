@@ -1,20 +1,33 @@
 /*-------------------------------------------------------------------------
  *
  * rulings.c
- *	  What is to become of the commands of other nodes' migrations.
+ *	  Deciding whether the steps of a received migration run, are skipped, or conflict.
  *
- * A record comes after its commands, but is needed before the first of them.  So whoever applies
- * rows of converge.notes shows them to us in advance.
+ * This file finds the stored records that a received migration has to be compared with, and has
+ * core/schema/migrations.h rule on its steps.  arrival.c and background.c ask for the results.
  *
- * A conflict needs the consent of a person on each node, converge.settle_migration().  If it is
- * about a table or column, the rows that follow would go to the wrong one, and so the migration's
- * entry waits; likewise if there are more commands, since a migration runs whole.  A single command
- * about anything else is only recorded as failed.
+ * A record is sent after its commands, but is needed before the first of them runs.  So the apply
+ * code scans ahead, and announces ("foresees") each note with cvg_foresee_note().
+ *
+ * A conflict has to be settled by a person on each node, with converge.settle_migration().  If it
+ * is about a table or column, the rows that follow would go to the wrong one, so replication stops
+ * at the migration until then.  It also stops if the migration has several commands, which run
+ * together or not at all.  A single command about anything else is only recorded as failed.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
+ * - twin: a step that this node has already run itself, with the same text and definitions.
+ * - rival: a concurrent step: one that this node has run and the issuing node did not have.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/catalog/commands.h"
 #include "schema/notes/indexed_records.h"
 #include "schema/notes/things.h"
@@ -22,18 +35,20 @@
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 
-typedef struct Foreseen
+/* A migration whose record has been announced, but not applied yet. */
+typedef struct ForeseenMigration
 {
 	CvgRecord  *record;
 	CvgArrivedStep *steps;		/* NULL until they are ruled on */
-	int			next;			/* the steps before this one have come */
-} Foreseen;
+	int			next;			/* where to search for the next command; they come in order */
+} ForeseenMigration;
 
-/* In the transaction's memory. */
+/* The announced migrations (ForeseenMigration *), in TopTransactionContext. */
 static List *foreseen = NIL;
 
+/* Clear the list of announced migrations when the transaction's memory is reset. */
 static void
-forget(void *arg)
+forget_foreseen(void *arg)
 {
 	foreseen = NIL;
 }
@@ -44,12 +59,13 @@ cvg_foresee_note(const CvgNoteRow *row)
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	CvgRecord  *record = cvg_record_decode(row);
 
+	Assert(IsTransactionState());
 	if (record != NULL)
 	{
 		MemoryContextCallback *callback = palloc0_object(MemoryContextCallback);
-		Foreseen   *migration = palloc0_object(Foreseen);
+		ForeseenMigration *migration = palloc0_object(ForeseenMigration);
 
-		callback->func = forget;
+		callback->func = forget_foreseen;
 		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 		migration->record = record;
 		foreseen = lappend(foreseen, migration);
@@ -59,7 +75,7 @@ cvg_foresee_note(const CvgNoteRow *row)
 
 /* Has any step of a migration been ruled a twin? */
 static bool
-has_twin(const Foreseen *migration)
+has_twin(const ForeseenMigration *migration)
 {
 	for (int i = 0; migration->steps != NULL && i < migration->record->migration.nsteps; i++)
 	{
@@ -73,7 +89,7 @@ const CvgRecord *
 cvg_note_has_arrived(const char *id, bool *is_repeated)
 {
 	*is_repeated = false;
-	foreach_ptr(Foreseen, migration, foreseen)
+	foreach_ptr(ForeseenMigration, migration, foreseen)
 	{
 		if (strcmp(migration->record->id, id) != 0)
 			continue;
@@ -84,9 +100,14 @@ cvg_note_has_arrived(const char *id, bool *is_repeated)
 	return NULL;
 }
 
-/* The finding migration_conflict reads these texts. */
+/*
+ * Report the conflict of a step with its rival, unless somebody has settled it.  Raises an ERROR if
+ * replication has to wait, and otherwise sets arrived->conflict.
+ *
+ * The finding migration_conflict of converge.check() parses these messages.
+ */
 static void
-ask_for_consent(CvgArrivedStep *arrived)
+report_conflict(CvgArrivedStep *arrived)
 {
 	const CvgStep *step = arrived->step;
 	const CvgStep *rival = arrived->ruling.rival;
@@ -94,6 +115,7 @@ ask_for_consent(CvgArrivedStep *arrived)
 	char	   *detail;
 	bool		waits = step->migration->nsteps > 1;
 
+	Assert(rival != NULL);
 	if (cvg_command_is_settled(step->command) || cvg_command_is_settled(rival->command))
 		return;
 	message = psprintf("migration \"%s\" conflicts with \"%s\" about %s", step->command,
@@ -113,6 +135,10 @@ ask_for_consent(CvgArrivedStep *arrived)
 	arrived->conflict = psprintf("%s: %s", message, detail);
 }
 
+/*
+ * Rule on each step of a migration, against the records (CvgRecord *) in "others".  Returns an
+ * array with an element for each step.  ERROR for a conflict that replication has to wait for.
+ */
 static CvgArrivedStep *
 rule_on_steps(const CvgRecord *record, List *others)
 {
@@ -125,25 +151,33 @@ rule_on_steps(const CvgRecord *record, List *others)
 		steps[i] = (CvgArrivedStep) {record, &migration->steps[i],
 		cvg_step_rule(known, &migration->steps[i])};
 		if (steps[i].ruling.rival != NULL)
-			ask_for_consent(&steps[i]);
+			report_conflict(&steps[i]);
 	}
 	return steps;
 }
 
-/* In a resync, migrations of two nodes may be under way at once. */
+/*
+ * Rule on an announced migration, and set migration->steps.  The records stay locked until the
+ * transaction ends.
+ */
 static void
-rule_on_foreseen(Foreseen *migration)
+rule_on_foreseen(ForeseenMigration *migration)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	List	   *others = NIL;
 	CvgRecordIndex *index;
 
+	Assert(migration->steps == NULL);
 	cvg_records_lock();
-	foreach_ptr(Foreseen, other, foreseen)
+
+	/* in a resync, another node's migration may be half applied, with its record not stored yet */
+	foreach_ptr(ForeseenMigration, other, foreseen)
 	{
 		if (other->steps != NULL)
 			others = lappend(others, other->record);
 	}
+
+	/* the index can show that there are no rivals, which saves reading the stored records */
 	index = others == NIL ? cvg_record_index() : NULL;
 	if (index == NULL || cvg_may_have_rivals(index, &migration->record->migration))
 		others = list_concat(cvg_records_related(migration->record), others);
@@ -151,7 +185,7 @@ rule_on_foreseen(Foreseen *migration)
 	MemoryContextSwitchTo(old);
 }
 
-/* The place of a command among the steps from "first" on, or -1. */
+/* Return the index of a command among a record's steps, searching from "first"; or -1. */
 static int
 find_step(const CvgRecord *record, int first, const char *command)
 {
@@ -166,7 +200,7 @@ find_step(const CvgRecord *record, int first, const char *command)
 const CvgArrivedStep *
 cvg_ruling_on(const char *command)
 {
-	foreach_ptr(Foreseen, migration, foreseen)
+	foreach_ptr(ForeseenMigration, migration, foreseen)
 	{
 		int			at = find_step(migration->record, migration->next, command);
 
@@ -183,7 +217,7 @@ cvg_ruling_on(const char *command)
 bool
 cvg_foreseen_has_twin(void)
 {
-	Foreseen   *migration = foreseen != NIL ? llast(foreseen) : NULL;
+	ForeseenMigration *migration = foreseen != NIL ? llast(foreseen) : NULL;
 
 	if (migration == NULL || migration->steps != NULL ||
 		cvg_command_was_seen(migration->record->id))

@@ -1,9 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * rulings.h
- *	  What is to become of the commands of other nodes' migrations (core/schema/migrations.h).
+ *	  Deciding whether the steps of a received migration run, are skipped, or conflict.
  *
- * All functions need a transaction.  What they return lasts until it ends.
+ * The rules are in core/schema/migrations.h.  All functions need a transaction, and their results
+ * last until it ends, except for that of cvg_ruling_again().
  *
  *-------------------------------------------------------------------------
  */
@@ -14,34 +15,45 @@
 
 #include "schema/notes/record.h"
 
-/* A step of a migration that has arrived. */
+/* A step of a received migration, with the ruling on it. */
 typedef struct CvgArrivedStep
 {
 	const CvgRecord *record;
 	const CvgStep *step;
 	CvgRuling	ruling;
-	const char *conflict;		/* in words, if it waits for consent while replication goes on */
+	const char *conflict;		/* message for an unsettled conflict that does not stop replication;
+								 * else NULL */
 } CvgArrivedStep;
 
-/* A note is about to arrive in this transaction, after the commands that it may list. */
+/*
+ * Announce a row of converge.notes that this transaction will apply later.  If it is the record of
+ * a migration, it is kept for ruling on the commands that precede it.
+ */
 extern void cvg_foresee_note(const CvgNoteRow *row);
 
 /*
- * The ruling on a command of such a note, or NULL if it is in none.  The first call for a migration
- * rules on all of it: ERROR if it has a conflict that replication has to wait for.
+ * Return the ruling on the command with this id, or NULL if no announced record lists it.  The
+ * first call for a migration rules on all its steps, and raises an ERROR if one has a conflict that
+ * replication has to wait for.
  */
 extern const CvgArrivedStep *cvg_ruling_on(const char *command);
 
-/* Rule on the migration that was foreseen last, unless it has run here: is any of it a twin? */
+/*
+ * Rule on the migration that was announced last, and return whether any of its steps is a twin.
+ * Returns false if the migration has been ruled on or applied before.
+ */
 extern bool cvg_foreseen_has_twin(void);
 
 /*
- * The note has arrived.  Returns its record, or NULL if it was not foreseen.  *is_repeated is set
- * if any of its steps is a twin.
+ * Remove an announced record, now that its note is being applied, and return it; NULL if no record
+ * with this id was announced.  *is_repeated is set to whether any of its steps is a twin.
  */
 extern const CvgRecord *cvg_note_has_arrived(const char *id, bool *is_repeated);
 
-/* The ruling on a command that has arrived earlier, or NULL if it is in no record. */
+/*
+ * Rule anew on a command that was received earlier, for converge.settle_migration().  Returns NULL
+ * if no stored record lists it.  Allocates in the current memory context.
+ */
 extern const CvgArrivedStep *cvg_ruling_again(const char *command);
 
 #endif							/* CVG_SCHEMA_RUN_RULINGS_H */

@@ -1,10 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * run_command.c
- *	  Running replicated commands.
+ *	  Executing a replicated DDL command, and recording its result.
  *
- * A command is text from another node, which may be hostile.  It is always security-restricted, and
- * its settings are rolled back afterwards.  rights.c chooses the role that it runs as.
+ * A received command is text from another node, which may be hostile.  It always runs
+ * security-restricted, as the role that rights.c chooses, and under the issuing session's settings,
+ * which are rolled back afterwards.  The main callers are arrival.c, run_step.c and
+ * converge.run_ddl().
+ *
+ * This file also explains failures, and keeps the work that a command defers until the rest of its
+ * source transaction has been applied.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,17 +50,17 @@
 #include "utils/rel.h"
 #include "utils/syscache.h"
 
-/* Of the last command of another node that was started. */
+/* What the issuer did with its new table, for the received command that was started last. */
 static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
 
 /* ----------------------------------------------------------------
- *		What a command is about
+ *		Executing a statement
  * ----------------------------------------------------------------
  */
 
-/* Where a statement says CONCURRENTLY, NULL if it cannot. */
+/* Return a pointer to the statement's CONCURRENTLY flag, or NULL if it has no such flag. */
 static bool *
-concurrency(Node *stmt)
+concurrent_flag(Node *stmt)
 {
 	if (IsA(stmt, IndexStmt))
 		return &((IndexStmt *) stmt)->concurrent;
@@ -70,22 +79,22 @@ concurrency(Node *stmt)
 bool
 cvg_command_is_concurrent(Node *stmt)
 {
-	const bool *concurrent = concurrency(stmt);
+	const bool *concurrent = concurrent_flag(stmt);
 
 	return concurrent != NULL && *concurrent;
 }
 
 /*
- * Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a
- * transaction.
+ * Execute a parse tree rather than its text.  CONCURRENTLY is removed from the tree, since we are
+ * inside a transaction.
  */
 static void
-execute_plainly(const char *text, RawStmt *raw)
+execute_tree(const char *text, RawStmt *raw)
 {
 	PlannedStmt *wrapper = makeNode(PlannedStmt);
 
-	if (concurrency(raw->stmt) != NULL)
-		*concurrency(raw->stmt) = false;
+	if (concurrent_flag(raw->stmt) != NULL)
+		*concurrent_flag(raw->stmt) = false;
 	wrapper->commandType = CMD_UTILITY;
 	wrapper->utilityStmt = raw->stmt;
 	wrapper->stmt_location = raw->stmt_location;
@@ -94,6 +103,7 @@ execute_plainly(const char *text, RawStmt *raw)
 	CommandCounterIncrement();
 }
 
+/* Execute the text of a command through SPI. */
 static void
 execute_text(const char *text)
 {
@@ -109,13 +119,18 @@ execute_text(const char *text)
 	SPI_finish();
 }
 
+/*
+ * Execute a command without sending it to other nodes.  "changed" says that the parse tree was
+ * edited, and so has to be run in place of the text.
+ */
 static void
-execute_changed(const char *text, RawStmt *raw, bool changed)
+execute_command(const char *text, RawStmt *raw, bool changed)
 {
+	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_DDL_SENDING);
 	{
 		if (changed || cvg_command_is_concurrent(raw->stmt))
-			execute_plainly(text, raw);
+			execute_tree(text, raw);
 		else
 			execute_text(text);
 	}
@@ -125,7 +140,7 @@ execute_changed(const char *text, RawStmt *raw, bool changed)
 void
 cvg_command_execute(const char *text, RawStmt *raw)
 {
-	execute_changed(text, raw, false);
+	execute_command(text, raw, false);
 }
 
 /* ----------------------------------------------------------------
@@ -137,7 +152,7 @@ cvg_command_execute(const char *text, RawStmt *raw)
  * ----------------------------------------------------------------
  */
 
-/* serial is not a type, but an integer with its own sequence. */
+/* Return the integer type that "serial" or one of its variants stands for; else InvalidOid. */
 static Oid
 serial_type(const TypeName *name)
 {
@@ -158,6 +173,7 @@ serial_type(const TypeName *name)
 	return InvalidOid;
 }
 
+/* Return the first constraint of this type in a column definition, or NULL. */
 static Constraint *
 find_constraint(const ColumnDef *def, ConstrType type)
 {
@@ -169,7 +185,7 @@ find_constraint(const ColumnDef *def, ConstrType type)
 	return NULL;
 }
 
-/* A column's default from the catalog, or NULL. */
+/* Return the default expression of an existing column, or NULL. */
 static Node *
 present_default(Relation rel, AttrNumber attnum)
 {
@@ -183,6 +199,7 @@ present_default(Relation rel, AttrNumber attnum)
 	return NULL;
 }
 
+/* Does a column definition have the same default as the existing column, or do both lack one? */
 static bool
 same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
 {
@@ -197,6 +214,7 @@ same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
 								   att->atttypmod, NameStr(att->attname), '\0'));
 }
 
+/* Describe how a column definition differs from the table's column of that name; NULL if not. */
 static char *
 column_difference(Relation rel, const ColumnDef *def)
 {
@@ -269,7 +287,10 @@ compare_definitions(Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Foreign keys are not checked for replicated rows, whose parents may be yet to come. */
+/*
+ * Make an ALTER TABLE skip the validation of the foreign keys that it adds, and return whether it
+ * adds any.  Foreign keys are not checked for replicated rows, whose parents may be yet to come.
+ */
 static bool
 skip_foreign_key_checks(Node *stmt)
 {
@@ -286,23 +307,25 @@ skip_foreign_key_checks(Node *stmt)
 	return any;
 }
 
-/* Another node's command, ready to be run. */
-typedef struct Ready
+/* A received command that is parsed and ready to be run. */
+typedef struct ParsedCommand
 {
 	const CvgCommand *command;
 	RawStmt    *raw;
-	bool		changed;		/* the statement is no longer that of the text */
-} Ready;
+	bool		changed;		/* raw was edited, and no longer matches the text */
+} ParsedCommand;
 
+/* Execute a ParsedCommand, while now() returns the time that cvg_command_time() chooses. */
 static void
 execute_at_its_time(void *arg)
 {
-	const Ready *ready = arg;
-	TimestampTz now = cvg_set_transaction_time(cvg_command_time(ready->command, ready->raw->stmt));
+	const ParsedCommand *parsed = arg;
+	TimestampTz	now =
+		cvg_set_transaction_time(cvg_command_time(parsed->command, parsed->raw->stmt));
 
 	PG_TRY();
 	{
-		execute_changed(ready->command->text, ready->raw, ready->changed);
+		execute_command(parsed->command->text, parsed->raw, parsed->changed);
 	}
 	PG_FINALLY();
 	{
@@ -322,13 +345,13 @@ cvg_command_run_recorded(const CvgCommand *command, const CvgRecord *record, int
 
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
-	new_table = cvg_command_says_of_table(command);
+	new_table = cvg_command_new_table_setting(command);
 	if (edited != CVG_EDITED_AWAY)
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
 
 		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
-						   &(Ready) {command, raw, changed});
+						   &(ParsedCommand) {command, raw, changed});
 	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);
@@ -346,66 +369,72 @@ cvg_command_run(const CvgCommand *command, int accept)
 	cvg_command_run_edited(command, accept, NULL, NULL);
 }
 
-/* Looking at a command, without running it. */
-typedef struct Look
+/* A dry run, which prepares a command with its role and settings but does not execute it. */
+typedef struct DryRun
 {
 	const CvgCommand *command;
-	bool		compares;
+	bool		compares;		/* call compare_definitions()? */
 	char	   *compared;		/* result of compare_definitions() */
-} Look;
+} DryRun;
 
-/* A CvgEditFn. */
+/* Compare definitions if the DryRun asks for it, and cancel the execution.  A CvgEditFn. */
 static CvgEdited
-look_at_statement(RawStmt *raw, void *arg)
+dry_run_statement(RawStmt *raw, void *arg)
 {
-	Look	   *look = arg;
+	DryRun	   *dry_run = arg;
 
-	if (look->compares)
-		look->compared = compare_definitions(raw->stmt);
+	if (dry_run->compares)
+		dry_run->compared = compare_definitions(raw->stmt);
 	return CVG_EDITED_AWAY;
 }
 
-/* A CvgAttemptFn. */
+/* Perform a DryRun.  ERROR if this node would not accept the command.  A CvgAttemptFn. */
 static void
-look_at_command(void *arg)
+dry_run_command(void *arg)
 {
-	cvg_command_run_edited(((Look *) arg)->command, cvg_accept_ddl, look_at_statement, arg);
+	cvg_command_run_edited(((DryRun *) arg)->command, cvg_accept_ddl, dry_run_statement, arg);
 }
 
 bool
 cvg_command_is_accepted(const CvgCommand *command)
 {
-	return cvg_attempt(look_at_command, &(Look) {command}) == NULL;
+	return cvg_attempt(dry_run_command, &(DryRun) {command}) == NULL;
 }
 
-/* Work on a table that a command has deferred. */
-typedef struct Left
+/* ----------------------------------------------------------------
+ *		Deferred work and results
+ * ----------------------------------------------------------------
+ */
+
+/* A call of work(relid) that a command has deferred. */
+typedef struct DeferredWork
 {
 	void		(*work) (Oid relid);
 	Oid			relid;
-} Left;
+} DeferredWork;
 
-/* These live in the transaction's memory. */
-static List *left = NIL;
+/* The DeferredWork of this transaction, and its last failure; both in TopTransactionContext. */
+static List *deferred = NIL;
 static const char *failure = NULL;
 
+/* Clear the deferred work and the last failure when the transaction's memory is reset. */
 static void
-forget(void *arg)
+forget_transaction_state(void *arg)
 {
-	left = NIL;
+	deferred = NIL;
 	failure = NULL;
 }
 
-/* That memory, after arranging to forget them when it is reset. */
+/* Return TopTransactionContext, after making sure that its reset clears our pointers into it. */
 static MemoryContext
 transaction_memory(void)
 {
-	if (left == NIL && failure == NULL)
+	if (deferred == NIL && failure == NULL)
 	{
 		MemoryContextCallback *callback = MemoryContextAllocZero(TopTransactionContext,
 																 sizeof(MemoryContextCallback));
 
-		callback->func = forget;
+		callback->func = forget_transaction_state;
 		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 	}
 	return TopTransactionContext;
@@ -427,40 +456,41 @@ void
 cvg_command_leave(void (*work) (Oid relid), Oid relid)
 {
 	MemoryContext old;
-	Left	   *item;
+	DeferredWork *item;
 
-	foreach_ptr(Left, other, left)
+	foreach_ptr(DeferredWork, other, deferred)
 	{
 		if (other->work == work && other->relid == relid)
 			return;
 	}
 	old = MemoryContextSwitchTo(transaction_memory());
-	item = palloc(sizeof(Left));
-	*item = (Left) {work, relid};
-	left = lappend(left, item);
+	item = palloc(sizeof(DeferredWork));
+	*item = (DeferredWork) {work, relid};
+	deferred = lappend(deferred, item);
 	MemoryContextSwitchTo(old);
 }
 
 int
-cvg_command_left(void)
+cvg_command_deferred_count(void)
 {
-	return list_length(left);
+	return list_length(deferred);
 }
 
 void
-cvg_command_take_back(int count)
+cvg_command_discard_deferred(int count)
 {
-	left = list_truncate(left, count);
+	Assert(count >= 0 && count <= list_length(deferred));
+	deferred = list_truncate(deferred, count);
 }
 
 List *
-cvg_command_finish(void)
+cvg_command_run_deferred(void)
 {
-	List	   *done = left;
+	List	   *done = deferred;
 	List	   *tables = NIL;
 
-	left = NIL;
-	foreach_ptr(Left, item, done)
+	deferred = NIL;
+	foreach_ptr(DeferredWork, item, done)
 	{
 		item->work(item->relid);
 		tables = lappend_oid(tables, item->relid);
@@ -486,16 +516,16 @@ cvg_command_may_retry(const ErrorData *error)
 char *
 cvg_command_describe_error(const CvgCommand *command, const ErrorData *error)
 {
-	Look		look = {command, true};
+	DryRun		dry_run = {command, true};
 	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
 											   error->message;
 
 	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN &&
 		error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
 		return text;
-	if (cvg_attempt(look_at_command, &look) != NULL || look.compared == NULL)
+	if (cvg_attempt(dry_run_command, &dry_run) != NULL || dry_run.compared == NULL)
 		return text;
-	return psprintf("%s; %s", text, look.compared);
+	return psprintf("%s; %s", text, dry_run.compared);
 }
 
 void

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * run_command.h
- *	  Running replicated commands (node/catalog/commands.h).
+ *	  Parsing and running replicated DDL commands (node/catalog/commands.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -25,7 +25,10 @@ typedef enum CvgNewTable
 	CVG_NEW_TABLE_LOCAL
 } CvgNewTable;
 
-/* This session's settings that the meaning of a command depends on, palloc'ed. */
+/*
+ * Fill an array of CVG_COMMAND_SETTINGS strings with this session's settings that the meaning of a
+ * command depends on.  The strings are palloc'ed.
+ */
 extern void cvg_command_settings(char **settings, CvgNewTable new_table);
 
 /* Record in a command's settings which time "now" has meant for its issuer. */
@@ -40,15 +43,15 @@ extern TimestampTz cvg_command_time(const CvgCommand *command, Node *stmt);
 /* Set the time that now() returns in the current transaction.  Returns the former one. */
 extern TimestampTz cvg_set_transaction_time(TimestampTz time);
 
-/* What a command's settings say about its new table. */
-extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
+/* Return what the issuing node did with the table that a command creates. */
+extern CvgNewTable cvg_command_new_table_setting(const CvgCommand *command);
 
-/* ERROR unless the text is a single command, of a kind that can be sent. */
+/* Parse a command.  ERROR unless the text is one statement, of a kind that can be replicated. */
 extern RawStmt *cvg_command_parse(const char *text);
 
 /*
- * A hash of what a command means in this session: its search path and its words, whatever their
- * spacing, case and comments.  All nodes and releases compute the same.
+ * Return a hash of this session's search path and the tokens of a command, regardless of spacing,
+ * case and comments.  All nodes and releases compute the same value.
  */
 extern uint64 cvg_command_digest(const char *text);
 
@@ -58,6 +61,7 @@ extern uint64 cvg_command_digest(const char *text);
  */
 extern int	cvg_command_enter(const CvgCommand *command);
 
+/* What a CvgEditFn has done to a statement. */
 typedef enum CvgEdited
 {
 	CVG_EDITED_NOTHING,			/* run it as it is */
@@ -65,15 +69,18 @@ typedef enum CvgEdited
 	CVG_EDITED_AWAY				/* nothing is left to be done */
 } CvgEdited;
 
-/* Prepare the statement of another node's command.  Called with the command's role and settings. */
+/* Adapts the statement of a received command.  Called with the command's role and settings. */
 typedef CvgEdited (*CvgEditFn) (RawStmt *raw, void *arg);
 
 /* ---- run_command.c ---- */
 
-/* Does it say CONCURRENTLY? */
+/* Is the statement a CREATE INDEX, DROP INDEX or DETACH PARTITION with CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 
-/* Run it as the current role, in this transaction; CONCURRENTLY is ignored. */
+/*
+ * Run a command as the current role, in this transaction, without sending it or what it runs in
+ * turn.  raw is the parsed text.  CONCURRENTLY is ignored.
+ */
 extern void cvg_command_execute(const char *text, RawStmt *raw);
 
 /*
@@ -82,11 +89,14 @@ extern void cvg_command_execute(const char *text, RawStmt *raw);
  */
 extern void cvg_command_run(const CvgCommand *command, int accept);
 
-/* Likewise, after its statement has been edited. */
+/* Run a received command as cvg_command_run() does, after edit(raw, arg) has adapted it. */
 extern void cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit,
 								   void *arg);
 
-/* Likewise, if the record of its migration may not be stored yet. */
+/*
+ * Run a received command as cvg_command_run_edited() does, given the record of its migration, which
+ * may not be stored yet.  If record is NULL, the stored one is used.  edit may be NULL.
+ */
 extern void cvg_command_run_recorded(const CvgCommand *command, const struct CvgRecord *record,
 									 int accept, CvgEditFn edit, void *arg);
 
@@ -94,11 +104,12 @@ extern void cvg_command_run_recorded(const CvgCommand *command, const struct Cvg
 extern bool cvg_command_is_accepted(const CvgCommand *command);
 
 /*
- * The text to record for its failure.  If what it creates exists, this says whether that differs.
+ * Return the text to record for a failed command.  If the table or column that it creates exists
+ * already, the text also says whether the two definitions differ.
  */
 extern char *cvg_command_describe_error(const CvgCommand *command, const ErrorData *error);
 
-/* Record its result; error is NULL on success. */
+/* Store the result of a received command, and log a failure.  error is NULL on success. */
 extern void cvg_command_record(const CvgCommand *command, const char *error);
 
 /* Is the error transient, such as a lock conflict or a full disk? */
@@ -107,20 +118,25 @@ extern bool cvg_command_may_retry(const ErrorData *error);
 /* Is another node's command running? */
 extern bool cvg_command_is_foreign(void);
 
-/* What such a command says about the table that it creates. */
+/* Return what the issuer of the running received command did with the table that it creates. */
 extern CvgNewTable cvg_command_new_table(void);
 
-/* For such a command: defer some work on a table, once, until the rest of its entry is applied. */
+/*
+ * Defer work(relid) until the rest of the running command's source transaction has been applied.  A
+ * repeated request for the same work and table is ignored.
+ */
 extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
 
-/* How much work is deferred; and forget what has been added since there was so much. */
-extern int	cvg_command_left(void);
-extern void cvg_command_take_back(int count);
+/* Return the number of deferred calls, for cvg_command_discard_deferred(). */
+extern int	cvg_command_deferred_count(void);
+
+/* Discard all but the first "count" deferred calls, after a command was rolled back. */
+extern void cvg_command_discard_deferred(int count);
 
 /* Do the deferred work, and return the OIDs of its tables. */
-extern List *cvg_command_finish(void);
+extern List *cvg_command_run_deferred(void);
 
-/* The error of the last command that failed in this transaction, or NULL. */
+/* Return the error of the last command that failed in this transaction, or NULL. */
 extern const char *cvg_command_failure(void);
 
 #endif							/* CVG_SCHEMA_RUN_RUN_COMMAND_H */

@@ -1,16 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * run_step.c
- *	  Running a step of another node's migration as it was ruled.
+ *	  Running one command of a received migration, adapted to concurrent migrations of this node.
  *
- * A step without rivals runs as it is.  Otherwise what it ousts is dropped, its things get their
- * old names back for a moment, and the subcommands that are to be skipped are taken out.  All of
- * that is done by commands of the step's role.
+ * arrival.c and converge.settle_migration() call this file with a ruling
+ * (core/schema/migrations.h).  A step without rivals runs as it is.  Otherwise we drop the objects
+ * that it ousts, rename its objects to the names that the command uses, remove the subcommands that
+ * are to be skipped, run the command, and rename the objects back.  All of that is done by SQL
+ * commands of the step's role.
  *
- * Rows name their tables and columns by numbers, which count the uses of a name.  Where a thing is
- * ousted, the winner is the second of its name.  So it gets the next number on the other side too,
- * where the loser is never made.  Rows that were under way for either are then passed over alike,
- * and the winner's are sent again.
+ * For example, london adds a column to "item" while paris renames the table to "product".  Paris
+ * renames it to "item", adds the column, and renames it to "product" again.
+ *
+ * Replicated rows identify a table or column by its name and a number, which counts the uses of
+ * that name.  Where an object is ousted, the winner is the second of its name.  So the winner gets
+ * the next number on the other node too, where the loser is never created.  Both nodes then skip
+ * the rows that were in transit for either object, and the winner's rows are sent again.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - rival: a concurrent step: one that this node has run and the issuing node did not have.
+ * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
+ * - fate: what the ruling says about one touch, such as to skip it (CvgTouchFate).
+ * - oust: to drop the loser of two things that concurrent steps have given one name.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,26 +46,29 @@
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
-typedef struct Run
+/* A step that is being run, with its ruling. */
+typedef struct StepRun
 {
 	const CvgCommand *command;
-	const CvgRecord *record;
+	const CvgRecord *record;	/* of its migration */
 	const CvgStep *step;
 	const CvgRuling *ruling;
-	int			accept;
-} Run;
+	int			accept;			/* a value of converge.accept_ddl */
+} StepRun;
 
+/* Loop over the touches of a step, each with its fate.  "break" does not end this loop. */
 #define foreach_fate(run, touch, fate) \
 	for (const CvgTouch *touch = (run)->step->touches; \
 		 touch < (run)->step->touches + (run)->step->ntouches; touch++) \
 		for (const CvgTouchFate *fate = &(run)->ruling->fates[touch - (run)->step->touches]; \
 			 fate != NULL; fate = NULL)
 
-/* In the transaction's memory. */
+/* The result for cvg_columns_won(), in TopTransactionContext. */
 static List *won = NIL;
 
+/* Run another SQL text with the role and the settings of the step's command. */
 static void
-run_text(const Run *run, const char *text)
+run_text(const StepRun *run, const char *text)
 {
 	CvgCommand	command = *run->command;
 
@@ -65,8 +81,9 @@ run_text(const Run *run, const char *text)
  * ----------------------------------------------------------------
  */
 
+/* Clear the list of won columns when the transaction's memory is reset. */
 static void
-forget(void *arg)
+forget_won_columns(void *arg)
 {
 	won = NIL;
 }
@@ -80,8 +97,12 @@ cvg_columns_won(void)
 	return columns;
 }
 
+/*
+ * Note that a column's values have to be sent again, if this node has issued the winning rival.
+ * Does nothing unless attnum is positive.
+ */
 static void
-note_won(const Run *run, Oid relid, AttrNumber attnum)
+note_won(const StepRun *run, Oid relid, AttrNumber attnum)
 {
 	MemoryContext old;
 	MemoryContextCallback *callback;
@@ -92,7 +113,7 @@ note_won(const Run *run, Oid relid, AttrNumber attnum)
 		return;
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	callback = palloc0_object(MemoryContextCallback);
-	callback->func = forget;
+	callback->func = forget_won_columns;
 	MemoryContextRegisterResetCallback(TopTransactionContext, callback);
 	column = palloc_object(CvgWonColumn);
 	*column = (CvgWonColumn) {relid, attnum};
@@ -100,7 +121,10 @@ note_won(const Run *run, Oid relid, AttrNumber attnum)
 	MemoryContextSwitchTo(old);
 }
 
-/* The replicated table of a thing, locked; or InvalidOid. */
+/*
+ * If a thing is a replicated table or one of its columns, lock the table exclusively and return its
+ * OID.  Otherwise return InvalidOid.
+ */
 static Oid
 lock_replicated(CvgThing thing)
 {
@@ -112,9 +136,12 @@ lock_replicated(CvgThing thing)
 	return relid;
 }
 
-/* The touch would have given a name that something else keeps. */
+/*
+ * Handle a touch that loses the name it would give to a table or column: the winner, which keeps
+ * the name, gets the next number and has its values sent again.
+ */
 static void
-use_up_name(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate)
+renumber_winner(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate)
 {
 	const char *given = touch->kind == CVG_RENAMES ? touch->detail : NULL;
 	CvgThing	winner = touch->thing.part[0] != '\0' ?
@@ -135,9 +162,12 @@ use_up_name(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate)
 	CommandCounterIncrement();
 }
 
-/* A later change of the column's type counts, but values of this one's type may still arrive. */
+/*
+ * Handle an ALTER COLUMN TYPE that is skipped because a later change of the type wins.  Values of
+ * the skipped type may still arrive, so add that type to the column's history.
+ */
 static void
-admit_type(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate,
+admit_type(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate,
 		   const AlterTableCmd *cmd)
 {
 	Oid			relid = get_attnum(cvg_thing_table(fate->now), cvg_thing_column(fate->now)) > 0 ?
@@ -147,6 +177,8 @@ admit_type(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate,
 
 	if (!OidIsValid(relid))
 		return;
+
+	/* the conversion has given the column its next number on the issuing node */
 	if (touch->kind == CVG_CONVERTS && !fate->converted)
 		cvg_history_raise_number(relid, column, cvg_thing_number(fate->now) + 1);
 	if (OidIsValid(type))
@@ -161,16 +193,21 @@ admit_type(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate,
  * ----------------------------------------------------------------
  */
 
+/*
+ * Is the subcommand behind a touch to be left out?  Either the ruling says so, or it was a DROP ...
+ * IF EXISTS that found nothing on its node, and must not drop what a rival has created.
+ */
 static bool
-is_skipped(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate)
+is_skipped(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate)
 {
 	return touch->element != CVG_BY_THE_WAY &&
 		(fate->skip || (run->ruling->has_rivals && strcmp(touch->detail, CVG_NOTHING) == 0));
 }
 
-/* Change a subcommand as its touch is to fare; false if it is to be left out. */
+/* Apply the ruling to one subcommand of ALTER TABLE.  Returns false if it is to be left out. */
 static bool
-edit_subcommand(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate, AlterTableCmd *cmd)
+edit_subcommand(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate,
+				AlterTableCmd *cmd)
 {
 	bool		retypes = cmd->subtype == AT_AlterColumnType && cvg_thing_column(fate->now) != NULL;
 
@@ -182,6 +219,8 @@ edit_subcommand(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate,
 	}
 	if (fate->cascade)
 		cmd->behavior = DROP_CASCADE;
+
+	/* the values have been converted here already, so replace USING with a plain cast */
 	if (retypes && fate->converted)
 	{
 		ColumnDef  *def = castNode(ColumnDef, cmd->def);
@@ -197,11 +236,11 @@ edit_subcommand(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate,
 	return true;
 }
 
-/* A CvgEditFn. */
+/* Apply the ruling to the subcommands of an ALTER TABLE that has rivals.  A CvgEditFn. */
 static CvgEdited
 edit_statement(RawStmt *raw, void *arg)
 {
-	const Run  *run = arg;
+	const StepRun *run = arg;
 	AlterTableStmt *stmt = (AlterTableStmt *) raw->stmt;
 	List	   *all;
 
@@ -224,16 +263,20 @@ edit_statement(RawStmt *raw, void *arg)
  * ----------------------------------------------------------------
  */
 
+/* Rename an object or a part of one, as the step's role. */
 static void
-rename_thing(const Run *run, CvgThing from, CvgThing to)
+rename_thing(const StepRun *run, CvgThing from, CvgThing to)
 {
 	foreach_ptr(char, text, cvg_thing_rename_texts(from, to))
 		run_text(run, text);
 }
 
-/* Is it the first touch of its object, or of its part, among those that are to be done? */
+/*
+ * Is this the first touch of its object (with of_part: of its part) that is not skipped?  An object
+ * is renamed only once, however many touches it has.
+ */
 static bool
-is_first(const Run *run, const CvgTouch *touch, bool of_part)
+is_first_touch(const StepRun *run, const CvgTouch *touch, bool of_part)
 {
 	foreach_fate(run, other, fate)
 	{
@@ -244,9 +287,12 @@ is_first(const Run *run, const CvgTouch *touch, bool of_part)
 	return false;
 }
 
-/* Give objects or their parts the step's names, or else the names that they are to keep. */
+/*
+ * Rename the step's objects, or with of_parts their parts.  Before the command, they get the names
+ * that its text uses.  Afterwards they get the names that they are to keep on this node.
+ */
 static void
-exchange_names(const Run *run, bool of_parts, bool before)
+exchange_names(const StepRun *run, bool of_parts, bool before)
 {
 	foreach_fate(run, touch, fate)
 	{
@@ -254,16 +300,20 @@ exchange_names(const Run *run, bool of_parts, bool before)
 		CvgThing	here = before ? fate->now : fate->then;
 
 		here = of_parts ? (CvgThing) {there.object, here.part} : (CvgThing) {here.object, ""};
-		if (cvg_things_equal(here, there) || !is_first(run, touch, of_parts) ||
+		if (cvg_things_equal(here, there) || !is_first_touch(run, touch, of_parts) ||
 			(!before && of_parts && touch->kind == CVG_DROPS))
 			continue;
 		rename_thing(run, before ? here : there, before ? there : here);
 	}
 }
 
-/* Rows may arrive under the step's name, so the thing has that one too, if only for a moment. */
+/*
+ * Run a RENAME step that has rivals, and leave the thing with the name that wins.  Rows may arrive
+ * under the step's new name, so the thing has that name too for a moment, which puts it into the
+ * table's history.
+ */
 static void
-run_rename(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate)
+run_rename(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate)
 {
 	CvgThing	given = touch->thing.part[0] != '\0' ?
 		(CvgThing) {fate->now.object, touch->detail} : (CvgThing) {touch->detail, ""};
@@ -277,8 +327,9 @@ run_rename(const Run *run, const CvgTouch *touch, const CvgTouchFate *fate)
  * ----------------------------------------------------------------
  */
 
+/* Drop a thing that has lost its name to another, after saving its values in converge.conflicts. */
 static void
-oust(const Run *run, CvgThing thing)
+oust(const StepRun *run, CvgThing thing)
 {
 	Oid			table = thing.part[0] == '\0' ? lock_replicated(thing) : InvalidOid;
 
@@ -288,7 +339,10 @@ oust(const Run *run, CvgThing thing)
 		cvg_retire_table_numbers(table);
 }
 
-/* A table or column that was replaced here by hand is not what the step's node has seen. */
+/*
+ * ERROR if the table or column that a touch drops or converts has another number here than on the
+ * issuing node.  It was then replaced manually on one of them, and is not what the step means.
+ */
 static void
 check_number(const CvgTouch *touch)
 {
@@ -303,11 +357,14 @@ check_number(const CvgTouch *touch)
 						   "did not run on the other.")));
 }
 
-/* Do what comes before the command; false if nothing of it is left then. */
+/*
+ * Prepare for a step: drop the losers of name conflicts, and save the values that the step will
+ * drop.  Returns false if the ruling skips the whole command.
+ */
 static bool
-make_room(const Run *run)
+prepare_step(const StepRun *run)
 {
-	bool		is_left = true;
+	bool		must_run = true;
 
 	foreach_fate(run, touch, fate)
 	{
@@ -316,25 +373,27 @@ make_room(const Run *run)
 		if (fate->loses)
 			oust(run, fate->now);
 		if (fate->yields)
-			use_up_name(run, touch, fate);
-		is_left &= !fate->skip || touch->element != CVG_WHOLE_COMMAND;
+			renumber_winner(run, touch, fate);
+		must_run &= !fate->skip || touch->element != CVG_WHOLE_COMMAND;
 	}
 	foreach_fate(run, touch, fate)
 	{
 		if (!run->ruling->has_rivals)
 			check_number(touch);
-		if (is_left && touch->kind == CVG_DROPS && !fate->skip)
+		if (must_run && touch->kind == CVG_DROPS && !fate->skip)
 			cvg_keep_dropped_values(fate->now, fate->cascade ? NULL : run->record);
 	}
-	return is_left;
+	return must_run;
 }
 
 void
 cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accept)
 {
-	Run			run = {command, arrived->record, arrived->step, &arrived->ruling, accept};
+	StepRun		run = {command, arrived->record, arrived->step, &arrived->ruling, accept};
 
-	if (!make_room(&run))
+	Assert(IsTransactionState());
+	Assert(!arrived->ruling.is_twin);
+	if (!prepare_step(&run))
 		return;
 	if (!run.ruling->has_rivals)
 		cvg_command_run_recorded(command, run.record, accept, edit_statement, &run);
@@ -342,6 +401,7 @@ cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accep
 		run_rename(&run, &run.step->touches[0], &run.ruling->fates[0]);
 	else if (IsA(cvg_command_parse(command->text)->stmt, DropStmt))
 	{
+		/* drop each object under its present name, with what rivals have added to it */
 		foreach_fate(&run, touch, fate)
 		{
 			if (!fate->skip)

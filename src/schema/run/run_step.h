@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * run_step.h
- *	  Running a step of another node's migration as it was ruled.
+ *	  Running one command of a received migration, adapted to concurrent migrations of this node.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -15,7 +15,10 @@
 #include "node/catalog/commands.h"
 #include "schema/run/rulings.h"
 
-/* accept is a value of converge.accept_ddl.  ERROR if the command fails. */
+/*
+ * Run a step as its ruling says; it must not be a twin.  accept is a value of converge.accept_ddl.
+ * ERROR if the command fails.
+ */
 extern void cvg_step_run(const CvgCommand *command, const CvgArrivedStep *arrived, int accept);
 
 /* A column whose values this node has to send again, because its migration has won a conflict. */
@@ -25,7 +28,10 @@ typedef struct CvgWonColumn
 	AttrNumber	attnum;
 } CvgWonColumn;
 
-/* Those (CvgWonColumn *) that steps have left since the last call, in this transaction. */
+/*
+ * Return the columns (CvgWonColumn *) that steps of this transaction have noted, and clear the
+ * list.
+ */
 extern List *cvg_columns_won(void);
 
 #endif							/* CVG_SCHEMA_RUN_RUN_STEP_H */
