@@ -1,19 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * admin_commands.c
- *	  A superuser's changes of privileges and owners, without consent to superusers' commands.
+ *	  Replicating a superuser's changes of privileges and owners as commands of ordinary roles.
  *
- * Most commands of such a superuser stay local.  But a privilege that is revoked on one node only
- * is a hole, and a table with two owners cannot be migrated.  So these reach all nodes, or are
- * refused:
+ * Unless converge.accept_superuser_ddl is on ("consent"), other nodes run no DDL as a superuser,
+ * and most commands of a superuser stay on this node (send_command.c, which calls this file).  But
+ * a privilege that is revoked on one node only is a security hole, and a table whose owner differs
+ * between nodes cannot be migrated.  So these commands reach all nodes, or are refused:
  *
  * - GRANT and REVOKE are sent as commands of each object's owner, which is how the server records
  *   them anyway.  ALTER DEFAULT PRIVILEGES is sent as a command of each role that it is for.
  * - OWNER TO is sent as a command of the old owner or the new one, if either could run it.
  * - REASSIGN OWNED and DROP OWNED are refused if they would change an object of all nodes.
  *
- * Objects that are managed on each node are changed here, with a NOTICE: those of the server and of
- * extensions, and those that the session has created with such a NOTICE.
+ * Some objects are managed on each node separately: those of the server and of extensions, and
+ * those that this session has created on this node only.  They are changed here, with a NOTICE.
  *
  *-------------------------------------------------------------------------
  */
@@ -69,7 +70,10 @@ cvg_is_admin_command(Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Is the object one of the server or of an extension, or has this session made it here only? */
+/*
+ * Is the object built in, part of an extension, a language or foreign-data object, or one that this
+ * session has created on this node only?  A replicated table never counts.
+ */
 static bool
 is_managed_on_each_node(const ObjectAddress *object)
 {
@@ -120,7 +124,10 @@ shared_objects(List *objects, const char **why)
 	return shared;
 }
 
-/* Returns the objects (ObjectAddress *) whose catalogs and OIDs a query about $1 and $2 selects. */
+/*
+ * Run a query that selects (catalog OID, object OID), with oid and kinds as $1 and $2.  Returns the
+ * objects as a list of ObjectAddress *.
+ */
 static List *
 select_objects(const char *query, Oid oid, const char *kinds)
 {
@@ -195,7 +202,7 @@ privileges_text(const GrantStmt *stmt)
 	return list.len > 0 ? list.data : "ALL";
 }
 
-/* Returns the statement as SQL, with other objects and grantees (RoleSpec *). */
+/* Return a GRANT or REVOKE as SQL, for the given objects (as SQL) and grantees (RoleSpec *). */
 static char *
 grant_text(const GrantStmt *stmt, const char *objects, List *grantees)
 {
@@ -252,7 +259,7 @@ shared_grantees(const GrantStmt *stmt)
 	return grantees;
 }
 
-/* Returns the objects of a GRANT or REVOKE, also of one ON ALL ... IN SCHEMA. */
+/* Return the objects (ObjectAddress *) of a GRANT or REVOKE, expanding ON ALL ... IN SCHEMA. */
 static List *
 granted_objects(GrantStmt *stmt)
 {
@@ -315,7 +322,10 @@ send_grant(GrantStmt *stmt)
 	return why;
 }
 
-/* Returns the schemas of ALTER DEFAULT PRIVILEGES that other nodes have, as SQL; NULL if none. */
+/*
+ * Return the IN SCHEMA clause for ALTER DEFAULT PRIVILEGES, with the schemas that other nodes have.
+ * Returns "" if the statement names no schema, and NULL if other nodes have none of them.
+ */
 static const char *
 schemas_clause(AlterDefaultPrivilegesStmt *stmt, const char **why)
 {
@@ -401,6 +411,8 @@ send_new_owner(Node *stmt, const char *text)
 			return "";
 		}
 	}
+
+	/* neither the old nor the new owner may give the object away */
 	refuse_without_consent(psprintf("Only a superuser can make role \"%s\" the owner of %s.",
 									GetUserNameFromId(new_owner, false),
 									getObjectDescription(object, false)));

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * admin_commands.h
- *	  A superuser's changes of privileges and owners, without consent to superusers' commands.
+ *	  Replicating a superuser's changes of privileges and owners as commands of ordinary roles.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -12,7 +12,10 @@
 
 #include "node/compat.h"
 
-/* Is the statement a change of privileges or owners by a superuser who lacks that consent? */
+/*
+ * Is the statement a change of privileges or owners by a superuser, on a node that has other nodes
+ * and where converge.accept_superuser_ddl is off?
+ */
 extern bool cvg_is_admin_command(Node *stmt);
 
 /*
@@ -22,7 +25,10 @@ extern bool cvg_is_admin_command(Node *stmt);
  */
 extern const char *cvg_send_admin_command(Node *stmt, const char *text);
 
-/* Notes objects (ObjectAddress *) that a superuser has created on this node only. */
+/*
+ * Remember objects (ObjectAddress *) that a superuser has created on this node only, so that the
+ * session may go on to change their privileges and owners here.
+ */
 extern void cvg_admin_made_locally(List *created);
 
 #endif							/* CVG_SCHEMA_SEND_ADMIN_COMMANDS_H */

@@ -1,9 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * ask_peers.c
- *	  What replicate() asks the peers, by converge.holds() and converge.facts().
+ *	  The questions that a node asks its peers when it begins to replicate a table, and its answers.
+ *
+ * converge.replicate() (schema/replicate) needs to know which key the peers use for a table, and
+ * which names the table and its columns have had there.  This file asks them through the SQL
+ * functions converge.holds() and converge.facts(), and encodes this node's answers to the same
+ * questions.  The functions are declared in schema/replicate/replicate.h.
  *
  * We ask before the tables are locked, because a peer may be asking us the same.
+ *
+ * Terms:
+ * - history: a table's former names and column definitions (schema/history/history.c).
+ * - entry: one transaction in a node's change log.
+ * - table number: counts the tables that have had a name, to tell a table from a dropped one.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,8 +42,13 @@
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
+/* How long we wait for an answer.  A peer may have to read the rows of all tables for it. */
 #define DIGEST_MS		600000	/* for the rows of all tables */
 
+/*
+ * Return the configured peers (CvgPeerSpec *) that share data with this node.  Returns NIL if we
+ * must not contact them now, or need not because we are running another node's command.
+ */
 List *
 cvg_peers_to_ask(void)
 {
@@ -54,7 +69,10 @@ cvg_peers_to_ask(void)
 	return result;
 }
 
-/* The number that a table has or will get.  A peer that is behind may still have a dropped one. */
+/*
+ * Return the number that a table has, or will get when it is replicated.  A peer that is behind may
+ * still have a dropped table of the same name, under a lower number.
+ */
 static int
 table_number(Oid relid)
 {
@@ -67,6 +85,10 @@ table_number(Oid relid)
 	return Max(cvg_history_table_number(relid), cvg_first_unretired_number(relid));
 }
 
+/*
+ * Encode a request for converge.holds() about these tables (OIDs).  "what" is one of CVG_ASK_*; the
+ * timestamp is sent only with CVG_ASK_ROWS_NOW.
+ */
 CvgSlice
 cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 {
@@ -85,6 +107,10 @@ cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 	return cvg_buf_slice(&buf);
 }
 
+/*
+ * Call an SQL function on a peer, and return its answer.  The answer is empty if the peer lacks the
+ * function, or if the call fails; in the latter case *error is set.
+ */
 CvgSlice
 cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
 				  ErrorData **error)
@@ -96,6 +122,10 @@ cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice reques
 	return answer;
 }
 
+/*
+ * Return the peers' converge.own_facts, as a JSON array.  For a peer that cannot be asked, a NOTICE
+ * says what stays unknown; "unknown" completes that message.
+ */
 char *
 cvg_ask_about_peers(const char *unknown)
 {
@@ -133,11 +163,11 @@ cvg_ask_about_peers(const char *unknown)
  * ----------------------------------------------------------------
  */
 
-/* One question to all peers. */
+/* One question that is put to all peers, and which of them have answered. */
 typedef struct Survey
 {
 	const char *subject;		/* for messages */
-	List	   *relids;
+	List	   *relids;			/* the tables that it is about */
 	List	   *answered;		/* names of peers */
 	List	   *silent;			/* names of the others, */
 	List	   *errors;			/* and an ErrorData for each; NULL if it was not tried */
@@ -145,7 +175,7 @@ typedef struct Survey
 
 /* Has the last attempt to connect to a peer failed? */
 static bool
-is_out_of_reach(const char *peer)
+last_connection_failed(const char *peer)
 {
 	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
 
@@ -153,11 +183,13 @@ is_out_of_reach(const char *peer)
 }
 
 /*
- * Returns a table of the survey about which only a peer that has not answered can tell, or
- * InvalidOid.  If this node has had a table of the same name, the peer's may still be that one.
+ * Return a table of the survey for which we need the answer of this peer, or InvalidOid.  That is a
+ * table which the peer has reported to replicate, and no peer that has answered has.
+ *
+ * A table does not count if this node has had one of the same name: the peer's may still be that.
  */
 static Oid
-table_that_needs(const Survey *survey, const char *peer)
+table_needing_peer(const Survey *survey, const char *peer)
 {
 	foreach_oid(relid, survey->relids)
 	{
@@ -182,8 +214,8 @@ table_that_needs(const Survey *survey, const char *peer)
 static CvgSlice
 survey_peer(Survey *survey, const CvgPeerSpec *peer, CvgSlice request)
 {
-	bool		tried = !is_out_of_reach(peer->name) ||
-		OidIsValid(table_that_needs(survey, peer->name));
+	bool		tried = !last_connection_failed(peer->name) ||
+		OidIsValid(table_needing_peer(survey, peer->name));
 	ErrorData  *error = NULL;
 	CvgSlice	answer = tried ? cvg_replicate_ask(peer, "converge.holds", request, &error) :
 		cvg_slice(NULL, 0);
@@ -215,7 +247,7 @@ report_silent_peers(const Survey *survey)
 		const char *peer = list_nth(survey->silent, i);
 		const ErrorData *error = list_nth(survey->errors, i);
 		const char *cause = error != NULL ? error->message : "the peer is unreachable";
-		Oid			relid = table_that_needs(survey, peer);
+		Oid			relid = table_needing_peer(survey, peer);
 
 		if (OidIsValid(relid) || has_refused(peer, error))
 			ereport(ERROR,
@@ -251,6 +283,11 @@ enum
 	HAS_KEY
 };
 
+/*
+ * Ask the peers which key they use for a table.  The result is all zero, and nobody is asked, if
+ * the table has a primary key or is already replicated here.  ERROR if we would have to choose a
+ * unique index without a peer that already replicates the table.
+ */
 CvgPeerKey
 cvg_ask_key(Oid relid)
 {
@@ -293,6 +330,7 @@ cvg_ask_key(Oid relid)
 	return key;
 }
 
+/* Append this node's answer to cvg_ask_key().  relid is InvalidOid if the table is missing. */
 void
 cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
 {
@@ -311,13 +349,18 @@ cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
 	cvg_put_slice(out, cvg_slice_cstring(columns));
 }
 
+/*
+ * Choose the unique index to use as the key of a table without a primary key, given the peers'
+ * answers.  Returns InvalidOid if the table is to be replicated without a key; a NOTICE explains
+ * that if another node is the reason.
+ */
 Oid
 cvg_other_key(Relation rel, const CvgPeerKey *peers)
 {
 	Oid			index = cvg_unique_key(rel, peers->columns);
 	char		laggard[CVG_NAME_LEN] = "";
 
-	/* a table from a dump has an index on births if it was replicated without a key */
+	/* a table from a dump has our index on row identities if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
 	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
@@ -352,13 +395,15 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  * ----------------------------------------------------------------
  */
 
+/* The peers' answers about the history of some tables. */
 struct CvgPasts
 {
-	List	   *relids;
+	List	   *relids;			/* the tables that were asked about */
 	int			n;				/* peers that have answered */
 	CvgTableStory **stories;	/* by table, then by peer */
 };
 
+/* Append this node's answer to cvg_past_ask() for one table; relid may be InvalidOid. */
 void
 cvg_past_tell(Oid relid, CvgBuf *out)
 {
@@ -374,7 +419,10 @@ cvg_past_tell(Oid relid, CvgBuf *out)
 	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
 }
 
-/* A node that has applied entries has witnessed the past.  Its own writes tell it nothing. */
+/*
+ * Has this node applied any change of another node?  Then it is not new to the group, and has seen
+ * the tables' history itself.
+ */
 static bool
 has_applied_entries(void)
 {
@@ -389,6 +437,10 @@ has_applied_entries(void)
 	return false;
 }
 
+/*
+ * Ask the peers for the history of those tables (OIDs) that were never replicated here.  The result
+ * is for cvg_past_take().  ERROR if a peer that is needed does not answer.
+ */
 CvgPasts *
 cvg_past_ask(List *relids)
 {
@@ -442,6 +494,7 @@ cvg_past_ask(List *relids)
 	return pasts;
 }
 
+/* Adopt what the peers have said about a table, once it is replicated.  pasts may be NULL. */
 void
 cvg_past_take(const CvgPasts *pasts, Oid relid)
 {

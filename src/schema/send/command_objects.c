@@ -1,16 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * command_objects.c
- *	  The objects that a command concerns, and whether the other nodes have them.
+ *	  Finding the objects that a DDL command changes and uses, and whether other nodes have them.
  *
- * A command can be sent only if every node has the objects that it changes and uses.  Its targets
- * are looked up before it runs, since it may drop or rename them.  What it uses is read from
- * pg_depend and pg_shdepend afterwards, for the objects that the object access hook has reported.
+ * A command can be sent to the other nodes only if each has the objects that it changes and uses;
+ * send_command.c decides that with the functions here.  The objects that a command names as those
+ * to change, its "targets", are looked up before it runs, since it may drop or rename them.  What
+ * it uses is read from pg_depend and pg_shdepend afterwards, for the objects that the object access
+ * hook has reported as its "effects".
  *
  * An object that a replicated command has created is "common", and listed in
- * converge.common_objects: a peer that lacks it has only not caught up yet, so peers are not asked.
- * They are asked about any other object, such as an extension, a role, or what was made with
- * converge.replicate_ddl off.  Once all of them have it, it is common, too.
+ * converge.common_objects.  A peer that lacks it has merely not caught up yet, so peers are not
+ * asked about it.  They are asked (peer_objects.c) about any other object, such as an extension, a
+ * role, or what was created with converge.replicate_ddl off.  Once all peers have such an object,
+ * it is common too, except that roles and extensions never are.
  *
  *-------------------------------------------------------------------------
  */
@@ -49,6 +52,7 @@
 #include "utils/fmgroids.h"
 #include "utils/syscache.h"
 
+/* Return a palloc'ed ObjectAddress. */
 static ObjectAddress *
 new_address(Oid classid, Oid objid)
 {
@@ -58,6 +62,7 @@ new_address(Oid classid, Oid objid)
 	return address;
 }
 
+/* Is an object in a list of ObjectAddress *? */
 static bool
 has_object(List *objects, Oid classid, Oid objid)
 {
@@ -83,9 +88,13 @@ add_object(List *objects, Oid classid, Oid objid)
  * ----------------------------------------------------------------
  */
 
+/* Where the effects of the running command are recorded, or NULL. */
 static CvgEffects *recording = NULL;
 
-/* A base type is dropped before its input and output functions, which then have no name. */
+/*
+ * Has the type of one of a function's arguments been dropped?  The function cannot be named then.
+ * This happens to the I/O functions of a base type, which is dropped before them.
+ */
 static bool
 has_lost_type(Oid function)
 {
@@ -99,19 +108,21 @@ has_lost_type(Oid function)
 	return lost;
 }
 
+/* Add the name of an object that is about to be dropped to recording->gone, if it has one. */
 static void
 record_name(const ObjectAddress *object)
 {
 	MemoryContext old = MemoryContextSwitchTo(recording->mcxt);
 	CvgThing   *thing = palloc_object(CvgThing);
 
+	Assert(recording != NULL);
 	if ((object->classId != ProcedureRelationId || !has_lost_type(object->objectId)) &&
 		cvg_thing_of(object, thing))
 		recording->gone = lappend(recording->gone, thing);
 	MemoryContextSwitchTo(old);
 }
 
-/* Record what the running command creates, alters and drops. */
+/* Object access hook: record what the running command creates, alters and drops. */
 void
 cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -154,6 +165,7 @@ cvg_effects_record(CvgEffects *effects)
  * ----------------------------------------------------------------
  */
 
+/* Append the relation with this name, if it exists.  Takes no lock. */
 static List *
 add_relation(List *objects, const RangeVar *name)
 {
@@ -199,13 +211,16 @@ add_named(List *objects, ObjectType type, Node *name)
 	return add_object(objects, address.classId, address.objectId);
 }
 
-/* The target of a statement that has either a relation or another object. */
+/*
+ * Return a list with the relation, or if that is NULL with the named object; NIL if it is missing.
+ */
 static List *
 one_target(const RangeVar *relation, ObjectType type, Node *name)
 {
 	return relation != NULL ? add_relation(NIL, relation) : add_named(NIL, type, name);
 }
 
+/* Return the target of ALTER ... RENAME as a list.  For a column or the like, that is its table. */
 static List *
 rename_target(const RenameStmt *stmt)
 {
@@ -216,6 +231,7 @@ rename_target(const RenameStmt *stmt)
 					  stmt->object);
 }
 
+/* Return the objects of a GRANT or REVOKE; for ON ALL ... IN SCHEMA, the schemas. */
 static List *
 grant_targets(const GrantStmt *stmt)
 {
@@ -232,7 +248,7 @@ grant_targets(const GrantStmt *stmt)
 	return targets;
 }
 
-/* The relation that a statement changes or adds something to; NULL for other statements. */
+/* Return the relation that a statement changes or adds something to; NULL for other statements. */
 static const RangeVar *
 target_relation(Node *stmt)
 {
@@ -293,6 +309,7 @@ cvg_statement_targets(Node *stmt, bool *named)
 	}
 }
 
+/* Append the tablespace with this name, if the name is not NULL and the tablespace exists. */
 static List *
 add_tablespace(List *objects, const char *name)
 {
@@ -300,6 +317,7 @@ add_tablespace(List *objects, const char *name)
 		add_object(objects, TableSpaceRelationId, get_tablespace_oid(name, true));
 }
 
+/* Append those of the roles (RoleSpec *) that exist, leaving out PUBLIC. */
 static List *
 add_roles(List *objects, List *roles)
 {
@@ -311,6 +329,7 @@ add_roles(List *objects, List *roles)
 	return objects;
 }
 
+/* Return the partitions, tablespaces and clustering indexes that an ALTER TABLE names. */
 static List *
 alter_table_sources(const AlterTableStmt *stmt)
 {
@@ -350,7 +369,7 @@ cvg_default_privileges_option(const AlterDefaultPrivilegesStmt *stmt, const char
 	return NIL;
 }
 
-/* A new list of some roles and another, which may be NULL. */
+/* Return a copy of a list of roles, with one more role appended unless that is NULL. */
 static List *
 with_role(List *roles, RoleSpec *role)
 {
@@ -440,6 +459,7 @@ add_dependencies(List *needs, const ObjectAddress *object, bool only_new)
 	SysScanDesc scan;
 	HeapTuple	tuple;
 
+	/* keys[0] is only for pg_shdepend, below */
 	ScanKeyInit(&keys[0], Anum_pg_shdepend_dbid, BTEqualStrategyNumber, F_OIDEQ, MyDatabaseId);
 	ScanKeyInit(&keys[1], Anum_pg_depend_classid, BTEqualStrategyNumber, F_OIDEQ, object->classId);
 	ScanKeyInit(&keys[2], Anum_pg_depend_objid, BTEqualStrategyNumber, F_OIDEQ, object->objectId);
@@ -495,7 +515,10 @@ add_default_dependencies(List *needs, Oid relid)
 	return needs;
 }
 
-/* These come with their tables, and may have other names on other nodes. */
+/*
+ * Is the object a constraint, trigger, index or TOAST table?  Those come with their tables, and may
+ * have other names on other nodes, so peers are not asked about them.
+ */
 static bool
 is_implied(const ObjectAddress *object)
 {
@@ -523,7 +546,7 @@ cvg_effects_needs(const CvgEffects *effects, List *targets)
 			all = add_default_dependencies(all, object->objectId);
 	}
 
-	/* a command reaches the children of its table that a node has, and needs none of them */
+	/* a command recurses to whichever children of its table a node has, and needs none of them */
 	foreach_ptr(ObjectAddress, object, targets)
 	{
 		if (object->classId == RelationRelationId && get_rel_name(object->objectId) != NULL)
@@ -544,7 +567,7 @@ cvg_effects_needs(const CvgEffects *effects, List *targets)
  * ----------------------------------------------------------------
  */
 
-/* The schema of an object, or of the table that it is part of; InvalidOid if there is none. */
+/* Return the schema of an object, or of the table that it is part of; InvalidOid if none. */
 static Oid
 object_schema(const ObjectAddress *object)
 {
@@ -582,7 +605,11 @@ cvg_object_is_private(const ObjectAddress *object)
 		cvg_is_own_schema(object_schema(object));
 }
 
-/* The object that decides where this one exists: its extension, element type, or table. */
+/*
+ * Return the object to ask the peers about in place of this one: its extension, the element type of
+ * an array type, the table of a row type, or the type of a composite type's relation.  For other
+ * objects that is the object itself.
+ */
 static ObjectAddress
 deciding_object(const ObjectAddress *object)
 {
@@ -605,7 +632,10 @@ deciding_object(const ObjectAddress *object)
 	return result;
 }
 
-/* Has every node this object anyway?  initdb takes collations from the operating system. */
+/*
+ * Can we assume that every node has the object?  That is so for built-in objects, pg_converge and
+ * replicated tables, but not for the collations that initdb takes from the operating system.
+ */
 static bool
 is_everywhere(const ObjectAddress *object)
 {
@@ -623,6 +653,7 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 	List	   *doubts = NIL;
 	List	   *sought = NIL;
 
+	Assert(IsTransactionState());
 	foreach_ptr(ObjectAddress, object, objects)
 	{
 		CvgSought  *entry = palloc0_object(CvgSought);
@@ -652,6 +683,7 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 bool
 cvg_is_lacking(const CvgSought *doubt)
 {
+	/* if no peer is named at all, the object is in doubt because it is temporary */
 	return doubt->missing_on != NULL || doubt->unknown_on == NULL;
 }
 
@@ -700,7 +732,6 @@ cvg_roles_are_local(List *roles)
 	return true;
 }
 
-/* Memberships belong to a server, so they may differ. */
 char *
 cvg_owner_objection(Node *stmt, List *targets, const char **hint)
 {
@@ -708,6 +739,8 @@ cvg_owner_objection(Node *stmt, List *targets, const char **hint)
 
 	if (new_owner == NULL || targets == NIL || superuser())
 		return NULL;
+
+	/* role memberships belong to a server, so they may differ between nodes */
 	foreach_oid(role, list_make2_oid(cvg_object_owner(linitial(targets)),
 									 get_rolespec_oid(new_owner, false)))
 	{
@@ -723,15 +756,16 @@ cvg_owner_objection(Node *stmt, List *targets, const char **hint)
 	return NULL;
 }
 
-/*
- * A renamed object is part of the names of its dependents.  A peer that has yet to run the command
- * would not find those, so they become common, too.
- */
 void
 cvg_effects_share(const CvgEffects *effects, Node *stmt)
 {
 	CommandCounterIncrement();
 	cvg_common_objects_add(effects->created, false);
+
+	/*
+	 * A renamed object is part of the names of its dependents.  A peer that has yet to run the
+	 * command would not find those, so they become common, too.
+	 */
 	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
 		cvg_common_objects_add(effects->altered, true);
 	cvg_common_objects_remove(effects->dropped);

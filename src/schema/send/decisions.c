@@ -1,13 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * decisions.c
- *	  Which commands are sent to other nodes: execute_ddl(), run_ddl(), and the setting
- *	  converge.replicate_ddl.
+ *	  Deciding which kinds of DDL are replicated; execute_ddl(), run_ddl() and settle_migration().
  *
+ * With converge.replicate_ddl on, our utility hook passes each statement to cvg_auto_ddl_utility().
  * A statement that succeeds here must neither stop replication nor leave the nodes different
- * without a message.  The table in this file has a decision for every command tag of the server.
+ * without a message.  So the table in this file has a decision for every command tag of the server:
+ * send the command to the other nodes, keep it local with a NOTICE, or ignore it.  Some forms of
+ * commands that are otherwise sent stay local, too.
+ *
  * Whether a particular command of a kind that is sent can run on the other nodes is decided in
  * send_command.c.
+ *
+ * Terms:
+ * - command: a DDL statement that is replicated, as a row of the table converge.commands.
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - entry: one transaction in a node's change log.
+ * - rival: a concurrent step: one that this node has run and the issuing node did not have.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,6 +52,7 @@
 #define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
 #define TABLESPACES		"Objects must be moved to another tablespace on each node."
 
+/* converge.execute_ddl(command): run a command here, send it to all nodes, and return its id. */
 CVG_FUNCTION(execute_ddl)
 {
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -63,6 +73,10 @@ CVG_FUNCTION(execute_ddl)
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
 
+/*
+ * converge.run_ddl(id): run a received command that has failed or was skipped on this node,
+ * whatever converge.accept_ddl says.
+ */
 CVG_FUNCTION(run_ddl)
 {
 	char	   *id = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -78,7 +92,12 @@ CVG_FUNCTION(run_ddl)
 	PG_RETURN_VOID();
 }
 
-/* A command whose entry waits is not in converge.commands yet. */
+/*
+ * converge.settle_migration(id): let this node resolve a command's conflict with a concurrent one.
+ *
+ * If the conflict has stopped replication, the command is not in converge.commands yet, and its
+ * entry is retried now.  If the command was recorded as failed, it is run here.
+ */
 CVG_FUNCTION(settle_migration)
 {
 	char	   *id = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -119,6 +138,7 @@ CVG_FUNCTION(settle_migration)
  * ----------------------------------------------------------------
  */
 
+/* What happens to commands of one kind. */
 typedef enum Handling
 {
 	SEND,						/* run it on all nodes */
@@ -126,6 +146,7 @@ typedef enum Handling
 	PASS						/* it changes no definition that the nodes share */
 } Handling;
 
+/* How the commands with one tag are handled. */
 typedef struct Decision
 {
 	const char *tag;
@@ -134,6 +155,7 @@ typedef struct Decision
 	int			minor;			/* for SEND: all nodes must run release 0.minor.0 */
 } Decision;
 
+/* Abbreviations for the fields of a Decision after its tag. */
 #define SENT			SEND, NULL
 #define SENT_SINCE_0_3	SEND, NULL, 3
 #define SENT_SINCE_0_5	SEND, NULL, 5
@@ -269,13 +291,17 @@ static const Decision decisions[] = {
 	{"VIEW", SENT_SINCE_0_3},
 };
 
+/* bsearch() comparator: compare a command tag with that of a Decision. */
 static int
 compare_tag(const void *tag, const void *decision)
 {
 	return strcmp(tag, ((const Decision *) decision)->tag);
 }
 
-/* The decision for a statement.  One of a later server version stays local, and says so. */
+/*
+ * Return the decision for a statement's command tag.  A tag that we do not know, from a later
+ * server version, stays local with a NOTICE.
+ */
 static const Decision *
 find_decision(Node *stmt)
 {
@@ -296,10 +322,15 @@ find_decision(Node *stmt)
 /* ----------------------------------------------------------------
  *		Forms of a command that stay on this node
  *
- * These functions return the reason, which is empty if it goes without saying, or NULL.
+ * The why_...() functions return NULL if the statement is to be sent.  Otherwise they return the
+ * detail of the NOTICE, or "" if the statement stays local without one.
  * ----------------------------------------------------------------
  */
 
+/*
+ * Return why an ALTER TABLE stays local, or NULL.  It does if all its subcommands enable or disable
+ * triggers, set the tablespace, or are an ADD COLUMN IF NOT EXISTS that has nothing to do.
+ */
 static const char *
 why_table_stays(const AlterTableStmt *stmt)
 {
@@ -337,8 +368,9 @@ why_table_stays(const AlterTableStmt *stmt)
 }
 
 /*
- * Type and owning column are always sent.  The rest is sent if the other nodes will run it; the
- * value of a RESTART WITH reaches them in any case.
+ * Return why an ALTER SEQUENCE stays local, or NULL.  Changes of the type and the owning column are
+ * always sent.  Other options are sent if the other nodes will run the command; the value of a
+ * RESTART WITH reaches them in any case (schema/ids).
  */
 static const char *
 why_sequence_stays(const AlterSeqStmt *stmt)
@@ -357,8 +389,8 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 }
 
 /*
- * A GRANT or REVOKE stays local if its objects are not replicated.  Our own statements, which we
- * recognize by their search path, get no NOTICE.
+ * Return why a GRANT or REVOKE stays local, or NULL.  It does if its objects are of a kind that is
+ * not replicated.  Our own statements, which we recognize by their search path, get no NOTICE.
  */
 static const char *
 why_grant_stays(const GrantStmt *stmt)
@@ -379,6 +411,7 @@ name_is_taken(const char *name, const RangeVar *table)
 	return name != NULL && OidIsValid(get_relname_relid(name, schema));
 }
 
+/* Return why this form of a statement stays local although its kind is sent, or NULL. */
 static const char *
 why_form_stays(Node *stmt)
 {
@@ -412,7 +445,7 @@ why_form_stays(Node *stmt)
 					"" : NULL;
 			}
 		case T_RefreshMatViewStmt:
-			/* it is maintenance that recurs, and each command that is sent is kept for good */
+			/* this is recurring maintenance, and each run would add a row to converge.commands */
 			return ((RefreshMatViewStmt *) stmt)->concurrent ?
 				"Materialized views must be refreshed concurrently on each node." : NULL;
 		default:
@@ -420,11 +453,13 @@ why_form_stays(Node *stmt)
 	}
 }
 
+/* Return why a statement stays local, for any reason that this file knows; or NULL. */
 static const char *
 why_local(const Decision *decision, Node *stmt)
 {
 	const char *why = decision->handling == KEEP_LOCAL ? decision->why_local : why_form_stays(stmt);
 
+	Assert(decision->handling != PASS);
 	if (why != NULL)
 		return why;
 	if (cvg_acts_as_replica())
@@ -440,7 +475,7 @@ why_local(const Decision *decision, Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* The CREATE TABLE AS or CREATE MATERIALIZED VIEW in an EXPLAIN, or else the statement itself. */
+/* Return the CREATE TABLE AS or CREATE MATERIALIZED VIEW inside an EXPLAIN, or else stmt. */
 static Node *
 effective_statement(Node *stmt)
 {
@@ -483,21 +518,26 @@ decision_for(Node *stmt)
 	return find_decision(stmt);
 }
 
+/*
+ * Utility hook step: run a statement, and send it to the other nodes if converge.replicate_ddl and
+ * its kind call for that.  For a received command, record the objects that it creates instead.
+ */
 void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
 	Node	   *stmt = effective_statement(u->statement->utilityStmt);
-	bool		whole = u->context != PROCESS_UTILITY_SUBCOMMAND;
+	bool		is_whole_statement = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
 
-	if (whole && IsA(stmt, AlterTableStmt) && !cvg_is_suspended(CVG_DDL_TRACKING))
+	/* our own triggers must go on firing, whichever triggers the command enables or disables */
+	if (is_whole_statement && IsA(stmt, AlterTableStmt) && !cvg_is_suspended(CVG_DDL_TRACKING))
 		cvg_spare_own_triggers(u);
-	if (whole && cvg_command_is_foreign() && !cvg_is_suspended(CVG_DDL_TRACKING))
+	if (is_whole_statement && cvg_command_is_foreign() && !cvg_is_suspended(CVG_DDL_TRACKING))
 	{
 		cvg_run_received(u);
 		return;
 	}
-	if (whole && (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)))
+	if (is_whole_statement && (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)))
 		decision = decision_for(stmt);
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
@@ -506,7 +546,10 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		cvg_utility_go_on(u);
 		return;
 	}
-	/* another node's migration may change the answer while we wait for it */
+	/*
+	 * Wait for conflicting migrations of other nodes.  These may change the answer of why_local(),
+	 * so it is asked again afterwards.
+	 */
 	if (why_local(decision, stmt) == NULL &&
 		(!cvg_command_is_barred(stmt) || cvg_is_admin_command(stmt)))
 		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);

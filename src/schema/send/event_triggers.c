@@ -1,18 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * event_triggers.c
- *	  Users' event triggers fire where a command is issued, and what they do travels.
+ *	  Making users' event triggers fire only on the node where a replicated command is issued.
  *
  * The rows that such a trigger writes, and the commands that it runs, are replicated like any
- * others.  So it must not fire again for the command on another node, nor for the commands with
- * which we maintain tables, which each node runs for itself.
+ * others.  So it must not fire again when the command runs on another node, nor for the commands
+ * with which we maintain tables, which each node runs for itself.
  *
- * A trigger that is enabled ALWAYS is for the business of one node, like a reload of a cache.  It
- * fires on every node, and the commands that it runs are not sent.
+ * A trigger that is enabled ALWAYS is meant for local work, like reloading a cache.  It fires on
+ * every node, and the commands that it runs are not sent.
  *
  * session_replication_role would tell the two kinds apart, but our own event triggers and the rest
- * of a command need it to be "origin".  So we step in where the server calls a trigger's function,
- * through the hook that it has for security modules.
+ * of a command need it to be "origin".  So we intercept the call of the trigger's function, through
+ * needs_fmgr_hook and fmgr_hook (steps.c).  A scope (node/backend/scope.h) around the call controls
+ * whether the trigger's own DDL is sent.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,16 +32,19 @@
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 
-/* What we have changed for the time of a call. */
-typedef struct Saved
+/* A call of an event trigger's function that is in progress. */
+typedef struct TriggerCall
 {
-	const FmgrInfo *call;
-	CvgScope	outer;
-} Saved;
+	const FmgrInfo *call;		/* identifies the call */
+	CvgScope	outer;			/* the scope to restore at its end */
+} TriggerCall;
 
-static List *saved = NIL;		/* the innermost call first; in TopMemoryContext */
+static List *open_calls = NIL;	/* the innermost call first; in TopMemoryContext */
 
-/* Is the running command one that nobody has issued on this node? */
+/*
+ * Was the running command issued by no user of this node?  It is then another node's command, our
+ * own maintenance, or run by one of our workers.
+ */
 static bool
 is_unissued(void)
 {
@@ -49,7 +53,10 @@ is_unissued(void)
 		cvg_is_worker();
 }
 
-/* Is it the function of a user's event trigger?  *always: one that is to fire on every node. */
+/*
+ * Is the function an event trigger function, other than ours?  If so, *always is set to whether
+ * some trigger that calls it is enabled ALWAYS.
+ */
 static bool
 is_users_trigger(Oid function, bool *always)
 {
@@ -72,7 +79,10 @@ is_users_trigger(Oid function, bool *always)
 	return true;
 }
 
-/* Is it a user's event trigger that fires for a command which we send or run? */
+/*
+ * needs_fmgr_hook step: is this a user's event trigger function, called for a command that we may
+ * send, or that no user of this node has issued?
+ */
 bool
 cvg_event_triggers_watches_function(Oid function)
 {
@@ -81,18 +91,23 @@ cvg_event_triggers_watches_function(Oid function)
 	return (cvg_command_is_issued() || is_unissued()) && is_users_trigger(function, &always);
 }
 
+/* Stand in for the function of an event trigger that must not fire. */
 static Datum
 do_nothing(PG_FUNCTION_ARGS)
 {
 	PG_RETURN_NULL();
 }
 
-/* The server looks the function up for each event, so flinfo serves this call only. */
+/*
+ * Prepare the call of a user's event trigger: disable it if it must not fire here, and open the
+ * scope that decides whether its commands are sent.  The server looks the function up for each
+ * event, so our change of flinfo affects this call only.
+ */
 static void
 begin_call(FmgrInfo *flinfo, bool always)
 {
 	MemoryContext old;
-	Saved	   *before;
+	TriggerCall *trigger_call;
 	bool		issued = !is_unissued();
 
 	if (issued)
@@ -101,33 +116,34 @@ begin_call(FmgrInfo *flinfo, bool always)
 		flinfo->fn_addr = do_nothing;
 
 	old = MemoryContextSwitchTo(TopMemoryContext);
-	before = palloc_object(Saved);
-	saved = lcons(before, saved);
+	trigger_call = palloc_object(TriggerCall);
+	open_calls = lcons(trigger_call, open_calls);
 	MemoryContextSwitchTo(old);
 
-	before->call = flinfo;
+	trigger_call->call = flinfo;
 	if (always)
-		before->outer = cvg_scope_begin(CVG_DDL_SENDING, 0);
+		trigger_call->outer = cvg_scope_begin(CVG_DDL_SENDING, 0);
 	else if (issued && cvg_is_suspended(CVG_DDL_SENDING))
 	{
 		/* execute_ddl() sends nothing else that its command runs, since the other nodes run it */
-		before->outer = cvg_scope_begin(CVG_DDL_OPT_IN, CVG_DDL_SENDING);
+		trigger_call->outer = cvg_scope_begin(CVG_DDL_OPT_IN, CVG_DDL_SENDING);
 	}
 	else
-		before->outer = cvg_scope_begin(0, 0);
+		trigger_call->outer = cvg_scope_begin(0, 0);
 }
 
+/* Close the scope of the innermost call, which has returned or failed. */
 static void
 end_call(void)
 {
-	Saved	   *before = linitial(saved);
+	TriggerCall *trigger_call = linitial(open_calls);
 
-	cvg_scope_end(before->outer);
-	saved = list_delete_first(saved);
-	pfree(before);
+	cvg_scope_end(trigger_call->outer);
+	open_calls = list_delete_first(open_calls);
+	pfree(trigger_call);
 }
 
-/* Skip such a trigger, or decide whether its commands are sent. */
+/* fmgr_hook step: call begin_call() and end_call() around a user's event trigger. */
 void
 cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 {
@@ -136,6 +152,7 @@ cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datu
 	if (event == FHET_START && (cvg_command_is_issued() || is_unissued()) &&
 		is_users_trigger(flinfo->fn_oid, &always))
 		begin_call(flinfo, always);
-	else if (event != FHET_START && saved != NIL && ((Saved *) linitial(saved))->call == flinfo)
+	else if (event != FHET_START && open_calls != NIL &&
+			 ((TriggerCall *) linitial(open_calls))->call == flinfo)
 		end_call();
 }

@@ -1,15 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * fixed_text.c
- *	  The text of a command, with values in place of what each node would compute for itself.
+ *	  Rewriting a DDL command, with constants for what each node would compute differently.
  *
  * The server computes some parts of a command once, and stores the result: the bounds of a
  * partition, the role that CURRENT_USER or SESSION_USER stands for, and a function's SET ... FROM
- * CURRENT.  We write the results into the text, which nodes of any release can run.  All else stays
- * as the user has written it.
+ * CURRENT.  Before issue_command.c sends a command to the other nodes, we "fix" these parts: we
+ * write the results into the text, which nodes of any release can run.  All else stays as the user
+ * has written it.  For example, FOR VALUES IN (current_date) becomes FOR VALUES IN ('2025-03-01').
  *
- * A literal such as 'now' is computed once, too, but only its type tells it from a text.  So other
- * nodes run such a command at this transaction's time (schema/run/command_text.c).
+ * A literal such as 'now' is computed once, too, but only its type tells it from a string.  So
+ * other nodes run such a command at this transaction's time instead (schema/run/command_text.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -42,14 +43,16 @@ typedef struct Span
 	const char *replacement;
 } Span;
 
-typedef struct Editing
+/* A text, and the replacements that are to be made in it. */
+typedef struct TextEdits
 {
 	const char *text;
 	int			offset;			/* of the text, for locations in the statement */
 	List	   *tokens;			/* of Span, once they are needed */
 	List	   *edits;			/* of Span */
-} Editing;
+} TextEdits;
 
+/* Return a palloc'ed Span.  replacement is NULL for a token. */
 static Span *
 new_span(int start, int end, const char *replacement)
 {
@@ -61,8 +64,9 @@ new_span(int start, int end, const char *replacement)
 
 /* Note that the bytes from start up to end are to be replaced; edited_text() does it. */
 static void
-replace(Editing *e, int start, int end, const char *replacement)
+replace(TextEdits *e, int start, int end, const char *replacement)
 {
+	Assert(start <= end);
 	e->edits = lappend(e->edits, new_span(start, end, replacement));
 }
 
@@ -71,7 +75,7 @@ replace(Editing *e, int start, int end, const char *replacement)
  * puts after it, in its own copy of the text.
  */
 static List *
-tokens_of(Editing *e)
+tokens_of(TextEdits *e)
 {
 	core_yy_extra_type extra;
 	core_yyscan_t scanner;
@@ -91,12 +95,13 @@ tokens_of(Editing *e)
 
 /* Is the token this word, in any case? */
 static bool
-token_is(const Editing *e, const Span *token, const char *word)
+token_is(const TextEdits *e, const Span *token, const char *word)
 {
 	return token->end - token->start == strlen(word) &&
 		pg_strncasecmp(e->text + token->start, word, strlen(word)) == 0;
 }
 
+/* list_sort() comparator: order spans by their start. */
 static int
 compare_spans(const ListCell *a, const ListCell *b)
 {
@@ -105,7 +110,7 @@ compare_spans(const ListCell *a, const ListCell *b)
 
 /* Return the text with all replacements made. */
 static char *
-edited_text(Editing *e)
+edited_text(TextEdits *e)
 {
 	StringInfoData out;
 	int			done = 0;
@@ -133,7 +138,7 @@ edited_text(Editing *e)
  * session is that of a worker, and the command may run as the table's owner.
  */
 static void
-fix_roles(Editing *e, Node *stmt)
+fix_roles(TextEdits *e, Node *stmt)
 {
 	foreach_node(RoleSpec, role, cvg_statement_roles(stmt))
 	{
@@ -168,7 +173,7 @@ setting_text(const char *name)
  * location, so we rely on their being in the order of the text.
  */
 static void
-fix_settings(Editing *e, List *options)
+fix_settings(TextEdits *e, List *options)
 {
 	int			at = 0;
 
@@ -219,9 +224,12 @@ calls_mutable(ParseState *pstate, const PartitionBoundSpec *bound)
 	return false;
 }
 
-/* Returns where the bound that begins at "start" ends: after its one or two lists. */
+/*
+ * Return the offset in the text at which the partition bound that begins at "start" ends: after the
+ * one list of IN, or the two of FROM ... TO.
+ */
 static int
-end_of_bound(Editing *e, const PartitionBoundSpec *bound, int start)
+end_of_bound(TextEdits *e, const PartitionBoundSpec *bound, int start)
 {
 	int			lists = bound->listdatums != NIL ? 1 : 2;
 	int			depth = 0;
@@ -270,7 +278,10 @@ datums_text(List *datums)
 	return text.data;
 }
 
-/* Returns where a statement has the bound of a partition, or NULL.  Sets *parent if it has one. */
+/*
+ * Return a pointer to the partition bound in a CREATE TABLE ... PARTITION OF or an ATTACH
+ * PARTITION, and set *parent to the partitioned table.  Returns NULL for other statements.
+ */
 static PartitionBoundSpec **
 find_bound(Node *stmt, RangeVar **parent)
 {
@@ -289,7 +300,10 @@ find_bound(Node *stmt, RangeVar **parent)
 	return cmd->subtype == AT_AttachPartition ? &castNode(PartitionCmd, cmd->def)->bound : NULL;
 }
 
-/* Returns a bound with constants only, as SQL.  Keeps no lock: the command takes a stronger one. */
+/*
+ * Evaluate a bound for a partition of "parent", and return it as SQL with constants only.  Keeps no
+ * lock, because the command takes a stronger one.
+ */
 static char *
 compute_bound(ParseState *pstate, Oid parent, PartitionBoundSpec *bound)
 {
@@ -303,7 +317,7 @@ compute_bound(ParseState *pstate, Oid parent, PartitionBoundSpec *bound)
 					datums_text(bound->upperdatums));
 }
 
-/* Parses such a bound.  Errors about its values point to "location". */
+/* Parse the result of compute_bound().  Errors about its values will point to "location". */
 static PartitionBoundSpec *
 parse_bound(const char *text, int location)
 {
@@ -327,7 +341,7 @@ parse_bound(const char *text, int location)
  * into both the text and the statement.  A bad parent table is left for the server to report.
  */
 static void
-fix_bound(Editing *e, Node *stmt)
+fix_bound(TextEdits *e, Node *stmt)
 {
 	RangeVar   *name;
 	PartitionBoundSpec **bound = find_bound(stmt, &name);
@@ -357,7 +371,7 @@ fix_bound(Editing *e, Node *stmt)
 const char *
 cvg_fix_values(Node *stmt, const char *text, int offset)
 {
-	Editing		e = {text, offset};
+	TextEdits	e = {text, offset};
 
 	fix_roles(&e, stmt);
 	fix_bound(&e, stmt);

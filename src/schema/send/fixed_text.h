@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * fixed_text.h
- *	  The text of a command, with values in place of what each node would compute for itself.
+ *	  Rewriting a DDL command, with constants for what each node would compute differently.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,10 +11,11 @@
 #include "node/compat.h"
 
 /*
- * Returns the text to send for a statement that is about to run: "text" itself, or a new one.  That
- * text begins at "offset" in the string that the statement was parsed from.
+ * Return the text to send for a statement that is about to run: "text" itself if nothing had to be
+ * replaced, or else a new string.  "text" begins at "offset" in the string that stmt was parsed
+ * from.
  *
- * The statement gets the same values, and has to be run as it is then.
+ * A partition bound is replaced in stmt too, so that running stmt gives the same values here.
  */
 extern const char *cvg_fix_values(Node *stmt, const char *text, int offset);
 

@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * issue_command.c
- *	  Running a user's command, with what has to be done around it for the other nodes.
+ *	  Running a user's DDL command on this node, with the steps that send it to the other nodes.
+ *
+ * decisions.c calls this file for each statement of a kind that may be replicated, and for
+ * converge.execute_ddl().  We set up a CvgOutgoing, and take it through the stages of
+ * send_command.c: examine the command, perhaps send it, run it while recording the objects that it
+ * creates, alters and drops (its "effects"), and then send it, keep it local or refuse it.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +24,7 @@
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
-/* Replicate the command's new tables, as our event trigger would at its end. */
+/* Replicate the command's new tables where that is called for, as our event trigger would. */
 static void
 follow_new_tables(const CvgOutgoing *c)
 {
@@ -32,10 +37,6 @@ follow_new_tables(const CvgOutgoing *c)
 	}
 }
 
-/*
- * Triggers fire in the order of their names, so ours may not have run yet.  The role and the
- * settings are already those of the trigger's function.
- */
 void
 cvg_command_before_trigger(void)
 {
@@ -44,11 +45,16 @@ cvg_command_before_trigger(void)
 	int			security;
 	int			nest;
 
+	Assert(c != NULL);
 	if (c->effects.created == NIL || creating_extension)
 		return;
+
+	/* the role and settings are already those of the trigger's function; go back to the issuer's */
 	GetUserIdAndSecContext(&role, &security);
 	SetUserIdAndSecContext(c->role, security | SECURITY_LOCAL_USERID_CHANGE);
 	nest = cvg_command_enter(&c->session);
+
+	/* event triggers fire in the order of their names, so ours may not have run yet */
 	if (!c->decided && (IsA(c->stmt, CreateStmt) || cvg_copies_rows(c->stmt)))
 		follow_new_tables(c);
 	if (c->id == NULL)
@@ -59,7 +65,10 @@ cvg_command_before_trigger(void)
 	SetUserIdAndSecContext(role, security);
 }
 
-/* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
+/*
+ * Run a command through all its stages.  It is executed by the rest of the utility hook if u is
+ * given, and otherwise from raw.  The memory of c must outlive the command.
+ */
 static void
 run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 {
@@ -69,6 +78,9 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
 	CvgEffects *outer_effects;
 
+	Assert((u == NULL) != (raw == NULL));
+
+	/* if the command changes a table's key, other nodes must stop writing before it is sent */
 	if (cvg_outgoing_examine(c))
 		cvg_keys_foresee(c->stmt);
 	cvg_outgoing_begin(c);
@@ -92,6 +104,8 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 		cvg_outgoing = outer;
 	}
 	PG_END_TRY();
+
+	/* the command may have dropped pg_converge */
 	if (cvg_extension_exists())
 		cvg_outgoing_finish(c);
 }
@@ -114,7 +128,7 @@ run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	CVG_END_SCOPE();
 }
 
-/* Where the statement begins in the query string. */
+/* Return the offset of a statement's first nonblank character in the query string. */
 static int
 own_offset(const CvgUtility *u)
 {
@@ -134,7 +148,10 @@ cvg_own_text(const CvgUtility *u)
 	return len > 0 ? pnstrdup(u->text + offset, len) : pstrdup(u->text + offset);
 }
 
-/* Put what the command computes once into its text, and into the statement that is to run. */
+/*
+ * Replace what each node would compute differently with constants (fixed_text.h), both in the text
+ * to be sent and in the statement that is to run here.
+ */
 static void
 fix_values(CvgOutgoing *c, CvgUtility *u)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * issue_command.h
- *	  Running a user's command, with what has to be done around it for the other nodes.
+ *	  Running a user's DDL command on this node, with the steps that send it to the other nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,22 +11,26 @@
 #include "node/backend/utility.h"
 
 /*
- * Run a utility statement under converge.replicate_ddl.  It is sent if why_local is NULL and
- * nothing speaks against that.  Otherwise why_local is the detail of a NOTICE, or empty for none.
- * ERROR if it cannot be sent and has changed a replicated table.
+ * Run a utility statement under converge.replicate_ddl, and send it if it can run on the other
+ * nodes.  If why_local is not NULL, the statement stays local, and why_local is the detail of a
+ * NOTICE, or "" for none.  ERROR if the statement is not sent but has changed a replicated table.
  */
 extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local);
 
 /* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */
 extern const char *cvg_send_explicit(const char *text, RawStmt *raw);
 
-/* A user's event trigger is about to fire for it, and may use what it has created. */
+/*
+ * Prepare for a user's event trigger that is about to fire for the running command.  The trigger
+ * may write to or alter what the command has created, so new tables are replicated and the command
+ * is sent now, ahead of what the trigger does.
+ */
 extern void cvg_command_before_trigger(void);
 
 /* Run a statement of another node's command, and record the objects that it creates. */
 extern void cvg_run_received(CvgUtility *u);
 
-/* This statement's part of the query string. */
+/* Return a copy of a statement's own part of the query string, which may contain several. */
 extern char *cvg_own_text(const CvgUtility *u);
 
 #endif							/* CVG_SCHEMA_SEND_ISSUE_COMMAND_H */

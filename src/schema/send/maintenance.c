@@ -1,16 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * maintenance.c
- *	  What maintenance changes in the definition of an index, for the other nodes.
+ *	  Replicating the changes that maintenance commands make to the state of an index.
  *
- * A CREATE INDEX CONCURRENTLY that fails is not sent, and leaves an invalid index here.  Whatever
- * rebuilds that index makes it valid: REINDEX, VACUUM FULL, CLUSTER, TRUNCATE, REFRESH, or an ALTER
- * TABLE that rewrites the table.  The other nodes then have to build it.  And CLUSTER ... USING
- * marks its index for later runs, which a dump shows.
+ * A CREATE INDEX CONCURRENTLY that fails is not sent to the other nodes, and leaves an invalid
+ * index here.  Whatever rebuilds that index makes it valid: REINDEX, VACUUM FULL, CLUSTER,
+ * TRUNCATE, REFRESH, or an ALTER TABLE that rewrites the table.  The other nodes then have to build
+ * it.  Also, CLUSTER ... USING marks its index for later runs, which a dump shows.
  *
- * We note such indexes before the statement, and send a command for each in the transaction that
- * changes it.  A statement may have many transactions, and fail in a later one.  Indexes go by
- * their names, since REINDEX CONCURRENTLY replaces them.  Nothing here makes the statement fail.
+ * Our utility hook lists ("watches") such indexes before the statement, and sends a command for
+ * each in the transaction that changes it.  A statement may have many transactions, and fail in a
+ * later one.  Indexes are identified by name, since REINDEX CONCURRENTLY replaces them.  Nothing
+ * here makes the statement fail.
  *
  * A command from another node must not rebuild such an index.  The issuer does not have it, so the
  * rows may well violate it, which would fail the command here; and if they do not, only this node
@@ -48,14 +49,15 @@ typedef enum Change
 	IS_SENT
 } Change;
 
-typedef struct Watched
+/* An index that the running statement may change. */
+typedef struct WatchedIndex
 {
 	Oid			schema;
 	char	   *name;
 	Change		awaited;
-} Watched;
+} WatchedIndex;
 
-/* The indexes (Watched *) that the running statement may change. */
+/* The indexes (WatchedIndex *) that the running statement may change. */
 static List *watched = NIL;
 
 /* ----------------------------------------------------------------
@@ -63,13 +65,16 @@ static List *watched = NIL;
  * ----------------------------------------------------------------
  */
 
-/* Append an index to a list of Watched, unless it is temporary, ours, or on a TOAST table. */
+/*
+ * Append a WatchedIndex to a list, unless the index is partitioned, temporary, ours, or on a TOAST
+ * table.
+ */
 static List *
 add_index(List *indexes, Oid index, Change awaited)
 {
-	Watched    *item = palloc_object(Watched);
+	WatchedIndex *item = palloc_object(WatchedIndex);
 
-	*item = (Watched) {get_rel_namespace(index), get_rel_name(index), awaited};
+	*item = (WatchedIndex) {get_rel_namespace(index), get_rel_name(index), awaited};
 	if (get_rel_relkind(index) != RELKIND_INDEX || item->name == NULL ||
 		IsToastNamespace(item->schema) ||
 		cvg_object_is_private(&(ObjectAddress) {RelationRelationId, index}))
@@ -207,6 +212,7 @@ send_change(Oid index, Change change)
 	Oid			owner = cvg_object_owner(&address);
 	CvgUnsent  *unsent;
 
+	Assert(change != IS_SENT);
 	if (change == BECOMES_VALID)
 		unsent = cvg_send_as(owner, create_text(index), list_make1(&address));
 	else
@@ -222,14 +228,17 @@ send_change(Oid index, Change change)
 				 errdetail("%s", unsent->why)));
 }
 
-/* Send what this transaction has changed. */
+/*
+ * Send a command for each watched index that this transaction has changed.  Called before each
+ * commit, and at the end of the statement.
+ */
 void
 cvg_maintenance_before_commit(void)
 {
 	if (watched == NIL || !TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		return;
 	CommandCounterIncrement();
-	foreach_ptr(Watched, item, watched)
+	foreach_ptr(WatchedIndex, item, watched)
 	{
 		Oid			index = get_relname_relid(item->name, item->schema);
 
@@ -277,11 +286,12 @@ statement_rebuilds(Node *stmt)
 }
 
 /*
- * Drop a watched index that only this node has: if it is still invalid, or with "if_rebuilt", if
- * this transaction has made it valid.  The current role must own it.
+ * Drop a watched index that only this node has.  With if_rebuilt, it is dropped if this transaction
+ * has made it valid; otherwise, if it is still invalid.  Does nothing unless the current role owns
+ * the table.
  */
 static void
-drop_local_index(const Watched *item, bool if_rebuilt)
+drop_local_index(const WatchedIndex *item, bool if_rebuilt)
 {
 	Oid			index = get_relname_relid(item->name, item->schema);
 	Oid			table = IndexGetRelation(index, true);
@@ -314,12 +324,14 @@ run_received(CvgUtility *u)
 	if ((IsA(stmt, AlterTableStmt) && !cvg_command_is_concurrent(stmt)) ||
 		IsA(stmt, RefreshMatViewStmt))
 		indexes = indexes_to_watch(stmt);
-	foreach_ptr(Watched, item, statement_rebuilds(stmt) ? indexes : NIL)
+	foreach_ptr(WatchedIndex, item, statement_rebuilds(stmt) ? indexes : NIL)
 		drop_local_index(item, false);
 	cvg_utility_go_on(u);
+
+	/* the guess above may have missed a rebuild */
 	if (indexes != NIL)
 		CommandCounterIncrement();
-	foreach_ptr(Watched, item, indexes)
+	foreach_ptr(WatchedIndex, item, indexes)
 		drop_local_index(item, true);
 }
 

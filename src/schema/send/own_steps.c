@@ -1,13 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * own_steps.c
- *	  The commands that this transaction has sent, which become its record at the commit.
+ *	  Collecting the DDL commands that this transaction sends, for the record written at its commit.
  *
- * The steps are numbered only then, under the lock on the records.  Another node's migration that
- * is applied here meanwhile either touches other things, or waits for our locks.
+ * send_call.c adds each command as it is sent, and its callers add what the command has touched.
+ * Other nodes use the record to compare the migration with concurrent ones
+ * (core/schema/migrations.h).
  *
- * A transaction that has had its turn and only writes rows gets a record, too: a tool may note its
- * version that way, and other nodes' tools have to learn that they are late (stale_reads.c).
+ * The steps are "numbered" only at the commit, under the lock on the records: each gets an
+ * identity, which depends on the earlier steps that concern the same objects.  Another node's
+ * migration that is applied here meanwhile either touches other objects, or waits for our locks.
+ *
+ * A transaction that counts as a migration (schema/turns/turn.h) but only writes rows gets a
+ * record, too.  A migration tool may store its version that way, and the tools on other nodes have
+ * to learn that what they have read is outdated (schema/turns/stale_reads.c).
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,18 +43,21 @@
 /* This much of a command is in the record, for messages. */
 #define TEXT_LENGTH		120
 
+/* A command that this transaction has sent. */
 typedef struct OwnStep
 {
 	CvgStep		step;
 	List	   *names;			/* of CvgChosenName */
-	SubTransactionId subxact;
+	SubTransactionId subxact;	/* the subtransaction that has sent it */
 } OwnStep;
 
-/* In the transaction's memory. */
+/* This transaction's steps (OwnStep *), in TopTransactionContext. */
 static List *steps = NIL;
+
+/* For each origin node, the timestamp up to which its writes were visible at the first step. */
 static CvgSlice seen_at_first;
 
-/* The start of a command, on one line. */
+/* Return the first TEXT_LENGTH bytes of a command, on one line. */
 static char *
 abridge(const char *text)
 {
@@ -68,6 +83,7 @@ cvg_step_sent(const char *id, const char *text)
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	OwnStep    *own = palloc0_object(OwnStep);
 
+	Assert(IsTransactionState());
 	if (steps == NIL)
 		seen_at_first = cvg_visible_clock(cvg_db());
 	own->step = (CvgStep) {.command = pstrdup(id),.text = pstrdup(line),.digest = digest};
@@ -76,11 +92,13 @@ cvg_step_sent(const char *id, const char *text)
 	MemoryContextSwitchTo(old);
 }
 
+/* Return the step with this command id, which must exist. */
 static OwnStep *
 find_step(const char *id)
 {
 	int			at = list_length(steps) - 1;
 
+	Assert(steps != NIL);
 	while (strcmp(((OwnStep *) list_nth(steps, at))->step.command, id) != 0)
 		at--;
 	return list_nth(steps, at);
@@ -120,6 +138,7 @@ cvg_step_touched(const char *id, List *touches)
 	MemoryContextSwitchTo(old);
 }
 
+/* Build the record of this transaction's steps, number them, and write it as a note. */
 static void
 write_record(void)
 {
@@ -131,7 +150,7 @@ write_record(void)
 	record.seen = cvg_has_turn() ? cvg_turn_seen() : seen_at_first;
 	record.inserted = cvg_xactlog_inserts();
 	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
-	migration->stamp = PG_INT64_MAX;	/* it is yet to be drawn */
+	migration->stamp = PG_INT64_MAX;	/* not assigned yet; it will be the latest */
 	migration->steps = palloc_array(CvgStep, list_length(steps));
 	record.names = palloc_array(List *, list_length(steps));
 	foreach_ptr(OwnStep, own, steps)
@@ -140,6 +159,8 @@ write_record(void)
 		own->step.migration = migration;
 		migration->steps[migration->nsteps++] = own->step;
 	}
+
+	/* of two migrations that commit here, the lock makes the second one see the first */
 	cvg_records_lock();
 	index = cvg_record_index();
 	migration->base = index != NULL ? index->latest : cvg_latest_record_stamps();

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * own_steps.h
- *	  The commands that this transaction has sent, which become its record at the commit.
+ *	  Collecting the DDL commands that this transaction sends, for the record written at its commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,13 +10,13 @@
 
 #include "node/compat.h"
 
-/* A command was sent under this id. */
+/* Add a command that was sent under this id to the transaction's steps. */
 extern void cvg_step_sent(const char *id, const char *text);
 
-/* Say what it has touched (CvgTouch *).  The list is copied. */
+/* Set the touches (CvgTouch *) of the step that was added with this id.  The list is copied. */
 extern void cvg_step_touched(const char *id, List *touches);
 
-/* Note the names (CvgChosenName *) that the server has given to its objects. */
+/* Add to a step the names (CvgChosenName *) that the server has generated for its objects. */
 extern void cvg_step_named(const char *id, List *names);
 
 #endif							/* CVG_SCHEMA_SEND_OWN_STEPS_H */

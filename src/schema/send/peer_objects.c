@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * peer_objects.c
- *	  Asking the peers whether a command could run there, before it is sent.
+ *	  Asking the peers whether a DDL command could run there, before it is sent.
  *
  * A command that fails on a peer stops replication as soon as a row depends on it.  So the issuing
  * node calls converge.has_objects() on its peers, which reports the peer's converge.accept_ddl,
@@ -10,19 +10,22 @@
  *   request: u8 version | slice role | for each object: slice type | slice names | slice arguments
  *   answer:  u8 accept_ddl | u8 RoleStatus | for each object: u8 ObjectStatus
  *
- * Objects are named as for pg_get_object_address().  Or the type is one of abilities[], followed by
- * a name and the id of the latest command that may have granted it; a peer that has yet to
- * run that command cannot tell.
+ * Objects are named as for pg_get_object_address().  Instead of an object type, a request may have
+ * one of the strings in abilities[], to ask whether the role may do something.  A name follows, and
+ * the id of the latest replicated command that may have granted the privilege.  A peer that has yet
+ * to run that command answers STATUS_UNKNOWN.
  *
- * The answers are advice: a peer that is down, slow or of an older release gives none, and DDL must
- * not depend on its being up.  One that is known to be silent is not asked at all.  A session
- * remembers a peer's consent or silence, and the objects that it has, for a short time, so a
- * migration of many commands does not connect for each of them.  A refusal is never remembered.
+ * The answers are only advice.  A peer that is down, slow or of an older release gives none, and
+ * DDL must not depend on its being up.  A peer that is known to be unreachable is not asked at all.
+ * For a short time, a session remembers that a peer has accepted its role or has not answered, and
+ * which objects all peers have, so that a long migration does not connect for each command.  A
+ * refusal is never remembered.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/commands.h"
@@ -45,6 +48,7 @@
 #define ANSWER_MS			5000
 #define REMEMBER_MS			30000
 
+/* What the issuing role is on the answering node.  The values are sent. */
 typedef enum RoleStatus
 {
 	ROLE_MISSING,
@@ -53,6 +57,7 @@ typedef enum RoleStatus
 	ROLE_ACCEPTED_SUPERUSER		/* with converge.accept_superuser_ddl */
 } RoleStatus;
 
+/* The answer about one object or ability.  The values are sent. */
 typedef enum ObjectStatus
 {
 	STATUS_MISSING,
@@ -61,7 +66,8 @@ typedef enum ObjectStatus
 } ObjectStatus;
 
 /*
- * Each query says whether role $1 has the ability for the object named $2; null if it cannot tell.
+ * For each CvgAbility, its name in a request, and a query that says whether role $1 has it for the
+ * object named $2.  A null or no row means that we cannot tell.
  */
 static const struct
 {
@@ -91,7 +97,10 @@ static const struct
  * ----------------------------------------------------------------
  */
 
-/* A CvgAttemptFn: ERROR unless the object named by three strings exists. */
+/*
+ * ERROR unless an object exists.  arg points to its type, names and arguments, as three strings.  A
+ * CvgAttemptFn.
+ */
 static void
 look_up_object(void *arg)
 {
@@ -101,11 +110,16 @@ look_up_object(void *arg)
 						   name[0], name[1], name[2]);
 }
 
+/*
+ * Answer whether a role has an ability for the named object.  granted_by is the id of a command
+ * that we must have seen to know that, or "".
+ */
 static ObjectStatus
 find_ability(CvgAbility ability, Oid role, const char *name, const char *granted_by)
 {
 	const char *can;
 
+	Assert(ability != CVG_CAN_FIND);
 	if (!OidIsValid(role) || (granted_by[0] != '\0' && !cvg_command_was_seen(granted_by)))
 		return STATUS_UNKNOWN;
 	can = cvg_trusted_text(abilities[ability].query, "os", role, name);
@@ -114,7 +128,7 @@ find_ability(CvgAbility ability, Oid role, const char *name, const char *granted
 	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
 }
 
-/* Read one object of a request and look for it.  Keeps no lock. */
+/* Read one object or ability from a request, and return the answer to it.  Keeps no lock. */
 static ObjectStatus
 find_object(CvgReader *request, Oid role)
 {
@@ -147,6 +161,7 @@ find_object(CvgReader *request, Oid role)
 	}
 }
 
+/* Return the status of the issuing role here.  role is InvalidOid if it does not exist. */
 static RoleStatus
 role_status(Oid role)
 {
@@ -157,6 +172,7 @@ role_status(Oid role)
 	return cvg_accepts_superusers() ? ROLE_ACCEPTED_SUPERUSER : ROLE_SUPERUSER;
 }
 
+/* converge.has_objects(request): answer a peer's request, in the format described above. */
 CVG_FUNCTION(has_objects)
 {
 	CvgReader	request = cvg_reader(PG_GETARG_CVG_SLICE(0));
@@ -188,19 +204,23 @@ typedef struct PeerAnswer
 {
 	char		name[CVG_NAME_LEN];
 	TimestampTz asked_at;
-	Oid			asked_for;		/* the role */
-	bool		answered;
+	Oid			asked_for;		/* the role that we asked about */
+	bool		answered;		/* if false, the next two fields are meaningless */
 	uint8		accept;			/* its converge.accept_ddl */
 	uint8		role;			/* a RoleStatus */
 } PeerAnswer;
 
-/* By the peer's position in converge.peers. */
+/* The last answer of each peer, by its position in cvg_peers_to_ask(). */
 static PeerAnswer answers[CVG_MAX_PEERS];
 
-/* Names (char *) of the objects that all peers have had since that time; in TopMemoryContext. */
+/*
+ * Keys (char *, from cache_key()) of the objects that all peers have confirmed since
+ * confirmed_since; in TopMemoryContext.
+ */
 static List *confirmed = NIL;
 static TimestampTz confirmed_since = 0;
 
+/* Is a remembered answer from this peer, and recent enough to be used? */
 static bool
 is_recent(const PeerAnswer *answer, const CvgPeerSpec *peer)
 {
@@ -208,7 +228,7 @@ is_recent(const PeerAnswer *answer, const CvgPeerSpec *peer)
 		!cvg_has_passed(answer->asked_at, GetCurrentTimestamp(), REMEMBER_MS);
 }
 
-/* A request about the current role and these objects (CvgSought *). */
+/* Encode a request about the current role and these objects (CvgSought *). */
 static CvgSlice
 make_request(List *sought)
 {
@@ -244,7 +264,10 @@ make_request(List *sought)
 	return cvg_buf_slice(&request);
 }
 
-/* Ask a peer and update *answer.  Returns a reader at the objects' statuses, if it has answered. */
+/*
+ * Send a request to a peer, unless it has recently failed to answer, and update *answer.  Returns a
+ * reader at the statuses of the objects; reading from it fails if there is no answer.
+ */
 static CvgReader
 ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 {
@@ -268,7 +291,7 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	return reader;
 }
 
-/* Ask the peers about these objects (CvgSought *). */
+/* Ask all peers about these objects (CvgSought *), and store their answers in the objects. */
 static void
 ask_about_objects(List *sought)
 {
@@ -294,8 +317,9 @@ ask_about_objects(List *sought)
 	}
 }
 
+/* Return the key under which the question about an object is listed in "confirmed". */
 static char *
-object_name(const CvgSought *object)
+cache_key(const CvgSought *object)
 {
 	return psprintf("%d %u %u %s", object->ability, GetUserId(), object->address.classId,
 					getObjectIdentity(&object->address, false));
@@ -305,7 +329,7 @@ object_name(const CvgSought *object)
 static bool
 is_confirmed(const CvgSought *object)
 {
-	const char *name = object_name(object);
+	const char *name = cache_key(object);
 
 	if (cvg_has_passed(confirmed_since, GetCurrentTimestamp(), REMEMBER_MS))
 	{
@@ -325,7 +349,7 @@ is_confirmed(const CvgSought *object)
 static void
 confirm(const CvgSought *object)
 {
-	char	   *name = object_name(object);
+	char	   *name = cache_key(object);
 	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
 
 	/* peers cannot tell of privileges while a migration that grants some is open */
@@ -335,7 +359,10 @@ confirm(const CvgSought *object)
 	MemoryContextSwitchTo(caller);
 }
 
-/* A member that cannot be asked because it is not a peer, or NULL.  Takes the database's lock. */
+/*
+ * Return the name of a node of the group that we cannot ask, because it is not one of our peers;
+ * NULL if there is none.  Takes CvgDb.lock.
+ */
 static const char *
 find_indirect_member(void)
 {
@@ -363,6 +390,7 @@ cvg_peers_seek(List *sought)
 	const char *indirect = sought != NIL ? find_indirect_member() : NULL;
 	List	   *unconfirmed = NIL;
 
+	Assert(IsTransactionState());
 	foreach_ptr(CvgSought, object, sought)
 	{
 		object->found = is_confirmed(object);
@@ -389,7 +417,10 @@ cvg_peers_can(CvgAbility ability, const ObjectAddress *object)
 	return sought;
 }
 
-/* The rules of rights.c, applied to a peer's answer. */
+/*
+ * Return why a peer would refuse a command of the current role, and set *hint; or return NULL.
+ * This applies the rules of schema/run/rights.c to the peer's answer.
+ */
 static char *
 objection(const PeerAnswer *answer, bool as_owner, const char **hint)
 {
@@ -429,6 +460,7 @@ cvg_peers_objection(bool as_owner, const char **hint)
 		const CvgPeerSpec *peer = list_nth(peers, i);
 		PeerAnswer *answer = &answers[i];
 
+		/* a refusal is always checked again, since its cause may have been fixed */
 		if (!is_recent(answer, peer) || answer->asked_for != GetUserId() ||
 			objection(answer, as_owner, hint) != NULL)
 			(void) ask_peer(peer, answer, make_request(NIL));

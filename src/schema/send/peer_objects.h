@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * peer_objects.h
- *	  Asking the peers whether a command could run there, before it is sent.
+ *	  Asking the peers whether a DDL command could run there, before it is sent.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,7 +12,7 @@
 
 #include "catalog/objectaddress.h"
 
-/* What the current role may have to be able to do on a peer, with the object of that name. */
+/* What we ask a peer about an object: whether it exists, or whether the current role may use it. */
 typedef enum CvgAbility
 {
 	CVG_CAN_FIND,				/* the object only has to exist */
@@ -39,16 +39,17 @@ typedef struct CvgSought
  */
 extern void cvg_peers_seek(List *sought);
 
-/* Likewise for one object, and an ability other than CVG_CAN_FIND. */
+/* Ask the peers about one object and an ability, as cvg_peers_seek() does; returns the answers. */
 extern CvgSought *cvg_peers_can(CvgAbility ability, const ObjectAddress *object);
 
 /*
- * Why some peer would not run a command of the current role, as a sentence; NULL if none is known
- * to refuse it.  as_owner says that the command can run as the owner of a replicated table.
+ * Return why some peer would not run a command of the current role, as a sentence, and set *hint.
+ * Returns NULL if no peer is known to refuse it.  as_owner says that the command can run as the
+ * owner of a replicated table.
  */
 extern char *cvg_peers_objection(bool as_owner, const char **hint);
 
-/* Has this node any peer or member? */
+/* Does this node share its data with any other, whether it connects to that node or not? */
 extern bool cvg_has_other_nodes(void);
 
 #endif							/* CVG_SCHEMA_SEND_PEER_OBJECTS_H */

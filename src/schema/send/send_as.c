@@ -1,16 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * send_as.c
- *	  Sending a command that nobody has issued, so that other nodes do what happens here.
+ *	  Sending a generated DDL command in the name of another role, without running it here.
  *
- * Some statements cannot be sent themselves: a superuser's GRANT, or a REINDEX that makes an index
- * valid.  An ordinary role's command can have the same effect.  It is examined as that role, and is
- * not run here.  Other nodes run it like any command of the role, so it needs no more trust.
+ * Some statements cannot be sent to the other nodes themselves: a superuser's GRANT
+ * (admin_commands.c), or a REINDEX that makes an index valid (maintenance.c).  An ordinary role's
+ * command can have the same effect there.  That command is checked as that role, and is not run
+ * here.  Other nodes run it like any command of the role, so it needs no additional trust.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/catalog/try_catch.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
@@ -19,13 +21,14 @@
 #include "schema/send/send_call.h"
 #include "schema/send/touches.h"
 
-typedef struct Sending
+/* The argument of send_as_role(). */
+typedef struct SendRequest
 {
 	Oid			role;
 	const char *text;
-	CvgEffects	effects;
-	CvgUnsent	unsent;
-} Sending;
+	CvgEffects	effects;		/* the objects that the command will create */
+	CvgUnsent	unsent;			/* the result; its "why" is NULL if the command was sent */
+} SendRequest;
 
 void
 cvg_refuse_command(const char *detail, const char *hint)
@@ -66,13 +69,14 @@ find_obstacle(Node *stmt, List *targets, const CvgEffects *effects)
 static void
 send_as_role(void *arg)
 {
-	Sending    *s = arg;
+	SendRequest *s = arg;
 	Node	   *stmt = cvg_command_parse(s->text)->stmt;
 	Oid			user;
 	int			security;
 	List	   *targets;
 	bool		named;
 
+	/* after an error, the rollback of our subtransaction restores the role */
 	GetUserIdAndSecContext(&user, &security);
 	SetUserIdAndSecContext(s->role, security | SECURITY_LOCAL_USERID_CHANGE);
 	targets = cvg_statement_targets(stmt, &named);
@@ -81,6 +85,7 @@ send_as_role(void *arg)
 	{
 		List	   *touches = cvg_touches_before(stmt, targets);
 
+		/* send it, and list what it affects in the record of this transaction (own_steps.c) */
 		cvg_step_touched(cvg_send_text(s->text, s->role, CVG_NEW_TABLE_UNSAID),
 						 cvg_touches_after(touches, stmt, targets, &s->effects));
 		cvg_effects_share(&s->effects, stmt);
@@ -91,10 +96,11 @@ send_as_role(void *arg)
 CvgUnsent *
 cvg_send_as(Oid role, const char *text, List *created)
 {
-	Sending    *s = palloc_object(Sending);
+	SendRequest *s = palloc_object(SendRequest);
 	ErrorData  *error;
 
-	*s = (Sending) {role, text, {CurrentMemoryContext, created}};
+	Assert(IsTransactionState());
+	*s = (SendRequest) {role, text, {CurrentMemoryContext, created}};
 	error = cvg_attempt(send_as_role, s);
 	cvg_attempt_obey(error);
 	if (error != NULL)

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * send_as.h
- *	  Sending a command that nobody has issued, so that other nodes do what happens here.
+ *	  Sending a generated DDL command in the name of another role, without running it here.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -20,12 +20,13 @@ typedef struct CvgUnsent
 } CvgUnsent;
 
 /*
- * Sends a command of the given role, unless some node would not run it.  Returns NULL if it is
- * sent.  "created" lists the objects (ObjectAddress *) that exist here, and that it creates there.
+ * Send a command of the given role, unless some node would not run it.  Returns NULL if it is sent,
+ * and otherwise why not.  "created" lists the objects (ObjectAddress *) that already exist here,
+ * and that the command creates on the other nodes.
  */
 extern CvgUnsent *cvg_send_as(Oid role, const char *text, List *created);
 
-/* ERROR: a command cannot be replicated.  The hint may be NULL. */
+/* Raise the ERROR "cannot replicate this command", with this detail.  The hint may be NULL. */
 pg_noreturn extern void cvg_refuse_command(const char *detail, const char *hint);
 
 #endif							/* CVG_SCHEMA_SEND_SEND_AS_H */

@@ -1,11 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * send_call.c
- *	  Writing commands for other nodes, among them calls of replicate() and its kin.
+ *	  Writing a DDL command, or a call such as replicate(), into converge.commands for other nodes.
  *
- * A migration that runs on one node may create a table and then replicate it.  The other nodes have
- * to do both, or the table's rows would wait there.  A table that was created on each node is left
- * to a call on each node, which compares the rows that it has there.
+ * converge.commands is a replicated table, so a command is sent by inserting its row.  All commands
+ * go through cvg_send_text_at().
+ *
+ * A transaction on one node may create a table and then call converge.replicate().  The other nodes
+ * have to do both, or the table's rows could not be applied there.  So such calls are sent like
+ * commands.  For a table that was created on each node separately, the user calls replicate() on
+ * each node, which compares the rows that the table has there.
  *
  *-------------------------------------------------------------------------
  */
@@ -56,6 +60,8 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	CvgDb	   *db = cvg_db();
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
+	Assert(IsTransactionState());
+
 	/* a text that starts with a comment would be taken for a note (upgrade/legacy/text_notes.c) */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
@@ -63,15 +69,25 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	cvg_require_release(db, CVG_RELEASE_COMMANDS, "cannot replicate commands");
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
+
+	/* other nodes must run the command without the rows that this transaction has truncated */
 	cvg_truncated_make_final();
 	cvg_command_set_time(&sent, time);
 	cvg_command_write(&sent);
+
+	/* it counts as done on this node */
 	cvg_command_note(sent.id, NULL);
 	cvg_step_sent(sent.id, text);
 	return sent.id;
 }
 
-/* Send a call about an object of this owner, if called for.  A superuser's is made as the owner. */
+/*
+ * Send a function call about an object, and return whether it was sent.  It is not if DDL is not
+ * being replicated, or if the object is not known to be on all nodes.
+ *
+ * A superuser's call is sent in the name of the object's owner.  If that is a superuser too, it
+ * requires converge.accept_superuser_ddl.
+ */
 static bool
 send_call(Oid classid, Oid objid, Oid owner, const char *text)
 {
@@ -89,6 +105,7 @@ send_call(Oid classid, Oid objid, Oid owner, const char *text)
 	return true;
 }
 
+/* Send a function call about a table with send_call(), and return whether it was sent. */
 static bool
 send_table_call(Oid relid, const char *text)
 {
@@ -97,6 +114,7 @@ send_table_call(Oid relid, const char *text)
 					 text);
 }
 
+/* Return ", name => 'value'" for a function call, or "" if value is NULL. */
 static const char *
 named_argument(const char *name, const char *value)
 {
@@ -129,7 +147,6 @@ cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 					   named_argument("on_delete", on_delete), named_argument("state", state)));
 }
 
-/* For an older table the call concerns one node, as when that node is restored or leaves. */
 void
 cvg_announce_unreplicate(Oid relid)
 {
@@ -137,6 +154,8 @@ cvg_announce_unreplicate(Oid relid)
 
 	if (!cvg_sends_commands() || !cvg_has_other_nodes())
 		return;
+
+	/* for an older table the call concerns one node, as when that node is restored or leaves */
 	if (!cvg_table_is_new(relid) ||
 		!send_table_call(relid, psprintf("SELECT converge.unreplicate(%s)", name)))
 		ereport(NOTICE,

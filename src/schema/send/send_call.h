@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * send_call.h
- *	  Writing commands for other nodes, among them calls of replicate() and replicate_schema().
+ *	  Writing a DDL command, or a call such as replicate(), into converge.commands for other nodes.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -14,30 +14,37 @@
 
 #include "schema/run/run_command.h"
 
-/* Is converge.replicate_ddl in effect?  Not for what is part of another command. */
+/*
+ * Is DDL that runs now to be replicated?  That takes converge.replicate_ddl, and a writable
+ * transaction on a named node.  It is false inside another replicated command.
+ */
 extern bool cvg_sends_commands(void);
 
 /* Add a command of the given role to this transaction's log entry, and return its id. */
 extern const char *cvg_send_text(const char *text, Oid role, CvgNewTable new_table);
 
-/* Likewise, for a command that has read literals such as 'now' at the given time. */
+/* Send a command as cvg_send_text() does.  "time" is what literals such as 'now' meant in it. */
 extern const char *cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table,
 									TimestampTz time);
 
-/* Call this before a table is replicated: it tells the other nodes if it replaces a dropped one. */
+/* Tell the other nodes if a table that is about to be replicated replaces a dropped one. */
 extern void cvg_announce_new_table(Oid relid);
 
 /*
- * Do that for replicate(), and have the other nodes replicate the table too if a replicated
- * migration has created it.  The table's rows must follow.  Options may be NULL.
+ * For converge.replicate(): call cvg_announce_new_table(), and send the same call to the other
+ * nodes if they all have the table (converge.common_objects).  Call before the table's rows are
+ * logged.  The options may be NULL.
  */
 extern void cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 								   const char *on_delete, const char *state);
 
-/* Have them stop replicating a table that this transaction has created, or say that they go on. */
+/*
+ * For converge.unreplicate(): send the same call to the other nodes if this transaction has created
+ * the table.  Otherwise a NOTICE says that they go on replicating it.
+ */
 extern void cvg_announce_unreplicate(Oid relid);
 
-/* Likewise have them replicate the future tables of a schema, if this node does. */
+/* Send a call of converge.replicate_schema(), if this node replicates the schema's new tables. */
 extern void cvg_send_schema_call(Oid schema);
 
 #endif							/* CVG_SCHEMA_SEND_SEND_CALL_H */

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * send_command.c
- *	  Whether a command that runs here is sent to the other nodes, stays here, or is refused.
+ *	  Deciding whether a DDL command is sent to the other nodes, stays on this node, or is refused.
  *
- * A command that fails on another node stops replication once a row depends on it.  So a command
- * has one of three outcomes:
+ * issue_command.c takes each user's command through the stages in this file.  A command that fails
+ * on another node stops replication once a row depends on it.  So a command has one of three
+ * outcomes:
  *
  * - It is sent.  If its text names something that only this node has (a temporary table in a DROP
  *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
@@ -20,6 +21,13 @@
  * an error rolls the row back.  Any other is decided when its effects are known: at its end, before
  * its new table is replicated, or before a user's event trigger fires.  A command that
  * runs CONCURRENTLY has several transactions; it is decided in the last one and cannot be refused.
+ *
+ * Terms:
+ * - target: an existing object that a statement names as the one to change.
+ * - effects: the objects that a running command has created, altered and dropped.
+ * - consent: converge.accept_superuser_ddl, which lets replicated commands run as a superuser.
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,7 +66,10 @@ CvgOutgoing *cvg_outgoing = NULL;
  * ----------------------------------------------------------------
  */
 
-/* Why some node will not run the command, or NULL.  For a superuser's that is an ERROR. */
+/*
+ * Return why some node will not run the command, and set c->hint; or return NULL.  If the command
+ * would need a superuser there, this is usually an ERROR instead.
+ */
 static const char *
 find_objection(CvgOutgoing *c)
 {
@@ -78,12 +89,15 @@ find_objection(CvgOutgoing *c)
 	return objection;
 }
 
-/* Send the command, or the given texts in its place, and find out who will not run it. */
+/* Send the command, or the given texts (char *) in its place, and set c->id and c->objection. */
 static void
 send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 {
 	ListCell   *lc;
 
+	Assert(c->id == NULL && c->why_local == NULL);
+
+	/* for CONCURRENTLY, cvg_outgoing_begin() has asked the peers while it could still fail */
 	if (!cvg_command_is_concurrent(c->stmt) || c->is_explicit)
 		c->objection = find_objection(c);
 
@@ -94,7 +108,7 @@ send_command(CvgOutgoing *c, List *texts, CvgNewTable new_table)
 		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
 }
 
-/* Keep a command here that the others could only run as a superuser. */
+/* Mark a command as local because the other nodes could only run it as a superuser. */
 static void
 keep_superusers_command(CvgOutgoing *c)
 {
@@ -123,7 +137,7 @@ require_everywhere(const CvgOutgoing *c)
  * ----------------------------------------------------------------
  */
 
-/* A DROP of only these objects. */
+/* Return the text of a DROP like stmt that names only these objects (ObjectAddress *). */
 static char *
 drop_text(const DropStmt *stmt, List *targets)
 {
@@ -141,13 +155,18 @@ drop_text(const DropStmt *stmt, List *targets)
 	return text.data;
 }
 
-/* Look up the targets, and keep the command here if the other nodes have none of them. */
+/*
+ * Set c->targets to the command's targets that other nodes may have, and keep the command local if
+ * there are none.  If they have only some, a DROP is rewritten to name only those, and any other
+ * command is refused.
+ */
 static void
 examine_targets(CvgOutgoing *c)
 {
 	List	   *all = cvg_statement_targets(c->stmt, &c->named);
 	const char *why = "";
 
+	/* it cannot be sent anyway; the user is told unless its targets concern no other node */
 	if (c->barred && !c->is_explicit)
 	{
 		c->why_local = c->named ? "" : NULL;
@@ -189,14 +208,16 @@ check_new_owner(CvgOutgoing *c)
 		cvg_refuse_command(objection, c->hint);
 }
 
-/* Is it about all that some roles own, which may be other objects on each node? */
+/* Is the statement DROP OWNED or REASSIGN OWNED, which may affect other objects on each node? */
 static bool
-is_by_owner(Node *stmt)
+selects_by_owner(Node *stmt)
 {
 	return IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt);
 }
 
-/* Does the command only add something to its target, which works as well without it? */
+/*
+ * Does the statement only add something to its target, such as an index, that rows can do without?
+ */
 static bool
 only_adds(Node *stmt)
 {
@@ -204,7 +225,10 @@ only_adds(Node *stmt)
 		IsA(stmt, RuleStmt) || IsA(stmt, GrantStmt) || IsA(stmt, CommentStmt);
 }
 
-/* Must the command be sent before it runs?  A unique index may become the key of its table. */
+/*
+ * Must the command be sent before it runs?  That is so if it may write to an existing table, or
+ * create a unique index that may become the key of its table.
+ */
 static bool
 is_sent_first(const CvgOutgoing *c)
 {
@@ -220,6 +244,7 @@ is_sent_first(const CvgOutgoing *c)
 bool
 cvg_outgoing_examine(CvgOutgoing *c)
 {
+	Assert(IsTransactionState());
 	c->role = GetUserId();
 	cvg_command_settings(c->session.settings, CVG_NEW_TABLE_UNSAID);
 	c->began = GetCurrentTransactionStartTimestamp();
@@ -245,7 +270,7 @@ cvg_outgoing_begin(CvgOutgoing *c)
 		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
 	{
-		/* later it could not be refused */
+		/* CONCURRENTLY commits as it goes, so this is the last chance to refuse the command */
 		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
 		c->objection = find_objection(c);
 	}
@@ -257,8 +282,9 @@ cvg_outgoing_begin(CvgOutgoing *c)
  */
 
 /*
- * The first object that some node lacks, or NULL.  Records one that could not be verified.  What
- * some peer has is likely to be on all nodes, except for an extension.
+ * Return the first of the objects that some node certainly lacks, or NULL.  An object that could
+ * not be verified is noted in c->unverified, unless some peer has it: then all nodes are likely to,
+ * except for an extension.
  */
 static CvgSought *
 find_lacking(CvgOutgoing *c, List *objects)
@@ -274,6 +300,7 @@ find_lacking(CvgOutgoing *c, List *objects)
 	return NULL;
 }
 
+/* Warn that a node could not be asked about an object that the command uses. */
 static void
 warn_of_unverified(const CvgSought *doubt)
 {
@@ -286,8 +313,8 @@ warn_of_unverified(const CvgSought *doubt)
 }
 
 /*
- * Is it only about the privileges of roles that no other node has?  A superuser may be about to
- * create them there, so what it grants does not count.
+ * Does the statement only change privileges or objects of roles that no other node has?  A
+ * superuser's GRANT does not count, since the superuser may be about to create the roles there.
  */
 static bool
 is_for_local_roles(Node *stmt)
@@ -300,7 +327,11 @@ is_for_local_roles(Node *stmt)
 		cvg_roles_are_local(((GrantStmt *) stmt)->grantees);
 }
 
-/* The command uses an object that some node lacks: keep it here, or refuse it. */
+/*
+ * Deal with a command that uses an object which some node lacks.  It is refused if it has been sent
+ * already, if it alters a shared object, or if the user can create what is missing on each node (an
+ * extension or a role).  Otherwise it stays local.  CONCURRENTLY cannot be refused any more.
+ */
 static void
 handle_lack(CvgOutgoing *c, const CvgSought *lack)
 {
@@ -315,7 +346,10 @@ handle_lack(CvgOutgoing *c, const CvgSought *lack)
 	c->why_local = cvg_describe_lack(lack);
 }
 
-/* For a statement that names no target: find out from its effects whether it concerns others. */
+/*
+ * For a statement that names no target, or a CREATE INDEX: keep it local if the object that it has
+ * created or altered concerns no other node.
+ */
 static void
 examine_effects(CvgOutgoing *c)
 {
@@ -328,7 +362,8 @@ examine_effects(CvgOutgoing *c)
 		if (made == NIL || cvg_object_is_private(linitial(made)))
 			c->why_local = "";
 	}
-	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) && !is_by_owner(c->stmt))
+	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) &&
+			 !selects_by_owner(c->stmt))
 	{
 		c->why_local = cvg_why_only_here(linitial(altered), true);
 		c->targets = list_make1(linitial(altered));
@@ -383,7 +418,10 @@ cvg_copies_rows(Node *stmt)
 	return IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE;
 }
 
-/* Send the command, keep it here or refuse it.  relid is the table that it has created, if any. */
+/*
+ * Send the command, keep it local or refuse it, now that its effects are known.  If it was sent
+ * before it ran, only verify it.  relid is the table that it has created, or InvalidOid.
+ */
 static void
 make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 {
@@ -405,10 +443,11 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 	if (new_table == CVG_NEW_TABLE_REPLICATED && !c->is_explicit)
 		check_may_create(relid);
 
+	/* if the text cannot be sent as it is, the new table's definition may be sent instead */
 	lack = find_lacking(c, c->sources);
 	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || cvg_copies_rows(c->stmt)))
 		texts = cvg_table_commands(relid, lack == NULL);
-	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
+	if ((lack == NULL || texts != NIL) && !selects_by_owner(c->stmt))
 		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
 	if (lack != NULL)
 		handle_lack(c, lack);
@@ -416,9 +455,12 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 		send_command(c, texts, new_table);
 }
 
-/* Do that once, in the command's memory: an event trigger's is gone when we tell the user. */
+/*
+ * Call make_decision(), unless that has been done.  It runs in the command's memory context,
+ * because that of an event trigger is gone by the time we tell the user.
+ */
 static void
-decide(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
+decide_once(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 {
 	MemoryContext caller;
 
@@ -433,7 +475,7 @@ decide(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 void
 cvg_outgoing_decide(CvgOutgoing *c)
 {
-	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	decide_once(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
 }
 
 bool
@@ -463,9 +505,9 @@ cvg_command_made_table(Oid relid, bool wanted)
 	if (cvg_outgoing == NULL)
 		return wanted;
 	if (IsA(cvg_outgoing->stmt, CreateStmt) || cvg_copies_rows(cvg_outgoing->stmt))
-		decide(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
+		decide_once(cvg_outgoing, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
 	else
-		decide(cvg_outgoing, InvalidOid, CVG_NEW_TABLE_UNSAID);
+		decide_once(cvg_outgoing, InvalidOid, CVG_NEW_TABLE_UNSAID);
 	if (wanted)
 		require_everywhere(cvg_outgoing);
 	return wanted;
@@ -488,6 +530,7 @@ cvg_outgoing_finish(CvgOutgoing *c)
 {
 	bool		changes_table;
 
+	Assert(IsTransactionState());
 	cvg_outgoing_decide(c);
 	changes_table = cvg_history_changes() != c->definitions;
 	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))

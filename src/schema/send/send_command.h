@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * send_command.h
- *	  Whether a command that runs here is sent to the other nodes, stays here, or is refused.
+ *	  Deciding whether a DDL command is sent to the other nodes, stays on this node, or is refused.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,47 +11,55 @@
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
 
-/* A command that is running in this session. */
+/* A command that is running in this session, and may be sent. */
 typedef struct CvgOutgoing
 {
 	Node	   *stmt;
-	const char *text;
-	Oid			role;			/* that has issued it, */
-	CvgCommand	session;		/* with these settings */
-	TimestampTz began;			/* the transaction that it began in */
+	const char *text;			/* the text to send; it may have been rewritten */
+	Oid			role;			/* the issuing role */
+	CvgCommand	session;		/* only its settings are set: those of the issuer */
+	TimestampTz	began;			/* start time of the transaction that it began in */
 	bool		is_explicit;	/* from execute_ddl() */
 	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
-	bool		barred;			/* else they would need a superuser, and this node has not
-								 * consented */
+	bool		barred;			/* other nodes would have to run it as a superuser, and
+								 * converge.accept_superuser_ddl is off */
 	bool		gives_table;	/* a replicated table gets another owner */
 	bool		named;			/* statements of its kind name their targets */
-	List	   *targets;		/* those that other nodes have, too */
+	List	   *targets;		/* the objects it names that other nodes may have, too */
 	List	   *sources;		/* see cvg_statement_sources() */
-	CvgEffects	effects;
-	List	   *touches;
+	CvgEffects	effects;		/* what it has created, altered and dropped so far */
+	List	   *touches;		/* CvgTouch *, for the record of its migration */
 	uint64		definitions;	/* cvg_history_changes() before it ran */
-	bool		decided;
+	bool		decided;		/* has the decision by its effects been made? */
 	const char *id;				/* set once it is sent */
-	const char *why_local;		/* set if it stays here; empty if that goes without saying */
+	const char *why_local;		/* set if it stays here; "" if that needs no NOTICE */
 	const char *objection;		/* set if it is sent, but some node will not run it */
-	const char *hint;
+	const char *hint;			/* for the message about why_local or objection */
 	CvgSought  *unverified;		/* an object that it uses, and that some node may lack */
 } CvgOutgoing;
 
-/* The innermost such command, or NULL. */
+/* The innermost running command that may be sent, or NULL. */
 extern CvgOutgoing *cvg_outgoing;
 
 /*
- * Its stages, for issue_command.c.  Before it runs: look at it, which returns whether it is sent
- * first, and then send it if so.  Meanwhile, if need be: decide now.  Afterwards: verify the
- * outcome, and tell the user.
+ * Stage 1, before the command runs: look up its targets, and find out whether it stays local or has
+ * to be refused.  Returns true if it is to be sent before it runs.
  */
 extern bool cvg_outgoing_examine(CvgOutgoing *c);
+
+/* Stage 2, before the command runs: send it, if it has to be sent first. */
 extern void cvg_outgoing_begin(CvgOutgoing *c);
+
+/* Send, keep local or refuse the command by its effects so far.  Only the first call counts. */
 extern void cvg_outgoing_decide(CvgOutgoing *c);
+
+/*
+ * Stage 3, after the command has run: decide if that is still open, record what it has affected,
+ * and tell the user if it does not run everywhere.  ERROR if it must, but cannot.
+ */
 extern void cvg_outgoing_finish(CvgOutgoing *c);
 
-/* Is it a CREATE TABLE AS? */
+/* Is the statement a CREATE TABLE AS? */
 extern bool cvg_copies_rows(Node *stmt);
 
 /* Is a command running that was issued here, under converge.replicate_ddl or by execute_ddl()? */
@@ -64,9 +72,9 @@ extern bool cvg_command_may_be_sent(void);
 extern bool cvg_command_is_sent(void);
 
 /*
- * Called when the running command has created a table, before it is replicated; "wanted" is what
- * the table's schema asks for on this node.  Returns whether to replicate the table, which for
- * another node's command is what that node did.
+ * Return whether to replicate a table that the running command has just created.  "wanted" is what
+ * the table's schema asks for on this node; for another node's command, that node's choice counts.
+ * A command of this session is sent now, ahead of the table's rows.
  */
 extern bool cvg_command_made_table(Oid relid, bool wanted);
 

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * table_text.c
- *	  Commands that create an empty copy of a new table.
+ *	  Generating the SQL commands that create an empty copy of a new table.
  *
- * Some statements that create a table cannot be sent as they are.  CREATE TABLE AS would run its
- * query on every node, and LIKE may name a table that only this node has.  The other nodes get the
- * table's definition instead, and its rows as ordinary inserts.
+ * Some statements that create a table cannot be sent to the other nodes as they are.  CREATE TABLE
+ * AS would run its query on every node, and LIKE may name a table that only this node has.
+ * send_command.c sends the table's definition instead, and its rows follow as ordinary inserts.
+ * cvg_table_commands() is declared in command_objects.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,7 +16,11 @@
 #include "node/catalog/sql.h"
 #include "schema/send/command_objects.h"
 
-/* Our search_path has only pg_catalog, so all other names come out qualified. */
+/*
+ * Selects the CREATE TABLE for table $1, and then a CREATE INDEX for each index that no constraint
+ * creates.  $2 is the name of our hidden column, which is left out, and $3 says whether to name the
+ * tablespace.  Our search_path has only pg_catalog, so all other names come out qualified.
+ */
 static const char commands_query[] =
 "WITH elements AS ("
 "  SELECT a.attnum AS place, concat_ws(' ', quote_ident(a.attname),"
@@ -52,12 +57,17 @@ static const char commands_query[] =
 "                      AND contype <> 'f') "
 "ORDER BY 1, 2";
 
+/*
+ * Returns a row if commands_query cannot describe table $1: it inherits, is typed, or owns a
+ * sequence.
+ */
 static const char obstacles_query[] =
 "SELECT FROM pg_inherits WHERE inhrelid = $1 "
 "UNION ALL SELECT FROM pg_class WHERE oid = $1 AND reloftype <> 0 "
 "UNION ALL SELECT FROM pg_depend d JOIN pg_sequence s ON s.seqrelid = d.objid"
 " WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid = $1 AND d.classid = d.refclassid";
 
+/* Return the commands (char *) that create the table and its indexes; NIL if we cannot. */
 List *
 cvg_table_commands(Oid relid, bool with_tablespace)
 {

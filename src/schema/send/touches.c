@@ -1,12 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * touches.c
- *	  What a command touches, for the record of its migration.
+ *	  Listing the effects of a DDL command on objects and their parts (CvgTouch).
  *
- * The same command on the same definitions must touch the same on every node, or it is not found to
- * be a twin.  So whatever may exist on one node only is left out, such as the partitions and
- * indexes that a command reaches.  So are names that the server has chosen: two unnamed constraints
- * are no conflict.  A command that we know nothing about just uses what it has changed.
+ * send_command.c and send_as.c put these lists into the record of a migration.  Other nodes compare
+ * them with those of concurrent commands (core/schema/migrations.h).  For example, ALTER TABLE item
+ * DROP COLUMN price has one touch: it drops "column price" of "table public.item".
+ *
+ * The same command on the same definitions must have the same touches on every node, or a node that
+ * has run it too would not recognize it.  So whatever may exist on one node only is left out, such
+ * as the partitions and indexes that a command recurses to.  So are names that the server has
+ * generated: two unnamed constraints are no conflict.  A command that we know nothing about just
+ * "uses" what it has changed.
+ *
+ * Terms:
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
+ * - element: the index of the subcommand, or of the object in a DROP, that causes a touch.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +32,10 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
+/*
+ * Append a touch.  A use by the whole command, or an implicit drop, is left out if the thing has a
+ * touch already.
+ */
 static List *
 add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, int element)
 {
@@ -37,6 +53,9 @@ add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, 
 	return lappend(touches, touch);
 }
 
+/*
+ * Append a touch of an object by the whole command, unless the object is built in or is no thing.
+ */
 static List *
 add_address(List *touches, CvgTouchKind kind, const ObjectAddress *address, const char *detail)
 {
@@ -46,6 +65,7 @@ add_address(List *touches, CvgTouchKind kind, const ObjectAddress *address, cons
 		add_touch(touches, kind, thing, detail, CVG_WHOLE_COMMAND) : touches;
 }
 
+/* Return the address of a named relation; its objectId is invalid if it does not exist. */
 static ObjectAddress
 relation_address(const RangeVar *name)
 {
@@ -68,7 +88,7 @@ converts(const AlterTableCmd *cmd)
 	return using != NULL && !IsA(using, ColumnRef);
 }
 
-/* The property of a column that a subcommand replaces, or NULL. */
+/* Return the name of the column's property that a subcommand replaces, or NULL. */
 static const char *
 column_property(const AlterTableCmd *cmd)
 {
@@ -90,6 +110,10 @@ column_property(const AlterTableCmd *cmd)
 	}
 }
 
+/*
+ * Append the touch of one subcommand of ALTER TABLE.  "object" is the table's name as a thing, and
+ * "element" the index of the subcommand.
+ */
 static List *
 add_subcommand(List *touches, Oid relid, const char *object, const AlterTableCmd *cmd, int element)
 {
@@ -120,6 +144,10 @@ add_subcommand(List *touches, Oid relid, const char *object, const AlterTableCmd
 	return add_touch(touches, CVG_USES, exists || of_constraint ? part : whole, "", element);
 }
 
+/*
+ * Return the touches of an ALTER TABLE: one for each subcommand, and one for each partition that it
+ * attaches or detaches.
+ */
 static List *
 alter_table_touches(const AlterTableStmt *stmt, const ObjectAddress *target, CvgThing table)
 {
@@ -137,7 +165,7 @@ alter_table_touches(const AlterTableStmt *stmt, const ObjectAddress *target, Cvg
 	return touches;
 }
 
-/* The kind of part that a type of object is; NULL for a whole object. */
+/* Return the word for a type of object that is part of another, such as "column"; or NULL. */
 static const char *
 part_kind(ObjectType type)
 {
@@ -160,7 +188,10 @@ part_kind(ObjectType type)
 	}
 }
 
-/* The new name of an object is filled in afterwards. */
+/*
+ * Return the touch of ALTER ... RENAME, as a list.  The new name of a whole object is left empty;
+ * cvg_touches_after() fills it in.
+ */
 static List *
 rename_touches(const RenameStmt *stmt, CvgThing thing)
 {
@@ -172,6 +203,7 @@ rename_touches(const RenameStmt *stmt, CvgThing thing)
 					 kind != NULL ? cvg_thing_part(kind, stmt->newname) : "", CVG_WHOLE_COMMAND);
 }
 
+/* Return the touch that creates a part of an object, or with "replace" redefines it, as a list. */
 static List *
 new_part(CvgThing thing, const char *kind, const char *name, bool replace)
 {
@@ -180,7 +212,7 @@ new_part(CvgThing thing, const char *kind, const char *name, bool replace)
 					 CVG_WHOLE_COMMAND);
 }
 
-/* Those of a statement about one target; NIL if it only uses that. */
+/* Return a statement's touches of one target, whose name is "thing"; NIL if it only uses it. */
 static List *
 target_touches(Node *stmt, const ObjectAddress *target, CvgThing thing)
 {
@@ -237,9 +269,9 @@ cvg_touches_before(Node *stmt, List *targets)
  * ----------------------------------------------------------------
  */
 
-/* The object that a CREATE has named; its objectId is invalid if there is none. */
+/* Return the object that a CREATE statement names; its objectId is invalid if there is none. */
 static ObjectAddress
-made_object(Node *stmt, List *created)
+created_object(Node *stmt, List *created)
 {
 	switch (nodeTag(stmt))
 	{
@@ -266,6 +298,7 @@ made_object(Node *stmt, List *created)
 	}
 }
 
+/* Is the statement a CREATE OR REPLACE of a view or a function? */
 static bool
 replaces(Node *stmt)
 {
@@ -273,6 +306,7 @@ replaces(Node *stmt)
 		(IsA(stmt, CreateFunctionStmt) && ((CreateFunctionStmt *) stmt)->replace);
 }
 
+/* Is an object in a list of ObjectAddress *?  Column numbers are ignored. */
 static bool
 is_among(List *objects, const ObjectAddress *address)
 {
@@ -284,6 +318,7 @@ is_among(List *objects, const ObjectAddress *address)
 	return false;
 }
 
+/* Is the object a partition that the command does not name, and so has only recursed to? */
 static bool
 is_reached_partition(const ObjectAddress *address, List *targets)
 {
@@ -291,6 +326,10 @@ is_reached_partition(const ObjectAddress *address, List *targets)
 		!is_among(targets, address);
 }
 
+/*
+ * Append a use of each object on which a new object or column depends, according to pg_depend.
+ * Objects that the command has created, and partitions that it has only recursed to, are left out.
+ */
 static List *
 add_dependencies(List *touches, const ObjectAddress *object, List *targets, List *created)
 {
@@ -317,9 +356,13 @@ add_dependencies(List *touches, const ObjectAddress *object, List *targets, List
 	return touches;
 }
 
-/* ALTER COLUMN TYPE creates indexes and constraints anew, whoever has made them. */
+/*
+ * Return the objects and columns whose dependencies count as uses: the new objects, and the columns
+ * that an ALTER TABLE adds or retypes.  With ALTER COLUMN TYPE only the columns count, since it
+ * recreates indexes and constraints that may exist on this node only.
+ */
 static List *
-dependents_made(Node *stmt, List *targets, List *created)
+new_dependents(Node *stmt, List *targets, List *created)
 {
 	List	   *columns = NIL;
 	bool		rebuilds = false;
@@ -350,19 +393,21 @@ cvg_touches_after(List *touches, Node *stmt, List *targets, const CvgEffects *ef
 	if (IsA(stmt, RefreshMatViewStmt) || IsA(stmt, CreateExtensionStmt))
 		return NIL;
 	CommandCounterIncrement();
+
+	/* the target of a RENAME or SET SCHEMA has its new name now */
 	foreach_ptr(CvgTouch, touch, touches)
 	{
 		if (touch->kind == CVG_RENAMES && touch->detail[0] == '\0')
 			touch->detail = cvg_thing_of(linitial(targets), &thing) ? thing.object :
 				touch->thing.object;
 	}
-	made = made_object(stmt, effects->created);
+	made = created_object(stmt, effects->created);
 	if (effects->created != NIL || replaces(stmt))
 		touches = add_address(touches, replaces(stmt) ? CVG_SETS : CVG_MAKES, &made,
 							  replaces(stmt) ? CVG_PROPERTY_ALL : "");
 	if (touches == NIL && effects->altered != NIL)
 		touches = add_address(touches, CVG_USES, linitial(effects->altered), "");
-	foreach_ptr(ObjectAddress, object, dependents_made(stmt, targets, effects->created))
+	foreach_ptr(ObjectAddress, object, new_dependents(stmt, targets, effects->created))
 		touches = add_dependencies(touches, object, targets, effects->created);
 	foreach_ptr(CvgThing, gone, effects->gone)
 		touches = add_touch(touches, CVG_DROPS, *gone, "", CVG_BY_THE_WAY);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * touches.h
- *	  What a command touches (core/schema/migrations.h), for the record of its migration.
+ *	  Listing the effects of a DDL command on objects and their parts (CvgTouch).
  *
  * Lists hold CvgTouch pointers, in the current memory context.
  *
@@ -14,10 +14,16 @@
 
 #include "schema/send/command_objects.h"
 
-/* Before the command runs: what it names.  targets are those that other nodes have. */
+/*
+ * Before a command runs, return its touches of the objects that it names.  targets (ObjectAddress
+ * *) are those of the named objects that other nodes have.
+ */
 extern List *cvg_touches_before(Node *stmt, List *targets);
 
-/* Afterwards: complete that list by what it has made, used, and dropped by the way. */
+/*
+ * After the command has run, complete the list from cvg_touches_before() with what it has created,
+ * what that depends on, and what it has dropped implicitly.  Returns the whole list.
+ */
 extern List *cvg_touches_after(List *touches, Node *stmt, List *targets, const CvgEffects *effects);
 
 #endif							/* CVG_SCHEMA_SEND_TOUCHES_H */
