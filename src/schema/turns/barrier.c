@@ -3,14 +3,26 @@
  * barrier.c
  *	  Stopping all other nodes from writing to a table, so that its key can change.
  *
- * This is the migrating transaction's side of core/schema/key_barrier.h.  The request has to commit
- * while that transaction goes on, so a background worker writes it.
+ * This is the side of the transaction that changes the key or the options of a replicated table
+ * (schema/replicate/change_key.c, table_options.c).  core/schema/key_barrier.h has the protocol:
  *
- * First the table is held as for any migration (turn.h), so its users finish or wait.  The barrier
- * only makes that hold survive a crash or a broken link.
+ *  1. We send a request through the change log.  It has to commit while our transaction goes on,
+ *     so a background worker writes it.
+ *  2. Each member stops its writers of the table, stores that fact, and logs an answer.
+ *  3. When all answers have been applied here, so have all earlier writes.  The key can change.
+ *  4. The members resume writing when they apply our transaction, or learn that it has aborted.
+ *
+ * Before step 1, the table is held as for any migration (turn.h), so that its users finish or wait.
+ * The barrier only makes that hold survive a crash or a broken link.
  *
  * A barrier is best raised before the table is locked, since the other nodes' last writes must be
- * applied here.  It lasts until the transaction ends, and serves all steps of a migration.
+ * applied here.  It lasts until the transaction ends, and serves all commands of the transaction.
+ *
+ * Terms:
+ * - member: a node of the group; a peer is a node that this node connects to directly.
+ * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,8 +54,9 @@
 #include "utils/timestamp.h"
 
 /*
- * How long we wait for a member, unless converge.consistency_timeout is longer.  One that is in
- * touch gets more time during a replicated migration, whose earlier commands it may be running.
+ * How long we wait for a member, unless converge.consistency_timeout is longer.  A member that
+ * keeps reporting gets more time during a replicated migration, whose earlier commands it may be
+ * running.
  */
 #define WAIT_MS			10000
 #define BUSY_WAIT_MS	120000
@@ -53,18 +66,19 @@
 
 #define MAX_POLL_MS		100
 
+/* A barrier that this transaction has raised, or tried to raise, for one table. */
 typedef struct Barrier
 {
 	Oid			relid;
-	CvgStamp	stamp;
-	bool		if_ready;		/* members without a fit index were not asked to hold */
-	bool		is_new;			/* this transaction has created the table for all nodes */
-	bool		complete;		/* all members hold */
-	List	   *joining;		/* String: the members that hold their joins instead */
+	CvgStamp	stamp;			/* a timestamp that identifies the barrier */
+	bool		if_ready;		/* members without a possible key index need not stop */
+	bool		is_new;			/* this transaction has created the table; nobody is asked */
+	bool		complete;		/* all members have stopped their writers */
+	List	   *joining;		/* names (String) of joining members; they delay their joins */
 	List	   *replies;		/* CvgKeyReply *, one for each other member */
 	const char *failure;		/* why not all have answered, as a sentence; or NULL */
 	SubTransactionId released_in;	/* where the note that ends it was last written */
-	MemoryContextCallback forget;
+	MemoryContextCallback forget;	/* clears "barriers" at the end of the transaction */
 } Barrier;
 
 /* The worker's argument. */
@@ -78,7 +92,10 @@ typedef struct Request
 /* The barriers of this transaction, the latest first; in TopTransactionContext. */
 static List *barriers = NIL;
 
-/* This session's last request that timed out.  There is no point in another before its answers. */
+/*
+ * The stamp of this session's last request that timed out, or 0.  Another request is pointless
+ * before all members have answered that one.
+ */
 static CvgStamp unanswered = 0;
 
 /* ----------------------------------------------------------------
@@ -88,7 +105,10 @@ static CvgStamp unanswered = 0;
 
 PGDLLEXPORT void cvg_key_barrier_main(Datum arg);
 
-/* The worker.  It sees the table under its committed name, by which the others know it. */
+/*
+ * Main function of the worker that logs and commits a request.  It sees the table under its
+ * committed name, which is the name that the other nodes know.
+ */
 void
 cvg_key_barrier_main(Datum arg)
 {
@@ -103,7 +123,7 @@ cvg_key_barrier_main(Datum arg)
 	cvg_sql_end();
 }
 
-/* Start the worker; false if no slot is free. */
+/* Start the worker that logs the request for a barrier.  Returns false if no slot is free. */
 static bool
 send_request(const Barrier *barrier)
 {
@@ -123,7 +143,10 @@ is_joining(const char *name)
 						   " AND state = 'joining'", "s", name) > 0;
 }
 
-/* Ask the peers that are joining to hold their joins.  Returns the names of those that do. */
+/*
+ * Ask the peers that are joining not to finish their joins before the barrier with this stamp has
+ * ended.  Returns the names (String) of those that agree.
+ */
 static List *
 hold_joins(CvgDb *db, CvgStamp stamp)
 {
@@ -148,7 +171,7 @@ hold_joins(CvgDb *db, CvgStamp stamp)
 	return names;
 }
 
-/* Needs no memory, so it can be called under a lock. */
+/* Is a name in a list of String?  Allocates nothing, so it can be called under an LWLock. */
 static bool
 is_among(List *names, const char *name)
 {
@@ -160,7 +183,10 @@ is_among(List *names, const char *name)
  * ----------------------------------------------------------------
  */
 
-/* One reply for each present member; *in_touch says whether all silent ones were heard lately. */
+/*
+ * Return a CvgKeyReply for each member, except those in "joining"; a missing answer is
+ * CVG_KEY_SILENT.  *in_touch is set to whether all members without an answer have reported lately.
+ */
 static List *
 collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
 {
@@ -195,7 +221,7 @@ collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
 	return replies;
 }
 
-/* A member that has not answered, or NULL. */
+/* Return the name of a member whose answer is missing from the replies, or NULL. */
 static const char *
 find_silent(List *replies)
 {
@@ -208,26 +234,27 @@ find_silent(List *replies)
 }
 
 /*
- * Is a member known to be silent?  The writers of the table are held on all other nodes, so we do
- * not wait for such a one.  A paused link is a reason only with or_paused.  Under CvgDb.lock.
+ * Is a member known to be unreachable?  We do not wait for such a member, because the table's
+ * writers on all other nodes would wait with us.  A paused link counts only with or_paused.
  */
 static bool
 is_unreachable(CvgDb *db, const CvgMemberSlot *member, bool or_paused)
 {
 	const CvgPeerSlot *link = cvg_peer_slot(db, member->node_name);
 
+	Assert(LWLockHeldByMe(&db->lock));
 	if (link != NULL && link->paused)
 		return or_paused && !cvg_reported_lately(member->received_at);
 	if (member->received_at == 0)
 		return link != NULL && link->failures > 0 && !link->greeted;
 
-	/* one that this migration has passed over was asked for a report, and has sent none */
+	/* a member that this migration has gone on without was asked for a report, and sent none */
 	return !cvg_reported_lately(member->received_at) ||
 		(is_among(cvg_turn_absent(), member->node_name) &&
 		 cvg_has_passed(member->received_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS));
 }
 
-/* Return the name of a member that is known to be silent and is not joining, or NULL. */
+/* Return the name of a member that is known to be unreachable and not in "joining", or NULL. */
 static const char *
 find_unreachable(CvgDb *db, List *joining, bool or_paused)
 {
@@ -244,7 +271,10 @@ find_unreachable(CvgDb *db, List *joining, bool or_paused)
 	return name[0] != '\0' ? pstrdup(name) : NULL;
 }
 
-/* Sleep for a tenth of the time waited so far.  False if the wait has lasted too long. */
+/*
+ * Sleep before the next poll, for a tenth of the time waited so far but at most MAX_POLL_MS.
+ * Returns false instead if the wait has exceeded both limit_ms and converge.consistency_timeout.
+ */
 static bool
 keep_waiting(TimestampTz began, int limit_ms)
 {
@@ -256,7 +286,10 @@ keep_waiting(TimestampTz began, int limit_ms)
 	return true;
 }
 
-/* Wait for all answers.  Returns why they did not come, or NULL.  Allocates in scratch. */
+/*
+ * Wait until all members have answered.  Returns NULL then, or else a sentence that says why we
+ * have given up.  Call in the memory context "scratch", which is reset for each poll.
+ */
 static const char *
 await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
 {
@@ -298,7 +331,7 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 	if (unanswered != 0 &&
 		(node = find_silent(collect_replies(db, unanswered, barrier->joining, &in_touch))) != NULL)
 	{
-		/* try again next time if it is there: it may have joined after that request */
+		/* if the member is reachable, ask again next time: it may have joined after that request */
 		unanswered = in_touch && patient ? 0 : unanswered;
 		return psprintf("Node \"%s\" has not answered an earlier request yet.", node);
 	}
@@ -314,12 +347,14 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
  * ----------------------------------------------------------------
  */
 
+/* Clear the list of barriers when the transaction's memory is reset. */
 static void
 forget_barriers(void *arg)
 {
 	barriers = NIL;
 }
 
+/* Return this transaction's latest barrier for a table, or NULL. */
 static Barrier *
 find_barrier(Oid relid)
 {
@@ -343,7 +378,10 @@ cvg_table_is_new(Oid relid)
 	return is_new;
 }
 
-/* Raise a new barrier, in TopTransactionContext. */
+/*
+ * Request a barrier from all members, wait for the outcome, and add it to this transaction's list.
+ * Returns the barrier, in TopTransactionContext, also if it has failed.
+ */
 static Barrier *
 raise_barrier(Oid relid, bool if_ready, bool patient)
 {
@@ -377,7 +415,7 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	return barrier;
 }
 
-/* Wait a while for the holds of other nodes that bind us to end. */
+/* Wait, for a limited time, until no other node's barrier stops us from writing to the table. */
 static void
 await_other_barriers(Oid relid)
 {
@@ -390,14 +428,17 @@ await_other_barriers(Oid relid)
 
 /*
  * Try to stop the other nodes from writing to a replicated table until this transaction ends,
- * unless that was tried already.  cvg_key_objection() tells the outcome.  With if_ready, members
- * that could not take any key go on writing.  patient is for replicated migrations.
+ * unless that was tried already.  cvg_key_objection() reports the outcome.
+ *
+ * With if_ready, members that have no index which could be the key go on writing.  "patient" allows
+ * the longer wait for replicated migrations.
  */
 void
 cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 {
 	Barrier    *barrier = find_barrier(relid);
 
+	Assert(IsTransactionState());
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		const char *silent = find_unreachable(cvg_db(), NIL, true);
@@ -409,17 +450,18 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 		await_other_barriers(relid);
 		barrier = raise_barrier(relid, if_ready, patient);
 		if (barrier->complete)
-			await_other_barriers(relid);	/* an earlier one that has crossed ours */
+			await_other_barriers(relid);	/* a concurrent, earlier barrier goes first */
 		else
 			cvg_turn_take_back(mark);
 	}
 
-	/* the note is lost if its subtransaction is rolled back */
+	/* write the note that ends the barrier; again if a rollback may have removed it */
 	if (barrier->released_in != GetCurrentSubTransactionId())
 		cvg_key_note_release(relid, barrier->stamp, barrier->complete);
 	barrier->released_in = GetCurrentSubTransactionId();
 }
 
+/* Return a sentence that says why a member's reply does not allow the change of key. */
 static const char *
 describe_reply(const CvgKeyReply *reply)
 {
@@ -439,8 +481,11 @@ describe_reply(const CvgKeyReply *reply)
 }
 
 /*
- * Why the key of a table cannot change now, as a sentence; NULL if it can.  The barrier has been
- * raised, and the table is locked.  Unless columns is NULL, all members need an index on them.
+ * Return why the key of a table cannot change now, as a sentence; NULL if it can.  Call after
+ * cvg_raise_key_barrier(), with the table locked.
+ *
+ * Unless columns is NULL, all members need an index on these columns.  With needs_table, all must
+ * replicate the table already.
  */
 const char *
 cvg_key_objection(Oid relid, const char *columns, bool needs_table)
@@ -449,6 +494,7 @@ cvg_key_objection(Oid relid, const char *columns, bool needs_table)
 	bool		any;
 	const char *holder = cvg_key_holder(relid, &any);
 
+	Assert(barrier != NULL);
 	if (barrier->failure != NULL)
 		return barrier->failure;
 	if (holder != NULL)

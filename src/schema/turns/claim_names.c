@@ -1,7 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * claim_names.c
- *	  The names by which nodes know an object in a claim.
+ *	  The hashed names by which all nodes identify an object that a migration locks.
+ *
+ * OIDs differ between nodes, so a claim names its object by a hash of the object's name.  The
+ * migrating transaction computes these names (turn.c, object_claims.c), and every node maps them
+ * back to its own relations in order to hold them (hold_requests.c).
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,17 +26,16 @@
 
 #include <xxhash.h>
 
-/* Release 0.5.0 names tables in the same way.  0 is CVG_ALL_TABLES. */
 uint32
 cvg_claim_name(const char *schema, const char *object)
 {
 	const char *name = schema != NULL ? psprintf("%s.%s", schema, object) : object;
 	uint32		hash = XXH32(name, strlen(name), 0);
 
+	/* 0 is CVG_ALL_TABLES.  Release 0.5.0 computes the same names for tables. */
 	return Max(hash, 1);
 }
 
-/* The text is a kind of one or more words, a quoted name, and possibly arguments or "USING ...". */
 uint32
 cvg_claim_name_of_thing(CvgThing thing)
 {
@@ -35,9 +43,15 @@ cvg_claim_name_of_thing(CvgThing thing)
 	bool		is_quoted = false;
 	bool		has_schema = false;
 
+	/*
+	 * The text is a kind of one or more words, an SQL name, and possibly arguments or "USING ...".
+	 * We extract the name without its quotes: a space discards the words so far, until a dot is
+	 * seen.
+	 */
 	initStringInfo(&name);
 	for (const char *c = thing.object; *c != '\0'; c++)
 	{
+		/* a quote opens or closes an identifier, unless it is doubled within one */
 		if (*c == '"' && !(is_quoted && *++c == '"'))
 		{
 			c -= is_quoted;
@@ -56,6 +70,7 @@ cvg_claim_name_of_thing(CvgThing thing)
 	return cvg_claim_name(NULL, name.data);
 }
 
+/* Is the relation a user's table, view or materialized view, and not temporary? */
 static bool
 can_be_held(Form_pg_class form)
 {

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * claim_names.h
- *	  The names by which nodes know an object in a claim.
+ *	  The hashed names by which all nodes identify an object that a migration locks.
  *
- * A name is a hash of "schema.object", without quotes.  It has no kind of object and no argument
- * types, so a table and a type of one name meet, and so do overloaded functions.
+ * A claim name is a 32-bit hash of "schema.object", without quotes.  It includes neither the kind
+ * of object nor argument types.  So a table and a type of the same name have the same claim name,
+ * and so do overloaded functions; their migrations merely wait for each other.
  *
  * All functions need a transaction.
  *
@@ -17,31 +18,29 @@
 
 #include "core/schema/migrations.h"
 
-/* A relation, as the other nodes have it. */
+/* An entry of the hash table from claim names to local relations. */
 typedef struct CvgNamedRelation
 {
 	uint32		name;			/* hash key */
 	Oid			relid;
 } CvgNamedRelation;
 
-/* Return the name of an object.  schema is NULL for one that is in none. */
+/* Return the claim name of an object, which is never 0.  schema is NULL if it is in no schema. */
 extern uint32 cvg_claim_name(const char *schema, const char *object);
 
-/* Return the name of the object that a thing is, or is part of. */
+/* Return the claim name of thing.object, a description such as "table public.item". */
 extern uint32 cvg_claim_name_of_thing(CvgThing thing);
 
 /*
- * Return the name that a relation had before this transaction, or 0 if it had none that other nodes
- * know: it is new, temporary, an index or a sequence, or belongs to the server or to us.
+ * Return the claim name that a relation had before this transaction.  Returns 0 if other nodes do
+ * not know it or never hold it: it is new, temporary, an index or a sequence, built in, or ours.
  */
 extern uint32 cvg_claim_name_of_relation(Oid relid);
 
 /* Return a table of CvgNamedRelation for all relations that can be held.  Reads all of pg_class. */
 extern HTAB *cvg_relations_by_claim_name(void);
 
-/*
- * Return the relation that is held in place of this one: the root of a partition, or else itself.
- */
+/* Return the relation that a hold for this one is put on: a partition's root, or else relid. */
 extern Oid	cvg_held_in_place_of(Oid relid);
 
 #endif							/* CVG_TURNS_CLAIM_NAMES_H */

@@ -1,18 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * deadlocks.c
- *	  Finding the deadlocks that involve a wait for a migration.
+ *	  Finding and breaking the deadlocks that involve a wait for a migration.
  *
- * The lock manager knows neither waits for holds and claims (node/shmem/migration_waiters.h) nor
- * other nodes.  So the manager follows the waits of each of our migrators through the lock manager,
- * up to a session that waits for a migration.  It puts the result into our turn, where all nodes
- * can see the cycles.
+ * The server's deadlock detector sees neither waits for holds and claims
+ * (node/shmem/migration_waiters.h) nor other nodes.  So the manager (holds.c) follows the waits of
+ * each local migrator through the lock manager, up to a session that waits for a migration.  It
+ * puts the result into our turn, so that all nodes can see the cycles.  A cycle is broken by
+ * sending a migrator's claims to the end of the queue, or else by failing the waiting session.
  *
  * There is one kind of cycle that a single server does not have.  A transaction has locked a row
- * and waits for a migration, but an earlier entry of another node wants that row and keeps the
- * migration from being applied.  Nobody has to fail then.  The receivers postpone the changes of
- * such rows, by way of the quarantine for changes, and the manager applies them once the rows are
+ * and waits for a migration.  An earlier transaction of another node needs that row, and keeps the
+ * migration from being applied.  Nobody has to fail then: the receivers postpone the changes of
+ * such rows, by storing them as quarantined changes, and the manager applies them once the rows are
  * free.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - receiver: the background worker that applies the changes which one peer sends.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +37,10 @@
 /* Receivers postpone changes for so long after we have seen the need. */
 #define POSTPONE_MS		1000
 
-/* Return the chain that ends at a process; it is empty if the process is no such end. */
+/*
+ * Return a chain that ends at this process, if the process waits for a migration or is a local
+ * migrator; otherwise an empty chain.  is_start says that the search began at this migrator.
+ */
 static CvgWaitChain
 chain_ending_at(pid_t pid, const CvgTurn *own, List *waiters, bool is_start)
 {
@@ -40,7 +53,7 @@ chain_ending_at(pid_t pid, const CvgTurn *own, List *waiters, bool is_start)
 	}
 	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
 	{
-		/* the waits of a migrator are followed on its own account */
+		/* stop at another migrator, whose own waits are followed separately */
 		if (cvg_migrator_runs(&own->migrators[i]) && own->migrators[i].pid == pid && !is_start &&
 			(chain.waiter == NULL || !OidIsValid(chain.waiter->relid)))
 			chain.migrator = own->migrators[i].id;
@@ -48,9 +61,12 @@ chain_ending_at(pid_t pid, const CvgTurn *own, List *waiters, bool is_start)
 	return chain;
 }
 
-/* Like cvg_follow_waits().  If the process is a migrator, the chain is not to end with it. */
+/*
+ * Search breadth-first through the processes that block "start", as cvg_follow_waits() describes.
+ * is_migrator says that "start" is a migrator, which must not count as the end of its own chain.
+ */
 static CvgWaitChain
-follow(pid_t start, bool is_migrator, const CvgTurn *own, List *waiters, int64 preferred)
+follow_blockers(pid_t start, bool is_migrator, const CvgTurn *own, List *waiters, int64 preferred)
 {
 	List	   *pids = list_make1_int(start);
 	CvgWaitChain found = {0};
@@ -82,10 +98,13 @@ follow(pid_t start, bool is_migrator, const CvgTurn *own, List *waiters, int64 p
 CvgWaitChain
 cvg_follow_waits(pid_t pid, const CvgTurn *own, List *waiters, int64 preferred)
 {
-	return follow(pid, false, own, waiters, preferred);
+	return follow_blockers(pid, false, own, waiters, preferred);
 }
 
-/* Say in our turn, and in our copy of it, whom a migrator waits for.  True if that is news. */
+/*
+ * Store whom the migrator at this index waits for, in the shared turn and in our copy "own".
+ * Returns true if that has changed.
+ */
 static bool
 note_wait(CvgDb *db, CvgTurn *own, int place, const CvgWaitChain *chain)
 {
@@ -94,10 +113,13 @@ note_wait(CvgDb *db, CvgTurn *own, int place, const CvgWaitChain *chain)
 	int64		behind = chain->waiter != NULL && chain->waiter->pid == copy->pid &&
 		!OidIsValid(chain->waiter->relid) ? chain->waiter->ticket : 0;
 
+	Assert(place >= 0 && place < CVG_MAX_MIGRATORS);
 	if (copy->waits_for == chain->migrator && copy->waits_behind == behind)
 		return false;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	shared = &cvg_db_turn(db)->own.migrators[place];
+
+	/* the migrator may have ended since we copied the turn */
 	if (shared->id == copy->id)
 	{
 		shared->waits_for = chain->migrator;
@@ -109,7 +131,10 @@ note_wait(CvgDb *db, CvgTurn *own, int place, const CvgWaitChain *chain)
 	return true;
 }
 
-/* Return the turns of the nodes that are heard.  We know whom a whole turn waits for here. */
+/*
+ * Return an array of the turns of all nodes that have reported recently, and its length in *n.  A
+ * whole turn does not say whom its migrator waits for, so we fill that in from our own answers.
+ */
 static const CvgTurn **
 collect_turns(List *nodes, int *n)
 {
@@ -130,9 +155,13 @@ collect_turns(List *nodes, int *n)
 	return turns;
 }
 
-/* Deal with a receiver that waits for a session which in turn waits for a migration. */
+/*
+ * Unblock a receiver that waits for a session which in turn waits for a migration.  If the receiver
+ * waits for a row, receivers are told to postpone such changes.  If it waits for another lock, the
+ * session is failed, provided that its hold is one that admits readers.
+ */
 static void
-free_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)
+unblock_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)
 {
 	const PGPROC *proc = BackendPidGetProc(pid);
 	const LOCK *lock = proc != NULL ? proc->waitLock : NULL;
@@ -146,7 +175,7 @@ free_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)
 		return;
 	if (type == LOCKTAG_TRANSACTION || type == LOCKTAG_TUPLE)
 	{
-		/* a migrator that waits for those very rows has to know that it lacks them */
+		/* but not if a migrator waits for these very changes: it has to know that it lacks them */
 		if (OidIsValid(chain.waiter->relid) || !chain.is_direct)
 			cvg_db_turn_unlocked(db)->postpone_until = cvg_boot_clock() + POSTPONE_MS * 1000;
 	}
@@ -170,9 +199,11 @@ cvg_break_deadlocks(CvgDb *db, List *nodes, List *waiters)
 		CvgCycle	cycle;
 
 		if (cvg_migrator_runs(migrator) && waiters != NIL)
-			chain = follow((pid_t) migrator->pid, true, own, waiters, migrator->id);
+			chain = follow_blockers((pid_t) migrator->pid, true, own, waiters, migrator->id);
 		changed |= note_wait(db, own, i, &chain);
 		cycle = chain.waiter != NULL ? cvg_turn_cycle(turns, nturns, migrator) : CVG_CYCLE_NONE;
+
+		/* reports may be out of date, so a cycle has to last for deadlock_timeout */
 		if (cycle != CVG_CYCLE_FAIL || in_cycle_since[i] == 0)
 			in_cycle_since[i] = cycle == CVG_CYCLE_FAIL ? GetCurrentTimestamp() : 0;
 		if (cycle == CVG_CYCLE_REQUEUE)
@@ -186,7 +217,7 @@ cvg_break_deadlocks(CvgDb *db, List *nodes, List *waiters)
 		CvgPeerSlot link = cvg_peer_get_at(db, i);
 
 		if (link.in_use && link.pid != 0)
-			free_receiver(db, link.pid, own, waiters);
+			unblock_receiver(db, link.pid, own, waiters);
 	}
 	return changed;
 }

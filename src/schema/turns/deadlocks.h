@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * deadlocks.h
- *	  Finding the deadlocks that involve a wait for a migration.  For the manager.
+ *	  Finding and breaking the deadlocks that involve a wait for a migration.
  *
- * The functions need a transaction.  nodes is from cvg_node_turns(), and waiters from
- * cvg_waiters().
+ * These functions are for the manager process, and need a transaction.  "nodes" is the result of
+ * cvg_node_turns(), and "waiters" that of cvg_waiters().
  *
  *-------------------------------------------------------------------------
  */
@@ -16,20 +16,28 @@
 #include "node/shmem/migration_waiters.h"
 #include "node/shmem/turn_state.h"
 
-/* Where the waits of a process lead, as far as they matter to migrations. */
+/*
+ * The end of a chain of lock waits: a session that waits for a migration, or a migrator of this
+ * node.  If the chain has no such end, waiter is NULL and migrator is 0.
+ */
 typedef struct CvgWaitChain
 {
 	const CvgWaiter *waiter;	/* the session at its end, if that waits for a migration */
-	int64		migrator;		/* which that one waits for, or else which is at the end; or 0 */
-	bool		is_direct;		/* the process waits for the end itself */
-	bool		has_worker;		/* a background worker is part of it */
+	int64		migrator;		/* id of the migrator that this session waits for, or that is itself
+								 * the end; or 0 */
+	bool		is_direct;		/* the first process waits for the end with nobody in between */
+	bool		has_worker;		/* a background process waits along the way */
 } CvgWaitChain;
 
-/* Follow the waits of a process.  Of several ends, prefer one that leads to this migrator. */
+/*
+ * Follow the lock waits of a process, and return where they end.  If there are several ends, the
+ * one that leads to the migrator "preferred" is returned.  "own" is this node's turn.
+ */
 extern CvgWaitChain cvg_follow_waits(pid_t pid, const CvgTurn *own, List *waiters, int64 preferred);
 
 /*
- * Note what our migrators and receivers wait for, and break cycles.  True if our turn has changed.
+ * Publish whom each migrator of this node waits for, and break the cycles that include one of them
+ * or a receiver.  Returns true if our turn has changed, and has to be reported.
  */
 extern bool cvg_break_deadlocks(CvgDb *db, List *nodes, List *waiters);
 

@@ -1,20 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * held_statements.c
- *	  What becomes of a statement that needs a relation which is held for a migration.
+ *	  Making a statement wait while a migration, of any node, holds a relation that it needs.
  *
- * It waits, as it would for the migration's lock on one server.  But the migration has yet to be
- * applied here, so the statement must not keep the locks that it has taken.  The server has no hook
- * before those, so we wait right after parse analysis: the locks are released, and afterwards the
- * statement is analyzed again, against the new definitions.  Prepared statements come here too,
- * since a hold invalidates their plans.
+ * The statement waits as it would for the migration's lock on a single server.  But the migration
+ * has yet to be applied here, so the statement must not keep the locks that it has taken.  The
+ * server has no hook before those locks, so we wait right after parse analysis: the locks are
+ * released, and afterwards the statement is analyzed again, against the new definitions.  Prepared
+ * statements come here too, since a hold invalidates their plans.  steps.c lists our hooks.
  *
- * A transaction that had the relation locked before goes on, and the hold waits for it.
+ * A transaction that had the relation locked before the hold is "admitted": it goes on, and the
+ * hold waits for it.  A hold has three stages (hold_requests.c).  While it is CLOSING, transactions
+ * that have written anything are admitted too.  While it is CLOSED, only those with a lock go on.
+ * It is QUIET when they have all ended.
  *
  * The stored holds of a key barrier (core/schema/key_barrier.h) make writers wait in the same way.
  *
- * A write that has had no chance to wait, such as one by C code, fails when it is captured.  That
- * check is what a hold relies on.
+ * A write that has had no chance to wait, such as one by C code, fails when it is captured for the
+ * change log.  That check is what a hold relies on.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - key barrier: a durable stop of a table's writers on all nodes, while its key changes.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,13 +58,13 @@
 
 #define LOOK_AGAIN_MS	20
 
-/* What keeps a statement out. */
-typedef struct Barred
+/* The hold that keeps a statement from a relation. */
+typedef struct BlockingHold
 {
-	CvgWaiter	waiter;
+	CvgWaiter	waiter;			/* what to publish while we wait, for deadlocks.c */
 	CvgHoldStage stage;
-	char		node[CVG_NAME_LEN];
-} Barred;
+	char		node[CVG_NAME_LEN]; /* the migrating node, for messages */
+} BlockingHold;
 
 /* The held relations that this transaction may go on using; in TopTransactionContext. */
 static List *admitted = NIL;
@@ -66,7 +74,10 @@ static List *admitted = NIL;
  * ----------------------------------------------------------------
  */
 
-/* Do holds concern this process now?  Our own workers do what a migration waits for. */
+/*
+ * Are there holds that this process has to respect?  "writes" includes those of key barriers.  Our
+ * own workers are exempt, since they do the work that a migration waits for.
+ */
 static bool
 obeys_holds(bool writes)
 {
@@ -75,7 +86,10 @@ obeys_holds(bool writes)
 		(MyBgworkerEntry == NULL || strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") != 0);
 }
 
-/* Our own tables are written by receivers and at commits, and no migration changes them. */
+/*
+ * Is the relation a replicated table of a user?  Our own tables are never held: receivers and
+ * commits write to them, and no migration changes them.
+ */
 static bool
 is_replicated(Oid relid)
 {
@@ -83,47 +97,54 @@ is_replicated(Oid relid)
 		get_rel_namespace(relid) != get_namespace_oid(CVG_SCHEMA, true);
 }
 
-/* Does a migration's hold keep out this lock on a relation that is no partition? */
+/*
+ * Does another migrator's hold keep us from locking a relation in this mode?  If so, *barred
+ * describes the hold.  For a partition, pass its root.
+ */
 static bool
-is_held(Oid relid, LOCKMODE mode, Barred *barred)
+is_held(Oid relid, LOCKMODE mode, BlockingHold *blocking)
 {
 	CvgHold		hold;
 	CvgMemberSlot member;
 
 	if (!cvg_any_holds(false) || relid < FirstNormalObjectId || list_member_oid(admitted, relid))
 		return false;
-	barred->stage = cvg_hold_of(relid, is_replicated(relid), mode, cvg_turn_migrator(), &hold);
+	blocking->stage = cvg_hold_of(relid, is_replicated(relid), mode, cvg_turn_migrator(), &hold);
 
-	/* two migrators have one table if they have been apart, and then neither may stop the other */
-	if (barred->stage == CVG_NOT_HELD || cvg_turn_holds(relid))
+	/* migrators of nodes that were disconnected may hold one table; neither may stop the other */
+	if (blocking->stage == CVG_NOT_HELD || cvg_turn_holds(relid))
 		return false;
-	barred->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
+	blocking->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
 	if (hold.member != CVG_THIS_NODE)
 		cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
-	strlcpy(barred->node, hold.member != CVG_THIS_NODE ? member.node_name :
+	strlcpy(blocking->node, hold.member != CVG_THIS_NODE ? member.node_name :
 			cvg_db_find(MyDatabaseId)->node_name, CVG_NAME_LEN);
 	return true;
 }
 
-/* Like is_held(), for any relation, and for the holds of key barriers too. */
+/*
+ * Does a hold, of a migrator or of a key barrier, keep us from taking this lock?  If so, *barred
+ * describes the hold.  The relation may be a partition.
+ */
 static bool
-is_barred(const CvgRelationLock *lock, Barred *barred)
+is_blocked(const CvgRelationLock *lock, BlockingHold *blocking)
 {
 	Oid			relid = cvg_held_in_place_of(lock->relid);
 	const char *node = NULL;
 	bool		any;
 
-	if (is_held(relid, lock->mode, barred))
+	if (is_held(relid, lock->mode, blocking))
 		return true;
 	if (lock->mode == RowExclusiveLock && relid >= FirstNormalObjectId && cvg_any_holds(true))
 		node = cvg_key_holder(relid, &any);
 	if (node == NULL)
 		return false;
-	*barred = (Barred) {{.relid = relid,.admits_readers = true}, CVG_HOLD_QUIET};
-	strlcpy(barred->node, node, CVG_NAME_LEN);
+	*blocking = (BlockingHold) {{.relid = relid,.admits_readers = true}, CVG_HOLD_QUIET};
+	strlcpy(blocking->node, node, CVG_NAME_LEN);
 	return true;
 }
 
+/* Exempt this transaction from the holds on a relation, until it ends. */
 static void
 admit(Oid relid)
 {
@@ -133,7 +154,10 @@ admit(Oid relid)
 	MemoryContextSwitchTo(old);
 }
 
-/* Does this transaction have a lock that the hold on a relation is waiting for? */
+/*
+ * Does this transaction have a lock on relid that the hold on "held" is waiting for?  "held" is the
+ * relation itself, or its root if it is a partition.
+ */
 static bool
 is_awaited(Oid relid, Oid held)
 {
@@ -152,20 +176,22 @@ is_awaited(Oid relid, Oid held)
 }
 
 /*
- * Let this transaction use a held relation if it has begun before the hold.  One that has only
- * written elsewhere gets in at first, too, since those that are awaited may need its rows.
+ * Admit this transaction to a held relation if it may go on, and return whether it may.  It may if
+ * the hold is waiting for it anyway.  While the hold is CLOSING, it also may if it has written
+ * elsewhere, since the transactions that the hold waits for may need its rows.
  */
 static bool
-try_to_get_in(const CvgRelationLock *lock, Barred *barred)
+try_to_admit(const CvgRelationLock *lock, BlockingHold *blocking)
 {
-	Oid			held = barred->waiter.relid;
+	Oid			held = blocking->waiter.relid;
 	bool		gets_in = is_awaited(lock->relid, held) || is_awaited(held, held);
 
-	if (!gets_in && barred->stage == CVG_HOLD_CLOSING && lock->mode <= RowExclusiveLock &&
+	if (!gets_in && blocking->stage == CVG_HOLD_CLOSING && lock->mode <= RowExclusiveLock &&
 		TransactionIdIsValid(GetTopTransactionIdIfAny()) &&
 		ConditionalLockRelationOid(lock->relid, lock->mode))
 	{
-		gets_in = !is_held(held, lock->mode, barred) || barred->stage == CVG_HOLD_CLOSING;
+		/* look again with the lock: if the stage has advanced, the hold may have missed us */
+		gets_in = !is_held(held, lock->mode, blocking) || blocking->stage == CVG_HOLD_CLOSING;
 		if (!gets_in)
 			UnlockRelationOid(lock->relid, lock->mode);
 	}
@@ -174,14 +200,17 @@ try_to_get_in(const CvgRelationLock *lock, Barred *barred)
 	return gets_in;
 }
 
-/* Is one of these locks kept out?  may_get_in says that the statement has none of them yet. */
+/*
+ * Does a hold keep us from one of these locks (CvgRelationLock *)?  If so, *barred describes it.
+ * Pass may_get_in only if the statement has none of the locks yet; we then try to be admitted.
+ */
 static bool
-find_barred(List *locks, bool may_get_in, Barred *barred)
+find_blocking_hold(List *locks, bool may_get_in, BlockingHold *blocking)
 {
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
-		if (is_barred(lock, barred) &&
-			!(may_get_in && barred->waiter.migrator != 0 && try_to_get_in(lock, barred)))
+		if (is_blocked(lock, blocking) &&
+			!(may_get_in && blocking->waiter.migrator != 0 && try_to_admit(lock, blocking)))
 			return true;
 	}
 	return false;
@@ -190,16 +219,16 @@ find_barred(List *locks, bool may_get_in, Barred *barred)
 bool
 cvg_holds_check(Oid rootid)
 {
-	Barred		barred;
+	BlockingHold blocking;
 
 	/* the writer has its lock, so a hold that is not quiet yet waits for it */
-	if (is_held(rootid, RowExclusiveLock, &barred) && barred.stage == CVG_HOLD_CLOSING)
+	if (is_held(rootid, RowExclusiveLock, &blocking) && blocking.stage == CVG_HOLD_CLOSING)
 		admit(rootid);
-	else if (is_held(rootid, RowExclusiveLock, &barred) && barred.stage == CVG_HOLD_QUIET)
+	else if (is_held(rootid, RowExclusiveLock, &blocking) && blocking.stage == CVG_HOLD_QUIET)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("cannot modify table \"%s\" while node \"%s\" is migrating it",
-						get_rel_name(rootid), barred.node),
+						get_rel_name(rootid), blocking.node),
 				 errhint("Retry the transaction.")));
 	return cvg_key_holds_check(rootid) ||
 		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;
@@ -223,30 +252,34 @@ cvg_held_statements_at_end(CvgXactEnd end)
  * ----------------------------------------------------------------
  */
 
-/* ERROR if a wait that began then has to end. */
+/*
+ * Publish that this session waits for a hold, since "began".  ERROR for NOWAIT, at lock_timeout, or
+ * if the session has been chosen as the victim of a deadlock.
+ */
 static void
-check_wait(CvgDb *db, const Barred *barred, TimestampTz began, bool nowait)
+check_wait(CvgDb *db, const BlockingHold *blocking, TimestampTz began, bool nowait)
 {
-	const char *name = get_rel_name(barred->waiter.relid);
+	const char *name = get_rel_name(blocking->waiter.relid);
 
 	if (nowait || (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), LockTimeout)))
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 nowait ? errmsg("could not obtain lock on relation \"%s\"", name) :
 				 errmsg("canceling statement due to lock timeout"),
-				 errdetail("A migration of node \"%s\" holds table \"%s\".", barred->node, name),
+				 errdetail("A migration of node \"%s\" holds table \"%s\".", blocking->node, name),
 				 errhint("See converge.migration_locks.")));
-	if (cvg_waiter_waits(db, barred->waiter) == CVG_WAITER_FAILS)
+	if (cvg_waiter_waits(db, blocking->waiter) == CVG_WAITER_FAILS)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),
 				 errmsg("deadlock detected"),
 				 errdetail("A migration of node \"%s\" holds table \"%s\", and waits for a lock of "
-						   "this transaction.", barred->node, name)));
+						   "this transaction.", blocking->node, name)));
 }
 
 /*
- * Wait until none of these locks is kept out.  Where we can, we do without a snapshot meanwhile:
- * an index that is built CONCURRENTLY would wait for it, and the migration may wait for the index.
+ * Wait until no hold keeps us from any of these locks (CvgRelationLock *).  Where we can, we
+ * release our snapshot meanwhile: an index that is built CONCURRENTLY would wait for the snapshot,
+ * and the migration may be waiting for that index.
  */
 static void
 await_holds(List *locks, bool nowait)
@@ -256,14 +289,15 @@ await_holds(List *locks, bool nowait)
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge held statement",
 											   ALLOCSET_SMALL_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
-	Barred		barred;
+	BlockingHold blocking;
 
-	while (find_barred(locks, true, &barred))
+	Assert(IsTransactionState());
+	while (find_blocking_hold(locks, true, &blocking))
 	{
 		bool		drops_snapshot = ActivePortal == NULL && MyBgworkerEntry == NULL &&
 			!IsSubTransaction() && ActiveSnapshotSet() && !IsolationUsesXactSnapshot();
 
-		check_wait(db, &barred, began, nowait);
+		check_wait(db, &blocking, began, nowait);
 		if (drops_snapshot)
 			PopActiveSnapshot();
 		InvalidateCatalogSnapshot();
@@ -283,15 +317,15 @@ await_holds(List *locks, bool nowait)
  * ----------------------------------------------------------------
  */
 
-/* How to analyze a query once more. */
+/* What we need to repeat the parse analysis of a query. */
 typedef struct Analysis
 {
-	const ParseState *first;
-	const Query *query;
-	RawParseMode mode;
+	const ParseState *first;	/* the state of the original analysis */
+	const Query *query;			/* and its result */
+	RawParseMode mode;			/* how to parse the source text */
 	List	   *entries;		/* RangeTblEntry *, of the relations that it names */
 	int64	   *nlocks;			/* for each, how often the analysis takes its lock */
-	bool		fits;			/* it has come to the same query */
+	bool		fits;			/* a trial in that mode has produced the same query */
 } Analysis;
 
 /* Analyze the statement that the query was made from.  Returns NULL if there is none. */
@@ -303,6 +337,7 @@ analyze_again(const Analysis *analysis)
 	RawStmt    *raw = makeNode(RawStmt);
 	Query	   *query;
 
+	/* the source text may have several statements; take the last that begins early enough */
 	foreach_node(RawStmt, other, raw_parser(first->p_sourcetext, analysis->mode))
 	{
 		if (raw->stmt == NULL || other->stmt_location <= analysis->query->stmt_location)
@@ -329,7 +364,7 @@ analyze_again(const Analysis *analysis)
 	return query;
 }
 
-/* Return how often this transaction has taken the lock of an entry. */
+/* Return how many times this transaction holds the lock of a range table entry. */
 static int64
 count_locks(const RangeTblEntry *entry)
 {
@@ -339,6 +374,8 @@ count_locks(const RangeTblEntry *entry)
 	SET_LOCKTAG_RELATION(tag, MyDatabaseId, entry->relid);
 	if (!cvg_lock_is_mine(&tag, entry->rellockmode))
 		return 0;
+
+	/* taking the lock once more is the way to reach its LOCALLOCK */
 	(void) cvg_lock_again(&tag, entry->rellockmode, &local);
 	(void) LockRelease(&tag, entry->rellockmode, false);
 	return local->nLocks;
@@ -367,7 +404,10 @@ try_analysis(void *arg)
 		(analysis->mode == RAW_PARSE_DEFAULT || equal(query, analysis->query));
 }
 
-/* Find out how the query was parsed, and which locks it has taken.  False if we cannot. */
+/*
+ * Find the parse mode that reproduces the query, and count the locks that its analysis has taken.
+ * Returns false if no mode does.
+ */
 static bool
 find_analysis(Analysis *analysis)
 {
@@ -394,17 +434,20 @@ find_analysis(Analysis *analysis)
 	return analysis->fits;
 }
 
-/* Have a query that needs a held relation wait, and analyze it again afterwards. */
+/*
+ * Hook after parse analysis: if the query needs a held relation, release its locks, wait, and
+ * replace *query with a new analysis.  A query that we cannot analyze again does not wait.
+ */
 void
 cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 {
 	List	   *locks;
-	Barred		barred;
+	BlockingHold blocking;
 
 	if (!obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE) ||
 		pstate->p_sourcetext == NULL)
 		return;
-	while (find_barred(locks = cvg_query_locks((Node *) query), false, &barred))
+	while (find_blocking_hold(locks = cvg_query_locks((Node *) query), false, &blocking))
 	{
 		Analysis	analysis = {pstate, query};
 		int			i = 0;
@@ -421,7 +464,10 @@ cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 	}
 }
 
-/* Have a function wait whose body is stored as a query, since that is not analyzed again. */
+/*
+ * Object access hook: before a function with an SQL-standard body runs, wait for the holds on its
+ * relations.  Such a body is stored already analyzed, so it does not pass the hook after analysis.
+ */
 void
 cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 								  void *arg)
@@ -441,7 +487,9 @@ cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid obji
 		await_holds(cvg_query_locks(queries), false);
 }
 
-/* The utility step. */
+/*
+ * Utility hook step: wait for the holds on the relations that a statement will lock; then run it.
+ */
 void
 cvg_held_statements_utility(CvgUtility *u)
 {

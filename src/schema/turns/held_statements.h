@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * held_statements.h
- *	  What becomes of a statement that needs a relation which is held for a migration.
+ *	  Making a statement wait while a migration, of any node, holds a relation that it needs.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,8 +11,9 @@
 #include "node/compat.h"
 
 /*
- * Before a change of a replicated table is captured: ERROR if a migration or a change of its key
- * holds the table.  Returns whether later writes need to be checked, too.
+ * Check a write to a replicated table before it is captured for the change log.  ERROR if a
+ * migration or a change of key holds the table.  Returns whether later writes have to be checked
+ * too.
  */
 extern bool cvg_holds_check(Oid rootid);
 

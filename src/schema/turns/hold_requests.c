@@ -1,19 +1,33 @@
 /*-------------------------------------------------------------------------
  *
  * hold_requests.c
- *	  What the manager does for each migrator that asks for holds.
+ *	  Putting the holds that a migration asks for on this node's relations.
  *
- * This is steps 4 and 5 of core/schema/turns.h.  A hold is no lock: the changes of other nodes, and
- * in the end the migration itself, have to get past the statements that wait (held_statements.c).
+ * The manager (holds.c) calls this file repeatedly for each migrator; nothing here waits.  A
+ * migrator first asks whether the nodes are ready, and then begins a short "attempt", in which each
+ * node stops new statements on the tables and waits for the transactions that have them locked (the
+ * "lockers").  These are steps 4 and 5 of core/schema/turns.h.  A hold is not a lock, because the
+ * changes of other nodes, and in the end the migration itself, have to get past the statements that
+ * wait (held_statements.c).
  *
- * In an attempt, a hold goes through stages (CvgHoldStage).  Each is published, the relation is
- * invalidated, and then we list the transactions that have it locked.  Whoever locks it later sees
- * the stage.  When all that were listed have let go, the next stage begins.  It takes two rounds,
- * since the first one admits transactions that others may be waiting for.
+ * In an attempt, a hold goes through the stages CLOSING, CLOSED and QUIET (CvgHoldStage).  Each
+ * stage is published, the relation is invalidated, and then we list the lockers.  Whoever locks it
+ * later sees the stage.  When all listed lockers have ended, the next stage begins.  It takes two
+ * rounds, since the first one still admits transactions that the lockers may be waiting for.
  *
- * If they do not let go in time, we remove the holds and watch them instead.  The node is ready
- * again when they have ended, and no other transaction has been in the way for longer than an
+ * If the lockers do not end in time, we remove the holds and only watch the lockers.  The node is
+ * ready again when they have ended, and no other transaction has been in the way for longer than an
  * attempt lasts.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - brief hold: a hold that only clears the way for the command's lock, and may end early.
+ * - ticket: the number that orders conflicting claims; the lower ticket goes first.
+ * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
+ * - entry: one transaction in a node's change log.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,6 +35,7 @@
 
 #include <signal.h>
 
+#include "access/xact.h"
 #include "catalog/pg_inherits.h"
 #include "core/base/backoff.h"
 #include "node/backend/worker_xact.h"
@@ -38,31 +53,32 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* A relation that a claim means on this node. */
-typedef struct Wanted
+/* A local relation that has to be held for a claim. */
+typedef struct WantedRelation
 {
 	CvgTurnClaim claim;
-	Oid			relid;			/* as in CvgHold */
-	List	   *tree;			/* with its partitions, once they are needed */
-} Wanted;
+	Oid			relid;			/* never a partition; InvalidOid for all replicated tables */
+	List	   *tree;			/* OIDs of it and its partitions; NIL until needed */
+} WantedRelation;
 
-/* What we know about a migrator.  It lives in a memory context of its own. */
+/* Our progress with the holds of one migrator.  It lives in a memory context of its own. */
 typedef struct Request
 {
 	MemoryContext mcxt;
-	int64		migrator;
-	bool		is_served;
-	CvgStamp	asked;
-	int64		backlog;		/* the last entry that its node had then */
+	int64		migrator;		/* its id */
+	bool		is_served;		/* seen since the last cvg_forget_idle_requests() */
+	CvgStamp	asked;			/* identifies the migrator's question that we are answering */
+	int64		backlog;		/* its node's last entry then, which we must apply first */
 	MemoryContext wanted_mcxt;	/* NULL until its claims are looked up */
-	List	   *wanted;			/* Wanted * */
+	List	   *wanted;			/* WantedRelation * */
 	List	   *lockers;		/* CvgLocker * */
 	CvgHoldStage stage;			/* of the holds that are being put */
-	bool		has_failed;		/* in the attempt with this stamp */
-	TimestampTz began;			/* the present attempt */
-	TimestampTz retry_at;		/* for a claim that was granted without us */
+	bool		has_failed;		/* we have answered "busy" to the current question */
+	TimestampTz	began;			/* start of the current attempt */
+	TimestampTz	retry_at;		/* earliest next attempt, for a claim granted without us */
 } Request;
 
+/* The Request of each migrator that asks for holds; in TopMemoryContext. */
 static List *requests = NIL;
 
 void
@@ -70,6 +86,7 @@ cvg_remove_hold(CvgDb *db, int place)
 {
 	CvgTurnState *state = cvg_db_turn_unlocked(db);
 
+	Assert(place >= 0 && place < state->nholds);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	state->nholds--;
 	state->holds[place] = state->holds[state->nholds];
@@ -94,6 +111,7 @@ cvg_forget_idle_requests(void)
 	}
 }
 
+/* Return the Request for the migrator with this id, creating it if there is none. */
 static Request *
 request_of(int64 migrator)
 {
@@ -121,18 +139,21 @@ request_of(int64 migrator)
  * ----------------------------------------------------------------
  */
 
-/* Add a relation, and its parents by inheritance, whose statements reach it unannounced. */
+/*
+ * Add a relation to those that the request has to hold.  Its inheritance parents are added too,
+ * because a statement on a parent reaches the relation without naming it.
+ */
 static void
 add_wanted(Request *request, const CvgTurnClaim *claim, Oid relid)
 {
 	MemoryContext old = MemoryContextSwitchTo(request->wanted_mcxt);
-	Wanted	   *wanted = palloc_object(Wanted);
+	WantedRelation *wanted = palloc_object(WantedRelation);
 	Relation	inherits;
 	ScanKeyData key;
 	SysScanDesc scan;
 	HeapTuple	tuple;
 
-	*wanted = (Wanted) {*claim, relid};
+	*wanted = (WantedRelation) {*claim, relid};
 	request->wanted = lappend(request->wanted, wanted);
 	MemoryContextSwitchTo(old);
 	inherits = table_open(InheritsRelationId, AccessShareLock);
@@ -144,11 +165,13 @@ add_wanted(Request *request, const CvgTurnClaim *claim, Oid relid)
 	table_close(inherits, AccessShareLock);
 }
 
+/* Fill request->wanted with the local relations of the migrator's claims that need a hold. */
 static void
 look_up_claims(Request *request, const CvgTurn *turn)
 {
 	HTAB	   *relations = cvg_relations_by_claim_name();
 
+	Assert(request->wanted_mcxt == NULL);
 	request->wanted_mcxt = AllocSetContextCreate(request->mcxt, "pg_converge held relations",
 												 ALLOCSET_SMALL_SIZES);
 	for (const CvgTurnClaim *claim = turn->claims; claim < turn->claims + turn->nclaims; claim++)
@@ -162,8 +185,12 @@ look_up_claims(Request *request, const CvgTurn *turn)
 	}
 }
 
+/*
+ * Return the OIDs of a wanted relation and its partitions, or those of all replicated tables if it
+ * stands for these.  The list is cached in *wanted.
+ */
 static List *
-tree_of(const Request *request, Wanted *wanted)
+tree_of(const Request *request, WantedRelation *wanted)
 {
 	List	   *tree = NIL;
 	MemoryContext old;
@@ -182,8 +209,12 @@ tree_of(const Request *request, Wanted *wanted)
 	return tree;
 }
 
+/*
+ * Return the stage of the request's hold on a wanted relation; CVG_NOT_HELD if there is none, or if
+ * it only waits for its migration to be applied.
+ */
 static CvgHoldStage
-stage_of(const CvgTurnState *state, const Request *request, const Wanted *wanted)
+stage_of(const CvgTurnState *state, const Request *request, const WantedRelation *wanted)
 {
 	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
 	{
@@ -196,14 +227,15 @@ stage_of(const CvgTurnState *state, const Request *request, const Wanted *wanted
 }
 
 /*
- * Return the relations (Wanted *) that are not quiet yet.  A brief hold is not put a second time.
+ * Return the wanted relations whose holds are not QUIET yet.  A brief hold whose claim has been
+ * granted is left out, so that it is not put a second time.
  */
 static List *
 find_missing(CvgDb *db, const Request *request, const CvgTurn *turn)
 {
 	List	   *missing = NIL;
 
-	foreach_ptr(Wanted, wanted, request->wanted)
+	foreach_ptr(WantedRelation, wanted, request->wanted)
 	{
 		if (stage_of(cvg_db_turn_unlocked(db), request, wanted) != CVG_HOLD_QUIET &&
 			!(wanted->claim.is_brief && cvg_claim_is_granted(turn, &wanted->claim)))
@@ -217,6 +249,10 @@ find_missing(CvgDb *db, const Request *request, const CvgTurn *turn)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Replace request->lockers with the transactions whose locks conflict with the holds on these
+ * relations (WantedRelation *).  What we knew about a locker is kept.
+ */
 static void
 look_for_lockers(CvgDb *db, Request *request, List *missing)
 {
@@ -225,7 +261,7 @@ look_for_lockers(CvgDb *db, Request *request, List *missing)
 	List	   *lockers;
 	MemoryContext old;
 
-	foreach_ptr(Wanted, wanted, missing)
+	foreach_ptr(WantedRelation, wanted, missing)
 	{
 		foreach_oid(relid, tree_of(request, wanted))
 		{
@@ -249,9 +285,13 @@ look_for_lockers(CvgDb *db, Request *request, List *missing)
 	MemoryContextSwitchTo(old);
 }
 
-/* Name a process in the answer, unless that has one already which tells more. */
+/*
+ * Name a process in the answer as the obstacle, with the claim that it blocks and the migrator that
+ * it waits for (or 0).  An earlier obstacle is replaced only by one that says more about a
+ * deadlock.
+ */
 static void
-blame(CvgHoldAnswer *answer, uint32 name, pid_t pid, int64 waits_for)
+name_obstacle(CvgHoldAnswer *answer, uint32 name, pid_t pid, int64 waits_for)
 {
 	if (answer->name != 0 && (waits_for == 0 || answer->waits_for == answer->migrator))
 		return;
@@ -260,29 +300,36 @@ blame(CvgHoldAnswer *answer, uint32 name, pid_t pid, int64 waits_for)
 	answer->waits_for = waits_for;
 }
 
-/* Blame the command in the background that the migration would wait for here, if there is one. */
+/*
+ * Name the worker for background commands (schema/run/background.c) as the obstacle, if it has a
+ * command queued for one of these relations.  The migration would have to wait for that here.
+ */
 static void
-blame_pending_command(const CvgHoldScene *scene, List *missing, CvgHoldAnswer *answer)
+name_pending_command(const CvgHoldScene *scene, List *missing, CvgHoldAnswer *answer)
 {
 	const CvgTurn *own = &((CvgNodeTurn *) linitial(scene->nodes))->turn;
 	List	   *pending_roots = NIL;
 
 	foreach_ptr(CvgPending, pending, cvg_pending_all())
 		pending_roots = lappend_oid(pending_roots, cvg_held_in_place_of(pending->relid));
-	foreach_ptr(Wanted, wanted, missing)
+	foreach_ptr(WantedRelation, wanted, missing)
 	{
 		if (!OidIsValid(wanted->relid) ? pending_roots != NIL :
 			list_member_oid(pending_roots, wanted->relid))
-			blame(answer, wanted->claim.name, scene->runner, scene->runner == 0 ? 0 :
-				  cvg_follow_waits(scene->runner, own, scene->waiters, answer->migrator).migrator);
+			name_obstacle(answer, wanted->claim.name, scene->runner, scene->runner == 0 ? 0 :
+						  cvg_follow_waits(scene->runner, own, scene->waiters,
+										   answer->migrator).migrator);
 	}
 }
 
-/* Has a change of one of these tables been postponed (deadlocks.c)?  It has to come first. */
+/*
+ * Has a received change of one of these relations been postponed (deadlocks.c)?  It has to be
+ * applied before the migration.
+ */
 static bool
 has_postponed_changes(CvgDb *db, List *missing)
 {
-	foreach_ptr(Wanted, wanted, cvg_change_quarantine_any(db) ? missing : NIL)
+	foreach_ptr(WantedRelation, wanted, cvg_change_quarantine_any(db) ? missing : NIL)
 	{
 		if (get_rel_name(wanted->relid) != NULL &&
 			cvg_change_quarantine_has(cvg_qualified_name(wanted->relid),
@@ -293,10 +340,11 @@ has_postponed_changes(CvgDb *db, List *missing)
 }
 
 /*
- * A transaction that has a relation locked waits for the migrator that wants it: a deadlock.
- * Return whether the waiting session is the victim, rather than the migrator.  As on one server,
- * that is so if the session's check for deadlocks comes after the migrator began to wait.  It also
- * is if the hold let it in as a reader, which a lock would not have done.
+ * Choose the victim of a deadlock in which a locker waits for the migrator that waits for it.
+ * Returns true for the waiting session, and false for the migrator.
+ *
+ * As on a single server, the session loses if its deadlock check comes after the migrator began to
+ * wait.  It also loses if the hold let it in as a reader, which a lock would not have done.
  */
 static bool
 waiter_is_deadlock_victim(const Request *request, const CvgWaitChain *chain)
@@ -322,7 +370,7 @@ judge_locker(const CvgHoldScene *scene, const Request *request, const CvgNodeTur
 
 	if (chain.migrator != request->migrator)
 	{
-		blame(answer, locker->name, locker->pid, chain.migrator);
+		name_obstacle(answer, locker->name, locker->pid, chain.migrator);
 		return false;
 	}
 
@@ -333,19 +381,19 @@ judge_locker(const CvgHoldScene *scene, const Request *request, const CvgNodeTur
 	/* it waits for a hold of this very attempt, and goes on if the attempt fails */
 	if (waiter->ticket > cvg_turn_find(&node->turn, request->migrator)->granted)
 	{
-		blame(answer, locker->name, locker->pid, 0);
+		name_obstacle(answer, locker->name, locker->pid, 0);
 		return false;
 	}
 
 	/* the migrator fails when the answer shows it the cycle */
 	if (!waiter_is_deadlock_victim(request, &chain))
 	{
-		blame(answer, locker->name, locker->pid, request->migrator);
+		name_obstacle(answer, locker->name, locker->pid, request->migrator);
 		return false;
 	}
 	if (GetCurrentTimestamp() >= waiter->checks_at)
 		cvg_waiter_order(scene->db, waiter, CVG_WAITER_FAILS);
-	blame(answer, locker->name, locker->pid, 0);
+	name_obstacle(answer, locker->name, locker->pid, 0);
 	return true;
 }
 
@@ -354,9 +402,9 @@ judge_locker(const CvgHoldScene *scene, const Request *request, const CvgNodeTur
  * ----------------------------------------------------------------
  */
 
-/* Remove the holds of a request that are not quiet. */
+/* Abandon the current attempt: remove those of the request's holds that are not QUIET. */
 static void
-reopen(CvgDb *db, Request *request)
+abandon_attempt(CvgDb *db, Request *request)
 {
 	CvgTurnState *state = cvg_db_turn_unlocked(db);
 
@@ -369,17 +417,21 @@ reopen(CvgDb *db, Request *request)
 	request->stage = CVG_NOT_HELD;
 }
 
-/* Put holds on these relations.  Returns false if there is no room. */
+/*
+ * Add holds for these relations (WantedRelation *) to shared memory; they stop nobody until
+ * advance_stage() is called.  Returns false if there is no room.
+ */
 static bool
 put_holds(CvgDb *db, Request *request, const CvgNodeTurn *node, List *relations)
 {
 	CvgTurnState *state = cvg_db_turn_unlocked(db);
 
+	Assert(request->stage == CVG_NOT_HELD);
 	if (state->nholds + list_length(relations) > CVG_MAX_HOLDS)
 		return false;
 	request->began = GetCurrentTimestamp();
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	foreach_ptr(Wanted, wanted, relations)
+	foreach_ptr(WantedRelation, wanted, relations)
 	{
 		state->holds[state->nholds] = (CvgHold) {
 			wanted->claim, request->migrator, wanted->relid, (uint8) node->slot, CVG_NOT_HELD,
@@ -391,13 +443,16 @@ put_holds(CvgDb *db, Request *request, const CvgNodeTurn *node, List *relations)
 	return true;
 }
 
-/* Have all backends see the holds, and plan their statements again.  Commits and begins. */
+/*
+ * Invalidate these relations, so that all backends see the holds and plan their statements again.
+ * The invalidations are sent by committing, and a new transaction is begun.
+ */
 static void
 invalidate(const Request *request, List *relations)
 {
 	MemoryContext caller = CurrentMemoryContext;
 
-	foreach_ptr(Wanted, wanted, relations)
+	foreach_ptr(WantedRelation, wanted, relations)
 	{
 		foreach_oid(relid, tree_of(request, wanted))
 		{
@@ -414,12 +469,16 @@ invalidate(const Request *request, List *relations)
 	MemoryContextSwitchTo(caller);
 }
 
-/* Begin the next stage of the holds that are being put. */
+/*
+ * Move the holds of the current attempt to their next stage.  Unless that is QUIET, list the
+ * lockers that the stage has to wait for.
+ */
 static void
-advance(CvgDb *db, Request *request, List *relations)
+advance_stage(CvgDb *db, Request *request, List *relations)
 {
 	CvgTurnState *state = cvg_db_turn_unlocked(db);
 
+	Assert(request->stage < CVG_HOLD_QUIET);
 	request->stage++;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
@@ -436,7 +495,10 @@ advance(CvgDb *db, Request *request, List *relations)
 		locker->is_awaited = true;
 }
 
-/* Advance the holds as far as their lockers allow, or give up on them. */
+/*
+ * Advance the holds of the current attempt as far as their lockers allow.  Returns HELD if they are
+ * all QUIET, DRAINING if lockers remain, and BUSY if time is up and the attempt was abandoned.
+ */
 static CvgHoldState
 drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List *relations,
 	  CvgHoldAnswer *answer)
@@ -444,11 +506,13 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 	int64		limit_ms = cvg_turn_find(&node->turn, request->migrator)->attempt_ms;
 	bool		has_victim = false;
 
+	Assert(request->stage != CVG_NOT_HELD);
 	limit_ms = limit_ms != 0 ? Min(limit_ms, CVG_LONGEST_ATTEMPT_MS) : CVG_LONGEST_ATTEMPT_MS / 2;
 	while (request->stage != CVG_HOLD_QUIET)
 	{
 		foreach_ptr(CvgLocker, locker, request->lockers)
 		{
+			/* cancel autovacuum, as the server would for a conflicting lock */
 			if (locker->is_autovacuum)
 				(void) kill(locker->pid, SIGINT);
 			if (locker->is_awaited || locker->spans_transactions)
@@ -456,7 +520,7 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 		}
 		if (answer->name != 0 || has_postponed_changes(scene->db, relations))
 			break;
-		advance(scene->db, request, relations);
+		advance_stage(scene->db, request, relations);
 	}
 	if (request->stage == CVG_HOLD_QUIET)
 	{
@@ -466,26 +530,33 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 	if (!cvg_has_passed(request->began, GetCurrentTimestamp(),
 						limit_ms + (has_victim ? 2 * (int64) DeadlockTimeout : 0)))
 		return CVG_HOLD_DRAINING;
+
+	/* time is up; these lockers count as long transactions from now on */
 	foreach_ptr(CvgLocker, locker, request->lockers)
 		locker->since = locker->is_awaited ? 0 : locker->since;
-	reopen(scene->db, request);
+	abandon_attempt(scene->db, request);
 	request->has_failed = true;
 	request->retry_at = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), 2 * limit_ms);
 	return CVG_HOLD_BUSY;
 }
 
-/* Without an attempt under way: begin one if it is due and may succeed. */
+/*
+ * Answer a migrator while no attempt is under way.  Returns BUSY if a long transaction or a
+ * background command is in the way.  Otherwise begins an attempt at the "due" relations if one is
+ * called for, and returns READY if not.  "missing" are all relations that are not held yet.
+ */
 static CvgHoldState
 consider_attempt(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node,
 				 List *missing, List *due, CvgHoldAnswer *answer)
 {
+	Assert(request->stage == CVG_NOT_HELD);
 	foreach_ptr(CvgLocker, locker, request->lockers)
 	{
 		if (!locker->is_autovacuum &&
 			cvg_has_passed(locker->since, GetCurrentTimestamp(), CVG_LONGEST_ATTEMPT_MS))
 			(void) judge_locker(scene, request, node, locker, answer);
 	}
-	blame_pending_command(scene, missing, answer);
+	name_pending_command(scene, missing, answer);
 	if (answer->name != 0)
 	{
 		request->has_failed = true;
@@ -496,15 +567,18 @@ consider_attempt(const CvgHoldScene *scene, Request *request, const CvgNodeTurn 
 		return CVG_HOLD_READY;
 	if (!put_holds(scene->db, request, node, due))
 		return CVG_HOLD_UNABLE;
-	advance(scene->db, request, due);
+	advance_stage(scene->db, request, due);
 	return drain(scene, request, node, due, answer);
 }
 
-/* Has holds.c ended the hold on one of these relations (Wanted *) in the middle of an attempt? */
+/*
+ * Has holds.c ended the hold on one of these relations (WantedRelation *) in the middle of an
+ * attempt?
+ */
 static bool
 has_lost_hold(CvgDb *db, const Request *request, List *relations)
 {
-	foreach_ptr(Wanted, wanted, relations)
+	foreach_ptr(WantedRelation, wanted, relations)
 	{
 		if (stage_of(cvg_db_turn_unlocked(db), request, wanted) == CVG_NOT_HELD)
 			return true;
@@ -534,13 +608,13 @@ serve(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, CvgH
 	missing = find_missing(scene->db, request, &node->turn);
 	if (missing == NIL)
 		return CVG_HOLD_HELD;
-	foreach_ptr(Wanted, wanted, missing)
+	foreach_ptr(WantedRelation, wanted, missing)
 	{
 		if (cvg_claim_needs_hold(&node->turn, &wanted->claim))
 			due = lappend(due, wanted);
 	}
 	if (request->stage != CVG_NOT_HELD && has_lost_hold(scene->db, request, due))
-		reopen(scene->db, request);
+		abandon_attempt(scene->db, request);
 
 	if (request->stage == CVG_NOT_HELD)
 	{
@@ -557,9 +631,13 @@ cvg_serve_migrator(const CvgHoldScene *scene, const CvgNodeTurn *node, const Cvg
 	Request    *request = request_of(migrator->id);
 	CvgHoldAnswer answer = {migrator->id, migrator->asked};
 
+	Assert(IsTransactionState());
+	Assert(cvg_migrator_runs(migrator) && migrator->asked != 0);
+
+	/* a new question starts over, since the migrator's claims may have changed */
 	if (request->asked != migrator->asked)
 	{
-		reopen(scene->db, request);
+		abandon_attempt(scene->db, request);
 		if (request->wanted_mcxt != NULL)
 			MemoryContextDelete(request->wanted_mcxt);
 		request->wanted_mcxt = NULL;

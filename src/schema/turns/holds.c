@@ -1,19 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * holds.c
- *	  Holding the relations of this node for the migrators of all nodes.
+ *	  The manager's periodic work on the holds that migrations of all nodes need on this node.
  *
- * This is the manager's part of core/schema/turns.h.  hold_requests.c puts holds, and deadlocks.c
- * looks after those who wait.  Here holds end, and our turn is kept up to date.
+ * This is the manager's part of the protocol in core/schema/turns.h.  In each pass, hold_requests.c
+ * puts the holds that migrators ask for, and deadlocks.c looks at the sessions that wait.  This
+ * file ends holds, and keeps our turn up to date.
  *
- * Besides step 7, a hold ends when its migrator's node is silent, or when the entries of that node
- * cannot be applied.  Statements then go on, and their rows count as those of a node that was
- * apart.
+ * A hold normally ends when its claim is withdrawn, or when its migration has been applied here.
+ * It also ends when its migrator's node stops reporting, or when the changes of that node cannot be
+ * applied.  Statements then go on, and their rows are treated like those of a disconnected node.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - brief hold: a hold that only clears the way for the command's lock, and may end early.
+ * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - member: a node of the group; a peer is a node that this node connects to directly.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
@@ -24,12 +36,13 @@
 #include "schema/turns/holds.h"
 #include "utils/timestamp.h"
 
+/* How often we report while a migrator or a hold depends on our being heard. */
 #define REPORT_MS		500
 
 /* A brief hold ends after so long, unless its migration has committed by then. */
 #define BRIEF_MS		2000
 
-/* How soon we look again: while somebody is about to go on, and during a long wait. */
+/* How soon we look again: while a session is about to go on, and during a long wait. */
 #define SOON_MS			10
 #define NOW_AND_THEN_MS	100
 
@@ -46,9 +59,12 @@ migration_is_blocked(CvgDb *db, const CvgNodeTurn *node, const CvgHold *hold)
 		cvg_has_passed(Max(since, hold->committed_at), GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
 }
 
-/* Return whether a hold is to be removed.  Notes in it when its migration has committed. */
+/*
+ * Return whether a hold is to be removed.  Sets hold->committed_at when we first see that its
+ * migration has committed.
+ */
 static bool
-is_over(const CvgHoldScene *scene, CvgHold *hold)
+check_hold_is_over(const CvgHoldScene *scene, CvgHold *hold)
 {
 	foreach_ptr(CvgNodeTurn, node, scene->nodes)
 	{
@@ -58,6 +74,8 @@ is_over(const CvgHoldScene *scene, CvgHold *hold)
 			cvg_hold_is_over(&node->turn, hold->migrator, &hold->claim, node->applied,
 							 &hold->needed))
 			return true;
+
+		/* the migration has committed, and has yet to be applied here */
 		if (hold->needed >= 0)
 		{
 			if (hold->committed_at == 0)
@@ -79,7 +97,7 @@ end_holds(const CvgHoldScene *scene)
 
 	for (int i = state->nholds - 1; i >= 0; i--)
 	{
-		if (is_over(scene, &state->holds[i]))
+		if (check_hold_is_over(scene, &state->holds[i]))
 			cvg_remove_hold(scene->db, i);
 		else
 			ending |= state->holds[i].needed >= 0;
@@ -106,7 +124,11 @@ serve_migrators(const CvgHoldScene *scene, CvgTurn *own)
 	cvg_forget_idle_requests();
 }
 
-/* Store the answers, and retire the migrations that all members have.  True if that is news. */
+/*
+ * Copy our answers into the shared turn, set whether the rule of release 0.5.0 applies, and stop
+ * listing the migrations that all reachable members have applied.  Returns true if the answers or
+ * the rule have changed.
+ */
 static bool
 update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 {
@@ -125,6 +147,8 @@ update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 	}
 	LWLockAcquire(&scene->db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(scene->db)->own;
+
+	/* keep the old rule while a migrator of this node runs under it */
 	is_whole |= own->is_whole && own->ticket != 0;
 	changed = own->is_whole != is_whole || own->nanswers != copy->nanswers ||
 		memcmp(own->answers, copy->answers, size) != 0;
@@ -147,11 +171,13 @@ retry_postponed_changes(CvgDb *db)
 	if (state->nwaiters == 0 && cvg_boot_clock() > state->postpone_until)
 		state->postpone_until = 0;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+
+	/* ask for a retry, unless one is outstanding */
 	cvg_retry_requests(db)->asked += cvg_retry_requests(db)->asked == cvg_retry_requests(db)->done;
 	LWLockRelease(&db->lock);
 }
 
-/* Is there anything to look after? */
+/* Are there any holds, waiters, migrators or postponed changes to look after?  Takes no lock. */
 static bool
 has_work(CvgDb *db)
 {
@@ -163,7 +189,7 @@ has_work(CvgDb *db)
 		 !cvg_has_passed(state->wanted_at, cvg_boot_clock(), CVG_TURN_SILENCE_MS));
 }
 
-/* Do all of it, in a transaction.  Returns when to look again. */
+/* Do one pass of cvg_holds_tend(), in a transaction, and return its result. */
 static int
 look_after_holds(CvgDb *db, pid_t runner)
 {
@@ -200,6 +226,7 @@ cvg_holds_tend(CvgDb *db, pid_t runner)
 	MemoryContext mcxt;
 	int			again_ms;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (!has_work(db))
 		return 0;
 	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge holds", ALLOCSET_DEFAULT_SIZES);

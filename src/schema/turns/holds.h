@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * holds.h
- *	  Holding the relations of this node for the migrators of all nodes.
+ *	  The manager's periodic work on the holds that migrations of all nodes need on this node.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,9 +13,11 @@
 #include "node/shmem.h"
 
 /*
- * For the manager, outside a transaction: put, advance and end holds, and answer the migrators.
- * runner is the process that runs pending commands, or 0.  Never waits.  Returns after how many
- * milliseconds it is to be called again, or 0 if that does not matter.
+ * Put, advance and end holds, answer the migrators, and break their deadlocks.  Never waits for a
+ * session.  Returns after how many milliseconds to call again, or 0 if that does not matter.
+ *
+ * Call in the manager, outside a transaction.  runner is the process that runs background commands
+ * (schema/run/background.c), or 0.
  */
 extern int	cvg_holds_tend(CvgDb *db, pid_t runner);
 

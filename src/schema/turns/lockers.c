@@ -1,7 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * lockers.c
- *	  The transactions whose locks are in the way of holds.
+ *	  Listing the transactions whose locks conflict with holds.
+ *
+ * A hold stops new statements on a table, but has to wait for the transactions that have locked it
+ * already, the "lockers".  hold_requests.c polls for them with this file, which reads the lock
+ * manager's state as pg_locks does.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - receiver: the background worker that applies the changes which one peer sends.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,6 +22,10 @@
 #include "storage/procarray.h"
 #include "utils/timestamp.h"
 
+/*
+ * Return a transaction's entry in a list of lockers, or NULL.  For a lock that may outlast its
+ * transaction, only the process has to match.
+ */
 static CvgLocker *
 find_locker(List *lockers, pid_t pid, LocalTransactionId lxid)
 {
@@ -34,7 +48,10 @@ gives_way(pid_t pid)
 		PROC_IS_AUTOVACUUM;
 }
 
-/* The processes that apply entries.  They have to, until the migration is among them. */
+/*
+ * Return the process ids of the receivers and of this process.  They are exempt from holds, since
+ * they must go on applying changes until they reach the migration.
+ */
 static List *
 receiver_pids(CvgDb *db)
 {
@@ -66,6 +83,7 @@ cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier)
 		const CvgLocker *known;
 		CvgLocker  *locker;
 
+		/* a parallel worker is represented by its leader */
 		if (relation == NULL || (lock->holdMask & relation->conflicts) == 0 ||
 			lock->leaderPid != lock->pid || list_member_int(ignored, lock->pid) ||
 			find_locker(lockers, lock->pid, CVG_LOCKER_LXID(lock)) != NULL)

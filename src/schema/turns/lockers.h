@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lockers.h
- *	  The transactions whose locks are in the way of holds.  For the manager.
+ *	  Listing the transactions whose locks conflict with holds.  For the manager.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,23 +18,25 @@ typedef struct CvgGuardedRelation
 {
 	Oid			relid;			/* hash key */
 	LOCKMASK	conflicts;		/* the lock modes that are in the way */
-	uint32		name;			/* of the claim */
+	uint32		name;			/* the name in the claim that asks for the hold */
 } CvgGuardedRelation;
 
+/* A transaction that has a conflicting lock. */
 typedef struct CvgLocker
 {
 	pid_t		pid;			/* 0 for a prepared transaction */
 	LocalTransactionId lxid;
-	uint32		name;			/* of a claim that it is in the way of */
+	uint32		name;			/* the name in a claim that it is in the way of */
 	bool		spans_transactions; /* its lock may outlast its transaction, as VACUUM's does */
-	bool		is_autovacuum;	/* one that would give way to a lock */
+	bool		is_autovacuum;	/* an autovacuum worker that may be canceled */
 	bool		is_awaited;		/* the present stage of the holds waits for it */
 	TimestampTz since;			/* when we first saw it; 0 once it has made an attempt fail */
 } CvgLocker;
 
 /*
- * Return who has a lock that is in the way on a relation of this table of CvgGuardedRelation, as a
- * list of CvgLocker *.  What an earlier list says of them is kept.  Our receivers do not count.
+ * Return the transactions (CvgLocker *) that have a conflicting lock on one of "relations", a hash
+ * table of CvgGuardedRelation.  A locker that is also in the list "earlier" keeps its fields since
+ * and is_awaited.  This process and our receivers are left out.
  */
 extern List *cvg_find_lockers(CvgDb *db, HTAB *relations, List *earlier);
 

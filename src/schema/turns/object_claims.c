@@ -1,11 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * object_claims.c
- *	  The objects that a command claims.
+ *	  Finding the objects whose names a DDL command has to claim on all nodes.
  *
- * What a command names is claimed before it runs.  What else it uses or drops is known only
- * afterwards.  The rare commands whose object we do not look up all claim one name, so they take
- * turns among themselves.
+ * statement_claims.c claims what a command names before the command runs.  What else the command
+ * uses or drops is known only afterwards, from its touches.  The rare commands whose object we do
+ * not look up all claim one name, OTHER_OBJECTS, so that they wait for each other.
+ *
+ * A claim of kind USES conflicts only with EXCLUSIVE, CHANGES also with itself, and EXCLUSIVE with
+ * every kind.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,9 +32,10 @@
 
 #define OTHER_OBJECTS		cvg_claim_name("pg_catalog", "other objects")
 
-/* Each new object gets its privileges from these. */
+/* Stands for all default privileges.  Each new object uses them. */
 #define DEFAULT_PRIVILEGES	cvg_claim_name("pg_catalog", "default privileges")
 
+/* Append a claim to a list. */
 static List *
 add_claim(List *claims, uint32 name, CvgTurnClaimKind kind)
 {
@@ -36,6 +45,7 @@ add_claim(List *claims, uint32 name, CvgTurnClaimKind kind)
 	return lappend(claims, claim);
 }
 
+/* Append a claim on an existing object, or on OTHER_OBJECTS if we have no name for it. */
 static List *
 add_object(List *claims, ObjectAddress address, CvgTurnClaimKind kind)
 {
@@ -46,7 +56,10 @@ add_object(List *claims, ObjectAddress address, CvgTurnClaimKind kind)
 		add_claim(claims, OTHER_OBJECTS, CVG_CLAIM_CHANGES);
 }
 
-/* Claim a name that no object has yet, in its schema or else in the first one of the path. */
+/*
+ * Append the claims for creating an object: on its name, its schema and the default privileges.  If
+ * schema is NULL, the first schema of the search path is meant.
+ */
 static List *
 add_new_name(List *claims, const char *schema, const char *name)
 {
@@ -59,12 +72,14 @@ add_new_name(List *claims, const char *schema, const char *name)
 					 cvg_claim_name(schema, name), CVG_CLAIM_CHANGES);
 }
 
+/* Return the claims for creating a relation with this name. */
 static List *
 new_relation(const RangeVar *name)
 {
 	return add_new_name(NIL, name->schemaname, name->relname);
 }
 
+/* Return the claims for creating an object with this possibly qualified name (list of String). */
 static List *
 new_object(List *names)
 {
@@ -74,6 +89,7 @@ new_object(List *names)
 						strVal(llast(names)));
 }
 
+/* Return the claims for altering the named type.  If it is missing, claim the name as a new one. */
 static List *
 changed_type(List *names)
 {
@@ -84,7 +100,10 @@ changed_type(List *names)
 		new_object(names);
 }
 
-/* The claims on what a statement creates, or changes without cvg_statement_targets() knowing. */
+/*
+ * Return the claims on what a statement creates, or alters without cvg_statement_targets() listing
+ * it.  Returns NIL for other statements.
+ */
 static List *
 named_objects(Node *stmt)
 {
@@ -128,7 +147,7 @@ named_objects(Node *stmt)
 	}
 }
 
-/* Does the statement matter to all that use its targets? */
+/* Does the statement conflict even with commands that merely use its targets? */
 static bool
 is_exclusive(Node *stmt)
 {
@@ -146,7 +165,7 @@ cvg_command_claims(Node *stmt, List *locks)
 		claims = add_object(claims, *target,
 							is_exclusive(stmt) ? CVG_CLAIM_EXCLUSIVE : CVG_CLAIM_CHANGES);
 
-	/* a relation that is missing may be on its way */
+	/* a missing relation may be created by a migration that has yet to arrive */
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
 		if (!OidIsValid(lock->relid) && lock->name != NULL)

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * object_claims.h
- *	  The objects that a command claims.
+ *	  Finding the objects whose names a DDL command has to claim on all nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,12 +14,12 @@
 #include "core/schema/turns.h"
 
 /*
- * Before a command runs: return the claims (CvgTurnClaim *) on what it names.  locks is from
- * cvg_command_locks().  Only their names and kinds are set.
+ * Before a command runs, return the claims (CvgTurnClaim *) on the objects that it names.  Only
+ * their names and kinds are set.  locks is the result of cvg_command_locks().
  */
 extern List *cvg_command_claims(Node *stmt, List *locks);
 
-/* Afterwards: return the claim for one of its touches (CvgTouch). */
+/* Return the claim for one effect that a command has had.  Only its name and kind are set. */
 extern CvgTurnClaim cvg_claim_of_touch(const CvgTouch *touch);
 
 #endif							/* CVG_TURNS_OBJECT_CLAIMS_H */

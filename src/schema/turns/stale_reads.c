@@ -1,22 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * stale_reads.c
- *	  Refusing a migration that was decided on before another node's arrived.
+ *	  Failing a migration that is based on reads from before another node's migration arrived.
  *
- * A tool takes its lock, reads its table of versions, and runs what is missing.  The lock keeps out
- * only the tools of this node.  So when the tool gets its claims, another node may just have done
- * the same.  The transaction then fails with a serialization error if a migration has arrived that
+ * A migration tool takes its lock, reads its table of versions, and runs the steps that are
+ * missing.  Its lock keeps out only the tools of this node.  So by the time the tool gets its
+ * claims, another node may just have run the same steps.  The transaction then fails with a
+ * serialization error if a migration has been applied here (has "arrived") that
  *
  * - has changed an object of this command, since the transaction ran its first query;
  * - has written to a tool's table, since the session last read that table; or
  * - has run the very same command, since the session last read anything at all.
  *
- * The last two are for tools that take one transaction for each step.  They cover recent reads
+ * The last two rules are for tools that use one transaction for each step.  They cover recent reads
  * only, and fail a session once.  A command that depends on nothing just runs after the other
  * migration, and migrations of unrelated objects do not matter.
  *
- * Times are those of this server.  A read counts from the start of its statement and an arrival
- * from after its commit, so a read that seems later has seen it.
+ * Sessions report their reads and check them through statement_claims.c.  Transactions that apply
+ * migrations publish them in shared memory, through schema/run/apply_command.c.  All times are
+ * those of this server.  A read counts from the start of its statement and an arrival from after
+ * its commit, so a read that seems later has seen the arrival.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,14 +46,18 @@
 /* No tool waits for so long between reading its versions and migrating. */
 #define RECENT_MS	600000
 
-/* A key is the OID of a tool's table, the digest of a command, or this for a claim. */
+/*
+ * An arrival is listed under several keys: the OID of each tool's table that it has written, the
+ * digest of each command, and this value for each claim.  Key 0 stands for an unknown migration.
+ */
 #define KEY_OF(kind, name)	((uint64) (kind) << 32 | (name))
 
-typedef struct Read
+/* When this session last read a table. */
+typedef struct TableRead
 {
 	Oid			relid;			/* hash key */
 	TimestampTz at;
-} Read;
+} TableRead;
 
 /* The session's latest read of each of the users' tables, and of anything. */
 static HTAB *reads = NULL;
@@ -55,10 +66,12 @@ static TimestampTz last_read_at = 0;
 /* When the transaction's first query began; 0: there was none. */
 static TimestampTz queried_at = 0;
 
-/* What this transaction applies; in TopTransactionContext. */
+/* The keys of the migrations that this transaction applies; in TopTransactionContext. */
 static uint64 *arrivals = NULL;
 static int	narrivals = 0;
 static int	max_arrivals = 0;
+
+/* Is this transaction counted in CvgTurnState.arriving? */
 static bool committing = false;
 
 /* ----------------------------------------------------------------
@@ -78,15 +91,15 @@ cvg_stale_note_statement(const PlannedStmt *stmt)
 		return;
 	last_read_at = at;
 	if (reads == NULL)
-		reads = CVG_HASH_CREATE("pg_converge tables read", Oid, Read, TopMemoryContext);
+		reads = CVG_HASH_CREATE("pg_converge tables read", Oid, TableRead, TopMemoryContext);
 	foreach_oid(relid, stmt->relationOids)
 	{
 		if (relid >= FirstNormalObjectId)
-			((Read *) hash_search(reads, &relid, HASH_ENTER, NULL))->at = at;
+			((TableRead *) hash_search(reads, &relid, HASH_ENTER, NULL))->at = at;
 	}
 }
 
-/* Was something read lately, but before an arrival? */
+/* Did a read happen within RECENT_MS, and before an arrival?  A time of 0 means never. */
 static bool
 is_outdated(TimestampTz read_at, TimestampTz arrived_at)
 {
@@ -94,7 +107,7 @@ is_outdated(TimestampTz read_at, TimestampTz arrived_at)
 		!cvg_has_passed(read_at, GetCurrentTimestamp(), RECENT_MS);
 }
 
-/* When has something with this key last arrived?  0 if that is not known. */
+/* Return when a migration with this key last arrived, or 0 if none is listed. */
 static TimestampTz
 arrived_at(const CvgTurnState *state, uint64 key)
 {
@@ -106,7 +119,7 @@ arrived_at(const CvgTurnState *state, uint64 key)
 	return 0;
 }
 
-/* When has a migration last arrived that conflicts with this claim? */
+/* Return when a migration that conflicts with this claim last arrived, or 0. */
 static TimestampTz
 rival_arrived_at(const CvgTurnState *state, const CvgTurnClaim *claim)
 {
@@ -122,7 +135,7 @@ find_outdated_table(const CvgTurnState *state)
 {
 	HASH_SEQ_STATUS status;
 	const char *name = NULL;
-	const Read *read;
+	const TableRead *read;
 
 	if (reads == NULL)
 		return NULL;
@@ -139,7 +152,10 @@ find_outdated_table(const CvgTurnState *state)
 	return name;
 }
 
-/* Say why the session's reads are outdated, as a sentence; NULL if they are not. */
+/*
+ * Apply the three rules at the head of this file.  Returns why the session's reads are outdated, as
+ * a sentence, or NULL.  "since" is when the transaction's first query began, or 0.
+ */
 static const char *
 find_outdated_read(const CvgTurnState *state, TimestampTz since, uint64 command, List *claims)
 {
@@ -160,7 +176,10 @@ find_outdated_read(const CvgTurnState *state, TimestampTz since, uint64 command,
 	return NULL;
 }
 
-/* Return a copy of the arrivals, when none is in the middle of its commit.  The rest is unset. */
+/*
+ * Return a palloc'ed CvgTurnState in which only the fields about arrivals are set.  Waits until no
+ * migration is in the middle of its commit, when it would be visible but not listed yet.
+ */
 static CvgTurnState *
 copy_arrivals(CvgDb *db)
 {
@@ -178,6 +197,7 @@ copy_arrivals(CvgDb *db)
 	}
 }
 
+/* Raise the serialization failure.  The session's reads are forgotten, so that it fails once. */
 pg_noreturn static void
 report_stale(const char *why)
 {
@@ -220,6 +240,7 @@ cvg_stale_check_presumed(const CvgTurnClaim *claim, TimestampTz since)
  * ----------------------------------------------------------------
  */
 
+/* Add a key to those that this transaction publishes when it commits. */
 static void
 note_key(uint64 key)
 {
@@ -254,7 +275,10 @@ cvg_stale_note_written(Oid relid)
 		note_key(relid);
 }
 
-/* List a key, in place of the oldest one if need be.  The caller holds CvgDb.lock. */
+/*
+ * Store an arrival in a shared array, over the entry with the same key or else the oldest one.  The
+ * caller holds CvgDb.lock exclusively.
+ */
 static void
 list_arrival(CvgArrived *list, int size, CvgArrived arrival)
 {
@@ -265,7 +289,7 @@ list_arrival(CvgArrived *list, int size, CvgArrived arrival)
 	*place = arrival;
 }
 
-/* Tell sessions that another node's migration is about to become visible. */
+/* Before a commit: if it applies a migration, make copy_arrivals() wait until that is listed. */
 void
 cvg_arrivals_before_commit(void)
 {
@@ -280,13 +304,14 @@ cvg_arrivals_before_commit(void)
 	LWLockRelease(&db->lock);
 }
 
-/* Take that back, and if the migration has committed, list what it has touched. */
+/* Let copy_arrivals() go on, and if this transaction has committed, list its keys as arrived. */
 static void
 publish_arrivals(bool committed)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgTurnState *state;
 
+	Assert(narrivals > 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	state = cvg_db_turn(db);
 	state->arriving -= committing;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * stale_reads.h
- *	  Refusing a migration that was decided on before another node's arrived.
+ *	  Failing a migration that is based on reads from before another node's migration arrived.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,26 +17,33 @@
 /* Record that a user's statement is about to run. */
 extern void cvg_stale_note_statement(const PlannedStmt *stmt);
 
-/* What a migration was decided on, besides what the session has read. */
+/* Which statements of its transaction may have led to a command. */
 typedef enum CvgDecided
 {
-	CVG_DECIDED_BEFORE,			/* the earlier statements of its transaction */
+	CVG_DECIDED_BEFORE,			/* only the earlier ones */
 	CVG_DECIDED_NOW				/* also the running one, such as a DO block */
 } CvgDecided;
 
 /*
- * Call when a statement has got its claims (CvgTurnClaim *).  ERROR if it was decided on too early.
- * command is the digest of the statement if that is a command, or else 0.
+ * Raise a serialization failure if another node's migration has made this session's reads outdated.
+ * Call when a statement has got its claims (CvgTurnClaim *).  "command" is the statement's
+ * cvg_command_digest() if it is a DDL command, or else 0.
  */
 extern void cvg_stale_check(CvgDecided decided, uint64 command, List *claims);
 
-/* ERROR if a migration that conflicts with a claim has arrived since we began to act on that. */
+/*
+ * Raise a serialization failure if a migration that conflicts with a claim has arrived since we
+ * began to act on that claim without waiting for it.
+ */
 extern void cvg_stale_check_presumed(const CvgTurnClaim *claim, TimestampTz since);
 
-/* Note that this transaction applies another node's migration; NULL stands for any. */
+/*
+ * Note that this transaction applies another node's migration.  NULL stands for an unknown one,
+ * which may have written to the table of any tool.
+ */
 extern void cvg_stale_note_arrival(const CvgMigration *migration);
 
-/* Note that this migration has written to a table. */
+/* Note that the migration which this transaction applies has written to a table. */
 extern void cvg_stale_note_written(Oid relid);
 
 #endif							/* CVG_SCHEMA_TURNS_STALE_READS_H */

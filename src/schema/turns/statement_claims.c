@@ -1,20 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * statement_claims.c
- *	  Which statements make a transaction a migration, and what they claim.
+ *	  Making a transaction a migration, and claiming on all nodes what its statements need.
  *
- * A transaction becomes a migration (turn.h) at its first command that is sent, or when it writes
- * to the table in which a migration tool keeps its versions or its lock.  The latter covers steps
- * that only change rows.
+ * A transaction becomes a migration (turn.h) at its first DDL command that is sent to other nodes,
+ * or when it writes to the table in which a migration tool keeps its versions or its lock.  The
+ * latter covers a tool's steps that only change rows.  We are called from schema/send, and from the
+ * hooks in steps.c.
  *
- * A migration has each relation held that it locks, and in the same mode.  That has to happen
- * before it is locked, since the other nodes' last writes must be applied here.  A command that is
- * a transaction of its own and leaves the rows alone needs only a brief hold, which makes sure that
- * it can be applied.  A table that a migration only reads is not held.  We just wait until what the
- * other nodes have written so far is here.
+ * Each relation that a migration locks is held on all nodes, in the same mode.  That has to happen
+ * before it is locked here, since the other nodes' last writes to it must be applied first.  A
+ * command that is a transaction of its own and leaves the rows alone needs only a brief hold, which
+ * makes sure that it can be applied.  A table that a migration only reads is not held; we just wait
+ * until what the other nodes have written so far has been applied here.
  *
- * LOCK TABLE before the first command is no sign of a migration, and may block those last writes.
- * The transaction then fails, and the next one that locks the table is taken for its second try.
+ * LOCK TABLE before the first command ("locking early") is no sign of a migration, and may block
+ * those last writes.  The transaction then fails.  We take the next transaction that locks the
+ * table for its second try, and treat it as a migration from its LOCK TABLE on.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - brief hold: a hold that only clears the way for the command's lock, and may end early.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,7 +63,7 @@ static List *locked_early = NIL;
 static List *caught_up = NIL;
 
 /* Is the running command a transaction of its own? */
-static bool is_alone = false;
+static bool is_own_transaction = false;
 
 /* Forget the tables of this transaction. */
 void
@@ -64,6 +72,7 @@ cvg_statement_claims_at_end(CvgXactEnd end)
 	locked_early = caught_up = NIL;
 }
 
+/* Add a table to one of this transaction's lists. */
 static void
 remember_table(List **tables, Oid relid)
 {
@@ -78,7 +87,10 @@ remember_table(List **tables, Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* Could the user lock the relation here?  Nobody else may have it held on all nodes. */
+/*
+ * Does the current role have the privileges to lock the relation?  Other roles must not be able to
+ * stop its users on all nodes.
+ */
 static bool
 may_lock(Oid relid)
 {
@@ -87,7 +99,10 @@ may_lock(Oid relid)
 		ACLCHECK_OK;
 }
 
-/* Claim the locks (CvgRelationLock *) that a statement will take.  True if any claim is new. */
+/*
+ * Claim a hold for each strong lock (CvgRelationLock *) that a statement will take.  With
+ * may_be_brief, holds that need not protect rows are brief.  Returns true if any claim is new.
+ */
 static bool
 claim_locks(List *locks, bool may_be_brief)
 {
@@ -115,13 +130,21 @@ claim_own_lock(Oid relid, bool is_brief)
 		(void) cvg_turn_claim_lock(relid, mode, is_brief);
 }
 
+/*
+ * Return the shared slot that remembers a table's last failure after locking early.  Tables may
+ * share a slot.  The caller holds CvgDb.lock.
+ */
 static CvgArrived *
-place_of(CvgDb *db, Oid rootid)
+early_lock_slot(CvgDb *db, Oid rootid)
 {
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	return &cvg_db_turn(db)->locked_early[rootid % CVG_MAX_LOCKED_EARLY];
 }
 
-/* Has a migration that began by locking one of these tables failed lately?  That counts once. */
+/*
+ * Has a migration failed lately because it had locked one of these tables early?  Each failure is
+ * reported only once, and then forgotten.
+ */
 static bool
 is_second_try(CvgDb *db, List *locks)
 {
@@ -130,7 +153,7 @@ is_second_try(CvgDb *db, List *locks)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
-		CvgArrived *failure = place_of(db, lock->relid);
+		CvgArrived *failure = early_lock_slot(db, lock->relid);
 
 		if (failure->key != lock->relid)
 			continue;
@@ -141,7 +164,10 @@ is_second_try(CvgDb *db, List *locks)
 	return found;
 }
 
-/* Wait for the new claims, if need be.  ERROR if tables that were locked early are in the way. */
+/*
+ * Wait for the new claims, if need be; options are CVG_AWAIT_ flags.  If a table that was locked
+ * early blocks the other nodes' writes, remember that for the second try, and raise an ERROR.
+ */
 static void
 await_claims(int options)
 {
@@ -152,7 +178,7 @@ await_claims(int options)
 	db = cvg_db();
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	foreach_oid(relid, locked_early)
-		*place_of(db, relid) = (CvgArrived) {relid, GetCurrentTimestamp()};
+		*early_lock_slot(db, relid) = (CvgArrived) {relid, GetCurrentTimestamp()};
 	LWLockRelease(&db->lock);
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -162,7 +188,10 @@ await_claims(int options)
 			 errhint("Retry the transaction. Its LOCK TABLE will then hold on all nodes.")));
 }
 
-/* Make this transaction a migration, and claim what it has locked.  False if it is one already. */
+/*
+ * Make this transaction a migration, and claim the tables that it has locked early.  Returns false
+ * if it is a migration already, or cannot be one.
+ */
 static bool
 begin_migration(void)
 {
@@ -178,6 +207,7 @@ begin_migration(void)
  * ----------------------------------------------------------------
  */
 
+/* Does the name of a new relation say that it is temporary? */
 static bool
 is_temporary(const RangeVar *name)
 {
@@ -186,10 +216,11 @@ is_temporary(const RangeVar *name)
 }
 
 /*
- * Is it the kind of command that applications run all day, and that changes no shared definition?
+ * Is the command one that applications run all day, and that changes no shared definition?  Such a
+ * command is about temporary or other private objects, or has nothing to do.  It needs no claims.
  */
 static bool
-is_everyday(Node *stmt)
+needs_no_claims(Node *stmt)
 {
 	bool		named;
 	List	   *targets;
@@ -216,12 +247,15 @@ is_everyday(Node *stmt)
 	return targets != NIL || (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->missing_ok);
 }
 
-/* Claim what a command needs, as the catalogs are now.  Returns true if any claim is new. */
+/*
+ * Claim what a command needs, as the catalogs are now, and set *claims to the claims on the objects
+ * that it names.  Returns true if any claim is new.
+ */
 static bool
 claim_for_command(Node *stmt, List **claims)
 {
 	List	   *locks = cvg_command_locks(stmt);
-	bool		any = !cvg_command_is_concurrent(stmt) && claim_locks(locks, is_alone);
+	bool		any = !cvg_command_is_concurrent(stmt) && claim_locks(locks, is_own_transaction);
 
 	*claims = cvg_command_claims(stmt, locks);
 	foreach_ptr(CvgTurnClaim, claim, *claims)
@@ -236,16 +270,18 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 	uint64		digest;
 	List	   *claims;
 
-	/* an index that is missing may be on its way */
-	if (!is_everyday(stmt) ||
+	Assert(IsTransactionState());
+
+	/* wait for background commands; one of them may be building an index that is missing */
+	if (!needs_no_claims(stmt) ||
 		(IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX))
 		cvg_background_await(stmt, text, !nested);
-	if (is_everyday(stmt))
+	if (needs_no_claims(stmt))
 		return;
-	is_alone = !nested && !IsTransactionBlock();
+	is_own_transaction = !nested && !IsTransactionBlock();
 	digest = cvg_command_digest(text);
 
-	/* two runs of one migration meet here, whatever their first command is about */
+	/* claim the first command's text, so that two runs of one migration always conflict */
 	if (begin_migration())
 		(void) cvg_turn_claim((uint32) digest | 1, CVG_CLAIM_CHANGES);
 	if (!cvg_has_turn())
@@ -276,11 +312,14 @@ cvg_migration_touched(List *touches)
 	}
 	cvg_turn_presume();
 	foreach_ptr(CvgTouch, touch, touches)
-		claim_own_lock(cvg_thing_table(touch->thing), is_alone);
+		claim_own_lock(cvg_thing_table(touch->thing), is_own_transaction);
 	await_claims(0);
 }
 
-/* The utility step, for LOCK TABLE and TRUNCATE. */
+/*
+ * Utility hook step: in a migration, get the holds for a LOCK TABLE or TRUNCATE before it runs.
+ * Outside one, remember its tables as locked early.
+ */
 void
 cvg_statement_claims_utility(CvgUtility *u)
 {
@@ -313,8 +352,9 @@ is_internal(void)
 }
 
 /*
- * In a migration, wait for the other nodes' rows of the tables that a writing statement reads.  It
- * gets the snapshot that it runs with after this, unless the transaction has only one.
+ * Hook after parse analysis: if a statement of a migration writes, first wait for the other nodes'
+ * rows of the replicated tables that it reads.  The statement gets its snapshot after this wait,
+ * unless the transaction uses a single snapshot.
  */
 void
 cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
@@ -347,7 +387,10 @@ cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
 		(void) cvg_turn_await(CVG_AWAIT_ROWS);
 }
 
-/* Every statement that writes asks this, so the tables that are none are remembered. */
+/*
+ * Does the statement write to a migration tool's table, and does that make it a migration?  This is
+ * asked for every write, so a small cache remembers the tables that belong to no tool.
+ */
 static bool
 writes_table_of_tool(const PlannedStmt *stmt)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * statement_claims.h
- *	  Which statements make a transaction a migration, and what they claim.
+ *	  Making a transaction a migration, and claiming on all nodes what its statements need.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,12 +11,13 @@
 #include "node/compat.h"
 
 /*
- * Call before a command that is to be sent, and before anything is concluded from the catalogs
- * about it.  Gets the claims and holds that it needs.  nested: a function or DO block runs it.
+ * Make this transaction a migration, and get the claims and holds that a command needs; this may
+ * wait for other nodes.  Call before a command that is to be sent, and before anything is concluded
+ * about it from the catalogs.  "nested" says that a function or DO block runs it.
  */
 extern void cvg_migration_prepare(Node *stmt, const char *text, bool nested);
 
-/* Call after such a command, with its touches (CvgTouch *).  Claims what was not foreseen. */
+/* After a command that was sent, claim whatever else it has affected (CvgTouch *) or locked. */
 extern void cvg_migration_touched(List *touches);
 
 #endif							/* CVG_TURNS_STATEMENT_CLAIMS_H */

@@ -1,10 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * statement_locks.c
- *	  Which locks a statement is going to take on relations.
+ *	  Predicting which locks a statement is going to take on relations.
  *
- * The server takes its locks as it goes.  We need to know them beforehand: a statement has to wait
- * for a hold before it has the lock, and a migration asks for its holds before it locks anything.
+ * The server takes its locks as it goes, but we need to know them beforehand, for two reasons.  A
+ * statement on a table that is held for a migration has to wait before it has the lock
+ * (held_statements.c).  And a migration asks all nodes for its holds before it locks anything
+ * (statement_claims.c).  So this file mirrors the server's choice of locks, without keeping any.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,6 +41,7 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+/* Append a copy of a lock to a list. */
 static List *
 add_lock(List *locks, CvgRelationLock lock)
 {
@@ -46,6 +53,7 @@ add_lock(List *locks, CvgRelationLock lock)
  * ----------------------------------------------------------------
  */
 
+/* Tree walker: append the range table entry of each relation to the List that arg points to. */
 static bool
 collect_relations(Node *node, void *arg)
 {
@@ -78,7 +86,10 @@ cvg_query_relations(Node *query)
 
 static List *add_query_locks(List *locks, Node *query, LOCKMODE at_least);
 
-/* Append a lock, and those that the rewriter adds for it.  A view passes its mode on. */
+/*
+ * Append the lock on a user's relation, and the locks that the rewriter adds for its view
+ * definition, rules and policies.  A view passes its lock mode on to its tables.
+ */
 static List *
 add_rewritten(List *locks, Oid relid, LOCKMODE mode)
 {
@@ -86,6 +97,7 @@ add_rewritten(List *locks, Oid relid, LOCKMODE mode)
 	List	   *others = NIL;
 	Relation	rel;
 
+	/* this also ends the recursion for rules and policies that refer to their own table */
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
 		if (lock->relid == relid && lock->mode >= mode)
@@ -111,6 +123,7 @@ add_rewritten(List *locks, Oid relid, LOCKMODE mode)
 	return add_query_locks(locks, (Node *) others, NoLock);
 }
 
+/* Append the locks for all relations of a query or expression, in mode at_least or stronger. */
 static List *
 add_query_locks(List *locks, Node *query, LOCKMODE at_least)
 {
@@ -130,15 +143,19 @@ cvg_query_locks(Node *query)
  * ----------------------------------------------------------------
  */
 
-typedef struct Walk
+/* A search through pg_depend for the relations that a DROP locks. */
+typedef struct DependencyWalk
 {
-	HTAB	   *seen;			/* ObjectAddress */
+	HTAB	   *seen;			/* the objects (ObjectAddress) visited so far */
 	DropBehavior behavior;
-	LOCKMODE	mode;
-	List	   *locks;
-} Walk;
+	LOCKMODE	mode;			/* for all locks that are found */
+	List	   *locks;			/* the result, of CvgRelationLock * */
+} DependencyWalk;
 
-/* Return the relation that an object is, or is part of; InvalidOid if there is none. */
+/*
+ * Return the relation that an object is, or is part of; for an index, its table.  Returns
+ * InvalidOid if there is none.
+ */
 static Oid
 relation_of(const ObjectAddress *object)
 {
@@ -177,9 +194,9 @@ relation_of(const ObjectAddress *object)
 	return OidIsValid(IndexGetRelation(relid, true)) ? IndexGetRelation(relid, true) : relid;
 }
 
-/* Note the relations that a DROP of the object locks. */
+/* Append to walk->locks the locks for dropping an object, and all that is dropped with it. */
 static void
-walk_dependents(Walk *walk, ObjectAddress object)
+walk_dependents(DependencyWalk *walk, ObjectAddress object)
 {
 	Oid			relid;
 	List	   *dependents = NIL;
@@ -198,6 +215,8 @@ walk_dependents(Walk *walk, ObjectAddress object)
 		walk->locks = add_lock(walk->locks, (CvgRelationLock) {
 			relid, walk->mode, relid == object.objectId || object.classId == ConstraintRelationId
 		});
+
+	/* dropping the rule of a view drops the view */
 	if (object.classId == RewriteRelationId && get_rel_relkind(relid) != RELKIND_RELATION)
 		walk_dependents(walk, (ObjectAddress) {RelationRelationId, relid});
 	rel = table_open(DependRelationId, AccessShareLock);
@@ -224,8 +243,8 @@ walk_dependents(Walk *walk, ObjectAddress object)
 static List *
 add_dependents(List *locks, List *objects, DropBehavior behavior, LOCKMODE mode)
 {
-	Walk		walk = {CVG_HASH_CREATE("pg_converge dependents", ObjectAddress, ObjectAddress,
-										CurrentMemoryContext),
+	DependencyWalk walk = {CVG_HASH_CREATE("pg_converge dependents", ObjectAddress, ObjectAddress,
+										   CurrentMemoryContext),
 						behavior, mode, locks};
 
 	foreach_ptr(ObjectAddress, object, objects)
@@ -239,7 +258,10 @@ add_dependents(List *locks, List *objects, DropBehavior behavior, LOCKMODE mode)
  * ----------------------------------------------------------------
  */
 
-/* Append the lock on a relation that may be NULL, and on its children by inheritance. */
+/*
+ * Append the lock on a named relation and, unless the name says ONLY, on its inheritance children.
+ * A missing relation gets an entry without an OID.  Does nothing if name is NULL.
+ */
 static List *
 add_named(List *locks, const RangeVar *name, LOCKMODE mode, bool guards_rows)
 {
@@ -253,6 +275,7 @@ add_named(List *locks, const RangeVar *name, LOCKMODE mode, bool guards_rows)
 	return locks;
 }
 
+/* Return the locks on the named relations (RangeVar *), as add_named() finds them. */
 static List *
 add_all_named(List *names, LOCKMODE mode)
 {
@@ -275,7 +298,7 @@ add_referenced(List *locks, Node *def, bool guards_rows)
 	return locks;
 }
 
-/* Can a row from another node lack what the new column demands? */
+/* Could a row that another node writes without the new column violate the column's constraints? */
 static bool
 column_restricts(const ColumnDef *def)
 {
@@ -315,7 +338,7 @@ reinterprets_rows(const AlterTableCmd *cmd)
 	}
 }
 
-/* Append the locks that a subcommand takes on other relations than its table. */
+/* Append the locks that a subcommand of ALTER TABLE takes on other relations than its table. */
 static List *
 add_subcommand(List *locks, Oid relid, const AlterTableCmd *cmd)
 {
@@ -335,11 +358,12 @@ add_subcommand(List *locks, Oid relid, const AlterTableCmd *cmd)
 	if (part.classId == RelationRelationId && part.objectSubId <= 0)
 		return add_referenced(locks, cmd->def, true);
 
-	/* a new type makes the foreign keys anew that refer to the column */
+	/* a change of type recreates the foreign keys that refer to the column */
 	return add_dependents(locks, list_make1(&part), cmd->subtype == AT_AlterColumnType ?
 						  DROP_CASCADE : cmd->behavior, AccessExclusiveLock);
 }
 
+/* Return the locks of an ALTER TABLE, on its table and on other relations. */
 static List *
 alter_table_locks(const AlterTableStmt *stmt)
 {
@@ -356,6 +380,7 @@ alter_table_locks(const AlterTableStmt *stmt)
 	return add_named(locks, stmt->relation, AlterTableGetLockLevel(stmt->cmds), guards_rows);
 }
 
+/* Return the locks of a CREATE TABLE, on its parents and on the tables that it references. */
 static List *
 create_table_locks(const CreateStmt *stmt)
 {
@@ -367,6 +392,7 @@ create_table_locks(const CreateStmt *stmt)
 	return locks;
 }
 
+/* Return the locks of a DROP OWNED on replicated tables; other relations are left out. */
 static List *
 drop_owned_locks(const DropOwnedStmt *stmt)
 {
@@ -386,7 +412,10 @@ drop_owned_locks(const DropOwnedStmt *stmt)
 	return locks;
 }
 
-/* A new constraint of a domain is checked in all columns that have it. */
+/*
+ * Return the locks of an ALTER DOMAIN.  Adding a constraint, SET NOT NULL and VALIDATE (subtypes C,
+ * O and V) check all columns of the domain; other forms lock no table.
+ */
 static List *
 alter_domain_locks(const AlterDomainStmt *stmt)
 {
@@ -398,6 +427,7 @@ alter_domain_locks(const AlterDomainStmt *stmt)
 		add_dependents(NIL, list_make1(&type), DROP_CASCADE, ShareLock);
 }
 
+/* Return the locks of a VACUUM or ANALYZE on the tables that it names; NIL with SKIP_LOCKED. */
 static List *
 vacuum_locks(const VacuumStmt *stmt)
 {
@@ -416,7 +446,7 @@ vacuum_locks(const VacuumStmt *stmt)
 	return locks;
 }
 
-/* The locks of the statements that name one relation and lock nothing else. */
+/* Return the locks of a statement that names one relation and locks nothing else; or NIL. */
 static List *
 simple_locks(Node *stmt)
 {
@@ -442,7 +472,7 @@ simple_locks(Node *stmt)
 	}
 }
 
-/* The locks of a statement, as if it did not say CONCURRENTLY. */
+/* Return the locks of a utility statement, as if it did not say CONCURRENTLY. */
 static List *
 plain_locks(Node *stmt)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * statement_locks.h
- *	  Which locks a statement is going to take on relations.
+ *	  Predicting which locks a statement is going to take on relations.
  *
  * All functions need a transaction, keep no lock, and allocate in the current memory context.
  *
@@ -14,12 +14,13 @@
 
 #include "storage/lockdefs.h"
 
+/* A lock that a statement is going to take. */
 typedef struct CvgRelationLock
 {
 	Oid			relid;			/* InvalidOid if the relation is missing */
 	LOCKMODE	mode;
 	bool		guards_rows;	/* the command reads the rows, or changes what they mean */
-	const RangeVar *name;		/* if the statement names it */
+	const RangeVar *name;		/* as the statement names it; otherwise NULL */
 } CvgRelationLock;
 
 /* Return the entries (RangeTblEntry *) of all relations that a query or expression names. */

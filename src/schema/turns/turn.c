@@ -1,15 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * turn.c
- *	  The claims of this transaction on objects and tables of all nodes.
+ *	  This transaction's claims: locks on the names of objects, which count on all reachable nodes.
  *
- * This is the migrator of core/schema/turns.h.  It keeps its claims in a list of its own, and
- * copies them into the node's turn whenever they change.  turn_wait.c does the waiting.
+ * This is the migrator's side of the protocol in core/schema/turns.h; statement_claims.c and
+ * barrier.c call it.  The transaction keeps its claims in a private list, and copies them into the
+ * node's turn in shared memory whenever they change.  From there they reach the other nodes.
+ * turn_wait.c waits for the answers, and "passes over" members that give none in time.
  *
  * Claims of one node never conflict with each other: the server's own locks order its sessions.
  *
  * A round trip for each command would make a large migration slow.  So only the first command and
- * those that need a new hold wait for their claims.  The others presume that they will get them.
+ * those that need a new hold wait for their claims.  The others "presume" that theirs will be
+ * granted, which is verified before the commit.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - ticket: the number that orders conflicting claims; the lower ticket goes first.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - brief hold: a hold that only clears the way for the command's lock, and may end early.
+ * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - member: a node of the group; a peer is a node that this node connects to directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,35 +47,39 @@
 #include "storage/log/xactlog.h"
 
 /*
- * A migrator claims at most so many objects without a hold.  If another node touches one of the
- * further ones at the same time, that is settled as for nodes that are apart.
+ * A migrator claims at most this many objects without a hold.  If another node changes one of the
+ * further objects at the same time, the conflict is resolved as between disconnected nodes.
  */
 #define MAX_OBJECTS		256
 
-/* This much room is kept, so that each migrator can claim CVG_ALL_TABLES. */
+/*
+ * How many claims of this node may name an object.  The rest of the turn's room is reserved, so
+ * that each migrator can claim CVG_ALL_TABLES.
+ */
 #define MAX_NAMED		(CVG_MAX_CLAIMS - CVG_MAX_MIGRATORS)
 
 #define LOOK_AGAIN_MS	20
 
+/* A claim of this transaction. */
 typedef struct OwnClaim
 {
 	CvgTurnClaim claim;			/* its ticket is 0 until it is announced */
-	SubTransactionId subxact;
-	TimestampTz presumed_at;	/* 0 unless we have acted on it before it was granted */
+	SubTransactionId subxact;	/* the subtransaction that has made it */
+	TimestampTz	presumed_at;	/* when we acted on it before it was granted; or 0 */
 } OwnClaim;
 
-/* This transaction's part; the lists are in TopTransactionContext. */
+/* The state of this transaction; the lists are in TopTransactionContext. */
 static struct
 {
 	CvgDb	   *db;				/* set while it has a migrator */
 	CvgMigrator *migrator;		/* in shared memory */
-	bool		is_migration;
-	bool		has_entry;		/* it is about to commit one */
-	bool		warned;
+	bool		is_migration;	/* false if the migrator is only for a key barrier */
+	bool		has_entry;		/* it is about to commit changes to the change log */
+	bool		warned;			/* we have warned of a member that was passed over */
 	List	   *claims;			/* OwnClaim *, in the order in which they were made */
-	int			nobjects;
-	List	   *absent;			/* String */
-	CvgSlice	seen;
+	int			nobjects;		/* number of claims without a hold */
+	List	   *absent;			/* see cvg_turn_absent() */
+	CvgSlice	seen;			/* see cvg_turn_seen() */
 	CvgPace		pace;
 }			mine;
 
@@ -71,6 +88,7 @@ static struct
  * ----------------------------------------------------------------
  */
 
+/* Remember which writes of each node are visible here now, for cvg_turn_seen(). */
 static void
 note_seen(void)
 {
@@ -80,20 +98,23 @@ note_seen(void)
 	MemoryContextSwitchTo(old);
 }
 
-/* Try to get a place among the node's migrators. */
+/* Try to add a migrator to the node's turn, and set mine.db if there is room. */
 static void
-try_to_enter(CvgDb *db)
+try_add_migrator(CvgDb *db)
 {
 	bool		is_whole = cvg_member_is_known_to_predate(db, CVG_RELEASE_MIGRATORS);
 	CvgStamp	now = cvg_stamp_draw(db);
 	uint32		node = cvg_claim_name(NULL, db->node_name);
 	CvgTurn    *own;
 
+	Assert(mine.db == NULL);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(db)->own;
 	cvg_turn_is_wanted(db);
 	own->is_whole |= is_whole;
 	mine.migrator = cvg_turn_enter(own, now, node);
+
+	/* make room by no longer listing the migrators that have committed */
 	if (mine.migrator == NULL && cvg_turn_retire(own, PG_INT64_MAX))
 		mine.migrator = cvg_turn_enter(own, now, node);
 	if (mine.migrator != NULL)
@@ -104,9 +125,12 @@ try_to_enter(CvgDb *db)
 	LWLockRelease(&db->lock);
 }
 
-/* Give this transaction a migrator, unless it has one.  Returns false if there are no turns. */
+/*
+ * Give this transaction a migrator, unless it has one; waits if the node has too many.  Returns
+ * false if a member runs a release without claims.
+ */
 static bool
-enter(void)
+ensure_migrator(void)
 {
 	TimestampTz began = GetCurrentTimestamp();
 	CvgDb	   *db;
@@ -116,7 +140,7 @@ enter(void)
 	db = cvg_db();
 	if (!cvg_all_run(db, CVG_RELEASE_MIGRATIONS, NULL))
 		return false;
-	for (try_to_enter(db); mine.db == NULL; try_to_enter(db))
+	for (try_add_migrator(db); mine.db == NULL; try_add_migrator(db))
 	{
 		if (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), LockTimeout))
 			ereport(ERROR,
@@ -137,7 +161,7 @@ cvg_turn_begin(void)
 	if (cvg_ddl_level != CVG_LEVEL_ONE)
 		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS,
 							"cannot enforce converge.ddl_consistency");
-	mine.is_migration = enter();
+	mine.is_migration = ensure_migrator();
 	return mine.is_migration;
 }
 
@@ -204,6 +228,10 @@ covers(const CvgTurnClaim *a, const CvgTurnClaim *b)
 		(b->lock_mode == NoLock || (a->lock_mode >= b->lock_mode && a->is_brief <= b->is_brief));
 }
 
+/*
+ * Add a claim to the private list, and return true.  Returns false if the transaction has no
+ * migrator, has a claim that covers this one, or has reached MAX_OBJECTS.
+ */
 static bool
 add_claim(CvgTurnClaim claim)
 {
@@ -259,10 +287,11 @@ cvg_turn_holds(Oid rootid)
 	return false;
 }
 
-/* Keep only the first so many claims. */
+/* Truncate the private list to its first n claims. */
 static void
 cut_claims(int n)
 {
+	Assert(n >= 0 && n <= list_length(mine.claims));
 	mine.claims = list_truncate(mine.claims, n);
 	mine.nobjects = 0;
 	foreach_ptr(OwnClaim, own, mine.claims)
@@ -270,14 +299,15 @@ cut_claims(int n)
 }
 
 /*
- * Copy our claims into the node's turn, and give the new ones a ticket.  Those that it has no room
- * for are dropped, or become one claim on all tables.  The caller holds CvgDb.lock.
+ * Copy our claims into the node's turn, and give the new ones this ticket.  If there is no room, a
+ * new claim without a hold is dropped, and one with a hold becomes a claim on all tables.
  */
 static void
 copy_claims(CvgTurn *turn, int64 ticket)
 {
 	int			n = 0;
 
+	Assert(LWLockHeldByMeInMode(&mine.db->lock, LW_EXCLUSIVE));
 	cvg_turn_withdraw(turn, mine.migrator);
 	if (turn->nclaims + list_length(mine.claims) > MAX_NAMED)
 		(void) cvg_turn_retire(turn, PG_INT64_MAX);
@@ -294,6 +324,8 @@ copy_claims(CvgTurn *turn, int64 ticket)
 		own->claim.migrator = (uint8) (mine.migrator - turn->migrators);
 		if (turn->nclaims < CVG_MAX_CLAIMS)
 			turn->claims[turn->nclaims++] = own->claim;
+
+		/* compact the private list as we go */
 		lfirst(list_nth_cell(mine.claims, n++)) = own;
 		if (own->claim.name == CVG_ALL_TABLES)
 			break;
@@ -314,15 +346,18 @@ publish_claims(void)
 	LWLockRelease(&mine.db->lock);
 }
 
-/* Withdraw all but the first so many claims, and stop waiting.  Never an error. */
+/* Withdraw all but the first "keep" claims, and stop waiting.  Never raises an error. */
 static void
 withdraw_claims(int keep)
 {
 	CvgMigrator *migrator = mine.migrator;
 
+	Assert(mine.db != NULL);
 	cut_claims(keep);
 	LWLockAcquire(&mine.db->lock, LW_EXCLUSIVE);
 	copy_claims(&cvg_db_turn(mine.db)->own, migrator->ticket);
+
+	/* if we have asked about holds, make it a new question, so that nodes look at it again */
 	migrator->asked += migrator->asked != 0;
 	migrator->attempt_ms = migrator->is_waiting = 0;
 	LWLockRelease(&mine.db->lock);
@@ -349,13 +384,14 @@ cvg_turn_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId pa
  * ----------------------------------------------------------------
  */
 
+/* Has a claim yet to be granted? */
 static bool
 is_pending(const OwnClaim *own)
 {
 	return own->claim.ticket == 0 || own->claim.ticket > mine.migrator->granted;
 }
 
-/* Move the claims that are not granted yet to the end of the queue. */
+/* Give the claims that are not granted yet a new ticket, which puts them last in the queue. */
 static void
 requeue(void)
 {
@@ -364,7 +400,10 @@ requeue(void)
 	publish_claims();
 }
 
-/* Remember who was passed over, and warn of the first one if rows may come too late. */
+/*
+ * Remember the members that a wait has passed over.  With guards_rows, their concurrent writes
+ * matter to the migration, so warn of the first one, once for each transaction.
+ */
 static void
 note_absent(const CvgAwait *await, bool guards_rows)
 {
@@ -419,6 +458,7 @@ cvg_turn_await(int options)
 	return true;
 }
 
+/* Is there a claim that has not been announced yet?  With with_hold, only holds count. */
 static bool
 has_new_claims(bool with_hold)
 {
@@ -466,7 +506,10 @@ cvg_turn_await_if_needed(int options)
 	return true;
 }
 
-/* Make sure of the claims that were presumed. */
+/*
+ * Before a commit that logs changes: wait for the claims that were only presumed.  ERROR if a
+ * conflicting migration has got ahead of them.
+ */
 void
 cvg_turn_before_commit(void)
 {
@@ -486,7 +529,7 @@ cvg_turn_hold_for_barrier(Oid relid)
 {
 	int			mark = list_length(mine.claims);
 
-	if (enter() && cvg_turn_claim_lock(relid, AccessExclusiveLock, false))
+	if (ensure_migrator() && cvg_turn_claim_lock(relid, AccessExclusiveLock, false))
 		(void) cvg_turn_await(CVG_AWAIT_QUIETLY);
 	return mark;
 }

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * turn.h
- *	  The claims of this transaction on objects and tables of all nodes.
+ *	  This transaction's claims: locks on the names of objects, which count on all reachable nodes.
  *
  * Claims last until the transaction ends, or until the subtransaction that made them is rolled
- * back, as locks do.  While a member runs a release before 0.5.0 there are none, and these
+ * back, as locks do.  While a member runs a release before 0.5.0 there are no claims, and these
  * functions do nothing.
  *
  *-------------------------------------------------------------------------
@@ -23,50 +23,66 @@ extern bool cvg_turn_begin(void);
 /* Is this transaction a migration? */
 extern bool cvg_has_turn(void);
 
-/* Do the nodes go by the rule of release 0.5.0? */
+/* Does this transaction's migrator follow the rule of release 0.5.0, one turn for all objects? */
 extern bool cvg_turn_is_whole(void);
 
-/* The id of this transaction's migrator, or 0. */
+/* Return the id of this transaction's migrator, or 0 if it has none. */
 extern int64 cvg_turn_migrator(void);
 
 /*
- * Add a claim on an object, or one with a hold on a relation.  Nobody hears of it before one of the
- * next three functions is called.  They return false if the transaction has such a claim already.
+ * Add a claim on the object with this name (claim_names.h).  Other nodes learn of it only at
+ * cvg_turn_await(), cvg_turn_await_if_needed() or cvg_turn_presume().  Returns false if no claim
+ * was added, usually because the transaction has one that covers it.
  */
 extern bool cvg_turn_claim(uint32 name, CvgTurnClaimKind kind);
+
+/*
+ * Add a claim on a relation as cvg_turn_claim() does, with a hold that acts like a lock of this
+ * mode.  A brief hold may end before the migration does.
+ */
 extern bool cvg_turn_claim_lock(Oid relid, LOCKMODE mode, bool is_brief);
 
 /* Has this transaction claimed a hold that stops the writers of a table? */
 extern bool cvg_turn_holds(Oid rootid);
 
 /*
- * Wait until the claims are granted.  A relation should not be locked yet, since what the other
- * nodes have written to it has to be applied here.  ERROR at lock_timeout, in a deadlock, or if
- * fewer nodes answer than converge.ddl_consistency asks for.
+ * Wait until all claims are granted.  A claimed relation should not be locked yet, since what the
+ * other nodes have written to it has to be applied here.  options are the CVG_AWAIT_ flags of
+ * turn_wait.h; the result can be false only with CVG_AWAIT_MAY_FAIL.
+ *
+ * ERROR at lock_timeout, in a deadlock, or if fewer nodes answer than converge.ddl_consistency asks
+ * for.
  */
 extern bool cvg_turn_await(int options);
 
-/* Wait only if the new claims need holds, or are known to conflict.  Otherwise go on as below. */
+/*
+ * Call cvg_turn_await() if the new claims are the first ones, need holds, or are known to conflict.
+ * Otherwise go on as cvg_turn_presume() does, and return true.
+ */
 extern bool cvg_turn_await_if_needed(int options);
 
 /*
- * Announce the new claims, and act as if they were granted.  The next wait makes sure of that, at
- * the latest before the commit.  It fails if a conflicting migration has got ahead of them.
+ * Announce the new claims, none of which may need a hold, and act as if they were granted.  The
+ * next wait verifies that, at the latest before the commit.  It fails if a conflicting migration
+ * has got ahead of them.
  */
 extern void cvg_turn_presume(void);
 
 /*
- * Hold a table on all nodes for a change of its key or options, in a migration or not.  Returns a
- * mark, with which cvg_turn_take_back() removes that claim again.
+ * Hold a table on all nodes for a change of its key or options, whether or not this transaction is
+ * a migration.  Returns a mark for cvg_turn_take_back().
  */
 extern int	cvg_turn_hold_for_barrier(Oid relid);
+
+/* Withdraw the claims that were made since cvg_turn_hold_for_barrier() returned this mark. */
 extern void cvg_turn_take_back(int mark);
 
-/* The names (String) of the members that were passed over. */
+/* Return the names (String) of the members that this transaction has gone on without. */
 extern List *cvg_turn_absent(void);
 
 /*
- * For each origin, a stamp up to which its writes were visible when a node was first passed over.
+ * Return, for each origin node, a timestamp up to which its writes were visible here when we first
+ * went on without a member, or else when the first claims were granted.
  */
 extern CvgSlice cvg_turn_seen(void);
 

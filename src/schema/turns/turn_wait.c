@@ -1,20 +1,36 @@
 /*-------------------------------------------------------------------------
  *
  * turn_wait.c
- *	  How a migrator waits for all nodes.
+ *	  Waiting until all nodes agree to a migration's claims, and have put its holds.
  *
- * A wait consists of rounds.  In the first one, the members hear the claims and say whether they
- * are ready.  If holds are needed, the next round is an attempt at them.  When that fails, we pause
- * and ask again, and the next attempt may last longer.
+ * turn.c calls this file in the migrating session; core/schema/turns.h has the protocol.  A wait
+ * consists of rounds, during which we poll the turns that the nodes report.  In the first round,
+ * the members learn of the claims and say whether they are ready.  If holds are needed, the next
+ * round is an "attempt": all nodes stop new statements on the tables, and wait briefly for running
+ * transactions.  If the attempt fails, we pause and ask again, and the next attempt may last
+ * longer.
  *
  * We wait as long as it takes for other migrations and for transactions; lock_timeout limits that,
- * as it would on one server.  A member that is silent or far behind is passed over in time.  All
- * sessions then know that, and do not wait for it again until it has caught up.
+ * as it would on a single server.  A member that is unreachable or far behind is "passed over"
+ * after a while: the migration goes on without it.  That is noted in shared memory, so that no
+ * session waits for the member again until it has caught up.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - ticket: the number that orders conflicting claims; the lower ticket goes first.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - entry: one transaction in a node's change log.
+ * - member: a node of the group; a peer is a node that this node connects to directly.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
 #include "node/guc.h"
@@ -32,7 +48,8 @@
 #include "utils/lsyscache.h"
 
 /*
- * How long we wait for an answer, for a backlog to be applied, and for one with a migration in it.
+ * How long we wait for a member's answer, for a backlog of entries to be applied, and for a backlog
+ * that contains a migration.
  */
 #define ANSWER_MS		10000
 #define BACKLOG_MS		60000
@@ -42,20 +59,21 @@
 #define UNRELATED_MS	5000
 
 /*
- * No attempt is made while a member takes longer to catch up, since all others would wait for it.
+ * No attempt begins while a member takes longer than this to catch up, since the writers on all
+ * other nodes would wait for it.
  */
 #define MAX_LAG_MS		5000
 
-/* What an attempt allows for the way to the members and back, besides twice their lag. */
+/* What an attempt allows for the network round trip, besides twice the members' lag. */
 #define ROUND_TRIP_MS	1000
 
-/* Time on the way does not count against lock_timeout, up to this much. */
+/* Waiting for the network or a backlog may exceed lock_timeout by this much. */
 #define GRACE_MS		2000
 
 /* For so long after an attempt has succeeded, the members are taken to be ready for the next. */
 #define STILL_READY_MS	5000
 
-/* Without its own link, how long after a heartbeat a member's report takes through others. */
+/* How long after a heartbeat a member's report may take if other nodes have to relay it. */
 #define DETOUR_MS		1000
 
 /* How long we wait once the apply of changes here waits for one of our own locks. */
@@ -63,19 +81,20 @@
 
 #define LOOK_AGAIN_MS	20
 
-/* What one node is waited for. */
-typedef struct Awaited
+/* Our wait for one node. */
+typedef struct NodeWait
 {
-	CvgTurnWait what;
+	CvgTurnWait	what;			/* what we are waiting for, or CVG_TURN_CLEAR */
 	CvgTurnObstacle obstacle;
-	TimestampTz since;
+	TimestampTz	since;			/* when "what" last changed */
 	int64		needed;			/* see cvg_rows_wait() */
 	int			lag_ms;			/* how long it has kept this round waiting, other than for locks */
 	int			wasted_ms;		/* the sum of that for the rounds that failed because of it */
-	const char *why_absent;		/* a predicate, once it is passed over */
+	const char *why_absent;		/* set once it is passed over, such as "is not reachable" */
 	char		name[CVG_NAME_LEN];
-} Awaited;
+} NodeWait;
 
+/* The state of one call of cvg_await_nodes(). */
 typedef struct Wait
 {
 	CvgAwait   *await;
@@ -87,21 +106,22 @@ typedef struct Wait
 	/* the present round */
 	int			attempt_ms;		/* 0 unless it is an attempt */
 	TimestampTz round_began;
-	TimestampTz looked_at;
+	TimestampTz	looked_at;		/* time of the last poll */
 	int64		own_seq;		/* our last entry when it began */
-	Awaited		nodes[CVG_THIS_NODE + 1];	/* by their slots */
+	NodeWait	nodes[CVG_THIS_NODE + 1];	/* by their slots */
 } Wait;
 
-/* How a round has ended. */
+/* The result of one poll of all nodes. */
 typedef enum Outcome
 {
-	GOES_ON,
-	ALL_CLEAR,
-	ATTEMPT_FAILED,
-	REQUEUED,
-	BLOCKED_BY_US
+	GOES_ON,					/* the round has not ended */
+	ALL_CLEAR,					/* every node has agreed or is passed over */
+	ATTEMPT_FAILED,				/* some node cannot put its holds now */
+	REQUEUED,					/* we are to take a new ticket, to break a deadlock */
+	BLOCKED_BY_US				/* our own locks block entries that we wait for */
 } Outcome;
 
+/* Is this a wait for another migration or transaction, rather than for the network or a backlog? */
 static bool
 is_about_locks(CvgTurnWait what)
 {
@@ -113,7 +133,10 @@ is_about_locks(CvgTurnWait what)
  * ----------------------------------------------------------------
  */
 
-/* For how long may the member be silent before it counts as away?  Negative: it does already. */
+/*
+ * Return for how many milliseconds a member may go without reporting before it counts as
+ * unreachable; negative if it does already.  The time is shorter if our own link to it is down.
+ */
 static int
 patience_with(CvgDb *db, const CvgNodeTurn *member)
 {
@@ -137,8 +160,12 @@ patience_with(CvgDb *db, const CvgNodeTurn *member)
 	return other_links ? Min(cvg_heartbeat_interval_ms + DETOUR_MS, CVG_TURN_SILENCE_MS) : -1;
 }
 
+/*
+ * Return true if a member is unreachable, or was when it was last passed over and has not reported
+ * since.  Then *passed is updated, so that later waits skip it until its next report.
+ */
 static bool
-is_silent(const Wait *w, const CvgNodeTurn *member, CvgPassedOver *passed)
+give_up_if_silent(const Wait *w, const CvgNodeTurn *member, CvgPassedOver *passed)
 {
 	int			patience = patience_with(w->db, member);
 
@@ -149,9 +176,13 @@ is_silent(const Wait *w, const CvgNodeTurn *member, CvgPassedOver *passed)
 	return true;
 }
 
-/* Has the wait for an entry lasted too long, or has one for an earlier entry done so? */
+/*
+ * Return true if we give up waiting for progress to get from "reached" to the entry "wanted":
+ * either limit_ms is used up, or the entry *given_up_on from an earlier wait has still not been
+ * reached.  Then *given_up_on is set to "wanted".
+ */
 static bool
-is_too_far(const Awaited *a, int64 reached, int64 wanted, int limit_ms, int64 *given_up_on)
+give_up_if_too_far(const NodeWait *a, int64 reached, int64 wanted, int limit_ms, int64 *given_up_on)
 {
 	if (reached >= Min(*given_up_on, wanted) && a->wasted_ms + a->lag_ms < limit_ms)
 		return false;
@@ -159,10 +190,11 @@ is_too_far(const Awaited *a, int64 reached, int64 wanted, int limit_ms, int64 *g
 	return true;
 }
 
-/* A member that pulls from us is heard, but there may be no link at all that brings its entries. */
+/* Return how many milliseconds to wait for a member's entries to be applied here. */
 static int
-time_for_arrival(const Wait *w, const Awaited *a, const CvgNodeTurn *member)
+time_for_arrival(const Wait *w, const NodeWait *a, const CvgNodeTurn *member)
 {
+	/* we get the reports of a member that pulls from us, but perhaps no link brings its entries */
 	if (cvg_peer_find(w->db, member->name) < 0 && member->applied == 0)
 		return ANSWER_MS;
 	if (a->what == CVG_TURN_MIGRATION)
@@ -170,6 +202,7 @@ time_for_arrival(const Wait *w, const Awaited *a, const CvgNodeTurn *member)
 	return w->await->guards_rows ? BACKLOG_MS : ANSWER_MS;
 }
 
+/* Return how many milliseconds to wait for a member to apply our entries. */
 static int
 time_for_backlog(const Wait *w, const CvgNodeTurn *member, const CvgTurn *own)
 {
@@ -178,9 +211,12 @@ time_for_backlog(const Wait *w, const CvgNodeTurn *member, const CvgTurn *own)
 	return member->has < cvg_turn_last_migration(own) ? MIGRATION_MS : BACKLOG_MS;
 }
 
-/* Why the member is to be passed over now; NULL if it is not. */
+/*
+ * Return why a member is to be passed over now, as words that follow its name; NULL if we go on
+ * waiting.  *passed is updated with what we have given up on.
+ */
 static const char *
-why_absent(const Wait *w, const Awaited *a, const CvgNodeTurn *member, const CvgTurn *own,
+why_absent(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, const CvgTurn *own,
 		   CvgPassedOver *passed)
 {
 	switch (a->what)
@@ -190,16 +226,17 @@ why_absent(const Wait *w, const Awaited *a, const CvgNodeTurn *member, const Cvg
 				return "does not answer";
 			break;
 		case CVG_TURN_BACKLOG:
-			if (is_too_far(a, member->has, w->own_seq, time_for_backlog(w, member, own),
-						   &passed->own_seq))
+			if (give_up_if_too_far(a, member->has, w->own_seq, time_for_backlog(w, member, own),
+								   &passed->own_seq))
 				return "is too far behind";
 			break;
 		case CVG_TURN_MIGRATION:
 		case CVG_TURN_ARRIVAL:
 			if (!cvg_entries_can_come(w->db, member))
 				return "has changes that cannot be applied on this node";
-			if (is_too_far(a, member->applied, a->obstacle.seq != 0 ? a->obstacle.seq : a->needed,
-						   time_for_arrival(w, a, member), &passed->its_seq))
+			if (give_up_if_too_far(a, member->applied,
+								   a->obstacle.seq != 0 ? a->obstacle.seq : a->needed,
+								   time_for_arrival(w, a, member), &passed->its_seq))
 				return "is too far ahead";
 			break;
 		case CVG_TURN_HOPELESS:
@@ -207,14 +244,16 @@ why_absent(const Wait *w, const Awaited *a, const CvgNodeTurn *member, const Cvg
 		default:
 			break;
 	}
-	return is_silent(w, member, passed) ? "is not reachable" : NULL;
+	return give_up_if_silent(w, member, passed) ? "is not reachable" : NULL;
 }
 
+/* Pass a member over if it is time to: set a->why_absent, and note that in shared memory. */
 static void
-consider_passing_over(Wait *w, Awaited *a, const CvgNodeTurn *member, const CvgTurn *own)
+consider_passing_over(Wait *w, NodeWait *a, const CvgNodeTurn *member, const CvgTurn *own)
 {
 	CvgPassedOver passed;
 
+	Assert(member->slot != CVG_THIS_NODE);
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	passed = cvg_db_turn(w->db)->passed_over[member->slot];
 	LWLockRelease(&w->db->lock);
@@ -231,8 +270,12 @@ consider_passing_over(Wait *w, Awaited *a, const CvgNodeTurn *member, const CvgT
  * ----------------------------------------------------------------
  */
 
+/*
+ * Return what our migrator's pending claims still need from a node, with details in *obstacle.
+ * This does not wait.  The node "self" never conflicts with its own claims.
+ */
 static CvgTurnWait
-wait_for_claims(const CvgNodeTurn *self, int64 migrator, const CvgNodeTurn *node,
+claims_obstacle(const CvgNodeTurn *self, int64 migrator, const CvgNodeTurn *node,
 				CvgTurnObstacle *obstacle)
 {
 	*obstacle = (CvgTurnObstacle) {0};
@@ -252,13 +295,13 @@ is_asked(const Wait *w, const CvgNodeTurn *self, const CvgNodeTurn *node)
 	return w->await->needs_holds;
 }
 
-/* Find out what a node is waited for now. */
+/* Update our wait for one node from its latest turn, and pass the node over if it is time to. */
 static void
 look_at_node(Wait *w, const CvgNodeTurn *self, const CvgNodeTurn *node)
 {
 	const CvgMigrator *migrator = cvg_turn_find(&self->turn, w->await->migrator->id);
-	Awaited    *a = &w->nodes[node->slot];
-	CvgTurnWait what = wait_for_claims(self, migrator->id, node, &a->obstacle);
+	NodeWait   *a = &w->nodes[node->slot];
+	CvgTurnWait	what = claims_obstacle(self, migrator->id, node, &a->obstacle);
 
 	if (what == CVG_TURN_CLEAR && is_asked(w, self, node))
 		what = cvg_hold_wait(migrator, &node->turn, &a->obstacle);
@@ -287,13 +330,18 @@ awaits_unrelated(const Wait *w, const CvgNodeTurn *member)
 		cvg_entries_can_come(w->db, member) && cvg_entries_blocked_since(w->db, member) == 0;
 }
 
-/* Has the node made this attempt fail?  A whole turn cannot say that it has given up. */
+/*
+ * Does our wait for a node make this attempt fail?  It does if the node has a conflicting migration
+ * or has given up, or if it is late.  A node that is waiting for transactions will give up by
+ * itself, unless its turn is whole and cannot say so.
+ */
 static bool
-spoils_attempt(const Wait *w, const Awaited *a, const CvgNodeTurn *node)
+spoils_attempt(const Wait *w, const NodeWait *a, const CvgNodeTurn *node)
 {
 	bool		is_late = cvg_has_passed(w->round_began, GetCurrentTimestamp(), w->attempt_ms +
 										 ROUND_TRIP_MS + 2 * w->await->pace->lag_ms);
 
+	Assert(w->attempt_ms != 0);
 	return a->what == CVG_TURN_OTHER || a->what == CVG_TURN_BUSY ||
 		(is_late && (a->what != CVG_TURN_LOCKERS ||
 					 (node->slot != CVG_THIS_NODE && node->turn.is_whole)));
@@ -310,7 +358,7 @@ is_blocked_by_us(Wait *w)
 
 /* Describe what a node is waited for, as a sentence. */
 static char *
-describe_wait(const Awaited *a)
+describe_wait(const NodeWait *a)
 {
 	CvgNamedRelation *table = a->obstacle.name == 0 ? NULL :
 		hash_search(cvg_relations_by_claim_name(), &a->obstacle.name, HASH_FIND, NULL);
@@ -329,7 +377,7 @@ describe_wait(const Awaited *a)
 
 /* ERROR if the wait has exceeded lock_timeout. */
 static void
-check_timeout(Wait *w, const Awaited *a)
+check_timeout(Wait *w, const NodeWait *a)
 {
 	TimestampTz now = GetCurrentTimestamp();
 	bool		nowait = (w->await->options & CVG_AWAIT_NOWAIT) != 0;
@@ -347,11 +395,14 @@ check_timeout(Wait *w, const Awaited *a)
 				 errdetail_internal("%s", describe_wait(a))));
 }
 
-/* Tell the manager and people what we wait for, and return the manager's order. */
+/*
+ * Publish what we wait for, for the manager's deadlock check and for monitoring; a is NULL if we
+ * wait for no node.  Returns what the manager orders us to do.
+ */
 static CvgWaiterOrder
-publish_wait(Wait *w, const Awaited *a)
+publish_wait(Wait *w, const NodeWait *a)
 {
-	static const Awaited none = {0};
+	static const NodeWait none = {0};
 	CvgMigrator *migrator = w->await->migrator;
 	uint32		node = a != NULL ? cvg_claim_name(NULL, a->name) : 0;
 
@@ -364,19 +415,27 @@ publish_wait(Wait *w, const Awaited *a)
 	return cvg_waiter_waits(w->db, (CvgWaiter) {a->obstacle.migrator, a->obstacle.ticket});
 }
 
-/* Which of two waits matters more?  One that may be part of a deadlock comes first. */
-static const Awaited *
-more_telling(const Awaited *a, const Awaited *b)
+/*
+ * Return the wait that is more worth publishing: one that may be part of a deadlock, or else one
+ * for a lock.  a may be NULL.
+ */
+static const NodeWait *
+more_relevant(const NodeWait *a, const NodeWait *b)
 {
 	if (a == NULL || (a->obstacle.migrator == 0 && b->obstacle.migrator != 0))
 		return b;
 	return !is_about_locks(a->what) && is_about_locks(b->what) ? b : a;
 }
 
-/* Deal with a member whose entries cannot arrive because of our locks.  False if we are to fail. */
+/*
+ * Pass over a member whose entries are blocked by our own locks.  Returns false if the caller has
+ * asked to fail instead (CVG_AWAIT_MAY_FAIL).  ERROR if what we wait for is a conflicting
+ * migration.
+ */
 static bool
-give_up_on_arrival(const Wait *w, Awaited *a)
+give_up_on_arrival(const Wait *w, NodeWait *a)
 {
+	Assert(a->what == CVG_TURN_ARRIVAL || a->what == CVG_TURN_MIGRATION);
 	if (a->what == CVG_TURN_MIGRATION)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -388,18 +447,22 @@ give_up_on_arrival(const Wait *w, Awaited *a)
 	return (w->await->options & CVG_AWAIT_MAY_FAIL) == 0;
 }
 
+/*
+ * Poll all nodes once, and return how the round stands.  ERROR at lock_timeout, or if we are the
+ * victim of a deadlock.
+ */
 static Outcome
 look_at_nodes(Wait *w)
 {
 	List	   *nodes = cvg_node_turns(w->db);
 	bool		is_blocked = is_blocked_by_us(w);
-	const Awaited *telling = NULL;
+	const NodeWait *relevant = NULL;
 	Outcome		outcome = ALL_CLEAR;
 	CvgWaiterOrder order;
 
 	foreach_ptr(CvgNodeTurn, node, list_length(nodes) > 1 ? nodes : NIL)
 	{
-		Awaited    *a = &w->nodes[node->slot];
+		NodeWait   *a = &w->nodes[node->slot];
 
 		if (a->why_absent == NULL)
 			look_at_node(w, linitial(nodes), node);
@@ -413,18 +476,18 @@ look_at_nodes(Wait *w)
 		if (a->what == CVG_TURN_CLEAR)
 			continue;
 		check_timeout(w, a);
-		telling = more_telling(telling, a);
+		relevant = more_relevant(relevant, a);
 		if (w->attempt_ms != 0 && spoils_attempt(w, a, node))
 			outcome = ATTEMPT_FAILED;
 	}
 	w->looked_at = GetCurrentTimestamp();
-	order = publish_wait(w, telling);
-	if (order == CVG_WAITER_FAILS && telling != NULL)
+	order = publish_wait(w, relevant);
+	if (order == CVG_WAITER_FAILS && relevant != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),
 				 errmsg("deadlock detected"),
 				 errdetail("%s That in turn was waiting for this transaction.",
-						   describe_wait(telling))));
+						   describe_wait(relevant))));
 	return order == CVG_WAITER_REQUEUES && outcome != ALL_CLEAR ? REQUEUED : outcome;
 }
 
@@ -433,6 +496,10 @@ look_at_nodes(Wait *w)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Start a round, and announce it to all nodes.  It is an attempt at the holds of that length if
+ * attempt_ms is not 0, and otherwise only asks.
+ */
 static void
 begin_round(Wait *w, int attempt_ms)
 {
@@ -442,7 +509,7 @@ begin_round(Wait *w, int attempt_ms)
 	w->attempt_ms = attempt_ms;
 	w->round_began = w->looked_at = GetCurrentTimestamp();
 	w->own_seq = cvg_committed_seq(w->db);
-	for (Awaited *a = w->nodes; a <= w->nodes + CVG_THIS_NODE; a++)
+	for (NodeWait *a = w->nodes; a <= w->nodes + CVG_THIS_NODE; a++)
 	{
 		a->what = CVG_TURN_CLEAR;
 		a->needed = PG_INT64_MAX;
@@ -457,7 +524,10 @@ begin_round(Wait *w, int attempt_ms)
 	cvg_turn_announce(w->db);
 }
 
-/* Run a round, for at least pause_ms unless it fails. */
+/*
+ * Run one round, and return how it has ended.  A round that succeeds lasts at least pause_ms.
+ * attempt_ms is as for begin_round().
+ */
 static Outcome
 run_round(Wait *w, int attempt_ms, int pause_ms, MemoryContext scratch)
 {
@@ -477,13 +547,16 @@ run_round(Wait *w, int attempt_ms, int pause_ms, MemoryContext scratch)
 	}
 }
 
-/* Return the longest lag of a node in this round.  Lags above the limit are held against it. */
+/*
+ * Return the longest lag of a node in this round.  A lag above limit_ms is added to the node's
+ * wasted_ms, so that a node which is slow again and again is passed over in the end.
+ */
 static int
 count_lags(Wait *w, int limit_ms)
 {
 	int			longest = 0;
 
-	for (Awaited *a = w->nodes; a <= w->nodes + CVG_THIS_NODE; a++)
+	for (NodeWait *a = w->nodes; a <= w->nodes + CVG_THIS_NODE; a++)
 	{
 		if (a->why_absent != NULL)
 			continue;
@@ -493,7 +566,10 @@ count_lags(Wait *w, int limit_ms)
 	return longest;
 }
 
-/* Run rounds until the claims can be granted, or until we give up because of our own locks. */
+/*
+ * Run rounds until the claims can be granted, and return true.  Returns false if we give up because
+ * of our own locks.
+ */
 static bool
 run_rounds(Wait *w, MemoryContext scratch)
 {
@@ -530,7 +606,7 @@ run_rounds(Wait *w, MemoryContext scratch)
 	}
 }
 
-/* A CvgHasFn. */
+/* Has a member not been passed over in the Wait that arg points to?  A CvgHasFn. */
 static bool
 takes_part(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
@@ -566,13 +642,15 @@ cvg_await_nodes(CvgAwait *await)
 	Wait	   *w = palloc0_object(Wait);
 	bool		is_clear;
 
+	Assert(IsTransactionState());
+	Assert(!LWLockHeldByMe(&await->db->lock));
 	w->await = await;
 	w->db = await->db;
 	w->began = w->unblocked_at = GetCurrentTimestamp();
 	is_clear = run_rounds(w, scratch);
 	ConditionVariableCancelSleep();
 	cvg_waiter_end();
-	for (const Awaited *a = w->nodes; is_clear && a < w->nodes + CVG_MAX_MEMBERS; a++)
+	for (const NodeWait *a = w->nodes; is_clear && a < w->nodes + CVG_MAX_MEMBERS; a++)
 	{
 		if (a->why_absent == NULL)
 			continue;
@@ -598,7 +676,7 @@ cvg_claims_have_rival(CvgDb *db, const CvgMigrator *migrator)
 	foreach_ptr(CvgNodeTurn, node, nodes)
 	{
 		CvgTurnObstacle obstacle;
-		CvgTurnWait what = wait_for_claims(linitial(nodes), migrator->id, node, &obstacle);
+		CvgTurnWait	what = claims_obstacle(linitial(nodes), migrator->id, node, &obstacle);
 
 		found |= cvg_node_is_heard(node) &&
 			(what == CVG_TURN_OTHER || (obstacle.name != 0 && node->applied < obstacle.seq));

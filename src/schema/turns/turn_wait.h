@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * turn_wait.h
- *	  How a migrator waits for all nodes.
+ *	  Waiting until all nodes agree to a migration's claims, and have put its holds.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +20,7 @@
 #define CVG_AWAIT_MAY_FAIL		0x08	/* return false if our own locks keep rows from arriving */
 #define CVG_AWAIT_QUIETLY		0x10	/* the caller deals with nodes that are passed over */
 
-/* What a migrator has learned about how quickly the nodes answer. */
+/* What a migrator has learned about how quickly the nodes answer; kept between its waits. */
 typedef struct CvgPace
 {
 	TimestampTz held_at;		/* when its last attempt succeeded */
@@ -33,19 +33,20 @@ typedef struct CvgAwait
 	CvgDb	   *db;
 	CvgMigrator *migrator;		/* in shared memory */
 	CvgPace    *pace;
-	void		(*requeue) (void);
+	void		(*requeue) (void);	/* gives the pending claims a new ticket, to break a deadlock */
 	int			options;		/* CVG_AWAIT_... */
-	bool		needs_holds;
-	bool		guards_rows;	/* it matters if rows are written beside the migration */
+	bool		needs_holds;	/* some pending claim has a hold */
+	bool		guards_rows;	/* concurrent writes of other nodes matter to the migration */
 
 	/* the result */
 	List	   *absent;			/* the names (String) of the members that were passed over */
-	const char *why_absent;		/* a predicate for the first of them */
+	const char *why_absent;		/* why the first was, such as "is not reachable" */
 } CvgAwait;
 
 /*
- * Wait until each node is clear or passed over; the caller then grants the claims.  Returns false
- * only with CVG_AWAIT_MAY_FAIL.
+ * Wait until each node has agreed to the pending claims or has been passed over; the caller then
+ * grants them.  Returns false only with CVG_AWAIT_MAY_FAIL.  ERROR at lock_timeout, in a deadlock,
+ * or if too many members are passed over for converge.ddl_consistency.
  */
 extern bool cvg_await_nodes(CvgAwait *await);
 
