@@ -1,18 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * download.c
- *	  The snapshot of a peer of 0.4.0, received into a file so that a join can resume.
+ *	  Receiving the snapshot of a peer of 0.4.0 into a file, so that a join can resume.
  *
- * All bytes of converge.transfer() (upgrade/legacy/transfer.c) are appended to a temporary file,
- * and the messages are read from there.  The size of the file says where to resume, so the receiver
- * may end at any moment.  A restart of either server loses the transfer, and the join starts over.
+ * A node that joins a group copies all rows from one peer (whole_copy.c, which calls this file).
+ * All bytes that converge.transfer() returns (transfer_format.h) are appended to a temporary file,
+ * and the messages are read from there.  The size of the file says where to resume, so the joining
+ * worker may exit at any moment.  A restart of either server loses the transfer, and the join
+ * starts over.
  *
  * The first attempt applies messages as they arrive.  Since that is one transaction, a broken
  * connection rolls it back.  Later attempts therefore receive the rest first, without any lock, and
  * then need the network no more.
  *
  * The file begins with u32 length | u64 id of the transfer | identity | notes.  The identity names
- * both nodes and our last entry; a file with another one is not used.
+ * both nodes, this start of our server, and the last transaction in our change log; a file with
+ * another identity is not used.  The notes are the caller's.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,15 +42,15 @@ struct CvgDownload
 {
 	CvgDb	   *db;
 	CvgConn    *conn;
-	const char *peer;
-	const char *replica_id;
-	char	   *path;
+	const char *peer;			/* its name */
+	const char *replica_id;		/* the peer's */
+	char	   *path;			/* of the temporary file */
 	CvgTransferRequest req;		/* its offset counts the bytes that were received */
-	int64		header_len;
-	int64		taken;			/* bytes of messages that were returned */
+	int64		header_len;		/* bytes in the file before the snapshot */
+	int64		taken;			/* bytes of the messages that we have returned */
 	bool		calling;		/* the answer to a call is being read */
-	bool		complete;
-	bool		no_worker;
+	bool		complete;		/* the peer has sent all bytes */
+	bool		no_worker;		/* the peer could not start the transfer */
 	CvgDecompressor decompressor;
 };
 
@@ -83,16 +86,20 @@ cvg_download_discard(void)
  * ----------------------------------------------------------------
  */
 
-/* Append bytes that have arrived.  That counts as a success of the link.  Takes CvgDb.lock. */
+/*
+ * Append received bytes to the file, and report the progress, which also counts as a success of the
+ * link.  Takes CvgDb.lock.
+ */
 static void
 store_bytes(CvgDownload *d, CvgSlice bytes)
 {
+	Assert(d->header_len > 0);
 	cvg_temp_file_write(d->path, d->header_len + d->req.offset, bytes);
 	d->req.offset += bytes.len;
 	cvg_join_note_download(d->db, d->peer, d->req.offset);
 }
 
-/* Act on a row of the answer. */
+/* Process one row of converge.transfer().  ERROR if it is invalid or the transfer is gone. */
 static void
 take_row(CvgDownload *d, CvgSlice row)
 {
@@ -117,7 +124,10 @@ take_row(CvgDownload *d, CvgSlice row)
 		cvg_report_bad_answer(d->peer, NULL);
 }
 
-/* Receive a row, or the end of a call; false if the peer has said all and the call has ended. */
+/*
+ * Receive one row or the end of a call, and start a new call first if none is open.  Returns false
+ * if there is nothing more to ask for.
+ */
 static bool
 receive_more(CvgDownload *d)
 {
@@ -144,7 +154,7 @@ receive_more(CvgDownload *d)
 	return true;
 }
 
-/* Receive until there are this many bytes; false if the snapshot has fewer. */
+/* Receive until we have this many bytes of the snapshot.  Returns false if it has fewer. */
 static bool
 receive_until(CvgDownload *d, int64 bytes)
 {
@@ -161,7 +171,7 @@ receive_until(CvgDownload *d, int64 bytes)
  * ----------------------------------------------------------------
  */
 
-/* What must be unchanged for a snapshot to be of use; palloc'ed. */
+/* Encode what must be unchanged for a partly received snapshot to be usable; palloc'ed. */
 static CvgSlice
 identity(const CvgDownload *d)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * download.h
- *	  The snapshot of a peer, received into a file so that a join can resume.
+ *	  Receiving the snapshot of a peer of 0.4.0 into a file, so that a join can resume.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,8 +16,8 @@
 typedef struct CvgDownload CvgDownload;
 
 /*
- * Get ready to download from a peer, which has greeted with this replica id.  NULL if it runs an
- * older release.  All that a download allocates is in the current memory context.
+ * Prepare to download from a peer, which has identified itself with this replica id.  Returns NULL
+ * if the peer lacks converge.transfer().  A download allocates in the current memory context.
  */
 extern CvgDownload *cvg_download_create(CvgDb *db, CvgConn *conn, const char *peer,
 										const char *replica_id);
@@ -29,15 +29,18 @@ extern CvgDownload *cvg_download_create(CvgDb *db, CvgConn *conn, const char *pe
 extern bool cvg_download_resume(CvgDownload *d, CvgSlice *notes);
 
 /*
- * Have the peer take a snapshot, and wait for its first bytes.  False if it has no worker for that.
- * The notes are kept for later attempts.
+ * Have the peer take a snapshot, and wait for its first bytes.  Returns false if the peer has no
+ * free worker for that.  "notes" are any bytes that the caller wants back in later attempts.
  */
 extern bool cvg_download_start(CvgDownload *d, CvgSlice notes);
 
-/* The next message of converge.snapshot(), in the current memory context; false after the last. */
+/*
+ * Set *message to the next message of converge.snapshot(), in the current memory context, waiting
+ * for it if need be.  Returns false after the last message.
+ */
 extern bool cvg_download_next(CvgDownload *d, CvgSlice *message);
 
-/* Free what is not in the memory context. */
+/* Free the resources of a download that are not in its memory context. */
 extern void cvg_download_end(CvgDownload *d);
 
 /* Remove the file, so that the next attempt starts over.  Never raises an error. */

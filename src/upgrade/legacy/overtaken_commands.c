@@ -1,13 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * overtaken_commands.c
- *	  Concurrent commands that come without a record, in a group with members before 0.5.0.
+ *	  Resolving concurrent DDL commands by timestamp, in a group with members before 0.5.0.
+ *
+ * Since 0.5.0, replicated DDL comes with a record of what it affects (core/schema/migrations.h).
+ * schema/run/arrival.c uses this file for commands without one.
  *
  * Two nodes may concurrently change one column's type, default or name, or replace one function.
- * The command with the later stamp in its id wins, in whatever order they arrive.  If a command
+ * The command with the later timestamp in its id wins, in whatever order they arrive.  If a command
  * arrives after a later one has run here, it was issued without knowledge of that one, or it would
- * have come first.  So whatever both set is removed from it.  On the other node the later command
- * runs last and simply takes effect, though the earlier one may have renamed its column.
+ * have come first.  It has been "overtaken", and whatever both commands set is removed from it.  On
+ * the other node the later command runs last and simply takes effect, though the earlier one may
+ * have renamed its column.
+ *
+ * What a command sets is described by keys: strings such as "name of 16400.3", which are equal for
+ * commands that compete.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +26,10 @@
 #include "upgrade/legacy/overtaken_commands.h"
 #include "utils/lsyscache.h"
 
-/* The column with this name, or else the last one that had it if that still exists; otherwise 0. */
+/*
+ * Return the number of the column with this name, or else of the last column that had the name, if
+ * it still exists.  Otherwise return InvalidAttrNumber.
+ */
 static AttrNumber
 column_named(Oid relid, const char *name)
 {
@@ -41,9 +51,12 @@ column_named(Oid relid, const char *name)
 																			InvalidAttrNumber;
 }
 
-/* A key for what an ALTER TABLE subcommand sets, or NULL if commands do not compete for it. */
+/*
+ * Return the key for what an ALTER TABLE subcommand sets, or NULL if commands do not compete for
+ * it.
+ */
 static char *
-altered(Oid relid, const AlterTableCmd *cmd)
+subcommand_key(Oid relid, const AlterTableCmd *cmd)
 {
 	AlterTableType what = cmd->subtype == AT_DropNotNull ? AT_SetNotNull : cmd->subtype;
 
@@ -54,9 +67,11 @@ altered(Oid relid, const AlterTableCmd *cmd)
 	return psprintf("property %d of %u.%d", what, relid, column_named(relid, cmd->name));
 }
 
-/* A key for what a whole statement replaces, or NULL. */
+/*
+ * Return the key for what a RENAME COLUMN or a CREATE OR REPLACE sets; NULL for other statements.
+ */
 static char *
-replaced(Node *stmt)
+statement_key(Node *stmt)
 {
 	StringInfoData key;
 
@@ -90,51 +105,52 @@ replaced(Node *stmt)
 
 /* Append the keys (String) of all that a statement sets. */
 static List *
-add_sets(List *sets, Node *stmt)
+add_keys(List *keys, Node *stmt)
 {
-	char	   *set = replaced(stmt);
+	char	   *property = statement_key(stmt);
 
-	if (set != NULL)
-		sets = lappend(sets, makeString(set));
+	if (property != NULL)
+		keys = lappend(keys, makeString(property));
 	if (IsA(stmt, AlterTableStmt))
 	{
 		Oid			relid = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
 
 		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
 		{
-			set = altered(relid, cmd);
-			if (set != NULL)
-				sets = lappend(sets, makeString(set));
+			property = subcommand_key(relid, cmd);
+			if (property != NULL)
+				keys = lappend(keys, makeString(property));
 		}
 	}
-	return sets;
+	return keys;
 }
 
+/* Is a key, which may be NULL, in a list of keys? */
 static bool
-has_set(List *sets, char *set)
+has_key(List *keys, char *property)
 {
-	return set != NULL && list_member(sets, makeString(set));
+	return property != NULL && list_member(keys, makeString(property));
 }
 
-/* The keys of all that was set by later commands that have run here. */
+/* Return the keys of all that is set by commands that have run here and are later than this one. */
 static List *
-later_sets(const CvgCommand *command)
+later_keys(const CvgCommand *command)
 {
 	const char *colon = strrchr(command->id, ':');	/* its stamp follows */
-	List	   *sets = NIL;
+	List	   *keys = NIL;
 
 	foreach_ptr(CvgCommand, later,
 				cvg_commands_after(colon != NULL ? strtoll(colon + 1, NULL, 10) : 0))
 	{
 		int			nest = cvg_command_enter(later);
 
-		sets = add_sets(sets, cvg_command_parse(later->text)->stmt);
+		keys = add_keys(keys, cvg_command_parse(later->text)->stmt);
 		AtEOXact_GUC(false, nest);
 	}
-	return sets;
+	return keys;
 }
 
-/* Replace a column's name with its current one; true if that differs. */
+/* Replace a column's former name in *name with its current one.  Returns true if it changed. */
 static bool
 follow_name(Oid relid, char **name)
 {
@@ -148,8 +164,12 @@ follow_name(Oid relid, char **name)
 	return true;
 }
 
+/*
+ * Remove the subcommands of an ALTER TABLE whose keys are in "sets", and update the column names in
+ * the other competing ones.  Returns how much has changed.
+ */
 static CvgEdited
-look_at_table(AlterTableStmt *stmt, List *sets)
+edit_alter_table(AlterTableStmt *stmt, List *keys)
 {
 	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
 	List	   *kept = NIL;
@@ -157,11 +177,11 @@ look_at_table(AlterTableStmt *stmt, List *sets)
 
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		char	   *set = altered(relid, cmd);
+		char	   *property = subcommand_key(relid, cmd);
 
-		if (has_set(sets, set))
+		if (has_key(keys, property))
 			continue;
-		if (set != NULL)
+		if (property != NULL)
 			changed |= follow_name(relid, &cmd->name);
 		kept = lappend(kept, cmd);
 	}
@@ -175,14 +195,14 @@ look_at_table(AlterTableStmt *stmt, List *sets)
 CvgEdited
 cvg_leave_out_overtaken(RawStmt *raw, void *command)
 {
-	List	   *sets;
+	List	   *keys;
 
-	if (add_sets(NIL, raw->stmt) == NIL)
+	if (add_keys(NIL, raw->stmt) == NIL)
 		return CVG_EDITED_NOTHING;
-	sets = later_sets(command);
+	keys = later_keys(command);
 	if (IsA(raw->stmt, AlterTableStmt))
-		return look_at_table((AlterTableStmt *) raw->stmt, sets);
-	if (has_set(sets, replaced(raw->stmt)))
+		return edit_alter_table((AlterTableStmt *) raw->stmt, keys);
+	if (has_key(keys, statement_key(raw->stmt)))
 		return CVG_EDITED_AWAY;
 	if (IsA(raw->stmt, RenameStmt))
 	{

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * overtaken_commands.h
- *	  Concurrent commands that come without a record, in a group with members before 0.5.0.
+ *	  Resolving concurrent DDL commands by timestamp, in a group with members before 0.5.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,8 +13,8 @@
 #include "schema/run/run_command.h"
 
 /*
- * A CvgEditFn, whose argument is the command.  Removes whatever a later command has already set
- * here, and gives columns that were renamed meanwhile their current names.
+ * Remove from a received statement whatever a later command has already set here, and replace the
+ * names of columns that were renamed meanwhile.  A CvgEditFn, whose argument is the CvgCommand.
  */
 extern CvgEdited cvg_leave_out_overtaken(RawStmt *raw, void *command);
 

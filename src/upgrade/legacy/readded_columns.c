@@ -4,34 +4,42 @@
  *	  Columns that were dropped and added again under the same name, in a group with members of
  *	  0.2.0.
  *
- * Since 0.3.0, descriptors number the columns that share a name (core/schema/columns.h).  Once no
- * node is updated from 0.2.0 any more, this file can go, along with converge.former_columns, the
- * checks of cvg_history_counts(), and the field "readded" in messages.
+ * Since 0.3.0, replicated changes number the columns that share a name (core/schema/columns.h).
+ * Once no node is updated from 0.2.0 any more, this file can go, along with
+ * converge.former_columns, the checks of cvg_history_counts(), and the field "readded" in messages.
  *
- * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the
- * old column looks like one to the new.  A node that adds a column again therefore announces that
- * in a note (schema/notes/note_kinds.h), in the same transaction.  Nodes that have not done the
- * same wait there, because what follows is meant for a column that they lack.  "lives" counts the
- * columns that ever had the name, which is the same wherever the same migrations have run.
+ * Changes of 0.2.0 identify a column only by name.  So to a node that has added a column again, a
+ * write to the former column looks like a write to the new one.  Such a node therefore announces
+ * the new column in a note, in the same transaction (called from schema/ddl/ddl.c).  Nodes that
+ * have not added it again stop replicating there, because what follows is meant for a column that
+ * they lack.
  *
- * The node also records that all members may still have the former column, and skips their writes
- * to it until they announce the new one.  A member may have been unable to announce it, because
- * some node ran an older release then.  It counts as having the column once it has applied our own
- * announcement.
+ * The node also records in converge.former_columns that all members may still have the former
+ * column, and skips their writes to it until they announce the new one.  A member may have been
+ * unable to announce it, because some node ran an older release then.  That member counts as having
+ * the new column once it has applied our own announcement.
  *
- * A joining node copies rows and never sees the earlier announcements.  So the peer tells it how
- * often each column was added, and who still has the former one.  The rows must belong to our
- * columns: either both nodes were migrated equally often, or the younger table was created after
- * the migration.  The message has the stamp since which the table has been replicated and, for each
- * such column: its name, the stamp at which it was added, its lives, the replica ids that have a
- * former one, and those that have announced this one.
+ * A joining node copies rows, and never sees the earlier announcements.  So the peer sends it a
+ * summary of how often each column was added, and who still has the former one.  The rows must
+ * belong to our columns: either both nodes were migrated equally often, or the younger table was
+ * created after the migration.  The summary has the timestamp since which the table has been
+ * replicated and, for each re-added column: its name, the timestamp at which it was added, its
+ * lives, the replica ids that have a former column, and those that have announced this one.
  *
- * A node that reads the logs instead gets the writes to the former column before the announcement.
- * It asks all peers when it replicates the table, and skips each replica's writes until that
- * replica's announcement arrives.  If no peer could be asked, then at a node's announcement it
- * resets the rows that this node wrote earlier to what ADD COLUMN gave them.  It leaves alone rows
- * that were written since, and values that merge by type or strategy, which do not say who wrote
- * what.
+ * A node that reads the change logs instead gets the writes to the former column before the
+ * announcement.  It asks all peers for their summaries when it replicates the table, and skips each
+ * replica's writes until that replica's announcement arrives.  If no peer could be asked, then at a
+ * node's announcement it resets the values which that node wrote earlier to what ADD COLUMN gave
+ * them.  It leaves alone values that were written since, and those of CRDT columns and columns with
+ * a strategy, which do not say who wrote what.
+ *
+ * Terms:
+ * - lives: how many columns of a table have had a name; equal where the same migrations have run.
+ * - fill: the value that ADD COLUMN gave to a row that already existed (CvgFill).
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - history: a table's former names and column definitions (schema/history/history.c).
+ * - row state: the metadata that records which write has set each column of a row.
+ * - member: a node of the group; a peer is a node that this node connects to directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,17 +67,18 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* One column of one relation, and whose writes to it are undone. */
-typedef struct Reborn
+/* A scan that undoes one node's writes to the former column of a name, in one relation. */
+typedef struct UndoScan
 {
-	CvgSlice	origin;
-	CvgStamp	since;
+	CvgSlice	origin;			/* the replica id of that node */
+	CvgStamp	since;			/* its writes before this timestamp are undone */
 	int			column;			/* index in CvgRel.columns */
-	const CvgPastColumn *first;
+	const CvgPastColumn *first;	/* the new column's definition when it was added */
 	CvgFill		fill;
-	CvgRestamp *restamp;
-} Reborn;
+	CvgRestamp *restamp;		/* rewrites rows without replicating that */
+} UndoScan;
 
+/* Does a table's history say that the column with this number has been dropped? */
 static bool
 was_dropped(const CvgPastColumn *past, int npast, AttrNumber attnum)
 {
@@ -78,7 +87,7 @@ was_dropped(const CvgPastColumn *past, int npast, AttrNumber attnum)
 	return last != NULL && last->name.len == 0;
 }
 
-/* Numbers of the columns that ever had the name. */
+/* Return the attribute numbers of all columns in a table's history that ever had this name. */
 static Bitmapset *
 columns_named(const CvgPastColumn *past, int npast, const char *name)
 {
@@ -92,7 +101,7 @@ columns_named(const CvgPastColumn *past, int npast, const char *name)
 	return result;
 }
 
-/* How many columns of the table have had this name; 0 if none of them was dropped. */
+/* Return how many columns of the table have had this name; 0 if none of them was dropped. */
 static int
 count_lives(Oid relid, const char *column)
 {
@@ -110,8 +119,9 @@ count_lives(Oid relid, const char *column)
 }
 
 /*
- * Record that a column, which our table was created with, is the n-th with its name as other nodes
- * count.
+ * Make a column that our table was created with count as the n-th of its name, as it does on other
+ * nodes.  We add dropped columns to the history for that, with numbers that no real column can
+ * have.
  */
 static void
 note_lives(Oid relid, const char *column, int n)
@@ -137,15 +147,16 @@ note_lives(Oid relid, const char *column, int n)
 }
 
 /*
- * The attribute number of the n-th column with a name.  Columns that were already dropped when the
- * table was made from another have numbers that no real column can have (history.c), and come
- * first.
+ * Return the attribute number of the n-th column among "named", which all had one name.  Columns
+ * that were already dropped when the table was copied from another have numbers that no real column
+ * can have (history.c), and come first.
  */
 static AttrNumber
 column_of_life(Bitmapset *named, int n)
 {
 	int			attnum = MaxHeapAttributeNumber;
 
+	Assert(n >= 1);
 	while (n > 0 && (attnum = bms_next_member(named, attnum)) >= 0)
 		n--;
 	if (n > 0)
@@ -156,12 +167,12 @@ column_of_life(Bitmapset *named, int n)
 }
 
 /*
- * Announce that a column is the latest of "lives" with its name; had_former means that we may have
- * written to the previous one.  Returns a stamp that other nodes cover only once they have the
- * announcement.
+ * Announce in a note that a column is the latest of "lives" with its name.  had_former means that
+ * we may have written to the previous one.  Returns a timestamp that other nodes report having
+ * reached only once they have the announcement.
  */
 static CvgStamp
-say(Oid relid, const char *column, int lives, bool had_former)
+announce(Oid relid, const char *column, int lives, bool had_former)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_READDED, relid);
 
@@ -174,10 +185,14 @@ say(Oid relid, const char *column, int lives, bool had_former)
 	return cvg_stamp_draw(cvg_db());
 }
 
+/*
+ * Reset the column of a row to its fill, if its value is one of the writes to be undone.  Always
+ * returns true, to continue the scan.  A CvgRowFn.
+ */
 static bool
-take_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
+undo_write(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	Reborn	   *readded = arg;
+	UndoScan   *readded = arg;
 	CvgRelColumn *column = &rel->columns[readded->column];
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgDot		dot;
@@ -210,8 +225,12 @@ take_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/*
+ * Undo the writes to a former column in one table or partition, which the caller has locked.  Does
+ * nothing for CRDT columns and those with a strategy, or if the column's type has changed.
+ */
 static void
-take_back_in(Oid relid, const char *column, Reborn *readded)
+undo_writes_in(Oid relid, const char *column, UndoScan *readded)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
@@ -226,43 +245,44 @@ take_back_in(Oid relid, const char *column, Reborn *readded)
 		cvg_as_owner_end(&outer);
 		readded->column = i;
 		readded->restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
-		(void) cvg_rel_each_row(rel, relation, take_back, readded);
+		(void) cvg_rel_each_row(rel, relation, undo_write, readded);
 		cvg_restamp_end(readded->restamp);
 	}
 	table_close(relation, NoLock);
 }
 
 /* A decoded announcement. */
-typedef struct Said
+typedef struct Announcement
 {
-	CvgSlice	origin;
-	CvgStamp	since;
+	CvgSlice	origin;			/* the replica id of the announcing node */
+	CvgStamp	since;			/* the timestamp of the announcement */
 	Oid			relid;			/* here; or InvalidOid */
 	const char *column;			/* as it was called there and then */
 	int			lives;			/* 0: the row is damaged */
 	bool		had_former;		/* the origin may have written to the former column */
-} Said;
+} Announcement;
 
-static Said
-read_said(const CvgNote *note)
+/* Decode the note that announces a re-added column. */
+static Announcement
+read_announcement(const CvgNote *note)
 {
 	const char *colon = strrchr(note->id, ':');
-	Said		said = {.relid = cvg_history_oid(cvg_slice_cstring(note->schema),
-												 cvg_slice_cstring(note->table)),
+	Announcement announced = {.relid = cvg_history_oid(cvg_slice_cstring(note->schema),
+													   cvg_slice_cstring(note->table)),
 						.column = note->readded.column,
 						.had_former = note->readded.had_former};
 
 	if (colon == NULL)
-		return said;
-	said.origin = cvg_slice(note->id, colon - note->id);
-	said.since = strtoll(colon + 1, NULL, 10);
-	said.lives = Max((int) note->readded.lives, 0);
-	return said;
+		return announced;
+	announced.origin = cvg_slice(note->id, colon - note->id);
+	announced.since = strtoll(colon + 1, NULL, 10);
+	announced.lives = Max((int) note->readded.lives, 0);
+	return announced;
 }
 
-/* The replica ids (String) whose announcements of this column have arrived here. */
+/* Return the replica ids (String) whose announcements of this column have arrived here. */
 static List *
-sayers_of(Oid relid, AttrNumber attnum, int lives)
+announcers_of(Oid relid, AttrNumber attnum, int lives)
 {
 	List	   *result = NIL;
 	int			npast;
@@ -270,11 +290,11 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 
 	foreach_ptr(CvgNote, note, cvg_notes_like(&(CvgNote) {CVG_NOTE_READDED}))
 	{
-		Said		said = read_said(note);
+		Announcement announced = read_announcement(note);
 
-		if (said.relid == relid && said.lives == lives &&
-			column_of_life(columns_named(past, npast, said.column), lives) == attnum)
-			result = lappend(result, makeString(cvg_slice_string(said.origin)));
+		if (announced.relid == relid && announced.lives == lives &&
+			column_of_life(columns_named(past, npast, announced.column), lives) == attnum)
+			result = lappend(result, makeString(cvg_slice_string(announced.origin)));
 	}
 	return result;
 }
@@ -282,40 +302,42 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 const char *
 cvg_readded_arrived(const CvgNote *note)
 {
-	Said		said = read_said(note);
+	Announcement announced = read_announcement(note);
 	int			npast = 0;
-	CvgPastColumn *past = OidIsValid(said.relid) ? cvg_history_columns(said.relid, &npast) : NULL;
-	Bitmapset  *named = columns_named(past, npast, said.column);
-	Reborn		readded = {.origin = said.origin,.since = said.since};
+	CvgPastColumn *past = OidIsValid(announced.relid) ?
+		cvg_history_columns(announced.relid, &npast) :
+		NULL;
+	Bitmapset  *named = columns_named(past, npast, announced.column);
+	UndoScan	readded = {.origin = announced.origin,.since = announced.since};
 	AttrNumber	attnum;
 	const char *column;
 
-	if (said.lives < 1)
+	if (announced.lives < 1)
 		return NULL;
 	/* a younger table was created with the column */
-	if (cvg_past_began(past, npast) >= said.since)
+	if (cvg_past_began(past, npast) >= announced.since)
 	{
-		if (OidIsValid(said.relid))
-			note_lives(said.relid, said.column, said.lives);
+		if (OidIsValid(announced.relid))
+			note_lives(announced.relid, announced.column, announced.lives);
 		return NULL;
 	}
-	if (bms_num_members(named) < said.lives)
+	if (bms_num_members(named) < announced.lives)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%s\" of table \"%s\" was dropped and added again on the origin "
 						"node",
-						said.column, note->table),
+						announced.column, note->table),
 				 errhint("Drop and add the column on this node as well.")));
-	attnum = column_of_life(named, said.lives);
+	attnum = column_of_life(named, announced.lives);
 	if (was_dropped(past, npast, attnum))
 		return NULL;
-	cvg_former_end(said.relid, attnum, said.origin);
-	if (!said.had_former)
+	cvg_former_end(announced.relid, attnum, announced.origin);
+	if (!announced.had_former)
 		return NULL;
 	readded.first = cvg_past_first(past, npast, attnum);
-	column = get_attname(said.relid, attnum, false);
-	foreach_oid(child, cvg_table_tree(said.relid, ShareRowExclusiveLock))
-		take_back_in(child, column, &readded);
+	column = get_attname(announced.relid, attnum, false);
+	foreach_oid(child, cvg_table_tree(announced.relid, ShareRowExclusiveLock))
+		undo_writes_in(child, column, &readded);
 	return NULL;
 }
 
@@ -325,8 +347,8 @@ cvg_readded_arrived(const CvgNote *note)
  */
 
 /*
- * In a kept image, replace the value of the former column, which has the same name and type, with a
- * fill.
+ * Write to "out" a copy of a deleted or quarantined row, with the fill (arg) in place of its value
+ * for the former column.  Returns false if the row has no column of that name and type.
  */
 static bool
 refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
@@ -355,7 +377,7 @@ refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 	return true;
 }
 
-/* Deleted and quarantined rows lose their values of the former column. */
+/* Replace the values of the former column in a table's tombstones and quarantined rows. */
 static void
 refill_images(Oid relid, const char *column)
 {
@@ -371,7 +393,10 @@ refill_images(Oid relid, const char *column)
 	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &fill);
 }
 
-/* Skip other members' writes to the column until they have added it again too. */
+/*
+ * Record that all other members may still have the former column, so that their writes to it are
+ * skipped.  "stamp" is the result of our announcement.
+ */
 static void
 note_members(Oid relid, const char *column, CvgStamp stamp)
 {
@@ -401,7 +426,7 @@ cvg_readded_added(Oid relid, const char *column)
 	/* members of 0.1.0 would stop at the note; with them, old values come back */
 	if (!cvg_acts_as_replica() &&
 		cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
-		note_members(relid, column, say(relid, column, lives, true));
+		note_members(relid, column, announce(relid, column, lives, true));
 }
 
 /* Had a replica applied what we wrote until this stamp before it wrote its entry seq? */
@@ -443,10 +468,11 @@ cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns)
 }
 
 /* ----------------------------------------------------------------
- *		Telling
+ *		Sending a summary
  * ----------------------------------------------------------------
  */
 
+/* Encode a list of replica ids (String). */
 static void
 put_replica_ids(CvgBuf *out, List *ids)
 {
@@ -480,18 +506,18 @@ cvg_readded_tell(Oid relid)
 		cvg_put_u64(&out, (uint64) cvg_history_first(relid, attnum)->since);
 		cvg_put_varint(&out, (uint64) lives);
 		put_replica_ids(&out, formers);
-		put_replica_ids(&out, sayers_of(relid, attnum, lives));
+		put_replica_ids(&out, announcers_of(relid, attnum, lives));
 	}
 	return cvg_buf_slice(&out);
 }
 
 /* ----------------------------------------------------------------
- *		Being told
+ *		Receiving a summary
  * ----------------------------------------------------------------
  */
 
-/* A column here, and what the peer says of it. */
-typedef struct Told
+/* A local column, and what a peer's summary says about the column of that name. */
+typedef struct PeerColumn
 {
 	const char *peer;
 	Oid			relid;
@@ -499,11 +525,12 @@ typedef struct Told
 	const char *column;
 	CvgStamp	began;			/* when the table there was replicated */
 	CvgStamp	since;			/* when the column was added there, if it was dropped before */
-	int			lives;			/* 1: it was not */
+	int			lives;			/* 1 if it was never dropped there */
 	List	   *formers;		/* replica ids (String) that have a former column */
-	List	   *sayers;			/* those that have announced this one */
-} Told;
+	List	   *announcers;			/* those that have announced this one */
+} PeerColumn;
 
+/* Decode a list of replica ids (String). */
 static List *
 get_replica_ids(CvgReader *r)
 {
@@ -515,14 +542,14 @@ get_replica_ids(CvgReader *r)
 	return ids;
 }
 
-/* Fill in what a peer's message says about the column. */
+/* Fill in what a peer's summary says about t->column.  ERROR if the summary is malformed. */
 static void
-find_told(Told *t, CvgSlice told)
+read_summary(PeerColumn *t, CvgSlice told)
 {
 	CvgReader	r;
 
 	t->lives = 1;
-	t->formers = t->sayers = NIL;
+	t->formers = t->announcers = NIL;
 	r = cvg_reader(told);
 	t->began = (CvgStamp) cvg_get_u64(&r);
 	while (cvg_reader_has_more(&r))
@@ -531,14 +558,14 @@ find_told(Told *t, CvgSlice told)
 		CvgStamp	since = (CvgStamp) cvg_get_u64(&r);
 		int			lives = (int) cvg_get_varint_max(&r, PG_INT16_MAX);
 		List	   *formers = get_replica_ids(&r);
-		List	   *sayers = get_replica_ids(&r);
+		List	   *announcers = get_replica_ids(&r);
 
 		if (!cvg_reader_ok(&r) || !cvg_slice_eq(name, cvg_slice_cstring(t->column)))
 			continue;
 		t->since = since;
 		t->lives = Max(lives, 1);
 		t->formers = formers;
-		t->sayers = sayers;
+		t->announcers = announcers;
 	}
 	if (!cvg_reader_ok(&r))
 		ereport(ERROR,
@@ -547,12 +574,12 @@ find_told(Told *t, CvgSlice told)
 }
 
 /*
- * The column was added again here, but not at the peer.  That is fine if the peer's table is
- * younger than our column, or if we know that it has the former one, so that its values are
- * skipped.
+ * Can we accept the rows of a peer that has not added a column again as we have?  We can if we know
+ * that it has the former column, so that its values are skipped, or if its table is younger than
+ * our column.
  */
 static bool
-may_lag(const Told *t, const char *replica_id)
+may_lag(const PeerColumn *t, const char *replica_id)
 {
 	foreach_ptr(CvgFormer, former, cvg_formers(t->relid))
 	{
@@ -563,8 +590,12 @@ may_lag(const Told *t, const char *replica_id)
 	return cvg_history_first(t->relid, t->attnum)->since < t->began;
 }
 
+/*
+ * Raise the ERROR for a column that was added again on only one of this node and the peer.  "here"
+ * says which.
+ */
 pg_noinline static void
-raise_differs(const Told *t, bool here)
+raise_differs(const PeerColumn *t, bool here)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -580,34 +611,38 @@ raise_differs(const Told *t, bool here)
 }
 
 /*
- * Skip the writes of the replicas that have a former column.  Those among the sayers have the new
- * one by now, but their earlier writes are still to come.  They all assume that we have the former
- * column too, so we announce that we have the new one.
+ * Begin to skip the writes of the replicas in "formers", which have had a former column.  Those
+ * that are also in "announcers" have the new one by now, but their earlier writes are still to
+ * come.  They all assume that we have the former column too, so we announce that we have the new
+ * one.
  */
 static void
-note_formers(const Told *t, List *formers, List *sayers)
+note_formers(const PeerColumn *t, List *formers, List *announcers)
 {
 	int			nest;
-	CvgStamp	said;
+	CvgStamp	announced;
 
 	if (formers == NIL)
 		return;
+
+	/* the note has to be replicated, whatever the caller's session_replication_role is */
 	nest = NewGUCNestLevel();
 	(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_SAVE, true, 0, false);
-	said = say(t->relid, t->column, t->lives, false);
+	announced = announce(t->relid, t->column, t->lives, false);
 	AtEOXact_GUC(false, nest);
 	foreach_node(String, id, formers)
 	{
 		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
 			cvg_former_add(t->relid,
-						   &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said,
-										list_member(sayers, id)});
+						   &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), announced,
+										list_member(announcers, id)});
 	}
 }
 
+/* During a join, adopt the peer's summary of one column.  ERROR if the two columns differ. */
 static void
-take_column(Told *t, const char *replica_id)
+adopt_column(PeerColumn *t, const char *replica_id)
 {
 	int			lives = Max(count_lives(t->relid, t->column), 1);
 
@@ -632,41 +667,43 @@ cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice t
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		Told		t = {peer, relid, rel->columns[i].attnum,
+		PeerColumn	t = {peer, relid, rel->columns[i].attnum,
 						 cvg_slice_string(rel->desc->columns[i].name)};
 
-		find_told(&t, told);
-		take_column(&t, replica_id);
+		read_summary(&t, told);
+		adopt_column(&t, replica_id);
 	}
 }
 
-/* Combine what all peers say of a column, before the logs are read. */
+/* Combine what n peers say about one column, and adopt it, before their logs are read. */
 static void
-hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
+combine_summaries(PeerColumn *t, CvgStamp began, const CvgTableStory *stories, int n)
 {
 	int			own = Max(count_lives(t->relid, t->column), 1);
 	int			lives = 1;
 	CvgStamp	since = PG_INT64_MAX;
 	List	   *formers = NIL;
-	List	   *sayers = NIL;
+	List	   *announcers = NIL;
 
 	for (int i = 0; i < n; i++)
 	{
 		if (stories[i].readded.len == 0)
 			continue;
 		t->peer = stories[i].peer;
-		find_told(t, stories[i].readded);
+		read_summary(t, stories[i].readded);
+
+		/* only the peers with the latest column of this name count */
 		if (t->lives < Max(lives, 2))
 			continue;
 		if (t->lives > lives)
 		{
 			lives = t->lives;
 			since = PG_INT64_MAX;
-			formers = sayers = NIL;
+			formers = announcers = NIL;
 		}
 		since = Min(since, t->since);
-		sayers = list_concat_unique(sayers, t->sayers);
-		formers = list_concat_unique(list_concat_unique(formers, t->formers), t->sayers);
+		announcers = list_concat_unique(announcers, t->announcers);
+		formers = list_concat_unique(list_concat_unique(formers, t->formers), t->announcers);
 	}
 	/* a node with an earlier column waits until it is migrated */
 	if (lives == 1 || own > lives || (own < lives && began <= since))
@@ -674,7 +711,8 @@ hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
 	t->lives = lives;
 	note_lives(t->relid, t->column, lives);
 	/* nothing older can come from those whose announcement is already here */
-	note_formers(t, list_difference(formers, sayers_of(t->relid, t->attnum, lives)), sayers);
+	note_formers(t, list_difference(formers, announcers_of(t->relid, t->attnum, lives)),
+				 announcers);
 }
 
 void
@@ -684,10 +722,10 @@ cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n)
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		Told		t = {NULL, relid, rel->columns[i].attnum,
+		PeerColumn	t = {NULL, relid, rel->columns[i].attnum,
 						 cvg_slice_string(rel->desc->columns[i].name)};
 
-		hear_column(&t, began, stories, n);
+		combine_summaries(&t, began, stories, n);
 	}
 }
 
@@ -705,13 +743,13 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 		return false;
 	foreach_ptr(CvgFormer, former, cvg_formers(relid))
 	{
-		Told		t = {.peer = peer,
+		PeerColumn	t = {.peer = peer,
 						 .relid = relid,
 						 .column = get_attname(relid, former->attnum, true)};
 
 		if (former->renewed || !cvg_slice_eq(former->replica, replica) || t.column == NULL)
 			continue;
-		find_told(&t, told);
+		read_summary(&t, told);
 		if (t.lives < count_lives(relid, t.column))
 			continue;
 		cvg_former_end(relid, former->attnum, replica);
@@ -727,35 +765,40 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 /* ----------------------------------------------------------------
  *		Row states
  *
- * Without numbers, a state identifies a column's unit by its name.  After a RENAME, the table's
+ * Without numbers, a row state identifies a column by its name.  After a RENAME, the table's
  * history can resolve that until another column takes the name.  From then on, writes to the two
  * cannot be told apart by time, because nodes that were migrated earlier wrote to the new column
  * before it existed here.  So the existing rows are updated at that moment.
  * ----------------------------------------------------------------
  */
 
-typedef struct Following
+/* A scan that rewrites row states. */
+typedef struct StateRewrite
 {
-	const CvgUnitMove *moves;
+	const CvgUnitMove *moves;	/* which column's metadata goes where */
 	int			n;
-	int			nrenamed;		/* the first ones are of columns that still exist */
+	int			nrenamed;		/* the first so many moves are of columns that still exist */
 	CvgRestamp *restamp;
-} Following;
+} StateRewrite;
 
+/*
+ * Apply the moves to the state of one row, and store it if it has changed.  Always returns true, to
+ * continue the scan.  A CvgRowFn.
+ */
 static bool
-follow_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+rewrite_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	Following  *following = arg;
+	StateRewrite *rewrite = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgSlice	moved;
-	int			n = following->nrenamed;
+	int			n = rewrite->nrenamed;
 
-	/* a dropped column's cells must go; its dot is harmless */
+	/* values that the state keeps for a dropped column must go; its timestamp is harmless */
 	if (state.len > 0 && cvg_rowstate_has_cells(state))
-		n = following->n;
-	moved = cvg_rel_move_units(rel, state, following->moves, n);
+		n = rewrite->n;
+	moved = cvg_rel_move_units(rel, state, rewrite->moves, n);
 	if (moved.data != state.data)
-		cvg_restamp_row(following->restamp, slot, moved, NULL);
+		cvg_restamp_row(rewrite->restamp, slot, moved, NULL);
 	return true;
 }
 
@@ -766,21 +809,22 @@ cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(root_rel->rootid, &npast);
 	CvgUnitMove *moves = cvg_history_moves(root_rel, past, npast, &n);
-	Following	following = {moves};
+	StateRewrite rewrite = {moves};
 
+	/* keep only the moves that are due now, with those of renamed columns first */
 	for (int i = 0; i < n; i++)
 	{
 		CvgUnitMove move = moves[i];
 
 		if (move.before != since)
 			continue;
-		moves[following.n++] = move;
+		moves[rewrite.n++] = move;
 		if (move.to == 0)
 			continue;
-		moves[following.n - 1] = moves[following.nrenamed];
-		moves[following.nrenamed++] = move;
+		moves[rewrite.n - 1] = moves[rewrite.nrenamed];
+		moves[rewrite.nrenamed++] = move;
 	}
-	if (following.n == 0)
+	if (rewrite.n == 0)
 		return;
 	foreach_oid(child, cvg_table_tree(RelationGetRelid(root), NoLock))
 	{
@@ -789,9 +833,9 @@ cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 
 		if (rel != NULL)
 		{
-			following.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
-			(void) cvg_rel_each_row(rel, relation, follow_row, &following);
-			cvg_restamp_end(following.restamp);
+			rewrite.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+			(void) cvg_rel_each_row(rel, relation, rewrite_state, &rewrite);
+			cvg_restamp_end(rewrite.restamp);
 		}
 		table_close(relation, NoLock);
 	}

@@ -19,49 +19,61 @@
 #include "storage/table/relinfo.h"
 #include "utils/relcache.h"
 
-/* A CvgNoteHandler.  Another node has added a column again: undo its writes to the old one. */
+/*
+ * Handle another node's announcement that it has added a column again: stop skipping its writes,
+ * and undo those that it made to the former column.  ERROR until this node has added the column
+ * again too.  A CvgNoteHandler; always returns NULL.
+ */
 extern const char *cvg_readded_arrived(const CvgNote *note);
 
-/* A column was added here, perhaps again: tell the others. */
+/*
+ * Call when a column was added here.  If a dropped column had its name, announce it to the other
+ * nodes, and begin to skip their writes to the former column.
+ */
 extern void cvg_readded_added(Oid relid, const char *column);
 
-/*
- * Set *columns to those whose namesakes, rather than themselves, a replica wrote to in its entry
- * seq.  With CVG_PRESENT instead of a seq, go by the columns that it has now.  False if the table
- * has no such column for any replica.
- */
+/* In place of a seq: the columns that a replica has now. */
 #define CVG_PRESENT		PG_INT64_MAX
+
+/*
+ * Set *columns to the attribute numbers for which a replica's transaction "seq" has written to a
+ * former column of the same name.  Returns false if no replica may have a former column of the
+ * table.
+ */
 extern bool cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns);
 
-/* Encode what this node knows about a table. */
+/* Encode this node's summary of a table's re-added columns, for a peer. */
 extern CvgSlice cvg_readded_tell(Oid relid);
 
 /*
- * Adopt what a peer knows, before its rows arrive.  ERROR if columns with the same name are
- * different ones.
+ * During a join, adopt the peer's summary "told" of a table, before its rows arrive.  ERROR if a
+ * column here and the peer's column of the same name are different ones.
  */
 extern void cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice told);
 
 /*
- * Note what a peer reports about a table when it sends its current rows.  False if, as far as we
- * know, they have the same columns as before.
+ * Take note of the summary that a peer sends with the current rows of a table.  Returns true if it
+ * shows that the peer has replaced a former column, which we did not know.
  */
 extern bool cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told);
 
-/* What peers say of a table that has just been replicated here: cvg_history_hear(). */
+/* What one peer says about a table that has just been replicated here; see cvg_history_hear(). */
 typedef struct CvgTableStory
 {
 	const char *peer;
-	CvgSlice	history;		/* empty if it has no past */
-	CvgSlice	readded;		/* what cvg_readded_tell() says there */
+	CvgSlice	history;		/* the table's history; empty if it has never changed */
+	CvgSlice	readded;		/* the result of cvg_readded_tell() there */
 } CvgTableStory;
 
-/* began: when the table was replicated here, or there if it is from a dump. */
+/*
+ * Adopt the summaries of n peers, for a table whose rows will come from their change logs.  "began"
+ * is when the table was replicated here, or on the source node if it is from a dump.
+ */
 extern void cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n);
 
 /*
- * Update row states for columns whose names others took at "since".  The caller's lock keeps
- * writers out.
+ * Rewrite a table's row states for the columns whose former names other columns have taken at the
+ * timestamp "since".  The caller's lock keeps writers out.
  */
 extern void cvg_states_follow(Relation root, CvgRel *rel, CvgStamp since);
 

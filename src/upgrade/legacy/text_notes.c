@@ -1,11 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * text_notes.c
- *	  Notes in the form that releases before 0.5.0 read and write.
+ *	  Reading and writing notes in the form of releases before 0.5.0.
  *
- * Such a note is a row of converge.commands whose text is a comment, which begins with the words of
- * its kind and ends with the table's name.  Its settings are the schema, the table, and three
- * facts, each "name=value" or empty.  Only the place of a fact counts, not its name.
+ * A note (CvgNote) is a message to all nodes about a table, such as a request to stop writing to
+ * it.  Since 0.5.0 it is a row of converge.notes.  While a member runs an older release,
+ * schema/notes/notes.c uses the form in this file instead.
+ *
+ * Such a note is a row of converge.commands whose text is an SQL comment, which begins with the
+ * words for its kind and ends with the table's name.  The command's settings hold the schema, the
+ * table, and three "facts", each "name=value" or empty.  Only the position of a fact counts, not
+ * its name.  For example:
+ *
+ *   text:      -- dropped on all nodes: public.item
+ *   settings:  schema=public, table=item, number=2
  *
  *-------------------------------------------------------------------------
  */
@@ -14,7 +22,7 @@
 #include "upgrade/legacy/text_notes.h"
 #include "utils/builtins.h"
 
-/* The later kinds are sent only when all members have converge.notes. */
+/* How the text begins, for each kind.  Other kinds are sent only when all have converge.notes. */
 static const char *const words[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_REQUEST] = "-- key barrier: ",
 	[CVG_NOTE_KEY_ANSWER] = "-- answer to key barrier ",
@@ -32,18 +40,21 @@ static const char *const words[CVG_NUM_NOTE_KINDS] = {
  * ----------------------------------------------------------------
  */
 
+/* Return the fact "name=value", or an empty one if value is NULL. */
 static char *
 text_fact(const char *name, const char *value)
 {
 	return value != NULL ? psprintf("%s=%s", name, value) : pstrdup("");
 }
 
+/* Return the fact "name=value" for a number. */
 static char *
 number_fact(const char *name, int64 value)
 {
 	return psprintf("%s=" INT64_FORMAT, name, value);
 }
 
+/* Fill in the three facts that most notes about a key have: the table's number, value and flag. */
 static void
 put_key_facts(const CvgNote *note, char **facts, char *value, bool flag)
 {
@@ -52,7 +63,10 @@ put_key_facts(const CvgNote *note, char **facts, char *value, bool flag)
 	facts[2] = number_fact("flag", flag);
 }
 
-/* Fill in the facts, and return what the text has between its first words and the table. */
+/*
+ * Fill in a note's three facts, and return the part of its text between the first words and the
+ * table's name.  ERROR for a kind that older releases do not know.
+ */
 static const char *
 put_facts(const CvgNote *note, char **facts)
 {
@@ -116,6 +130,7 @@ cvg_text_note_write(const CvgNote *note)
 										text_fact("table", note->table), "", "", "", ""}};
 	const char *middle = put_facts(note, &command.settings[2]);
 
+	Assert(note->id != NULL);
 	command.text = psprintf("%s%s%s", words[note->kind], middle,
 							quote_qualified_identifier(note->schema, note->table));
 	cvg_command_write(&command);
@@ -127,6 +142,7 @@ cvg_text_note_write(const CvgNote *note)
  * ----------------------------------------------------------------
  */
 
+/* Return what follows the "=" in a command's i-th setting, or "". */
 static const char *
 setting_value(const CvgCommand *command, int i)
 {
@@ -135,13 +151,17 @@ setting_value(const CvgCommand *command, int i)
 	return value != NULL ? value + 1 : "";
 }
 
+/* Parse a fact as an integer; 0 if it is empty or no number. */
 static int64
 to_number(const char *text)
 {
 	return strtoll(text, NULL, 10);
 }
 
-/* rest is the text after its first words. */
+/*
+ * Fill in the fields for the note's kind from the values of its three facts.  "rest" is its text
+ * after the first words.
+ */
 static void
 get_facts(CvgNote *note, const char *const *facts, const char *rest)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * text_notes.h
- *	  Notes in the form that releases before 0.5.0 read and write.
+ *	  Reading and writing notes in the form of releases before 0.5.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,13 +13,15 @@
 #include "node/catalog/commands.h"
 #include "schema/notes/note_kinds.h"
 
-/* Add a note, which has its id, to converge.commands. */
+/*
+ * Send a note, whose id is set, as a row of converge.commands.  ERROR if its kind has no such form.
+ */
 extern void cvg_text_note_write(const CvgNote *note);
 
 /* Is this row of converge.commands a note?  If so, it is stored in *note. */
 extern bool cvg_text_note_read(const CvgCommand *command, CvgNote *note);
 
-/* All such notes (CvgNote *) of a kind. */
+/* Return all notes (CvgNote *) of a kind that are stored in converge.commands. */
 extern List *cvg_text_notes(CvgNoteKind kind);
 
 #endif							/* CVG_LEGACY_TEXT_NOTES_H */

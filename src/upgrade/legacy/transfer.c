@@ -1,17 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * transfer.c
- *	  converge.transfer(): a snapshot that outlasts a connection, for a joining node of 0.4.0.
+ *	  Serving a snapshot to a joining node of 0.4.0, so that it can resume after a lost connection.
  *
- * A background worker calls converge.snapshot() for the node, and writes the compressed messages
- * to a temporary file.  Whichever backend serves the node at the moment reads them from there.  So
- * a join still has one snapshot, however often the connection breaks.  transfer_format.h has
- * the format, and upgrade/legacy/download.c is the other side.
+ * A node that joins the group copies all rows, as the messages of converge.snapshot().  Here a
+ * background worker calls that function for the node, and writes the messages, possibly compressed,
+ * to a temporary file.  The node calls converge.transfer(), and whichever backend serves it at the
+ * moment reads them from that file.  So a join still has one snapshot, however often the connection
+ * breaks.  transfer_format.h has the format, and download.c is the joining node's side.
  *
- * The file is a ring: the worker waits when it is a whole ring ahead of what the node has
+ * The file is a ring buffer: the worker waits when it is a whole ring ahead of what the node has
  * confirmed.  It holds its snapshot and its table locks until the last message is written.  After
- * that it stays only to own the file and the slot, both of which go when it exits.  It exits when
- * the node asks for entries or for another transfer, or when the node stays away.
+ * that it stays only to own the file and its slot in shared memory, both of which go when it exits.
+ * It exits when the node begins to read the change log, asks for another transfer, or stops asking.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,23 +51,23 @@
 #define CALL_BYTES		(16 * 1024 * 1024)
 #define CALL_IDLE_US	(5 * USECS_PER_SEC)
 
-/* How long the node may stay away, and how long if a command waits for our locks. */
+/* How long the node may go without asking; and how long if a command waits for our locks. */
 #define ABSENT_US		USECS_PER_HOUR
 #define BLOCKING_US		(10 * USECS_PER_SEC)
 
-/* One transfer, under CvgDb.lock.  The worker enters and clears it. */
+/* The shared slot of one transfer, protected by CvgDb.lock.  The worker fills and clears it. */
 typedef struct Transfer
 {
 	pid_t		pid;			/* of the worker; 0: the slot is free */
 	Latch	   *worker;
 	Latch	   *reader;			/* of the backend that has asked last */
-	uint64		id;
+	uint64		id;				/* chosen by the joining node */
 	char		node_name[CVG_NAME_LEN];
-	int64		ring;			/* byte n is at n % ring in the file */
-	int64		written;
-	int64		confirmed;
-	int64		asked_at;		/* by cvg_boot_clock() */
-	bool		complete;
+	int64		ring;			/* size of the ring; byte n is at n % ring in the file */
+	int64		written;		/* bytes that the worker has written in all */
+	int64		confirmed;		/* bytes that the node has confirmed */
+	int64		asked_at;		/* time of the last request, by cvg_boot_clock() */
+	bool		complete;		/* the last message has been written */
 	bool		canceled;
 	int			sqlerrcode;		/* not 0: the worker has failed, and these say why */
 	char		message[CVG_ERROR_LEN];
@@ -74,6 +75,7 @@ typedef struct Transfer
 	char		hint[CVG_ERROR_LEN];
 } Transfer;
 
+/* The transfers of one database, in shared memory. */
 typedef struct Transfers
 {
 	int			n;				/* slots in use; may be read without the lock */
@@ -102,7 +104,7 @@ cvg_transfer_init(void)
 	cvg_db_area_add(&area);
 }
 
-/* The path of a worker's file, palloc'ed. */
+/* Return the path of the file of a worker and transfer, palloc'ed. */
 static char *
 file_path(pid_t pid, uint64 id)
 {
@@ -132,15 +134,16 @@ cvg_transfer_cancel(CvgDb *db, const char *node_name)
  * ----------------------------------------------------------------
  */
 
+/* The state of the worker. */
 typedef struct Writer
 {
 	CvgDb	   *db;
 	WorkerArg	arg;
 	Transfer   *slot;
 	char	   *path;
-	int64		written;
+	int64		written;		/* bytes written in all */
 	CvgCompressor compressor;
-	CvgBuf		frame;
+	CvgBuf		frame;			/* buffer for a compressed message */
 } Writer;
 
 static Writer writer;			/* static, because the exit callback needs it */
@@ -153,7 +156,7 @@ owns_slot(const Writer *w)
 	return w->db->dboid == MyDatabaseId && w->slot->pid == MyProcPid;
 }
 
-/* Free the slot and remove the file. */
+/* Exit callback of the worker: free the slot, wake the reader, and remove the file. */
 static void
 writer_exit(int code, Datum arg)
 {
@@ -171,7 +174,10 @@ writer_exit(int code, Datum arg)
 	cvg_temp_file_remove(w->path);
 }
 
-/* Enter the transfer into a free slot, and serve its node; false if there is none. */
+/*
+ * Enter the transfer into a free slot, and set this process up as serving the joining node.
+ * Returns false if no slot is free.
+ */
 static bool
 take_slot(Writer *w)
 {
@@ -220,9 +226,12 @@ blocks_somebody(void)
 	return blocks;
 }
 
-/* How many bytes may be written now.  Exits if the transfer is not wanted any more. */
+/*
+ * Return how many bytes may be written to the ring now.  Exits the process if the transfer was
+ * canceled, or if the node has not asked for too long.
+ */
 static int64
-free_space(Writer *w)
+free_space_or_exit(Writer *w)
 {
 	bool		wanted;
 	int64		confirmed;
@@ -253,7 +262,10 @@ free_space(Writer *w)
 	return w->arg.ring - (w->written - confirmed);
 }
 
-/* Tell the reader how far we are, and whether that is all.  error may be NULL. */
+/*
+ * Publish how much is written and whether that is all, and wake the reader.  Unless error is NULL,
+ * it is stored for the reader to raise.
+ */
 static void
 publish(Writer *w, bool complete, const ErrorData *error)
 {
@@ -284,7 +296,7 @@ write_bytes(Writer *w, CvgSlice bytes)
 	while (bytes.len > 0)
 	{
 		int64		at = w->written % w->arg.ring;
-		int64		space = free_space(w);
+		int64		space = free_space_or_exit(w);
 		int64		n = Min(Min(space, w->arg.ring - at), (int64) bytes.len);
 
 		if (n == 0)
@@ -299,7 +311,7 @@ write_bytes(Writer *w, CvgSlice bytes)
 	}
 }
 
-/* A CvgCallRowFn: write the record of a message. */
+/* Append one message of the snapshot to the ring, preceded by its length.  A CvgCallRowFn. */
 static void
 write_message(CvgSlice message, void *arg)
 {
@@ -315,7 +327,7 @@ write_message(CvgSlice message, void *arg)
 	cvg_buf_free(&length);
 }
 
-/* A CvgAttemptFn: write the whole snapshot, with the privileges of the node's role. */
+/* Write the whole snapshot, with the privileges of the joining node's role.  A CvgAttemptFn. */
 static void
 write_snapshot(void *arg)
 {
@@ -345,9 +357,11 @@ cvg_transfer_main(Datum arg)
 	HOLD_CANCEL_INTERRUPTS();
 	cvg_compressor_free(&w->compressor);
 	publish(w, error == NULL, error);
+
+	/* keep the file and the slot until free_space_or_exit() ends the process */
 	for (;;)
 	{
-		(void) free_space(w);
+		(void) free_space_or_exit(w);
 		(void) cvg_wait_latch(1000, CVG_WAIT_TRANSFER);
 	}
 }
@@ -357,19 +371,20 @@ cvg_transfer_main(Datum arg)
  * ----------------------------------------------------------------
  */
 
+/* The state of one call of converge.transfer(). */
 typedef struct Reader
 {
 	CvgDb	   *db;
 	CvgTransferRequest req;
 	int64		offset;			/* of the next byte to be sent */
 	char	   *path;			/* NULL if the transfer was not found */
-	bool		no_worker;
-	bool		ended;
+	bool		no_worker;		/* the transfer could not be started */
+	bool		ended;			/* the last row has been returned */
 } Reader;
 
 /*
- * Copy the state of the node's transfer, and note the request there.  False if there is no such
- * transfer, or if it cannot give the next bytes.  Takes CvgDb.lock.
+ * Copy the slot of the requested transfer to *copy, and store in it the offset that the node has
+ * confirmed.  Returns false if there is no such transfer, or if its ring does not cover the offset.
  */
 static bool
 visit_transfer(const Reader *r, Transfer *copy)
@@ -449,7 +464,7 @@ begin_reading(CvgSlice request)
 	return r;
 }
 
-/* A text from the slot, without a character that was cut in two; palloc'ed. */
+/* Return a copy of a truncated string, without a last character that was cut in two. */
 static char *
 whole_characters(const char *text)
 {
@@ -460,6 +475,7 @@ whole_characters(const char *text)
 static void
 report_failure(const Reader *r, const Transfer *t)
 {
+	Assert(t->sqlerrcode != 0);
 	cvg_transfer_cancel(r->db, t->node_name);
 	ereport(ERROR,
 			(errcode(t->sqlerrcode),
@@ -468,7 +484,7 @@ report_failure(const Reader *r, const Transfer *t)
 			 t->hint[0] != '\0' ? errhint("%s", whole_characters(t->hint)) : 0));
 }
 
-/* The row that ends the answer. */
+/* Return the row that ends the answer, which consists of one CvgTransferRow letter. */
 static bytea *
 last_row(Reader *r, uint8 letter)
 {
@@ -476,7 +492,7 @@ last_row(Reader *r, uint8 letter)
 	return (bytea *) DatumGetPointer(cvg_varlena_copy(cvg_slice(&letter, 1)));
 }
 
-/* A row with the next bytes, which the worker has written. */
+/* Return a row with the next bytes from the file, or CVG_TRANSFER_GONE if they are lost. */
 static bytea *
 read_row(Reader *r, Transfer *t)
 {
@@ -484,6 +500,7 @@ read_row(Reader *r, Transfer *t)
 	int64		n = Min(Min(t->written - r->offset, t->ring - at), ROW_BYTES);
 	bytea	   *row = palloc(VARHDRSZ + 1 + n);
 
+	Assert(r->offset < t->written);
 	SET_VARSIZE(row, VARHDRSZ + 1 + n);
 	VARDATA(row)[0] = CVG_TRANSFER_BYTES;
 
@@ -519,6 +536,7 @@ next_row(Reader *r)
 	return last_row(r, r->no_worker ? CVG_TRANSFER_NO_WORKER : CVG_TRANSFER_GONE);
 }
 
+/* converge.transfer(request): return the snapshot's bytes from the requested offset, as rows. */
 CVG_FUNCTION(transfer)
 {
 	FuncCallContext *funcctx;

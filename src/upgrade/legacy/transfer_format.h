@@ -32,14 +32,16 @@ typedef enum CvgTransferRow
 	CVG_TRANSFER_NO_WORKER = 'n'	/* it cannot start one now */
 } CvgTransferRow;
 
+/* The argument of converge.transfer(). */
 typedef struct CvgTransferRequest
 {
-	uint64		id;
-	int64		offset;
-	int64		last_seq;		/* for snapshot() */
+	uint64		id;				/* identifies the transfer */
+	int64		offset;			/* of the first byte that is wanted */
+	int64		last_seq;		/* the end of the joining node's change log, for snapshot() */
 	bool		compress;
 } CvgTransferRequest;
 
+/* Append a request to a buffer. */
 static inline void
 cvg_transfer_request_encode(const CvgTransferRequest *req, CvgBuf *out)
 {
@@ -50,6 +52,7 @@ cvg_transfer_request_encode(const CvgTransferRequest *req, CvgBuf *out)
 	cvg_put_u8(out, req->compress);
 }
 
+/* Decode a request into *req.  Returns CVG_OK, or what is wrong with the bytes. */
 static inline CvgStatus
 cvg_transfer_request_decode(CvgSlice bytes, CvgTransferRequest *req)
 {

@@ -3,8 +3,11 @@
  * trigger_arguments.c
  *	  Bringing the capture triggers of 0.2.0 up to date, for ALTER EXTENSION UPDATE.
  *
- * If a table's key is not its primary key, the trigger's arguments name the key's columns.  A
- * restored table needs them to find the states of its rows (replication/capture/restored_tables.c).
+ * Each replicated table has a trigger that captures its changes.  If the table's replication key is
+ * not its primary key, the trigger's arguments name the key's columns.  A table that is restored
+ * from a dump needs them to find the metadata of its rows (replication/capture/restored_tables.c).
+ * The triggers that 0.2.0 has created lack these arguments, so an update script calls the function
+ * here.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,7 +18,10 @@
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
 
-/* Only tables whose trigger changes are locked against writers. */
+/*
+ * Add the names of the key's columns to each capture trigger that needs them and has no arguments.
+ * Only the tables whose trigger changes are locked against writers.
+ */
 CVG_FUNCTION(name_key_columns)
 {
 	foreach_oid(relid, cvg_registered_tables())

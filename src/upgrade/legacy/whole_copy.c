@@ -1,16 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * whole_copy.c
- *	  Joining through a peer of 0.2.0 to 0.4.0, or while either node has SQL objects of that age.
+ *	  Copying all rows for a join in one snapshot, without the functions and tables of 0.5.0.
  *
- * The answer of converge.snapshot() is applied like one very long entry: rows, progress, the stable
- * clock and the tail of the log.  It comes through a file if the peer can send the rest after a
- * break (download.c).
+ * group/copy/join_copy.c uses this file when this node joins a group through a peer of 0.2.0 to
+ * 0.4.0, or while either node has SQL objects of that age.
+ *
+ * The answer of converge.snapshot() is applied in one long transaction.  It contains the rows, the
+ * peer's replication progress, the point up to which tombstones may be forgotten, and the tail of
+ * its change log.  If the peer can resume after a lost connection, the answer goes through a file
+ * (download.c).  A CvgTaking is the state of applying it, which newer kinds of joins use too.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "group/copy/join_rows.h"
 #include "group/copy/join_steps.h"
 #include "group/copy/log_tail.h"
@@ -23,9 +28,10 @@
 #include "utils/memutils.h"
 
 /*
- * Replicate the peer's tables, and have it take a snapshot, unless an earlier attempt has done
- * that.  What the peer has said before its snapshot is kept with it, since it may have changed by
- * now.  Returns NULL if the peer cannot keep a snapshot for us, and so has not taken one.
+ * Replicate the peer's tables here, and have the peer take a snapshot, unless an earlier attempt
+ * has done that.  What the peer has said before its snapshot is stored with the download, since it
+ * may have changed by now.  Returns NULL if the peer cannot keep a snapshot for us, and so has not
+ * taken one.
  */
 static CvgDownload *
 begin_download(CvgTaking *t)
@@ -55,7 +61,10 @@ begin_download(CvgTaking *t)
 	return NULL;
 }
 
-/* ERROR if the table of a 'T' message has changed since it was listed. */
+/*
+ * ERROR if the table that a CVG_MESSAGE_TABLE announces has changed since the peer listed its
+ * tables.  The download is discarded then, so that the next attempt starts over.
+ */
 static void
 check_table(const CvgTaking *t, CvgSlice message)
 {
@@ -104,6 +113,7 @@ cvg_copy_whole(CvgResync *rs)
 	CvgTaking	t = cvg_taking_begin(rs);
 	CvgDownload *download = begin_download(&t);
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_join_set_counts(rs->db, 0, download != NULL ? cvg_join_get(rs->db).bytes : 0);
 	if (download == NULL)
 		cvg_join_ask_snapshot(rs->conn, false, cvg_committed_seq(rs->db));

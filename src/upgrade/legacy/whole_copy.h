@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * whole_copy.h
- *	  Joining without the functions or the tables of 0.5.0.
+ *	  Copying all rows for a join in one snapshot, without the functions and tables of 0.5.0.
  *
  *-------------------------------------------------------------------------
  */
