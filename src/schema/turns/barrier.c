@@ -271,6 +271,22 @@ find_unreachable(CvgDb *db, List *joining, bool or_paused)
 	return name[0] != '\0' ? pstrdup(name) : NULL;
 }
 
+/* Is a member unreachable that is not merely joining, so that a barrier is sure to fail? */
+static bool
+is_sure_to_fail(CvgDb *db)
+{
+	List	   *joining = NIL;
+	const char *name;
+
+	while ((name = find_unreachable(db, joining, true)) != NULL)
+	{
+		if (!cvg_roster_exists() || !is_joining(name))
+			return true;
+		joining = lappend(joining, makeString(pstrdup(name)));
+	}
+	return false;
+}
+
 /*
  * Sleep before the next poll, for a tenth of the time waited so far but at most MAX_POLL_MS.
  * Returns false instead if the wait has exceeded both limit_ms and converge.consistency_timeout.
@@ -441,11 +457,8 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	Assert(IsTransactionState());
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
-		const char *silent = find_unreachable(cvg_db(), NIL, true);
-
 		/* nobody is held for a barrier that is sure to fail */
-		int			mark = silent == NULL || (cvg_roster_exists() && is_joining(silent)) ?
-			cvg_turn_hold_for_barrier(relid) : INT_MAX;
+		int			mark = is_sure_to_fail(cvg_db()) ? INT_MAX : cvg_turn_hold_for_barrier(relid);
 
 		await_other_barriers(relid);
 		barrier = raise_barrier(relid, if_ready, patient);
