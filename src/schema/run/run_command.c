@@ -398,7 +398,13 @@ dry_run_command(void *arg)
 bool
 cvg_command_is_accepted(const CvgCommand *command)
 {
-	return cvg_attempt(dry_run_command, &(DryRun) {command}) == NULL;
+	ErrorData  *error = cvg_attempt(dry_run_command, &(DryRun) {command});
+
+	/* a cancel or a lock timeout says nothing about the command */
+	cvg_attempt_obey(error);
+	if (error != NULL && cvg_command_may_retry(error))
+		ThrowErrorData(error);
+	return error == NULL;
 }
 
 /* ----------------------------------------------------------------

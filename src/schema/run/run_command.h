@@ -100,7 +100,10 @@ extern void cvg_command_run_edited(const CvgCommand *command, int accept, CvgEdi
 extern void cvg_command_run_recorded(const CvgCommand *command, const struct CvgRecord *record,
 									 int accept, CvgEditFn edit, void *arg);
 
-/* Does converge.accept_ddl allow the command, and is there a role to run it as? */
+/*
+ * Does converge.accept_ddl allow the command, and is there a role to run it as?  ERROR if that
+ * cannot be found out now, for example because a table is locked.
+ */
 extern bool cvg_command_is_accepted(const CvgCommand *command);
 
 /*
