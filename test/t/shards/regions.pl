@@ -10,8 +10,8 @@ use PostgreSQL::Test::RecursiveCopy;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my ($section) = slurp_file("$ENV{TESTDIR}/docs/applications/regions.md") =~ /^## Regions$(.*?)(?:^## |\z)/ms or die 'the page has no "Regions"';
-my ($publish, $define, $subscribe, $unload) = map { $_->{text} } Examples::of_page($section);
+my $page = slurp_file("$ENV{TESTDIR}/docs/applications/regions.md");
+my ($publish, $define, $subscribe, $unload) = map { $_->{text} } Examples::of_page($page);
 
 my %server = map {
 	$_ => Converge::new_server($_, init => { allows_streaming => 1 }, conf => "wal_level = logical\nwal_keep_size = 1GB\n"

@@ -28,7 +28,8 @@ sub demand_password
 demand_password($_) for $shards->nodes;
 
 # --- the recipe ------------------------------------------------------------------------------------
-my ($tables, $setup, $through_router, $directly, $move) = Manual::blocks('docs/applications/regions.md', 'Shards');
+my ($tables, $setup, $through_router, $directly, $move) = map { Manual::blocks('docs/applications/shards.md', $_) }
+  'Setting up', 'Using shards', 'Moving buckets';
 $shards->migrate($tables);
 $app->sql("INSERT INTO customer SELECT g, 'c' || g FROM generate_series(1, 200) g;
 	INSERT INTO purchase (customer_id, total) SELECT id, id FROM customer; SELECT setval('customer_id_seq', 1000)");
