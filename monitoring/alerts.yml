@@ -1,4 +1,5 @@
-# Alerts for Prometheus (rule_files), on what queries.yaml brings.  "runbook" is what to do first.
+# Alerts for Prometheus (rule_files), based on the metrics of queries.yaml.
+# The annotation "runbook" says what to do first.
 # The label "severity" is "page" for what is critical, and "warn" for what can wait for the next day.
 # The label "code" is the finding of converge.check() that docs/reference/findings.md explains.
 groups:
@@ -10,7 +11,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.instance }} does not answer the exporter'
-          runbook: 'Check that the server is running. If it is, the exporter log shows which query fails. No other alert fires for this node until then.'
+          runbook: 'Check that the PostgreSQL server is running. If it is, the log of the exporter shows which query fails. Until this is fixed, no other alert can fire for this node.'
 
       - alert: ConvergeNodeSilent
         expr: max by (member) (converge_member_available) == 0
@@ -18,7 +19,7 @@ groups:
         labels: {severity: page, code: node_unreachable}
         annotations:
           summary: '{{ $labels.member }} is unreachable from all nodes'
-          runbook: 'Start the node or repair its network; it catches up automatically. If it is permanently gone, run SELECT converge.forget_peer(...) on one node, so that the others stop retaining changes for it.'
+          runbook: 'Start {{ $labels.member }} or fix its network; it then catches up automatically. If it is gone for good, call converge.forget_peer() with its name on any other node, so that the group stops keeping changes for it.'
 
       - alert: ConvergeLinkDown
         expr: converge_link_up == 0
@@ -26,16 +27,16 @@ groups:
         labels: {severity: warn, code: link_failed}
         annotations:
           summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
-          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/operations/troubleshooting.md explains the messages.'
+          runbook: 'On {{ $labels.node }}, run SELECT name, state, last_error FROM converge.stat_peers to see why its connection to the peer is down. Look up the error message in docs/operations/troubleshooting.md.'
 
-      # The codes are added up, because a link that retries shows them in turns.
+      # The counts are summed, because a connection that keeps retrying alternates between these codes.
       - alert: ConvergeLinkStuck
         expr: sum by (node) (converge_finding_count{code=~"entry_stuck|apply_failed|resync_failed|replication_stalled"}) > 0
         for: 5m
         labels: {severity: page, code: entry_stuck}
         annotations:
           summary: 'Replication between {{ $labels.node }} and a peer is stuck'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }} and on the peer that it names. No later change gets through until the cause is removed; see "Stuck transactions" in docs/operations/troubleshooting.md.'
+          runbook: 'Run SELECT converge.check_text() on {{ $labels.node }}, and on the peer that its output names. Usually one replicated transaction keeps failing, and all later changes wait until you fix the cause. See "Stuck transactions" in docs/operations/troubleshooting.md.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
@@ -43,7 +44,7 @@ groups:
         labels: {severity: warn, code: replication_lag}
         annotations:
           summary: '{{ $labels.node }} is {{ $value | humanizeDuration }} behind {{ $labels.peer }}'
-          runbook: 'SELECT blocked_by, last_error, apply_rate FROM converge.stat_peers on {{ $labels.node }}. Terminate any blocking sessions. If there are none, apply is working through a backlog.'
+          runbook: 'On {{ $labels.node }}, run SELECT name, blocked_by, last_error, apply_rate FROM converge.stat_peers. If blocked_by lists sessions, they hold locks that replication needs: end them. Otherwise the node is working through a backlog; see "Replication lag" in docs/operations/monitoring.md.'
 
       - alert: ConvergeLogNearBound
         expr: converge_node_log_bytes > 0.8 * converge_node_log_limit_bytes
@@ -51,7 +52,7 @@ groups:
         labels: {severity: page, code: log_nearly_full}
         annotations:
           summary: 'The change log of {{ $labels.node }} is nearly full'
-          runbook: 'SELECT * FROM converge.hints ORDER BY bytes DESC on {{ $labels.node }}. Reconnect or forget the first node listed, or increase converge.max_log_size. Above that limit, changes that the node has not received are removed, and it needs a resync.'
+          runbook: 'The change log keeps transactions until all nodes have fetched them. On {{ $labels.node }}, run SELECT * FROM converge.hints ORDER BY bytes DESC; the first row is the node with the largest backlog. Reconnect that node, remove it with converge.forget_peer() if it is gone for good, or increase converge.max_log_size. Above that limit its backlog is dropped, and it has to catch up by a resync (docs/operations/resync.md).'
 
       - alert: ConvergeConflictsJump
         expr: |
@@ -60,7 +61,7 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: '{{ $labels.node }} has resolved {{ $value | humanize }} conflicts in ten minutes, far more than usual'
-          runbook: 'SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC. Check whether a job has started to run on two nodes. If both writes must be kept, see docs/applications/strategies.md.'
+          runbook: 'On {{ $labels.node }}, run SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC to see which tables are affected. A common cause is a job that has started to run on two nodes. If both conflicting writes must be kept, see docs/applications/strategies.md.'
 
       - alert: ConvergeRowsQuarantined
         expr: converge_node_quarantined_rows > 0
@@ -68,7 +69,7 @@ groups:
         labels: {severity: warn, code: rows_quarantined}
         annotations:
           summary: '{{ $value }} rows are quarantined on {{ $labels.node }}'
-          runbook: 'SELECT "table", key, reason, detail FROM converge.quarantined_rows. Two nodes wrote the same unique value, or a migration is missing. The rows are restored when they no longer violate a constraint.'
+          runbook: 'Replicated rows violate a constraint, and are kept outside of their table. On {{ $labels.node }}, run SELECT "table", key, reason, detail FROM converge.quarantined_rows. Usually two nodes wrote the same unique value, or this node lacks a migration. A row returns by itself once it no longer violates the constraint; to repair it, see "Quarantined rows" in docs/operations/conflicts.md.'
 
       - alert: ConvergeTablesDiffer
         expr: converge_compare_different_rows > 0
@@ -76,7 +77,7 @@ groups:
         labels: {severity: warn, code: rows_differ}
         annotations:
           summary: '{{ $value }} rows of {{ $labels.node }} differ from those of a peer'
-          runbook: 'SELECT * FROM converge.differences, then converge.repair(table, peer, keep) with the side that is correct. A write bypassed replication, for example a restore with triggers disabled, or a page is damaged.'
+          runbook: 'A write has bypassed replication, for example in a restore with triggers disabled, or a page is damaged. On {{ $labels.node }}, run SELECT * FROM converge.differences to see the rows. Decide which node is right, and call converge.repair(table, peer, keep), where keep is "here" or "there". See "Comparing nodes" in docs/operations/monitoring.md.'
 
       - alert: ConvergeClockDrift
         expr: converge_node_clock_ahead_seconds > 1
@@ -84,7 +85,7 @@ groups:
         labels: {severity: warn, code: clock_skew}
         annotations:
           summary: 'A clock in the group is {{ $value | humanizeDuration }} ahead of that of {{ $labels.node }}'
-          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win conflicts until the other clocks catch up; see "Clocks" in docs/operations/monitoring.md.'
+          runbook: 'Run "chronyc tracking" on each server, and correct the clock that is wrong. Until the other clocks have reached its time, the writes of that node can win conflicts that they should lose. See "Clocks" in docs/operations/monitoring.md.'
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails
@@ -93,7 +94,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} fails with {{ $labels.code }}'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/reference/findings.md.'
+          runbook: 'Run SELECT converge.check_text() on {{ $labels.node }}, which describes the problem and says what to do. docs/reference/findings.md explains the code {{ $labels.code }}.'
 
       - alert: ConvergeCheckWarns
         expr: converge_finding_count{level="warn", code!~"replication_lag|link_paused|log_nearly_full|rows_quarantined|clock_skew"} > 0
@@ -101,4 +102,4 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: 'converge.check() on {{ $labels.node }} warns of {{ $labels.code }}'
-          runbook: 'SELECT converge.check_text() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/reference/findings.md.'
+          runbook: 'Run SELECT converge.check_text() on {{ $labels.node }}, which describes the problem and says what to do. docs/reference/findings.md explains the code {{ $labels.code }}.'
