@@ -3,6 +3,8 @@
  * compress.c
  *	  Compression of the messages of one connection, with libzstd.
  *
+ * compress.h describes the frames, their shared history, and the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/base/compress.h"
@@ -15,6 +17,7 @@
 /* The history that a sender uses, and the longest that a receiver accepts: 2 MB. */
 #define WINDOW_LOG		21
 
+/* Create or reset zstd's context for a new history.  Returns false if zstd fails. */
 static bool
 begin_history(CvgCompressor *c)
 {
@@ -38,7 +41,7 @@ cvg_compress(CvgCompressor *c, CvgSlice message, CvgBuf *out)
 	cvg_put_u8(out, c->begun ? 'z' : 'y');
 	cvg_put_varint(out, message.len);
 
-	/* if we fail in between, the receiver lacks some of the history */
+	/* if an error interrupts the loop, the receiver misses this frame: then begin a new history */
 	c->begun = false;
 	do
 	{
@@ -53,12 +56,16 @@ cvg_compress(CvgCompressor *c, CvgSlice message, CvgBuf *out)
 	return c->begun;
 }
 
-/* Unpack all of the input.  The output has room for one byte more than it should get. */
+/*
+ * Decompress all of "packed" into "output", and check that the result has the announced size.  The
+ * output must have room for one byte more than that, so that a longer result is noticed.
+ */
 static CvgStatus
-unpack(CvgDecompressor *d, CvgSlice packed, ZSTD_outBuffer *output)
+decompress_all(CvgDecompressor *d, CvgSlice packed, ZSTD_outBuffer *output)
 {
 	ZSTD_inBuffer input = {packed.data, packed.len, 0};
 
+	Assert(output->size > 0 && output->pos == 0);
 	while (input.pos < input.size && output->pos < output->size)
 	{
 		size_t		result = ZSTD_decompressStream(d->zstd, output, &input);
@@ -91,12 +98,14 @@ cvg_decompress(CvgDecompressor *d, CvgSlice frame, CvgSlice *message)
 	{
 		ZSTD_outBuffer output = {palloc(size + 1), size + 1, 0};
 
-		r.status = unpack(d, cvg_reader_rest(r), &output);
+		r.status = decompress_all(d, cvg_reader_rest(r), &output);
 		if (cvg_reader_ok(&r))
 			*message = cvg_slice(output.dst, size);
 		else
 			pfree(output.dst);
 	}
+
+	/* later frames may refer to the one that has failed, so drop the history */
 	if (!cvg_reader_ok(&r))
 		cvg_decompressor_free(d);
 	return r.status;

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * histogram.c
- *	  Durations, counted in buckets by powers of two.
+ *	  Histograms of durations, with buckets by powers of two.
+ *
+ * histogram.h describes the buckets and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,13 +11,14 @@
 #include "core/base/histogram.h"
 #include "port/pg_bitutils.h"
 
-/* The bounds of a bucket, narrowed to the shortest and longest duration seen. */
+/* Return the lower bound of bucket i, raised to the shortest duration that was counted. */
 static double
 lower_end(const CvgHistogram *h, int i)
 {
 	return (double) Max(i == 0 ? 0 : INT64CONST(1) << i, h->min);
 }
 
+/* Return the upper bound of bucket i, lowered to the longest duration that was counted. */
 static double
 upper_end(const CvgHistogram *h, int i)
 {
@@ -56,10 +59,12 @@ cvg_histogram_quantile(const CvgHistogram *h, double share)
 	double		rank = share * (double) h->n;
 	double		below = 0;
 
+	Assert(share >= 0 && share <= 1);
 	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 	{
 		double		here = (double) h->buckets[i];
 
+		/* interpolate within the bucket that contains the rank */
 		if (here > 0 && below + here >= rank)
 			return lower_end(h, i) + (upper_end(h, i) - lower_end(h, i)) * (rank - below) / here;
 		below += here;

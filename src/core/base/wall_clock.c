@@ -1,13 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * wall_clock.c
- *	  Keeping a wall clock that jumps ahead out of the stamps.
+ *	  Keeping a wall clock that jumps ahead out of the timestamps of writes.
+ *
+ * wall_clock.h explains when the wall clock is believed or doubted, and describes the exported
+ * functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/base/wall_clock.h"
 
-/* What time it is if the wall clock has not been set since it was last believed. */
+/*
+ * Return the time that the wall clock should show if nobody has set it since it was last believed.
+ * After a server start, this initializes c->offset from the last timestamp.
+ */
 static CvgStamp
 expected_time(CvgWallClock *c, const CvgClockReading *r)
 {
@@ -19,13 +25,14 @@ expected_time(CvgWallClock *c, const CvgClockReading *r)
 	return c->known ? Max(r->boot + c->offset, r->last) : r->wall;
 }
 
-/* Would a node whose clock shows this time accept a stamp from our wall clock? */
+/* Would a node whose clock shows "time" accept a timestamp from our wall clock? */
 static bool
 agrees(const CvgClockReading *r, CvgStamp time)
 {
 	return r->wall - r->max_skew <= time;
 }
 
+/* Accept the wall clock as right, and end any doubt. */
 static void
 believe(CvgWallClock *c, const CvgClockReading *r)
 {
@@ -50,6 +57,7 @@ cvg_wall_check(CvgWallClock *c, const CvgClockReading *r, CvgStamp peers_stamp, 
 		believe(c, r);
 	else if (!c->doubted || offset - r->max_skew > c->doubted_offset)
 	{
+		/* the first jump, or a further one: the period of doubt begins now */
 		c->doubted = true;
 		c->doubted_offset = offset;
 		c->doubted_at = r->boot;

@@ -1,21 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * wall_clock.h
- *	  Keeping a wall clock that jumps ahead out of the stamps.
+ *	  Keeping a wall clock that jumps ahead out of the timestamps of writes.
  *
- * Stamps never go back.  One reading of a clock that is a year ahead would put all later writes of
- * the node a year into the future, where peers hold them back.  So the wall clock is compared with
- * the time since boot, which cannot be set.  If it leaps by more than peers would accept, it is
- * doubted, and stamps go on from where they were, at the pace of the other clock.
+ * node/shmem/stamps.c reads the clocks, keeps a CvgWallClock in shared memory, and calls these
+ * functions under its lock.
  *
- * The leap may be a correction.  It is believed as soon as the stamps of a peer are there too.
- * It is also believed when it has lasted CVG_CLOCK_DOUBT_US, counted from the last time that a
- * peer's wall clock disagreed.  So nodes that all jump together, and return, take no harm either.
+ * The timestamps of a node (CvgStamp) never go back.  One reading of a clock that is a year ahead
+ * would put all later writes of the node a year into the future, and peers would not apply them.
+ * So the wall clock is compared with the time since boot, which cannot be set.  If it jumps by more
+ * than peers would accept, it is *doubted*: timestamps continue from where they were, and advance
+ * with the time since boot.  Otherwise it is *believed*, and timestamps follow it.
  *
- * After a start there is only the last stamp to compare with, and a leap mostly means that the
- * server was down.  It is believed as soon as any peer's wall clock agrees, or if there is no peer.
- * Until then it stays out of horizons and reports, which would promise a future.  Writes use it
- * unless it exceeds CVG_CLOCK_DOWNTIME_US, since a backdated write loses conflicts.
+ * The jump may be a correction.  It is believed as soon as the timestamps of a peer have reached
+ * the new time too.  It is also believed when it has lasted CVG_CLOCK_DOUBT_US, counted from the
+ * last time that a peer's wall clock disagreed.  So no harm is done either if the clocks of all
+ * nodes jump together and then return.
+ *
+ * After a server start there is only the last timestamp to compare with, and a jump mostly means
+ * that the server was down.  It is believed as soon as any peer's wall clock agrees, or if there is
+ * no peer.  Until then the new time is not used in reports to peers, since their horizon would
+ * promise that this node makes no more writes with earlier timestamps.  Writes do use it, because a
+ * backdated write loses conflicts, unless the jump exceeds CVG_CLOCK_DOWNTIME_US.
  *
  * All times are in microseconds.
  *
@@ -29,44 +35,54 @@
 #define CVG_CLOCK_DOUBT_US		(INT64CONST(1000000) * 5 * 60)
 #define CVG_CLOCK_DOWNTIME_US	(INT64CONST(1000000) * 30 * 24 * 3600)
 
-/* All zeroes at a start. */
+/* What a node thinks of its wall clock.  It is all zeroes when the server starts. */
 typedef struct CvgWallClock
 {
-	bool		known;			/* offset is set */
-	bool		believed;		/* the wall clock has been, at some time since the start */
-	int64		offset;			/* believed time less the time since boot */
-	bool		doubted;
-	int64		doubted_offset; /* what the wall clock would make the offset */
-	int64		doubted_at;		/* since boot: when it leapt, or a peer last disagreed */
+	bool		known;			/* is "offset" set? */
+	bool		believed;		/* has the wall clock ever been believed since the start? */
+	int64		offset;			/* the believed time minus the time since boot */
+	bool		doubted;		/* is the wall clock doubted now? */
+	int64		doubted_offset;	/* the wall clock minus the time since boot, at the jump */
+	int64		doubted_at;		/* time since boot of the jump, or when a peer last disagreed */
 } CvgWallClock;
 
 /* The clocks of a node at one moment. */
 typedef struct CvgClockReading
 {
-	CvgStamp	wall;
-	int64		boot;
-	CvgStamp	last;			/* stamp drawn or seen; 0 if that is not known yet */
-	int64		max_skew;
+	CvgStamp	wall;			/* the wall clock */
+	int64		boot;			/* the time since boot */
+	CvgStamp	last;			/* the latest timestamp generated or seen; 0 if not known yet */
+	int64		max_skew;		/* how far ahead a timestamp may be for a peer to accept it */
 } CvgClockReading;
 
-/* Is the wall clock so near the last stamp that nothing else need be looked at? */
+/*
+ * Is the wall clock at most max_skew ahead of the last timestamp?  Then the caller can use it as it
+ * is, and needs neither cvg_wall_time() nor a lock.
+ */
 static inline bool
 cvg_wall_is_near(CvgStamp wall, CvgStamp last, int64 max_skew)
 {
 	return last == 0 || wall - max_skew <= last;
 }
 
-/* The time to draw a stamp from. */
+/*
+ * Return the time on which to base a new timestamp: the wall clock, or the expected time if the
+ * wall clock has jumped.  for_write is false for the timestamp of a report.
+ */
 extern CvgStamp cvg_wall_time(CvgWallClock *c, const CvgClockReading *r, bool for_write);
 
 /*
- * Follow the wall clock, or doubt it; call about once a second.  peers_stamp is the latest stamp in
- * any peer's report; alone: the node has no peers.
+ * Decide whether to believe or to doubt the wall clock.  Call this about once a second.
+ * peers_stamp is the latest timestamp in any peer's report, and "alone" says that the node has no
+ * peers.
  */
 extern void cvg_wall_check(CvgWallClock *c, const CvgClockReading *r, CvgStamp peers_stamp,
 						   bool alone);
 
-/* A peer has just told us the time by its wall clock. */
+/*
+ * Compare our wall clock with that of a peer, which has just sent peer_wall.  Disagreement prolongs
+ * a doubt.  Agreement ends it only if our clock has not been believed since the start.
+ */
 extern void cvg_wall_heard(CvgWallClock *c, const CvgClockReading *r, CvgStamp peer_wall);
 
 #endif							/* CVG_CORE_BASE_WALL_CLOCK_H */
