@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * document_open.c
- *	  Collaborative text: edits of an open document.
+ *	  Collaborative text: reads and edits of an open document.
+ *
+ * document_open.h defines the base, pieces and versions, and describes the exported functions.
+ *
+ * A *pen* (document.h) lets a session that is typing extend its previous write, in place of making
+ * a new write for each character.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,23 +14,23 @@
 
 #include "core/base/diff.h"
 
-/* An edit adds no more than this to a value, beside its text. */
+/* An edit adds no more than this many bytes to a saved value, apart from its text. */
 #define MOST_BYTES_OF_EDIT	64
 
-/* The id of a character. */
+/* The id of a character: the dot of its write, and its offset in that write. */
 typedef struct CharId
 {
-	int			replica;
+	int			replica;		/* index into the ids of the base */
 	CvgStamp	stamp;
 	uint32		offset;
 } CharId;
 
-/* The dot of a new write, and how many characters it has so far. */
+/* The write that an edit is making. */
 typedef struct Writer
 {
 	CvgDot		dot;
-	uint32		used;
-	CvgDocumentPens *pens;
+	uint32		used;			/* characters that it has so far */
+	CvgDocumentPens *pens;		/* the session's pens, or NULL */
 } Writer;
 
 void
@@ -63,21 +68,27 @@ cvg_doc_close(CvgOpenDoc *o)
 	cvg_doc_free(&o->base);
 }
 
-/* The limit is a multiple of what reopening costs, so that is amortized over the edits. */
 bool
 cvg_doc_is_used_up(const CvgOpenDoc *o)
 {
+	/* the limit is a multiple of what reopening costs, so that cost is amortized over the edits */
 	return o->spent > 1024 * 1024 + 8 * (o->document.len + sizeof(CvgDocNode) * o->base.nhunks);
 }
 
 /* --- reads --------------------------------------------------------------------- */
 
-/* Characters from .. to - 1 of a text that has len of them. */
+/*
+ * Return the characters from .. to - 1 of a UTF-8 text that has "len" characters.  *pos remembers
+ * where the last call ended, which makes reading forwards linear.
+ */
 static CvgSlice
 text_range(CvgSlice text, uint32 len, CvgTextPos *pos, uint32 from, uint32 to)
 {
 	const uint8 *start;
 
+	Assert(from <= to && to <= len);
+
+	/* ASCII */
 	if (text.len == len)
 		return cvg_slice(text.data + from, to - from);
 	if (from < pos->chars)
@@ -93,15 +104,16 @@ cvg_doc_inserted(CvgDocInsertion *insertion, uint32 from, uint32 to)
 	return text_range(cvg_buf_slice(&insertion->text), insertion->len, &insertion->read, from, to);
 }
 
-/* A place in the text of the base; it only moves forward. */
-typedef struct Reader
+/* A position in the text of the base.  It only moves forward. */
+typedef struct BaseCursor
 {
-	int			span;
-	CvgTextPos	pos;
-} Reader;
+	int			span;			/* index into CvgDocOrder.spans */
+	CvgTextPos	pos;			/* within that span */
+} BaseCursor;
 
+/* Append the characters of the base with the numbers from .. to - 1, except deleted ones. */
 static void
-read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out)
+read_base(const CvgDocOrder *order, BaseCursor *r, int64 from, int64 to, CvgBuf *out)
 {
 	while (from < to)
 	{
@@ -109,7 +121,7 @@ read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out
 		int64		end = Min(to, s->number + s->len);
 
 		if (from >= end)
-			*r = (Reader) {r->span + 1};
+			*r = (BaseCursor) {r->span + 1};
 		else if (s->text != NULL)
 			cvg_print_slice(out,
 							text_range(cvg_slice(s->text, s->nbytes), s->len, &r->pos,
@@ -118,8 +130,9 @@ read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out
 	}
 }
 
+/* Append the text of the tree p, without deleted characters. */
 static void
-read_pieces(CvgOpenDoc *o, Reader *r, const CvgDocPiece *p, CvgBuf *out)
+read_pieces(CvgOpenDoc *o, BaseCursor *r, const CvgDocPiece *p, CvgBuf *out)
 {
 	if (p == NULL || p->live == 0)
 		return;
@@ -135,11 +148,14 @@ read_pieces(CvgOpenDoc *o, Reader *r, const CvgDocPiece *p, CvgBuf *out)
 void
 cvg_doc_read_text(CvgOpenDoc *o, const CvgDocVersion *v, CvgBuf *out)
 {
-	read_pieces(o, &(Reader) {0}, v->pieces, out);
+	read_pieces(o, &(BaseCursor) {0}, v->pieces, out);
 }
 
 /* --- insertions ------------------------------------------------------------------ */
 
+/*
+ * Return the id of a character of piece p.  "number" counts in the piece's source, as p->from does.
+ */
 static CharId
 char_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 number)
 {
@@ -147,6 +163,7 @@ char_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 number)
 	const CvgDocWrite *w;
 	const CvgDocSpan *s;
 
+	Assert(number >= p->from && number < p->to);
 	if (p->source != CVG_DOC_BASE)
 	{
 		insertion = &o->insertions[p->source];
@@ -158,7 +175,7 @@ char_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 number)
 	return (CharId) {w->replica, w->stamp, s->from + (uint32) (number - s->number)};
 }
 
-/* Does anything hang on the right of the last character of this piece? */
+/* Does the last character of this piece have a right child? */
 static bool
 has_right(const CvgOpenDoc *o, const CvgDocPiece *last)
 {
@@ -171,6 +188,7 @@ has_right(const CvgOpenDoc *o, const CvgDocPiece *last)
 								   s->from + (uint32) (last->to - 1 - s->number));
 }
 
+/* Return a hunk, without a length, that hangs before or after the character "parent". */
 static CvgDocHunk
 hang_on(CvgDocPlace place, CharId parent)
 {
@@ -178,9 +196,12 @@ hang_on(CvgDocPlace place, CharId parent)
 		.stamp = parent.stamp, .offset = parent.offset};
 }
 
-/* The index of a replica.  Adding a new one renumbers those that sort after it. */
+/*
+ * Return the index of a replica id in the base, adding the id if it is new.  That renumbers the ids
+ * that sort after it.
+ */
 static int
-replica_number(CvgOpenDoc *o, CvgSlice id)
+enter_replica(CvgOpenDoc *o, CvgSlice id)
 {
 	int			n = cvg_slices_find(o->base.ids, o->base.nids, id);
 	CvgBuf	   *copy;
@@ -198,7 +219,7 @@ replica_number(CvgOpenDoc *o, CvgSlice id)
 	return n;
 }
 
-/* The pen whose write ends with this character and may be extended by len; or NULL. */
+/* Return the pen whose write ends with the character "last" and may take "len" more; or NULL. */
 static CvgDocumentPen *
 pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 {
@@ -217,7 +238,7 @@ pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 	return NULL;
 }
 
-/* If there is a new write, keep a pen for it. */
+/* End an edit.  If it has made a new write, record its timestamp, and give it the oldest pen. */
 static void
 finish_write(CvgDocVersion *v, const Writer *writer)
 {
@@ -235,6 +256,7 @@ finish_write(CvgDocVersion *v, const Writer *writer)
 	cvg_id_copy(pen->replica, writer->dot.replica);
 }
 
+/* Append a text of "len" characters to an insertion. */
 static void
 add_text(CvgOpenDoc *o, CvgDocInsertion *insertion, CvgSlice text, uint32 len)
 {
@@ -243,6 +265,10 @@ add_text(CvgOpenDoc *o, CvgDocInsertion *insertion, CvgSlice text, uint32 len)
 	o->spent += text.len;
 }
 
+/*
+ * Record an insertion of "len" characters, of which the first has the id "first", and return a
+ * piece for it.  "hunk" says where it hangs, or is NULL if it extends a write of the base.
+ */
 static CvgDocPiece
 new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text, uint32 len)
 {
@@ -259,9 +285,12 @@ new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text
 }
 
 /*
- * What is inserted after a character hangs on it, or, if that has right
- * children, on what follows it, deleted or not.  Either is the same place in
- * the text.
+ * Return where to hang text that is inserted between the piece "last" and the tree "right".  Either
+ * may be NULL.
+ *
+ * The text becomes the right child of the character before it.  If that has right children already,
+ * the text becomes the left child of the character that follows, deleted or not.  Both are the same
+ * place in the text.
  */
 static CvgDocHunk
 place_between(const CvgOpenDoc *o, const CvgDocPiece *last, const CvgDocPiece *right)
@@ -277,18 +306,23 @@ place_between(const CvgOpenDoc *o, const CvgDocPiece *last, const CvgDocPiece *r
 	return hang_on(CVG_DOC_BEFORE, char_at(o, first, first->from));
 }
 
+/*
+ * Insert a text of "len" characters at a valid position, and update *v.  The characters extend the
+ * write of a pen if possible, and otherwise are added to the writer's.
+ */
 static void
 insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSlice text,
 		  uint32 len)
 {
 	const CvgDocPiece *left = NULL;
 	const CvgDocPiece *right = v->pieces;
-	CharId		id = {replica_number(o, writer->dot.replica), writer->dot.stamp, writer->used};
+	CharId		id = {enter_replica(o, writer->dot.replica), writer->dot.stamp, writer->used};
 	CvgDocumentPen *pen = NULL;
 	CvgDocPiece last = {.height = 0};
 	CvgDocPiece new;
 	CvgDocHunk	hunk;
 
+	Assert(position >= 0 && position <= cvg_doc_length(v));
 	v->most_bytes += text.len + MOST_BYTES_OF_EDIT;
 	if (position > 0)
 	{
@@ -301,6 +335,8 @@ insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSl
 		pen->used += len;
 	else
 		writer->used += len;
+
+	/* typing at the end of an insertion just lengthens that insertion and its piece */
 	if (pen != NULL && last.source != CVG_DOC_BASE)
 	{
 		add_text(o, &o->insertions[last.source], text, len);
@@ -327,6 +363,7 @@ insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSl
 
 /* --- edits ------------------------------------------------------------------------ */
 
+/* Delete "len" characters from a position on, and update *v.  They must all exist. */
 static void
 delete_at(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
 {
@@ -334,15 +371,20 @@ delete_at(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
 	const CvgDocPiece *middle;
 	const CvgDocPiece *right;
 
+	Assert(position >= 0 && len >= 0 && position + len <= cvg_doc_length(v));
 	if (len == 0)
 		return;
 	cvg_pieces_split(o, v->pieces, position, false, &left, &right);
 	cvg_pieces_split(o, right, len - 1, true, &middle, &right);
-	middle = cvg_pieces_kill(o, middle);
+	middle = cvg_pieces_mark_deleted(o, middle);
 	v->pieces = cvg_pieces_concat(o, cvg_pieces_concat(o, left, middle), right);
 	v->most_bytes += MOST_BYTES_OF_EDIT;
 }
 
+/*
+ * Check that a dot can identify a new write: its replica id is valid, and it is later than all
+ * writes.
+ */
 static CvgStatus
 check_writer(const CvgDocVersion *v, CvgDot dot)
 {
@@ -384,7 +426,10 @@ cvg_doc_delete(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
 	return CVG_OK;
 }
 
-/* The characters of a text as numbers, to be compared. */
+/*
+ * Return the first n characters of a text as a palloc'ed array, for the diff.  Each number is just
+ * the character's UTF-8 bytes.
+ */
 static uint32 *
 code_points(CvgSlice text, int64 n)
 {
@@ -402,7 +447,7 @@ code_points(CvgSlice text, int64 n)
 	return points;
 }
 
-/* Cut off the common prefix and suffix of two texts; returns the prefix's length in characters. */
+/* Cut the common prefix and suffix off two texts, and return the prefix's length in characters. */
 static int
 cut_equal_ends(CvgSlice *a, CvgSlice *b)
 {
@@ -423,7 +468,10 @@ cut_equal_ends(CvgSlice *a, CvgSlice *b)
 	return chars;
 }
 
-/* The edits that turn the text of this version into another one. */
+/*
+ * Compute the edits that turn the text of a version into "text".  Sets *script to a palloc'ed array
+ * of them, and returns its length.
+ */
 static int
 find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **script)
 {
@@ -458,16 +506,18 @@ find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **
 }
 
 /*
- * Equal text separates the hunks, so none hangs on another of this write, which
- * would break the rule that a parent has a smaller stamp.
+ * Apply the n edits of a script from find_difference() to *v.  "text" is the new text.
+ *
+ * Unchanged text separates the edits, so no hunk hangs on another one of this write, which would
+ * break the rule that a parent has a smaller timestamp.
  */
 static void
 apply_difference(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, CvgSlice text,
 				 const CvgDiff *script, int n)
 {
 	const uint8 *p = text.data;
-	int			at = 0;			/* where p is */
-	int64		shift = 0;
+	int			at = 0;			/* the index of the character at p */
+	int64		shift = 0;		/* how much longer the text has become so far */
 
 	for (int i = 0; i < n; i++)
 	{

@@ -1,19 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * document_pieces.c
- *	  Collaborative text: the pieces of an open document, a balanced tree.
+ *	  Collaborative text: the pieces of an open document, in a balanced tree.
  *
- * The heights of two siblings differ by two at most.  Everything is built on one
- * function, join, which takes two trees of any heights and a piece
- * between them (Blelloch, Ferizovic, Sun 2016: Just Join for Parallel Ordered Sets).
+ * document_open.h defines the base and pieces, and describes the exported functions.  A *span*
+ * (document_state.h) is a run of consecutive characters of the base that are all deleted or all
+ * not.  A character's *number* counts all characters before it, and its *position* only those that
+ * are not deleted.
+ *
+ * The tree is an AVL tree in which the heights of two siblings differ by two at most.  Nodes are
+ * never changed, so every operation returns a new root.  Everything is built on one function,
+ * cvg_pieces_join(), which takes two trees of any heights and a piece between them (Blelloch,
+ * Ferizovic, Sun 2016: Just Join for Parallel Ordered Sets).
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/document_open.h"
 
+/* Nodes are allocated in blocks, which double in size from the first number to the second. */
 #define FIRST_BLOCK		32
 #define LARGEST_BLOCK	4096
 
+/* Return memory for one node.  It is freed when the document is closed. */
 static CvgDocPiece *
 allocate(CvgOpenDoc *o)
 {
@@ -31,7 +39,10 @@ allocate(CvgOpenDoc *o)
 
 /* --- the base ------------------------------------------------------------------ */
 
-/* The last span that begins at this character or before it, deleted ones counted or not. */
+/*
+ * Return the index of the last span that begins at or before the character "at".  That is a number
+ * if deleted_too is set, and otherwise a position.
+ */
 static inline int
 last_span(const CvgDocOrder *order, int64 at, bool deleted_too)
 {
@@ -57,7 +68,7 @@ cvg_doc_span_at(const CvgDocOrder *order, int64 number)
 	return last_span(order, number, true);
 }
 
-/* How many characters before this one are not deleted in the base? */
+/* Return how many characters before the one with this number are not deleted in the base. */
 static int64
 live_before(const CvgDocOrder *order, int64 number)
 {
@@ -69,11 +80,11 @@ live_before(const CvgDocOrder *order, int64 number)
 	return s->position + (s->text == NULL ? 0 : Min(number - s->number, s->len));
 }
 
-/* The number of the character at a position of the text of the base. */
+/* Return the number of the character at a position in the text of the base. */
 static int64
 number_of(const CvgDocOrder *order, int64 position)
 {
-	/* the last of those that begin there is the one with text */
+	/* deleted spans may begin at the same position; the last one is the one with text */
 	const CvgDocSpan *s = &order->spans[last_span(order, position, false)];
 
 	return s->number + (position - s->position);
@@ -86,13 +97,17 @@ cvg_piece(const CvgOpenDoc *o, int source, int64 from, int64 to, bool dead)
 {
 	CvgDocPiece p = {.from = from, .to = to, .source = source, .dead = dead};
 
+	Assert(from <= to);
 	if (!dead)
 		p.live = source == CVG_DOC_BASE ?
 			live_before(&o->order, to) - live_before(&o->order, from) : to - from;
 	return p;
 }
 
-/* Where to cut a piece before its character of this index, or after it. */
+/*
+ * Return where to cut a piece, in the terms of p->from: before or "after" its character "index".
+ * Deleted characters do not count for the index.
+ */
 static int64
 cut_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 index, bool after)
 {
@@ -105,28 +120,31 @@ cut_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 index, bool after)
 
 /* --- the tree ------------------------------------------------------------------ */
 
+/* Return the height of a tree, which may be NULL. */
 static inline int
 height(const CvgDocPiece *p)
 {
 	return p == NULL ? 0 : p->height;
 }
 
+/* Return how many characters of a tree, which may be NULL, are not deleted. */
 static inline int64
 live(const CvgDocPiece *p)
 {
 	return p == NULL ? 0 : p->live;
 }
 
-/* Characters of the piece itself that are not deleted. */
+/* Return how many characters of the piece itself, without its children, are not deleted. */
 static inline int64
 own_live(const CvgDocPiece *p)
 {
 	return p->live - live(p->left) - live(p->right);
 }
 
+/* Return a new node with a copy of "piece" and these children, without balancing. */
 static const CvgDocPiece *
-make(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece,
-	 const CvgDocPiece *right)
+make_node(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece,
+		  const CvgDocPiece *right)
 {
 	CvgDocPiece *p = allocate(o);
 
@@ -138,30 +156,30 @@ make(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece,
 	return p;
 }
 
-/* Make a node, and rotate if the heights of its subtrees differ by three. */
+/* Return a tree of l, "piece" and r, with a rotation if the heights of l and r differ by three. */
 static const CvgDocPiece *
-make_even(CvgOpenDoc *o, const CvgDocPiece *l, const CvgDocPiece *piece,
-		  const CvgDocPiece *r)
+make_balanced(CvgOpenDoc *o, const CvgDocPiece *l, const CvgDocPiece *piece,
+			  const CvgDocPiece *r)
 {
 	if (l != NULL && height(l) > height(r) + 2)
 	{
 		const CvgDocPiece *inner = l->right;
 
 		if (height(l->left) >= height(inner))
-			return make(o, l->left, l, make(o, inner, piece, r));
-		return make(o, make(o, l->left, l, inner->left), inner,
-					make(o, inner->right, piece, r));
+			return make_node(o, l->left, l, make_node(o, inner, piece, r));
+		return make_node(o, make_node(o, l->left, l, inner->left), inner,
+						 make_node(o, inner->right, piece, r));
 	}
 	if (r != NULL && height(r) > height(l) + 2)
 	{
 		const CvgDocPiece *inner = r->left;
 
 		if (height(r->right) >= height(inner))
-			return make(o, make(o, l, piece, inner), r, r->right);
-		return make(o, make(o, l, piece, inner->left), inner,
-					make(o, inner->right, r, r->right));
+			return make_node(o, make_node(o, l, piece, inner), r, r->right);
+		return make_node(o, make_node(o, l, piece, inner->left), inner,
+						 make_node(o, inner->right, r, r->right));
 	}
-	return make(o, l, piece, r);
+	return make_node(o, l, piece, r);
 }
 
 const CvgDocPiece *
@@ -169,17 +187,18 @@ cvg_pieces_join(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece
 				const CvgDocPiece *right)
 {
 	if (left != NULL && height(left) > height(right) + 2)
-		return make_even(o, left->left, left,
-						 cvg_pieces_join(o, left->right, piece, right));
+		return make_balanced(o, left->left, left,
+							 cvg_pieces_join(o, left->right, piece, right));
 	if (right != NULL && height(right) > height(left) + 2)
-		return make_even(o, cvg_pieces_join(o, left, piece, right->left), right,
-						 right->right);
-	return make(o, left, piece, right);
+		return make_balanced(o, cvg_pieces_join(o, left, piece, right->left), right,
+							 right->right);
+	return make_node(o, left, piece, right);
 }
 
 const CvgDocPiece *
 cvg_pieces_pop(CvgOpenDoc *o, const CvgDocPiece *pieces, CvgDocPiece *last)
 {
+	Assert(pieces != NULL);
 	if (pieces->right != NULL)
 		return cvg_pieces_join(o, pieces->left, pieces,
 							   cvg_pieces_pop(o, pieces->right, last));
@@ -207,6 +226,7 @@ cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool aft
 	int64		before = live(pieces->left);
 	int64		own = own_live(pieces);
 
+	Assert(index >= 0 && index < pieces->live);
 	if (pieces->left != NULL && index < before)
 	{
 		cvg_pieces_split(o, pieces->left, index, after, left, right);
@@ -234,7 +254,7 @@ cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool aft
 }
 
 const CvgDocPiece *
-cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces)
+cvg_pieces_mark_deleted(CvgOpenDoc *o, const CvgDocPiece *pieces)
 {
 	CvgDocPiece dead;
 
@@ -242,5 +262,6 @@ cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces)
 		return pieces;
 	dead = cvg_piece(o, pieces->source, pieces->from, pieces->to, true);
 	dead.has_right = pieces->has_right;
-	return make(o, cvg_pieces_kill(o, pieces->left), &dead, cvg_pieces_kill(o, pieces->right));
+	return make_node(o, cvg_pieces_mark_deleted(o, pieces->left), &dead,
+					 cvg_pieces_mark_deleted(o, pieces->right));
 }

@@ -1,44 +1,53 @@
 /*-------------------------------------------------------------------------
  *
  * document_save.c
- *	  Collaborative text: an open document back to bytes.
+ *	  Collaborative text: encoding a version of an open document as a value.
  *
- * The edits since it was opened are made into a document of their own, which is
- * merged with the base.
+ * The edits since the document was opened are made into a document of their own, the *delta*, which
+ * is merged with the base.  document_open.h defines the base, pieces and insertions, and describes
+ * cvg_doc_save().  document.h defines writes and hunks.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/document_open.h"
 
-/* Part of a write that was inserted, or deleted, since the document was opened. */
+/*
+ * A range of the characters of one write, which was inserted or deleted since the document was
+ * opened.
+ */
 typedef struct Change
 {
-	int			replica;
+	int			replica;		/* with "stamp", identifies the write */
 	CvgStamp	stamp;
-	uint32		from;
+	uint32		from;			/* offsets in the write: from .. to - 1 */
 	uint32		to;
-	bool		dead;
-	CvgDocInsertion *insertion; /* NULL: in the base */
+	bool		dead;			/* the characters are deleted */
+	CvgDocInsertion *insertion;	/* where they come from; NULL if from the base */
 } Change;
 
-typedef struct Save
+/* The state of cvg_doc_save(). */
+typedef struct SaveState
 {
 	CvgOpenDoc *o;
-	CvgDoc		delta;
+	CvgDoc		delta;			/* the document that is being built from the changes */
 	Change	   *changes;
 	int			nchanges;
 	int			max_changes;
-} Save;
+} SaveState;
 
+/* Append a change to save->changes. */
 static void
-add_change(Save *save, Change change)
+add_change(SaveState *save, Change change)
 {
 	*CVG_PUSH(save->changes, save->nchanges, save->max_changes) = change;
 }
 
-/* Characters of the base that are deleted now; some may have been already. */
+/*
+ * Add changes for the deletion of the base's characters with the numbers from .. to - 1.  Those
+ * that were deleted in the base already are skipped.
+ */
 static void
-collect_deleted(Save *save, int64 from, int64 to)
+collect_deleted(SaveState *save, int64 from, int64 to)
 {
 	const CvgDocOrder *order = &save->o->order;
 
@@ -55,8 +64,9 @@ collect_deleted(Save *save, int64 from, int64 to)
 	}
 }
 
+/* Add changes for all inserted or deleted pieces of the tree p. */
 static void
-collect_changes(Save *save, const CvgDocPiece *p)
+collect_changes(SaveState *save, const CvgDocPiece *p)
 {
 	if (p == NULL)
 		return;
@@ -75,6 +85,9 @@ collect_changes(Save *save, const CvgDocPiece *p)
 	collect_changes(save, p->right);
 }
 
+/*
+ * qsort() comparator: order changes by their write, and then by offset.  No two changes are equal.
+ */
 static int
 change_cmp(const void *pa, const void *pb)
 {
@@ -90,9 +103,14 @@ change_cmp(const void *pa, const void *pb)
 
 /* --- one write ------------------------------------------------------------------- */
 
-/* The hunks that the write had in the base, of which the last may have grown, and new ones. */
+/*
+ * Add the hunks of the write w to the delta: first those of "base", of which the last may have
+ * grown, and then those that the changes c .. end - 1 insert.  "base" is the write as it is in the
+ * base if it was extended, and otherwise NULL.
+ */
 static void
-put_hunks(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, const Change *end)
+put_hunks(SaveState *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c,
+		  const Change *end)
 {
 	for (int i = 0; base != NULL && i < base->nhunks; i++)
 		cvg_doc_add_hunk(&save->delta, &save->o->base.hunks[base->hunk + i]);
@@ -107,9 +125,12 @@ put_hunks(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, 
 	}
 }
 
-/* The deletions in the base, and the new ones. */
+/*
+ * Add the deleted ranges of the current write to the delta, in ascending order: those of "base",
+ * which may be NULL, and those of the changes c .. end - 1.
+ */
 static void
-put_dead(Save *save, const CvgDocWrite *base, const Change *c, const Change *end)
+put_dead(SaveState *save, const CvgDocWrite *base, const Change *c, const Change *end)
 {
 	const CvgDocRange *d = base != NULL ? save->o->base.dead + base->dead : NULL;
 	const CvgDocRange *dend = base != NULL ? d + base->ndead : NULL;
@@ -131,19 +152,26 @@ put_dead(Save *save, const CvgDocWrite *base, const Change *c, const Change *end
 	}
 }
 
+/* Return the text of a change that comes from an insertion. */
 static CvgSlice
 text_of(const Change *c)
 {
+	Assert(c->insertion != NULL);
 	return cvg_doc_inserted(c->insertion, c->from - c->insertion->offset,
 							c->to - c->insertion->offset);
 }
 
+/*
+ * Set the text of the write w of the delta: what is not deleted of "base", which may be NULL, and
+ * of the insertions among the changes c .. end - 1.  Call put_dead() first.
+ */
 static void
-put_text(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, const Change *end)
+put_text(SaveState *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c,
+		 const Change *end)
 {
 	CvgBuf	   *text;
 
-	/* a long text most often comes in one piece */
+	/* avoid a copy if the text is in one piece, as a long one mostly is */
 	if (base == NULL && end - c == 1 && c->insertion != NULL && !c->dead)
 	{
 		w->text = text_of(c);
@@ -161,17 +189,18 @@ put_text(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, c
 }
 
 /*
- * All changes of one write.  A write of the base that was extended is included
- * whole, so that the merge prefers it to the shorter one.
+ * Add a write to the delta, with its changes c .. end - 1.  A write of the base that was extended
+ * is included whole, so that the merge prefers it to the shorter one.
  */
 static void
-put_write(Save *save, const Change *c, const Change *end)
+put_write(SaveState *save, const Change *c, const Change *end)
 {
 	const CvgDoc *doc = &save->o->base;
 	CvgDocWrite *w = cvg_doc_begin_write(&save->delta, c->replica, c->stamp);
 	const CvgDocWrite *base = NULL;
 	const Change *inserted = c;
 
+	Assert(c < end);
 	while (inserted < end && inserted->insertion == NULL)
 		inserted++;
 	if (inserted < end && inserted->insertion->goes_on)
@@ -182,8 +211,9 @@ put_write(Save *save, const Change *c, const Change *end)
 		put_text(save, w, base, c, end);
 }
 
+/* Build save->delta from the edits in a tree of pieces. */
 static void
-make_delta(Save *save, const CvgDocPiece *pieces)
+make_delta(SaveState *save, const CvgDocPiece *pieces)
 {
 	int			end;
 
@@ -206,7 +236,7 @@ make_delta(Save *save, const CvgDocPiece *pieces)
 CvgStatus
 cvg_doc_save(CvgOpenDoc *o, const CvgDocVersion *v, CvgBuf *out)
 {
-	Save		save = {.o = o};
+	SaveState	save = {.o = o};
 	size_t		start = out->len;
 	CvgDoc		new;
 

@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * pncounter.c
- *	  Grow-only counter and up-and-down counter, with reset.
+ *	  The CRDTs gcounter (grow-only) and pncounter (up and down), with reset.
  *
- * Both have one structure; a gcounter has no negative amounts.  For each
- * replica:
+ * counter.c has what all counters share, and calls the functions here through CvgCounterOps
+ * (counter.h).  Other code uses the types through CvgCrdtOps (crdt.h).  Every update has a
+ * timestamp, the "stamp" below.
+ *
+ * Both types have one structure; a gcounter has no negative amounts.  A counter has a *part* for
+ * each replica, with:
  *	  recent  (stamp, amount, reset?) of its latest updates
  *	  base    stamp and total of the older ones, reset or not
  *	  reset   stamp and total of what the latest reset saw of this replica
@@ -49,33 +53,37 @@
 /* CvgCount.kind of an update that was reset; otherwise it is 0. */
 #define WAS_RESET	1
 
-/* A prefix of a replica's updates: the last one's stamp, and the total. */
+/* A prefix of a replica's updates: the timestamp of the last one, and their total. */
 typedef struct Prefix
 {
 	CvgStamp	stamp;			/* 0: none */
 	int64		total;
 } Prefix;
 
+/* The fields of a part that come before its recent updates. */
 typedef struct Totals
 {
-	Prefix		base;
-	Prefix		reset;
+	Prefix		base;			/* the updates that are no longer listed one by one */
+	Prefix		reset;			/* the updates that the latest reset has seen */
 } Totals;
 
 /* --- one replica's part -------------------------------------------------- */
 
+/* Compare two prefixes by timestamp, and then by total. */
 static inline int
 prefix_cmp(Prefix a, Prefix b)
 {
 	return a.stamp != b.stamp ? CVG_SIGN_OF(a.stamp, b.stamp) : CVG_SIGN_OF(a.total, b.total);
 }
 
+/* Return the later of two prefixes. */
 static inline Prefix
 prefix_max(Prefix a, Prefix b)
 {
 	return prefix_cmp(a, b) >= 0 ? a : b;
 }
 
+/* Read a prefix. */
 static Prefix
 get_prefix(CvgReader *r)
 {
@@ -84,6 +92,7 @@ get_prefix(CvgReader *r)
 	return (Prefix) {stamp, stamp != 0 ? cvg_get_signed(r) : 0};
 }
 
+/* Append a prefix. */
 static void
 put_prefix(CvgBuf *out, Prefix p)
 {
@@ -92,6 +101,7 @@ put_prefix(CvgBuf *out, Prefix p)
 		cvg_put_signed(out, p.total);
 }
 
+/* Return the base and the reset of a part. */
 static Totals
 totals_of(const CvgPart *part)
 {
@@ -101,7 +111,7 @@ totals_of(const CvgPart *part)
 	return (Totals) {base, get_prefix(&r)};
 }
 
-/* Returns the stamp of the base. */
+/* Append the base and the reset of a part, and return the timestamp of the base. */
 static CvgStamp
 put_totals(CvgBuf *out, Prefix base, Prefix reset)
 {
@@ -110,6 +120,10 @@ put_totals(CvgBuf *out, Prefix base, Prefix reset)
 	return base.stamp;
 }
 
+/*
+ * Read past the base and the reset of a part, and set part->base and part->latest to their
+ * timestamps.
+ */
 static void
 read_totals(CvgReader *r, CvgPart *part)
 {
@@ -117,6 +131,7 @@ read_totals(CvgReader *r, CvgPart *part)
 	part->latest = get_prefix(r).stamp;
 }
 
+/* Append the later base and the later reset of two parts, and return the timestamp of that base. */
 static CvgStamp
 merge_totals(const CvgPart *pa, const CvgPart *pb, CvgBuf *out)
 {
@@ -126,6 +141,11 @@ merge_totals(const CvgPart *pa, const CvgPart *pb, CvgBuf *out)
 	return put_totals(out, prefix_max(a.base, b.base), prefix_max(a.reset, b.reset));
 }
 
+/*
+ * Append the base and the reset of the new part pn, each only if it is later than in the old part
+ * po.  Sets *last to the timestamp of the base that was written, or 0.  Returns false if neither is
+ * later.
+ */
 static bool
 delta_totals(const CvgPart *po, const CvgPart *pn, CvgStamp *last, CvgBuf *out)
 {
@@ -138,6 +158,7 @@ delta_totals(const CvgPart *po, const CvgPart *pn, CvgStamp *last, CvgBuf *out)
 	return *last != 0 || reset.stamp != 0;
 }
 
+/* Read and check the next recent update into it->u.  Returns false at the end or on error. */
 static bool
 next_update(CvgRecent *it)
 {
@@ -154,6 +175,7 @@ next_update(CvgRecent *it)
 	return cvg_reader_ok(&it->r);
 }
 
+/* Append a recent update whose timestamp is "step" after that of the previous one. */
 static void
 put_update(CvgStamp step, const CvgCount *u, CvgBuf *out)
 {
@@ -161,14 +183,17 @@ put_update(CvgStamp step, const CvgCount *u, CvgBuf *out)
 	cvg_put_signed(out, u->amount);
 }
 
-/* The amounts differ only in damaged values. */
+/*
+ * Merge two copies of one update: it is reset if either is.  Their amounts differ only in damaged
+ * values.
+ */
 static CvgCount
 join_updates(const CvgCount *a, const CvgCount *b)
 {
 	return (CvgCount) {a->stamp, a->kind | b->kind, Max(a->amount, b->amount)};
 }
 
-/* What the reset has left of the base. */
+/* Return what the base adds to the counter's value, after the reset. */
 static int128
 base_value(Totals t)
 {
@@ -177,6 +202,7 @@ base_value(Totals t)
 	return (int128) t.base.total - t.reset.total;
 }
 
+/* Return what a replica's part adds to the counter's value. */
 static int128
 part_value(const CvgPart *part)
 {
@@ -188,11 +214,14 @@ part_value(const CvgPart *part)
 }
 
 /*
- * The base must gain exactly the value of the updates that are folded into
- * it, and does where there is a single line of history.  Otherwise an update
- * that the latest reset did not see may have an earlier stamp than that reset.
- * Folding then goes on past the reset, and corrects its total.  If that is
- * impossible, or a total would overflow, nothing is folded, which is always
+ * Make room for one more recent update, by moving the oldest ones into the base if there are
+ * CVG_CRDT_RECENT or more.  Appends the resulting base and reset, and advances part->recent past
+ * the updates that were moved.
+ *
+ * The base must gain exactly the value of those updates.  It does unless the value was copied and
+ * both copies were updated (crdt.h).  In that case, an update that the latest reset did not see may
+ * have an earlier timestamp than that reset.  Folding then goes on past the reset, and corrects its
+ * total.  If that is impossible, or a total would overflow, nothing is folded, which is always
  * correct.
  */
 static void
@@ -230,6 +259,7 @@ fold(CvgPart *part, CvgBuf *out)
 	(void) put_totals(out, before.base, before.reset);
 }
 
+/* Append the string "before", and then amount@stamp. */
 static void
 print_amount(CvgBuf *out, const char *before, int64 amount, CvgStamp stamp)
 {
@@ -239,6 +269,7 @@ print_amount(CvgBuf *out, const char *before, int64 amount, CvgStamp stamp)
 	cvg_print_int64(out, stamp);
 }
 
+/* Append the text form of a part, without its replica id. */
 static void
 print_part(const CvgPart *part, CvgBuf *out)
 {
@@ -256,6 +287,7 @@ print_part(const CvgPart *part, CvgBuf *out)
 	}
 }
 
+/* Parse "word total@stamp".  If the word does not come next, return the empty prefix. */
 static Prefix
 scan_prefix(CvgScanner *s, const char *word)
 {
@@ -269,6 +301,7 @@ scan_prefix(CvgScanner *s, const char *word)
 	return p;
 }
 
+/* Parse the base and the reset of a part, and append their bytes.  Returns the base's timestamp. */
 static CvgStamp
 scan_totals(CvgScanner *s, CvgBuf *out)
 {
@@ -277,6 +310,7 @@ scan_totals(CvgScanner *s, CvgBuf *out)
 	return put_totals(out, base, scan_prefix(s, "reset"));
 }
 
+/* Parse one recent update into *u. */
 static void
 scan_update(CvgScanner *s, CvgCount *u)
 {
@@ -287,6 +321,7 @@ scan_update(CvgScanner *s, CvgCount *u)
 
 /* --- the counter --------------------------------------------------------- */
 
+/* Does a part have a negative amount or total? */
 static bool
 has_negative(const CvgPart *part)
 {
@@ -300,6 +335,10 @@ has_negative(const CvgPart *part)
 	return t.base.total < 0 || t.reset.total < 0;
 }
 
+/*
+ * Validate the body of a counter; errors go into the reader.  A gcounter must have nothing
+ * negative.
+ */
 static void
 counter_check(CvgReader *r)
 {
@@ -311,6 +350,10 @@ counter_check(CvgReader *r)
 		cvg_reader_fail_if(r, has_negative(&part), CVG_E_MALFORMED);
 }
 
+/*
+ * Append the counter with an update that adds n.  Returns CVG_E_FORBIDDEN if n is negative in a
+ * gcounter, and CVG_E_OVERFLOW if the value would not fit an int64.
+ */
 static CvgStatus
 counter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 {
@@ -321,7 +364,10 @@ counter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 	return cvg_counter_put(counter, dot.replica, &(CvgCount) {dot.stamp, 0, n}, out);
 }
 
-/* Nothing is subtracted: every update in this state is marked, and a concurrent one is not. */
+/*
+ * Append the body of the counter after a reset to 0.  Nothing is subtracted: every update that the
+ * counter has is marked as reset, so a concurrent update still counts.
+ */
 static void
 counter_reset(CvgReader r, CvgBuf *out)
 {
@@ -348,6 +394,7 @@ counter_reset(CvgReader r, CvgBuf *out)
 	}
 }
 
+/* Append the counter "old" with one update that makes its value that of "new", if they differ. */
 static CvgStatus
 counter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
@@ -356,7 +403,10 @@ counter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	return cvg_fits_int64(n) ? cvg_counter_change(old, (int64) n, dots, out) : CVG_E_OVERFLOW;
 }
 
-/* Is an update in both parts, or perhaps in the base of one? */
+/*
+ * May two parts of one replica have an update in common?  They may if both list it, or if it could
+ * be in the base of one.
+ */
 static bool
 parts_akin(const CvgPart *pa, const CvgPart *pb)
 {
@@ -378,6 +428,7 @@ parts_akin(const CvgPart *pa, const CvgPart *pb)
 	return has_a && has_b;
 }
 
+/* May two counters have an update in common, so that one may be derived from the other? */
 static bool
 counter_akin(CvgSlice va, CvgSlice vb)
 {
@@ -397,6 +448,7 @@ counter_akin(CvgSlice va, CvgSlice vb)
 	return false;
 }
 
+/* Append a new counter with the value of a JSON integer; CVG_E_MALFORMED if it cannot have that. */
 static CvgStatus
 counter_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {

@@ -1,12 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * register.c
- *	  Registers and flags: values that carry the dot of their write.
+ *	  The CRDT registers (lwwreg, mvreg) and flags (ewflag, dwflag).
+ *
+ * register.h describes the four types, their bytes and text forms, and the exported functions.  The
+ * static functions implement CvgCrdtOps (crdt.h).  Those that take a CvgReader work on the body of
+ * a value, and append only a body.
+ *
+ * A *dot* is the replica id and timestamp of a write, and an *item* (CvgDotted) is a dot with what
+ * was written, its *payload*.  An lwwreg has one item at most.  The other three types, called
+ * "dotted" here, have a set of *dead* dots, of writes that were replaced, and a list of live items.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/register.h"
 
+/* The payloads of a flag. */
 #define ENABLED		cvg_slice(NULL, 0)
 #define DISABLED	cvg_slice_cstring("-")
 
@@ -38,7 +47,10 @@ cvg_dots_put(CvgBuf *out, CvgPayload kind, const CvgDotted *item)
 		cvg_put_slice(out, item->payload);
 }
 
-/* A dot that both sides have.  Its payloads differ only in damaged values. */
+/*
+ * Append the item for a dot that both sides of a merge have.  Snapshots are merged.  Other payloads
+ * differ only in damaged values, and the larger is taken.
+ */
 static void
 put_joined(CvgBuf *out, CvgPayload kind, const CvgDotted *a, const CvgDotted *b)
 {
@@ -110,6 +122,7 @@ cvg_dots_delta(CvgPayload kind, CvgReader old, CvgReader new, CvgBuf *out)
 
 /* --- the last write wins ------------------------------------------------- */
 
+/* Validate the body of an lwwreg; errors go into the reader. */
 static void
 lwwreg_check(CvgReader *r)
 {
@@ -120,16 +133,16 @@ lwwreg_check(CvgReader *r)
 		cvg_reader_fail(r, CVG_E_MALFORMED);
 }
 
-/* Does b win over a?  Only damaged values have different payloads under one dot. */
+/* Does item a lose to item b?  Only damaged values have different payloads under one dot. */
 static bool
-is_later(CvgDotted a, CvgDotted b)
+loses_to(CvgDotted a, CvgDotted b)
 {
 	int			c = cvg_dots_cmp(a.dot, b.dot);
 
 	return (c != 0 ? c : cvg_slice_cmp(a.payload, b.payload)) < 0;
 }
 
-/* The null dot if nothing was written. */
+/* Return the item of an lwwreg; it has the null dot if nothing was written. */
 static CvgDotted
 lwwreg_item(CvgReader r)
 {
@@ -139,25 +152,29 @@ lwwreg_item(CvgReader r)
 	return item;
 }
 
+/* Append the merge of two lwwregs, which is the one with the later write. */
 static void
 lwwreg_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	cvg_print_slice(out, cvg_reader_rest(is_later(lwwreg_item(a), lwwreg_item(b)) ? b : a));
+	cvg_print_slice(out, cvg_reader_rest(loses_to(lwwreg_item(a), lwwreg_item(b)) ? b : a));
 }
 
+/* Append the delta of an lwwreg: all of "new" if it is later than "old", and otherwise nothing. */
 static void
 lwwreg_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
-	if (is_later(lwwreg_item(old), lwwreg_item(new)))
+	if (loses_to(lwwreg_item(old), lwwreg_item(new)))
 		cvg_print_slice(out, cvg_reader_rest(new));
 }
 
+/* Return the timestamp of an lwwreg's write, or 0. */
 static CvgStamp
 lwwreg_latest(CvgReader r)
 {
 	return lwwreg_item(r).dot.stamp;
 }
 
+/* Append the text form of an item: its dot, and its payload if it has one. */
 static void
 print_item(CvgDotted item, CvgBuf *out)
 {
@@ -167,6 +184,7 @@ print_item(CvgDotted item, CvgBuf *out)
 	cvg_print_slice(out, item.payload);
 }
 
+/* Append the text form of an lwwreg. */
 static void
 lwwreg_print(CvgReader r, CvgBuf *out)
 {
@@ -176,6 +194,7 @@ lwwreg_print(CvgReader r, CvgBuf *out)
 		print_item(lwwreg_item(r), out);
 }
 
+/* Parse the text form of an lwwreg, and append its body.  Errors go into the scanner. */
 static void
 lwwreg_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
@@ -193,6 +212,7 @@ lwwreg_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 
 /* --- concurrent writes are kept ------------------------------------------ */
 
+/* May a value of this dotted type have this payload? */
 static bool
 payload_valid(CvgCrdtTag tag, CvgSlice payload)
 {
@@ -201,6 +221,10 @@ payload_valid(CvgCrdtTag tag, CvgSlice payload)
 	return payload.len == 0 || (tag == CVG_CRDT_DWFLAG && cvg_slice_eq(payload, DISABLED));
 }
 
+/*
+ * Validate the body of a dotted type: its items are sorted, not dead, and have valid payloads.
+ * Errors go into the reader.
+ */
 static void
 dotted_check(CvgReader *r)
 {
@@ -218,6 +242,7 @@ dotted_check(CvgReader *r)
 	pfree(dead.ranges);
 }
 
+/* Append the merge of two dotted values: the dead dots of both, and the items dead in neither. */
 static void
 dotted_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
@@ -232,6 +257,7 @@ dotted_merge(CvgReader a, CvgReader b, CvgBuf *out)
 	pfree(dead_b.ranges);
 }
 
+/* Append the delta of a dotted value: the dots that have died since "old", and the new items. */
 static void
 dotted_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
@@ -239,6 +265,7 @@ dotted_delta(CvgReader old, CvgReader new, CvgBuf *out)
 	(void) cvg_dots_delta(CVG_PAYLOAD_OPAQUE, cvg_causal_items(old), cvg_causal_items(new), out);
 }
 
+/* Return the largest timestamp of any dead or live dot, or 0. */
 static CvgStamp
 dotted_latest(CvgReader r)
 {
@@ -250,7 +277,7 @@ dotted_latest(CvgReader r)
 	return latest;
 }
 
-/* Kill every live value. */
+/* Append the body of a dotted value after a reset: all its dots are dead, and it has no items. */
 static void
 dotted_reset(CvgReader r, CvgBuf *out)
 {
@@ -267,6 +294,7 @@ dotted_reset(CvgReader r, CvgBuf *out)
 	cvg_buf_free(&dots);
 }
 
+/* Append the text form of a dotted value: its items in brackets, and then its dead dots. */
 static void
 dotted_print(CvgReader r, CvgBuf *out)
 {
@@ -283,6 +311,7 @@ dotted_print(CvgReader r, CvgBuf *out)
 	cvg_dotset_print(r, out);
 }
 
+/* Parse what dotted_print() prints, and append the body.  Errors go into the scanner. */
 static void
 dotted_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
@@ -298,6 +327,8 @@ dotted_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 			item.payload = cvg_scan_char(s, '-') ? DISABLED : ENABLED;
 		cvg_dotted_put(&items, &item);
 	}
+
+	/* the dead dots come last in the text, but first in the body */
 	(void) cvg_dotset_scan(s, out);
 	cvg_put_bytes(out, items.data, items.len);
 	cvg_buf_free(&items);
@@ -343,7 +374,7 @@ cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
 
 	if (!cvg_replica_id_valid(dot.replica))
 		return CVG_E_BAD_ID;
-	if (lww ? cvg_register_get(reg, &old) && !is_later(old, new) :
+	if (lww ? cvg_register_get(reg, &old) && !loses_to(old, new) :
 			  dot.stamp <= cvg_crdt_latest(reg))
 		return CVG_E_FORBIDDEN;
 	cvg_crdt_put_header_of(reg, out);
@@ -353,13 +384,17 @@ cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
+/*
+ * Append the register "old", updated so that it has just the latest value of "new".  If "new" is
+ * empty, "old" is reset.
+ */
 static CvgStatus
 register_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgDotted	is;
 	CvgDotted	wanted;
 
-	/* an lwwreg has no reset, so it cannot be emptied */
+	/* an lwwreg has no reset, so emptying one fails */
 	if (!cvg_register_get(new, &wanted))
 		return cvg_register_count(old) > 0 ? cvg_crdt_reset(old, out) :
 											 cvg_crdt_put_unchanged(old, out);
@@ -369,6 +404,7 @@ register_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	return cvg_register_set(old, cvg_next_dot(dots), wanted.payload, out);
 }
 
+/* Append a new register with this JSON text as its value; CVG_E_MALFORMED if it is not JSON. */
 static CvgStatus
 register_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
@@ -382,6 +418,7 @@ register_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, Cvg
 	return cvg_register_set(ops->bottom, cvg_next_dot(dots), payload, out);
 }
 
+/* Append the latest value of a register as JSON, or null if it has none. */
 static void
 register_print_json(CvgSlice value, CvgBuf *out)
 {
@@ -400,7 +437,10 @@ cvg_flag_set(CvgSlice flag, CvgDot dot, bool enable, CvgBuf *out)
 	return cvg_register_set(flag, dot, enable ? ENABLED : DISABLED, out);
 }
 
-/* One rule does for both flags, as an ewflag keeps no disables. */
+/*
+ * Is the flag with this body true, that is, does it have an enable and no disable?  This rule
+ * serves for both types of flag, since an ewflag keeps no disables.
+ */
 static bool
 is_enabled(CvgReader body)
 {
@@ -423,6 +463,7 @@ cvg_flag_value(CvgSlice flag)
 	return is_enabled(cvg_crdt_body(flag));
 }
 
+/* Append the text form of a flag: its value, and then its items and dead dots. */
 static void
 flag_print(CvgReader r, CvgBuf *out)
 {
@@ -430,7 +471,10 @@ flag_print(CvgReader r, CvgBuf *out)
 	dotted_print(r, out);
 }
 
-/* The value in front must agree with the rest. */
+/*
+ * Parse the text form of a flag, and append its body.  The word "true" or "false" in front must
+ * agree with the items.  Errors go into the scanner.
+ */
 static void
 flag_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
@@ -445,7 +489,10 @@ flag_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 		(void) cvg_scan_fail(s, CVG_E_MALFORMED, at);
 }
 
-/* Set a flag, unless it has that value already.  Disabling an ewflag takes no dot. */
+/*
+ * Append a flag set to "wanted", or unchanged if it has that value already.  Disabling an ewflag
+ * takes no dot.
+ */
 static CvgStatus
 change_flag(CvgSlice flag, bool wanted, CvgDotSupply *dots, CvgBuf *out)
 {
@@ -456,18 +503,21 @@ change_flag(CvgSlice flag, bool wanted, CvgDotSupply *dots, CvgBuf *out)
 						wanted, out);
 }
 
+/* Append the flag "old", updated to the value of "new". */
 static CvgStatus
 flag_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
 	return change_flag(old, cvg_flag_value(new), dots, out);
 }
 
+/* Append the value of a flag as JSON. */
 static void
 flag_print_json(CvgSlice value, CvgBuf *out)
 {
 	cvg_print_string(out, cvg_flag_value(value) ? "true" : "false");
 }
 
+/* Append a new flag with the value of a JSON boolean; CVG_E_MALFORMED for any other JSON. */
 static CvgStatus
 flag_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
