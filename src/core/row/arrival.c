@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * arrival.c
- *	  Where a row goes when a change comes to it, or when its key is inserted here.
+ *	  Where a row goes when a change is applied to it, or when its key is inserted here.
+ *
+ * arrival.h defines the places of a row and the callbacks, and describes the exported functions.
+ * Begin reading at try_change().
  *
  *-------------------------------------------------------------------------
  */
@@ -10,10 +13,6 @@
 /* How often a row is searched for again before the peer is asked. */
 #define MAX_LOOKS	3
 
-/*
- * Where the row is now.  A tombstone that is stable counts as absent, unless a row of its key is
- * quarantined, or just was: a local transaction has used the key again, and the two become one.
- */
 void
 cvg_row_locate(CvgArrival *a)
 {
@@ -24,6 +23,11 @@ cvg_row_locate(CvgArrival *a)
 		a->place = CVG_ROW_LIVE;
 	else if (a->ops->find(a, CVG_ROW_TOMBSTONE, &a->found))
 	{
+		/*
+		 * A tombstone that the stable clock covers counts as absent, unless a row of its key is
+		 * quarantined, or just was.  Then a local transaction has used the key again, and the two
+		 * must be merged.
+		 */
 		if (cvg_rowstate_covered(a->found.state, a->stable) && !a->quarantined_taken &&
 			!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined))
 			(void) a->ops->take(a, CVG_ROW_TOMBSTONE, &a->found);
@@ -37,8 +41,9 @@ cvg_row_locate(CvgArrival *a)
 }
 
 /*
- * A local transaction may have inserted a key that is quarantined, and perhaps
- * deleted it again: what is quarantined goes into the live row or tombstone.
+ * If the key has a quarantined row beside the live row or tombstone that was found, remove that row
+ * and add it to the merge.  This happens when a local transaction has inserted a key that is
+ * quarantined, and perhaps deleted it again.
  */
 static void
 take_quarantined(CvgArrival *a)
@@ -54,15 +59,16 @@ take_quarantined(CvgArrival *a)
 }
 
 /* ----------------------------------------------------------------
- *		Moves.  Each returns false when the row must be found again.
+ *		Moving the merged row to where it belongs
  * ----------------------------------------------------------------
  */
 
 /*
- * Take the lock for quarantining the row.  Has another transaction moved the row since we found it?
+ * Take the lock for quarantining the row, and locate the row again.  Returns true if another
+ * transaction has changed or moved it since we found it, so that we must start over.
  */
 static bool
-moved_meanwhile(CvgArrival *a)
+lock_and_recheck(CvgArrival *a)
 {
 	CvgRowPlace place = a->place;
 	uint64		version = a->found.version;
@@ -75,6 +81,7 @@ moved_meanwhile(CvgArrival *a)
 		(place != CVG_ROW_ABSENT && a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined));
 }
 
+/* Store the merged row in quarantine, because it violates a constraint. */
 static void
 quarantine(CvgArrival *a)
 {
@@ -83,9 +90,14 @@ quarantine(CvgArrival *a)
 	a->ops->applied(a, true);
 }
 
+/*
+ * Update the live row to the merged row, or move it into quarantine if that violates a constraint.
+ * Returns false if the row must be found again.
+ */
 static bool
 live_to_live(CvgArrival *a)
 {
+	Assert(a->place == CVG_ROW_LIVE && a->alive);
 	switch (a->ops->update(a))
 	{
 		case CVG_WRITE_RETRY:
@@ -93,7 +105,7 @@ live_to_live(CvgArrival *a)
 		case CVG_WRITE_SKIPPED:
 			return true;
 		case CVG_WRITE_VIOLATES:
-			if (moved_meanwhile(a) || a->ops->remove(a) == CVG_WRITE_RETRY)
+			if (lock_and_recheck(a) || a->ops->remove(a) == CVG_WRITE_RETRY)
 				return false;
 			quarantine(a);
 			a->ops->wake(a, true, false);
@@ -106,18 +118,23 @@ live_to_live(CvgArrival *a)
 	return true;
 }
 
+/*
+ * Delete the live row, and store the merged row as its tombstone.  Returns false if the row must be
+ * found again.
+ */
 static bool
 live_to_dead(CvgArrival *a)
 {
 	CvgWrite	result;
 	CvgFound	old;
 
+	Assert(a->place == CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
 	result = a->ops->remove(a);
 	if (result != CVG_WRITE_OK)
 		return result == CVG_WRITE_SKIPPED;
 	a->ops->wake(a, true, false);
-	/* one may be left from before the row came back */
+	/* a tombstone may be left from before the row came back */
 	while (a->ops->find(a, CVG_ROW_TOMBSTONE, &old))
 		(void) a->ops->take(a, CVG_ROW_TOMBSTONE, &old);
 	a->ops->bury(a);
@@ -125,9 +142,9 @@ live_to_dead(CvgArrival *a)
 	return true;
 }
 
-/* Take the key's tombstones away, and add them to what is merged.  False if there is none. */
+/* Remove the key's tombstones, and add them to the merge.  Returns false if there was none. */
 static bool
-dig_up(CvgArrival *a)
+take_tombstones(CvgArrival *a)
 {
 	CvgFound	grave;
 	bool		found = false;
@@ -141,33 +158,41 @@ dig_up(CvgArrival *a)
 	return found;
 }
 
-/* Take away the tombstone or quarantined row that was found, to replace it. */
+/*
+ * Remove the tombstone or quarantined row that was found, in order to replace it.  Returns false if
+ * it has changed meanwhile.
+ */
 static bool
 take_found(CvgArrival *a)
 {
+	Assert(a->place == CVG_ROW_TOMBSTONE || a->place == CVG_ROW_QUARANTINED);
 	if (a->place == CVG_ROW_QUARANTINED)
 		a->ops->wake_contest(a);
 	return a->ops->take(a, a->place, &a->found);
 }
 
-/* Write the tombstone of a row that is not in the table. */
+/*
+ * Store the merged row as a tombstone, when there is no live row to delete.  Returns false if the
+ * row must be found again.
+ */
 static bool
-shelve(CvgArrival *a)
+store_tombstone(CvgArrival *a)
 {
 	CvgFound	live;
 
+	Assert(a->place != CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
 	if (a->place != CVG_ROW_ABSENT && !take_found(a))
 		return false;
 	a->ops->bury(a);
 
 	/*
-	 * we hold no row of the key: if a live one or another tombstone has appeared, take ours back
-	 * and merge again
+	 * We have no lock on the key.  If a live row or another tombstone has appeared, take our
+	 * tombstone back and merge again.
 	 */
 	if (a->ops->find(a, CVG_ROW_LIVE, &live) || a->ops->buried_twice(a))
 	{
-		(void) dig_up(a);
+		(void) take_tombstones(a);
 		return false;
 	}
 	a->ops->note_key(a);
@@ -175,13 +200,17 @@ shelve(CvgArrival *a)
 	return true;
 }
 
-/* Insert a row that was absent or deleted, and is alive now. */
+/*
+ * Insert the merged row, which was absent or deleted and is alive now, or quarantine it if it
+ * violates a constraint.  Returns false if the row must be found again.
+ */
 static bool
-bring_in(CvgArrival *a)
+insert_merged(CvgArrival *a)
 {
 	CvgWrite	result = a->ops->insert(a);
 
-	if (result == CVG_WRITE_RETRY || (result == CVG_WRITE_VIOLATES && moved_meanwhile(a)))
+	Assert(a->place == CVG_ROW_ABSENT || a->place == CVG_ROW_TOMBSTONE);
+	if (result == CVG_WRITE_RETRY || (result == CVG_WRITE_VIOLATES && lock_and_recheck(a)))
 		return false;
 	if (result == CVG_WRITE_SKIPPED)
 		return true;
@@ -198,7 +227,7 @@ bring_in(CvgArrival *a)
 	 * into the row.  It need not be from whoever deleted the row: another delete replaces the
 	 * tombstone that we have seen.
 	 */
-	if (a->ops->buried_since(a) && dig_up(a))
+	if (a->ops->buried_since(a) && take_tombstones(a))
 	{
 		a->dug_up = true;
 		return false;
@@ -209,18 +238,18 @@ bring_in(CvgArrival *a)
 	return true;
 }
 
-/* Put the merged row where it belongs. */
+/* Put the merged row where it belongs.  Returns false if the row must be found and merged again. */
 static bool
 move_row(CvgArrival *a)
 {
 	if (a->place == CVG_ROW_LIVE)
 		return a->alive ? live_to_live(a) : live_to_dead(a);
 	if (!a->alive)
-		return shelve(a);
+		return store_tombstone(a);
 	if (a->place != CVG_ROW_QUARANTINED)
-		return bring_in(a);
+		return insert_merged(a);
 
-	/* it stays quarantined until the visible rows are decided */
+	/* a quarantined row stays so until it is decided which rows get the unique values */
 	if (!take_found(a))
 		return false;
 	a->ops->quarantine(a);
@@ -234,11 +263,13 @@ move_row(CvgArrival *a)
  */
 
 /*
- * Does the row contain the change already?  A change without a dot is covered only if all its dots
- * are, and so is an insert, which may be a row that was logged again.
+ * Does the row that was found include the change already?
+ *
+ * Usually the change's dot tells.  A change without one is included only if its whole clock is
+ * covered.  The same holds for an insert, which may be an existing row that was logged again.
  */
 static bool
-is_here(const CvgArrival *a)
+is_applied_already(const CvgArrival *a)
 {
 	CvgOrder	order;
 
@@ -250,10 +281,11 @@ is_here(const CvgArrival *a)
 
 /*
  * Is the change a tombstone that was logged again after we had forgotten it?  Then whatever is here
- * now was written since.  The stable clock must be read after the row.
+ * now was written since, and the change must be ignored.  Call this after locating the row, since
+ * the stable clock must be read after it.
  */
 static bool
-is_old_news(CvgArrival *a)
+is_forgotten_delete(CvgArrival *a)
 {
 	return a->is_insert && cvg_rowstate_ever_deleted(a->change) &&
 		!cvg_rowstate_alive(a->change, a->policy) &&
@@ -262,14 +294,16 @@ is_old_news(CvgArrival *a)
 }
 
 /*
- * A delete whose state is alive says that a quarantined row was discarded.  Discard it here too, if
- * it is quarantined here and nobody has written to it since.
+ * Apply a delete whose state is alive, which says that a quarantined row was discarded.  Discard it
+ * here too, if it is quarantined here and nobody has written to it since.  Returns false if the row
+ * must be found again.
  */
 static bool
 discard(CvgArrival *a)
 {
 	CvgOrder	order = cvg_rowstate_compare(a->found.state, a->change);
 
+	Assert(a->is_delete);
 	if (a->place != CVG_ROW_QUARANTINED || (order != CVG_EQUAL && order != CVG_BEFORE))
 		return true;
 	a->ops->note_delete(a);
@@ -280,14 +314,15 @@ discard(CvgArrival *a)
 	return true;
 }
 
-/* Make one attempt to apply the change.  False: the row must be found again. */
+/* Make one attempt to apply the change.  Returns false if another attempt is needed. */
 static bool
 try_change(CvgArrival *a)
 {
 	cvg_row_locate(a);
 	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
-	if ((!a->dug_up && is_here(a) && !a->ops->has_other_lives(a)) || is_old_news(a))
+	if ((!a->dug_up && is_applied_already(a) && !a->ops->has_other_lives(a)) ||
+		is_forgotten_delete(a))
 		return true;
 	take_quarantined(a);
 	a->ops->merge(a);
@@ -390,7 +425,7 @@ cvg_row_release(CvgArrival *a)
 		return result == CVG_WRITE_SKIPPED;
 	(void) a->ops->take(a, CVG_ROW_QUARANTINED, &a->found);
 
-	/* the key is ours: a local transaction may have used it since we looked, and buried its row */
+	/* we hold the key now, but a local transaction may have inserted and deleted it before */
 	if (!a->ops->find(a, CVG_ROW_TOMBSTONE, &other))
 		return true;
 	(void) cvg_shelved_settle(a, CVG_ROW_TOMBSTONE, &other);
@@ -402,7 +437,10 @@ cvg_row_release(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/* Remove the key's tombstone.  If the row does not know of it yet, write the row over it. */
+/*
+ * Remove the tombstone of an inserted row's key, if there is one.  If the row's state does not
+ * include the tombstone yet, write the row again over it.
+ */
 static void
 settle_tombstone(CvgInserted *i)
 {
@@ -416,7 +454,7 @@ settle_tombstone(CvgInserted *i)
 			return;
 		known = known || cvg_rowstate_knows(i->state, i->found);
 		if (!known && !i->ops->is_there(i))
-			return;				/* the tombstone is the row's own */
+			return;				/* this transaction has deleted the row again */
 	} while (!i->ops->take_tombstone(i));
 	if (!known)
 		i->ops->write_over(i, i->found);

@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * arrival.h
- *	  Where a row goes when a change comes to it, or when its key is inserted here.
+ *	  Where a row goes when a change is applied to it, or when its key is inserted here.
+ *
+ * This file decides, and tables of callbacks do the reading and writing.  The server's are in
+ * replication/apply/apply_row.c and replication/capture/capture.c.  Terms:
+ *
+ * - A row's *state* (rowstate.h) has a vector clock of the writes that the row includes.  A *dot*,
+ *   a replica id and a timestamp, identifies one write.  A *unit* is a column, or columns that win
+ *   or lose together.
+ * - A *quarantined* row violates a constraint here, and waits in converge.quarantine.  The
+ *   quarantine and the tombstones are the two *shelves*.
+ * - The *stable clock* covers the writes that all members have.  A tombstone that it covers is
+ *   *forgotten*, even if it is still stored.
  *
  * A row is in one of four places: live in its table, among the tombstones, in quarantine, or
  * absent.  A change is applied by merging its state into the row's, wherever that is.  The merge
@@ -14,7 +25,7 @@
  * After writing a tombstone without holding a live row we look for a live row again, and after an
  * insert for a tombstone.
  *
- * Crashes.  All of it happens in the transaction that records the entry's progress.
+ * Crashes.  All of this happens in the transaction that records the change as applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,18 +40,18 @@ typedef enum CvgRowPlace
 	CVG_ROW_ABSENT, CVG_ROW_LIVE, CVG_ROW_TOMBSTONE, CVG_ROW_QUARANTINED
 } CvgRowPlace;
 
-/* What to do with a value that merges by its type when another one arrives. */
+/* What to do with the value of a CRDT column when another value or a delta arrives. */
 typedef enum CvgFolding
 {
-	CVG_FOLD_KEEP,
+	CVG_FOLD_KEEP,				/* keep ours */
 	CVG_FOLD_MERGE,				/* merge the two */
 	CVG_FOLD_TAKE,				/* take the other one */
 	CVG_FOLD_UNKNOWN			/* neither has all that the merged clock covers */
 } CvgFolding;
 
 /*
- * A value is known if it has all that its state's clock covers.  order compares our clock with the
- * other.
+ * Decide how to combine our value of a CRDT column with another whole value.  A value is "known" if
+ * it includes all writes that its row state covers.  "order" compares our row clock with the other.
  */
 static inline CvgFolding
 cvg_fold_whole(bool known, bool other_known, CvgOrder order)
@@ -52,7 +63,12 @@ cvg_fold_whole(bool known, bool other_known, CvgOrder order)
 	return known && (order == CVG_AFTER || order == CVG_EQUAL) ? CVG_FOLD_KEEP : CVG_FOLD_UNKNOWN;
 }
 
-/* A delta may be merged only into a value that has its base. */
+/*
+ * Decide how to combine our value of a CRDT column with a delta, which can be merged only into a
+ * value that has its base.  "here" is our row state and "change" that of the change; "order"
+ * compares their clocks.  "origin" and "back" are from the change, and identify the base
+ * (cvg_rowstate_has_base()).
+ */
 static inline CvgFolding
 cvg_fold_delta(CvgSlice here, CvgSlice change, CvgSlice origin, CvgStamp back, CvgOrder order)
 {
@@ -63,15 +79,15 @@ cvg_fold_delta(CvgSlice here, CvgSlice change, CvgSlice origin, CvgStamp back, C
 		CVG_FOLD_UNKNOWN;
 }
 
-/* ---- the course of a change ---- */
+/* ---- applying a change ---- */
 
 /* The result of writing a row. */
 typedef enum CvgWrite
 {
 	CVG_WRITE_OK,
-	CVG_WRITE_RETRY,			/* somebody changed the row, or made one: find again */
+	CVG_WRITE_RETRY,			/* somebody has changed or inserted the row: find it again */
 	CVG_WRITE_SKIPPED,			/* a trigger of the user suppressed it */
-	CVG_WRITE_VIOLATES			/* a constraint; nothing was written */
+	CVG_WRITE_VIOLATES			/* it violates a constraint; nothing was written */
 } CvgWrite;
 
 /* A row as it was found.  Every write to it changes the version. */
@@ -90,21 +106,21 @@ typedef struct CvgArrival CvgArrival;
 typedef struct CvgArrivalOps
 {
 	/*
-	 * Find the key's row in a place, waiting for whoever writes it.  A search for the live row sets
-	 * "table".
+	 * Find the key's row in a place, waiting for whoever writes it; false if it is not there.  A
+	 * search for the live row sets a->table.
 	 */
 	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFound *out);
 
-	/* Take a tombstone or quarantined row away; false if it has changed. */
+	/* Remove a tombstone or quarantined row; false if it has changed since it was found. */
 	bool		(*take) (CvgArrival *a, CvgRowPlace place, const CvgFound *row);
 
-	/* Add the row last found in that place to what is merged. */
+	/* Add the row that was last found in this place to the inputs of the merge. */
 	void		(*add) (CvgArrival *a, CvgRowPlace place);
 
 	/* Keep others from quarantining the table's rows until the transaction ends. */
 	void		(*lock_quarantine) (CvgArrival *a);
 
-	/* Merge the change and all that was added into the row found; sets alive and lacks. */
+	/* Merge the change and all added rows into the row found; set a->alive and a->lacks. */
 	void		(*merge) (CvgArrival *a);
 
 	/* Ask the peer for the whole row, to be merged; false if it has none. */
@@ -122,40 +138,44 @@ typedef struct CvgArrivalOps
 	/* Use the row that was found as the merged row, unchanged. */
 	void		(*keep) (CvgArrival *a);
 
-	/* Before the commit, look at the rows that want the live row's old or new values. */
+	/*
+	 * Before the commit, reconsider the quarantined rows that want this row's unique values: its
+	 * old ones if "had", and its new ones if "has".
+	 */
 	void		(*wake) (CvgArrival *a, bool had, bool has);
 
 	/*
-	 * The quarantined row that was found is about to change or go.  Before the commit, look at the
-	 * contest that it was in: it may have closed a circle there (claims.h).
+	 * The quarantined row that was found is about to change or go.  Before the commit, reconsider
+	 * the rows that compete with it for unique values: it may have been part of a cycle among them
+	 * (claims.h).
 	 */
 	void		(*wake_contest) (CvgArrival *a);
 
-	/*
-	 * The key was absent.  Before the commit, look whether a row with it has been quarantined
-	 * meanwhile.
-	 */
+	/* Before the commit, check whether a row with this absent key was quarantined meanwhile. */
 	void		(*note_key) (CvgArrival *a);
 
-	/* A tombstone is about to be written: others have to look for it. */
+	/* Announce that a tombstone is about to be written, so that others look for it. */
 	void		(*note_delete) (CvgArrival *a);
 
-	/* May somebody have written one since the live row was looked for? */
+	/* May somebody have written a tombstone since the live row was looked for? */
 	bool		(*buried_since) (CvgArrival *a);
 
-	/* Has another transaction written a tombstone for the key?  Waits for it. */
+	/* Has another transaction written a tombstone for the key too?  Waits for its end. */
 	bool		(*buried_twice) (CvgArrival *a);
 
-	/* The current stable clock. */
+	/* Return the current stable clock. */
 	CvgSlice	(*stable) (CvgArrival *a);
 
-	/* Has the origin of the change had other replica ids? */
+	/* Has the node that made the change had other replica ids? */
 	bool		(*has_other_lives) (CvgArrival *a);
 
-	/* The change was applied; refused: its row is not visible. */
+	/*
+	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
+	 */
 	void		(*applied) (CvgArrival *a, bool refused);
 } CvgArrivalOps;
 
+/* A change that is being applied to one row. */
 struct CvgArrival
 {
 	const CvgArrivalOps *ops;
@@ -163,31 +183,35 @@ struct CvgArrival
 	/* the change */
 	bool		is_insert;
 	bool		is_delete;
-	CvgSlice	change;			/* its state */
-	CvgSlice	origin;
-	CvgStamp	dot;			/* the origin's stamp in it; 0 in a moved entry, or a loaded dump */
+	CvgSlice	change;			/* its row state */
+	CvgSlice	origin;			/* the replica id from whose log it comes */
+	CvgStamp	dot;			/* the origin's timestamp in that state; 0 if the change was written
+								 * under another replica id, or comes from a dump */
 	CvgOnDelete policy;
-	CvgSlice	stable;			/* a tombstone that it covers counts as absent */
+	CvgSlice	stable;			/* the stable clock; a tombstone that it covers counts as absent */
 	bool		apart;			/* the states of live rows are outside of the table */
 
 	/* the row here */
 	CvgRowPlace place;
-	CvgFound	found;			/* if it is anywhere */
+	CvgFound	found;			/* unless it is absent */
 	const void *table;			/* where it is or would be; a partition may be attached meanwhile */
-	int			looks;			/* searches that have missed it */
-	bool		quarantined_taken;	/* what is merged was in the quarantine */
-	bool		fetched;
-	bool		dug_up;			/* a tombstone met the row that we inserted */
+	int			looks;			/* searches that were repeated because values were missing */
+	bool		quarantined_taken;	/* a row taken from the quarantine is among the inputs */
+	bool		fetched;		/* the peer has been asked for the whole row */
+	bool		dug_up;			/* a tombstone has appeared for the row that we inserted */
 
-	/* both merged */
-	bool		alive;
-	bool		lacks;			/* values that it needs are not known */
+	/* the result of the merge */
+	bool		alive;			/* the merged row is not deleted */
+	bool		lacks;			/* it needs values that neither side has */
 };
 
 /*
- * Does a merged row need the values that it has not got?  A dead one does if they merge, since a
- * local insert goes on from them.  It also does when it is being deleted: this peer has them, while
- * the one whose concurrent write brings the row back may never have seen them.
+ * Does the merged row need the column values that are missing?  they_merge says that CRDT values
+ * are among them.
+ *
+ * A live row does.  A dead one needs CRDT values, since a local insert continues from them.  It
+ * also needs its values when it is being deleted: this peer has them, while the node whose
+ * concurrent write brings the row back may never have seen them.
  */
 static inline bool
 cvg_needs_values(const CvgArrival *a, bool they_merge)
@@ -195,75 +219,93 @@ cvg_needs_values(const CvgArrival *a, bool they_merge)
 	return a->alive || they_merge || a->is_delete;
 }
 
-/* Apply a change.  All fields but those of the change must be zero. */
+/* Apply a change to its row.  Set a->ops and the fields about the change; the rest must be zero. */
 extern void cvg_change_apply(CvgArrival *a);
 
 /*
- * Does a tombstone add nothing to an insert that has all columns?  Then it may be taken away
- * beforehand, and the key treated as absent.  Do that only where taking it locks nothing, or a
- * local insert could deadlock with us.
+ * Does the tombstone with the state "grave" add nothing to an insert that has all columns?  Then
+ * the tombstone may be removed beforehand, and the key treated as absent.  Do that only where
+ * removing it locks nothing, or a local insert could deadlock with us.
  */
 extern bool cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy);
 
 /*
- * A key is in two places, because a local transaction has inserted it and perhaps deleted it again.
- * Merge the quarantined row into the live row or tombstone, or the tombstone into the live row,
- * like two inserts of one key.  "shelved" was found in "place", and serves as the change.  False if
- * there is no other row.
+ * Merge two rows of one key into one, as for two inserts of the key.  Returns false if "shelved"
+ * turns out to be the only one.
+ *
+ * A key gets into two places when a local transaction inserts it, and perhaps deletes it again.
+ * "shelved" was found in "place", and serves as the change.  It is a quarantined row to be merged
+ * into the live row or tombstone, or a tombstone to be merged into the live row.
  */
 extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved);
 
-/* Like cvg_shelved_settle(), for a row that was already taken from "place". */
+/*
+ * Merge a row that the caller has taken from the shelf "place" into whatever else exists under its
+ * key, and put the result where it belongs.
+ */
 extern void cvg_shelved_merge(CvgArrival *a, CvgRowPlace place);
 
 /*
- * Move a row from the table to the quarantine, or back; false if something changed meanwhile.  This
- * is not a write: the row itself serves as the change.
+ * Move a live row into quarantine.  Returns false if it no longer has this version, or something
+ * else has changed meanwhile.  This is not a write: the row itself serves as the change.
  */
 extern bool cvg_row_displace(CvgArrival *a, uint64 version);
+
+/*
+ * Move a quarantined row back into its table.  Returns false if something has changed meanwhile, or
+ * the row cannot be inserted.  This is not a write: the row itself serves as the change.
+ */
 extern bool cvg_row_release(CvgArrival *a);
 
-/* Find the row, and set "place" and "found". */
+/*
+ * Find the key's row, and set a->place and a->found.  A forgotten tombstone is removed on the way.
+ */
 extern void cvg_row_locate(CvgArrival *a);
 
 /* ---- a local insert ---- */
 
 typedef struct CvgInserted CvgInserted;
 
+/* The storage as a local insert needs it, implemented by the server and by the simulator. */
 typedef struct CvgInsertedOps
 {
 	/* May a tombstone have been written since the insert looked for one? */
 	bool		(*delete_possible) (CvgInserted *i);
 
 	/*
-	 * Set "found" to a tombstone that still counts (*known: the one that the insert saw); and take
-	 * it away.
+	 * Set i->found to the state of the key's tombstone; false if there is none that still counts.
+	 * *known says whether it is the one that the insert saw.
 	 */
 	bool		(*find_tombstone) (CvgInserted *i, bool *known);
+
+	/* Remove that tombstone; false if it has changed meanwhile. */
 	bool		(*take_tombstone) (CvgInserted *i);
 
-	/* Set "found" to the key's quarantined row. */
+	/* Set i->found to the state of the key's quarantined row; false if there is none. */
 	bool		(*find_quarantined) (CvgInserted *i);
 
 	/* Is the row still there, as this transaction has inserted it or changed it since? */
 	bool		(*is_there) (CvgInserted *i);
 
-	/* Write the row again, over another state and the values found; sets "state". */
+	/* Write the row again, as a successor of the state "old" and the values found; set i->state. */
 	void		(*write_over) (CvgInserted *i, CvgSlice old);
 } CvgInsertedOps;
 
+/* A row that a local transaction has just inserted. */
 struct CvgInserted
 {
 	const CvgInsertedOps *ops;
-	CvgSlice	state;			/* of the row */
-	CvgSlice	found;
+	CvgSlice	state;			/* its row state */
+	CvgSlice	found;			/* the state of a tombstone or quarantined row of its key */
 };
 
 /*
- * Reconcile an inserted row with what else exists under its key.  By now we hold the key, but a
- * delete may have been in progress when the insert looked for a tombstone, and a quarantined row is
- * in no index of the table.  The new row is written over both, since it is what the user has now,
- * and to other nodes they are all one row.
+ * Reconcile an inserted row with any tombstone or quarantined row of its key.  Fails only if their
+ * states cannot be merged.
+ *
+ * By now we hold the key, but a delete may have been in progress when the insert looked for a
+ * tombstone, and a quarantined row is in no index of the table.  The new row is written over both,
+ * since it is what the user has now, and to other nodes they are all one row.
  */
 extern CvgStatus cvg_inserted_settle(CvgInserted *i);
 

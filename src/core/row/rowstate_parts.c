@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * rowstate_parts.c
- *	  A row state taken apart.
+ *	  A decoded row state: its memory, and finding and changing its entries.
+ *
+ * rowstate_parts.h defines the terms and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +19,6 @@ cvg_row_init(CvgRowParts *parts)
 	parts->units = parts->inline_units;
 }
 
-/* Also safe for parts whose parsing failed halfway.  They are empty afterwards. */
 void
 cvg_row_free(CvgRowParts *parts)
 {
@@ -37,10 +38,14 @@ cvg_row_free(CvgRowParts *parts)
 	cvg_row_init(parts);
 }
 
-/* Move an array to the heap, or to a larger place there. */
+/*
+ * Return an array enlarged to "size" bytes.  If it is still the inline one, copy its "used" bytes
+ * to palloc'ed memory.
+ */
 static void *
 widen(void *array, void *inline_array, size_t used, size_t size)
 {
+	Assert(used <= size);
 	return array == inline_array ? memcpy(palloc(size), array, used) : repalloc(array, size);
 }
 
@@ -62,14 +67,14 @@ cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits)
 	}
 }
 
-/* repalloc() for an array that may be NULL. */
+/* Return an array resized to "size" bytes, allocating it if it is NULL. */
 static void *
 resize(void *array, size_t size)
 {
 	return array == NULL ? palloc(size) : repalloc(array, size);
 }
 
-/* The index of a unit's cell, or where it belongs. */
+/* Return the index of a unit's cell, or the index at which to insert it. */
 static int
 cell_index(const CvgRowParts *parts, uint32 unit)
 {
@@ -110,7 +115,7 @@ cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body)
 	parts->cells[at] = (CvgRowCell) {unit, cvg_buf_slice(body), body->data};
 }
 
-/* The index of a unit, or where it belongs. */
+/* Return the index of a unit, or the index at which to insert it. */
 static inline int
 unit_index(const CvgRowParts *parts, uint32 id)
 {
@@ -142,6 +147,7 @@ cvg_row_enter_unit(CvgRowParts *parts, uint32 id, int room)
 {
 	int			at = unit_index(parts, id);
 
+	Assert(room > 0);
 	if (at == parts->nunits || parts->units[at].id != id)
 	{
 		cvg_row_reserve(parts, 0, parts->nunits + room);

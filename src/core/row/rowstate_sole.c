@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * rowstate_sole.c
- *	  Inserts and deletes of rows that one replica has written alone.
+ *	  A fast path for inserts and deletes of rows that only one replica has written.
  *
- * This is a shortcut through the format of rowstate_codec.c.  The rules are those of
- * rowstate_write.c, and a property test checks that both give the same bytes.
+ * cvg_rowstate_write() tries this first.  It reads and writes the format of rowstate_codec.c
+ * directly, for the case of a single replica.  The rules are those of rowstate_write.c, and a
+ * property test checks that both give the same bytes.
+ *
+ * rowstate_parts.h defines dots, units, the birth, and the clocks vc, w, d, o and e.  In the
+ * format, a dot is stored as its distance below the replica's entry of vc.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,7 +16,7 @@
 
 #include "common/int.h"
 
-/* How far a dot lies below the clock of the only replica. */
+/* Read a dot, and return how far its timestamp lies below vc. */
 static pg_attribute_always_inline uint64
 get_below(CvgReader *r)
 {
@@ -23,6 +27,7 @@ get_below(CvgReader *r)
 	return below;
 }
 
+/* Read one of the clocks w, d, o and e, and return the replica's timestamp in it, or 0. */
 static pg_attribute_always_inline CvgStamp
 get_sole_clock(CvgReader *r, CvgStamp vc)
 {
@@ -35,29 +40,37 @@ get_sole_clock(CvgReader *r, CvgStamp vc)
 	return cvg_reader_ok(r) ? vc - (CvgStamp) below : 0;
 }
 
+/*
+ * Store at p a clock whose only entry is "stamp", or an empty one for 0.  Returns the byte after
+ * it.
+ */
 static inline uint8 *
 store_sole_clock(uint8 *p, CvgStamp vc, CvgStamp stamp)
 {
+	Assert(stamp >= 0 && stamp <= vc);
 	*p++ = stamp != 0;
 	if (stamp != 0)
 		*p++ = stamp < vc;
 	return stamp != 0 && stamp < vc ? cvg_store_varint(p, vc - stamp) : p;
 }
 
-/* A state that one replica has written alone, and that has neither ends nor cells. */
-typedef struct Sole
+/* A decoded state that only one replica has written, and that has neither ends nor cells. */
+typedef struct SoleState
 {
-	int			head;
+	int			head;			/* its first byte: version and flags */
 	int			nunits;
-	uint64		below[CVG_ROW_INLINE_UNITS];
+	uint64		below[CVG_ROW_INLINE_UNITS];	/* by unit: how far its dot lies below vc */
 	CvgStamp	birth;
-	CvgSlice	lasting;		/* the bytes of the birth and the ids */
-	CvgRowReplica rep;
-} Sole;
+	CvgSlice	lasting;		/* the bytes of the birth and the ids, which a delete keeps */
+	CvgRowReplica rep;			/* the replica's entries in the clocks */
+} SoleState;
 
-/* False for any other state, valid or not. */
+/*
+ * Decode a state that only "replica" has written into *s, whose "rep" must be zero.  Returns false
+ * for any other state, whether it is valid or not.
+ */
 static pg_attribute_always_inline bool
-get_sole(CvgSlice state, CvgSlice replica, Sole *s)
+get_sole(CvgSlice state, CvgSlice replica, SoleState *s)
 {
 	CvgRowReplica *rep = &s->rep;
 	CvgReader	r = cvg_reader(state);
@@ -68,6 +81,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 	uint32		prev = 0;
 
 	s->head = cvg_get_u8(&r);
+
+	/* the shape is units * 8 + (replicas - 1), and the age is vc minus the birth */
 	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
 	age = cvg_get_signed(&r);
 	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED)) ||
@@ -101,6 +116,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 		rep->d = get_sole_clock(&r, rep->vc);
 		rep->o = get_sole_clock(&r, rep->vc);
 		rep->e = get_sole_clock(&r, rep->vc);
+
+		/* the same checks of consistency as in the general parser */
 		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w ||
 			least < rep->vc - rep->w)
 			return false;
@@ -111,7 +128,7 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 bool
 cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out)
 {
-	Sole		s;
+	SoleState	s;
 	uint8	   *p;
 
 	s.head = ROW_HEAD;
@@ -142,6 +159,8 @@ cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, 
 			p = cvg_store_varint(cvg_store_varint(p, 1), s.below[i] + (stamp - s.rep.vc));
 		p = cvg_store_bytes(p, s.lasting.data, s.lasting.len);
 	}
+
+	/* a row that was ever deleted has the clocks w, d, o and e, in this order */
 	if (!insert || s.head != ROW_HEAD)
 	{
 		p = store_sole_clock(p, stamp, insert ? stamp : s.rep.w);

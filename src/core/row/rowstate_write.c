@@ -3,8 +3,21 @@
  * rowstate_write.c
  *	  Local writes to row states, and converting a state to a later definition of its table.
  *
- * An update or delete of a tombstone is accepted: policy is the caller's, and
- * a row that is dead under one policy is alive under another.
+ * rowstate.h describes the exported functions, and explains row states.  Each function here decodes
+ * a state into CvgRowParts, changes that, and encodes it again.  Terms:
+ *
+ * - A *dot* is the replica id and timestamp of a write, and the *birth* is the dot of the row's
+ *   insert.  A *unit* is a column, or columns that win or lose together.
+ * - A unit with a merge strategy has a *cell* (rowcell.h).  It holds concurrent values (*pairs*),
+ *   or each replica's total of a counter (*shares*), or the times at which the paths of a JSON
+ *   document were written (*marks*).  A share's *floor* is the amount that a reset has taken back.
+ * - A write is *over* if it belongs to an earlier row of the same key (cvg_row_is_over()).
+ *
+ * In the functions below, "parts" is the state that is being changed, "seen" is the state before
+ * the write, and "old" is the bytes of that.
+ *
+ * An update or delete of a tombstone is accepted.  The caller knows the table's policy for deletes,
+ * and a row that is dead under one policy is alive under another.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,7 +25,10 @@
 
 #include "core/row/rowcell.h"
 
-/* Index of the replica; a new one gets an entry without dots. */
+/*
+ * Return the index of a replica in the state.  If it is missing, insert an entry without dots, and
+ * renumber the dots of the replicas after it.
+ */
 static int
 enter_replica(CvgRowParts *parts, CvgSlice id)
 {
@@ -43,7 +59,7 @@ enter_replica(CvgRowParts *parts, CvgSlice id)
 	return at;
 }
 
-/* Open a unit's cell for a write that is not by paths, which forgets them. */
+/* Decode a unit's cell for a write that is not by paths, and clear what it says about paths. */
 static void
 open_without_paths(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 {
@@ -54,7 +70,8 @@ open_without_paths(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 }
 
 /*
- * Once a unit is counted in, its written value is the base of the count, and is stored in the cell.
+ * Replace a cell's values.  A unit with counts stores its written value in the cell, as the base to
+ * which they are added.  Otherwise the value is only in the row.
  */
 static void
 set_base(CvgCell *cell, CvgDot dot, CvgSlice value)
@@ -65,11 +82,11 @@ set_base(CvgCell *cell, CvgDot dot, CvgSlice value)
 }
 
 /*
- * If a share is over, take it back for good, even though its total goes on.  The floor never falls
- * below a reset that is known elsewhere.
+ * If a replica's contributions to a counter are over, take them back for good by raising the floor;
+ * its total keeps growing from there.  The floor never falls below a reset that is known elsewhere.
  */
 static void
-settle_share(const CvgRowParts *seen, CvgCellShare *share)
+reset_share_if_over(const CvgRowParts *seen, CvgCellShare *share)
 {
 	if (!cvg_row_is_over(seen, (CvgDot) {share->id, share->last}))
 		return;
@@ -78,8 +95,8 @@ settle_share(const CvgRowParts *seen, CvgCellShare *share)
 }
 
 /*
- * Write a new value, which replaces all others and takes back what was counted.  Here and below,
- * "seen" is the state before the write.
+ * Record a new value in a unit's cell.  It replaces all other values, and takes back what was
+ * counted.
  */
 static void
 write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
@@ -94,8 +111,8 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 		const CvgRowReplica *rep = cvg_row_replica(seen, share->id);
 
 		/*
-		 * an empty floor would replace one that others still have from before this node forgot the
-		 * row
+		 * Keep the floor of a share without contributions.  An empty floor would replace one that
+		 * others still have from before this node forgot the row.
 		 */
 		if (share->last == 0 || rep == NULL)
 			continue;
@@ -106,7 +123,10 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
-/* Record the writer's total.  old_dot is the dot of the value that the row has. */
+/*
+ * Record the writer's new total in a counter's cell.  old_dot is the dot of the value that the row
+ * has, which becomes the base if this is the first count.
+ */
 static void
 count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_dot,
 		   const CvgCellWrite *write)
@@ -128,7 +148,7 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	if (share->last == 0)
 		share->start = dot.stamp;
 	else
-		settle_share(seen, share);
+		reset_share_if_over(seen, share);
 	share->last = dot.stamp;
 	share->amount = write->amount;
 	if (!counted && cell.npairs == 0)
@@ -137,8 +157,8 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 }
 
 /*
- * Add marks to those that a document has.  In an insert, derived marks get the new birth as their
- * dot, and earlier deletes count as a whole write.
+ * Record in a document's cell which paths were written.  In an insert, derived marks get the new
+ * birth as their dot, and earlier deletes count as a write of the whole document.
  */
 static void
 mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
@@ -165,12 +185,13 @@ mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
 	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
-/* The parts of an insert or update that go into cells. */
+/* Record the parts of an insert or update that go into cells. */
 static void
 write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLocalWrite *write)
 {
 	bool		insert = write->op == CVG_OP_INSERT;
 
+	Assert(write->op != CVG_OP_DELETE);
 	for (int i = 0; i < write->ncells; i++)
 	{
 		const CvgCellWrite *cell = &write->cells[i];
@@ -184,11 +205,16 @@ write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLo
 	}
 }
 
+/*
+ * Apply an insert with this dot to the state, which is empty or that of a tombstone.  The caller
+ * advances the row clock.
+ */
 static void
 insert_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSlice old)
 {
 	CvgRowParts seen;
 
+	/* the insert has observed all deletes so far */
 	for (int i = 0; i < parts->nreplicas; i++)
 		parts->replicas[i].e = parts->replicas[i].d;
 	parts->replicas[dot.replica].w = dot.stamp;
@@ -207,6 +233,10 @@ insert_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 	cvg_row_free(&seen);
 }
 
+/*
+ * Apply an update with this dot to the state.  The caller advances the row clock.  Returns
+ * CVG_E_FORBIDDEN for the unit 0, and CVG_E_LIMIT for too many units.
+ */
 static CvgStatus
 update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSlice old)
 {
@@ -240,17 +270,18 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 }
 
 /*
- * What is over must stay so, even if an update that has not seen this delete brings the row back.
+ * Before a delete, remove the values and counts that are over from a unit's cell.  They must stay
+ * removed even if an update that has not seen this delete brings the row back.
  */
 static void
-settle_cell(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
+drop_over_writes(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
 {
 	CvgCell		cell;
 	int			n = 0;
 
 	cvg_row_open_cell(parts, unit, &cell);
 	for (int i = 0; i < cell.nshares; i++)
-		settle_share(seen, &cell.shares[i]);
+		reset_share_if_over(seen, &cell.shares[i]);
 	for (int i = 0; i < cell.npairs; i++)
 	{
 		if (!cvg_row_is_over(seen, cell.pairs[i].dot))
@@ -265,6 +296,7 @@ settle_cell(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
 	cvg_row_close_cell(parts, unit, &cell);
 }
 
+/* Apply a delete with this dot to the state.  The caller advances the row clock. */
 static void
 delete_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSlice old)
 {
@@ -274,9 +306,11 @@ delete_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 
 		(void) cvg_row_load(old, &seen);
 		for (int i = parts->ncells - 1; i >= 0; i--)
-			settle_cell(parts, &seen, parts->cells[i].unit);
+			drop_over_writes(parts, &seen, parts->cells[i].unit);
 		cvg_row_free(&seen);
 	}
+
+	/* the delete has observed all writes so far */
 	for (int i = 0; i < parts->nreplicas; i++)
 		parts->replicas[i].o = parts->replicas[i].vc;
 	parts->replicas[dot.replica].d = dot.stamp;
@@ -342,22 +376,25 @@ cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *s
 	status = cvg_rowstate_write_at(write, old, stamper->replica, stamp, out);
 	if (status != CVG_E_FORBIDDEN)
 		return status;
+
+	/* the state may be ahead of our clock: catch up, and try again with a later timestamp */
 	stamper->observe(stamper->arg, cvg_rowstate_last_dot(old).stamp);
 	return cvg_rowstate_write_at(write, old, stamper->replica, stamper->draw(stamper->arg), out);
 }
 
-/* --- units that move --- */
+/* --- converting a state --- */
 
-/* Is there anything to move? */
+/* Does the state have a dot or cell that this move applies to? */
 static bool
-concerns(const CvgRowParts *parts, const CvgUnitMove *move)
+move_applies(const CvgRowParts *parts, const CvgUnitMove *move)
 {
 	return (cvg_row_unit(parts, move->from) != NULL || cvg_row_cell(parts, move->from) != NULL) &&
 		(move->before == 0 || cvg_row_unit_dot(parts, move->from).stamp < move->before);
 }
 
+/* Remove a unit's own dot and its cell from the state. */
 static void
-take_away(CvgRowParts *parts, uint32 id)
+remove_unit(CvgRowParts *parts, uint32 id)
 {
 	CvgRowUnit *unit = cvg_row_unit(parts, id);
 
@@ -369,15 +406,19 @@ take_away(CvgRowParts *parts, uint32 id)
 	cvg_row_set_cell(parts, id, NULL);
 }
 
-/* Bring the dot unless the target has a later one, and the cell unless the target has one. */
+/*
+ * Copy a unit from the state "old" to the move's target in "parts": its dot unless the target has a
+ * later one, and its cell unless the target has one.
+ */
 static void
-bring(CvgRowParts *parts, const CvgRowParts *old, const CvgUnitMove *move)
+copy_moved_unit(CvgRowParts *parts, const CvgRowParts *old, const CvgUnitMove *move)
 {
 	const CvgRowUnit *from = cvg_row_unit(old, move->from);
 	const CvgRowCell *cell = cvg_row_cell(old, move->from);
 	CvgRowUnit *to = from != NULL ? cvg_row_enter_unit(parts, move->to, 1) : NULL;
 	CvgBuf		body;
 
+	Assert(move->to != 0);
 	if (to != NULL && cvg_row_dot_cmp(to->dot, from->dot) < 0)
 		to->dot = from->dot;
 	if (cell == NULL || cvg_row_cell(parts, move->to) != NULL)
@@ -388,11 +429,13 @@ bring(CvgRowParts *parts, const CvgRowParts *old, const CvgUnitMove *move)
 }
 
 /*
- * Units are named after columns.  When a column is renamed, or joins a group, a state still has it
- * under the former name.  All moves start from the state as it was, so columns may have exchanged
- * their names.  The clocks are left alone, so a state compares equal to its conversion.  Where dots
- * meet the larger one is taken, so it does not matter whether states are merged before or after the
- * conversion.
+ * Append a state with some of its units moved to other ids; rowstate.h has the arguments.
+ *
+ * Units are named after columns.  When a column is renamed, or joins a column group, a state still
+ * has it under the former name.  All moves start from the state as it was, so columns may have
+ * exchanged their names.  The clocks are left alone, so a state compares equal to its conversion.
+ * Where two dots arrive at one unit the larger is kept, so it does not matter whether states are
+ * merged before or after the conversion.
  */
 CvgStatus
 cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
@@ -406,19 +449,19 @@ cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
 	if (status != CVG_OK)
 		return status;
 	for (int i = 0; i < n; i++)
-		*moved |= concerns(&old, &moves[i]);
+		*moved |= move_applies(&old, &moves[i]);
 	if (*moved)
 	{
 		(void) cvg_row_load(state, &parts);
 		for (int i = 0; i < n; i++)
 		{
-			if (concerns(&old, &moves[i]))
-				take_away(&parts, moves[i].from);
+			if (move_applies(&old, &moves[i]))
+				remove_unit(&parts, moves[i].from);
 		}
 		for (int i = 0; i < n; i++)
 		{
-			if (moves[i].to != 0 && concerns(&old, &moves[i]))
-				bring(&parts, &old, &moves[i]);
+			if (moves[i].to != 0 && move_applies(&old, &moves[i]))
+				copy_moved_unit(&parts, &old, &moves[i]);
 		}
 		cvg_row_encode(&parts, out);
 		cvg_row_free(&parts);

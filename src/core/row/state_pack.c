@@ -1,12 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * state_pack.c
- *	  The keys and states of many rows in a few bytes each.
+ *	  A compact format for the keys and row states of many rows.
  *
- * Rows that were written at about the same time differ only in the low bytes of their stamps, and
- * neighbouring numbers in their last byte.  So a pack has a few forms.  A form is the key and state
- * of some row, with a mask of the bytes in which others differ from it, and a row is the number of
- * its form and those bytes.  Unlike a general compressor, this lets a search read a single row.
+ * state_pack.h says what packs are for, and describes the exported functions.
+ *
+ * Rows that were written at about the same time differ only in the low bytes of their timestamps,
+ * and neighbouring integer keys in their last byte.  So a pack has a few templates, called *forms*.
+ * A form is the key and state of some row, with a mask of the bytes in which other rows differ from
+ * it, the *varying* bytes.  A row is stored as the number of its form and those bytes.  Unlike a
+ * general compressor, this lets a search read a single row.
  *
  * Version 1:
  *
@@ -16,8 +19,8 @@
  *	  form: varint key length | varint state length | mask | key | state
  *
  * A hash is stored as its distance from the first one.  The numbers of forms have as many bytes as
- * the largest needs, so none if there is one form.  Both have their low bytes first, and so have
- * the bits of a mask.
+ * the largest needs, so none if there is one form.  Hashes and numbers have their low bytes first,
+ * and a mask has its low bits first.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,47 +30,54 @@
 
 #define PACK_VERSION	1
 
-/* At most: version, counts and width; the two lengths in a form. */
+/* Estimates for the size of a pack: its fields before the forms, and the two lengths in a form. */
 #define HEAD_BYTES		8
 #define FORM_HEAD_BYTES 4
 
-/* The latest forms that a row is compared with. */
+/* A row is compared with this many of the latest forms. */
 #define FORMS_TRIED		32
 
-/* A reader notes where the varying bytes of every so many rows start; as many forms fit a word. */
+/*
+ * A reader notes where the varying bytes of every eighth row start.  is_run() relies on this
+ * number.
+ */
 #define ROWS_PER_START	8
 
 /* Bounds the lengths in a pack that is read. */
 #define MAX_LENGTH		(1 << 28)
 
+/* A form: the template of some rows with the same lengths. */
 typedef struct CvgPackForm
 {
 	uint32		key_len;
 	uint32		state_len;
-	const uint8 *bytes;
-	const uint8 *mask;
-	uint32		nvarying;
+	const uint8 *bytes;			/* the key, then the state */
+	const uint8 *mask;			/* a bit for each byte that varies; not set while writing */
+	uint32		nvarying;		/* number of such bytes */
 } CvgPackForm;
 
+/* Return the length of a form's key and state together. */
 static inline uint32
 length_of(const CvgPackForm *form)
 {
 	return form->key_len + form->state_len;
 }
 
+/* Return the bytes of a form's mask. */
 static inline uint32
 mask_length(const CvgPackForm *form)
 {
 	return (length_of(form) + 7) / 8;
 }
 
-/* The bytes that a number needs. */
+/* Return how many bytes it takes to store a number; none for 0. */
 static inline int
 width_of(uint64 v)
 {
 	return v == 0 ? 0 : pg_leftmost_one_pos64(v) / 8 + 1;
 }
 
+/* Return element i of an array of little-endian numbers that have "width" bytes each. */
 static inline uint64
 get_fixed(const uint8 *array, int width, int i)
 {
@@ -78,6 +88,7 @@ get_fixed(const uint8 *array, int width, int i)
 	return v;
 }
 
+/* Append a number as "width" bytes, little-endian. */
 static inline void
 put_fixed(CvgBuf *out, int width, uint64 v)
 {
@@ -90,28 +101,29 @@ put_fixed(CvgBuf *out, int width, uint64 v)
  * ----------------------------------------------------------------
  */
 
-/* A form while rows are added. */
-typedef struct Draft
+/* A form to which rows are still being added. */
+typedef struct DraftForm
 {
 	CvgPackForm form;
 	uint8	   *varies;			/* 0 or 1 for each byte */
-	size_t		nrows;
-} Draft;
+	size_t		nrows;			/* rows that use it */
+} DraftForm;
 
+/* The layout of a pack, which is worked out before any byte is written. */
 typedef struct Plan
 {
-	Draft	   *drafts;
+	DraftForm  *drafts;
 	int			ndrafts;
 	int			max_drafts;
-	int		   *row_forms;
-	int			n;
-	int			max;
+	int		   *row_forms;		/* by row: index into drafts */
+	int			n;				/* rows in the pack */
+	int			max;			/* allocated length of row_forms */
 	size_t		size;			/* of the forms and the varying bytes */
 } Plan;
 
-/* In how many more bytes would the rows of a form vary with this one? */
+/* Return how many more bytes of a form would vary if a row with these bytes used it. */
 static inline size_t
-count_new(const Draft *draft, const uint8 *bytes)
+count_new(const DraftForm *draft, const uint8 *bytes)
 {
 	size_t		n = 0;
 
@@ -121,8 +133,11 @@ count_new(const Draft *draft, const uint8 *bytes)
 }
 
 /*
- * The form for a row, which may be the next new one.  *growth is what that adds to the pack.  A
- * row's own varying bytes are no reason for a new form, since most would vary there, too.
+ * Return the index of the cheapest form for a row, or plan->ndrafts if it needs a new one.  Sets
+ * *growth to the bytes that this adds to the pack, and *widens if more bytes of the form will vary.
+ *
+ * A form is ruled out if widening its earlier rows costs more than a new form.  The row's own
+ * varying bytes are no reason for a new form, since most would vary there too.
  */
 static int
 choose_form(const Plan *plan, const CvgPackRow *row, size_t *growth, bool *widens)
@@ -135,7 +150,7 @@ choose_form(const Plan *plan, const CvgPackRow *row, size_t *growth, bool *widen
 	*widens = false;
 	for (int i = plan->ndrafts - 1; i >= Max(plan->ndrafts - FORMS_TRIED, 0); i--)
 	{
-		const Draft *draft = &plan->drafts[i];
+		const DraftForm *draft = &plan->drafts[i];
 		size_t		more;
 		size_t		cost;
 
@@ -154,15 +169,17 @@ choose_form(const Plan *plan, const CvgPackRow *row, size_t *growth, bool *widen
 	return best;
 }
 
+/* Add a row to the plan, with the form and "widens" from choose_form(). */
 static void
 add_row(Plan *plan, const CvgPackRow *row, int form, bool widens)
 {
-	Draft	   *draft;
+	DraftForm  *draft;
 
+	Assert(form >= 0 && form <= plan->ndrafts);
 	if (form == plan->ndrafts)
 		*CVG_PUSH(plan->drafts, plan->ndrafts, plan->max_drafts) =
-			(Draft) {{row->key_len, row->state_len, row->bytes},
-					 palloc0((size_t) row->key_len + row->state_len + 1)};
+			(DraftForm) {{row->key_len, row->state_len, row->bytes},
+						 palloc0((size_t) row->key_len + row->state_len + 1)};
 	draft = &plan->drafts[form];
 	for (uint32 i = 0; widens && i < length_of(&draft->form); i++)
 	{
@@ -175,13 +192,17 @@ add_row(Plan *plan, const CvgPackRow *row, int form, bool widens)
 	*CVG_PUSH(plan->row_forms, plan->n, plan->max) = form;
 }
 
+/* Return how far the hash of row i is from that of the first row. */
 static inline uint64
 distance(const CvgPackRow *rows, int i)
 {
 	return (uint64) rows[i].keyhash - (uint64) rows[0].keyhash;
 }
 
-/* Give forms to as many rows as fit, and to no more than "most". */
+/*
+ * Plan a pack of as many of the n rows as fit, and no more than "most".  Rows with the same hash
+ * stay together, even beyond those limits.
+ */
 static void
 make_plan(Plan *plan, const CvgPackRow *rows, int n, int most)
 {
@@ -201,6 +222,7 @@ make_plan(Plan *plan, const CvgPackRow *rows, int n, int most)
 	}
 }
 
+/* Free the memory of a plan. */
 static void
 free_plan(Plan *plan)
 {
@@ -210,8 +232,9 @@ free_plan(Plan *plan)
 	pfree(plan->row_forms);
 }
 
+/* Append a form: its lengths, its mask and its bytes. */
 static void
-put_form(const Draft *draft, CvgBuf *out)
+put_form(const DraftForm *draft, CvgBuf *out)
 {
 	uint32		len = length_of(&draft->form);
 
@@ -228,13 +251,16 @@ put_form(const Draft *draft, CvgBuf *out)
 	cvg_put_bytes(out, draft->form.bytes, len);
 }
 
+/* Append those bytes of a row that vary in its form. */
 static void
-put_varying(const Draft *draft, const uint8 *bytes, CvgBuf *out)
+put_varying(const DraftForm *draft, const uint8 *bytes, CvgBuf *out)
 {
 	uint8	   *p;
 
 	cvg_buf_reserve(out, draft->form.nvarying + 1);
 	p = out->data + out->len;
+
+	/* without branches: store every byte, and advance only past those that vary */
 	for (uint32 i = 0, len = length_of(&draft->form); i < len; i++)
 	{
 		*p = bytes[i];
@@ -249,6 +275,7 @@ cvg_state_pack_write(const CvgPackRow *rows, int n, CvgBuf *out)
 	Plan		plan;
 	int			hash_width;
 
+	Assert(n > 0);
 	make_plan(&plan, rows, n, CVG_STATE_PACK_ROWS);
 	if (plan.n < n && n - plan.n < plan.n / 2)
 	{
@@ -294,7 +321,10 @@ cvg_pack_rows_settle(CvgPackRow *rows, int n)
 				rows[kept++] = rows[i];
 		}
 
-		/* keys with other bytes may be equal, like 1.0 and 1.00 */
+		/*
+		 * Drop deleted rows only at the old end.  One before a live row may hide it, since keys
+		 * with different bytes can be equal, like 1.0 and 1.00.
+		 */
 		while (kept > start && rows[kept - 1].state_len == 0)
 			kept--;
 	}
@@ -306,6 +336,7 @@ cvg_pack_rows_settle(CvgPackRow *rows, int n)
  * ----------------------------------------------------------------
  */
 
+/* Read and check a form.  Errors go into the reader. */
 static void
 get_form(CvgReader *r, CvgPackForm *form)
 {
@@ -343,7 +374,10 @@ is_run(const CvgStatePack *pack, int i)
 	return forms == pack->row_forms[i] * UINT64CONST(0x0101010101010101);
 }
 
-/* Check the form of each row, fill in pack->starts, and return the number of all varying bytes. */
+/*
+ * Check each row's form number, fill in pack->starts, and return the total of varying bytes.
+ * Errors go into the reader.
+ */
 static uint64
 find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
 {
@@ -374,7 +408,7 @@ find_starts(CvgReader *r, CvgStatePack *pack, int nforms)
 	return size;
 }
 
-/* Return the position of the varying bytes of row i. */
+/* Return the offset of row i in pack->varying. */
 static size_t
 start_of(const CvgStatePack *pack, int i)
 {
@@ -435,6 +469,7 @@ cvg_state_pack_close(CvgStatePack *pack)
 int64
 cvg_state_pack_hash(const CvgStatePack *pack, int i)
 {
+	Assert(i >= 0 && i < pack->n);
 	return (int64) ((uint64) pack->first + get_fixed(pack->hashes, pack->hash_width, i));
 }
 
@@ -445,7 +480,7 @@ cvg_state_pack_seek(const CvgStatePack *pack, int64 keyhash)
 	int			low = 0;
 	int			high = pack->n;
 
-	/* most numbers have no gaps */
+	/* integer keys mostly have consecutive hashes, so try the direct index first */
 	if (guess > 0 && guess < pack->n && cvg_state_pack_hash(pack, (int) guess) == keyhash &&
 		cvg_state_pack_hash(pack, (int) guess - 1) < keyhash)
 		return (int) guess;
@@ -468,6 +503,7 @@ cvg_state_pack_row(const CvgStatePack *pack, int i)
 	const uint8 *varying = pack->varying + start_of(pack, i);
 	uint8	   *bytes = memcpy(palloc(length_of(form)), form->bytes, length_of(form));
 
+	Assert(i >= 0 && i < pack->n);
 	for (uint32 at = 0; at < mask_length(form); at++)
 	{
 		for (uint32 bits = form->mask[at]; bits != 0; bits &= bits - 1)
