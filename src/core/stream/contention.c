@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * contention.c
- *	  Who gives way when an entry and local transactions want the same rows.
+ *	  Deciding who gives way when apply and local transactions want the same rows.
+ *
+ * contention.h explains the rules and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,10 +13,10 @@
 #define WORK_DIVISOR		4
 #define MAX_FIRST_TIMEOUT_MS	60000
 
-/* The timeout is then some hours at least, and still fits an int. */
+/* After this many doublings the timeout is some hours at least, and still fits an int. */
 #define MAX_DOUBLINGS		15
 
-/* The hot rows that one deadlock was about are often free at the next attempt. */
+/* A small entry needs this many deadlocks for priority: hot rows are often free at a retry. */
 #define SMALL_ENTRY_DEADLOCKS	2
 
 const CvgContention *
@@ -27,9 +29,9 @@ cvg_contention_of(const CvgContention *c, const CvgEntryHeader *entry)
 	return &none;
 }
 
-/* Make c the history of this entry. */
+/* Make c the record of this entry, by resetting it if it is about another one. */
 static void
-turn_to(CvgContention *c, const CvgUnit *entry)
+track_entry(CvgContention *c, const CvgUnit *entry)
 {
 	if (cvg_contention_of(c, &entry->header) == c)
 		return;
@@ -40,7 +42,7 @@ turn_to(CvgContention *c, const CvgUnit *entry)
 void
 cvg_contention_timed_out(CvgContention *c, const CvgUnit *entry)
 {
-	turn_to(c, entry);
+	track_entry(c, entry);
 	c->timeouts = Min(c->timeouts + 1, MAX_DOUBLINGS);
 }
 
@@ -52,7 +54,7 @@ cvg_contention_deadlocked(CvgContention *c, CvgLosses *losses, const CvgUnit *en
 	bool		large = entry->nparts > 0 || entry->nchanges > CVG_LARGE_ENTRY_ROWS;
 	bool		starving;
 
-	turn_to(c, entry);
+	track_entry(c, entry);
 
 	/* the attempts at one entry are one series, however long each takes */
 	if (losses->last_at == 0 || (c->deadlocks == 0 && now - losses->last_at > patience))

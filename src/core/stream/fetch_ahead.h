@@ -1,14 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * fetch_ahead.h
- *	  Fetching rows before apply asks for them: how many, and which entries may use them.
+ *	  Prefetching rows from a peer: how many, and which transactions may use them.
  *
- * A change whose base is missing needs the whole row from the peer, which takes a round trip.
- * Such changes tend to come in numbers, after a restore or when updates meet a large delete.  So
- * while they do, the rows of the next changes are fetched with the one that is needed.
+ * A change may contain only some columns, or a delta.  If the row that it builds on is missing
+ * here, apply has to fetch the whole row from the peer, which takes a round trip.  Such changes
+ * tend to come in numbers, after a restore or when updates are concurrent with a large delete.  So
+ * while they do, replication/receive/fetching.c fetches the rows of the next changes along with the
+ * one that is needed.
  *
- * A fetched row must include the change that it is used for.  That is certain for the entries that
- * had been received when it was fetched, since a peer sends only what it has applied.
+ * A fetched row must include the change that it is used for.  That is certain for the entries
+ * (remote transactions) that had been received when the row was fetched, since a peer sends only
+ * what it has applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,24 +20,28 @@
 
 #include "core/log/entry.h"
 
+/* The number of extra rows starts at the first of these, and quadruples up to the second. */
 #define CVG_FETCH_AHEAD_FIRST	16
 #define CVG_FETCH_AHEAD_MAX		256
 
 /* The memory for rows that were fetched ahead. */
 #define CVG_FETCH_AHEAD_BYTES	(4 * 1024 * 1024)
 
-/* What came of one round trip. */
+/* The measurements of one round trip. */
 typedef struct CvgFetchRound
 {
-	int			limit;			/* rows that could be fetched ahead */
-	int			extra;			/* rows that were ... */
-	int			used;			/* ... and how many of them apply has asked for since */
-	int64		row_bytes;		/* of an answer, on average */
-	int64		first_us;		/* until the first row had arrived */
-	int64		extra_us;		/* from then until the last */
+	int			limit;			/* how many extra rows were allowed */
+	int			extra;			/* how many were fetched */
+	int			used;			/* how many of those apply has asked for since */
+	int64		row_bytes;		/* average size of a fetched row */
+	int64		first_us;		/* time until the first row had arrived */
+	int64		extra_us;		/* time from then until the last row */
 } CvgFetchRound;
 
-/* How many rows to fetch ahead, "gap" changes after the last round. */
+/*
+ * Return how many extra rows to fetch in the next round trip.  "gap" is the number of changes since
+ * the last one; after a long gap, no extra rows are fetched.
+ */
 static inline int
 cvg_fetch_ahead_limit(const CvgFetchRound *last, uint64 gap)
 {
@@ -50,7 +57,10 @@ cvg_fetch_ahead_limit(const CvgFetchRound *last, uint64 gap)
 	return (int) Min(limit, CVG_FETCH_AHEAD_BYTES / Max(last->row_bytes, 1));
 }
 
-/* Add an entry that has been received to a clock of seqs, which starts as an empty slice. */
+/*
+ * Return the vector clock "received", advanced to cover the seq of this entry.  Start with an empty
+ * slice.  The result is the argument, or palloc'ed.
+ */
 static inline CvgSlice
 cvg_fetch_ahead_received(CvgSlice received, const CvgEntryHeader *header)
 {
@@ -69,7 +79,10 @@ cvg_fetch_ahead_received(CvgSlice received, const CvgEntryHeader *header)
 		cvg_buf_slice(&buf) : received;
 }
 
-/* May an entry use rows that were fetched when that clock was made? */
+/*
+ * May this entry use prefetched rows?  "received" covers the entries that had been received when
+ * they were fetched.
+ */
 static inline bool
 cvg_fetch_ahead_serves(CvgSlice received, const CvgEntryHeader *header)
 {

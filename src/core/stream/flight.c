@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * flight.c
- *	  What a stream has in flight: how much may be sent, and when to ask for an acknowledgement.
+ *	  Flow control of a stream: how much may be sent, and when to ask for an acknowledgement.
+ *
+ * flight.h explains answers, requests and the window, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,10 +21,16 @@
 #define MAX_WINDOW_PULLS	32
 #define MAX_WINDOW			(256 * 1024 * 1024)
 
+/* The period over which the receiver's rate is measured. */
 #define WINDOW_MEMORY_US	2000000.0
+
+/* One answer takes at most this part of the window. */
 #define ANSWERS_PER_WINDOW	8
+
+/* Bytes that have come quickly count at most this many times toward the window. */
 #define MAX_GROWTH			12
 
+/* The mark of the answer with this number. */
 #define MARK(f, answer)		((f)->marks[(answer) % lengthof((f)->marks)])
 
 bool
@@ -45,9 +53,11 @@ cvg_flight_heard(const CvgFlight *f)
 	return &MARK(f, f->heard);
 }
 
+/* Return the bytes of the answers that have been sent, but not acknowledged. */
 static int64
 bytes_in_flight(const CvgFlight *f)
 {
+	Assert(f->heard <= f->answers && f->answers - f->heard <= CVG_MAX_IN_FLIGHT);
 	return MARK(f, f->answers).bytes - MARK(f, f->heard).bytes;
 }
 
@@ -91,10 +101,6 @@ cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap)
 	return goes_on;
 }
 
-/*
- * Each answer that is taken makes room for itself and two more.  If it has come quickly it makes
- * room for as many as come in two seconds at that pace, so a long line is full after two trips.
- */
 void
 cvg_window_request(CvgWindow *w, int64 taken, int64 pull_size, int64 now, CvgRequest *req)
 {
@@ -103,6 +109,12 @@ cvg_window_request(CvgWindow *w, int64 taken, int64 pull_size, int64 now, CvgReq
 
 	w->taken = w->taken * Max(1 - elapsed / WINDOW_MEMORY_US, 0) + (double) taken;
 	w->at = now;
+
+	/*
+	 * Each answer that is consumed makes room for itself and two more.  If it has come quickly, it
+	 * makes room for as many as come in two seconds at that rate.  So a network link with a long
+	 * round trip is full after two round trips.
+	 */
 	req->window = pull_size + (int64) Max(2 * w->taken, at_pace);
 	req->window = Min(req->window, Min(pull_size * MAX_WINDOW_PULLS, MAX_WINDOW));
 	req->max_bytes = Min(req->window / ANSWERS_PER_WINDOW, pull_size);

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * lag_control.c
- *	  How long a commit pauses while other nodes are too far behind; see lag_control.h.
+ *	  Throttling commits while other nodes are too far behind (converge.max_lag).
+ *
+ * lag_control.h explains how the lag is measured, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,25 +18,33 @@
 #define CONNECTED_STALL_US	(60 * SECOND_US)
 #define INDIRECT_STALL_US	(5 * SECOND_US)
 
-/* The longest pause comes at this many times the setting in excess, or as many seconds. */
+/*
+ * The pause is longest when the lag exceeds the setting by this many times the setting, or by this
+ * many seconds if that is more.
+ */
 #define FULL_EXCESS			4
 
-/* Remove some marks from the given one on. */
+/* Remove "count" samples, beginning at the index "first". */
 static void
 remove_marks(CvgCommitTimes *times, int first, int count)
 {
+	Assert(first >= 0 && count >= 0 && first + count <= times->n);
 	times->n -= count;
 	memmove(&times->marks[first], &times->marks[first + count],
 			(times->n - first) * sizeof(CvgLagMark));
 }
 
-/* The mark whose loss adds the smallest relative error to any age. */
+/*
+ * Return the index of the sample whose removal adds the smallest relative error to any age computed
+ * from the samples.  The first and the last sample are never chosen.
+ */
 static int
 least_useful_mark(const CvgCommitTimes *times, int64 now)
 {
 	int			best = 1;
 	double		least = 0;
 
+	Assert(times->n >= 3);
 	for (int i = 1; i < times->n - 1; i++)
 	{
 		double		error = (double) (times->marks[i + 1].at - times->marks[i - 1].at) /
@@ -62,7 +72,6 @@ cvg_commit_times_add(CvgCommitTimes *times, CvgLagMark latest, int64 everywhere)
 	times->marks[times->n++] = latest;
 }
 
-/* The rate is that of the last half to whole max_lag, and of half a second at least. */
 void
 cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag)
 {
@@ -71,6 +80,8 @@ cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag)
 		pace->latest = pace->newer = pace->older = progress;
 	if (progress.seq > pace->latest.seq)
 		pace->latest = progress;
+
+	/* keep "older" between half and all of max_lag old, and half a second at least */
 	if (progress.at - pace->newer.at >= Max(max_lag, SECOND_US) / 2)
 	{
 		pace->older = pace->newer;
@@ -78,7 +89,6 @@ cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag)
 	}
 }
 
-/* The first mark that a member lacks gives an age that is never too high. */
 int64
 cvg_lag_of_member(const CvgCommitTimes *times, CvgApplyPace *pace, CvgLagRoute route,
 				  int64 now, int64 max_lag)
@@ -89,16 +99,26 @@ cvg_lag_of_member(const CvgCommitTimes *times, CvgApplyPace *pace, CvgLagRoute r
 	int64		age = 0;
 	double		needs;
 
+	/* the first sample beyond the member's progress gives an age that is never too high */
 	while (lacked < times->n && times->marks[lacked].seq <= has)
 		lacked++;
 	if (lacked < times->n && route != CVG_LAG_UNREACHABLE && now - pace->latest.at <= stall)
 		age = now - times->marks[lacked].at;
+
+	/* hysteresis: a member that is behind stays so until its lag is half the setting */
 	pace->behind = age > (pace->behind ? max_lag / 2 : max_lag);
+
+	/* without progress since the older sample, there is no rate to estimate with */
 	if (!pace->behind || has == pace->older.seq)
 		return age;
 
-	/* if a dip of the age released the writers, it would take a whole lag to show their burst */
+	/*
+	 * Add a margin: if we stopped throttling at a brief dip of the age, we would notice the next
+	 * burst of writes a whole lag too late.
+	 */
 	age += max_lag / 4;
+
+	/* the time to apply the backlog: its size, divided by the member's rate */
 	needs = (double) (times->marks[times->n - 1].seq - has) * (double) (now - pace->older.at) /
 		(double) (has - pace->older.seq);
 	return needs < (double) age ? (int64) needs : age;

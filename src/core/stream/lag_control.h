@@ -1,17 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * lag_control.h
- *	  How long a commit pauses while other nodes are too far behind (converge.max_lag).
+ *	  Throttling commits while other nodes are too far behind (converge.max_lag).
  *
- * A member's lag is the age of the oldest entry of ours that it lacks.  That alone is a poor
- * signal, since it reflects what was written a whole lag ago: writers would alternate between full
- * speed and a standstill.  So the lag counts only as far as the member also needs that long for its
- * present backlog, at the rate at which it has been applying.  That responds at once.
+ * storage/log/throttle.c samples our commits and each member's progress, computes the lag with
+ * these functions, and makes sessions pause after a commit.  Our transactions are numbered by their
+ * *seq*, and a member's *progress* is the last seq that it has applied.
  *
- * The pause is proportional to the excess over the setting, and bounded.  The lag therefore
- * settles somewhat above the setting, where writers are as fast as the slowest member.
+ * A member's *lag* is the age of the oldest of our transactions that it has not applied.  That
+ * alone is a poor signal, since it reflects what was written a whole lag ago: writers would
+ * alternate between full speed and a standstill.  So we also estimate how long the member needs for
+ * its present backlog, at the rate at which it has been applying, and take the smaller of the two
+ * times.  The estimate responds at once when writers slow down.
  *
- * Times are in microseconds, of a clock that does not jump.
+ * The pause is proportional to the excess of the lag over the setting, and bounded.  The lag
+ * therefore settles somewhat above the setting, where writers are as fast as the slowest member.
+ *
+ * Times, including max_lag, are in microseconds of a monotonic clock.  All structs start as zeroes.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,48 +32,54 @@
 
 #define CVG_LAG_MARKS			256
 
-/* Our entries up to seq were committed, or applied by a member, at this time. */
+/* A sample: at this time, our transactions up to seq were committed, or applied by a member. */
 typedef struct CvgLagMark
 {
 	int64		seq;
 	int64		at;
 } CvgLagMark;
 
-/* When our entries were committed, oldest first.  All structs here start as zeros. */
+/* When our transactions were committed, as samples from the oldest to the newest. */
 typedef struct CvgCommitTimes
 {
 	int			n;
 	CvgLagMark	marks[CVG_LAG_MARKS];
 } CvgCommitTimes;
 
-/* How a member gets on with our entries. */
+/* Samples of one member's progress, from which its rate of applying is computed. */
 typedef struct CvgApplyPace
 {
-	CvgLagMark	latest;			/* when its progress last changed */
-	CvgLagMark	newer;			/* the rate is measured since the older of these */
-	CvgLagMark	older;
+	CvgLagMark	latest;			/* its progress, and when that last changed */
+	CvgLagMark	newer;			/* a sample that will replace "older" */
+	CvgLagMark	older;			/* the rate is measured from this sample until now */
 	bool		behind;			/* its lag has exceeded the setting, and not halved since */
 } CvgApplyPace;
 
-/* How a member gets our entries, as far as we can tell. */
+/* How a member gets our transactions, as far as we can tell. */
 typedef enum CvgLagRoute
 {
-	CVG_LAG_UNREACHABLE,		/* it is silent, or has just closed its connection */
-	CVG_LAG_CONNECTED,
+	CVG_LAG_UNREACHABLE,		/* it does not respond, or has just closed its connection */
+	CVG_LAG_CONNECTED,			/* directly from us */
 	CVG_LAG_INDIRECT			/* through other nodes, if at all */
 } CvgLagRoute;
 
-/* Note the latest commit, and forget those up to "everywhere", which all members have. */
+/*
+ * Add a sample of our latest commit.  Samples up to the seq "everywhere", which all members have
+ * applied, are removed.  If there is still no room, the least useful one goes too.
+ */
 extern void cvg_commit_times_add(CvgCommitTimes *times, CvgLagMark latest, int64 everywhere);
 
-/* Note a member's progress in our entries. */
+/* Add a sample of a member's progress. */
 extern void cvg_apply_pace_add(CvgApplyPace *pace, CvgLagMark progress, int64 max_lag);
 
-/* The lag that pauses go by; 0 if slowing down would not help the member. */
+/*
+ * Return the lag of a member, for cvg_lag_pause(), and update pace->behind.  Returns 0 if
+ * throttling would not help the member, because it is unreachable or has stopped applying.
+ */
 extern int64 cvg_lag_of_member(const CvgCommitTimes *times, CvgApplyPace *pace, CvgLagRoute route,
 							   int64 now, int64 max_lag);
 
-/* The pause after a commit, for the largest lag of any member. */
+/* Return how long to pause after a commit, given the largest lag of any member. */
 extern int64 cvg_lag_pause(int64 lag, int64 max_lag);
 
 #endif							/* CVG_CORE_STREAM_LAG_CONTROL_H */

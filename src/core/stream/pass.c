@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * pass.c
- *	  From an answer of a peer to local transactions.
+ *	  The state machine that applies one answer of a peer in local transactions.
+ *
+ * pass.h defines answers, units and passes, shows the steps, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,7 +11,7 @@
 
 #include "core/base/backoff.h"
 
-/* How long to wait for a dependency: briefly, and if another link is bringing a backlog. */
+/* How long to wait for a dependency: normally, and while another link is bringing a backlog. */
 #define DEPENDENCY_WAIT_MS	200
 #define BACKLOG_WAIT_MS		4000
 
@@ -21,7 +23,7 @@
 #define RETRY_BASE_MS		2
 #define RETRY_MAX_MS		1000
 
-/* Once a transaction of this many entries has succeeded, there is no limit. */
+/* The limit on entries per transaction is lifted when doubling takes it beyond this. */
 #define CAREFUL_LIMIT		1024
 
 /* ----------------------------------------------------------------
@@ -29,15 +31,18 @@
  * ----------------------------------------------------------------
  */
 
+/* Is the unit an entry of a blocked origin? */
 static bool
 is_blocked(const CvgPass *p, const CvgUnit *u)
 {
 	return !u->is_descriptor && cvg_blocks_find(&p->blocks, u->header.origin) != NULL;
 }
 
-/* Go to the first unit from here on that can be tried. */
+/*
+ * Advance p->at to the first unit from there on that can be tried.  Returns false if there is none.
+ */
 static bool
-find_next(CvgPass *p)
+advance_to_next(CvgPass *p)
 {
 	for (; p->at < p->nunits; p->at++)
 	{
@@ -49,10 +54,14 @@ find_next(CvgPass *p)
 	return false;
 }
 
-/* The open transaction has ended: give the units that it tried this state. */
+/*
+ * Give the units that the open transaction has tried a new state: CVG_UNIT_DONE after a commit, or
+ * CVG_UNIT_NEW after a rollback.
+ */
 static void
-settle(CvgPass *p, CvgUnitState state)
+set_tried_units(CvgPass *p, CvgUnitState state)
 {
+	Assert(state == CVG_UNIT_DONE || state == CVG_UNIT_NEW);
 	for (int i = p->start; i < p->nunits && i <= p->at; i++)
 	{
 		if (p->units[i].state == CVG_UNIT_TRIED)
@@ -60,7 +69,10 @@ settle(CvgPass *p, CvgUnitState state)
 	}
 }
 
-/* The large entry that the answer ends with, unless that is done; or NULL. */
+/*
+ * Return the spilled entry at the end of the answer; NULL if there is none, or it was tried or
+ * applied.
+ */
 static CvgUnit *
 large_unit(const CvgPass *p)
 {
@@ -74,9 +86,11 @@ large_unit(const CvgPass *p)
  * ----------------------------------------------------------------
  */
 
+/* Make the next step the beginning of a transaction, whose first unit is units[p->at]. */
 static void
-begin(CvgPass *p)
+plan_transaction(CvgPass *p)
 {
+	Assert(p->at < p->nunits);
 	p->start = p->at;
 	p->nentries = 0;
 	p->rows = 0;
@@ -88,7 +102,10 @@ begin(CvgPass *p)
 	p->step = CVG_PASS_BEGIN;
 }
 
-/* The rest of the answer is dropped: count that for each blocked origin that has entries there. */
+/*
+ * Finish the answer without its remaining entries, and count a drop for each blocked origin that
+ * has some.
+ */
 static void
 drop_rest(CvgPass *p)
 {
@@ -106,8 +123,11 @@ drop_rest(CvgPass *p)
 }
 
 /*
- * In the backlog of a stream, to give up is to discard all that is in flight, and the other link
- * may be as slow as this one.  But an answer of which nothing is left must not hold up the next.
+ * Return how long to wait for the dependencies of blocked entries.
+ *
+ * If the stream has a backlog, giving up discards all that is in flight, and the other link may be
+ * as slow as this one; so we wait longer.  But an answer that has no entries left must not delay
+ * the next.
  */
 static int
 patience_ms(const CvgPass *p)
@@ -126,12 +146,13 @@ patience_ms(const CvgPass *p)
 }
 
 /*
- * Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped.
+ * After a pass, choose between waiting for missing dependencies, which another link may bring, and
+ * finishing the answer.
  */
 static void
-await(CvgPass *p, int64 now)
+await_or_drop(CvgPass *p, int64 now)
 {
-	/* a clock that was set back does not make it longer */
+	/* start the wait, or restart it if the clock was set back */
 	if (p->waiting_since == 0 || p->waiting_since > now)
 	{
 		p->waiting_since = now;
@@ -144,13 +165,17 @@ await(CvgPass *p, int64 now)
 		p->step = CVG_PASS_AWAIT;
 }
 
+/*
+ * Choose the next step while no transaction is open: begin one for the next unit, look at a spilled
+ * entry that lacks its parts, or end the pass.
+ */
 static void
-go_on(CvgPass *p, int64 now)
+continue_pass(CvgPass *p, int64 now)
 {
-	if (find_next(p))
+	if (advance_to_next(p))
 	{
 		p->invalid = false;
-		begin(p);
+		plan_transaction(p);
 		return;
 	}
 	p->waiting_since = 0;
@@ -160,14 +185,15 @@ go_on(CvgPass *p, int64 now)
 		p->step = CVG_PASS_LOOK;
 	}
 	else
-		await(p, now);
+		await_or_drop(p, now);
 }
 
+/* Start a pass at the first unit of the answer. */
 static void
 begin_pass(CvgPass *p, int64 now)
 {
 	p->at = 0;
-	go_on(p, now);
+	continue_pass(p, now);
 }
 
 /* ----------------------------------------------------------------
@@ -203,10 +229,10 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 		}
 		else if (verdict == CVG_COVERED)
 			u->state = CVG_UNIT_DONE;
-		await(p, now);
+		await_or_drop(p, now);
 	}
 	else if (verdict == CVG_BUSY)
-		p->step = CVG_PASS_COMMIT;
+		p->step = CVG_PASS_COMMIT;	/* an empty transaction may wait for the origin's lock */
 	else
 	{
 		if (verdict == CVG_ADMIT)
@@ -219,23 +245,30 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 		if (verdict == CVG_ADMIT || verdict == CVG_COVERED)
 			u->state = CVG_UNIT_TRIED;
 		p->at++;
-		enough = enough || p->large || !find_next(p) || p->units[p->at].nparts > 0;
+
+		/* a spilled entry has a transaction to itself */
+		enough = enough || p->large || !advance_to_next(p) || p->units[p->at].nparts > 0;
 		p->step = enough ? CVG_PASS_COMMIT : CVG_PASS_TRY;
 	}
 	return kind;
 }
 
+/*
+ * Mark the units of the committed transaction as done, allow more entries in the next one, and
+ * continue the pass.
+ */
 static void
-committed(CvgPass *p, int64 now)
+after_commit(CvgPass *p, int64 now)
 {
-	settle(p, CVG_UNIT_DONE);
+	Assert(p->step == CVG_PASS_COMMIT);
+	set_tried_units(p, CVG_UNIT_DONE);
 	p->applied += p->nentries;
 	if (p->nentries > 0)
 	{
 		p->retries = p->longer_waits = 0;
 		p->max_entries = p->max_entries * 2 > CAREFUL_LIMIT ? 0 : p->max_entries * 2;
 	}
-	go_on(p, now);
+	continue_pass(p, now);
 }
 
 void
@@ -247,16 +280,16 @@ cvg_pass_done(CvgPass *p, int64 now)
 			p->step = CVG_PASS_TRY;
 			break;
 		case CVG_PASS_COMMIT:
-			committed(p, now);
+			after_commit(p, now);
 			break;
 		case CVG_PASS_PAUSE:
-			begin(p);
+			plan_transaction(p);
 			break;
 		case CVG_PASS_AWAIT:
 			if (cvg_pass_unblock(p, now))
 				begin_pass(p, now);
 			else
-				await(p, now);
+				await_or_drop(p, now);
 			break;
 		default:
 			Assert(false);
@@ -274,13 +307,17 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 		return false;
 	}
 	p->invalid |= why == CVG_FAIL_VALUE;
-	settle(p, CVG_UNIT_NEW);
+	set_tried_units(p, CVG_UNIT_NEW);
+
+	/* forget the blocks that the failed transaction has added */
 	p->blocks.n = p->nblocked;
 	if (p->nentries == 0 && p->at < p->nunits)
 		rows = p->units[p->at].nchanges;	/* of the one that failed */
 	if (!p->large && p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS &&
 		CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
 		p->longer_waits++;
+
+	/* retry only the entries before the one that has failed */
 	p->max_entries = Max(p->nentries, 1);
 	p->at = p->start;
 	p->wait_ms = p->retries > 0 ? cvg_backoff_ms(p->retries, RETRY_BASE_MS, RETRY_MAX_MS, random) :
@@ -289,7 +326,7 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 	if (p->wait_ms > 0)
 		p->step = CVG_PASS_PAUSE;
 	else
-		begin(p);
+		plan_transaction(p);
 	return true;
 }
 
@@ -344,13 +381,13 @@ cvg_pass_may_ask_ahead(const CvgPass *p, bool more)
 	return more && p->nunits > 0 && p->blocks.n == 0 && large_unit(p) == NULL;
 }
 
-/* Each origin's entries come in order, so its last one counts. */
 CvgStatus
 cvg_pass_position(const CvgPass *p, CvgBuf *out)
 {
 	CvgClockEntry last[CVG_MAX_BLOCKED];
 	int			n = 0;
 
+	/* each origin's entries come in order, so its last one counts */
 	for (int k = 0; k < p->nunits; k++)
 	{
 		const CvgUnit *u = &p->units[k];

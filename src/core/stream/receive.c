@@ -1,19 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * receive.c
- *	  The loop of a receiver.
+ *	  The state machine of a receiver: greet a peer, request entries, apply them, and repeat.
+ *
+ * receive.h shows the steps, defines the terms, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/stream/receive.h"
 
-/* After this many answers in a row with nothing new, there are pauses. */
+/* After this many answers in a row without a new entry, we begin to pause between answers. */
 #define BARREN_FREE			8
 
-/*
- * The pause after an empty answer, and the least limit for the pause after one with known entries.
- */
+/* The pause after an empty answer. */
 #define EMPTY_PAUSE_US		250
+
+/*
+ * After answers with known entries, pauses grow to this or to the heartbeat, whichever is longer.
+ */
 #define BARREN_PAUSE_MAX_MS	100
 
 void
@@ -31,16 +35,20 @@ cvg_receive_takes(CvgReceive *r, int64 request)
 	return !r->stale;
 }
 
-/* Wait for the next answer, which may lack entries that were dropped from the previous one. */
+/*
+ * Make the next step the reading of an answer.  If that answer continues the previous one, tell the
+ * pass so: entries that were dropped from the previous one then leave a harmless gap.
+ */
 static void
-hear(CvgReceive *r)
+expect_answer(CvgReceive *r)
 {
 	cvg_pass_reset(&r->pass, !r->streams && (r->ahead || r->goes_on));
 	r->step = CVG_RECEIVE_HEAR;
 }
 
+/* Start the pass over the current answer, and make driving it the next step. */
 static void
-apply(CvgReceive *r, int64 now)
+begin_apply(CvgReceive *r, int64 now)
 {
 	cvg_pass_start(&r->pass, now);
 	r->step = CVG_RECEIVE_APPLY;
@@ -56,29 +64,34 @@ cvg_receive_answered(CvgReceive *r, bool more, bool goes_on)
 	r->step = CVG_RECEIVE_CHECK;
 }
 
+/*
+ * Choose how to get the next answer: just read it if one is coming anyway, or else send a request.
+ */
 static void
 next_answer(CvgReceive *r, int heartbeat_ms, int64 now)
 {
-	/* whatever the peer says, it hears from us once in a heartbeat */
+	/* whatever the peer says, send a request for a restart, and at least once per heartbeat */
 	if (r->streams && (r->restart || now - r->requested_at > heartbeat_ms * INT64CONST(1000)))
 		r->goes_on = false;
 	if (r->goes_on)
 		r->asked_at = now;
 	if (r->ahead || r->goes_on)
-		hear(r);
+		expect_answer(r);
 	else
 		r->step = CVG_RECEIVE_ASK;
 }
 
 /*
- * How long after its request should the next answer be looked at?  A peer with nothing new waits
- * before it says so, unless somebody there waits for our next request, so an empty answer is always
- * followed up quickly.  A peer that keeps sending entries that we have must not keep us busy, so
- * those pauses grow.  Not in a stream, where they are what another link has brought while they were
- * in flight, and what follows them waits.
+ * Count an answer without new entries, and return the least time from its request until we go on to
+ * the next answer.
+ *
+ * A peer with nothing new waits before it answers, unless somebody there waits for our next
+ * request.  So an empty answer is always followed up quickly.  A peer that keeps sending entries
+ * that we have must not keep us busy, so those pauses grow.  They do not in a stream: there, such
+ * entries were brought by another link while they were in flight, and new ones wait behind them.
  */
 static int64
-pace_us(CvgReceive *r, int heartbeat_ms)
+update_pace(CvgReceive *r, int heartbeat_ms)
 {
 	r->barren = r->pass.applied > 0 ? 0 : Min(r->barren, BARREN_FREE + 15) + 1;
 	if (r->barren <= BARREN_FREE)
@@ -89,10 +102,14 @@ pace_us(CvgReceive *r, int heartbeat_ms)
 		INT64CONST(1000);
 }
 
+/*
+ * Choose the step after an answer is done: pause for the rest of r->pace_us, check for entries that
+ * the peer does not send, or get the next answer.
+ */
 static void
 keep_pace(CvgReceive *r, int heartbeat_ms, int64 now)
 {
-	/* a clock that was set back does not make it longer */
+	/* a clock that was set back must not lengthen the pause */
 	if (r->asked_at > now)
 		r->asked_at = now;
 	r->wait_us = r->pace_us - (now - r->asked_at);
@@ -122,9 +139,9 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 				r->restarted = r->requests;
 			r->restart = r->goes_on = false;
 			if (r->ahead)
-				apply(r, now);
+				begin_apply(r, now);
 			else
-				hear(r);
+				expect_answer(r);
 			break;
 		case CVG_RECEIVE_HEAR:
 			Assert(false);
@@ -134,15 +151,17 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 			if (r->ahead)
 				r->step = CVG_RECEIVE_ASK;
 			else
-				apply(r, now);
+				begin_apply(r, now);
 			break;
 		case CVG_RECEIVE_APPLY:
 			Assert(r->pass.step == CVG_PASS_IDLE);
+
+			/* a stream sends dropped entries again only after a restart */
 			r->restart |= cvg_pass_has_dropped(&r->pass);
 			r->step = CVG_RECEIVE_TAKE;
 			break;
 		case CVG_RECEIVE_TAKE:
-			r->pace_us = pace_us(r, heartbeat_ms);
+			r->pace_us = update_pace(r, heartbeat_ms);
 			keep_pace(r, heartbeat_ms, now);
 			break;
 		case CVG_RECEIVE_PAUSE:

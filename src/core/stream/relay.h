@@ -1,12 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * relay.h
- *	  The packets by which a node calls a peer over a connection that this peer has opened.
+ *	  The packets by which a node calls a peer over a connection that the peer has opened.
  *
- * The peer calls the procedure converge.relay(), with u8 version | slice node name.  From then on
- * the connection is in COPY BOTH mode, and each CopyData message is a packet: a letter and at most
- * CVG_PACKET_BYTES.  A longer message is sent as packets CVG_PACKET_PIECE, followed by one with its
- * own letter.  So progress shows on a slow line, and the relay needs little memory.
+ * This is for a node that cannot connect to its peer, while the peer can connect to it.  The peer,
+ * "the node that has dialed", calls the procedure converge.relay() with u8 version | slice node
+ * name.  From then on the connection is in COPY BOTH mode, and carries calls in the opposite
+ * direction.  replication/serve/sender.c and node/peer/channel.c send and read the packets.
+ *
+ * Each CopyData message is a *packet*: a letter, and at most CVG_PACKET_BYTES of data.  A longer
+ * message is sent as packets of type CVG_PACKET_PIECE, followed by one with the message's own
+ * letter.  So progress is visible on a slow network link, and the relay needs little memory.
  *
  * The request of converge.wants_relay() is the version, and its answer the version and 0 or 1.
  *
@@ -20,27 +24,31 @@
 #define CVG_RELAY_VERSION	1
 #define CVG_PACKET_BYTES	(16 * 1024)
 
-/* The relay sends a heartbeat this often.  A line that is silent for much longer is broken. */
+/* The interval of the relay's heartbeats, and the silence after which a connection is broken. */
 #define CVG_RELAY_HEARTBEAT_MS	2000
 #define CVG_RELAY_SILENCE_MS	30000
 
+/* The first byte of a packet. */
 typedef enum CvgPacketLetter
 {
-	CVG_PACKET_PIECE = 'p',
+	CVG_PACKET_PIECE = 'p',		/* a part of a message that is continued in the next packet */
 
 	/* from the node that has dialed */
 	CVG_PACKET_OPEN = 'o',		/* first: slices with its encoding, and the name of each function */
-	CVG_PACKET_ROW = 'r',
-	CVG_PACKET_END = 'z',		/* of a call; calls are answered in order */
+	CVG_PACKET_ROW = 'r',		/* a row of the result of a call */
+	CVG_PACKET_END = 'z',		/* the end of a result; calls are answered in order */
 	CVG_PACKET_ERROR = 'e',		/* last: slices with SQLSTATE, message, detail and hint */
 
-	/* to it */
+	/* to the node that has dialed */
 	CVG_PACKET_TAKEN = 't',		/* a process uses this connection now: dial another one */
 	CVG_PACKET_CALL = 'c',		/* slice with the name of a function | its argument */
 	CVG_PACKET_HEARTBEAT = 'h'	/* may come between pieces */
 } CvgPacketLetter;
 
-/* Put the next packet of a message into out, and remove its bytes from *rest; true for the last. */
+/*
+ * Replace the contents of "out" with the next packet of a message.  *rest is what is left to send
+ * of the message.  Returns true if this is the last packet; otherwise *rest is advanced.
+ */
 static inline bool
 cvg_packet_next(uint8 letter, CvgSlice *rest, CvgBuf *out)
 {
@@ -56,8 +64,8 @@ cvg_packet_next(uint8 letter, CvgSlice *rest, CvgBuf *out)
 }
 
 /*
- * Append the bytes of a packet to a message, and return its letter.  The message is complete unless
- * that is CVG_PACKET_PIECE or CVG_PACKET_HEARTBEAT.  An invalid packet gives 0.
+ * Append the data of a packet to a message, and return the packet's letter, or 0 if the packet is
+ * invalid.  The message is complete unless the letter is CVG_PACKET_PIECE or CVG_PACKET_HEARTBEAT.
  */
 static inline uint8
 cvg_packet_add(CvgBuf *message, CvgSlice packet)
