@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * facts.c
- *	  Messages of converge.facts().
+ *	  The messages of converge.facts(), by which a node gets a peer's description and clock.
+ *
+ * facts.h describes their format and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +25,7 @@ cvg_facts_clock(const CvgFacts *facts, int64 asked_at, int64 heard_at)
 	CvgClockOf	clock = {0};
 	int64		there = facts->sent - facts->received;
 
+	/* assume that both directions take equally long; at worst, that is off by half the trip */
 	clock.ahead = ((facts->received - asked_at) + (facts->sent - heard_at)) / 2;
 	clock.error = Max((heard_at - asked_at) - there, 0) / 2 + 1;
 	return clock;
@@ -59,7 +62,7 @@ cvg_facts_encode(const CvgFacts *facts, CvgBuf *out)
 	cvg_put_slice(out, facts->about);
 }
 
-/* A time or a difference of times, small enough that sums of a few do not overflow. */
+/* Read a time or a difference of times.  Refuse one so large that a sum of a few could overflow. */
 static int64
 get_time(CvgReader *r)
 {

@@ -1,16 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * facts.h
- *	  Messages of converge.facts(): what a node says of itself, for people, and
- *	  what time it is there.
+ *	  The messages of converge.facts(), by which a node gets a peer's description and clock.
+ *
+ * The description is for monitoring and checks.  group/members/facts.c sends and answers the
+ * request.
  *
  * Request: u8 version.  Answer: u8 version | u64 received | u64 sent | varint n |
  * (slice node name | u64 ahead | varint error)* | slice about.
  *
- * The two times are by the wall clock of the node that answers.  With the asker's own they tell
- * how far the clocks are apart, as in NTP, however long the answer took to make.  The clocks of
- * other nodes are as the peer has measured them, for askers that have no link with them.  "about"
- * is a JSON object, of which readers ignore what they do not know.
+ * "received" and "sent" are by the wall clock of the node that answers.  Together with the
+ * requester's own two times they give the offset between the clocks, as in NTP, however long it
+ * took to compute the answer.  The list has the offsets of other nodes' clocks as the peer has
+ * measured them, for requesters that have no link with those nodes.  "about" is the description, a
+ * JSON object; readers ignore keys that they do not know.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,27 +25,33 @@
 /* Two clocks drift apart by at most one part in this many. */
 #define CVG_CLOCK_DRIFT	10000
 
-/* A clock, compared with another one, in microseconds. */
+/*
+ * The offset of one node's wall clock from that of the node that has measured it, in microseconds.
+ */
 typedef struct CvgClockOf
 {
 	CvgSlice	node_name;
-	int64		ahead;
-	int64		error;			/* at most, either way */
+	int64		ahead;			/* how far its clock is ahead; negative if behind */
+	int64		error;			/* bound of the measuring error, in either direction */
 } CvgClockOf;
 
+/* The answer of converge.facts(). */
 typedef struct CvgFacts
 {
-	int64		received;
-	int64		sent;
+	int64		received;		/* when the peer received the request, by its clock */
+	int64		sent;			/* when it sent the answer */
 	int			nclocks;
-	CvgClockOf *clocks;
-	CvgSlice	about;
+	CvgClockOf *clocks;			/* the offsets of other nodes from the peer */
+	CvgSlice	about;			/* JSON */
 } CvgFacts;
 
-/* How far the peer's clock is ahead of ours, by which asked_at and heard_at are measured. */
+/*
+ * Compute how far the peer's clock is ahead of ours.  We sent the request at asked_at and received
+ * the answer at heard_at, both by our clock.  The result has no node_name.
+ */
 extern CvgClockOf cvg_facts_clock(const CvgFacts *facts, int64 asked_at, int64 heard_at);
 
-/* Convert a reading of that clock to ours. */
+/* Convert "there", a time by another node's clock, to our clock. */
 static inline int64
 cvg_clock_ours(const CvgClockOf *clock, int64 there)
 {
@@ -50,9 +59,11 @@ cvg_clock_ours(const CvgClockOf *clock, int64 there)
 }
 
 /*
- * How long before now something was written by the node of this clock.  A stamp can be later
- * than the clock, where the node had seen one of a faster clock: see cvg_hlc_observe().  But
- * nothing was written after it was sent.  sent, now: by our clock.
+ * Return how long ago another node made the write with this timestamp; never less than 0.
+ *
+ * The timestamp can be ahead of that node's clock, if the node had seen one from a faster clock
+ * (cvg_hlc_observe()).  So it is capped at the time when the write was sent.  "sent" and "now" are
+ * by our clock.
  */
 static inline int64
 cvg_clock_age(const CvgClockOf *clock, int64 stamp, int64 sent, int64 now)
@@ -60,11 +71,19 @@ cvg_clock_age(const CvgClockOf *clock, int64 stamp, int64 sent, int64 now)
 	return Max(now - Min(cvg_clock_ours(clock, stamp), sent), 0);
 }
 
+/* Append a request to "out". */
 extern void cvg_facts_request_encode(CvgBuf *out);
+
+/* Check that the bytes are a request of the version that we know. */
 extern CvgStatus cvg_facts_request_decode(CvgSlice bytes, CvgError *err);
+
+/* Append an answer to "out". */
 extern void cvg_facts_encode(const CvgFacts *facts, CvgBuf *out);
 
-/* clocks is NULL or the caller's to free, even on failure; all else points into the bytes. */
+/*
+ * Decode an answer.  facts->clocks is NULL or palloc'ed, even on failure.  All slices point into
+ * the bytes.
+ */
 extern CvgStatus cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err);
 
 #endif							/* CVG_CORE_MEMBERS_FACTS_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * group_id.c
- *	  Whether two nodes belong to the same group.
+ *	  Deciding whether two nodes belong to the same group.
+ *
+ * group_id.h explains final and proposed ids, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,6 +35,8 @@ cvg_group_meet(const char *ours, const char *theirs, bool stranger)
 		return cvg_group_id_is_final(theirs) && order != 0 ? CVG_GROUP_REFUSE : CVG_GROUP_KEEP;
 	if (cvg_group_id_is_final(theirs))
 		return stranger && order != 0 ? CVG_GROUP_REFUSE : CVG_GROUP_ADOPT;
+
+	/* neither id is final: the smaller proposal wins */
 	return theirs[0] != '\0' && (ours[0] == '\0' || order < 0) ? CVG_GROUP_ADOPT : CVG_GROUP_KEEP;
 }
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * heard.c
- *	  Knowing whether a member has answered a question, and how old our copy of its data is.
+ *	  Tracking whether a member has answered a poll, and how stale our copy of its data is.
+ *
+ * heard.h explains polls, kicks, echoes and marks, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +38,7 @@ cvg_poll_answered(CvgPoll poll, const CvgHeard *heard)
 bool
 cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins)
 {
-	/* it names origins that we have never heard of */
+	/* a node that passed the report on has left out origins, so we cannot tell */
 	if ((member->flags & CVG_REPORT_PARTIAL) != 0)
 		return false;
 	for (int i = 0; i < norigins; i++)
@@ -59,15 +61,15 @@ cvg_needs_echoes(bool is_there, bool pulls)
 	return is_there && !pulls;
 }
 
-/*
- * A question goes to all.  An answer goes to the node that asked if we serve it, and else to all.
- */
 CvgNews
 cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
 			   uint64 pulls, int nmembers)
 {
 	CvgNews		news = {.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)};
 
+	Assert(x >= 0 && x < nmembers && nmembers <= 64);
+
+	/* find the members whose latest poll x has newly answered */
 	for (int i = 0; i < nmembers; i++)
 	{
 		if (i != x && asks[i] > CVG_ASKS_NOTHING && before[i] < asks[i] && now[i] >= asks[i])
@@ -107,8 +109,12 @@ cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
 }
 
 /*
- * An earlier answer stays until it is covered: from a member that always has more, we would never
- * have all of the latest one.
+ * Record that a report answers what we sent at sent_at.  Our copy is fresh as of that time once we
+ * have applied the member's transactions in the report; "here" is the last one that we have
+ * applied.
+ *
+ * An earlier answer is kept until its transactions are applied.  If each answer replaced the last,
+ * we would never catch up with a member that writes all the time.
  */
 static void
 note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
@@ -135,6 +141,8 @@ cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const C
 	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
 
 	heard->kick = Max(heard->kick, reply.kick);
+
+	/* an echo of a timestamp that we have not generated yet is from before a crash */
 	if (reply.heard > reply.last)
 		heard->outdated = reply.heard;
 	if (reply.heard > Max(heard->ours, heard->outdated))

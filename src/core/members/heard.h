@@ -1,23 +1,36 @@
 /*-------------------------------------------------------------------------
  *
  * heard.h
- *	  Knowing whether a member has answered a question, and how old our copy of its data is.
+ *	  Tracking whether a member has answered a poll, and how stale our copy of its data is.
  *
- * A member that is linked with us answers a kick with its next message.  The others answer by
- * echoes: a node's reports say which report it has last heard from each node that wants to know,
- * and what it has asked itself.  New questions and their answers are passed on at once.
+ * Reads with a consistency level or a staleness limit use this (replication/session/read_wait.c),
+ * and group/members/reports.c feeds it.  Terms:
+ *
+ * - A *report* is what a member says about its own progress (CvgReport).  Nodes pass on each
+ *   other's reports.  A node's reports are ordered by their timestamps.
+ * - The *horizon* clock of a report has a timestamp for each replica id, up to which the reporting
+ *   node has all writes of that replica.
+ * - A *poll*, or question, asks all members for a report that is newer than the poll itself.
+ * - A *kick* increments a counter on this node, and makes it answer its peers' pending requests at
+ *   once.
+ *
+ * A member that has a link with us answers a kick with its next message.  The others answer by
+ * *echoes*: a node's reports contain, for each node that wants echoes, the timestamp of the last
+ * report received from it, and under the node's own name the timestamp of its latest poll.  New
+ * polls and their answers are passed on at once.
  *
  * Echoes are entries in the horizon clock of a report, under "~" and the node's name; no replica id
- * begins with "~".  An older release takes them for unknown origins and leaves them out.  Our
- * horizon at such a node says as much, but it stands still while we have quarantined rows or have
- * never written.
+ * begins with "~".  An older release takes them for unknown origins and leaves them out.  That
+ * node's horizon for our replica id serves as an echo too, but it does not advance while we have
+ * quarantined rows or have never written.
  *
- * Reports are numbered by stamps, which other nodes' clocks can push ahead.  So times come from
- * marks, which record when a stamp was drawn.  All times are by a clock that cannot be set.
+ * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Marks*
+ * record when a timestamp was generated.  All times are by a monotonic clock.
  *
- * Echoes outlive a crash of the node that they are for, and must not pass for answers to its later
- * reports.  So a report asks for echoes only if its stamp will not be drawn again
- * (cvg_stamp_lasts()).  Should the wall clock be set back too, such an echo is told by being ahead.
+ * Echoes outlive a crash of the node that they are for, and must not be taken for answers to its
+ * later reports.  So a report asks for echoes only if its timestamp cannot be generated again after
+ * a crash (cvg_stamp_lasts()).  If the wall clock is set back as well, an old echo is recognized by
+ * being later than our last timestamp.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,63 +39,83 @@
 
 #include "core/log/wire.h"
 
-/* In a report, under its node's own name: it has asked nothing yet, and wants to be echoed. */
+/* The value under a node's own name if it wants echoes, but has not polled yet. */
 #define CVG_ASKS_NOTHING	1
 
-/* What is known of a member.  Times are microseconds, 0: never. */
+/* How recent our knowledge of one member is.  Times are in microseconds; 0 means never. */
 typedef struct CvgHeard
 {
 	uint64		kick;			/* it has sent us a message after this kick */
-	CvgStamp	ours;			/* its report was made after it had heard our stamps up to this */
-	CvgStamp	outdated;		/* its echoes up to this are from before our start */
-	int64		answered_at;	/* when we sent the question that it has answered, */
-	int64		answered_seq;	/* and its last entry at that answer */
-	int64		fresh_at;		/* we have everything that it had at this time */
+	CvgStamp	ours;			/* it has made a report after seeing this timestamp of ours */
+	CvgStamp	outdated;		/* its echoes up to this one are from before our restart */
+	int64		answered_at;	/* when we sent a message that it has answered */
+	int64		answered_seq;	/* the seq of its last transaction in that answer */
+	int64		fresh_at;		/* we have all that it had committed at this time */
 } CvgHeard;
 
-/* The id under which a node is echoed.  The buffer must have room for a replica id and a NUL. */
+/*
+ * Return the id under which echoes for a node appear in a horizon clock.  The result points into
+ * the buffer, which must have room for a replica id and a NUL.
+ */
 extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
 
-/* Up to which of our stamps had the author of this horizon clock heard from us? */
+/*
+ * Return the latest of our timestamps that a member had seen, given the horizon clock of its
+ * report.  node_name and replica_id are ours.
+ */
 extern CvgStamp cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id);
 
 /* A member's latest report. */
 typedef struct CvgReported
 {
 	const CvgHeard *heard;
-	uint8		flags;
-	const int64 *progress;		/* by origin */
+	uint8		flags;			/* CVG_REPORT_... */
+	const int64 *progress;		/* the last seq that it has applied, by origin number */
 } CvgReported;
 
-/* A question to all members: a kick for those that are linked with us, a stamp for the others. */
+/* A poll of all members: a kick for those that are linked with us, a timestamp for the others. */
 typedef struct CvgPoll
 {
 	uint64		kick;
 	CvgStamp	stamp;
 } CvgPoll;
 
+/* Has a member answered the poll, either directly or by an echo? */
 extern bool cvg_poll_answered(CvgPoll poll, const CvgHeard *heard);
 
-/* Have we applied all that the member had when it made its report?  applied: by origin. */
+/*
+ * Have we applied all transactions that the member had when it made its report?  "applied" is our
+ * own progress, by origin number.
+ */
 extern bool cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins);
 
-/* Does the member count for a level?  It has answered, and we have all that it had. */
+/*
+ * Does the member count toward the consistency level of a read?  It must have answered the poll,
+ * and we must have applied all that it had.
+ */
 extern bool cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied,
 							int norigins);
 
-/* Do we need echoes to hear this member's answers?  One that pulls from us answers a kick. */
+/*
+ * Do we need echoes to get a member's answers?  is_there says that it has reported lately.  "pulls"
+ * says that it requests transactions from us, in which case it answers a kick.
+ */
 extern bool cvg_needs_echoes(bool is_there, bool pulls);
 
-/* Who has to be told of a report at once. */
+/* The members to which a report must be passed on at once. */
 typedef struct CvgNews
 {
-	bool		all;
-	uint64		members;		/* as bits */
+	bool		all;			/* to every member */
+	uint64		members;		/* to these: a bit for each member index */
 } CvgNews;
 
 /*
- * A report of member x has come.  before, now: its echoes of all members; asks: the latest
- * questions of all members, that of x as it was; pulls: the members that we serve, as bits.
+ * Return the members that must get a new report of member x at once.  A new poll goes to all.  An
+ * answer goes to the node that has polled if that pulls from us, and otherwise to all.
+ *
+ * The arrays are indexed by member.  "before" and "now" have the echoes in the previous and the new
+ * report of x.  "asks" has each member's latest poll, without that in the new report.  "pulls" has
+ * a bit for each member that pulls from us.
  */
 extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now,
 							  const CvgStamp *asks, uint64 pulls, int nmembers);
@@ -91,9 +124,13 @@ extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now
 
 #define CVG_MARKS	128
 
+/*
+ * A ring buffer of marks, each of which says that one of our timestamps was generated no earlier
+ * than "at".
+ */
 typedef struct CvgMarks
 {
-	int			next;
+	int			next;			/* the mark to overwrite next */
 	struct
 	{
 		CvgStamp	stamp;
@@ -102,35 +139,40 @@ typedef struct CvgMarks
 } CvgMarks;
 
 /*
- * Record that a stamp was drawn at this time or later, unless the last mark is less than "gap" old.
+ * Record that a timestamp was generated at the time "at" or later.  Does nothing if the last mark
+ * is less than "gap" old.
  */
 extern void cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap);
 
 /*
- * A report that echoes this stamp of ours was made after the returned time; 0: too long ago to say.
+ * Return a time that precedes any report which echoes our timestamp "heard".  Returns 0 if the
+ * timestamp is older than all marks.
  */
 extern int64 cvg_marks_time(const CvgMarks *marks, CvgStamp heard);
 
-/* ---- how old is what is here ---- */
+/* ---- staleness ---- */
 
-/* What a report is an answer to. */
+/* What we know about when a member's report was made. */
 typedef struct CvgReply
 {
-	uint64		kick;			/* its message was made after this kick, ... */
-	int64		sent_at;		/* ... and answers what we sent then; both 0 if it was passed on */
-	CvgStamp	heard;			/* cvg_heard_up_to() */
-	CvgStamp	last;			/* our last stamp */
+	uint64		kick;			/* its message was made after this kick; 0 if it was passed on */
+	int64		sent_at;		/* it answers what we sent at this time; 0 if it was passed on */
+	CvgStamp	heard;			/* the result of cvg_heard_up_to() */
+	CvgStamp	last;			/* our last timestamp */
 } CvgReply;
 
 /*
- * Take in a report.  here: the last entry of its node that we have.  True if it may answer a
- * question that was open.
+ * Update *heard from a member's report.  "here" is the seq of that member's last transaction that
+ * we have applied.  Returns true if the report may answer an open poll, so that waiters should
+ * wake.
  */
 extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply,
 						   const CvgMarks *marks, int64 here);
 
 /*
- * How long ago is the latest moment as of which we have all that the member committed?  -1: never.
+ * Return the staleness of our copy of a member's writes: we have all that it had committed so many
+ * microseconds ago.  Returns -1 if no such time is known.  "here" is the seq of its last
+ * transaction that we have applied.
  */
 extern int64 cvg_heard_age(const CvgHeard *heard, int64 here, int64 now);
 

@@ -1,19 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * id_shares.c
- *	  Which share of the ids a node may take.
+ *	  Choosing the sequence offset of a node, so that no two nodes generate the same ids.
+ *
+ * id_shares.h explains the protocol and its dealers, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/members/id_shares.h"
 
+/* Return the text without its leading white space. */
 static const char *
 skip_spaces(const char *text)
 {
 	return text + strspn(text, " \t\r\n");
 }
 
-/* Read a share's number and the spaces after it.  Returns 0 if there is no valid one. */
+/*
+ * Read an offset and the spaces after it, and advance *text.  Returns 0 if there is no valid one.
+ */
 static int
 read_number(const char **text)
 {
@@ -47,7 +52,7 @@ cvg_share_range_parse(const char *text, CvgShareRange *range)
 	return *text == '\0' && range->first > 0 && range->first <= range->last;
 }
 
-/* Does a node have this number, or did a removed one have it? */
+/* Does a node have the offset "number", or did a removed node have it? */
 static bool
 was_used(const CvgShareHolder *holders, int nholders, int number)
 {
@@ -98,10 +103,6 @@ cvg_share_choose(const CvgShareHolder *holders, int nholders, CvgShareRange usab
 	return reused;
 }
 
-/*
- * Reservations do not count here, only what members say of themselves.  So a member that is just
- * moving either still waits or has its new number, and both give us the same result.
- */
 int
 cvg_share_move_target(const CvgShareHolder *holders, int nholders, CvgShareRange usable)
 {
@@ -109,6 +110,11 @@ cvg_share_move_target(const CvgShareHolder *holders, int nholders, CvgShareRange
 	int			waiting_ahead = 0;
 
 	Assert(usable.first > 0 && usable.last <= CVG_MAX_ID_SHARES);
+
+	/*
+	 * Reservations do not count here, only what members say of themselves.  So a member that is
+	 * just moving either still waits or has its new offset, and both give us the same result.
+	 */
 	for (const CvgShareHolder *h = holders; h < holders + nholders; h++)
 	{
 		if (h->removed || !h->confirmed || h->number <= 0)
@@ -118,6 +124,8 @@ cvg_share_move_target(const CvgShareHolder *holders, int nholders, CvgShareRange
 		else
 			waiting_ahead += h->precedes;
 	}
+
+	/* leave a free offset for each member that moves before us */
 	for (int number = usable.first; number <= usable.last; number++)
 	{
 		if (!taken[number] && waiting_ahead-- == 0)

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * quorum.c
- *	  How many nodes a level of consistency asks for, and which.
+ *	  Deciding whether enough nodes have a commit, or have answered, for a consistency level.
+ *
+ * quorum.h explains the voters and level "adaptive", and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,22 +11,24 @@
 
 #include "core/base/scan.h"
 
+/* In place of a datacenter: all of them. */
 #define ANYWHERE	(-1)
 
 /* Level "adaptive": the limits above which we stop waiting, and below which we start again. */
 #define SLOW_US			100000
 #define FAST_US			20000
 
-/* Of so many waits one may fail, or be slow. */
+/* The rates of failed or slow waits at which the level changes. */
 #define FAILING_ONE_IN	10
 #define RARE_ONE_IN		100
 
+/* How often a commit waits as a probe, and the least time between two changes. */
 #define MEASURE_ONE_IN	50
 #define CHANGE_US		INT64CONST(10000000)
 
 /*
- * Count the voters in a datacenter, or ANYWHERE: all of them, or only those that have what is asked
- * about.
+ * Count the voters in a datacenter, or ANYWHERE.  With only_having, count only those whose "has" is
+ * set.
  */
 static int
 count_voters(const CvgVoter *voters, int nvoters, int datacenter, bool only_having)
@@ -37,6 +41,7 @@ count_voters(const CvgVoter *voters, int nvoters, int datacenter, bool only_havi
 	return n;
 }
 
+/* Is "has" set for more than half of the voters in a datacenter, or ANYWHERE? */
 static bool
 has_majority(const CvgVoter *voters, int nvoters, int datacenter)
 {
@@ -101,10 +106,10 @@ cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 claimed)
 	return claimed == 0 && seq <= verified && seq <= reported;
 }
 
-/* Only the levels that name a number can ask for too many nodes. */
 bool
 cvg_level_possible(CvgLevel level, int nvoters)
 {
+	/* only the levels that name a number can ask for too many nodes */
 	return (level != CVG_LEVEL_TWO || nvoters >= 2) && (level != CVG_LEVEL_THREE || nvoters >= 3);
 }
 
@@ -117,7 +122,7 @@ cvg_adaptive_waits(CvgAdaptive *a)
 	return true;
 }
 
-/* How many of the last waits failed, or took longer than a limit; a failure counts as longer. */
+/* Count the recorded waits that took longer than "us" microseconds or failed. */
 static int
 count_above(const CvgAdaptive *a, int32 us)
 {
@@ -128,8 +133,9 @@ count_above(const CvgAdaptive *a, int32 us)
 	return n;
 }
 
+/* Return the change of level "adaptive" that the recorded waits call for. */
 static CvgAdaptiveChange
-judge(const CvgAdaptive *a)
+due_change(const CvgAdaptive *a)
 {
 	int			failed = count_above(a, PG_INT32_MAX);
 
@@ -150,16 +156,17 @@ cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now)
 {
 	CvgAdaptiveChange change;
 
+	Assert(a->next >= 0 && a->next < CVG_ADAPTIVE_WAITS);
 	a->waits_us[a->next] = failed ? -1 : (int32) Min(us, PG_INT32_MAX);
 	a->next = (a->next + 1) % CVG_ADAPTIVE_WAITS;
 	a->nwaits = Min(a->nwaits + 1, CVG_ADAPTIVE_WAITS);
 
-	/* a clock that was set back must not hold it up */
+	/* a clock that was set back must not postpone the next change */
 	if (a->changed_at > now)
 		a->changed_at = now;
 	if (a->changed_at != 0 && now - a->changed_at < CHANGE_US)
 		return CVG_ADAPTIVE_STAYS;
-	change = judge(a);
+	change = due_change(a);
 	if (change == CVG_ADAPTIVE_STAYS)
 		return change;
 	a->one = change != CVG_ADAPTIVE_BACK;
@@ -177,8 +184,8 @@ cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now)
 #define SPACES	" \t\r\n"
 
 /*
- * Read a name, quoted or not, with the spaces around it.  The text ends with a NUL, so *s->p may
- * always be read.
+ * Read a name into "name", and skip the quotes and spaces around it.  Errors go into the scanner.
+ * The text ends with a NUL, so *s->p may always be read.
  */
 static void
 scan_name(CvgScanner *s, char *name)
@@ -203,7 +210,10 @@ scan_name(CvgScanner *s, char *name)
 	cvg_id_copy(name, id);
 }
 
-/* Find a node by name.  With any_case, fall back on a name that differs only in case. */
+/*
+ * Return the location of a node, or NULL.  With any_case, fall back on a name that differs only in
+ * case.
+ */
 static const CvgPlace *
 find_place(const CvgTopology *topology, const char *node, bool any_case)
 {
@@ -257,6 +267,8 @@ cvg_topology_datacenter(const CvgTopology *topology, const char *node)
 
 	if (place == NULL)
 		return 0;
+
+	/* a datacenter is numbered by the first node that is listed in it */
 	for (i = 0; pg_strcasecmp(topology->places[i].datacenter, place->datacenter) != 0; i++)
 		;
 	return i + 1;

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * ring.c
- *	  Which nodes answer for a key: consistent hashing.
+ *	  Consistent hashing: choosing the nodes that own a key.
+ *
+ * ring.h describes the ring and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,6 +11,7 @@
 
 #include <xxhash.h>
 
+/* Return the position of a node's point with this number.  All releases must compute the same. */
 static uint64
 hash_point(CvgSlice name, int number)
 {
@@ -16,9 +19,11 @@ hash_point(CvgSlice name, int number)
 	int			len = snprintf(text, sizeof(text), "%.*s:%d", (int) name.len,
 							   (const char *) name.data, number);
 
+	Assert(name.len <= CVG_MAX_REPLICA_ID);
 	return XXH3_64bits(text, len);
 }
 
+/* qsort() comparator: order points by position, and then by node. */
 static int
 compare_points(const void *a, const void *b)
 {
@@ -42,7 +47,7 @@ cvg_ring_make(CvgRing *ring, const CvgRingNode *nodes, int nnodes, CvgRingPoint 
 	qsort(points, ring->npoints, sizeof(CvgRingPoint), compare_points);
 }
 
-/* The first point at or after a place; the ring goes around. */
+/* Return the index of the first point at or after a position, wrapping around at the end. */
 static int
 find_point(const CvgRing *ring, uint64 at)
 {
@@ -62,10 +67,11 @@ find_point(const CvgRing *ring, uint64 at)
 }
 
 /*
- * Count the chosen nodes in this node's datacenter, and then those in its rack.  Lower is better.
+ * Return a penalty for adding "node" to the n owners chosen so far.  It grows with the owners in
+ * the node's datacenter and, less strongly, with those in its rack.
  */
 static int
-crowd(const CvgRing *ring, int node, const int *owners, int n)
+crowding(const CvgRing *ring, int node, const int *owners, int n)
 {
 	int			together = 0;
 	int			next_to = 0;
@@ -80,13 +86,14 @@ crowd(const CvgRing *ring, int node, const int *owners, int n)
 	return together * (ring->nnodes + 1) + next_to;
 }
 
-/* List all nodes in the order in which they follow a point on the ring. */
+/* Store the indexes of all nodes in "order", as they follow the point "from" on the ring. */
 static void
 follow_ring(const CvgRing *ring, int from, int *order)
 {
 	bool	   *seen = palloc0(sizeof(bool) * ring->nnodes);
 	int			n = 0;
 
+	Assert(from >= 0 && from < ring->npoints);
 	for (int i = from; n < ring->nnodes; i = i + 1 == ring->npoints ? 0 : i + 1)
 	{
 		int			node = ring->points[i].node;
@@ -108,6 +115,8 @@ cvg_ring_owners(const CvgRing *ring, CvgSlice key, int copies, int *owners)
 		return 0;
 	order = palloc(sizeof(int) * ring->nnodes);
 	follow_ring(ring, find_point(ring, XXH3_64bits(key.data, key.len)), order);
+
+	/* take the first of the least crowded nodes each time; -1 marks those that are taken */
 	for (int n = 0; n < wanted; n++)
 	{
 		int			best = 0;
@@ -115,7 +124,7 @@ cvg_ring_owners(const CvgRing *ring, CvgSlice key, int copies, int *owners)
 
 		for (int i = 0; i < ring->nnodes && least > 0; i++)
 		{
-			int			here = order[i] < 0 ? PG_INT32_MAX : crowd(ring, order[i], owners, n);
+			int			here = order[i] < 0 ? PG_INT32_MAX : crowding(ring, order[i], owners, n);
 
 			if (here < least)
 				best = i;
@@ -140,5 +149,7 @@ cvg_ring_share(const CvgRing *ring, int node)
 		if (ring->points[i].node == node)
 			share += (double) (ring->points[i].at - before);
 	}
+
+	/* the circumference is 2^64 */
 	return share / 18446744073709551616.0;
 }

@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * ring.h
- *	  Which nodes answer for a key: consistent hashing.
+ *	  Consistent hashing: choosing the nodes that own a key.
  *
- * Each node has 150 points on a ring of 64-bit numbers, and a key has one.  The nodes that follow
- * the key's point answer for it, preferring a datacenter, and then a rack, that is not chosen yet.
- * Nodes that know the same members and places have the same ring, and a new member changes the
- * answer only for its share of the keys.
+ * Each node has 150 points on a ring of 64-bit numbers, and a key has one point.  The nodes that
+ * follow the key's point are its *owners*; a datacenter, and then a rack, that has no owner yet is
+ * preferred.  Nodes that know the same members and locations compute the same ring, and a new
+ * member changes the owners of only its part of the keys.
  *
- * All nodes keep all rows.  The ring says who must confirm and who is asked.
+ * All nodes keep all rows.  For key-value stores, the owners are the nodes that must confirm a
+ * write and are asked in a read (storage/log/key_owners.c).  shards/map.c uses the ring too.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,19 +20,22 @@
 
 #define CVG_RING_POINTS	150		/* of each node */
 
+/* A node and its location. */
 typedef struct CvgRingNode
 {
-	CvgSlice	name;
-	CvgSlice	datacenter;		/* equal ones are together; may be empty */
+	CvgSlice	name;			/* at most CVG_MAX_REPLICA_ID bytes */
+	CvgSlice	datacenter;		/* may be empty */
 	CvgSlice	rack;			/* within the datacenter */
 } CvgRingNode;
 
+/* One of a node's points. */
 typedef struct CvgRingPoint
 {
-	uint64		at;
-	int			node;
+	uint64		at;				/* position on the ring */
+	int			node;			/* index into CvgRing.nodes */
 } CvgRingPoint;
 
+/* A ring, which points to the caller's arrays. */
 typedef struct CvgRing
 {
 	int			nnodes;
@@ -40,17 +44,20 @@ typedef struct CvgRing
 	CvgRingPoint *points;		/* ascending */
 } CvgRing;
 
-/* points has room for CVG_RING_POINTS of each node; both arrays are the caller's. */
+/*
+ * Build the ring of these nodes.  "points" must have room for CVG_RING_POINTS per node.  Both
+ * arrays must live as long as the ring.
+ */
 extern void cvg_ring_make(CvgRing *ring, const CvgRingNode *nodes, int nnodes,
 						  CvgRingPoint *points);
 
 /*
- * The nodes that answer for a key, as indexes, in the order of preference; returns how
- * many: copies, or all that there are.
+ * Store the indexes of a key's owners in "owners", in order of preference.  Returns their number,
+ * which is "copies" unless there are fewer nodes.
  */
 extern int	cvg_ring_owners(const CvgRing *ring, CvgSlice key, int copies, int *owners);
 
-/* The part of all keys that a node answers for first. */
+/* Return the fraction of all keys whose first owner is this node. */
 extern double cvg_ring_share(const CvgRing *ring, int node);
 
 #endif							/* CVG_CORE_MEMBERS_RING_H */

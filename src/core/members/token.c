@@ -1,13 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * token.c
- *	  What a session has written and may have seen, as text.
+ *	  Session tokens: what a session has written and what it may have seen, as text.
+ *
+ * token.h describes the format and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/members/token.h"
 
-/* Parse the clock between two offsets of the text. */
+/*
+ * Parse the part of a token between the offsets "from" and "to", and append it to "clock".  The
+ * offset in *err refers to the whole token.
+ */
 static CvgStatus
 parse_clock(const char *text, size_t from, size_t to, CvgBuf *clock, CvgError *err)
 {
@@ -15,6 +20,7 @@ parse_clock(const char *text, size_t from, size_t to, CvgBuf *clock, CvgError *e
 	CvgError	inner = {CVG_OK, 0};
 	CvgStatus	status = cvg_vclock_parse(part, clock, &inner);
 
+	Assert(from <= to);
 	pfree(part);
 	return status == CVG_OK ? CVG_OK : cvg_fail(err, status, from + inner.offset);
 }

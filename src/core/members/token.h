@@ -1,10 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * token.h
- *	  What a session has written and may have seen, as text: "1;{a:5};{a:5,b:9}".
+ *	  Session tokens: what a session has written and what it may have seen, as text.
  *
- * Both clocks are of seqs, in the text form of vclock.h.  A node that has applied both has
- * everything the session can know of, whichever nodes it has been on.
+ * A client carries its token from node to node, to get guarantees such as read-your-writes
+ * (replication/session/token.c).
+ *
+ * An example is "1;{a:5};{a:5,b:9}": the version, the clock "wrote", and the clock "seen".  Both
+ * are vector clocks in the text form of vclock.h.  For each replica id they have a *seq*, the
+ * number of a transaction in that replica's change log.  A node that has applied both clocks has
+ * everything that the session can know of, whichever nodes the session has used.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +18,7 @@
 
 #include "core/base/vclock.h"
 
-/* What a session may ask for besides a level; bits. */
+/* The session guarantees, as bits. */
 typedef enum CvgGuarantee
 {
 	CVG_READ_YOUR_WRITES = 1,
@@ -24,21 +29,26 @@ typedef enum CvgGuarantee
 } CvgGuarantee;
 
 /*
- * Both clocks are appended to their buffers.  The empty text is a session that has done
- * nothing.  CVG_E_VERSION: of a later release.
+ * Parse a token, and append its two clocks to "wrote" and "seen".  The empty text is the token of a
+ * session that has done nothing.  Returns CVG_E_VERSION for a token of a later release.
  */
 extern CvgStatus cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, CvgError *err);
 
-/* Nothing if both are empty; no trailing NUL. */
+/*
+ * Append the token with these clocks to "out", without a NUL.  Appends nothing if both are empty.
+ */
 extern void cvg_token_print(CvgSlice wrote, CvgSlice seen, CvgBuf *out);
 
-/* What has to be here before a statement that reads or writes begins, appended as a clock. */
+/*
+ * Append the clock of the transactions that must be applied here before a statement may begin.
+ * "guarantees" has bits of CvgGuarantee; "reads" and "writes" say what the statement does.
+ */
 extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote,
 								 CvgSlice seen, CvgBuf *out);
 
 /*
- * How much of an origin a session may have seen: rows become visible before their progress is
- * published.
+ * Return the last seq of an origin that a session may have seen.  Rows become visible before the
+ * progress is published, so the seq that is being committed ("pending") counts too.
  */
 static inline int64
 cvg_token_seen(int64 published, int64 pending)
@@ -46,7 +56,7 @@ cvg_token_seen(int64 published, int64 pending)
 	return Max(published, pending);
 }
 
-/* Has every entry that a clock of seqs names been applied? */
+/* Have all transactions up to the seqs in this clock been applied, according to progress()? */
 extern bool cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg);
 
 #endif							/* CVG_CORE_MEMBERS_TOKEN_H */

@@ -1,12 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * topology.c
- *	  Whether the nodes of a group still get one another's changes when some of them leave.
+ *	  Checking that the nodes of a group still get one another's changes after some of them leave.
+ *
+ * topology.h says which links count, and describes the exported function.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/members/topology.h"
 
+/* Does node "to" get changes directly from node "from"? */
 static bool
 pulls(const CvgLinkedNode *nodes, int to, int from)
 {
@@ -15,7 +18,10 @@ pulls(const CvgLinkedNode *nodes, int to, int from)
 	return nodes[to].links[from] >= (nodes[from].answered ? CVG_LINK_WORKS : CVG_LINK_LISTED);
 }
 
-/* Mark the nodes whose changes reach one node: now, or after the departures. */
+/*
+ * Set marked[] for node "to" and for all nodes whose changes reach it.  With "after", leave out the
+ * nodes that are leaving.
+ */
 static void
 mark_sources(const CvgLinkedNode *nodes, int n, int to, bool after, bool *marked)
 {
@@ -28,7 +34,7 @@ mark_sources(const CvgLinkedNode *nodes, int n, int to, bool after, bool *marked
 	}
 }
 
-/* A node whose changes this one would stop getting, or -1. */
+/* Return a node that stays, but whose changes node "to" would stop getting; -1 if there is none. */
 static int
 lost_source(const CvgLinkedNode *nodes, int n, int to)
 {
@@ -36,6 +42,7 @@ lost_source(const CvgLinkedNode *nodes, int n, int to)
 	bool	   *after = now + n;
 	int			lost = -1;
 
+	Assert(to >= 0 && to < n && !nodes[to].leaves);
 	mark_sources(nodes, n, to, false, now);
 	mark_sources(nodes, n, to, true, after);
 	for (int from = 0; from < n && lost < 0; from++)
