@@ -3,6 +3,8 @@
  * columns.c
  *	  Matching the columns of another definition of a table to ours.
  *
+ * columns.h explains records and numbers, and describes the exported functions.
+ *
  * Records with number 0 are from before 0.3.0, or from a group with such members.  Descriptors of
  * that time have no numbers either, so such a record also matches number 1, which is never written.
  *
@@ -12,12 +14,12 @@
 #include "core/schema/tables.h"
 
 /*
- * A column that was already dropped when the table was restored from a dump has an impossible
- * attnum.
+ * Was the column already dropped when the table was restored from a dump?  Such a column is
+ * recorded with an impossible attnum.
  */
 #define IS_GONE(attnum)		((attnum) > 1600)
 
-/* A column's first record with this name, or with any name if that is NULL. */
+/* Return a column's earliest record with this name, or with any name if "name" is NULL; or NULL. */
 static const CvgPastColumn *
 first_named(const CvgPastColumn *past, int npast, int attnum, const CvgSlice *name)
 {
@@ -66,6 +68,7 @@ cvg_past_began(const CvgPastColumn *past, int npast)
  * ----------------------------------------------------------------
  */
 
+/* Does record a come before record b, for the purpose of numbering columns of the same name? */
 static bool
 is_before(const CvgPastColumn *a, const CvgPastColumn *b)
 {
@@ -76,7 +79,10 @@ is_before(const CvgPastColumn *a, const CvgPastColumn *b)
 	return a->attnum < b->attnum;
 }
 
-/* The number of a record's column among those of its name. */
+/*
+ * Return the number of a record's column.  If the record has none, count the columns that had the
+ * name earlier.
+ */
 static int
 past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column)
 {
@@ -113,7 +119,7 @@ cvg_past_next_number(const CvgPastColumn *past, int npast, int attnum, CvgSlice 
 		if (past[i].attnum == attnum && (own == NULL || own->since < past[i].since))
 			own = &past[i];
 	}
-	/* its values may have been computed anew while it was called otherwise */
+	/* its values may have been recomputed while it had another name */
 	for (int i = 0; i < npast && own != NULL; i++)
 		anew |= past[i].attnum == attnum && past[i].derived != NULL && past[i].since > own->since;
 	return own != NULL && !anew ? past_number(past, npast, own) : last + 1;
@@ -171,8 +177,8 @@ cvg_type_same(CvgSlice a, CvgSlice b)
 	bare_b = cvg_type_bare(b);
 
 	/*
-	 * a bare name matches one with details, except for an enum, which has details only if labels
-	 * were reused
+	 * A bare name matches one with details.  That does not hold for an enum, which has details only
+	 * if labels were reused.
 	 */
 	if (bare_a.len < a.len && bare_b.len < b.len)
 		return false;
@@ -183,22 +189,22 @@ cvg_type_same(CvgSlice a, CvgSlice b)
 }
 
 /* ----------------------------------------------------------------
- *		Finding
+ *		Matching definitions
  * ----------------------------------------------------------------
  */
 
-/* A table's past, prepared for looking at its moments. */
+/* A table's history, prepared for looking at the table as it was at one moment (set_moment()). */
 typedef struct Past
 {
 	const CvgPastColumn *records;
 	int			n;
-	int		   *number;			/* by record */
-	int		   *same;			/* by record: the first one of the same column */
-	const CvgPastColumn **valid;	/* at the moment looked at, by first record; NULL: was not
-									 * there */
-	int			nvalid;
+	int		   *number;			/* by record: the number of its column */
+	int		   *same;			/* by record: index of the first record of the same column */
+	const CvgPastColumn **valid;	/* by that index: the column's record at the moment, or NULL */
+	int			nvalid;			/* number of columns that existed at the moment */
 } Past;
 
+/* Set p->valid and p->nvalid to the columns as they were at the time "at". */
 static void
 set_moment(Past *p, CvgStamp at)
 {
@@ -215,18 +221,21 @@ set_moment(Past *p, CvgStamp at)
 		p->nvalid += p->valid[i] != NULL && p->valid[i]->name.len > 0;
 }
 
-/* Does this record have the name and number of their column? */
+/* Does our record "column" have the name and number of the other definition's column "theirs"? */
 static bool
-answers(const Past *p, const CvgPastColumn *column, const CvgColumn *theirs)
+has_name_and_number(const Past *p, const CvgPastColumn *column, const CvgColumn *theirs)
 {
 	return cvg_slice_eq(column->name, theirs->name) &&
 		(p->number[column - p->records] == theirs->number ||
 		 (column->number == 0 && theirs->number == 1));
 }
 
-/* Was the table at that moment what the definition says?  Fills in then[]. */
+/*
+ * Did the table have exactly the columns of "theirs" at the moment that was set?  If so, then[] has
+ * our record for each of them; otherwise its contents are undefined.
+ */
 static bool
-is_equal(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
+matches_definition(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 {
 	if (p->nvalid != theirs->ncolumns)
 		return false;
@@ -235,7 +244,7 @@ is_equal(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 		then[i] = NULL;
 		for (int j = 0; j < p->n && then[i] == NULL; j++)
 		{
-			if (p->valid[j] != NULL && answers(p, p->valid[j], &theirs->columns[i]) &&
+			if (p->valid[j] != NULL && has_name_and_number(p, p->valid[j], &theirs->columns[i]) &&
 				cvg_type_same(p->valid[j]->type_name, theirs->columns[i].type_name))
 				then[i] = p->valid[j];
 		}
@@ -246,7 +255,8 @@ is_equal(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 }
 
 /*
- * Find a column by name and number alone.  Prefer a record with the same type, and then the latest.
+ * Return our record with the name and number of their column, or NULL.  Among several, prefer one
+ * with the same type, and then the latest.
  */
 static const CvgPastColumn *
 find_column(const Past *p, const CvgColumn *theirs)
@@ -259,7 +269,7 @@ find_column(const Past *p, const CvgColumn *theirs)
 		const CvgPastColumn *column = &p->records[i];
 		bool		typed = cvg_type_same(column->type_name, theirs->type_name);
 
-		if (!answers(p, column, theirs) ||
+		if (!has_name_and_number(p, column, theirs) ||
 			(found != NULL && (typed != found_typed ? found_typed : column->since <= found->since)))
 			continue;
 		found = column;
@@ -268,6 +278,7 @@ find_column(const Past *p, const CvgColumn *theirs)
 	return found;
 }
 
+/* Build a Past from a table's records.  Free it with free_past(). */
 static Past
 prepare_past(const CvgPastColumn *past, int npast)
 {
@@ -285,6 +296,7 @@ prepare_past(const CvgPastColumn *past, int npast)
 	return p;
 }
 
+/* Free the arrays of a Past. */
 static void
 free_past(Past *p)
 {
@@ -293,7 +305,10 @@ free_past(Past *p)
 	pfree(p->valid);
 }
 
-/* Did our table ever have exactly this definition? */
+/*
+ * Search backwards in time for a moment at which our table had exactly the definition "theirs".  If
+ * there is one, return true with our records of that moment in then[].
+ */
 static bool
 find_moment(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 {
@@ -305,7 +320,7 @@ find_moment(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 		CvgStamp	before = 0;
 
 		set_moment(p, at);
-		equal = is_equal(p, theirs, then);
+		equal = matches_definition(p, theirs, then);
 		/* go back to just before the latest change */
 		for (int i = 0; i < p->n; i++)
 		{
@@ -317,7 +332,13 @@ find_moment(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 	return equal;
 }
 
-/* A node writes no numbers while it knows of a member that has not said its release yet. */
+/*
+ * If "theirs" has no number above 1, match it again by names and types alone, and overwrite then[]
+ * on success.  This destroys p->number.
+ *
+ * A node writes no numbers as long as one of its members has not reported its release, so a
+ * descriptor may lack numbers that it should have.
+ */
 static void
 find_without_numbers(Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 {
@@ -344,7 +365,7 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 	for (int i = 0; i < theirs->ncolumns && !equal; i++)
 	{
 		then[i] = find_column(&p, &theirs->columns[i]);
-		/* two of their columns are never one of ours */
+		/* two of their columns cannot be one of ours; their numbers may be missing */
 		for (int j = 0; j < i && then[i] != NULL; j++)
 		{
 			if (then[j] == NULL || then[j]->attnum != then[i]->attnum)
@@ -359,8 +380,10 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 }
 
 /*
- * Did the table have their key at that moment?  A generated column has no unit either, so we go by
- * what they say of a column; one that they do not have may be either.
+ * Did the table have the key of "theirs" at the moment that was set?
+ *
+ * Our records mark a key column by unit 0, but a generated column has no unit either.  So we go by
+ * what "theirs" says about a column, and ignore one that it does not have.
  */
 static bool
 has_key(const Past *p, const CvgDescriptor *theirs)
@@ -376,14 +399,15 @@ has_key(const Past *p, const CvgDescriptor *theirs)
 
 		if (at < 0 || (theirs->columns[at].flags & CVG_COL_GENERATED))
 			continue;
-		if (theirs->columns[at].keypos == 0 || !answers(p, column, &theirs->columns[at]))
+		if (theirs->columns[at].keypos == 0 ||
+			!has_name_and_number(p, column, &theirs->columns[at]))
 			return false;
 		nkeys++;
 	}
 	return nkeys == theirs->nkeys;
 }
 
-/* When a column last entered or left the key; 0 if none ever did. */
+/* Return when a column last entered or left the key; 0 if none ever did. */
 static CvgStamp
 last_key_change(const Past *p)
 {
@@ -439,6 +463,8 @@ cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 		if (past[i].attnum != then->attnum || past[i].derived == NULL ||
 			past[i].since <= then->since)
 			continue;
+
+		/* insertion sort by time */
 		for (; at > 0 && steps[at - 1]->since > past[i].since; at--)
 			steps[at] = steps[at - 1];
 		steps[at] = &past[i];

@@ -1,72 +1,87 @@
 /*-------------------------------------------------------------------------
  *
  * forget.c
- *	  Which steps of migrations can be forgotten.
+ *	  Deciding which steps of old migrations can be forgotten.
+ *
+ * forget.h says which steps are void, and describes the exported functions.
+ *
+ * We read the given records and those about the same objects, and begin by assuming that every old
+ * step is void.  Then we take that back for each step that has to stay, until nothing changes.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/schema/forget.h"
 
-/* Of the old records under one key, we read only the latest.  More pile up only if they stay. */
+/* How many of the latest old records under one key we read.  Only steps that stay can pile up. */
 #define MAX_PER_KEY		1000
 
 #define NBUCKETS		4096
 
-/* What is known about an object, or about another key whose records have been read. */
-typedef struct Life
+/*
+ * What is known about one object.  An entry may also stand for an index key, and then only is_read
+ * is used.
+ */
+typedef struct ObjectInfo
 {
-	uint64		id;
-	bool		is_read;
-	bool		is_made;		/* by a step, and not along with something else */
+	uint64		id;				/* the object's id, or the index key */
+	bool		is_read;		/* the records under this key have been read */
+	bool		is_made;		/* a step has created it, and not just along with something else */
 	bool		is_needed;		/* a step that stays has touched it */
 	const CvgStep *end;			/* the last step that drops it and may be void, or NULL */
-	struct Life *next;			/* in its bucket */
-} Life;
+	struct ObjectInfo *next;	/* in its bucket */
+} ObjectInfo;
 
+/* A step that has been read. */
 typedef struct Candidate
 {
 	const CvgStep *step;
 	bool		is_void;		/* as far as we know by now */
-	bool		is_repeated;
+	bool		is_repeated;	/* it is void because the same command was run again */
 } Candidate;
 
+/* The state of cvg_find_void_steps(). */
 typedef struct Search
 {
 	CvgRecordIndex *index;
-	CvgStamp	until;
-	CvgKnown   *known;
-	int			n;
-	int			room;
-	Candidate  *candidates;		/* all steps that have been read */
-	Life	   *lives[NBUCKETS];
+	CvgStamp	until;			/* records up to this timestamp are old */
+	CvgKnown   *known;			/* all steps that have been read */
+	int			n;				/* number of candidates */
+	int			room;			/* their allocated number */
+	Candidate  *candidates;		/* one for each step that has been read */
+	ObjectInfo *objects[NBUCKETS];	/* hash table by id */
 } Search;
 
 #define foreach_step_touch(touch, step) \
 	for (const CvgTouch *touch = (step)->touches; touch < (step)->touches + (step)->ntouches; \
 		 touch++)
 
-static Life *
-life_of(Search *s, uint64 id)
+/* Return the entry for an object id or index key, creating it if it is missing. */
+static ObjectInfo *
+object_info(Search *s, uint64 id)
 {
-	Life	  **place = &s->lives[id % NBUCKETS];
+	ObjectInfo **place = &s->objects[id % NBUCKETS];
 
 	while (*place != NULL && (*place)->id != id)
 		place = &(*place)->next;
 	if (*place == NULL)
 	{
-		*place = palloc0(sizeof(Life));
+		*place = palloc0(sizeof(ObjectInfo));
 		(*place)->id = id;
 	}
 	return *place;
 }
 
+/* Is the step old enough to be forgotten? */
 static bool
 is_old(const Search *s, const CvgStep *step)
 {
 	return step->migration->stamp <= s->until;
 }
 
-/* Does the step do no more than it would do if it ran again? */
+/*
+ * Would running the step again replace its whole effect?  That holds for a REFRESH, and for a step
+ * that only replaces definitions or comments.
+ */
 static bool
 is_repeatable(const CvgStep *step)
 {
@@ -89,6 +104,10 @@ is_repeatable(const CvgStep *step)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Make the steps of a record candidates, unless it was added before, and note the objects that they
+ * create.
+ */
 static void
 add_record(Search *s, const CvgMigration *record)
 {
@@ -97,11 +116,13 @@ add_record(Search *s, const CvgMigration *record)
 		const CvgStep *step = &record->steps[i];
 
 		*CVG_PUSH(s->candidates, s->n, s->room) = (Candidate) {step, is_old(s, step)};
-		foreach_step_touch(touch, step) life_of(s, touch->object_id)->is_made |=
-			touch->kind == CVG_MAKES && touch->part_id == 0;
+		foreach_step_touch(touch, step)
+			object_info(s, touch->object_id)->is_made |=
+				touch->kind == CVG_MAKES && touch->part_id == 0;
 	}
 }
 
+/* Add the records in a range of the index, and return their number. */
 static int
 add_range(Search *s, CvgRecordRange range)
 {
@@ -114,15 +135,15 @@ add_range(Search *s, CvgRecordRange range)
 }
 
 /*
- * Read the old records under a key.  Of the others, each origin's first one is enough: if that has
- * seen a step, so have the rest.
+ * Add the old records under an index key, unless that was done before.  Of the newer records, each
+ * origin's first is enough: if that has seen a step, so have the later ones.
  */
 static void
 read_key(Search *s, uint64 key)
 {
-	if (life_of(s, key)->is_read)
+	if (object_info(s, key)->is_read)
 		return;
-	life_of(s, key)->is_read = true;
+	object_info(s, key)->is_read = true;
 	cvg_vclock_foreach(entry, s->index->latest)
 	{
 		(void) add_range(s, (CvgRecordRange) {key, entry.id, 0, s->until, true, MAX_PER_KEY});
@@ -130,9 +151,9 @@ read_key(Search *s, uint64 key)
 	}
 }
 
-/* Has an old step dropped the object?  One such step is then read. */
+/* Has an old step dropped the object with this id?  If so, add a record with such a step. */
 static bool
-was_dropped(Search *s, uint64 id)
+read_drop(Search *s, uint64 id)
 {
 	uint64		key = cvg_index_drop_key(id);
 	int			n = 0;
@@ -142,15 +163,18 @@ was_dropped(Search *s, uint64 id)
 	return n > 0;
 }
 
-/* Read what it takes to decide about an old step.  Returns whether any of its objects is gone. */
+/*
+ * For each object of an old step that has been dropped, add the records about that object and about
+ * the name that the step gives.  Returns whether there was such an object.
+ */
 static bool
-read_around(Search *s, const CvgStep *step)
+read_dropped_objects(Search *s, const CvgStep *step)
 {
 	bool		any_dropped = false;
 
 	foreach_step_touch(touch, step)
 	{
-		if (!was_dropped(s, touch->object_id))
+		if (!read_drop(s, touch->object_id))
 			continue;
 		any_dropped = true;
 		read_key(s, cvg_index_key(touch->object_id, true));
@@ -179,7 +203,11 @@ is_repetition(const CvgStep *a, const CvgStep *b)
 	return same;
 }
 
-/* The first of its kind stays, because it may have made the thing that other steps then use. */
+/*
+ * Is there both an earlier and a later repetition of the step?  This adds the records with the same
+ * text.  The first of a series stays, because it may have created the thing that other steps then
+ * use; only a step that touches nothing needs no earlier one.
+ */
 static bool
 is_between_repetitions(Search *s, const CvgStep *step)
 {
@@ -199,26 +227,34 @@ is_between_repetitions(Search *s, const CvgStep *step)
 	return has_earlier && has_later;
 }
 
-/* What a step is about: what it changes, or else the table that it alters, or else what it uses. */
+/*
+ * Rank a touch by how much its step is about it: 2 for what the step changes, 1 for the table that
+ * a subcommand alters, and 0 for what it only uses.
+ */
 static int
 weight_of(const CvgTouch *touch)
 {
 	return touch->kind != CVG_USES ? 2 : touch->element >= 0;
 }
 
-/* An object that no step has made has the same id whenever it is there. */
+/*
+ * Is the object of this touch gone, so that it gives no reason to keep the step?
+ *
+ * An object that a step has created must have a void DROP, and no step that stays.  Any other
+ * object has the same id each time it exists, so there the step must not be later than the DROP.
+ */
 static bool
 has_ended(Search *s, const CvgStep *step, const CvgTouch *touch)
 {
-	const Life *life = life_of(s, touch->object_id);
+	const ObjectInfo *info = object_info(s, touch->object_id);
 
-	return life->end != NULL &&
-		(life->is_made ? !life->is_needed : !cvg_step_is_later(step, life->end));
+	return info->end != NULL &&
+		(info->is_made ? !info->is_needed : !cvg_step_is_later(step, info->end));
 }
 
-/* Is the step only about objects whose end is void? */
+/* Are all objects that the step is mainly about (weight_of()) gone for good? */
 static bool
-is_about_the_past(Search *s, const CvgStep *step)
+is_about_dropped_objects(Search *s, const CvgStep *step)
 {
 	int			weight = -1;
 
@@ -235,33 +271,42 @@ is_about_the_past(Search *s, const CvgStep *step)
 	return weight >= 0;
 }
 
-/* A restored node could not tell that an object which no step has made is to be dropped. */
+/*
+ * Recompute, from the steps that are still taken for void, each object's last void DROP and whether
+ * a step that stays needs the object.
+ *
+ * A DROP does not count if it names an object that no step has created: without it, a restored node
+ * could not tell that the object is to be dropped.
+ */
 static void
 find_ends(Search *s)
 {
 	for (const Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 	{
 		foreach_step_touch(touch, c->step)
-			life_of(s, touch->object_id)->end = NULL;
+			object_info(s, touch->object_id)->end = NULL;
 	}
 	for (const Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 	{
 		foreach_step_touch(touch, c->step)
 		{
-			Life	   *life = life_of(s, touch->object_id);
+			ObjectInfo *info = object_info(s, touch->object_id);
 
-			life->is_needed |= !c->is_void;
+			info->is_needed |= !c->is_void;
 			if (c->is_void && touch->kind == CVG_DROPS && touch->part_id == 0 &&
-				(life->is_made || touch->element == CVG_BY_THE_WAY) &&
-				(life->end == NULL || cvg_step_is_later(c->step, life->end)))
-				life->end = c->step;
+				(info->is_made || touch->element == CVG_BY_THE_WAY) &&
+				(info->end == NULL || cvg_step_is_later(c->step, info->end)))
+				info->end = c->step;
 		}
 	}
 }
 
-/* Each step that turns out to stay may keep others. */
+/*
+ * Clear is_void for the steps that have to stay.  Each of those may make others stay, so repeat
+ * until nothing changes.
+ */
 static void
-sort_out(Search *s)
+keep_needed_steps(Search *s)
 {
 	for (bool changed = true; changed;)
 	{
@@ -269,7 +314,7 @@ sort_out(Search *s)
 		find_ends(s);
 		for (Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 		{
-			if (!c->is_void || c->is_repeated || is_about_the_past(s, c->step))
+			if (!c->is_void || c->is_repeated || is_about_dropped_objects(s, c->step))
 				continue;
 			c->is_void = false;
 			changed = true;
@@ -291,19 +336,21 @@ cvg_find_void_steps(CvgRecordIndex *index, const CvgMigration *const *records, i
 	for (int i = 0; i < nrecords; i++)
 		add_record(s, records[i]);
 
-	/* the array grows, and moves, as we go */
+	/* reading adds candidates, so the array grows and moves during this loop */
 	for (int i = 0; i < s->n; i++)
 	{
 		const CvgStep *step = s->candidates[i].step;
-		bool		is_repeated = is_old(s, step) && !read_around(s, step) && is_repeatable(step) &&
-			is_between_repetitions(s, step);
+		bool		is_repeated = is_old(s, step) && !read_dropped_objects(s, step) &&
+			is_repeatable(step) && is_between_repetitions(s, step);
 
 		s->candidates[i].is_repeated = is_repeated;
 	}
-	sort_out(s);
+	keep_needed_steps(s);
+
+	/* steps whose name was in conflict stay, and may make more steps stay */
 	for (Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 		c->is_void = c->is_void && !cvg_step_has_namesake(s->known, c->step);
-	sort_out(s);
+	keep_needed_steps(s);
 
 	*steps = NULL;
 	for (const Candidate *c = s->candidates; c < s->candidates + s->n; c++)

@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * id_values.c
- *	  Which values of a sequence a node may draw.
+ *	  The arithmetic that decides which values of a sequence a node may generate.
+ *
+ * id_values.h defines shares, blocks, bounds, marks and leaps, and describes the exported
+ * functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,24 +12,26 @@
 
 #include "common/int.h"
 
-#define MARGIN_PART		16		/* a margin is at most this part of what is left */
-#define MARKS_PER_MARGIN	16
+#define MARGIN_PART		16		/* a margin is at most 1/16 of the values that are left */
+#define MARKS_PER_MARGIN	16	/* a mark reserves 1/16 of a margin */
 #define LEAST_IDS		1000	/* a margin is at least so many ids, ... */
 #define LEAST_FETCHES	20		/* ... and so many blocks or caches */
-#define MARGIN_DAYS		2		/* it lasts for so many of the busiest days */
-#define NEAR_LEAP_PART	4		/* of a leap's length: what is shortly before it */
-#define RESERVE_PART	16		/* one row leaves at least this part of what is left ... */
+#define MARGIN_DAYS		2		/* a margin has the ids of this many of the busiest days */
+#define NEAR_LEAP_PART	4		/* "shortly before" a leap is 1/4 of its length */
+#define RESERVE_PART	16		/* a row must leave 1/16 of the values that are left ... */
 #define NEAR_VALUES		100		/* ... unless it is within so many values */
 
+/* Return "value" modulo a positive divisor.  Unlike with %, the result is never negative. */
 static int64
 remainder_of(int64 value, int64 divisor)
 {
 	int64		rest = value % divisor;
 
+	Assert(divisor > 0);
 	return rest < 0 ? rest + divisor : rest;
 }
 
-/* value + n * distance, or CVG_ID_EXHAUSTED.  Only the value may be negative. */
+/* Return value + n * distance, or CVG_ID_EXHAUSTED on overflow.  Only "value" may be negative. */
 static int64
 advance(int64 value, int64 n, int64 distance)
 {
@@ -37,6 +42,7 @@ advance(int64 value, int64 n, int64 distance)
 	return result;
 }
 
+/* Return the distance from a value to the end of the sequence; 0 if it is at the end or beyond. */
 static uint64
 room_after(const CvgIdShare *share, int64 value)
 {
@@ -58,7 +64,10 @@ cvg_id_share_init(CvgIdShare *share, int64 low, int64 high, int64 start, int64 s
 	if (step < 1 || step > PG_INT64_MAX / 2 / total)
 		return false;
 
-	/* when Hibernate draws the first value, it draws another and takes all ids between the two */
+	/*
+	 * Leave out the start value of a sequence with blocks.  When Hibernate gets that one, it calls
+	 * nextval() again and uses all ids between the two values.
+	 */
 	share->low = step > 1 ? advance(start, 1, 1) : low;
 	share->high = Min(high, CVG_ID_EXHAUSTED - 1);
 	share->step = step;
@@ -83,31 +92,31 @@ cvg_id_after_value(const CvgIdShare *share, int64 value)
 	return advance(value, 1, share->step);
 }
 
-/* The block of a value v may begin as early as v - step. */
 int64
 cvg_id_after_row(const CvgIdShare *share, int64 id)
 {
+	/* the block of a value v may begin as early as v - step */
 	return advance(id, 1, share->step > 1 ? share->step + 1 : 1);
 }
 
-/* And it may end as late as v + step - 1. */
 bool
 cvg_id_is_in_share(const CvgIdShare *share, int64 id)
 {
 	int64		first;
 
+	/* the block of a value v ends at v + step - 1 at the latest */
 	if (pg_sub_s64_overflow(id, share->step - 1, &first))
 		first = CVG_ID_NO_BOUND;
 	return cvg_id_next(share, first) < cvg_id_after_row(share, id);
 }
 
-/* Blocks may lie before or after their values, so with blocks the window has one more. */
 CvgIdWindow
 cvg_id_window(const CvgIdShare *share, int before, int after)
 {
 	int			overhang = share->step > 1 ? 1 : 0;
 	int64		start = share->phase - (before + overhang) * share->step;
 
+	/* a block may lie before or after its value, so with blocks the window is one block wider */
 	return (CvgIdWindow) {remainder_of(start, share->stride),
 						  (before + overhang + 1 + after) * share->step};
 }
@@ -166,7 +175,10 @@ cvg_id_margin_of(CvgIdMargins margins, int64 busiest, int64 silent_days)
 	return (int) Min(Max(ids, margins.least), margins.most);
 }
 
-/* The margin at a value, as a number of values of this share. */
+/*
+ * Convert a margin from ids to values of this share, and limit it to a part of the values that are
+ * left after "value".
+ */
 static int64
 margin_at(const CvgIdShare *share, int64 value, int margin)
 {
@@ -191,10 +203,10 @@ cvg_id_count(const CvgIdShare *share, CvgIdRun run)
 	return Min(advance(share->step, (int64) Min(more, PG_INT32_MAX), share->step), PG_INT32_MAX);
 }
 
-/* The least margin does not count here, so that the marks of a quiet sequence are exact. */
 int64
 cvg_id_reserve(const CvgIdShare *share, int64 value, CvgIdMargins margins, int64 busiest)
 {
+	/* ignore the least margin, so that the marks of a quiet sequence are exact */
 	margins.least = 0;
 	return cvg_id_covered(share, value, cvg_id_margin_of(margins, busiest, 0));
 }
@@ -241,7 +253,10 @@ cvg_id_after_import(const CvgIdShare *share, int64 next, int64 bound, bool repla
 #define foreach_stretch(s, stretches) \
 	for (const CvgIdStretch *s = (stretches).items; s < (stretches).items + (stretches).n; s++)
 
-/* The first bound from this one on that is in a drawn, or else in a skipped stretch. */
+/*
+ * Return the lowest bound, not below this one, that is in a stretch of generated values or, if
+ * "drawn" is false, of skipped values.  Returns CVG_ID_EXHAUSTED if there is none.
+ */
 static int64
 enter_stretches(CvgIdStretches stretches, bool drawn, int64 bound)
 {
@@ -255,7 +270,10 @@ enter_stretches(CvgIdStretches stretches, bool drawn, int64 bound)
 	return nearest;
 }
 
-/* The first bound from this one on that is in no drawn, or else in no skipped stretch. */
+/*
+ * Return the lowest bound, not below this one, that is in no stretch of generated values or, if
+ * "drawn" is false, in no stretch of skipped values.
+ */
 static int64
 leave_stretches(CvgIdStretches stretches, bool drawn, int64 bound)
 {
@@ -335,6 +353,7 @@ cvg_id_go_back(CvgIdStretches stretches, int64 next, int64 to, CvgIdStretch *roo
 	CvgIdStretches result = {room, 0};
 	int64		drawn = leave_stretches(stretches, false, to);
 
+	/* keep the generated stretches, and what was skipped before "to" */
 	foreach_stretch(s, stretches)
 	{
 		if (s->kind == CVG_IDS_DRAWN)
@@ -342,6 +361,8 @@ cvg_id_go_back(CvgIdStretches stretches, int64 next, int64 to, CvgIdStretch *roo
 		else if (s->first < to)
 			room[result.n++] = (CvgIdStretch) {s->first, Min(s->until, to), s->kind};
 	}
+
+	/* whatever was not skipped between "to" and "next" has been generated */
 	while (drawn < next)
 	{
 		int64		until = Min(enter_stretches(stretches, false, drawn), next);

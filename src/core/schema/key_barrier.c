@@ -3,6 +3,8 @@
  * key_barrier.c
  *	  The barrier that lets all nodes change the key of a table at the same point.
  *
+ * key_barrier.h explains the protocol and describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/schema/key_barrier.h"
@@ -19,9 +21,9 @@ cvg_key_hold_is_over(CvgStamp hold, CvgStamp horizon, bool is_member)
 	return !is_member || horizon >= hold;
 }
 
-/* The node of a later barrier is held by ours, so it cannot change the key before we end. */
 bool
 cvg_key_hold_binds(CvgStamp hold, CvgStamp own)
 {
+	/* the node of a later barrier is held by ours, so it cannot change the key before we end */
 	return own == 0 || hold <= own;
 }

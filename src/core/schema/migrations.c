@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * migrations.c
- *	  What becomes of migrations that were run without knowledge of each other.
+ *	  Deciding what becomes of migrations that were run without knowledge of each other.
+ *
+ * migrations.h defines steps, touches, twins, series and rivals, and describes the exported
+ * functions.  The known steps are kept in a hash table, in which each step is listed under several
+ * keys.
  *
  * The hashes in this file are part of what is sent, and must stay as they are.
  *
@@ -13,21 +17,22 @@
 
 #include "port/pg_bswap.h"
 
-/* An index is lost with its column, and a comment with the index.  Nothing goes much deeper. */
+/* How far a loss is followed: an index goes with its column, and a comment with the index. */
 #define MAX_DEPTH	4
 
 /*
- * A step under one of its keys: the id or the new name of what a touch is about, its digest or
- * its identity.
+ * An entry of the hash table.  A step is listed under its digest and its identity.  Each of its
+ * touches is listed under the id of its object, and under the name that it gives, if any.
  */
 typedef struct Link
 {
 	uint64		key;
 	const CvgStep *step;
-	const CvgTouch *touch;		/* NULL under the last two */
+	const CvgTouch *touch;		/* NULL under the digest and the identity */
 	struct Link *next;			/* in its bucket */
 } Link;
 
+/* The hash table of known steps. */
 struct CvgKnown
 {
 	int			nlinks;
@@ -42,12 +47,14 @@ struct CvgKnown
  * ----------------------------------------------------------------
  */
 
+/* Return the hash of a string. */
 static uint64
 hash_name(const char *name, uint64 seed)
 {
 	return XXH64(name, strlen(name), seed);
 }
 
+/* Return the hash of a number, which is the same on machines of either byte order. */
 static uint64
 hash_number(uint64 number, uint64 seed)
 {
@@ -55,19 +62,21 @@ hash_number(uint64 number, uint64 seed)
 	return XXH64(&number, sizeof(number), seed);
 }
 
+/* Is the touch about a whole object, and not about a part? */
 static bool
 is_whole(const CvgTouch *touch)
 {
 	return touch->thing.part[0] == '\0';
 }
 
+/* Does the touch give its thing a name, by creating or renaming it? */
 static bool
 gives_name(const CvgTouch *touch)
 {
 	return touch->kind == CVG_MAKES || touch->kind == CVG_RENAMES;
 }
 
-/* The last name of the thing after the touch. */
+/* Return the name that the thing has after the touch: of the part, or else of the object. */
 static const char *
 name_given(const CvgTouch *touch)
 {
@@ -75,19 +84,24 @@ name_given(const CvgTouch *touch)
 		is_whole(touch) ? touch->thing.object : touch->thing.part;
 }
 
-/* The key of that name.  Until a known step gives a thing its name, this is also the thing's id. */
+/*
+ * Return the key for the name that the thing has after the touch.  Until a known step gives a thing
+ * its name, this key is also the thing's id.
+ */
 static uint64
 name_key(const CvgTouch *touch)
 {
 	return hash_name(name_given(touch), is_whole(touch) ? 0 : touch->object_id);
 }
 
+/* Return the id of the thing of a touch: that of the part, or else of the object. */
 static uint64
 thing_id(const CvgTouch *touch)
 {
 	return is_whole(touch) ? touch->object_id : touch->part_id;
 }
 
+/* Return the first entry with this key in a bucket's chain, from "link" on; or NULL. */
 static const Link *
 skip_to_key(const Link *link, uint64 key)
 {
@@ -96,19 +110,24 @@ skip_to_key(const Link *link, uint64 key)
 	return link;
 }
 
+/* Loop over the entries under a key. */
 #define foreach_link(link, known, wanted) \
 	for (const Link *link = skip_to_key((known)->buckets[(wanted) % (known)->nbuckets], wanted); \
 		 link != NULL; link = skip_to_key(link->next, link->key))
 
-/* The touches of an object and its parts.  The key of a name can be the same. */
+/*
+ * Loop over the touches of an object and its parts.  The key of a name can equal the object's id.
+ */
 #define foreach_touch(link, known, id) \
 	foreach_link(link, known, id) \
 		if (link->touch != NULL && link->touch->object_id == link->key)
 
+/* Loop over the touches that give a name. */
 #define foreach_giver(link, known, key_of_name) \
 	foreach_link(link, known, key_of_name) \
 		if (link->touch != NULL && gives_name(link->touch) && name_key(link->touch) == link->key)
 
+/* Insert an entry into its bucket. */
 static void
 put_link(CvgKnown *known, Link *link)
 {
@@ -118,6 +137,7 @@ put_link(CvgKnown *known, Link *link)
 	*bucket = link;
 }
 
+/* List a step, or one of its touches, under a key.  The table grows as needed. */
 static void
 add_link(CvgKnown *known, uint64 key, const CvgStep *step, const CvgTouch *touch)
 {
@@ -189,6 +209,7 @@ cvg_known_set_fetch(CvgKnown *known, CvgSeriesFn fn, void *arg)
 	known->fetch_arg = arg;
 }
 
+/* Make sure that the steps of a series are known, if they are loaded on demand. */
 static void
 fetch_series(CvgKnown *known, uint64 series)
 {
@@ -226,7 +247,7 @@ cvg_step_is_later(const CvgStep *a, const CvgStep *b)
 	return cvg_slice_cmp(a->migration->origin, b->migration->origin) > 0;
 }
 
-/* Did the node of one step have the other step, or a twin of it? */
+/* Did the node that ran "step" have "other", or a twin of it, at that time? */
 static bool
 has_seen(const CvgKnown *known, const CvgStep *step, const CvgStep *other)
 {
@@ -242,13 +263,17 @@ has_seen(const CvgKnown *known, const CvgStep *step, const CvgStep *other)
 	return false;
 }
 
+/* Are two steps concurrent, and not twins? */
 static bool
 are_rivals(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
 {
 	return a->identity != b->identity && !has_seen(known, a, b) && !has_seen(known, b, a);
 }
 
-/* Which of two steps counts, if both give a name to the same thing? */
+/*
+ * Does step a win over step b, if both give a name to the same thing?  It does if it has seen b, or
+ * is the later of two rivals.
+ */
 static bool
 overrides(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
 {
@@ -256,10 +281,14 @@ overrides(const CvgKnown *known, const CvgStep *a, const CvgStep *b)
 		a->identity != b->identity && has_seen(known, a, b);
 }
 
-/* Which of two things keeps a name that rivals have given them? */
+/*
+ * Does the thing of a keep a name that a rival b has given to another thing?  A renamed thing wins
+ * over a new one; otherwise the later step wins.
+ */
 static bool
 ousts(const Link *a, const Link *b)
 {
+	Assert(gives_name(a->touch) && gives_name(b->touch));
 	return a->touch->kind != b->touch->kind ? a->touch->kind == CVG_RENAMES :
 		cvg_step_is_later(a->step, b->step);
 }
@@ -269,7 +298,7 @@ ousts(const Link *a, const Link *b)
  * ----------------------------------------------------------------
  */
 
-/* For qsort(): links by the order of their steps. */
+/* qsort() comparator: order pointers to entries by their steps, earliest first. */
 static int
 compare_links(const void *a, const void *b)
 {
@@ -280,8 +309,11 @@ compare_links(const void *a, const void *b)
 }
 
 /*
- * The id of what has the name with this key.  Of rivals, that is the one which was not ousted.
- * Among three, that may depend on the order in which they are compared.
+ * Return the id of the thing whose name has this key, or the key itself if no known step has given
+ * the name.
+ *
+ * If rivals have given the name, it is the thing that was not ousted.  Among three, that may depend
+ * on the order in which they are compared, so we sort them first.
  */
 static uint64
 look_up_id(CvgKnown *known, uint64 key)
@@ -306,6 +338,10 @@ look_up_id(CvgKnown *known, uint64 key)
 	return last != NULL ? thing_id(last->touch) : key;
 }
 
+/*
+ * Does the touch change the definition of its thing?  Using it does not, nor does setting any
+ * property but its type.
+ */
 static bool
 defines(const CvgTouch *touch)
 {
@@ -313,6 +349,7 @@ defines(const CvgTouch *touch)
 		(touch->kind != CVG_SETS || strcmp(touch->detail, CVG_PROPERTY_TYPE) == 0);
 }
 
+/* Do both touches set the same property? */
 static bool
 sets_same(const CvgTouch *a, const CvgTouch *b)
 {
@@ -340,7 +377,10 @@ cvg_change_series(const CvgTouch *touch)
 		defines(touch) ? definition : hash_name(touch->detail, definition);
 }
 
-/* Twins may differ in what they drop by the way. */
+/*
+ * Is the step a member of this series?  That can differ between twins, since they may drop
+ * different things along the way.
+ */
 static bool
 belongs_to(const CvgStep *step, uint64 series)
 {
@@ -351,7 +391,7 @@ belongs_to(const CvgStep *step, uint64 series)
 	return belongs;
 }
 
-/* Add the identity of a step to the sum of a series, once for all its twins. */
+/* Add the identity of a step to *sum, unless a later twin in the series is counted in its place. */
 static void
 count_step(const CvgKnown *known, const CvgStep *step, uint64 series, uint64 *sum)
 {
@@ -364,7 +404,10 @@ count_step(const CvgKnown *known, const CvgStep *step, uint64 series, uint64 *su
 	*sum += step->identity;
 }
 
-/* A link without a touch is under the digest of its step. */
+/*
+ * Does this entry make its step a member of the series?  An entry without a touch does so if it is
+ * under the step's digest.
+ */
 static bool
 is_in_series(const Link *link, uint64 series)
 {
@@ -372,7 +415,10 @@ is_in_series(const Link *link, uint64 series)
 		link->touch->object_id == link->key && cvg_change_series(link->touch) == series;
 }
 
-/* Find each origin's last step that supersedes others of a series, and return their number. */
+/*
+ * Find each origin's last step of a series, among the steps that supersede earlier ones.  The
+ * series is listed under "key".  Sets *ends to a palloc'ed array, and returns its length.
+ */
 static int
 find_ends(const CvgKnown *known, uint64 key, uint64 series, const CvgStep ***ends)
 {
@@ -396,7 +442,10 @@ find_ends(const CvgKnown *known, uint64 key, uint64 series, const CvgStep ***end
 	return n;
 }
 
-/* The sum of the identities of the steps of a series that count.  They are linked under key. */
+/*
+ * Return the sum of the identities of a series' steps that are not superseded.  The series is
+ * listed under "key".  A sum does not depend on the order in which the steps have arrived.
+ */
 static uint64
 sum_series(CvgKnown *known, uint64 key, uint64 series)
 {
@@ -419,7 +468,10 @@ sum_series(CvgKnown *known, uint64 key, uint64 series)
 	return sum;
 }
 
-/* Look up the ids of a touch, and return a hash of the steps that have defined its thing. */
+/*
+ * Set the ids of a touch, and return its part of the step's identity: a hash of the steps that have
+ * defined its thing, or set the same property.
+ */
 static uint64
 number_touch(CvgKnown *known, CvgTouch *touch)
 {
@@ -447,6 +499,8 @@ cvg_step_number(CvgKnown *known, CvgStep *step)
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 		sum += number_touch(known, touch);
 	step->identity = hash_number(sum, step->digest);
+
+	/* what the step creates gets a new id, derived from the identity */
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 	{
 		if (touch->kind == CVG_MAKES)
@@ -461,17 +515,21 @@ cvg_step_number(CvgKnown *known, CvgStep *step)
  * ----------------------------------------------------------------
  */
 
-/* Is the first touch about the same thing as the second, or about the object that has it? */
+/* Is touch a about the same thing as touch b, or about the object of which that is a part? */
 static bool
 covers(const CvgTouch *a, const CvgTouch *b)
 {
 	return a->object_id == b->object_id && (is_whole(a) || a->part_id == b->part_id);
 }
 
-/* A rival of a step that gives the same name to another thing; with stronger, one that ousts it. */
+/*
+ * Return a rival's touch that gives another thing the same name as "giver" does, or NULL.  With
+ * "stronger", return only one that ousts the thing of "giver".
+ */
 static const Link *
 find_namesake(const CvgKnown *known, const Link *giver, bool stronger)
 {
+	Assert(gives_name(giver->touch));
 	foreach_giver(other, known, name_key(giver->touch))
 	{
 		if (thing_id(other->touch) != thing_id(giver->touch) &&
@@ -483,7 +541,7 @@ find_namesake(const CvgKnown *known, const Link *giver, bool stronger)
 
 static bool is_lost(const CvgKnown *known, const CvgTouch *touch, int depth);
 
-/* Has a rival dropped what this touch of a step is about? */
+/* Return the touch by which a rival of "step" drops the thing of "touch" or its object, or NULL. */
 static const Link *
 find_drop(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch)
 {
@@ -496,7 +554,10 @@ find_drop(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch)
 	return NULL;
 }
 
-/* Has something gone that the step needed for what it makes? */
+/*
+ * Is something gone that the step used, so that what the step created is gone too?  "depth" counts
+ * the dependencies that were followed so far.
+ */
 static bool
 lacks_base(const CvgKnown *known, const CvgStep *step, int depth)
 {
@@ -509,7 +570,10 @@ lacks_base(const CvgKnown *known, const CvgStep *step, int depth)
 	return false;
 }
 
-/* Was the thing, or its object, ousted; or lost with something that it depends on? */
+/*
+ * Is the thing of a touch gone because of a conflict?  It is if it or its object was ousted, or
+ * depends on something that is gone.  Pass 0 for "depth".
+ */
 static bool
 is_lost(const CvgKnown *known, const CvgTouch *touch, int depth)
 {
@@ -523,6 +587,7 @@ is_lost(const CvgKnown *known, const CvgTouch *touch, int depth)
 	return false;
 }
 
+/* Has any known step dropped the thing of a touch, or its object? */
 static bool
 is_dropped(const CvgKnown *known, const CvgTouch *touch)
 {
@@ -545,7 +610,7 @@ cvg_step_has_namesake(const CvgKnown *known, const CvgStep *step)
 	return false;
 }
 
-/* What the thing of a touch is called after all known steps. */
+/* Return what the thing of a touch is called after all known steps. */
 static CvgThing
 present_names(const CvgKnown *known, const CvgTouch *touch)
 {
@@ -577,6 +642,10 @@ cvg_thing_remains(const CvgKnown *known, const CvgTouch *touch, CvgThing *now)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Record in the ruling that a touch conflicts with that of a rival, unless it has a conflict
+ * already.
+ */
 static void
 note_conflict(CvgRuling *ruling, const Link *rival, const CvgTouch *touch)
 {
@@ -585,23 +654,30 @@ note_conflict(CvgRuling *ruling, const Link *rival, const CvgTouch *touch)
 	ruling->rival = rival->step;
 	ruling->has_rivals = true;
 	ruling->about = touch->thing;
+
+	/* a conflict over a name is reported under the new name */
 	if (touch->kind == CVG_RENAMES && gives_name(rival->touch))
 		*(is_whole(touch) ? &ruling->about.object : &ruling->about.part) = touch->detail;
 }
 
+/* Does the touch change the type of a column, with or without converting its values? */
 static bool
 sets_type(const CvgTouch *touch)
 {
 	return touch->kind == CVG_CONVERTS || (touch->kind == CVG_SETS && defines(touch));
 }
 
-/* Hold a touch against one of a rival on the same object, where neither thing was dropped. */
+/*
+ * Compare a touch of "step" with a rival's touch of the same object, and update the fate and the
+ * ruling.  The thing of "touch" must still exist.
+ */
 static void
-meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTouchFate *fate,
-		   CvgRuling *ruling)
+rule_on_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTouchFate *fate,
+			  CvgRuling *ruling)
 {
 	const CvgTouch *other = rival->touch;
 
+	Assert(touch->object_id == other->object_id);
 	if (touch->kind == CVG_DROPS && covers(touch, other) && other->kind != CVG_DROPS)
 	{
 		note_conflict(ruling, rival, touch);
@@ -620,9 +696,12 @@ meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTou
 	}
 }
 
-/* The touch gives a name, which a rival may have given to another thing. */
+/*
+ * Find the rivals that have given another thing the name that the touch "self" gives.  Record the
+ * conflict, and set the fields of "fate" that say which thing is ousted.
+ */
 static void
-meet_namesakes(const CvgKnown *known, const Link *self, CvgTouchFate *fate, CvgRuling *ruling)
+rule_on_namesakes(const CvgKnown *known, const Link *self, CvgTouchFate *fate, CvgRuling *ruling)
 {
 	const Link *stronger = find_namesake(known, self, true);
 	int			room = 0;
@@ -642,18 +721,24 @@ meet_namesakes(const CvgKnown *known, const Link *self, CvgTouchFate *fate, CvgR
 	fate->loses = stronger != NULL && self->touch->kind == CVG_RENAMES;
 }
 
+/*
+ * Return the fate of one touch of a step, except for its field "then", and record any conflict in
+ * the ruling.
+ */
 static CvgTouchFate
 rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch, CvgRuling *ruling)
 {
 	const Link *drop = find_drop(known, step, touch);
-	CvgTouchFate		fate = {.now = present_names(known, touch)};
+	CvgTouchFate fate = {.now = present_names(known, touch)};
+
+	/* CREATE OR REPLACE brings back a thing that was lost */
 	bool		is_gone = drop != NULL ||
 		(strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 && is_lost(known, touch, 0));
 
 	if (drop != NULL && touch->kind != CVG_DROPS)
 		note_conflict(ruling, drop, touch);
 	if (gives_name(touch))
-		meet_namesakes(known, &(Link) {0, step, touch}, &fate, ruling);
+		rule_on_namesakes(known, &(Link) {0, step, touch}, &fate, ruling);
 	fate.loses &= !is_gone;
 	foreach_touch(link, known, touch->object_id)
 	{
@@ -661,7 +746,7 @@ rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch,
 			continue;
 		ruling->has_rivals |= link->touch->kind != CVG_USES;
 		if (!is_gone)
-			meet_rival(step, touch, link, &fate, ruling);
+			rule_on_rival(step, touch, link, &fate, ruling);
 	}
 	fate.skip |= is_gone;
 	return fate;
@@ -678,6 +763,8 @@ cvg_step_rule(CvgKnown *known, const CvgStep *step)
 		ruling.fates = palloc(sizeof(CvgTouchFate) * Max(step->ntouches, 1));
 	for (int i = 0; i < step->ntouches && !ruling.is_twin; i++)
 		ruling.fates[i] = rule_on_touch(known, step, &step->touches[i], &ruling);
+
+	/* the names after the step can be looked up once the step is known */
 	cvg_known_add(known, step);
 	for (int i = 0; i < step->ntouches && !ruling.is_twin; i++)
 		ruling.fates[i].then = present_names(known, &step->touches[i]);

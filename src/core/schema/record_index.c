@@ -3,6 +3,8 @@
  * record_index.c
  *	  Finding the few records of migrations that a step depends on.
  *
+ * record_index.h describes the index and the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/schema/record_index.h"
@@ -14,6 +16,7 @@
  * ----------------------------------------------------------------
  */
 
+/* A growing array of index keys. */
 typedef struct Keys
 {
 	int			n;
@@ -21,7 +24,10 @@ typedef struct Keys
 	uint64	   *keys;
 } Keys;
 
-/* The index stays on its node, so these hashes may depend on the machine. */
+/*
+ * Return a hash of a key and a letter for its use.  The index stays on its node, so the hash may
+ * depend on the machine.
+ */
 static uint64
 derive_key(uint64 key, char use)
 {
@@ -40,6 +46,7 @@ cvg_index_drop_key(uint64 object_id)
 	return derive_key(object_id, 'd');
 }
 
+/* Append a key to the array, unless it is 0. */
 static void
 add_key(Keys *keys, uint64 key)
 {
@@ -47,13 +54,17 @@ add_key(Keys *keys, uint64 key)
 		*CVG_PUSH(keys->keys, keys->n, keys->room) = key;
 }
 
-/* CvgKeyFns: a key of a record, and those of the records that are related to it by that key. */
+/* Callback of cvg_step_keys(): add the index key under which the step's own record is listed. */
 static void
 add_own_key(uint64 key, bool changes, void *keys)
 {
 	add_key(keys, cvg_index_key(key, changes));
 }
 
+/*
+ * Callback of cvg_step_keys(): add the index keys of the records that are related to the step by
+ * this key.  Two steps that only use it are not related.
+ */
 static void
 add_related_keys(uint64 key, bool changes, void *keys)
 {
@@ -62,12 +73,14 @@ add_related_keys(uint64 key, bool changes, void *keys)
 		add_key(keys, cvg_index_key(key, false));
 }
 
+/* Callback of cvg_step_keys(): add the index key of the records that change this key. */
 static void
 add_changing_key(uint64 key, bool changes, void *keys)
 {
 	add_key(keys, cvg_index_key(key, true));
 }
 
+/* qsort() comparator for uint64. */
 static int
 compare_keys(const void *a, const void *b)
 {
@@ -75,7 +88,7 @@ compare_keys(const void *a, const void *b)
 		(*(const uint64 *) a < *(const uint64 *) b);
 }
 
-/* Sort them, and remove duplicates. */
+/* Sort the keys, and remove duplicates. */
 static void
 sort_keys(Keys *keys)
 {
@@ -119,7 +132,10 @@ cvg_index_keys(const CvgMigration *migration, uint64 **result)
  * ----------------------------------------------------------------
  */
 
-/* The first or last record of an origin under a key that is later than a stamp, or NULL. */
+/*
+ * Return the first or, with "last", the last record of an origin under a key that is later than
+ * "after"; or NULL.
+ */
 static const CvgMigration *
 find_one(CvgRecordIndex *index, uint64 key, CvgSlice origin, CvgStamp after, bool last)
 {
@@ -129,7 +145,10 @@ find_one(CvgRecordIndex *index, uint64 key, CvgSlice origin, CvgStamp after, boo
 	return index->find(index, &range, &found) > 0 ? found[0] : NULL;
 }
 
-/* Add the records of a series that a clock does not cover.  Returns what all of them have seen. */
+/*
+ * Add to "known" the records of a series that "clock" does not cover.  Returns the clock, lowered
+ * to what all of those records have seen.
+ */
 static CvgSlice
 fetch_beyond(CvgKnown *known, CvgRecordIndex *index, uint64 series, CvgSlice clock)
 {
@@ -154,8 +173,11 @@ fetch_beyond(CvgKnown *known, CvgRecordIndex *index, uint64 series, CvgSlice clo
 }
 
 /*
- * A CvgSeriesFn.  What the latest record of the series has seen is superseded.  But a record that
- * it has not seen may be the twin of one that it has, so we go back to where all records agree.
+ * Add to "known" the end of a series, that is, at least its steps that are not superseded.  This is
+ * the CvgSeriesFn of cvg_known_by_index(), and "arg" is the index.
+ *
+ * What the latest record of the series has seen is superseded.  But a record that it has not seen
+ * may be the twin of one that it has, so we go back to a point that all later records have seen.
  */
 static void
 fetch_end(CvgKnown *known, uint64 series, void *arg)
@@ -197,8 +219,9 @@ cvg_known_by_index(CvgRecordIndex *index)
  */
 
 /*
- * A thing is lost with what it was made from, or to another thing that has got one of its names.
- * Add the keys of the changes that could do that.
+ * Add the index keys of the records that could make a thing disappear without touching it.  A thing
+ * is lost with what it was created from, or to another thing that has got one of its names.  So
+ * these are the records that change any key of the records which define the thing.
  */
 static void
 add_base_keys(CvgRecordIndex *index, uint64 object_id, uint64 part_id, Keys *keys)
@@ -222,6 +245,7 @@ cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
 {
 	Keys		keys = {0};
 
+	/* the usual case: the migration's node had all of our records */
 	if (cvg_vclock_covered(index->latest, migration->base))
 		return false;
 	for (const CvgStep *step = migration->steps; step < migration->steps + migration->nsteps;

@@ -1,9 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * tables.c
- *	  Which table of this node another one means.
+ *	  Finding which table of this node another node means by a name.
  *
- * Only tables that still exist count, because a dump or a node that joins knows of no others.
+ * tables.h explains the numbers of tables and describes the exported functions.
+ *
+ * Only tables that still exist count toward a number, because a dump or a joining node knows of no
+ * others.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,6 +27,8 @@ cvg_past_name_number(const CvgPastName *names, int n, uint32 id)
 	}
 	if (own != NULL && own->number != 0)
 		return abs(own->number);
+
+	/* take the number after those of the existing tables that had the name earlier */
 	for (int i = 0; i < n; i++)
 	{
 		if (names[i].id != id && names[i].gone == 0 && (own == NULL || names[i].since < own->since))
@@ -39,7 +44,7 @@ cvg_past_name_find(const CvgPastName *names, int n, uint32 present, int number)
 
 	for (int i = 0; i < n; i++)
 	{
-		/* before there were numbers, a node could not say which one it meant */
+		/* number 1 also matches a record from before numbers, when a node could send no other */
 		if (cvg_past_name_number(names, n, names[i].id) != number &&
 			(number > 1 || names[i].number > 0))
 			continue;

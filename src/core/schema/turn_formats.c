@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * turn_formats.c
- *	  A CvgTurn as it travels in a report.
+ *	  Encoding a CvgTurn, a node's locks for migrations (turns.h), in its reports.
+ *
+ * turn_formats.h describes the two formats and the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,20 +17,21 @@
 #define VERSION			1
 #define PIECE_LETTER	'x'
 #define PIECE_HEAD_LEN	(PREFIX_LEN + 4)
-#define PIECE_BYTES		42
+#define PIECE_BYTES		42		/* in base64, as many as fit into an id */
 
+/* The most tables that the format of 0.5.0 can name. */
 #define WHOLE_TABLES	32
 
 /* The server's ShareLock, the weakest lock mode that stops writers, and its strongest mode. */
 #define STOPS_WRITERS	5
 #define MAX_LOCK_MODE	8
 
-/* Numbers are cut to this, which leaves room for higher tickets. */
+/* Received tickets are capped at this, which leaves room for higher ones. */
 #define MAX_TICKET		(PG_INT64_MAX / 2)
 
 static const char base64url[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/* The entries of a clock that is being made. */
+/* The entries of a vector clock that is being built. */
 typedef struct Entries
 {
 	int			n;
@@ -36,6 +39,9 @@ typedef struct Entries
 	CvgClockEntry *items;
 } Entries;
 
+/*
+ * Append an entry.  The id is not copied.  An entry with the value 0 will be left out of the clock.
+ */
 static void
 add_entry(Entries *entries, const char *id, int64 value)
 {
@@ -43,6 +49,9 @@ add_entry(Entries *entries, const char *id, int64 value)
 		(CvgClockEntry) {cvg_slice_cstring(id), value};
 }
 
+/*
+ * Return the entries as a palloc'ed clock; an empty slice if there are none, or they are invalid.
+ */
 static CvgSlice
 make_clock(Entries *entries)
 {
@@ -55,12 +64,14 @@ make_clock(Entries *entries)
 		cvg_buf_slice(&out) : cvg_slice(NULL, 0);
 }
 
+/* Is this id of a horizon clock part of a turn? */
 static bool
 belongs_to_turn(CvgSlice id)
 {
 	return id.len > PREFIX_LEN && memcmp(id.data, PREFIX, PREFIX_LEN) == 0;
 }
 
+/* Make a turn empty.  The two large arrays at its end need not be zeroed. */
 static void
 clear_turn(CvgTurn *turn)
 {
@@ -72,7 +83,12 @@ clear_turn(CvgTurn *turn)
  * ----------------------------------------------------------------
  */
 
-/* That release takes no lock mode, and would keep a brief hold for as long as any other. */
+/*
+ * Add entries for the tables that members are to hold, in the format of 0.5.0.
+ *
+ * That release knows no lock modes, and would keep a brief hold for as long as any other.  So we
+ * name only the tables of lasting holds that stop writers.
+ */
 static void
 put_whole_tables(const CvgTurn *turn, Entries *entries)
 {
@@ -93,11 +109,13 @@ put_whole_tables(const CvgTurn *turn, Entries *entries)
 	add_entry(entries, PREFIX "L", all);
 }
 
+/* Add the entries of a whole turn, in the format of 0.5.0. */
 static void
 put_whole(const CvgTurn *turn, Entries *entries)
 {
 	CvgStamp	asked = 0;
 
+	Assert(turn->is_whole);
 	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
 		asked = Max(asked, cvg_migrator_runs(&turn->migrators[i]) ? turn->migrators[i].asked : 0);
 	add_entry(entries, PREFIX "A", asked);
@@ -107,7 +125,10 @@ put_whole(const CvgTurn *turn, Entries *entries)
 	add_entry(entries, PREFIX "T", turn->ticket);
 	put_whole_tables(turn, entries);
 
-	/* only one other node has the turn */
+	/*
+	 * The format has room for one answer, since only one other node can have the turn.  States that
+	 * 0.5.0 does not know are replaced.
+	 */
 	for (const CvgHoldAnswer *answer = turn->answers; answer < turn->answers + turn->nanswers;
 		 answer++)
 	{
@@ -120,18 +141,23 @@ put_whole(const CvgTurn *turn, Entries *entries)
 	}
 }
 
+/* Return the number under an id of the format of 0.5.0; 0 if it is absent. */
 static int64
 get_whole_number(CvgSlice clock, const char *id)
 {
 	return Min(cvg_vclock_get(clock, cvg_slice_cstring(id)), MAX_TICKET);
 }
 
-/* All sessions of the node become one migrator, whose claims are granted and stop writers. */
+/*
+ * Decode the format of 0.5.0 into an empty turn.  All sessions of the node become one migrator,
+ * whose claims are granted and stop writers.
+ */
 static void
 get_whole(CvgSlice clock, CvgTurn *turn)
 {
 	int64		ticket = get_whole_number(clock, PREFIX "T");
 
+	Assert(turn->nclaims == 0);
 	turn->is_whole = true;
 	turn->ticket = ticket;
 	turn->heard = get_whole_number(clock, PREFIX "H");
@@ -161,15 +187,17 @@ get_whole(CvgSlice clock, CvgTurn *turn)
  * ----------------------------------------------------------------
  */
 
-/* Append a struct that has only int64 fields, after their number: a later release may add some. */
+/* Append a struct that has only int64 fields, after their count: a later release may add some. */
 static void
 put_numbers(CvgBuf *out, const void *numbers, size_t size)
 {
+	Assert(size % sizeof(int64) == 0);
 	cvg_put_varint(out, size / sizeof(int64));
 	for (size_t i = 0; i < size / sizeof(int64); i++)
 		cvg_put_varint(out, (uint64) ((const int64 *) numbers)[i]);
 }
 
+/* Read a struct written by put_numbers().  Missing fields become 0, and extra ones are skipped. */
 static void
 get_numbers(CvgReader *r, void *numbers, size_t size)
 {
@@ -185,6 +213,10 @@ get_numbers(CvgReader *r, void *numbers, size_t size)
 	}
 }
 
+/*
+ * Append the bytes of a turn in the present format.  A claim's ticket is stored as its difference
+ * from that of the previous claim.
+ */
 static void
 put_turn(CvgBuf *out, const CvgTurn *turn)
 {
@@ -215,6 +247,7 @@ put_turn(CvgBuf *out, const CvgTurn *turn)
 	}
 }
 
+/* Read one claim.  previous_ticket is that of the claim before it, or 0 for the first. */
 static void
 get_claim(CvgReader *r, int64 previous_ticket, CvgTurnClaim *claim)
 {
@@ -231,6 +264,7 @@ get_claim(CvgReader *r, int64 previous_ticket, CvgTurnClaim *claim)
 					   CVG_E_MALFORMED);
 }
 
+/* Read the bytes written by put_turn() into an empty turn.  Errors go into the reader. */
 static void
 get_turn(CvgReader *r, CvgTurn *turn)
 {
@@ -255,7 +289,7 @@ get_turn(CvgReader *r, CvgTurn *turn)
 		get_claim(r, i > 0 ? turn->claims[i - 1].ticket : 0, &turn->claims[i]);
 }
 
-/* Return the id for a piece. */
+/* Return the palloc'ed id that encodes the piece with this number and these bytes. */
 static char *
 piece_id(int number, CvgSlice bytes)
 {
@@ -264,6 +298,7 @@ piece_id(int number, CvgSlice bytes)
 	uint32		bits = 0;
 	int			nbits = 0;
 
+	Assert(bytes.len <= PIECE_BYTES);
 	for (size_t i = 0; i < bytes.len; i++)
 	{
 		bits = bits << 8 | bytes.data[i];
@@ -275,7 +310,10 @@ piece_id(int number, CvgSlice bytes)
 	return id;
 }
 
-/* Append the bytes of a piece.  Characters outside of the alphabet are skipped. */
+/*
+ * Decode the id of a piece, and append its bytes to "out".  Characters outside of the alphabet are
+ * skipped.
+ */
 static void
 read_piece(CvgSlice id, CvgBuf *out)
 {
@@ -359,6 +397,8 @@ cvg_turn_decode(CvgSlice clock, CvgTurn *turn)
 		get_whole(clock, turn);
 		return;
 	}
+
+	/* a clock is sorted by id, so the pieces come in order */
 	cvg_buf_init(&bytes);
 	cvg_vclock_foreach(entry, clock)
 	{

@@ -1,14 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * turn_formats.h
- *	  A CvgTurn as it travels in a report.
+ *	  Encoding a CvgTurn, a node's locks for migrations (turns.h), in its reports.
  *
- * It is part of the report's horizon clock, under ids that begin with "~~".  No replica id or echo
- * (heard.h) does.  So nodes that know nothing of turns can read the report, too.
+ * A *report* is what a node tells the others about itself.  The turn is part of the report's
+ * horizon, a vector clock, under ids that begin with "~~".  No replica id or echo (heard.h) begins
+ * so.  That way, nodes that know nothing of turns can read the report too.  group/members/reports.c
+ * and node/shmem/turn_state.c call these functions.
  *
- * A whole turn has the format of release 0.5.0: an id for each number, and one for each of up to 32
- * tables.  Any other turn is a string of varints, which is cut into pieces.  Each piece is an id
- * "~~x", its number in three digits, and its bytes in base64url.
+ * A "whole" turn has the format of release 0.5.0, with one clock entry for each number.  The letter
+ * after "~~" is H for "heard", T for "ticket", R for is_running, M for the last migration, and A
+ * for the latest question about holds.  S and W are the question and state of the node's own
+ * answer.  t00 to t31 name the tables to hold, and L stands for all tables.
+ *
+ * Any other turn is a string of varints, which is cut into *pieces*.  Each piece is an id that
+ * consists of "~~x", its number in three digits, and its bytes in base64url.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,13 +26,15 @@
 /* Return a turn as a clock in the current memory context.  It is empty if nobody migrates. */
 extern CvgSlice cvg_turn_encode(const CvgTurn *turn);
 
-/* Return a horizon clock with further entries, or as it is if they would be too many. */
+/*
+ * Return a horizon clock with the entries of "more" added, or unchanged if they would be too many.
+ */
 extern CvgSlice cvg_horizon_with(CvgSlice horizon, CvgSlice more);
 
 /* Return the entries of a horizon clock that make up a turn.  Allocates only if there are any. */
 extern CvgSlice cvg_turn_extract(CvgSlice horizon);
 
-/* Read a turn from a valid clock.  One that is damaged is read as empty. */
+/* Decode a turn from a valid clock.  A damaged turn is decoded as an empty one. */
 extern void cvg_turn_decode(CvgSlice clock, CvgTurn *turn);
 
 #endif							/* CVG_CORE_SCHEMA_TURN_FORMATS_H */

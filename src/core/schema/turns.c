@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * turns.c
- *	  How migrations lock objects and tables on all nodes that can talk.
+ *	  How migrations lock objects and tables on all nodes that can reach each other.
+ *
+ * turns.h defines migrators, claims, holds and turns, numbers the steps of the protocol, and
+ * describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,6 +21,7 @@
 	for (const CvgTurnClaim *claim = (turn)->claims; claim < (turn)->claims + (turn)->nclaims; \
 		 claim++)
 
+/* Does this claim of a turn belong to the migrator? */
 static bool
 is_claim_of(const CvgTurn *turn, const CvgTurnClaim *claim, const CvgMigrator *migrator)
 {
@@ -53,6 +57,7 @@ cvg_turn_last_migration(const CvgTurn *turn)
 int64
 cvg_turn_draw(CvgTurn *own, CvgMigrator *migrator, CvgStamp now)
 {
+	Assert(migrator >= own->migrators && migrator < own->migrators + CVG_MAX_MIGRATORS);
 	return migrator->ticket = own->heard = Max(now, own->heard + 1);
 }
 
@@ -77,6 +82,7 @@ cvg_turn_enter(CvgTurn *own, CvgStamp now, uint32 node)
 void
 cvg_turn_grant(CvgTurn *own, CvgMigrator *migrator)
 {
+	Assert(cvg_migrator_runs(migrator));
 	migrator->granted = migrator->ticket;
 	migrator->attempt_ms = 0;
 	own->is_running = true;
@@ -95,7 +101,7 @@ cvg_turn_withdraw(CvgTurn *own, const CvgMigrator *migrator)
 	own->nclaims = kept;
 }
 
-/* Remove a migrator and its claims. */
+/* Remove a migrator and its claims from our turn, keeping its seq in own->migrated. */
 static void
 remove_migrator(CvgTurn *own, CvgMigrator *migrator)
 {
@@ -111,6 +117,8 @@ cvg_turn_leave(CvgTurn *own, CvgMigrator *migrator, int64 seq)
 	migrator->committed = seq;
 	if (seq == 0)
 		remove_migrator(own, migrator);
+
+	/* by the rule of 0.5.0, the node has the turn until its last migrator has ended */
 	foreach_migrator(const CvgMigrator, other, own)
 	{
 		if (cvg_migrator_runs(other))
@@ -150,6 +158,7 @@ cvg_turn_hear(CvgTurn *own, const CvgTurn *member)
  * ----------------------------------------------------------------
  */
 
+/* Do two claims conflict?  A claim on all tables conflicts with every claim that needs a hold. */
 static bool
 claims_conflict(const CvgTurnClaim *a, const CvgTurnClaim *b)
 {
@@ -158,18 +167,22 @@ claims_conflict(const CvgTurnClaim *a, const CvgTurnClaim *b)
 	return a->name == b->name && a->kind + b->kind >= CVG_CLAIM_EXCLUSIVE;
 }
 
-/* Does a member's ticket come before ours?  The names of the nodes break a tie. */
+/* Does a member's ticket come before ours?  In a tie it does, unless our name sorts "before". */
 static bool
 is_earlier(int64 theirs, int64 ours, bool before)
 {
 	return theirs < ours || (theirs == ours && !before);
 }
 
-/* Steps 2 and 3 by the rule of release 0.5.0. */
+/*
+ * Do the work of cvg_claims_wait() by the rule of release 0.5.0, under which all migrators of
+ * different nodes conflict.
+ */
 static CvgTurnWait
 whole_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before, int64 applied,
 				CvgTurnObstacle *obstacle)
 {
+	Assert(own->is_whole || member->is_whole);
 	if (own->is_running)
 		return CVG_TURN_CLEAR;
 	foreach_migrator(const CvgMigrator, rival, member)
@@ -186,7 +199,6 @@ whole_turn_wait(const CvgTurn *own, const CvgTurn *member, bool before, int64 ap
 	return applied < obstacle->seq ? CVG_TURN_MIGRATION : CVG_TURN_CLEAR;
 }
 
-/* A claim with a higher ticket has been granted if we were passed over, or have restarted. */
 CvgTurnWait
 cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *member, bool before,
 				int64 applied, CvgTurnObstacle *obstacle)
@@ -206,6 +218,8 @@ cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *
 				continue;
 			if (rival->committed > obstacle->seq)
 				*obstacle = (CvgTurnObstacle) {.name = ours->name,.seq = rival->committed};
+
+			/* a claim with a higher ticket may be granted, if we were passed over or restarted */
 			if (rival->committed == 0 && (cvg_claim_is_granted(member, theirs) ||
 										  is_earlier(theirs->ticket, ours->ticket, before)))
 			{
@@ -219,12 +233,15 @@ cvg_claims_wait(const CvgTurn *own, const CvgMigrator *migrator, const CvgTurn *
 	if (applied < obstacle->seq)
 		return CVG_TURN_MIGRATION;
 
-	/* nobody knows any more what that migration has touched */
+	/* a migration that is no longer listed may have touched anything, so wait for it too */
 	*obstacle = (CvgTurnObstacle) {.seq = member->migrated};
 	return applied < member->migrated ? CVG_TURN_ARRIVAL : CVG_TURN_CLEAR;
 }
 
-/* A node's answer to the migrator's latest question, or NULL.  A whole turn has one for all. */
+/*
+ * Return a node's answer to the migrator's latest question, or NULL.  A whole turn has one answer
+ * for all migrators.
+ */
 static const CvgHoldAnswer *
 find_answer(const CvgMigrator *migrator, const CvgTurn *node)
 {
@@ -255,10 +272,10 @@ cvg_hold_wait(const CvgMigrator *migrator, const CvgTurn *node, CvgTurnObstacle 
 	return answer->state == CVG_HOLD_UNABLE ? CVG_TURN_HOPELESS : CVG_TURN_BUSY;
 }
 
-/* A report may name a seq that is in flight and then aborts; later ones do not. */
 CvgTurnWait
 cvg_rows_wait(CvgTurnWait so_far, int64 last_seq, int64 applied, int64 *needed)
 {
+	/* take the minimum: a report may name a seq that then aborts, which later reports do not */
 	*needed = so_far == CVG_TURN_CLEAR ? Min(*needed, last_seq) : PG_INT64_MAX;
 	return so_far == CVG_TURN_CLEAR && applied < *needed ? CVG_TURN_ARRIVAL : so_far;
 }
@@ -277,7 +294,6 @@ cvg_claim_needs_hold(const CvgTurn *turn, const CvgTurnClaim *claim)
 		(migrator->attempt_ms != 0 || cvg_claim_is_granted(turn, claim));
 }
 
-/* A claim that has gone may be that of a migration which has committed and was retired since. */
 bool
 cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim, int64 applied,
 				 int64 *needed)
@@ -290,6 +306,11 @@ cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim,
 		is_wanted |= other->name == claim->name && other->ticket == claim->ticket &&
 			is_claim_of(node, other, owner) && cvg_claim_needs_hold(node, other);
 	}
+
+	/*
+	 * Once the migrator has committed, wait for its entry.  If it is no longer listed, it may have
+	 * committed and been retired since, so wait for the node's last migration.
+	 */
 	if (*needed < 0 && owner != NULL && owner->committed != 0)
 		*needed = owner->committed;
 	else if (*needed < 0 && !is_wanted)
@@ -302,7 +323,10 @@ cvg_hold_is_over(const CvgTurn *node, int64 migrator, const CvgTurnClaim *claim,
  * ----------------------------------------------------------------
  */
 
-/* The running migrator that this one waits for; NULL if there is none, or its claim has gone. */
+/*
+ * Return the running migrator that "waiting" waits for; NULL if there is none, or the claim that it
+ * waits behind has gone.
+ */
 static const CvgMigrator *
 find_awaited(const CvgTurn *const *turns, int nturns, const CvgMigrator *waiting)
 {
@@ -323,17 +347,17 @@ find_awaited(const CvgTurn *const *turns, int nturns, const CvgMigrator *waiting
 	return NULL;
 }
 
-/*
- * As in the server's lock manager, a cycle is no deadlock if one migrator only stands in a queue
- * behind a claim that is waiting itself.  That claim then goes to the end of the queue.  Of a real
- * deadlock, the latest migrator is the victim.
- */
 CvgCycle
 cvg_turn_cycle(const CvgTurn *const *turns, int nturns, const CvgMigrator *migrator)
 {
 	const CvgMigrator *at = migrator;
 	bool		is_victim = true;
 
+	/*
+	 * As in the server's lock manager, a cycle is no deadlock if one migrator only stands in a
+	 * queue behind a claim that is waiting itself.  That claim then goes to the end of the queue.
+	 * In a real deadlock, the latest migrator is the victim.
+	 */
 	for (int steps = 0; steps < nturns * CVG_MAX_MIGRATORS; steps++)
 	{
 		const CvgMigrator *next = find_awaited(turns, nturns, at);
