@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * bulk_copy.c
- *	  Copying a database table by table, from as many snapshots as it takes.
+ *	  Copying a database table by table for a join, from as many snapshots as it takes.
+ *
+ * bulk_copy.h explains the basis, settled rows and positions, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,7 +11,7 @@
 
 #include "core/log/entry.h"
 
-/* Smaller ids are not those of transactions. */
+/* The server's FirstNormalTransactionId.  Smaller ids are not those of transactions. */
 #define FIRST_NORMAL_XID	3
 
 /* ----------------------------------------------------------------
@@ -17,13 +19,14 @@
  * ----------------------------------------------------------------
  */
 
-/*
- * A frozen row keeps its xmin, which comes round again.  Such a row stops being settled and is sent
- * once more.  What matters is that none ever becomes settled.
- */
 bool
 cvg_copy_is_settled(const CvgCopyBasis *basis, uint32 xmin, uint64 next_xid)
 {
+	/*
+	 * A row is settled unless its xmin lies between the basis and next_xid, modulo 2^32.  A frozen
+	 * row keeps its xmin, which may fall into that range after a wraparound.  Such a row stops
+	 * being settled and is sent once more.  What matters is that no row ever becomes settled.
+	 */
 	return xmin < FIRST_NORMAL_XID ||
 		(uint32) (xmin - (uint32) basis->xid) >= next_xid - basis->xid;
 }
@@ -34,19 +37,21 @@ cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file)
 	return position->file == file ? position->row : 0;
 }
 
-/*
- * Both tests are needed.  A row that comes back from quarantine has a new version and an old state,
- * and a state that is kept outside can change without its row.  Dots of a replica id without any
- * entry have come with a dump, and no clock ever covers them.
- */
 bool
 cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice state, CvgSlice progress)
 {
 	CvgBuf		clock;
 	bool		held = true;
 
+	/*
+	 * The row version and its state must both be old.  A row that comes back from quarantine has a
+	 * new version and an old state, and a state that is kept outside of the table can change
+	 * without its row.
+	 */
 	if (!settled || cvg_rowstate_covered(state, basis->known))
 		return settled;
+
+	/* writes of a replica id without any transaction came with a dump; no clock covers those */
 	clock = cvg_new_buf();
 	cvg_rowstate_clock(state, &clock);
 	cvg_vclock_foreach(dot, cvg_buf_slice(&clock))
@@ -77,19 +82,22 @@ cvg_copy_is_first(const CvgCopyBasis *basis, CvgSlice self, CvgSlice progress, C
 	return true;
 }
 
-/*
- * The peer has been set back, or its stable clock covers entries that the basis lacks.  One of them
- * may have deleted a row that was sent ahead, unless it is ours: we take no writes.
- */
 bool
 cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self, const CvgJoinStart *start)
 {
+	/*
+	 * Does the peer's stable clock cover transactions that the basis lacks?  One of them may have
+	 * deleted a row that was sent ahead, and its tombstone may be gone.  Our own do not matter,
+	 * since a joining node accepts no writes.
+	 */
 	cvg_vclock_foreach(entry, start->stable)
 	{
 		if (entry.value > cvg_vclock_get(basis->known, entry.id) && !cvg_slice_eq(entry.id, self) &&
 			cvg_vclock_get(start->progress, entry.id) > cvg_vclock_get(basis->progress, entry.id))
 			return true;
 	}
+
+	/* or has the peer lost transactions since the basis, as by a restore? */
 	return !cvg_vclock_covered(basis->progress, start->progress);
 }
 

@@ -1,23 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * bulk_copy.h
- *	  Copying a database table by table, from as many snapshots as it takes.
+ *	  Copying a database table by table for a join, from as many snapshots as it takes.
  *
- * A join is a resync from an empty clock (resync.h).  That would sort the whole database, so most
- * rows are sent ahead, in the order of their pages, and the resync leaves out those.
+ * This file has the rules and messages; the files of group/copy do the work on both nodes.  Terms:
+ *
+ * - A *resync* merges those rows of a peer that have writes which this node lacks (resync.h).
+ * - *Progress* is a vector clock with the last applied transaction (seq) of each replica id.
+ * - A node's *stable clock* covers the writes that all members have.  It removes the tombstones
+ *   that this clock covers.
+ *
+ * A join is a resync from an empty clock.  That would sort the whole database, so most rows are
+ * *sent ahead*, in the order of their pages, and the resync leaves those out.
  *
  * The *basis* describes the first snapshot.  A row version is *settled* if its transaction is older
  * than all that were running then.  Only settled versions are sent ahead, by whichever snapshot.
  * They never move within their file, so a *position* in it says how far a table has come.  And they
  * are all rows of the first snapshot, so together they violate no constraint of that time.
  *
- * For example, the line breaks after page 10 of 20.  Meanwhile one row is updated and moves from
- * page 5 to 15, another from 15 to 5, and a third is deleted from page 7.  The next request gets
- * pages 11 to 20 without the first row, which is thus not there twice.  The resync then brings the
- * new versions of both, and the tombstone of the third.
+ * For example, the connection breaks after page 10 of 20.  Meanwhile one row is updated and moves
+ * from page 5 to 15, another from 15 to 5, and a third is deleted from page 7.  The next request
+ * gets pages 11 to 20 without the first row, which therefore does not arrive twice.  The resync
+ * then brings the new versions of both, and the tombstone of the third.
  *
- * What the node reports of others stands still until the resync has ended.  So it needs no log,
- * and the peer keeps its tombstones.  If it has forgotten one all the same, the copy starts over.
+ * The joining node reports no progress in other nodes' transactions until the resync has ended.  So
+ * it needs no log, and the peer keeps its tombstones.  If the peer has removed one all the same,
+ * the copy starts over.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,31 +34,37 @@
 
 #include "core/log/wire.h"
 
+/* The description of the first snapshot of a copy. */
 typedef struct CvgCopyBasis
 {
 	uint64		xid;			/* the oldest transaction that was running, with its epoch */
-	CvgSlice	known;			/* the snapshot has every write up to these stamps, */
-	CvgSlice	progress;		/* and the entries up to these seqs */
+	CvgSlice	known;			/* the snapshot has every write up to these timestamps */
+	CvgSlice	progress;		/* it has the transactions up to these seqs */
 } CvgCopyBasis;
 
+/* How far one table has been copied. */
 typedef struct CvgCopyPosition
 {
-	uint64		id;				/* of the table or partition at the peer */
-	uint64		file;			/* that it had there */
-	int64		row;			/* the settled rows before this place in it have arrived */
+	uint64		id;				/* identifies the table or partition at the peer */
+	uint64		file;			/* identifies its file there; a rewrite changes that */
+	int64		row;			/* the settled rows before this place in the file have arrived */
 } CvgCopyPosition;
 
 /* ---- the node that sends ---- */
 
-/* Is a row version settled?  next_xid is read after the snapshot that shows it. */
+/*
+ * Is the row version with this xmin settled?  Read next_xid after taking the snapshot that shows
+ * it.
+ */
 extern bool cvg_copy_is_settled(const CvgCopyBasis *basis, uint32 xmin, uint64 next_xid);
 
-/* The place at which a table goes on, now that it is in this file. */
+/* Return the place at which to continue a table that is now in "file"; 0 if it was rewritten. */
 extern int64 cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file);
 
 /*
- * May the resync leave out a live row of a table that was sent ahead completely?  "progress" is
- * that of the resync's snapshot.
+ * Does the joining node have this live row already, so that the resync may leave it out?  Its table
+ * must have been sent ahead completely.  "state" is the row state, and "progress" is that of the
+ * resync's snapshot.
  */
 extern bool cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice state,
 							 CvgSlice progress);
@@ -58,13 +72,17 @@ extern bool cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice s
 /* ---- the node that joins ---- */
 
 /*
- * May rows go straight into empty tables?  A resync skips what our stable clock covers, and runs
- * only the commands that we have not seen, so we must have nothing of the group yet.
+ * May rows be loaded straight into empty tables?  They may only if this node has nothing of the
+ * group yet, since a resync skips what our stable clock covers, and runs only the commands that we
+ * have not seen.  "self", "progress" and "stable" are our replica id and clocks.
  */
 extern bool cvg_copy_is_first(const CvgCopyBasis *basis, CvgSlice self, CvgSlice progress,
 							  CvgSlice stable);
 
-/* Can the resync with this snapshot not mend what was sent ahead? */
+/*
+ * Must the copy start over, because a resync from the snapshot "start" could not correct the rows
+ * that were sent ahead?  "self" is our replica id.
+ */
 extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
 								 const CvgJoinStart *start);
 
@@ -100,40 +118,57 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
 #define CVG_MESSAGE_MARK		'M'
 #define CVG_MESSAGE_FLOOR		'F'
 
+/* A table or partition that stores rows, as the peer announces it. */
 typedef struct CvgCopyLeaf
 {
-	uint64		id;
+	uint64		id;				/* as in CvgCopyPosition */
 	CvgSlice	schema;
 	CvgSlice	name;
-	uint64		descriptor;		/* of its table */
-	CvgSlice	first_state;	/* of its rows that have none of their own; may be empty */
+	uint64		descriptor;		/* identifies the definition of its table */
+	CvgSlice	first_state;	/* the state of its rows that have none of their own, or empty */
 	int64		bytes;			/* on disk, without indexes */
 } CvgCopyLeaf;
 
+/* Whether more rows of a table will follow. */
 typedef enum CvgCopyOutcome
 {
 	CVG_COPY_GOES_ON,
 	CVG_COPY_COMPLETE,
-	CVG_COPY_REFUSED			/* it is gone, or has no pages to go by; there was no 'H' */
+	CVG_COPY_REFUSED			/* it is gone, or cannot be read by pages; there was no 'H' */
 } CvgCopyOutcome;
 
 #define CVG_COPY_WHOLE		1000000
 
+/* The message that says how far a table has been sent. */
 typedef struct CvgCopyMark
 {
 	CvgCopyPosition position;
 	CvgCopyOutcome outcome;
-	int			share;			/* of the table that has been read, up to CVG_COPY_WHOLE */
+	int			share;			/* the part that has been read, out of CVG_COPY_WHOLE */
 } CvgCopyMark;
 
-/* The readers leave their errors in r, and borrow from its bytes. */
+/* Append a basis to a message. */
 extern void cvg_put_basis(CvgBuf *out, const CvgCopyBasis *basis);
+
+/* Read a basis.  Errors go into the reader, and the clocks point into its bytes. */
 extern CvgCopyBasis cvg_get_basis(CvgReader *r);
+
+/* Append a position to a message. */
 extern void cvg_put_position(CvgBuf *out, const CvgCopyPosition *position);
+
+/* Read a position.  Errors go into the reader. */
 extern CvgCopyPosition cvg_get_position(CvgReader *r);
+
+/* Append the description of a table or partition to a message. */
 extern void cvg_put_leaf(CvgBuf *out, const CvgCopyLeaf *leaf);
+
+/* Read a CvgCopyLeaf.  Errors go into the reader, and the slices point into its bytes. */
 extern CvgCopyLeaf cvg_get_leaf(CvgReader *r);
+
+/* Append a mark to a message. */
 extern void cvg_put_mark(CvgBuf *out, const CvgCopyMark *mark);
+
+/* Read a mark.  Errors go into the reader. */
 extern CvgCopyMark cvg_get_mark(CvgReader *r);
 
 #endif							/* CVG_CORE_COPY_BULK_COPY_H */

@@ -3,13 +3,18 @@
  * census.c
  *	  Finding rows that the other nodes have deleted and forgotten, during a resync.
  *
+ * census.h explains the census and describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/copy/census.h"
 
 #include <xxhash.h>
 
-/* Does the peer have entries of an origin that we lack, and that its stable clock may cover? */
+/*
+ * For one origin, does "progress" include transactions that "base" lacks, and that the peer's
+ * stable clock may cover?  "stable" is that clock's entry for the origin.
+ */
 static bool
 lacks_stable(const CvgCensusBase *base, CvgClockEntry stable, CvgSlice progress)
 {
@@ -17,14 +22,15 @@ lacks_stable(const CvgCensusBase *base, CvgClockEntry stable, CvgSlice progress)
 		cvg_vclock_get(progress, stable.id) > cvg_vclock_get(base->progress, stable.id);
 }
 
-/*
- * Only a node that has had another identity can have applied less than it once reported, and only
- * until it has caught up with what was written before this one began.  Elsewhere the peer's stable
- * clock may be ahead of our horizon merely because a restart has set that back.
- */
 bool
 cvg_census_needed(const CvgCensusBase *base, CvgStamp since, CvgSlice progress, CvgSlice stable)
 {
+	/*
+	 * Only a node that has had another replica id can have applied less than it once reported, and
+	 * only until it has caught up with what was written before its present id began.  On any other
+	 * node, the peer's stable clock may be ahead of base->known merely because a restart has set
+	 * that back.
+	 */
 	cvg_vclock_foreach(entry, stable)
 	{
 		if (lacks_stable(base, entry, progress) && cvg_vclock_get(base->known, entry.id) < since)
@@ -33,10 +39,10 @@ cvg_census_needed(const CvgCensusBase *base, CvgStamp since, CvgSlice progress, 
 	return false;
 }
 
-/* The peer's stable clock waits for us now, so there is an end to such entries. */
 bool
 cvg_census_outdated(const CvgCensusBase *base, CvgSlice here, CvgSlice progress, CvgSlice stable)
 {
+	/* the peer's stable clock waits for us now, so this cannot stay true for ever */
 	cvg_vclock_foreach(entry, stable)
 	{
 		if (lacks_stable(base, entry, progress) && lacks_stable(base, entry, here))
@@ -67,6 +73,7 @@ cvg_tally_hash(const CvgTally *tally, CvgSlice key, CvgSlice state, CvgBuf *scra
 void
 cvg_tally_add(CvgTally *tally, uint64 hash, CvgSlice state)
 {
+	Assert(tally->nbuckets > 0);
 	tally->sums[hash % tally->nbuckets] += hash;
 	tally->born_until = Max(tally->born_until, cvg_rowstate_born_at(state));
 }
@@ -74,6 +81,7 @@ cvg_tally_add(CvgTally *tally, uint64 hash, CvgSlice state)
 void
 cvg_tally_subtract(CvgTally *tally, uint64 hash)
 {
+	Assert(tally->nbuckets > 0);
 	tally->sums[hash % tally->nbuckets] -= hash;
 }
 
@@ -83,6 +91,7 @@ cvg_tally_lists(const CvgTally *tally, uint64 hash)
 	return tally->sums[hash % tally->nbuckets] != 0;
 }
 
+/* qsort() and bsearch() comparator for uint64. */
 static int
 compare_hashes(const void *a, const void *b)
 {
@@ -107,17 +116,18 @@ cvg_tally_removes(const CvgTally *tally, const CvgListed *listed, uint64 hash, C
 		bsearch(&hash, listed->hashes, listed->n, sizeof(uint64), compare_hashes) == NULL;
 }
 
-/*
- * Nobody has made this delete, so the tombstone must count as forgotten at once, or it would meet a
- * later row of its key.  It gets the stamp after the row's last one, of a replica that is stable
- * that far.  The last writer need not be: that may have been the last write under its id.
- */
 CvgStatus
 cvg_census_tombstone(CvgSlice state, CvgSlice stable, CvgBuf *out)
 {
 	CvgDot		last = cvg_rowstate_last_dot(state);
 	CvgSlice	deleter = last.replica;
 
+	/*
+	 * No node has made this delete, so the tombstone must count as forgotten at once, or it would
+	 * be merged with a later row of its key.  So the delete gets the timestamp just after the row's
+	 * last one, and a replica id for which the stable clock reaches that far.  The last writer may
+	 * not qualify: that may have been the last write under its id.
+	 */
 	cvg_vclock_foreach(entry, stable)
 	{
 		if (entry.value > last.stamp)

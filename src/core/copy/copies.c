@@ -1,16 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * copies.c
- *	  What becomes of the rows that a table has when replicate() is called.
+ *	  Deciding what becomes of the rows that a table already has when replicate() is called.
+ *
+ * copies.h explains the protocol and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/copy/copies.h"
 
-/* The stamp counts even if the table is not replicated here yet: it may be soon. */
 CvgSlice
 cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated, CvgStamp stamp)
 {
+	/* advance the clock even if the table is not replicated here yet: it may be soon */
 	ops->observe(table, stamp);
 	if (!replicated)
 		return cvg_slice(NULL, 0);
@@ -57,7 +59,9 @@ cvg_copy_fate(CvgCopies *c, int table, CvgOnDelete policy)
 {
 	const CvgCopy *copy = &c->tables[table];
 
-	/* older releases cannot tell the states of their rows */
+	Assert(table >= 0 && table < c->ntables);
+
+	/* log the rows if no peer has them, or if an older release could not send their states */
 	if (copy->peer < 0 || c->stamp == 0)
 		return CVG_COPY_LOG;
 	if (c->all_asked && !c->strategies && policy != CVG_ON_DELETE_UPDATE_WINS)

@@ -1,23 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * copies.h
- *	  What becomes of the rows that a table has when replicate() is called.
+ *	  Deciding what becomes of the rows that a table already has when replicate() is called.
  *
- * Such rows are new to the group, and win over what others have written before.  That is right
- * for the first node that has them.  On a node whose table was copied from it some time ago
- * they would replace newer rows and bring deleted ones back.  So the peers are asked first, and
- * the table is refused if one of them has other rows.  A peer that cannot be asked does not stand
- * in the way: it may be the next to be set up.
+ * schema/replicate/stale_copies.c and the simulator supply the access to tables and peers.
+ *
+ * Such rows are new to the group, and win over what other nodes have written before.  That is right
+ * for the first node that has them.  But if the table is an old *copy* of another node's, its rows
+ * would replace newer ones and bring deleted ones back.  So the peers are asked first for a digest
+ * of their rows, and the table is refused if one of them has other rows.  A peer that cannot be
+ * asked does not prevent the call: it may be the next to be set up.
  *
  * Whatever a peer writes after it has answered must win over the copy, however long the copy waits
- * for its lock, and whatever the peer's clock says.  So the stamps of the rows are drawn before
- * the question, which carries the latest of them, and the peer answers only when the transactions
- * that were writing to the table have ended.
+ * for its lock, and whatever the peer's clock says.  So the timestamps of the rows are reserved
+ * before the request, which carries the latest of them.  The peer advances its clock past that, and
+ * answers only when the transactions that were writing to the table have ended.
  *
  * That is not enough if a member was not asked, for its writes may still be on their way.  Nor is
- * it with update_wins, where any write that a delete has not seen brings the row back, or with
- * strategies, where a counter would add the copy to what it has counted.  Then the copy is not
- * written at all: its rows are *adopted*, with the states that they have at the peer.
+ * it enough with update_wins, where any write that a delete has not seen brings the row back, or
+ * with merge strategies, where a counter would add the copy to what it has counted.  Then the copy
+ * is not written to the change log at all: its rows are *adopted*, with the row states that they
+ * have at the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,13 +34,23 @@
 /* Access to a table, implemented by the server and by the simulator. */
 typedef struct CvgHoldsOps
 {
+	/* Advance the node's clock, so that later writes get timestamps after "seen". */
 	void		(*observe) (void *table, CvgStamp seen);
+
+	/* Wait until the transactions that are writing to the table have ended. */
 	void		(*await_writers) (void *table);
-	bool		(*has_had_rows) (void *table);	/* tombstones count */
-	CvgSlice	(*digest) (void *table);	/* of the values of its rows; not empty */
+
+	/* Does the table have rows or tombstones? */
+	bool		(*has_had_rows) (void *table);
+
+	/* Return a digest of the values of the table's rows; never empty. */
+	CvgSlice	(*digest) (void *table);
 } CvgHoldsOps;
 
-/* The answer to a question with this stamp: a digest, or nothing if the table has no say. */
+/*
+ * Return this node's answer about one table: a digest of its rows, or an empty slice if the table
+ * is not replicated here or has never had rows.  "stamp" is the timestamp in the request.
+ */
 extern CvgSlice cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated,
 								CvgStamp stamp);
 
@@ -45,51 +58,67 @@ extern CvgSlice cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replic
 
 typedef struct CvgCopies CvgCopies;
 
+/* Access to the peers and the local tables, implemented by the server and by the simulator. */
 typedef struct CvgCopiesOps
 {
-	/* Draw stamps for all rows, and return a later one; 0 if some node is too old to be told. */
+	/*
+	 * Reserve timestamps for all rows, and return a later one.  Returns 0 if some node runs a
+	 * release that accepts no timestamp in the request.
+	 */
 	CvgStamp	(*reserve_stamps) (CvgCopies *c);
 
-	/* Fill in a peer's answer for each table; false if it cannot be asked. */
+	/* Ask a peer, and store its answer for each table.  Returns false if it cannot be asked. */
 	bool		(*ask) (CvgCopies *c, int peer, CvgSlice *answers);
+
+	/* Is the peer a known member of the group? */
 	bool		(*is_member) (CvgCopies *c, int peer);
+
+	/* Return the digest of the local table's rows. */
 	CvgSlice	(*digest) (CvgCopies *c, int table);
 } CvgCopiesOps;
 
+/* What the peers have answered about one table. */
 typedef struct CvgCopy
 {
-	int			peer;			/* has the same rows; -1: none has */
-	CvgSlice	digest;			/* of those */
+	int			peer;			/* a peer that has the same rows; -1 if there is none */
+	CvgSlice	digest;			/* of those rows */
 } CvgCopy;
 
+/* The state of one call of replicate().  Peers and tables are identified by their index. */
 struct CvgCopies
 {
 	const CvgCopiesOps *ops;
 	int			nmembers;		/* other than this node */
 	int			npeers;
 	int			ntables;
-	bool		strategies;		/* a peer has some for these tables; set by CvgCopiesOps.ask */
+	bool		strategies;		/* a peer has merge strategies for these tables; set by ops->ask */
 
 	/* set by cvg_copies_ask() */
-	CvgStamp	stamp;
-	CvgCopy    *tables;			/* palloc'ed */
+	CvgStamp	stamp;			/* the result of ops->reserve_stamps */
+	CvgCopy    *tables;			/* by table; palloc'ed */
 	bool		all_asked;		/* the peers that answered are exactly the members */
-	int			other_table;	/* if it returns false: this table has other rows ... */
-	int			other_peer;		/* ... than this peer */
+	int			other_table;	/* after a refusal: the table that differs */
+	int			other_peer;		/* after a refusal: the peer that has other rows */
 };
 
-/* May the tables be replicated?  Call before they are locked: a peer may be asking us the same. */
+/*
+ * Ask all peers about the tables, and return whether they may be replicated.  Call this before
+ * locking them, since a peer may be asking us the same.
+ */
 extern bool cvg_copies_ask(CvgCopies *c);
 
+/* What to do with the existing rows of a table. */
 typedef enum CvgCopyFate
 {
-	CVG_COPY_LOG,				/* the rows are inserts, with the reserved stamps */
-	CVG_COPY_ADOPT,				/* they take their values and states from CvgCopy.peer */
-	CVG_COPY_CHANGED			/* they were written here since the question: adopting would lose
-								 * that */
+	CVG_COPY_LOG,				/* log them as inserts, with the reserved timestamps */
+	CVG_COPY_ADOPT,				/* take their values and states from CvgCopy.peer */
+	CVG_COPY_CHANGED			/* refuse: adopting would lose writes made since we asked */
 } CvgCopyFate;
 
-/* Call when the table is locked against writers. */
+/*
+ * Return what to do with a table's rows.  Call this after cvg_copies_ask(), with the table locked
+ * against writers.
+ */
 extern CvgCopyFate cvg_copy_fate(CvgCopies *c, int table, CvgOnDelete policy);
 
 #endif							/* CVG_CORE_COPY_COPIES_H */

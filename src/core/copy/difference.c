@@ -1,12 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * difference.c
- *	  Deciding whether two nodes differ in a row, and how to repair it.
+ *	  Deciding whether two nodes differ in a row while writes go on, and how to repair the row.
+ *
+ * difference.h defines the terms and rules, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/copy/difference.h"
 
+/*
+ * Does the view "sight" count as having no state for the row?  It does if there is none, or only a
+ * tombstone that either node's stable clock covers.
+ */
 static bool
 is_absent(const CvgSight *sight, const CvgSight *other)
 {
@@ -16,11 +22,14 @@ is_absent(const CvgSight *sight, const CvgSight *other)
 }
 
 /*
- * Could the node that has nothing have deleted the other's row and forgotten it?  Yes, if its own
- * stable clock covers the row.  The other's stable clock may be newer, and counts only if the
- * tombstone can be this row's.  It cannot if the row contains it: the row was written over it, and
- * is on its way.  A row that was read last may also have been inserted after the tombstone was
- * forgotten there, so in that case the tombstone must contain the row.
+ * Could the node "absent", which has nothing, have deleted the other node's row and forgotten the
+ * delete?  row_was_last says that the row was read after the view "absent".
+ *
+ * It could if its own stable clock covers the row.  The other node's stable clock may be newer, and
+ * counts only if the absent node has a tombstone that can be this row's.  It cannot be if the row's
+ * state includes it: then the row was written over it, and is on its way.  A row that was read last
+ * may also have been inserted after the tombstone was forgotten there, so in that case the
+ * tombstone must include the row.
  */
 static bool
 may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_last)
@@ -35,14 +44,18 @@ may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_las
 	return order == CVG_AFTER || order == CVG_EQUAL || (order == CVG_CONCURRENT && !row_was_last);
 }
 
+/* Whether a node lacks writes: none, some that may still arrive, or only some that are lost. */
 typedef enum Lack
 {
 	LACKS_NOTHING, LACKS_YET, LACKS_FOR_GOOD
 } Lack;
 
-/* Does a node with this horizon lack writes that another state has?  Either state may be empty. */
+/*
+ * Return whether a node's row state lacks writes that the state "other" has, and whether they can
+ * still arrive, given the node's horizon.  Either state may be empty.
+ */
 static Lack
-lacks(CvgSlice horizon, CvgSlice state, CvgSlice other)
+missing_writes(CvgSlice horizon, CvgSlice state, CvgSlice other)
 {
 	Lack		result = LACKS_NOTHING;
 	CvgBuf		clock = cvg_new_buf();
@@ -57,16 +70,22 @@ lacks(CvgSlice horizon, CvgSlice state, CvgSlice other)
 	return result;
 }
 
+/* Does the node have a live row, with or without a state? */
 static bool
 is_live(const CvgSight *sight)
 {
 	return sight->by_hand || (sight->state.len > 0 && !sight->deleted);
 }
 
-/* One node's row has no clock; but a write of the other may be on its way to it. */
+/*
+ * Compare two views, of which "it" has a row without a state.  Returns CVG_DIFFERS_YET if a write
+ * of the other node may still be on its way there.  Otherwise returns lost_by_other, unless the
+ * other node has a live row too.
+ */
 static CvgDifference
 difference_by_hand(const CvgSight *it, const CvgSight *other, CvgDifference lost_by_other)
 {
+	Assert(it->by_hand);
 	if (!other->by_hand && !is_absent(other, it) &&
 		!cvg_rowstate_covered(other->state, it->horizon))
 		return CVG_DIFFERS_YET;
@@ -91,10 +110,12 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 		return CVG_DIFFERS_NOT;
 	if (none_first && may_be_forgotten(first, second, true))
 		return CVG_GONE;
+
+	/* the row was read first, so it may have been deleted on both nodes since */
 	if (none_second && may_be_forgotten(second, first, false))
 		return CVG_DIFFERS_YET;
-	at_first = lacks(first->horizon, a, b);
-	at_second = lacks(second->horizon, b, a);
+	at_first = missing_writes(first->horizon, a, b);
+	at_second = missing_writes(second->horizon, b, a);
 	if (at_first == LACKS_YET || at_second == LACKS_YET)
 		return CVG_DIFFERS_YET;
 	if (at_first == LACKS_FOR_GOOD)
@@ -102,9 +123,13 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 	return at_second == LACKS_FOR_GOOD ? CVG_LOST_SECOND : CVG_DIFFERS_NOT;
 }
 
-/* What can be mended without asking a person. */
+/*
+ * Return the repair actions (CVG_MEND_ bits) that need no choice between the two versions; 0 if
+ * there are none.
+ */
 static int
-mend_known(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep)
+repair_without_choice(CvgDifference difference, const CvgSight *here, const CvgSight *there,
+					  CvgKeep keep)
 {
 	if (here->by_hand)
 	{
@@ -116,6 +141,8 @@ mend_known(CvgDifference difference, const CvgSight *here, const CvgSight *there
 	}
 	if (there->by_hand)
 		return keep == CVG_KEEP_PROVEN || difference != CVG_LOST_FIRST ? 0 : CVG_MEND_THERE;
+
+	/* an older peer may have a tombstone beside its row without reporting it */
 	if (here->deleted && is_live(there) && there->vague)
 		return 0;
 	switch (difference)
@@ -138,9 +165,9 @@ cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *the
 	const CvgSight *kept = is_here ? here : there;
 
 	if (keep == CVG_KEEP_PROVEN || keep == CVG_KEEP_KNOWN || (!is_live(here) && !is_live(there)))
-		return mend_known(difference, here, there, keep);
+		return repair_without_choice(difference, here, there, keep);
 
-	/* the other side lacks what this one has, and has nothing else */
+	/* if the other side only lacks writes of the kept side, logging those again is enough */
 	if (!here->by_hand && !there->by_hand && kept->state.len > 0 &&
 		difference == (is_here ? CVG_LOST_SECOND : CVG_LOST_FIRST))
 		return is_here ? CVG_MEND_SAY : CVG_MEND_ASK;

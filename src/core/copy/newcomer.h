@@ -1,18 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * newcomer.h
- *	  What a node that joins is sent, and when it may begin to write.
+ *	  What a joining node is sent, and when it may begin to write.
  *
- * Rows, tombstones, progress, S and the log are read one after the other, while
- * others write, delete and forget.  So all of them come from one snapshot, S too:
- * a later S covers deletes that the snapshot does not show, or whose tombstones
+ * The source node uses this in group/copy/snapshot.c, and the joining node, the *newcomer*, in
+ * group/copy/join.c.  Terms:
+ *
+ * - An *entry* is a transaction in the change log, numbered by its *seq*.  *Progress* has the last
+ *   applied seq of each origin.
+ * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
+ *   removed, and their deletes are then *forgotten*.
+ * - A *kick* makes the members that have a link with us send a new report (heard.h).
+ *
+ * The source reads rows, tombstones, progress, the stable clock and the log one after the other,
+ * while others write, delete and forget.  So all of them come from one snapshot.  That includes the
+ * stable clock: a later one covers deletes that the snapshot does not show, or whose tombstones
  * would be left out although the newcomer has not heard that they may be forgotten.
  *
- * The newcomer must not write before it has everything that its writers could see or
- * miss.  The rows it got may show entries of their source that are later than its progress.
- * And a member that had not heard of the newcomer may have forgotten deletes that have not
- * arrived yet.  So once all members have had time to hear of it, it asks those it is in
- * touch with, and waits until it has what they had.
+ * The newcomer must not write before it has everything that its writers could see or miss.  The
+ * rows that it got may show entries of the source that are later than its progress.  And a member
+ * that had not heard of the newcomer may have forgotten deletes that have not arrived yet.  So once
+ * all members have had time to hear of the newcomer, it asks those with which it has a link, and
+ * waits until it has applied what they had.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,13 +30,15 @@
 
 #include "core/members/heard.h"
 
-/* ---- the node whose rows are taken ---- */
+/* ---- the source node ---- */
 
-/* Implemented by the server and by the simulator. */
+/* The source's access to its database, implemented by the server and by the simulator. */
 typedef struct CvgHandoverOps
 {
-	/* Own entries up to this seq are visible, or never will be. */
+	/* Return a seq up to which all our own entries are visible, or never will be. */
 	int64		(*watermark) (void *arg);
+
+	/* Take the snapshot. */
 	void		(*snapshot) (void *arg);
 
 	/* Fill in the clocks from the snapshot; own entries count up to the watermark. */
@@ -43,23 +54,29 @@ typedef struct CvgHandoverOps
  */
 extern void cvg_handover_begin(const CvgHandoverOps *ops, void *arg, CvgJoinStart *start);
 
-/* Is this tombstone of the snapshot sent? */
+/*
+ * Must the tombstone with this row state be sent to the newcomer?  "start" describes the snapshot.
+ */
 extern bool cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone, CvgOnDelete policy);
 
 /*
- * Entries of an origin after the returned seq are sent, up to "seq", which the rows have:
- * those that not all members have, as far as the log still has them.
+ * Return the seq after which an origin's log entries are sent along with the rows.  These are the
+ * entries that not all members have ("acknowledged"), as far as the log still has them ("floor").
+ * They end at "seq", the last entry that the rows contain.
  */
 extern int64 cvg_newcomer_log_after(int64 acknowledged, int64 floor, int64 seq);
 
 /* ---- the node that joins ---- */
 
 /*
- * Does the member count as caught up with?  in_touch: it has a link with us, in either direction.
+ * Has the newcomer caught up with this member?  The member must have answered the kick, and our
+ * progress "applied" must cover its report.  A member counts as covered, too, if it was removed or
+ * has no link with us in either direction (in_touch).
  */
 extern bool cvg_member_is_covered(const CvgReported *member, bool in_touch, uint64 kick,
 								  const int64 *applied, int norigins);
 
+/* The newcomer's access to its peers, implemented by the server and by the simulator. */
 typedef struct CvgCatchUpOps
 {
 	/* Make members answer at once; returns the number of the kick. */
@@ -68,13 +85,14 @@ typedef struct CvgCatchUpOps
 	/* Have we got the source's entries up to CvgJoinStart.last_seq? */
 	bool		(*has_source) (void *arg);
 
-	/* cvg_member_is_covered(), of all members. */
+	/* Is cvg_member_is_covered() true for all members? */
 	bool		(*covers_members) (void *arg, uint64 kick);
 } CvgCatchUpOps;
 
 /*
- * May the newcomer write?  Called until it may.  known: all members have had time to hear of it.
- * *kick is 0 at first, and after a restart.
+ * Take the next step of catching up, and return whether the newcomer may write now.  Call this
+ * until it returns true.  "known" says that all members have had time to hear of the newcomer.
+ * *kick keeps the state between calls; it is 0 at first, and after a restart.
  */
 extern bool cvg_newcomer_catch_up(const CvgCatchUpOps *ops, void *arg, bool known, uint64 *kick);
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * resync.c
- *	  Catching up without a log: when a node merges a peer's state, and which rows that takes.
+ *	  Catching up without a log: when a node merges a peer's rows, and which rows are sent.
+ *
+ * resync.h explains the protocol, defines the terms, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,7 +20,7 @@ bool
 cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 			 CvgProgressFn progress, void *arg, int64 now)
 {
-	CvgLogGap		next = {.since = now};
+	CvgLogGap	next = {.since = now};
 	bool		behind_old = false;
 
 	cvg_vclock_foreach(entry, peer->progress)
@@ -28,10 +30,12 @@ cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 
 		if (here >= entry.value || cvg_floor_serves(cvg_vclock_get(peer->floor, entry.id), here))
 			continue;
+
+		/* the same gap as before: keep its time */
 		if (order == 0 && here == gap->here)
 			return true;
 
-		/* the first one after the old origin, or else the first of all */
+		/* choose the first origin that sorts after the old one, or else the first of all */
 		if (next.origin[0] == '\0' || (order > 0 && !behind_old))
 		{
 			cvg_id_copy(next.origin, entry.id);
@@ -77,6 +81,8 @@ cvg_resync_snapshot(const CvgResyncSource *source, void *arg, int64 *until)
 	watermark = last = source->watermark(arg);
 	source->snapshot(arg);
 	visible = source->count_after(arg, watermark, &last);
+
+	/* the entries after the watermark count only if the snapshot shows them without a hole */
 	*until = visible == last - watermark ? last : watermark;
 	return *until == last && source->has_dependencies(arg);
 }
@@ -130,7 +136,6 @@ cvg_resync_merges(CvgSlice state, CvgSlice stable)
 	return !cvg_rowstate_covered(state, stable);
 }
 
-/* All origins count: an entry that has moved to a later replica id keeps the dots of the former. */
 CvgStatus
 cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out)
 {
@@ -142,6 +147,10 @@ cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out)
 	CvgStatus	status;
 	int			n = 0;
 
+	/*
+	 * If the peer has all our entries, it has all our writes.  Claim that for every origin, since
+	 * an entry that was moved to a later replica id keeps the writes of the former id.
+	 */
 	cvg_vclock_foreach(entry, start->progress)
 	{
 		if (order == CVG_BEFORE || order == CVG_EQUAL)
@@ -234,7 +243,6 @@ cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 	return cvg_reader_finish(&r, NULL);
 }
 
-/* The values of the change are checked when it is applied (entry.h has its form). */
 bool
 cvg_resync_next_row(CvgReader *r, CvgSpooledRow *row)
 {
@@ -247,6 +255,8 @@ cvg_resync_next_row(CvgReader *r, CvgSpooledRow *row)
 	if (!cvg_reader_ok(r))
 		return false;
 	row->bytes = cvg_slice(r->data + start, r->pos - start);
+
+	/* a change begins with its kind, which is 0 for an insert, and its state (entry.h) */
 	row->discarded = cvg_get_varint(&change) != 0;
 	row->state = cvg_get_slice(&change, change.len);
 	cvg_reader_validate(&change, row->state, cvg_rowstate_validate);

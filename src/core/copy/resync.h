@@ -1,22 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * resync.h
- *	  Catching up without a log: when a node merges a peer's state, and which rows that takes.
+ *	  Catching up without a log: when a node merges a peer's rows, and which rows are sent.
+ *
+ * This file has the rules and messages; group/copy/resync*.c and missing_rows.c do the work.
+ * Terms:
+ *
+ * - An *entry* is a transaction in the change log, identified by its *origin* (a replica id) and
+ *   its *seq*.  *Progress* has the last applied seq of each origin.
+ * - A *horizon* has a timestamp for each origin, up to which a node has all its writes.
+ * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
+ *   removed, and their deletes are then *forgotten*.
  *
  * If no log has the entries that a node lacks, their effects are still in the rows of a peer.  Row
- * states merge, so the node applies the peer's rows, tombstones and quarantined rows like any other
- * change, and then takes over the peer's progress.
+ * states can be merged, so in a *resync* the node applies the peer's rows, tombstones and
+ * quarantined rows like any other change, and then adopts the peer's progress.
  *
- * Atomicity.  The rows are first stored in a spool, and then merged in the transaction that takes
- * over the progress.  So no row is ever ahead of progress: readers, local writers, third nodes,
- * tokens and quorums see the resync as one long entry.  That needs a snapshot of the peer whose
- * rows are exactly those of its progress (cvg_resync_snapshot()).
+ * Atomicity.  The rows are first stored in a table, the *spool*, and then merged in the transaction
+ * that adopts the progress.  So no row is ever ahead of progress: readers, local writers, third
+ * nodes, tokens and quorums see the resync as one long entry.  That needs a snapshot of the peer
+ * whose rows are exactly those of its progress (cvg_resync_snapshot()).
  *
  * What is sent.  The request has a clock, "known", up to which the node has every write.  A row
  * that this clock covers is not sent.  The others are sent in the order of their latest write that
- * it does not cover, so one stamp says how far a transfer has come.  If the line breaks, that stamp
- * raises "known", and the next request gets the rest from a later snapshot.  The spool then has
- * several segments, each with the stable clock of its own snapshot.
+ * it does not cover, so one timestamp, the *position*, says how far a transfer has come.  If the
+ * connection breaks, that timestamp raises "known", and the next request gets the rest from a later
+ * snapshot.  The spool then has several segments, each with the stable clock of its own snapshot.
  *
  * Deletes.  The peer cannot forget a tombstone that this node lacks, since this node is a member.
  * This node may forget one while the spool has the row from before the delete, so rows that our
@@ -35,30 +44,37 @@
 /* The answer of converge.log_bounds(): u8 version | clock progress | clock floor | clock stable. */
 typedef struct CvgLogBounds
 {
-	CvgSlice	progress;		/* the peer has applied entries up to these seqs, */
-	CvgSlice	floor;			/* and its log has those after these */
-	CvgSlice	stable;
+	CvgSlice	progress;		/* the peer has applied the entries up to these seqs */
+	CvgSlice	floor;			/* its log has the entries after these seqs */
+	CvgSlice	stable;			/* its stable clock */
 } CvgLogBounds;
 
+/* Append the answer of converge.log_bounds(). */
 extern void cvg_log_bounds_encode(const CvgLogBounds *bounds, CvgBuf *out);
+
+/* Decode the answer of converge.log_bounds().  The clocks point into the bytes. */
 extern CvgStatus cvg_log_bounds_decode(CvgSlice bytes, CvgLogBounds *bounds);
 
-/* An origin whose next entry a peer has applied, but cannot send. */
+/*
+ * A *gap*: a peer has applied the next entry that we need of an origin, but its log no longer has
+ * it.
+ */
 typedef struct CvgLogGap
 {
 	char		origin[CVG_MAX_REPLICA_ID + 1]; /* "": there is no gap */
-	int64		here;			/* our progress, */
-	int64		since;			/* unchanged since then */
+	int64		here;			/* our progress in that origin */
+	int64		since;			/* when we found the gap at this progress */
 } CvgLogGap;
 
 /*
- * Update *gap from a peer's bounds, and return whether there is one.  If the origin that it names
- * has advanced through another link, the next origin with a gap takes its turn.
+ * Update *gap from the bounds of a peer's log, and return whether there is a gap.  If another link
+ * has advanced the origin in *gap, go on to the next origin that has a gap.  "self" is our replica
+ * id, and progress() returns our progress.
  */
 extern bool cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 						 CvgProgressFn progress, void *arg, int64 now);
 
-/* One of the other links, which might bring the entries from its peer's log. */
+/* The link to another peer, whose log might have the missing entries. */
 typedef struct CvgGapRival
 {
 	bool		connected;
@@ -70,65 +86,81 @@ typedef struct CvgGapRival
 #define CVG_GAP_AWAIT_ABSENT	3
 #define CVG_GAP_AWAIT_PRESENT	60
 
-/* Have the other links had their chance?  Times are in microseconds. */
+/*
+ * Is it time for a resync, because the other links have had long enough to fill the gap?  Times are
+ * in microseconds.
+ */
 extern bool cvg_gap_is_final(const CvgLogGap *gap, const CvgGapRival *rivals, int nrivals,
 							 int64 heartbeat, int64 now);
 
 /* ---- the node that sends ---- */
 
-/* Implemented by the server and by the simulator. */
+/* The sender's access to its database, implemented by the server and by the simulator. */
 typedef struct CvgResyncSource
 {
-	/* Note up to which stamps all writes are visible. */
+	/* Record up to which timestamps all writes are visible. */
 	void		(*horizon) (void *arg);
 
-	/* Own entries up to this seq are visible, or never will be. */
+	/* Return a seq up to which all our own entries are visible, or never will be. */
 	int64		(*watermark) (void *arg);
 
-	/* Take a snapshot in place of the previous one; note what own entries may depend on by then. */
+	/* Take a snapshot in place of the previous one, and record what our entries may depend on. */
 	void		(*snapshot) (void *arg);
 
-	/* How many own entries after the watermark does it show?  *last is set if there are any. */
+	/* Count our entries after the watermark in the snapshot.  If there are any, set *last. */
 	int64		(*count_after) (void *arg, int64 watermark, int64 *last);
 
-	/* Does its progress cover what was noted with it? */
+	/* Does the snapshot's progress cover the dependencies that were recorded with it? */
 	bool		(*has_dependencies) (void *arg);
 } CvgResyncSource;
 
 /*
- * Take a snapshot, and set *until to the seq up to which it has all own entries.  False if it is
- * not exact, and the caller should try again: it shows an own entry without an earlier one, or an
- * own entry may name a dependency that it does not show.  Later entries would not name that again.
- * The caller flushes before it sends anything.
+ * Take a snapshot, and set *until to the seq up to which it has all our own entries.  The caller
+ * must flush before it sends anything.
+ *
+ * Returns false if the snapshot is not exact, and the caller should try again.  That is so if it
+ * shows one of our entries without an earlier one.  It is also so if one of our entries may name a
+ * dependency that the snapshot does not show, since later entries would not name that dependency
+ * again.
  */
 extern bool cvg_resync_snapshot(const CvgResyncSource *source, void *arg, int64 *until);
 
-/* The place of a row in the transfer: its latest stamp that "known" does not cover; 0: not sent. */
+/*
+ * Return the position in the transfer of the row with this state: its latest timestamp that "known"
+ * does not cover.  Returns 0 if the row need not be sent.
+ */
 extern CvgStamp cvg_resync_position(CvgSlice state, CvgSlice known);
 
 /* ---- the node that merges ---- */
 
 /*
- * Append the clock for the next request, after all rows up to a position have arrived.  "known" is
- * that of the request, and "horizon" that of its snapshot.  What the node has applied since the
- * first request must be left out: a row is sent whole or not at all, and its latest write may have
- * come by another link while an earlier, concurrent one is still missing.
+ * Append the clock "known" for the next request, after all rows up to "position" have arrived.  The
+ * argument "known" is that of the last request, and "horizon" that of its snapshot.
+ *
+ * What the node has applied since the first request must be left out: a row is sent whole or not at
+ * all, and its latest write may have come by another link while an earlier, concurrent one is still
+ * missing.
  */
 extern CvgStatus cvg_resync_resume(CvgSlice known, CvgSlice horizon, CvgStamp position,
 								   CvgBuf *out);
 
-/* Is a row of the spool merged?  "stable" is ours, and must not grow before the row is written. */
+/*
+ * Must the spooled row with this state be merged?  "stable" is our stable clock, and must not
+ * advance before the row is written.
+ */
 extern bool cvg_resync_merges(CvgSlice state, CvgSlice stable);
 
 /*
- * Append a clock such that the snapshot has every write of ours that it covers.  "here" is our
- * progress.  Horizons lag behind entries, which need not matter if the peer has all of those.
+ * Append a clock of timestamps such that the peer's snapshot "start" includes every write on this
+ * node that the clock covers.  "here" is our progress.  The result is the snapshot's horizon and
+ * stable clock, or more if the peer has all the entries that we have: horizons lag behind entries.
  */
 extern CvgStatus cvg_resync_seen(const CvgJoinStart *start, CvgSlice here, CvgBuf *out);
 
 /*
- * Does the merge advance an origin that is applied up to "here"?  Then set *reached; the log has
- * nothing up to its seq.  Other links may have brought more than the snapshot has.
+ * Does merging the snapshot "start" advance our progress in an origin, which is "here" now?  It
+ * need not, since other links may have brought more than the snapshot has.  *reached is set to the
+ * new progress; our log will have no entries up to its seq.  "self" is our replica id.
  */
 extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgSlice self,
 								int64 here, CvgReached *reached);
@@ -142,7 +174,7 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  *	 'W' working	 varint rows found so far
  *	 'C' checkpoint	 u64 position: all rows up to it have been sent
  *	 'U' unapplied	 slice schema | slice table: the peer has skipped changes to that table
- *	 'K' keys		 resync_census.h
+ *	 'K' keys		 the answer to the census (resync_census.h)
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
  *
  * A request to 0.5.0 or later goes on with: u8 detached | clock whole_known | (slice schema | slice
@@ -161,29 +193,36 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
 
 #define CVG_RESYNC_VERSION		1
 
+/* The request of converge.missing_rows(). */
 typedef struct CvgResyncRequest
 {
-	CvgSlice	known;
+	CvgSlice	known;			/* send the rows that this clock does not cover */
 	CvgSlice	census;			/* empty: none */
 	bool		compress;		/* messages may be frames (core/base/compress.h) */
-	bool		extended;		/* it has the rest */
+	bool		extended;		/* the fields below are sent; only since 0.5.0 */
 	bool		detached;		/* rows of detached partitions are wanted */
-	CvgSlice	whole_known;
-	CvgSlice	whole_tables;	/* their names; validated */
+	CvgSlice	whole_known;	/* takes the place of "known" for whole_tables */
+	CvgSlice	whole_tables;	/* (slice schema | slice table)*, validated when decoded */
 } CvgResyncRequest;
 
+/* Append a request of converge.missing_rows(). */
 extern void cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out);
+
+/* Decode a request of converge.missing_rows().  The slices point into the bytes. */
 extern CvgStatus cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req);
 
 /* One change of an 'R' message. */
 typedef struct CvgSpooledRow
 {
-	CvgSlice	bytes;			/* all of it */
-	CvgSlice	state;			/* validated */
-	bool		discarded;
+	CvgSlice	bytes;			/* the whole change, with its length */
+	CvgSlice	state;			/* its row state, validated */
+	bool		discarded;		/* it is a quarantined row that was discarded */
 } CvgSpooledRow;
 
-/* Read the next one; false at the end, or with an error in the reader. */
+/*
+ * Read the next change of an 'R' message into *row.  Returns false at the end, or with an error in
+ * the reader.  The values of the change are checked only when it is applied.
+ */
 extern bool cvg_resync_next_row(CvgReader *r, CvgSpooledRow *row);
 
 #endif							/* CVG_CORE_COPY_RESYNC_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * sums.c
- *	  Where two copies of a table differ.
+ *	  Finding where two copies of a table differ, without sending the table.
+ *
+ * sums.h explains leaves, groups and the messages, and describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,11 +26,13 @@ cvg_sums_add(CvgSums *sums, CvgSlice key, uint64 hash)
 	sums->rows++;
 }
 
+/* Return the sum of n leaves, beginning with "first". */
 static uint64
 sum_of(const CvgSums *sums, int first, int n)
 {
 	uint64		sum = 0;
 
+	Assert(first >= 0 && first + n <= CVG_SUM_LEAVES);
 	for (int i = 0; i < n; i++)
 		sum += sums->leaves[first + i];
 	return sum;
@@ -63,7 +67,9 @@ cvg_sums_request_encode(const CvgSumsRequest *req, CvgBuf *out)
 	}
 }
 
-/* Ascending numbers of groups or leaves, all below max. */
+/*
+ * Read the numbers of groups or leaves into req->places.  They must be ascending and below "max".
+ */
 static void
 get_places(CvgReader *r, CvgSumsRequest *req, int max)
 {
@@ -76,10 +82,11 @@ get_places(CvgReader *r, CvgSumsRequest *req, int max)
 	}
 }
 
+/* Read the keys of a 'K' request into req->keys. */
 static void
 get_keys(CvgReader *r, CvgSumsRequest *req)
 {
-	/* each takes two bytes at least */
+	/* a key takes at least two bytes, which bounds the allocation */
 	req->n = (int) cvg_get_varint_max(r, (r->len - r->pos) / 2);
 	req->keys = req->n > 0 ? palloc(sizeof(CvgSlice) * req->n) : NULL;
 	for (int i = 0; i < req->n; i++)
