@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * ask.c
- *	  The state machine of one question to a majority.
+ *	  The state machine that puts one question to a majority of the voters.
+ *
+ * ask.h lists the phases and describes the exported functions; vote.h explains the protocol.
+ *
+ * start_attempt() chooses the first phase of each attempt.  After every answer, check_answers()
+ * decides whether the phase has succeeded, in which case next_phase() goes on, or has failed.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,10 +17,10 @@
 
 #define PHASE_US	INT64CONST(2000000)	/* for answers, plus twice the latency */
 #define PAUSE_US	INT64CONST(5000)	/* initial backoff between competing askers */
-#define MAX_DOUBLED	7
+#define MAX_DOUBLED	7			/* how often that backoff doubles */
 #define LOOK_EVERY	4			/* failures between checks for newer voters */
 
-static void start(CvgAsk *ask, int64 now);
+static void start_attempt(CvgAsk *ask, int64 now);
 
 void
 cvg_ask_prolong(CvgAsk *ask, int64 now)
@@ -24,9 +29,13 @@ cvg_ask_prolong(CvgAsk *ask, int64 now)
 		ask->over_at = now + PHASE_US + 2 * ask->latency;
 }
 
+/*
+ * Enter a phase that sends requests to these targets.  Answers to earlier phases no longer count.
+ */
 static void
 begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 now)
 {
+	Assert(phase < CVG_ASK_PAUSE);
 	ask->phase = phase;
 	ask->turn++;
 	ask->targets = *targets;
@@ -35,18 +44,24 @@ begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 
 	cvg_ask_prolong(ask, now);
 }
 
+/* End the question with this result. */
 static void
 finish(CvgAsk *ask, CvgAskResult result)
 {
+	Assert(result != CVG_ASK_OPEN_END);
 	ask->phase = CVG_ASK_DONE;
 	ask->turn++;
 	ask->result = result;
 }
 
-/* Retry after a random, growing pause, so that competing askers separate. */
+/*
+ * Give up this attempt, and start another after a pause.  The pause is random and grows, so that
+ * competing askers stop interrupting each other.
+ */
 static void
-again(CvgAsk *ask, int64 now)
+retry_later(CvgAsk *ask, int64 now)
 {
+	/* xorshift */
 	ask->random ^= ask->random << 13;
 	ask->random ^= ask->random >> 7;
 	ask->random ^= ask->random << 17;
@@ -58,12 +73,13 @@ again(CvgAsk *ask, int64 now)
 }
 
 /* ----------------------------------------------------------------
- *		What was agreed to
+ *		Merging the voters' answers
  * ----------------------------------------------------------------
  */
 
+/* Return the register with this name in ask->listed, adding an empty one if it is missing. */
 static CvgListed *
-find_listed(CvgAsk *ask, const char *name)
+find_or_add_listed(CvgAsk *ask, const char *name)
 {
 	CvgListed  *item;
 
@@ -79,7 +95,9 @@ find_listed(CvgAsk *ask, const char *name)
 	return item;
 }
 
-/* The union of two clocks, as a copy. */
+/*
+ * Return the union of two vector clocks, palloc'ed; or the first, if the union would be too large.
+ */
 static CvgSlice
 join_clocks(CvgSlice a, CvgSlice b)
 {
@@ -89,24 +107,24 @@ join_clocks(CvgSlice a, CvgSlice b)
 }
 
 /*
- * The latest ballot wins; if two voters accepted the same one, keep the greater age.  Returns how
- * they compare.
+ * Replace *to with a copy of *from if that has the later ballot.  For the same ballot, keep the
+ * greater age.  Returns how the ballot of "from" compares with the one that "to" had.
  */
 static int
-merge_agreed(CvgAgreed *to, const CvgAgreed *from)
+merge_agreed(CvgAcceptedValue *to, const CvgAcceptedValue *from)
 {
 	int			cmp = cvg_ballot_cmp(from->ballot, to->ballot);
 
 	if (cmp > 0)
-		*to = (CvgAgreed) {from->ballot, from->age, cvg_slice_copy(from->value)};
+		*to = (CvgAcceptedValue) {from->ballot, from->age, cvg_slice_copy(from->value)};
 	else if (cmp == 0)
 		to->age = Max(to->age, from->age);
 	return cmp;
 }
 
 /*
- * Merge a voter's list.  We keep the bids of all voters, and count as forgotten what any has
- * forgotten.
+ * Merge one voter's list of registers into ask->listed.  We keep the bids of all voters, and count
+ * as forgotten what any voter has forgotten.  For other registers, the latest ballots win.
  */
 static void
 merge_list(CvgAsk *ask, CvgSlice list)
@@ -121,7 +139,7 @@ merge_list(CvgAsk *ask, CvgSlice list)
 		cvg_get_listed(&r, &from);
 		if (!cvg_reader_ok(&r))
 			return;
-		item = find_listed(ask, from.name);
+		item = find_or_add_listed(ask, from.name);
 		if (strcmp(item->name, CVG_VOTE_FORGOTTEN) == 0)
 			item->agreed.value = join_clocks(item->agreed.value, from.agreed.value);
 		else if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
@@ -141,7 +159,7 @@ merge_list(CvgAsk *ask, CvgSlice list)
 	}
 }
 
-/* Merge a voter's answer to our bids: its forgotten clock, then the rivals. */
+/* Merge a voter's answer to our bids into ask->forgotten and ask->rivals. */
 static void
 merge_rivals(CvgAsk *ask, CvgSlice list)
 {
@@ -155,8 +173,9 @@ merge_rivals(CvgAsk *ask, CvgSlice list)
 	cvg_put_bytes(&ask->rivals, list.data + r.pos, list.len - r.pos);
 }
 
+/* Count one voter's accepted value in *latest, which it replaces if its ballot is later. */
 static void
-merge_latest(CvgLatest *latest, const CvgAgreed *agreed)
+merge_latest(CvgLatestValue *latest, const CvgAcceptedValue *agreed)
 {
 	int			cmp = merge_agreed(&latest->agreed, agreed);
 
@@ -168,15 +187,22 @@ merge_latest(CvgLatest *latest, const CvgAgreed *agreed)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Begin CVG_ASK_AGREE: ask the voters to accept a value under our ballot.  "age" is how long ago
+ * the value was first accepted, or 0 for a new one.  "then" becomes the result if a majority
+ * accepts.
+ */
 static void
 propose(CvgAsk *ask, CvgSlice value, int64 age, CvgAskResult then, int64 now)
 {
-	ask->proposal = (CvgAgreed) {ask->ballot, age, value};
+	Assert(ask->phase == CVG_ASK_PREPARE || ask->phase == CVG_ASK_DROP);
+	ask->proposal = (CvgAcceptedValue) {ask->ballot, age, value};
 	ask->then = then;
 	ask->sent_at = now;
 	begin_phase(ask, CVG_ASK_AGREE, &ask->electorate, now);
 }
 
+/* Propose a new state of the lease.  "then" becomes the result if a majority accepts it. */
 static void
 propose_lease(CvgAsk *ask, const CvgLease *lease, CvgAskResult then, int64 now)
 {
@@ -186,10 +212,14 @@ propose_lease(CvgAsk *ask, const CvgLease *lease, CvgAskResult then, int64 now)
 	propose(ask, cvg_buf_slice(&value), 0, then, now);
 }
 
-/* Propose the successor that a voter has already accepted, if any, or else our own. */
+/*
+ * After the promises for a change of voters, propose the next set: the one that some voter has
+ * accepted already, or else the one that we want.  If there is neither, finish or retry.
+ */
 static void
 propose_voters(CvgAsk *ask, int64 now)
 {
+	Assert(ask->about_set);
 	ask->unfinished = false;
 	ask->nlisted = 0;
 	if (ask->promised.agreed.ballot.round > 0)
@@ -205,19 +235,24 @@ propose_voters(CvgAsk *ask, int64 now)
 	else if (ask->electorate.number == 0)
 		finish(ask, CVG_ASK_NO_VOTERS);
 	else
-		again(ask, now);
+		retry_later(ask, now);
 }
 
+/*
+ * After the promises, propose this node as the holder of the lease if it is free or ours.
+ * Otherwise work toward the result CVG_ASK_HELD.
+ */
 static void
 take_lease(CvgAsk *ask, int64 now)
 {
-	const CvgAgreed *agreed = &ask->promised.agreed;
+	const CvgAcceptedValue *agreed = &ask->promised.agreed;
 	CvgLease	next = {0, ask->length, ask->me};
 	bool		renews = cvg_tenure_lasts(&ask->mine, now) && ask->mine.number == ask->lease.number;
 
+	Assert(ask->wish == CVG_ASK_LEASE);
 	if (!cvg_lease_is_free(&ask->lease, agreed->age, ask->me.replica_id))
 	{
-		/* a failed attempt may have left it on a minority: complete that, keeping its age */
+		/* a failed attempt may have left the holder on a minority: complete that, with its age */
 		if (ask->promised.n >= cvg_electorate_quorum(&ask->electorate))
 			finish(ask, CVG_ASK_HELD);
 		else
@@ -229,6 +264,7 @@ take_lease(CvgAsk *ask, int64 now)
 	propose_lease(ask, &next, CVG_ASK_TAKEN, now);
 }
 
+/* Propose that nobody holds the lease.  It keeps its number. */
 static void
 free_lease(CvgAsk *ask, int64 now)
 {
@@ -237,7 +273,10 @@ free_lease(CvgAsk *ask, int64 now)
 	propose_lease(ask, &nobody, CVG_ASK_ENDED, now);
 }
 
-/* End a lease.  Its holder must be told before anyone else can get it. */
+/*
+ * After the promises, begin to end the lease.  A holder whose lease has not expired must be told
+ * first, before anyone else can get it.
+ */
 static void
 end_lease(CvgAsk *ask, int64 now)
 {
@@ -262,30 +301,33 @@ end_lease(CvgAsk *ask, int64 now)
 		begin_phase(ask, CVG_ASK_DROP, &target, now);
 }
 
-/* A majority has agreed. */
+/* Go on after a majority has accepted our proposal: open the new set of voters, or finish. */
 static void
-decided(CvgAsk *ask, int64 now)
+after_accepted(CvgAsk *ask, int64 now)
 {
 	CvgElectorate next;
 
+	Assert(ask->phase == CVG_ASK_AGREE);
 	if (ask->about_set)
 	{
 		if (cvg_electorate_decode(ask->proposal.value, &next) == CVG_OK)
 			begin_phase(ask, CVG_ASK_OPEN, &next, now);
 		else
-			again(ask, now);
+			retry_later(ask, now);
 		return;
 	}
+
+	/* count the lease from before any voter accepted it; it may have expired already */
 	ask->until = ask->sent_at + ask->length;
 	if (ask->then == CVG_ASK_TAKEN)
 		(void) cvg_lease_decode(ask->proposal.value, &ask->lease);
 	if (ask->then == CVG_ASK_TAKEN && now >= ask->until)
-		again(ask, now);
+		retry_later(ask, now);
 	else
 		finish(ask, ask->then);
 }
 
-/* Enough targets have said yes in this phase. */
+/* Go on to the next phase, or finish, after enough targets have said yes in this one. */
 static void
 next_phase(CvgAsk *ask, int64 now)
 {
@@ -295,14 +337,14 @@ next_phase(CvgAsk *ask, int64 now)
 			if (ask->about_set)
 				propose_voters(ask, now);
 			else if (cvg_lease_decode(ask->promised.agreed.value, &ask->lease) != CVG_OK)
-				again(ask, now);
+				retry_later(ask, now);
 			else if (ask->wish == CVG_ASK_LEASE)
 				take_lease(ask, now);
 			else
 				end_lease(ask, now);
 			break;
 		case CVG_ASK_AGREE:
-			decided(ask, now);
+			after_accepted(ask, now);
 			break;
 		case CVG_ASK_DROP:
 			free_lease(ask, now);
@@ -318,8 +360,8 @@ next_phase(CvgAsk *ask, int64 now)
 			break;
 		case CVG_ASK_TELL:
 			/*
-			 * ask the members a second time; they agree once they have everything written before
-			 * the guard
+			 * Ask the members a second time.  They say yes once they have applied everything that
+			 * was written before the guard.
 			 */
 			if (ask->told)
 				finish(ask, CVG_ASK_GUARDED);
@@ -330,16 +372,16 @@ next_phase(CvgAsk *ask, int64 now)
 		case CVG_ASK_OPEN:
 			ask->electorate = ask->targets;
 			ask->opened = true;
-			start(ask, now);
+			start_attempt(ask, now);
 			break;
 		default:
 			break;
 	}
 }
 
-/* Collect the voters' state or, if we know no voters, look for some. */
+/* Begin to collect the voters' registers or, if we know no voters, to ask the members for some. */
 static void
-start_look(CvgAsk *ask, int64 now)
+start_listing(CvgAsk *ask, int64 now)
 {
 	ask->nlisted = 0;
 	if (ask->electorate.number == 0)
@@ -348,7 +390,7 @@ start_look(CvgAsk *ask, int64 now)
 		begin_phase(ask, CVG_ASK_COLLECT, &ask->electorate, now);
 }
 
-/* Ask for the current voters again, with their current replica ids. */
+/* Set ask->wanted to the current voters, each with the replica id that its node has now. */
 static void
 want_same_nodes(CvgAsk *ask)
 {
@@ -363,9 +405,9 @@ want_same_nodes(CvgAsk *ask)
 	}
 }
 
-/* Choose the first phase of a new attempt. */
+/* Start an attempt with a new ballot, and choose its first phase. */
 static void
-start(CvgAsk *ask, int64 now)
+start_attempt(CvgAsk *ask, int64 now)
 {
 	bool		changes = ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_MEND;
 
@@ -379,14 +421,18 @@ start(CvgAsk *ask, int64 now)
 	memset(&ask->promised, 0, sizeof(ask->promised));
 	memset(&ask->held, 0, sizeof(ask->held));
 	ask->ballot.round = Max(ask->ballot.round, ask->seen_round) + 1;
+
+	/* if the voters have to be chosen or changed, that comes before any other question */
 	ask->about_set = ask->electorate.number == 0 || ask->unfinished ||
 		(changes && !cvg_electorate_same(&ask->electorate, &ask->wanted));
+
+	/* repeated failures may mean that our voters were replaced, and are gone */
 	if (ask->failures % LOOK_EVERY == LOOK_EVERY - 1 && ask->phase == CVG_ASK_PAUSE)
 		begin_phase(ask, CVG_ASK_LOOK, &ask->members, now);
 	else if (ask->wish == CVG_ASK_LIST || (ask->wish == CVG_ASK_MEND && !ask->opened))
-		start_look(ask, now);
+		start_listing(ask, now);
 	else if (changes && !ask->about_set && ask->opened)
-		start_look(ask, now);	/* being asked tells them that they are voters now */
+		start_listing(ask, now);	/* being asked tells them that they are voters now */
 	else if (changes && !ask->about_set)
 		finish(ask, CVG_ASK_CHANGED);
 	else if (ask->wish == CVG_ASK_BID && !ask->about_set)
@@ -407,6 +453,10 @@ start(CvgAsk *ask, int64 now)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Should voters refuse their promise while another node holds the lease?  That keeps a hopeless
+ * attempt from disturbing the holder's renewals.
+ */
 static bool
 is_polite(const CvgAsk *ask)
 {
@@ -414,16 +464,19 @@ is_polite(const CvgAsk *ask)
 		!ask->rude;
 }
 
-/* How many yes answers this phase needs. */
+/*
+ * Return how many targets must say yes in this phase.  For CVG_ASK_LOOK that is more than there
+ * are, so that it waits for all answers.
+ */
 static int
 quorum(const CvgAsk *ask)
 {
 	return ask->phase == CVG_ASK_LOOK ? ask->targets.n + 1 : cvg_electorate_quorum(&ask->targets);
 }
 
-/* Advance or retry, if there are enough answers to decide. */
+/* Advance, finish or retry, if the answers so far decide the current phase. */
 static void
-weigh(CvgAsk *ask, int64 now)
+check_answers(CvgAsk *ask, int64 now)
 {
 	if (ask->phase == CVG_ASK_HEAR)
 	{
@@ -441,8 +494,9 @@ weigh(CvgAsk *ask, int64 now)
 		return;
 	else if (ask->phase != CVG_ASK_LOOK)
 	{
+		/* only some voters say that the lease is held: get real promises next time */
 		ask->rude = is_polite(ask) && ask->held.n > 0;
-		again(ask, now);
+		retry_later(ask, now);
 	}
 	else if ((ask->wish == CVG_ASK_LIST || ask->wish == CVG_ASK_MEND) &&
 			 ask->electorate.number == 0)
@@ -452,13 +506,16 @@ weigh(CvgAsk *ask, int64 now)
 		/* an administrator has reset the votes on all members: start over */
 		if (ask->nbehind == ask->members.n)
 			ask->electorate = ask->members;
-		start(ask, now);
+		start_attempt(ask, now);
 	}
 }
 
-/* Switch to the later set of voters that an answer names. */
+/*
+ * Switch to the set of voters encoded in "value", which an answer has named, and start a new
+ * attempt.  Does nothing unless that set is later than ours.
+ */
 static void
-follow(CvgAsk *ask, CvgSlice value, int64 now)
+switch_voters(CvgAsk *ask, CvgSlice value, int64 now)
 {
 	CvgElectorate later;
 
@@ -469,11 +526,12 @@ follow(CvgAsk *ask, CvgSlice value, int64 now)
 	if (ask->wish == CVG_ASK_LIST && ask->phase == CVG_ASK_LOOK)
 		return;
 	ask->unfinished = ask->opened = false;
-	start(ask, now);
+	start_attempt(ask, now);
 }
 
+/* Record a target's decoded answer in the state of the current phase. */
 static void
-hear(CvgAsk *ask, int target, const CvgVoteAnswer *a)
+record_answer(CvgAsk *ask, int target, const CvgVoteAnswer *a)
 {
 	ask->seen_round = Max(ask->seen_round, a->promised.round);
 	ask->word = a->word;
@@ -510,17 +568,20 @@ cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, int64 now)
 {
 	CvgVoteAnswer a;
 
+	Assert(target >= 0 && target < CVG_MAX_ELECTORS);
 	if (turn != ask->turn || (ask->answered & (UINT64CONST(1) << target)) != 0)
 		return;
 	ask->answered |= UINT64CONST(1) << target;
 	if (answer.len > 0 && cvg_vote_answer_decode(answer, &a) == CVG_OK)
 	{
-		hear(ask, target, &a);
+		record_answer(ask, target, &a);
 		if (a.word == CVG_VOTE_LATER)
-			follow(ask, a.agreed.value, now);
+			switch_voters(ask, a.agreed.value, now);
 	}
+
+	/* unless switch_voters() has begun another phase */
 	if (turn == ask->turn)
-		weigh(ask, now);
+		check_answers(ask, now);
 }
 
 bool
@@ -548,6 +609,7 @@ cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out)
 	CvgBuf		value = cvg_new_buf();
 	CvgBuf		list = cvg_new_buf();
 
+	Assert(cvg_ask_wants(ask, target));
 	ask->asked |= UINT64CONST(1) << target;
 	strlcpy(req.voter, ask->targets.electors[target].replica_id, sizeof(req.voter));
 	strlcpy(req.asker, ask->me.replica_id, sizeof(req.asker));
@@ -592,13 +654,13 @@ cvg_ask_tick(CvgAsk *ask, int64 now)
 	if (ask->phase == CVG_ASK_DONE || now < ask->over_at)
 		return;
 	if (ask->phase == CVG_ASK_PAUSE)
-		start(ask, now);
+		start_attempt(ask, now);
 	else
 	{
 		/* whoever has not answered is not waited for */
 		ask->answered = ask->targets.n == 64 ? ~UINT64CONST(0) :
 											   (UINT64CONST(1) << ask->targets.n) - 1;
-		weigh(ask, now);
+		check_answers(ask, now);
 	}
 }
 
@@ -608,7 +670,7 @@ cvg_ask_begin(CvgAsk *ask, int64 now)
 	ask->random = ask->ballot.nonce | 1;
 	ask->turn = (int) (ask->ballot.nonce >> 34);	/* answers to another question do not count
 													 * either */
-	start(ask, now);
+	start_attempt(ask, now);
 }
 
 bool

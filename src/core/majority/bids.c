@@ -3,6 +3,8 @@
  * bids.c
  *	  Bidding for the values of guarded unique indexes.
  *
+ * bids.h explains places, bids and rivals, and describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/majority/bids.h"
@@ -52,11 +54,15 @@ cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker
 		return CVG_BID_OVER;
 	older = cvg_dot_cmp(asker->stamp, cvg_slice_cstring(asker->replica_id),
 						bidder->stamp, cvg_slice_cstring(replica_id)) < 0;
+
+	/* a younger asker has to wait; if we wait for it too, that is a deadlock */
 	if (!older)
 		return cvg_bids_have(bidder->rivals, bidder->nrivals, asker) ? CVG_BID_CIRCLE :
 																	   CVG_BID_STANDS;
 	if (cvg_bids_have(bidder->ahead, bidder->nahead, asker))
 		return CVG_BID_WAITS;
+
+	/* yield to an older asker, if we are still requesting the place and can record that */
 	for (int i = 0; i < bidder->nplaces; i++)
 		asks |= bidder->places[i] == asker->place;
 	if (!asks || bidder->nahead == CVG_MAX_AHEAD)

@@ -3,6 +3,8 @@
  * lease.c
  *	  A lease as the voters store it, and as its holder sees it.
  *
+ * lease.h explains how its time is counted, and describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/majority/lease.h"

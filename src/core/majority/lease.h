@@ -3,9 +3,12 @@
  * lease.h
  *	  A lease as the voters store it, and as its holder sees it.
  *
- * The holder counts from before it asked.  The next claimant counts from when a voter accepted, and
- * waits 1% longer to allow for clock drift.  Both use the time since boot, which cannot be set.  A
- * restarted voter counts from its restart.
+ * A *lease* is a named lock that one node of the group holds for a limited time.  A majority of the
+ * voters grants it (vote.h, ask.h).
+ *
+ * The holder counts that time from before it asked.  The next node that wants the lease counts from
+ * when a voter accepted, and waits 1% longer to allow for clock drift.  Both use the time since
+ * boot, which cannot be set.  A restarted voter counts from its restart.
  *
  * Lease numbers increase with each holder.  They are the holder's clock in microseconds, unless
  * that is behind, so they increase even if nobody remembers the previous number.
@@ -19,7 +22,7 @@
 
 #define CVG_MAX_ELECTORS	64
 
-/* One incarnation of a node. */
+/* A node, with the replica id under which it votes or holds a lease. */
 typedef struct CvgElector
 {
 	char		node_name[CVG_MAX_REPLICA_ID + 1];
@@ -29,35 +32,43 @@ typedef struct CvgElector
 /* Read a possibly empty name into a buffer of this size, with a terminating NUL. */
 extern void cvg_get_name(CvgReader *r, char *name, size_t size);
 
+/* The state of a lease, as the voters store it. */
 typedef struct CvgLease
 {
-	int64		number;			/* 0: nobody has ever had it */
+	int64		number;			/* 0 if nobody has ever held the lease */
 	int64		length;			/* microseconds */
-	CvgElector	holder;			/* empty name: it was released */
+	CvgElector	holder;			/* has empty names if the lease was released */
 } CvgLease;
 
+/* Append the bytes of a lease to "out". */
 extern void cvg_lease_encode(const CvgLease *lease, CvgBuf *out);
 
-/* An empty slice is a lease that nobody has held. */
+/* Decode a lease.  An empty slice gives a lease that nobody has ever held. */
 extern CvgStatus cvg_lease_decode(CvgSlice bytes, CvgLease *lease);
 
-/* May this replica take the lease, which a voter accepted "age" ago? */
+/*
+ * May the node with this replica id take the lease, which a voter accepted "age" microseconds ago?
+ * It may if the lease is released, expired, or its own.
+ */
 extern bool cvg_lease_is_free(const CvgLease *lease, int64 age, const char *replica_id);
 
 /* A node's own view of its hold on a lease. */
 typedef struct CvgTenure
 {
-	int64		number;			/* the latest that it held, or that was revoked */
-	int64		until;			/* by its clock; 0: released, for good under this number */
+	int64		number;			/* the latest lease number that it held, or that was revoked */
+	int64		until;			/* expiry, by its own clock; 0 if this number has ended for good */
 } CvgTenure;
 
-/* Does the node hold it now?  held may be NULL. */
+/* Does this node hold the lease now?  "held" may be NULL. */
 extern bool cvg_tenure_lasts(const CvgTenure *held, int64 now);
 
-/* Record that a majority agreed; false if the lease was revoked meanwhile. */
+/*
+ * Record that a majority has granted us the lease with this number.  Returns false, and records
+ * nothing, if it was revoked meanwhile.
+ */
 extern bool cvg_tenure_take(CvgTenure *held, int64 number, int64 until);
 
-/* Record a release or revocation, up to this number. */
+/* Record that the lease was released or revoked, for all numbers up to this one. */
 extern void cvg_tenure_drop(CvgTenure *held, int64 number);
 
 #endif							/* CVG_CORE_MAJORITY_LEASE_H */

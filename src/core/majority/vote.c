@@ -3,6 +3,8 @@
  * vote.c
  *	  A voter: its durable state, its requests and its answers.
  *
+ * vote.h explains sets of voters, registers and ballots, and describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/majority/vote.h"
@@ -17,6 +19,7 @@
  * ----------------------------------------------------------------
  */
 
+/* Append a ballot. */
 static void
 put_ballot(CvgBuf *out, CvgBallot ballot)
 {
@@ -24,6 +27,7 @@ put_ballot(CvgBuf *out, CvgBallot ballot)
 	cvg_put_u64(out, ballot.nonce);
 }
 
+/* Read a ballot. */
 static CvgBallot
 get_ballot(CvgReader *r)
 {
@@ -35,8 +39,9 @@ get_ballot(CvgReader *r)
 	return ballot;
 }
 
+/* Append a register's name and its accepted value. */
 static void
-put_agreed(CvgBuf *out, const char *name, const CvgAgreed *agreed)
+put_agreed(CvgBuf *out, const char *name, const CvgAcceptedValue *agreed)
 {
 	cvg_put_slice(out, cvg_slice_cstring(name));
 	put_ballot(out, agreed->ballot);
@@ -44,8 +49,9 @@ put_agreed(CvgBuf *out, const char *name, const CvgAgreed *agreed)
 	cvg_put_slice(out, agreed->value);
 }
 
+/* Read a register's name, into a buffer of CVG_MAX_VOTE_NAME + 1 bytes, and its accepted value. */
 static void
-get_agreed(CvgReader *r, char *name, CvgAgreed *agreed)
+get_agreed(CvgReader *r, char *name, CvgAcceptedValue *agreed)
 {
 	cvg_get_name(r, name, CVG_MAX_VOTE_NAME + 1);
 	agreed->ballot = get_ballot(r);
@@ -70,7 +76,7 @@ cvg_get_listed(CvgReader *r, CvgListed *item)
 void
 cvg_vote_request_encode(const CvgVoteRequest *req, CvgBuf *out)
 {
-	CvgAgreed	wish = {req->ballot, req->age, req->value};
+	CvgAcceptedValue wish = {req->ballot, req->age, req->value};
 
 	cvg_put_u8(out, VERSION);
 	cvg_put_u8(out, (uint8) req->kind);
@@ -86,7 +92,7 @@ CvgStatus
 cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 {
 	CvgReader	r = cvg_reader(bytes);
-	CvgAgreed	wish;
+	CvgAcceptedValue wish;
 
 	cvg_get_version(&r, VERSION);
 	req->kind = (CvgVoteKind) cvg_get_u8(&r);
@@ -104,6 +110,7 @@ cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 	return cvg_reader_finish(&r, NULL);
 }
 
+/* Append an answer with this verdict, the state of the register "vote", and a list. */
 static void
 put_answer(CvgBuf *out, CvgVoteWord word, const CvgListed *vote, CvgSlice list)
 {
@@ -161,8 +168,8 @@ cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
  */
 
 /*
- * Decode a stored vote.  Its age is a clock reading, and *start is the server start that this
- * belongs to.
+ * Decode a register as it is stored.  In the result, agreed.age is still the time of acceptance,
+ * and *start identifies the server start by whose clock that was measured.
  */
 static CvgListed
 decode_vote(CvgSlice bytes, uint64 *start)
@@ -187,7 +194,10 @@ cvg_vote_value(CvgSlice bytes)
 	return decode_vote(bytes, &start).agreed.value;
 }
 
-/* Read a vote and compute its age.  After a restart, the age counts from the restart. */
+/*
+ * Read a register from the store, and compute the age of its value.  If the server has restarted
+ * since, the age counts from the restart.  A missing register has ballots of round 0.
+ */
 static CvgListed
 read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name)
 {
@@ -199,9 +209,10 @@ read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name)
 	return vote;
 }
 
+/* Store a register.  The age of its value is stored as a time by our clock. */
 static void
 write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name,
-		   CvgBallot promised, CvgAgreed agreed)
+		   CvgBallot promised, CvgAcceptedValue agreed)
 {
 	CvgBuf		buf;
 
@@ -215,6 +226,7 @@ write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name
 	cvg_buf_free(&buf);
 }
 
+/* Read a register from the store, and append it to a list. */
 static void
 put_item(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgBuf *out)
 {
@@ -223,7 +235,7 @@ put_item(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, 
 	cvg_put_listed(out, &item);
 }
 
-/* All bids as one item. */
+/* Append all recorded bids to a list, as one register named CVG_VOTE_BIDS. */
 static void
 put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 {
@@ -241,8 +253,8 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 }
 
 /*
- * Append the state of all leases, optionally with the bids.  For a voter of the same set, include
- * the successor.
+ * Append the registers of all leases to a list.  With "bids", add the recorded and the forgotten
+ * bids.  With same_set, add the successor too, since the list may be for a voter of the same set.
  */
 static void
 put_list(const CvgVoterSelf *self, const CvgVoteStore *store, bool bids, bool same_set, CvgBuf *out)
@@ -254,7 +266,7 @@ put_list(const CvgVoterSelf *self, const CvgVoteStore *store, bool bids, bool sa
 		put_item(self, store, names[i], out);
 	if (bids)
 	{
-		/* in this order: a bid that is not in the list was forgotten before */
+		/* read the bids first: one that is missing then is covered by the clock that follows */
 		put_bids_item(store, out);
 		put_item(self, store, CVG_VOTE_FORGOTTEN, out);
 	}
@@ -326,6 +338,7 @@ cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e)
 	return cvg_reader_finish(&r, NULL);
 }
 
+/* Return the number of an encoded set of voters; 0 if the bytes are empty or invalid. */
 static int64
 set_number(CvgSlice value)
 {
@@ -334,13 +347,19 @@ set_number(CvgSlice value)
 	return cvg_electorate_decode(value, &set) == CVG_OK ? set.number : 0;
 }
 
-/* Store a set that this voter may join, with its initial state. */
+/*
+ * Handle CVG_VOTE_OPEN: store the set that this voter is to join, with its initial registers.
+ * Returns REFUSED if a later set is expected already.
+ */
 static CvgVoteWord
 expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req)
 {
-	CvgAgreed	coming = {{set_number(req->value), 0}};
+	CvgAcceptedValue coming = {{set_number(req->value), 0}};
 	CvgBuf		value;
 
+	Assert(req->kind == CVG_VOTE_OPEN);
+
+	/* in this register, the ballot's round is the number of the set */
 	if (read_vote(self, store, CVG_VOTE_COMING).agreed.ballot.round > coming.ballot.round)
 		return CVG_VOTE_REFUSED;
 	cvg_buf_init(&value);
@@ -352,7 +371,10 @@ expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReq
 	return CVG_VOTE_YES;
 }
 
-/* Record bids, filling in replica_id where it is missing.  Returns how many there are in *bids. */
+/*
+ * Record the bids in "list", with replica_id for those that have none.  Sets *bids to a palloc'ed
+ * array of them, and returns their number.
+ */
 static int
 note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgBid **bids)
 {
@@ -377,13 +399,14 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 }
 
 /*
- * Join the expected set, now that an asker says a majority has it.  False if we do not expect it.
+ * Become a voter of the set with this number, now that an asker has addressed us as one.  The
+ * registers that came with CVG_VOTE_OPEN replace ours.  Returns false if we do not expect that set.
  */
 static bool
 enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 {
 	CvgListed	coming = read_vote(self, store, CVG_VOTE_COMING);
-	CvgAgreed	set = {{1, 0}};
+	CvgAcceptedValue set = {{1, 0}};
 	CvgReader	r;
 	CvgReader	list;
 
@@ -400,6 +423,8 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 		CvgBid	   *bids;
 
 		cvg_get_listed(&list, &item);
+
+		/* the value has aged while it was waiting here */
 		item.agreed.age += coming.agreed.age;
 		if (!cvg_reader_ok(&list))
 			break;
@@ -412,10 +437,14 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 	return true;
 }
 
-/* Returns YES if this voter may vote in the requested set, or else the answer to send. */
+/*
+ * Check that a request is for this voter and its set, which is encoded in "set".  If the request
+ * names a later set, expect or enter that.  Returns YES if the voter may go on to answer, and
+ * otherwise the verdict to send.
+ */
 static CvgVoteWord
-check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
-		  CvgSlice set)
+switch_to_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+			  CvgSlice set)
 {
 	int64		number = set_number(set);
 	int64		asked = req->kind == CVG_VOTE_OPEN ? set_number(req->value) : req->set;
@@ -431,10 +460,10 @@ check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequ
 	return enter_set(self, store, asked) ? CVG_VOTE_YES : CVG_VOTE_BEHIND;
 }
 
-/* Even a listing writes if it is the first request to name a later set. */
 bool
 cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req)
 {
+	/* even a listing writes, if it is the first request to name a later set */
 	return req->kind != CVG_VOTE_LIST ||
 		req->set > set_number(cvg_vote_value(store->get(store->arg, CVG_VOTE_SET)));
 }
@@ -444,19 +473,25 @@ cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req)
  * ----------------------------------------------------------------
  */
 
+/* Has this voter accepted a successor to its set? */
 static bool
 is_closed(const CvgVoterSelf *self, const CvgVoteStore *store)
 {
 	return read_vote(self, store, CVG_VOTE_SUCCESSOR).agreed.ballot.round > 0;
 }
 
+/*
+ * Handle CVG_VOTE_PREPARE or CVG_VOTE_AGREE by the rules of Paxos, and return the verdict.  Unless
+ * that is CLOSED, *vote is set to the register as it is afterwards.
+ */
 static CvgVoteWord
-answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
-			 CvgListed *vote)
+promise_or_accept(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+				  CvgListed *vote)
 {
 	CvgLease	lease;
 	int			cmp;
 
+	Assert(req->kind == CVG_VOTE_PREPARE || req->kind == CVG_VOTE_AGREE);
 	if (req->name[0] == CVG_VOTE_LEASE && is_closed(self, store))
 		return CVG_VOTE_CLOSED;
 	*vote = read_vote(self, store, req->name);
@@ -473,7 +508,7 @@ answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteR
 	{
 		if (cmp < 0)
 			return CVG_VOTE_REFUSED;
-		vote->agreed = (CvgAgreed) {req->ballot, req->age, req->value};
+		vote->agreed = (CvgAcceptedValue) {req->ballot, req->age, req->value};
 	}
 	vote->promised = req->ballot;
 	write_vote(self, store, req->name, vote->promised, vote->agreed);
@@ -481,8 +516,9 @@ answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteR
 }
 
 /*
- * Record bids and return their rivals.  Bids from the asker's node are omitted: its index orders
- * those.
+ * Handle CVG_VOTE_NOTE: record the bids, and append the clock of forgotten bids and the rivals to
+ * "out".  Returns the verdict.  Rivals from the asker's own node are omitted, since its index
+ * orders those.
  */
 static CvgVoteWord
 answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
@@ -493,11 +529,12 @@ answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRe
 	int			n;
 	int			nothers;
 
+	Assert(req->kind == CVG_VOTE_NOTE);
 	if (is_closed(self, store))
 		return CVG_VOTE_CLOSED;
 	n = note_bids(store, req->list, req->asker, &bids);
 	nothers = n > 0 ? store->get_bids(store->arg, bids, n, &others) : 0;
-	/* in this order: a bid that is not there was forgotten before */
+	/* read the clock after the bids, so that it covers any bid that was forgotten meanwhile */
 	cvg_put_slice(out, read_vote(self, store, CVG_VOTE_FORGOTTEN).agreed.value);
 	for (int i = 0; i < nothers; i++)
 	{
@@ -527,15 +564,19 @@ cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReque
 		 CvgBuf *out)
 {
 	CvgListed	vote = read_vote(self, store, CVG_VOTE_SET);
-	CvgVoteWord word = check_set(self, store, req, vote.agreed.value);
+	CvgVoteWord word = switch_to_set(self, store, req, vote.agreed.value);
 	bool		lists = req->kind == CVG_VOTE_LIST;
 	CvgBuf		list;
 
+	Assert(req->kind != CVG_VOTE_DROP && req->kind != CVG_VOTE_RIVAL);
+	Assert(req->kind != CVG_VOTE_GUARD);
 	cvg_buf_init(&list);
 	if (word == CVG_VOTE_YES && (req->kind == CVG_VOTE_PREPARE || req->kind == CVG_VOTE_AGREE))
 	{
 		memset(&vote, 0, sizeof(vote));
-		word = answer_about(self, store, req, &vote);
+		word = promise_or_accept(self, store, req, &vote);
+
+		/* a voter that accepts a successor hands over its registers, which are final now */
 		lists = req->kind == CVG_VOTE_AGREE && strcmp(req->name, CVG_VOTE_SUCCESSOR) == 0;
 	}
 	else if (word == CVG_VOTE_YES && req->kind == CVG_VOTE_NOTE)
