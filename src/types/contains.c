@@ -1,12 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * contains.c
- *	  Which elements a set has, and which keys a map or cart has: the
- *	  operators and their GIN operator classes.
+ *	  Containment and key operators of the CRDT sets, maps and carts, and their GIN operator
+ *	  classes.
  *
- * A GIN key is the bytes of an element or key.  A long one is cut short and
- * ends in a hash of the whole, so that any value can be indexed; rows found
- * by such a key are rechecked.
+ * These test which elements a set has, and which keys a map or cart has.  A cart is a map from
+ * articles to quantities.  CVG_PREDICATE and CVG_EXPRESSION (types.h) each define an SQL function.
+ *
+ * A GIN key is the bytes of an element or map key.  A long one is cut short and ends in a hash of
+ * the whole, so that any value can be indexed; rows found by such a key are rechecked.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,6 +23,10 @@
 #include "core/crdt/cart.h"
 #include "types/crdt_type.h"
 
+/*
+ * Return an iterator over the elements of a text array, sorted and without duplicates or nulls.
+ * *has_null, unless it is NULL, says whether there were nulls.
+ */
 CvgSetIter
 cvg_array_elements(ArrayType *array, bool *has_null)
 {
@@ -42,12 +48,14 @@ cvg_array_elements(ArrayType *array, bool *has_null)
 	return cvg_elements_iter(elements, cvg_slices_sort(elements, n));
 }
 
+/* Iterators over an argument that is a set or an array; and whether an array argument has nulls. */
 #define SET_ARG(n)		cvg_set_iter(PG_GETARG_CVG_SLICE(n))
 #define ARRAY_ARG(n)	cvg_array_elements(PG_GETARG_ARRAYTYPE_P(n), NULL)
 #define HAS_NULLS(n)	array_contains_nulls(PG_GETARG_ARRAYTYPE_P(n))
 
 /* --- sets ---------------------------------------------------------------- */
 
+/* Does the set have this element? */
 CVG_PREDICATE(set_has, cvg_set_has(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
 
 /*
@@ -66,6 +74,7 @@ CVG_PREDICATE(array_overlaps_set, cvg_set_overlaps(SET_ARG(1), ARRAY_ARG(0)));
 
 /* --- maps and carts ------------------------------------------------------ */
 
+/* Return an iterator over the visible keys of a map, or the articles in a cart, in order. */
 CvgSetIter
 cvg_map_keys(CvgSlice map)
 {
@@ -82,6 +91,7 @@ cvg_map_keys(CvgSlice map)
 	return cvg_elements_iter(keys, n);
 }
 
+/* Does a map have this key, or a cart a positive quantity of this article? */
 static bool
 has_key(CvgSlice map, CvgSlice key)
 {
@@ -92,6 +102,7 @@ has_key(CvgSlice map, CvgSlice key)
 	return cvg_map_find(map, &key, 1, NULL, &e);
 }
 
+/* Does the map or cart have this key? */
 CVG_PREDICATE(map_has, has_key(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
 
 /* Does the map have all of the keys, or any?  As with jsonb, nulls are ignored. */
@@ -100,19 +111,21 @@ CVG_PREDICATE(map_has_all, cvg_set_covers(cvg_map_keys(PG_GETARG_CVG_SLICE(0)), 
 
 /* --- GIN ----------------------------------------------------------------- */
 
-/* Strategies of sets, and of maps and carts. */
+/* The strategy numbers for sets. */
 #define CONTAINS			1
 #define CONTAINS_ARRAY		2
 #define OVERLAPS			3
 #define OVERLAPS_ARRAY		4
 #define HAS					5
 
+/* Those for maps and carts.  Any other number means "has all". */
 #define MAP_HAS				1
 #define MAP_HAS_ANY			2
 
 /* A key of this length stands for a longer text. */
 #define LONG_KEY_BYTES		120
 
+/* Return the GIN key for an element or map key, as a palloc'ed varlena. */
 static Datum
 gin_key(CvgSlice element)
 {
@@ -130,7 +143,10 @@ gin_key(CvgSlice element)
 	return PointerGetDatum(key);
 }
 
-/* The result of an extractValue or extractQuery function. */
+/*
+ * Return the GIN keys for the texts of an iterator, and store their number through argument 1.
+ * That is the result of an extractValue or extractQuery function.
+ */
 static Datum
 gin_keys(FunctionCallInfo fcinfo, CvgSetIter it)
 {
@@ -144,7 +160,10 @@ gin_keys(FunctionCallInfo fcinfo, CvgSetIter it)
 	PG_RETURN_POINTER(keys);
 }
 
-/* The keys of a query for all of some texts, or any.  Every value contains the empty set. */
+/*
+ * Return the result of an extractQuery function, for a query that wants "all" or any of some texts.
+ * Every value contains all of no texts, so that query scans the whole index.
+ */
 static Datum
 gin_query(FunctionCallInfo fcinfo, CvgSetIter it, bool all)
 {
@@ -155,9 +174,11 @@ gin_query(FunctionCallInfo fcinfo, CvgSetIter it, bool all)
 	return keys;
 }
 
+/* The extractValue functions of the two operator classes. */
 CVG_EXPRESSION(set_gin_extract_value, gin_keys(fcinfo, SET_ARG(0)));
 CVG_EXPRESSION(map_gin_extract_value, gin_keys(fcinfo, cvg_map_keys(PG_GETARG_CVG_SLICE(0))));
 
+/* Return the GIN keys of a query on sets (extractQuery). */
 CVG_FUNCTION(set_gin_extract_query)
 {
 	StrategyNumber strategy = PG_GETARG_UINT16(2);
@@ -182,6 +203,7 @@ CVG_FUNCTION(set_gin_extract_query)
 	}
 }
 
+/* Return the GIN keys of a query on maps or carts (extractQuery). */
 CVG_FUNCTION(map_gin_extract_query)
 {
 	StrategyNumber strategy = PG_GETARG_UINT16(2);
@@ -193,7 +215,13 @@ CVG_FUNCTION(map_gin_extract_query)
 	return gin_keys(fcinfo, cvg_elements_iter(&key, 1));
 }
 
-/* Does an item have all of the query's keys, or any?  GIN_MAYBE asks for a recheck. */
+/*
+ * Does an indexed value have "all" of the query's keys, or any?  Returns GIN_MAYBE if the row must
+ * be rechecked.
+ *
+ * This serves consistent and triConsistent functions alike.  The former get an array of bool, whose
+ * values equal GIN_FALSE and GIN_TRUE.
+ */
 static GinTernaryValue
 gin_answer(FunctionCallInfo fcinfo, bool all, const Datum *keys)
 {
@@ -204,6 +232,7 @@ gin_answer(FunctionCallInfo fcinfo, bool all, const Datum *keys)
 	{
 		GinTernaryValue has = check[i];
 
+		/* a shortened key may belong to another text with the same hash */
 		if (has == GIN_TRUE && VARSIZE_ANY_EXHDR(DatumGetPointer(keys[i])) == LONG_KEY_BYTES)
 			has = GIN_MAYBE;
 		if (has == (all ? GIN_FALSE : GIN_TRUE))
@@ -214,6 +243,10 @@ gin_answer(FunctionCallInfo fcinfo, bool all, const Datum *keys)
 	return answer;
 }
 
+/*
+ * Do the work of a consistent function: return whether the value may match, and set its recheck
+ * flag.
+ */
 static Datum
 gin_consistent(FunctionCallInfo fcinfo, bool all)
 {
@@ -223,12 +256,14 @@ gin_consistent(FunctionCallInfo fcinfo, bool all)
 	PG_RETURN_BOOL(answer != GIN_FALSE);
 }
 
+/* Do the work of a triConsistent function: return whether the value matches, or GIN_MAYBE. */
 static Datum
 gin_triconsistent(FunctionCallInfo fcinfo, bool all)
 {
 	PG_RETURN_GIN_TERNARY_VALUE(gin_answer(fcinfo, all, (Datum *) PG_GETARG_POINTER(5)));
 }
 
+/* Must a set have all keys of a query with this strategy, and not just one? */
 static bool
 set_needs_all(StrategyNumber strategy)
 {

@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * crdt_io.c
- *	  Input and output of the CRDT types.
+ *	  The input, output and receive functions of the CRDT types.
+ *
+ * CVG_CRDT_TYPE() in crdt_type.h defines each type's SQL functions as calls of these.  A *state* is
+ * a CRDT value with its history, such as "8 {london 5@7 3@9}".  Its *plain value* is what it means
+ * to an application, here 8, and belongs to the *plain type*, here bigint.  A value that was read
+ * from a plain one is flagged as plain (core/crdt/crdt.h).
  *
  * Input is either a state, in the form that output gives it, or a value of the plain type
  * (plain_input.c).  Whatever is a valid state is taken for one, and all else is plain.
@@ -47,8 +52,9 @@ check_documents(CvgSlice value)
 }
 
 /*
- * Append a register with its payloads as the server prints them.  In a text
- * form they may be spelled in any way; in bytes they must be right already.
+ * Append a register with its JSON payloads as the server prints jsonb.  In a text form they may be
+ * spelled in any way.  In binary input they must be canonical already, or this raises an error.
+ * from_text points to a bool that says which it was.
  */
 static void
 canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
@@ -56,6 +62,7 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 	CvgReader	r = cvg_dotted_begin(reg);
 	CvgDotted	item;
 
+	Assert(reg.data[1] == CVG_CRDT_LWWREG || reg.data[1] == CVG_CRDT_MVREG);
 	cvg_put_bytes(out, reg.data, r.pos);
 	while (cvg_dotted_next(&r, &item))
 	{
@@ -73,7 +80,10 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 	}
 }
 
-/* Return the datum for a state from outside, after checking the JSON and the documents in it. */
+/*
+ * Return the datum for a state that was input, after the checks that core cannot make: its JSON
+ * payloads, and the database encoding for documents.  Raises an error if it is invalid.
+ */
 static Datum
 accept_value(CvgSlice value, bool from_text)
 {
@@ -90,9 +100,11 @@ accept_value(CvgSlice value, bool from_text)
 }
 
 /*
- * Text inside bytes from outside must be valid in this database's encoding.
- * The printed value has all of that text, and is otherwise ASCII.  Documents
- * are large, and core has checked all but the replica ids at their start.
+ * Raise an error unless all text inside a state from binary input is valid in this database's
+ * encoding.
+ *
+ * We check the printed value, which has all of that text and is otherwise ASCII.  Documents are
+ * large, and core has checked all but the replica ids at their start, so we print only those.
  */
 static void
 verify_encoding(CvgSlice value)
@@ -113,7 +125,10 @@ verify_encoding(CvgSlice value)
 
 /* --- texts with two meanings --------------------------------------------- */
 
-/* Is this the state without updates, spelled as an empty JSON array or object? */
+/*
+ * Is "state", which was parsed from "text", the state without updates, and spelled like an empty
+ * JSON array or object?
+ */
 static bool
 is_empty_json(CvgSlice state, const char *text)
 {
@@ -143,6 +158,7 @@ is_gset_with_null_word(CvgSlice value)
 	return false;
 }
 
+/* Do the legacy literals mean states at the moment, as they did before 0.6.0? */
 bool
 cvg_reads_legacy_literals(void)
 {
@@ -170,6 +186,7 @@ print_gset_with_quotes(CvgSlice gset, CvgBuf *out)
 {
 	CvgSlice	element;
 
+	Assert(gset.data[1] == CVG_CRDT_GSET);
 	cvg_put_u8(out, '{');
 	for (CvgSetIter it = cvg_set_iter(gset); cvg_set_next(&it, &element);)
 	{
@@ -197,12 +214,12 @@ print_unambiguously(CvgSlice value, CvgBuf *out)
 /* --- text ---------------------------------------------------------------- */
 
 /*
- * Is this the text form of a value that is flagged as plain, and so is compared and assigned by its
- * content and not by its history?
+ * Should "state", which was parsed from "text", be flagged as plain?  It is then compared and
+ * assigned by its content, and not by its history.
  *
- * Such a form ends in a space; without that mark, a dumped CHECK (n <> '5') would change its
- * meaning.  An extremum has no history and needs no mark.  Nor does {} for a map or cart, so that
- * assigning it empties a column.
+ * The text form of a flagged value ends in a space; without that mark, a dumped CHECK (n <> '5')
+ * would change its meaning.  A maxreg or minreg has no history and needs no mark.  Nor does {} for
+ * a map or cart, so that assigning it empties a column.
  */
 static bool
 is_marked_plain(CvgSlice state, const char *text)
@@ -213,6 +230,10 @@ is_marked_plain(CvgSlice state, const char *text)
 		is_empty_json(state, text);
 }
 
+/*
+ * Parse a text as a state or else as a plain value, and return a value of the type "ops".  Invalid
+ * input raises an error, or is saved in escontext, and then the result is 0.
+ */
 Datum
 cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext)
 {
@@ -235,6 +256,10 @@ cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext)
 	return result;
 }
 
+/*
+ * Do the work of a type's input function.  For a maxreg or minreg this also refuses a time that
+ * would make the function mutable (plain_input.c).
+ */
 Datum
 cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {
@@ -264,6 +289,7 @@ text_form(CvgSlice value)
 	return (char *) buf.data;
 }
 
+/* Do the work of a type's output function. */
 Datum
 cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 {
@@ -272,6 +298,9 @@ cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 
 /* --- bytes --------------------------------------------------------------- */
 
+/*
+ * Do the work of a type's receive function: read a state, or else the binary form of a plain value.
+ */
 Datum
 cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {

@@ -3,8 +3,10 @@
  * plain_input.c
  *	  Reading a value of a CRDT type from the text or bytes of its plain type.
  *
- * We know no syntax here.  The plain type's own input or receive function reads the value, so every
- * spelling that the server accepts means the same for us, under the same settings.
+ * plain_input.h defines plain types and states, and describes the exported functions.
+ *
+ * This file parses nothing itself.  The plain type's own input or receive function reads the value,
+ * so every spelling that the server accepts means the same for our types, under the same settings.
  *
  * An extremum (maxreg or minreg) has two plain types.  Its input is read as a numeric if possible,
  * and otherwise as a timestamptz.
@@ -96,8 +98,9 @@ describe_restriction(const CvgCrdtOps *ops)
 }
 
 /*
- * Convert a datum of the plain type to the CRDT type, or report why that cannot be done.  "text" is
- * the input for the error message, or NULL if the input was binary.
+ * Return a datum of the plain type "type" as a value of the CRDT type, flagged as plain.  If the
+ * CRDT cannot hold it, raise an error, or save it in escontext and return 0.  "text" is the input,
+ * for the error message, or NULL if the input was binary.
  */
 static Datum
 convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *escontext)
@@ -117,13 +120,6 @@ convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *es
 
 /* --- text ---------------------------------------------------------------- */
 
-/*
- * Call the input function of a built-in type, and return its error if the text is invalid.
- *
- * Before PostgreSQL 16, an input function has no way to report an error but to raise it.  We catch
- * it without a subtransaction, which a parallel worker could not start.  That is safe because the
- * functions of our plain types hold nothing but memory when they reject a text.
- */
 ErrorData *
 cvg_try_input(Oid type, char *text, Datum *value)
 {
@@ -134,6 +130,11 @@ cvg_try_input(Oid type, char *text, Datum *value)
 	Oid			function;
 	Oid			ioparam;
 
+	/*
+	 * Before PostgreSQL 16, an input function has no way to report an error but to raise it.  We
+	 * catch it without a subtransaction, which a parallel worker could not start.  That is safe
+	 * because the functions of our plain types hold nothing but memory when they reject a text.
+	 */
 	*value = (Datum) 0;
 	getTypeInputInfo(type, &function, &ioparam);
 	PG_TRY();
@@ -147,6 +148,8 @@ cvg_try_input(Oid type, char *text, Datum *value)
 		MemoryContextSwitchTo(mcxt);
 		error = CopyErrorData();
 		FlushErrorState();
+
+		/* raising the error has reset these counters, and no abort follows */
 		InterruptHoldoffCount = interrupt_holdoff;
 		QueryCancelHoldoffCount = cancel_holdoff;
 	}
@@ -199,7 +202,7 @@ cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state,
 	ErrorData  *error;
 	Datum		plain;
 
-	/* most times have a colon, which saves raising an error for each */
+	/* most times have a colon and no number does, so this saves a failed attempt for each */
 	if (type == NUMERICOID && strchr(text, ':') != NULL)
 		type = TIMESTAMPTZOID;
 	error = cvg_try_input(type, text, &plain);
@@ -335,7 +338,7 @@ binary_type(const CvgCrdtOps *ops, CvgSlice bytes)
 	Oid			type = plain_type(ops);
 	bool		has_zero = memchr(bytes.data, 0, bytes.len) != NULL;
 
-	/* any eight bytes would do for a number or time, so keep a damaged state from becoming one */
+	/* any eight bytes are a valid bigint or time, so exclude those that begin like a state */
 	bool		is_int64 = bytes.len == 8 &&
 		memcmp(bytes.data, ops->bottom.data, CVG_CRDT_HEADER) != 0;
 

@@ -3,6 +3,9 @@
  * plain_json.c
  *	  converge.plain_json(): like to_json(), but a CRDT appears as its plain value.
  *
+ * The *plain value* is what a CRDT means to an application, such as 8 for a counter.  Its *state*
+ * also has the history of its updates.
+ *
  * to_json() shows a CRDT as a string with its text form, and programs rely on that to keep the
  * state, as in jsonb_populate_record(NULL::t, to_jsonb(OLD)).  Only a cast to json could change
  * what it shows, and our types must not have one: json_build_object() and json_object_agg() refuse
@@ -29,7 +32,10 @@
 
 static Datum value_to_json(Datum value, Oid type);
 
-/* Call the server's to_json(), which takes the type of its argument from the calling expression. */
+/*
+ * Return the server's to_json() of a value.  That function takes the type of its argument from the
+ * calling expression, so we have to build one.
+ */
 static Datum
 call_to_json(Datum value, Oid type)
 {
@@ -56,7 +62,10 @@ crdt_to_json(Datum value)
 	return cvg_varlena_finish(&json);
 }
 
-/* Return an array of any number of dimensions as json. */
+/*
+ * Return an array of any number of dimensions as json, with each element converted by
+ * value_to_json().
+ */
 static Datum
 elements_to_json(ArrayType *array)
 {
@@ -127,6 +136,7 @@ value_to_json(Datum value, Oid type)
 	return call_to_json(value, type);
 }
 
+/* Return the argument, of any type, as json in which all CRDTs are plain values. */
 CVG_FUNCTION(plain_json)
 {
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);

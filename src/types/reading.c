@@ -1,16 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * reading.c
- *	  Comparing CRDT values, by state or by what they read as.
+ *	  Comparison operators of the CRDT types, and their planner support.
  *
- * Between two values with a history, operators compare states: they are equal
- * if they know the same updates.  But in "stock >= '3'", or with a parameter
- * whose type the server infers, the 3 becomes a value of the column's type
- * that only stands for what it reads as.  So if one side is plain, readings
- * are compared, as their plain types would be; sets by containment.
+ * A value's *state* is its whole history of updates.  Its *reading* is what it means to an
+ * application, such as the number of a counter.  A value is *plain* if it was made from a reading,
+ * as a literal is, and has no history of its own.  An *extremum* is a maxreg or minreg.
  *
- * Sorting and btree need a total order.  It goes by readings and then by
- * states, so that equality is that of states.
+ * Between two values with a history, operators compare states: they are equal if they contain the
+ * same updates.  But in "stock >= '3'", or with a parameter whose type the server infers, the 3
+ * becomes a plain value of the column's type.  So if one side is plain, readings are compared, as
+ * their built-in types would be; sets are compared by containment.
+ *
+ * Sorting and btree need a total order.  It goes by readings and then by states, so that its
+ * equality is that of states.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,7 +35,11 @@
 #include "types/crdt_type.h"
 #include "types/plain_input.h"
 
-/* Order of readings.  An extremum's own order is that of its values. */
+/*
+ * Compare the readings of two values of one type, and return a number below, at or above 0.  They
+ * are compared as jsonb, except for extrema, whose order of states is already that of their
+ * readings, or its reverse.
+ */
 static int
 compare_readings(CvgSlice a, CvgSlice b)
 {
@@ -48,7 +55,7 @@ compare_readings(CvgSlice a, CvgSlice b)
 }
 
 /*
- * Compare the contents of two values of which at least one is plain.  An infinite extremum counts
+ * Compare the readings of two values of which at least one is plain.  An infinite extremum counts
  * as a number or as a time, whichever the other value is.
  */
 static int
@@ -62,13 +69,17 @@ compare_with_plain(CvgSlice a, CvgSlice b)
 	return compare_readings(a, b);
 }
 
+/* Is the value a maxreg or minreg that holds nothing? */
 static bool
 is_empty_extremum(CvgSlice value)
 {
 	return cvg_is_extremum(value) && cvg_extremum_get(value).kind == CVG_EXTREMUM_EMPTY;
 }
 
-/* Is argument "low" below or equal to argument "high"? */
+/*
+ * Is argument "low" less than or equal to argument "high"?  For two states that means that the
+ * second contains all updates of the first.
+ */
 bool
 cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 {
@@ -86,19 +97,23 @@ cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 	return compare_with_plain(a, b) <= 0;
 }
 
+/*
+ * Return 0 if two states are equal, and otherwise 1.  This is a comparator for cvg_compare_args().
+ */
 static int
 states_differ(CvgSlice a, CvgSlice b)
 {
 	return !cvg_crdt_eq(a, b);
 }
 
-/* Equality of states, whatever the flags are. */
+/* Are the states of the two arguments equal, whether or not they are flagged as plain? */
 bool
 cvg_crdt_eq_args(FunctionCallInfo fcinfo)
 {
 	return cvg_compare_args(fcinfo, states_differ) == 0;
 }
 
+/* Are the two arguments equal, by their states or, if either is plain, by their readings? */
 static bool
 equal_args(FunctionCallInfo fcinfo)
 {
@@ -114,7 +129,7 @@ CVG_PREDICATE(crdt_value_eq, equal_args(fcinfo));
 CVG_PREDICATE(crdt_value_ne, !equal_args(fcinfo));
 
 /*
- * Is an argument certain to be compared as a state?  That holds for a table's
+ * Is an argument of an operator certain to be compared as a state?  That holds for a table's
  * column, and for a constant that is not plain.
  */
 static bool
@@ -129,11 +144,12 @@ is_state(PlannerInfo *root, Node *arg)
 }
 
 /*
- * Indexes and joins only know OPERATOR(converge.=), the equality of states.  It
- * replaces a call where the two mean the same.
+ * Return an expression that applies OPERATOR(converge.=), the equality of states, to the two
+ * arguments of the call in "request"; NULL if their type has no such operator.  Only that operator
+ * can use indexes, hash joins and merge joins.
  */
 static Node *
-states_equal(const SupportRequestSimplify *request)
+make_state_equality(const SupportRequestSimplify *request)
 {
 	List	   *args = request->fcall->args;
 	Oid			type = exprType(linitial(args));
@@ -141,6 +157,7 @@ states_equal(const SupportRequestSimplify *request)
 									  type);
 	OpExpr	   *result;
 
+	Assert(list_length(args) == 2);
 	if (!OidIsValid(op))
 		return NULL;
 	result = (OpExpr *) make_opclause(op, BOOLOID, false, linitial(args), lsecond(args), InvalidOid,
@@ -149,6 +166,10 @@ states_equal(const SupportRequestSimplify *request)
 	return (Node *) result;
 }
 
+/*
+ * Planner support for crdt_value_eq(): replace the call by the equality of states, if neither
+ * argument can be plain.
+ */
 CVG_FUNCTION(value_eq_support)
 {
 	Node	   *node = (Node *) PG_GETARG_POINTER(0);
@@ -158,20 +179,24 @@ CVG_FUNCTION(value_eq_support)
 		!is_state(request->root, linitial(request->fcall->args)) ||
 		!is_state(request->root, lsecond(request->fcall->args)))
 		PG_RETURN_POINTER(NULL);
-	PG_RETURN_POINTER(states_equal(request));
+	PG_RETURN_POINTER(make_state_equality(request));
 }
 
-/* Row states are never plain. */
+/*
+ * Planner support for the equality of row states: always replace the call by OPERATOR(converge.=),
+ * since row states are never plain.
+ */
 CVG_FUNCTION(row_state_eq_support)
 {
 	Node	   *node = (Node *) PG_GETARG_POINTER(0);
 
 	PG_RETURN_POINTER(IsA(node, SupportRequestSimplify) ?
-					  states_equal((SupportRequestSimplify *) node) : NULL);
+					  make_state_equality((SupportRequestSimplify *) node) : NULL);
 }
 
 /* --- with plain values of the server's types ------------------------------------ */
 
+/* Compare the reading of a value with a jsonb. */
 static int
 compare_jsonb(CvgSlice value, Datum json, bool *isnull)
 {
@@ -180,6 +205,7 @@ compare_jsonb(CvgSlice value, Datum json, bool *isnull)
 
 CVG_EQUALITY(crdt, jsonb, compare_jsonb);
 
+/* Compare the text of a document with a text, byte by byte. */
 static int
 compare_document(CvgSlice document, Datum text, bool *isnull)
 {
@@ -206,6 +232,7 @@ compare_extremum(FunctionCallInfo fcinfo, CvgSlice reg, Datum given)
 	CvgExtremum e = cvg_extremum_get(reg);
 	Datum		time;
 
+	Assert(cvg_is_extremum(reg));
 	(void) cvg_check_immutable_input(fcinfo, other, str);
 	if (e.kind == CVG_EXTREMUM_TIME && cvg_extremum_get(other).kind == CVG_EXTREMUM_NUMBER &&
 		!cvg_call_reads_text_column(fcinfo) && cvg_try_input(TIMESTAMPTZOID, str, &time) == NULL)
@@ -214,13 +241,14 @@ compare_extremum(FunctionCallInfo fcinfo, CvgSlice reg, Datum given)
 	return compare_with_plain(reg, other);
 }
 
+/* Adapt compare_extremum() to CVG_ORDERING, whose functions have fcinfo in scope. */
 #define COMPARE_EXTREMUM(reg, given, isnull)	compare_extremum(fcinfo, reg, given)
 
 CVG_ORDERING(extremum, text, COMPARE_EXTREMUM);
 
 /*
- * Planner support for these comparisons: make the call stable if its text is a constant whose
- * meaning depends on the session, such as '2026-03-01' or 'today'.
+ * Planner support for comparisons of an extremum with a text: make the call stable if the text is a
+ * constant whose meaning depends on the session, such as '2026-03-01' or 'today'.
  *
  * The functions are immutable, since indexes have conditions such as top > '5'.  Passing the
  * constant through concat(), which is stable, keeps it out of such conditions.
@@ -248,10 +276,14 @@ CVG_FUNCTION(extremum_text_support)
 
 /* --- one order of all values ---------------------------------------------------- */
 
-/* Sorts and indexes free nothing between comparisons. */
+/*
+ * Compare two values in the total order for sorting and btree: by readings, and then by the bytes
+ * of their states.
+ */
 static int
 sort_order(CvgSlice a, CvgSlice b)
 {
+	/* use a scratch context, since sorts and indexes free nothing between comparisons */
 	if (!cvg_crdt_eq(a, b))
 	{
 		MemoryContext scratch = cvg_scratch_context();
