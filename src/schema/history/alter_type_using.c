@@ -1,12 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * alter_type_using.c
- *	  How ALTER COLUMN TYPE turned old values into new ones.
+ *	  Recording how ALTER COLUMN TYPE has converted a column, and repeating that conversion.
  *
- * Nodes are migrated one after another.  A value from a node that still has the old type must be
- * converted just as the command will convert it there.  A single cast needs no record, unless it
- * depends on settings such as the time zone.  Anything else is kept in converge.column_history, as
- * lines of text: the old type, three settings of the session, and the expression, in which $1 is
+ * Nodes run a DDL command one after another.  A value that arrives from a node that still has the
+ * old type must be converted here just as the command will convert it there.  So our event trigger
+ * (schema/ddl/ddl.c) examines each conversion before it runs, history.c stores it, and
+ * replication/apply/translate.c repeats it on incoming values.
+ *
+ * A single cast need not be stored, unless it depends on settings such as the time zone.  Any other
+ * conversion is stored in converge.column_history.derived as five lines of text: the old type, the
+ * session's values of the three settings below, and the USING expression, in which $1 stands for
  * the old value.
  *
  *-------------------------------------------------------------------------
@@ -30,6 +34,7 @@
 #include "parser/parse_type.h"
 #include "parser/parser.h"
 #include "schema/history/alter_type_using.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/typeform.h"
 #include "utils/fmgroids.h"
@@ -38,33 +43,35 @@
 #include "utils/rel.h"
 #include "utils/ruleutils.h"
 
+/* The settings that are stored with a conversion, in the order of their lines. */
 static const char *const setting_names[] = {"TimeZone", "DateStyle", "IntervalStyle"};
 
-/* A conversion in the current command. */
-typedef struct Using
+/* The conversion of one column by the current command. */
+typedef struct Conversion
 {
 	Oid			relid;
 	AttrNumber	attnum;
-	bool		anew;
-	char	   *text;
-} Using;
+	bool		anew;			/* it computes new values, rather than only changing their type */
+	char	   *text;			/* in the stored form */
+} Conversion;
 
-static List *usings = NIL;
-static MemoryContext using_mcxt = NULL;
+/* The conversions (Conversion *) of the current command, and the memory that holds them. */
+static List *conversions = NIL;
+static MemoryContext conversions_mcxt = NULL;
 
 void
 cvg_using_forget(void)
 {
-	usings = NIL;
-	if (using_mcxt != NULL)
-		MemoryContextReset(using_mcxt);
+	conversions = NIL;
+	if (conversions_mcxt != NULL)
+		MemoryContextReset(conversions_mcxt);
 }
 
 char *
 cvg_using_text(Oid relid, AttrNumber attnum, bool *anew)
 {
 	*anew = false;
-	foreach_ptr(Using, item, usings)
+	foreach_ptr(Conversion, item, conversions)
 	{
 		if (item->relid == relid && item->attnum == attnum)
 		{
@@ -76,18 +83,18 @@ cvg_using_text(Oid relid, AttrNumber attnum, bool *anew)
 }
 
 /* ----------------------------------------------------------------
- *		Looking at a command
+ *		Examining a command
  * ----------------------------------------------------------------
  */
 
 /*
- * Might a function give different results on different nodes, given the same settings?  Built-in
- * stable functions that take a date, a time or a value of any type merely convert it, using
- * settings that we pin.  Other stable functions, and all those of users, may depend on the session,
- * the transaction or the server.
+ * Might a function return different results on different nodes, given the same settings?  A
+ * built-in stable function that takes a date, a time or a value of any type is assumed only to
+ * convert that value, using settings that we store.  Other stable functions, including all those of
+ * users, may depend on the session, the transaction or the server.
  */
 static bool
-differs_by_node(Oid function, void *context)
+function_differs_by_node(Oid function, void *context)
 {
 	Oid		   *types;
 	int			n;
@@ -116,7 +123,7 @@ cvg_differs_by_node(Node *node, void *context)
 	if (node == NULL)
 		return false;
 	return IsA(node, SQLValueFunction) || IsA(node, NextValueExpr) ||
-		check_functions_in_node(node, differs_by_node, NULL) ||
+		check_functions_in_node(node, function_differs_by_node, NULL) ||
 		expression_tree_walker(node, cvg_differs_by_node, context);
 }
 
@@ -143,7 +150,8 @@ cvg_make_param(int id, Oid type, int32 typmod, Oid collation)
 }
 
 /*
- * How many casts to another base type the expression consists of; -1 if it has anything but casts.
+ * Return how many casts to another base type an expression applies to a column, or -1 if the
+ * expression is anything but a column with casts.
  */
 static int
 count_casts(Node *expr)
@@ -175,9 +183,9 @@ count_casts(Node *expr)
 	return n;
 }
 
-/* Does it look at other columns than this one? */
+/* Does an expression refer to any column other than attnum? */
 static bool
-uses_others(Node *expr, AttrNumber attnum)
+uses_other_columns(Node *expr, AttrNumber attnum)
 {
 	Bitmapset  *columns = NULL;
 
@@ -186,7 +194,7 @@ uses_others(Node *expr, AttrNumber attnum)
 	return !bms_is_empty(columns);
 }
 
-/* The column becomes $1. */
+/* Return a copy of an expression in which the column is replaced with $1.  A tree mutator. */
 static Node *
 replace_column(Node *node, void *context)
 {
@@ -195,7 +203,10 @@ replace_column(Node *node, void *context)
 	return expression_tree_mutator(node, replace_column, context);
 }
 
-/* The USING expression, before it is cast to the new type. */
+/*
+ * Return the analyzed USING expression of a column, without the cast to the new type.  If there is
+ * no USING clause, that is the column itself.
+ */
 static Node *
 analyze_using(Relation rel, AttrNumber attnum, const ColumnDef *def, ParseState *pstate)
 {
@@ -212,6 +223,7 @@ analyze_using(Relation rel, AttrNumber attnum, const ColumnDef *def, ParseState 
 	return expr;
 }
 
+/* Raise the error for a conversion whose results would differ between nodes. */
 pg_noinline static void
 refuse_using(Relation rel, const char *column, const char *detail)
 {
@@ -224,8 +236,9 @@ refuse_using(Relation rel, const char *column, const char *detail)
 					 "and then drop the old column.")));
 }
 
+/* Return the stored form of a conversion; see the head of this file. */
 static char *
-make_text(Relation rel, AttrNumber attnum, Node *expr)
+encode_conversion(Relation rel, AttrNumber attnum, Node *expr)
 {
 	CvgSlice	type = cvg_type_form(TupleDescAttr(RelationGetDescr(rel), attnum - 1)->atttypid);
 	StringInfoData text;
@@ -242,15 +255,16 @@ make_text(Relation rel, AttrNumber attnum, Node *expr)
 	return text.data;
 }
 
+/* Check the conversion of an existing column, and add it to "conversions" if it must be stored. */
 static void
-look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
+examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 {
 	const ColumnDef *def = castNode(ColumnDef, cmd->def);
 	ParseState *pstate = make_parsestate(NULL);
 	Node	   *expr = analyze_using(rel, attnum, def, pstate);
 	Node	   *converted;
 	MemoryContext old;
-	Using	   *item;
+	Conversion *item;
 	int32		typmod;
 	Oid			type;
 	int			casts;
@@ -259,11 +273,13 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod,
 									  COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 	if (converted == NULL)
-		return;
+		return;					/* the server will report that */
 	casts = count_casts(converted);
+
+	/* no member runs such a release, so this asks whether there are any other members */
 	if (!cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
 	{
-		if (uses_others(expr, attnum))
+		if (uses_other_columns(expr, attnum))
 			refuse_using(rel, cmd->name,
 						 "It would be computed from other columns, "
 						 "which are missing from the changes of nodes that are not migrated yet.");
@@ -271,20 +287,22 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 			refuse_using(rel, cmd->name,
 						 "The expression depends on the node, the session, or the time.");
 	}
+
+	/* one immutable cast needs no record, and the use of other columns cannot be repeated */
 	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) ||
-		uses_others(expr, attnum))
+		uses_other_columns(expr, attnum))
 		return;
-	if (using_mcxt == NULL)
-		using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING",
-										   ALLOCSET_SMALL_SIZES);
-	old = MemoryContextSwitchTo(using_mcxt);
-	item = palloc(sizeof(Using));
+	if (conversions_mcxt == NULL)
+		conversions_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING",
+												 ALLOCSET_SMALL_SIZES);
+	old = MemoryContextSwitchTo(conversions_mcxt);
+	item = palloc(sizeof(Conversion));
 	item->relid = RelationGetRelid(rel);
 	item->attnum = attnum;
 	/* casts that end at the original type may change values, and nothing else would show it */
 	item->anew = casts < 0 || (casts > 1 && type == get_atttype(RelationGetRelid(rel), attnum));
-	item->text = make_text(rel, attnum, expr);
-	usings = lappend(usings, item);
+	item->text = encode_conversion(rel, attnum, expr);
+	conversions = lappend(conversions, item);
 	MemoryContextSwitchTo(old);
 }
 
@@ -294,8 +312,11 @@ cvg_using_look(Oid relid, const AlterTableCmd *cmd)
 	Relation	rel = table_open(relid, NoLock);
 	AttrNumber	attnum = get_attnum(relid, cmd->name);
 
+	Assert(cmd->subtype == AT_AlterColumnType);
+	Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
+
 	if (attnum > 0)
-		look_at_column(rel, attnum, cmd);
+		examine_conversion(rel, attnum, cmd);
 	table_close(rel, NoLock);
 }
 
@@ -304,7 +325,7 @@ cvg_using_look(Oid relid, const AlterTableCmd *cmd)
  * ----------------------------------------------------------------
  */
 
-/* Skip n lines. */
+/* Return the rest of a stored conversion after its first n lines.  ERROR if it has too few. */
 static const char *
 after_lines(const char *text, int n)
 {
@@ -318,6 +339,7 @@ after_lines(const char *text, int n)
 	return text;
 }
 
+/* Return the analyzed expression of a stored conversion, with $1 for the old value. */
 static Node *
 parse_using(const char *text)
 {
@@ -335,28 +357,30 @@ parse_using(const char *text)
 	return expr;
 }
 
+/* Is a function volatile, or not built in?  A peer must not make us call such a function. */
 static bool
-is_unsafe(Oid function, void *context)
+is_unsafe_function(Oid function, void *context)
 {
 	return get_func_namespace(function) != PG_CATALOG_NAMESPACE ||
 		func_volatile(function) == PROVOLATILE_VOLATILE;
 }
 
+/* Does an expression call a function for which is_unsafe_function() holds?  A tree walker. */
 static bool
-has_unsafe(Node *node, void *context)
+calls_unsafe_function(Node *node, void *context)
 {
 	return node != NULL &&
-		(check_functions_in_node(node, is_unsafe, NULL) ||
-		 expression_tree_walker(node, has_unsafe, context));
+		(check_functions_in_node(node, is_unsafe_function, NULL) ||
+		 expression_tree_walker(node, calls_unsafe_function, context));
 }
 
 char *
 cvg_using_of_peer(const char *text)
 {
-	return pstrdup(has_unsafe(parse_using(text), NULL) ? "?" : text);
+	return pstrdup(calls_unsafe_function(parse_using(text), NULL) ? "?" : text);
 }
 
-/* A value for each $1. */
+/* Return a copy of an expression with "value" in place of each $1.  A tree mutator. */
 static Node *
 replace_param(Node *node, void *value)
 {
@@ -364,6 +388,7 @@ replace_param(Node *node, void *value)
 											  expression_tree_mutator(node, replace_param, value);
 }
 
+/* Return an expression cast to a type, if need be through text, as in a PL/pgSQL assignment. */
 static Node *
 coerce_to(Node *value, Oid type, int32 typmod)
 {

@@ -1,27 +1,36 @@
 /*-------------------------------------------------------------------------
  *
  * first_value.c
- *	  The values that existing rows get in a column that is added, or whose type changes.
+ *	  Giving existing rows the same values on all nodes when a column is added or changes its type.
  *
- * Each node adds a column, or changes its type, separately.  If the column merges, the values that
- * the server computes from a default or a USING clause carry dots of the computing node.  The nodes
- * would then differ for good, and a merge would count all their values.  So such a value is rebuilt
- * from its plain reading, with dots that are the same on all nodes.  They belong to the replica
- * that inserted the row, and their stamps are a hash of the row's birth and the column's name,
- * below any stamp that a clock gives.  Thus no two rows or columns share a dot, every update has a
- * larger one, and the rights of a bounded counter are with one node.
+ * Each node runs ALTER TABLE separately, and the values that the server computes for existing rows
+ * are not replicated.  Our event trigger (schema/ddl/ddl.c) therefore replaces the values that
+ * would differ between nodes.  The apply code calls this file for rows from a node without the
+ * column.
  *
- * To every version of the extension, values with such dots are ordinary values.
+ * - A "dot" is a replica id and a timestamp, which together identify a write.
+ * - A "row state" records the writes that a row contains.  Its "birth" is the dot of the row's
+ *   insert, which is the same on all nodes.
  *
- * Defaults such as now() and gen_random_uuid() would also give the existing rows different values
- * everywhere.  Instead, these rows get what they would have got if the column had existed when they
- * were inserted: now() is the time of the row's birth, and random values are a hash of the birth,
- * the key and the column's name, which all nodes know.  Such a "derived" default is kept as SQL in
- * converge.column_history, because a migration may drop it again at once.
+ * There are two cases.
  *
- * A row from a node without the column takes the default in the same way, and that node will
- * compute the same value when it adds the column.  So what counts is the name and the type that the
- * column had at first.
+ * CRDT columns.  A value that the server computes from a default or a USING clause carries dots of
+ * the computing node.  The nodes would differ for good, and a merge would count the values of all
+ * of them.  So such a value is rebuilt from its plain reading, with dots that are the same on all
+ * nodes.  These dots belong to the replica that inserted the row.  Their timestamps are a hash of
+ * the row's birth and the column's name, below any timestamp that a clock returns.  Thus no two
+ * rows or columns share a dot, every update has a larger dot, and the rights of a bounded counter
+ * are with one node.  To every version of the extension, the results are ordinary values.
+ *
+ * Defaults such as now() and gen_random_uuid().  Existing rows get what they would have got if the
+ * column had existed when they were inserted: now() is the time of the row's birth, and random
+ * values are a hash of the birth, the key and the column's name, which all nodes know.  Such a
+ * "derived" default is stored as SQL in converge.column_history, because a migration may drop the
+ * default again at once.
+ *
+ * When a row arrives from a node without the column, its value is computed in the same way, and
+ * that node will compute the same value when it adds the column.  That is why the computation uses
+ * the name and the type that the column had when it was added.
  *
  *-------------------------------------------------------------------------
  */
@@ -64,7 +73,7 @@
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 
-/* Stamps below this one are of 2004 and before. */
+/* The width of hashed timestamps.  All timestamps that fit are of 2004 or earlier. */
 #define STAMP_BITS	47
 
 /* since 17, random() is overloaded */
@@ -72,16 +81,17 @@
 #define F_RANDOM	F_RANDOM_
 #endif
 
-#define MAX_SOURCES		16
+/* The largest number of calls such as now() and random() in one default. */
+#define MAX_PARAMETERS	16
 
-/* A default, prepared for any number of rows. */
+/* A derived default, prepared for evaluation on any number of rows. */
 typedef struct CvgDerived
 {
-	CvgSlice	name;
+	CvgSlice	name;			/* of the column; it goes into the hashes */
 	ParamListInfo params;		/* one for each call whose result differs between nodes */
-	bool		timed[MAX_SOURCES]; /* that parameter is a UUID of version 7, rather than 4 */
+	bool		timed[MAX_PARAMETERS]; /* that parameter is a UUID of version 7, rather than 4 */
 	ExprContext *econtext;
-	ExprState  *expr;
+	ExprState  *expr;			/* the default, with parameters in place of those calls */
 } CvgDerived;
 
 /* ----------------------------------------------------------------
@@ -105,30 +115,37 @@ cvg_derived_text(Relation rel, AttrNumber attnum)
 		return psprintf("nextval(%s)",
 						quote_literal_cstr(cvg_qualified_name(((NextValueExpr *) expr)->seqid)));
 	nest = cvg_codec_enter();
-	/* only this records a precision */
+	/* show implicit casts if they apply a precision, which would otherwise be lost */
 	text = deparse_expression(expr, NIL, false, exprTypmod(expr) >= 0);
 	cvg_codec_leave(nest);
 	return text;
 }
 
-/* The parameter that replaces a call: a time, a random number or a UUID, according to its type. */
+/*
+ * Add a parameter to a derived default, and return its Param node.  The type says what the
+ * parameter stands for: a time, a random number or a UUID.
+ */
 static Node *
-add_source(CvgDerived *derived, Oid type)
+add_parameter(CvgDerived *derived, Oid type)
 {
 	ParamListInfo params = derived->params;
 
-	if (params->numParams == MAX_SOURCES)
+	if (params->numParams == MAX_PARAMETERS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("default of column \"%.*s\" has more than %d calls of volatile functions",
-						CVG_SLICE_ARGS(derived->name), MAX_SOURCES)));
+						CVG_SLICE_ARGS(derived->name), MAX_PARAMETERS)));
 	params->params[params->numParams++] = (ParamExternData) {.pflags = PARAM_FLAG_CONST,
 															.ptype = type};
 	return cvg_make_param(params->numParams, type, -1, InvalidOid);
 }
 
+/*
+ * Return a copy of a default in which calls that return the current time, a random number or a new
+ * UUID are replaced with parameters.  A tree mutator; arg is the CvgDerived.
+ */
 static Node *
-replace_sources(Node *node, void *arg)
+replace_unstable_calls(Node *node, void *arg)
 {
 	CvgDerived *derived = arg;
 	Node	   *fresh = NULL;
@@ -142,11 +159,12 @@ replace_sources(Node *node, void *arg)
 		if (call->funcid == F_NOW || call->funcid == F_TRANSACTION_TIMESTAMP ||
 			call->funcid == F_STATEMENT_TIMESTAMP || call->funcid == F_CLOCK_TIMESTAMP ||
 			call->funcid == F_RANDOM)
-			fresh = add_source(derived, call->funcresulttype);
+			fresh = add_parameter(derived, call->funcresulttype);
 		else if (call->funcresulttype == UUIDOID && call->args == NIL &&
 				 func_volatile(call->funcid) == PROVOLATILE_VOLATILE)
 		{
-			fresh = add_source(derived, UUIDOID);
+			/* UUID generators come from many extensions, so only the name shows the version */
+			fresh = add_parameter(derived, UUIDOID);
 			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid),
 																	'7') != NULL;
 		}
@@ -155,16 +173,17 @@ replace_sources(Node *node, void *arg)
 			 ((SQLValueFunction *) node)->op <= SVFOP_LOCALTIMESTAMP_N)
 	{
 		/* CURRENT_DATE and the like become a cast of the time */
-		fresh = coerce_to_target_type(NULL, add_source(derived, TIMESTAMPTZOID), TIMESTAMPTZOID,
+		fresh = coerce_to_target_type(NULL, add_parameter(derived, TIMESTAMPTZOID), TIMESTAMPTZOID,
 									  exprType(node), exprTypmod(node), COERCION_EXPLICIT,
 									  COERCE_EXPLICIT_CAST, -1);
 	}
-	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_sources, derived);
+	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_unstable_calls, derived);
 }
 
 /*
- * Prepare a default in the current context; name and codec are the column's.  If its values cannot
- * be made equal on all nodes, ERROR, or NULL if missing_ok.
+ * Prepare the SQL text of a default for derived_value(), in the current memory context.  name and
+ * codec are those of the column.  If the default would still produce different values on each node,
+ * raise an error, or return NULL if missing_ok.
  */
 static CvgDerived *
 derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool missing_ok)
@@ -174,19 +193,19 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 	Node	   *expr;
 
 	derived->name = name;
-	derived->params = makeParamList(MAX_SOURCES);
+	derived->params = makeParamList(MAX_PARAMETERS);
 	derived->params->numParams = 0;
 
 	/*
-	 * in a history from a peer it is the present default (history.c), which may not fit a former
-	 * type
+	 * In a history that came from a peer, the text is the column's current default (history.c),
+	 * which may not fit the type that the column had at first.  So the cast is allowed to fail.
 	 */
 	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), InvalidOid, -1, NULL,
 					   '\0');
 	expr = coerce_to_target_type(NULL, expr, exprType(expr), codec->type, codec->typmod,
 								 COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 	assign_expr_collations(NULL, expr);
-	expr = replace_sources(expr, derived);
+	expr = replace_unstable_calls(expr, derived);
 	if (expr == NULL || cvg_differs_by_node(expr, NULL))
 	{
 		if (!missing_ok)
@@ -208,25 +227,33 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 	return derived;
 }
 
+/* Return a hash of a row's identity and the column's name, in place of 64 random bits. */
 static uint64
-chance(const CvgDerived *derived, CvgSlice row, uint64 seed)
+row_hash(const CvgDerived *derived, CvgSlice row, uint64 seed)
 {
 	return XXH64(row.data, row.len, XXH64(derived->name.data, derived->name.len, seed));
 }
 
-/* The value of parameter i for a row that was born at this time. */
+/*
+ * Return the value of parameter i of a derived default, for one row.  "row" is the row's identity
+ * (its birth and key), and "time" is when it was inserted.
+ */
 static Datum
-make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
+parameter_value(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 {
-	uint64		halves[2] = {chance(derived, row, 2 * i), chance(derived, row, 2 * i + 1)};
+	uint64		halves[2] = {row_hash(derived, row, 2 * i), row_hash(derived, row, 2 * i + 1)};
 	int64		milliseconds = time / 1000 +
 		(int64) (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * SECS_PER_DAY * 1000;
 	pg_uuid_t  *uuid;
+
+	Assert(i >= 0 && i < derived->params->numParams);
 
 	if (derived->params->params[i].ptype == TIMESTAMPTZOID)
 		return TimestampTzGetDatum(time);
 	if (derived->params->params[i].ptype == FLOAT8OID)
 		return Float8GetDatum((double) (halves[0] >> 11) / ((uint64) 1 << 53));
+
+	/* a UUID of RFC 9562: version 7 begins with the time; then set the version and the variant */
 	uuid = palloc(sizeof(pg_uuid_t));
 	memcpy(uuid->data, halves, sizeof(halves));
 	for (int k = 0; k < 6 && derived->timed[i]; k++)
@@ -237,8 +264,8 @@ make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 }
 
 /*
- * The value for the row with this state.  Rows may share a birth, so it also depends on the text of
- * the key.
+ * Evaluate a derived default for the row with this state and key.  Several rows may share a birth,
+ * so the result also depends on the text of the key.
  */
 static Datum
 derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bool *isnull)
@@ -251,18 +278,19 @@ derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bo
 	cvg_rowstate_birth_bytes(state, &row);
 	cvg_put_bytes(&row, text.data, text.len);
 	for (int i = 0; i < derived->params->numParams; i++)
-		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row),
-													   cvg_rowstate_birth(state).stamp);
+		derived->params->params[i].value = parameter_value(derived, i, cvg_buf_slice(&row),
+														   cvg_rowstate_birth(state).stamp);
 	result = cvg_run_expression(derived->expr, derived->econtext, isnull);
 	cvg_codec_leave(nest);
 	return result;
 }
 
 /* ----------------------------------------------------------------
- *		Values that merge, and rows that arrive
+ *		CRDT values, and rows that arrive
  * ----------------------------------------------------------------
  */
 
+/* Reserve n consecutive dots, and return the first.  supply->arg points to their replica id. */
 static CvgDot
 next_dots(CvgDotSupply *supply, int n)
 {
@@ -272,8 +300,13 @@ next_dots(CvgDotSupply *supply, int n)
 	return dot;
 }
 
+/*
+ * Return a CRDT value with the same plain reading as "datum", but with dots that depend only on the
+ * column's name and the row's state.  A null, or a value that is no CRDT (ops is NULL), is returned
+ * unchanged.
+ */
 static Datum
-first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum, bool isnull)
+rebuild_crdt_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum, bool isnull)
 {
 	CvgDotSupply dots = {next_dots};
 	CvgCrdtValue value;
@@ -285,7 +318,8 @@ first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum,
 		return datum;
 	value = cvg_datum_slice(datum);
 	birth = cvg_rowstate_birth(state);
-	/* a value with its own history is a literal, and the same everywhere */
+
+	/* a value that was not built from a plain value is a literal with dots, equal on all nodes */
 	if (value.len == 0 || !cvg_crdt_is_made(value) || birth.replica.len == 0)
 		return cvg_crdt_datum(value, &isnull);
 	dots.after = (CvgStamp) (XXH64(column.data, column.len, (uint64) birth.stamp) >>
@@ -306,7 +340,10 @@ first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum,
 Datum
 cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 {
-	return first_value(rel->columns[i].crdt, rel->desc->columns[i].name, state, datum, isnull);
+	Assert(i >= 0 && i < rel->desc->ncolumns);
+
+	return rebuild_crdt_value(rel->columns[i].crdt, rel->desc->columns[i].name, state, datum,
+							  isnull);
 }
 
 bool
@@ -315,7 +352,7 @@ cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *fi
 {
 	CvgReader	reader = cvg_reader(first->fill);
 
-	/* null if there is none */
+	/* the value is null if the record has no fill */
 	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};
 	if (first->derived != NULL)
 		fill->derived = derived_prepare(first->derived, first->name, codec, true);
@@ -336,7 +373,7 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
 	else if (column->crdt != NULL)
 	{
 		value = cvg_crdt_datum(fill->value.bytes, &isnull);
-		value = first_value(column->crdt, fill->name, state, value, isnull);
+		value = rebuild_crdt_value(column->crdt, fill->name, state, value, isnull);
 	}
 	else
 		return fill->value;
@@ -351,19 +388,23 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
  * ----------------------------------------------------------------
  */
 
-/* Rows that get first values of a column. */
-typedef struct Settling
+/* The state of a scan that overwrites one column in all rows of a relation. */
+typedef struct ColumnRewrite
 {
-	CvgRestamp *restamp;
-	int			column;
-	CvgDerived *derived;		/* each row derives its own; or NULL */
-} Settling;
+	CvgRestamp *restamp;		/* writes the new row versions, without logging them */
+	int			column;			/* index in CvgRel.columns */
+	CvgDerived *derived;		/* the derived default; NULL for a CRDT column */
+} ColumnRewrite;
 
+/*
+ * Overwrite the column in one row, with the derived default or the rebuilt CRDT value.  A row
+ * without a row state is skipped.  arg is the ColumnRewrite.  Returns true, to continue the scan.
+ */
 static bool
-settle_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+rewrite_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	Settling   *settling = arg;
-	const CvgRelColumn *col = &rel->columns[settling->column];
+	ColumnRewrite *rewrite = arg;
+	const CvgRelColumn *col = &rel->columns[rewrite->column];
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	bool		isnull = false;
 	CvgReplaced replaced;
@@ -373,26 +414,26 @@ settle_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	if (state.len == 0)
 		return true;
-	if (settling->derived != NULL)
+	if (rewrite->derived != NULL)
 	{
 		cvg_key_of_row(rel, slot, state, &key);
-		value = derived_value(settling->derived, rel, state, key.bytes, &isnull);
+		value = derived_value(rewrite->derived, rel, state, key.bytes, &isnull);
 	}
 	else
 	{
 		made = cvg_crdt_slot_value(col, slot);
 		if (made.len == 0 || !cvg_crdt_is_made(made))
 			return true;
-		value = cvg_first_value(rel, settling->column, state,
+		value = cvg_first_value(rel, rewrite->column, state,
 								slot_getattr(slot, col->attnum, &isnull), isnull);
 	}
 	cvg_replaced_init(&replaced, rel);
 	cvg_replaced_add(&replaced, col->attnum, value, isnull);
-	cvg_restamp_row(settling->restamp, slot, state, &replaced);
+	cvg_restamp_row(rewrite->restamp, slot, state, &replaced);
 	return true;
 }
 
-/* Replace the value that the server keeps for all rows that were written without the column. */
+/* Replace pg_attribute.attmissingval: the value of all rows that were stored without the column. */
 static void
 set_missing(Relation relation, AttrNumber attnum, Datum value)
 {
@@ -417,11 +458,14 @@ set_missing(Relation relation, AttrNumber attnum, Datum value)
 }
 
 /*
- * Must the rows be written to give them their values of a merging column?  If the server did not
- * rewrite them, it has one value for all, which will do if it is empty.
+ * Must each row be rewritten to give it its value of a CRDT column?
+ *
+ * If the server has not rewritten the table, all rows share the column's attmissingval.  That value
+ * can stay if it is a literal or the type's empty value.  For the empty value, this function
+ * updates attmissingval to the form in which rows store it.
  */
 static bool
-must_write(Relation relation, const CvgRelColumn *col)
+needs_rewrite(Relation relation, const CvgRelColumn *col)
 {
 	TupleDesc	desc = RelationGetDescr(relation);
 	CvgCrdtValue value;
@@ -440,25 +484,31 @@ must_write(Relation relation, const CvgRelColumn *col)
 	return false;
 }
 
+/* End a scan at its first row, so that cvg_rel_each_row() returns whether the table is empty. */
 static bool
-is_there(CvgRel *rel, TupleTableSlot *slot, void *arg)
+stop_at_first_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	return false;
 }
 
-/* text: the default, if each row derives its value; else NULL. */
+/*
+ * Give all rows of one table or partition their values of a column, unless the server's values are
+ * already the same on all nodes.  "text" is the derived default, or NULL if there is none.
+ */
 static void
-settle_relation(Oid relid, const char *column, const char *text)
+give_values_in_relation(Oid relid, const char *column, const char *text)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
-	Settling	settling = {
+	ColumnRewrite rewrite = {
 		.column = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1};
 
-	if (settling.column >= 0 && text != NULL && !cvg_rel_each_row(rel, relation, is_there, NULL))
+	/* an empty table may get any default, even one that cannot be derived */
+	if (rewrite.column >= 0 && text != NULL &&
+		!cvg_rel_each_row(rel, relation, stop_at_first_row, NULL))
 	{
-		settling.derived = derived_prepare(text, cvg_slice_cstring(column),
-										   &rel->columns[settling.column].codec, false);
+		rewrite.derived = derived_prepare(text, cvg_slice_cstring(column),
+										  &rel->columns[rewrite.column].codec, false);
 		ereport(NOTICE,
 				(errmsg("existing rows of table \"%s\" get values for column \"%s\" that are "
 						"derived from their insertion time and node",
@@ -467,19 +517,23 @@ settle_relation(Oid relid, const char *column, const char *text)
 						   "anyone who can read the rows can compute them. The default is %s.",
 						   text)));
 	}
-	if (settling.derived != NULL ||
-		(settling.column >= 0 && rel->columns[settling.column].crdt != NULL &&
-		 must_write(relation, &rel->columns[settling.column])))
+	if (rewrite.derived != NULL ||
+		(rewrite.column >= 0 && rel->columns[rewrite.column].crdt != NULL &&
+		 needs_rewrite(relation, &rel->columns[rewrite.column])))
 	{
-		settling.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
-		(void) cvg_rel_each_row(rel, relation, settle_row, &settling);
-		cvg_restamp_end(settling.restamp);
+		rewrite.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+		(void) cvg_rel_each_row(rel, relation, rewrite_row, &rewrite);
+		cvg_restamp_end(rewrite.restamp);
 	}
 	table_close(relation, NoLock);
 }
 
+/*
+ * Give the rows of a replicated table and its partitions their values of a column that was added,
+ * or whose type has changed.  Does nothing for a table or column that is not replicated.
+ */
 static void
-settle_column(Oid relid, const char *column, bool added)
+give_values_in_tree(Oid relid, const char *column, bool added)
 {
 	Relation	root = table_open(relid, NoLock);
 	CvgRel	   *rel = cvg_rel(root);
@@ -492,12 +546,12 @@ settle_column(Oid relid, const char *column, bool added)
 	if (i < 0)
 		return;
 	foreach_oid(child, cvg_table_tree(relid, NoLock))
-		settle_relation(child, column, text);
+		give_values_in_relation(child, column, text);
 }
 
 /*
- * Did the table have the column before that time?  Its history may be recorded in the middle of a
- * command.
+ * Did the table have this column before the time "began"?  It is not enough that the history has
+ * the column, because the history may be recorded in the middle of a command.
  */
 static bool
 existed_before(Oid relid, const char *column, CvgStamp began)
@@ -539,5 +593,5 @@ void
 cvg_first_values_give(List *wanted)
 {
 	foreach_ptr(CvgNewColumn, column, wanted)
-		settle_column(column->relid, column->name, column->added);
+		give_values_in_tree(column->relid, column->name, column->added);
 }

@@ -3,13 +3,18 @@
  * former_key.c
  *	  Recognizing changes that identify their rows by a key which the table no longer has.
  *
- * A barrier (core/schema/key_barrier.h) rules these out among the members.  They can still come
- * from a node that was restored from a backup or set up later, and a new node meets them when it
- * reads the log from its start.  Such a change cannot be translated.  It is skipped, and all nodes
- * are asked to send their rows again (replicated_again.h), which they do under the present key.
+ * Each incoming change comes with a "descriptor": the definition that its table had on the writing
+ * node.  The apply code (replication/apply/apply_map.c) asks this file about each new descriptor.
  *
- * The same goes for changes under options that the table no longer has
- * (schema/replicate/table_options.c).
+ * Among the members, the key barrier (core/schema/key_barrier.h) ensures that no change under the
+ * old key follows a change of the key.  But such changes can still come from a node that was
+ * restored from a backup or set up later, and a new node finds them when it reads the change log
+ * from its start.  They cannot be translated to the new key.  They are skipped, and all nodes are
+ * asked to send their rows again (schema/notes/replicated_again.h), which they do under the present
+ * key.
+ *
+ * Changes that were written under a former granularity or on_delete option are treated in the same
+ * way (schema/replicate/table_options.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -22,7 +27,10 @@
 
 void		(*cvg_tombstones_end_hook) (Oid rootid) = NULL;
 
-/* Do their key columns mean ours, in the same order?  They may have been renamed since. */
+/*
+ * Are the key columns of another node's descriptor our present key columns, in the same order?
+ * They may have been renamed since, so they are matched through the history of our columns, "past".
+ */
 static bool
 is_present_key(const CvgRel *rel, const CvgDescriptor *theirs, const CvgPastColumn *past, int npast)
 {
@@ -42,7 +50,10 @@ is_present_key(const CvgRel *rel, const CvgDescriptor *theirs, const CvgPastColu
 	return true;
 }
 
-/* Do their options differ from ours, which all nodes have taken? */
+/*
+ * Does another node's descriptor have options that the group has replaced?  That is so if they
+ * differ from ours, and ours are those of the latest converge.set_table_options().
+ */
 static bool
 has_former_options(const CvgRel *rel, const CvgDescriptor *theirs)
 {
@@ -57,7 +68,6 @@ has_former_options(const CvgRel *rel, const CvgDescriptor *theirs)
 		last->options.on_delete == rel->desc->on_delete;
 }
 
-/* Does another definition of a replicated table use a key that it has given up here?  Locks it. */
 bool
 cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs)
 {

@@ -12,11 +12,15 @@
 
 #include "storage/table/relinfo.h"
 
+/*
+ * Does the descriptor of an incoming change use a key or options that this replicated table has
+ * since given up?  Such a change must be skipped.  Locks the table.
+ */
 extern bool cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs);
 
 /*
- * Called before a locked table loses its tombstones, since its key or its options change.  It is
- * set while a resync runs commands.
+ * If set, this is called before a locked table loses its tombstones because its key or its options
+ * change.  A resync sets it while it runs commands (group/copy/resync_commands.c).
  */
 extern void (*cvg_tombstones_end_hook) (Oid rootid);
 

@@ -3,22 +3,30 @@
  * history.c
  *	  The history of the definitions of replicated tables.
  *
- * An entry carries its table's definition from the time and place of writing.  Nodes are migrated
- * one after another, so it may arrive after the table has changed here.  The history tells what a
- * name meant back then.  It identifies a column by its number, which a table never reuses, and a
- * table by its OID; both are local to this node.
+ * A change log entry carries a "descriptor": the definition that its table had on the writing node
+ * at the time.  Nodes are migrated one after another, so an entry may arrive after the table has
+ * changed here.  The history, in converge.table_history and converge.column_history, says what a
+ * name meant back then.  It identifies a column by its attribute number, which a table never
+ * reuses, and a table by its OID; both are local to this node.
  *
- * Whoever changes a table's definition records the result, under that command's lock.  The first
- * record is made by replicate(), or by the update from a version without a history.  Records
- * outlive their table, because an entry for it may be in transit for as long as any node is away.
- * group/worker/forgetting.c removes them after that.
+ * - The "number" of a table or column counts those that have had its name: the first is 1, the next
+ *   2.  It is the same on all nodes (core/schema/tables.h, columns.h).  When all nodes drop a
+ *   table, its number is "retired" (schema/notes/recreated.c).
+ * - A "unit" is a set of columns that win or lose a conflict together, usually one column.  Its id
+ *   is derived from the column's name and number.
+ *
+ * Whoever changes a table's definition calls cvg_history_note() under that command's lock.  The
+ * first record is written by replicate(), or by the update from a release without a history.
+ * Records outlive their table, because an entry for it may be in transit for as long as any node is
+ * disconnected.  group/worker/forgetting.c removes them after that.
  *
  * Adding a column gives the existing rows a value, and rows from a node that lacks the column must
- * get it too.  "fill" keeps that value, because the server forgets it when it rewrites the table.
- * If each row got its own value, "derived" keeps the default.
+ * get that value too.  A record's "fill" stores the value, because the server forgets it when it
+ * rewrites the table.  If each row got its own value, "derived" stores the default (first_value.c).
+ * In the later records of a column, "derived" stores how its type was changed (alter_type_using.c).
  *
- * A database restored from a dump gets the history of its tables with it.  Columns that were
- * already dropped by then get numbers that no real column can have.
+ * A dump carries the history in a security label of the table.  When it is restored, columns that
+ * were already dropped get attribute numbers that no real column can have.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,15 +48,19 @@
 #include "schema/history/history.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/recreated.h"
+#include "storage/lmgr.h"
 #include "storage/table/relcache.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
 /*
- * The value that existing rows got when the column was added, encoded as in a change.  The server
- * keeps it, except for partitioned tables and after a rewrite, which another column in the same
- * command may have caused.  Then we evaluate the default, which is the same for all rows.
+ * Return the value that existing rows got when a column was added, encoded as in a change; empty if
+ * it is null or unknown.
+ *
+ * The server keeps that value in attmissingval, except for partitioned tables and after a rewrite,
+ * which another column in the same command may have caused.  In those cases, if the column was just
+ * added, we evaluate its default, which the caller has found to be the same for all rows.
  */
 static CvgSlice
 get_fill(Relation root, CvgRelColumn *column, bool added)
@@ -82,9 +94,12 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	return cvg_buf_slice(&buf);
 }
 
-/* Record new and changed columns. */
+/*
+ * Add a record, dated "since", for each column that is new or whose name, type or unit has changed.
+ * "past" is the history so far.
+ */
 static void
-note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
+record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* get_fill() may run a default */
 	int			nest = cvg_codec_enter();
@@ -111,6 +126,8 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 
 		if (is_same && last->unit == column->unit)
 			continue;
+
+		/* a known column gets its conversion, and a column that was just added its default */
 		if (last != NULL)
 			now.derived = derived;
 		else if (npast > 0 && rel->columns[i].crdt == NULL)
@@ -129,9 +146,9 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 	cvg_as_owner_end(&outer);
 }
 
-/* Record dropped columns, whose names may be reused. */
+/* Add a record without a name for each newly dropped column, since its name may be reused. */
 static void
-note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast)
+record_dropped_columns(Relation root, CvgStamp since, const CvgPastColumn *past, int npast)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
 
@@ -148,9 +165,9 @@ note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast
 /* ----------------------------------------------------------------
  *		Encoded histories
  *
- * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0,
- * or 2 if columns have numbers.  The rest are the records of the columns, each with the column's
- * latest name.
+ * First come the table's names, each preceded by 1, or by 3 if the table's number follows.  Then
+ * comes 0, or 2 if the columns have numbers.  The rest are the records of the columns.  Each
+ * includes the column's latest name, by which the reader finds the column in its own table.
  *
  * Numbers are sent even while a member may be too old to read them: they exist only where all
  * members have run 0.3.0, and without them entries would go to the wrong table or column.
@@ -202,14 +219,15 @@ cvg_history_tell(Oid relid)
 /* A decoded history. */
 typedef struct History
 {
-	bool		ok;				/* if not, this is the part before the damage */
+	bool		ok;				/* if false, this is only the part before the damage */
 	int			nnames;
-	CvgPastName *names;
+	CvgPastName *names;			/* the names that the table has had */
 	int			ncolumns;
 	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
 	CvgSlice   *latest;			/* for each record, the column's latest name */
 } History;
 
+/* Decode the output of cvg_history_tell().  Damaged bytes raise no error, but clear "ok". */
 static History
 decode_history(CvgSlice bytes)
 {
@@ -253,7 +271,10 @@ decode_history(CvgSlice bytes)
 	return h;
 }
 
-/* A fill from a peer is validated like any other value that it sends. */
+/*
+ * Is the fill in a peer's history record well-formed?  A value for a CRDT column is validated like
+ * any other CRDT value that a peer sends.
+ */
 static bool
 is_valid_fill(Relation root, const CvgPastColumn *past)
 {
@@ -277,9 +298,9 @@ is_valid_fill(Relation root, const CvgPastColumn *past)
 	return cvg_reader_finish(&r, NULL) == CVG_OK;
 }
 
-/* The number that an encoded history gives to the table's current name. */
+/* Return the number that an encoded history has for the table's current name; 1 if it has none. */
 static int
-told_number(Oid relid, CvgSlice bytes)
+encoded_table_number(Oid relid, CvgSlice bytes)
 {
 	History		h = decode_history(bytes);
 	int			number = 1;
@@ -295,15 +316,18 @@ told_number(Oid relid, CvgSlice bytes)
 }
 
 /*
- * Store the history of the table that ours was made from; false if it is damaged.  A peer's is not
- * trusted.
+ * Store the encoded history of the table from which ours was copied, as the history of ours.
+ * Columns are matched by their latest names.  Returns false if the bytes are damaged.
+ *
+ * If of_peer is set, the history is not trusted: its conversions and fills are checked, and its
+ * defaults are replaced with those of our own table.
  */
 static bool
-read_history(Relation root, CvgSlice bytes, bool of_peer)
+store_history(Relation root, CvgSlice bytes, bool of_peer)
 {
 	Oid			relid = RelationGetRelid(root);
 	History		h = decode_history(bytes);
-	/* ours, by those of the original */
+	/* our attribute numbers, indexed by those of the original table */
 	AttrNumber *numbers = palloc0_array(AttrNumber, PG_INT16_MAX + 1);
 	AttrNumber	last_gone = MaxHeapAttributeNumber;
 
@@ -335,31 +359,34 @@ read_history(Relation root, CvgSlice bytes, bool of_peer)
 	return h.ok;
 }
 
-/* The history that was read may have changed the columns' numbers, and so their units. */
+/* Have the table's descriptor rebuilt, after numbers in its history, and so units, have changed. */
 static void
-describe_anew(Relation root)
+invalidate_descriptor(Relation root)
 {
 	CacheInvalidateRelcache(root);
 	CommandCounterIncrement();
 }
 
-/* For a table without a history here, read the one that a dump has brought. */
+/* For a table without a history here, store the history in its security label, if it has one. */
 static void
-read_label(Relation root)
+restore_dumped_history(Relation root)
 {
 	Oid			relid = RelationGetRelid(root);
 	CvgSlice	bytes;
 
 	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) &&
-		!read_history(root, bytes, false))
+		!store_history(root, bytes, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
 				 errhint("Remove it with SECURITY LABEL FOR pg_converge ON TABLE ... IS NULL.")));
-	describe_anew(root);
+	invalidate_descriptor(root);
 }
 
-/* Keep a table from the numbers of dropped tables of its name.  Returns whether that changes it. */
+/*
+ * Raise a table's number above those of the dropped tables that had its name.  Returns whether the
+ * number has changed.
+ */
 static bool
 avoid_retired_numbers(Relation root)
 {
@@ -369,7 +396,7 @@ avoid_retired_numbers(Relation root)
 	if (number == 1 || number <= cvg_history_table_number(relid))
 		return false;
 	cvg_history_set_table_number(relid, number);
-	describe_anew(root);
+	invalidate_descriptor(root);
 	return true;
 }
 
@@ -379,6 +406,8 @@ cvg_dropped_arrived(const CvgNote *note)
 	Oid			relid = note->dropped.repeated ? cvg_note_table(note) : InvalidOid;
 	int			nest;
 	Relation	root;
+
+	Assert(note->kind == CVG_NOTE_DROPPED);
 
 	if (!OidIsValid(relid) || cvg_history_table_number(relid) > note->number)
 		return NULL;
@@ -401,12 +430,14 @@ cvg_history_note(Relation root)
 	int			n;
 	bool		renamed;
 
+	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
+
 	if (rel == NULL)
 		return;
 	(void) cvg_history_columns(rel->rootid, &npast);
 	if (npast == 0)
 	{
-		read_label(root);
+		restore_dumped_history(root);
 		rel = cvg_rel(root);
 	}
 	name.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(root)));
@@ -419,14 +450,18 @@ cvg_history_note(Relation root)
 		rel = cvg_rel(root);
 	}
 	past = cvg_history_columns(rel->rootid, &npast);
-	note_columns(root, rel, name.since, past, npast);
-	note_dropped(root, name.since, past, npast);
+	record_columns(root, rel, name.since, past, npast);
+	record_dropped_columns(root, name.since, past, npast);
+
+	/* dumps need the history only if it says more than the table's present definition does */
 	(void) cvg_history_columns(rel->rootid, &n);
 	if ((npast > 0 && (n > npast || renamed)) ||
 		(renamed && cvg_history_table_number(rel->rootid) > 1))
 		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_tell(rel->rootid));
+
+	/* row states must not confuse a column with an earlier one of the same name */
 	cvg_states_follow(root, rel, name.since);
-	/* the meaning of former units may have changed: relcache.c */
+	/* our cache entry (storage/table/relcache.c) also depends on the history */
 	CacheInvalidateRelcache(root);
 }
 
@@ -443,11 +478,11 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 	cvg_history_forget(relid);
 	root = table_open(relid, NoLock);
 	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
-	ok = read_history(root, bytes, true);
+	ok = store_history(root, bytes, true);
 	cvg_as_owner_end(&outer);
 	if (ok)
 	{
-		describe_anew(root);
+		invalidate_descriptor(root);
 		cvg_history_note(root);
 	}
 	table_close(root, NoLock);
@@ -463,7 +498,7 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 	{
 		const CvgPastColumn *past = &h.columns[i];
 
-		/* each column once */
+		/* look only at the first record of each column that still exists */
 		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past &&
 			began > past->since)
 			cvg_history_raise_number(relid, cvg_slice_string(h.latest[i]),
@@ -482,13 +517,13 @@ cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
 	int			n = 0;
 
 	for (int i = 0; i < nheard; i++)
-		number = Max(number, told_number(relid, heard[i].history));
+		number = Max(number, encoded_table_number(relid, heard[i].history));
 	if (number > cvg_history_table_number(relid))
 		cvg_history_set_table_number(relid, number);
 	for (int i = 0; i < nheard; i++)
 	{
 		/* a table that has yet to be renamed there is a different one */
-		if (heard[i].history.len == 0 || told_number(relid, heard[i].history) < number)
+		if (heard[i].history.len == 0 || encoded_table_number(relid, heard[i].history) < number)
 			continue;
 		stories[n++] = heard[i];
 		if (longest == NULL || heard[i].history.len > longest->history.len)

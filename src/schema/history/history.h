@@ -16,31 +16,40 @@
 #include "upgrade/legacy/readded_columns.h"
 #include "utils/relcache.h"
 
-/* Record the current definition, unless it is recorded already. */
+/*
+ * Add the current name and columns of a locked table to its history, as far as they have changed.
+ * Does nothing if the table is not replicated.
+ */
 extern void cvg_history_note(Relation root);
 
-/* A CvgNoteHandler: see cvg_repeat_retirement().  It may lock the table against writers. */
+/*
+ * Handle another node's note that a table's number is retired.  If the note is a repetition
+ * (cvg_repeat_retirement()), and our table of that name still has such a number, lock the table
+ * against writers and give it a higher number.  Always returns NULL, as a successful note handler.
+ */
 extern const char *cvg_dropped_arrived(const CvgNote *note);
 
-/* Encode a table's history, for a dump or a joining node. */
+/* Return a table's history in encoded form, for a dump or for another node. */
 extern CvgSlice cvg_history_tell(Oid relid);
 
 /*
- * Give a newly replicated table the history of the peer whose rows it copies, unless a dump has
- * brought one. Defaults are taken from our own table, never from the peer.  False if the bytes are
- * damaged.
+ * Replace the history of a newly replicated table with the encoded history of the peer whose rows
+ * it copies, unless a dump has brought a history.  Defaults are taken from our own table, never
+ * from the peer.  Returns false if the bytes are damaged.
  */
 extern bool cvg_history_told(Oid relid, CvgSlice bytes);
 
 /*
- * Our table may have a shorter history than the peer's.  Adopt the peer's numbers for the columns
- * that it added before "began", the start of ours.
+ * Raise the numbers of our columns to those in a peer's encoded history, for the columns that the
+ * peer added before "began", the start of our history.  The peer may know of earlier columns of the
+ * same names, which we have never had.
  */
 extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
 
 /*
- * Give a newly replicated table, whose rows will come from the logs, the longest history that any
- * peer has. False if that is damaged.
+ * Give a newly replicated table, whose rows will come from the change logs, the longest of the
+ * histories that the peers have sent, and their highest numbers.  Returns false if that history is
+ * damaged.
  */
 extern bool cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard);
 
