@@ -1,43 +1,54 @@
 /*-------------------------------------------------------------------------
  *
  * indexed_records.c
- *	  The records of this node, as core/schema/record_index.h finds them.
+ *	  This node's index of the records of migrations; see core/schema/record_index.h.
  *
- * Records come in many ways: from a commit here, the log, a resync, a join, or an earlier release.
- * So nobody indexes a record when it is stored.  Whoever needs the index first adds what it lacks,
- * which are the last records of each origin, since these are stored in the order of their stamps.
+ * A "migration" is a transaction with replicated DDL commands.  Its "record" is a row of
+ * converge.notes that says which objects the commands touch (record.c).  A record is identified by
+ * its "origin", the replica id of the node that ran the migration, and by a timestamp.  The index,
+ * in converge.record_keys, lists each record under "keys": hashes of what its commands touch.  It
+ * is used to compare a new migration with earlier ones (schema/send/own_steps.c,
+ * schema/run/rulings.c), and to delete old records (group/worker/forgetting.c).
+ *
+ * Records are stored in many ways: by a commit here, from the change log, by a resync or a join, or
+ * by an earlier release.  So nobody indexes a record when it is stored.  Whoever needs the index
+ * first adds the missing records.  These are the latest of each origin, since an origin's records
+ * are stored in the order of their timestamps.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/catalog/record_keys.h"
 #include "schema/notes/indexed_records.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 
-/* So many records of an origin are read at a time. */
+/* How many records of one origin are read at a time. */
 #define BATCH		200
 
+/* The identity of a record. */
 typedef struct RecordId
 {
 	char		origin[CVG_MAX_REPLICA_ID + 1];
 	CvgStamp	stamp;
 } RecordId;
 
-/* A record that has been looked for. */
-typedef struct Cached
+/* A record that has been looked up in converge.notes. */
+typedef struct CachedRecord
 {
 	RecordId	id;				/* hash key */
-	CvgRecord  *record;			/* NULL if it has been forgotten */
+	CvgRecord  *record;			/* NULL if it has been deleted */
 	int			nkeys;
-	uint64	   *keys;			/* fewer than it is listed under, if steps have been forgotten */
-} Cached;
+	uint64	   *keys;			/* sorted; the table may list it under keys of deleted steps too */
+} CachedRecord;
 
+/* The server's implementation of CvgRecordIndex. */
 typedef struct StoredIndex
 {
-	CvgRecordIndex index;		/* first, so that the callback finds the rest */
-	HTAB	   *cache;
+	CvgRecordIndex index;		/* first, so that find_records() can cast it */
+	HTAB	   *cache;			/* of CachedRecord */
 } StoredIndex;
 
 /* ----------------------------------------------------------------
@@ -45,23 +56,27 @@ typedef struct StoredIndex
  * ----------------------------------------------------------------
  */
 
-/* A CvgStampFn. */
+/* Store the first timestamp of a scan in *result, and end the scan. */
 static bool
-take_first(CvgStamp stamp, void *result)
+take_first_stamp(CvgStamp stamp, void *result)
 {
 	*(CvgStamp *) result = stamp;
 	return false;
 }
 
-/* Index the next records of an origin whose last one has this stamp.  False if all are indexed. */
+/*
+ * Index the next batch of an origin's records.  "last" is the timestamp of its latest record.
+ * Returns whether more may remain.
+ */
 static bool
 index_batch(CvgSlice origin, CvgStamp last)
 {
 	CvgStamp	indexed = 0;
 	List	   *records;
 
+	/* find the origin's latest record that is indexed */
 	cvg_record_keys_scan(&(CvgRecordRange) {CVG_EVERY_RECORD, origin, 0, PG_INT64_MAX, true},
-						 take_first, &indexed);
+						 take_first_stamp, &indexed);
 	if (indexed >= last)
 		return false;
 	records = cvg_records_of_rows(cvg_record_rows_of(cvg_slice_string(origin), indexed, BATCH));
@@ -80,13 +95,19 @@ index_batch(CvgSlice origin, CvgStamp last)
 	return list_length(records) == BATCH;
 }
 
+/*
+ * Index one batch for each origin in "latest", a clock with the timestamp of each origin's latest
+ * record.  Returns whether more may remain.
+ */
 static bool
-advance(CvgSlice latest)
+index_next_batches(CvgSlice latest)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge records",
 											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
 	bool		more = false;
+
+	Assert(IsTransactionState());
 
 	cvg_vclock_foreach(entry, latest)
 		more |= index_batch(entry.id, entry.value);
@@ -98,7 +119,7 @@ advance(CvgSlice latest)
 bool
 cvg_record_index_advance(void)
 {
-	return cvg_record_keys_exist() && advance(cvg_latest_record_stamps());
+	return cvg_record_keys_exist() && index_next_batches(cvg_latest_record_stamps());
 }
 
 /* ----------------------------------------------------------------
@@ -106,13 +127,16 @@ cvg_record_index_advance(void)
  * ----------------------------------------------------------------
  */
 
-/* The cache entry of a record.  A new one gets "record", or else what converge.notes has. */
-static const Cached *
+/*
+ * Return the cache entry of a record, creating it if need be.  A new entry gets "record", or if
+ * that is NULL, the record in converge.notes.
+ */
+static const CachedRecord *
 look_up(StoredIndex *stored, CvgSlice origin, CvgStamp stamp, CvgRecord *record)
 {
 	RecordId	id;
 	bool		found;
-	Cached	   *cached;
+	CachedRecord *cached;
 
 	memset(&id, 0, sizeof(id));
 	memcpy(id.origin, origin.data, Min(origin.len, CVG_MAX_REPLICA_ID));
@@ -131,8 +155,9 @@ look_up(StoredIndex *stored, CvgSlice origin, CvgStamp stamp, CvgRecord *record)
 	return cached;
 }
 
+/* Does a cached record still have this key?  A deleted record has no keys. */
 static bool
-has_key(const Cached *cached, uint64 key)
+has_key(const CachedRecord *cached, uint64 key)
 {
 	int			low = 0;
 	int			high = cached->nkeys;
@@ -149,33 +174,38 @@ has_key(const Cached *cached, uint64 key)
 	return low < cached->nkeys && cached->keys[low] == key;
 }
 
-typedef struct Finding
+/* The state of one call of find_records(). */
+typedef struct RecordSearch
 {
 	StoredIndex *stored;
 	const CvgRecordRange *range;
-	int			n;
-	int			room;
+	int			n;				/* used length of "found" */
+	int			room;			/* allocated length of "found" */
 	const CvgMigration **found;
-} Finding;
+} RecordSearch;
 
-/* A CvgStampFn. */
+/*
+ * Add the record with this timestamp to a RecordSearch, unless its row in the index is outdated.
+ * Returns whether the scan should continue.
+ */
 static bool
-take_record(CvgStamp stamp, void *arg)
+collect_record(CvgStamp stamp, void *arg)
 {
-	Finding    *f = arg;
-	const Cached *cached = look_up(f->stored, f->range->origin, stamp, NULL);
+	RecordSearch *f = arg;
+	const CachedRecord *cached = look_up(f->stored, f->range->origin, stamp, NULL);
 
 	if (has_key(cached, f->range->key))
 		*CVG_PUSH(f->found, f->n, f->room) = &cached->record->migration;	/* NOLINT */
 	return f->n < f->range->limit;
 }
 
+/* Set *found to the records in a range, and return their number.  This is CvgRecordIndex.find. */
 static int
 find_records(CvgRecordIndex *index, const CvgRecordRange *range, const CvgMigration ***found)
 {
-	Finding		f = {(StoredIndex *) index, range};
+	RecordSearch f = {(StoredIndex *) index, range};
 
-	cvg_record_keys_scan(range, take_record, &f);
+	cvg_record_keys_scan(range, collect_record, &f);
 	*found = f.found;
 	return f.n;
 }
@@ -189,8 +219,9 @@ cvg_record_index(void)
 		return NULL;
 	stored = palloc_object(StoredIndex);
 	stored->index = (CvgRecordIndex) {cvg_latest_record_stamps(), find_records};
-	stored->cache = CVG_HASH_CREATE("pg_converge records", RecordId, Cached, CurrentMemoryContext);
-	while (advance(stored->index.latest))
+	stored->cache = CVG_HASH_CREATE("pg_converge records", RecordId, CachedRecord,
+									CurrentMemoryContext);
+	while (index_next_batches(stored->index.latest))
 		CHECK_FOR_INTERRUPTS();
 	return &stored->index;
 }

@@ -1,9 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * indexed_records.h
- *	  The records of this node, as core/schema/record_index.h finds them.
+ *	  This node's index of the records of migrations; see core/schema/record_index.h.
  *
- * All functions need the lock on the records, and allocate in the current memory context.
+ * The caller must hold the lock of cvg_records_lock().  All functions allocate in the current
+ * memory context.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,15 +17,20 @@
 #include "schema/notes/record.h"
 
 /*
- * Bring the index up to date, and return it; NULL before ALTER EXTENSION UPDATE.  The migrations
- * that it finds are the heads of CvgRecords.
+ * Bring the index up to date, and return it; NULL if its table is missing, before ALTER EXTENSION
+ * UPDATE.  Each CvgMigration that the index finds is the first member of a CvgRecord.
  */
 extern CvgRecordIndex *cvg_record_index(void);
 
-/* Index some of the records that are not indexed yet.  Returns whether there are more. */
+/*
+ * Index one batch of each origin's records that are not indexed yet.  Returns whether more remain.
+ */
 extern bool cvg_record_index_advance(void);
 
-/* The copy of a record that the index hands out; the given one if it has none yet. */
+/*
+ * Return the copy of a record that searches of this index return, so that addresses can be
+ * compared.  If the index has not loaded that record yet, the given copy becomes that copy.
+ */
 extern CvgRecord *cvg_record_index_share(CvgRecordIndex *index, CvgRecord *record);
 
 #endif							/* CVG_SCHEMA_NOTES_INDEXED_RECORDS_H */

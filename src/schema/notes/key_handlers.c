@@ -3,9 +3,20 @@
  * key_handlers.c
  *	  Acting on other nodes' notes about the key of a table (key_notes.h).
  *
- * The notes are obeyed whatever converge.accept_ddl
- * says, since all nodes must identify rows alike.  They carry no SQL: a node only takes an index
- * that it has as the key, or adds the state column, and does so as the table's owner.
+ * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  The
+ * receiver calls these handlers, through note_handlers.c, in the transaction that applies the note.
+ *
+ * The "key" is the unique index by which replication identifies a table's rows.  All nodes change
+ * it at the same point of their change logs, behind a "key barrier" (core/schema/key_barrier.h).
+ * If london changes a key, paris sees these notes:
+ *
+ * - request: paris stores a "hold", which makes its writers of the table wait, and sends an answer.
+ * - release: paris removes the hold.  This note is in london's changing transaction.
+ * - change: in that same transaction, paris switches to the new key.
+ *
+ * The notes are obeyed whatever converge.accept_ddl says, since all nodes must identify rows alike.
+ * They carry no SQL: a node only makes an existing index the key, or adds the column _converge, and
+ * does so as the table's owner.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,7 +39,7 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
 
-/* The replicated table that a note is about, or InvalidOid. */
+/* Return the replicated table that a note names, even if it was renamed since; or InvalidOid. */
 static Oid
 table_of(const CvgNote *note)
 {
@@ -37,17 +48,22 @@ table_of(const CvgNote *note)
 }
 
 /*
- * Does a note concern our table?  One that was set up by hand after the note was written, as on a
- * new node that reads the log from its start, may have a much later definition.
+ * Does a note apply to our table relid, which may be InvalidOid?  It does if a replicated command
+ * has created the table, or if the table was already replicated here when the note was written.  A
+ * table that was set up manually after that, as on a new node that reads the change log from its
+ * start, may have a much later definition.
  */
 static bool
-concerns(const CvgNote *note, Oid relid)
+applies_to_our_table(const CvgNote *note, Oid relid)
 {
 	return OidIsValid(relid) && (cvg_common_object_exists(RelationRelationId, relid) ||
 								 cvg_registered_since(relid) <= cvg_command_stamp(note->id));
 }
 
-/* Lock a table and its partitions, without making users queue behind us for long. */
+/*
+ * Lock a replicated table and its partitions.  ERROR if that takes long, so that users do not queue
+ * behind us, or if the table is no longer replicated.
+ */
 static void
 lock_tree(Oid relid, LOCKMODE lockmode)
 {
@@ -59,7 +75,9 @@ lock_tree(Oid relid, LOCKMODE lockmode)
 	AtEOXact_GUC(true, nest);
 }
 
-/* The keys that a locked table could have, each followed by a newline. */
+/*
+ * Return the column lists of all indexes that could be a table's key, each followed by a newline.
+ */
 static char *
 possible_keys(Oid relid)
 {
@@ -75,6 +93,7 @@ possible_keys(Oid relid)
 	return keys;
 }
 
+/* Is the node with this name a member of the group, as far as we know? */
 static bool
 is_member(const char *node)
 {
@@ -83,7 +102,10 @@ is_member(const char *node)
 	return cvg_member_get(cvg_db(), node, &member) && cvg_member_counts(&member);
 }
 
-/* Hold the table if that is called for, and say so. */
+/*
+ * Store a hold on a table for a request, unless the table is not ready for a new key, and return
+ * the answer to send.  *keys is set to the result of possible_keys().
+ */
 static CvgKeyAnswer
 hold_table(const CvgNote *request, Oid relid, char **keys)
 {
@@ -91,6 +113,8 @@ hold_table(const CvgNote *request, Oid relid, char **keys)
 	*keys = possible_keys(relid);
 	if (request->key_request.if_ready && **keys == '\0')
 		return CVG_KEY_NO_INDEX;
+
+	/* wait for the current writers, so that the answer follows their changes in the log */
 	lock_tree(relid, ShareLock);
 	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL) ||
 		cvg_change_quarantine_concerns(relid))
@@ -100,7 +124,6 @@ hold_table(const CvgNote *request, Oid relid, char **keys)
 	return CVG_KEY_HELD;
 }
 
-/* A node that is no member gets no answer, for a hold of it would count as over. */
 const char *
 cvg_key_request_arrived(const CvgNote *request)
 {
@@ -108,11 +131,16 @@ cvg_key_request_arrived(const CvgNote *request)
 	Oid			relid = table_of(request);
 	char	   *keys = "";
 
+	Assert(request->kind == CVG_NOTE_KEY_REQUEST);
+
 	note.key_answer.asker = cvg_command_author(request->id);
+
+	/* a node that is no member gets no answer, because its hold would count as ended at once */
 	if (!is_member(note.key_answer.asker))
 		return NULL;
 	note.key_answer.barrier = request->key_request.barrier;
-	note.key_answer.answer = concerns(request, relid) ? hold_table(request, relid, &keys) :
+	note.key_answer.answer = applies_to_our_table(request, relid) ?
+		hold_table(request, relid, &keys) :
 		CVG_KEY_NO_TABLE;
 	note.key_answer.keys = psprintf("\n%s", keys);
 	cvg_note_write(&note);
@@ -124,10 +152,15 @@ cvg_key_release_arrived(const CvgNote *note)
 {
 	Oid			relid = table_of(note);
 
-	if (!concerns(note, relid))
+	Assert(note->kind == CVG_NOTE_KEY_RELEASE);
+
+	if (!applies_to_our_table(note, relid))
 		return NULL;
 
-	/* a write that was on its way when we answered; it could never be applied under another key */
+	/*
+	 * A change that was in transit when we answered may have been quarantined since.  It could
+	 * never be applied under another key.
+	 */
 	if (note->key_release.complete && cvg_change_quarantine_concerns(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -140,7 +173,7 @@ cvg_key_release_arrived(const CvgNote *note)
 	return NULL;
 }
 
-/* Change the key as another node has. */
+/* Give our table the key that a note names, or no key.  ERROR if it lacks such an index. */
 static void
 change_key(const CvgNote *note, Oid relid)
 {
@@ -151,6 +184,8 @@ change_key(const CvgNote *note, Oid relid)
 
 	lock_tree(relid, AccessExclusiveLock);
 	rel = table_open(relid, NoLock);
+
+	/* of several indexes on these columns, prefer the primary key */
 	index = columns[0] != '\0' ? cvg_best_key(rel) : InvalidOid;
 	if (OidIsValid(index) && strcmp(cvg_key_names(index), columns) != 0)
 		index = cvg_unique_key(rel, columns);
@@ -172,7 +207,9 @@ cvg_key_change_arrived(const CvgNote *note)
 {
 	Oid			relid = table_of(note);
 
-	if (concerns(note, relid))
+	Assert(note->kind == CVG_NOTE_KEY_CHANGE);
+
+	if (applies_to_our_table(note, relid))
 		change_key(note, relid);
 	else if (!OidIsValid(relid) || strcmp(cvg_present_key(relid), note->key_change.columns) != 0)
 		return "table was not replicated on this node yet; its key changes when it is migrated";

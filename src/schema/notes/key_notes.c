@@ -3,7 +3,13 @@
  * key_notes.c
  *	  The notes with which nodes change the key of a table together.
  *
- * core/schema/key_barrier.h has the protocol.
+ * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  The "key"
+ * is the unique index by which replication identifies a table's rows.  To change it, a node raises
+ * a "key barrier" (core/schema/key_barrier.h has the protocol): it sends a request to stop writing,
+ * waits for all members' answers, and then sends a release and the change in one transaction.
+ *
+ * This file has the side of that node, for schema/turns/barrier.c and
+ * schema/replicate/change_key.c.  key_handlers.c has the side of the other nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,6 +27,7 @@
  * ----------------------------------------------------------------
  */
 
+/* Return a note about a table, with the number that tells it from earlier tables of its name. */
 static CvgNote
 numbered_note(CvgNoteKind kind, Oid relid)
 {
@@ -82,7 +89,10 @@ cvg_key_replies(CvgStamp stamp)
  * ----------------------------------------------------------------
  */
 
-/* The latest notes about the table's key, as far back as none was followed here. */
+/*
+ * Return the notes (CvgNote *) of the changes of a table's key that this node has missed since the
+ * last change that it followed, oldest first.  A missed note has an error recorded as its result.
+ */
 static List *
 missed_changes(Oid relid)
 {
@@ -93,6 +103,7 @@ missed_changes(Oid relid)
 	return missed;
 }
 
+/* Does the table now have the key that a note announces? */
 static bool
 has_key_of(Oid relid, const CvgNote *note)
 {

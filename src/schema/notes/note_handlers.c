@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * note_handlers.c
- *	  What is done when another node's note arrives.
+ *	  The table of functions that act on other nodes' notes.
+ *
+ * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  When such a
+ * row has been applied, schema/run/apply_command.c calls the handler for its kind, in the same
+ * transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +23,7 @@
 #include "schema/notes/key_handlers.h"
 #include "schema/replicate/table_options.h"
 
-/* The kinds that are missing are only looked up later. */
+/* A kind without a handler needs no action when it arrives: such notes are looked up later. */
 static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_REQUEST] = cvg_key_request_arrived,
 	[CVG_NOTE_KEY_RELEASE] = cvg_key_release_arrived,
@@ -34,6 +38,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 };
 
+/* Publish the table of handlers.  Called once, when the library is loaded. */
 void
 cvg_note_handlers_init(void)
 {

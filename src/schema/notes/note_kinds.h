@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * note_kinds.h
- *	  What nodes tell each other about their tables and migrations.
+ *	  The kinds of notes: messages between nodes about their tables and migrations.
  *
- * A note is a row of a replicated table, so it arrives in order with the changes.  To add a kind,
- * give it a struct here, its fields in notes.c, and a handler in note_handlers.c.
+ * A note is a row of the replicated table converge.notes, so it arrives in order with the changes
+ * around it.  To add a kind, give it a struct here, its fields in notes.c, and a handler in
+ * note_handlers.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,6 +16,7 @@
 
 #include "core/base/base.h"
 
+/* The comment on a kind names the file that writes such notes, and explains them. */
 typedef enum CvgNoteKind
 {
 	CVG_NOTE_KEY_REQUEST,		/* key_notes.c */
@@ -33,82 +35,96 @@ typedef enum CvgNoteKind
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
+/* The value of converge.notes.kind for CVG_NOTE_MIGRATION. */
 #define CVG_MIGRATION_NOTE	"migration"
 
-/* In a note that was read, no string is NULL. */
+/*
+ * A note of any kind.  "kind" says which member of the union is valid; a CVG_NOTE_MADE_LOCAL needs
+ * none.  In a note that was read, no string is NULL.
+ */
 typedef struct CvgNote
 {
 	CvgNoteKind kind;
-	const char *id;				/* replica id, ":" and stamp; set when it is written */
-	bool		is_text;		/* it came in the form of upgrade/legacy/text_notes.c */
+	const char *id;				/* replica id, ":" and timestamp; set when it is written */
+	bool		is_text;		/* it came in the older form of upgrade/legacy/text_notes.c */
 
 	/* the table that it is about */
 	const char *schema;
 	const char *table;
-	int64		number;			/* core/schema/tables.h; 0 where the name is enough */
+	int64		number;			/* among the tables of that name; 0 where the name is enough */
 
 	union
 	{
-		const char *facts;		/* of a migration that is to be written, as JSON */
+		const char *facts;		/* a migration's record as JSON; set only for writing */
 
+		/* stop writing to the table, so that its key can change */
 		struct
 		{
-			CvgStamp	barrier;
-			bool		if_ready;	/* only members with an index fit for a key are to hold */
+			CvgStamp	barrier;	/* identifies the request */
+			bool		if_ready;	/* only for members with an index that could be the key */
 		}			key_request;
 
+		/* a member's answer to such a request */
 		struct
 		{
-			const char *asker;
+			const char *asker;	/* name of the node that has sent the request */
 			CvgStamp	barrier;
 			int64		answer; /* a CvgKeyAnswer */
 			const char *keys;	/* that the table could take, each between two newlines */
 		}			key_answer;
 
+		/* writing may resume */
 		struct
 		{
 			CvgStamp	barrier;
-			bool		complete;	/* all members have held */
+			bool		complete;	/* all members had stopped writing */
 		}			key_release;
 
+		/* the table has another key from now on */
 		struct
 		{
-			const char *columns;
-			bool		named;	/* the user has chosen the key */
+			const char *columns;	/* of the new key; "" if there is none */
+			bool		named;	/* the user has chosen the index by name */
 		}			key_change;
 
+		/* send your rows of this table or partition again */
 		struct
 		{
 			const char *root_schema;	/* of the table that a partition belongs to */
 			const char *root;
-			const char *skipped;	/* whose changes were skipped, if that is the reason */
+			const char *skipped;	/* writer and descriptor, if skipped changes are the reason */
 		}			replicated_again;
 
+		/* the note's node has replaced a dropped table with a new table of the same name */
 		struct
 		{
-			int64		round;
-			int64		relid;	/* of the new table, on the note's node */
-			int64		predecessor;	/* and of the old one, */
-			CvgStamp	dropped;	/* which was dropped there then */
+			int64		round;	/* counts such replacements; equal on all nodes */
+			int64		relid;	/* OID of the new table, on the note's node */
+			int64		predecessor;	/* OID of the dropped table there */
+			CvgStamp	dropped;	/* when it was dropped there */
 		}			recreated;
 
+		/* all nodes drop the table, and no later table may have its number */
 		struct
 		{
-			bool		repeated;	/* for the table that has just been given the name */
+			bool		repeated;	/* sent again, for a table that has just got the name */
 		}			dropped;
 
+		/* the note's node has run another node's command that removes a partition */
 		struct
 		{
 			CvgStamp	seen;	/* the issuer had the writes of the note's node up to this */
-			const char *kept;	/* the partitions that cannot have taken later ones */
+			const char *kept;	/* hashes of the partitions that cannot hold later writes */
 		}			partition_removed;
 
+		/* the table has these options from now on */
 		struct
 		{
 			int64		granularity;	/* a CvgGranularity */
 			int64		on_delete;	/* a CvgOnDelete */
 		}			options;
 
+		/* a column was added under a name that another column may have had */
 		struct
 		{
 			const char *column;
@@ -116,10 +132,11 @@ typedef struct CvgNote
 			bool		had_former;
 		}			readded;
 
+		/* how far old commands that have left nothing behind ("void steps") can be deleted */
 		struct
 		{
-			CvgStamp	until;	/* its node needs no void step up to this, */
-			CvgStamp	done;	/* and has deleted those up to this */
+			CvgStamp	until;	/* the note's node needs no void step up to this */
+			CvgStamp	done;	/* it has deleted the void steps up to this */
 		}			forgetting;
 	};
 } CvgNote;

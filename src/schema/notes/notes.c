@@ -3,14 +3,20 @@
  * notes.c
  *	  Writing and reading notes.
  *
- * In converge.notes, a note's fields are a JSON object.  Empty ones are left out, and readers
- * ignore those that they do not know.  While a member runs a release without that table, notes are
- * sent in the form of upgrade/legacy/text_notes.c.
+ * A "note" is a message between nodes about a table or a migration; note_kinds.h lists the kinds.
+ * It is sent by inserting a row into the replicated table converge.notes, and stays there to be
+ * looked up later.  This file converts between such rows and the struct CvgNote.
+ *
+ * A row has an id, the name of the kind, and the note's fields as a JSON object, such as {"schema":
+ * "public", "table": "item", "number": 2}.  Empty fields are left out, and readers ignore the
+ * fields that they do not know.  While a member runs a release without converge.notes, notes are
+ * sent in the older form of upgrade/legacy/text_notes.c.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
 #include "node/backend/scope.h"
 #include "node/catalog/notes.h"
 #include "node/catalog/replicated.h"
@@ -25,8 +31,10 @@
 #include "utils/json.h"
 #include "utils/lsyscache.h"
 
+/* The most fields that a kind has, besides common_fields. */
 #define MAX_FIELDS	4
 
+/* The C type of a field: int64, bool or const char *. */
 typedef enum FieldType
 {
 	INTEGER,
@@ -34,23 +42,25 @@ typedef enum FieldType
 	STRING
 } FieldType;
 
-typedef struct Field
+/* One field of a note: its key in the JSON object, and its place in a CvgNote. */
+typedef struct NoteField
 {
 	const char *name;
 	FieldType	type;
 	size_t		offset;
-} Field;
+} NoteField;
 
-typedef struct Kind
+/* The stored form of one kind of note. */
+typedef struct NoteFormat
 {
-	const char *name;
-	Field		fields[MAX_FIELDS];
-} Kind;
+	const char *name;			/* in converge.notes.kind */
+	NoteField	fields[MAX_FIELDS];
+} NoteFormat;
 
 #define FIELD(kind, name, type)	{#name, type, offsetof(CvgNote, kind.name)}
 
-/* All of these names are sent. */
-static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
+/* The format of each kind.  All of these names are stored and sent, so they must not change. */
+static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_KEY_REQUEST] = {"key_request", {
 		FIELD(key_request, barrier, INTEGER), FIELD(key_request, if_ready, BOOLEAN)}},
 	[CVG_NOTE_KEY_ANSWER] = {"key_answer", {
@@ -80,7 +90,8 @@ static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
 		FIELD(forgetting, until, INTEGER), FIELD(forgetting, done, INTEGER)}},
 };
 
-static const Field common_fields[] = {
+/* The fields that notes of all kinds have. */
+static const NoteField common_fields[] = {
 	{"schema", STRING, offsetof(CvgNote, schema)},
 	{"table", STRING, offsetof(CvgNote, table)},
 	{"number", INTEGER, offsetof(CvgNote, number)},
@@ -93,19 +104,21 @@ const CvgNoteHandler *cvg_note_handlers = NULL;
  * ----------------------------------------------------------------
  */
 
-/* The i-th field of a kind, or NULL after the last one. */
-static const Field *
+/* Return the i-th field of a kind, counting the common fields first; NULL after the last one. */
+static const NoteField *
 field_of(CvgNoteKind kind, int i)
 {
+	Assert(kind < CVG_NUM_NOTE_KINDS && i >= 0);
+
 	if (i < lengthof(common_fields))
 		return &common_fields[i];
 	i -= lengthof(common_fields);
-	return i < MAX_FIELDS && kinds[kind].fields[i].name != NULL ? &kinds[kind].fields[i] : NULL;
+	return i < MAX_FIELDS && formats[kind].fields[i].name != NULL ? &formats[kind].fields[i] : NULL;
 }
 
-/* A field's value as JSON; NULL if it is empty. */
+/* Return the value of a note's field as JSON, or NULL if it is empty: 0, false, "" or NULL. */
 static const char *
-field_json(const CvgNote *note, const Field *field)
+field_json(const CvgNote *note, const NoteField *field)
 {
 	const void *place = (const char *) note + field->offset;
 	const char *string;
@@ -123,10 +136,11 @@ field_json(const CvgNote *note, const Field *field)
 	return json.data;
 }
 
+/* Return a JSON object with those fields of a note that are not empty. */
 static char *
 encode_fields(const CvgNote *note)
 {
-	const Field *field;
+	const NoteField *field;
 	StringInfoData json;
 
 	initStringInfo(&json);
@@ -140,9 +154,9 @@ encode_fields(const CvgNote *note)
 	return psprintf("{%s}", json.data);
 }
 
-/* A value of another type counts as empty. */
+/* Set one field of a note from a JSON object.  A missing or mistyped value counts as empty. */
 static void
-decode_field(CvgNote *note, const Field *field, Jsonb *facts)
+decode_field(CvgNote *note, const NoteField *field, Jsonb *facts)
 {
 	void	   *place = (char *) note + field->offset;
 
@@ -154,14 +168,15 @@ decode_field(CvgNote *note, const Field *field, Jsonb *facts)
 		*(const char **) place = cvg_facts_string(&facts->root, field->name);
 }
 
+/* Fill in a note from a row of converge.notes.  Returns false if its kind is unknown. */
 static bool
 decode_note(const CvgNoteRow *row, CvgNote *note)
 {
-	const Field *field;
+	const NoteField *field;
 
 	memset(note, 0, sizeof(CvgNote));
 	note->id = row->id;
-	while (strcmp(kinds[note->kind].name, row->kind) != 0)
+	while (strcmp(formats[note->kind].name, row->kind) != 0)
 	{
 		if (++note->kind == CVG_NUM_NOTE_KINDS)
 			return false;
@@ -188,15 +203,20 @@ cvg_note_about(CvgNoteKind kind, Oid relid)
 	return note;
 }
 
+/* Insert the row for a note, in a form that all members can read. */
 static void
 write_row(const CvgNote *note)
 {
+	Assert(note->id != NULL);
+
 	if (note->kind == CVG_NOTE_MIGRATION)
 		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
 	else if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
-		cvg_note_row_add(note->id, kinds[note->kind].name, encode_fields(note));
+		cvg_note_row_add(note->id, formats[note->kind].name, encode_fields(note));
 	else
 		cvg_text_note_write(note);
+
+	/* a node does not act on its own note, should the note come back from a peer */
 	cvg_command_seen(note->id);
 }
 
@@ -206,12 +226,17 @@ cvg_note_write(CvgNote *note)
 	CvgDb	   *db = cvg_db();
 	int			nest = NewGUCNestLevel();
 
+	Assert(IsTransactionState());
+	Assert(note->kind < CVG_NUM_NOTE_KINDS);
+
 	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 
 	/* receivers run as replicas, whose writes are not captured */
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
 								 GUC_ACTION_SAVE, true, 0, false);
+
+	/* allow the write on a node that is joining, and capture it even during apply */
 	CVG_SCOPE(CVG_WRITE_FENCE, CVG_CAPTURE);
 	{
 		write_row(note);
@@ -233,10 +258,11 @@ cvg_note_find(const char *id, CvgNote *note)
 	return row != NULL && decode_note(row, note);
 }
 
+/* Does a note equal a pattern of its kind in each field that is not empty in the pattern? */
 static bool
-is_like(const CvgNote *note, const CvgNote *pattern)
+matches_pattern(const CvgNote *note, const CvgNote *pattern)
 {
-	const Field *field;
+	const NoteField *field;
 
 	for (int i = 0; (field = field_of(note->kind, i)) != NULL; i++)
 	{
@@ -249,6 +275,7 @@ is_like(const CvgNote *note, const CvgNote *pattern)
 	return true;
 }
 
+/* Compare two notes by the timestamps in their ids, for list_sort(). */
 static int
 compare_notes(const ListCell *a, const ListCell *b)
 {
@@ -258,7 +285,10 @@ compare_notes(const ListCell *a, const ListCell *b)
 	return (x > y) - (x < y);
 }
 
-/* Decode rows (CvgNoteRow *), and add the notes in the older form that are like a pattern. */
+/*
+ * Return the notes (CvgNote *) in some rows (CvgNoteRow *) of converge.notes, together with the
+ * notes in the older form that match a pattern.  The oldest comes first.
+ */
 static List *
 collect_notes(const CvgNote *pattern, List *rows)
 {
@@ -266,7 +296,7 @@ collect_notes(const CvgNote *pattern, List *rows)
 
 	foreach_ptr(CvgNote, note, cvg_text_notes(pattern->kind))
 	{
-		if (is_like(note, pattern))
+		if (matches_pattern(note, pattern))
 			notes = lappend(notes, note);
 	}
 	foreach_ptr(CvgNoteRow, row, rows)
@@ -281,7 +311,7 @@ collect_notes(const CvgNote *pattern, List *rows)
 List *
 cvg_notes_like(const CvgNote *pattern)
 {
-	return collect_notes(pattern, cvg_note_rows(kinds[pattern->kind].name,
+	return collect_notes(pattern, cvg_note_rows(formats[pattern->kind].name,
 												psprintf("[%s]", encode_fields(pattern))));
 }
 
@@ -289,7 +319,8 @@ List *
 cvg_highest_notes_like(const CvgNote *pattern)
 {
 	return collect_notes(pattern,
-						 cvg_highest_note_rows(kinds[pattern->kind].name, encode_fields(pattern)));
+						 cvg_highest_note_rows(formats[pattern->kind].name,
+											   encode_fields(pattern)));
 }
 
 List *

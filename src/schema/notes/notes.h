@@ -14,34 +14,47 @@
 
 #include "schema/notes/note_kinds.h"
 
-/* A note about a table of this node, whose other fields are empty. */
+/* Return a note of a kind with the schema and name of a table.  Its other fields are empty. */
 extern CvgNote cvg_note_about(CvgNoteKind kind, Oid relid);
 
-/* Send a note, even while joining or applying another node's entry.  Sets its id. */
+/*
+ * Send a note as part of this transaction, and set its id.  This works even while the node is
+ * joining, or is applying another node's changes.
+ */
 extern void cvg_note_write(CvgNote *note);
 
-/* Read a row of converge.notes; false if there is none, or its kind is unknown. */
+/* Read the row of converge.notes with this id; false if there is none, or its kind is unknown. */
 extern bool cvg_note_find(const char *id, CvgNote *note);
 
-/* All nodes' notes (CvgNote *) of a kind about tables with this one's name, oldest first. */
+/* Return all nodes' notes (CvgNote *) of a kind that have this table's name, oldest first. */
 extern List *cvg_notes_about(Oid relid, CvgNoteKind kind);
 
-/* Those that are like a given one in all of its fields that are not empty, oldest first. */
+/*
+ * Return the notes (CvgNote *) that have the kind of a pattern, and equal the pattern in each of
+ * its fields that is not empty (0, false, "" or NULL).  The oldest comes first.
+ */
 extern List *cvg_notes_like(const CvgNote *pattern);
 
 /*
- * Fewer of those, for a pattern that has only a table's name.  Among them is the one with the
- * highest round, or else the highest number.
+ * Return a subset of cvg_notes_like() that includes the note with the highest round or, for kinds
+ * without rounds, the highest number.  The pattern must have only a kind and a table's name.  This
+ * stays cheap for a name that has been reused many times.
  */
 extern List *cvg_highest_notes_like(const CvgNote *pattern);
 
-/* The replicated table that has the note's name now, or InvalidOid. */
+/* Return the replicated table that now has the name in a note, or InvalidOid. */
 extern Oid	cvg_note_table(const CvgNote *note);
 
-/* Act on another node's note.  Returns why that was not possible, for the record, or NULL. */
+/*
+ * A function that acts on another node's note, in the transaction that applies the note.  Returns
+ * NULL, or a message that says why it could not, which is recorded as the note's result.
+ */
 typedef const char *(*CvgNoteHandler) (const CvgNote *note);
 
-/* By kind; set by note_handlers.c, which is in a higher layer than its callers. */
+/*
+ * The handler for each kind of note, or NULL.  note_handlers.c sets this pointer, since a direct
+ * reference would make the handlers and their caller depend on each other.
+ */
 extern const CvgNoteHandler *cvg_note_handlers;
 
 #endif							/* CVG_SCHEMA_NOTES_NOTES_H */

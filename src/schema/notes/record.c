@@ -3,10 +3,23 @@
  * record.c
  *	  The record of a migration: a note that ends its transaction.
  *
- * Its facts are "steps", each with its "touches" and "names"; the clocks "base" and "seen" as
- * objects; the nodes that were "absent"; "supersedes"; where it has "inserted" rows; and "keys", by
- * which the index of converge.notes finds it.  A key is "c" or "u" and a hash, for what it changes
- * or uses, or the id of one of its commands.
+ * This file converts between CvgRecord and the JSON in converge.notes, and searches the stored
+ * records.  schema/send/own_steps.c writes a record before a migration commits; schema/run reads it
+ * on the other nodes.  core/schema/migrations.h explains the terms:
+ *
+ * - A "migration" is a transaction with replicated DDL commands, and a "step" is one such command.
+ * - A "touch" is one effect of a step: it uses, creates, changes, renames or drops an object or a
+ *   part of one, such as a column.
+ * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
+ *
+ * The JSON object has the members "steps", each with its "touches" and "names"; "base" and "seen",
+ * which map replica ids to timestamps; "absent", "inserted" and "supersedes".  These are the fields
+ * of CvgRecord and CvgMigration.
+ *
+ * It also has "keys", an array of strings by which the index on converge.notes finds the record.  A
+ * key is the id of one of its commands, or "c" and a hash for something that it changes, or "u" and
+ * a hash for something that it only uses.  Two records are "related" if one changes what the other
+ * changes or uses.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +33,7 @@
 #include "storage/log/xactlog.h"
 #include "utils/json.h"
 
+/* Return a hash as 16 hexadecimal digits, which is its form in the JSON. */
 static char *
 hex(uint64 hash)
 {
@@ -31,26 +45,34 @@ hex(uint64 hash)
  * ----------------------------------------------------------------
  */
 
-typedef struct Keys
+/* A growing array of strings.  Duplicates are removed when it is written. */
+typedef struct StringSet
 {
 	int			n;
-	int			size;
+	int			size;			/* allocated length of "texts" */
 	char	  **texts;
-} Keys;
+} StringSet;
 
+/* Add the key that consists of a letter, 'c' or 'u', and a hash. */
 static void
-add_key(Keys *keys, char letter, uint64 key)
+add_key(StringSet *keys, char letter, uint64 key)
 {
+	Assert(letter == 'c' || letter == 'u');
+
 	*CVG_PUSH(keys->texts, keys->n, keys->size) = psprintf("%c%s", letter, hex(key));
 }
 
-/* CvgKeyFns: a key of a record, and those of the records that are related to it by that key. */
+/* Add the key under which a step's own record is stored.  A callback for cvg_step_keys(). */
 static void
 add_own_key(uint64 key, bool changes, void *keys)
 {
 	add_key(keys, changes ? 'c' : 'u', key);
 }
 
+/*
+ * Add the keys under which related records are stored: those that change what a step touches, and
+ * those that use what it changes.  A callback for cvg_step_keys().
+ */
 static void
 add_related_keys(uint64 key, bool changes, void *keys)
 {
@@ -59,9 +81,12 @@ add_related_keys(uint64 key, bool changes, void *keys)
 		add_key(keys, 'u', key);
 }
 
-/* Append the keys as JSON strings, each once and between two texts. */
+/*
+ * Append a JSON array of the strings in a set, sorted and without duplicates.  Each string is put
+ * between the JSON texts "before" and "after".
+ */
 static void
-put_keys(StringInfo json, Keys *keys, const char *before, const char *after)
+put_string_array(StringInfo json, StringSet *keys, const char *before, const char *after)
 {
 	if (keys->n > 0)
 		qsort(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
@@ -81,6 +106,7 @@ put_keys(StringInfo json, Keys *keys, const char *before, const char *after)
  * ----------------------------------------------------------------
  */
 
+/* Append a comma and a string member to a JSON object, unless the string is empty. */
 static void
 put_string(StringInfo json, const char *name, const char *value)
 {
@@ -90,6 +116,7 @@ put_string(StringInfo json, const char *name, const char *value)
 	escape_json(json, value);
 }
 
+/* Append the member "names" for a list of CvgChosenName, unless that is empty. */
 static void
 put_names(StringInfo json, List *names)
 {
@@ -106,6 +133,7 @@ put_names(StringInfo json, List *names)
 	appendStringInfoChar(json, ']');
 }
 
+/* Append the JSON object for a step, with its touches and its names (CvgChosenName *). */
 static void
 put_step(StringInfo json, const CvgStep *step, List *names)
 {
@@ -129,6 +157,7 @@ put_step(StringInfo json, const CvgStep *step, List *names)
 	appendStringInfoString(json, "]}");
 }
 
+/* Append a comma and a member that maps each replica id of a clock to its timestamp. */
 static void
 put_clock(StringInfo json, const char *name, CvgSlice clock)
 {
@@ -168,8 +197,8 @@ void
 cvg_record_write(const CvgRecord *record)
 {
 	const CvgMigration *migration = &record->migration;
-	Keys		keys = {0};
-	Keys		absent = {0};
+	StringSet	keys = {0};
+	StringSet	absent = {0};
 	StringInfoData json;
 
 	initStringInfo(&json);
@@ -184,9 +213,9 @@ cvg_record_write(const CvgRecord *record)
 	foreach_node(String, node, record->absent)
 		*CVG_PUSH(absent.texts, absent.n, absent.size) = strVal(node);
 	appendStringInfoString(&json, "], \"keys\": ");
-	put_keys(&json, &keys, "", "");
+	put_string_array(&json, &keys, "", "");
 	appendStringInfoString(&json, ", \"absent\": ");
-	put_keys(&json, &absent, "", "");
+	put_string_array(&json, &absent, "", "");
 	put_clock(&json, "base", migration->base);
 	put_clock(&json, "seen", record->seen);
 	put_inserted(&json, record->inserted);
@@ -199,12 +228,14 @@ cvg_record_write(const CvgRecord *record)
  * ----------------------------------------------------------------
  */
 
+/* Return the hash that hex() has written as a member of a JSON object; 0 if it is missing. */
 static uint64
 get_hash(JsonbContainer *facts, const char *name)
 {
 	return strtoull(cvg_facts_string(facts, name), NULL, 16);
 }
 
+/* Fill in a zeroed step, with its touches, from its JSON object. */
 static void
 get_step(JsonbContainer *facts, CvgStep *step)
 {
@@ -219,7 +250,7 @@ get_step(JsonbContainer *facts, CvgStep *step)
 	{
 		char		kind = cvg_facts_string(touch, "kind")[0];
 
-		/* a kind of a later release */
+		/* treat a kind of a later release as a mere use */
 		if (kind == '\0' || strchr("scrmd", kind) == NULL)
 			kind = CVG_USES;
 		step->touches[step->ntouches++] = (CvgTouch) {
@@ -231,6 +262,7 @@ get_step(JsonbContainer *facts, CvgStep *step)
 	}
 }
 
+/* Return the member "names" of a step's JSON object, as a list of CvgChosenName. */
 static List *
 get_names(JsonbContainer *step)
 {
@@ -309,9 +341,9 @@ cvg_record_names(const CvgRecord *record, const char *command_id)
 	return NIL;
 }
 
-/* The records that have any of these keys, except the one with this id. */
+/* Return the stored records that have any of these keys, except the record with the id "except". */
 static List *
-find_records(Keys *keys, const char *except)
+find_records(StringSet *keys, const char *except)
 {
 	List	   *records;
 	StringInfoData patterns;
@@ -319,7 +351,7 @@ find_records(Keys *keys, const char *except)
 	if (keys->n == 0)
 		return NIL;
 	initStringInfo(&patterns);
-	put_keys(&patterns, keys, "{\"keys\": [", "]}");
+	put_string_array(&patterns, keys, "{\"keys\": [", "]}");
 	records = cvg_records_of_rows(cvg_note_rows(CVG_MIGRATION_NOTE, patterns.data));
 	foreach_ptr(CvgRecord, record, records)
 	{
@@ -332,21 +364,23 @@ find_records(Keys *keys, const char *except)
 CvgRecord *
 cvg_record_of_command(const char *id)
 {
-	List	   *records = find_records(&(Keys) {1, 1, (char *[]) {pstrdup(id)}}, "");
+	List	   *records = find_records(&(StringSet) {1, 1, (char *[]) {pstrdup(id)}}, "");
 
 	return records != NIL ? linitial(records) : NULL;
 }
 
-/* Names lead to the ids of things, and these to what became of them under other names. */
 List *
 cvg_records_related(const CvgRecord *record)
 {
-	Keys		keys = {0};
+	StringSet	keys = {0};
 	List	   *records;
 
+	/* first find the records that mention the same names */
 	for (int i = 0; i < record->migration.nsteps; i++)
 		cvg_step_keys(&record->migration.steps[i], add_related_keys, &keys);
 	records = find_records(&keys, record->id);
+
+	/* these have the ids of the objects, which lead to what was done to them under other names */
 	foreach_ptr(CvgMigration, other, records)
 	{
 		for (const CvgStep *step = other->steps; step < other->steps + other->nsteps; step++)

@@ -15,45 +15,58 @@
 #include "core/schema/migrations.h"
 #include "node/catalog/notes.h"
 
-/* A name that the server has given to an object of a step (schema/run/chosen_names.c). */
+/*
+ * A name that the server has chosen for an object that a command has created, such as an index.
+ * The other nodes give their object the same name (schema/run/chosen_names.c).
+ */
 typedef struct CvgChosenName
 {
-	uint64		definition;		/* a hash of all else about the object */
+	uint64		definition;		/* a hash of everything about the object except its name */
 	const char *name;
 } CvgChosenName;
 
+/* The record of a migration. */
 typedef struct CvgRecord
 {
-	CvgMigration migration;		/* first, so that a step leads to its record */
+	CvgMigration migration;		/* first, so that a CvgStep's migration can be cast to this */
 	const char *id;				/* of the note */
-	CvgSlice	seen;			/* the writes that its node had when it began */
+	CvgSlice	seen;			/* a clock of the writes that its node had when it began */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
-	List	  **names;			/* for each step, of CvgChosenName */
+	List	  **names;			/* for each step, a list of CvgChosenName */
 	List	   *inserted;		/* of CvgInsertedRows: by these a resync recognizes its rows */
 } CvgRecord;
 
+/* Send a record, as a note of this transaction.  Its id, origin and timestamp are not used. */
 extern void cvg_record_write(const CvgRecord *record);
 
-/* NULL if it is a note of another kind.  What is damaged is left out. */
+/*
+ * Return the record in a row of converge.notes, or NULL if the row is another kind of note.
+ * Damaged fields count as empty.
+ */
 extern CvgRecord *cvg_record_decode(const CvgNoteRow *row);
 
-/* The names (CvgChosenName *) that a record has for one of its commands. */
+/* Return the names (CvgChosenName *) that a record has for one of its commands. */
 extern List *cvg_record_names(const CvgRecord *record, const char *command_id);
 
-/* The stored record that lists a command, or NULL. */
+/* Return the stored record that lists the command with this id, or NULL. */
 extern CvgRecord *cvg_record_of_command(const char *id);
 
-/* The other stored records (CvgRecord *) that it takes to number its steps, or to rule on them. */
+/*
+ * Return the other stored records (CvgRecord *) that touch the same objects as this record, under
+ * any of their names.  They are needed to compute the identities of its steps, and to find twins
+ * and conflicts (cvg_step_number(), cvg_step_rule()).
+ */
 extern List *cvg_records_related(const CvgRecord *record);
 
+/* Return a set of known steps that contains all steps of these records (CvgRecord *). */
 extern CvgKnown *cvg_records_known(List *records);
 
-/* The records (CvgRecord *) among rows of converge.notes. */
+/* Return the records (CvgRecord *) among some rows (CvgNoteRow *) of converge.notes. */
 extern List *cvg_records_of_rows(List *rows);
 
 /*
- * Lock the records until the transaction ends.  Of two migrations that are committed or applied
- * here, one then has the other.
+ * Lock the records until the transaction ends.  Of any two migrations that are committed or applied
+ * on this node, the later one then sees the record of the earlier one.
  */
 extern void cvg_records_lock(void);
 

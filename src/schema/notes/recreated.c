@@ -3,16 +3,24 @@
  * recreated.c
  *	  Tables that are dropped, and whose name is then given to another table.
  *
- * A replicated DROP retires the table's number (core/schema/tables.h) with a note (note_kinds.h).
- * The next table of that name gets a higher one, so changes that were concurrent with the DROP are
- * skipped on every node.  Notes are dumped and copied, so nodes that come later count alike.
+ * A change that was written to the dropped table must not be applied to the new table.  The
+ * functions here are called when a table is dropped or replicated, and by the apply code.
  *
- * Where nodes are migrated one by one, the new table takes the number of the dropped one, and
- * descriptors do not tell them apart.  Instead, each node writes a note when it replicates the new,
- * empty table.  The notes of one migration have the same round.  Two rules follow:
+ * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
+ * - A "descriptor" is the definition of a table that each change comes with.
+ * - A table's "number", in its descriptor, counts the tables of its name (core/schema/tables.h).
  *
- * - A change that was written before we dropped the table is skipped, unless its origin's note of
- *   our round has preceded it.  Had it arrived in time, it would have been dropped with the table.
+ * A replicated DROP "retires" the table's number with a note.  The next table of that name gets a
+ * higher number, so changes that were concurrent with the DROP are skipped on every node.  Notes
+ * are dumped and copied, so nodes that are added later arrive at the same numbers.
+ *
+ * If the user instead runs DROP and CREATE on each node in turn, the new table takes the number of
+ * the dropped table, and descriptors do not tell the two apart.  Then each node sends a note when
+ * it replicates the new, empty table.  The notes of all nodes about one such replacement have the
+ * same "round": 1 for the first replacement, 2 for the next.  Two rules follow:
+ *
+ * - A change that was written before we dropped the table is skipped, unless its node's note of our
+ *   round has preceded it.  Had it arrived in time, it would have been dropped with the table.
  * - When another node's note of our round arrives, we send our rows again, since that node may have
  *   applied them to the table that it then dropped.
  *
@@ -38,33 +46,37 @@
 #include "utils/hsearch.h"
 
 /*
- * Releases before 0.6.0 have 16 bits for a number, and renaming needs some.  So once this one is
- * retired, they give every table number 1.  We do the same until all members can read higher
- * numbers, and then retire all that those releases know.
+ * Releases before 0.6.0 have 16 bits for a table's number, and keep some values for renamed tables.
+ * Once this number is retired, they give every table of that name the number 1.  We do the same
+ * until all members can read higher numbers, and then retire all numbers that fit into 16 bits.
  */
 #define LAST_SHORT_NUMBER	30000
 
-/* A receiver that runs for months would otherwise remember every table of a job. */
+/*
+ * The cache is emptied at this size.  A receiver that runs for months would otherwise remember
+ * every table that a recurring job has created.
+ */
 #define MAX_RECREATIONS		10000
 
 /* The first release that knows these notes. */
 #define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
 
-/* What this node's note says about one of its tables; all zero if there is none. */
+/* A cache entry: what this node's own note says about one of its tables. */
 typedef struct Recreation
 {
 	Oid			relid;			/* hash key */
-	bool		notes_read;		/* or else the fields below are not known yet */
+	bool		notes_read;		/* are the last three fields known? They are 0 without a note */
 	bool		has_namesake;	/* another table has had its name, so there may be a note */
-	Oid			predecessor;
-	CvgStamp	dropped;
+	Oid			predecessor;	/* former OID of the dropped table */
+	CvgStamp	dropped;		/* when that table was dropped here */
 	int64		round;
 } Recreation;
 
 /*
- * The highest number that is retired of the name that a note is about.  Among older releases, if
- * two nodes drop a table at once, each DROP also hits the other's new table.  So their notes are
- * counted as well.
+ * Return the highest number that these notes (CvgNote *) about one name have retired, or 0.
+ *
+ * Among older releases, if two nodes drop a table at once, each DROP also hits the other node's new
+ * table.  So each note in the older form retires at least one more number.
  */
 static int64
 highest_retired(List *notes)
@@ -80,7 +92,6 @@ highest_retired(List *notes)
 	return retired;
 }
 
-/* Changes that are in transit may use any name that the table has had. */
 void
 cvg_retire_table_numbers(Oid relid)
 {
@@ -117,7 +128,6 @@ cvg_first_unretired_number(Oid relid)
 		1;
 }
 
-/* This node consents to forgetting nothing that is younger than converge.max_hint_age. */
 void
 cvg_repeat_retirement(Oid relid)
 {
@@ -129,6 +139,8 @@ cvg_repeat_retirement(Oid relid)
 		!cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL))
 		return;
 	notes = cvg_highest_notes_like(&note);
+
+	/* this node lets no note be deleted that is younger than converge.max_hint_age */
 	if (notes == NIL || cvg_command_stamp(((CvgNote *) llast(notes))->id) >
 		cvg_history_now() - (int64) cvg_max_hint_age_s * USECS_PER_SEC)
 		return;
@@ -144,28 +156,32 @@ is_from(const CvgNote *note, const char *node)
 	return strcmp(cvg_command_author(note->id), pnstrdup(node, strcspn(node, "~"))) == 0;
 }
 
-/* We join the latest round, unless the dropped table was already a result of it. */
+/*
+ * Return the round for our note about a re-created table.  That is the latest round of any node,
+ * which we follow, unless our dropped table was itself created in that round or later.  Then, and
+ * if there is no note yet, we begin the next round.
+ */
 static int64
 choose_round(Oid relid, const CvgPastName *dropped)
 {
 	CvgNote		pattern = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	List	   *highest = cvg_highest_notes_like(&pattern);
-	bool		joined = highest == NIL;
+	bool		is_new_round = highest == NIL;
 
 	foreach_ptr(CvgNote, note, highest)
 		pattern.recreated.round = Max(pattern.recreated.round, note->recreated.round);
 	foreach_ptr(CvgNote, note, cvg_notes_like(&pattern))
-		joined |= cvg_command_stamp(note->id) <= dropped->since;
-	return pattern.recreated.round + joined;
+		is_new_round |= cvg_command_stamp(note->id) <= dropped->since;
+	return pattern.recreated.round + is_new_round;
 }
 
-/* Another node's command needs no note: its DROP has retired the number. */
 void
 cvg_note_if_recreated(Oid relid)
 {
 	CvgNote		note = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	CvgPastName dropped;
 
+	/* another node's command needs no note, because its DROP has retired the number */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		!cvg_history_predecessor(relid, &dropped) ||
 		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
@@ -230,9 +246,10 @@ find_recreation(Oid relid)
 }
 
 /*
- * Return whether a change with this stamp is older than the DROP of a table whose name this one has
- * taken.  Notes are not read for a table that is the only one of its name in the history: a dropped
- * table stays there for as long as changes to it can arrive.
+ * Is a change with this timestamp older than our DROP of a table whose name relid has taken?
+ *
+ * Notes are not read for a table that is the only one of its name in the history, because a dropped
+ * table stays in the history for as long as changes to it can arrive.
  */
 static bool
 precedes_recreation(Oid relid, CvgStamp stamp)
@@ -245,7 +262,6 @@ precedes_recreation(Oid relid, CvgStamp stamp)
 	return false;
 }
 
-/* relid is the replicated table that has the descriptor's name here, or InvalidOid. */
 Oid
 cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin, CvgStamp stamp)
 {
@@ -254,6 +270,8 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin, C
 	if (!OidIsValid(relid) || !precedes_recreation(relid, stamp) ||
 		cvg_history_table_number(relid) != desc->number)
 		return InvalidOid;
+
+	/* the change is for the new table if its node had re-created the table too */
 	own = find_recreation(relid);
 	foreach_ptr(CvgNote, note, cvg_notes_about(relid, CVG_NOTE_RECREATED))
 	{
@@ -267,6 +285,8 @@ const char *
 cvg_recreated_arrived(const CvgNote *note)
 {
 	Oid			relid = cvg_note_table(note);
+
+	Assert(note->kind == CVG_NOTE_RECREATED);
 
 	if (OidIsValid(relid) && find_recreation(relid)->round == note->recreated.round)
 		cvg_send_rows_again(relid);

@@ -16,25 +16,42 @@
 #include "schema/notes/note_kinds.h"
 #include "schema/run/run_command.h"
 
-/* Call this when a command that all nodes run has dropped a relation of any kind. */
+/*
+ * Send notes that no later table may take the numbers of a dropped table, for each name that it has
+ * had: changes in transit may use any of them.  Call this when a command that all nodes run has
+ * dropped a relation of any kind.  Does nothing for a relation that was never replicated.
+ */
 extern void cvg_retire_table_numbers(Oid relid);
 
-/* The lowest number that a table may get with its present name. */
+/* Return the lowest number that a table may get under its present name. */
 extern int	cvg_first_unretired_number(Oid relid);
 
 /*
- * Call this when a table has got that number.  If the note that it follows is so old that other
- * nodes may forget it before they learn of the table, it is written again.
+ * Send the note that has retired the previous number of a table's name again, if the note is so old
+ * that other nodes may delete it before they learn of the table.  Call this when the table has got
+ * the number from cvg_first_unretired_number().
  */
 extern void cvg_repeat_retirement(Oid relid);
 
-/* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
+/*
+ * Send a note if a table replaces a dropped table of the same name on this node.  Call this before
+ * an empty table is replicated.
+ */
 extern void cvg_note_if_recreated(Oid relid);
 
-/* A CvgNoteHandler.  It may lock the table against writers. */
+/*
+ * Handle another node's note that it has re-created a table.  If we have done so in the same round,
+ * lock our table against writers and send its rows again.  Always returns NULL.
+ */
 extern const char *cvg_recreated_arrived(const CvgNote *note);
 
-/* The dropped table that an origin's entry with this stamp was written to, or InvalidOid. */
+/*
+ * Return the former OID of the dropped table to which an incoming change was written, so that the
+ * change is skipped.  Return InvalidOid if the change is not for such a table.
+ *
+ * desc is the change's descriptor, and relid the replicated table that has its name here, or
+ * InvalidOid.  origin and stamp are the replica id and timestamp of the change's transaction.
+ */
 extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, Oid relid, CvgSlice origin,
 									CvgStamp stamp);
 

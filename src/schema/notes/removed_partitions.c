@@ -3,15 +3,19 @@
  * removed_partitions.c
  *	  Rows that are written to a partition while another node drops or detaches it.
  *
- * Such a write is lost with the partition on its own node.  But it reaches the node that issued the
- * command afterwards, and lands there in a new partition, in the default one, or in quarantine.  To
- * make the nodes equal, the write counts as later than the command everywhere:
+ * Suppose that london drops a partition while paris writes a row to it.  The row is lost on paris
+ * when paris runs the command.  But it reaches london after the command, and lands there in a new
+ * partition, in the default partition, or in quarantine.  To make the nodes equal, such a "late"
+ * write counts as later than the command everywhere:
  *
- * - A node that has run the command writes a note (note_kinds.h).  The note follows all of its
- *   writes to the old partition.  It has the node's entry in the stable clock, up to which the
- *   issuer had seen those writes, and lists the partitions that cannot have taken the later ones.
- * - The other nodes look for those later writes in all other partitions and in quarantine, and log
- *   the rows again (storage/table/relog.h).  Usually there is nothing to read.
+ * - When paris has run the command, it sends a "note", a message in the form of a replicated row
+ *   (note_kinds.h).  The note follows all of its writes to the old partition.  It says up to which
+ *   timestamp london had seen those writes, and lists the partitions that cannot have taken later
+ *   ones.  That timestamp is paris's entry in the "stable clock": all members are known to have
+ *   applied its writes up to there.
+ * - When the note arrives, the other nodes look for paris's later writes in all unlisted partitions
+ *   and in quarantine, and log those rows again (storage/table/relog.h), so that paris gets them
+ *   back.  Usually there is nothing to read.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,9 +47,9 @@
 /* The first release that knows the note. */
 #define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
 
-/* A short stand-in for the name, which is the same on all machines. */
+/* Return how a note lists a partition: a hash of its qualified name, followed by a comma. */
 static char *
-partition_word(Oid relid)
+partition_hash_text(Oid relid)
 {
 	char	   *name = cvg_qualified_name(relid);
 
@@ -57,7 +61,10 @@ partition_word(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* Is it, or a table above it, a default partition or one that this transaction may have added? */
+/*
+ * Could rows of the removed partition land in this partition?  They could if it, or a partition
+ * above it, is a default partition or may have been added by this transaction.
+ */
 static bool
 may_take_late_rows(Oid relid)
 {
@@ -87,7 +94,7 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
-			appendStringInfoString(&kept, partition_word(relid));
+			appendStringInfoString(&kept, partition_hash_text(relid));
 	}
 	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	note.partition_removed.seen = seen;
@@ -95,6 +102,7 @@ cvg_partition_removed_since(Oid table, CvgStamp seen)
 	cvg_note_write(&note);
 }
 
+/* Send the note for a replicated table, with this node's current entry in the stable clock. */
 static void
 write_note(Oid root)
 {
@@ -113,7 +121,7 @@ cvg_partition_removed(Oid relid)
 		cvg_command_leave(write_note, root);
 }
 
-/* Notice the partitions that another node's command drops. */
+/* Notice each partition that another node's command drops.  A step of the object access hook. */
 void
 cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -128,20 +136,23 @@ cvg_partitions_object_access(ObjectAccessType access, Oid classid, Oid objid, in
  * ----------------------------------------------------------------
  */
 
+/* A search for the rows that one node has written after a timestamp. */
 typedef struct LateRows
 {
-	CvgSlice	writer;			/* a replica id */
-	CvgStamp	seen;
-	MemoryContext mcxt;
-	List	   *keys;			/* of CvgSlice */
+	CvgSlice	writer;			/* that node's replica id */
+	CvgStamp	seen;			/* its writes after this are late */
+	MemoryContext mcxt;			/* for the result */
+	List	   *keys;			/* result: the keys (CvgSlice *) of the rows */
 } LateRows;
 
+/* Does a row state contain a late write? */
 static bool
 is_late(const LateRows *late, CvgSlice state)
 {
 	return state.len > 0 && cvg_rowstate_latest(state, late->writer) > late->seen;
 }
 
+/* Add a copy of a row's key to the result. */
 static void
 add_key(LateRows *late, CvgSlice key)
 {
@@ -153,9 +164,9 @@ add_key(LateRows *late, CvgSlice key)
 	MemoryContextSwitchTo(old);
 }
 
-/* A CvgRowFn. */
+/* Add a row to the LateRows in arg if it has a late write.  Returns true, to continue the scan. */
 static bool
-look_at_row(CvgRel *info, TupleTableSlot *slot, void *arg)
+collect_late_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(info, slot);
 	CvgKey		key;
@@ -168,8 +179,9 @@ look_at_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Add the quarantined rows of a table that have a late write. */
 static void
-look_at_quarantine(LateRows *late, Oid root)
+collect_from_quarantine(LateRows *late, Oid root)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgShelfScan scan;
@@ -187,6 +199,7 @@ look_at_quarantine(LateRows *late, Oid root)
 	UnregisterSnapshot(snapshot);
 }
 
+/* Write the rows with these keys (CvgSlice *) to the change log again, as they are now. */
 static void
 log_again(Oid root, List *keys)
 {
@@ -212,6 +225,8 @@ cvg_partition_removed_arrived(const CvgNote *note)
 		note->partition_removed.seen, CurrentMemoryContext};
 	List	   *tree;
 
+	Assert(note->kind == CVG_NOTE_PARTITION_REMOVED);
+
 	if (!OidIsValid(root))
 		return NULL;
 	/* the rows that other nodes log again for this note must not reach the old partition here */
@@ -221,12 +236,13 @@ cvg_partition_removed_arrived(const CvgNote *note)
 		return NULL;
 
 	/* in this order, a row that leaves the quarantine meanwhile is not missed */
-	look_at_quarantine(&late, root);
+	collect_from_quarantine(&late, root);
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
 		if (cvg_rel(leaf) != NULL &&
-			strstr(note->partition_removed.kept, partition_word(RelationGetRelid(leaf))) == NULL)
-			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, look_at_row, &late);
+			strstr(note->partition_removed.kept, partition_hash_text(RelationGetRelid(leaf))) ==
+				NULL)
+			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, collect_late_row, &late);
 	}
 	log_again(root, late.keys);
 	return NULL;

@@ -16,14 +16,22 @@
 #include "schema/run/run_command.h"
 
 /*
- * The running command takes a partition from the tree that this table, which it has locked, is in.
+ * Arrange for a note if the running command is another node's, and removes a partition from a
+ * replicated table.  relid is any member of that partition tree, which the command has locked.  The
+ * note is sent once the rest of the command's transaction has been applied.
  */
 extern void cvg_partition_removed(Oid relid);
 
-/* Write the note now, for a command that arrived when our entry in the stable clock was "seen". */
+/*
+ * Send the note at once, for the partition tree that contains "table".  "seen" is the timestamp up
+ * to which the command's issuer is known to have had this node's writes.
+ */
 extern void cvg_partition_removed_since(Oid table, CvgStamp seen);
 
-/* A CvgNoteHandler: another node has run such a command. */
+/*
+ * Handle another node's note that it has removed a partition: log those rows again that it wrote
+ * after the command was issued.  Always returns NULL.
+ */
 extern const char *cvg_partition_removed_arrived(const CvgNote *note);
 
 #endif							/* CVG_SCHEMA_NOTES_REMOVED_PARTITIONS_H */

@@ -3,6 +3,11 @@
  * replicated_again.c
  *	  Asking all nodes to send the rows of a table again.
  *
+ * A node that has skipped changes to a table cannot get them from the change logs again.  Instead
+ * it sends a "note", a message in the form of a replicated row (note_kinds.h).  Each node that
+ * applies the note writes all its rows of the table to its change log again, with their unchanged
+ * row states (storage/table/relog.h).  Merging these rows makes the nodes equal.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -59,7 +64,7 @@ cvg_send_rows_again(Oid relid)
 	cvg_command_leave(cvg_relog_table, relid);
 }
 
-/* The replicated table of this name, or partition of one. */
+/* Return the replicated table, or partition of one, that has this name; or InvalidOid. */
 static Oid
 replicated_by_name(const char *schema, const char *table)
 {
@@ -73,6 +78,9 @@ cvg_replicated_again_arrived(const CvgNote *note)
 {
 	Oid			relid = replicated_by_name(note->schema, note->table);
 
+	Assert(note->kind == CVG_NOTE_REPLICATED_AGAIN);
+
+	/* if we lack the partition, send the whole table */
 	if (!OidIsValid(relid))
 		relid = replicated_by_name(note->replicated_again.root_schema, note->replicated_again.root);
 	if (OidIsValid(relid))

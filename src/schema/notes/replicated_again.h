@@ -13,21 +13,30 @@
 #include "schema/notes/note_kinds.h"
 
 /*
- * Announce that an unreplicated table is replicated again, or that a partition is back after being
- * written to separately.  Other nodes' writes to it were skipped meanwhile, and its rows have new
- * states here that know nothing of theirs.  So all nodes are asked to send their rows again
- * (storage/table/relog.h); a node without that partition sends the whole table.  Returns false, and
- * does nothing, while there are older members.
+ * Ask all other nodes to send their rows of a table or partition again.  A node that lacks the
+ * partition sends the whole table.
+ *
+ * Call this when an unreplicated table is replicated again, or a partition is attached again after
+ * it was written to.  Other nodes' writes were skipped meanwhile, and the rows have new row states
+ * here that do not include those writes.  Returns false, and does nothing, while a member is too
+ * old for notes, or if this session acts as a replica.
  */
 extern bool cvg_note_replicated_again(Oid relid);
 
-/* Ask for the same because changes used a former key; once for each writer and definition. */
+/*
+ * Ask all other nodes to send their rows of a table again, because we have skipped changes that
+ * used a former key.  This node asks only once for each writer (a replica id) and descriptor (the
+ * hash of the table's definition in those changes).
+ */
 extern void cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor);
 
-/* Send the rows of a table again, after the rest of the entry that is being applied. */
+/*
+ * Lock a table against writers, and have all its rows logged again once the rest of the current
+ * remote transaction has been applied.
+ */
 extern void cvg_send_rows_again(Oid relid);
 
-/* A CvgNoteHandler. */
+/* Handle another node's request to send the rows of a table again.  Always returns NULL. */
 extern const char *cvg_replicated_again_arrived(const CvgNote *note);
 
 #endif							/* CVG_SCHEMA_NOTES_REPLICATED_AGAIN_H */

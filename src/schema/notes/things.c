@@ -1,10 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * things.c
- *	  The names that records of migrations have for objects and their parts.
+ *	  The names by which records of migrations refer to schema objects and their parts.
  *
- * A peer's names go into commands as they are.  Such a command is parsed and run like any other
- * that the peer has sent, with the same privileges.
+ * A "migration" is a transaction with replicated DDL commands, and its "record" tells the other
+ * nodes which objects it touches (record.c).  OIDs differ between nodes, so a record uses names, in
+ * a CvgThing.  This file builds these names from the catalogs, for schema/send.  For schema/run it
+ * looks them up again, and builds the commands that drop or rename an object to resolve a conflict.
+ *
+ * A peer's names go into those commands unchecked.  That is safe because such a command is parsed
+ * and run like any other that the peer has sent, with the same privileges.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,8 +37,9 @@
 #define TABLE	"table "
 #define COLUMN	"column "
 
+/* Return the rest of a text after a prefix, or NULL if the text does not begin with the prefix. */
 static const char *
-after(const char *prefix, const char *text)
+skip_prefix(const char *prefix, const char *text)
 {
 	return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
@@ -49,7 +55,10 @@ cvg_thing_part(const char *kind, const char *name)
 	return psprintf("%s %s", kind, quote_identifier(name));
 }
 
-/* The type or relation that users think of, for those that come in pairs. */
+/*
+ * Return the object that users think of, for objects that the server creates in pairs: the element
+ * type of an array type, the relation of a row type, the type of a composite type's relation.
+ */
 static ObjectAddress
 main_object(const ObjectAddress *address)
 {
@@ -70,13 +79,18 @@ main_object(const ObjectAddress *address)
 	return result;
 }
 
+/* Is this the name of a schema other than the server's pg_* schemas and our own? */
 static bool
 is_users_schema(const char *name)
 {
-	return after("pg_", name) == NULL && strcmp(name, CVG_SCHEMA) != 0 &&
+	return skip_prefix("pg_", name) == NULL && strcmp(name, CVG_SCHEMA) != 0 &&
 		strcmp(name, CVG_INTERNAL_SCHEMA) != 0;
 }
 
+/*
+ * Set thing->object to the kind and identity of an object.  Returns false if the object is gone, or
+ * is neither a user's schema nor in one.
+ */
 static bool
 name_object(const ObjectAddress *address, CvgThing *thing)
 {
@@ -85,16 +99,23 @@ name_object(const ObjectAddress *address, CvgThing *thing)
 	List	   *args = NIL;
 	char	   *identity = getObjectIdentityParts(&object, &names, &args, true);
 
+	/* for a type, "names" has a single, qualified name, so its schema is cut from the identity */
 	if (identity == NULL || names == NIL ||
 		(object.classId != NamespaceRelationId && strchr(identity, '.') == NULL) ||
 		!is_users_schema(object.classId == TypeRelationId ?
 						 pnstrdup(identity, strcspn(identity, ".")) : linitial(names)))
 		return false;
+
+	/* the kind must be usable in DROP and ALTER, which "statistics object" is not */
 	thing->object = psprintf("%s %s", object.classId == StatisticExtRelationId ? "statistics" :
 							 getObjectTypeDescription(&object, false), identity);
 	return true;
 }
 
+/*
+ * Set *thing to the names of a part of a relation; "kind" is "column", "trigger" and so on.
+ * Returns false if the part is gone, or does not belong to a user's relation.
+ */
 static bool
 name_part(const ObjectAddress *address, const char *kind, CvgThing *thing)
 {
@@ -109,7 +130,6 @@ name_part(const ObjectAddress *address, const char *kind, CvgThing *thing)
 	return OidIsValid(relation.objectId) && name_object(&relation, thing);
 }
 
-/* The names are sent, so they must not depend on quote_all_identifiers. */
 bool
 cvg_thing_of(const ObjectAddress *address, CvgThing *thing)
 {
@@ -117,7 +137,7 @@ cvg_thing_of(const ObjectAddress *address, CvgThing *thing)
 	const char *kind = class == ConstraintRelationId ? "constraint" :
 		class == TriggerRelationId ? "trigger" : class == RewriteRelationId ? "rule" :
 		class == PolicyRelationId ? "policy" : address->objectSubId > 0 ? "column" : NULL;
-	int			nest = cvg_codec_enter();
+	int			nest = cvg_codec_enter();	/* names must not depend on quote_all_identifiers */
 	bool		named;
 
 	thing->part = "";
@@ -137,7 +157,7 @@ cvg_things_equal(CvgThing a, CvgThing b)
 	return strcmp(a.object, b.object) == 0 && strcmp(a.part, b.part) == 0;
 }
 
-/* The parts of a dotted name, if there are so many; otherwise NIL. */
+/* Return the unquoted parts of a dotted name if it has exactly "count"; else, or for NULL, NIL. */
 static List *
 split_name(const char *text, int count)
 {
@@ -150,14 +170,14 @@ split_name(const char *text, int count)
 bool
 cvg_thing_has_values(CvgThing thing)
 {
-	return after(TABLE, thing.object) != NULL &&
-		(thing.part[0] == '\0' || after(COLUMN, thing.part) != NULL);
+	return skip_prefix(TABLE, thing.object) != NULL &&
+		(thing.part[0] == '\0' || skip_prefix(COLUMN, thing.part) != NULL);
 }
 
 Oid
 cvg_thing_table(CvgThing thing)
 {
-	List	   *names = split_name(after(TABLE, thing.object), 2);
+	List	   *names = split_name(skip_prefix(TABLE, thing.object), 2);
 
 	return names != NIL ? cvg_relation_named(linitial(names), lsecond(names)) : InvalidOid;
 }
@@ -165,7 +185,7 @@ cvg_thing_table(CvgThing thing)
 char *
 cvg_thing_column(CvgThing thing)
 {
-	List	   *names = split_name(after(COLUMN, thing.part), 1);
+	List	   *names = split_name(skip_prefix(COLUMN, thing.part), 1);
 
 	return names != NIL ? linitial(names) : NULL;
 }
@@ -200,18 +220,19 @@ cvg_thing_describe(CvgThing thing)
  * ----------------------------------------------------------------
  */
 
-/* The pieces of "function public.f(integer)".  Those of a name are quoted. */
-typedef struct Pieces
+/* The pieces of a name such as "function public.f(integer)".  Identifiers keep their quotes. */
+typedef struct ParsedName
 {
-	char	   *kind;
-	char	   *schema;			/* empty for a part or a schema */
-	char	   *name;
-	const char *rest;
-	const char *identity;		/* all but the kind */
-} Pieces;
+	char	   *kind;			/* "function ", with its space */
+	char	   *schema;			/* "public"; empty for a part or a schema */
+	char	   *name;			/* "f" */
+	const char *rest;			/* "(integer)" */
+	const char *identity;		/* "public.f(integer)" */
+} ParsedName;
 
-static Pieces
-take_apart(const char *text)
+/* Split the name of an object or part into its pieces.  The kind may consist of several words. */
+static ParsedName
+parse_name(const char *text)
 {
 	const char *identity = text;
 	const char *name = text;
@@ -225,27 +246,28 @@ take_apart(const char *text)
 		if (!quoted && (*end == ' ' || *end == '.'))
 			name = end + 1;
 	}
-	return (Pieces) {pnstrdup(text, identity - text),
+	return (ParsedName) {pnstrdup(text, identity - text),
 		pnstrdup(identity, name > identity ? name - identity - 1 : 0), pnstrdup(name, end - name),
 	end, identity};
 }
 
+/* Is a part dropped and renamed by ALTER TABLE, rather than by a command of its own? */
 static bool
-is_subcommand(const char *part)
+needs_alter_table(const char *part)
 {
-	return after(COLUMN, part) != NULL || after("constraint ", part) != NULL;
+	return skip_prefix(COLUMN, part) != NULL || skip_prefix("constraint ", part) != NULL;
 }
 
 char *
 cvg_thing_drop_text(CvgThing thing, bool cascade)
 {
-	Pieces		object = take_apart(thing.object);
-	Pieces		part = take_apart(thing.part);
+	ParsedName	object = parse_name(thing.object);
+	ParsedName	part = parse_name(thing.part);
 	const char *behavior = cascade ? " CASCADE" : "";
 
 	if (thing.part[0] == '\0')
 		return psprintf("DROP %sIF EXISTS %s%s", object.kind, object.identity, behavior);
-	if (is_subcommand(thing.part))
+	if (needs_alter_table(thing.part))
 		return psprintf("ALTER %sIF EXISTS %s DROP %sIF EXISTS %s%s", object.kind, object.identity,
 						part.kind, part.name, behavior);
 	return psprintf("DROP %sIF EXISTS %s ON %s%s", part.kind, part.name, object.identity, behavior);
@@ -254,16 +276,16 @@ cvg_thing_drop_text(CvgThing thing, bool cascade)
 List *
 cvg_thing_rename_texts(CvgThing from, CvgThing to)
 {
-	Pieces		old = take_apart(from.object);
-	Pieces		new = take_apart(to.object);
+	ParsedName	old = parse_name(from.object);
+	ParsedName	new = parse_name(to.object);
 	List	   *texts = NIL;
 
 	if (strcmp(from.part, to.part) != 0)
-		return list_make1(is_subcommand(from.part) ?
+		return list_make1(needs_alter_table(from.part) ?
 						  psprintf("ALTER %s RENAME %s TO %s", from.object, from.part,
-								   take_apart(to.part).name) :
+								   parse_name(to.part).name) :
 						  psprintf("ALTER %s ON %s RENAME TO %s", from.part, old.identity,
-								   take_apart(to.part).name));
+								   parse_name(to.part).name));
 	if (strcmp(old.schema, new.schema) != 0)
 		texts = list_make1(psprintf("ALTER %s SET SCHEMA %s", from.object, new.schema));
 	if (strcmp(old.name, new.name) != 0)

@@ -12,7 +12,10 @@
 
 #include "schema/notes/note_kinds.h"
 
-/* The CvgNoteHandler of a migration's record. */
+/*
+ * Handle the note that ends another node's migration: write all values of the columns again about
+ * which that migration has lost a conflict here.  Always returns NULL.
+ */
 extern const char *cvg_migration_arrived(const CvgNote *note);
 
 #endif							/* CVG_SCHEMA_NOTES_WON_COLUMNS_H */
