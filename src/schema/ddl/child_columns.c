@@ -3,12 +3,15 @@
  * child_columns.c
  *	  Keeping the columns of an inheritance child in the order of its parent's.
  *
- * A child inherits no key, so it often has the column _converge where its parent has not.  A column
- * that is added to the parent comes after that one in the child.  Then the child no longer takes a
- * row of the parent by position, which is how triggers route rows to it: INSERT ... VALUES (NEW.*).
+ * A replicated table without a key stores its replication metadata in our column _converge.  An
+ * inheritance child inherits no key, so it often has that column where its parent does not.  A
+ * column that is added to the parent then comes after _converge in the child, and the child no
+ * longer accepts a row of the parent by position.  But that is how triggers route rows to a child:
+ * INSERT INTO child VALUES (NEW.*).
  *
- * The server has no hook before it matches values to columns, so we move our column to the end.
- * That rewrites the child.  A large one is spared if no trigger or rule may need it.
+ * The server has no hook before it matches values to columns, so after ADD COLUMN our event trigger
+ * (ddl.c) has _converge moved to the end.  That rewrites the child.  A large child is spared if no
+ * trigger or rule may need the order.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,19 +27,20 @@
 #include "schema/run/run_command.h"
 #include "storage/table/user_tables.h"
 
+/* The name of the new column until the old one has been dropped. */
 #define MOVED_COLUMN	CVG_STATE_COLUMN "_moved"
 
 /* A table of up to this many pages is rewritten so quickly that we always do it. */
 #define SMALL_PAGES		1024
 
 /* A table that has the column _converge, and what must be restored when that has been moved. */
-typedef struct Member
+typedef struct SavedTable
 {
 	Oid			relid;
-	bool		is_keyless;		/* its index on births has to be built again */
-	char	   *comment;
-	List	   *publications;
-} Member;
+	bool		is_keyless;		/* its index on _converge has to be built again */
+	char	   *comment;		/* on the column */
+	List	   *publications;	/* the result of cvg_leave_publications() */
+} SavedTable;
 
 /* Is the table replicated without a key of its own? */
 static bool
@@ -47,7 +51,7 @@ is_keyless(Oid relid)
 	return cvg_registration_find(relid, &reg) && cvg_is_birth_index(reg.key_index);
 }
 
-/* Does a table without a key have a column _converge that is neither inherited nor the last? */
+/* Does this table have no key, and a column _converge that is neither inherited nor the last? */
 static bool
 is_out_of_order(Oid relid)
 {
@@ -62,7 +66,7 @@ is_out_of_order(Oid relid)
 	return last != get_attnum(relid, CVG_STATE_COLUMN);
 }
 
-/* Has one of these tables a rule, or a user's trigger for INSERT? */
+/* Does one of these tables (OIDs) have a rule, or a user's trigger for INSERT? */
 static bool
 may_route_rows(List *tables)
 {
@@ -93,11 +97,11 @@ is_small(Oid relid)
 	return pages <= SMALL_PAGES;
 }
 
-/* Remove what depends on the column of a table, and return what it takes to restore that. */
-static Member *
-release_column(Oid relid)
+/* Remove what depends on a table's column _converge, and return what it takes to restore that. */
+static SavedTable *
+drop_dependents(Oid relid)
 {
-	Member	   *member = palloc0_object(Member);
+	SavedTable *member = palloc0_object(SavedTable);
 
 	member->relid = relid;
 	member->is_keyless = is_keyless(relid);
@@ -109,9 +113,9 @@ release_column(Oid relid)
 	return member;
 }
 
-/* Restore what release_column() has removed. */
+/* Restore, for the new column _converge, what drop_dependents() has removed. */
 static void
-restore_column(const Member *member)
+restore_dependents(const SavedTable *member)
 {
 	Oid			relid = member->relid;
 
@@ -122,7 +126,10 @@ restore_column(const Member *member)
 	cvg_return_to_publications(relid, member->publications);
 }
 
-/* A CvgAttemptFn: replace the column with a new one, in a table and its own children. */
+/*
+ * Replace the column _converge with a new last column that has the same values, in a table and its
+ * own children.  arg points to the table's OID.
+ */
 static void
 move_to_end(void *arg)
 {
@@ -131,24 +138,28 @@ move_to_end(void *arg)
 	List	   *members = NIL;
 
 	foreach_oid(member, cvg_inheritance_tree(relid))
-		members = lappend(members, release_column(member));
+		members = lappend(members, drop_dependents(member));
 	cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state", name, MOVED_COLUMN);
+
+	/* this copies the values by a rewrite, so no trigger fires and nothing is replicated */
 	cvg_run_command("ALTER TABLE %s ALTER COLUMN %s TYPE converge.row_state USING %s", name,
 					MOVED_COLUMN, CVG_STATE_COLUMN);
-	foreach_ptr(Member, member, members)
+	foreach_ptr(SavedTable, member, members)
 	{
 		if (cvg_has_state_column(member->relid))
 			cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(member->relid),
 							CVG_STATE_COLUMN);
 	}
 	cvg_run_command("ALTER TABLE %s RENAME COLUMN %s TO %s", name, MOVED_COLUMN, CVG_STATE_COLUMN);
+
+	/* the column exists, so this only sets its storage and statistics */
 	cvg_add_state_column(relid, false);
-	foreach_ptr(Member, member, members)
-		restore_column(member);
+	foreach_ptr(SavedTable, member, members)
+		restore_dependents(member);
 	CommandCounterIncrement();
 }
 
-/* Warn that the column _converge of a table was not moved to the end. */
+/* Warn that the column _converge of a table was not moved to the end, and why. */
 static void
 warn_of_order(Oid relid, const char *why)
 {
@@ -159,7 +170,11 @@ warn_of_order(Oid relid, const char *why)
 			 errhint("That column is dropped when the table gets a primary key.")));
 }
 
-/* Move a child's column _converge to the end, if it is small or is_needed; otherwise warn. */
+/*
+ * Move a child's column _converge to the end, if the child is small or is_needed is set.
+ * Otherwise, or if the move fails, warn.  A transient error, such as a lock timeout, is raised
+ * again.
+ */
 static void
 put_in_order(Oid relid, bool is_needed)
 {
@@ -183,6 +198,7 @@ put_in_order(Oid relid, bool is_needed)
 		warn_of_order(relid, error->message);
 }
 
+/* After ADD COLUMN on a table, let its descendants accept its rows by position again. */
 void
 cvg_order_children(Oid parent)
 {

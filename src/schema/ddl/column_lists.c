@@ -3,16 +3,20 @@
  * column_lists.c
  *	  INSERT and COPY without a column list, on a table that has the column _converge.
  *
+ * converge.replicate() may add the column _converge to a table, for the "row state": the
+ * replication metadata of each row.  Applications do not know of that column.  src/steps.c calls
+ * this file after parse analysis, and from the utility hook.
+ *
  * Columns that were added after replicate() come after _converge.  Values given by position then
  * land one column too far to the left, and if one is null or an untyped parameter, nobody would
- * notice.  So we refuse an INSERT that gives _converge a value, unless that is a row state, as in a
- * dump or when whole rows are copied; such a state is ignored.  DEFAULT is refused unless a column
- * list says that it is meant for _converge.  We check when the statement is analyzed, because later
- * the server has filled in what was left out.
+ * notice.  So we refuse an INSERT that gives _converge a value, unless the value is a row state, as
+ * in a dump or when whole rows are copied; such a state is ignored.  DEFAULT is refused unless a
+ * column list says that it is meant for _converge.  We check when the statement is analyzed,
+ * because later the server has filled in the columns that were left out.
  *
  * Files and programs from before replicate() know nothing of _converge, so "COPY t FROM" and "COPY
- * t TO" mean all columns but that one: a utility hook adds the list.  A list that names _converge
- * gets it.
+ * t TO" mean all columns but that one: we add the column list.  A COPY whose own list names
+ * _converge does include it.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,16 +33,16 @@
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
-/* A DEFAULT in the source text, and whether its INSERT has a column list. */
-typedef struct Default
+/* A search for one DEFAULT keyword in a raw parse tree. */
+typedef struct DefaultSearch
 {
-	int			location;
-	bool		listed;
-} Default;
+	int			location;		/* its position in the source text */
+	bool		listed;			/* result: does its INSERT have a column list? */
+} DefaultSearch;
 
 /*
- * The statement itself, or the one inside PREPARE or EXPLAIN; NULL if the tree walker cannot handle
- * it.
+ * Return a raw statement itself, or the statement inside PREPARE or EXPLAIN.  Returns NULL for a
+ * kind that raw_expression_tree_walker() cannot handle.
  */
 static Node *
 statement_within(Node *stmt)
@@ -60,10 +64,13 @@ statement_within(Node *stmt)
 	}
 }
 
+/*
+ * Search a raw parse tree for the DEFAULT in arg, a DefaultSearch.  Returns whether it was found.
+ */
 static bool
 find_default(Node *node, void *arg)
 {
-	Default    *wanted = arg;
+	DefaultSearch *wanted = arg;
 	bool		outer = wanted->listed;
 
 	if (node == NULL)
@@ -80,11 +87,14 @@ find_default(Node *node, void *arg)
 	return false;
 }
 
-/* Is the DEFAULT given by position?  The analyzed statement does not say. */
+/*
+ * Is this DEFAULT in an INSERT without a column list?  The analyzed statement does not say, so its
+ * source text is parsed again.
+ */
 static bool
-is_default_by_place(const char *source, const SetToDefault *expr)
+is_positional_default(const char *source, const SetToDefault *expr)
 {
-	Default		wanted = {expr->location, true};
+	DefaultSearch wanted = {expr->location, true};
 
 	foreach_node(RawStmt, raw, raw_parser(source, RAW_PARSE_DEFAULT))
 	{
@@ -95,34 +105,43 @@ is_default_by_place(const char *source, const SetToDefault *expr)
 }
 
 /*
- * Is this a row state, and not a value that happens to be in its position?  source is the text of
- * the statement, or NULL if that has a value for every column, including ours.
+ * Is the expression that an INSERT assigns to _converge really meant for that column, rather than a
+ * value that happens to be in its position?  source is the text of the statement, or NULL if the
+ * statement has a value for every column, including _converge.
  */
 static bool
-is_state(const Query *query, const Expr *expr, const char *source)
+is_meant_as_state(const Query *query, const Expr *expr, const char *source)
 {
 	const Var  *var = (const Var *) expr;
 	const RangeTblEntry *values;
 
 	if (IsA(expr, SetToDefault))
-		return source == NULL || !is_default_by_place(source, (const SetToDefault *) expr);
+		return source == NULL || !is_positional_default(source, (const SetToDefault *) expr);
+
+	/* a literal has passed the input function of row_state, but a null could be anything */
 	if (IsA(expr, Const))
 		return !((const Const *) expr)->constisnull;
 	if (!IsA(expr, Var) || var->varlevelsup > 0)
 		return !IsA(expr, Param) && !IsA(expr, CoerceViaIO);
+
+	/* with several rows in VALUES, each row must pass */
 	values = rt_fetch(var->varno, query->rtable);
 	if (values->rtekind != RTE_VALUES)
 		return true;
 	foreach_node(List, row, values->values_lists)
 	{
-		if (!is_state(query, list_nth(row, var->varattno - 1), source))
+		if (!is_meant_as_state(query, list_nth(row, var->varattno - 1), source))
 			return false;
 	}
 	return true;
 }
 
+/*
+ * Raise the error for a value that was not meant for _converge.  "grown" says that one of the
+ * user's columns comes after _converge.
+ */
 pg_noinline static void
-refuse_position(Relation rel, bool grown)
+refuse_positional_value(Relation rel, bool grown)
 {
 	StringInfoData list;
 
@@ -146,7 +165,10 @@ refuse_position(Relation rel, bool grown)
 					 quote_identifier(RelationGetRelationName(rel)), list.data)));
 }
 
-/* Check the target list of an INSERT, or of a MERGE's INSERT action. */
+/*
+ * ERROR if an INSERT, or the INSERT action of a MERGE, puts a value into _converge by mistake.
+ * "targets" is its target list, and source the text of the statement.
+ */
 static void
 check_insert(const Query *query, List *targets, const char *source)
 {
@@ -167,13 +189,14 @@ check_insert(const Query *query, List *targets, const char *source)
 	converted = IsA(entry->expr, CoerceViaIO) &&
 		((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
 	if ((grown || converted) &&
-		!is_state(query, entry->expr,
-				  list_length(targets) == list_length(columns) ? NULL : source) &&
+		!is_meant_as_state(query, entry->expr,
+						   list_length(targets) == list_length(columns) ? NULL : source) &&
 		cvg_check_state_column(rel) == state)
-		refuse_position(rel, grown);
+		refuse_positional_value(rel, grown);
 	table_close(rel, NoLock);
 }
 
+/* Apply check_insert() to each INSERT in a query, including those of MERGE and WITH. */
 static void
 check_query(const Query *query, const char *source)
 {
@@ -191,6 +214,7 @@ check_query(const Query *query, const char *source)
 	}
 }
 
+/* Refuse a query that inserts a value into _converge by mistake.  A step after parse analysis. */
 void
 cvg_column_lists_analyzed(ParseState *pstate, Query *query)
 {
@@ -202,7 +226,11 @@ cvg_column_lists_analyzed(ParseState *pstate, Query *query)
  * ----------------------------------------------------------------
  */
 
-/* The columns that COPY would take, except _converge; NIL to leave the statement alone. */
+/*
+ * Return the column list (of String) to add to a COPY that has none: all columns that it would
+ * copy, except _converge.  Returns NIL for any other statement, and if the table has no such
+ * column.
+ */
 static List *
 missing_column_list(Node *stmt)
 {
@@ -234,6 +262,7 @@ missing_column_list(Node *stmt)
 	return replicated ? columns : NIL;
 }
 
+/* Run a statement; give a COPY a column list without _converge first.  A utility hook step. */
 void
 cvg_copy_utility(CvgUtility *u)
 {

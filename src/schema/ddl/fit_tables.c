@@ -3,12 +3,13 @@
  * fit_tables.c
  *	  Starting to replicate a table when a command makes it eligible.
  *
- * A new table is replicated if its schema asks for that, and it is neither unlogged nor typed.  SET
- * LOGGED, NOT OF and SET SCHEMA can make all that true later, and then the table is replicated with
- * its rows.  A table that was fit before stays as it is: somebody has made it local.
+ * A new table is "eligible", and is replicated automatically, if converge.replicate_schema() has
+ * asked for the future tables of its schema, and it is neither unlogged nor typed.  SET LOGGED, NOT
+ * OF and SET SCHEMA can make a table eligible later.  It is then replicated with its rows.  A table
+ * that was eligible before stays as it is: if it is not replicated, somebody has made it local.
  *
- * The node that issues the command decides.  It calls converge.replicate(), which the other nodes
- * get as the next step of the migration.
+ * The node that issues the command decides.  It calls converge.replicate(), and that call is sent
+ * to the other nodes right after the command.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +28,7 @@
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
-/* Returns the table that a statement may make fit, or NULL. */
+/* Return the table that a statement may make eligible, or NULL. */
 static const RangeVar *
 changed_table(Node *stmt)
 {
@@ -44,7 +45,7 @@ changed_table(Node *stmt)
 
 /* ERROR if the table has no key and has rows on a peer, which could not match them with ours. */
 static void
-check_peers_rows(const ObjectAddress *table)
+check_empty_on_peers(const ObjectAddress *table)
 {
 	Relation	rel = table_open(table->objectId, AccessShareLock);
 	bool		has_key = OidIsValid(cvg_best_key(rel));
@@ -59,15 +60,16 @@ check_peers_rows(const ObjectAddress *table)
 				 errdetail("Give it a key, or truncate it on that node.")));
 }
 
-/* A CvgAttemptFn: replicate the table.  If the command was sent, all nodes have the table. */
+/* Call converge.replicate() for the table whose ObjectAddress is in arg. */
 static void
 replicate_with_rows(void *arg)
 {
 	ObjectAddress *table = arg;
 
+	/* all nodes run the command, so record that they all have the table */
 	if (cvg_command_is_sent())
 	{
-		check_peers_rows(table);
+		check_empty_on_peers(table);
 		cvg_common_objects_add(list_make1(table), false);
 	}
 	SPI_connect();
@@ -75,9 +77,12 @@ replicate_with_rows(void *arg)
 	SPI_finish();
 }
 
-/* Replicate a table that has just become eligible, and tell the user whether that has worked. */
+/*
+ * Replicate a table that has just become eligible, and tell the user whether that has worked.  If
+ * the other nodes will not run the same command, only warn.  A failure does not fail the command.
+ */
 static void
-table_became_fit(Oid relid)
+replicate_eligible_table(Oid relid)
 {
 	ErrorData  *error;
 
@@ -102,24 +107,24 @@ table_became_fit(Oid relid)
 				 errhint("Correct the problem, then call converge.replicate().")));
 }
 
-/* The utility step: run a statement, and replicate its table if that has become eligible. */
+/* Run a statement, and replicate its table if that has become eligible.  A utility hook step. */
 void
 cvg_fit_tables_utility(CvgUtility *u)
 {
 	const RangeVar *name = changed_table(u->statement->utilityStmt);
 	Oid			relid = InvalidOid;
-	bool		was_unfit;
+	bool		was_ineligible;
 
 	if (name != NULL && u->context != PROCESS_UTILITY_SUBCOMMAND && !creating_extension &&
 		!cvg_is_suspended(CVG_DDL_TRACKING) &&
 		(!cvg_is_suspended(CVG_DDL_SENDING) || cvg_command_is_issued()) &&
 		cvg_node_name[0] != '\0' && cvg_extension_exists())
 		relid = RangeVarGetRelid(name, NoLock, true);
-	was_unfit = OidIsValid(relid) && !cvg_schema_wants_table(relid);
+	was_ineligible = OidIsValid(relid) && !cvg_schema_wants_table(relid);
 	cvg_utility_go_on(u);
-	if (!was_unfit)
+	if (!was_ineligible)
 		return;
 	CommandCounterIncrement();
 	if (cvg_schema_wants_table(relid) && !cvg_registration_find(relid, NULL))
-		table_became_fit(relid);
+		replicate_eligible_table(relid);
 }

@@ -3,17 +3,29 @@
  * keys.c
  *	  Commands that add, drop or replace the key of a replicated table.
  *
- * Before a command that removes the key, the table gives it up, because its states can be read only
- * while the key exists.  After a command, the table takes a key
+ * This is a step of the utility hook (src/steps.c).  Its terms:
  *
- *  - if it has just given one up, and another index is fit;
- *  - if it has none, and the command has made an index fit, as the constraints of a dump do;
- *  - if the command has added a primary key.
+ * - The "key" is the unique index by which replication identifies a table's rows.  An index is
+ *   "fit" to be the key if it is unique, valid, neither partial nor deferrable, and on NOT NULL
+ *   columns.
+ * - A "row state" is the replication metadata of a row.  It is stored in the column _converge, or
+ *   "outside" the table, where it is found by the key.  A table without a key needs the column, and
+ *   has a "birth index" on it in place of a key.
+ * - A "key barrier" stops all nodes from writing to the table, so that they can change its key at
+ *   the same point (core/schema/key_barrier.h).
+ * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
+ *
+ * Before a command that removes the key, the table gives its key up, because its row states can be
+ * read only while the key exists.  After a command, the table takes a key
+ *
+ * - if it has just given one up, and another index is fit;
+ * - if it has none, and the command has made an index fit, as the constraints of a dump do;
+ * - if the command has added a primary key.
  *
  * All nodes do that together (schema/replicate/change_key.c).  If they cannot, a command that
  * removes the key is refused, and one that adds an index leaves the key as it is.  So where nodes
- * are migrated one by one, the first gives the key up for all, and the last takes the new one.  An
- * index that is built CONCURRENTLY is not taken: that would block the table.
+ * are migrated one by one, the first gives the key up for all, and the last takes the new key for
+ * all.  An index that is built CONCURRENTLY is not taken, because that would block the table.
  *
  * What we fail to foresee here, such as a key that goes with DROP TYPE ... CASCADE, is refused
  * afterwards (ddl.c).  So is dropping a key that the user has chosen by name.
@@ -42,37 +54,41 @@
 #include "utils/builtins.h"
 #include "utils/guc.h"
 
-/* A replicated table that the command concerns, as it was before. */
-typedef struct Target
+/* A replicated table that the command concerns, as it was before the command. */
+typedef struct AffectedTable
 {
 	Oid			relid;
-	char	   *best_columns;	/* of cvg_best_key(); NULL if there was none */
-	bool		best_is_primary;
-	bool		loses_key;
-	bool		has_key;
-	bool		moves_states;	/* into the column, for the time of the command */
-	List	   *publications;	/* that it has left for now (publications.c) */
-} Target;
+	char	   *best_columns;	/* columns of cvg_best_key(); NULL if no index is fit */
+	bool		best_is_primary;	/* that index is the primary key */
+	bool		loses_key;		/* the command removes its key, and may do so */
+	bool		has_key;		/* it is replicated with a key */
+	bool		moves_states;	/* its row states are in the column while the command runs */
+	List	   *publications;	/* those that it has left while the command runs */
+} AffectedTable;
 
 /* ----------------------------------------------------------------
  *		Reading the command
  * ----------------------------------------------------------------
  */
 
-/* The AlterTableCmd nodes of a statement, if it has any. */
+/* Return the subcommands (AlterTableCmd *) of an ALTER TABLE; NIL for any other statement. */
 static List *
 subcommands(Node *stmt)
 {
 	return IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL;
 }
 
+/* Return the table of the index with this name, or InvalidOid.  Takes no lock. */
 static Oid
 table_of_index(const RangeVar *name)
 {
 	return IndexGetRelation(RangeVarGetRelid(name, NoLock, true), true);
 }
 
-/* The relations that a command may give a key to, or take one from. */
+/*
+ * Return the OIDs of the relations that a command may give a key to, or take one from.  The list
+ * has InvalidOid for a name that does not exist.
+ */
 static List *
 named_tables(Node *stmt)
 {
@@ -80,7 +96,7 @@ named_tables(Node *stmt)
 	List	   *relids = NIL;
 
 	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_INDEX)
-		/* ATTACH PARTITION makes it valid */
+		/* ALTER INDEX ... ATTACH PARTITION can make a partitioned index valid */
 		return list_make1_oid(table_of_index(alter->relation));
 	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TABLE)
 	{
@@ -128,8 +144,8 @@ adds_same_key(const AlterTableCmd *cmd, Oid key)
 }
 
 /*
- * Will another index on the same columns take over when the key's is dropped?  Then rows are
- * identified as before (node/catalog/replicated.c), and nothing has to be done.
+ * Will another index on the same columns replace the key when the statement drops the key's index?
+ * Then rows are identified as before (node/catalog/replicated.c), and nothing has to be done.
  */
 static bool
 has_successor(Node *stmt, Oid relid, Oid key)
@@ -150,7 +166,10 @@ has_successor(Node *stmt, Oid relid, Oid key)
 	return found;
 }
 
-/* Does a subcommand drop the key index of a table, or make it unfit?  named: it is not a child. */
+/*
+ * Does a subcommand of ALTER TABLE drop the key index of a table, or make it unfit?  "named" says
+ * that the statement names this table itself, and not one of its inheritance parents.
+ */
 static bool
 subcommand_removes_key(Node *stmt, const AlterTableCmd *cmd, Oid relid, Oid key, bool named)
 {
@@ -171,6 +190,7 @@ subcommand_removes_key(Node *stmt, const AlterTableCmd *cmd, Oid relid, Oid key,
 	}
 }
 
+/* Does a statement drop the key index of a table, or make it unfit, without a successor? */
 static bool
 removes_key(Node *stmt, Oid relid, Oid key)
 {
@@ -224,11 +244,14 @@ adds_primary_key(Node *stmt)
  */
 
 /*
- * Look at a table's keys.  The lock is released at once: the command will take a stronger one, and
- * two sessions that both kept ours would deadlock.  False if the table is gone.
+ * Read a table's registration into *reg and the index that is best as its key into *best, and fill
+ * in the "best" fields of target.  Returns false if the table is gone or not replicated.
+ *
+ * The lock is released at once: the command will take a stronger lock, and two sessions that both
+ * kept ours would deadlock.
  */
 static bool
-look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
+read_keys(AffectedTable *target, CvgRegistration *reg, Oid *best)
 {
 	Relation	rel = try_relation_open(target->relid, AccessShareLock);
 	bool		found = rel != NULL && cvg_registration_find(target->relid, reg);
@@ -244,6 +267,7 @@ look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
 	return found;
 }
 
+/* Is this session running a script of pg_dump or pg_restore, judging by its settings? */
 bool
 cvg_session_restores_dump(void)
 {
@@ -251,8 +275,9 @@ cvg_session_restores_dump(void)
 }
 
 /*
- * pg_restore --clean drops the key before it drops the table and restores it, key included.  Unless
- * the other nodes run all of that, they must keep their key.
+ * ERROR if the key of a table is dropped by a restore that runs on this node only.  pg_restore
+ * --clean drops the key before it drops the table and restores it, key included.  Unless the other
+ * nodes run all of that, they must keep their key.
  */
 static void
 check_not_restoring(Oid relid)
@@ -263,17 +288,21 @@ check_not_restoring(Oid relid)
 }
 
 /*
- * May a command take the key away?  One that the user has chosen is not replaced behind their back.
+ * May a command remove a table's key?  "best" is the index that we would choose as the key.
+ *
+ * Another node's command may if that node has raised a key barrier.  A local command may unless the
+ * user has chosen the key, by name or in preference to the primary key: such a key is not replaced
+ * behind their back.
  */
 static bool
-may_lose_key(const Target *target, Oid key, Oid best)
+may_lose_key(const AffectedTable *target, Oid key, Oid best)
 {
 	if (cvg_command_is_foreign())
 		return cvg_key_barrier_stamp(target->relid) != 0;
 	return target->best_is_primary ? cvg_is_same_key(key, best) : !cvg_key_is_named(target->relid);
 }
 
-/* The replicated tables of the current user that a command concerns, as a list of Target *. */
+/* Return the replicated tables (AffectedTable *) of the current user that a command concerns. */
 static List *
 find_targets(Node *stmt)
 {
@@ -293,12 +322,12 @@ find_targets(Node *stmt)
 	}
 	foreach_oid(root, roots)
 	{
-		Target	   *target = palloc0_object(Target);
+		AffectedTable *target = palloc0_object(AffectedTable);
 		CvgRegistration reg;
 		Oid			best;
 
 		target->relid = root;
-		if (!look_at_keys(target, &reg, &best))
+		if (!read_keys(target, &reg, &best))
 			continue;
 		target->has_key = !cvg_is_birth_index(reg.key_index);
 		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&
@@ -310,27 +339,32 @@ find_targets(Node *stmt)
 	return targets;
 }
 
-/* The index that a table should take as its key after the command, or InvalidOid. */
+/* After the command, return the index that a table should take as its key, or InvalidOid. */
 static Oid
-key_to_take(const Target *before)
+key_to_take(const AffectedTable *before)
 {
-	Target		now = {before->relid};
+	AffectedTable now = {before->relid};
 	CvgRegistration reg;
 	Oid			best;
 
-	if (!look_at_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index)
+	if (!read_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index)
 		return InvalidOid;
 	if (before->loses_key || (now.best_is_primary && !before->best_is_primary))
 		return best;
+
+	/* a table without a key takes an index only if this command has made that index the best */
 	if (cvg_is_birth_index(reg.key_index) &&
 		(before->best_columns == NULL || strcmp(before->best_columns, now.best_columns) != 0))
 		return best;
 	return InvalidOid;
 }
 
-/* After the command, take a new key.  For another node's command, that node decides. */
+/*
+ * After the command, give a table its new key if it should have one, and tell the user.  For
+ * another node's command this only reports, since that node sends its decision separately.
+ */
 static void
-follow_command(const Target *target)
+take_new_key(const AffectedTable *target)
 {
 	Oid			index = cvg_command_is_foreign() ? InvalidOid : key_to_take(target);
 	const char *name = get_rel_name(target->relid);
@@ -345,6 +379,8 @@ follow_command(const Target *target)
 					 errdetail("Its row states are stored in column \"%s\".", CVG_STATE_COLUMN)));
 		return;
 	}
+
+	/* an index on the same columns identifies rows as before, so other nodes need not know */
 	if (strcmp(cvg_key_names(index), cvg_present_key(target->relid)) == 0)
 		cvg_switch_key(target->relid, index, false);
 	else
@@ -364,14 +400,17 @@ follow_command(const Target *target)
 						 quote_literal_cstr(cvg_qualified_name(target->relid)))));
 }
 
-/* Raise the barriers that a command is likely to need.  Returns the targets as they are then. */
+/*
+ * Raise the key barriers that a command is likely to need, and return the result of find_targets().
+ * That is computed again after a barrier, since the tables may have changed while we waited.
+ */
 static List *
 prepare_targets(Node *stmt, bool is_sent)
 {
 	List	   *targets = find_targets(stmt);
 	bool		waited = false;
 
-	foreach_ptr(Target, target, cvg_command_is_foreign() ? NIL : targets)
+	foreach_ptr(AffectedTable, target, cvg_command_is_foreign() ? NIL : targets)
 	{
 		if (target->loses_key ||
 			(adds_primary_key(stmt) && !(target->has_key && target->best_is_primary) &&
@@ -384,13 +423,17 @@ prepare_targets(Node *stmt, bool is_sent)
 	return waited ? find_targets(stmt) : targets;
 }
 
+/* Raise the key barriers that a command will need, before the command is sent to other nodes. */
 void
 cvg_keys_foresee(Node *stmt)
 {
 	(void) prepare_targets(stmt, true);
 }
 
-/* Before a command that removes the key.  The node of a replicated one has raised the barrier. */
+/*
+ * Make a table one without a key, before a command that removes its key.  ERROR if the other nodes
+ * cannot do the same now.  For another node's command, that node has raised the barrier already.
+ */
 static void
 give_up_key(Oid relid)
 {
@@ -417,9 +460,12 @@ changes_columns(Node *stmt)
 }
 
 /*
- * States that are outside are found by the key's values, which a new type may change.  Whoever
- * migrates by hand is told to move them into the column.  A replicated command must work on every
- * node, wherever that keeps its states, so we move them for it.
+ * Must a table's row states be moved into the column while this statement runs?  May lock the
+ * table.
+ *
+ * States that are outside are found by the key's values, which a new type may change.  A user who
+ * migrates each node manually gets an error that says to move them (cvg_check_key_type()).  But a
+ * replicated command must work on every node, wherever that node keeps its states.
  */
 static bool
 needs_state_column(Node *stmt, Oid relid)
@@ -437,6 +483,7 @@ needs_state_column(Node *stmt, Oid relid)
 	return needed;
 }
 
+/* Move the row states of a table and its partitions into the column _converge, or outside. */
 static void
 move_states(Oid relid, CvgStatePlace to)
 {
@@ -450,11 +497,11 @@ move_states(Oid relid, CvgStatePlace to)
 }
 
 /*
- * Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not
- * allow.
+ * Turn a DROP INDEX CONCURRENTLY into a plain DROP INDEX.  Giving up a key takes
+ * AccessExclusiveLock and writes rows, which CONCURRENTLY does not allow.
  */
 static void
-drop_plainly(CvgUtility *u)
+remove_concurrently(CvgUtility *u)
 {
 	if (!IsA(u->statement->utilityStmt, DropStmt) ||
 		!((DropStmt *) u->statement->utilityStmt)->concurrent)
@@ -463,7 +510,10 @@ drop_plainly(CvgUtility *u)
 	((DropStmt *) u->statement->utilityStmt)->concurrent = false;
 }
 
-/* The utility step. */
+/*
+ * Run a statement, and change the keys of the replicated tables that it affects: give up a key
+ * before the statement removes it, and take a new key afterwards.  A utility hook step.
+ */
 void
 cvg_keys_utility(CvgUtility *u)
 {
@@ -474,7 +524,7 @@ cvg_keys_utility(CvgUtility *u)
 		targets = prepare_targets(stmt, cvg_command_is_sent());
 	if (targets != NIL && IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->concurrent)
 	{
-		Target	   *target = linitial(targets);
+		AffectedTable *target = linitial(targets);
 
 		if (target->best_columns == NULL)
 			ereport(NOTICE,
@@ -485,14 +535,16 @@ cvg_keys_utility(CvgUtility *u)
 							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
 		targets = NIL;
 	}
-	foreach_ptr(Target, target, targets)
+	foreach_ptr(AffectedTable, target, targets)
 	{
 		if (target->loses_key)
 		{
-			drop_plainly(u);
+			remove_concurrently(u);
 			give_up_key(target->relid);
 		}
 		target->moves_states = needs_state_column(stmt, target->relid);
+
+		/* a publication's column list would prevent these changes (publications.c) */
 		if (target->moves_states ||
 			((changes_columns(stmt) || adds_primary_key(stmt)) &&
 			 cvg_has_state_column(target->relid)))
@@ -507,7 +559,7 @@ cvg_keys_utility(CvgUtility *u)
 	cvg_utility_go_on(u);
 	if (targets != NIL)
 		CommandCounterIncrement();
-	foreach_ptr(Target, target, targets)
+	foreach_ptr(AffectedTable, target, targets)
 	{
 		CvgRegistration reg;
 
@@ -517,6 +569,6 @@ cvg_keys_utility(CvgUtility *u)
 		if (target->moves_states)
 			move_states(target->relid, CVG_STATES_OUTSIDE);
 		cvg_return_to_publications(target->relid, target->publications);
-		follow_command(target);
+		take_new_key(target);
 	}
 }

@@ -3,6 +3,16 @@
  * partitions.c
  *	  Partitions that are added to a replicated table, or leave it.
  *
+ * This file has two jobs, which the sections below explain.  It tracks what is written to a
+ * partition while it is detached.  And it moves rows out of the default partition when they belong
+ * in a new partition.  It is called by the event triggers in ddl.c, and has two event triggers of
+ * its own, partition_start() and partition_end().
+ *
+ * - A "row state" is the replication metadata of a row, which says which writes the row contains.
+ *   It is stored in the column _converge, or "outside" the table, in converge.states.
+ * - To "capture" a write is to give the row a new state, and log it for the other nodes.
+ * - A "quarantined" row is kept in converge.quarantine because it does not fit into its table.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -41,16 +51,17 @@
 /* ----------------------------------------------------------------
  *		Attaching and detaching
  *
- * The rows of a detached partition keep their states, so a row that is written meanwhile would look
- * like the one that all nodes have.  A trigger therefore clears its state, as in a table from a
- * dump (replication/capture/restored_tables.c), and it counts as a new write when the partition is
- * attached again.  A deleted row leaves no trace, so we only note that there was one, and warn
- * then.
+ * The rows of a detached partition keep their states, so a row that is modified while detached
+ * would look like the row that all nodes have.  A trigger therefore clears the row's state, as in a
+ * table from a dump (replication/capture/restored_tables.c), and the row counts as a new write when
+ * the partition is attached again.  A deleted row leaves no trace, so a second trigger only records
+ * that there was a delete, and we warn of it when the partition is attached.
  * ----------------------------------------------------------------
  */
 
 #define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before our stamp trigger */
 
+/* Return the partition that a subcommand attaches or detaches; otherwise InvalidOid. */
 Oid
 cvg_partition_named(const AlterTableCmd *cmd)
 {
@@ -60,19 +71,25 @@ cvg_partition_named(const AlterTableCmd *cmd)
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
 
-/* Create a trigger that notes writes to a detached partition.  The last three arguments are SQL. */
+/*
+ * Create a trigger that records writes to a detached partition.  "events", "level" and "arguments"
+ * are fragments of CREATE TRIGGER.
+ */
 static void
-watch_detached(Oid relid, const char *name, const char *events, const char *level,
-			   const char *arguments)
+create_detached_trigger(Oid relid, const char *name, const char *events, const char *level,
+						const char *arguments)
 {
 	cvg_create_trigger(psprintf("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH %s "
 								"EXECUTE FUNCTION converge.written_detached(%s)",
 								name, events, cvg_qualified_name(relid), level, arguments), relid);
 }
 
-/* Start or stop watching a partition that the command has detached or attached. */
+/*
+ * After an ALTER TABLE on a replicated table, create our two triggers on a partition that it has
+ * detached, or drop them from a partition that it has attached.  Sub-partitions are included.
+ */
 static void
-detached_follow(AlterTableStmt *stmt)
+update_detached_triggers(AlterTableStmt *stmt)
 {
 	Oid			parent = RangeVarGetRelid(stmt->relation, NoLock, true);
 	const AlterTableCmd *cmd = linitial_node(AlterTableCmd, stmt->cmds);
@@ -85,17 +102,15 @@ detached_follow(AlterTableStmt *stmt)
 		if (cmd->subtype != AT_AttachPartition)
 		{
 			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				watch_detached(relid, TRIGGER_WRITTEN,
-							   cvg_states_outside(relid, NULL) ?
-							   "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
-							   "ROW", "");
+				create_detached_trigger(relid, TRIGGER_WRITTEN,
+										cvg_states_outside(relid, NULL) ?
+											"AFTER INSERT OR UPDATE OR DELETE" :
+											"BEFORE INSERT OR UPDATE",
+										"ROW", "");
 
-			/*
-			 * this one fires only for the table that the statement names, which may be a
-			 * partitioned one
-			 */
-			watch_detached(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE", "STATEMENT",
-						   cvg_key_arguments(parent));
+			/* a statement trigger fires only on the table that is named, so each level needs one */
+			create_detached_trigger(relid, CVG_TRIGGER_DELETED, "AFTER DELETE OR TRUNCATE",
+									"STATEMENT", cvg_key_arguments(parent));
 		}
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
@@ -117,7 +132,7 @@ detached_follow(AlterTableStmt *stmt)
 
 /* Was this table, or one of its partitions, detached from a replicated table? */
 static bool
-is_watched(Oid partition)
+was_detached(Oid partition)
 {
 	bool		watched = false;
 
@@ -127,8 +142,9 @@ is_watched(Oid partition)
 }
 
 /*
- * INSERT ... SELECT * copies the states of rows, and nobody has seen what was done to the copies
- * since.
+ * Warn if a table that is about to be attached has rows with states, although it was never
+ * replicated or detached.  INSERT ... SELECT * copies the states of rows, and whatever was done to
+ * the copies since will not be replicated.
  */
 static void
 warn_of_copies(Oid parent, Oid partition)
@@ -136,12 +152,12 @@ warn_of_copies(Oid parent, Oid partition)
 	if (!cvg_class_ownercheck(parent, GetUserId()) || !cvg_class_ownercheck(partition, GetUserId()))
 		return;
 
-	/* as the command is about to: a weaker lock first could deadlock */
+	/* take the locks of ATTACH PARTITION, since taking weaker locks first could deadlock */
 	LockRelationOid(parent, ShareUpdateExclusiveLock);
 	if (OidIsValid(get_default_partition_oid(parent)))
 		LockRelationOid(get_default_partition_oid(parent), AccessExclusiveLock);
 	LockRelationOid(partition, AccessExclusiveLock);
-	if (!cvg_registration_find(partition, NULL) && !is_watched(partition) &&
+	if (!cvg_registration_find(partition, NULL) && !was_detached(partition) &&
 		cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -156,8 +172,9 @@ warn_of_copies(Oid parent, Oid partition)
 }
 
 /*
- * The partition must keep its states where the parent does.  A replicated table is converted; of
- * any other, explain that before the server complains of the column.
+ * Prepare for attaching a table to a parent, if the parent is replicated.  A partition must store
+ * its row states where its parent does.  A table that is replicated itself is converted.  For any
+ * other table that does not match, raise a helpful error before the server complains of the column.
  */
 void
 cvg_check_before_attach(Oid parent, Oid partition)
@@ -189,7 +206,10 @@ cvg_check_before_attach(Oid parent, Oid partition)
 						 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
 }
 
-/* An attached partition brings rows along. */
+/*
+ * Start replicating a table that ATTACH PARTITION has just added to a replicated table, including
+ * the rows that it brings along.  ERROR if a replicated table was attached to one that is not.
+ */
 void
 cvg_partition_attached(Oid partition)
 {
@@ -199,18 +219,21 @@ cvg_partition_attached(Oid partition)
 		return;
 
 	/*
-	 * rows written meanwhile get new states that know nothing of those elsewhere, so the others log
-	 * theirs again
+	 * Rows that were written while detached get new states, which do not include the writes of
+	 * other nodes.  So ask those nodes to log their rows again.
 	 */
-	if (is_watched(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
+	if (was_detached(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
 		(void) cvg_note_replicated_again(partition);
 	cvg_adopt_partition(partition);
 }
 
 /*
- * When a partition goes, the default partition takes more rows.  The server tells that partition,
- * but not its own partitions, which keep their old constraint in the cache.  It checks that
- * constraint only in tables with a trigger before INSERT, and we have added one.
+ * Invalidate the cached constraints below all default partitions of replicated tables that are
+ * partitioned themselves.  Call this after a partition was dropped or detached.
+ *
+ * The default partition then takes more rows.  The server invalidates that partition, but not its
+ * sub-partitions.  This matters only with a BEFORE INSERT trigger, which makes the server check the
+ * constraint of a routed row, and we have added such a trigger.
  */
 void
 cvg_widen_default_partitions(void)
@@ -230,7 +253,8 @@ cvg_widen_default_partitions(void)
 }
 
 /*
- * The server removes the row triggers that it had cloned; the one for TRUNCATE is ours to remove.
+ * Clean up after DETACH PARTITION.  The server removes the row triggers that it had cloned, but we
+ * have to drop our TRUNCATE trigger.  Does nothing while the partition still belongs to the table.
  */
 void
 cvg_partition_detached(Oid partition)
@@ -249,62 +273,63 @@ cvg_partition_detached(Oid partition)
  * Nodes create their partitions one after another, and what the first node writes to its new
  * partition lands in the default partition of the others.  There the server refuses to create the
  * partition, and deleting the rows that are in the way would delete them everywhere.  So we take
- * them out before the command and put them back after it, with their states and without logging
- * anything.  If that is not possible, the command fails as it would without us.
+ * these rows out before the command and put them back after it, with their states and without
+ * logging anything.  If that is not possible, the command fails as it would without us.
  *
- * A detached partition may come back with a row that another node has written meanwhile, and that
- * has landed in the default partition.  One of the two is quarantined, as it would have been
- * without a default partition, and is then merged with the other.
+ * A detached partition may come back with a row that another node has also written meanwhile, so
+ * that a second row with its key is in the default partition.  That second row is quarantined, as
+ * it would have been without a default partition, and is later merged with the first.
  * ----------------------------------------------------------------
  */
 
-/* Rows that were in the way, from the default partition or from one of its own partitions. */
-typedef struct Taken
+/* The rows that were taken out of the default partition, or out of one of its sub-partitions. */
+typedef struct MovedRows
 {
-	Oid			leaf;
+	Oid			leaf;			/* where they were */
 	int			nrows;
-	Datum		rows[FLEXIBLE_ARRAY_MEMBER];	/* of the leaf's type */
-} Taken;
+	Datum		rows[FLEXIBLE_ARRAY_MEMBER];	/* composite values of the leaf's row type */
+} MovedRows;
 
-/* A command that makes a partition. */
-typedef struct Making
+/* A running command that creates or attaches a partition beside a default partition. */
+typedef struct NewPartition
 {
 	Oid			parent;
-	Oid			other;			/* the default partition */
-	PartitionBoundSpec *bound;
-	char	   *qual;			/* the new partition's constraint */
+	Oid			default_part;	/* its default partition */
+	PartitionBoundSpec *bound;	/* of the new partition, as written */
+	char	   *qual;			/* the new partition's constraint, as SQL */
 	Oid			partition;		/* known after the command */
 	bool		attached;		/* by ATTACH, so it may have rows of its own */
-	List	   *taken;
-	List	   *tree;			/* the partition and its descendants */
-	Snapshot	snapshot;		/* during each_taken() */
-} Making;
+	List	   *taken;			/* of MovedRows, one for each leaf */
+	List	   *tree;			/* OIDs of the new partition and its descendants */
+	Snapshot	snapshot;		/* set during filter_moved_rows() */
+} NewPartition;
 
-static Making *making = NULL;	/* allocated in TopTransactionContext */
+/* Set from partition_start() to partition_end() if rows were moved; in TopTransactionContext. */
+static NewPartition *pending_partition = NULL;
 
 /* Refuse to end a transaction while rows are out of their table: they would be lost. */
 void
 cvg_partitions_before_commit(void)
 {
-	if (making != NULL)
+	if (pending_partition != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("event trigger \"converge_partition_end\" did not fire")));
 }
 
-/* Forget the rows that were taken out of a default partition. */
+/* At the end of a transaction, forget any rows that were taken out of a default partition. */
 void
 cvg_partitions_at_end(CvgXactEnd end)
 {
-	making = NULL;
+	pending_partition = NULL;
 }
 
 /*
- * Call work with SPI connected, without capturing what it writes.  Forced policies hide no row from
- * it.
+ * Call work(m) with SPI connected, without capturing what it writes and without firing ordinary
+ * triggers.  FORCE ROW LEVEL SECURITY hides no row from it.
  */
 static void
-silently(void (*work) (Making *m), Making *m)
+without_capture(void (*work) (NewPartition *m), NewPartition *m)
 {
 	int			nest = NewGUCNestLevel();
 	Oid			user;
@@ -325,9 +350,9 @@ silently(void (*work) (Making *m), Making *m)
 	AtEOXact_GUC(true, nest);
 }
 
-/* The partition's constraint, as SQL. */
+/* Return the constraint of a partition with this bound, as an SQL condition. */
 static char *
-describe_bound(Relation parent, PartitionBoundSpec *bound)
+deparse_bound(Relation parent, PartitionBoundSpec *bound)
 {
 	ParseState *pstate = make_parsestate(NULL);
 	PartitionBoundSpec *spec = transformPartitionBound(pstate, parent, copyObject(bound));
@@ -340,7 +365,7 @@ describe_bound(Relation parent, PartitionBoundSpec *bound)
 							  false, false);
 }
 
-/* ERROR: a rule has rewritten our statement. */
+/* Raise the error for a table whose rule has rewritten our DELETE or INSERT. */
 static void
 refuse_rule(Oid relid)
 {
@@ -351,17 +376,25 @@ refuse_rule(Oid relid)
 			 errhint("Drop the rule first, and create it again afterwards if it is needed.")));
 }
 
+/*
+ * Delete the rows that belong in the new partition from the default partition, and save them in
+ * m->taken.  Call this through without_capture().
+ */
 static void
-take_out(Making *m)
+take_out(NewPartition *m)
 {
-	if (cvg_spi_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual),
-					0, NULL, NULL, NULL, false, 1) != SPI_OK_SELECT ||
+	Assert(SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA);
+
+	/* usually no row is in the way */
+	if (cvg_spi_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->default_part),
+								 m->qual),
+						0, NULL, NULL, NULL, false, 1) != SPI_OK_SELECT ||
 		SPI_processed == 0)
 		return;
-	foreach_oid(leaf, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
+	foreach_oid(leaf, find_all_inheritors(m->default_part, AccessExclusiveLock, NULL))
 	{
 		MemoryContext old;
-		Taken	   *taken;
+		MovedRows  *taken;
 		bool		isnull;
 
 		if (get_rel_relkind(leaf) != RELKIND_RELATION)
@@ -372,7 +405,7 @@ take_out(Making *m)
 			refuse_rule(leaf);
 		old = MemoryContextSwitchTo(TopTransactionContext);
 		taken = MemoryContextAllocHuge(TopTransactionContext,
-									   offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
+									   offsetof(MovedRows, rows) + sizeof(Datum) * SPI_processed);
 		taken->leaf = leaf;
 		for (taken->nrows = 0; taken->nrows < SPI_processed; taken->nrows++)
 			taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows],
@@ -384,23 +417,26 @@ take_out(Making *m)
 }
 
 /*
- * A CvgAttemptFn.  It takes the locks that the command will take, in the same order, so that no row
- * arrives in between.
+ * Take the rows out of the default partition for the NewPartition in arg.  This first takes the
+ * locks that the command will take, in the same order, so that no row arrives in between.
  */
 static void
 make_room(void *arg)
 {
-	Making	   *m = arg;
+	NewPartition *m = arg;
 	Relation	parent = table_open(m->parent,
 									m->attached ? ShareUpdateExclusiveLock : AccessExclusiveLock);
 
-	LockRelationOid(m->other, AccessExclusiveLock);
-	m->qual = describe_bound(parent, m->bound);
+	LockRelationOid(m->default_part, AccessExclusiveLock);
+	m->qual = deparse_bound(parent, m->bound);
 	table_close(parent, NoLock);
-	silently(take_out, m);
+	without_capture(take_out, m);
 }
 
-/* The command that our event triggers fire for; NULL if there is nothing to do. */
+/*
+ * Return the command for which an event trigger fires; NULL if it is one of our own commands, or if
+ * there is no such event.
+ */
 static Node *
 user_command(FunctionCallInfo fcinfo)
 {
@@ -410,10 +446,14 @@ user_command(FunctionCallInfo fcinfo)
 	return ((EventTriggerData *) fcinfo->context)->parsetree;
 }
 
+/*
+ * Before a command that adds a partition to a replicated table, take the rows that belong in the
+ * new partition out of the default partition.  An event trigger on ddl_command_start.
+ */
 CVG_FUNCTION(partition_start)
 {
 	Node	   *stmt = user_command(fcinfo);
-	Making		m = {.attached = stmt != NULL && IsA(stmt, AlterTableStmt)};
+	NewPartition m = {.attached = stmt != NULL && IsA(stmt, AlterTableStmt)};
 	const AlterTableCmd *cmd = m.attached ?
 		linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds) :
 		NULL;
@@ -430,13 +470,15 @@ CVG_FUNCTION(partition_start)
 								NoLock, true);
 	if (get_rel_relkind(m.parent) == RELKIND_PARTITIONED_TABLE &&
 		OidIsValid(cvg_registered_root(m.parent)) && cvg_class_ownercheck(m.parent, GetUserId()))
-		m.other = get_default_partition_oid(m.parent);
-	if (!OidIsValid(m.other) || making != NULL)
+		m.default_part = get_default_partition_oid(m.parent);
+	if (!OidIsValid(m.default_part) || pending_partition != NULL)
 		PG_RETURN_NULL();
+
+	/* ignore an error: the command then fails by itself if rows are in the way */
 	if (cvg_attempt(make_room, &m) == NULL && m.taken != NIL)
 	{
-		making = MemoryContextAlloc(TopTransactionContext, sizeof(Making));
-		*making = m;
+		pending_partition = MemoryContextAlloc(TopTransactionContext, sizeof(NewPartition));
+		*pending_partition = m;
 	}
 	PG_RETURN_NULL();
 }
@@ -446,11 +488,13 @@ CVG_FUNCTION(partition_start)
  * ----------------------------------------------------------------
  */
 
-/* The leaf of the new partition that has a row of this key, or InvalidOid. */
+/* Return the leaf of the new partition that has a row with this key, or InvalidOid. */
 static Oid
-leaf_with(Making *m, const CvgKey *key)
+leaf_with_key(NewPartition *m, const CvgKey *key)
 {
 	Oid			found = InvalidOid;
+
+	Assert(m->tree != NIL && m->snapshot != NULL);
 
 	cvg_foreach_leaf(leaf, m->tree, AccessShareLock)
 	{
@@ -460,11 +504,14 @@ leaf_with(Making *m, const CvgKey *key)
 	return found;
 }
 
-/* Call fn for each row that was taken out, and keep those for which it returns true. */
+/*
+ * Call fn for each saved row that has a state, and remove the rows for which it returns false.  fn
+ * gets the leaf that the row came from, the row, its key and its state.
+ */
 static void
-each_taken(Making *m, Taken *taken,
-		   bool (*fn) (Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
-					  CvgSlice state))
+filter_moved_rows(NewPartition *m, MovedRows *taken,
+				  bool (*fn) (NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
+							 CvgSlice state))
 {
 	Relation	other = table_open(taken->leaf, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(other);
@@ -492,22 +539,34 @@ each_taken(Making *m, Taken *taken,
 	table_close(other, NoLock);
 }
 
-/* Quarantine a row whose key the attached partition also has. */
+/*
+ * Quarantine a saved row if the attached partition has a row with the same key.  Returns whether
+ * the saved row is still to be put back, that is, false for a duplicate.
+ */
 static bool
-has_no_twin(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+quarantine_if_duplicate(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
+						CvgSlice state)
 {
-	if (!OidIsValid(leaf_with(m, key)))
+	Assert(m->attached);
+
+	if (!OidIsValid(leaf_with_key(m, key)))
 		return true;
 	cvg_quarantine_absent(rel, slot, key, state, "partition",
 						  "received while its partition was detached");
 	return false;
 }
 
+/*
+ * Insert the saved rows through the parent, which routes them to the new partition.  Call this
+ * through without_capture().
+ */
 static void
-put_back(Making *m)
+put_back(NewPartition *m)
 {
 	Relation	parent = table_open(m->parent, NoLock);
 	StringInfoData columns;
+
+	Assert(SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA);
 
 	initStringInfo(&columns);
 	cvg_foreach_column(att, parent)
@@ -517,7 +576,7 @@ put_back(Making *m)
 							 quote_identifier(NameStr(att->attname)));
 	}
 	table_close(parent, NoLock);
-	foreach_ptr(Taken, taken, m->taken)
+	foreach_ptr(MovedRows, taken, m->taken)
 	{
 		Oid			type = get_rel_type_id(taken->leaf);
 		SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE "
@@ -527,7 +586,7 @@ put_back(Making *m)
 									   1, &type);
 
 		if (m->attached)
-			each_taken(m, taken, has_no_twin);
+			filter_moved_rows(m, taken, quarantine_if_duplicate);
 		if (plan == NULL)
 			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent),
 				 SPI_result_code_string(SPI_result));
@@ -541,13 +600,14 @@ put_back(Making *m)
 }
 
 /*
- * States that are kept outside are found by partition and key.  A row without an entry has its
- * partition's first state.
+ * Move the state of a row that was put back from its old leaf to its new leaf, for a table whose
+ * states are outside.  These are found by leaf and key, and without an entry the row would have the
+ * default state of its new leaf.  Always returns true, to keep the row.
  */
 static bool
-move_state(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+move_state(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
-	Oid			leaf = leaf_with(m, key);
+	Oid			leaf = leaf_with_key(m, key);
 	CvgRel	   *now = OidIsValid(leaf) ? cvg_rel_by_oid(leaf) : NULL;
 	CvgStateEntry entry;
 
@@ -560,16 +620,20 @@ move_state(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 	return true;
 }
 
+/*
+ * After a command, put back the rows that partition_start() has taken out, and update the triggers
+ * of a partition that was attached or detached.  An event trigger on ddl_command_end.
+ */
 CVG_FUNCTION(partition_end)
 {
 	Node	   *stmt = user_command(fcinfo);
-	Making	   *m = making;
+	NewPartition *m = pending_partition;
 
 	if (stmt != NULL && IsA(stmt, AlterTableStmt))
-		detached_follow((AlterTableStmt *) stmt);
+		update_detached_triggers((AlterTableStmt *) stmt);
 	if (m == NULL || stmt == NULL)
 		PG_RETURN_NULL();
-	making = NULL;
+	pending_partition = NULL;
 	m->partition = RangeVarGetRelid(IsA(stmt, CreateStmt) ?
 										((CreateStmt *) stmt)->relation :
 										castNode(PartitionCmd,
@@ -579,11 +643,11 @@ CVG_FUNCTION(partition_end)
 											->name,
 									NoLock, false);
 	m->tree = find_all_inheritors(m->partition, NoLock, NULL);
-	silently(put_back, m);
-	foreach_ptr(Taken, taken, m->taken)
+	without_capture(put_back, m);
+	foreach_ptr(MovedRows, taken, m->taken)
 	{
 		if (cvg_states_outside(taken->leaf, NULL))
-			each_taken(m, taken, move_state);
+			filter_moved_rows(m, taken, move_state);
 	}
 	PG_RETURN_NULL();
 }

@@ -1,18 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * protect.c
- *	  Refusing commands that would damage our tables, or the keys of replicated ones.
+ *	  Refusing commands that would damage our tables, or the keys of replicated tables.
  *
- * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This file
- * has what cannot be rolled back, or fires no event trigger.
+ * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This step
+ * of the utility hook handles the commands that cannot be rolled back, or fire no event trigger.
  *
- * DROP INDEX CONCURRENTLY commits the index as dead before any trigger fires.  So we refuse it up
- * front for the key of a replicated table.  We also refuse any DROP INDEX on our own tables.
+ * A replicated table's "key" is the index by which replication identifies its rows.  DROP INDEX
+ * CONCURRENTLY commits an index as dead before any trigger fires, so we refuse it up front for such
+ * a key.  We also refuse any DROP INDEX on our own tables.
  *
- * The tables of our own log are in commit order (ownlog.c) and must stay so.  VACUUM FULL and a
- * rewriting ALTER TABLE copy a table with a scan that may start in the middle, to join another
- * scan, so we turn synchronized scans off for them.  CLUSTER would sort the rows by something else,
- * and is refused.
+ * The tables that hold this node's change log are in commit order (storage/log/ownlog.c) and must
+ * stay so.  VACUUM FULL and a rewriting ALTER TABLE copy a table with a scan that may start in the
+ * middle, to join another scan, so we turn synchronized scans off for them.  CLUSTER would sort the
+ * rows by something else, and is refused.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,6 +29,10 @@
 #include "storage/lmgr.h"
 #include "storage/table/user_tables.h"
 
+/*
+ * ERROR if the index with this qualified name belongs to one of our own tables, or is the key of a
+ * replicated table and the event trigger could not prevent its drop.
+ */
 static void
 check_drop_index(List *names, bool concurrent)
 {
@@ -48,14 +53,15 @@ check_drop_index(List *names, bool concurrent)
 		LockRelationOid(relid, ShareUpdateExclusiveLock);
 
 	/*
-	 * an ordinary drop is verified afterwards, but only that of the recorded key, which lags behind
-	 * REINDEX CONCURRENTLY
+	 * The event trigger refuses an ordinary drop of the key afterwards, but knows the key only by
+	 * its recorded OID, which is outdated after REINDEX CONCURRENTLY.
 	 */
 	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) &&
 		cvg_registration_find(relid, &reg) && reg.key_index == indexid)
 		cvg_refuse_change(relid, "Replication requires the index that identifies its rows.");
 }
 
+/* ERROR if the table, which may be NULL, is one of the tables of this node's change log. */
 static void
 check_cluster(RangeVar *table)
 {
@@ -72,9 +78,9 @@ check_cluster(RangeVar *table)
 				 errhint("Use VACUUM FULL, which preserves the order.")));
 }
 
-/* Refuse what must not run.  Returns whether the command may copy a table row by row. */
+/* ERROR if a statement must not run.  Otherwise return whether it may rewrite a table. */
 static bool
-check(Node *stmt)
+check_statement(Node *stmt)
 {
 	RangeVar   *table;
 
@@ -109,12 +115,16 @@ check(Node *stmt)
 	return false;
 }
 
+/*
+ * Refuse a harmful statement, or run it, without synchronized scans if it may rewrite a table.  A
+ * utility hook step.
+ */
 void
 cvg_guard_utility(CvgUtility *u)
 {
 	bool		synchronized = synchronize_seqscans;
 
-	if (!IsTransactionState() || !check(u->statement->utilityStmt))
+	if (!IsTransactionState() || !check_statement(u->statement->utilityStmt))
 	{
 		cvg_utility_go_on(u);
 		return;

@@ -3,13 +3,14 @@
  * repack.c
  *	  Letting pg_repack rebuild the tables of one node.
  *
- * pg_repack is a client that issues ordinary DDL: a trigger on the table, and a log and a copy in
- * schema "repack".  None of that may reach other nodes, where the trigger would have no log and so
- * fail every write.  We know these commands by the names that they use, and keep them here.
+ * pg_repack is a client that issues ordinary DDL: a trigger on the table, and a log table and a
+ * copy in schema "repack".  None of that may reach other nodes, where the trigger would have no log
+ * table and so fail every write.  We recognize these commands by the names that they use, and do
+ * not replicate them.  src/steps.c calls this file from the utility hook, and after parse analysis.
  *
  * Our own tables cannot be repacked: we write them without firing triggers, so the copy would lack
  * what was written meanwhile.  When pg_repack lists the tables of the database we leave ours out,
- * as its option --exclude-extension would.  If it comes to one all the same, we refuse the trigger.
+ * as its option --exclude-extension would.  If it tries one of them anyway, we refuse its trigger.
  *
  * storage/table/repack_log.c tells pg_repack of our writes to users' tables that fire no trigger.
  *
@@ -33,10 +34,10 @@
 
 #define REPACK_SCHEMA	"repack"
 
-/* With --only-indexes, the copy of an index is called so, followed by the OID of the original. */
+/* With --only-indexes, the copy of an index is named with this prefix and the original's OID. */
 #define INDEX_PREFIX	"index_"
 
-/* Could this session be pg_repack's?  It needs its extension, and runs as a superuser. */
+/* Could this session be pg_repack's?  That program needs its extension, and runs as a superuser. */
 static bool
 may_be_repack(void)
 {
@@ -50,8 +51,9 @@ may_be_repack(void)
  */
 
 /*
- * Is it pg_repack's query for all tables of the database?  That one asks repack.tables for those
- * with a key; the others ask for the tables or schemas that the user has named.
+ * Is this pg_repack's query for all tables of the database?  That query selects from the view
+ * repack.tables, and begins its WHERE clause with a null test for the key.  Its other queries ask
+ * for the tables or schemas that the user has named.
  */
 static bool
 lists_all_tables(const Query *query)
@@ -71,7 +73,10 @@ lists_all_tables(const Query *query)
 		from->relid == get_relname_relid("tables", get_namespace_oid(REPACK_SCHEMA, true));
 }
 
-/* Leave our tables out of pg_repack's list. */
+/*
+ * Add "AND schemaname <> 'converge'" to pg_repack's query for all tables.  A step after parse
+ * analysis.
+ */
 void
 cvg_repack_analyzed(ParseState *pstate, Query *query)
 {
@@ -101,13 +106,14 @@ cvg_repack_analyzed(ParseState *pstate, Query *query)
  * ----------------------------------------------------------------
  */
 
+/* Is a name, which may be NULL, qualified with pg_repack's schema? */
 static bool
 is_in_repack_schema(const RangeVar *name)
 {
 	return name != NULL && name->schemaname != NULL && strcmp(name->schemaname, REPACK_SCHEMA) == 0;
 }
 
-/* Is it the name that pg_repack gives to its copy of an existing index? */
+/* Is this a name that pg_repack gives to its copy of an existing index?  name may be NULL. */
 static bool
 is_index_copy(const char *name)
 {
@@ -179,7 +185,10 @@ is_repack_command(Node *stmt)
 	}
 }
 
-/* Refuse the trigger for a table that is written without firing it. */
+/*
+ * ERROR if pg_repack wants its trigger on a table that is written without firing triggers: one of
+ * our own tables, or any table while the node is joining or leaving.
+ */
 static void
 check_trigger(const CreateTrigStmt *stmt)
 {
@@ -201,7 +210,7 @@ check_trigger(const CreateTrigStmt *stmt)
 				 errhint("Run pg_repack again when that has ended.")));
 }
 
-/* Run pg_repack's commands on this node only. */
+/* Run a statement, on this node only if it is one of pg_repack's.  A utility hook step. */
 void
 cvg_repack_utility(CvgUtility *u)
 {
@@ -214,7 +223,7 @@ cvg_repack_utility(CvgUtility *u)
 		return;
 	}
 
-	/* a node that joins gets the trigger with the schema of a member that is being repacked */
+	/* a join may find the trigger in the schema of a member that is being repacked: skip it */
 	if (sets_up_trigger(stmt) && cvg_is_worker())
 		return;
 	if (IsA(stmt, CreateTrigStmt))

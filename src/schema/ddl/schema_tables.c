@@ -1,17 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * schema_tables.c
- *	  converge.replicate_schema(): replicate the tables of a schema, including future ones.
+ *	  converge.replicate_schema(): replicate the tables of a schema, including future tables.
  *
  * We leave out the tables in which migration tools record their work, or a node would consider
- * itself migrated as soon as another one is.  With converge.replicate_ddl on that is true, and they
- * are included.  We also leave out the tables of extensions, whose rows come with the extension and
- * differ between its releases.  But a table that a peer already replicates must be replicated here
- * too, or its changes would wait for that.
+ * itself migrated as soon as another one is.  With converge.replicate_ddl on, it really is migrated
+ * then, so these tables are included.  We also leave out the tables of extensions, whose rows come
+ * with the extension and differ between its releases.  But a table that a peer already replicates
+ * must be replicated here too, or the peer's changes to it could not be applied.
  *
  * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names
- * to exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is
- * still created, with a WARNING.  A new schema joins the list if converge.new_schemas says so.
+ * to exclude; a CvgSchemaNote is a row of that table.  An event trigger (ddl.c) reports each new
+ * table and schema to this file.  A table that cannot be replicated is still created, with a
+ * WARNING.  A new schema is added to the list if converge.new_schemas says so.
  *
  *-------------------------------------------------------------------------
  */
@@ -53,8 +54,8 @@
  */
 
 /*
- * The table that an excluded name means: the one with exactly this name, or else with the name
- * folded as in SQL.
+ * Return the table that an excluded name means: the table with exactly this name, or else with the
+ * name folded to lower case as in SQL.  InvalidOid if there is neither.
  */
 static Oid
 excluded_table(const char *name, Oid schema)
@@ -66,6 +67,7 @@ excluded_table(const char *name, Oid schema)
 		get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
 }
 
+/* Does one of the names (char *) in "exclude" mean this table? */
 static bool
 is_excluded(Oid relid, List *exclude)
 {
@@ -77,7 +79,10 @@ is_excluded(Oid relid, List *exclude)
 	return false;
 }
 
-/* With converge.replicate_ddl, migrations reach the other nodes too. */
+/*
+ * Does each node fill this table for itself?  That is so for the table of an extension, and for
+ * that of a migration tool unless converge.replicate_ddl sends the migrations to all nodes.
+ */
 static bool
 is_filled_on_each_node(Oid relid)
 {
@@ -85,6 +90,7 @@ is_filled_on_each_node(Oid relid)
 		(!cvg_replicate_ddl && cvg_is_migration_table(relid));
 }
 
+/* Return the elements of a name[] as a list of char *.  ERROR if one is null. */
 static List *
 names_of_array(ArrayType *array)
 {
@@ -106,11 +112,11 @@ names_of_array(ArrayType *array)
 }
 
 /*
- * Is the table to be left out?  Tells the user, unless it was excluded by name.  The peers' facts
- * are fetched on first use, and kept in *peers.
+ * Return whether a table is to be left out, and tell the user so unless it was excluded by name.
+ * *peers caches the peers' descriptions of themselves between calls, and is NULL at first.
  */
 static bool
-stays_out(Oid relid, List *exclude, char **peers)
+report_if_left_out(Oid relid, List *exclude, char **peers)
 {
 	Oid			extension = getExtensionOfObject(RelationRelationId, relid);
 
@@ -120,6 +126,8 @@ stays_out(Oid relid, List *exclude, char **peers)
 		return false;
 	if (*peers == NULL)
 		*peers = cvg_ask_about_peers("for its replicated tables");
+
+	/* does a peer replicate the table already? */
 	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2",
 						"ss", *peers, cvg_qualified_name(relid)) > 0)
 		return false;
@@ -140,6 +148,7 @@ stays_out(Oid relid, List *exclude, char **peers)
  * ----------------------------------------------------------------
  */
 
+/* Is this a permanent table, ordinary or partitioned, that is not a partition? */
 static bool
 can_be_replicated(Form_pg_class form)
 {
@@ -147,7 +156,10 @@ can_be_replicated(Form_pg_class form)
 		!form->relispartition && form->relpersistence == RELPERSISTENCE_PERMANENT;
 }
 
-/* OIDs of the relations in a schema, except indexes.  pg_class has no index by schema. */
+/*
+ * Return the OIDs of the relations in a schema, except indexes.  This reads pg_depend, because
+ * pg_class has no index by schema.
+ */
 static List *
 schema_relations(Oid schema)
 {
@@ -174,7 +186,7 @@ schema_relations(Oid schema)
 	return relids;
 }
 
-/* OIDs of the tables in a schema that can and need to be replicated. */
+/* Return the sorted OIDs of the tables in a schema that are to be replicated and are not yet. */
 static List *
 schema_tables(Oid schema, List *exclude)
 {
@@ -197,15 +209,15 @@ schema_tables(Oid schema, List *exclude)
 	list_deduplicate_oid(result);
 	foreach_oid(relid, result)
 	{
-		if (get_rel_name(relid) != NULL && !stays_out(relid, exclude, &peers))
+		if (get_rel_name(relid) != NULL && !report_if_left_out(relid, exclude, &peers))
 			wanted = lappend_oid(wanted, relid);
 	}
 	return wanted;
 }
 
 /*
- * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many
- * again and a few more may fit into its spare memory.
+ * ERROR if replicating these tables is sure to overflow the lock table, so that the call fails now
+ * rather than after an hour.
  */
 static void
 check_lock_space(Oid schema, List *tables)
@@ -215,6 +227,8 @@ check_lock_space(Oid schema, List *tables)
 
 	foreach_oid(relid, tables)
 		needed += CVG_LOCKS_PER_TABLE * list_length(cvg_table_tree(relid, NoLock));
+
+	/* beyond its nominal size, about half as much again may fit into spare shared memory */
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
@@ -229,6 +243,7 @@ check_lock_space(Oid schema, List *tables)
 						 max_locks_per_xact * (needed / room + 1))));
 }
 
+/* Add the table's name (arg) to an error, with a hint if the lock table may be full. */
 static void
 schema_error_context(void *arg)
 {
@@ -239,11 +254,12 @@ schema_error_context(void *arg)
 }
 
 /*
- * The names to exclude: those of the call, or else the recorded ones.  Also records whether future
- * tables are replicated, unless "future" is NULL.
+ * Act on the arguments "exclude" and "future" of replicate_schema(): check the names, and update
+ * converge.replicated_schemas.  An argument that is null leaves what is recorded as it is.  Returns
+ * the names (char *) to exclude.
  */
 static List *
-excluded_names(FunctionCallInfo fcinfo, Oid schema)
+apply_schema_arguments(FunctionCallInfo fcinfo, Oid schema)
 {
 	/* the function of 0.1.0 has one argument */
 	bool		given = PG_NARGS() > 1 && !PG_ARGISNULL(1);
@@ -275,6 +291,10 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 	return note.exclude;
 }
 
+/*
+ * converge.replicate_schema(schema, exclude, future): replicate the tables of a schema that are not
+ * replicated yet, and return them.
+ */
 CVG_FUNCTION(replicate_schema)
 {
 	Oid			schema;
@@ -286,7 +306,9 @@ CVG_FUNCTION(replicate_schema)
 	if (PG_ARGISNULL(0))
 		return (Datum) 0;
 	schema = get_namespace_oid(NameStr(*PG_GETARG_NAME(0)), false);
-	tables = schema_tables(schema, excluded_names(fcinfo, schema));
+	tables = schema_tables(schema, apply_schema_arguments(fcinfo, schema));
+
+	/* run all checks, and ask the peers, before any table is locked for good */
 	check_lock_space(schema, tables);
 	cvg_report_obstacles(tables, NULL, cvg_default_state);
 	cvg_refuse_copies(tables);
@@ -309,6 +331,8 @@ CVG_FUNCTION(replicate_schema)
 		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)));
 	}
 	cvg_replicate_finish(done);
+
+	/* have the other nodes treat future tables in the same way */
 	if (PG_NARGS() > 2 && !(PG_ARGISNULL(1) && PG_ARGISNULL(2)))
 		cvg_send_schema_call(schema);
 	return (Datum) 0;
@@ -319,6 +343,7 @@ CVG_FUNCTION(replicate_schema)
  * ----------------------------------------------------------------
  */
 
+/* Does the setting converge.new_schemas have this value? */
 static bool
 new_schemas_are(const char *value)
 {
@@ -327,7 +352,11 @@ new_schemas_are(const char *value)
 	return pg_strcasecmp(setting[0] != '\0' ? setting : "warn", value) == 0;
 }
 
-/* If DDL is not replicated, all nodes are migrated by hand.  A dump is restored on one node. */
+/*
+ * Will all nodes run the current command, as far as is known?  That is so if it is replicated.  If
+ * DDL replication is off in both the session and the database, the user is assumed to run the
+ * command on each node, unless it is part of a dump, which is restored on one node.
+ */
 bool
 cvg_command_is_for_all_nodes(void)
 {
@@ -341,6 +370,7 @@ cvg_command_is_for_all_nodes(void)
 	return !replicates && !cvg_session_restores_dump();
 }
 
+/* Have the future tables of a new schema replicated, if converge.new_schemas asks for that. */
 void
 cvg_schema_made(Oid schema)
 {
@@ -356,7 +386,10 @@ cvg_schema_made(Oid schema)
 		cvg_schema_note_write(schema, NIL);
 }
 
-/* The table is in a schema of which nobody has said whether it is replicated. */
+/*
+ * Warn that a new table is not replicated, because nobody has said whether the tables of its schema
+ * are to be.  There is no warning if the table is evidently meant to stay local.
+ */
 static void
 warn_of_schema(Oid relid)
 {
@@ -377,8 +410,9 @@ warn_of_schema(Oid relid)
 					 quote_identifier(get_database_name(MyDatabaseId)))));
 }
 
+/* Replicate a table that was just created.  arg points to its OID. */
 static void
-replicate_new(void *arg)
+replicate_new_table(void *arg)
 {
 	cvg_announce_new_table(*(Oid *) arg);
 	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))
@@ -394,6 +428,7 @@ is_being_restored(Oid relid)
 						  cvg_slice_cstring(get_rel_name(relid)));
 }
 
+/* Would the table be replicated automatically if it were created as it is now? */
 bool
 cvg_schema_wants_table(Oid relid)
 {
@@ -407,6 +442,12 @@ cvg_schema_wants_table(Oid relid)
 	return note.found && !is_excluded(relid, note.exclude) && !is_filled_on_each_node(relid);
 }
 
+/*
+ * Replicate a new table if its schema asks for that or, in another node's command, if that node
+ * did.  "dumped" says that CREATE TABLE has spelled out the column _converge, as a dump does.
+ *
+ * A failure only causes a WARNING, except for a transient error in another node's command.
+ */
 void
 cvg_schema_table_made(Oid relid, bool dumped)
 {
@@ -425,7 +466,7 @@ cvg_schema_table_made(Oid relid, bool dumped)
 		ereport(NOTICE,
 				(errmsg("rows of unlogged table \"%s\" are not replicated", get_rel_name(relid))));
 	wanted = note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
-		!stays_out(relid, note.exclude, &peers);
+		!report_if_left_out(relid, note.exclude, &peers);
 	if (!cvg_command_made_table(relid, wanted))
 	{
 		if (!note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)))
@@ -444,7 +485,7 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	/* states that were copied from another table describe that table's rows */
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);
-	error = cvg_attempt(replicate_new, &relid);
+	error = cvg_attempt(replicate_new_table, &relid);
 	cvg_attempt_obey(error);
 	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
 		ReThrowError(error);	/* the table's rows follow, so the command is tried again */

@@ -3,9 +3,12 @@
  * serial_key.c
  *	  Numbering the rows of a table that gets a serial or identity column as its primary key.
  *
- * The server numbers the rows in their physical order, which differs between nodes.  Behind a key
- * barrier all nodes have the same rows, and their new sequences give out the same numbers.  So each
- * node deals these numbers out again, in the order of the rows' births and keys.
+ * The server numbers existing rows in their physical order, which differs between nodes.  But
+ * adding a primary key happens behind a "key barrier" (core/schema/key_barrier.h), where all nodes
+ * have the same rows, and their new sequences generate the same set of numbers.  So after the
+ * command (ddl.c), each node assigns these numbers again, in an order on which all nodes agree:
+ * that of the rows' births and former keys.  A row's "birth" is the timestamp and replica id of its
+ * insert, which is recorded in its replication metadata, the "row state".
  *
  *-------------------------------------------------------------------------
  */
@@ -23,24 +26,29 @@
 #include "schema/run/run_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
+#include "storage/lmgr.h"
 #include "storage/table/relrow.h"
 #include "storage/table/restamp.h"
 #include "storage/table/user_tables.h"
 #include "utils/memutils.h"
 #include "utils/tuplesort.h"
 
+/* The renumbering of one column. */
 typedef struct Numbering
 {
 	AttrNumber	attnum;
 	Oid			type;
-	Tuplesortstate *sort;		/* of each row's identity and TID */
-	TupleTableSlot *slot;
-	int64		rows;
-	int64		min;
+	Tuplesortstate *sort;		/* of each row's identity (birth and key) and TID */
+	TupleTableSlot *slot;		/* for the tuples of that sort */
+	int64		rows;			/* how many rows were found */
+	int64		min;			/* the range of the numbers that the server has assigned */
 	int64		max;
 } Numbering;
 
-/* A CvgRowFn: note the row's number, and add the row to the sort. */
+/*
+ * Add a row to the sort of the Numbering in arg, and include its number in the range.  Returns
+ * true, to continue the scan.  ERROR if the row has no row state.
+ */
 static bool
 sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 {
@@ -80,7 +88,9 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 }
 
 /*
- * Give the sorted rows their numbers.  Until the last, some are taken twice: indexes are left out.
+ * Assign the numbers from n->min to n->max to the rows, in sorted order and in equal steps.  Some
+ * numbers occur twice until the last row is done, so indexes are not updated: the caller must
+ * rebuild them.
  */
 static void
 write_numbers(Relation relation, Numbering *n)
@@ -91,6 +101,8 @@ write_numbers(Relation relation, Numbering *n)
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge numbering",
 												  ALLOCSET_DEFAULT_SIZES);
 	uint64		step = ((uint64) n->max - (uint64) n->min) / (n->rows - 1);
+
+	Assert(n->rows > 1);
 
 	cvg_restamp_skip_indexes(restamp);
 	for (uint64 i = 0; tuplesort_gettupleslot(n->sort, true, false, n->slot, NULL); i++)
@@ -116,6 +128,7 @@ write_numbers(Relation relation, Numbering *n)
 	MemoryContextDelete(scratch);
 }
 
+/* Renumber a new column in all rows of a table, without logging that, and rebuild its indexes. */
 static void
 number_rows(Oid relid, AttrNumber attnum)
 {
@@ -123,6 +136,8 @@ number_rows(Oid relid, AttrNumber attnum)
 	TupleDesc	desc = CreateTemplateTupleDesc(2);
 	Numbering	n = {attnum, get_atttype(relid, attnum),.min = PG_INT64_MAX,.max = PG_INT64_MIN};
 	int			nest = 0;
+
+	Assert(CheckRelationLockedByMe(relation, AccessExclusiveLock, false));
 
 	cvg_lift_temp_file_limit(&nest);
 	TupleDescInitEntry(desc, 1, "identity", BYTEAOID, -1, 0);
@@ -143,7 +158,10 @@ number_rows(Oid relid, AttrNumber attnum)
 		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
 }
 
-/* Is it a column of the primary key with a sequence of its own, in a table of one relation? */
+/*
+ * Is this a serial or identity column in the primary key of a table that has no partitions,
+ * children or parents?
+ */
 static bool
 is_serial_key(Oid relid, AttrNumber attnum)
 {
@@ -159,8 +177,9 @@ is_serial_key(Oid relid, AttrNumber attnum)
 }
 
 /*
- * ALTER TABLE has added or changed these columns (CvgNewColumn *), and has their tables locked.  If
- * it runs on all nodes behind a barrier, fill those that are such keys.  Returns the others.
+ * Renumber the new serial keys among the columns (CvgNewColumn *) that an ALTER TABLE has added or
+ * changed, if all nodes run the command behind a key barrier.  Returns the other columns.  The
+ * command has the tables locked.
  */
 List *
 cvg_number_new_keys(List *columns)

@@ -3,15 +3,20 @@
  * stop_workers.c
  *	  Commands for which our processes must leave a database, or after which they must be woken.
  *
+ * Our processes are the "launcher", one for the server, which starts a "manager" in each database
+ * that takes part; the "receivers" that a manager starts, one for each peer; and the backends that
+ * send changes to peers.  src/steps.c calls this file from the utility hook, and at the end of a
+ * transaction.
+ *
  * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a
  * database without sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after
  * the other, and would deadlock with processes of ours that use them in another order.
  *
- * So before such a command we send our processes away: manager_wanted is cleared, the manager ends
- * and takes its receivers along, and backends that serve peers end at their next pull.  However the
- * command ends, manager_wanted is set again and the launcher does the rest.  Nothing is done for a
- * role that may not give the command, so nobody can disturb another's database.  If our processes
- * have not left in time, the command goes ahead anyway.
+ * So before such a command we stop our processes: the database's flag manager_wanted is cleared,
+ * the manager exits and takes its receivers along, and backends that serve peers exit at their next
+ * request.  However the command ends, manager_wanted is set again and the launcher restarts the
+ * manager.  Nothing is done for a role that may not run the command, so nobody can disturb
+ * another's database.  If our processes have not left in time, the command goes ahead anyway.
  *
  * After CREATE EXTENSION, and ALTER DATABASE or ROLE that changes our settings, we wake the
  * launcher and the manager.  That happens at commit, since they would see nothing before.  After
@@ -41,14 +46,14 @@
 #include "utils/timestamp.h"
 
 /* How long a command waits for our processes to go. */
-#define HOLD_TIMEOUT_MS		5000
+#define STOP_TIMEOUT_MS		5000
 
 /* Whether to wake the launcher when this transaction commits, and which database's manager. */
 static bool wake_pending = false;
 static Oid	wake_database = InvalidOid;
 
 /* ----------------------------------------------------------------
- *		Making way
+ *		Stopping our processes
  * ----------------------------------------------------------------
  */
 
@@ -62,7 +67,7 @@ changes_extension(Node *stmt)
 		list_member(((DropStmt *) stmt)->objects, makeString("pg_converge"));
 }
 
-/* The database that our processes have to leave for a command, InvalidOid if none. */
+/* Return the database that our processes have to leave for a command, or InvalidOid. */
 static Oid
 database_to_empty(Node *stmt)
 {
@@ -97,28 +102,30 @@ database_to_empty(Node *stmt)
 	return name != NULL ? get_database_oid(name, true) : InvalidOid;
 }
 
-/* Send our processes out of a database, and wait until they have left. */
+/* Tell our processes to leave a database, and wait until they have, or until the timeout. */
 static void
-hold(Oid dboid)
+stop_processes(Oid dboid)
 {
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), HOLD_TIMEOUT_MS);
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), STOP_TIMEOUT_MS);
 	CvgDb	   *db = cvg_db_find(dboid);
 
 	if (db == NULL)
 		return;
 	cvg_manager_set_wanted(db, false);
 	cvg_wake_manager(db);
-	/* long polls answer, and their backends end */
+
+	/* wake the backends that wait for changes to send, so that they answer and exit */
 	cvg_kicks_bump(db);
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
 	while ((db = cvg_db_find(dboid)) != NULL && cvg_db_has_processes(db) &&
-		   !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
+		   !cvg_has_come(deadline, GetCurrentTimestamp(), STOP_TIMEOUT_MS))
 		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
 }
 
+/* Let the launcher start our processes again in the database whose OID is in arg. */
 static void
-release_hold(int code, Datum arg)
+allow_processes(int code, Datum arg)
 {
 	CvgDb	   *db = cvg_db_find(DatumGetObjectId(arg));
 
@@ -131,14 +138,14 @@ release_hold(int code, Datum arg)
 static void
 run_alone(const Oid dboid, CvgUtility *u)
 {
-	/* the hold must also be released after a FATAL error */
-	PG_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	/* the processes must also come back after a FATAL error */
+	PG_ENSURE_ERROR_CLEANUP(allow_processes, ObjectIdGetDatum(dboid));
 	{
-		hold(dboid);
+		stop_processes(dboid);
 		cvg_utility_go_on(u);
 	}
-	PG_END_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
-	release_hold(0, ObjectIdGetDatum(dboid));
+	PG_END_ENSURE_ERROR_CLEANUP(allow_processes, ObjectIdGetDatum(dboid));
+	allow_processes(0, ObjectIdGetDatum(dboid));
 }
 
 /* ----------------------------------------------------------------
@@ -146,19 +153,20 @@ run_alone(const Oid dboid, CvgUtility *u)
  * ----------------------------------------------------------------
  */
 
+/* Does this SET or RESET clause affect a setting of ours? */
 static bool
-is_ours(const VariableSetStmt *set)
+may_change_our_settings(const VariableSetStmt *set)
 {
 	return set->kind == VAR_RESET_ALL ||
 		(set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
 }
 
 /*
- * Will the command change which databases take part, or how?  *dboid is the one whose manager must
- * know.
+ * May the command change which databases take part in replication, or their settings?  If so,
+ * *dboid is the database whose manager must be woken.
  */
 static bool
-is_news(Node *stmt, Oid *dboid)
+needs_wakeup(Node *stmt, Oid *dboid)
 {
 	*dboid = MyDatabaseId;
 	switch (nodeTag(stmt))
@@ -169,11 +177,11 @@ is_news(Node *stmt, Oid *dboid)
 			return changes_extension(stmt);
 		case T_AlterDatabaseSetStmt:
 			*dboid = get_database_oid(((AlterDatabaseSetStmt *) stmt)->dbname, true);
-			return is_ours(((AlterDatabaseSetStmt *) stmt)->setstmt);
+			return may_change_our_settings(((AlterDatabaseSetStmt *) stmt)->setstmt);
 		case T_AlterRoleSetStmt:
 			if (((AlterRoleSetStmt *) stmt)->database != NULL)
 				*dboid = get_database_oid(((AlterRoleSetStmt *) stmt)->database, true);
-			return is_ours(((AlterRoleSetStmt *) stmt)->setstmt);
+			return may_change_our_settings(((AlterRoleSetStmt *) stmt)->setstmt);
 		case T_CreatedbStmt:
 			return true;
 		default:
@@ -182,7 +190,10 @@ is_news(Node *stmt, Oid *dboid)
 	}
 }
 
-/* Wake launcher and manager after a command for them.  After PREPARE the next commit does. */
+/*
+ * Wake the launcher and a manager, if the transaction has committed a command that concerns them.
+ * After PREPARE TRANSACTION, the session's next commit does so.
+ */
 void
 cvg_wake_workers_at_end(CvgXactEnd end)
 {
@@ -201,14 +212,18 @@ cvg_wake_workers_at_end(CvgXactEnd end)
 		wake_pending = false;
 }
 
+/*
+ * Run a statement, with our processes stopped if they would be in its way, and remember whether
+ * they must be woken at commit.  A utility hook step.
+ */
 void
 cvg_make_way_utility(CvgUtility *u)
 {
-	bool		looks = cvg_shared != NULL && IsTransactionState();
-	Oid			empty = looks ? database_to_empty(u->statement->utilityStmt) : InvalidOid;
+	bool		can_check = cvg_shared != NULL && IsTransactionState();
+	Oid			empty = can_check ? database_to_empty(u->statement->utilityStmt) : InvalidOid;
 	Oid			dboid;
 
-	if (looks && is_news(u->statement->utilityStmt, &dboid))
+	if (can_check && needs_wakeup(u->statement->utilityStmt, &dboid))
 	{
 		wake_pending = true;
 		wake_database = dboid;

@@ -1,15 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * tools.c
- *	  Keeping tools at work that do not expect our objects.
+ *	  Adapting the statements of tools that do not expect our objects.  A step of the utility hook.
  *
- * pg_dump reads converge.states and converge.state_packs, which have the keys of all tables and are
- * not public.  Row security would not help, because pg_dump refuses a table that it applies to.  So
- * for a role without the privilege we redirect pg_dump's statements to a view for each of them.
- * Any role may query those views, so this gives nobody a right.
+ * pg_dump reads converge.states and converge.state_packs, which hold replication metadata ("row
+ * states") together with the keys of all tables' rows, and so are not public.  Row security would
+ * not help, because pg_dump refuses a table to which it applies.  So for a role without the
+ * privilege we redirect pg_dump's statements to a view for each of the two tables.  Any role may
+ * query those views, so this gives nobody a new right.
  *
- * Tools such as pg_partman copy all indexes of one table to another.  If the first has no key, they
- * include our index on its state column, which the other table may not have.
+ * Tools such as pg_partman copy all indexes of one table to another.  A replicated table without a
+ * key has our "birth index", on converge.birth(_converge).  If the other table lacks the column
+ * _converge, we skip the CREATE INDEX instead of letting it fail.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,15 +29,20 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
-#define NO_VIEWS	"restrict_nonsystem_relation_kind"
+/* The server's setting with which pg_dump forbids the use of views. */
+#define RESTRICT_VIEWS_SETTING	"restrict_nonsystem_relation_kind"
 
+/* Return the name of the view that stands in for one of our tables of row states. */
 static char *
 view_of(const char *table)
 {
 	return psprintf("readable_%s", table);
 }
 
-/* Is it a table of states that the user may not read?  The views come with release 0.5.0. */
+/*
+ * Is this a table of row states that the user may not read, and does its view exist?  The views
+ * come with release 0.5.0.
+ */
 static bool
 needs_view(Oid relid)
 {
@@ -44,6 +51,7 @@ needs_view(Oid relid)
 		cvg_internal_view_exists(view_of(get_rel_name(relid)));
 }
 
+/* Is this name, which may be NULL, the qualified name of a table for which needs_view() holds? */
 static bool
 name_needs_view(const RangeVar *name)
 {
@@ -51,7 +59,7 @@ name_needs_view(const RangeVar *name)
 		needs_view(RangeVarGetRelid(name, NoLock, true));
 }
 
-/* A query for these columns (String) of the view of a table, or for all. */
+/* Return a raw SELECT of these columns (String), or of all if NIL, from the view for a table. */
 static RawStmt *
 select_from_view(const char *table, List *columns)
 {
@@ -67,26 +75,29 @@ select_from_view(const char *table, List *columns)
 											cvg_internal_schema(), view_of(table))));
 }
 
-/* A copy of the statement that we may change; the original may be cached. */
+/*
+ * Replace the statement with a copy that we may change, and return it.  The original may be cached.
+ */
 static void *
-own_statement(CvgUtility *u)
+copy_statement(CvgUtility *u)
 {
 	u->statement = copyObject(u->statement);
 	return u->statement->utilityStmt;
 }
 
+/* Turn COPY TO of a table of row states into a COPY of a query on its view, if that is needed. */
 static void
 redirect_copy(CvgUtility *u, CopyStmt *stmt)
 {
 	if (stmt->is_from || !name_needs_view(stmt->relation))
 		return;
-	stmt = own_statement(u);
+	stmt = copy_statement(u);
 	stmt->query = select_from_view(stmt->relation->relname, stmt->attlist)->stmt;
 	stmt->relation = NULL;
 	stmt->attlist = NIL;
 }
 
-/* For pg_dump --inserts. */
+/* Make the cursor of pg_dump --inserts read the view instead of the table, if that is needed. */
 static void
 redirect_cursor(CvgUtility *u, DeclareCursorStmt *stmt)
 {
@@ -96,12 +107,14 @@ redirect_cursor(CvgUtility *u, DeclareCursorStmt *stmt)
 	if (strcmp(stmt->portalname, "_pg_dump_cursor") != 0 || list_length(tables) != 1 ||
 		!needs_view(linitial_node(RangeTblEntry, tables)->relid))
 		return;
-	stmt = own_statement(u);
+	stmt = copy_statement(u);
 	query = select_from_view(get_rel_name(linitial_node(RangeTblEntry, tables)->relid), NIL);
 	stmt->query = (Node *) parse_analyze_fixedparams(query, u->text, NULL, 0, NULL);
 }
 
-/* For pg_dump --jobs.  Locking a view locks its tables. */
+/*
+ * Make the LOCK TABLE of pg_dump --jobs lock the view, and thereby its tables, if that is needed.
+ */
 static void
 redirect_lock(CvgUtility *u, LockStmt *stmt)
 {
@@ -109,12 +122,12 @@ redirect_lock(CvgUtility *u, LockStmt *stmt)
 
 	if (stmt->mode != AccessShareLock || !name_needs_view(linitial(stmt->relations)))
 		return;
-	stmt = own_statement(u);
+	stmt = copy_statement(u);
 	name = linitial_node(RangeVar, stmt->relations);
 	name->relname = view_of(name->relname);
 }
 
-/* Is it the index of a table without a key, for a table that lacks the state column? */
+/* Does the statement create our birth index on a table that lacks the column _converge? */
 static bool
 is_stray_birth_index(const IndexStmt *stmt)
 {
@@ -131,6 +144,10 @@ is_stray_birth_index(const IndexStmt *stmt)
 	return OidIsValid(relid) && get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber;
 }
 
+/*
+ * Run a statement, redirected to our views if it needs that; skip a stray birth index.  A utility
+ * hook step.
+ */
 void
 cvg_tools_utility(CvgUtility *u)
 {
@@ -153,8 +170,9 @@ cvg_tools_utility(CvgUtility *u)
 	}
 
 	/* pg_dump forbids views, lest a user swap one in for a table; this statement reads only ours */
-	if (u->statement->utilityStmt != stmt && GetConfigOption(NO_VIEWS, true, false) != NULL)
-		cvg_pin_setting(&nest, false, NO_VIEWS, "");
+	if (u->statement->utilityStmt != stmt &&
+		GetConfigOption(RESTRICT_VIEWS_SETTING, true, false) != NULL)
+		cvg_pin_setting(&nest, false, RESTRICT_VIEWS_SETTING, "");
 	cvg_utility_go_on(u);
 	cvg_codec_leave(nest);
 }
