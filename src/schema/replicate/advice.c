@@ -1,7 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * advice.c
- *	  Warnings about the application around a replicated table.
+ *	  Warnings about the parts of an application that will not work as before with replication.
+ *
+ * The checks themselves are SQL views and functions, such as converge.row_advice.  After
+ * converge.replicate() or create_group(), the cvg_ functions here run them and turn each finding
+ * into a WARNING; replicate.h describes these functions.  The two SQL-callable functions supply
+ * those views with data from other extensions, which a view cannot name because they may be
+ * missing.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,10 +25,13 @@
 #include "schema/replicate/replicate.h"
 #include "utils/builtins.h"
 
-/* There may be many statements and many tables, so replicate() judges by definitions alone. */
+/*
+ * While this is set, converge.statements() returns nothing.  There may be many statements and many
+ * tables, so replicate() judges by the definitions of tables alone.
+ */
 static bool definitions_only = false;
 
-/* Findings are clauses, as they are shown in a column. */
+/* Return a finding, which our views show as a clause, with a capital letter and a period. */
 static char *
 as_sentence(const char *finding)
 {
@@ -89,7 +98,9 @@ cvg_advise_tables(List *tables)
 }
 
 /*
- * The writes that pg_stat_statements has seen in this database, as far as the caller may see them.
+ * converge.statements(): return the texts in pg_stat_statements for this database that may be
+ * unsafe with several nodes: those with SET, max(), SKIP LOCKED or an advisory lock.  The caller's
+ * privileges apply.  Returns nothing unless that extension is installed and loaded.
  */
 CVG_FUNCTION(statements)
 {
@@ -99,7 +110,8 @@ CVG_FUNCTION(statements)
 	if (definitions_only)
 		return (Datum) 0;
 	SPI_connect();
-	/* the setting is there if the library is loaded */
+
+	/* find the extension's schema; its setting exists only if its library is loaded */
 	n = cvg_sql("SELECT n.nspname FROM pg_catalog.pg_extension e "
 				"JOIN pg_catalog.pg_namespace n ON n.oid OPERATOR(pg_catalog.=) e.extnamespace "
 				"JOIN pg_catalog.pg_settings s ON s.name OPERATOR(pg_catalog.=) "
@@ -152,8 +164,9 @@ cvg_warn_of_subscriptions(List *tables)
 }
 
 /*
- * pglogical records only the tables whose rows it has copied.  The provider decides which others it
- * writes to.
+ * converge.pglogical_tables(): return each pglogical subscription with the OID of each table that
+ * it has copied, or with null if it has copied none.  The provider decides which other tables a
+ * subscription writes to, and pglogical does not record them.
  */
 CVG_FUNCTION(pglogical_tables)
 {

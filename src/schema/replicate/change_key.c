@@ -3,18 +3,29 @@
  * change_key.c
  *	  Changing the key of a replicated table, and converge.change_key().
  *
+ * The "key" is the unique index by which replication identifies a table's rows.  This file is
+ * called by that SQL function, for DDL that adds or drops such an index (schema/ddl/keys.c), and
+ * for the key changes of other nodes (schema/notes/key_handlers.c).  Other terms:
+ *
+ * - A "row state" is the replication metadata of a row.  It is stored in the column _converge, or
+ *   "outside" the table, where it is found by the key.
+ * - A row's "birth" is the replica id and timestamp of its insert, which is part of its state.
+ * - A "tombstone" is the row state of a deleted row, which is kept to decide about concurrent
+ *   writes.
+ *
  * There are two steps: a table gives up its key, and a table without a key takes one.  A change
  * from one key to another does both, so a migration can run any commands in between, and even
  * commit.  Meanwhile the table is replicated like any other without a key: its states are in the
  * column, and its rows are identified by their births (storage/table/row_births.c).
  *
- * All nodes take each step at the same point of their logs, behind a barrier (key_barrier.c).  Rows
- * keep their states.  Tombstones are dropped, since no write that could meet them is left.
+ * All nodes take each step at the same point of their change logs, behind a "key barrier" that
+ * stops their writers (schema/turns/barrier.c).  Rows keep their states.  Tombstones are dropped,
+ * since no concurrent write is left to arrive.
  *
  * A table that no other node can have written to needs no barrier.  It changes its key on this node
  * alone, and its rows are logged again (schema/history/former_key.c).  That is so if this
- * transaction has created it by hand, or if the others made the change before it was replicated
- * here.
+ * transaction has created it for this node only, or if the other nodes made the change before it
+ * was replicated here.
  *
  *-------------------------------------------------------------------------
  */
@@ -49,12 +60,17 @@
  * ----------------------------------------------------------------
  */
 
-/* Register another index as the key, with all that follows from it. */
+/*
+ * Register an index as a table's key, and update all that depends on the key: column groups, the
+ * table's history and the arguments of its trigger.  Row states are not touched.
+ */
 static void
 set_key(Oid relid, Oid index)
 {
 	Relation	rel = table_open(relid, NoLock);
 	CvgRegistration reg;
+
+	Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
 
 	cvg_registration_set_key(relid, index);
 	cvg_check_registered(relid, &reg);
@@ -71,12 +87,18 @@ set_key(Oid relid, Oid index)
 	cvg_invalidate_tree(relid);
 }
 
-/* Make a table one without a key, while its key index still exists. */
+/*
+ * Make a table one without a key, while its key index still exists.  Its states move into the
+ * column, with a different birth for each row.  tree lists the table and its partitions.
+ */
 static void
 give_up_key(Oid relid, List *tree)
 {
 	CvgBirths  *births = cvg_births_plan(tree);
 
+	Assert(linitial_oid(tree) == relid);
+
+	/* record where the states were, so that they return there with the next key */
 	if (cvg_place_of(relid) == CVG_STATES_OUTSIDE)
 	{
 		cvg_add_state_column(relid, false);
@@ -90,12 +112,18 @@ give_up_key(Oid relid, List *tree)
 	set_key(relid, cvg_ensure_birth_index(relid));
 }
 
-/* Make an index the key of a table that has none, and move its states if they belong outside. */
+/*
+ * Make an index the key of a table that has none, and move its states outside if they belong there
+ * and nothing depends on the column.  tree lists the table and its partitions.
+ */
 static void
 take_key(Oid relid, List *tree, Oid index)
 {
 	Oid			birth_index = cvg_birth_index(relid);
 	char	   *dependents;
+
+	Assert(OidIsValid(index));
+	Assert(linitial_oid(tree) == relid);
 
 	set_key(relid, index);
 	cvg_run_command("DROP INDEX %s", cvg_qualified_name(birth_index));
@@ -123,7 +151,10 @@ has_quarantined_rows(Oid relid)
 	return cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
 }
 
-/* Identify the rows of a locked table by other columns, or by their births. */
+/*
+ * Change the columns that identify the rows of a locked table: to those of an index or, if that is
+ * InvalidOid, to none.  This drops its tombstones.  ERROR if it has quarantined rows.
+ */
 static void
 identify_rows_anew(Oid relid, Oid index)
 {
@@ -141,6 +172,8 @@ identify_rows_anew(Oid relid, Oid index)
 						get_rel_name(relid)),
 				 errhint("See converge.quarantined_rows, "
 						 "and remove them with converge.unite() or converge.discard().")));
+
+	/* store the tombstones that this transaction still has in memory, so that they go too */
 	cvg_tombstones_write();
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);
@@ -153,8 +186,8 @@ identify_rows_anew(Oid relid, Oid index)
 }
 
 /*
- * Make an index, or none, the key of a replicated table of the current user, on this node only.
- * named: the user has chosen it.  Takes AccessExclusiveLock.
+ * Make an index, or none (InvalidOid), the key of a replicated table of the current user, on this
+ * node only.  "named" says that the user has chosen the index by name.  Takes AccessExclusiveLock.
  */
 void
 cvg_switch_key(Oid relid, Oid index, bool named)
@@ -183,8 +216,9 @@ cvg_table_is_private(Oid relid)
 }
 
 /*
- * Prepare for a change of the key, if possible before the table is locked.  drops: the table
- * will give its key up.  is_sent: the other nodes will run the same command.
+ * Raise the key barrier for a coming change of a table's key, if it needs one.  Call this before
+ * the table is locked, if possible.  "drops" says that the table will give its key up, and is_sent
+ * that the other nodes will run the same command.
  */
 void
 cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
@@ -194,13 +228,14 @@ cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
 }
 
-/* A CvgRowFn that stops at the first row. */
+/* End a scan at its first row, so that cvg_rel_each_row() returns whether the table is empty. */
 static bool
 stop_at_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	return false;
 }
 
+/* Are a replicated table and all its partitions empty?  Locks the partitions exclusively. */
 static bool
 is_empty(Oid relid)
 {
@@ -212,8 +247,12 @@ is_empty(Oid relid)
 }
 
 /*
- * Make an index, or none, the key of a replicated table of the current user, on all nodes.  If
- * that is not possible now, nothing is changed, and the reason is returned as a sentence.
+ * Make an index, or none (InvalidOid), the key of a replicated table of the current user, on all
+ * nodes.  "named" says that the user has chosen the index by name, and is_sent that the other nodes
+ * run the same command, and so will have the index.
+ *
+ * Returns NULL on success.  If the change is not possible now, nothing is changed, and the reason
+ * is returned as a sentence.
  */
 const char *
 cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
@@ -224,6 +263,8 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
 		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
+
+	/* no other node has to change anything, so no barrier is needed */
 	if (cvg_table_is_private(relid) || cvg_key_change_was_missed(relid, columns))
 	{
 		cvg_switch_key(relid, index, named);
@@ -246,7 +287,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 	return NULL;
 }
 
-/* ERROR: the key of a table has to change, but cannot for this reason. */
+/* Raise the error that a table's key cannot change, with the reason from cvg_change_key(). */
 void
 cvg_refuse_key_change(Oid relid, const char *objection)
 {
@@ -257,7 +298,10 @@ cvg_refuse_key_change(Oid relid, const char *objection)
 			 errhint("All nodes must be running and in sync; see converge.check().")));
 }
 
-/* The index that change_key() means.  Keeps no lock on the table. */
+/*
+ * Return the index that change_key() is to use: the index with this name or, if that is NULL, the
+ * best one.  ERROR if there is none.  Keeps no lock on the table.
+ */
 static Oid
 wanted_key(Oid relid, const char *name)
 {
@@ -276,6 +320,7 @@ wanted_key(Oid relid, const char *name)
 	return index;
 }
 
+/* converge.change_key(): make the named index, or the best one, a table's key on all nodes. */
 CVG_FUNCTION(change_key)
 {
 	const char *name = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
@@ -288,6 +333,8 @@ CVG_FUNCTION(change_key)
 	relid = PG_GETARG_OID(0);
 	if (strcmp(cvg_key_names(wanted_key(relid, name)), cvg_present_key(relid)) != 0)
 		cvg_prepare_key_change(relid, false, false);
+
+	/* look again under the lock, since the table may have changed while we waited */
 	LockRelationOid(relid, AccessExclusiveLock);
 	index = wanted_key(relid, name);
 	if (strcmp(cvg_key_names(index), cvg_present_key(relid)) != 0)

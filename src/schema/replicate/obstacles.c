@@ -3,9 +3,10 @@
  * obstacles.c
  *	  What keeps tables from being replicated, and what will limit them once they are.
  *
- * We look at all tables before any of them is changed, so that the user learns of everything at
- * once.  The checks are those of replicate() itself (schema/replicate/table_check.c), with their
- * errors caught.
+ * converge.replicate(), replicate_schema() and create_group() look at all their tables before any
+ * of them is changed, so that the user learns of everything at once.  converge.obstacles() returns
+ * the same findings as rows.  The checks are those of replicate() itself (table_check.c), with
+ * their errors caught.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,20 +24,21 @@
 #include "utils/builtins.h"
 
 /* One table that is being checked. */
-typedef struct Check
+typedef struct TableCheck
 {
 	Oid			relid;
 	const char *key_name;		/* the index that the user has named, or NULL */
-	bool		keyless;		/* result */
-} Check;
+	bool		keyless;		/* result: no index could identify its rows */
+} TableCheck;
 
 /*
- * A CvgAttemptFn: raise the error that replicate() would raise because of the table's definition.
+ * Raise the error, if any, that replicate() would raise because of a table's definition.  arg is a
+ * TableCheck.  A table that is gone or replicated already passes.
  */
 static void
 check_table(void *arg)
 {
-	Check	   *check = arg;
+	TableCheck *check = arg;
 	Relation	rel = try_relation_open(check->relid, AccessShareLock);
 
 	if (rel == NULL || cvg_registration_find(check->relid, NULL))
@@ -56,7 +58,7 @@ check_table(void *arg)
 	relation_close(rel, NoLock);
 }
 
-/* The command that gives a table a primary key, the same on every node. */
+/* Return a command that gives a table a primary key with the same values on every node. */
 static char *
 key_command(Oid relid)
 {
@@ -68,6 +70,7 @@ key_command(Oid relid)
 					cvg_qualified_name(relid), name);
 }
 
+/* Append a copy of an obstacle to a list, and return the list. */
 static List *
 add_obstacle(List *obstacles, CvgObstacle obstacle)
 {
@@ -75,8 +78,8 @@ add_obstacle(List *obstacles, CvgObstacle obstacle)
 }
 
 /*
- * The limit of a table without a key.  The key of a partitioned table must include its partition
- * key.
+ * Return the obstacle that describes the limits of a table without a key.  A partitioned table gets
+ * no ready-made command as its hint, because its key must include its partition key.
  */
 static CvgObstacle
 keyless_limit(Oid relid)
@@ -95,8 +98,9 @@ keyless_limit(Oid relid)
 }
 
 /*
- * List the obstacles (CvgObstacle *) to replicating these tables, in the current memory context.
- * Tables that are replicated already are skipped.  Each is locked only while it is checked.
+ * Return the obstacles (CvgObstacle *) to replicating these tables (OIDs), in the current memory
+ * context.  key_name is the index that the user has named as the key, or NULL.  Tables that are
+ * replicated already are skipped.  Each table is locked only while it is checked.
  */
 List *
 cvg_find_obstacles(List *relids, const char *key_name)
@@ -105,7 +109,7 @@ cvg_find_obstacles(List *relids, const char *key_name)
 
 	foreach_oid(relid, relids)
 	{
-		Check		check = {relid, key_name};
+		TableCheck	check = {relid, key_name};
 		ErrorData  *error = cvg_attempt_undone(check_table, &check);
 
 		cvg_attempt_obey(error);
@@ -129,6 +133,7 @@ cvg_find_obstacles(List *relids, const char *key_name)
 	return obstacles;
 }
 
+/* Report one obstacle at the given error level. */
 static void
 report_obstacle(int elevel, const CvgObstacle *obstacle)
 {
@@ -139,11 +144,13 @@ report_obstacle(int elevel, const CvgObstacle *obstacle)
 			 obstacle->hint != NULL ? errhint("%s", obstacle->hint) : 0));
 }
 
-/* Raise one error for several tables, with a line for each. */
+/* Raise one error for several obstacles (CvgObstacle *), with a line for each table. */
 static void
 refuse_all(List *refused)
 {
 	StringInfoData lines;
+
+	Assert(list_length(refused) > 1);
 
 	initStringInfo(&lines);
 	foreach_ptr(CvgObstacle, obstacle, refused)
@@ -163,14 +170,17 @@ refuse_all(List *refused)
 }
 
 /*
- * Before tables of the current user are replicated: ERROR if any of them cannot be, or else report
- * their limits.  That a table gets the column is news only if states are meant to be outside.
- * What concerns all tables is said once in a session.
+ * Raise an error if any of these tables cannot be replicated by the current user, or else report
+ * their limits as NOTICEs.  key_name is the index that the user has named as the key, or NULL.
+ *
+ * "place" is where row states are meant to be stored: that a table without a key gets the column
+ * _converge is reported only if that is outside.  A limit of all tables is reported once per
+ * session.
  */
 void
 cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place)
 {
-	static bool told = false;
+	static bool reported_general_limits = false;
 	List	   *refused = NIL;
 	List	   *obstacles;
 
@@ -188,13 +198,16 @@ cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place)
 		refuse_all(refused);
 	foreach_ptr(CvgObstacle, obstacle, obstacles)
 	{
-		if (OidIsValid(obstacle->relid) ? place == CVG_STATES_OUTSIDE : !told)
+		if (OidIsValid(obstacle->relid) ? place == CVG_STATES_OUTSIDE : !reported_general_limits)
 			report_obstacle(NOTICE, obstacle);
 	}
-	told |= relids != NIL;
+	reported_general_limits |= relids != NIL;
 }
 
-/* converge.obstacles(): it shows nothing that the catalogs do not show to everybody. */
+/*
+ * converge.obstacles(): return the obstacles to replicating an array of tables.  It needs no
+ * privilege, since it shows nothing that the catalogs do not show to everybody.
+ */
 CVG_FUNCTION(obstacles)
 {
 	List	   *relids = NIL;

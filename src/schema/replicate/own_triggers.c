@@ -3,14 +3,20 @@
  * own_triggers.c
  *	  The triggers that pg_converge puts on a replicated table, and when they fire.
  *
+ * A replicated table has three triggers.  The "stamp" trigger gives a row its new row state, its
+ * replication metadata.  The "capture" trigger records the change for the other nodes; if the
+ * table's key is not its primary key, the key's columns are the trigger's arguments.  The third
+ * trigger handles TRUNCATE.  Their functions are in replication/capture.  This file creates the
+ * triggers, for converge.replicate(), and keeps users from disabling them by accident.
+ *
  * The server decides by the catalog alone whether a trigger fires under session_replication_role =
  * replica.  So ours are ENABLE ALWAYS, and their functions decide (cvg_passes_over()).  The
  * triggers of a table are in one of three forms:
  *
- *	form                        enabled   argument of stamp()      captures under that role
- *	default                     ALWAYS    'except subscriptions'   as converge.always_capture says
- *	capture_subscriptions()     ALWAYS    none                     everything
- *	made before release 0.6.0   ordinary  none                     nothing
+ * 	form                        enabled   argument of stamp()      captures under that role
+ * 	default                     ALWAYS    'except subscriptions'   as converge.always_capture says
+ * 	capture_subscriptions()     ALWAYS    none                     everything
+ * 	made before release 0.6.0   ordinary  none                     nothing
  *
  * The argument marks the default form, because the other two are in existing databases and dumps.
  * ALTER EXTENSION UPDATE leaves the old form alone, since it would have to lock every table.
@@ -33,6 +39,7 @@
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
+#include "storage/lmgr.h"
 #include "tcop/utility.h"
 
 /* ----------------------------------------------------------------
@@ -40,7 +47,6 @@
  * ----------------------------------------------------------------
  */
 
-/* Until ALTER EXTENSION UPDATE, the views and an older library would misread the default form. */
 char
 cvg_default_firing(void)
 {
@@ -55,7 +61,10 @@ parse_trigger(const char *command)
 					linitial_node(RawStmt, raw_parser(command, RAW_PARSE_DEFAULT))->stmt);
 }
 
-/* Returns the statement that creates or replaces one of our triggers.  The arguments are SQL. */
+/*
+ * Return the statement that creates or replaces our trigger of this name.  "arguments" is the SQL
+ * text of the trigger's arguments.
+ */
 static CreateTrigStmt *
 trigger_statement(const char *name, Oid relid, const char *arguments)
 {
@@ -89,7 +98,8 @@ cvg_default_trigger(const char *name, Oid relid)
 
 /*
  * Create a trigger with the given pg_trigger.tgenabled.  The server clones a row trigger to the
- * partitions.  SQL would need a second command, ALTER TABLE, which refuses a table that is in use.
+ * partitions.  We call the server directly because SQL would need a second command, ALTER TABLE ...
+ * ENABLE ALWAYS, which refuses a table that is in use.
  */
 static void
 create_trigger(CreateTrigStmt *stmt, Oid relid, char firing)
@@ -172,13 +182,18 @@ cvg_key_columns_changed(Oid relid)
 	bool		had_arguments = capture != NULL && capture->tgnargs > 0;
 	char		firing = capture_firing(relid);
 
+	Assert(CheckRelationLockedByMe(rel, ShareRowExclusiveLock, true));
+
 	table_close(rel, NoLock);
 	if ((firing == TRIGGER_FIRES_ON_ORIGIN || firing == TRIGGER_FIRES_ALWAYS) &&
 		(had_arguments || *cvg_key_arguments(relid) != '\0'))
 		create_capture_trigger(relid, firing);
 }
 
-/* Lock the caller's replicated table and its partitions against writers, and return the tree. */
+/*
+ * Lock a table and its partitions against writers, and return their OIDs.  ERROR unless the table
+ * is replicated and the current user owns it.
+ */
 static List *
 lock_own_tree(Oid relid)
 {
@@ -188,8 +203,9 @@ lock_own_tree(Oid relid)
 }
 
 /*
- * Set whether the rows that subscriptions write to a table are captured.  This is optional because,
- * if every node subscribes to the same publisher, each of them would write every row.
+ * converge.capture_subscriptions(): set whether the rows that subscriptions write to a table are
+ * captured.  This is optional because, if every node subscribes to the same publisher, each of them
+ * would write every row.
  */
 CVG_FUNCTION(capture_subscriptions)
 {
@@ -197,7 +213,7 @@ CVG_FUNCTION(capture_subscriptions)
 	PG_RETURN_VOID();
 }
 
-/* Bring the triggers of a table from the form of an earlier release into the default form. */
+/* converge.upgrade_triggers(): bring a table's triggers from the old form into the default form. */
 CVG_FUNCTION(upgrade_triggers)
 {
 	List	   *tree = lock_own_tree(PG_GETARG_OID(0));
@@ -212,12 +228,12 @@ CVG_FUNCTION(upgrade_triggers)
  *
  * Whoever disables ALL or USER triggers means foreign keys and the application's triggers.  With
  * ours disabled too, the rows that are written next would stay on this node.  And ENABLE TRIGGER
- * would turn an ALWAYS trigger into an ordinary one.  So we follow such a subcommand with others
- * that put our triggers back.  These reach the same partitions as the user's.
+ * would turn an ALWAYS trigger into an ordinary one.  So we follow such a subcommand with further
+ * subcommands that restore our triggers.  These reach the same partitions as the user's subcommand.
  * ----------------------------------------------------------------
  */
 
-/* Is it a subcommand that may change one of our triggers unintentionally? */
+/* May this subcommand of ALTER TABLE change one of our triggers unintentionally? */
 static bool
 may_change_own_triggers(const AlterTableCmd *cmd)
 {
@@ -227,8 +243,9 @@ may_change_own_triggers(const AlterTableCmd *cmd)
 }
 
 /*
- * Are our triggers exempt from this DISABLE TRIGGER ALL or USER?  On the extension's own tables
- * they are not, so that pg_restore can fill those without sending their rows again.
+ * Should our triggers stay enabled in spite of this DISABLE TRIGGER ALL or USER?  On the
+ * extension's own tables they never do, so that pg_restore can fill those without sending their
+ * rows again.
  */
 static bool
 is_exempt(Relation rel, const AlterTableCmd *cmd)
@@ -246,6 +263,8 @@ restoring_command(Relation rel, const AlterTableCmd *cmd, const char *name)
 	const Trigger *trigger = cvg_find_trigger(rel->trigdesc, name);
 	AlterTableCmd *restoring = makeNode(AlterTableCmd);
 	bool		needed;
+
+	Assert(may_change_own_triggers(cmd));
 
 	if (trigger == NULL)
 		return NULL;

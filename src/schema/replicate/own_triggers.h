@@ -15,27 +15,44 @@
 #include "node/backend/utility.h"
 #include "replication/capture/capture.h"
 
+/* The names (char *) of our three triggers. */
 #define CVG_OWN_TRIGGERS	list_make3(CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE)
 
-/* Returns the pg_trigger.tgenabled that the triggers of a newly replicated table get. */
+/*
+ * Return the pg_trigger.tgenabled for the triggers of a newly replicated table.  That is ALWAYS,
+ * except before ALTER EXTENSION UPDATE, when our views and an older library would misread it.
+ */
 extern char cvg_default_firing(void);
 
-/* Returns the statement that creates one of the triggers on a new table with a primary key. */
+/*
+ * Return the statement that creates our trigger of this name in the default form, for a table whose
+ * key is its primary key.
+ */
 extern CreateTrigStmt *cvg_default_trigger(const char *name, Oid relid);
 
-/* Run a CREATE TRIGGER command for a table, and have the trigger fire as ours do by default. */
+/* Run a CREATE TRIGGER command for a table, and enable the trigger as cvg_default_firing() says. */
 extern void cvg_create_trigger(const char *command, Oid relid);
 
-/* Create or replace all triggers of a replicated table. */
+/*
+ * Create or replace all our triggers on a replicated table and its partitions, in the default form.
+ */
 extern void cvg_create_own_triggers(List *tree);
 
-/* Give a new partition the trigger that the server does not clone from its replicated root. */
+/*
+ * Create the TRUNCATE trigger, which the server does not clone, on the tree of a new partition.
+ * root is the replicated table that the partition belongs to.
+ */
 extern void cvg_create_partition_triggers(Oid root, List *tree);
 
-/* Update the arguments of a table's capture trigger, after its key has been changed or renamed. */
+/*
+ * Update the arguments of a table's capture trigger, after the columns of its key have been changed
+ * or renamed.  The caller's lock must keep writers out.
+ */
 extern void cvg_key_columns_changed(Oid relid);
 
-/* Adapt an ALTER TABLE that enables or disables triggers, so that ours go on firing as they did. */
+/*
+ * Extend an ALTER TABLE that enables or disables triggers, so that ours go on firing as they did.
+ */
 extern void cvg_spare_own_triggers(CvgUtility *u);
 
 #endif							/* CVG_REPLICATE_OWN_TRIGGERS_H */

@@ -4,11 +4,13 @@
  *	  Creating the triggers of a table with many partitions, a few partitions at a time.
  *
  * CREATE TRIGGER on a partitioned table goes through all partitions, and keeps their writers out
- * until it commits.  Here each relation gets its triggers by itself, from the root downwards.  In
- * the end the catalogs are just as that command would have left them.
+ * until it commits.  Here each relation gets our triggers (own_triggers.c) by itself, from the root
+ * downwards, so that the caller can commit in between.  In the end the catalogs are just as that
+ * command would have left them.  replicate.h describes the exported functions.
  *
- * This is for create_group().  Until that has finished, our triggers do nothing on a table that is
- * not replicated and has no row states.  So it does no harm that only some partitions have them.
+ * This is for converge.create_group() (group/setup/create_group.c).  Until that has finished, our
+ * triggers do nothing on a table that is not replicated and has no row states, the replication
+ * metadata of its rows.  So it does no harm that only some partitions have the triggers.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +29,10 @@
 #include "utils/builtins.h"
 #include "utils/inval.h"
 
-/* One that uses WITHOUT OVERLAPS does not identify rows. */
+/*
+ * Does a table have a primary key without WITHOUT OVERLAPS?  A key with that clause cannot identify
+ * rows.
+ */
 static bool
 has_plain_primary_key(Relation rel)
 {
@@ -43,7 +48,6 @@ has_plain_primary_key(Relation rel)
 	return plain;
 }
 
-/* Rows that have states, or values of types that merge, must be read while nobody writes. */
 bool
 cvg_can_prepare(List *tree)
 {
@@ -79,8 +83,12 @@ make_ordinary(Oid trigger, const char *name)
 }
 
 /*
- * Create one trigger, or replace one that is not as it should be.  parent is invalid for the root.
- * An internal trigger is the only kind that the server does not clone to the partitions.
+ * Create our trigger of this name on one relation, without recursing to its partitions.  "parent"
+ * is InvalidOid for the root.  "exists" says that the relation has such a trigger, which is not as
+ * it should be and is replaced.
+ *
+ * An internal trigger is the only kind of row trigger that the server does not clone to the
+ * partitions.  So on a partitioned table a new one is created as internal, and then made ordinary.
  */
 static void
 create_trigger(Oid relid, Oid parent, const char *name, bool exists)

@@ -3,14 +3,15 @@
  * publications.c
  *	  Migrating a table that is published without the column _converge.
  *
- * converge.publish() hides the column with a column list, and the server lets no listed column be
- * dropped or change its type.  So such a table leaves its publications before the command, and
- * returns after it, in the same transaction and under the same lock.  Subscribers miss none of the
- * user's writes.
+ * A replicated table may have our column _converge, which a subscriber of PostgreSQL's logical
+ * replication does not want.  converge.publish() hides it with a column list, but the server lets
+ * no listed column be dropped or change its type.  So such a table leaves its publications before
+ * the command, and returns after it, in the same transaction and under the same lock.  Subscribers
+ * miss none of the user's writes.  The callers are in schema/ddl and change_key.c.
  *
- * The same is done while the key changes, when the column can come or go and rows are rewritten for
- * it.  A list that hides other columns too, or comes with a row filter, is the user's own, and
- * stays.
+ * The same is done while the table's key changes, when _converge can come or go and rows are
+ * rewritten for it.  A publication whose list hides other columns too, or that has a row filter, is
+ * the user's own, and is left alone.
  *
  * The table's owner need not own the publication, so the commands run as the superuser.  They
  * publish no column that was not published before, except that of a new primary key, and those of a
@@ -28,27 +29,28 @@
 #include "utils/builtins.h"
 
 /* A publication that a table has left. */
-typedef struct Left
+typedef struct LeftPublication
 {
 	char	   *name;
-	int			last_column;	/* the highest number in its list; 0 if it had no list */
-} Left;
+	int			last_column;	/* highest attribute number in its list; 0 if it had no list */
+} LeftPublication;
 
-typedef struct Work
+/* The argument of the functions that run as the superuser. */
+typedef struct PublicationWork
 {
 	Oid			relid;
-	List	   *left;
-	MemoryContext mcxt;			/* of the caller */
-} Work;
+	List	   *left;			/* of LeftPublication */
+	MemoryContext mcxt;			/* in which that list is built */
+} PublicationWork;
 
-/* The columns of table $1 that publish() lists. */
+/* An SQL condition on pg_attribute a: the columns of table $1 that publish() lists. */
 #define PUBLISHED_COLUMN \
 	"a.attrelid = $1 AND a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = ''" \
 	" AND a.attname <> '" CVG_STATE_COLUMN "'"
 
 /*
- * The publications of table $1 that are as publish() makes them.  Columns that were added since are
- * missing at the end of a list.
+ * Finds the publications of table $1 that are as publish() creates them, each with the last
+ * attribute number in its column list.  Columns that were added since may be missing at the end.
  */
 static const char publications_query[] =
 	"SELECT p.pubname, coalesce(l.last, 0)::int8 FROM pg_publication_rel r "
@@ -62,8 +64,9 @@ static const char publications_query[] =
 	"WHERE " PUBLISHED_COLUMN "    AND a.attnum <= l.last ORDER BY 1) END";
 
 /*
- * The list of the columns up to number $2, or of all if that is 0, and of those in the primary key,
- * without which the server refuses updates.  No row if no list is needed or allowed.
+ * Builds the column list for table $1: its columns up to number $2, or all if that is 0, and those
+ * in the primary key, without which the server refuses updates.  Returns no row if no list is
+ * needed, or if REPLICA IDENTITY FULL allows none.
  */
 static const char list_query[] =
 "SELECT string_agg(quote_ident(attname), ', ' ORDER BY attnum) FILTER (WHERE listed)"
@@ -74,47 +77,56 @@ static const char list_query[] =
 "JOIN pg_class c ON c.oid = s.attrelid"
 "  WHERE c.oid = $1 AND s.attname = '" CVG_STATE_COLUMN "' AND c.relreplident <> 'f')";
 
+/*
+ * Drop a table from the publications that publications_query finds, and list these in work->left.
+ * arg is a PublicationWork.  Runs as the superuser, with SPI connected.
+ */
 static void
-leave(void *arg)
+drop_from_publications(void *arg)
 {
-	Work	   *work = arg;
+	PublicationWork *work = arg;
 	uint64		n = cvg_sql(publications_query, "o", work->relid);
 	MemoryContext spi = MemoryContextSwitchTo(work->mcxt);
 
 	for (uint64 i = 0; i < n; i++)
 	{
-		Left	   *left = palloc_object(Left);
+		LeftPublication *left = palloc_object(LeftPublication);
 
-		*left = (Left) {cvg_sql_text(i, 1), (int) cvg_sql_int64(i, 2)};
+		*left = (LeftPublication) {cvg_sql_text(i, 1), (int) cvg_sql_int64(i, 2)};
 		work->left = lappend(work->left, left);
 	}
 	MemoryContextSwitchTo(spi);
-	foreach_ptr(Left, left, work->left)
+	foreach_ptr(LeftPublication, left, work->left)
 		cvg_run_command("ALTER PUBLICATION %s DROP TABLE ONLY %s", quote_identifier(left->name),
 						cvg_qualified_name(work->relid));
 }
 
 /*
- * Take a replicated table of the current user out of the publications that converge.publish() has
- * made, and lock it.  The result, in the current memory context, is for the next function.
+ * Lock a replicated table of the current user exclusively, and drop it from the publications that
+ * converge.publish() has created.  Pass the result, which is in the current memory context, to
+ * cvg_return_to_publications() in the same transaction.
  */
 List *
 cvg_leave_publications(Oid relid)
 {
-	Work		work = {relid, NIL, CurrentMemoryContext};
+	PublicationWork work = {relid, NIL, CurrentMemoryContext};
 
 	LockRelationOid(relid, AccessExclusiveLock);
 	if (GetRelationPublications(relid) != NIL)
-		cvg_run_trusted(leave, &work);
+		cvg_run_trusted(drop_from_publications, &work);
 	return work.left;
 }
 
+/*
+ * Add a table to the publications in work->left, with a column list if it needs one.  arg is a
+ * PublicationWork.  Runs as the superuser, with SPI connected.
+ */
 static void
-come_back(void *arg)
+add_to_publications(void *arg)
 {
-	Work	   *work = arg;
+	PublicationWork *work = arg;
 
-	foreach_ptr(Left, left, work->left)
+	foreach_ptr(LeftPublication, left, work->left)
 	{
 		char	   *list = cvg_sql(list_query, "oi", work->relid, left->last_column) > 0 ?
 			cvg_sql_text(0, 1) :
@@ -126,10 +138,13 @@ come_back(void *arg)
 	}
 }
 
-/* Put the table back into these publications, with the columns that are left. */
+/*
+ * Add a table, with the columns that it has now, to the publications that cvg_leave_publications()
+ * has returned.
+ */
 void
 cvg_return_to_publications(Oid relid, List *left)
 {
 	if (left != NIL)
-		cvg_run_trusted(come_back, &(Work) {relid, left});
+		cvg_run_trusted(add_to_publications, &(PublicationWork) {relid, left});
 }

@@ -1,7 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * replicate.h
- *	  What the files around replicate() offer to one another, and to the event triggers.
+ *	  What the files around converge.replicate() offer to one another, and to the event triggers.
+ *
+ * Functions without a comment here are described at their definitions.  The terms:
+ *
+ * - A "tree" is a list of the OIDs of a table and of its partitions, with the table first.
+ * - The "key" is the unique index by which replication identifies a table's rows.
+ * - A "row state", or "state", is the replication metadata of a row: which writes it contains.  It
+ *   is stored in the "state column", _converge, or "outside" the table, in converge.states.
+ * - A row's "birth" is the replica id and timestamp of its insert, which is part of its state.  It
+ *   identifies the rows of a table without a key, through the "birth index".
+ * - A row's "first state" is the state that it gets if it exists when its table is replicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,26 +27,27 @@
 #include "replication/capture/capture.h"
 #include "storage/table/user_tables.h"
 
-/* ---- ask_peers.c ---- */
+/* ---- schema/send/ask_peers.c ---- */
 
-/* The configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */
+/* Return the configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */
 extern List *cvg_peers_to_ask(void);
 
 /*
- * A request for converge.holds(); what is one of CVG_ASK_*, and only CVG_ASK_ROWS_NOW has a stamp.
+ * Return an encoded request for converge.holds() about these tables (OIDs).  "what" is one of
+ * CVG_ASK_*; "stamp" is sent only with CVG_ASK_ROWS_NOW.
  */
 extern CvgSlice cvg_table_question(uint8 what, CvgStamp stamp, List *relids);
 
 /*
- * Call a function at a peer.  The answer is empty if the peer is too old, or if it cannot be asked;
- * then *error is set.
+ * Call a function on a peer, and return its answer.  The answer is empty if the peer is too old to
+ * have the function, or if the call fails; in the latter case *error is set.
  */
 extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
 								  ErrorData **error);
 
 /*
- * The peers' converge_internal.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE
- * says what stays unknown.
+ * Return the peers' descriptions of themselves (converge.own_facts), as a JSON array.  A peer that
+ * cannot be asked causes a NOTICE, in which "unknown" completes "could not ask peer ...".
  */
 extern char *cvg_ask_about_peers(const char *unknown);
 
@@ -45,53 +56,59 @@ typedef struct CvgPeerKey
 {
 	const char *columns;		/* of the key; NULL if no peer has named one */
 	const char *keyless;		/* a peer that replicates it without a key, or NULL */
-	bool		has_rows;		/* does such a peer have rows? */
+	bool		has_rows;		/* has a peer without a key had rows in the table? */
 } CvgPeerKey;
 
-/*
- * Ask them, if the table has no primary key and is not replicated here; and answer such a question.
- */
+/* Ask the peers for their key of a table, if it has no primary key and is not replicated here. */
 extern CvgPeerKey cvg_ask_key(Oid relid);
+
+/* Append the answer to a peer's cvg_ask_key().  relid is InvalidOid if we lack the table. */
 extern void cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out);
 
-/* The unique index to use as the key; InvalidOid if rows are identified by their birth. */
+/*
+ * Return the unique index to use as the key of a table without a primary key, in agreement with the
+ * peers; InvalidOid if the table is to have no key.
+ */
 extern Oid	cvg_other_key(Relation rel, const CvgPeerKey *peers);
 
-/*
- * Ask for the past of those tables that were never replicated here; and answer for one table, or
- * InvalidOid.
- */
+/* What the peers have said about the former names and columns of some tables. */
 typedef struct CvgPasts CvgPasts;
+
+/* Ask the peers for their histories of those of these tables that were never replicated here. */
 extern CvgPasts *cvg_past_ask(List *relids);
+
+/* Append the answer to a peer's cvg_past_ask().  relid is InvalidOid if we lack the table. */
 extern void cvg_past_tell(Oid relid, CvgBuf *out);
 
-/* Take over what the peers said of a table, once it is replicated.  pasts may be NULL. */
+/* Adopt the peers' history of a table that has just been replicated.  pasts may be NULL. */
 extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
 
 /* ---- table.c ---- */
 
 /*
- * Locks that replicating one relation takes, at least: on the table, its TOAST table, their new
- * files, indexes, types, triggers.  All are kept to the end.
+ * The least number of locks that replicating one relation takes: on the table, its TOAST table,
+ * their new files, indexes, types and triggers.  All are kept until the transaction ends.
  */
 #define CVG_LOCKS_PER_TABLE	11
 
 /*
- * A table is about to be attached to a replicated one.  If it is replicated itself,
- * it ceases to be a table of its own, and its states move to where the root has them.
+ * Prepare a table that is about to be attached to the replicated table "root".  If it is replicated
+ * itself, it ceases to be a table of its own, and its states move to where the root has them.
  */
 extern void cvg_table_becomes_partition(Oid relid, Oid root);
 
 /*
- * Replicate a table with default options; false if it was replicated already.  pasts is NULL for a
- * table that was just created, whose rows cannot be a copy of another node's.  is_sent: the other
- * nodes will create it by the same command, so they are not asked about its key.
+ * Replicate a table with default options.  Returns false if it was replicated already.  pasts is
+ * NULL for a table that was just created, whose rows cannot be a copy of another node's.  is_sent
+ * says that the other nodes will create it by the same command, so they are not asked about its
+ * key.
  */
 extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent);
 
 /*
- * Likewise for a table and its partitions, all of which have had cvg_prepare_member().  Its rows
- * are not logged.  Only DDL has to be locked out for this, and writers just before the commit.
+ * Replicate a partitioned table with default options, after cvg_prepare_member() has been called
+ * for each member of its tree.  Its rows are not logged.  The caller needs to lock out only DDL for
+ * this, and writers just before the commit.
  */
 extern void cvg_replicate_prepared(List *tree);
 
@@ -102,42 +119,45 @@ extern void cvg_replicate_prepared(List *tree);
 extern void cvg_replicate_finish(List *tables);
 
 /*
- * Bring a relation that has become a partition of a replicated table, and
- * its partitions, under replication: triggers, stamps, capture of its rows.
+ * Start replicating a new partition of a replicated table, and its sub-partitions: create their
+ * triggers, give their rows states, and log those rows.
  */
 extern void cvg_adopt_partition(Oid relid);
 
-/*
- * Record, and ask, whether the user has named the key of a locked table.  Commands cannot drop such
- * an index.
- */
+/* Record whether the user has chosen the key of a locked table by name. */
 extern void cvg_mark_key_named(Oid relid, bool named);
+
+/* Has the user chosen the table's key by name?  Then commands cannot drop that index. */
 extern bool cvg_key_is_named(Oid relid);
 
-/*
- * The index by which apply finds the rows of a table without a key.  It is created unless a dump
- * has brought it.
- */
+/* Return the birth index of a table without a key; create it unless a dump has brought it. */
 extern Oid	cvg_ensure_birth_index(Oid relid);
 
 /* The names of the values of CvgGranularity and CvgOnDelete, up to a NULL. */
 extern const char *const cvg_granularities[];
 extern const char *const cvg_delete_policies[];
 
-/* Stop replicating a table of the current user here.  announce: see cvg_announce_unreplicate(). */
+/*
+ * Stop replicating a table of the current user on this node.  With "announce", also call
+ * cvg_announce_unreplicate(), which tells the other nodes or warns that they go on.
+ */
 extern void cvg_unreplicate(Oid relid, bool announce);
 
-/* Forget all that is recorded about a table, except its strategies. */
+/* Delete all that is recorded about a replicated table, except its strategies and its history. */
 extern void cvg_registration_delete(Oid relid);
 
 /* ---- prepare_partitions.c ---- */
 
-/* Is this a partitioned table, followed by its partitions, that cvg_replicate_prepared() takes? */
+/*
+ * Can this table be replicated with cvg_prepare_member() and cvg_replicate_prepared()?  It must be
+ * a partitioned table with a primary key.  It must have neither row states nor CRDT columns,
+ * because those would have to be read while nobody writes.
+ */
 extern bool cvg_can_prepare(List *tree);
 
 /*
- * Give one relation of such a tree our triggers, unless it has them.  Its parent must have had its
- * turn.  One that has been dropped or detached meanwhile is left alone.
+ * Create our triggers on one member of root's tree, unless it has them.  This must have been done
+ * for its parent before.  A member that has been dropped or detached meanwhile is left alone.
  */
 extern void cvg_prepare_member(Oid root, Oid member);
 
@@ -165,71 +185,84 @@ extern void cvg_return_to_publications(Oid relid, List *left);
 /* A reason why a table cannot be replicated, or a limit that it will have. */
 typedef struct CvgObstacle
 {
-	Oid			relid;			/* InvalidOid: it concerns all tables */
-	bool		refused;		/* replicate() would fail */
+	Oid			relid;			/* InvalidOid if it concerns all tables */
+	bool		refused;		/* replicate() would fail; otherwise it is only a limit */
 	int			sqlerrcode;
 	const char *message;
-	const char *detail;			/* these two may be NULL */
-	const char *hint;
+	const char *detail;			/* may be NULL */
+	const char *hint;			/* may be NULL */
 } CvgObstacle;
 
-/* key_name is the index that the user has named as the key, or NULL. */
 extern List *cvg_find_obstacles(List *relids, const char *key_name);
 extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place);
 
 /* ---- state_location.c ---- */
 
-/* "column" or "outside"; ERROR for anything else. */
+/* Return the place for the name "column" or "outside"; ERROR for any other name. */
 extern CvgStatePlace cvg_parse_place(const char *name);
 
-/* Does a table, replicated or not, have states already?  And where? */
+/* Does a table have row states?  One that is not replicated may have them from a dump. */
 extern bool cvg_has_states(Oid relid);
+
+/* Return where a table has its row states.  The result is meaningless if it has none. */
 extern CvgStatePlace cvg_place_of(Oid relid);
 
 /*
- * Draw stamps now for the next n rows that get a first state, so that writes elsewhere in the
- * meantime are later.
+ * Take timestamps now for the next n calls of cvg_put_first_state() in this transaction, so that
+ * what other nodes write in the meantime is later than those rows.
  */
 extern void cvg_reserve_first_stamps(int n);
 
-/* Append the state of a row that no node has stamped, as if this node inserted it now. */
+/* Append a first state to a buffer: the state of a row that this node inserts now. */
 extern void cvg_put_first_state(CvgBuf *out);
 
 /*
- * Give every row of a table and its partitions a state.  A table that has states keeps them where
- * they are.
+ * Give every row of a table and its partitions a state, stored in the given place.  A table that
+ * has states already keeps them where they are.
  */
 extern void cvg_give_states(Oid relid, List *tree, CvgStatePlace place);
 
-/* Accept the states that these relations came with. */
+/*
+ * Advance our clock past the states that the relations of a tree came with; ERROR if one is too far
+ * in the future.  In a state column, rows without a state get a first state.
+ */
 extern void cvg_accept_states(List *tree);
 
 /*
- * Keep the states of these relations outside.  In one that has none there yet, all rows share a
- * first state.  has_writers: one that is empty now may have rows when we commit.
+ * Start keeping the states of the relations of a tree outside, where that is not so already.  All
+ * existing rows of a relation then share one first state, so that none has to be read.  has_writers
+ * says that a relation which is empty now may have rows when we commit.
  */
 extern void cvg_keep_outside(List *tree, bool has_writers);
 
 /*
- * Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not
- * change.
+ * May this ALTER COLUMN TYPE, which has not run yet, change the values of a key column while the
+ * table's states are outside?  The states are found by the key, and would be lost.
  */
 extern bool cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd);
+
+/* ERROR if cvg_converts_outside_key() holds for this ALTER COLUMN TYPE. */
 extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd);
 
-/* Move the states of a replicated table, as move_state() does.  The caller invalidates the tree. */
+/*
+ * Move the states of a replicated table from the column to the outside, and drop the column.  The
+ * caller holds AccessExclusiveLock on the tree, and calls cvg_invalidate_tree() afterwards.
+ */
 extern void cvg_move_states_out(Oid relid, List *tree);
+
+/*
+ * Add the state column to a replicated table, and move its states there from the outside.  The
+ * caller holds AccessExclusiveLock on the tree, and calls cvg_invalidate_tree() afterwards.
+ */
 extern void cvg_move_states_in(Oid relid, List *tree);
 
-/* A table without a key cannot keep its states outside. */
+/* Raise the error that a table without a key cannot keep its states outside. */
 pg_noreturn extern void cvg_refuse_outside(Oid relid);
 
 /* ---- state_column.c ---- */
 
 extern char *cvg_state_column_dependents(Oid relid, Oid key_index);
 extern void cvg_check_no_dependents(Oid relid, Oid key_index, const char *what);
-
-/* Record whether a table without a key keeps the column when it gets one; and ask the opposite. */
 extern void cvg_mark_state_column(Oid relid, bool for_good);
 extern bool cvg_states_belong_outside(Oid relid);
 extern bool cvg_inherits_state_column(Oid relid);
@@ -239,54 +272,64 @@ extern void cvg_clear_state_column(Oid relid);
 extern void cvg_drop_state_column(Oid relid);
 extern void cvg_release_state_column(Oid relid);
 
-/* ---- copies.c ---- */
+/* ---- stale_copies.c ---- */
 
 /*
- * ERROR if one of these tables, which the current user must own, has rows without a state, and a
- * peer that replicates it has had other rows.  Call it before the tables are locked, because the
- * peer may be asking us the same.
+ * Compare the tables (OIDs) that are about to be replicated with those of the peers, and keep the
+ * result for cvg_copied_from().  ERROR if a table has rows without a state, or was restored, and a
+ * peer that replicates it has had other rows.  The current user must own the tables.  Call this
+ * before they are locked, because the peer may be asking us the same.
  */
 extern void cvg_refuse_copies(List *relids);
 
 /*
- * The peer whose states the rows of a table are to get, or NULL if they are logged.  The table is
- * locked.
+ * Return the name of the peer from which a table's rows must get their states (cvg_adopt_rows()),
+ * or NULL if they are to be logged as inserts.  The table must be locked against writers.  ERROR if
+ * it was written to since cvg_refuse_copies(), and those writes would be lost.
  */
 extern const char *cvg_copied_from(Oid relid, CvgOnDelete policy);
 
 /*
- * Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them
- * since.
+ * Does a table have rows without a state?  The rows of a dump of a replicated table have states, if
+ * nobody has written them since.
  */
 extern bool cvg_has_new_rows(Oid relid);
 
-/* Does the table have rows, and the name of a replicated table that was dropped? */
+/*
+ * Does the table have rows, and the name of a replicated table that was dropped here?  Then it was
+ * probably restored from a dump, and its rows may be outdated even though they have states.
+ */
 extern bool cvg_is_restored(Oid relid);
 
 /*
- * Give all rows of a table and its partitions the states that they have at that peer.  Writers are
- * locked out.
+ * Make all rows of a tree what they are on a peer, with the peer's states, without logging them.
+ * The caller's lock keeps writers out.
  */
 extern void cvg_adopt_rows(List *tree, const char *peer);
 
-/* ---- groups.c, advice.c, store.c ---- */
+/* ---- groups.c, advice.c, api/replicate/store.c ---- */
 
 /* Record the column groups that follow from a table's current definition. */
 extern void cvg_groups_update(Relation root, Oid key_index);
 
-/* ERROR when two columns have the same unit id. */
+/* ERROR if two columns have the same unit id, the hash by which row states refer to a column. */
 extern void cvg_check_column_ids(Relation root, Oid key_index);
 
-/* A WARNING for each column whose values may collide between nodes, or do not reach them. */
+/*
+ * Warn of each column of these tables (OIDs) whose values may collide between nodes, or do not
+ * reach the other nodes.
+ */
 extern void cvg_advise_rows(List *tables);
 
-/* A WARNING for each trigger, function and view that _converge breaks. */
+/*
+ * Warn of each trigger, function and view that the column _converge of these tables (OIDs) breaks.
+ */
 extern void cvg_advise_tables(List *tables);
 
-/* A WARNING for each subscription that writes to these tables (NIL: to any). */
+/* Warn of each subscription whose writes to these tables (OIDs; NIL for all) are not replicated. */
 extern void cvg_warn_of_subscriptions(List *tables);
 
-/* After tables or schemas were renamed: rename stores in converge.placement too. */
+/* After tables or schemas were renamed, rename the key-value stores in converge.placement too. */
 extern void cvg_stores_follow(void);
 
 #endif							/* CVG_API_REPLICATE_REPLICATE_H */

@@ -3,13 +3,20 @@
  * stale_copies.c
  *	  Is a table that is to be replicated an old copy of what peers have?
  *
- * core/copy/copies.h decides.  This file asks the peers for it, and takes over a peer's row
- * states if it says so.  It also has converge.holds(), which answers this and the other questions
- * in core/log/wire.h.
+ * The rows that a table has when converge.replicate() is called are logged as new inserts.  If they
+ * are an old copy of a table that other nodes replicate already, they would overwrite newer rows
+ * there.  So replicate() first compares a digest of the rows with each peer's.  If they differ, the
+ * table is refused.  If they are equal, the rows are either logged, or "adopted": they get the "row
+ * states", the replication metadata, that they have on that peer.  core/copy/copies.h has the
+ * rules, and calls back into this file.  replicate.h describes the exported functions.
  *
- * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
- * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then
- * a byte that says whether one of them has a strategy.
+ * This file also has the peer's side, converge.holds(), which answers this and the other questions
+ * about tables in core/log/wire.h.
+ *
+ * A request has the kind of question; for CVG_ASK_ROWS_NOW a timestamp; then the schema and name of
+ * each table.  The answer has the kind of question, then the answer for each table; for
+ * CVG_ASK_ROWS_NOW then a byte that says whether one of the tables has a column with a merge
+ * strategy.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,14 +53,14 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-#define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
+#define MAX_STAMPS	10000000	/* any further rows get their timestamps later */
 
 /*
- * A digest of a table's rows without their states, which does not depend on the order of rows and
- * columns.  The argument points to an OID.
+ * Return a digest of a table's rows without their states, which does not depend on the order of
+ * rows and columns.  The argument points to the table's OID.
  */
 static CvgSlice
-digest(void *table)
+table_digest(void *table)
 {
 	Oid			relid = *(Oid *) table;
 	char	   *columns = cvg_ask_table("SELECT string_agg(quote_ident(attname), ',' "
@@ -72,16 +79,20 @@ digest(void *table)
  * ----------------------------------------------------------------
  */
 
-/* The callbacks of CvgHoldsOps get a pointer to the table's OID. */
+/* The next three functions are callbacks of CvgHoldsOps.  "table" points to the table's OID. */
 
-/* The clock need not pass the limit: entries with later stamps are held back here anyway. */
+/*
+ * Advance our clock past the timestamp in a request, so that our next writes are later than the
+ * asker's rows.  It need not pass cvg_latest_stamp(): later changes are held back here anyway.
+ */
 static void
-observe(void *table, CvgStamp seen)
+observe_stamp(void *table, CvgStamp seen)
 {
 	if (seen != 0)
 		cvg_stamp_observe(cvg_db(), Min(seen, cvg_latest_stamp()));
 }
 
+/* Wait for the transactions that are now writing to a table or its partitions. */
 static void
 await_writers(void *table)
 {
@@ -97,6 +108,7 @@ await_writers(void *table)
 	WaitForLockersMultiple(tags, ShareLock, false);
 }
 
+/* Does a table have rows, or tombstones of deleted rows? */
 static bool
 has_had_rows(void *table)
 {
@@ -111,15 +123,20 @@ has_had_rows(void *table)
 	return any;
 }
 
-/* Answer a question about one table.  Returns its OID if it is replicated here. */
+/*
+ * Append the answer about one table to "out".  "format" is the kind of question, and "table" may
+ * include a number (cvg_numbered_name()).  Returns the table's OID if it is replicated here.
+ */
 static Oid
-answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
+answer_for_table(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
 {
-	static const CvgHoldsOps ops = {observe, await_writers, has_had_rows, digest};
+	static const CvgHoldsOps ops = {observe_stamp, await_writers, has_had_rows, table_digest};
 	CvgSlice	name = table;
 	int			number = cvg_name_number(&name);
 	Oid			relid = cvg_replicated_oid(schema, name);
 	CvgPastTable past;
+
+	Assert(format >= CVG_ASK_ROWS && format <= CVG_ASK_ROWS_NOW);
 
 	/*
 	 * A new node knows nothing of earlier tables of this name, so its number may be smaller than
@@ -129,8 +146,7 @@ answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf
 		relid = InvalidOid;
 	if (format == CVG_ASK_PAST)
 		cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
-	else if (format == CVG_ASK_LIFE)	/* tells a table that was given up from one that was never
-										 * replicated */
+	else if (format == CVG_ASK_LIFE)	/* is it replicated, was it once, or never? */
 		cvg_put_varint(out, OidIsValid(cvg_history_oid(schema, table)) ? CVG_LIFE_REPLICATED :
 					   cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN);
 	else if (format == CVG_ASK_KEY)
@@ -140,6 +156,7 @@ answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf
 	return relid;
 }
 
+/* converge.holds(): answer a peer's encoded question about some tables.  Only peers may call it. */
 CVG_FUNCTION(holds)
 {
 	int			nest = cvg_limit_lock_waits();
@@ -163,7 +180,7 @@ CVG_FUNCTION(holds)
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);
 		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
 		Oid			relid = cvg_reader_ok(&reader) ?
-			answer_for(format, stamp, schema, table, &out) :
+			answer_for_table(format, stamp, schema, table, &out) :
 			InvalidOid;
 		CvgStrategyRow *rows;
 
@@ -193,11 +210,6 @@ cvg_has_new_rows(Oid relid)
 	return cvg_has_rows(relid, cvg_has_states(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
 }
 
-/*
- * A table that was dropped and then restored from a dump has rows with states.  The group went on
- * meanwhile: what it has deleted would be deleted here again, although somebody has just restored
- * it.
- */
 bool
 cvg_is_restored(Oid relid)
 {
@@ -205,31 +217,36 @@ cvg_is_restored(Oid relid)
 							 cvg_slice_cstring(get_rel_name(relid))) && cvg_has_rows(relid, "true");
 }
 
-/* One call of replicate() or replicate_schema(). */
-typedef struct Asking
+/* The comparison with the peers for one call of replicate() or replicate_schema(). */
+typedef struct Comparison
 {
-	CvgCopies	copies;			/* first, so that its callbacks find the rest */
-	List	   *relids;
-	List	   *peers;
-} Asking;
+	CvgCopies	copies;			/* first, so that its callbacks can cast it */
+	List	   *relids;			/* the tables that have rows to compare */
+	List	   *peers;			/* of CvgPeerSpec */
+} Comparison;
 
-/* The latest call.  It is valid only in the transaction that drew asking_stamp. */
-static Asking *asking;
-static CvgStamp asking_stamp;
+/* The latest comparison.  It is valid only in the transaction that took comparison_stamp. */
+static Comparison *comparison;
+static CvgStamp comparison_stamp;
 
+/* Return the name of the peer with this index. */
 static const char *
-peer_name(const Asking *a, int peer)
+peer_name(const Comparison *a, int peer)
 {
 	return ((const CvgPeerSpec *) list_nth(a->peers, peer))->name;
 }
 
-/* A peer that cannot be asked is only worth a notice. */
+/*
+ * Ask the i-th peer for its digest of each table, and store these in "answers".  Returns false if
+ * the peer cannot be asked, which is only worth a NOTICE.  ERROR if the peer has timed out waiting
+ * for one of its writers.
+ */
 static bool
 ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 {
-	const CvgPeerSpec *peer = list_nth(((Asking *) c)->peers, i);
+	const CvgPeerSpec *peer = list_nth(((Comparison *) c)->peers, i);
 	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS,
-											 c->stamp, ((Asking *) c)->relids);
+											 c->stamp, ((Comparison *) c)->relids);
 	ErrorData  *error;
 	CvgReader	reader = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 
@@ -256,7 +273,10 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 	return cvg_reader_ok(&reader);
 }
 
-/* Count the members; with a name, only that one, and only if it has reported. */
+/*
+ * Return the number of other members.  With a name, count only that member, and only if we have had
+ * a report from it.
+ */
 static int
 count_members(const char *name)
 {
@@ -271,21 +291,26 @@ count_members(const char *name)
 	return n;
 }
 
+/* Is the peer with this index a member from which we have had a report? */
 static bool
 is_member(CvgCopies *c, int peer)
 {
-	return count_members(peer_name((Asking *) c, peer)) > 0;
+	return count_members(peer_name((Comparison *) c, peer)) > 0;
 }
 
+/* Return the digest of our own rows of the table with this index. */
 static CvgSlice
 own_digest(CvgCopies *c, int table)
 {
-	return digest(&(Oid) {list_nth_oid(((Asking *) c)->relids, table)});
+	return table_digest(&(Oid) {list_nth_oid(((Comparison *) c)->relids, table)});
 }
 
 /*
- * Each row takes a stamp of one microsecond.  We wait until they have passed, so that the peer's
- * clock is not pushed ahead.
+ * Reserve a timestamp for each row of the tables, and return a later timestamp, for the request; 0
+ * if some node is too old to take one.
+ *
+ * Each row takes one microsecond.  We wait until all of these have passed, so that the peer's clock
+ * is not pushed ahead.
  */
 static CvgStamp
 reserve_stamps(CvgCopies *c)
@@ -294,7 +319,7 @@ reserve_stamps(CvgCopies *c)
 	TimestampTz passed;
 	long		ms;
 
-	foreach_oid(relid, ((Asking *) c)->relids)
+	foreach_oid(relid, ((Comparison *) c)->relids)
 		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_own_rows(relid)), relid),
 					 NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
@@ -305,6 +330,7 @@ reserve_stamps(CvgCopies *c)
 	return cvg_all_run(cvg_db(), CVG_RELEASE(0, 3, 0), NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
 }
 
+/* Raise the error that a table has other rows than on a peer which already replicates it. */
 static void
 refuse_copy(Oid relid, const char *peer)
 {
@@ -340,7 +366,7 @@ cvg_refuse_copies(List *relids)
 	List	   *peers = cvg_peers_to_ask();
 	List	   *filled = NIL;
 
-	asking_stamp = 0;
+	comparison_stamp = 0;
 	foreach_oid(relid, relids)
 	{
 		if (peers == NIL || get_rel_name(relid) == NULL || cvg_registration_find(relid, NULL))
@@ -351,16 +377,16 @@ cvg_refuse_copies(List *relids)
 	}
 	if (filled != NIL)
 	{
-		Asking	   *a = palloc_object(Asking);
+		Comparison *a = palloc_object(Comparison);
 
-		*a = (Asking) {{&ops, count_members(NULL), list_length(peers), list_length(filled)},
+		*a = (Comparison) {{&ops, count_members(NULL), list_length(peers), list_length(filled)},
 					  filled,
 					  peers};
 		if (!cvg_copies_ask(&a->copies))
 			refuse_copy(list_nth_oid(filled, a->copies.other_table),
 						peer_name(a, a->copies.other_peer));
-		asking = a;
-		asking_stamp = a->copies.stamp;
+		comparison = a;
+		comparison_stamp = a->copies.stamp;
 	}
 	MemoryContextSwitchTo(old);
 }
@@ -368,12 +394,12 @@ cvg_refuse_copies(List *relids)
 const char *
 cvg_copied_from(Oid relid, CvgOnDelete policy)
 {
-	if (asking_stamp == 0 || !cvg_xactlog_is_own(asking_stamp))
+	if (comparison_stamp == 0 || !cvg_xactlog_is_own(comparison_stamp))
 		return NULL;
-	for (int i = 0; i < asking->copies.ntables; i++)
+	for (int i = 0; i < comparison->copies.ntables; i++)
 	{
-		CvgCopyFate fate = list_nth_oid(asking->relids, i) == relid ?
-			cvg_copy_fate(&asking->copies, i, policy) :
+		CvgCopyFate fate = list_nth_oid(comparison->relids, i) == relid ?
+			cvg_copy_fate(&comparison->copies, i, policy) :
 			CVG_COPY_LOG;
 
 		if (fate == CVG_COPY_CHANGED)
@@ -385,7 +411,7 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 							   "and the new changes would be lost."),
 					 errhint("Do not write to the table on this node until it is replicated.")));
 		if (fate == CVG_COPY_ADOPT)
-			return peer_name(asking, asking->copies.tables[i].peer);
+			return peer_name(comparison, comparison->copies.tables[i].peer);
 	}
 	return NULL;
 }
@@ -393,31 +419,35 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 /* ----------------------------------------------------------------
  *		Adopting the states of a peer
  *
- * Each row of a copy becomes what it now is at the peer, with its state, and rows that the peer has
+ * Each row of a copy becomes what it now is on the peer, with its state, and rows that the peer has
  * deleted since it was asked are deleted.  Nothing is logged.
  * ----------------------------------------------------------------
  */
 
-#define BATCH_ROWS	1000		/* asked for at once */
+#define BATCH_ROWS	1000		/* the most rows, and bytes, in one request */
 #define BATCH_BYTES (8 * 1024 * 1024)
 #define ANSWER_MS	60000
 
-typedef struct Adopting
+/* The state of cvg_adopt_rows(). */
+typedef struct RowAdoption
 {
-	List	   *tree;
-	CvgConn    *conn;
+	List	   *tree;			/* OIDs of the table and its partitions */
+	CvgConn    *conn;			/* to the peer */
 	/* the current relation, and a batch of its rows */
 	Relation	relation;
 	CvgRel	   *rel;
 	CvgRestamp *restamp;
-	int			n;
+	int			n;				/* rows in the batch */
 	TupleTableSlot *slots[BATCH_ROWS];
 	CvgKey		keys[BATCH_ROWS];
-} Adopting;
+} RowAdoption;
 
-/* Give a row the peer's state, and the values that the peer has changed since we compared. */
+/*
+ * Give the row in "slot" the peer's state, and the values that the peer has changed since we
+ * compared.  "row" is the peer's version.
+ */
 static void
-take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
+adopt_row(RowAdoption *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 {
 	CvgRel	   *rel = a->rel;
 	CvgReplaced replaced;
@@ -440,6 +470,7 @@ take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 		Datum		was;
 		Datum		value;
 
+		/* skip columns that we lack, and the key, which is equal */
 		if (at < 0 || rel->desc->columns[at].keypos > 0)
 			continue;
 		value = cvg_codec_get(&rel->columns[at].codec, image.values[i], &isnull);
@@ -454,11 +485,11 @@ take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 }
 
 /*
- * The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left
- * either.
+ * Delete a row that the peer has deleted, and store the peer's tombstone for it.  "state" is empty
+ * if all nodes have forgotten that delete, and then no tombstone is left either.
  */
 static void
-take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+delete_row(RowAdoption *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgStateEntry entry;
@@ -480,15 +511,19 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 	cvg_shelf_insert(CVG_TOMBSTONES, a->rel, key, state, cvg_buf_slice(&image), NULL, NULL);
 }
 
-/* The messages before and after the rows (core/copy/sums.h) matter only for comparing. */
+/*
+ * Fetch the peer's version of each row of the batch, adopt or delete the row, and empty the batch.
+ */
 static void
-adopt_batch(Adopting *a)
+adopt_batch(RowAdoption *a)
 {
 	const CvgDescriptor *desc = a->rel->desc;
 	CvgSumsRequest req = {.what = CVG_SUMS_KEYS,.n = a->n,.schema = desc->schema};
 	CvgSlice	message;
 	CvgBuf		buf = cvg_new_buf();
 	int			i = 0;
+
+	Assert(a->n >= 0 && a->n <= BATCH_ROWS);
 
 	if (a->n == 0)
 		return;
@@ -498,6 +533,8 @@ adopt_batch(Adopting *a)
 		req.keys[k] = a->keys[k].bytes;
 	cvg_sums_request_encode(&req, &buf);
 	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), ANSWER_MS);
+
+	/* the messages before and after the rows (core/copy/sums.h) matter only for comparing */
 	(void) cvg_conn_recv(a->conn, ANSWER_MS, &message);
 	while (cvg_conn_recv(a->conn, ANSWER_MS, &message))
 	{
@@ -514,9 +551,9 @@ adopt_batch(Adopting *a)
 			if (row.state.len > 0)
 				cvg_stamp_observe(cvg_db(), cvg_rowstate_last_dot(row.state).stamp);
 			if (row.found == 1)
-				take_over(a, a->slots[i], &row);
+				adopt_row(a, a->slots[i], &row);
 			else
-				take_away(a, a->slots[i], &a->keys[i], row.state);
+				delete_row(a, a->slots[i], &a->keys[i], row.state);
 		}
 	}
 	if (i < a->n)
@@ -527,8 +564,9 @@ adopt_batch(Adopting *a)
 	a->n = 0;
 }
 
+/* Adopt all rows of a->relation, batch by batch. */
 static void
-adopt_relation(Adopting *a)
+adopt_relation(RowAdoption *a)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TupleTableSlot *slot = table_slot_create(a->relation, NULL);
@@ -536,6 +574,9 @@ adopt_relation(Adopting *a)
 	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt",
 												ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(batch);
+
+	Assert(a->n == 0);
+	Assert(CheckRelationLockedByMe(a->relation, ShareRowExclusiveLock, true));
 
 	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
 	{
@@ -555,11 +596,11 @@ adopt_relation(Adopting *a)
 	UnregisterSnapshot(snapshot);
 }
 
-/* A CvgConnFn. */
+/* Adopt the rows of each leaf of the RowAdoption in arg, over this connection to the peer. */
 static void
 adopt_tree(CvgConn *conn, void *arg)
 {
-	Adopting   *a = arg;
+	RowAdoption *a = arg;
 
 	a->conn = conn;
 	cvg_conn_prepare(conn, "converge.digests", ANSWER_MS);
@@ -580,7 +621,7 @@ adopt_tree(CvgConn *conn, void *arg)
 void
 cvg_adopt_rows(List *tree, const char *peer)
 {
-	Adopting   *a = palloc0_object(Adopting);
+	RowAdoption *a = palloc0_object(RowAdoption);
 
 	a->tree = tree;
 	cvg_conn_use(peer, cvg_peer_conninfo(peer, false), "pg_converge replicate()", adopt_tree, a);

@@ -3,13 +3,18 @@
  * state_column.c
  *	  Adding and dropping the column _converge.
  *
+ * A "row state" is the replication metadata of a row.  A replicated table stores its states in the
+ * column _converge, the "state column", or else "outside", in converge.states (state_location.c).
+ * This file has the DDL for that column, for replicate() and unreplicate(), for changes of a
+ * table's key, and for moving the states.
+ *
  * The server gives a table's columns to all tables that inherit from it, but each of them is
  * replicated as a table of its own, or not at all.  So a child can have the column without using
- * it, because it is not replicated or keeps its states outside.  The column is null there, and is
- * dropped when the last parent loses it.  A child that uses the column keeps it then.
+ * it, because it is not replicated or keeps its states outside.  The column is null in such a
+ * child, and is dropped when the last parent loses it.  A child that uses the column keeps it then.
  *
- * All functions here run DDL as the current user, who must own the table and its children.  The
- * caller holds AccessExclusiveLock on the table.
+ * The functions that change a table run DDL as the current user, who must own the table and its
+ * children.  Their caller holds AccessExclusiveLock on the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,8 +33,8 @@
 #include "utils/syscache.h"
 
 /*
- * What depends on the state column.  Views are named instead of their rules; names follow the
- * caller's search_path.
+ * Lists the objects that depend on the state column of table $1 or its partitions, except index $2.
+ * Views are named instead of their rules; names follow the caller's search_path.
  */
 static const char dependents_query[] =
 	"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN "
@@ -45,7 +50,10 @@ static const char dependents_query[] =
 	"UNION SELECT relid FROM pg_catalog.pg_partition_tree($1)) AND a.attname "
 	"OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
 
-/* List what depends on the column, apart from key_index; NULL if nothing does. */
+/*
+ * Return the objects that depend on a table's state column, apart from key_index, as text for a
+ * message.  Returns NULL if there are none.
+ */
 char *
 cvg_state_column_dependents(Oid relid, Oid key_index)
 {
@@ -60,7 +68,10 @@ cvg_state_column_dependents(Oid relid, Oid key_index)
 	return names;
 }
 
-/* ERROR if anything but key_index depends on the column.  what completes "cannot ... table". */
+/*
+ * ERROR if anything but key_index depends on a table's state column.  "what" is the verb in the
+ * message "cannot ... table".
+ */
 void
 cvg_check_no_dependents(Oid relid, Oid key_index, const char *what)
 {
@@ -75,7 +86,7 @@ cvg_check_no_dependents(Oid relid, Oid key_index, const char *what)
 				 errhint("Drop them, or redefine them without that column, and try again.")));
 }
 
-/* Does the table have the column from a parent, other than as a partition? */
+/* Does the table inherit the state column from a parent, other than as a partition? */
 bool
 cvg_inherits_state_column(Oid relid)
 {
@@ -89,7 +100,10 @@ cvg_inherits_state_column(Oid relid)
 	return inherited && !get_rel_relispartition(relid);
 }
 
-/* Are the table's states in the column?  One that is restored from a dump has only our triggers. */
+/*
+ * Does the table keep its row states in the state column?  A table that is restored from a dump
+ * does if it has our triggers, although it is not registered as replicated yet.
+ */
 bool
 cvg_uses_state_column(Oid relid)
 {
@@ -98,7 +112,10 @@ cvg_uses_state_column(Oid relid)
 		 OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)));
 }
 
-/* Add the column if it is missing; if filled, with a first state for each row. */
+/*
+ * Add the state column to a table if it is missing, and set its storage options.  With "filled", a
+ * new column gets a state for each row, as if this node inserted the row now; otherwise it is null.
+ */
 void
 cvg_add_state_column(Oid relid, bool filled)
 {
@@ -114,7 +131,7 @@ cvg_add_state_column(Oid relid, bool filled)
 					name, CVG_STATE_COLUMN);
 }
 
-/* Set the column to null in all rows of one ordinary table, without firing triggers. */
+/* Set the state column to null in all rows of one ordinary table, without firing triggers. */
 void
 cvg_clear_state_column(Oid relid)
 {
@@ -138,7 +155,10 @@ cvg_clear_state_column(Oid relid)
 	table_close(rel, NoLock);
 }
 
-/* Drop the column from a table that no longer needs it, or empty it if it is inherited. */
+/*
+ * Drop the state column from a table that no longer needs it, and from the inheritance children
+ * that do not need it either.  If the table inherits the column, set it to null instead.
+ */
 void
 cvg_drop_state_column(Oid relid)
 {
@@ -156,7 +176,10 @@ cvg_drop_state_column(Oid relid)
 		cvg_release_state_column(child);
 }
 
-/* A table has lost the column of a parent.  Drop its own, unless something needs it. */
+/*
+ * Drop the state column of a table that no longer inherits it, unless the table uses it or other
+ * objects depend on it.
+ */
 void
 cvg_release_state_column(Oid relid)
 {
@@ -165,10 +188,13 @@ cvg_release_state_column(Oid relid)
 		cvg_drop_state_column(relid);
 }
 
-/* Comments on the state column of a table without a key.  Dumps keep them too. */
+/*
+ * These comments on the state column record the choice of cvg_mark_state_column(), even in dumps.
+ */
 #define UNTIL_KEY	"row states, kept here until the table has a key"
 #define FOR_GOOD	"row states, kept here even if the table gets a key"
 
+/* Record whether a table without a key is to keep its states in the column when it gets a key. */
 void
 cvg_mark_state_column(Oid relid, bool for_good)
 {
@@ -177,6 +203,10 @@ cvg_mark_state_column(Oid relid, bool for_good)
 	CommandCounterIncrement();
 }
 
+/*
+ * Should a table's states move from the column to the outside once it has a key?  If
+ * cvg_mark_state_column() has not recorded that, converge.default_state decides.
+ */
 bool
 cvg_states_belong_outside(Oid relid)
 {

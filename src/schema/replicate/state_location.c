@@ -3,13 +3,18 @@
  * state_location.c
  *	  Where a table keeps the states of its rows, in a column or outside; move_state() and state().
  *
- * Each node decides this for itself: states travel with changes, wherever they are kept.
+ * A "row state" is the replication metadata of a row: the replica ids and timestamps of the writes
+ * that it contains.  A table stores its states in the column _converge, or "outside", in
+ * converge.states, where they are found by the row's key.  Each node decides this for itself:
+ * states travel with changes, wherever they are kept.  A row that exists when its table is
+ * replicated gets a "first state", as if this node inserted it then.  This file does that for
+ * converge.replicate(); replicate.h describes the exported functions.
  *
- * A table that already has states comes from a dump of a replicated one.  They name writes of the
- * dumped node and are kept, so that its rows and ours are recognized as the same; rows without one
- * are stamped.  The clock moves past them.  But states further in the future than
- * converge.max_clock_skew are refused, since the owner of a table could otherwise use up the clock
- * of all nodes.
+ * A table that already has states comes from a dump of a replicated table.  These states name
+ * writes of the dumped node and are kept, so that its rows and ours are recognized as the same;
+ * rows without a state get a first state.  Our clock moves past the timestamps in them.  But states
+ * further in the future than converge.max_clock_skew are refused, since the owner of a table could
+ * otherwise use up the clock of all nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,6 +34,7 @@
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
 #include "storage/bufmgr.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"
@@ -80,6 +86,7 @@ cvg_refuse_outside(Oid relid)
 			 errhint("Add a primary key, or use state => 'column'.")));
 }
 
+/* Revoke the right of PUBLIC to read the tables of states.  A callback for cvg_run_trusted(). */
 static void
 revoke_select(void *arg)
 {
@@ -87,8 +94,9 @@ revoke_select(void *arg)
 }
 
 /*
- * Everybody may read converge.states while it is empty, because whoever dumps the database must.
- * Call this before its first entry: the keys of rows are not public.
+ * Make converge.states unreadable for PUBLIC, before a table starts to keep its states there: the
+ * keys of rows are not public.  Until then everybody may read it, because whoever dumps the
+ * database must.  ERROR if the installed extension is too old to have that table.
  */
 static void
 hide_keys(void)
@@ -103,26 +111,31 @@ hide_keys(void)
 		cvg_run_trusted(revoke_select, NULL);
 }
 
-/* Reserved stamps that are still unused.  They are valid only in the transaction that drew them. */
+/*
+ * The next of the timestamps that cvg_reserve_first_stamps() has taken, and how many are left.
+ * They are valid only in the transaction that took them.
+ */
 static CvgStamp next_first_stamp;
-static int64 first_stamps;
+static int64 nfirst_stamps;
 
 void
 cvg_reserve_first_stamps(int n)
 {
+	Assert(n > 0);
+
 	next_first_stamp = cvg_xactlog_stamps(cvg_db(), n);
-	first_stamps = n;
+	nfirst_stamps = n;
 }
 
 void
 cvg_put_first_state(CvgBuf *out)
 {
 	CvgDb	   *db = cvg_db();
-	bool		reserved = first_stamps > 0 && cvg_xactlog_is_own(next_first_stamp);
+	bool		reserved = nfirst_stamps > 0 && cvg_xactlog_is_own(next_first_stamp);
 	CvgStamp	stamp = reserved ? next_first_stamp++ : cvg_xactlog_stamp(db);
 
 	if (reserved)
-		first_stamps--;
+		nfirst_stamps--;
 	if (cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), stamp, false,
 							out) != CVG_OK)
 		elog(ERROR, "could not form the state of a new row");
@@ -138,6 +151,8 @@ cvg_keep_outside(List *tree, bool has_writers)
 
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			continue;
+
+		/* the rows of another node's command get that node's states later */
 		if (rel->rd_rel->relkind == RELKIND_RELATION && !cvg_command_is_foreign() &&
 			(has_writers || RelationGetNumberOfBlocks(rel) > 0))
 			cvg_put_first_state(&state);
@@ -145,20 +160,24 @@ cvg_keep_outside(List *tree, bool has_writers)
 	}
 }
 
-/* Could a new modifier change values of a type, where it does not refuse them? */
+/*
+ * Could changing the modifier of the type "base" from "old" to "new" alter values, rather than only
+ * refuse some?
+ */
 static bool
 may_round(Oid base, int32 old, int32 new)
 {
 	if (new == -1 || new == old)
 		return false;
-	/* numeric: the scale */
+
+	/* for numeric only the scale matters, which is in the lower half */
 	return old == -1 ||
 		(base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);
 }
 
 /*
- * A shorter varchar refuses a value that is too long, unless only by spaces.  So does an array of
- * them.
+ * Would a varchar column, or an array of varchar, lose trailing spaces under a new modifier?  A
+ * shorter varchar refuses a value that is too long, unless it is too long only by spaces.
  */
 static bool
 cuts_spaces(Oid relid, const char *column, bool array, int32 typmod)
@@ -174,8 +193,9 @@ cuts_spaces(Oid relid, const char *column, bool array, int32 typmod)
 }
 
 /*
- * Will the values of a column be what they are, and have the same hashes?  Those depend only on a
- * collation that is not deterministic.
+ * Will an ALTER COLUMN TYPE to this type and modifier leave all values of a column, and their
+ * hashes, as they are?  A new collation changes hashes only if it or the old one is not
+ * deterministic.
  */
 static bool
 keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
@@ -209,6 +229,8 @@ cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd)
 	Type		tuple;
 	Oid			type;
 
+	Assert(cmd->subtype == AT_AlterColumnType);
+
 	if (i < 0 || info->desc->columns[i].keypos == 0)
 		return false;
 	tuple = LookupTypeName(NULL, castNode(ColumnDef, cmd->def)->typeName, &typmod, true);
@@ -239,7 +261,10 @@ cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
  * ----------------------------------------------------------------
  */
 
-/* Default of the state column while replicate() adds it. */
+/*
+ * converge.initial_state(): return a first state.  This is the default of the column _converge
+ * while replicate() adds that column, and cannot be called otherwise.
+ */
 CVG_FUNCTION(initial_state)
 {
 	CvgBuf		buf;
@@ -253,17 +278,21 @@ CVG_FUNCTION(initial_state)
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
 }
 
-typedef struct Accepting
+/* The argument of accept_state(). */
+typedef struct StateCheck
 {
-	Relation	rel;
-	CvgStamp	limit;			/* later states are refused */
-} Accepting;
+	Relation	rel;			/* for the error message */
+	CvgStamp	limit;			/* states with later timestamps are refused */
+} StateCheck;
 
-/* A CvgStateFn: advance the clock past a state that a row came with. */
+/*
+ * Advance our clock past a state that a row came with, or raise an error if the state is too far in
+ * the future.  arg is a StateCheck.
+ */
 static void
 accept_state(Datum value, void *arg)
 {
-	const Accepting *a = arg;
+	const StateCheck *a = arg;
 	struct varlena *state = PG_DETOAST_DATUM_PACKED(value);
 	CvgStamp	stamp = cvg_rowstate_last_dot(cvg_varlena_slice(state)).stamp;
 
@@ -283,21 +312,23 @@ accept_state(Datum value, void *arg)
 }
 
 /*
- * Take over the rows of one relation that already has a state column.  Rows without a state get
- * one, except in another node's command, where that is left to
+ * Call accept_state() for each row of a relation that already has the column _converge.  Rows
+ * without a state get a first state, except in another node's command, where that is left to
  * replication/capture/preexisting_rows.c.
  */
 static void
 accept_rows(Relation rel)
 {
-	Accepting	accepting = {rel, cvg_latest_stamp()};
+	StateCheck	check = {rel, cvg_latest_stamp()};
 	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
 	CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	TableScanDesc scan = cvg_table_beginscan(rel, snapshot);
 
-	(void) cvg_db();			/* ERROR unless we run here, even if there are no rows */
+	Assert(rel->rd_rel->relkind == RELKIND_RELATION);
+
+	(void) cvg_db();			/* ERROR unless this node is set up, even without rows */
 	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
 	{
 		bool		isnull;
@@ -306,7 +337,7 @@ accept_rows(Relation rel)
 
 		CHECK_FOR_INTERRUPTS();
 		if (!isnull)
-			accept_state(value, &accepting);
+			accept_state(value, &check);
 		if (!isnull || cvg_command_is_foreign())
 			continue;
 		cvg_buf_init(&fresh);
@@ -327,7 +358,7 @@ cvg_accept_states(List *tree)
 	{
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			cvg_states_each(RelationGetRelid(rel), accept_state,
-							&(Accepting) {rel, cvg_latest_stamp()});
+							&(StateCheck) {rel, cvg_latest_stamp()});
 		else if (rel->rd_rel->relkind == RELKIND_RELATION &&
 				 cvg_has_state_column(RelationGetRelid(rel)))
 			accept_rows(rel);
@@ -339,6 +370,8 @@ void
 cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
 {
 	bool		had_states = cvg_has_states(relid);
+
+	Assert(linitial_oid(tree) == relid);
 
 	if (had_states)
 	{
@@ -366,7 +399,7 @@ cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
  * ----------------------------------------------------------------
  */
 
-/* A CvgRowFn: copy the state from the column to converge.states. */
+/* Copy a row's state from the column to converge.states.  Returns true, to continue the scan. */
 static bool
 copy_out(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -381,9 +414,12 @@ copy_out(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* A CvgRowFn: write the state into the column. */
+/*
+ * Write a row's state into the column, with the CvgRestamp in arg.  Returns true, to continue the
+ * scan.
+ */
 static bool
-copy_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
+copy_in(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
@@ -400,6 +436,7 @@ cvg_move_states_out(Oid relid, List *tree)
 	{
 		CvgRel	   *info = cvg_rel(rel);	/* while that still looks for states in the column */
 
+		Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
 		cvg_states_begin(RelationGetRelid(rel), cvg_slice(NULL, 0));
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 			(void) cvg_rel_each_row(info, rel, copy_out, NULL);
@@ -416,12 +453,13 @@ cvg_move_states_in(Oid relid, List *tree)
 	cvg_add_state_column(relid, false);
 	cvg_foreach_relation(rel, tree, NoLock)
 	{
+		Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 		{
 			CvgRestamp *restamp =
 				cvg_restamp_begin(rel, get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN), false);
 
-			(void) cvg_rel_each_row(cvg_rel(rel), rel, copy_back, restamp);
+			(void) cvg_rel_each_row(cvg_rel(rel), rel, copy_in, restamp);
 			cvg_restamp_end(restamp);
 		}
 		cvg_states_end(RelationGetRelid(rel));
@@ -429,8 +467,9 @@ cvg_move_states_in(Oid relid, List *tree)
 }
 
 /*
- * This keeps everybody else out of the table.  Moving out gives each row an entry in
- * converge.states, and DROP COLUMN rewrites nothing.  Moving back writes each row anew.
+ * converge.move_state(): move a table's row states into the column or outside, on this node and
+ * under AccessExclusiveLock.  Moving out gives each row an entry in converge.states, and DROP
+ * COLUMN rewrites nothing.  Moving in writes a new version of each row.
  */
 CVG_FUNCTION(move_state)
 {
@@ -469,8 +508,8 @@ CVG_FUNCTION(move_state)
  */
 
 /*
- * A table that is not replicated may still have states from a dump.  This handles those kept
- * outside.
+ * Return our cache entry for a table that is replicated, or that has states outside from a dump.
+ * Returns NULL for any other relation.
  */
 static CvgRel *
 rel_with_states(Relation rel)
@@ -482,7 +521,10 @@ rel_with_states(Relation rel)
 	return info;
 }
 
-/* The state in the column of a table that is not replicated. */
+/*
+ * Return the state in a row's column _converge, for a table that is not replicated but may come
+ * from a dump.  ERROR if the relation has no such column.
+ */
 static CvgSlice
 restored_state(Relation rel, TupleTableSlot *slot)
 {
@@ -499,6 +541,10 @@ restored_state(Relation rel, TupleTableSlot *slot)
 	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(state);
 }
 
+/*
+ * If this partition has a row with the key, set *state to the row's state outside and return true.
+ * The active snapshot decides what is visible.
+ */
 static bool
 find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
 {
@@ -517,9 +563,9 @@ find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
 	return found;
 }
 
-/* Do the policies let the current user see the row that has the key of this one? */
+/* Do the row security policies let the current user see the stored row with the key of "row"? */
 static bool
-is_visible(Relation rel, CvgRel *info, Datum row)
+policies_show_row(Relation rel, CvgRel *info, Datum row)
 {
 	Oid			type = rel->rd_rel->reltype;
 	Relation	index = index_open(info->key_index, AccessShareLock);
@@ -548,7 +594,10 @@ is_visible(Relation rel, CvgRel *info, Datum row)
 	return visible;
 }
 
-/* The state of a row of a table that keeps them outside. */
+/*
+ * Return the state of the row in "slot", which is state()'s argument, for a table that keeps its
+ * states outside.  The result is empty if there is no state, or if row security hides the row.
+ */
 static CvgSlice
 find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot *slot)
 {
@@ -563,9 +612,9 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind),
 					   RelationGetRelationName(rel));
 
-	/* nor about a hidden row, by making up one with its key */
+	/* a user must not learn about a hidden row by constructing a row with its key */
 	if (check_enable_rls(info->relid, InvalidOid, true) == RLS_ENABLED &&
-		!is_visible(rel, info, PG_GETARG_DATUM(0)))
+		!policies_show_row(rel, info, PG_GETARG_DATUM(0)))
 		return state;
 	nest = cvg_rel_codec_enter(info);
 	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
@@ -589,6 +638,10 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 	return state;
 }
 
+/*
+ * converge.state(t): return the row state of a row, wherever its table keeps it; null if it has
+ * none.
+ */
 CVG_FUNCTION(state)
 {
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);

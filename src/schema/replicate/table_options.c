@@ -3,21 +3,27 @@
  * table_options.c
  *	  converge.set_table_options() and make_local(): one call for all nodes.
  *
- * Options decide how concurrent writes merge, so no write may be concurrent with their change.
- * They change behind the barrier that keys change behind (core/schema/key_barrier.h), when all
- * nodes have the same rows.  What the old options have left in row states is then put right:
+ * A replicated table has two options: "granularity" says whether conflicts are resolved by column
+ * or by row, and "on_delete" whether a delete or a concurrent update wins.  Both calls reach the
+ * other nodes as "notes", messages in the form of replicated rows (schema/notes/note_kinds.h), so
+ * converge.accept_ddl does not matter.
  *
- * - Tombstones are dropped.  No write is left that could meet them, and by another on_delete some
- *   would count as alive.
- * - A row that has survived a concurrent delete would count as deleted by a stricter on_delete.  It
- *   is inserted anew.
- * - With another granularity, a state no longer tells which values its updates have written, and a
- *   node that is behind would keep its own.  So rows that were ever updated are written anew.
+ * The options decide how concurrent writes merge, so no write may be concurrent with their change.
+ * They change behind a key barrier (core/schema/key_barrier.h), which stops the writers of all
+ * nodes at a point where all have the same rows.  What the old options have left in the "row
+ * states", the replication metadata of rows, is then put right:
+ *
+ * - Tombstones, the states of deleted rows, are dropped.  No concurrent write is left to arrive,
+ *   and under another on_delete some of them would count as alive.
+ * - A row that has survived a concurrent delete would count as deleted under a stricter on_delete.
+ *   It is inserted again.
+ * - With another granularity, a state no longer says which values its updates have written, and a
+ *   node that is behind would keep its own values.  So rows that were ever updated are written
+ *   again.
  *
  * The calling node does that writing, and the others get it as ordinary changes.
  *
  * A table that becomes local needs no barrier: each node keeps what it has, and skips late changes.
- * Both calls travel as notes, so converge.accept_ddl does not matter.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,6 +51,7 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
+/* Return a note about a table, with the number that tells it from earlier tables of its name. */
 static CvgNote
 numbered_note(CvgNoteKind kind, Oid relid)
 {
@@ -54,7 +61,10 @@ numbered_note(CvgNoteKind kind, Oid relid)
 	return note;
 }
 
-/* The table of another node's note, locked without making users queue for long; or InvalidOid. */
+/*
+ * Lock the replicated table that another node's note names, with its partitions, and return it;
+ * InvalidOid if there is none.  ERROR if the lock takes long, so that users do not queue behind us.
+ */
 static Oid
 lock_table_of(const CvgNote *note)
 {
@@ -73,6 +83,7 @@ lock_table_of(const CvgNote *note)
 	return relid;
 }
 
+/* Switch to the owner of a locked table.  Undo this by passing the result to cvg_as_owner_end(). */
 static CvgAsOwner
 become_owner(Oid relid)
 {
@@ -88,16 +99,20 @@ become_owner(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* Give a locked table other options on this node. */
+/* Give a locked table other options on this node, and drop its tombstones. */
 static void
 switch_options(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete)
 {
 	Relation	rel = table_open(relid, NoLock);
 	CvgRegistration reg;
 
+	Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
+
 	cvg_check_registered(relid, &reg);
 	if (cvg_tombstones_end_hook != NULL)
 		cvg_tombstones_end_hook(relid);
+
+	/* store the tombstones that this transaction still has in memory, so that they go too */
 	cvg_tombstones_write();
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);
@@ -121,13 +136,15 @@ cvg_options_arrived(const CvgNote *note)
 	CvgRegistration reg;
 	CvgAsOwner	outer;
 
+	Assert(note->kind == CVG_NOTE_OPTIONS);
+
 	if (!OidIsValid(relid))
 		return NULL;
 	if ((uint64) note->options.granularity > CVG_GRANULARITY_ROW ||
 		(uint64) note->options.on_delete > CVG_ON_DELETE_UPDATE_WINS)
 		return "the options of the table are invalid";
 
-	/* both nodes have created the table with them while they were apart, behind no barrier */
+	/* we have these options already if both nodes created the table while disconnected */
 	cvg_check_registered(relid, &reg);
 	if (reg.granularity == note->options.granularity && reg.on_delete == note->options.on_delete)
 		return NULL;
@@ -137,6 +154,7 @@ cvg_options_arrived(const CvgNote *note)
 	return NULL;
 }
 
+/* Raise the error that a table's options cannot change. */
 pg_noreturn static void
 refuse_options(Oid relid, const char *detail, const char *hint)
 {
@@ -147,13 +165,17 @@ refuse_options(Oid relid, const char *detail, const char *hint)
 			 errhint("%s", hint)));
 }
 
-/* ERROR if something else relies on the present options.  The table is locked. */
+/*
+ * ERROR if something relies on the present options of a locked table: an index that is unique on
+ * all nodes or, if the granularity changes, a column's merge strategy.  Also if the table is in
+ * use.
+ */
 static void
-check_not_relied_on(Oid relid, bool regroups)
+check_not_relied_on(Oid relid, bool new_granularity)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
 
-	for (int i = 0; regroups && i < rel->desc->ncolumns; i++)
+	for (int i = 0; new_granularity && i < rel->desc->ncolumns; i++)
 	{
 		if (rel->columns[i].strategy != NULL && rel->columns[i].strategy->kind != CVG_STRATEGY_LWW)
 			refuse_options(relid, psprintf("Column \"%s\" has a strategy.",
@@ -169,18 +191,22 @@ check_not_relied_on(Oid relid, bool regroups)
 	}
 }
 
-/* A CvgRowFn: write a row anew if the new options need that.  arg: has the granularity changed? */
+/*
+ * Write a row again, as a replicated change, if its state does not suit the table's new options.
+ * arg points to a bool that says whether the granularity has changed.  Returns true, to continue
+ * the scan; ERROR if the row cannot be converted.
+ */
 static bool
-follow_in_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	bool		regroups = *(bool *) arg;
+	bool		new_granularity = *(bool *) arg;
 	bool		is_alive = cvg_rowstate_alive(state, rel->desc->on_delete);
 	CvgKey		key;
 
 	if (state.len == 0)
 		return true;
-	if (regroups && cvg_rowstate_has_cells(state))
+	if (new_granularity && cvg_rowstate_has_cells(state))
 		refuse_options(rel->rootid,
 					   "Its rows have counts, concurrent values or paths that a "
 					   "strategy has recorded.",
@@ -190,7 +216,7 @@ follow_in_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 					   "It has no key, and a row that has survived a concurrent delete.",
 					   "Add a primary key first.");
 	if (!is_alive ||
-		(regroups && cvg_rowstate_last_dot(state).stamp != cvg_rowstate_born_at(state)))
+		(new_granularity && cvg_rowstate_last_dot(state).stamp != cvg_rowstate_born_at(state)))
 	{
 		cvg_key_of_row(rel, slot, state, &key);
 		(void) cvg_write_anew(cvg_rel_by_oid(rel->rootid), key.bytes, cvg_slice(NULL, 0));
@@ -198,7 +224,10 @@ follow_in_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* The options that the call asks for, in *wanted.  Returns false if the table has them. */
+/*
+ * Set *present to a table's options, and *wanted to those that the arguments of set_table_options()
+ * ask for.  Returns whether they differ.
+ */
 static bool
 read_options(FunctionCallInfo fcinfo, CvgRegistration *present, CvgRegistration *wanted)
 {
@@ -213,7 +242,10 @@ read_options(FunctionCallInfo fcinfo, CvgRegistration *present, CvgRegistration 
 	return wanted->granularity != present->granularity || wanted->on_delete != present->on_delete;
 }
 
-/* Lock the table, after the other nodes have stopped writing to it. */
+/*
+ * Stop the other nodes from writing to a table, and then lock it exclusively.  ERROR if a node has
+ * not complied, or has quarantined rows of the table.  A second call only checks again.
+ */
 static void
 stop_all_writers(Oid relid)
 {
@@ -235,13 +267,14 @@ stop_all_writers(Oid relid)
 					   "All nodes must be running and in sync; see converge.check().");
 }
 
+/* converge.set_table_options(): change a table's granularity or on_delete on all nodes. */
 CVG_FUNCTION(set_table_options)
 {
 	CvgRegistration present;
 	CvgRegistration wanted;
 	CvgNote		note;
 	Oid			relid;
-	bool		regroups;
+	bool		new_granularity;
 
 	cvg_check_argument(fcinfo, 0, "table");
 	PreventCommandIfReadOnly("converge.set_table_options()");
@@ -258,8 +291,8 @@ CVG_FUNCTION(set_table_options)
 		PG_RETURN_VOID();
 	}
 	stop_all_writers(relid);
-	regroups = wanted.granularity != present.granularity;
-	check_not_relied_on(relid, regroups);
+	new_granularity = wanted.granularity != present.granularity;
+	check_not_relied_on(relid, new_granularity);
 	note = numbered_note(CVG_NOTE_OPTIONS, relid);
 	note.options.granularity = wanted.granularity;
 	note.options.on_delete = wanted.on_delete;
@@ -267,7 +300,7 @@ CVG_FUNCTION(set_table_options)
 		cvg_note_write(&note);
 	switch_options(relid, wanted.granularity, wanted.on_delete);
 	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
-		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, follow_in_row, &regroups);
+		(void) cvg_rel_each_row(cvg_rel(leaf), leaf, rewrite_row_if_needed, &new_granularity);
 	PG_RETURN_VOID();
 }
 
@@ -276,7 +309,10 @@ CVG_FUNCTION(set_table_options)
  * ----------------------------------------------------------------
  */
 
-/* Keep replicate_schema() and check() from taking the table for one that was forgotten. */
+/*
+ * Add a table's name to the names that are excluded from its schema's automatic replication, if the
+ * schema has that.  replicate_schema() and check() then know that the table is meant to be local.
+ */
 static void
 exclude_table(Oid schema, const char *table)
 {
@@ -291,7 +327,10 @@ exclude_table(Oid schema, const char *table)
 		cvg_schema_note_write(schema, lappend(note.exclude, pstrdup(table)));
 }
 
-/* All nodes have a table that was replicated, so its later migrations are still sent. */
+/*
+ * Stop replicating a table on this node, and exclude it from its schema's automatic replication.
+ * is_common says that all nodes have the table, so that later DDL on it is still sent to them.
+ */
 static void
 make_local_here(Oid relid, bool is_common)
 {
@@ -307,6 +346,8 @@ cvg_made_local_arrived(const CvgNote *note)
 	Oid			relid = lock_table_of(note);
 	CvgAsOwner	outer;
 
+	Assert(note->kind == CVG_NOTE_MADE_LOCAL);
+
 	if (!OidIsValid(relid))
 	{
 		exclude_table(get_namespace_oid(note->schema, true), note->table);
@@ -318,6 +359,9 @@ cvg_made_local_arrived(const CvgNote *note)
 	return NULL;
 }
 
+/*
+ * converge.make_local(): stop replicating a table on all nodes.  Each keeps the rows that it has.
+ */
 CVG_FUNCTION(make_local)
 {
 	Oid			relid = PG_GETARG_OID(0);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * table_options.h
- *	  Changing how a table is replicated, or that it is, on all nodes.
+ *	  Changing the options of a replicated table, or making it local, on all nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,8 +12,13 @@
 
 #include "schema/notes/note_kinds.h"
 
-/* CvgNoteHandlers: another node has called set_table_options(), or make_local(). */
+/*
+ * Handle the note that another node has called set_table_options(), by giving our table the same
+ * options.  Returns NULL, or a message if the options are invalid.
+ */
 extern const char *cvg_options_arrived(const CvgNote *note);
+
+/* Handle the note that another node has called make_local(), by doing the same.  Returns NULL. */
 extern const char *cvg_made_local_arrived(const CvgNote *note);
 
 #endif							/* CVG_REPLICATE_TABLE_OPTIONS_H */
