@@ -1,14 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * adopt.c
- *	  Which sequences are shared, and where they go on from.
+ *	  Deciding which sequences are shared, and where they continue; converge.own_sequences().
  *
- * A node with an id share shares the sequences behind columns of replicated tables, and those of no
- * column unless their schema has only local tables.  We look for them after CREATE and ALTER
+ * Each node has a sequence offset, such as 2 of 16: a CvgOwnNumbers, called "share" in names.  From
+ * a "shared" sequence it generates only the values of that offset: 2, 18, 34 and so on.  To "adopt"
+ * a sequence is to make it shared, and to move it past all values that are known to be in use.
+ * ids.h and adopt.h describe the exported functions; core/schema/id_values.h has the rules.
+ *
+ * - The "step" is the increment that the user has declared.  A step of 1 is replaced with the
+ *   number of offsets.  With a larger step, each value stands for a "block" of ids, and the
+ *   increment stays.
+ * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
+ *   negated, so that all count up.
+ * - "Marks" are replicated rows that say how far sequences have got on all nodes (marks.c).
+ * - A "leap" skips values that may have been generated without our knowledge (leaps.c).
+ *
+ * A node with an offset shares the sequences behind columns of replicated tables, and the sequences
+ * of no column unless their schema has only local tables.  We look for them after CREATE and ALTER
  * SEQUENCE, when a table is replicated or altered, and in converge.own_sequences().
  *
- * The share is tied to the node's name: a copy of the node under another name has none until it is
- * given one.
+ * The offset is tied to the node's name: a copy of the node under another name has no offset until
+ * it is given one.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,20 +53,22 @@
 #include "utils/builtins.h"
 #include "utils/inval.h"
 
-/* Reading this much takes a few milliseconds. */
+/* Reading a table of this size takes a few milliseconds. */
 #define SMALL_TABLE_BYTES	(1024 * 1024)
 
-/* And so does asking this many tables or partitions for their last id. */
+/* Looking up the last id in this many tables or partitions takes a few milliseconds. */
 #define FEW_TABLES			100
 
 /* ----------------------------------------------------------------
- *		Finding
+ *		Finding the sequences
  * ----------------------------------------------------------------
  */
 
 /*
- * The columns of the tables $1 with their sequences, and the sequences of no column.  $2 may name a
- * sequence.  $3 are those that are shared already, as is one that has come with the increment $4.
+ * Lists the sequences to share, with the columns of the tables $1 that use them, and also the
+ * sequences of no column.  $2 is the only sequence to consider, or 0.  $3 lists sequences that are
+ * shared already.  A sequence whose increment is $4, the number of offsets, counts as shared too,
+ * since it has come from another node.
  */
 static const char uses_query[] =
 "SELECT sequence::int8, relid::int8, attnum::int8, certain"
@@ -66,44 +81,50 @@ static const char uses_query[] =
 "        UNION ALL SELECT unnest($3), NULL, NULL, false) x"
 " WHERE $2 IN (0::oid, sequence) ORDER BY sequence";
 
-/* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns. */
+/* Stands in for uses_query while the views are those of 0.2.0, which know only columns. */
 static const char uses_query_0_2[] =
 "SELECT sequence::int8, relid::int8, attnum::int8, true FROM converge_internal.drawn_sequences"
 " WHERE relid = ANY ($1) AND $2 IN (0::oid, sequence) ORDER BY sequence";
 
-typedef struct Column
+/* A column that takes its values from a sequence. */
+typedef struct UsingColumn
 {
 	Oid			relid;
 	const char *name;			/* quoted */
-	bool		counts;			/* it holds plain numbers */
-} Column;
+	bool		counts;			/* it holds plain numbers, so its ids can be compared */
+} UsingColumn;
 
-typedef struct Found
+/* A sequence that is to be shared. */
+typedef struct FoundSequence
 {
 	Oid			relid;
-	List	   *columns;
+	List	   *columns;		/* of UsingColumn */
 	bool		certain;		/* a column surely uses it; this is no guess from its name */
-	bool		counted;		/* a column tells how far it has got */
-	bool		is_told;
-	int64		told;			/* the furthest last value of other nodes */
-} Found;
+	bool		counted;		/* some column holds plain numbers, which show its position */
+	bool		has_peer_value; /* is the next field set? */
+	int64		peer_value;		/* the furthest last value on other nodes */
+} FoundSequence;
 
+/* The arguments and the state of one run of adopt(). */
 typedef struct Adoption
 {
-	List	   *tables;
-	Oid			only;			/* a sequence, or InvalidOid */
-	CvgOwnNumbers own;
-	CvgOwnNumbers former;
-	bool		all;			/* look at every shared sequence, and at the marks */
+	List	   *tables;			/* OIDs of the tables whose sequences are wanted */
+	Oid			only;			/* consider only this sequence; InvalidOid for all */
+	CvgOwnNumbers own;			/* the offset that the node is to have */
+	CvgOwnNumbers former;		/* the offset that it had before */
+	bool		all;			/* look at every shared sequence, and at its marks */
 	bool		unused;			/* the sequences are new on all nodes */
-	bool		updating;		/* from a release that kept no list */
-	bool		inherited;		/* the share has had an earlier life */
+	bool		updating;		/* ALTER EXTENSION UPDATE from a release that kept no list */
+	bool		inherited;		/* the offset may have been used under another replica id */
 	const char *peers;			/* a JSON array with the "sequences" of other nodes, or NULL */
-	List	   *found;
+	List	   *found;			/* of FoundSequence, in the order of OIDs */
 	int			n;				/* result: how many are shared */
 } Adoption;
 
-/* The query may read whole catalogs, so run it once for all tables and never once for each. */
+/*
+ * Return the sequences (FoundSequence *) that an adoption concerns, in the order of their OIDs.
+ * The query may read whole catalogs, so call this once for all tables and never once for each.
+ */
 static List *
 find_sequences(const Adoption *a)
 {
@@ -112,7 +133,7 @@ find_sequences(const Adoption *a)
 	uint64		n = cvg_sql(updated ? uses_query : uses_query_0_2, "OoOi", a->tables, a->only,
 							a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL, a->own.total);
 	List	   *result = NIL;
-	Found	   *found = NULL;
+	FoundSequence *found = NULL;
 
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)
@@ -120,18 +141,18 @@ find_sequences(const Adoption *a)
 		Oid			relid = (Oid) cvg_sql_int64(i, 2);
 		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
 		char	   *name = get_attname(relid, attnum, true);
-		Column	   *column;
+		UsingColumn *column;
 
 		if (found == NULL || found->relid != (Oid) cvg_sql_int64(i, 1))
 		{
-			found = palloc0_object(Found);
+			found = palloc0_object(FoundSequence);
 			found->relid = (Oid) cvg_sql_int64(i, 1);
 			result = lappend(result, found);
 		}
 		if (name == NULL)
 			continue;
-		column = palloc_object(Column);
-		*column = (Column) {relid, quote_identifier(name),
+		column = palloc_object(UsingColumn);
+		*column = (UsingColumn) {relid, quote_identifier(name),
 			cvg_is_id_type(getBaseType(get_atttype(relid, attnum)))};
 		found->columns = lappend(found->columns, column);
 		found->certain |= cvg_sql_bool(i, 4);
@@ -142,10 +163,11 @@ find_sequences(const Adoption *a)
 }
 
 /* ----------------------------------------------------------------
- *		The definition
+ *		Changing the definition
  * ----------------------------------------------------------------
  */
 
+/* Return the absolute value, without overflow. */
 static int64
 magnitude(int64 value)
 {
@@ -169,7 +191,7 @@ has_older_nodes(void)
 	return !cvg_sharing_is_recorded();
 }
 
-/* Is this create_group()? */
+/* Are we running in create_group(), on the first node of a new group? */
 static bool
 is_founding(void)
 {
@@ -178,11 +200,15 @@ is_founding(void)
 }
 
 /*
- * An increment that equals the number of shares is mostly ours, and has come with a dump.  It is
- * the size of blocks if create_group() finds it or a member declares it, and no default uses it.
+ * Is the increment of a sequence, which equals the number of offsets, really a size of blocks?  If
+ * we decide that it is, this also leaves a mark, so that other nodes agree.  "was" is the
+ * sequence's row in converge.shared_sequences.
+ *
+ * Mostly such an increment is our own, and has come with a dump.  It is a size of blocks if
+ * create_group() finds it or a user declares it on a member, and no default uses the sequence.
  */
 static bool
-has_blocks_of_total(const Adoption *a, const Found *found, CvgSharing was)
+has_blocks_of_total(const Adoption *a, const FoundSequence *found, CvgSharing was)
 {
 	if (found->certain)
 		return false;
@@ -195,9 +221,13 @@ has_blocks_of_total(const Adoption *a, const Found *found, CvgSharing was)
 	return true;
 }
 
-/* The step by which a sequence is to be shared, or 0 if it is left alone. */
+/*
+ * Return the step by which a sequence is to be shared, or 0 if it is to be left alone.  "was" is
+ * its present row in converge.shared_sequences.
+ */
 static int64
-choose_step(const Adoption *a, const Found *found, const FormData_pg_sequence *form, CvgSharing was)
+choose_step(const Adoption *a, const FoundSequence *found, const FormData_pg_sequence *form,
+			CvgSharing was)
 {
 	int64		increment = magnitude(form->seqincrement);
 	uint64		values = ((uint64) form->seqmax - (uint64) form->seqmin) / increment;
@@ -206,16 +236,18 @@ choose_step(const Adoption *a, const Found *found, const FormData_pg_sequence *f
 		return has_blocks_of_total(a, found, was) ? increment : 1;
 	if (increment == magnitude(was.step))
 		return increment;
+
+	/* this increment is our own, for the former number of offsets */
 	if (increment == a->former.total)
 		return 1;
 
-	/* a short cycle takes turns and makes no ids */
+	/* a cycle with fewer values than there are offsets is for round-robin, not for ids */
 	if (form->seqcycle && !found->certain && was.step == 0 && values < (uint64) a->own.total)
 		return 0;
 	if (increment == 1 || !has_older_nodes())
 		return increment;
 
-	/* do as the older nodes do */
+	/* older nodes cannot share blocks, so do as they do */
 	if (found->certain || a->all)
 		ereport(WARNING,
 				(found->certain ?
@@ -227,7 +259,10 @@ choose_step(const Adoption *a, const Found *found, const FormData_pg_sequence *f
 	return found->certain ? 1 : cvg_sharing_is_recorded() ? increment : 0;
 }
 
-/* Releases before 0.5.0 made each node's first value the start, so their dumps differ. */
+/*
+ * Reset START WITH to the first value of a sequence, if a release before 0.5.0 has set it to this
+ * node's first value.  That made the dumps of the nodes differ.  Needs SPI.
+ */
 static void
 restore_start(const CvgSequence *seq)
 {
@@ -238,9 +273,12 @@ restore_start(const CvgSequence *seq)
 								cvg_upward(seq->descends, seq->share.low)), "");
 }
 
-/* Set the increment and record the sequence.  Returns its row, with step 0 if it is not shared. */
+/*
+ * Set a sequence's increment, and record it in converge.shared_sequences.  "was" is its row there.
+ * Returns the new row, with step 0 if the sequence is not to be shared.  Needs SPI.
+ */
 static CvgSharing
-share_sequence(const Adoption *a, const Found *found, CvgSharing was)
+share_sequence(const Adoption *a, const FoundSequence *found, CvgSharing was)
 {
 	FormData_pg_sequence form;
 	CvgSharing	now = {0};
@@ -260,7 +298,7 @@ share_sequence(const Adoption *a, const Found *found, CvgSharing was)
 								down ? -a->own.total : a->own.total), "");
 	if (cvg_sharing_is_recorded() && (now.step != was.step || now.anchor != was.anchor))
 	{
-		/* against another adoption; an update has the table to itself */
+		/* keep out another adoption; ALTER EXTENSION UPDATE has the table to itself */
 		if (!a->updating)
 			LockRelationOid(found->relid, ShareUpdateExclusiveLock);
 		cvg_sharing_write(found->relid, now);
@@ -269,29 +307,36 @@ share_sequence(const Adoption *a, const Found *found, CvgSharing was)
 }
 
 /* ----------------------------------------------------------------
- *		The position
+ *		Setting the position
  * ----------------------------------------------------------------
  */
 
-/* Returns " AND ..." for a query that leaves out the ids of other groups, or "". */
+/*
+ * Return " AND ..." for a query that is to ignore the ids of other groups of nodes, or "" if this
+ * group has all offsets.
+ */
 static const char *
-window_condition(const CvgSequence *seq, const Column *column)
+window_condition(const CvgSequence *seq, const UsingColumn *column)
 {
 	long long	stride = seq->share.stride;
 
 	if (seq->window.width >= stride)
 		return "";
 
-	/* as cvg_id_is_in_window() */
+	/* this is cvg_id_is_in_window() in SQL */
 	return psprintf(" AND ((%s(%s %% %lld) - %lld) %% %lld + %lld::int8) %% %lld < %lld",
 					seq->descends ? "0::int8 - " : "0::int8 + ", column->name, stride,
 					(long long) seq->window.offset, stride, stride, stride,
 					(long long) seq->window.width);
 }
 
-/* The bound after the ids in a column.  One that is not plausible may be so after the others. */
+/*
+ * Return the bound after the ids in a column, or CVG_ID_NO_BOUND if there are none.  An id that is
+ * implausibly far ahead is ignored.  Moving past the other ids may make it plausible, so this
+ * repeats until the limit stays.
+ */
 static int64
-bound_after_column(CvgSequence *seq, const Column *column)
+bound_after_column(CvgSequence *seq, const UsingColumn *column)
 {
 	int64		limit = cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL));
 
@@ -316,9 +361,9 @@ bound_after_column(CvgSequence *seq, const Column *column)
 	}
 }
 
-/* Fill in the last values that other nodes have told.  Both lists are in the order of OIDs. */
+/* Fill in each found sequence's furthest last value on other nodes, from a->peers.  Needs SPI. */
 static void
-read_told(const Adoption *a)
+read_peer_positions(const Adoption *a)
 {
 	uint64		n = cvg_sql("SELECT q.seqrelid::int8, CASE WHEN q.seqincrement > 0"
 							"   THEN max(s.value::int8) ELSE min(s.value::int8) END"
@@ -329,23 +374,26 @@ read_told(const Adoption *a)
 							" GROUP BY q.seqrelid, q.seqincrement ORDER BY 1", "s", a->peers);
 	uint64		i = 0;
 
-	foreach_ptr(Found, found, a->found)
+	Assert(a->peers != NULL);
+
+	/* both the result and the list are in the order of OIDs */
+	foreach_ptr(FoundSequence, found, a->found)
 	{
 		while (i < n && cvg_sql_int64(i, 1) < found->relid)
 			i++;
-		found->is_told = i < n && cvg_sql_int64(i, 1) == found->relid;
-		if (found->is_told)
-			found->told = cvg_sql_int64(i, 2);
+		found->has_peer_value = i < n && cvg_sql_int64(i, 1) == found->relid;
+		if (found->has_peer_value)
+			found->peer_value = cvg_sql_int64(i, 2);
 	}
 }
 
 /*
- * Can a column be asked for its last id now?  In create_group() all writers would wait for a large
- * table to be read, or for many.  There the sequence is as far ahead of the rows as it was without
- * a group.
+ * Can we afford to look up the last id in a column now?  In create_group() all writers would wait
+ * while a large table without an index, or many tables, are read.  If we skip that, the sequence is
+ * as far ahead of the rows as it was without a group.
  */
 static bool
-may_be_read(const Found *found, const Column *column)
+may_be_read(const FoundSequence *found, const UsingColumn *column)
 {
 	if (!is_founding())
 		return true;
@@ -360,14 +408,17 @@ may_be_read(const Found *found, const Column *column)
 				"osi", column->relid, column->name, SMALL_TABLE_BYTES) > 0;
 }
 
-/* The bound after all rows, and after the positions of other nodes. */
+/*
+ * Return the bound after the ids in all columns of a sequence, and after its position on the peers.
+ */
 static int64
-bound_after_use(CvgSequence *seq, const Found *found)
+bound_after_use(CvgSequence *seq, const FoundSequence *found)
 {
-	int64		bound = found->is_told ?
-		cvg_id_after_value(&seq->share, cvg_upward(seq->descends, found->told)) : CVG_ID_NO_BOUND;
+	int64		bound = found->has_peer_value ?
+		cvg_id_after_value(&seq->share, cvg_upward(seq->descends, found->peer_value)) :
+		CVG_ID_NO_BOUND;
 
-	foreach_ptr(Column, column, found->columns)
+	foreach_ptr(UsingColumn, column, found->columns)
 	{
 		int64		after = column->counts && may_be_read(found, column) ?
 			bound_after_column(seq, column) : CVG_ID_NO_BOUND;
@@ -378,8 +429,9 @@ bound_after_use(CvgSequence *seq, const Found *found)
 }
 
 /*
- * The values are dealt anew, so those that other nodes have drawn may be ours now.  They also go on
- * drawing in the old way until the change has reached them.
+ * Move a sequence whose step or number of offsets has changed past all values that any node has
+ * generated, since some of those may belong to our offset now.  Unless all sequences are being
+ * adopted, also leap: other nodes go on in the old way until the change has reached them.
  */
 static void
 leave_old_values(const Adoption *a, CvgSequence *seq, bool has_rows)
@@ -391,8 +443,9 @@ leave_old_values(const Adoption *a, CvgSequence *seq, bool has_rows)
 		cvg_sequence_leap(seq, cvg_sequence_next(seq, NULL));
 }
 
+/* Share one sequence, and move it past all values that are known to be, or may be, in use. */
 static void
-adopt_sequence(Adoption *a, const Found *found)
+adopt_sequence(Adoption *a, const FoundSequence *found)
 {
 	bool		is_new = cvg_sequence(found->relid) == NULL;
 	CvgSharing	was = cvg_sharing_read(found->relid);
@@ -403,15 +456,19 @@ adopt_sequence(Adoption *a, const Found *found)
 	if (seq == NULL)
 		return;
 	a->n++;
+
+	/* the values that we have skipped may belong to another offset now */
 	if (now.step != was.step || now.anchor != was.anchor || a->own.number != a->former.number ||
 		a->own.total != a->former.total)
 		cvg_gaps_forget(seq->relid);
 	if (a->updating && !now.undivided)
 		restore_start(seq);
 
-	/* the largest id of a cycle is not its latest */
+	/* in a sequence that cycles, the largest id is not the latest */
 	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND : bound_after_use(seq, found);
 	cvg_sequence_move(seq, bound);
+
+	/* if we have applied this command before a restore, we may have used the sequence then */
 	if (is_new && cvg_is_applying())
 		cvg_sequence_follow(seq, CVG_ID_EXHAUSTED, Max(bound, seq->start));
 	if (cvg_shared == NULL)
@@ -421,7 +478,7 @@ adopt_sequence(Adoption *a, const Found *found)
 		return;
 	}
 	if (is_new || a->all)
-		cvg_marks_obey(seq);
+		cvg_sequence_follow_marks(seq);
 	if (was.step != 0 && (now.step != was.step || now.anchor != was.anchor ||
 						  (a->former.total != 0 && a->own.total != a->former.total)))
 		leave_old_values(a, seq, bound != CVG_ID_NO_BOUND);
@@ -437,6 +494,10 @@ adopt_sequence(Adoption *a, const Found *found)
 						cvg_qualified_name(seq->relid))));
 }
 
+/*
+ * Store the node's offset if it changes, and adopt the sequences in a->found.  arg is the Adoption.
+ * Runs as the superuser, with SPI connected.
+ */
 static void
 adopt_found(void *arg)
 {
@@ -448,12 +509,15 @@ adopt_found(void *arg)
 		CommandCounterIncrement();
 	}
 	if (a->peers != NULL)
-		read_told(a);
-	foreach_ptr(Found, found, a->found)
+		read_peer_positions(a);
+	foreach_ptr(FoundSequence, found, a->found)
 		adopt_sequence(a, found);
 }
 
-/* Where no column tells how far a sequence has got, ask the peers before any sequence is locked. */
+/*
+ * Find and adopt the sequences that an Adoption asks for.  If no column shows how far one of them
+ * has got, first ask the peers, before any sequence is locked.
+ */
 static void
 adopt(Adoption *a)
 {
@@ -461,7 +525,7 @@ adopt(Adoption *a)
 
 	a->former = cvg_own_numbers();
 	a->found = find_sequences(a);
-	foreach_ptr(Found, found, a->found)
+	foreach_ptr(FoundSequence, found, a->found)
 	{
 		FormData_pg_sequence form;
 
@@ -472,31 +536,35 @@ adopt(Adoption *a)
 	if (ask && !a->unused && !a->updating && a->peers == NULL)
 	{
 		a->peers = cvg_ask_about_peers("for the ids it has generated");
-		a->found = find_sequences(a);	/* that may have taken long */
+		a->found = find_sequences(a);	/* asking may have taken long */
 	}
 	cvg_run_trusted(adopt_found, a);
 }
 
 /* ----------------------------------------------------------------
- *		Occasions
+ *		Entry points
  * ----------------------------------------------------------------
  */
 
 /*
- * A row if there may be something to do for the tables $1, or for the sequence $2: a sequence is
- * not shared as it is defined, or a table has rows that it could be behind of.  This is much
- * cheaper than find_sequences(), which would otherwise run for each statement of a large schema.
+ * Returns a row if there may be something to do for the tables $1, or for the sequence $2: a
+ * sequence is not shared as it is defined, or a table has rows that its sequence could be behind.
  */
-static const char doubt_query[] =
+static const char precheck_query[] =
 "SELECT FROM converge_internal.unshared_sequences WHERE $2 IN (0::oid, sequence)"
 " UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
 "    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
 "  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
 
+/*
+ * May adopt() have anything to do for these tables, or for this sequence?  This is much cheaper
+ * than find_sequences(), which would otherwise run for each statement that creates a large schema.
+ */
 static bool
-is_in_doubt(List *tables, Oid sequence)
+may_need_adoption(List *tables, Oid sequence)
 {
-	return !cvg_sharing_is_recorded() || cvg_trusted_sql(doubt_query, "Oo", tables, sequence) > 0;
+	return !cvg_sharing_is_recorded() ||
+		cvg_trusted_sql(precheck_query, "Oo", tables, sequence) > 0;
 }
 
 void
@@ -504,14 +572,14 @@ cvg_ids_follow(List *tables)
 {
 	Adoption	a = {tables,.own = cvg_own_numbers()};
 
-	if (a.own.number != 0 && is_in_doubt(tables, InvalidOid))
+	if (a.own.number != 0 && may_need_adoption(tables, InvalidOid))
 		adopt(&a);
 }
 
 void
 cvg_ids_follow_sequence(Oid sequence, bool unused)
 {
-	if (cvg_own_numbers().number != 0 && is_in_doubt(NIL, sequence))
+	if (cvg_own_numbers().number != 0 && may_need_adoption(NIL, sequence))
 		adopt(&(Adoption) {cvg_registered_tables(), sequence, cvg_own_numbers(),.unused = unused});
 }
 
@@ -528,6 +596,8 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 	List	   *all;
 	int			next = 0;
 
+	Assert(part_size > 0);
+
 	if (a.own.number == 0)
 		a.own = (CvgOwnNumbers) {cvg_share_range_usable(cvg_share_range(), shares).first, shares};
 	all = find_sequences(&a);
@@ -538,7 +608,7 @@ cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequenc
 		for (a.found = NIL; next < list_length(all) && list_length(a.found) < part_size; next++)
 		{
 			a.found = lappend(a.found, list_nth(all, next));
-			sequences = lappend_oid(sequences, ((Found *) llast(a.found))->relid);
+			sequences = lappend_oid(sequences, ((FoundSequence *) llast(a.found))->relid);
 		}
 		begin_part(sequences);
 		a.former = cvg_own_numbers();
@@ -562,7 +632,11 @@ cvg_ids_after_rows(CvgSequence *seq)
 	return found != NIL ? bound_after_use(seq, linitial(found)) : CVG_ID_NO_BOUND;
 }
 
-/* The founder has the first share.  The roster remembers nodes that have left before 0.5.0. */
+/*
+ * May another node, or this node under an earlier replica id, have used this offset?  The group's
+ * first offset was its founder's.  The roster also remembers nodes that have left before 0.5.0, and
+ * so without marks.
+ */
 static bool
 share_is_inherited(int number)
 {
@@ -573,16 +647,12 @@ share_is_inherited(int number)
 						"is", number, cvg_db()->node_name) > 0;
 }
 
-/*
- * The rows do not show all ids that were given out before the group existed: some were deleted, and
- * some sequences belong to no column.  So continue after the member's sequences.
- */
 void
 cvg_ids_joined(const char *positions)
 {
 	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.all = true};
 
-	/* those of extensions are not shared, but the rows of their tables may have been copied */
+	/* sequences of extensions are not shared, but the rows of their tables may have been copied */
 	(void) cvg_trusted_sql("SELECT setval(q.seqrelid, s.value::int8)"
 						   " FROM jsonb_each_text($1::jsonb) s"
 						   " JOIN pg_sequence q ON q.seqrelid = to_regclass(s.key)"
@@ -594,19 +664,26 @@ cvg_ids_joined(const char *positions)
 						   "s", positions);
 	if (a.own.number == 0)
 		return;
+
+	/*
+	 * The rows do not show all ids that were generated before the group existed: some were deleted,
+	 * and some sequences belong to no column.  So continue after the member's sequences.
+	 */
 	a.peers = psprintf("[{\"sequences\": %s}]", positions);
 	a.inherited = share_is_inherited(a.own.number);
 	adopt(&a);
 	cvg_mark_joined();
 }
 
-/* For the update from 0.4.0.  Sessions must plan their calls of nextval() again. */
+/* Fill converge.shared_sequences during the update from 0.4.0, which kept no such list. */
 CVG_FUNCTION(list_sequences)
 {
 	Adoption	a = {cvg_registered_tables(),.own = cvg_own_numbers(),.updating = true};
 
 	if (a.own.number != 0)
 		adopt(&a);
+
+	/* this discards all plans, so that their calls of nextval() are rerouted */
 	CacheInvalidateCatalog(NamespaceRelationId);
 	PG_RETURN_VOID();
 }
@@ -617,11 +694,11 @@ cvg_ids_advise(List *tables)
 	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ?
 		find_sequences(&(Adoption) {tables}) : NIL;
 	List	   *columns = NIL;
-	List	   *told = NIL;
+	List	   *warned = NIL;
 	StringInfoData loose;
 
 	initStringInfo(&loose);
-	foreach_ptr(Found, found, sequences)
+	foreach_ptr(FoundSequence, found, sequences)
 	{
 		FormData_pg_sequence form;
 
@@ -630,11 +707,11 @@ cvg_ids_advise(List *tables)
 			appendStringInfo(&loose, "%s%s", loose.len > 0 ? ", " : "",
 							 cvg_qualified_name(found->relid));
 	}
-	foreach_ptr(Column, column, columns)
+	foreach_ptr(UsingColumn, column, columns)
 	{
-		if (list_member_oid(told, column->relid))
+		if (list_member_oid(warned, column->relid))
 			continue;
-		told = lappend_oid(told, column->relid);
+		warned = lappend_oid(warned, column->relid);
 		ereport(WARNING,
 				(errmsg("column %s of table %s uses a sequence that can generate the same values "
 						"on other nodes", column->name, cvg_qualified_name(column->relid)),
@@ -644,7 +721,7 @@ cvg_ids_advise(List *tables)
 	}
 }
 
-/* Only a warning, because what we know of other nodes may be outdated. */
+/* Warn if another node has this offset.  It is no error, since what we know may be outdated. */
 static void
 warn_if_taken(int number)
 {
@@ -660,8 +737,9 @@ warn_if_taken(int number)
 }
 
 /*
- * Raise an error if a change of this node's id share would give it ids of another group.  With a
- * multiple of the former total, a share gets only ids that it had before.
+ * ERROR if changing this node's offset from "former" to "own" would give it ids of another group of
+ * nodes, that is, from outside its group's range of offsets.  If the new total is a multiple of the
+ * former total, an offset gets only ids that it had before.
  */
 static void
 check_range(CvgOwnNumbers own, CvgOwnNumbers former)
@@ -685,6 +763,10 @@ check_range(CvgOwnNumbers own, CvgOwnNumbers former)
 				 errhint("Use a multiple of %d.", former.total)));
 }
 
+/*
+ * converge.own_sequences(number, of): give this node a sequence offset, and adopt all sequences.
+ * Returns how many are shared.
+ */
 CVG_FUNCTION(own_sequences)
 {
 	Adoption	a = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.all = true};

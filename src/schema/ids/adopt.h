@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * adopt.h
- *	  What adopt.c offers to the rest of this folder.
+ *	  What adopt.c offers to the rest of this folder; ids.h has its other functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,17 +10,21 @@
 
 #include "schema/ids/sequence.h"
 
+/* The hint for a node that has no sequence offset. */
 #define CVG_SHARE_HINT \
 	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, " \
 	"and so on."
 
-/* Move a sequence past the rows of all replicated tables that use it. */
+/* Move a sequence past the ids in all replicated tables that use it. */
 extern void cvg_ids_pass_rows(Oid sequence);
 
-/* The bound after those rows. */
+/*
+ * Return the bound (core/schema/id_values.h) after the ids in all replicated tables that use a
+ * sequence, or CVG_ID_NO_BOUND if there are none.
+ */
 extern int64 cvg_ids_after_rows(CvgSequence *seq);
 
-/* Change to an id share that this node had before it was restored.  Asks no peer. */
+/* Change to a sequence offset that this node had before it was restored.  Asks no peer. */
 extern void cvg_ids_resume_share(int number);
 
 #endif							/* CVG_IDS_ADOPT_H */

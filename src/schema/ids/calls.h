@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * calls.h
- *	  Getting between the application and the server's sequence functions.
+ *	  Intercepting the application's calls of the server's sequence functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,44 +12,69 @@
 
 #include "node/backend/utility.h"
 
-/* How a call that stands for an identity column is written.  No user can write ours that way. */
+/*
+ * The FuncExpr.funcformat of a call of shared_nextval() that stands for an identity column, and so
+ * needs no privilege.  No user can write a call of our function that has this format.
+ */
 #define CVG_IDENTITY_CALL	COERCE_SQL_SYNTAX
 
 /* ---- reroute.c ---- */
 
-/* Make a query or an expression call our functions.  The argument may be changed. */
+/*
+ * Return a query or expression that calls our sequence functions instead of the server's, also for
+ * identity columns.  The argument may be modified.
+ */
 extern Node *cvg_reroute(Node *node);
 
-/* Likewise for the arguments of CALL and EXECUTE, which are not planned. */
+/* Reroute the calls in the arguments of a CALL or EXECUTE, which the planner does not see. */
 extern void cvg_reroute_arguments(CvgUtility *u);
 
-/* The arguments of a call, with the defaults of those that it leaves out. */
+/* Return the arguments of a function call, with the defaults of those that it leaves out. */
 extern List *cvg_all_arguments(const FuncExpr *call);
 
+/* Return the expression inside any number of casts. */
 extern Node *cvg_without_casts(Node *expr);
 
-/* The sequence that an expression draws from, or InvalidOid.  schema is for a bare name. */
-extern Oid	cvg_drawn_sequence(Node *expr, Oid schema);
+/*
+ * If an expression is a call of nextval() with a constant, or the default of an identity column,
+ * perhaps with casts, return its sequence; otherwise InvalidOid.  An unqualified name that is given
+ * as text is looked up in "schema".
+ */
+extern Oid	cvg_nextval_sequence(Node *expr, Oid schema);
 
-/* ---- draw.c ---- */
+/* ---- nextval.c ---- */
 
-/* Leave currval() of a sequence to the server again; of all if it is InvalidOid. */
+/*
+ * Forget the value that currval() would return because of our setval(), so that the server's value
+ * counts again.  InvalidOid means all sequences.
+ */
 extern void cvg_forget_setval(Oid relid);
 
 /* ---- unrouted.c ---- */
 
+/* Remember that a function is about to be called, if it is the server's own setval(). */
 extern void cvg_unrouted_note_call(Oid function);
-extern void cvg_unrouted_mend(void);
+
+/*
+ * If the server's own setval() may have been called, move all shared sequences on to the next value
+ * of this node's offset.
+ */
+extern void cvg_unrouted_realign(void);
 
 /* ---- rows.c ---- */
 
+/* Register the invalidation callback for the cache of id columns. */
 extern void cvg_id_columns_init(void);
 
 /* ---- id_types.c ---- */
 
+/* Is this one of the types in which ids are stored as plain numbers? */
 extern bool cvg_is_id_type(Oid type);
 
-/* Convert a value of such a type.  Returns false if it is no value of any sequence. */
+/*
+ * Convert a value of a type that cvg_is_id_type() accepts to *id.  Returns false if the value is
+ * outside the range of bigint, and so of every sequence.
+ */
 extern bool cvg_read_id(Datum value, Oid type, int64 *id);
 
 #endif							/* CVG_IDS_CALLS_H */

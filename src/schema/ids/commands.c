@@ -3,9 +3,20 @@
  * commands.c
  *	  Commands that restart, rename or drop a shared sequence.
  *
- * Only a restart at the declared start repeats values, and even then the sequence goes on after the
- * rows that exist.  RESTART WITH a later value moves it forward, or back to values that this node
- * has skipped (way_back.c).
+ * From a "shared" sequence, each node generates only the values of its own sequence offset, so that
+ * no value occurs twice in the group.  This file keeps that true across DDL.  src/steps.c calls it
+ * from the utility hook and the object access hook.  See core/schema/id_values.h for the rules.
+ *
+ * - Values "count up": those of a descending sequence are negated (cvg_upward()).
+ * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
+ *   that makes all nodes continue at a value.
+ * - "Gaps" are the values that this node has skipped (gaps.c).
+ * - If the node's values are as close together as the user has declared (stride == step), there is
+ *   only one offset, and nothing has to be done.
+ *
+ * Only a restart at the declared start repeats values, and even then the sequence continues after
+ * the rows that exist.  RESTART WITH a later value moves the sequence forward, or back to values
+ * that this node has skipped (way_back.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -29,9 +40,10 @@
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
-/* During TRUNCATE RESTART IDENTITY: where to collect the sequences of its tables. */
-static List **truncated = NULL;
+/* During TRUNCATE ... RESTART IDENTITY, the list in which to collect the tables' sequences. */
+static List **truncated_sequences = NULL;
 
+/* Return the option of an ALTER SEQUENCE that has this name, or NULL. */
 static DefElem *
 sequence_option(const AlterSeqStmt *stmt, const char *name)
 {
@@ -43,23 +55,27 @@ sequence_option(const AlterSeqStmt *stmt, const char *name)
 	return NULL;
 }
 
-/* The value that a RESTART names, counting up. */
+/* Return the value that a RESTART option names, or else the sequence's start, counting up. */
 static int64
 restart_value(const CvgSequence *seq, DefElem *restart)
 {
 	return restart->arg != NULL ? cvg_upward(seq->descends, defGetInt64(restart)) : seq->start;
 }
 
+/* Forget the marks and gaps of a sequence that starts all over, on all nodes or only here. */
 static void
-start_again(const CvgSequence *seq, bool everywhere)
+record_fresh_start(const CvgSequence *seq, bool everywhere)
 {
 	cvg_mark_restart(seq, everywhere);
 	cvg_gaps_forget(seq->relid);
 }
 
-/* Where a command may take the sequence back to; "next" if it has to stay. */
+/*
+ * Return the skipped value to which an ALTER SEQUENCE ... RESTART WITH may take a sequence back.
+ * If there is none, return "next", the sequence's next value.
+ */
 static int64
-way_back(CvgSequence *seq, int64 next, const AlterSeqStmt *stmt)
+restart_target(CvgSequence *seq, int64 next, const AlterSeqStmt *stmt)
 {
 	DefElem    *restart = sequence_option(stmt, "restart");
 	int64		to;
@@ -67,15 +83,19 @@ way_back(CvgSequence *seq, int64 next, const AlterSeqStmt *stmt)
 	if (restart == NULL || restart_value(seq, restart) <= seq->start || seq->cycles ||
 		seq->share.stride == seq->share.step)
 		return next;
-	to = cvg_way_back(seq, next, cvg_id_after_row(&seq->share, restart_value(seq, restart) - 1),
-					  false);
+	to = cvg_rewind_target(seq, next,
+						   cvg_id_after_row(&seq->share, restart_value(seq, restart) - 1), false);
 
-	/* these may deal the values anew */
+	/* these options may assign the skipped values to other nodes */
 	return sequence_option(stmt, "increment") != NULL || sequence_option(stmt, "start") != NULL ?
 		next : to;
 }
 
-/* before: the sequence as it was; "next" its next value then, and "back" that of way_back(). */
+/*
+ * Correct a sequence's position after the server has run ALTER SEQUENCE ... RESTART, and leave the
+ * marks that make other nodes follow.  "before" is the sequence as it was, "next" its next value
+ * then, and "back" the result of restart_target().
+ */
 static void
 follow_restart(CvgSequence *seq, const CvgSequence *before, int64 next, int64 back,
 			   DefElem *restart)
@@ -84,11 +104,13 @@ follow_restart(CvgSequence *seq, const CvgSequence *before, int64 next, int64 ba
 	int64		skipped = CVG_ID_EXHAUSTED;
 
 	if (value <= seq->start || seq->cycles || seq->descends != before->descends)
-		start_again(seq, cvg_command_may_be_sent());
+		record_fresh_start(seq, cvg_command_may_be_sent());
 	else
 	{
 		value = cvg_id_after_row(&seq->share, value - 1);
 		skipped = next = Min(next, before->share.high + 1);
+
+		/* the server may have set it further back than is safe */
 		(void) cvg_sequence_move(seq, Min(next, back));
 		if (back < next)
 		{
@@ -104,6 +126,7 @@ follow_restart(CvgSequence *seq, const CvgSequence *before, int64 next, int64 ba
 		cvg_mark_floor(seq, skipped, value);
 }
 
+/* Run an ALTER SEQUENCE, and keep a shared sequence from repeating values or leaving its offset. */
 static void
 alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 {
@@ -116,7 +139,7 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 
 	if (seq != NULL)
 	{
-		(void) cvg_db();		/* a new life needs the lock first */
+		(void) cvg_db();		/* wait for a pending leap, which needs the lock */
 		seq = cvg_sequence(RangeVarGetRelidExtended(stmt->sequence, ShareRowExclusiveLock,
 													RVR_MISSING_OK, RangeVarCallbackOwnsRelation,
 													NULL));
@@ -127,12 +150,12 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 		return;
 	}
 
-	/* the node that has sent the command was past the new bound, and we may not be */
+	/* the node that has sent the command was past the new MINVALUE, but we may not be */
 	low = sequence_option(stmt, seq->descends ? "maxvalue" : "minvalue");
 	if (low != NULL && low->arg != NULL && cvg_command_is_foreign())
 		cvg_sequence_move(seq, cvg_upward(seq->descends, defGetInt64(low)));
 	next = cvg_sequence_next(seq, NULL);
-	back = way_back(seq, next, stmt);
+	back = restart_target(seq, next, stmt);
 	before = *seq;
 	cvg_utility_go_on(u);
 	CommandCounterIncrement();
@@ -142,27 +165,31 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 		follow_restart(seq, &before, next, back, restart);
 	cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 
-	/* ALTER TABLE does this when it ends */
+	/* for a subcommand of ALTER TABLE, our event trigger does this when that ends */
 	if (restart != NULL && u->context != PROCESS_UTILITY_SUBCOMMAND)
 		cvg_ids_pass_rows(seq->relid);
 }
 
+/*
+ * Run a TRUNCATE ... RESTART IDENTITY, and move each restarted sequence that is shared to this
+ * node's first value.
+ */
 static void
 truncate_and_restart(CvgUtility *u)
 {
-	List	  **outer = truncated;
+	List	  **outer = truncated_sequences;
 	List	  **relids = palloc0_object(List *);
 
 	if (cvg_own_numbers().number != 0)
-		(void) cvg_db();		/* a new life needs the locks first */
-	truncated = relids;
+		(void) cvg_db();		/* wait for a pending leap, which needs the locks */
+	truncated_sequences = relids;
 	PG_TRY();
 	{
 		cvg_utility_go_on(u);
 	}
 	PG_FINALLY();
 	{
-		truncated = outer;
+		truncated_sequences = outer;
 	}
 	PG_END_TRY();
 	CommandCounterIncrement();
@@ -173,15 +200,16 @@ truncate_and_restart(CvgUtility *u)
 		if (seq == NULL)
 			continue;
 		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
-		start_again(seq, false);
+		record_fresh_start(seq, false);
 	}
 }
 
+/* Run a statement, and follow what it does to shared sequences.  A utility hook step. */
 void
 cvg_ids_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
-	bool		code = IsA(stmt, DoStmt) || IsA(stmt, CallStmt);
+	bool		runs_code = IsA(stmt, DoStmt) || IsA(stmt, CallStmt);
 	bool		may_write = !XactReadOnly && !IsInParallelMode() &&
 		!cvg_is_suspended(CVG_DDL_TRACKING);
 
@@ -196,11 +224,14 @@ cvg_ids_utility(CvgUtility *u)
 		truncate_and_restart(u);
 	else
 		cvg_utility_go_on(u);
-	if (code)
-		cvg_unrouted_mend();
+	if (runs_code)
+		cvg_unrouted_realign();
 }
 
-/* Our own sequences are dropped when our tables may be half gone. */
+/*
+ * Is a relation a sequence in converge.shared_sequences?  Our own sequences are ruled out without
+ * reading that table, because they are dropped when our tables may be half gone.
+ */
 static bool
 is_listed(Oid relid)
 {
@@ -210,17 +241,21 @@ is_listed(Oid relid)
 		cvg_sharing_is_recorded() && cvg_sharing_read(relid).step != 0;
 }
 
-/* Follow what happens to shared sequences.  After an ALTER the caches have the former names. */
+/*
+ * Notice calls of setval(), the sequences of truncated tables, and shared sequences that are
+ * dropped or may get another name.  A step of the object access hook.  After an ALTER, the catalog
+ * caches still have the former names, which cvg_mark_name() relies on.
+ */
 void
 cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objectid, int subid, void *arg)
 {
 	if (access == OAT_FUNCTION_EXECUTE)
 		cvg_unrouted_note_call(objectid);
-	else if (access == OAT_TRUNCATE && truncated != NULL)
+	else if (access == OAT_TRUNCATE && truncated_sequences != NULL)
 	{
-		MemoryContext caller = MemoryContextSwitchTo(GetMemoryChunkContext(truncated));
+		MemoryContext caller = MemoryContextSwitchTo(GetMemoryChunkContext(truncated_sequences));
 
-		*truncated = list_concat(*truncated, getOwnedSequences(objectid));
+		*truncated_sequences = list_concat(*truncated_sequences, getOwnedSequences(objectid));
 		MemoryContextSwitchTo(caller);
 	}
 	else if ((access == OAT_DROP || access == OAT_POST_ALTER) && classid == RelationRelationId &&

@@ -3,9 +3,14 @@
  * copy.c
  *	  COPY FROM that takes values from shared sequences.
  *
- * COPY evaluates defaults without the planner.  That does no harm where the increment keeps the
- * server in this node's share, and we only note how far it has got.  For blocks and cycles we set
- * the COPY up ourselves, replace the defaults, and have the server run it.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset.  That
+ * is enforced by "rerouting": the planner hook replaces nextval() with our function (reroute.c).
+ * But COPY evaluates defaults without the planner, so this step of the utility hook handles it.
+ *
+ * Usually the sequence's increment alone keeps the server within the node's offset.  Then the
+ * server runs the COPY, and we only leave a "mark" afterwards: a replicated row that says how far
+ * the sequence has got (marks.c).  In the other cases, such as an increment above 1, CYCLE or
+ * CACHE, we set the COPY up ourselves, reroute its defaults, and have the server run it.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,22 +31,25 @@
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/rls.h"
 
-typedef struct Defaults
+/* What the defaults that a COPY will evaluate do with shared sequences. */
+typedef struct CopyDefaults
 {
-	Oid			schema;
-	List	   *sequences;		/* of CvgSequence */
-	bool		reroute;
-} Defaults;
+	Oid			schema;			/* of the table, for unqualified names of sequences */
+	List	   *sequences;		/* the shared sequences that they use (CvgSequence *) */
+	bool		reroute;		/* must they call our nextval()? */
+} CopyDefaults;
 
+/* Add the shared sequences that a default uses to the CopyDefaults in arg.  A tree walker. */
 static bool
 find_sequences(Node *node, void *arg)
 {
-	Defaults   *defaults = arg;
-	CvgSequence *seq = node != NULL ? cvg_sequence(cvg_drawn_sequence(node, defaults->schema)) :
+	CopyDefaults *defaults = arg;
+	CvgSequence *seq = node != NULL ? cvg_sequence(cvg_nextval_sequence(node, defaults->schema)) :
 									  NULL;
 
 	if (seq == NULL && node != NULL && IsA(node, FuncExpr))
@@ -49,16 +57,22 @@ find_sequences(Node *node, void *arg)
 	if (seq == NULL)
 		return expression_tree_walker(node, find_sequences, arg);
 	defaults->sequences = lappend(defaults->sequences, seq);
+
+	/* the last case is a sequence that has gone back, and has used values ahead of it */
 	defaults->reroute |= seq->cycles || seq->caches || seq->may_be_reset ||
 		seq->increment != seq->share.stride ||
 		cvg_id_next_drawn(cvg_gaps_read(seq), cvg_sequence_next(seq, NULL)) != CVG_ID_EXHAUSTED;
 	return false;
 }
 
-static Defaults
+/*
+ * Return what the defaults of a COPY FROM do with shared sequences.  With the option DEFAULT, the
+ * input can ask for the default of any column.
+ */
+static CopyDefaults
 examine_defaults(const CopyStmt *copy, Relation rel)
 {
-	Defaults	defaults = {RelationGetNamespace(rel)};
+	CopyDefaults defaults = {RelationGetNamespace(rel)};
 	List	   *given = CopyGetAttnums(RelationGetDescr(rel), rel, copy->attlist);
 	bool		any_column = false;
 
@@ -73,7 +87,10 @@ examine_defaults(const CopyStmt *copy, Relation rel)
 	return defaults;
 }
 
-/* Privileges on the table are checked later. */
+/*
+ * Will the server refuse this COPY, for lack of access to files or because of row security?  Then
+ * we must not run it ourselves.  Privileges on the table are checked by copy_rerouted().
+ */
 static bool
 server_refuses(const CopyStmt *copy, Relation rel)
 {
@@ -84,6 +101,7 @@ server_refuses(const CopyStmt *copy, Relation rel)
 		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) == RLS_ENABLED;
 }
 
+/* Return the WHERE clause of a COPY in the form that BeginCopyFrom() takes, or NULL. */
 static Node *
 row_filter(ParseState *pstate, ParseNamespaceItem *item, Node *clause)
 {
@@ -95,6 +113,7 @@ row_filter(ParseState *pstate, ParseNamespaceItem *item, Node *clause)
 	return (Node *) make_ands_implicit(expression_planner((Expr *) clause));
 }
 
+/* Replace the defaults that BeginCopyFrom() has prepared with rerouted ones. */
 static void
 reroute_defaults(CopyFromState input, Relation rel)
 {
@@ -111,6 +130,7 @@ reroute_defaults(CopyFromState input, Relation rel)
 	}
 }
 
+/* Run a COPY FROM as the server's DoCopy() would, but with rerouted defaults. */
 static void
 copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
 {
@@ -121,6 +141,9 @@ copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
 	Node	   *filter;
 	ListCell   *lc;
 	uint64		rows;
+
+	Assert(copy->is_from);
+	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
 
 	pstate->p_sourcetext = u->text;
 	item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL, false, false);
@@ -138,6 +161,9 @@ copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
 		SetQueryCompletion(u->completion, CMDTAG_COPY, rows);
 }
 
+/*
+ * Set or clear the flag that keeps rows.c from taking the ids of these sequences for imported ids.
+ */
 static void
 set_copying(List *sequences, bool copying)
 {
@@ -145,13 +171,14 @@ set_copying(List *sequences, bool copying)
 		seq->copying = copying;
 }
 
+/* Let the server run a COPY, and then mark the values that it has taken from these sequences. */
 static void
 copy_and_mark(CvgUtility *u, List *sequences)
 {
 	int64	   *firsts = palloc_array(int64, list_length(sequences));
 	int			i;
 
-	(void) cvg_db();			/* wait for the leap of a new life */
+	(void) cvg_db();			/* after a restore, wait until the sequences have leapt */
 	for (i = 0; i < list_length(sequences); i++)
 		firsts[i] = cvg_sequence_next(list_nth(sequences, i), NULL);
 	set_copying(sequences, true);
@@ -173,11 +200,15 @@ copy_and_mark(CvgUtility *u, List *sequences)
 	}
 }
 
+/*
+ * Run a statement; keep the defaults of a COPY FROM within this node's offset.  A utility hook
+ * step.
+ */
 void
 cvg_ids_copy_utility(CvgUtility *u)
 {
 	const CopyStmt *copy = (CopyStmt *) u->statement->utilityStmt;
-	Defaults	defaults = {InvalidOid};
+	CopyDefaults defaults = {InvalidOid};
 	Relation	rel = NULL;
 
 	if (IsA(copy, CopyStmt) && copy->is_from && !XactReadOnly && !IsInParallelMode() &&

@@ -3,10 +3,17 @@
  * gaps.c
  *	  The values of a sequence that this node has skipped: converge.sequence_gaps.
  *
- * A node goes back only to values of which it has recorded that it skipped them.  A move survives a
- * rollback and its record does not, which errs on the safe side.  So does the lack of the table
- * before ALTER EXTENSION UPDATE.  Cycles and unlogged sequences go back by themselves, and have no
- * records.
+ * A node skips values of a shared sequence after a restore or failover (leaps.c), and for setval().
+ * If that has wasted too many, the user can take the sequence back (way_back.c), but only to values
+ * of which the node has recorded that it skipped them.  This file owns that local table.
+ *
+ * Each row is a "stretch", a range of values (CvgIdStretch in core/schema/id_values.h).  It is
+ * either a "gap" of skipped values, or of the kind CVG_IDS_DRAWN: values that were generated, and
+ * that the sequence must pass over when it gets there again after going back.
+ *
+ * Moving a sequence survives a rollback and the record of the gap does not, which errs on the safe
+ * side.  So does the lack of the table before ALTER EXTENSION UPDATE.  Sequences with CYCLE and
+ * unlogged sequences go back by themselves, and have no records.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,9 +23,10 @@
 #include "node/catalog/meta.h"
 #include "schema/ids/gaps.h"
 
-/* Of the skipped stretches of a sequence, the latest ones are kept. */
+/* How many gaps are kept for each sequence; the lowest ones are deleted. */
 #define GAPS_KEPT	16
 
+/* The columns of the table. */
 enum
 {
 	GAP_SEQUENCE = 1,
@@ -27,6 +35,7 @@ enum
 	GAP_KIND
 };
 
+/* Return the stretch in the current row of a scan. */
 static CvgIdStretch
 stretch_of(const CvgRows *row)
 {
@@ -35,6 +44,7 @@ stretch_of(const CvgRows *row)
 						   DatumGetInt16(cvg_rows_get(row, GAP_KIND))};
 }
 
+/* Insert a row for a stretch of a sequence. */
 static void
 insert_stretch(const CvgSequence *seq, CvgIdStretch stretch)
 {
@@ -43,8 +53,9 @@ insert_stretch(const CvgSequence *seq, CvgIdStretch stretch)
 						 Int64GetDatum(stretch.until), Int16GetDatum(stretch.kind)));
 }
 
+/* Are stretches recorded for this sequence? */
 static bool
-has_gaps(const CvgSequence *seq)
+keeps_gaps(const CvgSequence *seq)
 {
 	return !seq->cycles && !seq->unlogged && cvg_table_exists(CVG_T_SEQUENCE_GAPS);
 }
@@ -55,16 +66,20 @@ cvg_gaps_read(const CvgSequence *seq)
 	CvgIdStretches stretches = {NULL, 0};
 	int			room = 0;
 
-	if (!has_gaps(seq))
+	if (!keeps_gaps(seq))
 		return stretches;
 	cvg_foreach_row(row, CVG_T_SEQUENCE_GAPS, seq->relid, AccessShareLock)
 		*CVG_PUSH(stretches.items, stretches.n, room) = stretch_of(&row);
 	return stretches;
 }
 
-/* Is an old stretch of no more use once another is added to these? */
+/*
+ * Can the stretch "old" be deleted when "added" joins a sequence's stretches?  A stretch of
+ * generated values replaces all that it contains.  A new gap pushes out the lowest, beyond
+ * GAPS_KEPT.
+ */
 static bool
-is_spare(CvgIdStretch old, CvgIdStretch added, CvgIdStretches stretches)
+is_obsolete(CvgIdStretch old, CvgIdStretch added, CvgIdStretches stretches)
 {
 	int			later = 1;
 
@@ -81,12 +96,13 @@ cvg_gaps_add(const CvgSequence *seq, CvgIdStretch stretch)
 	int64		ids = cvg_id_count(&seq->share, (CvgIdRun) {stretch.first, stretch.until});
 	CvgIdStretches stretches;
 
-	if (!has_gaps(seq) || (stretch.kind != CVG_IDS_DRAWN && ids / seq->share.step <= CVG_LEAST_GAP))
+	if (!keeps_gaps(seq) ||
+		(stretch.kind != CVG_IDS_DRAWN && ids / seq->share.step <= CVG_LEAST_GAP))
 		return;
 	stretches = cvg_gaps_read(seq);
 	cvg_foreach_row(row, CVG_T_SEQUENCE_GAPS, seq->relid, RowExclusiveLock)
 	{
-		if (is_spare(stretch_of(&row), stretch, stretches))
+		if (is_obsolete(stretch_of(&row), stretch, stretches))
 			(void) cvg_rows_try_delete(&row);
 	}
 	insert_stretch(seq, stretch);
@@ -98,6 +114,8 @@ cvg_gaps_go_back(const CvgSequence *seq, int64 next, int64 to)
 	CvgIdStretches before = cvg_gaps_read(seq);
 	CvgIdStretches after = cvg_id_go_back(before, next, to,
 										  palloc_array(CvgIdStretch, 2 * before.n + 1));
+
+	Assert(to < next);
 
 	cvg_gaps_forget(seq->relid);
 	for (int i = 0; i < after.n; i++)

@@ -1,20 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * ids.h
- *	  Sequences that give out no value twice in a group: what other folders call.
+ *	  Sequences that generate no value twice in a group of nodes: what other folders call.
  *
- * core/schema/id_values.h has the rules.  In this folder:
+ * Each node has a sequence offset (id_share in SQL), such as 2 of 16.  From a "shared" sequence it
+ * generates only the values of that offset: 2, 18, 34 and so on.  core/schema/id_values.h has the
+ * rules.  In this folder:
  *
- * adopt.c     which sequences are shared, and where they go on from
- * sequence.c  the list of those, and reading and moving one
- * reroute.c   sends nextval() and setval() to draw.c, which keeps to the node's share
- * copy.c      does the same for COPY, and unrouted.c mends the calls that are missed
- * marks.c     how far sequences have got, as a replicated table
- * leaps.c     skipping what a former life may have drawn, within the limits of narrowest.c
- * gaps.c      what was skipped, and way_back.c whether the sequence may return there
- * rows.c      rows that come with their ids
- * range.c     a restored node returns to its group's range of id shares
- * commands.c  RESTART, and sequences that are renamed or dropped
+ * adopt.c          decides which sequences are shared, and where they continue
+ * sequence.c       the list of shared sequences, and reading and moving one
+ * reroute.c        sends calls of nextval() and setval() to nextval.c, which keeps to the offset
+ * copy.c           does that for COPY; unrouted.c makes up for the calls that both miss
+ * marks.c          tells other nodes how far sequences have got; mark_table.c has the table
+ * leaps.c          skips the values that this node may have generated before a restore or failover
+ * column_limits.c  keeps such a leap within what the columns can store
+ * gaps.c           records skipped values; way_back.c decides whether a sequence may return to them
+ * rows.c           moves sequences past the ids that rows are inserted with
+ * range.c          returns a restored node to its group's range of offsets
+ * commands.c       follows RESTART, and sequences that are renamed or dropped
+ * time_ids.c       next_id() and uuid7(), which need no sequence
  *
  *-------------------------------------------------------------------------
  */
@@ -25,36 +29,57 @@
 
 #include "node/shmem.h"
 
+/* Register this folder's shared memory and callbacks.  Called when the library is loaded. */
 extern void cvg_ids_init(void);
 
 /*
- * Share the sequences of new or changed tables, or one new or changed sequence, if this node has an
- * id share.  unused: no other node can have drawn from it yet.
+ * Share the sequences of these new or changed tables (OIDs), and move them past the tables' rows.
+ * Does nothing unless this node has a sequence offset.
  */
 extern void cvg_ids_follow(List *tables);
+
+/*
+ * Share a new or changed sequence, if this node has a sequence offset and the sequence qualifies.
+ * "unused" says that no other node can have used it yet, so that the peers are not asked.
+ */
 extern void cvg_ids_follow_sequence(Oid sequence, bool unused);
 
 /*
- * For create_group(): take the group's first of so many id shares, unless the node has one, and
- * share the sequences in parts of a given size.  begin_part gets the OIDs of each part, and may
- * commit.
+ * For create_group(): share all sequences.  Unless the node has a sequence offset, it takes the
+ * first one in the group's range, out of "shares" in total.  The work is done in parts of part_size
+ * sequences.  begin_part is called with the OIDs of each part before it, and may commit.
  */
 extern void cvg_ids_found_group(int shares, int part_size, void (*begin_part) (List *sequences));
 
-/* If this node has no id share, warn of each of these tables that uses a sequence. */
+/* If this node has no sequence offset, warn of each of these tables (OIDs) that uses a sequence. */
 extern void cvg_ids_advise(List *tables);
 
-/* At the end of join_group().  positions: a JSON object with the last values at a member. */
+/*
+ * At the end of join_group(), share all sequences, and move them past their positions on a member.
+ * "positions" is a JSON object that maps the names of sequences to their last values there.
+ */
 extern void cvg_ids_joined(const char *positions);
 
-/* A row was written by a statement here, or is about to be applied.  old may be NULL. */
+/*
+ * Move sequences past the ids in a row that a local statement has written.  root is the replicated
+ * table that rel belongs to, and "old" is the row before an UPDATE, or NULL.
+ */
 extern void cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
+
+/*
+ * Move sequences past the ids in another node's row that is about to be applied, or act on the row
+ * if it is in converge.sequence_marks.  The arguments are as for cvg_ids_row_written().
+ */
 extern void cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
 
-/* The stamp of the entry that is being applied; 0 for rows that come in no entry. */
+/* The timestamp of the remote transaction that is being applied; 0 for rows that are copied. */
 extern CvgStamp cvg_ids_entry_stamp;
 
-/* For each turn of the manager, outside a transaction. */
+/*
+ * Record the positions of sequences that were used while marks could not be written.  The manager
+ * calls this in each round of its loop, outside a transaction.  It does something once after the
+ * manager has started, and again whenever the last node of an older release has been updated.
+ */
 extern void cvg_ids_tend(CvgDb *db);
 
 #endif							/* CVG_IDS_IDS_H */

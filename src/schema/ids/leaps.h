@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * leaps.h
- *	  Moving sequences past what other lives and other nodes have used, and back again.
+ *	  Moving sequences past values that may be in use, and back again.
+ *
+ * Values and bounds count up, as in core/schema/id_values.h.  leaps.c defines the other terms.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,50 +14,64 @@
 
 /* ---- leaps.c ---- */
 
+/* Arrange that all shared sequences leap whenever the node gets a new replica id. */
 extern void cvg_leaps_init(void);
 
-/* Skip the margin after a bound from which another life may have drawn. */
+/* Make a sequence leap, since an earlier incarnation may have generated values from "known" on. */
 extern void cvg_sequence_leap(CvgSequence *seq, int64 known);
 
-/* Is a change being applied that a former life of this node may have applied too? */
+/* Is a change being applied that an earlier incarnation of this node may have applied too? */
 extern bool cvg_change_is_replayed(void);
 
 /*
- * Go on from a bound, or leap if the change that asks for it is replayed.  The values from "first"
- * on are skipped on purpose; CVG_ID_EXHAUSTED says that all may be in use.
+ * Move a sequence to a bound, or leap from there if the change that asks for this is replayed.  The
+ * values from "first" on are recorded as skipped on purpose; CVG_ID_EXHAUSTED for "first" says that
+ * all may be in use.
  */
 extern void cvg_sequence_follow(CvgSequence *seq, int64 first, int64 bound);
 
-/* Likewise for the id of a row that arrives. */
+/* Move a sequence past the id in another node's row, or leap from there if the row is replayed. */
 extern void cvg_sequence_follow_row(CvgSequence *seq, int64 id);
 
-/* Move a sequence as the marks that are here demand, or as one that arrives. */
-extern void cvg_marks_obey(CvgSequence *seq);
+/*
+ * Move a sequence as all its stored marks demand: to floors, and past runs of earlier incarnations.
+ */
+extern void cvg_sequence_follow_marks(CvgSequence *seq);
+
+/* Move a sequence as a row of converge.sequence_marks demands that is about to be applied. */
 extern void cvg_mark_arrived(TupleTableSlot *row);
 
-/* Put an unlogged sequence back where it was, if a crash or a promotion has reset it. */
-extern void cvg_marks_recover(CvgSequence *seq);
+/*
+ * If the marks of an unlogged sequence show that a crash or a promotion has reset it, leap past
+ * where it was.  Clears seq->may_be_reset, unless this transaction has restarted the sequence.
+ */
+extern void cvg_sequence_recover_unlogged(CvgSequence *seq);
 
-/* With the node ready: when its present life began. */
-extern TimestampTz cvg_life_began(void);
+/* Return when this node got its present replica id.  ERROR unless the node is ready (cvg_db()). */
+extern TimestampTz cvg_incarnation_began(void);
 
-/* ---- narrowest.c ---- */
+/* ---- column_limits.c ---- */
 
 /*
- * The last value that all columns can take which a sequence feeds, or CVG_ID_EXHAUSTED.  A limit
- * before "reached" has evidently not stopped the application, and does not count.
+ * Return the last value of a sequence that all columns which take its values can store, or
+ * CVG_ID_EXHAUSTED if they have no limit.  A limit before the value "reached" has evidently not
+ * stopped the application, and is ignored.
  */
 extern int64 cvg_narrowest_limit(const CvgSequence *seq, int64 reached);
 
 /* ---- way_back.c ---- */
 
 /*
- * Return the skipped value to which a sequence may go back from "next" if the user asks for a
- * bound.  If there is none, return "next", with a NOTICE if the bound is before it.
+ * Return the skipped value to which a sequence may go back from its next value, "next", if the user
+ * asks it to continue at "bound".  If there is none, return "next", with a NOTICE if the bound is
+ * before that.  by_setval says that the user has called setval() rather than RESTART WITH.
  */
-extern int64 cvg_way_back(CvgSequence *seq, int64 next, int64 bound, bool by_setval);
+extern int64 cvg_rewind_target(CvgSequence *seq, int64 next, int64 bound, bool by_setval);
 
-/* Go back for setval(), by the ALTER SEQUENCE that takes the same locks and reaches all nodes. */
+/*
+ * Take a sequence back for setval(), by running ALTER SEQUENCE ... RESTART WITH.  That command
+ * takes the necessary locks, and reaches all nodes.
+ */
 extern void cvg_restart_with(const CvgSequence *seq, int64 value);
 
 #endif							/* CVG_IDS_LEAPS_H */

@@ -1,21 +1,33 @@
 /*-------------------------------------------------------------------------
  *
  * marks.c
- *	  How far the sequences of the group have got: converge.sequence_marks.
+ *	  Telling the other nodes how far the sequences of this node have got.
  *
- * The table is replicated, and a mark is written just before the commit of the transaction that
- * gave cause for it.  So whoever has a row has a mark that covers its id, whether from the log, a
- * join or a resync; and an idle node writes nothing.
+ * From a shared sequence, each node generates only the values of its own sequence offset ("share"
+ * in names).  A node that is restored from a backup, or replaced by its standby, gets a new replica
+ * id, and begins a new "incarnation".  It must skip the values that it had generated before
+ * (leaps.c), and learns of them from its "marks": rows of the replicated table
+ * converge.sequence_marks (mark_table.c).  Values of a descending sequence are negated here, so
+ * that all count up.
  *
- * Rows are inserted and deleted but never updated, so transactions do not wait for each other.  A
- * mark of the kind "reserved" stands for a run of values that one life has drawn, and replaces the
- * previous mark of that run.  converge.check() reports runs that overlap.  With it comes a mark of
- * the kind "day", which counts by how much the runs of that life have grown today.
+ * - A "run" is a mark of the kind "reserved".  It covers consecutive values that one incarnation
+ *   has generated, and some more, so that most transactions need no mark.  It replaces the previous
+ *   mark of that run.  converge.check() reports runs that overlap.
+ * - With it comes a mark of the kind "day", which counts by how many ids the runs of that
+ *   incarnation have grown today.  The busiest day determines the "margin": how many ids are
+ *   skipped.
+ * - A "floor" makes all nodes continue at a value, as after setval().
  *
- * While a node runs 0.5.0, which ignores both, runs are marked as "drawn" and days are not counted.
+ * While a node runs 0.5.0, which ignores "reserved" and "day", runs are marked as "drawn" and days
+ * are not counted.
  *
- * Draws and moves survive a rollback, so what is to be marked does too, until the session next
- * writes.
+ * The other files of this folder request marks, which are kept in memory and written just before
+ * the transaction commits.  So whoever has a row has a mark that covers its id, whether from the
+ * change log, a join or a resync; and an idle node writes nothing.  Marks are inserted and deleted
+ * but never updated, so transactions do not wait for each other.
+ *
+ * Generating values and moving a sequence survive a rollback.  So the requests do too, until the
+ * session next commits a replicated write.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,12 +35,9 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "core/log/incarnation.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
-#include "node/catalog/meta.h"
 #include "node/catalog/node.h"
-#include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
@@ -37,7 +46,6 @@
 #include "node/shmem/join_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/stamps.h"
-#include "replication/capture/capture.h"
 #include "schema/ids/ids.h"
 #include "schema/ids/marks.h"
 #include "steps.h"
@@ -46,260 +54,71 @@
 #include "storage/log/xactlog.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/timestamp.h"
-#include "utils/varlena.h"
 
+/* A run that a later run has passed is deleted at this age. */
 #define RUNS_KEPT_US	(7 * USECS_PER_DAY)
+
+/* The least time between two attempts of cvg_ids_tend(). */
 #define TEND_MS			1000
 
-enum
-{
-	MARK_SEQUENCE = 1,
-	MARK_REPLICA_ID,
-	MARK_STAMP,
-	MARK_KIND,
-	MARK_SHARE,
-	MARK_FIRST,
-	MARK_LAST
-};
-
-/* What is to be marked of one sequence. */
-typedef struct Pending
+/* The marks that have been requested for one sequence, and are not written yet. */
+typedef struct PendingMark
 {
 	Oid			relid;
-	int64		first;
-	int64		last;			/* CVG_ID_NO_BOUND: nothing was drawn */
-	int64		ids;			/* that were drawn, also before "first" */
-	int64		floor;
-	int64		skipped;		/* from here to the floor */
+	int64		first;			/* the latest run of generated values */
+	int64		last;			/* its end; CVG_ID_NO_BOUND if no value was generated */
+	int64		ids;			/* how many ids were generated, also before "first" */
+	int64		floor;			/* the requested floor, or CVG_ID_NO_BOUND */
+	int64		skipped;		/* the values from here to the floor are not in use */
 
-	/* these end with the transaction */
-	char	   *name;			/* that it had */
-	Oid			restarted_file; /* tells whether a savepoint has undone the restart */
-	bool		everywhere;
-	bool		went_back;
-	bool		blocks;
-} Pending;
+	/* the remaining fields are cleared when the transaction ends */
+	char	   *name;			/* its name before a DROP or ALTER, or NULL */
+	Oid			restarted_file; /* its file after a restart, which a rollback replaces */
+	bool		everywhere;		/* that restart happens on all nodes */
+	bool		went_back;		/* cvg_mark_going_back() was called */
+	bool		blocks;			/* cvg_mark_blocks() was called */
+} PendingMark;
 
-static Pending *pending = NULL;
+/* This session's requests, by sequence; in TopMemoryContext. */
+static PendingMark *pending = NULL;
 static int	npending = 0;
 static int	max_pending = 0;
-static bool noted = false;		/* by this transaction */
-static bool joined = false;
-static bool range_changed = false;
+
+/* What this transaction has requested. */
+static bool has_requests = false;	/* any mark */
+static bool joined = false;		/* cvg_mark_joined() */
+static bool range_changed = false;	/* cvg_mark_range() */
 
 /* ----------------------------------------------------------------
- *		The table
+ *		Interpreting marks
  * ----------------------------------------------------------------
  */
 
-bool
-cvg_is_marks_table(Oid relid)
-{
-	return cvg_table_exists(CVG_T_SEQUENCE_MARKS) && relid == cvg_table_oid(CVG_T_SEQUENCE_MARKS);
-}
-
-/* Always quoted, since which words need that depends on the server.  NULL if it is gone. */
-static char *
-name_of(Oid relid)
-{
-	const char *parts[] = {get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid)};
-	StringInfoData name;
-
-	if (parts[0] == NULL || parts[1] == NULL)
-		return NULL;
-	initStringInfo(&name);
-	for (int i = 0; i < lengthof(parts); i++)
-	{
-		appendStringInfoString(&name, i == 0 ? "\"" : ".\"");
-		for (const char *c = parts[i]; *c != '\0'; c++)
-			appendBinaryStringInfo(&name, *c == '"' ? "\"\"" : c, *c == '"' ? 2 : 1);
-		appendStringInfoChar(&name, '"');
-	}
-	return name.data;
-}
-
-static CvgIdMark *
-make_mark(const Datum *values)
-{
-	CvgIdMark	   *mark = palloc_object(CvgIdMark);
-
-	mark->sequence = TextDatumGetCString(values[MARK_SEQUENCE - 1]);
-	mark->replica_id = TextDatumGetCString(values[MARK_REPLICA_ID - 1]);
-	mark->stamp = DatumGetInt64(values[MARK_STAMP - 1]);
-	mark->kind = TextDatumGetCString(values[MARK_KIND - 1]);
-	mark->share = DatumGetInt32(values[MARK_SHARE - 1]);
-	mark->first = DatumGetInt64(values[MARK_FIRST - 1]);
-	mark->last = DatumGetInt64(values[MARK_LAST - 1]);
-	return mark;
-}
-
+/* Is a mark of this kind, and written with this node's offset, by any incarnation? */
 static bool
 is_own(const CvgIdMark *mark, const char *kind)
 {
 	return cvg_mark_is(mark, kind) && mark->share == cvg_own_numbers().number;
 }
 
-static void
-scan_marks(CvgRows *rows, const char *name, LOCKMODE lockmode)
-{
-	ScanKeyData key;
-
-	ScanKeyInit(&key, MARK_SEQUENCE, BTEqualStrategyNumber, F_TEXTEQ, CStringGetTextDatum(name));
-	cvg_rows_scan(rows, CVG_T_SEQUENCE_MARKS, NULL, 1, &key, lockmode);
-}
-
-static CvgIdMark *
-current_mark(const CvgRows *rows)
-{
-	Datum		values[MARK_LAST];
-
-	for (int i = 0; i < MARK_LAST; i++)
-		values[i] = cvg_rows_get(rows, i + 1);
-	return make_mark(values);
-}
-
-static List *
-read_marks(const char *name)
-{
-	List	   *marks = NIL;
-	CvgRows		rows;
-
-	if (name == NULL || !cvg_table_exists(CVG_T_SEQUENCE_MARKS))
-		return NIL;
-	scan_marks(&rows, name, AccessShareLock);
-	while (cvg_rows_next(&rows))
-		marks = lappend(marks, current_mark(&rows));
-	cvg_rows_end(&rows);
-	return marks;
-}
-
-/* Until the commit, marks are under the name that their sequence had when the transaction began. */
 List *
 cvg_marks_of(Oid relid)
 {
-	const char *name = name_of(relid);
+	const char *name = cvg_mark_sequence_name(relid);
 
-	for (const Pending *p = pending; p < pending + npending; p++)
+	/*
+	 * Until the commit, marks are under the name that their sequence had when the transaction
+	 * began.  So the marks under a sequence's present name may be those of another sequence.
+	 */
+	for (const PendingMark *p = pending; p < pending + npending; p++)
 	{
 		if (p->name != NULL && p->relid == relid)
-			return read_marks(p->name);
+			return cvg_marks_named(p->name);
 		if (p->name != NULL && name != NULL && strcmp(p->name, name) == 0)
 			name = NULL;
 	}
-	return read_marks(name);
-}
-
-/* What a commit does to the table: lists of CvgIdMark. */
-typedef struct Changes
-{
-	List	   *added;
-	List	   *removed;
-} Changes;
-
-/* Have a deleted row logged, by the trigger that a DELETE would fire. */
-static void
-fire_capture_trigger(Relation rel, TupleTableSlot *row)
-{
-	LOCAL_FCINFO(call, 0);
-	Trigger    *trigger = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
-	TriggerData event = {.type = T_TriggerData,.tg_event = TRIGGER_EVENT_DELETE | TRIGGER_EVENT_ROW,
-						 .tg_relation = rel,.tg_trigger = trigger,.tg_trigslot = row};
-	FmgrInfo	function;
-
-	if (trigger == NULL || !cvg_trigger_fires(trigger))
-		return;
-	fmgr_info(trigger->tgfoid, &function);
-	InitFunctionCallInfoData(*call, &function, 0, InvalidOid, (Node *) &event, NULL);
-	(void) FunctionCallInvoke(call);
-}
-
-/*
- * Delete a mark, unless another transaction does so.  A DELETE would go by the snapshot of the
- * application's transaction, and take predicate locks.
- */
-static void
-delete_mark(const CvgIdMark *mark)
-{
-	CvgRows		rows;
-
-	scan_marks(&rows, mark->sequence, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
-	{
-		const CvgIdMark *found = current_mark(&rows);
-
-		if (found->stamp != mark->stamp || strcmp(found->replica_id, mark->replica_id) != 0)
-			continue;
-		if (cvg_rows_try_delete(&rows))
-			fire_capture_trigger(rows.rel, rows.scan->slot);
-		break;
-	}
-	cvg_rows_end(&rows);
-}
-
-static void
-write_changes(void *arg)
-{
-	const Changes *changes = arg;
-	int			nest = 0;
-
-	cvg_pin_setting(&nest, cvg_read_level <= CVG_LEVEL_ONE, "converge.read_consistency", "one");
-	cvg_pin_setting(&nest, cvg_guarantees == 0, "converge.session_guarantees", "");
-	cvg_pin_setting(&nest, cvg_max_staleness_ms < 0, "converge.max_staleness", "-1");
-	foreach_ptr(CvgIdMark, mark, changes->removed)
-		delete_mark(mark);
-	CommandCounterIncrement();
-	foreach_ptr(CvgIdMark, mark, changes->added)
-		(void) cvg_sql("INSERT INTO converge.sequence_marks VALUES ($1, $2, $3, $4, $5, $6, $7)"
-					   " ON CONFLICT DO NOTHING", "sslsill", mark->sequence, mark->replica_id,
-					   mark->stamp, mark->kind, mark->share, mark->first, mark->last);
-	cvg_codec_leave(nest);
-}
-
-/* ----------------------------------------------------------------
- *		Reading
- * ----------------------------------------------------------------
- */
-
-CvgIdMark *
-cvg_mark_read(TupleTableSlot *row)
-{
-	slot_getsomeattrs(row, MARK_LAST);
-	return memchr(row->tts_isnull, true, MARK_LAST) != NULL ? NULL : make_mark(row->tts_values);
-}
-
-bool
-cvg_mark_is_own_range(const CvgIdMark *mark)
-{
-	return cvg_mark_is(mark, CVG_MARK_RANGE) &&
-		cvg_is_incarnation(cvg_slice_cstring(mark->replica_id), cvg_slice_cstring(cvg_node_name));
-}
-
-List *
-cvg_marks_of_own_range(void)
-{
-	List	   *marks = NIL;
-
-	foreach_ptr(CvgIdMark, mark, read_marks(""))
-	{
-		if (cvg_mark_is_own_range(mark))
-			marks = lappend(marks, mark);
-	}
-	return marks;
-}
-
-CvgIdMark *
-cvg_mark_in_row(TupleTableSlot *row, CvgSequence **seq)
-{
-	CvgIdMark  *mark = cvg_mark_read(row);
-	List	   *names;
-
-	if (mark == NULL ||
-		!SplitIdentifierString(pstrdup(mark->sequence), '.', &names) || list_length(names) != 2)
-		return NULL;
-	*seq = cvg_sequence(cvg_relation_named(linitial(names), lsecond(names)));
-	return *seq != NULL ? mark : NULL;
+	return cvg_marks_named(name);
 }
 
 int64
@@ -307,17 +126,23 @@ cvg_mark_reach(const CvgSequence *seq, const CvgIdMark *mark)
 {
 	int64		last = cvg_mark_values(seq, mark).last;
 
+	Assert(cvg_mark_is_run(mark));
+
 	return cvg_mark_is(mark, CVG_MARK_DRAWN) ? cvg_id_covered(&seq->share, last, cvg_id_margin) :
 		last;
 }
 
+/* Return the number of the day, in UTC, of a timestamp. */
 static int64
 day_of(CvgStamp stamp)
 {
 	return stamp / USECS_PER_DAY;
 }
 
-/* A mark of 0.5.0 does not say when its run began.  The run has lasted at least since the mark. */
+/*
+ * Estimate the ids per day of a run that has a mark of 0.5.0.  Such a mark does not say when its
+ * run began, but the run has lasted at least since the mark was written.
+ */
 static int64
 daily_ids(const CvgSequence *seq, CvgIdRun run, const CvgIdMark *mark)
 {
@@ -347,7 +172,7 @@ cvg_marks_busiest(const CvgSequence *seq, List *marks)
 bool
 cvg_marks_are_obsolete(Oid relid)
 {
-	for (const Pending *p = pending; p < pending + npending; p++)
+	for (const PendingMark *p = pending; p < pending + npending; p++)
 	{
 		if (p->relid == relid && OidIsValid(p->restarted_file))
 			return true;
@@ -381,27 +206,22 @@ cvg_marks_say_blocks(Oid relid)
 	return false;
 }
 
-bool
-cvg_marks_know_share(void)
-{
-	return cvg_table_exists(CVG_T_SEQUENCE_MARKS) &&
-		cvg_trusted_sql("SELECT FROM converge.sequence_marks WHERE share = $1 LIMIT 1", "i",
-						cvg_own_numbers().number) > 0;
-}
-
 /* ----------------------------------------------------------------
- *		Noting
+ *		Requesting marks
  * ----------------------------------------------------------------
  */
 
-/* The result is valid until the next call. */
-static Pending *
-note(Oid relid)
+/*
+ * Return the entry in "pending" for a sequence, creating it if need be, and record that this
+ * transaction has made a request.  The result is valid until the next call.
+ */
+static PendingMark *
+pending_for(Oid relid)
 {
 	MemoryContext caller;
-	Pending    *p;
+	PendingMark *p;
 
-	noted = true;
+	has_requests = true;
 	for (int i = npending - 1; i >= 0; i--)
 	{
 		if (pending[i].relid == relid)
@@ -409,7 +229,7 @@ note(Oid relid)
 	}
 	caller = MemoryContextSwitchTo(TopMemoryContext);
 	p = CVG_PUSH(pending, npending, max_pending);
-	*p = (Pending) {.relid = relid,.last = CVG_ID_NO_BOUND,.floor = CVG_ID_NO_BOUND};
+	*p = (PendingMark) {.relid = relid,.last = CVG_ID_NO_BOUND,.floor = CVG_ID_NO_BOUND};
 	MemoryContextSwitchTo(caller);
 	return p;
 }
@@ -417,8 +237,11 @@ note(Oid relid)
 void
 cvg_mark_drawn(const CvgSequence *seq, CvgIdRun run)
 {
-	Pending    *p = note(seq->relid);
+	PendingMark *p = pending_for(seq->relid);
 
+	Assert(run.first <= run.last);
+
+	/* begin a new run unless these values continue the pending one */
 	if (p->last == CVG_ID_NO_BOUND || run.last < p->last ||
 		!cvg_id_continues(&seq->share, p->last, run.first, cvg_sequence_margins(seq).least))
 		p->first = run.first;
@@ -440,14 +263,14 @@ cvg_mark_position(CvgSequence *seq, int64 first, int64 covered)
 void
 cvg_mark_floor(const CvgSequence *seq, int64 first, int64 bound)
 {
-	Pending    *p = note(seq->relid);
+	PendingMark *p = pending_for(seq->relid);
 
 	if (bound <= p->floor)
 		return;
 	p->floor = bound;
 	p->skipped = Min(first, bound);
 
-	/* other shares have skipped their values since our last one */
+	/* other offsets have skipped their values since the last value of ours */
 	if (first < bound && first > PG_INT64_MIN + seq->share.stride)
 		p->skipped -= seq->share.stride - 1;
 }
@@ -455,12 +278,13 @@ cvg_mark_floor(const CvgSequence *seq, int64 first, int64 bound)
 void
 cvg_mark_going_back(const CvgSequence *seq)
 {
-	Pending    *p = note(seq->relid);
+	PendingMark *p = pending_for(seq->relid);
 
 	p->floor = CVG_ID_NO_BOUND;
 	p->went_back = true;
 }
 
+/* Return the number of a sequence's file, which changes with each restart. */
 static Oid
 file_of(Oid relid)
 {
@@ -470,7 +294,7 @@ file_of(Oid relid)
 void
 cvg_mark_restart(const CvgSequence *seq, bool everywhere)
 {
-	Pending    *p = note(seq->relid);
+	PendingMark *p = pending_for(seq->relid);
 
 	p->last = p->floor = CVG_ID_NO_BOUND;
 	p->ids = 0;
@@ -481,8 +305,8 @@ cvg_mark_restart(const CvgSequence *seq, bool everywhere)
 void
 cvg_mark_name(Oid relid)
 {
-	char	   *name = name_of(relid);
-	Pending    *p = note(relid);
+	char	   *name = cvg_mark_sequence_name(relid);
+	PendingMark *p = pending_for(relid);
 
 	if (p->name == NULL && name != NULL)
 		p->name = MemoryContextStrdup(TopTransactionContext, name);
@@ -491,19 +315,19 @@ cvg_mark_name(Oid relid)
 void
 cvg_mark_blocks(Oid relid)
 {
-	note(relid)->blocks = true;
+	pending_for(relid)->blocks = true;
 }
 
 void
 cvg_mark_joined(void)
 {
-	noted = joined = true;
+	has_requests = joined = true;
 }
 
 void
 cvg_mark_range(void)
 {
-	noted = range_changed = true;
+	has_requests = range_changed = true;
 }
 
 /* ----------------------------------------------------------------
@@ -511,28 +335,38 @@ cvg_mark_range(void)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Add a new mark of this node to "changes", and return it.  seq is NULL for a mark that is about no
+ * sequence.  If the sequence is gone, the mark is not added.
+ */
 static CvgIdMark *
-add_mark(Changes *changes, const CvgSequence *seq, const char *kind, int64 first, int64 last)
+add_mark(CvgMarkChanges *changes, const CvgSequence *seq, const char *kind, int64 first, int64 last)
 {
 	CvgDb	   *db = cvg_db();
-	CvgIdMark	   *mark = palloc_object(CvgIdMark);
+	CvgIdMark  *mark = palloc_object(CvgIdMark);
 	bool		descends = seq != NULL && seq->descends;
 
-	*mark = (CvgIdMark) {seq != NULL ? name_of(seq->relid) : "", db->replica_id, cvg_stamp_draw(db),
-		kind, cvg_own_numbers().number, cvg_upward(descends, first), cvg_upward(descends, last)};
+	*mark = (CvgIdMark) {seq != NULL ? cvg_mark_sequence_name(seq->relid) : "",
+						db->replica_id,
+						cvg_stamp_draw(db),
+						kind,
+						cvg_own_numbers().number,
+						cvg_upward(descends, first),
+						cvg_upward(descends, last)};
 	if (mark->sequence != NULL)
 		changes->added = lappend(changes->added, mark);
 	return mark;
 }
 
+/* Was a mark written with this node's present offset and replica id? */
 static bool
-is_of_this_life(const CvgIdMark *mark)
+is_of_this_incarnation(const CvgIdMark *mark)
 {
 	return mark->share == cvg_own_numbers().number &&
 		strcmp(mark->replica_id, cvg_db()->replica_id) == 0;
 }
 
-/* The kind by which runs are marked now. */
+/* Return the kind by which runs are marked now: "reserved", or "drawn" while a node runs 0.5.0. */
 static const char *
 run_kind(CvgDb *db)
 {
@@ -542,13 +376,16 @@ run_kind(CvgDb *db)
 		CVG_MARK_DRAWN;
 }
 
-/* Does a mark cover what was drawn?  Then the session need not look again until its end. */
+/*
+ * Does one of our runs of this kind, among a sequence's marks, cover the pending values already?
+ * If so, set seq->covered, so that this session requests no mark until the end of that run.
+ */
 static bool
-is_covered(CvgSequence *seq, const Pending *p, List *marks, const char *kind)
+is_covered(CvgSequence *seq, const PendingMark *p, List *marks, const char *kind)
 {
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
-		if (cvg_mark_is(mark, kind) && is_of_this_life(mark) &&
+		if (cvg_mark_is(mark, kind) && is_of_this_incarnation(mark) &&
 			cvg_mark_values(seq, mark).first <= p->first && cvg_mark_reach(seq, mark) >= p->last)
 		{
 			seq->covered = cvg_mark_reach(seq, mark);
@@ -561,20 +398,25 @@ is_covered(CvgSequence *seq, const Pending *p, List *marks, const char *kind)
 /* A run that is about to be marked. */
 typedef struct NewRun
 {
-	CvgIdRun	values;
-	CvgIdRun	counted;		/* those of them that earlier marks have counted */
+	CvgIdRun	values;			/* all that it covers */
+	CvgIdRun	counted;		/* those values that earlier "day" marks have counted */
 	const CvgIdMark *uncounted; /* a mark of 0.5.0 that it replaces, or NULL */
 } NewRun;
 
+/* Return the smallest range of values that contains both ranges. */
 static CvgIdRun
 hull(CvgIdRun a, CvgIdRun b)
 {
 	return (CvgIdRun) {Min(a.first, b.first), Max(a.last, b.last)};
 }
 
-/* Join what was drawn with the runs next to it, whose marks go, as do those of old runs. */
+/*
+ * Return the pending values joined with our runs next to them.  The marks of those runs, and those
+ * of old runs of our offset, are added to changes->removed.  "busiest" is from cvg_marks_busiest().
+ */
 static NewRun
-join_runs(Changes *changes, const CvgSequence *seq, const Pending *p, List *marks, int64 busiest)
+join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p, List *marks,
+		  int64 busiest)
 {
 	NewRun		run = {{p->first, p->last}, {CVG_ID_EXHAUSTED, CVG_ID_NO_BOUND}};
 
@@ -582,11 +424,11 @@ join_runs(Changes *changes, const CvgSequence *seq, const Pending *p, List *mark
 	{
 		CvgIdRun	old = cvg_mark_values(seq, mark);
 		bool		counted = cvg_mark_is(mark, CVG_MARK_RESERVED);
-		int			near = !counted ? cvg_id_margin :
+		int			max_distance = !counted ? cvg_id_margin :
 			cvg_id_margin_of(cvg_sequence_margins(seq), busiest / 4, 0);
-		bool		joins = is_of_this_life(mark) &&
-			cvg_id_continues(&seq->share, old.last, p->first, near) &&
-			cvg_id_continues(&seq->share, p->last, old.first, near);
+		bool		joins = is_of_this_incarnation(mark) &&
+			cvg_id_continues(&seq->share, old.last, p->first, max_distance) &&
+			cvg_id_continues(&seq->share, p->last, old.first, max_distance);
 
 		if (!cvg_mark_is_run(mark) || mark->share != cvg_own_numbers().number)
 			continue;
@@ -602,9 +444,11 @@ join_runs(Changes *changes, const CvgSequence *seq, const Pending *p, List *mark
 	return run;
 }
 
-/* The ids of this life today, once this run is marked. */
+/*
+ * Return how many ids this incarnation has used today, including a run that is about to be marked.
+ */
 static int64
-count_today(const CvgSequence *seq, const Pending *p, List *marks, NewRun run)
+count_today(const CvgSequence *seq, const PendingMark *p, List *marks, NewRun run)
 {
 	int64		today = day_of(GetCurrentTimestamp());
 	int64		before = 0;
@@ -613,16 +457,20 @@ count_today(const CvgSequence *seq, const Pending *p, List *marks, NewRun run)
 
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
-		if (cvg_mark_is(mark, CVG_MARK_DAY) && is_of_this_life(mark) &&
+		if (cvg_mark_is(mark, CVG_MARK_DAY) && is_of_this_incarnation(mark) &&
 			day_of(mark->stamp) >= today)
 			before = Max(before, Min(mark->first, PG_INT32_MAX));
 	}
 	return before + Max(more, p->ids);
 }
 
-/* Mark today's ids.  A day that is too old, or was no busier, will never be the busiest again. */
+/*
+ * Add a "day" mark with today's number of ids to "changes".  Remove our offset's "day" marks that
+ * are too old or no higher, since they will never be the busiest day again.
+ */
 static void
-plan_day(Changes *changes, const CvgSequence *seq, const Pending *p, List *marks, int64 ids)
+plan_day(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p, List *marks,
+		 int64 ids)
 {
 	int64		oldest = day_of(GetCurrentTimestamp()) - CVG_ID_DAYS;
 
@@ -634,13 +482,18 @@ plan_day(Changes *changes, const CvgSequence *seq, const Pending *p, List *marks
 	add_mark(changes, seq, CVG_MARK_DAY, 0, p->last)->first = ids;
 }
 
+/*
+ * Add the marks for a sequence's pending values to "changes", unless an existing run covers them.
+ */
 static void
-plan_drawn(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
+plan_drawn(CvgMarkChanges *changes, CvgSequence *seq, const PendingMark *p, List *marks)
 {
 	const char *kind = run_kind(cvg_db());
 	int64		busiest = cvg_marks_busiest(seq, marks);
 	int64		reserved;
 	NewRun		run;
+
+	Assert(p->last != CVG_ID_NO_BOUND);
 
 	if (is_covered(seq, p, marks, kind))
 		return;
@@ -657,9 +510,15 @@ plan_drawn(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
 	plan_day(changes, seq, p, marks, count_today(seq, p, marks, run));
 }
 
-/* A rollback may have undone the RESTART that asked for the floor, or that went back. */
+/*
+ * Add a sequence's pending floor to "changes", in place of our lower floors, unless there is a
+ * floor as high already.  If the sequence has gone back, remove the floors that are ahead of it.
+ *
+ * Both are compared with the sequence's actual position, since a rollback may have undone the
+ * RESTART that asked for the floor, or that went back.
+ */
 static void
-plan_floor(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
+plan_floor(CvgMarkChanges *changes, CvgSequence *seq, const PendingMark *p, List *marks)
 {
 	bool		wanted = p->floor > seq->share.low;
 	int64		next = wanted || p->went_back ? cvg_sequence_next(seq, NULL) : CVG_ID_EXHAUSTED;
@@ -684,11 +543,14 @@ plan_floor(Changes *changes, CvgSequence *seq, const Pending *p, List *marks)
 	changes->removed = list_concat(changes->removed, replaced);
 }
 
-/* Follow a DROP, a new name or a restart.  Returns the marks that stay as they are. */
+/*
+ * Add to "changes" what follows from a DROP, a new name or a restart of a sequence: its marks are
+ * deleted, or written again under the new name.  Returns the marks that stay as they are.
+ */
 static List *
-plan_ddl(Changes *changes, const Pending *p)
+plan_ddl(CvgMarkChanges *changes, const PendingMark *p)
 {
-	const char *name = name_of(p->relid);
+	const char *name = cvg_mark_sequence_name(p->relid);
 	bool		restarted = name != NULL && OidIsValid(p->restarted_file) &&
 		p->restarted_file == file_of(p->relid);
 	List	   *kept = NIL;
@@ -707,7 +569,7 @@ plan_ddl(Changes *changes, const Pending *p)
 			kept = lappend(kept, mark);
 		if (renamed && !obsolete)
 		{
-			CvgIdMark	   *copy = palloc_object(CvgIdMark);
+			CvgIdMark  *copy = palloc_object(CvgIdMark);
 
 			*copy = *mark;
 			copy->sequence = name;
@@ -717,11 +579,16 @@ plan_ddl(Changes *changes, const Pending *p)
 	return kept;
 }
 
-/* Without a manager that is unknown, and a mark too many does no harm. */
+/*
+ * Are there other members?  If the manager has not read them yet, assume so: an extra mark is
+ * harmless.
+ */
 static bool
-has_members(CvgDb *db)
+has_other_members(CvgDb *db)
 {
 	bool		found = false;
+
+	Assert(!LWLockHeldByMe(&db->lock));
 
 	if (!cvg_members_known_soon(db))
 		return true;
@@ -733,7 +600,10 @@ has_members(CvgDb *db)
 	return found;
 }
 
-/* Does this transaction's entry reach nodes that all know the table? */
+/*
+ * May this node write marks now?  It must be neither joining nor leaving, and all nodes must run a
+ * release that has the table.
+ */
 static bool
 may_write(CvgDb *db)
 {
@@ -745,6 +615,7 @@ may_write(CvgDb *db)
 		cvg_known_nodes_run(db, CVG_RELEASE_MARKS, laggard);
 }
 
+/* Change a setting until the end of the transaction, like SET LOCAL. */
 static void
 set_local(const char *name, const char *value)
 {
@@ -752,11 +623,14 @@ set_local(const char *name, const char *value)
 							 false);
 }
 
+/* Write the marks that have been requested, if this session and this node may write marks. */
 static void
 write_pending(void)
 {
-	Changes		changes = {NIL};
+	CvgMarkChanges changes = {NIL};
 	CvgDb	   *db;
+
+	Assert(IsTransactionState());
 
 	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() ||
 		!cvg_sharing_is_recorded() || cvg_own_numbers().number == 0)
@@ -772,7 +646,7 @@ write_pending(void)
 		(void) add_mark(&changes, NULL, CVG_MARK_RANGE, cvg_share_range().first,
 						cvg_share_range().last);
 	}
-	for (const Pending *p = pending; p < pending + npending; p++)
+	for (const PendingMark *p = pending; p < pending + npending; p++)
 	{
 		CvgSequence *seq = cvg_sequence(p->relid);
 		List	   *marks;
@@ -780,11 +654,11 @@ write_pending(void)
 		if (seq != NULL && p->blocks)
 			(void) add_mark(&changes, seq, CVG_MARK_BLOCKS, 0, 0);
 
-		/* the first node to join takes our positions */
-		if (p->name == NULL && !has_members(db))
+		/* a node without other members needs no marks: the first to join takes its positions */
+		if (p->name == NULL && !has_other_members(db))
 			continue;
 		marks = plan_ddl(&changes, p);
-		if (seq == NULL || seq->cycles || !has_members(db))
+		if (seq == NULL || seq->cycles || !has_other_members(db))
 			continue;
 		if (p->last != CVG_ID_NO_BOUND)
 			plan_drawn(&changes, seq, p, marks);
@@ -793,51 +667,64 @@ write_pending(void)
 	if (changes.added == NIL && changes.removed == NIL)
 		return;
 
-	/* nextval() alone waits for no other node */
+	/* a transaction that has only called nextval() must not wait for other nodes at commit */
 	if (!cvg_xactlog_pending())
 	{
 		set_local("converge.write_consistency", "one");
 		set_local("converge.max_lag", "0");
 	}
-	cvg_run_trusted(write_changes, &changes);
+	cvg_run_trusted(cvg_mark_changes_write, &changes);
 }
 
-/* Write the pending marks, if the transaction has noted one or makes an entry anyway. */
+/*
+ * Write the requested marks, if this transaction has requested one or has replicated writes anyway.
+ * A step before each commit.
+ */
 void
 cvg_marks_before_commit(void)
 {
-	if (likely(npending == 0 && !noted))
+	if (likely(npending == 0 && !has_requests))
 		return;
-	if (noted || cvg_xactlog_pending())
+	if (has_requests || cvg_xactlog_pending())
 	{
-		noted = true;
+		has_requests = true;
 		write_pending();
 	}
 }
 
-/* Forget the marks that have been committed, and keep the others for the next transaction. */
+/*
+ * At the end of a transaction, forget the requests if it has committed them.  Otherwise keep those
+ * about values and floors for a later transaction.
+ */
 void
 cvg_marks_at_end(CvgXactEnd end)
 {
-	if (likely(npending == 0 && !noted))
+	if (likely(npending == 0 && !has_requests))
 		return;
-	if (end == CVG_COMMITTED && noted)
+	if (end == CVG_COMMITTED && has_requests)
 		npending = 0;
-	for (Pending *p = pending; p < pending + npending; p++)
-		*p = (Pending) {p->relid, p->first, p->last, p->ids, p->floor, p->skipped};
-	noted = joined = range_changed = false;
+	for (PendingMark *p = pending; p < pending + npending; p++)
+		*p = (PendingMark) {p->relid, p->first, p->last, p->ids, p->floor, p->skipped};
+	has_requests = joined = range_changed = false;
 }
 
 /* ----------------------------------------------------------------
- *		What was drawn while marks could not be written
+ *		Values that were generated while marks could not be written
  * ----------------------------------------------------------------
  */
 
-/* Returns false if the sequence is locked.  The first values are within any margin. */
+/*
+ * Request a mark for a sequence's present position if our offset has no run of this kind, and a
+ * floor if the sequence was used before it was shared.  Returns false if the sequence is locked.
+ *
+ * A sequence that is still near its start needs no mark, since any margin covers those values,
+ * unless this incarnation has marked it in the form of 0.5.0.
+ */
 static bool
 catch_up(CvgSequence *seq, const char *kind)
 {
-	int64		few = cvg_id_covered(&seq->share, seq->start, cvg_sequence_margins(seq).least);
+	int64		unmarked_until = cvg_id_covered(&seq->share, seq->start,
+												cvg_sequence_margins(seq).least);
 	CvgSharing	sharing;
 	bool		marked = false;
 
@@ -847,11 +734,11 @@ catch_up(CvgSequence *seq, const char *kind)
 	foreach_ptr(CvgIdMark, mark, cvg_marks_of(seq->relid))
 	{
 		marked |= is_own(mark, kind);
-		if (cvg_mark_is(mark, CVG_MARK_DRAWN) && is_of_this_life(mark))
-			few = CVG_ID_NO_BOUND;
+		if (cvg_mark_is(mark, CVG_MARK_DRAWN) && is_of_this_incarnation(mark))
+			unmarked_until = CVG_ID_NO_BOUND;
 	}
 	if (!marked)
-		cvg_mark_position(seq, CVG_ID_EXHAUSTED, few);
+		cvg_mark_position(seq, CVG_ID_EXHAUSTED, unmarked_until);
 	if (sharing.undivided)
 	{
 		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, cvg_sequence_next(seq, NULL));
@@ -863,7 +750,10 @@ catch_up(CvgSequence *seq, const char *kind)
 	return true;
 }
 
-/* Returns the release for which marks are now complete; "done" if they are not. */
+/*
+ * Call catch_up() for all shared sequences.  "done" is the release in whose form the marks are
+ * known to be complete, or 0.  Returns its new value, which is unchanged if a sequence was locked.
+ */
 static int
 catch_up_all(CvgDb *db, int done)
 {
@@ -880,14 +770,17 @@ catch_up_all(CvgDb *db, int done)
 	return complete ? release : done;
 }
 
-/* Once after the manager has started, and again whenever the last older node has been updated. */
 void
 cvg_ids_tend(CvgDb *db)
 {
 	static int	done = 0;
 	static TimestampTz tried_at = 0;
-	int			release = !has_members(db) || !cvg_members_run(db, CVG_RELEASE_MARKS, NULL) ? 0 :
-		cvg_members_run(db, CVG_RELEASE_RESERVED, NULL) ? CVG_RELEASE_RESERVED : CVG_RELEASE_MARKS;
+	int			release = !has_other_members(db) || !cvg_members_run(db, CVG_RELEASE_MARKS, NULL) ?
+		0 :
+		cvg_members_run(db, CVG_RELEASE_RESERVED, NULL) ? CVG_RELEASE_RESERVED :
+														  CVG_RELEASE_MARKS;
+
+	Assert(!IsTransactionOrTransactionBlock());
 
 	done = Min(done, release);
 	if (done < release && cvg_has_passed(tried_at, GetCurrentTimestamp(), TEND_MS))

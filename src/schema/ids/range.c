@@ -1,12 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * range.c
- *	  Returning to the group's range of id shares after a restore.
+ *	  Returning to the group's range of sequence offsets after a restore.
  *
- * The range and the id share of a node are local to it.  A backup or a standby that is older than a
- * call of converge.set_id_share_range() has the former ones, which may belong to another group by
- * now.  So that call leaves a mark with both in the replicated table converge.sequence_marks.  The
- * restored node gets the mark back from its peers like any other lost change, and follows it.
+ * Each node generates the ids of its own sequence offset (id_share in SQL), such as 2 of 16.
+ * Several groups of nodes can keep their ids distinct if each group is given a range of offsets,
+ * with converge.set_id_share_range().
+ *
+ * The range and the offset of a node are stored locally.  A backup or a standby that is older than
+ * that call has the former ones, which may belong to another group by now.  So the call leaves a
+ * "mark" with both: a row in the replicated table converge.sequence_marks.  The restored node gets
+ * the mark back from its peers like any other lost change, and rows.c passes it to this file.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,7 +25,10 @@
 #include "schema/ids/range.h"
 #include "storage/log/attach.h"
 
-/* Does the mark have a valid range or none, and a share that this node could take in it? */
+/*
+ * Does a mark have a valid range ("first" to "last", or both 0 for none), and an offset within that
+ * range which this node could take?
+ */
 static bool
 is_valid(const CvgIdMark *mark)
 {
@@ -51,7 +58,7 @@ cvg_range_mark_arrived(TupleTableSlot *row)
 	CvgIdMark  *mark = cvg_mark_read(row);
 	CvgShareRange range;
 
-	/* a node that joins under its old name has just been given the current range, and a share */
+	/* a node that joins under its old name has just been given the current range, and an offset */
 	if (mark == NULL || !cvg_mark_is_own_range(mark) || cvg_own_state() == CVG_NODE_JOINING ||
 		cvg_join_state(cvg_db()) != CVG_JOIN_NONE || !is_valid(mark) || is_superseded(mark))
 		return;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * range.h
- *	  Returning to the group's range of id shares after a restore.
+ *	  Returning to the group's range of sequence offsets after a restore.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,8 +13,8 @@
 #include "executor/tuptable.h"
 
 /*
- * A row of converge.sequence_marks is about to be applied.  If it shows that this node has lost a
- * call of converge.set_id_share_range(), take that range and id share again.
+ * Look at a row of converge.sequence_marks that is about to be applied.  If it shows that this node
+ * has lost a call of converge.set_id_share_range(), take that range and sequence offset again.
  */
 extern void cvg_range_mark_arrived(TupleTableSlot *row);
 

@@ -1,13 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * reroute.c
- *	  Calls of nextval(), setval() and currval() go to the functions of draw.c.
+ *	  Making queries call our nextval(), setval() and currval() instead of the server's.
  *
- * The server has no hook for sequences, so the calls are replaced when a query is planned.
- * Defaults, views and dumps stay as the user wrote them.  The planner inlines SQL functions after
- * that, so those that might have such a call are kept from being inlined; their queries are planned
- * by themselves.  The defaults of a function's arguments are filled in here, before the planner
- * does.
+ * Each node must generate only the values of its own sequence offset, which our functions in
+ * nextval.c ensure.  The server has no hook for sequences, so the calls are replaced, or
+ * "rerouted", when a query is planned (src/steps.c).  Defaults, views and dumps stay as the user
+ * wrote them.  calls.h describes the functions that other files call.
+ *
+ * The planner inlines SQL functions after our hook has run, so those that might contain such a call
+ * are kept from being inlined; their queries are then planned, and rerouted, by themselves.  For
+ * the same reason, the defaults of a function's arguments are filled in here, before the planner
+ * would do so.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,13 +37,14 @@
 #include "utils/syscache.h"
 #include "utils/varlena.h"
 
+/* A function of the server, and our function that stands in for it. */
 typedef struct Route
 {
 	Oid			original;
-	const char *name;			/* ours has "shared_" before it */
+	const char *name;			/* of the original; ours has the prefix "shared_" */
 	int			nargs;
-	Oid			ours;
-	uint64		version;		/* cvg_meta_version when that was looked up */
+	Oid			ours;			/* cached; InvalidOid if it is missing */
+	uint64		version;		/* cvg_meta_version when "ours" was looked up */
 } Route;
 
 static Route routes[] = {
@@ -50,7 +55,10 @@ static Route routes[] = {
 	{F_SETVAL_REGCLASS_INT8_BOOL, "setval", 3}
 };
 
-/* The function to call in place of this one; itself if this database has none. */
+/*
+ * Return the function to call in place of this one.  That is the function itself unless it is in
+ * "routes", and this database has our function for it.
+ */
 static Oid
 replacement(Oid function)
 {
@@ -72,6 +80,10 @@ replacement(Oid function)
 	return function;
 }
 
+/*
+ * Return a call of our nextval() to replace the default of an identity column, with a cast to the
+ * column's type.  Returns the argument if this database lacks our function.
+ */
 static Expr *
 identity_call(NextValueExpr *next)
 {
@@ -105,14 +117,19 @@ cvg_all_arguments(const FuncExpr *call)
 	return args;
 }
 
-/* Replace what can be replaced without a copy.  *more is set if an identity column is left. */
+/*
+ * Reroute the calls in a tree in place, and fill in the defaults of arguments.  The default of an
+ * identity column can be replaced in place only directly below a TargetEntry.  If one is found
+ * elsewhere, *has_identity is set, and the caller must use identity_mutator().
+ */
 static bool
-reroute_walker(Node *node, void *more)
+reroute_walker(Node *node, void *has_identity)
 {
 	if (node == NULL || IsA(node, Var) || IsA(node, Const))
 		return false;
 	if (IsA(node, Query))
-		return query_tree_walker((Query *) node, reroute_walker, more, QTW_IGNORE_JOINALIASES);
+		return query_tree_walker((Query *) node, reroute_walker, has_identity,
+								 QTW_IGNORE_JOINALIASES);
 	if (IsA(node, FuncExpr))
 	{
 		FuncExpr   *call = (FuncExpr *) node;
@@ -121,7 +138,7 @@ reroute_walker(Node *node, void *more)
 		call->args = cvg_all_arguments(call);
 	}
 	else if (IsA(node, NextValueExpr))
-		*(bool *) more = true;
+		*(bool *) has_identity = true;
 	else if (IsA(node, TargetEntry))
 	{
 		TargetEntry *target = (TargetEntry *) node;
@@ -132,9 +149,10 @@ reroute_walker(Node *node, void *more)
 			return false;
 		}
 	}
-	return expression_tree_walker(node, reroute_walker, more);
+	return expression_tree_walker(node, reroute_walker, has_identity);
 }
 
+/* Return a copy of a tree in which all defaults of identity columns call our nextval(). */
 static Node *
 identity_mutator(Node *node, void *unused)
 {
@@ -148,20 +166,20 @@ identity_mutator(Node *node, void *unused)
 Node *
 cvg_reroute(Node *node)
 {
-	bool		more = false;
+	bool		has_identity = false;
 
-	(void) reroute_walker(node, &more);
-	return more && cvg_sharing_is_recorded() ? identity_mutator(node, NULL) : node;
+	(void) reroute_walker(node, &has_identity);
+	return has_identity && cvg_sharing_is_recorded() ? identity_mutator(node, NULL) : node;
 }
 
-/* Return the query with its calls of sequence functions rerouted to ours. */
+/* Return the query with its calls of sequence functions rerouted.  A step of the planner hook. */
 Query *
 cvg_ids_planner(Query *parse)
 {
 	return (Query *) cvg_reroute((Node *) parse);
 }
 
-/* For an expression that is not analyzed yet. */
+/* Reroute the calls in a raw parse tree, by changing the names of the functions.  A tree walker. */
 static bool
 rename_walker(Node *node, void *unused)
 {
@@ -198,25 +216,27 @@ cvg_reroute_arguments(CvgUtility *u)
 		(void) rename_walker((Node *) castNode(ExecuteStmt, stmt)->params, NULL);
 }
 
-/* Does a stored expression call a function? */
+/* Does an expression tree in its stored text form (pg_node_tree) call this function? */
 static bool
-calls(const char *stored, Oid function)
+stored_tree_calls(const char *stored, Oid function)
 {
 	return strstr(stored, psprintf(":funcid %u ", function)) != NULL;
 }
 
-/* The functions that use a sequence in the default of an argument; in TopMemoryContext. */
-static List *drawing_defaults = NIL;
-static bool drawing_defaults_known = false;
+/* OIDs of the functions that call nextval() in the default of an argument; in TopMemoryContext. */
+static List *nextval_default_functions = NIL;
+static bool nextval_default_functions_valid = false;
 
+/* Invalidate nextval_default_functions.  A syscache callback for pg_proc. */
 static void
 function_changed(Datum arg, int cache, uint32 hash)
 {
-	drawing_defaults_known = false;
+	nextval_default_functions_valid = false;
 }
 
+/* Fill nextval_default_functions, by reading all functions that are not built in. */
 static void
-find_drawing_defaults(void)
+find_nextval_default_functions(void)
 {
 	static bool watching = false;
 	Relation	catalog = table_open(ProcedureRelationId, AccessShareLock);
@@ -227,8 +247,8 @@ find_drawing_defaults(void)
 	if (!watching)
 		CacheRegisterSyscacheCallback(PROCOID, function_changed, (Datum) 0);
 	watching = true;
-	list_free(drawing_defaults);
-	drawing_defaults = NIL;
+	list_free(nextval_default_functions);
+	nextval_default_functions = NIL;
 	ScanKeyInit(&key, Anum_pg_proc_oid, BTGreaterEqualStrategyNumber, F_OIDGE,
 				ObjectIdGetDatum(FirstNormalObjectId));
 	scan = systable_beginscan(catalog, ProcedureOidIndexId, true, NULL, 1, &key);
@@ -239,18 +259,23 @@ find_drawing_defaults(void)
 											RelationGetDescr(catalog), &isnull);
 		MemoryContext caller;
 
-		if (isnull || !calls(TextDatumGetCString(defaults), F_NEXTVAL))
+		if (isnull || !stored_tree_calls(TextDatumGetCString(defaults), F_NEXTVAL))
 			continue;
 		caller = MemoryContextSwitchTo(TopMemoryContext);
-		drawing_defaults = lappend_oid(drawing_defaults, ((Form_pg_proc) GETSTRUCT(tuple))->oid);
+		nextval_default_functions = lappend_oid(nextval_default_functions,
+												((Form_pg_proc) GETSTRUCT(tuple))->oid);
 		MemoryContextSwitchTo(caller);
 	}
 	systable_endscan(scan);
 	table_close(catalog, AccessShareLock);
-	drawing_defaults_known = true;
+	nextval_default_functions_valid = true;
 }
 
-/* A false alarm only costs the inlining. */
+/*
+ * May the body of an SQL function call a sequence function, directly or through the default of
+ * another function's argument?  This only searches the text, since a false alarm only costs the
+ * inlining.
+ */
 static bool
 may_use_sequences(HeapTuple function)
 {
@@ -259,30 +284,35 @@ may_use_sequences(HeapTuple function)
 	Datum		body = SysCacheGetAttr(PROCOID, function, Anum_pg_proc_prosqlbody, &is_source);
 	char	   *code;
 
+	/* prosqlbody is null unless the body was parsed when the function was created */
 	if (is_source)
 		body = SysCacheGetAttr(PROCOID, function, Anum_pg_proc_prosrc, &isnull);
 	code = TextDatumGetCString(body);
 	code = asc_tolower(code, strlen(code));
 	for (const Route *route = routes; route < routes + lengthof(routes); route++)
 	{
-		if (is_source ? strstr(code, route->name) != NULL : calls(code, route->original))
+		if (is_source ? strstr(code, route->name) != NULL :
+						stored_tree_calls(code, route->original))
 			return true;
 	}
-	if (!drawing_defaults_known)
-		find_drawing_defaults();
-	foreach_oid(other, drawing_defaults)
+	if (!nextval_default_functions_valid)
+		find_nextval_default_functions();
+	foreach_oid(other, nextval_default_functions)
 	{
 		const char *name = get_func_name(other);
 
 		if (name != NULL &&
 			(is_source ? strstr(code, asc_tolower(name, strlen(name))) != NULL :
-						 calls(code, other)))
+						 stored_tree_calls(code, other)))
 			return true;
 	}
 	return false;
 }
 
-/* May this SQL function use a sequence?  Then it must not be inlined, which watching prevents. */
+/*
+ * Is this a volatile SQL function that may use a sequence?  A step of needs_fmgr_hook: the planner
+ * does not inline a function for which that hook returns true.
+ */
 bool
 cvg_ids_watches_function(Oid function)
 {
@@ -320,7 +350,7 @@ cvg_without_casts(Node *expr)
 }
 
 Oid
-cvg_drawn_sequence(Node *expr, Oid schema)
+cvg_nextval_sequence(Node *expr, Oid schema)
 {
 	const Const *name;
 	List	   *parts;

@@ -1,12 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * rows.c
- *	  Rows that come with their ids move the sequences of their columns.
+ *	  Moving sequences past the ids that rows are written with.
  *
- * Each node passes the ids of its own share, which is all that it takes to repeat none.  The rows
- * that other nodes draw leave it alone.  If an id is far ahead of the sequence where it is written,
- * a floor takes all nodes there.  Ids outside of the group's range of id shares belong to another
- * group, and move nothing.
+ * An application may insert rows with explicit ids, as in an import.  A sequence must not generate
+ * those ids later, on any node.  So the code that captures local writes and the code that applies
+ * remote writes report each row to this file; ids.h describes the two functions.
+ *
+ * From a "shared" sequence, each node generates only the values of its own sequence offset ("share"
+ * in names).  So each node only needs to move past the arriving ids of its own offset, and the ids
+ * that other nodes generate leave its sequence alone.  But if an id is far ahead of the sequence on
+ * the node where it is written, that node writes a "floor": a replicated row that takes all nodes
+ * there (marks.c).  Ids outside the group's range of offsets belong to another group, and move
+ * nothing.  Ids "count up" here: those of a descending sequence are negated.
  *
  * Every session needs the columns of each table that it writes to, so they are found without the
  * view converge_internal.drawn_sequences, which reads whole catalogs.
@@ -24,21 +30,24 @@
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
+/* A column that holds values of a sequence. */
 typedef struct IdColumn
 {
 	AttrNumber	attnum;
-	Oid			type;			/* without domains */
+	Oid			type;			/* its base type */
 	Oid			sequence;
 } IdColumn;
 
+/* A cache entry: the id columns of one table or partition. */
 typedef struct IdColumns
 {
-	Oid			relid;
+	Oid			relid;			/* hash key */
 	uint64		version;		/* cvg_sequences_version; 0 after an invalidation */
-	bool		is_marks;
+	bool		is_marks;		/* the table is converge.sequence_marks */
 	List	   *columns;		/* of IdColumn, in TopMemoryContext */
 } IdColumns;
 
+/* The cache of IdColumns. */
 static HTAB *tables = NULL;
 
 /* ----------------------------------------------------------------
@@ -46,7 +55,7 @@ static HTAB *tables = NULL;
  * ----------------------------------------------------------------
  */
 
-/* The name of the column that owns a sequence, or NULL. */
+/* Return the name of the column that owns a sequence, or NULL. */
 static char *
 owning_column(Oid sequence)
 {
@@ -59,7 +68,11 @@ owning_column(Oid sequence)
 	return NULL;
 }
 
-/* For a key that the application or a trigger fills: the names that frameworks use. */
+/*
+ * Guess the sequence of a key that the application or a trigger fills, by the names that frameworks
+ * use.  It must be in the table's schema and owned by no column.  Returns InvalidOid if there is
+ * none.
+ */
 static Oid
 sequence_by_name(Oid root, const char *column)
 {
@@ -78,6 +91,11 @@ sequence_by_name(Oid root, const char *column)
 	return InvalidOid;
 }
 
+/*
+ * Return the sequence of a column of rel, or InvalidOid.  That is the sequence in its default, else
+ * the one that it owns, else for a single-column primary key a guess by name.  root is the
+ * replicated table that rel belongs to, and "owned" lists the sequences that root owns.
+ */
 static Oid
 sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
 {
@@ -85,7 +103,7 @@ sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
 	int			key;
 
 	if (expr != NULL)
-		return cvg_drawn_sequence(expr, get_rel_namespace(root));
+		return cvg_nextval_sequence(expr, get_rel_namespace(root));
 	foreach_oid(sequence, owned)
 	{
 		const char *column = owning_column(sequence);
@@ -99,7 +117,10 @@ sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
 	return InvalidOid;
 }
 
-/* Anybody can name any sequence in a default, so the table's owner must be allowed to set it. */
+/*
+ * Fill the cache entry of a table or partition with its id columns.  Anybody can name any sequence
+ * in a default, so a sequence counts only if the table owns it or the table's owner may set it.
+ */
 static void
 find_columns(IdColumns *entry, Relation rel, Oid root)
 {
@@ -127,6 +148,7 @@ find_columns(IdColumns *entry, Relation rel, Oid root)
 	}
 }
 
+/* Return the cached id columns of a table or partition.  root is its replicated table. */
 static const IdColumns *
 columns_of(Relation rel, Oid root)
 {
@@ -152,6 +174,7 @@ columns_of(Relation rel, Oid root)
 	return entry;
 }
 
+/* Invalidate the cache entry of a table.  A relcache callback. */
 static void
 table_changed(Datum arg, Oid relid)
 {
@@ -172,7 +195,10 @@ cvg_id_columns_init(void)
  * ----------------------------------------------------------------
  */
 
-/* False if it is null, or no value of any sequence. */
+/*
+ * Set *id to a row's value in a column.  Returns false if it is null, or outside the range of
+ * bigint.
+ */
 static bool
 read_id(const IdColumn *column, TupleTableSlot *row, int64 *id)
 {
@@ -182,9 +208,13 @@ read_id(const IdColumn *column, TupleTableSlot *row, int64 *id)
 	return !isnull && cvg_read_id(value, column->type, id);
 }
 
-/* The shared sequence of a column that gets a new id, or NULL.  *id counts up. */
+/*
+ * If a write gives a column a new id, set *id to it, counting up, and return the column's shared
+ * sequence; otherwise return NULL.  "old" is the row before an UPDATE, or NULL.  Also returns NULL
+ * during a COPY that takes its ids from the sequence.
+ */
 static CvgSequence *
-new_id(const IdColumn *column, TupleTableSlot *old, TupleTableSlot *row, int64 *id)
+sequence_of_new_id(const IdColumn *column, TupleTableSlot *old, TupleTableSlot *row, int64 *id)
 {
 	CvgSequence *seq;
 	int64		before;
@@ -199,8 +229,13 @@ new_id(const IdColumn *column, TupleTableSlot *old, TupleTableSlot *row, int64 *
 	return seq;
 }
 
+/*
+ * Move a sequence past an id that a local statement has written, unless the id is implausibly far
+ * ahead.  "bound" is the lowest value that may follow the id.  If that skips more than one of our
+ * values, have all nodes follow.
+ */
 static void
-pass_written(CvgSequence *seq, int64 id, int64 bound)
+move_past_written_id(CvgSequence *seq, int64 id, int64 bound)
 {
 	int64		next = cvg_sequence_next(seq, NULL);
 
@@ -212,22 +247,22 @@ pass_written(CvgSequence *seq, int64 id, int64 bound)
 	if (bound > next && bound > cvg_id_next(&seq->share, next + 1))
 		cvg_mark_floor(seq, CVG_ID_EXHAUSTED, bound);
 
-	/* the values before the next one may still be in caches */
+	/* remember which ids need no look; values before the next one may still be in caches */
 	seq->reached = cvg_id_next(&seq->share, seq->caches ? bound : Max(bound, next));
 }
 
-/* A statement may draw round a whole cycle before we see its rows. */
 void
 cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
 	foreach_ptr(IdColumn, column, columns_of(rel, root)->columns)
 	{
 		int64		id;
-		CvgSequence *seq = new_id(column, old, row, &id);
+		CvgSequence *seq = sequence_of_new_id(column, old, row, &id);
 
+		/* skip CYCLE: a statement may go round the whole cycle before we see its rows */
 		if (seq != NULL && !seq->cycles && cvg_id_after_row(&seq->share, id) > seq->reached &&
 			cvg_id_is_in_window(&seq->share, seq->window, id))
-			pass_written(seq, id, cvg_id_after_row(&seq->share, id));
+			move_past_written_id(seq, id, cvg_id_after_row(&seq->share, id));
 	}
 }
 
@@ -244,7 +279,7 @@ cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 	foreach_ptr(IdColumn, column, table->columns)
 	{
 		int64		id;
-		CvgSequence *seq = new_id(column, old, row, &id);
+		CvgSequence *seq = sequence_of_new_id(column, old, row, &id);
 
 		if (seq != NULL && cvg_id_is_in_share(&seq->share, id) &&
 			id <= cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL)))

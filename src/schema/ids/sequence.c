@@ -3,12 +3,18 @@
  * sequence.c
  *	  The sequences that this node shares with the others.
  *
- * A sequence of step 1 gets the number of shares as its increment, so the server stays in the
- * node's share by itself.  Nothing else of a definition is changed, and it is equal on all nodes.
+ * Each node has a sequence offset ("share" in names), such as 2 of 16.  From a "shared" sequence it
+ * generates only the values of that offset: 2, 18, 34 and so on.  This file has the local list of
+ * such sequences, each process's cache of them, and the functions with which the rest of this
+ * folder reads and moves their positions.
  *
- * setval() cannot move a sequence safely while others draw from it: between looking and setting,
- * the sequence may pass the new value.  So we compare and write under the lock of its page, and log
- * that as the server does.
+ * A sequence with a declared increment ("step") of 1 gets the number of offsets as its increment,
+ * so that the server keeps to the node's offset by itself.  Nothing else of a definition is
+ * changed, and it is equal on all nodes.
+ *
+ * The server's setval() cannot move a sequence safely while others use it: between looking and
+ * setting, the sequence may pass the new value.  So we compare and write under the lock of its
+ * page, and write the WAL record that the server would write.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,8 +36,10 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+/* The number of CacheSlots of a database. */
 #define CACHE_SLOTS		256
 
+/* The columns of converge.shared_sequences. */
 enum
 {
 	SHARED_SEQUENCE = 1,
@@ -42,6 +50,7 @@ enum
 
 uint64		cvg_sequences_version = 1;
 
+/* This process's CvgSequence entries, by OID.  They are never removed. */
 static HTAB *sequences = NULL;
 
 /* ----------------------------------------------------------------
@@ -100,12 +109,14 @@ cvg_sharing_list(void)
  * ----------------------------------------------------------------
  */
 
+/* Invalidate all entries.  A syscache callback for pg_sequence and pg_namespace. */
 static void
 catalog_changed(Datum arg, int cache, uint32 hash)
 {
 	cvg_sequences_version++;
 }
 
+/* Invalidate the entry of one sequence, or all entries for InvalidOid.  A relcache callback. */
 static void
 relation_changed(Datum arg, Oid relid)
 {
@@ -117,7 +128,10 @@ relation_changed(Datum arg, Oid relid)
 		cvg_sequences_version++;
 }
 
-/* Also where the library is not preloaded: own_sequences() is a step in removing the extension. */
+/*
+ * Create the hash table, and register its callbacks.  This also works if the library is not
+ * preloaded, because own_sequences() is a step in removing the extension.
+ */
 static void
 create_cache(void)
 {
@@ -139,7 +153,10 @@ cvg_sequence_definition(Oid relid, FormData_pg_sequence *form)
 	return true;
 }
 
-/* Returns the ids of this group in a sequence; all ids if the node is outside of its range. */
+/*
+ * Return the ids that this group of nodes generates from a sequence, given the group's range of
+ * offsets.  Returns all ids if there is no range, or if this node's offset is outside it.
+ */
 static CvgIdWindow
 group_window(const CvgIdShare *share, CvgOwnNumbers own)
 {
@@ -152,10 +169,11 @@ group_window(const CvgIdShare *share, CvgOwnNumbers own)
 }
 
 /*
- * Returns whether the sequence is shared.  Before ALTER EXTENSION UPDATE only its increment tells.
+ * Fill in a cache entry from the catalogs, and return whether the sequence is shared.  Before ALTER
+ * EXTENSION UPDATE has created our list, that is judged by the increment alone.
  */
 static bool
-load(CvgSequence *seq)
+load_sequence(CvgSequence *seq)
 {
 	FormData_pg_sequence form;
 	CvgOwnNumbers own;
@@ -211,9 +229,9 @@ cvg_sequence(Oid relid)
 	{
 		uint64		version = cvg_sequences_version + cvg_meta_version;
 
-		/* invalid if loading fails, and zero if there is an invalidation meanwhile */
+		/* this value stays invalid if loading fails; an invalidation meanwhile sets it to 0 */
 		seq->version = PG_UINT64_MAX;
-		seq->shared = load(seq);
+		seq->shared = load_sequence(seq);
 		if (seq->version != 0)
 			seq->version = version;
 	}
@@ -252,15 +270,17 @@ cvg_sequence_margins(const CvgSequence *seq)
  */
 
 /*
- * Sequences may share a slot, and "drawn" does not go back with a restart.  If it is too high, an
- * imported id may stay in a cache, as it would on a single server.
+ * The shared memory by which sessions learn that the values which they have cached (CACHE) must not
+ * be used.  Several sequences may share a slot, and "drawn" does not go back with a restart.  If it
+ * is too high, an imported id may stay in a cache, as it would on a single server.
  */
 typedef struct CacheSlot
 {
-	pg_atomic_uint32 moves;
-	pg_atomic_uint64 drawn;		/* the highest value that a session has drawn */
+	pg_atomic_uint32 moves;		/* incremented to invalidate the cached values */
+	pg_atomic_uint64 drawn;		/* the highest value that a session has returned */
 } CacheSlot;
 
+/* Initialize the slots of a database in shared memory. */
 static void
 reset_slots(void *state)
 {
@@ -277,14 +297,16 @@ static CvgDbArea caches_area = {
 	.reset = reset_slots
 };
 
+/* Return the slot of a sequence. */
 static CacheSlot *
 cache_slot(const CvgDb *db, const CvgSequence *seq)
 {
 	return (CacheSlot *) cvg_db_area(&caches_area, db) + seq->relid % CACHE_SLOTS;
 }
 
+/* Make all sessions give up the values of a sequence that they have cached. */
 static void
-void_caches(const CvgSequence *seq)
+invalidate_cached_values(const CvgSequence *seq)
 {
 	CvgDb	   *db = seq->caches && cvg_shared != NULL ? cvg_db_find(MyDatabaseId) : NULL;
 
@@ -304,6 +326,8 @@ cvg_sequence_note_drawn(const CvgSequence *seq, int64 value)
 	pg_atomic_uint64 *drawn = &cache_slot(cvg_db(), seq)->drawn;
 	uint64		highest = pg_atomic_read_u64(drawn);
 
+	Assert(seq->caches);
+
 	while ((int64) highest < value && !pg_atomic_compare_exchange_u64(drawn, &highest, value))
 		continue;
 }
@@ -316,8 +340,10 @@ cvg_sequence_note_row(CvgSequence *seq, int64 id)
 	if (!seq->caches || !cvg_id_is_in_share(&seq->share, id))
 		return;
 	highest = (int64) pg_atomic_read_u64(&cache_slot(cvg_db(), seq)->drawn);
+
+	/* cached values lie between the highest value that was returned and the sequence's next */
 	if (id >= cvg_id_after_value(&seq->share, highest) && id < cvg_sequence_next(seq, NULL))
-		void_caches(seq);
+		invalidate_cached_values(seq);
 }
 
 /* ----------------------------------------------------------------
@@ -333,12 +359,15 @@ typedef struct Position
 	Form_pg_sequence_data data;
 } Position;
 
+/* Lock the page of a sequence exclusively, and return its row.  The caller releases the buffer. */
 static Position
 lock_position(Relation rel)
 {
 	Position	at = {ReadBuffer(rel, 0)};
 	Page		page = BufferGetPage(at.buffer);
 	ItemId		item;
+
+	Assert(rel->rd_rel->relkind == RELKIND_SEQUENCE);
 
 	LockBuffer(at.buffer, BUFFER_LOCK_EXCLUSIVE);
 	item = PageGetItemId(page, FirstOffsetNumber);
@@ -350,9 +379,12 @@ lock_position(Relation rel)
 	return at;
 }
 
+/* Set last_value and is_called in the locked row of a sequence, and write the WAL record. */
 static void
 write_position(Relation rel, const Position *at, int64 value, bool called)
 {
+	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
+
 	START_CRIT_SECTION();
 	at->data->last_value = value;
 	at->data->is_called = called;
@@ -373,6 +405,7 @@ write_position(Relation rel, const Position *at, int64 value, bool called)
 	END_CRIT_SECTION();
 }
 
+/* Return the bound that the locked row of a sequence stands for. */
 static int64
 current_bound(const CvgSequence *seq, const Position *at)
 {
@@ -381,11 +414,16 @@ current_bound(const CvgSequence *seq, const Position *at)
 	return at->data->is_called ? cvg_id_after_value(&seq->share, last) : last;
 }
 
-/* NULL if it was dropped, or is no longer shared, by the time that we have the lock. */
+/*
+ * Open and lock a sequence.  Returns NULL if it is gone, or no longer shared, once we have the
+ * lock.
+ */
 static Relation
 open_sequence(CvgSequence *seq, LOCKMODE mode)
 {
 	Relation	rel = try_relation_open(seq->relid, mode);
+
+	Assert(IsTransactionState());
 
 	if (rel == NULL || cvg_sequence(seq->relid) != NULL)
 		return rel;
@@ -413,16 +451,15 @@ cvg_sequence_next(CvgSequence *seq, bool *called)
 	return cvg_id_next(&seq->share, bound);
 }
 
-/* Would the server give out this value next? */
+/* Would the server's own nextval() return this value next, given the locked row of a sequence? */
 static bool
-comes_next(const CvgSequence *seq, const Position *at, int64 value)
+server_generates_next(const CvgSequence *seq, const Position *at, int64 value)
 {
 	uint64		last = cvg_upward(seq->descends, at->data->last_value);
 
 	return (uint64) value - last == (at->data->is_called ? seq->increment : 0);
 }
 
-/* The lock is not kept: a move is no part of the transaction, and there may be thousands. */
 int64
 cvg_sequence_pass(CvgSequence *seq, int64 bound)
 {
@@ -433,15 +470,17 @@ cvg_sequence_pass(CvgSequence *seq, int64 bound)
 
 	if (rel == NULL)
 		return CVG_ID_EXHAUSTED;
-	(void) GetTopTransactionId();	/* so that the commit flushes the record */
+	(void) GetTopTransactionId();	/* so that the commit flushes the WAL record */
 	at = lock_position(rel);
 	from = current_bound(seq, &at);
 	next = cvg_id_next(&seq->share, Max(from, bound));
 	if (next == CVG_ID_EXHAUSTED)
 		write_position(rel, &at, seq->end, true);
-	else if (bound > from || !comes_next(seq, &at, next))
+	else if (bound > from || !server_generates_next(seq, &at, next))
 		write_position(rel, &at, cvg_upward(seq->descends, next), false);
 	UnlockReleaseBuffer(at.buffer);
+
+	/* release the lock: a move is no part of the transaction, and there may be thousands */
 	relation_close(rel, RowExclusiveLock);
 	return cvg_id_next(&seq->share, from);
 }
@@ -452,11 +491,15 @@ cvg_sequence_move(CvgSequence *seq, int64 bound)
 	int64		next = cvg_sequence_pass(seq, bound);
 
 	if (bound != CVG_ID_NO_BOUND)
-		void_caches(seq);
+		invalidate_cached_values(seq);
 	return next;
 }
 
-/* For converge.check(), which must not wait for a migration: null if the sequence is locked. */
+/*
+ * converge.peek_sequence(): return the next value of a shared sequence without using it up.  This
+ * is for converge.check(), which must not wait for a migration, so the result is null if the
+ * sequence is locked.  It is also null on a standby, and for a sequence that is not shared.
+ */
 CVG_FUNCTION(peek_sequence)
 {
 	Oid			relid = PG_GETARG_OID(0);

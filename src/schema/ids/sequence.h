@@ -3,7 +3,8 @@
  * sequence.h
  *	  The sequences that this node shares with the others: converge.shared_sequences.
  *
- * Values and bounds count up, as in core/schema/id_values.h.  All functions need a transaction.
+ * Values count up: those of a descending sequence are negated.  A "bound" is the lowest value that
+ * may still be generated.  See core/schema/id_values.h.  All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,90 +19,110 @@
 /* What a process knows of a sequence.  It stays at its address, but is loaded again after DDL. */
 typedef struct CvgSequence
 {
-	Oid			relid;
-	uint64		version;		/* when it was loaded; 0 after an invalidation */
-	bool		shared;
+	Oid			relid;			/* hash key */
+	uint64		version;		/* of the catalogs when it was loaded; 0 after an invalidation */
+	bool		shared;			/* if false, the following fields are not valid */
 	bool		descends;
 	bool		cycles;
 	bool		unlogged;
 	bool		may_be_reset;	/* it is unlogged, and was not compared with its marks yet */
-	bool		caches;			/* sessions take several values at a time */
-	int64		cache;			/* so many */
-	int64		increment;		/* by which the server counts */
-	int64		start;
-	int64		end;			/* MAXVALUE or MINVALUE, as declared */
-	CvgIdShare	share;
-	CvgIdWindow window;			/* the ids of this group; rows with others leave it alone */
-	int64		reached;		/* a bound that is known to hold already */
-	int64		covered;		/* values up to this one need no mark */
+	bool		caches;			/* CACHE is more than 1 */
+	int64		cache;			/* the value of CACHE */
+	int64		increment;		/* by which the server counts; always positive */
+	int64		start;			/* START WITH, counting up */
+	int64		end;			/* MAXVALUE, or MINVALUE if it descends; not negated */
+	CvgIdShare	share;			/* the values of this node's sequence offset */
+	CvgIdWindow window;			/* the ids of this group; rows with other ids move nothing */
+	int64		reached;		/* a bound that the sequence is known to have reached */
+	int64		covered;		/* values up to this one need no mark (marks.c) */
 	int64		stale_before;	/* cached values before this one must not be used */
-	int64		drawn_ahead;	/* before this value, it has not gone back over drawn ones */
-	TransactionId margin_xid;	/* for this transaction, leaps.c has found: */
-	int			margin;
-	int64		narrowest;
+	int64		drawn_ahead;	/* values before this one need no check against gaps.c */
+
+	/* what leaps.c has looked up for the transaction margin_xid */
+	TransactionId margin_xid;
+	int			margin;			/* how many ids a leap skips, at least */
+	int64		narrowest;		/* the result of cvg_narrowest_limit() */
 
 	/* these survive an invalidation */
-	uint32		moves;			/* cvg_sequence_moves() at the last draw */
-	bool		copying;		/* the server draws from it for a COPY */
+	uint32		moves;			/* cvg_sequence_moves() at this session's last nextval() */
+	bool		copying;		/* the server is generating its values for a COPY */
 } CvgSequence;
 
-/* From a value of the sequence to one that counts up, and back. */
+/* Convert a value of a sequence to one that counts up, or back: negate it if "descends" is set. */
 static inline int64
 cvg_upward(bool descends, int64 value)
 {
 	return descends ? -Max(value, -PG_INT64_MAX) : value;
 }
 
+/* Register our shared memory, and create the cache.  Called when the library is loaded. */
 extern void cvg_sequences_init(void);
 
 /* Changes whenever any sequence is created, altered or dropped. */
 extern uint64 cvg_sequences_version;
 
-/* NULL unless the relation is a shared sequence. */
+/* Return the cache entry of a shared sequence, or NULL for any other OID.  Takes no lock on it. */
 extern CvgSequence *cvg_sequence(Oid relid);
 
-/* All shared sequences (CvgSequence *). */
+/* Return all shared sequences (CvgSequence *). */
 extern List *cvg_sequences(void);
 
-/* False if the relation is no sequence. */
+/* Copy a sequence's row of pg_sequence to *form.  Returns false if the relation is no sequence. */
 extern bool cvg_sequence_definition(Oid relid, FormData_pg_sequence *form);
 
-/* The value that the sequence gives out next.  called (may be NULL): it got there by nextval(). */
+/*
+ * Return the value that this node would generate next; CVG_ID_EXHAUSTED if there is none, or if the
+ * sequence is gone.  *called, unless NULL, is set to is_called: whether nextval() got it there.
+ */
 extern int64 cvg_sequence_next(CvgSequence *seq, bool *called);
 
-/* The range within which its margin follows its use. */
+/* Return the least and the most ids that a sequence skips after a restore or failover. */
 extern CvgIdMargins cvg_sequence_margins(const CvgSequence *seq);
 
 /*
- * Go on with this node's first value from a bound on, and return the value that would have been
- * next.  This never moves back, and is never undone.  Sessions give up their cached values.
+ * Move a sequence to this node's first value at or after a bound, and return the value that would
+ * have been next.  This never moves back, and no rollback undoes it.  Sessions give up their cached
+ * values.  With CVG_ID_NO_BOUND it only moves on to a value of this node, and caches stay.
  */
 extern int64 cvg_sequence_move(CvgSequence *seq, int64 bound);
 
-/* Likewise, but sessions keep their cached values. */
+/* Move a sequence like cvg_sequence_move(), but let sessions keep their cached values. */
 extern int64 cvg_sequence_pass(CvgSequence *seq, int64 bound);
 
-/* For a sequence with a cache: a session has drawn this value. */
+/* For a sequence with CACHE: record in shared memory that a session has returned this value. */
 extern void cvg_sequence_note_drawn(const CvgSequence *seq, int64 value);
 
-/* Have sessions give up their cached values if this id of a row may be among them. */
+/*
+ * Have sessions give up their cached values of a sequence, if this id of a row may be among them.
+ */
 extern void cvg_sequence_note_row(CvgSequence *seq, int64 id);
 
-/* A counter that changes when the values that sessions have cached must not be used. */
+/*
+ * Return a counter that changes whenever sessions must give up their cached values of a sequence.
+ */
 extern uint32 cvg_sequence_moves(const CvgSequence *seq);
 
-/* A row of converge.shared_sequences.  The table is missing before ALTER EXTENSION UPDATE. */
+/* A row of converge.shared_sequences, which is local to each node. */
 typedef struct CvgSharing
 {
-	int64		step;			/* as declared, and negative if it descends; 0: there is no row */
-	int64		anchor;
-	bool		undivided;		/* it was used before it was shared, and the others must be told */
+	int64		step;			/* the declared increment, with its sign; 0 if there is no row */
+	int64		anchor;			/* where its blocks of ids begin; see cvg_id_anchor() */
+	bool		undivided;		/* it was used before it was shared; other nodes must be told */
 } CvgSharing;
 
+/* Does converge.shared_sequences exist?  It is missing before ALTER EXTENSION UPDATE. */
 extern bool cvg_sharing_is_recorded(void);
+
+/* Return the row of a sequence, with step 0 if there is none. */
 extern CvgSharing cvg_sharing_read(Oid relid);
+
+/* Insert or replace the row of a sequence, and invalidate its cache entry in all sessions. */
 extern void cvg_sharing_write(Oid relid, CvgSharing sharing);
+
+/* Delete the row of a sequence, if there is one. */
 extern void cvg_sharing_delete(Oid relid);
-extern List *cvg_sharing_list(void);	/* OIDs */
+
+/* Return the OIDs of all sequences that have a row. */
+extern List *cvg_sharing_list(void);
 
 #endif							/* CVG_IDS_SEQUENCE_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * time_ids.c
- *	  Ids that need no sequence: next_id() and uuid7().
+ *	  Ids that need no sequence: the SQL functions converge.next_id() and converge.uuid7().
+ *
+ * Both are meant as column defaults, begin with the time, and are unique across nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +18,11 @@
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 
+/*
+ * converge.next_id(): return an increasing bigint that no other call on any node returns.  Its
+ * upper bits are a timestamp in microseconds that this node never hands out twice.  The lowest
+ * CVG_ID_SHARE_BITS are the node's sequence offset, which no other node has.  ERROR if it has none.
+ */
 CVG_FUNCTION(next_id)
 {
 	CvgOwnNumbers own = cvg_own_numbers();
@@ -30,8 +37,9 @@ CVG_FUNCTION(next_id)
 }
 
 /*
- * RFC 9562: 48 bits of milliseconds, the version, 12 bits that we use for the
- * part of the millisecond, the variant, 62 random bits.
+ * converge.uuid7(): return a UUID of version 7 (RFC 9562).  It has 48 bits of milliseconds, the
+ * version, 12 bits that we use for the fraction of the millisecond, the variant, and 62 random
+ * bits.
  */
 CVG_FUNCTION(uuid7)
 {

@@ -1,11 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * unrouted.c
- *	  setval() that has not gone through draw.c.
+ *	  Making up for calls of the server's own setval().
  *
- * That is every call until ALTER EXTENSION UPDATE, and later one through the fast-path interface.
- * The object access hook tells that there was a call, but not for which sequence.  So after the
- * statement all are put back into this node's share.
+ * From a shared sequence, each node must generate only the values of its own sequence offset.  So
+ * calls of setval() are normally rerouted to our function (reroute.c), which keeps to that offset.
+ * They are not until ALTER EXTENSION UPDATE has created that function, and never if they come
+ * through the fast-path interface.  Such a call may leave a sequence at a value of another node.
+ *
+ * The object access hook (commands.c) tells us that there was a call, but not for which sequence.
+ * So after the statement, all shared sequences are moved on to a value of this node.  calls.h
+ * describes the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,21 +25,22 @@
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 
-/* An expression that calls setval() was initialized since we last checked the sequences. */
-static bool setval_ready = false;
+/* Set if an expression that calls setval() was initialized since we last checked the sequences. */
+static bool setval_may_have_run = false;
 
 void
 cvg_unrouted_note_call(Oid function)
 {
-	setval_ready |= function == F_SETVAL_REGCLASS_INT8 || function == F_SETVAL_REGCLASS_INT8_BOOL;
+	setval_may_have_run |= function == F_SETVAL_REGCLASS_INT8 ||
+		function == F_SETVAL_REGCLASS_INT8_BOOL;
 }
 
 void
-cvg_unrouted_mend(void)
+cvg_unrouted_realign(void)
 {
-	if (likely(!setval_ready) || cvg_is_suspended(CVG_DDL_TRACKING))
+	if (likely(!setval_may_have_run) || cvg_is_suspended(CVG_DDL_TRACKING))
 		return;
-	setval_ready = false;
+	setval_may_have_run = false;
 	if (XactReadOnly || IsInParallelMode() || !cvg_extension_exists())
 		return;
 	foreach_ptr(CvgSequence, seq, cvg_sequences())
@@ -42,14 +48,15 @@ cvg_unrouted_mend(void)
 }
 
 /*
- * Follow up the calls of setval() that the statement has made past our planner step.  Statements in
- * the arguments of a call in the select list may have cleared setval_ready.
+ * End a statement, and then realign the sequences if it has called the server's setval().  A step
+ * of the ExecutorEnd hook.
  */
 void
 cvg_ids_executor_end(CvgExecution *e)
 {
 	const PlannedStmt *stmt = e->query->plannedstmt;
 
+	/* a statement within the arguments of setval() may have cleared the flag, so set it again */
 	if (stmt->commandType == CMD_SELECT && stmt->planTree != NULL)
 	{
 		foreach_ptr(TargetEntry, target, stmt->planTree->targetlist)
@@ -59,5 +66,5 @@ cvg_ids_executor_end(CvgExecution *e)
 		}
 	}
 	cvg_executor_go_on(e);
-	cvg_unrouted_mend();
+	cvg_unrouted_realign();
 }

@@ -3,10 +3,17 @@
  * way_back.c
  *	  Whether setval() or RESTART WITH may take a sequence back.
  *
- * Each node decides for its own share.  It goes back only to values that it has skipped (gaps.c),
- * never before a row, and only when no member has news of a former life.  What was lost with that
- * life nobody knows, so the owner answers for it.  Frameworks call setval() with the largest id of
- * a table as a matter of routine; that is not taken for such an answer.
+ * From a shared sequence, each node generates only the values of its own sequence offset, and
+ * normally never goes back.  But it skips many values after a restore or failover, when it begins a
+ * new "incarnation" under a new replica id (leaps.c), or after a mistaken setval().  The user may
+ * want those values back.  nextval.c and commands.c ask this file; leaps.h describes the functions.
+ * Values "count up" here: those of a descending sequence are negated.
+ *
+ * Each node decides for its own offset.  It goes back only to values that it has recorded as
+ * skipped (the "stretches" of gaps.c), never before the id of an existing row, and only when no
+ * member has more to tell about an earlier incarnation.  Nobody knows which values were lost with
+ * that incarnation, so the sequence's owner takes that risk by asking.  Frameworks call setval()
+ * with the largest id of a table as a matter of routine; that is not taken for such a request.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,28 +30,34 @@
 #include "storage/log/attach.h"
 #include "utils/lsyscache.h"
 
-/* Does a member have entries that we lack, of a life that has ended?  The caller holds db->lock. */
+/* Has a member applied transactions that we lack, from a replica id that no member has any more? */
 static bool
-has_news_of_the_past(CvgDb *db, const CvgMemberSlot *member)
+has_unapplied_old_entries(CvgDb *db, const CvgMemberSlot *member)
 {
+	Assert(LWLockHeldByMe(&db->lock));
+
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
 		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
-		bool		lives = origin->id == db->origin;
+		bool		is_current = origin->id == db->origin;
 
 		cvg_foreach_member(m, db)
-			lives |= cvg_member_counts(m) && strcmp(m->replica_id, origin->replica_id) == 0;
-		if (origin->id != 0 && !lives && member->progress[i] > origin->seq)
+			is_current |= cvg_member_counts(m) && strcmp(m->replica_id, origin->replica_id) == 0;
+		if (origin->id != 0 && !is_current && member->progress[i] > origin->seq)
 			return true;
 	}
 	return false;
 }
 
-/* The name of a member that may know of values which a former life has drawn, or NULL. */
+/*
+ * Return the name of a member that may know of values which an earlier incarnation has generated,
+ * or NULL.  That is a member of which we have no recent enough report, or that has transactions of
+ * such an incarnation which we lack.
+ */
 static char *
-unheard_member(void)
+member_that_may_know_more(void)
 {
-	TimestampTz began = cvg_life_began();
+	TimestampTz began = cvg_incarnation_began();
 	CvgDb	   *db = cvg_db();
 	char		name[CVG_NAME_LEN] = "";
 
@@ -53,13 +66,14 @@ unheard_member(void)
 	cvg_foreach_member(m, db)
 	{
 		if (cvg_member_counts(m) && !m->expected &&
-			(m->received_at == 0 || m->generation < began || has_news_of_the_past(db, m)))
+			(m->received_at == 0 || m->generation < began || has_unapplied_old_entries(db, m)))
 			strlcpy(name, m->node_name, CVG_NAME_LEN);
 	}
 	LWLockRelease(&db->lock);
 	return name[0] != '\0' ? pstrdup(name) : NULL;
 }
 
+/* Return the ALTER SEQUENCE that restarts a sequence at a value. */
 static char *
 restart_command(const CvgSequence *seq, int64 value)
 {
@@ -67,7 +81,10 @@ restart_command(const CvgSequence *seq, int64 value)
 					cvg_upward(seq->descends, value));
 }
 
-/* The hint for going back to a skipped value.  RESTART WITH names the first id of a block. */
+/*
+ * Return the hint that tells how to go back to a skipped value.  If each value stands for a block
+ * of ids, RESTART WITH has to name the first id of the block.
+ */
 static char *
 restart_hint(const CvgSequence *seq, int64 value)
 {
@@ -75,8 +92,9 @@ restart_hint(const CvgSequence *seq, int64 value)
 					restart_command(seq, seq->share.step > 1 ? value - seq->share.step : value));
 }
 
+/* Tell the user with a NOTICE why a sequence was not moved back. */
 static void
-report_staying(const CvgSequence *seq, const char *detail, const char *hint)
+report_not_moved(const CvgSequence *seq, const char *detail, const char *hint)
 {
 	ereport(NOTICE,
 			(errmsg("sequence \"%s\" is already past that value and was not moved back",
@@ -84,7 +102,10 @@ report_staying(const CvgSequence *seq, const char *detail, const char *hint)
 			 errdetail("%s", detail), errhint("%s", hint)));
 }
 
-/* Is there so much skipped after a value that setval() should lock the sequence for it? */
+/*
+ * Were at least CVG_LEAST_GAP values skipped in a row from this value on?  For fewer, setval()
+ * should not take the strong lock that going back needs.
+ */
 static bool
 is_worth_a_lock(const CvgSequence *seq, CvgIdStretches stretches, int64 value)
 {
@@ -100,7 +121,7 @@ is_worth_a_lock(const CvgSequence *seq, CvgIdStretches stretches, int64 value)
 }
 
 int64
-cvg_way_back(CvgSequence *seq, int64 next, int64 bound, bool by_setval)
+cvg_rewind_target(CvgSequence *seq, int64 next, int64 bound, bool by_setval)
 {
 	CvgIdStretches stretches;
 	const char *member;
@@ -113,26 +134,28 @@ cvg_way_back(CvgSequence *seq, int64 next, int64 bound, bool by_setval)
 	to = cvg_id_first_skipped(&seq->share, stretches, bound);
 	if (to >= next || !cvg_id_names_skipped(&seq->share, stretches, bound))
 	{
-		report_staying(seq, "That value may have been generated.",
-					   to < next ? restart_hint(seq, to) :
-					   "To generate its values again, use ALTER SEQUENCE ... RESTART without a "
-					   "value, and then setval().");
+		report_not_moved(seq, "That value may have been generated.",
+						 to < next ? restart_hint(seq, to) :
+						 "To generate its values again, use ALTER SEQUENCE ... RESTART without a "
+						 "value, and then setval().");
 		return next;
 	}
 	after_rows = cvg_ids_after_rows(seq);
 	to = cvg_id_first_skipped(&seq->share, stretches, Max(bound, after_rows));
 	if (to >= next)
-		report_staying(seq, "A table has rows with later ids.",
-					   "Delete those rows or change their ids first.");
+		report_not_moved(seq, "A table has rows with later ids.",
+						 "Delete those rows or change their ids first.");
 	else if (by_setval && (bound <= after_rows || cvg_is_applying() ||
 						   !cvg_class_ownercheck(seq->relid, GetUserId()) ||
 						   !is_worth_a_lock(seq, stretches, to)))
-		report_staying(seq, "setval() goes back only for the owner, and only to a value above the "
-					   "ids of all rows.", restart_hint(seq, to));
-	else if ((member = unheard_member()) != NULL)
-		report_staying(seq, psprintf("Node \"%s\" may know of values that were generated before "
-									 "a failover.", member),
-					   "Try again when the changes of that node have arrived.");
+		report_not_moved(seq,
+						 "setval() goes back only for the owner, and only to a value above the "
+						 "ids of all rows.",
+						 restart_hint(seq, to));
+	else if ((member = member_that_may_know_more()) != NULL)
+		report_not_moved(seq, psprintf("Node \"%s\" may know of values that were generated before "
+									   "a failover.", member),
+						 "Try again when the changes of that node have arrived.");
 	else
 		return to;
 	return next;

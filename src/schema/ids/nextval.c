@@ -1,11 +1,23 @@
 /*-------------------------------------------------------------------------
  *
- * draw.c
- *	  nextval(), setval() and currval() for sequences that may be shared.
+ * nextval.c
+ *	  Our nextval(), setval() and currval(), for sequences that may be shared.
  *
- * The server still draws each value, with its locks, cache and privileges.  One that is not in this
- * node's share is thrown away, and the sequence is moved on to one that is.  With a step of 1 that
- * happens only when a cycle ends; with blocks it happens at each call.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset, called
+ * "share" in names.  reroute.c makes queries call the functions here instead of the server's.  For
+ * a sequence that is not shared, they call the server's.  See core/schema/id_values.h for the
+ * rules.
+ *
+ * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
+ *   negated, so that all count up.
+ * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
+ *   that makes all nodes continue at a value.
+ * - After a restore or failover, sequences "leap" over values that may have been used (leaps.c).
+ *
+ * The server still generates each value, with its locks, cache and privileges.  A value that does
+ * not belong to this node's offset is thrown away, and the sequence is moved on to one that does.
+ * With a declared increment of 1 that happens only when a cycle ends; with a larger one, at each
+ * call.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,13 +37,17 @@
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"
 
-/* What setval() was last called with.  The server does not know, but currval() must return it. */
+/*
+ * The last value that our setval() was called with.  The server does not know that value, because
+ * we move the sequence ourselves, but currval() must return it.
+ */
 typedef struct SetValue
 {
 	Oid			relid;
 	int64		value;
 } SetValue;
 
+/* This session's SetValue entries, by sequence; NULL until there is one. */
 static HTAB *set_values = NULL;
 
 void
@@ -48,6 +64,7 @@ cvg_forget_setval(Oid relid)
 	}
 }
 
+/* Make currval() of a sequence return this value, until the session's next nextval(). */
 static void
 remember_setval(Oid relid, int64 value)
 {
@@ -57,7 +74,9 @@ remember_setval(Oid relid, int64 value)
 }
 
 /*
- * NULL if the call is the server's alone.  Waits until a new life of this node has made its leap.
+ * Return the shared sequence that a call is about to change, or NULL if the server can handle the
+ * call alone: it will refuse it, the sequence is not shared, or there is only one offset.  After a
+ * restore or failover, this waits until the sequences have leapt.
  */
 static CvgSequence *
 sequence_to_write(Oid relid)
@@ -70,11 +89,16 @@ sequence_to_write(Oid relid)
 	return seq;
 }
 
-/* The bound that rules out what this session has cached, if the sequence was moved since. */
+/*
+ * Return the bound below which this session's cached values of a sequence must not be used, because
+ * some session has moved the sequence since they were cached.
+ */
 static int64
 bound_for_cache(CvgSequence *seq)
 {
 	uint32		moves = cvg_sequence_moves(seq);
+
+	Assert(seq->caches && !seq->cycles);
 
 	if (moves != seq->moves)
 		seq->stale_before = cvg_sequence_next(seq, NULL);
@@ -82,14 +106,15 @@ bound_for_cache(CvgSequence *seq)
 	return seq->stale_before;
 }
 
+/* Return the next value of a sequence; for a shared sequence, the next that this node may use. */
 static int64
-draw(Oid relid, bool check_privileges)
+generate_value(Oid relid, bool check_privileges)
 {
 	CvgSequence *seq = sequence_to_write(relid);
 
 	cvg_forget_setval(relid);
 	if (seq != NULL && unlikely(seq->may_be_reset))
-		cvg_marks_recover(seq);
+		cvg_sequence_recover_unlogged(seq);
 	for (;;)
 	{
 		int64		bound = seq != NULL && seq->caches && !seq->cycles ?
@@ -102,6 +127,8 @@ draw(Oid relid, bool check_privileges)
 		if (seq == NULL)
 			return result;
 		value = cvg_upward(seq->descends, result);
+
+		/* accept a value of our offset that is not stale, and was not used before a rewind */
 		if (likely(value >= bound && value <= seq->share.high &&
 				   cvg_id_next(&seq->share, value) == value) &&
 			(likely(value < seq->drawn_ahead) || !cvg_gaps_pass_drawn(seq, value)))
@@ -120,21 +147,27 @@ draw(Oid relid, bool check_privileges)
 					 errhint("Give it at least %d values, one for each id share.",
 							 cvg_own_numbers().total)));
 		CHECK_FOR_INTERRUPTS();
+
+		/* stale values are simply used up; otherwise move on to the next value of our offset */
 		if (value >= bound)
 			cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 	}
 }
 
+/* converge.shared_nextval(): stands in for nextval(), and for the default of an identity column. */
 CVG_FUNCTION(shared_nextval)
 {
 	const FuncExpr *call = fcinfo->flinfo != NULL ? (FuncExpr *) fcinfo->flinfo->fn_expr : NULL;
 	bool		identity = call != NULL && IsA(call, FuncExpr) &&
 		call->funcformat == CVG_IDENTITY_CALL;
 
-	PG_RETURN_INT64(draw(PG_GETARG_OID(0), !identity));
+	PG_RETURN_INT64(generate_value(PG_GETARG_OID(0), !identity));
 }
 
-/* The sequence, locked as by setval(); NULL if the server is to set it, or to refuse. */
+/*
+ * Lock a shared sequence as setval() does, and return it.  Returns NULL if the server is to handle
+ * the call: the sequence is not shared, it cycles, or the call will fail.
+ */
 static CvgSequence *
 sequence_to_set(Oid relid, int64 value)
 {
@@ -150,17 +183,23 @@ sequence_to_set(Oid relid, int64 value)
 	return cvg_sequence(relid);
 }
 
-/* The value is often the largest id of a table, or the one after it. */
+/*
+ * Do the work of setval(): move a sequence forward past a value (which counts up), and have all
+ * nodes follow.  The sequence goes back only if cvg_rewind_target() allows it.
+ *
+ * The value is often the largest id of a table, or the one after it, so it is treated like the id
+ * of a row rather than like a value of the sequence.
+ */
 static void
 set_position(CvgSequence *seq, int64 value, bool called)
 {
 	int64		bound = cvg_id_after_row(&seq->share, value) - (called ? 0 : 1);
 	int64		next = cvg_sequence_next(seq, NULL);
 
-	/* RESTART WITH the start value would begin all over */
-	if (cvg_way_back(seq, next, bound, true) < next && value + called > seq->start)
+	/* go back by RESTART WITH, but not to the start value, which would begin all over */
+	if (cvg_rewind_target(seq, next, bound, true) < next && value + called > seq->start)
 	{
-		/* two sessions that kept this lock would wait for each other */
+		/* two sessions that kept this lock while they wait for a stronger one would deadlock */
 		UnlockRelationOid(seq->relid, RowExclusiveLock);
 		cvg_restart_with(seq, value + called);
 		return;
@@ -169,6 +208,7 @@ set_position(CvgSequence *seq, int64 value, bool called)
 	cvg_mark_floor(seq, next, bound);
 }
 
+/* converge.shared_setval(): stands in for both forms of setval(), and needs the same privileges. */
 CVG_FUNCTION(shared_setval)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -192,6 +232,7 @@ CVG_FUNCTION(shared_setval)
 	PG_RETURN_INT64(value);
 }
 
+/* converge.shared_currval(): stands in for currval(), and also knows the value of our setval(). */
 CVG_FUNCTION(shared_currval)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -203,8 +244,12 @@ CVG_FUNCTION(shared_currval)
 }
 
 /*
- * For pg_sequences.  After a move the server has the next value, and says that there is no last
- * one.  Storing the share's previous value instead would put last_value before that of setval().
+ * converge.shared_pg_sequence_last_value(): stands in for the function behind pg_sequences.
+ *
+ * When we move a sequence we store its next value with is_called = false, and then the server
+ * returns null, as for an unused sequence.  We return the value one step before that instead.
+ * Storing our offset's previous value in the sequence would put last_value before the value of
+ * setval().
  */
 CVG_FUNCTION(shared_pg_sequence_last_value)
 {

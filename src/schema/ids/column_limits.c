@@ -1,11 +1,17 @@
 /*-------------------------------------------------------------------------
  *
- * narrowest.c
- *	  How far a sequence can go before a column that it feeds is too narrow.
+ * column_limits.c
+ *	  How far a sequence can go before a column that takes its values is too narrow.
+ *
+ * After a restore or failover, a sequence "leaps" over the values that may have been used
+ * (leaps.c).  A bigint sequence may feed a column that holds far less, and the leap must leave room
+ * there.  So leaps.c asks cvg_narrowest_limit(), which leaps.h describes.  Values "count up" here:
+ * those of a descending sequence are negated.
  *
  * A column is limited by its type, by the checks of its domains and its table, by the last range
- * partition, and by the digits that its default leaves for the number.  So are the columns that
- * refer to it.  No table is locked and no code of a user is run, since a new life waits for this.
+ * partition, and by the digits that its default leaves for the number.  The columns that refer to
+ * it by a foreign key count too.  No table is locked and no user's code is run, since the node
+ * accepts no writes until it has leapt.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,7 +36,8 @@
 #include "utils/syscache.h"
 
 /*
- * More partitions will be added, so a leap may take so many times more of the room that they have.
+ * More range partitions will be added, so we count on this many times the room that is left in the
+ * existing ones.
  */
 #define PARTITION_ROOM	4
 
@@ -39,6 +46,7 @@
  * ----------------------------------------------------------------
  */
 
+/* Lists each sequence with the columns that use it, and with those that refer to such a column. */
 static const char columns_query[] =
 "SELECT d.sequence::int8, c.relid::int8, c.attnum::int8 FROM converge_internal.drawn_sequences d,"
 "  LATERAL (SELECT d.relid, d.attnum"
@@ -47,6 +55,7 @@ static const char columns_query[] =
 "    WHERE e.refclassid = 'pg_class'::regclass AND e.refobjid = d.relid"
 "      AND e.refobjsubid = d.attnum AND e.classid = 'pg_constraint'::regclass) c";
 
+/* A column that stores values of a sequence. */
 typedef struct FedColumn
 {
 	Oid			sequence;
@@ -54,17 +63,22 @@ typedef struct FedColumn
 	AttrNumber	attnum;
 } FedColumn;
 
-static FedColumn *fed = NULL;	/* in TopMemoryContext */
-static uint64 nfed = 0;
-static bool fed_is_valid = false;
+/* The cached result of columns_query, in TopMemoryContext. */
+static FedColumn *fed_columns = NULL;
+static uint64 nfed_columns = 0;
+static bool fed_columns_valid = false;
 
+/* Invalidate fed_columns.  A relcache callback. */
 static void
 relation_changed(Datum arg, Oid relid)
 {
-	fed_is_valid = false;
+	fed_columns_valid = false;
 }
 
-/* The query reads whole catalogs, so its result is kept until any relation changes. */
+/*
+ * Fill fed_columns.  The query reads whole catalogs, so its result is kept until a relation
+ * changes.
+ */
 static void
 find_columns(void)
 {
@@ -75,13 +89,13 @@ find_columns(void)
 	for (uint64 i = 0; i < n; i++)
 		found[i] = (FedColumn) {(Oid) cvg_sql_int64(i, 1), (Oid) cvg_sql_int64(i, 2),
 								(AttrNumber) cvg_sql_int64(i, 3)};
-	if (fed != NULL)
-		pfree(fed);
+	if (fed_columns != NULL)
+		pfree(fed_columns);
 	else
 		cvg_watch_relcache(relation_changed);
-	fed = found;
-	nfed = n;
-	fed_is_valid = true;
+	fed_columns = found;
+	nfed_columns = n;
+	fed_columns_valid = true;
 	cvg_trusted_end(&caller);
 }
 
@@ -90,24 +104,27 @@ find_columns(void)
  * ----------------------------------------------------------------
  */
 
-typedef struct Search
+/* The state of one call of cvg_narrowest_limit(). */
+typedef struct LimitSearch
 {
 	const CvgSequence *seq;
-	int64		reached;
+	int64		reached;		/* limits before this value are ignored */
 	int64		narrowest;		/* the result so far */
-	FedColumn	column;
+	FedColumn	column;			/* that is being examined */
 	bool		in_default;		/* the column's default calls nextval() itself */
-} Search;
+} LimitSearch;
 
+/* Lower the result to a limit, unless the sequence is past that limit already. */
 static void
-note_limit(Search *s, int64 limit)
+apply_limit(LimitSearch *s, int64 limit)
 {
 	if (limit >= s->reached)
 		s->narrowest = Min(s->narrowest, limit);
 }
 
+/* Lower the result to the largest number with this many decimal digits. */
 static void
-note_digits(Search *s, int digits)
+limit_to_digits(LimitSearch *s, int digits)
 {
 	int64		power = 1;
 
@@ -116,12 +133,12 @@ note_digits(Search *s, int digits)
 		if (pg_mul_s64_overflow(power, 10, &power))
 			return;
 	}
-	note_limit(s, power - 1);
+	apply_limit(s, power - 1);
 }
 
-/* Is this a constant number?  *value counts up. */
+/* If an expression is a constant number, set *value to it, counting up, and return true. */
 static bool
-read_constant(const Search *s, Node *expr, int64 *value)
+read_constant(const LimitSearch *s, Node *expr, int64 *value)
 {
 	const Const *constant = (Const *) cvg_without_casts(expr);
 
@@ -132,7 +149,7 @@ read_constant(const Search *s, Node *expr, int64 *value)
 	return true;
 }
 
-/* The text of a constant, or "". */
+/* Return the value of a constant of type text, or "" for any other expression. */
 static const char *
 constant_text(Node *expr)
 {
@@ -142,17 +159,21 @@ constant_text(Node *expr)
 		TextDatumGetCString(constant->constvalue) : "";
 }
 
+/* Is this expression of a CHECK the column that we examine, or the VALUE of its domain? */
 static bool
-is_checked_value(const Search *s, Node *expr)
+is_checked_value(const LimitSearch *s, Node *expr)
 {
 	expr = cvg_without_casts(expr);
 	return IsA(expr, CoerceToDomainValue) ||
 		(IsA(expr, Var) && ((Var *) expr)->varattno == s->column.attnum);
 }
 
-/* Note the comparisons of the column with a constant that a check demands. */
+/*
+ * Apply the limits in a CHECK expression: comparisons such as "column < constant", alone or under
+ * AND.  For a descending sequence, lower limits count instead.
+ */
 static void
-note_check(Search *s, Node *check)
+limit_by_check(LimitSearch *s, Node *check)
 {
 	const OpExpr *op = (OpExpr *) check;
 	const char *name;
@@ -162,7 +183,7 @@ note_check(Search *s, Node *check)
 	if (is_andclause(check))
 	{
 		foreach_ptr(Node, part, ((BoolExpr *) check)->args)
-			note_check(s, part);
+			limit_by_check(s, part);
 	}
 	if (!IsA(check, OpExpr) || list_length(op->args) != 2 || (name = get_opname(op->opno)) == NULL)
 		return;
@@ -171,12 +192,15 @@ note_check(Search *s, Node *check)
 		name[0] == (on_left != s->seq->descends ? '<' : '>') &&
 		(name[1] == '\0' || strcmp(name + 1, "=") == 0) &&
 		read_constant(s, on_left ? lsecond(op->args) : linitial(op->args), &limit))
-		note_limit(s, limit);
+		apply_limit(s, limit);
 }
 
-/* Note the checks of a table or a domain, by the first column of an index of pg_constraint. */
+/*
+ * Apply the limits in all CHECK constraints of a table or domain.  "index" is the index of
+ * pg_constraint by which to find them, attnum its first column, and "object" the OID to look for.
+ */
 static void
-note_checks(Search *s, Oid index, AttrNumber attnum, Oid object)
+limit_by_checks(LimitSearch *s, Oid index, AttrNumber attnum, Oid object)
 {
 	Relation	catalog = table_open(ConstraintRelationId, AccessShareLock);
 	ScanKeyData key;
@@ -192,13 +216,13 @@ note_checks(Search *s, Oid index, AttrNumber attnum, Oid object)
 										 RelationGetDescr(catalog), &isnull);
 
 		if (!isnull)
-			note_check(s, stringToNode(TextDatumGetCString(check)));
+			limit_by_check(s, stringToNode(TextDatumGetCString(check)));
 	}
 	systable_endscan(scan);
 	table_close(catalog, AccessShareLock);
 }
 
-/* How many characters a type holds; 0 if there is no such limit. */
+/* Return how many characters a char(n) or varchar(n) holds, also under a domain; otherwise 0. */
 static int
 characters_of(Oid type, int32 typmod)
 {
@@ -206,8 +230,9 @@ characters_of(Oid type, int32 typmod)
 	return (type == VARCHAROID || type == BPCHAROID) && typmod >= VARHDRSZ ? typmod - VARHDRSZ : 0;
 }
 
+/* Apply the limit of a type: its range, precision or length, and for a domain its checks. */
 static void
-note_type(Search *s, Oid type, int32 typmod)
+limit_by_type(LimitSearch *s, Oid type, int32 typmod)
 {
 	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
 	FormData_pg_type form;
@@ -218,25 +243,25 @@ note_type(Search *s, Oid type, int32 typmod)
 	ReleaseSysCache(tuple);
 	if (form.typtype == TYPTYPE_DOMAIN)
 	{
-		note_checks(s, ConstraintTypidIndexId, Anum_pg_constraint_contypid, type);
-		note_type(s, form.typbasetype, form.typtypmod);
+		limit_by_checks(s, ConstraintTypidIndexId, Anum_pg_constraint_contypid, type);
+		limit_by_type(s, form.typbasetype, form.typtypmod);
 	}
 	else if (type == INT2OID || type == INT4OID)
-		note_limit(s, type == INT2OID ? PG_INT16_MAX : PG_INT32_MAX);
+		apply_limit(s, type == INT2OID ? PG_INT16_MAX : PG_INT32_MAX);
 	else if (type == NUMERICOID && typmod >= VARHDRSZ)
 	{
 		/* the precision is in the upper half, and the scale in the lowest 11 bits, with a sign */
 		int			packed = typmod - VARHDRSZ;
 
-		note_digits(s, (packed >> 16) - (((packed & 0x7ff) ^ 0x400) - 0x400));
+		limit_to_digits(s, (packed >> 16) - (((packed & 0x7ff) ^ 0x400) - 0x400));
 	}
 	else if (characters_of(type, typmod) > 0)
-		note_digits(s, characters_of(type, typmod));
+		limit_to_digits(s, characters_of(type, typmod));
 }
 
-/* The bound at which a range partition ends, or CVG_ID_EXHAUSTED. */
+/* Return the value at which a range partition ends, or CVG_ID_EXHAUSTED if it has no such end. */
 static int64
-end_of_partition(const Search *s, Oid relid)
+end_of_partition(const LimitSearch *s, Oid relid)
 {
 	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
 	const PartitionBoundSpec *spec = NULL;
@@ -258,8 +283,12 @@ end_of_partition(const Search *s, Oid relid)
 		bound : CVG_ID_EXHAUSTED;
 }
 
+/*
+ * If the table is partitioned by a range of the column, apply the end of its last partition, with
+ * PARTITION_ROOM times the room.
+ */
 static void
-note_partitions(Search *s)
+limit_by_partitions(LimitSearch *s)
 {
 	HeapTuple	tuple = SearchSysCache1(PARTRELID, ObjectIdGetDatum(s->column.relid));
 	Form_pg_partitioned_table form;
@@ -282,36 +311,41 @@ note_partitions(Search *s)
 	if (end > s->reached && !pg_sub_s64_overflow(end, s->reached, &room) &&
 		!pg_mul_s64_overflow(room, PARTITION_ROOM, &room) &&
 		!pg_add_s64_overflow(s->reached, room, &end))
-		note_limit(s, end);
+		apply_limit(s, end);
 }
 
-/* Is this a value of the sequence, perhaps as another type? */
+/*
+ * Is this expression the next value of the sequence that we examine, perhaps cast to another type?
+ */
 static bool
-is_drawn(const Search *s, Node *expr)
+is_sequence_value(const LimitSearch *s, Node *expr)
 {
-	return cvg_drawn_sequence(expr, get_rel_namespace(s->column.relid)) == s->seq->relid;
+	return cvg_nextval_sequence(expr, get_rel_namespace(s->column.relid)) == s->seq->relid;
 }
 
-/* Note the digits that are left for the number if a concatenation has so many characters. */
+/*
+ * Apply the limit of a default such as 'INV-' || nextval(...), whose result must fit into so many
+ * characters.
+ */
 static void
-note_text(Search *s, Node *expr, int characters)
+limit_by_concatenation(LimitSearch *s, Node *expr, int characters)
 {
 	OpExpr	   *op = (OpExpr *) cvg_without_casts(expr);
 
-	if (is_drawn(s, expr))
-		note_digits(s, characters);
+	if (is_sequence_value(s, expr))
+		limit_to_digits(s, characters);
 	else if (IsA(op, OpExpr) && (op->opfuncid == F_TEXTCAT || op->opfuncid == F_TEXTANYCAT ||
 								 op->opfuncid == F_ANYTEXTCAT))
 	{
 		Node	   *left = linitial(op->args);
 		Node	   *right = lsecond(op->args);
 
-		note_text(s, left, characters - pg_mbstrlen(constant_text(right)));
-		note_text(s, right, characters - pg_mbstrlen(constant_text(left)));
+		limit_by_concatenation(s, left, characters - pg_mbstrlen(constant_text(right)));
+		limit_by_concatenation(s, right, characters - pg_mbstrlen(constant_text(left)));
 	}
 }
 
-/* The digits before the point in a format of to_char(). */
+/* Return the number of digits before the decimal point in a format of to_char(). */
 static int
 digits_of_format(const char *format)
 {
@@ -326,34 +360,40 @@ digits_of_format(const char *format)
 	return digits;
 }
 
+/*
+ * Apply the limits within a default: casts of the sequence's value, to_char() and lpad().  Sets
+ * in_default if the default uses the sequence.  A tree walker; arg is the LimitSearch.
+ */
 static bool
 default_walker(Node *node, void *arg)
 {
-	Search	   *s = arg;
+	LimitSearch *s = arg;
 	const FuncExpr *call = (FuncExpr *) node;
 	int64		width;
 
 	if (node == NULL)
 		return false;
-	if (is_drawn(s, node))
+	if (is_sequence_value(s, node))
 	{
 		s->in_default = true;
-		note_type(s, exprType(node), exprTypmod(node));
+		limit_by_type(s, exprType(node), exprTypmod(node));
 	}
 	else if (IsA(node, FuncExpr) && list_length(call->args) >= 2 &&
-			 is_drawn(s, linitial(call->args)))
+			 is_sequence_value(s, linitial(call->args)))
 	{
 		if (call->funcid == F_TO_CHAR_INT8_TEXT || call->funcid == F_TO_CHAR_INT4_TEXT ||
 			call->funcid == F_TO_CHAR_NUMERIC_TEXT)
-			note_digits(s, digits_of_format(constant_text(lsecond(call->args))));
+			limit_to_digits(s, digits_of_format(constant_text(lsecond(call->args))));
 		else if ((call->funcid == F_LPAD_TEXT_INT4_TEXT || call->funcid == F_LPAD_TEXT_INT4) &&
 				 read_constant(s, lsecond(call->args), &width))
-			note_digits(s, (int) cvg_upward(s->seq->descends, width));
+			limit_to_digits(s, (int) cvg_upward(s->seq->descends, width));
 	}
 	return expression_tree_walker(node, default_walker, s);
 }
 
-/* The column's own default, or NULL. */
+/*
+ * Return a column's own default, or NULL.  This reads pg_attrdef, so that the table is not locked.
+ */
 static Node *
 default_of(const FedColumn *column)
 {
@@ -377,8 +417,9 @@ default_of(const FedColumn *column)
 	return expr;
 }
 
+/* Apply all limits of the column s->column. */
 static void
-note_column(Search *s)
+limit_by_column(LimitSearch *s)
 {
 	HeapTuple	tuple = SearchSysCacheCopyAttNum(s->column.relid, s->column.attnum);
 	Node	   *expr = default_of(&s->column);
@@ -390,30 +431,31 @@ note_column(Search *s)
 	s->in_default = false;
 	(void) default_walker(expr, s);
 	if (s->in_default && characters_of(att->atttypid, att->atttypmod) > 0)
-		note_text(s, expr, characters_of(att->atttypid, att->atttypmod));
-	if (s->in_default && !is_drawn(s, expr))
+		limit_by_concatenation(s, expr, characters_of(att->atttypid, att->atttypmod));
+	if (s->in_default && !is_sequence_value(s, expr))
 		return;					/* the column holds something that is computed from the value */
-	note_type(s, att->atttypid, att->atttypmod);
+	limit_by_type(s, att->atttypid, att->atttypmod);
 
-	/* the ids that one partition or child does not take are for the next */
+	/* the ids that one partition or child does not take are meant for the next one */
 	if (has_superclass(s->column.relid))
 		return;
-	note_checks(s, ConstraintRelidTypidNameIndexId, Anum_pg_constraint_conrelid, s->column.relid);
-	note_partitions(s);
+	limit_by_checks(s, ConstraintRelidTypidNameIndexId, Anum_pg_constraint_conrelid,
+					s->column.relid);
+	limit_by_partitions(s);
 }
 
 int64
 cvg_narrowest_limit(const CvgSequence *seq, int64 reached)
 {
-	Search		s = {seq, reached, CVG_ID_EXHAUSTED};
+	LimitSearch	s = {seq, reached, CVG_ID_EXHAUSTED};
 
-	if (!fed_is_valid)
+	if (!fed_columns_valid)
 		find_columns();
-	for (uint64 i = 0; i < nfed; i++)
+	for (uint64 i = 0; i < nfed_columns; i++)
 	{
-		s.column = fed[i];
+		s.column = fed_columns[i];
 		if (s.column.sequence == seq->relid)
-			note_column(&s);
+			limit_by_column(&s);
 	}
 	return s.narrowest;
 }
