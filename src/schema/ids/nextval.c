@@ -154,7 +154,10 @@ generate_value(Oid relid, bool check_privileges)
 	}
 }
 
-/* converge.shared_nextval(): stands in for nextval(), and for the default of an identity column. */
+/*
+ * converge_internal.shared_nextval(): stands in for nextval(), and for the default of an identity
+ * column.
+ */
 CVG_FUNCTION(shared_nextval)
 {
 	const FuncExpr *call = fcinfo->flinfo != NULL ? (FuncExpr *) fcinfo->flinfo->fn_expr : NULL;
@@ -208,7 +211,10 @@ set_position(CvgSequence *seq, int64 value, bool called)
 	cvg_mark_floor(seq, next, bound);
 }
 
-/* converge.shared_setval(): stands in for both forms of setval(), and needs the same privileges. */
+/*
+ * converge_internal.shared_setval(): stands in for both forms of setval(), and needs the same
+ * privileges.
+ */
 CVG_FUNCTION(shared_setval)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -232,7 +238,10 @@ CVG_FUNCTION(shared_setval)
 	PG_RETURN_INT64(value);
 }
 
-/* converge.shared_currval(): stands in for currval(), and also knows the value of our setval(). */
+/*
+ * converge_internal.shared_currval(): stands in for currval(), and also knows the value of our
+ * setval().
+ */
 CVG_FUNCTION(shared_currval)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -244,7 +253,8 @@ CVG_FUNCTION(shared_currval)
 }
 
 /*
- * converge.shared_pg_sequence_last_value(): stands in for the function behind pg_sequences.
+ * converge_internal.shared_pg_sequence_last_value(): stands in for the function behind
+ * pg_sequences.
  *
  * When we move a sequence we store its next value with is_called = false, and then the server
  * returns null, as for an unused sequence.  We return the value one step before that instead.

@@ -496,9 +496,9 @@ cvg_sequence_move(CvgSequence *seq, int64 bound)
 }
 
 /*
- * converge.peek_sequence(): return the next value of a shared sequence without using it up.  This
- * is for converge.check(), which must not wait for a migration, so the result is null if the
- * sequence is locked.  It is also null on a standby, and for a sequence that is not shared.
+ * converge_internal.peek_sequence(): return the next value of a shared sequence without using it
+ * up.  This is for converge.check(), which must not wait for a migration, so the result is null if
+ * the sequence is locked.  It is also null on a standby, and for a sequence that is not shared.
  */
 CVG_FUNCTION(peek_sequence)
 {

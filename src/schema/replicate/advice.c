@@ -3,7 +3,7 @@
  * advice.c
  *	  Warnings about the parts of an application that will not work as before with replication.
  *
- * The checks themselves are SQL views and functions, such as converge.row_advice.  After
+ * The checks themselves are SQL views and functions, such as converge_internal.row_advice.  After
  * converge.replicate() or create_group(), the cvg_ functions here run them and turn each finding
  * into a WARNING; replicate.h describes these functions.  The two SQL-callable functions supply
  * those views with data from other extensions, which a view cannot name because they may be
@@ -26,8 +26,8 @@
 #include "utils/builtins.h"
 
 /*
- * While this is set, converge.statements() returns nothing.  There may be many statements and many
- * tables, so replicate() judges by the definitions of tables alone.
+ * While this is set, converge_internal.statements() returns nothing.  There may be many statements
+ * and many tables, so replicate() judges by the definitions of tables alone.
  */
 static bool definitions_only = false;
 
@@ -98,9 +98,9 @@ cvg_advise_tables(List *tables)
 }
 
 /*
- * converge.statements(): return the texts in pg_stat_statements for this database that may be
- * unsafe with several nodes: those with SET, max(), SKIP LOCKED or an advisory lock.  The caller's
- * privileges apply.  Returns nothing unless that extension is installed and loaded.
+ * converge_internal.statements(): return the texts in pg_stat_statements for this database that may
+ * be unsafe with several nodes: those with SET, max(), SKIP LOCKED or an advisory lock.  The
+ * caller's privileges apply.  Returns nothing unless that extension is installed and loaded.
  */
 CVG_FUNCTION(statements)
 {
@@ -164,9 +164,9 @@ cvg_warn_of_subscriptions(List *tables)
 }
 
 /*
- * converge.pglogical_tables(): return each pglogical subscription with the OID of each table that
- * it has copied, or with null if it has copied none.  The provider decides which other tables a
- * subscription writes to, and pglogical does not record them.
+ * converge_internal.pglogical_tables(): return each pglogical subscription with the OID of each
+ * table that it has copied, or with null if it has copied none.  The provider decides which other
+ * tables a subscription writes to, and pglogical does not record them.
  */
 CVG_FUNCTION(pglogical_tables)
 {

@@ -46,8 +46,8 @@ extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function,
 								  ErrorData **error);
 
 /*
- * Return the peers' descriptions of themselves (converge.own_facts), as a JSON array.  A peer that
- * cannot be asked causes a NOTICE, in which "unknown" completes "could not ask peer ...".
+ * Return the peers' descriptions of themselves (converge_internal.own_facts), as a JSON array.  A
+ * peer that cannot be asked causes a NOTICE, in which "unknown" completes "could not ask peer ...".
  */
 extern char *cvg_ask_about_peers(const char *unknown);
 

@@ -262,8 +262,8 @@ cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
  */
 
 /*
- * converge.initial_state(): return a first state.  This is the default of the column _converge
- * while replicate() adds that column, and cannot be called otherwise.
+ * converge_internal.initial_state(): return a first state.  This is the default of the column
+ * _converge while replicate() adds that column, and cannot be called otherwise.
  */
 CVG_FUNCTION(initial_state)
 {
