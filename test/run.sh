@@ -15,6 +15,7 @@
 #
 # SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
+# REWRITE=1 has manual/tutorial write the real output of its commands into docs/start/tutorial.md.
 # SHARE=n adds so many long files, chosen by the commit or by SHARE_OF=id; all of "make test" has 3.
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
 # behind (test/perl/Pace.pm).
@@ -250,7 +251,9 @@ run_tap()
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
 		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" "${left[@]}" |
-		record_passes
+		record_passes || return 1
+	# the tests have run on a copy of the tree
+	[ -z "${REWRITE:-}" ] || cp docs/start/tutorial.md "$CVG_ROOT/docs/start/"
 }
 
 run_isolation()
