@@ -98,23 +98,23 @@ new_table()
 }
 
 insert="INSERT INTO t (n, note) SELECT i, md5(i::text) FROM generate_series(1, $rows) i"
-say "| bytes a row | table | added to it | change log | WAL, plain | WAL, writer | WAL, peer | temporary, writer | temporary, peer |"
+say "| bytes per row | table and index | row states, tombstones | change log | WAL, plain server | WAL, writing node | WAL, peer | temporary files, writing node | temporary files, peer |"
 say "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |"
 new_table "id bigserial PRIMARY KEY"
 step "\`INSERT\` of all rows" "$rows" "$insert"
 step "then an \`UPDATE\` of one column" "$rows" "UPDATE t SET n = n + 1"
 step "then a \`DELETE\`" "$rows" "DELETE FROM t"
 new_table "id bigserial PRIMARY KEY"
-step "\`INSERT\`, a row a transaction" "$few" \
+step "\`INSERT\`, one row per transaction" "$few" \
 	"DO 'BEGIN FOR i IN 1 .. $few LOOP INSERT INTO t (n, note) VALUES (i, md5(i::text)); COMMIT; END LOOP; END'"
 new_table "id uuid PRIMARY KEY DEFAULT gen_random_uuid()"
 step "\`INSERT\`, random \`uuid\` key" "$rows" "$insert"
 new_table "id bigserial"
-step "\`INSERT\`, no key" "$rows" "$insert"
+step "\`INSERT\`, table without a key" "$rows" "$insert"
 
 # --- processes, after all that ---------------------------------------------------------------------
 say ""
-say "| process | how many on a server | most memory of its own |"
+say "| process | number on each server | peak private memory |"
 say "| --- | ---: | ---: |"
 
 # process NAME PORT CONDITION
@@ -130,11 +130,11 @@ process()
 for kind in launcher manager receiver; do
 	process $kind 2 "backend_type = 'pg_converge $kind'"
 done
-process "connection of the peer" 1 "usename = 'replicator'"
+process "backend that serves the peer" 1 "usename = 'replicator'"
 
 # --- the rest ----------------------------------------------------------------------------------------
 say ""
-say "| | plain | node |"
+say "| | plain server | node |"
 say "| --- | ---: | ---: |"
 cvg_initdb "$CVG_WORK/empty" 3
 shared() { as_user "$CVG_BIN/postgres" -D "$CVG_WORK/empty" -C shared_memory_size -c shared_preload_libraries="$1" 2>/dev/null; }
@@ -149,7 +149,7 @@ locks()
 }
 new_table "id bigserial PRIMARY KEY"
 locks "locks of a transaction that inserts a row" "INSERT INTO t (n) VALUES (1)"
-locks "locks of one that creates 100 tables" "$(printf 'CREATE TABLE t%d (id int PRIMARY KEY); ' $(seq 100))"
+locks "locks of a transaction that creates 100 tables" "$(printf 'CREATE TABLE t%d (id int PRIMARY KEY); ' $(seq 100))"
 idle=$(wal 2)
 sleep 20
 say "| WAL of an idle minute | | $((($(wal 2) - idle) * 3 / 1024)) kB |"
