@@ -345,6 +345,8 @@ store_history(Relation root, CvgSlice bytes, bool of_peer)
 			numbers[column->attnum] = exists ? get_attnum(relid, cvg_slice_string(h.latest[i])) :
 											   ++last_gone;
 		column->attnum = numbers[column->attnum];
+		if (column->attnum < 0)
+			return false;		/* the name of a system column */
 		if (column->attnum == 0)
 			continue;			/* the dump was changed: the column is still to come */
 		if (of_peer && column->derived != NULL && !is_first)
