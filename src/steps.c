@@ -95,6 +95,7 @@ static const CvgSubxactStep subxact[] = {
 	cvg_graves_subxact,
 	cvg_levels_subxact,
 	cvg_migration_subxact,
+	cvg_partitions_subxact,
 	cvg_shelves_subxact,
 	cvg_states_subxact,
 	cvg_turn_subxact,

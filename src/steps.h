@@ -73,6 +73,8 @@ extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTr
 extern void cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
 extern void cvg_migration_subxact(SubXactEvent event, SubTransactionId subid,
 								  SubTransactionId parent);
+extern void cvg_partitions_subxact(SubXactEvent event, SubTransactionId subid,
+								   SubTransactionId parent);
 extern void cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 extern void cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);

@@ -293,6 +293,8 @@ typedef struct MovedRows
 /* A running command that creates or attaches a partition beside a default partition. */
 typedef struct NewPartition
 {
+	Node	   *command;		/* tells its end from that of a command nested in it */
+	SubTransactionId subxact;	/* in which it runs */
 	Oid			parent;
 	Oid			default_part;	/* its default partition */
 	PartitionBoundSpec *bound;	/* of the new partition, as written */
@@ -322,6 +324,15 @@ void
 cvg_partitions_at_end(CvgXactEnd end)
 {
 	pending_partition = NULL;
+}
+
+/* Forget the rows that a failed command had taken out: the rollback has put them back. */
+void
+cvg_partitions_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
+{
+	if (event == SUBXACT_EVENT_ABORT_SUB && pending_partition != NULL &&
+		pending_partition->subxact == subid)
+		pending_partition = NULL;
 }
 
 /*
@@ -457,6 +468,7 @@ CVG_FUNCTION(partition_start)
 	const AlterTableCmd *cmd = m.attached ?
 		linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds) :
 		NULL;
+	ErrorData  *error;
 
 	if (stmt != NULL && IsA(stmt, CreateStmt))
 		m.bound = ((CreateStmt *) stmt)->partbound;
@@ -474,9 +486,13 @@ CVG_FUNCTION(partition_start)
 	if (!OidIsValid(m.default_part) || pending_partition != NULL)
 		PG_RETURN_NULL();
 
-	/* ignore an error: the command then fails by itself if rows are in the way */
-	if (cvg_attempt(make_room, &m) == NULL && m.taken != NIL)
+	/* ignore an error other than a cancel: the command fails by itself if rows are in the way */
+	error = cvg_attempt(make_room, &m);
+	cvg_attempt_obey(error);
+	if (error == NULL && m.taken != NIL)
 	{
+		m.command = stmt;
+		m.subxact = GetCurrentSubTransactionId();
 		pending_partition = MemoryContextAlloc(TopTransactionContext, sizeof(NewPartition));
 		*pending_partition = m;
 	}
@@ -631,7 +647,7 @@ CVG_FUNCTION(partition_end)
 
 	if (stmt != NULL && IsA(stmt, AlterTableStmt))
 		update_detached_triggers((AlterTableStmt *) stmt);
-	if (m == NULL || stmt == NULL)
+	if (m == NULL || stmt != m->command)
 		PG_RETURN_NULL();
 	pending_partition = NULL;
 	m->partition = RangeVarGetRelid(IsA(stmt, CreateStmt) ?

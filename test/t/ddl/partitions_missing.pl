@@ -122,6 +122,20 @@ for my $place (qw(column outside))
 	is($output . $a->sql('SELECT count(*) FROM trip_column WHERE tableoid::regclass::text = $$trip_late$$'), 1, 'and gets its row');
 }
 
+# --- the command fails after rows were taken out of the default partition -------------------------
+$g->all('CREATE TABLE retried (id int PRIMARY KEY, v text) PARTITION BY RANGE (id); CREATE TABLE retried_rest PARTITION OF retried DEFAULT');
+$g->replicate('retried');
+$a->sql('INSERT INTO retried SELECT generate_series(1, 4)');
+for my $next ('NULL', 'CREATE TEMP TABLE unrelated (a int, b int); ALTER TABLE unrelated DROP COLUMN b',
+	'CREATE TABLE retried_low PARTITION OF retried FOR VALUES FROM (1) TO (3)')
+{
+	$a->sql("DO \$\$ BEGIN
+		BEGIN CREATE TABLE retried_low PARTITION OF retried (missing NOT NULL) FOR VALUES FROM (1) TO (3);
+		EXCEPTION WHEN undefined_column THEN NULL; END; $next; END \$\$");
+	is($a->sql('SELECT array_agg(id ORDER BY id) FROM retried'), '{1,2,3,4}', "the transaction goes on with: $next");
+}
+$g->converged_ok('a failed command loses and doubles no row', 'retried');
+
 # --- there already, in the default partition ---------------------------------------------------
 $g->all("CREATE TABLE region (code text, id int GENERATED ALWAYS AS IDENTITY, note text, size int GENERATED ALWAYS AS (length(note)) STORED, PRIMARY KEY (code, id)) PARTITION BY LIST (code);
 	CREATE TABLE region_north PARTITION OF region FOR VALUES IN ('n'); CREATE TABLE region_other PARTITION OF region DEFAULT;
