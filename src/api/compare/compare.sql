@@ -1,4 +1,5 @@
--- In which rows do two nodes differ?
+-- Listing and repairing the rows in which this node differs from a peer (repair.c), and the
+-- functions that the peer runs for that.
 
 CREATE FUNCTION converge.compare("table" regclass, peer text, OUT key jsonb, OUT kind text,
     OUT here jsonb, OUT there jsonb, OUT here_clock converge.vclock,

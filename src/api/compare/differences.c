@@ -3,13 +3,21 @@
  * differences.c
  *	  Finding the rows of a table that differ between this node and a peer.
  *
- * Sums lead to the rows that may differ (core/copy/sums.h).  While the table is being written,
- * most of those differ only by changes in transit.  So each row is looked up on both sides, and its
- * clocks say whether a write was lost (core/copy/difference.h).  Undecided rows are retried for
- * some seconds.
+ * This is the work behind the functions of repair.c.  It has two phases.
  *
- * A quarantined key that was used again exists in two places until the next sweep of quarantined
- * rows.  So in a table with such rows, a difference counts only if it lasts longer than that.
+ * First, sums of row hashes lead to the *suspects*, the rows that may differ (core/copy/sums.h).
+ * Each row belongs to a *leaf* by the hash of its key, and leaves form *groups*.  We ask the peer
+ * for its total, then for the leaves of the groups that differ, and then for the hashes of the rows
+ * in the leaves that differ.
+ *
+ * While the table is being written, most suspects differ only by changes in transit.  So in the
+ * second phase each is looked up on both nodes.  A write was lost if a node lacks it although that
+ * node's *horizon*, the clock up to which it has applied all writes, covers it
+ * (core/copy/difference.h).  Rows that cannot be decided yet are looked up again for some seconds.
+ *
+ * If the key of a quarantined row is used again, the key exists both in the table and in the
+ * quarantine until the next sweep of quarantined rows.  So in a table with quarantined rows, a
+ * difference counts only if it lasts for TWO_PLACES_MS.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,53 +43,59 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-/* The first release that also reports the tombstone of a row that was put back by hand. */
+/*
+ * The first release that also returns the tombstone of a row that was inserted again with our
+ * triggers disabled.
+ */
 #define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)
 
-#define ANSWER_MS		10000
+#define ANSWER_MS		10000	/* for an answer that needs no scan */
 #define SCAN_MS			3600000 /* for the peer to read its table */
 #define AGAIN_MS		600000	/* for the peer to log rows again */
-#define TWO_PLACES_MS	3000	/* how long a key may be in two places */
-#define PAUSE_MS		200
+#define TWO_PLACES_MS	3000	/* how long a key may be both live and quarantined */
+#define PAUSE_MS		200		/* between two lookups of the undecided rows */
 
 #define KEYS_AT_ONCE	1000	/* at most; fewer if their rows exceed BYTES_AT_ONCE */
 #define BYTES_AT_ONCE	(1024 * 1024)
 #define ROWS_AT_ONCE	2000000 /* whose hashes and keys are in memory */
 
-/* A row, by its key and the hash of its content. */
-typedef struct Mark
+/* The key of a row, and the hash of its content. */
+typedef struct HashedKey
 {
 	uint64		hash;
 	CvgSlice	key;
-} Mark;
+} HashedKey;
 
-typedef struct Marks
+/* A growing array of HashedKey. */
+typedef struct HashedKeys
 {
-	MemoryContext mcxt;
+	MemoryContext mcxt;			/* of the array and its keys */
 	int64		n;
-	int64		size;
-	Mark	   *marks;
-	bool	   *wanted;			/* for pick_row(): the leaves whose rows are added */
-} Marks;
+	int64		size;			/* allocated elements */
+	HashedKey  *items;
+	bool	   *wanted;			/* for add_if_wanted(): the leaves whose rows are added */
+} HashedKeys;
 
-typedef struct Compare
+/* The state of one call of cvg_compare(). */
+typedef struct CompareState
 {
-	CvgComparison *out;
+	CvgComparison *out;			/* the caller's request */
 	CvgDb	   *db;
 	CvgConn    *conn;
 	instr_time	started;		/* when the lookups began; a wall clock could be set back */
-	Marks		doubtful;		/* rows that may differ, and have no verdict yet */
-	bool		vague;			/* the peer runs an older release: core/copy/difference.h */
-} Compare;
+	HashedKeys	suspects;		/* rows that may differ and are not decided; hashes are 0 */
+	bool		vague;			/* the peer is, or may be, older than RELEASE_BESIDE */
+} CompareState;
 
-/* Some rows, as one side has them. */
+/* A batch of rows, as one of the two nodes has them. */
 typedef struct Side
 {
-	bool		unsettled;		/* some rows may be in two places */
-	CvgSlice	horizon;
-	CvgSlice	stable;
-	CvgFetchAnswer *rows;
-	CvgFetchAnswer *beside;		/* here: tombstones over which rows were put back */
+	bool		unsettled;		/* the table has quarantined rows on that node */
+	CvgSlice	horizon;		/* its horizon, read before the rows */
+	CvgSlice	stable;			/* its stable clock, read after the rows */
+	CvgFetchAnswer *rows;		/* one for each key of the batch */
+	CvgFetchAnswer *beside;		/* only for this node: tombstones that exist beside a live row of
+								 * the same key */
 } Side;
 
 /* ----------------------------------------------------------------
@@ -89,8 +103,12 @@ typedef struct Side
  * ----------------------------------------------------------------
  */
 
+/*
+ * Return an encoded request about the table.  It names n groups or leaves in "places", or n rows in
+ * "keys".
+ */
 static CvgSlice
-request(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
+encode_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
 	Relation	rel = c->out->rel;
 	CvgSumsRequest req = {.what = what,.n = n,.places = places,.keys = keys};
@@ -103,14 +121,16 @@ request(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 	return cvg_buf_slice(&buf);
 }
 
+/* Send a request to converge.digests() on the peer, without waiting for the answer. */
 static void
-ask(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
+send_request(CompareState *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
-	cvg_conn_send(c->conn, "converge.digests", request(c, what, places, keys, n), ANSWER_MS);
+	cvg_conn_send(c->conn, "converge.digests", encode_request(c, what, places, keys, n), ANSWER_MS);
 }
 
+/* Raise an error if a message of the peer could not be decoded. */
 static void
-check_reader(Compare *c, const CvgReader *r)
+check_reader(CompareState *c, const CvgReader *r)
 {
 	if (!cvg_reader_ok(r))
 		ereport(ERROR,
@@ -119,9 +139,12 @@ check_reader(Compare *c, const CvgReader *r)
 				 errdetail("Reason: %s.", cvg_status_message(r->status))));
 }
 
-/* Read the next message.  After the last, returns false and an empty reader. */
+/*
+ * Receive the next message of the answer into *r.  After the last, return false and an empty
+ * reader.
+ */
 static bool
-get_message(Compare *c, CvgReader *r)
+receive_message(CompareState *c, CvgReader *r)
 {
 	CvgSlice	message = cvg_slice(NULL, 0);
 	bool		more = cvg_conn_recv(c->conn, SCAN_MS, &message);
@@ -130,12 +153,13 @@ get_message(Compare *c, CvgReader *r)
 	return more;
 }
 
+/* Receive an answer that must consist of exactly one message. */
 static void
-get_only_message(Compare *c, CvgReader *r)
+receive_only_message(CompareState *c, CvgReader *r)
 {
 	CvgReader	end;
 
-	if (!get_message(c, r) || get_message(c, &end))
+	if (!receive_message(c, r) || receive_message(c, &end))
 		cvg_reader_fail(r, CVG_E_TRUNCATED);
 	check_reader(c, r);
 }
@@ -145,34 +169,39 @@ get_only_message(Compare *c, CvgReader *r)
  * ----------------------------------------------------------------
  */
 
-/* A CvgRowHashFn. */
+/* Add the hash of a row to the CvgSums in arg. */
 static void
 add_to_sums(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
 	cvg_sums_add(arg, key, hash.low64);
 }
 
-/* Our sums, and what we have learned of the peer's. */
+/* The sums of this node, and what we have learned of the peer's. */
 typedef struct Sums
 {
 	CvgSums		here;
-	uint64		missing;		/* the difference of the totals that known leaves do not explain */
-	int64		rows;			/* of the larger side */
-	bool		asked[CVG_SUM_GROUPS];
+	uint64		unexplained;	/* the part of the difference between the totals that the leaves
+								 * compared so far do not account for */
+	int64		rows;			/* on the node that has more */
+	bool		asked[CVG_SUM_GROUPS];	/* groups that are known to differ */
 	bool		differs[CVG_SUM_LEAVES];
 } Sums;
 
-/* The peer reads its table while we read ours.  Groups that differ for certain become "asked". */
+/*
+ * Compute the sums of this node, and compare their total with the peer's.  The peer scans its table
+ * while we scan ours.  Its answer includes one byte of each group's sum, and the groups in which
+ * that byte differs are marked in sums->asked.  ERROR if the columns differ.
+ */
 static void
-get_totals(Compare *c, Sums *sums)
+compare_totals(CompareState *c, Sums *sums)
 {
 	CvgReader	r;
 	uint64		columns;
 
-	ask(c, CVG_SUMS_TOTAL, NULL, NULL, 0);
+	send_request(c, CVG_SUMS_TOTAL, NULL, NULL, 0);
 	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, add_to_sums, &sums->here);
-	get_only_message(c, &r);
-	sums->missing = cvg_get_u64(&r) - cvg_sums_total(&sums->here);
+	receive_only_message(c, &r);
+	sums->unexplained = cvg_get_u64(&r) - cvg_sums_total(&sums->here);
 	sums->rows = cvg_get_int64(&r);
 	sums->rows = Max(sums->rows, sums->here.rows);
 	columns = cvg_get_u64(&r);
@@ -187,9 +216,12 @@ get_totals(Compare *c, Sums *sums)
 				 errhint("Compare the table after its definition is the same on both nodes.")));
 }
 
-/* Find the leaves that differ, in the groups that are "asked" or in all others. */
+/*
+ * Fetch the peer's leaves of the groups whose flag in sums->asked equals "asked", and mark the
+ * leaves that differ in sums->differs.
+ */
 static void
-get_leaves(Compare *c, Sums *sums, bool asked)
+compare_leaves(CompareState *c, Sums *sums, bool asked)
 {
 	int			groups[CVG_SUM_GROUPS];
 	int			ngroups = 0;
@@ -202,92 +234,102 @@ get_leaves(Compare *c, Sums *sums, bool asked)
 	}
 	if (ngroups == 0)
 		return;
-	ask(c, CVG_SUMS_LEAVES, groups, NULL, ngroups);
-	get_only_message(c, &r);
+	send_request(c, CVG_SUMS_LEAVES, groups, NULL, ngroups);
+	receive_only_message(c, &r);
 	for (int i = 0; i < ngroups * CVG_SUM_SPREAD; i++)
 	{
 		int			leaf = groups[i / CVG_SUM_SPREAD] * CVG_SUM_SPREAD + i % CVG_SUM_SPREAD;
 		uint64		more = cvg_get_u64(&r) - sums->here.leaves[leaf];
 
-		sums->missing -= more;
+		sums->unexplained -= more;
 		sums->differs[leaf] = more != 0;
 	}
 	check_reader(c, &r);
 }
 
+/* Append a copy of a key, with its hash, to an array. */
 static void
-add_mark(Marks *marks, uint64 hash, CvgSlice key)
+add_hashed_key(HashedKeys *hashed, uint64 hash, CvgSlice key)
 {
-	MemoryContext old = MemoryContextSwitchTo(marks->mcxt);
+	MemoryContext old = MemoryContextSwitchTo(hashed->mcxt);
 
-	if (marks->n == marks->size)
+	if (hashed->n == hashed->size)
 	{
-		marks->size = Max(marks->size * 2, 1024);
-		marks->marks = marks->marks == NULL ?
-			palloc_extended(sizeof(Mark) * marks->size, MCXT_ALLOC_HUGE) :
-			repalloc_huge(marks->marks, sizeof(Mark) * marks->size);
+		hashed->size = Max(hashed->size * 2, 1024);
+		hashed->items = hashed->items == NULL ?
+			palloc_extended(sizeof(HashedKey) * hashed->size, MCXT_ALLOC_HUGE) :
+			repalloc_huge(hashed->items, sizeof(HashedKey) * hashed->size);
 	}
-	marks->marks[marks->n++] = (Mark) {hash, cvg_slice_copy(key)};
+	hashed->items[hashed->n++] = (HashedKey) {hash, cvg_slice_copy(key)};
 	MemoryContextSwitchTo(old);
 }
 
+/* Order two HashedKeys by hash and then by key, for qsort(). */
 static int
-compare_marks(const void *a, const void *b)
+compare_hashed_keys(const void *a, const void *b)
 {
-	const Mark *x = a;
-	const Mark *y = b;
+	const HashedKey *x = a;
+	const HashedKey *y = b;
 
 	if (x->hash != y->hash)
 		return x->hash < y->hash ? -1 : 1;
 	return cvg_slice_cmp(x->key, y->key);
 }
 
-/* A CvgRowHashFn. */
+/* Add a row to the HashedKeys in arg, if its leaf is wanted. */
 static void
-pick_row(CvgSlice key, XXH128_hash_t hash, void *arg)
+add_if_wanted(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
-	Marks	   *marks = arg;
+	HashedKeys *hashed = arg;
 
-	if (marks->wanted[cvg_sums_leaf(key)])
-		add_mark(marks, hash.low64, key);
+	if (hashed->wanted[cvg_sums_leaf(key)])
+		add_hashed_key(hashed, hash.low64, key);
 }
 
-/* Note the keys of rows that differ.  A key that exists on both sides is noted twice. */
+/*
+ * Add to the suspects each key whose hash is not the same in both arrays, which are sorted here.  A
+ * differing row that exists on both nodes is added twice.
+ */
 static void
-note_differing(Compare *c, Marks *here, Marks *there)
+add_suspects(CompareState *c, HashedKeys *here, HashedKeys *there)
 {
 	int64		i = 0;
 	int64		k = 0;
 
-	qsort(here->marks, here->n, sizeof(Mark), compare_marks);
-	qsort(there->marks, there->n, sizeof(Mark), compare_marks);
+	qsort(here->items, here->n, sizeof(HashedKey), compare_hashed_keys);
+	qsort(there->items, there->n, sizeof(HashedKey), compare_hashed_keys);
 	while (i < here->n || k < there->n)
 	{
 		int			order = i == here->n ? 1 : k == there->n ? -1 :
-			compare_marks(&here->marks[i], &there->marks[k]);
+			compare_hashed_keys(&here->items[i], &there->items[k]);
 
 		if (order != 0)
-			add_mark(&c->doubtful, 0, order < 0 ? here->marks[i].key : there->marks[k].key);
+			add_hashed_key(&c->suspects, 0, order < 0 ? here->items[i].key : there->items[k].key);
 		i += order <= 0;
 		k += order >= 0;
 	}
 }
 
+/*
+ * Compare the hashes of all rows in n leaves with the peer's, and add the rows that differ to the
+ * suspects.  This scans the table once on each node.
+ */
 static void
-look_at_leaves(Compare *c, int *leaves, int n)
+compare_leaf_rows(CompareState *c, int *leaves, int n)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows of leaves",
 											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
-	Marks		here = {mcxt,.wanted = palloc0_array(bool, CVG_SUM_LEAVES)};
-	Marks		there = {mcxt};
+	HashedKeys	here = {mcxt,.wanted = palloc0_array(bool, CVG_SUM_LEAVES)};
+	HashedKeys	there = {mcxt};
 	CvgReader	r;
 
+	Assert(n > 0 && n <= CVG_SUM_LEAVES);
 	for (int i = 0; i < n; i++)
 		here.wanted[leaves[i]] = true;
-	ask(c, CVG_SUMS_ROWS, leaves, NULL, n);
-	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, pick_row, &here);
-	while (get_message(c, &r))
+	send_request(c, CVG_SUMS_ROWS, leaves, NULL, n);
+	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, add_if_wanted, &here);
+	while (receive_message(c, &r))
 	{
 		while (!cvg_reader_at_end(&r))
 		{
@@ -295,40 +337,46 @@ look_at_leaves(Compare *c, int *leaves, int n)
 			CvgSlice	key = cvg_get_slice(&r, r.len);
 
 			check_reader(c, &r);
-			add_mark(&there, hash, key);
+			add_hashed_key(&there, hash, key);
 		}
 	}
-	note_differing(c, &here, &there);
+	add_suspects(c, &here, &there);
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
 }
 
+/* Fill c->suspects with the distinct keys of all rows whose hashes differ between the nodes. */
 static void
-find_doubtful(Compare *c)
+find_suspects(CompareState *c)
 {
 	Sums	   *sums = palloc0_object(Sums);
 	int		   *leaves = palloc_array(int, CVG_SUM_LEAVES);
 	int			n = 0;
 	int			step;
 
-	get_totals(c, sums);
-	if (sums->missing == 0)
+	compare_totals(c, sums);
+	if (sums->unexplained == 0)
 		return;
-	get_leaves(c, sums, true);
-	if (sums->missing != 0)
-		get_leaves(c, sums, false);
+	compare_leaves(c, sums, true);
+
+	/* a differing group may have the same byte on both nodes; then look at the other groups too */
+	if (sums->unexplained != 0)
+		compare_leaves(c, sums, false);
 	for (int i = 0; i < CVG_SUM_LEAVES; i++)
 	{
 		if (sums->differs[i])
 			leaves[n++] = i;
 	}
+
+	/* take as many leaves per scan as hold about ROWS_AT_ONCE rows */
 	step =
 		(int) Max(Min((int64) CVG_SUM_LEAVES * ROWS_AT_ONCE / Max(sums->rows, 1), CVG_SUM_LEAVES),
 				  1);
 	for (int i = 0; i < n; i += step)
-		look_at_leaves(c, leaves + i, Min(step, n - i));
-	qsort(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
-	c->doubtful.n = qunique(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
+		compare_leaf_rows(c, leaves + i, Min(step, n - i));
+	qsort(c->suspects.items, c->suspects.n, sizeof(HashedKey), compare_hashed_keys);
+	c->suspects.n = qunique(c->suspects.items, c->suspects.n, sizeof(HashedKey),
+							compare_hashed_keys);
 }
 
 /* ----------------------------------------------------------------
@@ -336,9 +384,12 @@ find_doubtful(Compare *c)
  * ----------------------------------------------------------------
  */
 
-/* Stops once the rows exceed limit bytes.  Returns how many keys it has looked up. */
+/*
+ * Look up n keys on this node, and fill *side.  Stop early once the rows exceed "limit" bytes.
+ * Returns the number of keys that were looked up.
+ */
 static int
-look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
+look_up_here(CompareState *c, const HashedKey *hashed, int n, Size limit, Side *side)
 {
 	Size		bytes = 0;
 	int			i = 0;
@@ -351,7 +402,7 @@ look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 	side->beside = palloc0(sizeof(CvgFetchAnswer) * n);
 	for (; i < n && bytes <= limit; i++)
 	{
-		cvg_row_lookup_with(c->out->info, marks[i].key, &side->rows[i], &side->beside[i]);
+		cvg_row_lookup_with(c->out->info, hashed[i].key, &side->rows[i], &side->beside[i]);
 		bytes += side->rows[i].image.len;
 	}
 	cvg_codec_leave(nest);
@@ -359,24 +410,28 @@ look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 	return i;
 }
 
+/* Look up n keys on the peer, and fill *side, which the caller has zeroed. */
 static void
-look_there(Compare *c, const Mark *marks, int n, Side *side)
+look_up_on_peer(CompareState *c, const HashedKey *hashed, int n, Side *side)
 {
 	CvgSlice   *keys = palloc(sizeof(CvgSlice) * n);
 	CvgReader	r;
 	int			i = 0;
 
+	Assert(n > 0 && n <= KEYS_AT_ONCE);
 	for (int k = 0; k < n; k++)
-		keys[k] = marks[k].key;
-	ask(c, CVG_SUMS_KEYS, NULL, keys, n);
+		keys[k] = hashed[k].key;
+	send_request(c, CVG_SUMS_KEYS, NULL, keys, n);
 	side->rows = palloc0(sizeof(CvgFetchAnswer) * n);
-	if (!get_message(c, &r))
+
+	/* the answer has the horizon, the rows in any number of messages, and the stable clock */
+	if (!receive_message(c, &r))
 		cvg_reader_fail(&r, CVG_E_TRUNCATED);
 	side->unsettled = cvg_get_u8(&r) != 0;
 	side->horizon = cvg_get_slice(&r, r.len);
 	cvg_reader_fail_if(&r, cvg_vclock_validate(side->horizon, NULL) != CVG_OK, CVG_E_MALFORMED);
 	check_reader(c, &r);
-	while (get_message(c, &r))
+	while (receive_message(c, &r))
 	{
 		CvgSlice	descriptor = {NULL, 0};
 
@@ -409,6 +464,10 @@ cvg_answer_descriptor(const CvgFetchAnswer *row)
 		NULL;
 }
 
+/*
+ * Are two encoded values equal, also after both are put into canonical order?  Values of different
+ * kinds cannot be compared, and count as equal.
+ */
 static bool
 same_value(CvgSlice a_type, CvgValue a, CvgSlice b_type, CvgValue b)
 {
@@ -416,7 +475,7 @@ same_value(CvgSlice a_type, CvgValue a, CvgSlice b_type, CvgValue b)
 		cvg_slice_eq(cvg_form_order_value(a_type, a).bytes, cvg_form_order_value(b_type, b).bytes);
 }
 
-/* Do two rows differ in a column that both have? */
+/* Do two rows differ in a column that both have?  False if either cannot be decoded. */
 static bool
 contents_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
 {
@@ -449,8 +508,9 @@ contents_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
 	return false;
 }
 
+/* Have at least this many milliseconds passed since the lookups began? */
 static bool
-looks_for_longer_than(const Compare *c, int ms)
+lookups_have_lasted(const CompareState *c, int ms)
 {
 	instr_time	since;
 
@@ -459,6 +519,10 @@ looks_for_longer_than(const Compare *c, int ms)
 	return INSTR_TIME_GET_MILLISEC(since) >= ms;
 }
 
+/*
+ * Return what core/copy/difference.h needs to know of row i of a batch.  In a CvgFetchAnswer,
+ * "found" is 1 for a row and 2 for a tombstone.
+ */
 static CvgSight
 sight_of(const Side *side, int i, bool vague)
 {
@@ -472,9 +536,13 @@ sight_of(const Side *side, int i, bool vague)
 	return sight;
 }
 
-/* Report the row if it differs.  Returns false if it is too early to say. */
+/*
+ * Decide whether row i of a batch differs, and if so, report it to the caller's callback.  Returns
+ * false if it is too early to decide.  here_first says that this node was read before the peer.
+ */
 static bool
-judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool here_first)
+decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, int i,
+		   bool here_first)
 {
 	const CvgFetchAnswer *a = &here->rows[i];
 	const CvgFetchAnswer *b = &there->rows[i];
@@ -483,12 +551,16 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 
 	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) :
 								  cvg_row_difference(&row.there, &row.here);
+
+	/* the callback expects this node to be the first */
 	if (!here_first && (row.difference == CVG_LOST_FIRST || row.difference == CVG_LOST_SECOND))
 		row.difference = row.difference == CVG_LOST_FIRST ? CVG_LOST_SECOND : CVG_LOST_FIRST;
 	if (row.difference == CVG_DIFFERS_YET ||
 		(row.difference != CVG_DIFFERS_NOT && (here->unsettled || there->unsettled) &&
-		 !looks_for_longer_than(c, TWO_PLACES_MS)))
+		 !lookups_have_lasted(c, TWO_PLACES_MS)))
 		return false;
+
+	/* equal clocks do not rule out a change that was made with our triggers disabled */
 	if (row.difference == CVG_DIFFERS_NOT && a->found == 1 && b->found == 1 &&
 		contents_differ(a, b))
 		row.difference = CVG_DIFFERS_CONTENT;
@@ -498,50 +570,58 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 }
 
 /*
- * Look at *of rows, or fewer if they are large, and add their size to *bytes.  Moves the undecided
- * ones to the front, and returns their number.  Only the node that was read last can prove that the
- * other lacks a write, so we read here both before and after the peer.
+ * Look up a batch of at most *of suspects on both nodes, and decide them.  Moves the undecided keys
+ * to the front of the array, and returns their number.  Sets *of to the number of keys that were
+ * looked up, which is smaller if the rows are large, and adds the size of the rows to *bytes.
+ *
+ * Only the node that was read last can prove that the other lacks a write, so we read this node
+ * both before and after the peer.
  */
 static int
-look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
+decide_batch(CompareState *c, HashedKey *hashed, int *of, Size *bytes)
 {
 	Side		here = {0};
 	Side		there = {0};
-	int			n = look_here(c, marks, *of, BYTES_AT_ONCE, &here);
+	int			n = look_up_here(c, hashed, *of, BYTES_AT_ONCE, &here);
 	int			kept = 0;
 
 	*of = n;
-	look_there(c, marks, n, &there);
+	look_up_on_peer(c, hashed, n, &there);
 	for (int i = 0; i < n; i++)
 	{
 		CHECK_FOR_INTERRUPTS();
 		if (c->out->looked != NULL)
 			c->out->looked(c->out, &there.rows[i]);
 		*bytes += here.rows[i].image.len + there.rows[i].image.len;
-		if (judge(c, marks[i].key, &here, &there, i, true))
+		if (decide_row(c, hashed[i].key, &here, &there, i, true))
 			continue;
-		marks[kept] = marks[i];
+		hashed[kept] = hashed[i];
 		there.rows[kept++] = there.rows[i];
 	}
+
+	/* second pass: read the undecided rows here again, now after the peer */
 	n = kept;
 	kept = 0;
 	if (n > 0)
-		(void) look_here(c, marks, n, MaxAllocHugeSize, &here);
+		(void) look_up_here(c, hashed, n, MaxAllocHugeSize, &here);
 	for (int i = 0; i < n; i++)
 	{
-		if (!judge(c, marks[i].key, &here, &there, i, false))
-			marks[kept++] = marks[i];
+		if (!decide_row(c, hashed[i].key, &here, &there, i, false))
+			hashed[kept++] = hashed[i];
 	}
 	return kept;
 }
 
-/* Look at the doubtful rows again and again, until all have a verdict or our patience ends. */
+/*
+ * Look up the suspects repeatedly, until all are decided or patience_ms has passed.  A NOTICE
+ * counts the rows that stay undecided.
+ */
 static void
-look_until_settled(Compare *c)
+decide_suspects(CompareState *c)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare",
 											   ALLOCSET_DEFAULT_SIZES);
-	Marks	   *marks = &c->doubtful;
+	HashedKeys *hashed = &c->suspects;
 	int			step = 1;
 
 	INSTR_TIME_SET_CURRENT(c->started);
@@ -550,15 +630,15 @@ look_until_settled(Compare *c)
 		int64		kept = 0;
 		int			n;
 
-		for (int64 from = 0; from < marks->n; from += n)
+		for (int64 from = 0; from < hashed->n; from += n)
 		{
 			MemoryContext old = MemoryContextSwitchTo(mcxt);
 			Size		bytes = 0;
 			int			left;
 
-			n = (int) Min(step, marks->n - from);
-			left = look_at_some(c, marks->marks + from, &n, &bytes);
-			memmove(marks->marks + kept, marks->marks + from, sizeof(Mark) * left);
+			n = (int) Min(step, hashed->n - from);
+			left = decide_batch(c, hashed->items + from, &n, &bytes);
+			memmove(hashed->items + kept, hashed->items + from, sizeof(HashedKey) * left);
 			kept += left;
 			/* assume that the next rows are as large as these */
 			step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1),
@@ -566,26 +646,29 @@ look_until_settled(Compare *c)
 			MemoryContextSwitchTo(old);
 			MemoryContextReset(mcxt);
 		}
-		marks->n = kept;
-		if (kept == 0 || looks_for_longer_than(c, c->out->patience_ms))
+		hashed->n = kept;
+		if (kept == 0 || lookups_have_lasted(c, c->out->patience_ms))
 			break;
 		cvg_conns_wait(NULL, 0, PAUSE_MS, CVG_WAIT_SYNC);
 	}
-	if (marks->n > 0)
+	if (hashed->n > 0)
 		ereport(NOTICE,
 				(errmsg_plural(INT64_FORMAT " row was not compared because changes are in transit",
 							   INT64_FORMAT
 							   " rows were not compared because changes are in transit",
-							   (unsigned long) marks->n, marks->n),
+							   (unsigned long) hashed->n, hashed->n),
 				 errdetail("Writes to these rows of table \"%s\" have not been applied on both "
 						   "nodes yet.",
 						   RelationGetRelationName(c->out->rel)),
 				 errhint("Compare the table again later; see converge.stat_peers.")));
 }
 
-/* Ask the peer to log some rows again. */
+/*
+ * Have the peer write the rows of CvgComparison.again to its change log again, and count them in
+ * CvgComparison.logged.
+ */
 static void
-ask_again(Compare *c)
+ask_peer_to_relog(CompareState *c)
 {
 	List	   *again = c->out->again;
 	CvgSlice	keys[KEYS_AT_ONCE];
@@ -598,7 +681,7 @@ ask_again(Compare *c)
 		for (n = 0; n < KEYS_AT_ONCE && i + n < list_length(again); n++)
 			keys[n] = *(CvgSlice *) list_nth(again, i + n);
 		r = cvg_reader(cvg_conn_call(c->conn, "converge.again",
-									 request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
+									 encode_request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
 		c->out->logged += (int64) cvg_get_varint_max(&r, KEYS_AT_ONCE);
 	}
 }
@@ -629,11 +712,11 @@ cvg_open_to_compare(Oid relid)
 	return rel;
 }
 
-/* A CvgConnFn. */
+/* Run the whole comparison over an open connection.  arg is the CompareState. */
 static void
 compare_connected(CvgConn *conn, void *arg)
 {
-	Compare    *c = arg;
+	CompareState *c = arg;
 
 	c->conn = conn;
 	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
@@ -644,19 +727,19 @@ compare_connected(CvgConn *conn, void *arg)
 				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	cvg_conn_prepare(c->conn, "converge.digests", ANSWER_MS);
 	if (c->out->keys == NULL)
-		find_doubtful(c);
+		find_suspects(c);
 	for (int i = 0; i < c->out->nkeys; i++)
-		add_mark(&c->doubtful, 0, c->out->keys[i]);
-	look_until_settled(c);
+		add_hashed_key(&c->suspects, 0, c->out->keys[i]);
+	decide_suspects(c);
 	if (c->out->again != NIL)
-		ask_again(c);
+		ask_peer_to_relog(c);
 }
 
 void
 cvg_compare(void *comparison)
 {
 	CvgComparison *out = comparison;
-	Compare		c = {.out = out,.db = cvg_db(),.doubtful = {CurrentMemoryContext}};
+	CompareState c = {.out = out,.db = cvg_db(),.suspects = {CurrentMemoryContext}};
 	CvgMemberSlot member;
 
 	cvg_joining_refuse_compare(c.db);

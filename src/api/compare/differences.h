@@ -3,6 +3,9 @@
  * differences.h
  *	  Finding the rows of a table that differ between this node and a peer.
  *
+ * repair.c fills in a CvgComparison and calls cvg_compare(), which reports each differing row to a
+ * callback.  Nothing is written on this node.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_API_COMPARE_DIFFERENCES_H
@@ -14,46 +17,56 @@
 #include "core/copy/sums.h"
 #include "storage/table/user_tables.h"
 
-/* A row that differs between us and a peer.  In "difference", this node is the first. */
+/* A row that differs between this node and a peer.  In "difference", this node is the first. */
 typedef struct CvgDifferingRow
 {
-	CvgSlice	key;
+	CvgSlice	key;			/* encoded as in the change log */
 	CvgDifference difference;
-	CvgSight	here;
-	CvgSight	there;
-	const CvgFetchAnswer *row_here;
+	CvgSight	here;			/* the row's clock here, and what this node had applied */
+	CvgSight	there;			/* the row's clock there, and what the peer had applied */
+	const CvgFetchAnswer *row_here; /* the row or tombstone itself, as each node returned it */
 	const CvgFetchAnswer *row_there;
 } CvgDifferingRow;
 
+/* The request to compare one table with one peer, and its results. */
 typedef struct CvgComparison
 {
 	Oid			relid;
-	const char *peer;
+	const char *peer;			/* node name */
 	CvgSlice   *keys;			/* of the rows to look at; NULL: all rows */
 	int			nkeys;
-	bool		gives_way;		/* fail as soon as a command waits for the table */
-	int			patience_ms;	/* how long to wait for changes on their way */
+	bool		gives_way;		/* fail as soon as a DDL command waits for the table */
+	int			patience_ms;	/* how long to wait for changes that are in transit */
 
 	/* Called for each difference.  The row is valid only during the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
 	/* Called with the peer's version each time a row is looked up; may be NULL. */
 	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *there);
 	List	   *again;			/* found() adds the keys (CvgSlice *) of rows that the peer is to
-								 * log again */
+								 * write to its change log again */
 
 	/* set by cvg_compare() */
-	Relation	rel;			/* open during these calls */
+	Relation	rel;			/* open while the callbacks run */
 	CvgRel	   *info;
 	int64		logged;			/* how many rows the peer has logged again */
 } CvgComparison;
 
-/* The descriptor that a row came with; NULL if there is no image or it cannot be read. */
+/*
+ * Return the decoded table definition that came with a row; NULL if the answer contains no values
+ * or the definition cannot be decoded.
+ */
 extern const CvgDescriptor *cvg_answer_descriptor(const CvgFetchAnswer *row);
 
-/* Carry out a CvgComparison.  This can serve as a CvgAttemptFn. */
+/*
+ * Connect to the peer, compare the table, and call the callbacks of the CvgComparison.  The
+ * argument is untyped so that cvg_attempt() can call this function.
+ */
 extern void cvg_compare(void *comparison);
 
-/* Open a replicated table to compare it; ERROR if the user or the transaction may not. */
+/*
+ * Open a replicated table with AccessShareLock, to compare it.  ERROR if it is a partition, if the
+ * user does not own it or cannot see all rows, or if the transaction has modified it.
+ */
 extern Relation cvg_open_to_compare(Oid relid);
 
 #endif							/* CVG_API_COMPARE_DIFFERENCES_H */

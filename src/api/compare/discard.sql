@@ -1,4 +1,5 @@
--- How a quarantined row ends.
+-- Removing quarantined rows, which are replicated rows that violate a constraint on this node: by a
+-- call, or automatically by a rule.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -35,7 +36,10 @@ COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
     'automatically discard rows that have been quarantined on this node for this long; null turns '
     'this off';
 
--- Only the node that wrote a row unites it, so that this is done once.  But each node discards for
+-- The quarantined rows that a rule removes now.  "columns" is the argument for converge.unite(), or
+-- null if the row is to be discarded.
+--
+-- Only the node that wrote a row merges it, so that this is done once.  But each node discards for
 -- itself, because on the writer the row may be visible, or may have been dropped with its
 -- partition.
 CREATE VIEW converge.ending_rows AS

@@ -1,15 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * orphans.c
- *	  Rows whose foreign key refers to no parent.
+ *	  Finding orphans: rows whose foreign key refers to a parent that does not exist.
  *
  * A foreign key is checked only on the node where a statement runs.  While one node inserts a row,
- * another may delete its parent, or the parent may be quarantined.  The nodes then agree, and all
- * have a row without a parent.
+ * another may delete its parent, or the parent may be quarantined (set aside because it violates a
+ * constraint).  The nodes then agree, and all have a row without a parent.  converge.orphans()
+ * lists such rows, and converge.check() reports the tables that have them.
  *
- * A table is read as its owner, because casts of its values are run, to the type of the parent's
- * key and to json.  converge.check() reveals no rows, so anybody may call it.  It waits for no
- * lock, and reads only small tables whose owners may read the parents.
+ * A table is read as its owner, because the query casts its values to the type of the parent's key
+ * and to json, and a cast may run a user's function.  The search for converge.check() reveals no
+ * rows, so anybody may call it.  It waits for no lock, and reads only small tables whose owners may
+ * read the parents.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +36,9 @@
 #define FETCH_ROWS	1000
 
 /*
- * The foreign keys of table $1 and its partitions, or of all tables if $1 is 0.  The server copies
- * a key for each partition on either side, and we skip the copies of keys that are in the result.
- * Temporal keys are left out: they use other operators.
+ * Selects the fields of a CvgOrphanKey for each foreign key of table $1 and its partitions, or of
+ * all tables if $1 is 0.  The server copies a key for each partition on either side, and we skip
+ * the copies of keys that are in the result.  Temporal keys are left out: they use other operators.
  */
 static const char keys_query[] =
 "WITH RECURSIVE tree (relid) AS (SELECT $1 UNION ALL SELECT i.inhrelid FROM tree"
@@ -80,15 +82,16 @@ cvg_orphan_keys(Oid relid)
 
 /* Return the FROM and WHERE clauses for the rows "c" that violate a key. */
 static char *
-orphans_of(const CvgOrphanKey *key)
+orphan_clauses(const CvgOrphanKey *key)
 {
 	return psprintf("FROM %s c WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s)",
 					cvg_own_rows(key->table), key->given, cvg_own_rows(key->parent), key->matches);
 }
 
 /*
- * Become the owner of a table, and connect to SPI.  A query then fails if a policy hides rows from
- * the owner, since a hidden parent would look like a missing one.
+ * Switch to the owner of a table, and connect to SPI.  The caller ends both, with SPI_finish() and
+ * cvg_as_owner_end().  A query then fails if a policy hides rows from the owner, since a hidden
+ * parent would look like a missing one.
  */
 static CvgAsOwner
 begin_as_owner(Oid relid)
@@ -108,9 +111,12 @@ begin_as_owner(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* The key of a table's row c, as an SQL expression of type jsonb. */
+/*
+ * Return an SQL expression of type jsonb for the key of a table's row "c": the replication key, or
+ * else the primary key.  Its value is null if the table has neither.
+ */
 static const char *
-row_key(Oid relid)
+row_key_sql(Oid relid)
 {
 	CvgRegistration reg = {.key_index = InvalidOid};
 	char	   *columns;
@@ -144,8 +150,8 @@ quarantined_rows(Oid relid)
 }
 
 /*
- * Add a row for each orphan of one foreign key: its key, its parent's key, and whether the parent
- * is quarantined.
+ * Add a result row for each orphan of one foreign key: its own key, its parent's key, and whether
+ * the parent is quarantined or missing.  own_key comes from row_key_sql().  SPI must be connected.
  */
 static void
 put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_key)
@@ -159,7 +165,7 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 								 "WHERE q OPERATOR(pg_catalog.@>) "
 								 "pg_catalog.jsonb_build_object(%s)) THEN 'quarantined' ELSE "
 								 "'missing' END %s",
-								 own_key, key->parent_key, key->parent_key, orphans_of(key));
+								 own_key, key->parent_key, key->parent_key, orphan_clauses(key));
 	Portal		portal = SPI_cursor_open_with_args(NULL, query, 1, &argtype, &arg, " ", true, 0);
 
 	do
@@ -181,7 +187,7 @@ put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_ke
 	SPI_cursor_close(portal);
 }
 
-/* The orphans of a table and its partitions. */
+/* converge.orphans(table): list the orphans of a table and its partitions. */
 CVG_FUNCTION(orphans)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -190,7 +196,7 @@ CVG_FUNCTION(orphans)
 	InitMaterializedSRF(fcinfo, 0);
 	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(relid))
 	{
-		const char *own_key = row_key(cvg_root_table(relid));
+		const char *own_key = row_key_sql(cvg_root_table(relid));
 		CvgAsOwner	outer = begin_as_owner(key->table);
 
 		put_orphans(fcinfo, key, own_key);
@@ -206,7 +212,7 @@ CVG_FUNCTION(orphans)
  */
 
 int64
-cvg_pages_unless_locked(Oid relid)
+cvg_try_lock_count_pages(Oid relid)
 {
 	Relation	rel;
 	int64		pages = 0;
@@ -225,7 +231,7 @@ cvg_pages_unless_locked(Oid relid)
 	/* a large table may have thousands of partitions, which need not all be locked */
 	foreach_oid(partition, find_inheritance_children(relid, NoLock))
 	{
-		int64		more = pages > CVG_SMALL_PAGES ? 0 : cvg_pages_unless_locked(partition);
+		int64		more = pages > CVG_SMALL_PAGES ? 0 : cvg_try_lock_count_pages(partition);
 
 		if (more < 0)
 			return -1;
@@ -234,21 +240,24 @@ cvg_pages_unless_locked(Oid relid)
 	return pages;
 }
 
-/* A search for the first orphan of a key. */
-typedef struct Search
+/* The argument and result of search_as_owner(). */
+typedef struct OrphanSearch
 {
 	const CvgOrphanKey *key;
 	bool		found;
-} Search;
+} OrphanSearch;
 
-/* Run a Search.  A CvgAttemptFn, since the owner may not read the parent, and casts may fail. */
+/*
+ * Find out whether a foreign key has an orphan; arg is an OrphanSearch.  Run this in a
+ * subtransaction, since the owner may lack the right to read the parent, and casts may fail.
+ */
 static void
 search_as_owner(void *arg)
 {
-	Search	   *search = arg;
+	OrphanSearch *search = arg;
 	CvgAsOwner	outer = begin_as_owner(search->key->table);
 
-	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(search->key)), "") > 0;
+	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphan_clauses(search->key)), "") > 0;
 	SPI_finish();
 	cvg_as_owner_end(&outer);
 }
@@ -256,13 +265,16 @@ search_as_owner(void *arg)
 bool
 cvg_has_orphans(const CvgOrphanKey *key)
 {
-	Search		search = {key};
+	OrphanSearch search = {key};
 
 	cvg_attempt_obey(cvg_attempt(search_as_owner, &search));
 	return search.found;
 }
 
-/* The violated foreign keys of small replicated tables.  A partition's are listed for its root. */
+/*
+ * converge_internal.tables_with_orphans(): list the violated foreign keys of small replicated
+ * tables.  Those of a partition are listed under its root.
+ */
 CVG_FUNCTION(tables_with_orphans)
 {
 	int64		pages_left = CVG_ALL_PAGES;
@@ -274,12 +286,12 @@ CVG_FUNCTION(tables_with_orphans)
 	{
 		Oid			root = cvg_root_table(key->table);
 		int64		pages = cvg_registration_find(root, NULL) ?
-			cvg_pages_unless_locked(key->table) :
+			cvg_try_lock_count_pages(key->table) :
 			-1;
-		int64		parents = pages < 0 ? -1 : cvg_pages_unless_locked(key->parent);
+		int64		parents = pages < 0 ? -1 : cvg_try_lock_count_pages(key->parent);
 
 		if (parents < 0 || pages + parents > Min(CVG_SMALL_PAGES, pages_left))
-			continue;			/* we would disturb somebody */
+			continue;			/* locked, too large, or not replicated */
 		pages_left -= pages + parents;
 		if (cvg_has_orphans(key))
 			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(root)),

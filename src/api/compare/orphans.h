@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * orphans.h
- *	  Rows whose foreign key refers to no parent.
+ *	  Finding orphans: rows whose foreign key refers to a parent that does not exist.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,28 +10,38 @@
 
 #include "node/compat.h"
 
-/* How many pages of users' tables a search for check() reads at most: at once, and in total. */
+/*
+ * How many pages of users' tables check() may read: for one foreign key or table, and in one whole
+ * search.
+ */
 #define CVG_SMALL_PAGES	2000
 #define CVG_ALL_PAGES	10000
 
 /* A foreign key, with the SQL that finds its orphans.  Either table may be a partition. */
 typedef struct CvgOrphanKey
 {
-	char	   *name;
-	Oid			table;
-	Oid			parent;
-	char	   *given;			/* the condition that row c refers to a parent */
-	char	   *matches;		/* the condition that row p is that parent */
-	char	   *parent_key;		/* arguments of jsonb_build_object() */
+	char	   *name;			/* of the constraint */
+	Oid			table;			/* the referring table, "c" in the texts below */
+	Oid			parent;			/* the referenced table, "p" in the texts below */
+	char	   *given;			/* the condition that no referring column of c is null */
+	char	   *matches;		/* the condition that p is the parent of c */
+	char	   *parent_key;		/* the key that c refers to, as arguments of jsonb_build_object() */
 } CvgOrphanKey;
 
 /* Return the CvgOrphanKeys of a table and its partitions; of all tables for InvalidOid. */
 extern List *cvg_orphan_keys(Oid relid);
 
-/* Does a row violate the key?  False also if the table's owner cannot read all of both tables. */
+/*
+ * Does any row violate a foreign key?  False also if the search fails, as when the table's owner
+ * cannot read all rows of both tables.
+ */
 extern bool cvg_has_orphans(const CvgOrphanKey *key);
 
-/* Lock a table and its partitions, and return their pages; -1 if one is locked or has gone. */
-extern int64 cvg_pages_unless_locked(Oid relid);
+/*
+ * Lock a table and its partitions with AccessShareLock, without waiting, and return their number of
+ * pages; -1 if a lock is not available or a table was dropped.  Once the count exceeds
+ * CVG_SMALL_PAGES, further partitions are neither locked nor counted.
+ */
+extern int64 cvg_try_lock_count_pages(Oid relid);
 
 #endif							/* CVG_COMPARE_ORPHANS_H */

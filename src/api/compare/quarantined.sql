@@ -1,4 +1,5 @@
--- Quarantined rows in readable form.
+-- The view converge.quarantined_rows: the replicated rows that violate a constraint on this node,
+-- with their keys and values as JSON.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -17,8 +18,8 @@ COMMENT ON FUNCTION converge.show_key(oid, bytea) IS 'for the view converge.quar
 CREATE FUNCTION converge.show_row(relid oid, image bytea) RETURNS jsonb
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'show_row';
 COMMENT ON FUNCTION converge.show_row(oid, bytea) IS 'for the view converge.quarantined_rows';
--- They check that the caller owns the table.  Earlier releases have revoked the privilege, and
--- doing so here too gives new and updated databases the same access control list.
+-- Both functions check that the caller owns the table.  Earlier releases have revoked the
+-- privilege, and doing so here too gives new and updated databases the same access control list.
 REVOKE ALL ON FUNCTION converge.show_key(oid, bytea), converge.show_row(oid, bytea) FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION converge.show_key(oid, bytea), converge.show_row(oid, bytea) TO PUBLIC;
 

@@ -1,14 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * repair.c
- *	  SQL functions that compare a table with a peer and mend what differs: repair(), compare(),
+ *	  SQL functions that compare a table with a peer and repair what differs: repair(), compare(),
  *	  row_on_nodes(), digest().
  *
- * differences.c finds the rows, and core/copy/difference.h decides what is done about each.  If
- * the clocks prove that a write was lost, the node that has it logs the row again for all nodes
- * (storage/table/relog.h).  Otherwise one version is written anew
- * (replication/capture/rewrite_row.c) or deleted, and only on this node, because a peer lets us do
- * no more than read.
+ * differences.c finds the rows, and core/copy/difference.h decides what is done about each.  If the
+ * rows' clocks prove that a write was lost, the node that has the write puts the row into its
+ * change log again, for all nodes (storage/table/relog.h).  Otherwise one version is chosen, and is
+ * written as a new change (replication/capture/rewrite_row.c) or deleted.  That happens only on
+ * this node, because a peer grants us no more than reading.
+ *
+ * The automatic comparison of the background worker uses the same code, through compare_rows().
  *
  *-------------------------------------------------------------------------
  */
@@ -42,73 +44,81 @@
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
 
-#define PATIENCE_MS		10000
+#define PATIENCE_MS		10000	/* how long to wait for changes that are in transit */
 
 /* A row that differs, and what is done about it. */
-typedef struct Mend
+typedef struct RowRepair
 {
 	int			what;			/* CVG_MEND_*; 0 if the user has to choose */
 	CvgSlice	key;
-	CvgSlice	over;			/* its state at the peer, or empty */
-	bool		by_hand;		/* it has no clock here */
-} Mend;
+	CvgSlice	over;			/* its row state on the peer, or empty */
+	bool		by_hand;		/* written here with triggers disabled, so it has no clock */
+} RowRepair;
 
-#define CAN_MEND(m)		((m)->what != 0 && (m)->what != CVG_MEND_THERE)
+/* Can a call on this node carry out a RowRepair? */
+#define CAN_REPAIR(m)		((m)->what != 0 && (m)->what != CVG_MEND_THERE)
 
-/* One call of a function that compares. */
-typedef struct Call
+/* The state of one call of an SQL function of this file. */
+typedef struct CompareCall
 {
-	CvgComparison c;			/* first, so that its callbacks find the rest */
+	CvgComparison c;			/* first, so that its callbacks can cast to this struct */
 	FunctionCallInfo fcinfo;
-	MemoryContext mcxt;
-	CvgKeep		keep;
-	bool		writes;			/* may rows be mended? */
-	List	   *mends;
+	MemoryContext mcxt;			/* of the function call */
+	CvgKeep		keep;			/* which version wins if the clocks do not decide */
+	bool		writes;			/* may rows be repaired? */
+	List	   *repairs;		/* of RowRepair, one for each difference */
 
 	/* for row_on_nodes(): the row as it was last seen on the current node, or all null */
 	NullableDatum live;
 	NullableDatum json;
 	NullableDatum clock;
-} Call;
+} CompareCall;
 
-/* For a function whose first arguments are the table and the peer. */
-static Call
+/*
+ * Return the initial state for an SQL function whose first arguments are the table and the peer.
+ * "found" is called for each difference.
+ */
+static CompareCall
 begin_call(FunctionCallInfo fcinfo, void (*found) (CvgComparison *, const CvgDifferingRow *))
 {
 	CvgComparison c = {PG_GETARG_OID(0),.patience_ms = PATIENCE_MS,.found = found};
 
 	cvg_check_argument(fcinfo, 1, "peer");
 	c.peer = text_to_cstring(PG_GETARG_TEXT_PP(1));
-	return (Call) {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN};
+	return (CompareCall) {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN};
 }
 
-/* Decide what to do about a difference. */
+/*
+ * Decide how a differing row is to be repaired, and add that to the call's list.  If the peer has
+ * to send the row again, also add its key to c->again.
+ */
 static void
-note_difference(CvgComparison *c, const CvgDifferingRow *row)
+plan_repair(CvgComparison *c, const CvgDifferingRow *row)
 {
-	Call	   *call = (Call *) c;
+	CompareCall *call = (CompareCall *) c;
 	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
-	Mend	   *m = palloc_object(Mend);
+	RowRepair  *m = palloc_object(RowRepair);
 
-	*m = (Mend) {cvg_row_mend(row->difference, &row->here, &row->there, call->keep),
+	*m = (RowRepair) {cvg_row_mend(row->difference, &row->here, &row->there, call->keep),
 	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
-	call->mends = lappend(call->mends, m);
+	call->repairs = lappend(call->repairs, m);
 	if (call->writes && (m->what & CVG_MEND_ASK))
 		c->again = lappend(c->again, &m->key);
 	MemoryContextSwitchTo(old);
 }
 
-typedef struct Place
+/* The physical position of a row. */
+typedef struct RowLocation
 {
-	Oid			leaf;
+	Oid			leaf;			/* the table or partition */
 	ItemPointerData tid;
-} Place;
+} RowLocation;
 
-/* A CvgLockedRowFn. */
+/* Store the position of a locked row in the RowLocation in arg. */
 static void
-note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
+save_location(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 {
-	Place	   *place = arg;
+	RowLocation *place = arg;
 
 	place->leaf = RelationGetRelid(leaf);
 	place->tid = slot->tts_tid;
@@ -116,18 +126,19 @@ note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 
 /*
  * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the
- * owner's rights.  A row without a clock gets one first, or no other node would hear of the delete.
+ * owner's rights.  Returns false if the row is gone.  A row without a clock is first written again
+ * to get one, or the delete would not be replicated.
  */
 static bool
-remove_row(CvgRel *info, const Mend *row)
+remove_row(CvgRel *info, const RowRepair *row)
 {
 	bool		is_owner = GetUserId() == info->owner;
 	CvgAsOwner	outer;
-	Place		place;
+	RowLocation	place;
 
 	if (row->by_hand && !cvg_write_anew(info, row->key, row->over))
 		return false;
-	if (!cvg_row_lock(info, row->key, note_place, &place))
+	if (!cvg_row_lock(info, row->key, save_location, &place))
 		return false;
 	if (!is_owner)
 	{
@@ -142,19 +153,22 @@ remove_row(CvgRel *info, const Mend *row)
 	return true;
 }
 
-/* Mend the rows that need a write here.  Returns their number. */
+/*
+ * Carry out the planned repairs that need a write on this node, and return the number of rows.
+ * Does nothing unless the call may write.
+ */
 static int64
-mend_here(const Call *call, CvgRel *info)
+repair_here(const CompareCall *call, CvgRel *info)
 {
-	List	   *mends = call->writes ? call->mends : NIL;
+	List	   *repairs = call->writes ? call->repairs : NIL;
 	int64		rows = 0;
 
-	foreach_ptr(Mend, m, mends)
+	foreach_ptr(RowRepair, m, repairs)
 	{
 		if (m->what & CVG_MEND_SAY)
 			rows += cvg_relog_row(info, m->key);
 	}
-	foreach_ptr(Mend, m, mends)
+	foreach_ptr(RowRepair, m, repairs)
 	{
 		if (m->what & CVG_MEND_REMOVE)
 			rows += remove_row(info, m);
@@ -165,20 +179,20 @@ mend_here(const Call *call, CvgRel *info)
 }
 
 /*
- * Tell about the rows that stay as they are.  All other findings of the automatic comparison are
- * out of date.
+ * Count the rows that could not be repaired in a NOTICE.  Of the differences that the automatic
+ * comparison has recorded for this table and peer, keep only these; the others are out of date.
  */
 static void
-settle_rest(const Call *call)
+report_unrepaired(const CompareCall *call)
 {
 	int64		left = 0;
 	int64		elsewhere = 0;
 	StringInfoData keys;		/* the elements of a bytea[] */
 
 	initStringInfo(&keys);
-	foreach_ptr(Mend, m, call->mends)
+	foreach_ptr(RowRepair, m, call->repairs)
 	{
-		if (CAN_MEND(m))
+		if (CAN_REPAIR(m))
 			continue;
 		left += m->what == 0;
 		elsewhere += m->what != 0;
@@ -206,6 +220,7 @@ settle_rest(const Call *call)
 				 errhint("Call converge.repair() on that node, with this node as the peer.")));
 }
 
+/* Return the CvgKeep for the parameter "keep" of converge.repair(), or raise an error. */
 static CvgKeep
 parse_keep(const char *text)
 {
@@ -221,16 +236,20 @@ parse_keep(const char *text)
 			 errhint("Available values: known, here, there.")));
 }
 
+/*
+ * converge.repair(table, peer, keep): repair the rows that differ from a peer, and return their
+ * number.
+ */
 CVG_FUNCTION(repair)
 {
-	Call		call = begin_call(fcinfo, note_difference);
+	CompareCall	call = begin_call(fcinfo, plan_repair);
 	int64		rows;
 
 	call.keep = parse_keep(text_to_cstring(PG_GETARG_TEXT_PP(2)));
 	call.writes = true;
 	cvg_compare(&call.c);
-	rows = call.c.logged + mend_here(&call, call.c.info);
-	settle_rest(&call);
+	rows = call.c.logged + repair_here(&call, call.c.info);
+	report_unrepaired(&call);
 	PG_RETURN_INT64(rows);
 }
 
@@ -239,7 +258,10 @@ CVG_FUNCTION(repair)
  * ----------------------------------------------------------------
  */
 
-/* Call as the table's owner. */
+/*
+ * Return a row as a result column of type jsonb, which is null for a tombstone or an absent row.
+ * The current user must be the table's owner, since the conversion may run the owner's code.
+ */
 static NullableDatum
 row_column(Relation rel, CvgRel *info, const CvgFetchAnswer *row)
 {
@@ -248,6 +270,7 @@ row_column(Relation rel, CvgRel *info, const CvgFetchAnswer *row)
 	return cvg_col_pointer(desc != NULL ? cvg_image_json(rel, info, row->image, desc) : (Datum) 0);
 }
 
+/* Return the clock of a row or tombstone as a result column, which is null if it has no clock. */
 static NullableDatum
 clock_column(const CvgFetchAnswer *row)
 {
@@ -257,9 +280,12 @@ clock_column(const CvgFetchAnswer *row)
 	return column;
 }
 
-/* What users call a difference.  There are two names if each side has lost something. */
+/*
+ * Return the values of the result column "kind" for a difference: two if each node has lost a
+ * write, and otherwise one.
+ */
 static List *
-kinds(CvgDifference difference)
+difference_names(CvgDifference difference)
 {
 	if (difference == CVG_LOST_BOTH)
 		return list_make2("lost_here", "lost_there");
@@ -268,6 +294,7 @@ kinds(CvgDifference difference)
 	return list_make1(difference == CVG_LOST_SECOND ? "lost_there" : "lost_here");
 }
 
+/* Add the result rows of converge.compare() for one differing row. */
 static void
 put_difference(CvgComparison *c, const CvgDifferingRow *row)
 {
@@ -277,14 +304,15 @@ put_difference(CvgComparison *c, const CvgDifferingRow *row)
 	NullableDatum there = row_column(c->rel, c->info, row->row_there);
 
 	cvg_as_owner_end(&outer);
-	foreach_ptr(char, kind, kinds(row->difference))
-		cvg_put_row(((Call *) c)->fcinfo, cvg_col_pointer(key), cvg_col_text(kind), here, there,
-					clock_column(row->row_here), clock_column(row->row_there));
+	foreach_ptr(char, kind, difference_names(row->difference))
+		cvg_put_row(((CompareCall *) c)->fcinfo, cvg_col_pointer(key), cvg_col_text(kind), here,
+					there, clock_column(row->row_here), clock_column(row->row_there));
 }
 
+/* converge.compare(table, peer): list the rows that differ from a peer. */
 CVG_FUNCTION(compare)
 {
-	Call		call = begin_call(fcinfo, put_difference);
+	CompareCall	call = begin_call(fcinfo, put_difference);
 
 	InitMaterializedSRF(fcinfo, 0);
 	cvg_compare(&call.c);
@@ -292,24 +320,30 @@ CVG_FUNCTION(compare)
 }
 
 /*
- * The last column says whether the row can be mended.  An error while mending also discards the
- * result.
+ * Plan the repair of one differing row, and add its result rows for compare_rows().  The last
+ * column says whether the row can be repaired.  It may be filled before the repair is made, because
+ * an error during the repair also discards the result.
  */
 static void
 put_finding(CvgComparison *c, const CvgDifferingRow *row)
 {
-	Call	   *call = (Call *) c;
+	CompareCall *call = (CompareCall *) c;
 
-	note_difference(c, row);
-	foreach_ptr(char, kind, kinds(row->difference))
+	plan_repair(c, row);
+	foreach_ptr(char, kind, difference_names(row->difference))
 		cvg_put_row(call->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
 					clock_column(row->row_here), clock_column(row->row_there),
-					cvg_col_bool(CAN_MEND((Mend *) llast(call->mends))));
+					cvg_col_bool(CAN_REPAIR((RowRepair *) llast(call->repairs))));
 }
 
+/*
+ * compare_rows(table, peer, keys, mend): list the rows that differ, for the automatic comparison,
+ * and optionally repair those that the clocks decide.  Null keys mean all rows.  It fails as soon
+ * as a DDL command waits for the table.
+ */
 CVG_FUNCTION(compare_rows)
 {
-	Call		call = begin_call(fcinfo, put_finding);
+	CompareCall	call = begin_call(fcinfo, put_finding);
 	Datum	   *keys;
 
 	InitMaterializedSRF(fcinfo, 0);
@@ -326,7 +360,7 @@ CVG_FUNCTION(compare_rows)
 	call.c.gives_way = true;
 	call.writes = PG_GETARG_BOOL(3);
 	cvg_compare(&call.c);
-	(void) mend_here(&call, call.c.info);
+	(void) repair_here(&call, call.c.info);
 	return (Datum) 0;
 }
 
@@ -336,14 +370,15 @@ CVG_FUNCTION(compare_rows)
  */
 
 /*
- * Changes that take longer to arrive are shown as they are.  A node learns its horizon within a
- * heartbeat, and without that nothing proves that a row was lost.
+ * How long row_on_nodes() waits for changes in transit; after that it shows the versions as they
+ * are.  Without a node's horizon nothing proves that a row was lost, and a node learns its horizon
+ * within one heartbeat.
  */
 #define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
 
 /*
- * A query that reads the key columns from $1, a JSON object, or the bare value if the key has one
- * column.
+ * Return a query that converts the jsonb $1 to the key columns of a table.  $1 is an object, or may
+ * be the bare value if the key has one column.
  */
 static char *
 key_query(Relation rel, const CvgRel *info)
@@ -370,7 +405,10 @@ key_query(Relation rel, const CvgRel *info)
 					columns.data);
 }
 
-/* Encode a key given as JSON the way that changes do. */
+/*
+ * Convert a key given as jsonb to the bytes by which the change log identifies the row.  ERROR if
+ * the table has no key, or a key column is missing.
+ */
 static CvgSlice
 read_key(Relation rel, CvgRel *info, Datum json)
 {
@@ -415,10 +453,11 @@ read_key(Relation rel, CvgRel *info, Datum json)
 	return cvg_buf_slice(&key);
 }
 
+/* Save one node's version of the row in the CompareCall, as result columns of row_on_nodes(). */
 static void
-see_row(CvgComparison *c, const CvgFetchAnswer *row)
+save_row_version(CvgComparison *c, const CvgFetchAnswer *row)
 {
-	Call	   *call = (Call *) c;
+	CompareCall *call = (CompareCall *) c;
 	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
 	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
 
@@ -429,9 +468,12 @@ see_row(CvgComparison *c, const CvgFetchAnswer *row)
 	MemoryContextSwitchTo(old);
 }
 
-/* Add the row as a peer has it.  A peer that cannot be asked gets nulls and a WARNING. */
+/*
+ * Compare the row with one peer, and add a result row with the peer's version.  If the peer's
+ * version could not be fetched, raise a WARNING and return nulls for it.
+ */
 static void
-put_peer(Call *call, const char *peer)
+put_peer_version(CompareCall *call, const char *peer)
 {
 	ErrorData  *error;
 
@@ -449,8 +491,9 @@ put_peer(Call *call, const char *peer)
 }
 
 /*
- * Show one row as each node has it, and repair what the clocks prove.  Writes here come after the
- * last peer was asked, because a transaction that has written cannot compare rows.
+ * converge.row_on_nodes(table, key): list one row as each node has it, and repair the differences
+ * that the clocks decide.  Writes on this node come after the last peer was asked, because a
+ * transaction that has written cannot compare rows.
  */
 CVG_FUNCTION(row_on_nodes)
 {
@@ -458,8 +501,8 @@ CVG_FUNCTION(row_on_nodes)
 	Relation	rel = cvg_open_to_compare(PG_GETARG_OID(0));
 	CvgSlice	key = read_key(rel, cvg_rel(rel), PG_GETARG_DATUM(1));
 	CvgComparison c = {PG_GETARG_OID(0),.keys = &key,.nkeys = 1,.patience_ms = ROW_PATIENCE_MS,
-	.found = note_difference,.looked = see_row,.rel = rel,.info = cvg_rel(rel)};
-	Call		call = {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN,.writes = !XactReadOnly};
+	.found = plan_repair,.looked = save_row_version,.rel = rel,.info = cvg_rel(rel)};
+	CompareCall	call = {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN,.writes = !XactReadOnly};
 	CvgFetchAnswer here = {0};
 	CvgFetchAnswer beside = {0};
 	CvgPeerSpec *peers;
@@ -470,14 +513,14 @@ CVG_FUNCTION(row_on_nodes)
 	nest = cvg_codec_enter();
 	cvg_row_lookup_with(c.info, key, &here, &beside);
 	cvg_codec_leave(nest);
-	see_row(&call.c, &here);
+	save_row_version(&call.c, &here);
 	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);
 	for (int i = 0; i < npeers; i++)
 	{
 		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
-			put_peer(&call, peers[i].name);
+			put_peer_version(&call, peers[i].name);
 	}
-	(void) mend_here(&call, cvg_rel(rel));
+	(void) repair_here(&call, cvg_rel(rel));
 	table_close(rel, NoLock);
 	return (Datum) 0;
 }
@@ -487,12 +530,7 @@ CVG_FUNCTION(row_on_nodes)
  * ----------------------------------------------------------------
  */
 
-/*
- * A short text that is equal on two nodes exactly when a table's rows are, barring a 128-bit
- * collision.  It is the sum of the rows' hashes (storage/table/rowhash.h), so it does not depend on
- * their order, nor on indexes, layout or collations.  The whole table is read with one snapshot,
- * with the caller's rights.
- */
+/* The 128-bit sum of the hashes of a table's rows (storage/table/rowhash.h), and their number. */
 typedef struct Digest
 {
 	uint64		low;
@@ -500,7 +538,7 @@ typedef struct Digest
 	int64		rows;
 } Digest;
 
-/* A CvgRowHashFn. */
+/* Add the hash of a row to the Digest in arg. */
 static void
 add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
@@ -511,6 +549,12 @@ add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 	digest->rows++;
 }
 
+/*
+ * converge.digest(table): return a short text that is equal on two nodes exactly when the table's
+ * rows and their clocks are, barring a 128-bit collision.  It is a sum, so it does not depend on
+ * the order of the rows, nor on indexes, layout or collations.  The whole table is read with one
+ * snapshot, with the caller's rights.
+ */
 CVG_FUNCTION(converge_digest)
 {
 	Relation	rel = table_open(PG_GETARG_OID(0), AccessShareLock);

@@ -1,10 +1,16 @@
 /*-------------------------------------------------------------------------
  *
- * stuck_entry.c
+ * stuck.c
  *	  converge.stuck_entries, converge.quarantine_stuck() and converge.retry_quarantined().
  *
- * Only a receiver has the entry, and only the manager retries changes.  So both functions leave a
- * request in shared memory and wait for the result.  Neither is undone by a rollback.
+ * An *entry* is one transaction in the change log.  It is *stuck* if the receiver, the background
+ * worker that applies a peer's entries, keeps failing on it.  quarantine_stuck() has the receiver
+ * apply the entry without its failing row changes, which are set aside in
+ * converge.change_quarantine.  The manager, the database's housekeeping worker, retries those
+ * changes.
+ *
+ * Only these workers can do the work, so both functions leave a request in shared memory and wait
+ * for the result.  Neither is undone by a rollback.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +32,10 @@
 
 #define POLL_MS				200
 
-/* The attempt that is under way may fail, having begun before the request; the next must not. */
+/*
+ * How many more errors of the receiver quarantine_stuck() tolerates.  The attempt that is under way
+ * began before the request and may fail; the next attempt must not.
+ */
 #define ALLOWED_ERRORS		1
 
 /* Does the current user own this table, and see all its rows?  The name is qualified, or empty. */
@@ -41,7 +50,7 @@ owns_table(const char *name)
 		!cvg_rows_are_hidden(relid);
 }
 
-/* The rows of converge.stuck_entries. */
+/* converge_internal.stat_get_stuck(): list the entry on which each peer's receiver is stuck. */
 CVG_FUNCTION(stat_get_stuck)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -72,7 +81,10 @@ CVG_FUNCTION(stat_get_stuck)
 	return (Datum) 0;
 }
 
-/* The process that we wait for could not see our changes, and might wait for our locks. */
+/*
+ * Raise an error if this transaction has written anything.  The worker that we are about to wait
+ * for could not see the changes, and might wait for our locks.
+ */
 static void
 check_nothing_written(const char *function)
 {
@@ -83,7 +95,10 @@ check_nothing_written(const char *function)
 				 errhint("Commit the transaction first.")));
 }
 
-/* Find the link to a peer and the entry that it is stuck on, or raise an error. */
+/*
+ * Return the slot number of a peer, and copy the entry that it is stuck on to *entry.  ERROR unless
+ * the cause is a row change that can be quarantined.
+ */
 static int
 find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 {
@@ -110,6 +125,10 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 	return peer;
 }
 
+/*
+ * converge.quarantine_stuck(peer): wait until the receiver has applied its stuck entry without the
+ * failing changes, and return the number of changes that it has quarantined.
+ */
 CVG_FUNCTION(quarantine_stuck)
 {
 	char	   *name = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -142,6 +161,10 @@ CVG_FUNCTION(quarantine_stuck)
 	PG_RETURN_INT64(cvg_change_quarantine_count(entry.origin, entry.seq));
 }
 
+/*
+ * converge.retry_quarantined(): have the manager retry all quarantined changes, wait for that, and
+ * return the number that remain.
+ */
 CVG_FUNCTION(retry_quarantined)
 {
 	CvgDb	   *db = cvg_db();

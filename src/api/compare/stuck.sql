@@ -1,4 +1,5 @@
--- Entries that a link cannot apply, and changes that were moved out of the way.
+-- Transactions of a peer that cannot be applied (stuck entries), and failing row changes that were
+-- set aside so that replication can go on (quarantined changes).  See stuck.c.
 
 CREATE TABLE converge.change_quarantine (
     id int8 GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * acknowledge.c
- *	  converge.acknowledge(): somebody has looked at what conflicts have lost.
+ *	  converge.acknowledge(): end the warning about values and rows that conflicts have overwritten.
+ *
+ * Such a value or row is a *loss* (node/catalog/losses.h).  converge.check() reports a loss until
+ * somebody acknowledges it.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,6 +16,10 @@
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
+/*
+ * converge.acknowledge(table, up_to): mark the losses of a table as acknowledged, up to an id, and
+ * list them.  A null table means all tables of the caller, and a null id all losses.
+ */
 CVG_FUNCTION(acknowledge)
 {
 	ReturnSetInfo *result = (ReturnSetInfo *) fcinfo->resultinfo;
@@ -21,6 +28,8 @@ CVG_FUNCTION(acknowledge)
 	uint64		n;
 
 	InitMaterializedSRF(fcinfo, 0);
+
+	/* the losses of a dropped table can be acknowledged too */
 	if (!PG_ARGISNULL(0) && get_rel_name(PG_GETARG_OID(0)) != NULL)
 		cvg_check_owner_of_all_rows(PG_GETARG_OID(0));
 

@@ -3,7 +3,10 @@
  * choices.c
  *	  converge.choices(), and the lines in which check() and advise() print the choices.
  *
- * offer.h has the rule for what is a choice.
+ * A *choice* is one way to resolve a conflict: a command, and a sentence that says when it is
+ * right.  It is *proven* if constraints or recorded conflicts show that it is right (offer.h).  A
+ * *finding* is one kind of problem that check() reports, and has a code.  The *subject* of a choice
+ * is the row, column or foreign key that it is about.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +22,10 @@
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
-/* In the order in which they are best decided: acknowledging the losses comes last. */
+/*
+ * The findings that have choices, in the order in which they are best decided: acknowledging the
+ * losses comes last.
+ */
 static const struct
 {
 	const char *code;
@@ -32,7 +38,8 @@ static const struct
 };
 
 /*
- * Return the CvgChoices of a locked table: of all findings, or only those of a code and a subject.
+ * Return the CvgChoices of a table.  If "code" is NULL, these are all choices.  Otherwise they are
+ * the brief list that check() prints for that finding, and for "subject" unless that is NULL.
  *
  * The table's functions may run, so we work as its owner.  Forced policies of the owner's tables
  * are lifted only if they do not apply to the caller either.
@@ -48,6 +55,7 @@ collect_choices(Relation relation, const char *code, const char *subject)
 	CvgAsOwner	outer = has_bypassrls_privilege(GetUserId()) ? cvg_as_owner_of_all_rows(owner) :
 		cvg_as_owner_begin(owner);
 
+	Assert(CheckRelationLockedByMe(relation, AccessShareLock, true));
 	cvg_pin_user_path(&outer.nest, RelationGetNamespace(relation));
 	cvg_pin_input_formats(&outer.nest);
 	cvg_pin_setting(&outer.nest, !offer.is_brief, "lock_timeout", "10ms");
@@ -62,7 +70,7 @@ collect_choices(Relation relation, const char *code, const char *subject)
 	return offer.choices;
 }
 
-/* All choices for a table, as a set. */
+/* converge.choices(table): list all choices for a table. */
 CVG_FUNCTION(choices)
 {
 	Relation	relation = cvg_open_own_table(PG_GETARG_OID(0), AccessShareLock);
@@ -106,9 +114,10 @@ append_choices(StringInfo lines, List *choices, Oid relid)
 }
 
 /*
- * The proven commands of one finding, and the lines of its other choices.  They show keys and
- * values, so both are null unless the caller owns the table and sees all rows.  They are also null
- * while the table is locked, since check() waits for no migration.
+ * converge_internal.printed_choices(table, code, subject): return two texts for one finding: its
+ * proven commands, and the lines that describe its other choices.  They show keys and values, so
+ * both are null unless the caller owns the table and sees all rows.  They are also null while the
+ * table is locked, since check() waits for no migration.
  */
 CVG_FUNCTION(printed_choices)
 {
@@ -138,17 +147,19 @@ CVG_FUNCTION(printed_choices)
 	return cvg_return_row(fcinfo, cvg_col_text(proven.data), cvg_col_text(lines.data));
 }
 
-/* The next three are for the SQL objects of 0.5.0, until ALTER EXTENSION UPDATE. */
+/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
 CVG_FUNCTION(quarantine_commands)
 {
 	PG_RETURN_NULL();
 }
 
+/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
 CVG_FUNCTION(restore_commands)
 {
 	PG_RETURN_NULL();
 }
 
+/* Return null.  The SQL objects of 0.5.0 name this function, until ALTER EXTENSION UPDATE. */
 CVG_FUNCTION(number_commands)
 {
 	PG_RETURN_NULL();

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * choices.h
- *	  The CvgOfferFns behind converge.choices(), one for each finding.  They take no argument.
+ *	  The functions that work out the choices for each finding of converge.check().
+ *
+ * A *choice* is one way to resolve a conflict: a command, and a sentence that says when it is right
+ * (offer.h).  Each function here is a CvgOfferFn that adds choices for offer->relation, and ignores
+ * "arg".  choices.c calls them.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,13 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * free_values.c
- *	  Finding values with which a row can come back beside the rows that are in its way.
+ *	  Suggesting unused values with which a quarantined or lost row can be inserted again.
  *
- * These are only suggestions, for the command of a choice: a key that the table generates anew, the
- * next number, or the text with "-2" after it.  We never make up a reference.
+ * row_choices.c puts the values into the converge.restore() command that it offers; nothing is
+ * written here.  For each unique index in which another row, the *blocker*, has the same value, one
+ * column is changed.  It gets a key that the table generates, or the next number, or its text with
+ * a suffix such as "-2".  We never make up a reference.
  *
- * If the number comes from a row that counts up, that row has to be raised past it, or the
- * application would draw it again and fail.
+ * The application may take the number from a *source*: a row of another table that it counts up,
+ * such as the last invoice number of a customer.  That row has to be raised past the suggested
+ * number, or the application would generate the number again and fail.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,27 +27,30 @@
 
 #define MAX_SUFFIX	20
 
-/* The work on one row. */
-typedef struct Attempt
+/* The search for the values of one row. */
+typedef struct RowSearch
 {
 	CvgValueSearch *search;
 	const char *key;			/* JSON */
-	const CvgRowTexts *row;
-	CvgRowTexts *changed;
+	const CvgRowTexts *row;		/* as it was */
+	CvgRowTexts *changed;		/* a copy with the suggested values */
 	Bitmapset  *columns;		/* in which "changed" differs */
 	Bitmapset  *texts;			/* those of them that get a suffix */
-	StringInfoData updates;
-} Attempt;
+	StringInfoData updates;		/* UPDATEs that raise the sources */
+} RowSearch;
 
-/* Is the changed row's value in an index still free?  If so, it is not for later rows. */
+/*
+ * Reserve the changed row's value in an index, so that it is not suggested for a later row.
+ * Returns false if it was suggested for an earlier row.
+ */
 static bool
-take_value(Attempt *a, const CvgUniqueIndex *index)
+reserve_value(RowSearch *a, const CvgUniqueIndex *index)
 {
 	char	   *value = "";
 	MemoryContext old;
 
 	for (int i = -1; (i = bms_next_member(index->columns, i)) >= 0;)
-		value = psprintf("%s %d %s", value, i, cvg_constant(a->changed, i));
+		value = psprintf("%s %d %s", value, i, cvg_value_constant(a->changed, i));
 	if (list_member(a->search->taken, makeString(value)))
 		return false;
 	old = MemoryContextSwitchTo(a->search->mcxt);
@@ -63,15 +69,17 @@ enum
 {
 	SOURCE_TABLE,
 	SOURCE_COLUMN,
-	SOURCE_CONDITION,
-	SOURCE_MARGIN
+	SOURCE_CONDITION,			/* identifies the source row */
+	SOURCE_MARGIN				/* 1 if the source may hold the next number, else 0 */
 };
 
 /*
- * The rows from which a number was drawn.  Apply has usually seen a transaction write the same
- * number to both rows, so such a source holds the last number.  If not, as in a resync, they are
- * those that got about as far, and whose key is among the values of the row.  These may hold the
- * next number instead, so they are raised by one more.
+ * Selects the sources of a number in table $1; $2 describes the row, as JSON.
+ *
+ * Apply has usually seen a transaction write the same number to both rows (is_seen), so such a
+ * source holds the last number that was used.  If it has not, as in a resync, we take the sources
+ * that have counted about as far, and whose key is among the values of the row (is_likely).  These
+ * may hold the next number instead, so they are raised by one more.
  */
 static const char sources_query[] =
 "WITH fit AS (SELECT s.*, s.numbered_relid = $1 AND a -> 'keys' @> jsonb_build_array(numbered_key)"
@@ -84,9 +92,12 @@ static const char sources_query[] =
 " FROM fit WHERE is_seen OR is_likely AND NOT EXISTS (SELECT FROM fit WHERE is_seen)"
 " GROUP BY 1, 2, 3 ORDER BY 1, 2, 3";
 
-/* Return the rows of sources_query for a column.  "highest" is the largest number in its group. */
+/*
+ * Return the rows of sources_query for a column of the blocker's index.  "highest" is the largest
+ * number among the rows that agree in the other columns of the index.
+ */
 static List *
-number_sources(const Attempt *a, const CvgBlocker *blocker, AttrNumber attnum, int64 highest)
+number_sources(const RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, int64 highest)
 {
 	Bitmapset  *group = bms_del_member(bms_copy(blocker->index->columns), attnum);
 	Datum		other = cvg_row_jsonb(blocker->row, cvg_identifying_columns(a->row->relid));
@@ -101,42 +112,44 @@ number_sources(const Attempt *a, const CvgBlocker *blocker, AttrNumber attnum, i
 
 /* Return the bigint that a query selects, or 0. */
 static int64
-ask_number(const char *query)
+select_number(const char *query)
 {
 	return cvg_sql(query, "") > 0 ? cvg_sql_int64(0, 1) : 0;
 }
 
 /*
- * Give the row the next number in a column, and raise the rows that it is drawn from.  False if the
- * column is no integer, or if "needs_source" is set and no such row is known.
+ * Give the row the next unused number in a column, and add the UPDATEs that raise its sources.
+ * Returns false if the column is not an integer, if the number is near overflow, or if
+ * "needs_source" is set and no source is known.
  */
 static bool
-take_next_number(Attempt *a, const CvgBlocker *blocker, AttrNumber attnum, bool needs_source)
+take_next_number(RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, bool needs_source)
 {
 	List	   *sources;
 	int64		number;
 
+	Assert(attnum > 0 && attnum <= a->row->natts);
 	if (!cvg_type_is_integer(get_atttype(a->row->relid, attnum)))
 		return false;
-	number = ask_number(psprintf("SELECT (SELECT pg_catalog.max(%s) FROM %s WHERE %s)::bigint"
-								 " FROM %s q",
-								 cvg_column_name(a->row->relid, attnum),
-								 cvg_own_rows(a->row->relid),
-								 cvg_same_value(blocker->index, attnum), cvg_row_constant(a->row)));
+	number = select_number(
+		psprintf("SELECT (SELECT pg_catalog.max(%s) FROM %s WHERE %s)::bigint"
+				 " FROM %s q",
+				 cvg_column_name(a->row->relid, attnum), cvg_own_rows(a->row->relid),
+				 cvg_same_value_sql(blocker->index, attnum), cvg_row_constant(a->row)));
 	sources = number_sources(a, blocker, attnum, number);
 	if ((sources == NIL && needs_source) || number > PG_INT64_MAX / 2)
 		return false;
 	foreach_ptr(CvgTextRow, source, sources)
 	{
-		int64		drawn = ask_number(psprintf("SELECT %s::bigint FROM %s WHERE %s",
-												source[SOURCE_COLUMN], source[SOURCE_TABLE],
-												source[SOURCE_CONDITION]));
+		int64		last_used = select_number(psprintf("SELECT %s::bigint FROM %s WHERE %s",
+													   source[SOURCE_COLUMN], source[SOURCE_TABLE],
+													   source[SOURCE_CONDITION]));
 
-		number = Max(number, drawn);
+		number = Max(number, last_used);
 	}
 	do
 		a->changed->values[attnum] = psprintf(INT64_FORMAT, ++number);
-	while (!take_value(a, blocker->index));
+	while (!reserve_value(a, blocker->index));
 	foreach_ptr(CvgTextRow, source, sources)
 	{
 		int64		value = number + pg_strtoint32(source[SOURCE_MARGIN]);
@@ -165,14 +178,16 @@ is_generated_key(Oid relid, const CvgUniqueIndex *index, AttrNumber attnum)
 }
 
 /*
- * Arrange for a column to get another value; false if we would not know which.  With "only_known",
- * that must be a generated key, or a number whose source is known.
+ * Give a column another value, or mark it for a suffix.  Returns false if we cannot suggest a
+ * value.  With "only_known", accept only a generated key, or a number whose source is known.
  */
 static bool
-change_column(Attempt *a, const CvgBlocker *blocker, AttrNumber attnum, bool only_known)
+change_column(RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, bool only_known)
 {
 	if (attnum <= 0 || a->row->values[attnum] == NULL)
 		return false;
+
+	/* a null makes converge.restore() use the column's default */
 	if (only_known && is_generated_key(a->row->relid, blocker->index, attnum))
 		a->changed->values[attnum] = NULL;
 	else if (cvg_column_role(a->search->relation, attnum) == CVG_ROLE_REFERENCE)
@@ -187,10 +202,12 @@ change_column(Attempt *a, const CvgBlocker *blocker, AttrNumber attnum, bool onl
 }
 
 /*
- * Change one column of a blocker's index.  The last ones come first, since the others group them.
+ * Change one column of a blocker's index, unless one is changed already.  Returns false if none can
+ * be changed.  The last columns are tried first, since the earlier ones usually group them, as in
+ * (customer, invoice_number).
  */
 static bool
-get_past(Attempt *a, const CvgBlocker *blocker)
+avoid_blocker(RowSearch *a, const CvgBlocker *blocker)
 {
 	const CvgUniqueIndex *index = blocker->index;
 
@@ -209,9 +226,12 @@ get_past(Attempt *a, const CvgBlocker *blocker)
 	return false;
 }
 
-/* Would the changed row be accepted?  Values that do not fit their columns raise an error. */
+/*
+ * Would the changed row pass the table's unique indexes and CHECK constraints?  A value that does
+ * not fit its column raises an error.
+ */
 static bool
-is_accepted(const Attempt *a)
+is_accepted(const RowSearch *a)
 {
 	Oid			relid = a->row->relid;
 	Bitmapset  *given = NULL;
@@ -222,6 +242,8 @@ is_accepted(const Attempt *a)
 
 	for (int i = -1; (i = bms_next_member(a->columns, i)) >= 0;)
 		given = a->changed->values[i] != NULL ? bms_add_member(given, i) : given;
+
+	/* convert each new value to the full type of its column, only for the error */
 	for (int i = -1; (i = bms_next_member(given, i)) >= 0;)
 		(void) cvg_sql(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1::pg_catalog.jsonb)"
 								" r (%s %s)", cvg_column_name(relid, i),
@@ -229,17 +251,18 @@ is_accepted(const Attempt *a)
 												 " FROM pg_attribute WHERE attrelid = $1"
 												 " AND attnum = $2", "oi", relid, i)),
 					   "s", cvg_json_text(cvg_row_jsonb(a->changed, given)));
-	return cvg_blockers(a->changed, a->search->indexes) == NIL &&
+	return cvg_find_blockers(a->changed, a->search->indexes) == NIL &&
 		cvg_sql(psprintf("SELECT FROM %s q WHERE true%s", cvg_row_constant(a->changed),
 						 checks != NULL ? checks : ""), "") == 1;
 }
 
 /*
- * Find a suffix with which the row is accepted.  All texts get the same one, since one is often the
- * other in lower case.
+ * Give the marked text columns the first suffix with which the row is accepted.  Returns false if
+ * there is none; without such columns, returns whether the row is accepted as it is.  All texts get
+ * the same suffix, since one is often the other in lower case.
  */
 static bool
-find_suffix(Attempt *a, List *blockers)
+find_suffix(RowSearch *a, List *blockers)
 {
 	if (a->texts == NULL)
 		return is_accepted(a);
@@ -251,7 +274,7 @@ find_suffix(Attempt *a, List *blockers)
 			a->changed->values[i] = psprintf("%s-%d", a->row->values[i], suffix);
 		foreach_ptr(CvgBlocker, blocker, blockers)
 			is_free &= !bms_overlap(blocker->index->columns, a->texts) ||
-				take_value(a, blocker->index);
+				reserve_value(a, blocker->index);
 		if (is_free && is_accepted(a))
 			return true;
 	}
@@ -259,17 +282,17 @@ find_suffix(Attempt *a, List *blockers)
 }
 
 bool
-cvg_free_values(CvgValueSearch *search, const CvgRowTexts *row, const char *key, List *blockers,
-				CvgFreeValues *result)
+cvg_find_free_values(CvgValueSearch *search, const CvgRowTexts *row, const char *key,
+					 List *blockers, CvgFreeValues *result)
 {
-	Attempt		a = {search, key, row, cvg_texts_copy(row)};
+	RowSearch	a = {search, key, row, cvg_texts_copy(row)};
 	int			column;
 
 	Assert(blockers != NIL);
 	initStringInfo(&a.updates);
 	foreach_ptr(CvgBlocker, blocker, blockers)
 	{
-		if (!get_past(&a, blocker))
+		if (!avoid_blocker(&a, blocker))
 			return false;
 	}
 	if (!find_suffix(&a, blockers))

@@ -1,11 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * loose_references.c
- *	  Looking for columns that may refer to some rows without a foreign key.
+ *	  Looking for loose references: columns that may refer to a table without a foreign key.
  *
- * Many applications declare no foreign keys.  A column that holds a row's key may refer to that
- * row, or have the same number by chance.  We cannot tell which, so the result is only shown to the
- * user, with the columns whose names suggest a reference kept apart from the others.
+ * Many applications declare no foreign keys, and converge.unite() and converge.restore() update
+ * such references only if the caller lists their columns.  row_choices.c calls this search to
+ * suggest the list.
+ *
+ * A *candidate* is a column whose type could hold the key.  If it contains a row's key, it may
+ * refer to that row, or have the same number by chance.  We cannot tell which, so the result is
+ * only shown to the user, and the columns whose names suggest a reference are listed separately.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,12 +31,12 @@ enum
 	CANDIDATE_ATTNUM,
 	CANDIDATE_NAME,
 	CANDIDATE_IS_NAMED_ALIKE,
-	CANDIDATE_IS_TEXT
+	CANDIDATE_IS_TEXT			/* a text column, while the key is not text */
 };
 
 /*
- * The columns that could hold the values of column $2 of table $1, and that neither have a foreign
- * key nor draw from a sequence.  Names are alike as in path.pathid and file.pathid, or as in
+ * Selects the columns that could hold the values of column $2 of table $1, and that have neither a
+ * foreign key nor a sequence.  Names are alike as in path.pathid and file.pathid, or as in
  * "repository" and repo_id, unless there is a table "repo".
  */
 static const char candidates_query[] =
@@ -53,22 +57,22 @@ static const char candidates_query[] =
 "     WHERE f.conrelid = c.relid AND f.contype = 'f' AND c.attnum = ANY (f.conkey))"
 " ORDER BY c.table::text, c.attnum";
 
-/* The search in one table. */
-typedef struct Search
+/* The search through the candidates of one table at a time. */
+typedef struct TableSearch
 {
 	CvgForeignKey tables;		/* only child and parent are set */
-	AttrNumber	key;
-	const char *keys;			/* the text of an array of the keys */
-	TimestampTz since;
+	AttrNumber	key;			/* the key column of the parent */
+	const char *keys;			/* the wanted keys, as an SQL array */
+	TimestampTz since;			/* older rows are ignored */
 	int64		pages_left;		/* for this and the later tables */
 	List	   *candidates;		/* of CvgTextRow */
 	bool		was_searched;
-	bool		holds[MaxHeapAttributeNumber];	/* by place in "candidates" */
-} Search;
+	bool		holds[MaxHeapAttributeNumber];	/* does each candidate contain a wanted key? */
+} TableSearch;
 
 /* Return the condition that a column of row "c" holds one of the keys. */
 static char *
-holds_key(const Search *search, const CvgTextRow *candidate)
+holds_key_sql(const TableSearch *search, const CvgTextRow *candidate)
 {
 	CvgKeyPair	pair = cvg_key_pair(&search->tables, pg_strtoint16(candidate[CANDIDATE_ATTNUM]),
 									search->key);
@@ -77,13 +81,16 @@ holds_key(const Search *search, const CvgTextRow *candidate)
 					pair.equals, search->keys, pair.as_text ? "::pg_catalog.text[]" : "");
 }
 
-/* Find out which candidates of a table hold a key, if it is small.  A CvgAttemptFn for a Search. */
+/*
+ * Find out which candidates of one table contain a wanted key; arg is the TableSearch.
+ * was_searched stays false if the table is large or locked, or hides rows.
+ */
 static void
 search_table(void *arg)
 {
-	Search	   *search = arg;
+	TableSearch *search = arg;
 	Oid			relid = search->tables.child;
-	int64		pages = cvg_pages_unless_locked(relid);
+	int64		pages = cvg_try_lock_count_pages(relid);
 	const char *results = "true";
 	const char *any = "false";
 
@@ -92,8 +99,8 @@ search_table(void *arg)
 	search->pages_left -= pages;
 	foreach_ptr(CvgTextRow, candidate, pages > 0 ? search->candidates : NIL)
 	{
-		results = psprintf("%s, pg_catalog.bool_or(%s)", results, holds_key(search, candidate));
-		any = psprintf("%s OR %s", any, holds_key(search, candidate));
+		results = psprintf("%s, pg_catalog.bool_or(%s)", results, holds_key_sql(search, candidate));
+		any = psprintf("%s OR %s", any, holds_key_sql(search, candidate));
 	}
 	if (pages > 0)
 	{
@@ -110,14 +117,18 @@ search_table(void *arg)
 	search->was_searched = true;
 }
 
-/* Search the candidates of one table, and add them to the result. */
+/*
+ * Search the candidates of one table, add those that may be references to *result, and empty the
+ * list of candidates.
+ */
 static void
-judge_candidates(Search *search, CvgLooseReferences *result)
+classify_candidates(TableSearch *search, CvgLooseReferences *result)
 {
+	Assert(search->candidates != NIL);
 	memset(search->holds, false, sizeof(search->holds));
 	search->was_searched = false;
 
-	/* the rollback gives back the lock, of which there could otherwise be thousands */
+	/* the rollback releases the table's lock; there could otherwise be thousands */
 	cvg_attempt_obey(cvg_attempt_undone(search_table, search));
 	result->is_complete &= search->was_searched;
 	for (int i = 0; i < list_length(search->candidates); i++)
@@ -135,28 +146,29 @@ judge_candidates(Search *search, CvgLooseReferences *result)
 }
 
 CvgLooseReferences
-cvg_loose_references(Oid relid, List *rows, TimestampTz since)
+cvg_find_loose_references(Oid relid, List *rows, TimestampTz since)
 {
 	List	   *key = cvg_key_columns(relid);
 	CvgLooseReferences result = {.is_complete = list_length(key) == 1};
-	Search		search = {{.parent = relid}, .since = since, .pages_left = CVG_ALL_PAGES};
+	TableSearch	search = {{.parent = relid}, .since = since, .pages_left = CVG_ALL_PAGES};
 	const char *keys = "";
 
 	if (list_length(key) != 1 || rows == NIL)
 		return result;
 	search.key = (AttrNumber) linitial_int(key);
 	foreach_ptr(CvgRowTexts, row, rows)
-		keys = psprintf("%s%s%s", keys, keys[0] != '\0' ? ", " : "", cvg_constant(row, search.key));
+		keys = psprintf("%s%s%s", keys, keys[0] != '\0' ? ", " : "",
+						cvg_value_constant(row, search.key));
 	search.keys = psprintf("ARRAY[%s]", keys);
 	foreach_ptr(CvgTextRow, candidate,
 				cvg_catalog_rows(candidates_query, relid, psprintf("%d", search.key)))
 	{
 		if (search.candidates != NIL && search.tables.child != atooid(candidate[CANDIDATE_RELID]))
-			judge_candidates(&search, &result);
+			classify_candidates(&search, &result);
 		search.tables.child = atooid(candidate[CANDIDATE_RELID]);
 		search.candidates = lappend(search.candidates, candidate);
 	}
 	if (search.candidates != NIL)
-		judge_candidates(&search, &result);
+		classify_candidates(&search, &result);
 	return result;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * loose_references.h
- *	  Looking for columns that may refer to some rows without a foreign key.
+ *	  Looking for loose references: columns that may refer to a table without a foreign key.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,7 +12,10 @@
 
 #include "utils/timestamp.h"
 
-/* The lists have column names as converge.unite() takes them: schema.table.column. */
+/*
+ * The result of the search.  The lists contain column names as converge.unite() takes them:
+ * schema.table.column.
+ */
 typedef struct CvgLooseReferences
 {
 	List	   *likely;			/* named like the table or its key, and not known to lack the
@@ -22,10 +25,11 @@ typedef struct CvgLooseReferences
 } CvgLooseReferences;
 
 /*
- * Search for the keys of these CvgRowTexts of one table, in rows that were written at "since" or
- * later.  Large and locked tables are left out, and those that the current user cannot read in
- * full.  Nothing is searched for a key of several columns.  SPI must be connected.
+ * Return the columns that may refer to "rows", a list of CvgRowTexts of one table.  Only rows that
+ * were written at "since" or later are searched.  Large and locked tables are left out, and those
+ * that the current user cannot read in full.  Nothing is searched for a key of several columns.
+ * SPI must be connected.
  */
-extern CvgLooseReferences cvg_loose_references(Oid relid, List *rows, TimestampTz since);
+extern CvgLooseReferences cvg_find_loose_references(Oid relid, List *rows, TimestampTz since);
 
 #endif							/* CVG_MEND_LOOSE_REFERENCES_H */

@@ -1,10 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * mend.c
- *	  What unite(), restore() and undo_unite() share: the list of the rows that they change.
+ *	  What unite(), restore() and undo_unite() share: running the call, and listing the rows that it
+ *	  changes.
  *
- * A preview runs the mend itself and rolls it back.  So it cannot differ from the real call, and it
- * fails with the same errors.
+ * A *mend* is one call of such a function.  Each of them passes its body, a CvgMendFn, to one of
+ * the cvg_mend*() functions here.  A preview runs the same body and rolls it back.  So it cannot
+ * differ from the real call, and it fails with the same errors.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,27 +32,31 @@ static const char *const action_names[] = {
 	[CVG_MEND_SKIP] = "skip"
 };
 
-typedef struct Call
+/* The arguments and the result of run_call(). */
+typedef struct MendCall
 {
 	FunctionCallInfo fcinfo;
 	CvgMendFn	fn;
-	bool		lists_changes;
+	bool		lists_changes;	/* add the changes to the set of the SQL function? */
 	Datum		result;
-} Call;
+} MendCall;
 
 /* ----------------------------------------------------------------
  *		Running a mend
  * ----------------------------------------------------------------
  */
 
-/* Return a row as a column of type jsonb, which is null without a row. */
+/*
+ * Return a row as a result column of type jsonb, which is null if "row" is NULL.  It includes only
+ * "columns", unless that is NULL.
+ */
 static NullableDatum
 json_column(const CvgRowTexts *row, const Bitmapset *columns)
 {
 	return cvg_col_pointer(row != NULL ? cvg_row_jsonb(row, columns) : (Datum) 0);
 }
 
-/* Add one row for each change to the function's set. */
+/* Add a result row for each CvgMendChange: its table, action, key, old row and new row. */
 static void
 put_changes(FunctionCallInfo fcinfo, List *changes)
 {
@@ -74,11 +80,14 @@ put_changes(FunctionCallInfo fcinfo, List *changes)
 	}
 }
 
-/* Check the table, and run the body of the function.  A CvgAttemptFn for a Call. */
+/*
+ * Lock the table that the SQL function names, check that it is replicated and that the caller owns
+ * it, and run the body.  arg is a MendCall.
+ */
 static void
 run_call(void *arg)
 {
-	Call	   *call = arg;
+	MendCall   *call = arg;
 	FunctionCallInfo fcinfo = call->fcinfo;
 	Relation	relation = relation_open(cvg_root_table(PG_GETARG_OID(0)), RowExclusiveLock);
 	CvgMend		mend = {0};
@@ -99,7 +108,7 @@ run_call(void *arg)
 Datum
 cvg_mend(FunctionCallInfo fcinfo, CvgMendFn fn)
 {
-	Call		call = {fcinfo, fn};
+	MendCall	call = {fcinfo, fn};
 
 	run_call(&call);
 	return call.result;
@@ -109,7 +118,7 @@ Datum
 cvg_mend_and_list(FunctionCallInfo fcinfo, CvgMendFn fn)
 {
 	InitMaterializedSRF(fcinfo, 0);
-	run_call(&(Call) {fcinfo, fn, true});
+	run_call(&(MendCall) {fcinfo, fn, true});
 	return (Datum) 0;
 }
 
@@ -119,14 +128,14 @@ cvg_mend_preview(FunctionCallInfo fcinfo, CvgMendFn fn)
 	ErrorData  *error;
 
 	InitMaterializedSRF(fcinfo, 0);
-	error = cvg_attempt_undone(run_call, &(Call) {fcinfo, fn, true});
+	error = cvg_attempt_undone(run_call, &(MendCall) {fcinfo, fn, true});
 	if (error != NULL)
 		ReThrowError(error);
 	return (Datum) 0;
 }
 
 void
-cvg_mend_note(CvgMend *mend, CvgMendChange change)
+cvg_mend_add_change(CvgMend *mend, CvgMendChange change)
 {
 	CvgMendChange *copy = palloc_object(CvgMendChange);
 
@@ -180,7 +189,7 @@ cvg_mend_update(CvgMend *mend, List *updates)
 		for (uint64 row = 0; row < rows->numvals; row++)
 		{
 			if (!heap_attisnull(rows->vals[row], 2 * i + 1, rows->tupdesc))
-				cvg_mend_note(mend, (CvgMendChange) {
+				cvg_mend_add_change(mend, (CvgMendChange) {
 					CVG_MEND_UPDATE, cvg_result_row(update->relid, rows, row, 2 * i + 1),
 					cvg_result_row(update->relid, rows, row, 2 * i + 2), .columns = update->columns
 				});

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * mend.h
- *	  What unite(), restore() and undo_unite() share: the list of the rows that they change.
+ *	  What unite(), restore() and undo_unite() share: running the call, and listing the rows that it
+ *	  changes.
+ *
+ * In this folder a *mend* is one call of such a function.  It resolves a conflict with ordinary
+ * INSERT, UPDATE and DELETE statements, which are replicated like any others.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,6 +17,7 @@
 #include "storage/table/row_texts.h"
 #include "utils/jsonb.h"
 
+/* The kinds of change, as the result column "action" names them. */
 typedef enum CvgMendAction
 {
 	CVG_MEND_INSERT,
@@ -27,18 +32,19 @@ typedef struct CvgMendChange
 {
 	CvgMendAction action;
 	const CvgRowTexts *old_row; /* NULL if an inserted row has no earlier version */
-	const CvgRowTexts *new_row; /* of a removed row: the one that stays in its place */
+	const CvgRowTexts *new_row;	/* for a removed row: the row that is kept in its place */
 	int32		step;			/* equal for the changes of one statement */
-	int64		loss_id;		/* the record of a removed row */
+	int64		loss_id;		/* for a removed row: its id in converge.losses */
 	const Bitmapset *columns;	/* those that an UPDATE has set, as opposed to its triggers */
 } CvgMendChange;
 
-/* One call of such a function.  Its parts live in the memory of the SPI connection. */
+/* The state of one mend.  Its lists are in the memory context of the SPI connection. */
 typedef struct CvgMend
 {
-	List	   *named_keys;		/* CvgForeignKeys that the caller has named */
+	List	   *named_keys;		/* CvgForeignKeys for the references that the caller has listed,
+								 * which have no constraint (named_keys.h) */
 	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
-	int32		step;			/* of the statement that is being run */
+	int32		step;			/* the number of the current statement */
 } CvgMend;
 
 /*
@@ -48,17 +54,20 @@ typedef struct CvgMend
  */
 typedef Datum (*CvgMendFn) (CvgMend *mend, Relation relation, FunctionCallInfo fcinfo);
 
-/* Run such a body, and return its result. */
+/* Check and lock the table, run fn, and return its result. */
 extern Datum cvg_mend(FunctionCallInfo fcinfo, CvgMendFn fn);
 
-/* Run such a body, and return its changes as the set of the SQL function. */
+/* Check and lock the table, run fn, and return its changes as the set of the SQL function. */
 extern Datum cvg_mend_and_list(FunctionCallInfo fcinfo, CvgMendFn fn);
 
-/* Run such a body in a subtransaction, return its changes as that set, and roll it back. */
+/*
+ * Run fn in a subtransaction that is rolled back, and return the changes that it would make as the
+ * set of the SQL function.  An error of fn is raised again.
+ */
 extern Datum cvg_mend_preview(FunctionCallInfo fcinfo, CvgMendFn fn);
 
-/* Add a change to the list, as part of the current step. */
-extern void cvg_mend_note(CvgMend *mend, CvgMendChange change);
+/* Append a change to mend->changes, as part of the current step. */
+extern void cvg_mend_add_change(CvgMend *mend, CvgMendChange change);
 
 /* The condition that rows "c" and "w" are the same row version. */
 #define CVG_SAME_ROW \
@@ -75,8 +84,9 @@ typedef struct CvgUpdate
 } CvgUpdate;
 
 /*
- * Run CvgUpdates as one statement, so that foreign keys between their rows are only checked at its
- * end.  The changes are noted as a new step.  No row may be in two of them.
+ * Run a list of CvgUpdates as one statement, so that foreign keys between their rows are checked
+ * only at its end.  The changed rows are added to mend->changes as a new step.  No row may be in
+ * two of the updates.
  */
 extern void cvg_mend_update(CvgMend *mend, List *updates);
 
@@ -84,13 +94,17 @@ extern void cvg_mend_update(CvgMend *mend, List *updates);
 extern void cvg_mend_check_visible(Oid relid);
 
 /*
- * Return a copy of a row with the values of a JSON object.  A null for a column that cannot be null
- * stands for its default.  "parameter" is the name of the object in error messages.
+ * Return a copy of a row in which the columns of a JSON object have the object's values.  A null
+ * for a column that cannot be null stands for its default.  "parameter" is the name of the object
+ * in error messages.
  */
 extern CvgRowTexts *cvg_row_with_values(const CvgRowTexts *row, Jsonb *values,
 										const char *parameter);
 
-/* Insert a row with an ordinary statement, and return it as it was stored. */
+/*
+ * Insert a row with an ordinary statement, and return it as it was stored.  Columns whose values
+ * are not known get their defaults.
+ */
 extern CvgRowTexts *cvg_insert_row(const CvgRowTexts *row);
 
 #endif							/* CVG_MEND_MEND_H */

@@ -1,4 +1,4 @@
--- Mending what conflicts have left: the choices, bringing rows back, previews, and undoing.
+-- Resolving conflicts: listing the choices, restoring rows, previews, and undoing converge.unite().
 
 CREATE FUNCTION converge.choices("table" regclass)
     RETURNS TABLE (code text, subject text, choice text, meaning text, command text, proven bool)

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * named_keys.c
- *	  References that have no foreign key, as the caller of a mend names them.
+ *	  Parsing the parameter "columns" of unite(), restore_with_references() and undo_unite().
  *
- * The forms with parentheses are those of a foreign key in SQL.  We let the server parse them as
- * part of an ALTER TABLE, which is never run.
+ * It lists references that have no foreign key; named_keys.h shows their forms.  The forms with
+ * parentheses are those of a foreign key in SQL.  We let the server parse them as part of an ALTER
+ * TABLE, which is never run.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,17 +22,17 @@
 #include "utils/builtins.h"
 #include "utils/varlena.h"
 
-/* A reference as it was written.  The lists have String nodes. */
-typedef struct Named
+/* A reference as the caller wrote it.  The lists contain String nodes with column names. */
+typedef struct ParsedReference
 {
 	const char *text;
-	RangeVar   *child;
+	RangeVar   *child;			/* the referring table */
 	List	   *referring;
-	RangeVar   *parent;			/* NULL for the table that is being mended */
-	List	   *referred;		/* NIL for its key */
-} Named;
+	RangeVar   *parent;			/* NULL for the table of the call */
+	List	   *referred;		/* NIL for the parent's key */
+} ParsedReference;
 
-/* Return the first character of this kind that is outside of double quotes, or NULL. */
+/* Return the first occurrence of a character outside of double quotes, or NULL. */
 static const char *
 find_unquoted(const char *text, char wanted)
 {
@@ -46,11 +47,15 @@ find_unquoted(const char *text, char wanted)
 	return NULL;
 }
 
-/* Parse a form with parentheses.  "child" stays NULL if it is none.  A CvgAttemptFn for a Named. */
+/*
+ * Parse a reference that has a column list in parentheses, and fill in the ParsedReference in arg.
+ * "child" stays NULL if the text parses as anything other than one foreign key.  A syntax error is
+ * raised, so run this in a subtransaction.
+ */
 static void
 parse_as_foreign_key(void *arg)
 {
-	Named	   *named = arg;
+	ParsedReference *named = arg;
 	const char *open = find_unquoted(named->text, '(');
 	const char *close = find_unquoted(named->text, ')');
 	bool		has_parent = close != NULL && close[1 + strspn(close + 1, " \t\r\n")] != '\0';
@@ -69,15 +74,15 @@ parse_as_foreign_key(void *arg)
 	constraint = (Constraint *) command->def;
 	if (command->subtype != AT_AddConstraint || constraint->contype != CONSTR_FOREIGN)
 		return;
-	*named = (Named) {named->text, alter->relation, constraint->fk_attrs,
-					  has_parent ? constraint->pktable : NULL, constraint->pk_attrs};
+	*named = (ParsedReference) {named->text, alter->relation, constraint->fk_attrs,
+								has_parent ? constraint->pktable : NULL, constraint->pk_attrs};
 }
 
-/* Parse a reference in any of its forms. */
-static Named
+/* Parse a reference in any of its forms; ERROR if it has none of them. */
+static ParsedReference
 parse_reference(const char *text)
 {
-	Named		named = {text};
+	ParsedReference named = {text};
 
 	if (find_unquoted(text, '(') != NULL)
 		cvg_attempt_obey(cvg_attempt(parse_as_foreign_key, &named));
@@ -97,7 +102,7 @@ parse_reference(const char *text)
 	return named;
 }
 
-/* Return the number of a column that must exist. */
+/* Return the attribute number of a column; ERROR if the table has no such column. */
 static AttrNumber
 existing_column(Oid relid, const char *name)
 {
@@ -111,9 +116,12 @@ existing_column(Oid relid, const char *name)
 	return attnum;
 }
 
-/* Return the attribute numbers of the columns that a reference refers to. */
+/*
+ * Return the attribute numbers of the parent's columns that a reference refers to.  ERROR unless
+ * there are as many as referring columns.
+ */
 static List *
-referred_columns(const Named *named, Oid parent)
+referred_columns(const ParsedReference *named, Oid parent)
 {
 	List	   *attnums = named->referred == NIL ? cvg_key_columns(parent) : NIL;
 
@@ -128,9 +136,12 @@ referred_columns(const Named *named, Oid parent)
 	return attnums;
 }
 
-/* Return the foreign key that a reference stands for in its table, or in an inheritance child. */
+/*
+ * Return the CvgForeignKey that a reference stands for.  "child" is the referring table, or one of
+ * its inheritance children.
+ */
 static CvgForeignKey *
-make_key(const Named *named, Oid child, Oid parent, Oid id)
+make_key(const ParsedReference *named, Oid child, Oid parent, Oid id)
 {
 	CvgForeignKey *key = palloc_object(CvgForeignKey);
 	List	   *referred = referred_columns(named, cvg_root_table(parent));
@@ -170,7 +181,7 @@ cvg_named_keys(Oid parent, ArrayType *texts)
 	deconstruct_array(texts, TEXTOID, -1, false, TYPALIGN_INT, &items, NULL, &n);
 	for (int i = 0; i < n; i++)
 	{
-		Named		named = parse_reference(TextDatumGetCString(items[i]));
+		ParsedReference named = parse_reference(TextDatumGetCString(items[i]));
 		Oid			child = RangeVarGetRelid(named.child, AccessShareLock, false);
 		Oid			referenced = named.parent == NULL ? parent :
 			RangeVarGetRelid(named.parent, AccessShareLock, false);

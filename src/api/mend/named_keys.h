@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * named_keys.h
- *	  References that have no foreign key, as the caller of a mend names them.
+ *	  Parsing the parameter "columns" of unite(), restore_with_references() and undo_unite().
+ *
+ * It lists references that have no foreign key.  Each becomes a *named key*: a CvgForeignKey that
+ * is then treated like one from the catalogs.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +26,10 @@
  */
 extern List *cvg_named_keys(Oid parent, ArrayType *texts);
 
-/* Return how two columns of such a key are compared.  Its tables must be set. */
+/*
+ * Return the CvgKeyPair that compares a referring column of key->child with a referenced column of
+ * key->parent.  If only the referring column is a string, both are compared as text.
+ */
 extern CvgKeyPair cvg_key_pair(const CvgForeignKey *key, AttrNumber referring, AttrNumber referred);
 
 #endif							/* CVG_MEND_NAMED_KEYS_H */

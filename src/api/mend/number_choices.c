@@ -1,14 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * number_choices.c
- *	  The choices for a number that two nodes have changed at once.
+ *	  The choices that check() offers for a number that two nodes have changed concurrently.
  *
- * Such a column is a count, or the last number that was given out, or a value of which the later
- * one should win.  The conflicts look the same in all three cases, so no choice is ever proven.
+ * A *choice* is a command with a sentence that says when it is right (offer.h).  Here it sets the
+ * column's *strategy*, the rule by which concurrent writes are merged.  The column is a count
+ * (strategy "counter"), or the last number that was given out ("max"), or a value of which the
+ * later one should win ("lww").  The conflicts look the same in all three cases, so only the user
+ * can choose.
  *
- * A choice may begin with UPDATEs that correct the column.  Each can be run twice, or on two nodes,
- * and then does no more than once: a maximum is only ever raised, and a count is only changed if it
- * still has the value that we saw.
+ * A choice may begin with UPDATEs that correct the column.  Running them twice, or on two nodes,
+ * has no more effect than running them once: a maximum is only ever raised, and a count is only
+ * changed if it still has the value that we saw.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,11 +29,15 @@ enum
 	COLUMN_NAME,
 	COLUMN_LIKELY_STRATEGY,
 	COLUMN_STRATEGY,			/* the one that is set, or NULL */
-	COLUMN_IS_GROUPED,			/* it cannot get a strategy of its own */
-	COLUMN_CAN_COUNT,
-	COLUMN_NUMBERED_TABLE		/* whose quarantined rows got the same numbers, or NULL */
+	COLUMN_IS_GROUPED,			/* merged with other columns, so it cannot get a strategy */
+	COLUMN_CAN_COUNT,			/* its type allows the strategy "counter" */
+	COLUMN_NUMBERED_TABLE		/* a table that got duplicate numbers from it, or NULL */
 };
 
+/*
+ * Selects the numeric columns of table $1 that have unacknowledged conflicts and may need a
+ * strategy; only column $2 unless that is null.
+ */
 static const char columns_query[] =
 "SELECT n.column_name, n.strategy, s.strategy, c.is_grouped,"
 "   c.base_type = ANY ('{int2,int4,int8,numeric,float8}'::regtype[]),"
@@ -42,16 +49,21 @@ static const char columns_query[] =
 "   LEFT JOIN converge.strategies s ON s.table = n.relid AND s.column_name::text = n.column_name"
 " WHERE n.relid = $1 AND n.is_open AND n.column_name = COALESCE($2, n.column_name) ORDER BY 1";
 
+/*
+ * Selects the rows with conflicts in column $2: a condition that identifies the row, the highest
+ * value that was written, and the least amount that a count lacks.
+ */
 static const char rows_query[] =
 "SELECT condition, highest, missing FROM converge_internal.lost_numbers"
 " WHERE relid = $1 AND column_name = $2 ORDER BY condition LIMIT 1000";
 
 /*
- * Return the UPDATEs that raise a column to the highest value that was written, or else add to it
- * what a count lacks.  Each is followed by a space.
+ * Return the UPDATEs that correct a column in the rows that had conflicts.  They raise it to the
+ * highest value that was written if to_highest is set, and otherwise add what a count lacks.  Each
+ * statement is followed by a space.
  */
 static const char *
-corrections(Oid relid, const char *name, bool to_highest)
+correcting_updates(Oid relid, const char *name, bool to_highest)
 {
 	const char *table = cvg_qualified_name(relid);
 	const char *column = quote_identifier(name);
@@ -72,19 +84,22 @@ corrections(Oid relid, const char *name, bool to_highest)
 	return updates.data;
 }
 
-/* Can a column still get a strategy? */
+/* Can a column, given as a row of columns_query, still get a strategy? */
 static bool
-lacks_strategy(const CvgTextRow *column)
+can_get_strategy(const CvgTextRow *column)
 {
 	return column[COLUMN_STRATEGY] == NULL && column[COLUMN_IS_GROUPED][0] == 'f';
 }
 
-/* Offer to run some UPDATEs, and to set a strategy if the column can still get one. */
+/*
+ * Offer a choice that runs "updates", and then sets a strategy if the column can still get one.
+ * Nothing is offered if there is nothing to run.
+ */
 static void
 offer_strategy(CvgOffer *offer, const CvgTextRow *column, const char *strategy,
 			   const char *updates, const char *meaning)
 {
-	const char *command = lacks_strategy(column) ?
+	const char *command = can_get_strategy(column) ?
 		psprintf("%sSELECT converge.set_strategy(%s, %s, '%s');", updates, offer->table,
 				 quote_literal_cstr(column[COLUMN_NAME]), strategy) :
 		pnstrdup(updates, Max(strlen(updates), 1) - 1);
@@ -93,15 +108,18 @@ offer_strategy(CvgOffer *offer, const CvgTextRow *column, const char *strategy,
 		cvg_offer(offer, (CvgChoice) {column[COLUMN_NAME], strategy, meaning, command});
 }
 
-/* Offer "counter".  What a count lacks must be added once, and the strategy says that it was. */
+/*
+ * Offer the strategy "counter", with the UPDATEs that correct the count.  What a count lacks must
+ * be added only once, so a column that has a strategy already is taken to have been corrected.
+ */
 static void
 offer_counter(CvgOffer *offer, const CvgTextRow *column)
 {
 	const char *updates;
 
-	if (!lacks_strategy(column) || column[COLUMN_CAN_COUNT][0] == 'f')
+	if (!can_get_strategy(column) || column[COLUMN_CAN_COUNT][0] == 'f')
 		return;
-	updates = corrections(RelationGetRelid(offer->relation), column[COLUMN_NAME], false);
+	updates = correcting_updates(RelationGetRelid(offer->relation), column[COLUMN_NAME], false);
 	offer_strategy(offer, column, "counter", updates,
 				   updates[0] != '\0' ?
 				   "If it is a count or an amount, let concurrent changes add up. The UPDATE "
@@ -110,7 +128,10 @@ offer_counter(CvgOffer *offer, const CvgTextRow *column)
 				   "concurrent changes add up:");
 }
 
-/* Offer "max", or only its UPDATEs if the column has that strategy already. */
+/*
+ * Offer the strategy "max" with the UPDATEs that correct the column, or only the UPDATEs if the
+ * column has that strategy already.
+ */
 static void
 offer_max(CvgOffer *offer, const CvgTextRow *column)
 {
@@ -122,11 +143,11 @@ offer_max(CvgOffer *offer, const CvgTextRow *column)
 		meaning = psprintf("%s. Quarantined rows of table %s have had the same numbers", meaning,
 						   column[COLUMN_NUMBERED_TABLE]);
 	offer_strategy(offer, column, "max",
-				   corrections(RelationGetRelid(offer->relation), column[COLUMN_NAME], true),
+				   correcting_updates(RelationGetRelid(offer->relation), column[COLUMN_NAME], true),
 				   psprintf("%s:", meaning));
 }
 
-/* Offer the strategies for one column, the likely one first.  A CvgOfferFn for its CvgTextRow. */
+/* Offer all strategies for one column, the likely one first.  arg is its row of columns_query. */
 static void
 offer_for_column(CvgOffer *offer, void *arg)
 {
@@ -142,6 +163,7 @@ offer_for_column(CvgOffer *offer, void *arg)
 				   "If the later write should simply win, stop reporting its conflicts:");
 }
 
+/* Offer the choices for the finding number_lost: for each column, or only for offer->subject. */
 void
 cvg_offer_for_numbers(CvgOffer *offer, void *arg)
 {

@@ -3,6 +3,9 @@
  * offer.c
  *	  Collecting the choices that check() offers for the conflicts of a table.
  *
+ * offer.h explains what a choice is.  choices.c starts the collection, and row_choices.c and
+ * number_choices.c add to it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -12,12 +15,13 @@
 #include "node/catalog/try_catch.h"
 #include "utils/rel.h"
 
-typedef struct Call
+/* The arguments of run_call(). */
+typedef struct OfferCall
 {
 	CvgOffer   *offer;
 	CvgOfferFn	fn;
 	void	   *arg;
-} Call;
+} OfferCall;
 
 void
 cvg_offer(CvgOffer *offer, CvgChoice choice)
@@ -25,6 +29,7 @@ cvg_offer(CvgOffer *offer, CvgChoice choice)
 	MemoryContext outer = MemoryContextSwitchTo(offer->mcxt);
 	CvgChoice  *copy = palloc_object(CvgChoice);
 
+	Assert(offer->code != NULL);
 	*copy = (CvgChoice) {choice.subject != NULL ? pstrdup(choice.subject) : NULL,
 						 pstrdup(choice.name), pstrdup(choice.meaning), pstrdup(choice.command),
 						 choice.is_proven, offer->code};
@@ -32,11 +37,11 @@ cvg_offer(CvgOffer *offer, CvgChoice choice)
 	MemoryContextSwitchTo(outer);
 }
 
-/* Run a CvgOfferFn with SPI connected.  A CvgAttemptFn for a Call. */
+/* Run a CvgOfferFn with SPI connected.  arg is an OfferCall. */
 static void
 run_call(void *arg)
 {
-	Call	   *call = arg;
+	OfferCall  *call = arg;
 
 	SPI_connect();
 	call->fn(call->offer, call->arg);
@@ -46,7 +51,7 @@ run_call(void *arg)
 void
 cvg_try_offer(CvgOffer *offer, CvgOfferFn fn, void *arg)
 {
-	ErrorData  *error = cvg_attempt(run_call, &(Call) {offer, fn, arg});
+	ErrorData  *error = cvg_attempt(run_call, &(OfferCall) {offer, fn, arg});
 
 	cvg_attempt_obey(error);
 	if (error != NULL)

@@ -3,12 +3,16 @@
  * references.c
  *	  Making the rows that refer to one row refer to another.
  *
- * A referring column can be part of a key that others refer to, so we follow foreign keys as far as
- * values change.  All tables are then updated by one statement, at whose end the keys hold again.
+ * converge.unite() and converge.restore() call cvg_redirect() for this.
  *
- * A referring row may have a *twin*: one that has the unique value which it is about to get, as
- * when both users have the default role.  It is then united with its twin in the same way, and
- * deleted.  If the two differ, that is reported as a loss.
+ * A *move* is the change of all rows that refer by one foreign key.  A referring column can be part
+ * of a key that others refer to, so we follow foreign keys as far as values change.  All tables are
+ * then updated by one statement, at whose end the keys hold again.
+ *
+ * A referring row may have a *twin*: a row that has the unique value which it is about to get.  For
+ * example, if user 7 is merged into user 3 and both have the role "member", then (7, member) has
+ * the twin (3, member).  The references to the row are redirected to its twin, recursively, and the
+ * row is deleted.  If the two differ, check() reports that as a loss.
  *
  * No reference may be left behind.  So we refuse the work if a referring row could be out of reach:
  * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
@@ -35,9 +39,9 @@
 typedef struct Move
 {
 	const CvgForeignKey *key;	/* NULL for the row that the redirection begins with */
-	Oid			relid;
-	const char *refers;			/* does a row "c" refer to them? */
-	const char *condition;		/* is it one of the rows to be changed, too? */
+	Oid			relid;			/* the referring table */
+	const char *refers;			/* SQL condition: row "c" refers to one of those rows */
+	const char *condition;		/* SQL condition: it does, and is to be changed */
 	char	  **values;			/* expressions by attribute number; NULL where a column stays */
 	bool		gets_null;		/* one of them is null, so the rows would refer to nothing */
 	List	   *path;			/* ids of the foreign keys that lead here */
@@ -46,22 +50,23 @@ typedef struct Move
 /* All moves of one table.  A row may refer to the same row by several columns. */
 typedef struct TableMove
 {
-	Oid			relid;
-	char	   *condition;
+	Oid			relid;			/* the referring table */
+	char	   *condition;		/* SQL condition: row "c" belongs to one of the moves */
 	char	  **values;			/* an expression for each column */
-	Bitmapset  *changed;
-	List	   *moves;
+	Bitmapset  *changed;		/* the columns that a move sets */
+	List	   *moves;			/* of Move */
 } TableMove;
 
-/* One call of cvg_redirect(). */
-typedef struct Work
+/* The state of one call of cvg_redirect(). */
+typedef struct RedirectState
 {
 	CvgMend    *mend;
 	int64		references;		/* how many have been changed or removed */
-	List	   *uniting;		/* the twins whose references are being redirected */
-} Work;
+	List	   *uniting;		/* CvgRowTexts that are being merged into their twins, further up in
+								 * the recursion */
+} RedirectState;
 
-static void redirect_rows(Work *work, const CvgRedirect *redirect);
+static void redirect_rows(RedirectState *work, const CvgRedirect *redirect);
 
 /* ----------------------------------------------------------------
  *		Planning
@@ -82,7 +87,10 @@ keys_to(const CvgMend *mend, Oid parent)
 	return keys;
 }
 
-/* Return a subquery for those of some rows that are in the partition which a key refers to. */
+/*
+ * Return the subquery "rows", restricted to the partition that a key refers to.  If the key refers
+ * to the whole table, return it unchanged.
+ */
 static const char *
 in_referenced_partition(const CvgForeignKey *key, const char *rows)
 {
@@ -92,7 +100,10 @@ in_referenced_partition(const CvgForeignKey *key, const char *rows)
 	return bounds != NULL ? psprintf("(SELECT * FROM %s p WHERE %s)", rows, bounds) : rows;
 }
 
-/* Narrow a condition on a row "c" to the partition on which a key is declared. */
+/*
+ * Return a condition on a row "c", restricted to the partition on which a key is declared.  If the
+ * key is declared on the whole table, return it unchanged.
+ */
 static const char *
 in_referring_partition(const CvgForeignKey *key, const char *condition)
 {
@@ -107,15 +118,16 @@ in_referring_partition(const CvgForeignKey *key, const char *condition)
 }
 
 /*
- * Return the move of the rows that refer by a key to "rows", the subquery of the parent's move.
- * NULL if none of the key's columns gets a new value, or the key leads in a circle.
+ * Return the move of the rows that refer by a key to the rows of "parent", which the subquery
+ * "rows" selects.  NULL if none of the key's columns gets a new value, or if the key is on the path
+ * to "parent" already.
  */
 static Move *
 follow_key(const CvgForeignKey *key, const Move *parent, const char *rows)
 {
 	Move	   *move = palloc_object(Move);
 	const char *match = "true";
-	const char *indexable = "true"; /* follows from that, and can use an index within an OR */
+	const char *indexable = "true";	/* implied by "match", but can use an index within an OR */
 	bool		changes = false;
 
 	*move = (Move) {key, key->child,
@@ -145,7 +157,7 @@ follow_key(const CvgForeignKey *key, const Move *parent, const char *rows)
 
 /* Return the condition that rows "a" and "b" of a key's parent have equal values in a column. */
 static char *
-are_equal(const CvgForeignKey *key, const CvgKeyPair *pair)
+equality_sql(const CvgForeignKey *key, const CvgKeyPair *pair)
 {
 	const char *column = cvg_column_name(key->parent, pair->referred);
 
@@ -153,21 +165,22 @@ are_equal(const CvgForeignKey *key, const CvgKeyPair *pair)
 					cvg_equals_operator(get_atttype(key->parent, pair->referred)), column);
 }
 
-/* Does a visible row have the values by which a key refers to the subquery "row"? */
+/* Does a visible row of the key's parent have the same referenced values as the subquery "row"? */
 static bool
-is_shared(const CvgForeignKey *key, const char *row)
+visible_row_has_key(const CvgForeignKey *key, const char *row)
 {
 	const char *match = "true";
 
 	foreach_ptr(CvgKeyPair, pair, key->pairs)
-		match = psprintf("%s AND %s", match, are_equal(key, pair));
+		match = psprintf("%s AND %s", match, equality_sql(key, pair));
 	return cvg_sql(psprintf("SELECT FROM %s a, %s b WHERE %s LIMIT 1", row,
 							cvg_own_rows(key->declared_to), match), "") > 0;
 }
 
 /*
- * Return the move of the rows that refer by a key to the redirected row itself, or NULL.  The
- * server compares the two rows, since a column may be generated, or equal in another spelling.
+ * Return the move of the rows that refer by a key directly to redirect->from, or NULL if they need
+ * no change.  The server compares "from" and "to", since a column may be generated, or equal in
+ * another spelling.
  */
 static Move *
 first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
@@ -183,7 +196,7 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 		const char *column = cvg_column_name(key->parent, pair->referred);
 
 		(void) cvg_sql(psprintf("SELECT (%s) IS TRUE, b.%s IS NULL FROM %s a, %s b",
-								are_equal(key, pair), column, from, to), "");
+								equality_sql(key, pair), column, from, to), "");
 		if (!cvg_sql_bool(0, 1))
 			start.values[pair->referred] = psprintf("(SELECT b.%s FROM %s b)", column, to);
 		gets_null |= cvg_sql_bool(0, 2);
@@ -192,17 +205,20 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	if (move == NULL)
 		return NULL;
 	move->gets_null = gets_null;
-	if (redirect->means_from == NULL || !is_shared(key, from))
+	if (redirect->means_from == NULL || !visible_row_has_key(key, from))
 		return move;
 
-	/* the rows of a local table do not say when they were written, so they keep their parent */
+	/* the rows of a local table do not record when they were written, so they keep their parent */
 	if (!cvg_registration_find(key->child, NULL))
 		return NULL;
 	move->condition = psprintf("(%s AND %s)", move->condition, redirect->means_from);
 	return move;
 }
 
-/* Return a list of Move, in which rows come before those that refer to them. */
+/*
+ * Return all Moves that a redirection needs.  Each comes before the moves of the rows that refer to
+ * its rows.
+ */
 static List *
 plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
 {
@@ -214,6 +230,8 @@ plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
 
 		moves = move != NULL ? lappend(moves, move) : moves;
 	}
+
+	/* the list grows while we walk it */
 	for (int i = 0; i < list_length(moves); i++)
 	{
 		const Move *parent = list_nth(moves, i);
@@ -231,7 +249,10 @@ plan_moves(const CvgMend *mend, const CvgRedirect *redirect)
 	return moves;
 }
 
-/* Combine the moves that concern one table. */
+/*
+ * Combine the moves of one table into a TableMove, whose expressions set each column by the move
+ * that applies to the row.
+ */
 static TableMove *
 gather_moves(Oid relid, List *moves)
 {
@@ -289,6 +310,7 @@ check_none_quarantined(const Move *move)
 	CvgTrusted	caller;
 	char	   *rows;
 
+	Assert(move->key != NULL);
 	if (!cvg_shelf_maybe_quarantined(move->relid, NULL))
 		return;
 	caller = cvg_trusted_begin();
@@ -310,7 +332,7 @@ check_none_quarantined(const Move *move)
 						 "converge.restore() and the key of the parent that it is to have.")));
 }
 
-/* Does a move have rows by the latest snapshot, whatever the transaction's isolation level? */
+/* Does any row match a move?  This uses the latest snapshot, whatever the isolation level. */
 static bool
 has_rows(const Move *move)
 {
@@ -375,9 +397,12 @@ cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept, bool ackn
 	});
 }
 
-/* Is a row being united further up in the recursion?  Rows can refer to each other in a circle. */
+/*
+ * Is a row already being merged into its twin, further up in the recursion?  Rows can refer to each
+ * other in a cycle.
+ */
 static bool
-is_being_united(const Work *work, const CvgRowTexts *row)
+is_being_united(const RedirectState *work, const CvgRowTexts *row)
 {
 	foreach_ptr(CvgRowTexts, other, work->uniting)
 	{
@@ -393,7 +418,7 @@ is_being_united(const Work *work, const CvgRowTexts *row)
 
 /*
  * Does a row have a value that its twin lacks, so that check() should report its removal?  The
- * columns of the index and of the key do not count, nor those that tell when a row was written.
+ * columns of the index and of the key do not count, nor bookkeeping columns such as updated_at.
  */
 static bool
 differs_from_twin(const CvgUniqueIndex *index, const CvgRowTexts *row, const CvgRowTexts *twin)
@@ -410,11 +435,13 @@ differs_from_twin(const CvgUniqueIndex *index, const CvgRowTexts *row, const Cvg
 }
 
 /*
- * Redirect the references to a row to its twin, and delete the row.  The index has the row under
- * its present values, and the twin under those that the row would get.
+ * Merge a row into its twin: redirect its references to the twin, delete it, and record the loss.
+ * "index" is the unique index in which the row would collide with the twin; the row is found there
+ * by its present values.
  */
 static void
-unite_twin(Work *work, const CvgUniqueIndex *index, CvgRowTexts *row, const CvgRowTexts *twin)
+unite_twin(RedirectState *work, const CvgUniqueIndex *index, CvgRowTexts *row,
+		   const CvgRowTexts *twin)
 {
 	const char *rows = cvg_own_rows(row->relid);
 	int64		loss_id;
@@ -427,16 +454,20 @@ unite_twin(Work *work, const CvgUniqueIndex *index, CvgRowTexts *row, const CvgR
 	work->uniting = list_delete_last(work->uniting);
 	if (cvg_sql(psprintf("DELETE FROM %s c USING %s q, LATERAL (SELECT tableoid, ctid FROM %s"
 						 " WHERE %s) w WHERE " CVG_SAME_ROW, rows, cvg_row_constant(row), rows,
-						 cvg_same_value(index, 0)), "") == 0)
+						 cvg_same_value_sql(index, 0)), "") == 0)
 		return;
 	loss_id = cvg_record_united(row, twin, !differs_from_twin(index, row, twin));
 	work->mend->step++;
-	cvg_mend_note(work->mend, (CvgMendChange) {CVG_MEND_DELETE, row, twin, .loss_id = loss_id});
+	cvg_mend_add_change(work->mend,
+						(CvgMendChange) {CVG_MEND_DELETE, row, twin, .loss_id = loss_id});
 }
 
-/* Unite each row of a table that is to be changed with its twin, if it has one. */
+/*
+ * Find the rows of a table whose new values would collide in a unique index, and merge each into
+ * the row that it would collide with.
+ */
 static void
-unite_twins(Work *work, const TableMove *table)
+unite_twins(RedirectState *work, const TableMove *table)
 {
 	const char *rows = cvg_own_rows(table->relid);
 
@@ -444,11 +475,14 @@ unite_twins(Work *work, const TableMove *table)
 	{
 		SPITupleTable *twins;
 
+		/*
+		 * c is a row to be changed, q its new version, and w another row with the same value as q
+		 */
 		(void) cvg_sql(psprintf("SELECT COALESCE(c.*), w.found FROM %s c, LATERAL %s q,"
 								" LATERAL (SELECT tableoid, ctid, COALESCE(w.*) AS found FROM %s w"
 								" WHERE %s) w WHERE (%s) AND NOT (" CVG_SAME_ROW ")", rows,
 								cvg_row_source(table->relid, table->values), rows,
-								cvg_same_value(index, 0), table->condition), "");
+								cvg_same_value_sql(index, 0), table->condition), "");
 		twins = SPI_tuptable;
 		for (uint64 i = 0; i < twins->numvals; i++)
 			unite_twin(work, index, cvg_result_row(table->relid, twins, i, 1),
@@ -461,7 +495,10 @@ unite_twins(Work *work, const TableMove *table)
  * ----------------------------------------------------------------
  */
 
-/* Lock the rows of a table that are to be changed, and return the number of their references. */
+/*
+ * Lock the rows of a table that are to be changed, and return the number of their references.  A
+ * row that belongs to two moves counts twice.
+ */
 static int64
 lock_rows(const TableMove *table)
 {
@@ -479,7 +516,7 @@ lock_rows(const TableMove *table)
 
 /* Return the UPDATE for the moves of a table. */
 static CvgUpdate *
-update_of(const TableMove *table)
+make_update(const TableMove *table)
 {
 	CvgUpdate  *update = palloc_object(CvgUpdate);
 
@@ -492,14 +529,18 @@ update_of(const TableMove *table)
 	return update;
 }
 
-/* Redirect the references to one row, which is the mended one or a twin. */
+/*
+ * Plan, check and carry out the redirection of all references to one row, which is the row of the
+ * call or, recursively, a row that has a twin.
+ */
 static void
-redirect_rows(Work *work, const CvgRedirect *redirect)
+redirect_rows(RedirectState *work, const CvgRedirect *redirect)
 {
 	List	   *moves = plan_moves(work->mend, redirect);
 	List	   *tables = plan_tables(moves);
 	List	   *updates = NIL;
 
+	Assert(redirect->from->relid == redirect->to->relid);
 	check_stack_depth();
 	foreach_ptr(Move, move, moves)
 		check_move(move);
@@ -511,11 +552,14 @@ redirect_rows(Work *work, const CvgRedirect *redirect)
 
 		work->references += references;
 		if (references > 0)
-			updates = lappend(updates, update_of(table));
+			updates = lappend(updates, make_update(table));
 	}
 	cvg_mend_update(work->mend, updates);
 
-	/* further down, the server's own check of the foreign key finds a row that was left */
+	/*
+	 * check the direct references; for indirect ones, the server's own check finds a row that was
+	 * left
+	 */
 	foreach_ptr(Move, move, moves)
 	{
 		if (list_length(move->path) == 1)
@@ -526,7 +570,7 @@ redirect_rows(Work *work, const CvgRedirect *redirect)
 int64
 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect)
 {
-	Work		work = {mend};
+	RedirectState work = {mend};
 
 	redirect_rows(&work, redirect);
 	return work.references;

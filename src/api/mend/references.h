@@ -3,7 +3,8 @@
  * references.h
  *	  Making the rows that refer to one row refer to another.
  *
- * These functions run ordinary statements as the current user, with SPI connected.
+ * converge.unite() and converge.restore() use this.  The functions run ordinary statements as the
+ * current user, with SPI connected.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,27 +15,31 @@
 
 #include "api/mend/mend.h"
 
-/* Which references are meant. */
+/* Which references are to be changed, and to what. */
 typedef struct CvgRedirect
 {
-	const CvgRowTexts *from;
-	const CvgRowTexts *to;
+	const CvgRowTexts *from;	/* the row that they refer to now */
+	const CvgRowTexts *to;		/* the row of the same table that they are to refer to */
 
 	/*
-	 * A visible row may have the referenced values of "from" too.  This condition on the referring
-	 * row "c" then says whether it means "from".  NULL takes all rows.
+	 * A visible row may have the referenced values of "from" too, so that a reference could mean
+	 * either.  This SQL condition on the referring row "c" is then true if it means "from".  NULL
+	 * takes all referring rows.
 	 */
 	const char *means_from;
 } CvgRedirect;
 
 /*
- * Redirect all references by foreign keys and by the mend's named keys, and note the changes.
- * Returns how many references were changed, or removed with their rows.  ERROR if a reference would
- * be left behind.
+ * Redirect all references, by foreign keys and by mend->named_keys, and add the changed rows to
+ * mend->changes.  Returns how many references were changed, or removed with their rows.  ERROR if a
+ * reference would be left behind.
  */
 extern int64 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect);
 
-/* Record a row that is removed in favour of another as a loss, and return the loss's id. */
+/*
+ * Record in converge.losses that a row was removed in favor of another, and return the id of the
+ * loss.  converge.check() reports it unless "acknowledged" is set.
+ */
 extern int64 cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept,
 							   bool acknowledged);
 

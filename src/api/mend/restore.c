@@ -1,16 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * restore.c
- *	  converge.restore(): a quarantined, lost or deleted row comes back, with other values where it
- *	  must.
+ *	  converge.restore(): insert a quarantined, lost or deleted row again, with other values if the
+ *	  caller gives some.
+ *
+ * The values come from one of three places:
+ * - the quarantine, which has the replicated rows that violate a constraint on this node;
+ * - the *losses*, the rows that a conflict has replaced or deleted (converge.losses);
+ * - a tombstone, the record of a deleted row, if it still has the values.
  *
  * The row is inserted by an ordinary statement of the caller, which replaces a quarantined row of
- * the same key on all nodes.  If it gets another key or unique value, the rows that refer to it
- * follow.
+ * the same key on all nodes.  If it gets another key or unique value, the rows that refer to it are
+ * updated (references.c).
  *
  * The row that has won the conflict has that old key or value too, so a reference alone does not
- * say which of the two it means.  We take those rows that the loser's node wrote between its write
- * and the conflict.
+ * say which of the two rows it means.  We update the referring rows that the losing node wrote
+ * between its write of the row and the conflict.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +32,10 @@
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
-/* An SQL expression for CvgRedirect.means_from: did this node write row "c" between these times? */
+/*
+ * An SQL expression that builds the text of CvgRedirect.means_from: the condition that the given
+ * replica id wrote row "c" between the two times.
+ */
 #define WRITTEN_BY(replica, since, until) \
 	"format('converge.writer(%1$s) OPERATOR(pg_catalog.=) %2$L" \
 	" AND converge.changed_at(%1$s) OPERATOR(pg_catalog.>=) %3$L" \
@@ -35,8 +43,9 @@
 	" 'converge.state(COALESCE(c.*))', " replica ", " since ", " until ")"
 
 /*
- * Of several losses of one row we take the first that is still reported, or else the last.  The
- * parent of an orphan may be asked for by any columns that a foreign key refers to.
+ * Selects the loss of table $1 that matches the key $2.  Of several losses of one row we take the
+ * first that is not acknowledged, or else the last.  The parent of an orphan may be asked for by
+ * any columns that a foreign key refers to.
  */
 static const char lost_row_query[] =
 "SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
@@ -45,23 +54,23 @@ static const char lost_row_query[] =
 "   OR kind = 'deleted' AND id IN (SELECT id FROM converge.losses WHERE lost @> $2::jsonb))"
 " ORDER BY acknowledged, CASE WHEN acknowledged THEN -id ELSE id END LIMIT 1";
 
-/* The row that the caller means. */
-typedef struct Found
+/* The row that the caller wants restored, and where it was found. */
+typedef struct AbsentRow
 {
 	CvgRowTexts *row;			/* NULL if there is none */
 	CvgQuarantinedRow *quarantined; /* NULL unless it is quarantined */
 	int64		loss_id;		/* 0 unless it comes from a loss */
-	bool		is_acknowledged;
-	bool		is_one_of_several;
-	const char *means_it;		/* as CvgRedirect.means_from; not set for a quarantined row */
-} Found;
+	bool		is_acknowledged;	/* that loss is no longer reported */
+	bool		is_one_of_several;	/* the key matches other rows as well */
+	const char *means_row;		/* which referring rows mean it: CvgRedirect.means_from */
+} AbsentRow;
 
-/* Look for a row among the losses. */
-static Found
+/* Return the lost row that matches a key.  Its field "row" is NULL if there is none. */
+static AbsentRow
 find_lost(Oid relid, Jsonb *key)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	Found		found = {0};
+	AbsentRow	found = {0};
 	bool		isnull;
 
 	if (cvg_losses_exist() &&
@@ -71,7 +80,7 @@ find_lost(Oid relid, Jsonb *key)
 		found.loss_id = cvg_sql_int64(0, 1);
 		found.row = cvg_texts_from_array(relid, SPI_getbinval(SPI_tuptable->vals[0],
 															  SPI_tuptable->tupdesc, 2, &isnull));
-		found.means_it = cvg_sql_text(0, 3);
+		found.means_row = cvg_sql_text(0, 3);
 		found.is_one_of_several = cvg_sql_bool(0, 4);
 		found.is_acknowledged = cvg_sql_bool(0, 5);
 	}
@@ -79,28 +88,32 @@ find_lost(Oid relid, Jsonb *key)
 	return found;
 }
 
-/* Look for a row in quarantine, among the open losses, in tombstones, and among all losses. */
-static Found
+/*
+ * Return the row that matches a key.  We look in the quarantine, among the unacknowledged losses,
+ * in the tombstones, and among the acknowledged losses, in that order.  A quarantined row is
+ * locked.
+ */
+static AbsentRow
 find_row(Relation relation, Jsonb *key)
 {
 	Oid			relid = RelationGetRelid(relation);
 	List	   *rows = cvg_quarantined_rows_lock(relation, JsonbPGetDatum(key));
 	CvgRowTexts *deleted;
-	Found		found;
+	AbsentRow	found;
 
 	if (rows != NIL)
-		return (Found) {cvg_quarantined_texts(linitial(rows)), linitial(rows),
-						.is_one_of_several = list_length(rows) > 1};
+		return (AbsentRow) {cvg_quarantined_texts(linitial(rows)), linitial(rows),
+							.is_one_of_several = list_length(rows) > 1};
 	found = find_lost(relid, key);
 	if (found.row != NULL && !found.is_acknowledged)
 		return found;
 	deleted = cvg_deleted_row(relation, cvg_row_with_values(cvg_texts_new(relid), key, "key"));
-	return deleted != NULL ? (Found) {deleted, .means_it = "false"} : found;
+	return deleted != NULL ? (AbsentRow) {deleted, .means_row = "false"} : found;
 }
 
 /* ERROR unless exactly one row was found. */
 static void
-check_found(Relation relation, const Found *found, Datum key)
+check_found(Relation relation, const AbsentRow *found, Datum key)
 {
 	if (found->row == NULL)
 		ereport(ERROR,
@@ -118,11 +131,12 @@ check_found(Relation relation, const Found *found, Datum key)
 }
 
 /*
- * Return the CvgRedirect.means_from of a quarantined row that is to get other values.  The loser is
- * the node that wrote the first of the values that are replaced.
+ * Return the CvgRedirect.means_from for a quarantined row that is to get the values of "changed".
+ * The losing node is the one that wrote the first of the columns that get another value, or else
+ * the one that inserted the row.
  */
 static const char *
-means_quarantined(const Found *found, const CvgRowTexts *changed)
+quarantined_means_row(const AbsentRow *found, const CvgRowTexts *changed)
 {
 	const CvgQuarantinedRow *quarantined = found->quarantined;
 	CvgRel	   *rel = cvg_rel(quarantined->relation);
@@ -142,7 +156,10 @@ means_quarantined(const Found *found, const CvgRowTexts *changed)
 							cvg_slice_string(write.replica), (TimestampTz) write.stamp);
 }
 
-/* Has a new row the key of an old one?  A key that is spelled differently may still be the same. */
+/*
+ * Does the newly inserted row have the key of the old row?  False for a table without a key.  Two
+ * spellings may be the same key, so if the texts differ, we ask the key's index.
+ */
 static bool
 has_same_key(const CvgRowTexts *old_row, const CvgRowTexts *new_row, const Bitmapset *key)
 {
@@ -156,12 +173,15 @@ has_same_key(const CvgRowTexts *old_row, const CvgRowTexts *new_row, const Bitma
 	}
 	if (!differs)
 		return key != NULL;
-	return cvg_is_superseded(probe, cvg_blockers(probe, cvg_unique_indexes(old_row->relid)));
+	return cvg_is_superseded(probe, cvg_find_blockers(probe, cvg_unique_indexes(old_row->relid)));
 }
 
-/* End the quarantine of a row that has been inserted again, or acknowledge its loss. */
+/*
+ * Record that a row has been inserted again as "stored": remove it from the quarantine, or
+ * acknowledge its loss.  If it has got a new key, the old key is discarded on all nodes.
+ */
 static void
-end_absence(const Found *found, const CvgRowTexts *stored, const Bitmapset *key)
+mark_restored(const AbsentRow *found, const CvgRowTexts *stored, const Bitmapset *key)
 {
 	if (found->quarantined != NULL && has_same_key(found->row, stored, key))
 		cvg_quarantined_forget(found->quarantined);
@@ -177,12 +197,15 @@ end_absence(const Found *found, const CvgRowTexts *stored, const Bitmapset *key)
 	}
 }
 
-/* The body of restore(table, key, changes [, columns]), which returns the key.  A CvgMendFn. */
+/*
+ * Find a row, insert it again, and update the rows that refer to it.  Returns its key as jsonb.
+ * This is the CvgMendFn for the arguments (table, key, changes [, columns]).
+ */
 static Datum
 restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
 	Bitmapset  *key = cvg_identifying_columns(RelationGetRelid(relation));
-	Found		found = find_row(relation, PG_GETARG_JSONB_P(1));
+	AbsentRow	found = find_row(relation, PG_GETARG_JSONB_P(1));
 	CvgRowTexts *changed;
 	CvgRowTexts *stored;
 
@@ -191,20 +214,24 @@ restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 		mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
 	changed = cvg_row_with_values(found.row, PG_GETARG_JSONB_P(2), "changes");
 	if (found.quarantined != NULL)
-		found.means_it = means_quarantined(&found, changed);
+		found.means_row = quarantined_means_row(&found, changed);
 	stored = cvg_insert_row(changed);
-	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
-	end_absence(&found, stored, key);
-	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_it});
+	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
+	mark_restored(&found, stored, key);
+	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_row});
 	return SPI_datumTransfer(cvg_row_jsonb(stored, key), false, -1);
 }
 
-/* Also converge.restore_with_references(), which has a fourth argument. */
+/*
+ * converge.restore() and converge.restore_with_references(): insert a row again, and return its
+ * key.
+ */
 CVG_FUNCTION(restore)
 {
 	return cvg_mend(fcinfo, restore_row);
 }
 
+/* converge.preview_restore(): list the rows that converge.restore() would change. */
 CVG_FUNCTION(preview_restore)
 {
 	return cvg_mend_preview(fcinfo, restore_row);

@@ -1,13 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * row_choices.c
- *	  The choices for quarantined rows, lost rows and orphans.
+ *	  The choices that check() offers for quarantined rows, lost rows and orphans.
  *
- * A unique constraint says that two rows cannot both stay, but not whether they are one thing: a
- * tag that was made twice looks like two bookings of one day.  And rows that refer to one of them
- * may have no foreign key, or may still be on their way.  So nothing is proven about duplicates.
+ * A *choice* is a command with a sentence that says when it is right.  It is *proven* if we know
+ * that it is right (offer.h).  A *blocker* is the visible row that has the same unique value as a
+ * quarantined or lost row.  A *loose reference* is a column that may refer to the table without a
+ * foreign key.
  *
- * Two inserts of one key are proven to be two things only if the sequences of both nodes have
+ * A unique constraint says that two rows cannot both stay, but not whether they describe the same
+ * thing: a tag that was created twice looks like two bookings of one day.  And rows that refer to
+ * one of them may have no foreign key, or may still be in transit.  So no choice for a duplicate is
+ * proven.
+ *
+ * Two inserts of one key are proven to be different things only if the sequences of both nodes have
  * generated that key.  Otherwise both nodes may have been told to write the same row.
  *
  *-------------------------------------------------------------------------
@@ -28,18 +34,21 @@
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 
-/* One call has choices for so many rows of a finding.  The next one goes on when they are done. */
+/*
+ * One call lists the choices for at most this many rows of a finding.  When those are resolved, the
+ * next call lists further rows.
+ */
 #define MAX_ROWS	100
 
-/* A quarantined or lost row. */
+/* A quarantined or lost row for which choices are offered. */
 typedef struct Candidate
 {
 	const char *key;			/* JSON */
 	CvgRowTexts *row;
 	bool		was_deleted;	/* as opposed to replaced by another insert */
 	bool		has_collided;	/* the sequences of two nodes have generated its key */
-	CvgValueSearch *values;
-	const CvgLooseReferences *loose;
+	CvgValueSearch *values;		/* shared by all candidates of the table */
+	const CvgLooseReferences *loose;	/* shared by all candidates of the table */
 } Candidate;
 
 /* ----------------------------------------------------------------
@@ -47,9 +56,9 @@ typedef struct Candidate
  * ----------------------------------------------------------------
  */
 
-/* Return a list of strings with commas between them. */
+/* Return the strings of a list, joined by commas; NULL for an empty list. */
 static const char *
-joined(List *names)
+join_with_commas(List *names)
 {
 	const char *text = NULL;
 
@@ -58,7 +67,10 @@ joined(List *names)
 	return text;
 }
 
-/* Return the argument "columns" of a call, after a comma, or nothing if no column is likely. */
+/*
+ * Return the text ", columns => ARRAY[...]" with the likely loose references, or "" if there are
+ * none.
+ */
 static const char *
 columns_argument(const CvgLooseReferences *loose)
 {
@@ -66,12 +78,15 @@ columns_argument(const CvgLooseReferences *loose)
 
 	foreach_ptr(char, name, loose->likely)
 		constants = lappend(constants, quote_literal_cstr(name));
-	return constants != NIL ? psprintf(", columns => ARRAY[%s]", joined(constants)) : "";
+	return constants != NIL ? psprintf(", columns => ARRAY[%s]", join_with_commas(constants)) : "";
 }
 
-/* Return sentences about the columns that may refer to a row, each after a full stop. */
+/*
+ * Return the sentences that warn of loose references, to be appended to the meaning of a choice.
+ * Each begins with the period that ends the sentence before it.
+ */
 static const char *
-doubts(const CvgLooseReferences *loose)
+loose_reference_notes(const CvgLooseReferences *loose)
 {
 	const char *text = "";
 
@@ -81,7 +96,7 @@ doubts(const CvgLooseReferences *loose)
 	if (loose->possible != NIL)
 		text = psprintf("%s. Such a key also occurs in %s. List a column under \"columns\" if it "
 						"refers to this table, or its rows are left behind", text,
-						joined(loose->possible));
+						join_with_commas(loose->possible));
 	if (!loose->is_complete)
 		text = psprintf("%s. Not all tables were searched for references without a foreign key",
 						text);
@@ -93,7 +108,11 @@ doubts(const CvgLooseReferences *loose)
  * ----------------------------------------------------------------
  */
 
-/* Offer to bring a row back with other values, if we find some.  "premise" says when to do that. */
+/*
+ * Offer to restore a row with values that avoid its blockers, if we find some.  "premise" begins
+ * the sentence that says when that is right.  The choice is proven only if two sequences have
+ * generated the key, a new key is the only change, and no loose reference can exist.
+ */
 static void
 offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const char *premise)
 {
@@ -101,14 +120,14 @@ offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const ch
 	CvgFreeValues found;
 	bool		has_loose;
 
-	if (!cvg_free_values(c->values, c->row, c->key, blockers, &found))
+	if (!cvg_find_free_values(c->values, c->row, c->key, blockers, &found))
 		return;
 	has_loose = found.changes_key && (loose->likely != NIL || loose->possible != NIL);
 	cvg_offer(offer, (CvgChoice) {
 		c->key, "restore",
 		psprintf("%s, bring it back with %s%s:", premise,
 				 found.only_draws_key ? "a new key" : "another value, such as this one",
-				 found.changes_key ? doubts(loose) : ""),
+				 found.changes_key ? loose_reference_notes(loose) : ""),
 		psprintf("%sSELECT converge.restore%s(%s, %s, %s%s);", found.updates,
 				 has_loose ? "_with_references" : "", offer->table, quote_literal_cstr(c->key),
 				 quote_literal_cstr(found.changes), has_loose ? columns_argument(loose) : ""),
@@ -116,12 +135,15 @@ offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const ch
 	});
 }
 
-/* Offer to unite a quarantined row with the one in its way, or to keep both.  A CvgOfferFn. */
+/*
+ * Offer to merge a quarantined row into its blocker with converge.unite(), and to keep both rows
+ * with converge.restore().  arg is the Candidate.
+ */
 static void
 offer_for_duplicate(CvgOffer *offer, void *arg)
 {
 	const Candidate *c = arg;
-	List	   *blockers = cvg_blockers(c->row, c->values->indexes);
+	List	   *blockers = cvg_find_blockers(c->row, c->values->indexes);
 	CvgRowTexts *kept = cvg_sole_blocker(blockers);
 
 	if (blockers == NIL || cvg_is_superseded(c->row, blockers))
@@ -132,19 +154,19 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 			psprintf("If row %s is the same thing as row %s, keep only the latter, and make all "
 					 "references point to it%s:", c->key,
 					 cvg_json_text(cvg_row_jsonb(kept, cvg_identifying_columns(kept->relid))),
-					 doubts(c->loose)),
+					 loose_reference_notes(c->loose)),
 			psprintf("SELECT converge.unite(%s, %s%s);", offer->table, quote_literal_cstr(c->key),
 					 columns_argument(c->loose))
 		});
 	offer_other_values(offer, c, blockers, psprintf("If row %s is a thing of its own", c->key));
 }
 
-/* Offer to bring back a row that was replaced or deleted.  A CvgOfferFn for a Candidate. */
+/* Offer to restore a row that a conflict has replaced or deleted.  arg is the Candidate. */
 static void
 offer_for_lost_row(CvgOffer *offer, void *arg)
 {
 	const Candidate *c = arg;
-	List	   *blockers = cvg_blockers(c->row, c->values->indexes);
+	List	   *blockers = cvg_find_blockers(c->row, c->values->indexes);
 	const char *premise = c->was_deleted ?
 		psprintf("If row %s should not have been deleted", c->key) :
 		psprintf("If the two inserts of %s meant different things, and the lost one is needed",
@@ -159,7 +181,10 @@ offer_for_lost_row(CvgOffer *offer, void *arg)
 		offer_other_values(offer, c, blockers, premise);
 }
 
-/* Give Candidates what they share: the search for free values, and the loose references. */
+/*
+ * Set up what a list of Candidates shares: the search for unused values, and the loose references
+ * to them.  No reference can be older than first_written.
+ */
 static void
 prepare_candidates(const CvgOffer *offer, List *candidates, TimestampTz first_written)
 {
@@ -177,7 +202,7 @@ prepare_candidates(const CvgOffer *offer, List *candidates, TimestampTz first_wr
 		c->loose = loose;
 	}
 	*values = (CvgValueSearch) {offer->relation, cvg_unique_indexes(relid), CurrentMemoryContext};
-	*loose = cvg_loose_references(relid, rows, first_written);
+	*loose = cvg_find_loose_references(relid, rows, first_written);
 }
 
 /* Return the Candidates for which check() prints choices, or all for converge.choices(). */
@@ -187,6 +212,7 @@ wanted_candidates(const CvgOffer *offer, List *candidates)
 	return offer->is_brief ? list_truncate(candidates, CVG_BRIEF_ROWS) : candidates;
 }
 
+/* Offer the choices for the finding rows_quarantined: merge, restore or discard each row. */
 void
 cvg_offer_for_quarantined(CvgOffer *offer, void *arg)
 {
@@ -224,7 +250,11 @@ enum
 	LOST_WRITTEN_AT
 };
 
-/* converge.restore() takes the first open loss of a key, so later ones wait for their turn. */
+/*
+ * Selects the replaced and deleted rows of table $1 whose loss is not acknowledged.
+ * converge.restore() takes the first such loss of a key, so later ones are left out until that is
+ * resolved.
+ */
 static const char lost_rows_query[] =
 "SELECT identity, texts, kind = 'deleted', id IN (SELECT c.id "
 "FROM converge_internal.collided_rows c"
@@ -258,8 +288,9 @@ lost_candidates(const CvgOffer *offer)
 }
 
 /*
- * Acknowledging changes no data, but it ends the other choices for the table's losses.  So it is
- * printed alone only if there are none.
+ * Offer the choices for the finding data_lost: restore each lost row, or acknowledge the losses.
+ * Acknowledging changes no data, but it ends the other choices for the table's losses.  So it
+ * counts as proven only if there are no others.
  */
 void
 cvg_offer_for_losses(CvgOffer *offer, void *arg)
@@ -272,7 +303,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	if (last == NULL)
 		return;
 
-	/* two records of a migration are one thing, whatever they say */
+	/* in the table of a migration tool, two rows with one key record the same migration */
 	if (cvg_registration_find(relid, NULL) && !cvg_is_migration_table(relid))
 		candidates = lost_candidates(offer);
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
@@ -290,7 +321,11 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
  * ----------------------------------------------------------------
  */
 
-/* Both commands leave out the rows whose parent is only quarantined. */
+/*
+ * Offer the choices for the finding rows_orphaned: for each violated foreign key, restore the
+ * parents or delete the orphans.  Both commands leave out the rows whose parent is only
+ * quarantined.
+ */
 void
 cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 {
@@ -302,7 +337,7 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 									   quote_literal_cstr(cvg_qualified_name(key->table)),
 									   quote_literal_cstr(key->name));
 
-		/* check() names a key that it has found violated */
+		/* a subject comes from check(), which has already found that key violated */
 		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 : !cvg_has_orphans(key))
 			continue;
 		if (cvg_registration_find(parent, NULL))

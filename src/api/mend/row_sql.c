@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * row_sql.c
- *	  Asking the server about a row that is not in its table, or not yet with these values.
+ *	  Building and running SQL about a row that is not in its table, or not yet with these values.
+ *
+ * row_sql.h describes the functions.  The queries write COALESCE(w.*) to get a whole row as one
+ * value: a bare "w" could be the name of a column.
  *
  *-------------------------------------------------------------------------
  */
@@ -84,7 +87,7 @@ cvg_identifying_columns(Oid relid)
  */
 
 char *
-cvg_constant(const CvgRowTexts *row, AttrNumber attnum)
+cvg_value_constant(const CvgRowTexts *row, AttrNumber attnum)
 {
 	const char *value = row->values[attnum];
 
@@ -125,7 +128,7 @@ cvg_row_constant(const CvgRowTexts *row)
 	for (int i = 1; i <= row->natts; i++)
 	{
 		if (OidIsValid(get_atttype(row->relid, i)))
-			constants[i] = cvg_constant(row, i);
+			constants[i] = cvg_value_constant(row, i);
 	}
 	return cvg_row_source(row->relid, constants);
 }
@@ -141,8 +144,8 @@ cvg_row_jsonb(const CvgRowTexts *row, const Bitmapset *columns)
 	{
 		if (row->known[i] && OidIsValid(get_atttype(row->relid, i)) &&
 			(columns == NULL || bms_is_member(i, columns)))
-			appendStringInfo(&list, "%s%s AS %s", list.len > 0 ? ", " : "", cvg_constant(row, i),
-							 cvg_column_name(row->relid, i));
+			appendStringInfo(&list, "%s%s AS %s", list.len > 0 ? ", " : "",
+							 cvg_value_constant(row, i), cvg_column_name(row->relid, i));
 	}
 	(void) cvg_sql(psprintf("SELECT pg_catalog.to_jsonb(x.*) FROM (SELECT %s) x", list.data), "");
 	return SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
@@ -163,8 +166,9 @@ cvg_result_row(Oid relid, const SPITupleTable *result, uint64 row, int column)
  */
 
 /*
- * For each term of each unique index: the index, the term's place, its condition, and that of the
- * predicate.  The index by which we find the rows of a table without a key is left out.
+ * Selects a row for each term (key column or expression) of each unique index of table $1: the
+ * index, the term's position, and the texts for CvgUniqueIndex.terms and .predicate.  The index by
+ * which we find the rows of a table without a key is left out.
  */
 static const char terms_query[] =
 "SELECT i.indexrelid, place, format('((%1$s)%2$s OPERATOR(%3$s.%4$s) %5$s'"
@@ -184,17 +188,23 @@ static const char terms_query[] =
 "   AND NOT starts_with(expression, 'converge.birth(')"
 " ORDER BY i.indexrelid::regclass::text, place";
 
-/* Add the columns of a term.  "expression" is the next one of the index. */
+/*
+ * Add the columns that the next term of an index reads to unique->columns and unique->attnums.
+ * *expression is the position of the index's next expression, and is advanced if the term is one.
+ */
 static void
 add_columns(CvgUniqueIndex *unique, Relation index, int *expression)
 {
 	AttrNumber	attnum = index->rd_index->indkey.values[unique->nterms];
 	Bitmapset  *read = NULL;
 
+	Assert(unique->nterms < INDEX_MAX_KEYS);
 	if (attnum != 0)
 		read = bms_make_singleton(attnum - FirstLowInvalidHeapAttributeNumber);
 	else
 		pull_varattnos(list_nth(RelationGetIndexExpressions(index), (*expression)++), 1, &read);
+
+	/* go backwards, so that attnum ends as the first column */
 	for (int i = -1; (i = bms_prev_member(read, i)) > -FirstLowInvalidHeapAttributeNumber;)
 	{
 		attnum = (AttrNumber) (i + FirstLowInvalidHeapAttributeNumber);
@@ -229,7 +239,7 @@ cvg_unique_indexes(Oid relid)
 }
 
 char *
-cvg_same_value(const CvgUniqueIndex *index, AttrNumber except)
+cvg_same_value_sql(const CvgUniqueIndex *index, AttrNumber except)
 {
 	char	   *condition = index->predicate;
 
@@ -242,7 +252,7 @@ cvg_same_value(const CvgUniqueIndex *index, AttrNumber except)
 }
 
 List *
-cvg_blockers(const CvgRowTexts *row, List *indexes)
+cvg_find_blockers(const CvgRowTexts *row, List *indexes)
 {
 	char	   *source = cvg_row_constant(row);
 	List	   *blockers = NIL;
@@ -253,7 +263,7 @@ cvg_blockers(const CvgRowTexts *row, List *indexes)
 
 		if (cvg_sql(psprintf("SELECT b.found FROM %s q, LATERAL (SELECT COALESCE(w.*) AS found"
 							 " FROM %s w WHERE %s) b", source, cvg_own_rows(row->relid),
-							 cvg_same_value(index, 0)), "") == 0)
+							 cvg_same_value_sql(index, 0)), "") == 0)
 			continue;
 		blocker = palloc_object(CvgBlocker);
 		*blocker = (CvgBlocker) {index, cvg_result_row(row->relid, SPI_tuptable, 0, 1)};

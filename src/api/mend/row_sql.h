@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * row_sql.h
- *	  Asking the server about a row that is not in its table, or not yet with these values.
+ *	  Building and running SQL about a row that is not in its table, or not yet with these values.
+ *
+ * Such a row is a CvgRowTexts, which has the text of each value.  It goes into a query as a
+ * subquery of constants, so that the server evaluates index expressions, generated columns and
+ * comparisons.  The other files of this folder use this to find the *blockers* of a row: the
+ * visible rows that have the same value in a unique index.
  *
  * The statements are made of text from the catalogs, with qualified names, and of quoted values.
  * They run as the current user, with SPI connected.
@@ -17,75 +22,99 @@
 #include "nodes/bitmapset.h"
 #include "storage/table/row_texts.h"
 
-/* The rows of a query of ours as arrays of texts, which are NULL for nulls. */
+/*
+ * Run one of our own queries as a superuser, with relid as $1 and the text "argument" as $2.
+ * Returns a list of its rows, each an array of CvgTextRow: one string for each column, or NULL for
+ * a null.
+ */
 typedef char *CvgTextRow;
 extern List *cvg_catalog_rows(const char *query, Oid relid, const char *argument);
 
-/* The text of a jsonb value. */
+/* Return the text of a jsonb value. */
 extern char *cvg_json_text(Datum json);
 
-/* The quoted name of a column. */
+/* Return the quoted name of a column. */
 extern const char *cvg_column_name(Oid relid, AttrNumber attnum);
 
-/* The qualified name of a column's type, without a domain or length that could cut a value. */
+/*
+ * Return the qualified name of a column's type, without a domain or a length limit that could cut a
+ * value.
+ */
 extern char *cvg_base_type_name(Oid relid, AttrNumber attnum);
 
 /*
- * The columns that identify a row: those of the key for replication, or of the primary key.  The
- * first function returns them as a list of integers in the order of the key.
+ * Return the columns that identify a row: those of the replication key, or else of the primary key.
+ * cvg_key_columns() returns a list of attribute numbers in the order of the key, and
+ * cvg_identifying_columns() a set.  Both are empty if the table has no key.
  */
 extern List *cvg_key_columns(Oid relid);
 extern Bitmapset *cvg_identifying_columns(Oid relid);
 
-/* A value as a constant of its type. */
-extern char *cvg_constant(const CvgRowTexts *row, AttrNumber attnum);
+/* Return the value of a column as an SQL constant, cast to the column's base type. */
+extern char *cvg_value_constant(const CvgRowTexts *row, AttrNumber attnum);
 
 /*
- * A subquery that returns one row like those of a table, with its generated columns.  The others
- * come from expressions, by attribute number, or from a row.
+ * Return a subquery that yields one row with the columns of a table, and computes its generated
+ * columns.  cvg_row_source() takes the other columns from SQL expressions, indexed by attribute
+ * number, and cvg_row_constant() takes them from a row.
  */
 extern char *cvg_row_source(Oid relid, char *const *expressions);
 extern char *cvg_row_constant(const CvgRowTexts *row);
 
-/* The row as jsonb; only these columns unless the set is NULL. */
+/*
+ * Return the known values of a row as jsonb; only those of "columns", unless that is NULL.  This
+ * runs a query, and the datum is part of its result.
+ */
 extern Datum cvg_row_jsonb(const CvgRowTexts *row, const Bitmapset *columns);
 
-/* A column of the latest result that has a table's row type. */
+/* Return a value of an SPI result that has the row type of a table, as a CvgRowTexts. */
 extern CvgRowTexts *cvg_result_row(Oid relid, const SPITupleTable *result, uint64 row, int column);
 
-/* A unique index.  Its conditions compare the unqualified columns of its table with a row "q". */
+/*
+ * A unique index, as SQL conditions that compare the unqualified columns of its table with a row
+ * "q".
+ */
 typedef struct CvgUniqueIndex
 {
-	int			nterms;
-	char	   *terms[INDEX_MAX_KEYS];
-	AttrNumber	attnums[INDEX_MAX_KEYS];	/* the first column in an expression */
+	int			nterms;			/* the number of key columns and expressions */
+	char	   *terms[INDEX_MAX_KEYS];	/* for each, the condition that it is equal */
+	AttrNumber	attnums[INDEX_MAX_KEYS];	/* its column; for an expression, the first that it
+											 * reads */
 	Bitmapset  *columns;		/* all that the terms read */
-	char	   *predicate;
+	char	   *predicate;		/* the condition that both rows are in the index */
 } CvgUniqueIndex;
 
 /* Return the CvgUniqueIndexes of a table. */
 extern List *cvg_unique_indexes(Oid relid);
 
-/* The condition for having the same value in the index, but for one column unless that is 0. */
-extern char *cvg_same_value(const CvgUniqueIndex *index, AttrNumber except);
+/*
+ * Return the SQL condition that a row of the table has the same value in an index as row "q".  The
+ * terms of column "except" are left out, unless that is 0.
+ */
+extern char *cvg_same_value_sql(const CvgUniqueIndex *index, AttrNumber except);
 
-/* A visible row that is in the way of another. */
+/* A visible row that has the same value in a unique index as some other row. */
 typedef struct CvgBlocker
 {
 	const CvgUniqueIndex *index;
 	CvgRowTexts *row;
 } CvgBlocker;
 
-/* Return one CvgBlocker for each of these indexes that has such a row. */
-extern List *cvg_blockers(const CvgRowTexts *row, List *indexes);
+/*
+ * Return a CvgBlocker for each of these CvgUniqueIndexes in which a visible row has the value of
+ * "row".
+ */
+extern List *cvg_find_blockers(const CvgRowTexts *row, List *indexes);
 
 /*
- * Has one of them the row's key?  Then it has replaced that row, which is about to be merged into
- * it.
+ * Does one of the blockers have the row's own key?  Then that blocker is a newer version of the
+ * row, and the two are about to be merged.
  */
 extern bool cvg_is_superseded(const CvgRowTexts *row, List *blockers);
 
-/* The row of the items if it is always the same one; otherwise NULL. */
+/*
+ * Return the blocking row if all blockers are the same row; NULL if they differ or there are none.
+ */
 extern CvgRowTexts *cvg_sole_blocker(List *blockers);
 
 #endif							/* CVG_MEND_ROW_SQL_H */

@@ -1,11 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * undo_unite.c
- *	  converge.undo_unite(): what converge.unite() has changed is put back.
+ *	  converge.undo_unite(): reverse what converge.unite() has changed.
+ *
+ * unite() merges a quarantined duplicate into the visible row: it updates the rows that refer to
+ * the duplicate, deletes those that would become duplicates themselves, and discards the
+ * quarantined row.  It records that row as a *loss* (converge.losses), and stores all changes with
+ * it.  The changes of one statement have the same *step* number.
  *
  * The stored changes are undone in reverse order, by ordinary statements.  So the row that was
- * quarantined is inserted first, with the values that get it past the row in its way.  Then each
- * UPDATE is reversed as one statement again, and the duplicates that were deleted are inserted.
+ * quarantined is inserted first, with the caller's values that keep it from conflicting again.
+ * Then each UPDATE is reversed, as one statement again, and the duplicates that were deleted are
+ * inserted.
  *
  * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
  *
@@ -27,7 +33,7 @@ typedef struct Batch
 {
 	Oid			relid;
 	Bitmapset  *compared;		/* the key and the changed columns; without a key, all columns */
-	Bitmapset  *changed;
+	Bitmapset  *changed;		/* the columns that are set back */
 	List	   *changes;		/* of CvgMendChange */
 } Batch;
 
@@ -36,7 +42,10 @@ typedef struct Batch
  * ----------------------------------------------------------------
  */
 
-/* Return the id of the latest loss that unite() has recorded for the row with this key. */
+/*
+ * Return the id of the latest loss that unite() has recorded for the row with this key.  ERROR
+ * unless the key matches exactly one row.
+ */
 static int64
 find_loss(Relation relation, Datum key)
 {
@@ -62,7 +71,8 @@ find_loss(Relation relation, Datum key)
 }
 
 /*
- * Return the CvgMendChanges of a loss, the last one first.  Those of dropped tables are left out.
+ * Return the CvgMendChanges that are stored with a loss, the last one first.  Those of dropped
+ * tables are left out.  ERROR if there are none.
  */
 static List *
 read_changes(Relation relation, int64 loss_id)
@@ -95,7 +105,10 @@ read_changes(Relation relation, int64 loss_id)
 	return changes;
 }
 
-/* Return the columns that a change has altered, as far as the caller wants them put back. */
+/*
+ * Return the columns in which a change has altered its row.  If the caller has listed columns,
+ * return only those among them.
+ */
 static Bitmapset *
 columns_to_undo(const CvgMend *mend, const CvgMendChange *change)
 {
@@ -122,7 +135,10 @@ columns_to_undo(const CvgMend *mend, const CvgMendChange *change)
  * ----------------------------------------------------------------
  */
 
-/* Add an updated row to the Batch that has its columns, and return the list of batches. */
+/*
+ * Add an updated row to the Batch for its table and compared columns, which is created if needed,
+ * and return the list of batches.  "changed" has the columns to set back.
+ */
 static List *
 add_to_batch(List *batches, CvgMendChange *change, Bitmapset *changed)
 {
@@ -130,6 +146,7 @@ add_to_batch(List *batches, CvgMendChange *change, Bitmapset *changed)
 	Bitmapset  *compared = NULL;
 	Batch	   *batch;
 
+	Assert(change->action == CVG_MEND_UPDATE);
 	for (int i = 1; i <= row->natts; i++)
 	{
 		if (row->known[i] && OidIsValid(get_atttype(row->relid, i)))
@@ -165,7 +182,7 @@ key_condition(const Batch *batch)
 					 cvg_column_name(batch->relid, attnum),
 					 cvg_equals_operator(get_atttype(batch->relid, attnum)));
 	foreach_ptr(CvgMendChange, change, batch->changes)
-		appendStringInfo(&condition, ", (%s)", cvg_constant(change->new_row, attnum));
+		appendStringInfo(&condition, ", (%s)", cvg_value_constant(change->new_row, attnum));
 	appendStringInfoChar(&condition, ')');
 	return condition.data;
 }
@@ -184,9 +201,10 @@ fingerprint(const Batch *batch, const CvgRowTexts *row)
 }
 
 /*
- * Lock the rows that still are as unite() has left them.  SPI_tuptable then has one row for each
- * change of the batch: the tableoid and ctid of its row, or nulls.  Values are compared as texts,
- * since not every type has an equality.  Equal rows of a table without a key are paired in turn.
+ * Find and lock the rows of a batch that still are as unite() has left them.  SPI_tuptable then has
+ * one row for each change of the batch: the tableoid and ctid of its row, or nulls.  Values are
+ * compared as texts, since not every type has an equality operator.  Identical rows of a table
+ * without a key are matched to the changes one by one.
  */
 static void
 locate_rows(const Batch *batch, const char *condition)
@@ -195,6 +213,7 @@ locate_rows(const Batch *batch, const char *condition)
 	StringInfoData wanted;
 	int			nest = cvg_codec_enter();
 
+	Assert(batch->changes != NIL);
 	initStringInfo(&wanted);
 	for (int i = 0; i < list_length(batch->changes); i++)
 	{
@@ -219,9 +238,12 @@ locate_rows(const Batch *batch, const char *condition)
 	cvg_codec_leave(nest);
 }
 
-/* Return the UPDATE that gives a batch's rows their old values, or NULL if none of them is left. */
+/*
+ * Lock the rows of a batch, and return the UPDATE that gives them their old values; NULL if all
+ * have changed since.  Rows that have changed are added to mend->changes as skipped.
+ */
 static CvgUpdate *
-update_of(CvgMend *mend, const Batch *batch)
+make_reverse_update(CvgMend *mend, const Batch *batch)
 {
 	CvgUpdate  *update = palloc_object(CvgUpdate);
 	const char *aliases = "relid, tid";
@@ -243,13 +265,14 @@ update_of(CvgMend *mend, const Batch *batch)
 
 		if (cvg_sql_text(n, 1) == NULL)
 		{
-			cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_SKIP, change->new_row, change->old_row});
+			cvg_mend_add_change(mend,
+								(CvgMendChange) {CVG_MEND_SKIP, change->new_row, change->old_row});
 			continue;
 		}
 		appendStringInfo(&rows, "%s('%s'::pg_catalog.oid, '%s'::pg_catalog.tid",
 						 rows.len > 0 ? ", " : "", cvg_sql_text(n, 1), cvg_sql_text(n, 2));
 		for (int i = -1; (i = bms_next_member(batch->changed, i)) >= 0;)
-			appendStringInfo(&rows, ", %s", cvg_constant(change->old_row, i));
+			appendStringInfo(&rows, ", %s", cvg_value_constant(change->old_row, i));
 		appendStringInfoChar(&rows, ')');
 	}
 	update->rows = psprintf("SELECT c.tableoid, c.ctid, COALESCE(c.*) AS old_row, v.*"
@@ -259,7 +282,7 @@ update_of(CvgMend *mend, const Batch *batch)
 	return rows.len > 0 ? update : NULL;
 }
 
-/* Reverse the updates of one step by one statement. */
+/* Reverse the updates of one step, given as a list of Batch, with a single statement. */
 static void
 undo_updates(CvgMend *mend, List *batches)
 {
@@ -270,7 +293,7 @@ undo_updates(CvgMend *mend, List *batches)
 		CvgUpdate  *update;
 
 		cvg_mend_check_visible(batch->relid);
-		update = update_of(mend, batch);
+		update = make_reverse_update(mend, batch);
 		updates = update != NULL ? lappend(updates, update) : updates;
 	}
 	cvg_mend_update(mend, updates);
@@ -281,7 +304,11 @@ undo_updates(CvgMend *mend, List *batches)
  * ----------------------------------------------------------------
  */
 
-/* Insert the row that was quarantined, unless converge.restore() has brought it back already. */
+/*
+ * Insert the row that was quarantined, with the caller's "values".  Does nothing if
+ * converge.restore() has inserted it already.  ERROR if the values change its key, or if it still
+ * conflicts with another row.
+ */
 static void
 undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 {
@@ -290,6 +317,7 @@ undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 	Bitmapset  *key = cvg_identifying_columns(row->relid);
 	List	   *blockers;
 
+	Assert(change->action == CVG_MEND_DISCARD);
 	for (int i = -1; (i = bms_next_member(key, i)) >= 0;)
 	{
 		if (!cvg_texts_agree(old_row, row, i))
@@ -299,7 +327,7 @@ undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 							get_attname(row->relid, i, false)),
 					 errdetail("The references that are put back have the old key.")));
 	}
-	blockers = cvg_blockers(row, cvg_unique_indexes(row->relid));
+	blockers = cvg_find_blockers(row, cvg_unique_indexes(row->relid));
 	if (cvg_is_superseded(row, blockers))
 		return;
 	if (blockers != NIL)
@@ -312,22 +340,26 @@ undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 							   row, ((CvgBlocker *) linitial(blockers))->index->columns))),
 				 errhint("Give it another value in parameter \"changes\", or change the other row "
 						 "first.")));
-	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
+	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
 }
 
-/* Insert a duplicate that was deleted, unless another row has taken its place since. */
+/*
+ * Insert a duplicate that unite() has deleted, and retract its loss.  It is listed as skipped if
+ * another row has taken one of its unique values since.
+ */
 static void
 undo_delete(CvgMend *mend, const CvgMendChange *change)
 {
 	const CvgRowTexts *row = change->old_row;
 
+	Assert(change->action == CVG_MEND_DELETE);
 	cvg_mend_check_visible(row->relid);
-	if (cvg_blockers(row, cvg_unique_indexes(row->relid)) != NIL)
+	if (cvg_find_blockers(row, cvg_unique_indexes(row->relid)) != NIL)
 	{
-		cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_SKIP, NULL, row});
+		cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_SKIP, NULL, row});
 		return;
 	}
-	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
+	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
 	cvg_loss_retract(change->loss_id);
 }
 
@@ -352,7 +384,11 @@ warn_of_skipped(const CvgMend *mend)
 				 errhint("The result lists them with the action \"skip\".")));
 }
 
-/* The body of undo_unite(table, key, changes, columns).  A CvgMendFn. */
+/*
+ * Undo the stored changes of one merged row.  This is the CvgMendFn for the arguments (table, key,
+ * changes, columns).  If columns are listed, only the changes of those references are undone, and
+ * the loss stays on record.
+ */
 static Datum
 undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
@@ -360,7 +396,7 @@ undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	int32		step = 0;
 	int64		loss_id;
 
-	/* this keeps out another mend of the table */
+	/* we need only the lock, which keeps out a concurrent unite() or restore() on the table */
 	(void) cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1));
 	loss_id = find_loss(relation, PG_GETARG_DATUM(1));
 	mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(3));
@@ -391,6 +427,7 @@ undo_changes(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	return (Datum) 0;
 }
 
+/* converge.undo_unite(): undo converge.unite() for one row, and list the changes. */
 CVG_FUNCTION(undo_unite)
 {
 	return cvg_mend_and_list(fcinfo, undo_changes);

@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * unite.c
- *	  converge.unite(): two rows for one thing become one.
+ *	  converge.unite(): merge a quarantined duplicate into the visible row.
  *
- * Whatever refers to the quarantined row is made to refer to the visible one that is in its way,
- * and the quarantined row is discarded.  Its values stay in converge.losses, and all other changes
- * are stored with that record, for undo_unite.c.
+ * If two nodes insert different rows with the same unique value, the later row is quarantined: it
+ * is kept aside, and the other stays visible.  unite() is for when both describe the same thing.
+ * All rows that refer to the quarantined row are updated to refer to the visible row
+ * (references.c), and the quarantined row is discarded.  Its values stay on record as a *loss*
+ * (converge.losses), and all other changes are stored with that record, for undo_unite.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,14 +22,15 @@
 #include "utils/rel.h"
 
 /*
- * Discard a quarantined row, and return the redirection to the row in its way.  NULL if a row with
- * the same key has replaced it, which is about to be merged with it anyway.
+ * Discard a quarantined row, and return the redirection from it to the visible row that it
+ * conflicts with.  Returns NULL, and discards nothing, if a visible row has the same key: the two
+ * are about to be merged anyway.  ERROR unless it conflicts with exactly one row.
  */
 static CvgRedirect *
 discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 {
 	CvgRowTexts *row = cvg_quarantined_texts(quarantined);
-	List	   *blockers = cvg_blockers(row, indexes);
+	List	   *blockers = cvg_find_blockers(row, indexes);
 	CvgRedirect *redirect = palloc_object(CvgRedirect);
 
 	if (cvg_is_superseded(row, blockers))
@@ -44,7 +47,10 @@ discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 	return redirect;
 }
 
-/* Return a change as it is stored.  Of an updated row, only its key and references count. */
+/*
+ * Return a change in the form in which it is stored.  Of an updated row, only the key and the
+ * redirected columns are kept; all columns if the table has no key.
+ */
 static CvgUnitedChange *
 stored_form(const CvgMendChange *change, const Bitmapset *key)
 {
@@ -63,7 +69,7 @@ stored_form(const CvgMendChange *change, const Bitmapset *key)
 	return stored;
 }
 
-/* Store the changes from number "first" on with the record of a loss. */
+/* Store the elements of mend->changes from index "first" on, with the record of a loss. */
 static void
 store_changes(const CvgMend *mend, int first, int64 loss_id)
 {
@@ -71,6 +77,7 @@ store_changes(const CvgMend *mend, int first, int64 loss_id)
 	Oid			relid = InvalidOid;
 	Bitmapset  *key = NULL;
 
+	Assert(first >= 0 && first < list_length(mend->changes));
 	for (int i = first; i < list_length(mend->changes); i++)
 	{
 		const CvgMendChange *change = list_nth(mend->changes, i);
@@ -82,7 +89,10 @@ store_changes(const CvgMend *mend, int first, int64 loss_id)
 	cvg_united_changes_store(loss_id, stored);
 }
 
-/* Redirect the references to a discarded row, record it all, and return their number. */
+/*
+ * Redirect the references to a discarded row, record the loss and all changes, and return the
+ * number of references.
+ */
 static int64
 unite_row(CvgMend *mend, const CvgRedirect *redirect)
 {
@@ -91,13 +101,16 @@ unite_row(CvgMend *mend, const CvgRedirect *redirect)
 	int64		loss_id = cvg_record_united(redirect->from, redirect->to, true);
 
 	mend->step++;
-	cvg_mend_note(mend, (CvgMendChange) {CVG_MEND_DISCARD, redirect->from, redirect->to,
-										 .loss_id = loss_id});
+	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_DISCARD, redirect->from, redirect->to,
+											   .loss_id = loss_id});
 	store_changes(mend, first, loss_id);
 	return references;
 }
 
-/* The body of unite(table, key, columns), which returns the number of references.  A CvgMendFn. */
+/*
+ * Merge each quarantined row that matches the key, and return the number of redirected references.
+ * This is the CvgMendFn for the arguments (table, key, columns).
+ */
 static Datum
 unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
@@ -119,17 +132,25 @@ unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	return Int64GetDatum(references);
 }
 
+/*
+ * converge.unite(): merge quarantined duplicates, and return the number of redirected references.
+ */
 CVG_FUNCTION(unite)
 {
 	return cvg_mend(fcinfo, unite_rows);
 }
 
+/* converge.preview_unite(): list the rows that converge.unite() would change. */
 CVG_FUNCTION(preview_unite)
 {
 	return cvg_mend_preview(fcinfo, unite_rows);
 }
 
-/* The rule runs in the background, so a reference that names nothing is refused here. */
+/*
+ * converge.unite_always(table, columns): set or remove the rule that merges duplicates
+ * automatically.  The rule runs in the background, where nobody would see an error, so the columns
+ * are checked now.
+ */
 CVG_FUNCTION(unite_always)
 {
 	cvg_change_unite_rule(fcinfo);
