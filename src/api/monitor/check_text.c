@@ -45,7 +45,7 @@ enum
 static const char findings_query[] =
 "SELECT code, level, subject, finding, what_to_do, command FROM converge_internal.diagnose()";
 
-/* ERROR unless the text is SQL.  A CvgAttemptFn. */
+/* Raise an error unless the text is syntactically valid SQL. */
 static void
 parse_sql(void *text)
 {
@@ -81,7 +81,7 @@ sql_length(const char *start)
 	return 0;
 }
 
-/* Return a hint from what_to_do without the marks that make each of its lines a comment. */
+/* Return a hint from what_to_do without the "-- " marks that make each of its lines a comment. */
 static char *
 uncommented(const char *text)
 {
@@ -98,7 +98,7 @@ uncommented(const char *text)
 	return hint.data;
 }
 
-/* Wrap a hint, in which sentences and commands may take turns. */
+/* Return the wrapped lines of a hint, in which sentences and SQL commands may alternate. */
 static List *
 wrap_hint(const char *hint, int width)
 {
@@ -141,6 +141,8 @@ wrap_finding(uint64 row, int width)
 							   (char *) linitial(lines) + PROSE_INDENT);
 	if (hint == NULL)
 		return lines;
+
+	/* what_to_do is the command, if there is one, followed by the hint as a comment */
 	if (command != NULL && strncmp(hint, command, strlen(command)) == 0 && is_sql(command))
 	{
 		lines = list_concat(lines, cvg_wrap_sql(command, SQL_INDENT, width));
@@ -149,7 +151,10 @@ wrap_finding(uint64 row, int width)
 	return list_concat(lines, wrap_hint(uncommented(hint), width));
 }
 
-/* The findings of converge.check() as lines that psql shows within the given number of columns. */
+/*
+ * converge.check_text(width): list the findings of converge.check() as lines that psql shows within
+ * that many columns.
+ */
 CVG_FUNCTION(check_text)
 {
 	int			width = PG_GETARG_INT32(0);

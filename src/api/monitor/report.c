@@ -4,11 +4,12 @@
  *	  converge.report(): the state of the group, as one HTML page with charts.
  *
  * It shows the caller what our views would, in the order of troubleshooting: overall state, lag,
- * replication times, conflicts.  The page has no scripts and loads nothing.  Charts are WIDTH units
- * wide, to fit a phone, and scale with the page.
+ * replication times, conflicts.  Each put_*() function appends one part of the page.  The page has
+ * no scripts and loads nothing.  Charts are inline SVG, WIDTH units wide to fit a phone, and scale
+ * with the page.
  *
- * All query results go through put_row(), which escapes them.  The function sets its own
- * search_path.
+ * All query results go through put_row(), which escapes them.  The SQL function sets its own
+ * search_path, so the queries need not qualify the server's functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -79,9 +80,9 @@ static const char page_head[] =
 	"td.lacks { color: var(--bad); font-weight: 600; }\n"
 	"</style>\n";
 
-/* Text as HTML. */
+/* Return text as HTML.  Special and non-ASCII characters become numeric character references. */
 static char *
-escaped(const char *text)
+escape_html(const char *text)
 {
 	/* text in an SQL_ASCII database may or may not be UTF-8 */
 	const char *p = GetDatabaseEncoding() == PG_SQL_ASCII ?
@@ -107,8 +108,8 @@ escaped(const char *text)
 }
 
 /*
- * Append HTML, in which $1 to $9 stand for the columns of a row of the latest query.  They are
- * escaped.
+ * Append HTML, in which $1 to $9 stand for the columns of a row of the latest query.  The values
+ * are escaped, and nulls are left out.
  */
 static void
 put_row(StringInfo out, uint64 row, const char *html)
@@ -120,10 +121,14 @@ put_row(StringInfo out, uint64 row, const char *html)
 		if (*p != '$')
 			appendStringInfoChar(out, *p);
 		else if ((value = cvg_sql_text(row, *++p - '0')) != NULL)
-			appendStringInfoString(out, escaped(value));
+			appendStringInfoString(out, escape_html(value));
 	}
 }
 
+/*
+ * Open a section with its heading, and an SVG chart of this height unless that is 0.  The caller
+ * closes both.
+ */
 static void
 begin_section(StringInfo out, const char *title, int height)
 {
@@ -133,7 +138,7 @@ begin_section(StringInfo out, const char *title, int height)
 						 height, title);
 }
 
-/* ---- Is all well? ---- */
+/* ---- Overall state ---- */
 
 /* Make the worst finding of check() the headline, and list the others below it. */
 static void
@@ -154,8 +159,12 @@ put_verdict(StringInfo out)
 	appendStringInfoString(out, "</dl>\n");
 }
 
-/* ---- Who is behind? ---- */
+/* ---- Links of this node ---- */
 
+/*
+ * Selects a row for each other node: its name, the CSS classes of its branch and its dot, and a
+ * line of text each for what we have to apply and to send.
+ */
 static const char links_query[] =
 	"SELECT coalesce(p.name, h.node_name),"
 	" CASE WHEN p.name IS NULL THEN 'none' WHEN p.state = 'streaming' THEN 'up' ELSE 'down' END,"
@@ -207,17 +216,20 @@ put_links(StringInfo out, const char *node)
 	appendStringInfo(out,
 					 "<circle cx=\"12\" cy=\"14\" r=\"8\" class=\"good\"/><text x=\"28\" y=\"19\" "
 					 "font-weight=\"600\">%s</text>\n</svg>\n</section>\n",
-					 escaped(node));
+					 escape_html(node));
 }
 
-/* ---- And the other links? ---- */
+/* ---- Lag between all nodes ---- */
 
 /* The characters that fit above the columns.  Nodes with longer names are numbered. */
 #define HEADINGS_WIDTH	30
 
-/* A table with a row for each node, showing how many transactions it lacks from each other node. */
+/*
+ * Append a table that shows how many transactions each node lacks from each other node, by their
+ * latest reports.  It has at most MAX_NODES nodes, and is left out if there are fewer than three.
+ */
 static void
-put_gaps(StringInfo out)
+put_lag_matrix(StringInfo out)
 {
 	CvgDb	   *db = cvg_db();
 	const CvgMemberSlot *members[MAX_NODES] = {NULL};	/* the first stands for this node */
@@ -235,6 +247,8 @@ put_gaps(StringInfo out)
 		members[nodes.n] = &cvg_db_members(db)->slots[i];
 		cvg_names_add(&nodes, cvg_db_members(db)->slots[i].node_name);
 	}
+
+	/* lacks[i][j] is what node j has committed, less what node i has applied of that */
 	for (int j = 0; j < nodes.n; j++)
 	{
 		CvgOriginSlot *origin = j == 0 ? cvg_origin_slot(db, db->origin) :
@@ -252,20 +266,21 @@ put_gaps(StringInfo out)
 	LWLockRelease(&db->lock);
 
 	if (nodes.n < 3)
-		return;					/* the links from here say it all */
+		return;					/* the chart of the links shows all there is */
 	for (int i = 0; i < nodes.n; i++)
 		width += strlen(nodes.names[i]) + 2;
 	begin_section(out, "Lag between all nodes", 0);
 	appendStringInfoString(out, "<table><tr><th>transactions of");
 	for (int i = 0; i < nodes.n; i++)
 		appendStringInfo(out, "<th>%s",
-						 width <= HEADINGS_WIDTH ? escaped(nodes.names[i]) : psprintf("%d", i + 1));
+						 width <= HEADINGS_WIDTH ? escape_html(nodes.names[i]) :
+												   psprintf("%d", i + 1));
 	appendStringInfoString(out, "</tr>\n");
 	for (int i = 0; i < nodes.n; i++)
 	{
 		appendStringInfo(out, "<tr><td>%s%s</td>",
 						 width <= HEADINGS_WIDTH ? "" : psprintf("%d ", i + 1),
-						 escaped(nodes.names[i]));
+						 escape_html(nodes.names[i]));
 		for (int j = 0; j < nodes.n; j++)
 		{
 			if (i == j)
@@ -281,9 +296,12 @@ put_gaps(StringInfo out)
 						   "reported.</p>\n</section>\n");
 }
 
-/* ---- How long does it take? ---- */
+/* ---- Replication latency ---- */
 
-/* Draw bars from the first to the last nonempty bucket, 80 units high, starting at y. */
+/*
+ * Draw a histogram of BUCKETS counts, from the first to the last nonempty bucket, 80 units high and
+ * starting at y.  Bucket i is labeled with 2^i microseconds.
+ */
 static void
 put_bars(StringInfo out, int y, const int64 *counts)
 {
@@ -332,6 +350,10 @@ put_bars(StringInfo out, int y, const int64 *counts)
 	appendStringInfoChar(out, '\n');
 }
 
+/*
+ * Append the section on replication latency: histograms for incoming and for outgoing changes, and
+ * a table of percentiles.
+ */
 static void
 put_convergence(StringInfo out)
 {
@@ -372,8 +394,13 @@ put_convergence(StringInfo out)
 	appendStringInfoString(out, "</table>\n</section>\n");
 }
 
-/* ---- Which tables have conflicts? ---- */
+/* ---- Conflicts ---- */
 
+/*
+ * Selects a row for each hour with conflicts in the $1 tables that have the most: the table, the
+ * hours ago, that hour's count, the table's total, the highest count of any hour, and the table's
+ * rank.
+ */
 static const char conflicts_query[] =
 	"WITH met AS MATERIALIZED (SELECT \"table\", least(floor(extract(epoch "
 	"FROM now() - at) / 3600), 23)::int8 AS ago, count(*) AS n"
@@ -382,7 +409,10 @@ static const char conflicts_query[] =
 	" (SELECT \"table\", sum(n) AS n, row_number() OVER (ORDER BY sum(n) DESC, \"table\") AS place "
 	"FROM met GROUP BY 1) s USING (\"table\") WHERE s.place <= $1 ORDER BY s.place, m.ago";
 
-/* A strip of 24 hours for each table, the last one on the right. */
+/*
+ * Append the section on conflicts: a strip of 24 hours for each table, the latest hour on the
+ * right.
+ */
 static void
 put_conflicts(StringInfo out)
 {
@@ -426,8 +456,9 @@ put_conflicts(StringInfo out)
 	appendStringInfoString(out, "</svg>\n</section>\n");
 }
 
-/* ---- Who holds the log? ---- */
+/* ---- Retained change log ---- */
 
+/* Append the section that shows how much of the change log is kept for each other node. */
 static void
 put_log(StringInfo out)
 {
@@ -459,8 +490,9 @@ put_log(StringInfo out)
 	appendStringInfoString(out, "</svg>\n</section>\n");
 }
 
-/* ---- Where do nodes differ? ---- */
+/* ---- Differing rows ---- */
 
+/* Append the section with the results of the automatic comparison, if the user may read them. */
 static void
 put_differences(StringInfo out)
 {
@@ -485,14 +517,15 @@ put_differences(StringInfo out)
 	appendStringInfoString(out, n == 0 ? "</section>\n" : "</table>\n</section>\n");
 }
 
-/* ---- Key owners? ---- */
+/* ---- Owners of keys ---- */
 
-/* Draw the ring as a strip, marking the keys for which a node is the first owner. */
+/* Draw the hash ring as a strip, and mark the keys whose first owner is ring->nodes[node]. */
 static void
 put_arcs(StringInfo out, const CvgRing *ring, int node, int y)
 {
 	double		scale = WIDTH / 18446744073709551616.0;
 
+	Assert(node >= 0 && node < ring->nnodes);
 	appendStringInfo(out,
 					 "<rect y=\"%d\" width=\"%d\" height=\"16\" class=\"back\" "
 					 "opacity=\".5\"/><path class=\"arcs\" d=\"",
@@ -512,7 +545,10 @@ put_arcs(StringInfo out, const CvgRing *ring, int node, int y)
 	appendStringInfoString(out, "\"/>\n");
 }
 
-/* Shown only if some store has a number of copies. */
+/*
+ * Append the section that shows which node owns which keys.  It is left out unless
+ * converge.set_copies() was called for some key-value store.
+ */
 static void
 put_ring(StringInfo out)
 {
@@ -531,13 +567,13 @@ put_ring(StringInfo out)
 		appendStringInfo(out,
 						 "<svg y=\"%d\" width=\"290\" height=\"20\"><text y=\"14\"><tspan "
 						 "font-weight=\"600\">%s</tspan>",
-						 y, escaped(cvg_slice_string(node->name)));
+						 y, escape_html(cvg_slice_string(node->name)));
 		if (node->datacenter.len > 0)
 			appendStringInfo(out, "<tspan dx=\"8\" class=\"quiet\">%s</tspan>",
-							 escaped(cvg_slice_string(node->datacenter)));
+							 escape_html(cvg_slice_string(node->datacenter)));
 		if (node->rack.len > 0)
 			appendStringInfo(out, "<tspan class=\"quiet\">:%s</tspan>",
-							 escaped(cvg_slice_string(node->rack)));
+							 escape_html(cvg_slice_string(node->rack)));
 		appendStringInfo(out,
 						 "</text></svg><text x=\"%d\" y=\"%d\" text-anchor=\"end\">%.1f %%</text>",
 						 WIDTH, y + 14, 100 * cvg_ring_share(ring, i));
@@ -553,6 +589,7 @@ put_ring(StringInfo out)
 	appendStringInfoString(out, "</table>\n</section>\n");
 }
 
+/* converge.report(): return the whole page. */
 CVG_FUNCTION(report)
 {
 	StringInfoData out;
@@ -569,7 +606,7 @@ CVG_FUNCTION(report)
 	put_verdict(&out);
 	appendStringInfoString(&out, "<main>\n");
 	put_links(&out, node);
-	put_gaps(&out);
+	put_lag_matrix(&out);
 	put_convergence(&out);
 	put_conflicts(&out);
 	put_log(&out);

@@ -1,19 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * sync_status.c
- *	  Is everything in sync?  The single answer behind converge.check() and sync_status().
+ *	  Is everything in sync?  The code behind converge.check(), sync_status(), sync_verdict() and
+ *	  ready().
  *
- * Silence proves nothing, so the answer is yes only if every member has reported recently, has all
- * our commits, and we have all of its own.  That is never true while others keep writing.  So a
- * caller with "patience" gets an answer about what was committed when it asked: members are asked
- * as in sync.c, and those with a direct link must have answered since.  So must a peer whose link
- * is down, through others.
+ * Each member sends *reports* of how many transactions it has committed and applied, and its slot
+ * in shared memory has the latest.  Silence proves nothing, so the answer is yes only if every
+ * member has reported recently, has all our commits, and we have all of its commits.  That is never
+ * true while others keep writing.  So a caller with *patience*, a time that it is willing to wait,
+ * gets an answer about what was committed when it asked.  A *kick* (cvg_kick()) requests fresh
+ * reports, and the members with a direct link must have reported since.  A peer whose link is down
+ * must have reported since too, through other nodes.
  *
- * At any one moment, entries in transit look like stuck ones.  The members' slots record when they
- * last made progress (node/shmem/latency_stats.c).
+ * At any one moment, transactions in transit look like stuck ones.  So the members' slots record
+ * when they last made progress (node/shmem/latency_stats.c).
  *
- * A patient caller also waits for the peers' facts (group/members/facts.c) from after they have
- * applied those commits, so that the facts include any table that came with them.
+ * *Facts* are what a peer says about its tables and settings (group/members/facts.c).  A caller
+ * with patience also waits for facts from after the peers have applied those commits, so that the
+ * facts include any table that came with them.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,41 +46,48 @@
 /* Without progress for a heartbeat plus this long, a member is stalled. */
 #define STALLED_MS	10000
 
-/* We hear nothing of an answer until it has arrived: allow for 128 kbit/s, up to a minute. */
+/*
+ * The time that an answer of this size may take to reach a member.  We see no progress until it has
+ * arrived, so allow for 128 kbit/s, up to a minute.
+ */
 #define TRAVEL_MS(bytes)	((int) Min((bytes) / 16, 60000))
 
 /* Facts normally take one round trip, but a busy or older peer may need this long. */
 #define FACTS_MS	3000
 
-typedef struct Question
+/* What the members are asked to confirm. */
+typedef struct SyncQuestion
 {
-	int64		ours[CVG_MAX_ORIGINS];	/* what was committed here when it was asked */
+	int64		ours[CVG_MAX_ORIGINS];	/* for each origin, the last seq that was committed here at
+										 * asked_at */
 	int			norigins;
-	uint64		kick;			/* members must answer after this; 0 if they were not asked */
+	uint64		kick;			/* reports must be newer than this kick; 0 if there was none */
 	TimestampTz asked_at;
-} Question;
+} SyncQuestion;
 
+/* The state of the other members that have data. */
 typedef struct Verdict
 {
-	int			members;
-	CvgNames	silent;			/* not heard from lately */
+	int			members;		/* their number */
+	CvgNames	unreachable;	/* no recent report */
 	CvgNames	stalled;		/* changes are missing on one side, without progress */
 	CvgNames	syncing;		/* there is progress, or the member has not answered yet */
-	int64		here;			/* at least so many transactions are missing here ... */
-	int64		there;			/* ... and at the others */
+	int64		here;			/* at least so many transactions are missing on this node */
+	int64		there;			/* and so many on the other nodes */
 	TimestampTz heard_at;		/* the oldest of their reports; 0 if one has none */
 } Verdict;
 
 /*
- * Is the member's answer to the question still missing?  Only one that is connected to us, in
- * either direction, can answer.  If our link to it is down, it may have died a moment ago, and we
- * want a report that came after the question.  The caller holds db->lock.
+ * Are we still waiting for a member to report after the question?  Only a member that is connected
+ * to us, in either direction, can answer the kick.  If our link to it is down, it may have died a
+ * moment ago, so we want any report that arrived after the question.
  */
 static bool
-owes_answer(CvgDb *db, const CvgMemberSlot *m, const Question *q)
+owes_answer(CvgDb *db, const CvgMemberSlot *m, const SyncQuestion *q)
 {
 	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
 
+	Assert(LWLockHeldByMe(&db->lock));
 	if (q->kick == 0)
 		return false;
 	if ((peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0)
@@ -86,7 +97,7 @@ owes_answer(CvgDb *db, const CvgMemberSlot *m, const Question *q)
 
 /* Compare the latest report of each member with what this node has, and fill *v. */
 static void
-look_around(CvgDb *db, const Question *q, Verdict *v)
+classify_members(CvgDb *db, const SyncQuestion *q, Verdict *v)
 {
 	int			limit_ms = cvg_heartbeat_interval_ms + STALLED_MS;
 	TimestampTz now;
@@ -100,6 +111,8 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 
 		if (!cvg_member_counts(m))
 			continue;
+
+		/* if an origin was added since, q->ours is incomplete, and we compare with the present */
 		gap = cvg_figures_gap(db, m, q->norigins == cvg_db_origins(db)->n ? q->ours : NULL);
 		if (cvg_standing(db)->witness)
 			gap.here = gap.there = 0;
@@ -107,7 +120,7 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 		v->here += gap.here;
 		v->there += gap.there;
 		if (!cvg_reported_lately(m->received_at))
-			cvg_names_add(&v->silent, m->node_name);
+			cvg_names_add(&v->unreachable, m->node_name);
 		else if ((gap.there > 0 &&
 				  cvg_has_passed(m->took_at, now, limit_ms + TRAVEL_MS(m->large_answer))) ||
 				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
@@ -118,7 +131,7 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 	LWLockRelease(&db->lock);
 }
 
-/* Has each peer that answers been asked for facts since then? */
+/* Has every streaming peer answered a request for facts that was made at "since" or later? */
 static bool
 have_facts(CvgDb *db, TimestampTz since)
 {
@@ -135,40 +148,50 @@ have_facts(CvgDb *db, TimestampTz since)
 	return all;
 }
 
-/* Wait briefly for news.  False if the deadline, which was at most limit_ms away, has come. */
+/*
+ * Wait up to 20 ms for the state in shared memory to change.  Returns false, without waiting, if
+ * the deadline has come.  limit_ms is how far away the deadline was at most, in case the clock is
+ * set back.
+ */
 static bool
-await_news(CvgDb *db, TimestampTz deadline, int64 limit_ms)
+wait_for_change(CvgDb *db, TimestampTz deadline, int64 limit_ms)
 {
 	int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), limit_ms);
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	if (left > 0)
 		ConditionVariableTimedSleep(&db->changed, Min(left, 20), cvg_wait_event(CVG_WAIT_SYNC));
 	return left > 0;
 }
 
 /*
- * Have each streaming receiver ask its peer for facts, and wait until all have stored the answers.
- * Only a snapshot that is taken afterwards sees them.  The caller holds no LWLock.
+ * Have each streaming receiver ask its peer for facts, and wait up to timeout_ms until all have
+ * stored the answers.  Only a snapshot that is taken afterwards sees them.
  */
 static void
 refresh_facts(CvgDb *db, int timeout_ms)
 {
 	TimestampTz since = GetCurrentTimestamp();
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	cvg_figures(db)->facts_wanted_at = since;
 	(void) cvg_ask_loudly(db);
 	ConditionVariablePrepareToSleep(&db->changed);
-	while (!have_facts(db, since) && await_news(db, since + timeout_ms * (int64) 1000, timeout_ms))
+	while (!have_facts(db, since) &&
+		   wait_for_change(db, since + timeout_ms * (int64) 1000, timeout_ms))
 		;
 	ConditionVariableCancelSleep();
 }
 
-/* Poll until there is nothing to wait for, or patience runs out. */
+/*
+ * Fill *v with the state of the members, after waiting up to patience_us for those that are still
+ * syncing.  If there is patience, also refresh the peers' facts.
+ */
 static void
 find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 {
 	TimestampTz since = GetCurrentTimestamp();
-	Question	q = {.asked_at = since};
+	SyncQuestion q = {.asked_at = since};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	q.norigins = cvg_db_origins(db)->n;
@@ -180,8 +203,8 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 	q.kick = patience_us > 0 ? cvg_kick(db) : 0;
 	ConditionVariablePrepareToSleep(&db->changed);
 	do
-		look_around(db, &q, v);
-	while (v->syncing.n > 0 && await_news(db, since + patience_us, patience_us / 1000 + 1));
+		classify_members(db, &q, v);
+	while (v->syncing.n > 0 && wait_for_change(db, since + patience_us, patience_us / 1000 + 1));
 	ConditionVariableCancelSleep();
 	if (patience_us > 0)
 		refresh_facts(db, FACTS_MS);
@@ -192,12 +215,13 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
  * ----------------------------------------------------------------
  */
 
-/* node "a", or nodes "a", "b" and "c" */
+/* Return a list of names in words: node "a", or nodes "a", "b" and "c". */
 static char *
 list_nodes(const CvgNames *list)
 {
 	StringInfoData s;
 
+	Assert(list->n > 0);
 	initStringInfo(&s);
 	appendStringInfoString(&s, list->n == 1 ? "node " : "nodes ");
 	for (int i = 0; i < list->n; i++)
@@ -206,7 +230,7 @@ list_nodes(const CvgNames *list)
 	return s.data;
 }
 
-/* Say how many transactions are missing, here and on other nodes. */
+/* Return a phrase that says how many transactions are missing, here and on other nodes. */
 static char *
 describe_lag(const Verdict *v)
 {
@@ -220,22 +244,22 @@ describe_lag(const Verdict *v)
 	return v->here > 0 ? here : there;
 }
 
-/* Describe the worst condition that any member is in. */
+/* Return the finding for the worst condition that any member is in. */
 static CvgSyncFinding
-in_words(const Verdict *v)
+describe_verdict(const Verdict *v)
 {
 	if (v->members == 0)
 		return (CvgSyncFinding) {
 			"no_peers", "fail", "partitioned", "no other node is known, so nothing is replicated",
 			"Add a node with converge.join_group(), or set converge.peers on all nodes."
 		};
-	if (v->silent.n > 0)
+	if (v->unreachable.n > 0)
 		return (CvgSyncFinding) {
 			"node_unreachable", "fail", "partitioned",
-			psprintf("%s %s unreachable", list_nodes(&v->silent), v->silent.n == 1 ? "is" : "are"),
+			psprintf("%s %s unreachable", list_nodes(&v->unreachable),
+					 v->unreachable.n == 1 ? "is" : "are"),
 			"Check that it is running, and see last_error in converge.stat_peers on both sides. "
-			"If it is permanently gone, remove it with converge.forget_peer()."
-		};
+			"If it is permanently gone, remove it with converge.forget_peer()."};
 	if (v->stalled.n > 0)
 		return (CvgSyncFinding) {
 			"replication_stalled", "fail", "stalled",
@@ -255,11 +279,11 @@ in_words(const Verdict *v)
 }
 
 /*
- * Find out whether this node is in sync with its group.  The figures go into *v, which the caller
- * has zeroed, and which stays so if this database is not a running member of a group.
+ * Return whether this node is in sync with its group.  The counts go into *v, which the caller has
+ * zeroed, and which stays zero if this database is not a running member of a group.
  */
 static CvgSyncFinding
-judge(int64 patience_us, Verdict *v)
+check_sync(int64 patience_us, Verdict *v)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgSyncFinding words;
@@ -288,7 +312,7 @@ judge(int64 patience_us, Verdict *v)
 			"To rejoin, use a new database and a new name."
 		};
 	find_verdict(db, patience_us, v);
-	words = in_words(v);
+	words = describe_verdict(v);
 
 	/* reports count transactions, and do not show that rows are still to be copied */
 	if (strcmp(words.code, "in_sync") == 0 &&
@@ -305,17 +329,18 @@ judge(int64 patience_us, Verdict *v)
 CvgSyncFinding
 cvg_sync_finding(int64 patience_us)
 {
-	return judge(patience_us, palloc0_object(Verdict));
+	return check_sync(patience_us, palloc0_object(Verdict));
 }
 
+/* converge.sync_verdict(patience): return the sync state of the group, with its counts. */
 CVG_FUNCTION(sync_verdict)
 {
 	Verdict    *v = palloc0_object(Verdict);
-	CvgSyncFinding words = judge(cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
+	CvgSyncFinding words = check_sync(cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
 
 	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding),
 						  cvg_col_text(words.hint), cvg_col(Int32GetDatum(v->members)),
-						  cvg_col_names(&v->silent),
+						  cvg_col_names(&v->unreachable),
 						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
 						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->here)),
 						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->there)),
@@ -328,9 +353,10 @@ CVG_FUNCTION(sync_verdict)
  */
 
 /*
- * The health check for load balancers.  It uses only the members' recent reports.  A silent member
- * does not count against this node, or one failure would make all nodes unready; but a node that
- * hears nobody is not ready.  A max_lag of -1 allows any lag.  The caller holds db->lock.
+ * Is this node connected to its group, and at most max_lag microseconds behind each reachable
+ * member?  A max_lag of -1 allows any lag.  Only the members' recent reports are used.  An
+ * unreachable member does not count against this node, or one failure would make all nodes unready.
+ * But a node that reaches no member is not ready, unless no other member has data.
  */
 static bool
 keeps_up(CvgDb *db, int64 max_lag)
@@ -338,6 +364,7 @@ keeps_up(CvgDb *db, int64 max_lag)
 	bool		alone = true;
 	bool		heard = false;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	cvg_foreach_member(m, db)
 	{
 		int64		age;
@@ -356,6 +383,7 @@ keeps_up(CvgDb *db, int64 max_lag)
 	return alone || heard;
 }
 
+/* converge.ready(max_lag): should a load balancer send clients to this node? */
 CVG_FUNCTION(ready)
 {
 	int64		max_lag = -1;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * sync_status.h
- *	  Whether the nodes are in sync, for other SQL functions.
+ *	  Whether the nodes are in sync, for converge.check().
  *
  *-------------------------------------------------------------------------
  */
@@ -23,8 +23,9 @@ typedef struct CvgSyncFinding
 } CvgSyncFinding;
 
 /*
- * Wait up to patience_us for the members to confirm all that is committed now, then have the
- * peers' facts refreshed.  The caller holds no LWLock.
+ * Return whether this node is in sync with its group.  If patience_us is positive, first wait up to
+ * that long for the members to confirm all that is committed now, and then have the peers' facts
+ * refreshed (group/members/facts.c).
  */
 extern CvgSyncFinding cvg_sync_finding(int64 patience_us);
 

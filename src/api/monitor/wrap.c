@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * wrap.c
- *	  Breaking prose and SQL into lines of a given width.
+ *	  Breaking prose and SQL into lines of a given width, for converge.check_text().
  *
  * SQL is split by the server's scanner, and broken only between tokens.  A string constant that is
  * too long for a line becomes several, since SQL joins constants that are separated by a newline.
@@ -23,9 +23,10 @@
 /* A long string constant begins on the current line only if so many columns are free there. */
 #define MIN_PIECE_WIDTH		12
 
+/* The output that is being built. */
 typedef struct Layout
 {
-	int			width;
+	int			width;			/* the maximum, in terminal columns */
 	int			indent;			/* of the next line that is started */
 	List	   *lines;			/* those that are complete */
 	StringInfoData line;		/* the current one; empty until it has text */
@@ -43,7 +44,7 @@ new_layout(int indent, int width)
 	return layout;
 }
 
-/* The number of bytes of the character at p. */
+/* Return the number of bytes of the character at p. */
 static int
 char_length(const char *p)
 {
@@ -57,7 +58,7 @@ is_control(const char *p)
 	return (unsigned char) *p < ' ' || pg_dsplen(p) < 0;
 }
 
-/* The number of columns that a text without control characters takes. */
+/* Return the number of terminal columns that a text without control characters takes. */
 static int
 display_width(const char *text)
 {
@@ -68,7 +69,7 @@ display_width(const char *text)
 	return width;
 }
 
-/* The number of columns that are free in the current line. */
+/* Return the number of columns that are free in the current line. */
 static int
 room(const Layout *layout)
 {
@@ -97,7 +98,10 @@ put(Layout *layout, const char *text)
 	layout->used += display_width(text);
 }
 
-/* Separate a word of this width from the one before it: by a space if it fits, or else a break. */
+/*
+ * Make room for a word of this width: append a space if the word fits after it, or else end the
+ * line.
+ */
 static void
 separate(Layout *layout, int width)
 {
@@ -112,7 +116,7 @@ separate(Layout *layout, int width)
  * ----------------------------------------------------------------
  */
 
-/* Append a word, and break it wherever the line ends if it is longer than one. */
+/* Append a word.  A word that is longer than a line is broken wherever the line ends. */
 static void
 put_word(Layout *layout, const char *word)
 {
@@ -152,12 +156,13 @@ cvg_wrap_prose(const char *text, int indent, int width)
  * ----------------------------------------------------------------
  */
 
+/* A token of SQL text. */
 typedef struct Token
 {
 	const char *text;			/* as it is to be printed on one line */
 	const char *string;			/* the value of a string constant; otherwise NULL */
 	const char *comment;		/* the comments before it, or NULL */
-	bool		follows_space;
+	bool		follows_space;	/* white space or a comment precedes it */
 } Token;
 
 /* Must this value be written as an escape string, E'...'? */
@@ -239,7 +244,7 @@ is_string_constant(const char *word)
 		(word[0] == '$' && !isdigit((unsigned char) word[1]));
 }
 
-/* The text between two tokens if it has more than white space, which is a comment; or NULL. */
+/* Return the comments between two tokens, or NULL if there is only white space. */
 static char *
 comment_between(const char *from, const char *until)
 {
@@ -283,7 +288,7 @@ scan_tokens(const char *sql)
 	return tokens;
 }
 
-/* The width of the tokens from number "first" on, up to the next white space. */
+/* Return the width of the tokens from number "first" on, up to the next white space. */
 static int
 width_until_space(List *tokens, int first)
 {
@@ -300,7 +305,7 @@ width_until_space(List *tokens, int first)
 	return width;
 }
 
-/* Append a string constant in as many pieces as it takes lines. */
+/* Append a string constant that is too long for a line, as one quoted piece on each line. */
 static void
 put_long_string(Layout *layout, const char *value)
 {
@@ -338,7 +343,7 @@ put_token(Layout *layout, const Token *token)
 	put(layout, token->text);
 }
 
-/* Append a comment on lines of its own, each of which is a comment. */
+/* Append an SQL comment on lines of its own, each of which begins with "--". */
 static void
 put_comment(Layout *layout, const char *comment)
 {

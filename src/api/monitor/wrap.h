@@ -15,12 +15,13 @@
 
 #include "node/compat.h"
 
-/* Wrap text between its words.  A newline in it starts a new line. */
+/* Return text wrapped between its words.  A newline in it starts a new line. */
 extern List *cvg_wrap_prose(const char *text, int indent, int width);
 
 /*
- * Wrap SQL statements so that they mean the same when they are pasted with their indents and line
- * breaks.  Each statement starts a new line.  The text must be valid for the server's scanner.
+ * Return SQL statements wrapped so that they mean the same when they are pasted with their indents
+ * and line breaks.  Each statement starts a new line.  The text must be valid for the server's
+ * scanner.
  */
 extern List *cvg_wrap_sql(const char *sql, int indent, int width);
 
