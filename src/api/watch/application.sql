@@ -1,4 +1,5 @@
--- What the catalogs and pg_stat_statements tell about the application, for the rules in advice/.
+-- What the catalogs and pg_stat_statements reveal about the application, for the rules in advice/.
+-- The "seen" views describe its SQL, and the "judged" views the objects that the rules examine.
 -- The limits in the head of rules.sql apply, except to the views that tools/assess.sh replaces.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
@@ -28,10 +29,13 @@ CREATE VIEW converge_internal.seen_code AS
 COMMENT ON VIEW converge_internal.seen_code IS
     'internal: statements of the application, and its functions';
 
--- The assignments of UPDATE statements.  "how" is the operator or function that is applied to the
--- column itself, or = for any other value.  "tail" is what follows the assignments.
+-- A row for each assignment in an UPDATE or ON CONFLICT DO UPDATE of the application.  "how" is the
+-- operator or function that is applied to the column itself, such as + for n = n + 1, or = for any
+-- other value.  "tail" is the text that follows the assignments.
 CREATE VIEW converge_internal.seen_changes AS
     WITH updates AS (
+        -- split each statement into its table, its assignments without spaces and casts, and the
+        -- rest
         SELECT lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"')) AS relname,
             regexp_replace(lower(regexp_replace(m[2], '\m(?:where|from|returning)\M.*', '', 'i')),
                 '["\s]|::\w+', '', 'g') AS assignments,
@@ -50,6 +54,7 @@ CREATE VIEW converge_internal.seen_changes AS
             WHEN a[2] ~ concat('^\(*\w+\((\w+\.)*', a[1], '\M') THEN substring(a[2], '\w+')
             ELSE '=' END AS how
     FROM updates u,
+        -- a[1] is the column and a[2] its new value; "itself" matches a value that begins with it
         regexp_matches(u.assignments, '(\w+)=((?:[^=](?!\w*=))*)', 'g') a,
         concat('^\(*(coalesce\()?(\w+\.)*', a[1], '\M') itself;
 COMMENT ON VIEW converge_internal.seen_changes IS 'internal: how the application changes columns';
@@ -77,7 +82,7 @@ CREATE VIEW converge_internal.judged_tables AS
         AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'converge', 'converge_internal')
         AND NOT EXISTS (SELECT FROM pg_depend d
             WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e')
-        -- the routers of shards
+        -- leave out the routers of shards
         AND NOT EXISTS (SELECT FROM pg_partitioned_table p
             JOIN pg_opclass o ON o.oid = p.partclass[0] AND o.opcname ~ '^shard_'
             JOIN pg_namespace s ON s.oid = o.opcnamespace AND s.nspname = 'converge'
@@ -92,6 +97,8 @@ CREATE VIEW converge_internal.refused_tables AS
 COMMENT ON VIEW converge_internal.refused_tables IS
     'internal: tables that replicate() would refuse';
 
+-- "tied" says that the column is part of a foreign key or of a unique or exclusion constraint, and
+-- "bounded" that a CHECK constraint gives it a lower limit.
 CREATE VIEW converge_internal.judged_columns AS
     SELECT a.attrelid AS relid, a.attnum::int4 AS attnum, a.attname::text AS name,
         quote_ident(a.attname) AS quoted, t.typname, t.typcategory, t.typbasetype, a.atttypid,
@@ -106,7 +113,7 @@ CREATE VIEW converge_internal.judged_columns AS
                 AND pg_get_constraintdef(k.oid) ~ '>=? ') AS bounded,
         j."table", j.relname, j.replicated, t.typnamespace, a.attidentity, a.attnotnull,
         COALESCE(NULLIF(t.typbasetype, 0), a.atttypid)::regtype AS base_type,
-        -- it is merged together with other columns
+        -- the column is merged together with other columns
         COALESCE(j.granularity = 'row', false)
             OR EXISTS (SELECT FROM pg_constraint k
                 WHERE k.conrelid = a.attrelid AND k.contype = 'c' AND a.attnum = ANY (k.conkey)
@@ -128,6 +135,7 @@ CREATE VIEW converge_internal.judged_columns AS
 COMMENT ON VIEW converge_internal.judged_columns IS
     'internal: the columns of converge_internal.judged_tables';
 
+-- "is_plain" says that the index has only stored columns, and no expressions.
 CREATE VIEW converge_internal.judged_indexes AS
     SELECT j.relid, j."table", j.on_delete, j.granularity, i.indexrelid, x.relname AS name,
         i.indisunique, i.indisexclusion, i.indnkeyatts, i.indkey::int2[] AS attnums,
@@ -143,7 +151,7 @@ CREATE VIEW converge_internal.judged_indexes AS
             FROM unnest(i.indkey::int2[]) WITH ORDINALITY k (attnum, place)
                 JOIN pg_attribute a ON a.attrelid = j.relid AND a.attnum = k.attnum) c
     WHERE i.indisvalid
-        -- not the index by which we find the rows of a table without a key
+        -- leave out the index by which we find the rows of a table without a key
         AND i.indexrelid NOT IN (SELECT r.key_index FROM converge.replicated r
             WHERE r.relid = j.relid AND j.key IS NULL);
 COMMENT ON VIEW converge_internal.judged_indexes IS
@@ -152,7 +160,7 @@ COMMENT ON VIEW converge_internal.judged_indexes IS
 -- Unique and exclusion constraints that neither a majority nor a single node enforces for all.
 CREATE VIEW converge_internal.local_constraints AS
     SELECT i.*,
-        -- the trigger that has all writes to its columns go through this node
+        -- the command for a trigger that allows writes to these columns only on this node
         CASE WHEN current_setting('converge.node_name', true) <> '' THEN
             format('CREATE TRIGGER %I BEFORE INSERT OR UPDATE%s ON %s '
                     || 'FOR EACH ROW EXECUTE FUNCTION converge.only_at(%L);', i.name,
@@ -181,9 +189,10 @@ CREATE VIEW converge_internal.judged_triggers AS
     WHERE NOT g.tgisinternal AND g.tgname !~ '^(~~|!)converge_';
 COMMENT ON VIEW converge_internal.judged_triggers IS 'internal: the triggers of the application';
 
--- Tables in which the application keeps its next id, as Zabbix and JPA's table generators do.  Not
--- those whose numbers were seen to go into a unique column besides the key: a duplicate there is
--- quarantined, and loses nothing.
+-- The columns in which the application keeps its next id, as Zabbix and JPA's table generators do.
+-- They are recognized by their name in a narrow table, or by an increment with RETURNING.  A column
+-- is left out if its numbers were seen to go into a unique column besides the key: a duplicate
+-- there is quarantined, and loses nothing.
 CREATE VIEW converge_internal.number_tables AS
     SELECT c.relid, c.attnum, c.name, c.quoted, j.relnamespace, j."table", j.replicated, j.is_meant
     FROM converge_internal.judged_columns c JOIN converge_internal.judged_tables j
@@ -227,7 +236,8 @@ CREATE VIEW converge_internal.column_writes AS
 COMMENT ON VIEW converge_internal.column_writes IS
     'internal: how columns without a strategy are written';
 
--- "meaning" is the strategy that the column needs, or else "bounded", "list" or NULL.
+-- The columns of converge_internal.column_writes with a guess at what they are.  "meaning" is the
+-- strategy that the column needs, or else "bounded" (counted down to a limit), "list" or NULL.
 CREATE VIEW converge_internal.column_meanings AS
     SELECT c.*, CASE WHEN c.conflicts > 0 THEN 1 ELSE 2 END AS severity,
         NULLIF(c.conflicts, 0) || CASE c.conflicts WHEN 1 THEN ' conflict' ELSE ' conflicts' END

@@ -3,14 +3,18 @@
  * check.c
  *	  converge.check() and converge.diagnostics: ask the peers, then run the queries in findings/.
  *
- * Receivers store the peers' answers in converge.peer_facts while we wait, so the snapshot of the
+ * A *finding* is one problem, with a code, a level (ok, warn or fail) and a remedy.  The row "sync"
+ * is the finding that says whether the nodes are in sync (monitor/sync_status.c).  Many findings
+ * use *facts*: what the peers say about their tables and settings.
+ *
+ * The receivers store the facts in converge.peer_facts while we wait, so the snapshot of the
  * calling statement cannot see them.  The findings are therefore read with a new snapshot, also in
  * a REPEATABLE READ transaction.
  *
  * The rows are sorted by how serious they are, so that the first one can serve as the headline.
  * The row "sync" is always among them, but comes first only if nothing is worse.
  *
- * A standby has neither links nor the shared memory that findings read.  It only tries whether it
+ * A standby has neither links nor the shared memory that findings read.  It only tests whether it
  * could log in to its peers after a promotion.
  *
  *-------------------------------------------------------------------------
@@ -37,7 +41,7 @@
 /* How long check() waits for changes that are in transit. */
 #define PATIENCE_US			(500 * 1000)
 
-/* The view converge.findings asks nobody, and takes facts up to this age. */
+/* The view converge.findings does not ask the peers, and uses facts up to this age. */
 #define MAX_FACTS_AGE_US	(5 * USECS_PER_SEC)
 
 /* When the running diagnose() began to ask the peers; 0 outside of it. */
@@ -50,7 +54,10 @@ enum
 	FINDING_LEVEL
 };
 
-/* Within a level, what has happened to tables is more serious than what a setting might cause. */
+/*
+ * Selects the findings, the most serious first.  Within a level, what has happened to tables is
+ * more serious than what a setting might cause.
+ */
 static const char findings_query[] =
 "SELECT code, level, subject, finding, what_to_do, command FROM converge_internal.current_findings"
 " ORDER BY pg_catalog.array_position(ARRAY['fail', 'warn'], level),"
@@ -73,7 +80,8 @@ precedes_sync(const char *level, const CvgSyncFinding *sync)
 }
 
 /*
- * Add the rows of converge_internal.current_findings, read as the calling user, and the row "sync".
+ * Add the rows of converge_internal.current_findings, read as the calling user with a new snapshot,
+ * to the result.  The row "sync" is inserted at its place among them.
  */
 static void
 put_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
@@ -104,7 +112,10 @@ put_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 	SPI_finish();
 }
 
-/* On a standby: add a row for each peer that it cannot log in to, and then the row "sync". */
+/*
+ * Add the findings of a standby to the result: what would keep it from replicating after a
+ * promotion, and then the row "sync".
+ */
 static void
 put_standby_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 {
@@ -140,7 +151,7 @@ put_standby_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 	put_sync(fcinfo, &sync);
 }
 
-/* All rows of converge.diagnostics, the most serious first. */
+/* converge_internal.diagnose(): list all rows of converge.diagnostics, the most serious first. */
 CVG_FUNCTION(diagnose)
 {
 	TimestampTz start = GetCurrentTimestamp();
@@ -155,6 +166,8 @@ CVG_FUNCTION(diagnose)
 		return (Datum) 0;
 	}
 	asked_at = start;
+
+	/* check() must answer while a migration holds tables, so do not wait for holds */
 	outer = cvg_scope_begin(CVG_HOLDS, 0);
 	PG_TRY();
 	{
@@ -169,15 +182,19 @@ CVG_FUNCTION(diagnose)
 	return (Datum) 0;
 }
 
-/* The time since which a peer must have reported its facts for findings to use them. */
+/*
+ * converge_internal.facts_valid_since(): return the time since which a peer must have reported its
+ * facts for findings to use them.
+ */
 CVG_FUNCTION(facts_valid_since)
 {
 	PG_RETURN_TIMESTAMPTZ(asked_at != 0 ? asked_at : GetCurrentTimestamp() - MAX_FACTS_AGE_US);
 }
 
 /*
- * Is it a table that the application may expect to be replicated?  Not if a migration tool keeps
- * its records there.  False also while it is locked: check() waits for no migration.
+ * converge_internal.is_application_table(table): may the application expect this table to be
+ * replicated?  Not if a migration tool keeps its records there.  False also while the table is
+ * locked, because check() waits for no migration.
  */
 CVG_FUNCTION(is_application_table)
 {
@@ -191,7 +208,7 @@ CVG_FUNCTION(is_application_table)
 	PG_RETURN_BOOL(result);
 }
 
-/* For the SQL objects of 0.4.0, until ALTER EXTENSION UPDATE. */
+/* Return null.  The SQL objects of 0.4.0 name this function, until ALTER EXTENSION UPDATE. */
 CVG_FUNCTION(unite_commands)
 {
 	PG_RETURN_NULL();

@@ -69,8 +69,9 @@ CREATE VIEW converge_internal.local_tables AS
 COMMENT ON VIEW converge_internal.local_tables IS
     'internal: tables that stay local, perhaps by mistake';
 
--- Findings read converge.commands past its policy, so they quote a command and its error only to
--- those who would see it in pg_stat_activity.
+-- The first 100 characters of each command that the current user may be shown.  Findings read
+-- converge.commands past its policy, so they quote a command and its error only to those who would
+-- see it in pg_stat_activity.
 CREATE VIEW converge_internal.quotable_commands AS
     SELECT c.id, left(regexp_replace(c.command, '\s+', ' ', 'g'), 100) AS beginning
     FROM converge.commands c
@@ -79,9 +80,9 @@ CREATE VIEW converge_internal.quotable_commands AS
 COMMENT ON VIEW converge_internal.quotable_commands IS
     'internal: the replicated commands whose text the current user may be shown';
 
--- A view, so that users who may not read our tables can see the findings.  The hint follows the
--- command as a comment, and so does each further line of it.  So pasting all of what_to_do into
--- psql runs the command and nothing else.
+-- The union of all queries in findings/.  It is a view, so that users who may not read our tables
+-- can see the findings.  In what_to_do the hint follows the command as a comment, and so does each
+-- further line of it.  So pasting all of what_to_do into psql runs the command and nothing else.
 CREATE VIEW converge_internal.current_findings AS
     SELECT f.code, f.level, f.subject, f.finding,
         concat_ws(' -- ', f.command, regexp_replace(f.hint, '[\r\n]', E'\\&-- ', 'g'))
@@ -93,7 +94,8 @@ COMMENT ON VIEW converge_internal.current_findings IS
     'internal: all findings, without asking the peers';
 GRANT SELECT ON converge_internal.current_findings TO PUBLIC;
 
--- By its estimates the server would JIT-compile the findings, which takes seconds.
+-- Returns the findings with JIT off.  By its cost estimates the server would compile them, which
+-- takes seconds.
 CREATE FUNCTION converge_internal.list_findings() RETURNS SETOF converge_internal.current_findings
     LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10 SET jit TO off
     AS $$ SELECT * FROM converge_internal.current_findings $$;

@@ -3,6 +3,11 @@
  * consistency.c
  *	  SQL functions that report on consistency levels, tokens and staleness.
  *
+ * They only read shared memory.  A consistency *level*, such as "quorum", says how many nodes a
+ * commit or a read waits for.  A *session token* stands for the changes that a session has written
+ * and seen.  The *staleness* of a member's data is an upper bound of the time by which this node
+ * lags behind it.  consistency.sql declares the functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -19,7 +24,10 @@
 #include "storage/log/commit_wait.h"
 #include "utils/builtins.h"
 
-/* The session's last write, and the nodes that have and have not confirmed it. */
+/*
+ * converge.last_write(): return the session's last commit to replicated tables, with the nodes that
+ * have and have not confirmed it; null if there is none.
+ */
 CVG_FUNCTION(last_write)
 {
 	CvgDb	   *db = cvg_db();
@@ -45,6 +53,9 @@ CVG_FUNCTION(last_write)
 						  cvg_col_names(&missing));
 }
 
+/*
+ * converge.stat_get_consistency(): list the counts and wait times of each level that has been used.
+ */
 CVG_FUNCTION(stat_get_consistency)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -73,8 +84,8 @@ CVG_FUNCTION(stat_get_consistency)
 }
 
 /*
- * The level that "adaptive" stands for now, since when, and how often it has changed for each
- * reason.
+ * converge.adaptive_level(): return the level that "adaptive" stands for now, since when, and how
+ * often it has changed for each reason.
  */
 CVG_FUNCTION(adaptive_level)
 {
@@ -89,6 +100,10 @@ CVG_FUNCTION(adaptive_level)
 						  cvg_col_int8(now.changes[CVG_ADAPTIVE_BACK]));
 }
 
+/*
+ * Parse a session token, and return a vector clock that covers all that the session has written and
+ * seen.  ERROR if the text is not a token.
+ */
 static CvgSlice
 read_token(const char *text)
 {
@@ -110,7 +125,10 @@ read_token(const char *text)
 	return cvg_buf_slice(&both);
 }
 
-/* The nodes that have everything that a session token stands for. */
+/*
+ * converge.nodes_with(token): list the nodes that are known to have all changes that a session
+ * token stands for.
+ */
 CVG_FUNCTION(nodes_with)
 {
 	CvgSlice	clock = read_token(text_to_cstring(PG_GETARG_TEXT_PP(0)));
@@ -134,6 +152,11 @@ CVG_FUNCTION(nodes_with)
 	return (Datum) 0;
 }
 
+/*
+ * converge.staleness(): list, for each other member with data, its staleness in seconds and the
+ * number of its transactions that are known to be missing here.  Both are null if the staleness is
+ * unknown.
+ */
 CVG_FUNCTION(staleness)
 {
 	CvgDb	   *db = cvg_db();

@@ -1,4 +1,5 @@
--- How much consistency a session wants, and what it got.
+-- Functions and views that report on consistency levels, session tokens and staleness.  Most are
+-- implemented in consistency.c.
 
 CREATE FUNCTION converge.last_write(OUT seq int8, OUT asked text, OUT reached bool,
     OUT acknowledged text[], OUT missing text[])

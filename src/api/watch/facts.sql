@@ -1,4 +1,6 @@
--- What nodes tell each other about themselves (src/group/members/facts.c), for converge.check().
+-- Facts: what nodes report to each other about their tables, settings and peers, so that
+-- converge.check() can compare them.  The "own" views compute this node's facts.
+-- src/group/members/facts.c exchanges them, and stores those of the peers in converge.peer_facts.
 
 -- A view resolves its names when it is created, so with this path they need no schema.
 SET LOCAL search_path = pg_catalog, pg_temp;
@@ -12,8 +14,9 @@ CREATE VIEW converge_internal.replicated_names AS
 COMMENT ON VIEW converge_internal.replicated_names IS
     'internal: replicated tables, by their full names';
 
--- Numbers that a peer has counted up in equal steps, while this node had got as far as the first
--- of them or further.  Only the node that has written less often can see that, so peers are told.
+-- The columns that look like counters in the last 1,000 conflicts: a peer has raised the value by
+-- one, or twice by the same step, while this node had reached the first of those values or more.
+-- Only the node that has written less often can see that, so it reports the columns to its peers.
 CREATE VIEW converge_internal.rising_numbers AS
     SELECT DISTINCT w.relid, w.name
     FROM (SELECT c.relid, r.key AS name, r.value::numeric AS there,
@@ -30,7 +33,8 @@ CREATE VIEW converge_internal.rising_numbers AS
 COMMENT ON VIEW converge_internal.rising_numbers IS
     'internal: columns that two nodes were seen to raise';
 
--- Tables that are not replicated, and have had rows.  We look at the files, which takes no lock.
+-- The tables that are not replicated, and have had rows.  We look at the size of their files, which
+-- takes no lock.
 CREATE VIEW converge_internal.filled_tables AS
     SELECT DISTINCT format('%s.%I', t.relnamespace::regnamespace, t.relname) AS name
     FROM pg_class c JOIN pg_class t ON t.oid = COALESCE(pg_partition_root(c.oid), c.oid)
@@ -41,6 +45,8 @@ CREATE VIEW converge_internal.filled_tables AS
         THEN (pg_stat_file(pg_relation_filepath(c.oid), true)).size > 0 END;
 COMMENT ON VIEW converge_internal.filled_tables IS 'internal: local tables that may have rows';
 
+-- One JSON object with the facts.  Among its keys, "numbers" is the sequence offset, "rising" and
+-- "filled" come from the two views above, and "undumped" has digests of what a schema dump lacks.
 CREATE VIEW converge_internal.own_facts AS
     SELECT jsonb_build_object(
         'group_id', COALESCE((SELECT split_part(c, '=', 2)
@@ -93,8 +99,10 @@ COMMENT ON VIEW converge_internal.own_facts IS
     'internal: what converge.facts() reports about this node';
 
 -- The objects whose owners and privileges are compared.  Those of extensions are left out, and so
--- are local tables with their sequences.  A row has the privileges on an object, on one of its
--- columns, or the default ones that a role gives to new objects of some kind.
+-- are local tables with their sequences.  "kind" says what a row contributes: 'all' (owner and
+-- privileges), 'privileges' (of a column, or of a sequence that belongs to one), or 'defaults' (the
+-- default privileges that a role gives to new objects).  "part" is the column, or the kind of new
+-- object.
 CREATE VIEW converge_internal.object_privileges AS
     WITH schemas AS (
             SELECT n.oid, n.nspname, n.nspowner, n.nspacl FROM pg_namespace n
@@ -235,7 +243,10 @@ CREATE FUNCTION converge_internal.definitions() RETURNS jsonb
 COMMENT ON FUNCTION converge_internal.definitions() IS
     'internal: converge_internal.own_definitions, independent of the settings of the session';
 
--- A separate function, because its estimated cost would make the server JIT-compile all findings.
+-- Returns the objects whose hashes differ from "there", a peer's converge_internal.definitions(),
+-- and in which respects.  Texts of expressions are compared only between equal major versions of
+-- the server.  This is a separate function, because its estimated cost would make the server
+-- JIT-compile all findings.
 CREATE FUNCTION converge_internal.defined_otherwise(there jsonb, OUT name text, OUT kinds text)
     RETURNS SETOF record
     LANGUAGE sql STABLE PARALLEL SAFE ROWS 10 SET search_path TO pg_catalog, pg_temp SET jit TO off
@@ -277,9 +288,9 @@ CREATE FUNCTION converge_internal.facts_valid_since() RETURNS timestamptz
 COMMENT ON FUNCTION converge_internal.facts_valid_since() IS
     'internal: when the running check() asked the peers; outside of one, five seconds ago';
 
--- A peer that has not answered is not judged by what was true before.  But a link that is stuck
--- on an entry asks only when it tries again, and its peer's last answer may explain why it is
--- stuck.
+-- The facts that findings may use.  A peer that has not just answered is not judged by its older
+-- facts.  But a link that is stuck on a transaction asks only when it tries again, and its peer's
+-- last answer may explain why it is stuck.
 CREATE VIEW converge_internal.current_facts AS
     SELECT f.node_name, f.about, f.heard_at, f.settled_since
     FROM converge.peer_facts f
@@ -288,7 +299,9 @@ CREATE VIEW converge_internal.current_facts AS
             OR f.node_name IN (SELECT s.peer FROM converge.stuck_entries s));
 COMMENT ON VIEW converge_internal.current_facts IS 'internal: what peers have just reported';
 
--- Everybody may see that something differs, but no hash.  A table counts if both nodes have it.
+-- Returns the configuration tables of extensions and the user mappings that differ on a peer.
+-- Everybody may see that something differs, but no hash.  A table counts only if both nodes have
+-- it.
 CREATE FUNCTION converge_internal.undumped_differences(OUT node_name text, OUT kind text,
     OUT name text,
     OUT here text, OUT there text, OUT is_secret bool)
@@ -310,8 +323,9 @@ CREATE FUNCTION converge_internal.undumped_differences(OUT node_name text, OUT k
 COMMENT ON FUNCTION converge_internal.undumped_differences() IS
     'internal: configuration of extensions and user mappings in which peers differ from this node';
 
--- Replicating such a table would merge rows that have the same key, and lose one of them.  A peer
--- may have rows if it replicates the table, or has not told us.
+-- Returns the local tables that may have rows on more than one node.  Replicating such a table
+-- would merge rows that have the same key, and lose one of them.  A peer may also have rows if it
+-- replicates the table, or has not reported its facts.
 CREATE FUNCTION converge_internal.tables_filled_twice() RETURNS SETOF text
     LANGUAGE sql VOLATILE SECURITY DEFINER ROWS 1
     SET search_path TO pg_catalog, pg_temp SET jit TO off

@@ -1,4 +1,5 @@
--- Measurements and estimates of how long changes take.
+-- Measurements and estimates of how long changes take to reach other nodes (latency.c), and the
+-- counts of conflicts.
 
 CREATE FUNCTION converge.stat_get_convergence(OUT origin text, OUT entries int8,
     OUT mean_ms float8, OUT p50_ms float8, OUT p95_ms float8, OUT p99_ms float8, OUT max_ms float8,
@@ -38,7 +39,7 @@ COMMENT ON FUNCTION converge.estimate_convergence(int4, text, interval, interval
     'estimate the time until all nodes have a change, from the topology (mesh, star, ring, chain, '
     'random 2), round-trip time, and apply time';
 
--- It shows no values, so those who may read all statistics get the counts of all tables.
+-- This view shows no values, so those who may read all statistics get the counts of all tables.
 CREATE VIEW converge.stat_conflicts WITH (security_barrier) AS
     SELECT COALESCE(c.oid::pg_catalog.regclass::pg_catalog.text,
             pg_catalog.format('%I.%I', l.schema_name, l.table_name)) AS table_name,

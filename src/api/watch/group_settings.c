@@ -5,7 +5,8 @@
  *
  * A session's own values will not do: it does not see a later ALTER DATABASE SET, and it may have
  * values of its role or from SET.  So we look up what the database and the server have now.  Each
- * value is then written in one canonical way, which is also valid input for the setting.
+ * value is then written in one canonical way, so that "60s" and "1min" compare equal.  The
+ * canonical form is also valid input for the setting.  properties.sql declares the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,10 +22,16 @@
 #include "utils/guc.h"
 #include "utils/varlena.h"
 
-/* Returns the canonical form of a value, in the current memory context.  May change its input. */
-typedef char *(*Canonicalize) (const char *name, char *value);
+/*
+ * Returns the canonical form of a value of the setting "name", in the current memory context, or
+ * the input itself.  May change its input.
+ */
+typedef char *(*CanonicalizeFn) (const char *name, char *value);
 
-/* The value of setting $1 for a new session whose role has none, and the default. */
+/*
+ * Selects the value of setting $1 for a new session in database $2 whose role has no value of its
+ * own, and the built-in default.
+ */
 static const char value_query[] =
 "SELECT COALESCE("
 "    (SELECT substr(c, length($1) + 2) FROM pg_db_role_setting d, unnest(d.setconfig) c"
@@ -36,31 +43,34 @@ static const char value_query[] =
 "    s.boot_val), s.boot_val"
 "  FROM pg_settings s WHERE s.name = $1";
 
+/* Return a value in lower case. */
 static char *
 lower_case(const char *name, char *value)
 {
 	return downcase_identifier(value, strlen(value), false, false);
 }
 
+/* Return "on" or "off" for any spelling of a boolean. */
 static char *
-boolean(const char *name, char *value)
+canonical_bool(const char *name, char *value)
 {
 	bool		on = false;
 
 	return pstrdup(parse_bool(value, &on) && on ? "on" : "off");
 }
 
+/* Return a range of sequence offsets (converge.id_share_range) in its standard spelling. */
 static char *
-share_range(const char *name, char *value)
+canonical_share_range(const char *name, char *value)
 {
 	CvgShareRange range;
 
 	return cvg_share_range_parse(value, &range) ? cvg_share_range_to_text(range) : value;
 }
 
-/* A time in the largest unit that divides it. */
+/* Return a time in the largest unit that divides it.  Zero and negative values get no unit. */
 static char *
-duration(const char *name, char *value)
+canonical_duration(const char *name, char *value)
 {
 	static const struct
 	{
@@ -82,13 +92,14 @@ duration(const char *name, char *value)
 	return psprintf(INT64_FORMAT "%s", ms / units[i].ms, units[i].name);
 }
 
+/* Order two strings of a list, for list_sort(). */
 static int
 compare_strings(const ListCell *a, const ListCell *b)
 {
 	return strcmp(lfirst(a), lfirst(b));
 }
 
-/* The distinct strings of a list in order, separated by commas. */
+/* Sort a list of strings in place, and return the distinct ones, separated by commas. */
 static char *
 sorted_list(List *items)
 {
@@ -106,9 +117,13 @@ sorted_list(List *items)
 	return result.data;
 }
 
-/* Names are not quoted by quote_identifier(), whose keywords depend on the server's version. */
+/*
+ * Return a list of NOTIFY channels, sorted and without duplicates.  A name of only lower-case
+ * letters, digits and underscores is never quoted: quote_identifier() would quote keywords, which
+ * depend on the server's version.
+ */
 static char *
-channel_list(const char *name, char *value)
+canonical_channels(const char *name, char *value)
 {
 	List	   *channels = NIL;
 	List	   *quoted = NIL;
@@ -125,9 +140,12 @@ channel_list(const char *name, char *value)
 	return sorted_list(quoted);
 }
 
-/* Datacenters and racks are the same in any case of letters. */
+/*
+ * Return converge.topology sorted by node, with datacenters and racks in lower case, since their
+ * case does not matter.
+ */
 static char *
-topology_list(const char *name, char *value)
+canonical_topology(const char *name, char *value)
 {
 	CvgTopology *topology = palloc_object(CvgTopology);
 	List	   *places = NIL;
@@ -146,27 +164,32 @@ topology_list(const char *name, char *value)
 	return sorted_list(places);
 }
 
+/* The settings that concern the whole group. */
 static const struct
 {
 	const char *name;
-	Canonicalize canonicalize;
+	CanonicalizeFn canonicalize;
 	bool		compared;		/* check() reports a difference */
-	bool		copied;			/* by join_group(); a consent is not */
+	bool		copied;			/* join_group() copies it; never a consent to run DDL */
 }			settings[] =
 {
 	{"converge.accept_ddl", lower_case, true, false},
-	{"converge.accept_superuser_ddl", boolean, false, false},
-	{"converge.always_capture", boolean, true, true},
+	{"converge.accept_superuser_ddl", canonical_bool, false, false},
+	{"converge.always_capture", canonical_bool, true, true},
 	{"converge.default_state", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
-	{CVG_SHARE_RANGE_SETTING, share_range, true, true},
-	{"converge.max_clock_skew", duration, true, true},
+	{CVG_SHARE_RANGE_SETTING, canonical_share_range, true, true},
+	{"converge.max_clock_skew", canonical_duration, true, true},
 	{"converge.new_schemas", lower_case, true, true},
-	{"converge.notify_channels", channel_list, true, true},
-	{"converge.tombstone_retention", duration, true, true},
-	{"converge.topology", topology_list, true, true},
+	{"converge.notify_channels", canonical_channels, true, true},
+	{"converge.tombstone_retention", canonical_duration, true, true},
+	{"converge.topology", canonical_topology, true, true},
 };
 
+/*
+ * converge_internal.group_settings(): list each of these settings with its canonical value, and
+ * whether that is the default, is compared, and is copied.
+ */
 CVG_FUNCTION(group_settings)
 {
 	CvgTrusted	caller;
@@ -192,7 +215,11 @@ CVG_FUNCTION(group_settings)
 	return (Datum) 0;
 }
 
-/* Only superusers may read the configuration files, but any session can see these values. */
+/*
+ * converge_internal.server_defaults(): return, as a JSON object, the server-wide values of the
+ * settings that change an application's results.  Only superusers may read the configuration files,
+ * but any session can see these values, so anybody may call this.
+ */
 CVG_FUNCTION(server_defaults)
 {
 	static const char query[] =

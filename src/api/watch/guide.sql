@@ -1,4 +1,5 @@
--- Advice about a table, and a list of our functions.
+-- converge.advise() and the functions that its advice refers to, and converge.help, the list of the
+-- functions and views that most users need.  rules.sql has the views behind the advice.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

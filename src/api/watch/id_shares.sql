@@ -1,8 +1,10 @@
--- Which ids each node generates (converge.own_sequences()), for the findings in findings/ids.sql.
+-- The sequence offsets of the nodes ("id shares" in SQL), for the findings in findings/ids.sql.
+-- With offset 3 of 16 ("number" and "total"), the sequences of a node generate 3, 19, 35, and so
+-- on.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
--- A share is valid if no other node has its number, and no node divides the ids into more shares.
+-- An offset is valid if no other node has its number, and no node has a larger total.
 CREATE VIEW converge_internal.id_shares AS
     WITH told AS (
         SELECT n.node_name, true AS is_local, o.number, o.total
@@ -15,7 +17,7 @@ CREATE VIEW converge_internal.id_shares AS
     shares AS (
         SELECT * FROM told
         UNION ALL
-        -- members that are joining, down, or no peers of this node
+        -- members that are joining, are down, or are not peers of this node
         SELECT n.node_name, false, n.id_share, n.id_shares FROM converge.nodes n
         WHERE n.id_share IS NOT NULL AND n.node_name NOT IN (SELECT node_name FROM told))
     SELECT s.node_name, s.is_local, s.number, s.total,
@@ -24,8 +26,8 @@ CREATE VIEW converge_internal.id_shares AS
     FROM shares s;
 COMMENT ON VIEW converge_internal.id_shares IS 'internal: the id shares of this node and its peers';
 
--- Nodes that need a share take the free numbers in the order of their names, so their commands
--- agree even if all are printed before any is run.  There is no command while the share of a
+-- Nodes that need an offset take the free numbers in the order of their names, so their commands
+-- agree even if all are printed before any is run.  There is no command while the offset of a
 -- member is unknown.
 CREATE VIEW converge_internal.free_id_share AS
     WITH shares AS (SELECT * FROM converge_internal.id_shares),
@@ -49,8 +51,9 @@ CREATE VIEW converge_internal.free_id_share AS
 COMMENT ON VIEW converge_internal.free_id_share IS
     'internal: the command that gives this node a valid id share, if it needs one';
 
--- A sequence that counts in steps is taken to be divided by hand, unless other nodes have shares:
--- then it has come with a dump of one of them.
+-- "is_undivided" says that other nodes can generate the same values.  A sequence whose increment is
+-- not 1 is taken to be divided manually, unless this node has no offset and others do: then the
+-- sequence has come with a dump of one of them.
 CREATE VIEW converge_internal.sequence_columns AS
     WITH shares AS (SELECT * FROM converge_internal.id_shares)
     SELECT d.relid, format('%s.%I', d.relid::regclass, a.attname) AS name,

@@ -1,8 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * latency.c
- *	  SQL functions for how long changes take: measurements (src/node/shmem/latency_stats.h) and
- *	  estimates.
+ *	  SQL functions for how long changes take to reach other nodes: measurements and estimates.
+ *
+ * The measurements are histograms in shared memory (node/shmem/latency_stats.h).  Each *origin*, a
+ * replica id that has written transactions, has one for the time from its commit to the commit
+ * here.  The histogram "everywhere" is for the time from a commit here until all nodes have
+ * confirmed it.  figures.sql declares the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +24,7 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
+/* Add the result row of converge.stat_get_convergence() for one histogram. */
 static void
 put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 {
@@ -37,7 +42,7 @@ put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 
 /* Does a current member write under this replica id? */
 static bool
-is_written(const CvgMemberSlot *members, int nmembers, const char *replica_id)
+is_current_replica_id(const CvgMemberSlot *members, int nmembers, const char *replica_id)
 {
 	for (int i = 0; i < nmembers; i++)
 	{
@@ -47,6 +52,10 @@ is_written(const CvgMemberSlot *members, int nmembers, const char *replica_id)
 	return false;
 }
 
+/*
+ * converge.stat_get_convergence(): list the histogram of each origin that has measurements or
+ * belongs to a current member, and the histogram "everywhere".
+ */
 CVG_FUNCTION(stat_get_convergence)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -67,7 +76,8 @@ CVG_FUNCTION(stat_get_convergence)
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < norigins; i++)
 	{
-		if (figures->here[i].n > 0 || is_written(members, nmembers, origins[i].replica_id))
+		if (figures->here[i].n > 0 ||
+			is_current_replica_id(members, nmembers, origins[i].replica_id))
 			put_histogram(fcinfo, origins[i].replica_id, &figures->here[i]);
 	}
 	put_histogram(fcinfo, "everywhere", &figures->everywhere);
@@ -77,6 +87,10 @@ CVG_FUNCTION(stat_get_convergence)
 	return (Datum) 0;
 }
 
+/*
+ * converge.stat_reset(): reset the histograms, the statistics of consistency levels, and the
+ * counters of the peers.
+ */
 CVG_FUNCTION(stat_reset)
 {
 	CvgDb	   *db = cvg_db();
@@ -94,6 +108,10 @@ CVG_FUNCTION(stat_reset)
 	PG_RETURN_VOID();
 }
 
+/*
+ * converge.staleness_probability(after): return the fraction of remote transactions that took
+ * longer than "after" to be committed here; null if none was measured.
+ */
 CVG_FUNCTION(staleness_probability)
 {
 	int64		after = cvg_interval_us(PG_GETARG_INTERVAL_P(0));
@@ -116,10 +134,10 @@ CVG_FUNCTION(staleness_probability)
  */
 
 /*
- * Rounds until each of n nodes has everyone's writes, when each pulls from f random others;
- * docs/development/scale.md has the measurements.  The terms are the rounds until someone picks the
- * unluckiest writer, until most nodes have its write (f + 1 times as many each round), and until
- * the last node picks one of those.
+ * Estimate the rounds until each of n nodes has everyone's writes, when each pulls from f random
+ * others in a round; docs/development/scale.md has the measurements.  The three terms are the
+ * rounds until someone picks the unluckiest writer, until most nodes have its write (f + 1 times as
+ * many each round), and until the last node picks one of those.
  */
 static double
 random_rounds(int n, int f)
@@ -127,11 +145,16 @@ random_rounds(int n, int f)
 	double		ln = log(n);
 	double		growth = log(f + 1);
 
+	Assert(n > 1 && f > 0);
 	return ceil(ln / f + ln / growth + log(2 * ln) / growth);
 }
 
+/*
+ * Return the number of rounds, each one hop, until a change has reached all of n nodes.  ERROR if
+ * the topology is needed and is not recognized.
+ */
 static double
-rounds(int n, const char *topology)
+rounds_for_topology(int n, const char *topology)
 {
 	int			half = n / 2;
 	int			fanout = 0;
@@ -156,6 +179,10 @@ rounds(int n, const char *topology)
 					 "and \"random N\", in which each node pulls from N others at a time.")));
 }
 
+/*
+ * converge.estimate_convergence(nodes, topology, rtt, apply): return the number of rounds times the
+ * time of one, which is a round trip and the time to apply.
+ */
 CVG_FUNCTION(estimate_convergence)
 {
 	int32		nodes = PG_GETARG_INT32(0);
@@ -168,5 +195,5 @@ CVG_FUNCTION(estimate_convergence)
 				 errmsg("number of nodes must be at least 1, not %d", nodes)));
 	round = DirectFunctionCall2(interval_pl, PG_GETARG_DATUM(2), PG_GETARG_DATUM(3));
 	PG_RETURN_DATUM(DirectFunctionCall2(interval_mul, round,
-										Float8GetDatum(rounds(nodes, topology))));
+										Float8GetDatum(rounds_for_topology(nodes, topology))));
 }

@@ -1,4 +1,5 @@
--- What check() and advise() make of the losses that apply has recorded (node/catalog/losses.h).
+-- The views through which check(), advise() and choices() read the losses: the values and rows that
+-- conflicts have overwritten, as apply has recorded them (node/catalog/losses.h).
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -11,7 +12,8 @@ COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
     'list the losses that check() reports for a table, or for all that you own, and stop reporting '
     'them on this node and its peers';
 
--- The test of the size keeps us from unpacking large values.
+-- The losses in which both the lost and the kept value are numbers.  The test of the size keeps us
+-- from detoasting large values.
 CREATE VIEW converge_internal.number_losses AS
     SELECT l.* FROM converge.loss_log l
     WHERE CASE WHEN pg_column_size(l.lost) + pg_column_size(l.kept) < 200
@@ -19,7 +21,9 @@ CREATE VIEW converge_internal.number_losses AS
 COMMENT ON VIEW converge_internal.number_losses IS
     'internal: the losses in which two numbers have met';
 
--- Numbers that may need a strategy.  "strategy" is a guess, and only says which choice comes first.
+-- The numeric columns with losses that may need a strategy: apply has guessed one, or the column is
+-- no id or reference and was seen to be counted up, here or on a peer.  "strategy" is a guess, and
+-- only says which choice comes first.  "is_open" says that a loss is not acknowledged.
 CREATE VIEW converge_internal.raised_numbers AS
     WITH columns AS (
         SELECT l.relid, l.column_name, max(l.strategy) AS strategy,
@@ -52,8 +56,10 @@ CREATE FUNCTION converge_internal.key_condition(key jsonb) RETURNS text
 COMMENT ON FUNCTION converge_internal.key_condition(jsonb) IS
     'internal: a key as the text of a condition';
 
--- For each row: the highest number that was written, and how much a counter lacks at least.  Both
--- nodes have begun below the lowest value that they wrote, and what one of them added is lost.
+-- For each row and column with unacknowledged losses: the highest number that was written, and the
+-- least amount that a counter lacks.  Both nodes have begun below the lowest value that they wrote,
+-- and what one of them added is lost.  "meetings" has a row for each local write that had
+-- conflicts.
 CREATE VIEW converge_internal.lost_numbers AS
     WITH writes AS (
         SELECT l.*, (CASE WHEN l.was_here THEN l.lost ELSE l.kept END)::numeric AS here,
@@ -73,7 +79,8 @@ CREATE VIEW converge_internal.lost_numbers AS
 COMMENT ON VIEW converge_internal.lost_numbers IS
     'internal: what numbers should be after their conflicts';
 
--- Rows from which two nodes have drawn numbers, and the rows that got them, if that is known.
+-- The rows from which two nodes have taken the same number, and the rows that got the number
+-- (numbered_relid, numbered_key), if those are known.
 CREATE VIEW converge_internal.number_sources AS
     SELECT l.relid, l.column_name, l.key, converge_internal.key_condition(l.key) AS condition,
         l.numbered_relid, l.numbered_key, GREATEST(l.lost, l.kept)::numeric AS highest
@@ -90,9 +97,10 @@ CREATE VIEW converge_internal.lost_rows AS
 COMMENT ON VIEW converge_internal.lost_rows IS
     'internal: the losses that converge.restore() can undo';
 
--- The sequences of two nodes have generated the key of these rows, so the two inserts meant two
--- things.  Either the sequence is not divided among the nodes and has passed the key here, or two
--- replica ids with one share have both drawn a run of values that has it.
+-- The replaced rows whose key the sequences of two nodes have generated, so that the two inserts
+-- meant different things.  Either the sequence is not divided among the nodes and has passed the
+-- key here, or two replica ids with one sequence offset have both generated a range of values that
+-- contains the key.
 CREATE VIEW converge_internal.collided_rows AS
     SELECT l.id, l.relid
     FROM converge.loss_log l
@@ -114,7 +122,7 @@ CREATE VIEW converge_internal.collided_rows AS
 COMMENT ON VIEW converge_internal.collided_rows IS
     'internal: the replaced rows whose key two nodes have generated';
 
--- tools/assess.sh has stand-ins for the next two views.
+-- tools/assess.sh has stand-ins for this view and for converge_internal.conflicted_columns.
 CREATE VIEW converge_internal.numbering_columns AS
     SELECT l.relid, l.column_name AS name FROM converge.loss_log l WHERE l.numbered_relid <> 0;
 COMMENT ON VIEW converge_internal.numbering_columns IS

@@ -3,6 +3,12 @@
  * migration_locks.c
  *	  converge.migration_locks: what the migrations of all nodes hold, and what they wait for.
  *
+ * A *migrator* is a transaction that runs replicated DDL.  It takes a *claim*, a lock that counts
+ * across nodes, on the name of each object that it changes; the name is a 32-bit hash.  A claim
+ * with a lock mode is also a *hold*: it makes statements on that table wait, on all nodes.  Each
+ * node describes its migrators and claims in its *turn*, which is part of its reports
+ * (core/schema/turns.h).  This file lists the turns that are in shared memory.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,14 +19,16 @@
 #include "node/shmem/turn_state.h"
 #include "schema/turns/claim_names.h"
 
+/* The state of one call of get_migration_locks(). */
 typedef struct Listing
 {
 	FunctionCallInfo fcinfo;
-	List	   *nodes;			/* CvgNodeTurn * */
-	List	   *waiters;		/* CvgWaiter * */
-	HTAB	   *relations;		/* NULL until it is needed */
+	List	   *nodes;			/* CvgNodeTurn *: the turn of each node */
+	List	   *waiters;		/* CvgWaiter *: sessions of this node that wait for a hold */
+	HTAB	   *relations;		/* CvgNamedRelation by claim name; NULL until needed */
 } Listing;
 
+/* Return the relation of this node that has the name of a claim, or InvalidOid. */
 static Oid
 relation_named(Listing *listing, uint32 name)
 {
@@ -32,7 +40,10 @@ relation_named(Listing *listing, uint32 name)
 	return found != NULL ? found->relid : InvalidOid;
 }
 
-/* Add the row for a claim. */
+/*
+ * Add the result row for a claim of a node, with the sessions that wait for it here, and with the
+ * node and process that it waits for itself.
+ */
 static void
 put_claim(Listing *listing, const CvgNodeTurn *node, const CvgTurnClaim *claim)
 {
@@ -67,8 +78,10 @@ put_claim(Listing *listing, const CvgNodeTurn *node, const CvgTurnClaim *claim)
 }
 
 /*
- * Is a claim worth a row?  Of those that are not granted, only one is that the migrator waits for.
- * A brief hold has no row once it is granted, since it ends by itself.
+ * Does a claim get a result row?  A granted claim does if it is a hold that is still in effect
+ * here, unless the hold is brief and ends by itself.  Of the claims that are not granted, a
+ * migrator gets one row, for a claim that it waits for; has_waiting_row says that it has that row
+ * already.
  */
 static bool
 is_listed(const CvgNodeTurn *node, const CvgTurnClaim *claim, bool has_waiting_row)
@@ -82,6 +95,7 @@ is_listed(const CvgNodeTurn *node, const CvgTurnClaim *claim, bool has_waiting_r
 		(migrator->awaited_name == 0 || migrator->awaited_name == claim->name);
 }
 
+/* converge_internal.get_migration_locks(): list the rows of converge.migration_locks. */
 CVG_FUNCTION(get_migration_locks)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -95,7 +109,7 @@ CVG_FUNCTION(get_migration_locks)
 	{
 		bool		has_waiting_row[CVG_MAX_MIGRATORS] = {false};
 
-		/* claims with a hold tell more, so they come first */
+		/* two passes: first the claims with a hold, which say more, and then the others */
 		for (int i = 0; i < 2 * node->turn.nclaims && cvg_node_is_heard(node); i++)
 		{
 			const CvgTurnClaim *claim = &node->turn.claims[i % node->turn.nclaims];

@@ -1,4 +1,5 @@
--- What the migrations of all nodes hold, and what they wait for.
+-- The view converge.migration_locks: what the migrations of all nodes hold, and what they wait for.
+-- See migration_locks.c.
 
 CREATE FUNCTION converge_internal.get_migration_locks(OUT node_name text, OUT pid integer,
     OUT "table" regclass, OUT mode text, OUT state text, OUT since timestamptz,

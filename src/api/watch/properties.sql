@@ -1,9 +1,10 @@
--- What a database has besides its schema and rows: locale, owner, privileges, settings, and what
--- its roles are on this server.  join_group() copies or names these, and check() compares them.
+-- Properties: what a database has besides its schema and rows.  These are its locale, owner,
+-- privileges and settings, and the memberships and settings of its roles on this server.
+-- join_group() copies them or reports those that it cannot copy, and check() compares them.
 --
 -- A property is identified by its kind, role and name, which are '' where they do not apply.  What
--- a new database has anyway is no property, so a missing one means the default.  All of this comes
--- from catalogs that every role can read.
+-- a new database has anyway is not listed, so a missing property means the default.  All of this
+-- comes from catalogs that every role can read.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -42,7 +43,8 @@ CREATE VIEW converge_internal.database_roles AS
 COMMENT ON VIEW converge_internal.database_roles IS
     'internal: the roles that have to do with this database';
 
--- A secret has no value here.  A library that the other server lacks would keep sessions out.
+-- The value of a setting that looks like a secret is null.  Only settings that any user may set are
+-- copied, and no preloaded libraries: one that the other server lacks would keep sessions out.
 CREATE VIEW converge_internal.stored_settings AS
     SELECT s.setrole AS role, s.setdatabase = 0 AS is_server_wide, c.name, c.place,
         CASE WHEN NOT x.is_secret THEN c.value END AS value,
@@ -70,7 +72,9 @@ CREATE FUNCTION converge_internal.server_defaults() RETURNS json
 COMMENT ON FUNCTION converge_internal.server_defaults() IS
     'internal: settings of the server that change the results of an application';
 
--- "place" keeps the order of settings and grants, and puts a grant after the one that allows it.
+-- A row for each property.  "is_copied" says that a join copies it, "is_compared" that check()
+-- compares it, and "is_reported" that peers get to see it.  "place" keeps the order of settings and
+-- grants, and puts a grant after the one that allows it.
 CREATE VIEW converge_internal.own_properties AS
     WITH acl AS (
         SELECT a.*, d.datdba FROM pg_database d,
@@ -78,6 +82,7 @@ CREATE VIEW converge_internal.own_properties AS
         WHERE d.datname = current_database()),
     stored AS (SELECT * FROM converge_internal.stored_settings),
     found (kind, role, name, value, is_copied, grantor, place) AS (
+        -- the attributes of the database itself
         SELECT v.kind, 0::oid, v.name, v.value COLLATE "default", v.is_copied, NULL::oid, 0::int8
         FROM converge_internal.this_database d, LATERAL (VALUES
             ('locale', 'LC_COLLATE', d.datcollate::text, false),
@@ -94,21 +99,25 @@ CREATE VIEW converge_internal.own_properties AS
             AS v (kind, name, value, is_copied)
         WHERE v.value IS NOT NULL
         UNION ALL
+        -- default privileges on the database that were revoked
         SELECT 'privilege', v.role, v.name, 'revoked', true, NULL, 0
         FROM converge_internal.this_database d, LATERAL (SELECT a.grantee, a.privilege_type
                 FROM aclexplode(acldefault('d', d.datdba)) a
             EXCEPT SELECT grantee, privilege_type FROM acl) AS v (role, name)
         UNION ALL
+        -- privileges that were granted beyond the default
         (SELECT DISTINCT ON (grantee, privilege_type) 'privilege', grantee, privilege_type,
             CASE WHEN is_grantable THEN 'granted with grant option' ELSE 'granted' END, true,
             NULLIF(grantor, datdba), ordinality
         FROM acl WHERE grantee <> datdba AND (grantee <> 0 OR privilege_type = 'CREATE')
         ORDER BY grantee, privilege_type, NOT is_grantable, ordinality)
         UNION ALL
+        -- ALTER DATABASE and ALTER ROLE ... SET
         SELECT CASE WHEN is_server_wide THEN 'server-wide setting' ELSE 'setting' END, role, name,
             value, is_copied AND NOT is_server_wide, NULL, place
         FROM stored
         UNION ALL
+        -- the server's values of the settings that the database does not override
         SELECT 'setting', 0, name, value, false, NULL, 0
         FROM json_each_text(converge_internal.server_defaults()) AS d (name, value)
         WHERE name NOT IN (SELECT s.name FROM stored s WHERE s.role = 0 AND NOT s.is_server_wide)
@@ -139,7 +148,8 @@ CREATE FUNCTION converge_internal.properties() RETURNS jsonb
 COMMENT ON FUNCTION converge_internal.properties() IS
     'internal: the properties that peers are told';
 
--- The items of some lists are stored with quotes, and SET must get them one by one.
+-- Returns a stored value as the quoted arguments of SET.  The items of some list settings are
+-- stored with quotes, and SET must get them one by one.
 CREATE FUNCTION converge_internal.setting_literals(name text, value text) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -152,7 +162,7 @@ CREATE FUNCTION converge_internal.setting_literals(name text, value text) RETURN
 COMMENT ON FUNCTION converge_internal.setting_literals(text, text) IS
     'internal: the stored value of a setting as the arguments of SET';
 
--- The arguments come from a peer, so each is quoted or checked.
+-- The arguments come from a peer, so each is quoted or checked before it goes into the command.
 CREATE FUNCTION converge_internal.property_command(kind text, role text, name text, value text)
     RETURNS text
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
@@ -191,8 +201,10 @@ CREATE FUNCTION converge_internal.comparable(name text, value text) RETURNS text
 COMMENT ON FUNCTION converge_internal.comparable(text, text) IS
     'internal: the value of a property, without differences of spelling';
 
--- What a role has only on this server is for the peer to report.  A setting of the peer's database
--- is copied even if it is this server's default.
+-- Returns a row for each property that differs between this database (o) and a peer's (t), with the
+-- command that adopts the peer's value.  A null "place" means that the node lacks the property.
+-- Memberships and server-wide settings that only this server has are for the peer to report.  A
+-- setting of the peer's database is copied even if it equals this server's default.
 CREATE FUNCTION converge_internal.property_differences(properties jsonb, OUT kind text,
     OUT name text,
     OUT subject text, OUT here text, OUT there text, OUT command text, OUT is_secret bool,

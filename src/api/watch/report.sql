@@ -1,4 +1,4 @@
--- An HTML report on the group.
+-- converge.report(): an HTML page on the state of the group.  See src/api/monitor/report.c.
 
 CREATE FUNCTION converge.report() RETURNS text
     LANGUAGE C VOLATILE PARALLEL UNSAFE SET search_path = pg_catalog, pg_temp

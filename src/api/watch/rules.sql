@@ -21,7 +21,8 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
--- replicate() warns of these, so they are a view of their own that is quick to plan.
+-- The advice of advice/unsafe_columns.sql.  replicate() warns of these columns, so they have a view
+-- of their own that is quick to plan.
 CREATE VIEW converge_internal.row_advice AS
     SELECT r.relid, r.severity, a.attnum::int4, r.column_name COLLATE "C" AS column_name,
         r.finding, concat_ws(' -- ', r.command, regexp_replace(r.hint, '[\r\n]', E'\n-- ', 'g'))
@@ -46,8 +47,9 @@ COMMENT ON VIEW converge_internal.current_advice IS
     'internal: all advice, for each table and column';
 GRANT SELECT ON converge_internal.current_advice TO PUBLIC;
 
--- The first place is shown in full, and up to ten others by name.  What must be changed before
--- replicate() is listed completely, with the choices for each place.
+-- A row for each distinct finding.  A place is a table or column that it applies to.  The first
+-- place is shown in full, and up to ten others by name.  What must be changed before replicate()
+-- (is_complete) is listed completely, with the choices for each place.
 CREATE VIEW converge_internal.grouped_advice AS
     WITH ranked AS (
         SELECT a.*, row_number() OVER (PARTITION BY a.code, a.finding ORDER BY a.place) AS n,

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * traffic.c
- *	  converge.stat_traffic: how many bytes each link has brought.
+ *	  converge.stat_traffic: how many bytes this node has received from each peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,6 +11,10 @@
 #include "node/shmem.h"
 #include "node/shmem/peer_slots.h"
 
+/*
+ * converge.stat_get_traffic(): list the bytes received from each peer, as they were sent and after
+ * decompression.
+ */
 CVG_FUNCTION(stat_get_traffic)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);

@@ -1,3 +1,5 @@
+-- The view converge.stat_traffic: the bytes received from each peer.  See traffic.c.
+
 CREATE FUNCTION converge.stat_get_traffic(OUT peer text, OUT bytes int8,
     OUT uncompressed_bytes int8)
     RETURNS SETOF record

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * unknown_names.c
- *	  Telling the user about a name that matches nothing.
+ *	  Warning or raising an error when the user gives a name that matches nothing.
  *
  * converge.topology and converge.only_at() take the names of nodes.  A node may join later, so an
- * unknown name is accepted with a WARNING.  The finding node_name_unknown goes on reporting it, and
- * also covers names from a configuration file, and nodes that have been removed since.
+ * unknown name is accepted with a WARNING.  converge.check() goes on reporting it as
+ * node_name_unknown, and also covers names from a configuration file, and nodes that have been
+ * removed since.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +40,10 @@ nodes_in_setting(VariableSetStmt *stmt)
 	return names;
 }
 
-/* Return the node names (char *) that a statement configures for this database. */
+/*
+ * Return the node names (char *) that a statement gives to converge.topology for this database, or
+ * to a converge.only_at() trigger.
+ */
 static List *
 nodes_in_statement(Node *stmt)
 {
@@ -74,7 +78,10 @@ is_known_node(CvgDb *db, const char *name)
 	return strcmp(name, cvg_node_name) == 0 || cvg_peer_find(db, name) >= 0;
 }
 
-/* Run a user's statement, and warn if it names a node that this node does not know. */
+/*
+ * Run a utility statement.  If it comes from a client and names a node that this node does not
+ * know, raise a WARNING afterwards.  This is a step of the utility hook (steps.c).
+ */
 void
 cvg_unknown_names_utility(CvgUtility *u)
 {
@@ -94,7 +101,10 @@ cvg_unknown_names_utility(CvgUtility *u)
 	}
 }
 
-/* For SQL functions: ERROR unless the value of a parameter is one of the choices, in any case. */
+/*
+ * converge_internal.check_choice(parameter, value, choices): raise an error unless the value is one
+ * of the choices, in any case of letters.  Functions written in SQL use this to check an argument.
+ */
 CVG_FUNCTION(check_choice)
 {
 	const char **choices;

@@ -1,4 +1,5 @@
--- Are the nodes in sync, and should clients use this one?
+-- Functions that say whether the nodes are in sync, and whether clients should use this node.  See
+-- src/api/monitor/sync_status.c.
 
 CREATE FUNCTION converge.sync_verdict(patience interval DEFAULT '0',
     OUT state text, OUT finding text, OUT what_to_do text, OUT members int4,

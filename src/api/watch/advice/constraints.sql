@@ -1,6 +1,8 @@
--- Constraints and locks, which each node enforces only for itself.
+-- Advice on constraints and locks, which each node enforces only for itself.  ../rules.sql lists
+-- the columns of these queries.
 
--- A majority can guard a column of a simple type, in a table where deleted rows stay deleted.
+-- converge.unique_everywhere() is suggested only where it can be used: for one column of a simple
+-- type, in a table where deleted rows stay deleted, in a group with voters.
 -- code: unique_constraint
 SELECT 2 AS severity, i.relid, i.names AS column_name,
     'two nodes can write the same unique value, and the later row is quarantined' AS finding,
@@ -19,14 +21,15 @@ SELECT 2 AS severity, i.relid, i.names AS column_name,
         ELSE i.only_at END AS command
 FROM converge_internal.local_constraints i
 WHERE i.indisunique
-    -- no two nodes generate the same value; a uuid among other columns may refer to something
+    -- skip generated values, which no two nodes share; but a uuid that is one of several columns
+    -- may be a reference
     AND NOT EXISTS (SELECT FROM converge_internal.judged_columns c
         WHERE c.relid = i.relid AND c.attnum = ANY (i.attnums[0:i.indnkeyatts - 1])
             AND (c.typname = 'uuid' AND i.indnkeyatts = 1
                 OR c.value_default ~ 'next_id\(|uuid\w*\('
                 OR (c.relid, c.attnum) IN (
                     SELECT s.relid, s.attnum FROM converge_internal.drawn_sequences s)))
-    -- two rows that link the same things say the same, so one of them is enough
+    -- skip an index of only foreign key columns: duplicates say the same, so one is enough
     AND NOT (i.is_plain AND i.attnums <@ ARRAY(SELECT unnest(k.conkey) FROM pg_constraint k
         WHERE k.conrelid = i.relid AND k.contype = 'f'));
 
@@ -54,6 +57,7 @@ FROM converge_internal.judged_tables j
     LEFT JOIN converge.tables parent ON parent."table" = k.confrelid
 WHERE parent.on_delete IS DISTINCT FROM 'update_wins';
 
+-- A job queue is recognized by its column names, or by a query with SKIP LOCKED.
 -- code: queue
 SELECT 2 AS severity, j.relid, NULL AS column_name,
     'table looks like a job queue, and workers on two nodes can take the same job' AS finding,

@@ -1,4 +1,4 @@
--- Ids that two nodes can both generate.
+-- Advice on ids that two nodes can both generate.  ../rules.sql lists the columns of these queries.
 
 -- code: id_from_id_table
 SELECT 1 AS severity, c.relid, c.name AS column_name,
@@ -16,8 +16,9 @@ WHERE c.in_key AND NOT c.tied AND c.value_default IS NULL AND c.typname IN ('int
         FROM converge_internal.drawn_sequences s)
 GROUP BY c.relid, c.name;
 
--- Which share is free is for check() to say, since it asks the peers.  This and the next two rules
--- are only for nodes, because create_group() divides all sequences by itself.
+-- There is no command, because only check() asks the peers which sequence offset is free.  This and
+-- the next two rules apply only to a database that is a node already, because create_group()
+-- divides all sequences by itself.
 -- code: shared_sequence
 SELECT 1 AS severity, c.relid, c.name AS column_name,
     'sequence generates the same values on every node' AS finding,
@@ -56,7 +57,8 @@ WHERE abs(s.increment) = 1
     AND s.schema IN (SELECT j.relnamespace FROM converge_internal.judged_tables j)
     AND current_setting('converge.node_name', true) <> '';
 
--- The widest of the other indexes is our guess at the natural key.
+-- A table with a generated key, no other unique index, and at least one delete for five inserts.
+-- The widest of its other indexes is our guess at the natural key.
 -- code: rows_replaced
 SELECT 2 AS severity, j.relid, NULL AS column_name,
     'rows are deleted and inserted under new ids, so a row that two nodes replace is duplicated'

@@ -1,4 +1,5 @@
--- What cannot be replicated, or only with a limit.
+-- Advice on what cannot be replicated, or only with a limit.  ../rules.sql lists the columns of
+-- these queries.
 
 -- code: deferrable_key
 SELECT 0 AS severity, j.relid, NULL AS column_name,

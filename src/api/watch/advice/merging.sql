@@ -1,7 +1,9 @@
--- Columns for which "last write wins" loses data.
+-- Advice on columns for which "last write wins" loses data.  ../rules.sql lists the columns of
+-- these queries.
 --
--- What a column means is guessed from statements and names.  So the command only shows its values,
--- and the hint lists the strategies to choose from, the likely one first.
+-- What a column means is guessed from statements and names (converge_internal.column_meanings).  So
+-- the command only shows its values, and the hint lists the strategies to choose from, the likely
+-- one first.
 
 -- code: needs_strategy
 SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,

@@ -1,6 +1,7 @@
--- Owners that cannot run replicated migrations.
+-- Advice on owners that cannot run replicated migrations.  ../rules.sql lists the columns of this
+-- query.
 
--- This is what create_group() warns of.  It does not apply to a node that is migrated by itself.
+-- create_group() gives the same warning.  It does not apply to a node that does not replicate DDL.
 -- code: superuser_owner
 SELECT 0 AS severity, NULL::oid AS relid, NULL AS column_name,
     CASE WHEN t.names IS NULL

@@ -1,7 +1,8 @@
--- Where writes could cost less.
+-- Advice on making writes cheaper.  ../rules.sql lists the columns of this query.
 
--- A state in the row saves each UPDATE a search and a second write, but takes more space than a
--- packed one.  So the column pays where the same rows are updated again and again.
+-- A row state in the column _converge saves each UPDATE a search and a second write, but takes more
+-- space than one that is packed outside the table.  So the column pays off where the same rows are
+-- updated again and again.
 -- code: state_column_pays
 SELECT 4 AS severity, j.relid, NULL AS column_name,
     'table is updated so often that a column "_converge" would make its writes faster' AS finding,

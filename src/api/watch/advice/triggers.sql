@@ -1,4 +1,5 @@
--- Triggers, which by default fire only on the node that runs the statement.
+-- Advice on triggers, which by default fire only on the node that runs the statement.  ../rules.sql
+-- lists the columns of these queries.
 
 -- code: statement_trigger
 SELECT 2 AS severity, t.relid, NULL AS column_name,

@@ -1,7 +1,8 @@
--- Columns that lose data as soon as two nodes write.  replicate() warns of these.
+-- Advice on columns that lose data as soon as two nodes write.  replicate() warns of these too.
+-- ../rules.sql lists the columns of these queries.
 --
--- They are recognized by names and statements.  So a command that changes them is only a choice in
--- the hint.
+-- The columns are recognized by names and statements, which is a guess.  So a command that changes
+-- them is only offered as a choice in the hint.
 
 -- code: id_table
 SELECT 0 AS severity, n.relid, n.name AS column_name,
@@ -18,6 +19,8 @@ SELECT 0 AS severity, n.relid, n.name AS column_name,
 FROM converge_internal.number_tables n
 WHERE n.is_meant;
 
+-- A column whose default or trigger uses a transaction id, or for which the application computes
+-- max(column) + something.
 -- code: id_from_local_state
 SELECT 0 AS severity, c.relid, c.name AS column_name,
     'value is computed from max() or a transaction id, so two nodes generate the same one'

@@ -1,4 +1,5 @@
--- DDL that was replicated from other nodes.
+-- Findings about replicated DDL that has failed, conflicts, or waits.  ../check.sql lists the
+-- columns of these queries.
 
 -- code: ddl_failed
 SELECT 'fail' AS level,

@@ -1,7 +1,8 @@
--- Properties of the database in which peers differ from this node.
+-- Findings about properties of the database in which peers differ from this node
+-- (../properties.sql).  ../check.sql lists the columns of these queries.
 
--- There is a command only where the peer has left the default, so that none undoes a REVOKE.  What
--- only tunes a server may well differ.
+-- There is a command only where the peer has left the default, so that no command undoes a REVOKE.
+-- Settings that only tune a server may well differ, and get the level "ok".
 -- code: database_differs
 SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT s.name
             FROM pg_settings s WHERE s.category ~ '^(Resource|Query Tuning|Reporting|Statistics)')
@@ -26,7 +27,8 @@ FROM converge_internal.current_facts f,
 WHERE d.is_compared
 GROUP BY d.kind, d.name, d.subject, d.here, d.there, d.command, d.is_secret, d.missing_role;
 
--- A table that may be secret can as well hold what belongs to one node.
+-- A table that may contain secrets may as well hold values that belong to one node, so its level is
+-- "ok".
 -- code: extension_rows_differ
 SELECT CASE WHEN d.is_secret THEN 'ok' ELSE 'warn' END AS level,
     format('table %s', d.name) AS subject,

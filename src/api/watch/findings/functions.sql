@@ -1,6 +1,9 @@
--- Functions that would fail when changes are applied.
+-- Findings about functions that would fail when changes are applied.  ../check.sql lists the
+-- columns of this query.
 
--- We see only the calls in a function that the table uses itself, and only by their text.
+-- u lists the constraints, indexes, triggers and generated columns that run during apply, f their
+-- functions, and "called" the functions that those call without a schema.  We see only these direct
+-- calls, and only by their text.
 -- code: function_not_in_path
 SELECT DISTINCT 'warn' AS level,
     format('table %s', u.relid::regclass) AS subject,

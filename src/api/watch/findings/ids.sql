@@ -1,4 +1,6 @@
--- Sequences that generate the same ids on several nodes.  See ../id_shares.sql.
+-- Findings about sequences that generate the same ids on several nodes, or run out.
+-- ../id_shares.sql has the views on sequence offsets, and ../check.sql lists the columns of these
+-- queries.
 
 -- code: ids_not_divided
 SELECT 'warn' AS level,
@@ -34,7 +36,8 @@ FROM converge_internal.id_shares s JOIN converge_internal.id_shares o ON o.numbe
     OR o.total <> s.total
 WHERE s.is_local AND NOT o.is_local;
 
--- A node without a range goes by that of a peer: it may have been left out, or restored.
+-- A node without a range of offsets is checked against that of a peer: it may have been left out
+-- when the range was set, or restored from an older backup.
 -- code: id_share_outside_range
 SELECT 'fail' AS level,
     CASE WHEN s.is_local THEN 'sequences' ELSE format('peer %s', s.node_name) END AS subject,
@@ -72,8 +75,9 @@ WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remot
             AND NOT bool_and(s.is_valid) FROM converge_internal.id_shares s)))
 GROUP BY l.relid;
 
--- Two lives of one id share have inserted the same key, or a new life has drawn one of an import
--- that it had missed.  A role that may not read the table is not told the keys.
+-- The conflicting inserts come from two replica ids of one node, or of one sequence offset.  Or a
+-- node that was restored or promoted has generated a key from an import that it had missed.  The
+-- keys are shown only to a role that may read the table.
 -- code: ids_reused
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
@@ -103,8 +107,9 @@ WHERE l.conflict_type = 'insert_exists'
                         + sign(m.last::numeric) * current_setting('converge.id_margin')::int4))))
 GROUP BY l.relid;
 
--- The values may be in any column, or in none.  Nodes that have one share at the same time are
--- reported above.
+-- Two replica ids with the same sequence offset have recorded overlapping ranges of values within
+-- the last week.  The values may be in any column, or in none.  If both are current members,
+-- id_shares_overlap reports them instead.
 -- code: sequence_values_reused
 SELECT 'fail' AS level,
     format('sequence %s', s.oid::regclass) AS subject,

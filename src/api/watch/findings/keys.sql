@@ -1,4 +1,5 @@
--- Changes of keys that are not finished.
+-- Findings about changes of a table's key that are not finished.  ../check.sql lists the columns of
+-- these queries.
 
 -- code: key_pending
 SELECT 'warn' AS level,

@@ -1,4 +1,5 @@
--- Limits that are about to be reached.
+-- Findings about limits that are about to be reached.  ../check.sql lists the columns of these
+-- queries.
 
 -- code: log_nearly_full
 SELECT 'warn' AS level,

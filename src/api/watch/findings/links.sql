@@ -1,4 +1,5 @@
--- Links to peers, and the peers' clocks.
+-- Findings about the links to peers, resyncs, and the peers' clocks.  ../check.sql lists the
+-- columns of these queries.
 
 -- code: link_failed
 SELECT 'fail' AS level,
@@ -51,7 +52,8 @@ SELECT CASE WHEN abs(p.clock_ahead) * 1000 > s.setting::float8 THEN 'fail' ELSE 
 FROM converge.stat_peers p, pg_settings s
 WHERE s.name = 'converge.max_clock_skew' AND abs(p.clock_ahead) > 1;
 
--- One deadlock is retried at once, and is no news.
+-- A single deadlock is retried at once, so it is not reported.  A conflict between migrations is
+-- reported as migration_conflict.
 -- code: entry_stuck
 SELECT 'fail' AS level,
     format('entry %s of %s', s.seq, s.origin) AS subject,

@@ -1,4 +1,5 @@
--- Writes that have bypassed replication, or will.
+-- Findings about writes that have bypassed replication, or will.  ../check.sql lists the columns of
+-- these queries.
 
 -- code: writes_stayed_local
 SELECT 'warn' AS level,

@@ -1,6 +1,10 @@
--- What conflicts have taken from users.  See ../losses.sql, and api/mend/offer.h for the rule that
--- says which commands are printed alone.
+-- Findings about losses: values and rows that conflicts have overwritten (../losses.sql).  A
+-- command that changes data is printed only if it is proven right; otherwise the hint lists choices
+-- (api/mend/offer.h).  ../check.sql lists the columns of these queries.
 
+-- One row for each table.  l counts its unacknowledged losses by kind, k has the words for each
+-- kind, and p has its proven command and its other choices.  OFFSET 0 has p computed once for each
+-- table.
 -- code: data_lost
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,

@@ -1,4 +1,5 @@
--- This node's place in its group.
+-- Findings about this node's membership in its group, and about node names.  ../check.sql lists the
+-- columns of these queries.
 
 -- code: creation_unfinished
 SELECT 'fail' AS level,

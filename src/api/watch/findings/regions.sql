@@ -1,4 +1,5 @@
--- Copies of shared tables that do not follow their publisher.  See src/shards/regions.sql.
+-- Findings about subscribed copies of shared tables that do not follow their publisher
+-- (src/shards/regions.sql).  ../check.sql lists the columns of these queries.
 
 -- code: subscription_missing
 SELECT 'fail' AS level,

@@ -1,4 +1,5 @@
--- Rows that need a decision.  api/mend/offer.h has the rule for which commands are printed alone.
+-- Findings about quarantined, differing and orphaned rows, which need a decision.  api/mend/offer.h
+-- explains the choices in the hints, and ../check.sql lists the columns of these queries.
 
 -- code: rows_quarantined
 SELECT 'warn' AS level,

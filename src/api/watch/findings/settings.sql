@@ -1,4 +1,5 @@
--- Settings of this server that stop or endanger replication.
+-- Findings about settings that stop or endanger replication, or differ between nodes.  ../check.sql
+-- lists the columns of these queries.
 
 -- code: exchange_off
 SELECT 'fail' AS level,
@@ -59,7 +60,8 @@ FROM (SELECT count(*) AS used FROM pg_stat_activity a
         'standalone backend', 'parallel worker')) w
 WHERE w.used >= current_setting('max_worker_processes')::int8;
 
--- A node that has the default is probably the one that was forgotten.
+-- If the values differ, the node that has the default is probably the one where the setting was
+-- forgotten.  So there is a command only if the peer's value is not the default.
 -- code: setting_differs
 SELECT 'warn' AS level,
     format('setting %s', s.name) AS subject,

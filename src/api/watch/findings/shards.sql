@@ -1,4 +1,5 @@
--- Shards: moves of buckets, and routers.
+-- Findings about shards: moves of buckets, triggers and routers.  ../check.sql lists the columns of
+-- these queries.
 
 -- The session that moves buckets holds an advisory lock on every node that it can reach.
 -- code: move_unfinished

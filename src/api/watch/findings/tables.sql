@@ -1,4 +1,5 @@
--- Tables whose changes do not reach other nodes, or that differ from node to node.
+-- Findings about tables whose changes do not reach other nodes, or that differ from node to node.
+-- ../check.sql lists the columns of these queries.
 
 -- code: triggers_disabled
 SELECT 'fail' AS level,
@@ -22,7 +23,8 @@ SELECT 'warn' AS level,
 FROM converge.subscribed_tables s
 WHERE NOT s.captured;
 
--- A table that was replicated a moment ago may still be on its way to the peer.
+-- A table that was replicated a moment ago may not have reached the peer yet, so we allow two
+-- seconds.
 -- code: table_missing_on_peer
 SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,

@@ -1,4 +1,4 @@
--- Upgrades that are not finished.
+-- Findings about upgrades that are not finished.  ../check.sql lists the columns of these queries.
 
 -- code: extension_outdated
 SELECT 'warn' AS level,
@@ -10,7 +10,7 @@ SELECT 'warn' AS level,
 FROM pg_available_extensions() a JOIN pg_extension x ON x.extname = a.name
 WHERE a.name = 'pg_converge' AND x.extversion <> a.default_version;
 
--- Release 1.2.3 is stored as 1002003, and 0.1.0, which does not tell its version, as 0.
+-- Release 1.2.3 is stored as 1002003, and 0.1.0, which does not report its version, as 0.
 -- code: version_differs
 SELECT 'warn' AS level,
     format('node %s', v.node_name) AS subject,
