@@ -1,4 +1,5 @@
--- The parts of an application that the column _converge affects.
+-- converge.table_risks(): the parts of an application that the column _converge affects.  They are
+-- triggers that use OLD.* or NEW.*, functions that copy whole rows, and views that show the column.
 
 CREATE FUNCTION converge.table_risks("table" regclass)
     RETURNS TABLE (object text, finding text, instead text)

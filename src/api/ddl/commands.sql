@@ -1,7 +1,8 @@
--- Commands that are sent to other nodes: converge.execute_ddl(), and their results.
+-- Replicated DDL: the tables of commands, notes and their results, and the functions that send, run
+-- and settle commands.  src/schema/ has the code.
 
--- A replicated table like any other, but made here.  Its rows are in the entries
--- of the transactions that ran the commands.
+-- The replicated commands.  The table is replicated like any other, but the install script creates
+-- it.  A command's row travels in the transaction that ran the command.
 CREATE TABLE converge.commands (
     id text PRIMARY KEY,
     command text NOT NULL,
@@ -20,7 +21,8 @@ COMMENT ON COLUMN converge.commands.settings IS
     'settings that affect the meaning of the command, as name=value';
 @replicated_table table=commands keys=1
 
--- Likewise replicated.  The kinds and their facts are in schema/notes/note_kinds.h.
+-- Messages between nodes about tables and migrations, replicated like converge.commands.
+-- schema/notes/note_kinds.h lists the kinds and their facts.
 CREATE TABLE converge.notes (
     id text PRIMARY KEY,
     kind text NOT NULL,
@@ -29,7 +31,8 @@ CREATE TABLE converge.notes (
 );
 CREATE INDEX notes_facts_idx ON converge.notes USING gin (facts pg_catalog.jsonb_path_ops)
     WITH (fastupdate = off);
--- An id is a replica id, ":" and a stamp.  The queries of src/node/catalog/notes.c match these.
+-- An id is a replica id, ":" and a timestamp.  The queries in src/node/catalog/notes.c use the same
+-- expressions as these indexes.
 CREATE INDEX notes_origin_idx ON converge.notes (
     (pg_catalog.split_part(id, ':', 1) COLLATE pg_catalog."C"),
     (pg_catalog.lpad(pg_catalog.split_part(id, ':', 2), 19, '0') COLLATE pg_catalog."C"))
@@ -78,8 +81,9 @@ COMMENT ON TABLE converge.pending_commands IS
     'replicated commands that have arrived, and are run in the background on this node';
 COMMENT ON COLUMN converge.pending_commands.error IS 'why the last attempt failed, if it did';
 
--- Every role may read the documented views, and sees its own rows.  One that an administrator has
--- granted SELECT by name sees all.
+-- Does the current user have SELECT on a table or view of ours other than through PUBLIC?  Every
+-- role may read the documented views, and sees its own rows.  A role to which an administrator has
+-- granted SELECT by name sees all rows.
 CREATE FUNCTION converge_internal.is_granted_by_name(relation name) RETURNS bool
     LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -113,7 +117,7 @@ CREATE POLICY own_commands ON converge.pending_commands FOR SELECT
             WHERE c.id OPERATOR(pg_catalog.=) pending_commands.id));
 GRANT SELECT ON converge.commands, converge.command_results, converge.pending_commands TO PUBLIC;
 
--- Dumped, and so readable by all who may dump the database.
+-- This table is dumped, so it must be readable by all who may dump the database.
 CREATE TABLE converge.seen_commands (id text PRIMARY KEY);
 COMMENT ON TABLE converge.seen_commands IS
     'replicated commands already received, which are not run again, even after restoring a dump';
@@ -133,7 +137,7 @@ CREATE TABLE converge.settled_commands (id text PRIMARY KEY);
 COMMENT ON TABLE converge.settled_commands IS
     'replicated commands that converge.settle_migration() was called for on this node';
 
--- It has no unique index, for which one command could have to wait for another.
+-- This table has no unique index, because that could make one command wait for another.
 CREATE TABLE converge.common_objects (
     classid oid NOT NULL,
     objid oid NOT NULL

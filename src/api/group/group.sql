@@ -1,4 +1,5 @@
--- Creating, joining and leaving a group, and the list of its nodes.
+-- Creating, joining and leaving a group, the list of its nodes, and what a joining node needs to
+-- know.  src/group/ and nodes.c have the code.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -71,7 +72,9 @@ CREATE FUNCTION converge_internal.stat_get_nodes(OUT node_name text, OUT is_loca
 COMMENT ON FUNCTION converge_internal.stat_get_nodes() IS
     'internal: node status from shared memory; see the view converge.nodes';
 
--- Releases before 0.4.0 tell their id share only among their facts.
+-- The status of each node: first this node's present one, then what the others have reported.
+-- "number" of "total" is the node's sequence offset.  Releases before 0.4.0 report their offset
+-- only among their facts (converge.peer_facts).
 CREATE VIEW converge_internal.roster_now AS
     WITH own AS (SELECT * FROM converge_internal.stat_get_nodes() WHERE is_local)
     SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
@@ -103,8 +106,9 @@ CREATE FUNCTION converge_internal.own_voters(OUT recency int8, OUT voters text[]
 COMMENT ON FUNCTION converge_internal.own_voters() IS
     'internal: the latest set of voters that this node knows from its own votes';
 
--- A node that does not report its set of voters runs a release before 0.6.0, and may be the only
--- one to know that it votes.  So unless this node is a voter, we take its word for that.
+-- The column "voter" comes from the latest set of voters that any member knows.  A node that does
+-- not report its set of voters runs a release before 0.6.0, and may be the only one to know that it
+-- votes.  So unless this node is a voter, we take its word for that.
 CREATE VIEW converge.nodes AS
     WITH members AS (SELECT * FROM converge_internal.stat_get_nodes()),
         latest AS (
@@ -148,12 +152,15 @@ COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
     'internal: the last value of a sequence, or its next one if it was set to that';
 REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;
 
--- Rows of converge.commands that begin with "-- " are notes about tables.
+-- Rows of converge.commands that begin with "-- " are notes in their old text form, and no DDL.
 CREATE VIEW converge_internal.ddl_commands AS
     SELECT c.id, c.issued_at FROM converge.commands c WHERE NOT starts_with(c.command, '-- ');
 COMMENT ON VIEW converge_internal.ddl_commands IS
     'internal: the replicated DDL that has reached this node';
 
+-- One row that describes this database to a joining node.  "schema_version" is a hash of the
+-- commands that have run, the table definitions and the keys, so it changes with each migration.
+-- "views" lists the populated materialized views.
 CREATE VIEW converge_internal.group_description AS
     WITH relations AS (
         SELECT c.oid, c.relkind, c.relispopulated, c.relowner,
@@ -188,7 +195,8 @@ CREATE VIEW converge_internal.group_description AS
                 WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
         ARRAY(SELECT extname FROM pg_extension) AS extensions,
         converge_internal.properties() AS properties,
-        -- that loading the schema takes: one for each relation, and two more for each table
+        -- the locks that loading the schema takes: one for each relation, and two more for each
+        -- table
         (SELECT count(*) + 2 * count(*) FILTER (WHERE relkind IN ('r', 'p')) FROM pg_class
             WHERE oid >= 16384 AND relpersistence <> 't'
                 AND relnamespace NOT IN ('converge'::regnamespace,
@@ -231,7 +239,7 @@ CREATE VIEW converge_internal.held_commands AS
 COMMENT ON VIEW converge_internal.held_commands IS
     'internal: replicated DDL that must wait for a join';
 
--- An id ends with the stamp of its command.
+-- The commands are in the order of their timestamps, with which their ids end.
 CREATE VIEW converge_internal.missed_commands AS
     SELECT c.id FROM converge_internal.ddl_commands c
     WHERE EXISTS (SELECT FROM converge.dumped_schema d WHERE NOT d.caught_up)

@@ -3,6 +3,11 @@
  * nodes.c
  *	  add_peer(), remove_peer(), and the part of the view converge.nodes that is in shared memory.
  *
+ * A *peer* is a node that is listed in the setting converge.peers, so that this node connects to
+ * it.  A *member* is any node of the group.  A *voter* is a member that votes on leases and
+ * globally unique values, and a *witness* is a member without data.  group.sql declares these
+ * functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -26,8 +31,8 @@
 #include "utils/builtins.h"
 
 /*
- * The first argument, which names a peer.  ERROR if it cannot be one, or the user may not edit
- * peers.
+ * Return the first argument of the SQL function as the name of a peer.  ERROR if it is not a valid
+ * node name, or the user is not a superuser.
  */
 static char *
 peer_name_argument(FunctionCallInfo fcinfo)
@@ -50,7 +55,11 @@ peer_name_argument(FunctionCallInfo fcinfo)
 	return name;
 }
 
-/* Change one entry, and keep other nodes from changing it back. */
+/*
+ * Set the address of a peer in converge.peers of this database, or remove the peer if conninfo is
+ * NULL.  Also record that it has been listed, so that an address learned from another node does not
+ * bring back a removed peer.
+ */
 static void
 edit_peers(const char *name, const char *conninfo)
 {
@@ -63,6 +72,10 @@ edit_peers(const char *name, const char *conninfo)
 		cvg_roster_note_listed(name);
 }
 
+/*
+ * converge.add_peer(name, conninfo): try an address, and enter it in converge.peers.  The name may
+ * be this node's own.
+ */
 CVG_FUNCTION(add_peer)
 {
 	char	   *name = peer_name_argument(fcinfo);
@@ -89,6 +102,7 @@ CVG_FUNCTION(add_peer)
 	PG_RETURN_VOID();
 }
 
+/* converge.remove_peer(name): remove a peer from converge.peers.  It stays a member. */
 CVG_FUNCTION(remove_peer)
 {
 	char	   *name = peer_name_argument(fcinfo);
@@ -113,20 +127,25 @@ CVG_FUNCTION(remove_peer)
  * ----------------------------------------------------------------
  */
 
+/* What converge.nodes shows of another member, copied from shared memory. */
 typedef struct NodeRow
 {
 	char		name[CVG_NAME_LEN];
-	bool		reachable;
-	int			release;		/* -1 if unknown */
-	int64		lag_us;			/* -1 if unknown */
+	bool		reachable;		/* it has reported recently */
+	int			release;		/* as CVG_RELEASE() encodes it; -1 if unknown */
+	int64		lag_us;			/* from that node to this one; -1 if unknown */
 } NodeRow;
 
-/* Describe the other members, and return their number.  Takes db->lock. */
+/*
+ * Fill "rows", which has room for CVG_MAX_MEMBERS, with the other members, and return their number.
+ * Removed members and peers that have never answered are left out.
+ */
 static int
 read_members(CvgDb *db, NodeRow *rows)
 {
 	int			n = 0;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
 	{
@@ -151,6 +170,7 @@ read_members(CvgDb *db, NodeRow *rows)
 	return n;
 }
 
+/* Return the state of this node as converge.nodes shows it. */
 static const char *
 own_state_name(CvgDb *db)
 {
@@ -163,6 +183,7 @@ own_state_name(CvgDb *db)
 	return state == CVG_NODE_JOINING || cvg_join_state(db) != CVG_JOIN_NONE ? "joining" : "active";
 }
 
+/* Return a lag as a result column of type interval, which is null if lag_us is negative. */
 static NullableDatum
 lag_column(int64 lag_us)
 {
@@ -172,7 +193,10 @@ lag_column(int64 lag_us)
 	return cvg_col_if(lag_us >= 0, IntervalPGetDatum(lag));
 }
 
-/* The latest set of voters in this node's votes, for the view converge.nodes. */
+/*
+ * converge_internal.own_voters(): return the latest set of voters that this node knows from its own
+ * votes, and a number that is larger for later sets.
+ */
 CVG_FUNCTION(own_voters)
 {
 	CvgElectorate *voters = palloc_object(CvgElectorate);
@@ -185,8 +209,10 @@ CVG_FUNCTION(own_voters)
 }
 
 /*
- * The members, as far as shared memory describes them.  "voter" is what this node's own votes say,
- * and for other nodes it is NULL unless this one is a voter.
+ * converge_internal.stat_get_nodes(): list this node and the other members, as far as shared memory
+ * describes them.  "voter" goes by this node's own votes, so for other nodes it is null unless this
+ * node is a voter.  "state" is null for another member that is reachable; the view takes it from
+ * converge.roster.
  */
 CVG_FUNCTION(stat_get_nodes)
 {
@@ -215,7 +241,11 @@ CVG_FUNCTION(stat_get_nodes)
 	return (Datum) 0;
 }
 
-/* Unlike pg_sequence_last_value(), this also knows the position after setval(..., false). */
+/*
+ * converge_internal.sequence_position(oid): return last_value of a sequence, or null for another
+ * relation.  Unlike pg_sequence_last_value(), this also returns the position after setval(...,
+ * false).
+ */
 CVG_FUNCTION(sequence_position)
 {
 	Oid			relid = PG_GETARG_OID(0);

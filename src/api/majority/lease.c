@@ -3,6 +3,12 @@
  * lease.c
  *	  SQL functions for leases and voters.
  *
+ * A *lease* is a named lock with a time limit, which one node of the group holds.  A majority of
+ * the *voters*, a chosen set of nodes, grants it.  Each function here fills in a CvgQuestion and
+ * passes it to cvg_question() (group/majority/vote_request.h), which waits for the result.  The
+ * leases that this node holds are also in shared memory, where they can be checked without a round
+ * trip.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -20,10 +26,14 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define CHANGE_US		INT64CONST(10000000)	/* at least, for a change of voters */
+#define CHANGE_US		INT64CONST(10000000)	/* minimum timeout for a change of voters */
 
+/*
+ * Return the voters and their leases, as a majority reports them.  ERROR if no majority answers, or
+ * no voters are set.
+ */
 static const CvgAsk *
-look_at_leases(CvgDb *db)
+list_votes_or_error(CvgDb *db)
 {
 	char	   *problem;
 	const CvgAsk *found = cvg_list_votes(db, &problem);
@@ -40,8 +50,9 @@ look_at_leases(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Return the first argument of the SQL function as the name of a lease; ERROR if it is invalid. */
 static char *
-get_name(FunctionCallInfo fcinfo)
+lease_name_argument(FunctionCallInfo fcinfo)
 {
 	char	   *name = text_to_cstring(PG_GETARG_TEXT_PP(0));
 
@@ -53,10 +64,15 @@ get_name(FunctionCallInfo fcinfo)
 	return name;
 }
 
-/* Ask about a lease; no majority is an error. */
+/*
+ * Put a question about the named lease to the voters, and wait up to converge.consistency_timeout
+ * for the result, which is stored in *question.  ERROR if no majority answers, or no voters are
+ * set.
+ */
 static void
-ask(CvgDb *db, CvgQuestion *question, const char *name)
+ask_about_lease(CvgDb *db, CvgQuestion *question, const char *name)
 {
+	Assert(question->wish == CVG_ASK_LEASE || question->wish == CVG_ASK_END);
 	strlcpy(question->name, name, sizeof(question->name));
 	question->patience = cvg_consistency_timeout_ms * INT64CONST(1000);
 	cvg_question(db, question);
@@ -66,9 +82,13 @@ ask(CvgDb *db, CvgQuestion *question, const char *name)
 		cvg_report_no_majority(question->problem);
 }
 
+/*
+ * converge.lease(name, duration): acquire or renew a lease.  Returns false if another node holds
+ * it.
+ */
 CVG_FUNCTION(lease)
 {
-	char	   *name = get_name(fcinfo);
+	char	   *name = lease_name_argument(fcinfo);
 	CvgQuestion question = {.wish = CVG_ASK_LEASE,
 							.length = cvg_interval_us(PG_GETARG_INTERVAL_P(1))};
 	CvgDb	   *db;
@@ -82,21 +102,27 @@ CVG_FUNCTION(lease)
 						 "expires.")));
 	db = cvg_db();
 	held = cvg_own_lease(name);
+
+	/* renewing is not worth a round trip while more than half of the duration is left */
 	if (held.until - cvg_boot_clock() > question.length / 2)
 		PG_RETURN_BOOL(true);
 	cvg_own_lease_reserve(name);
 	do
 	{
-		ask(db, &question, name);
+		ask_about_lease(db, &question, name);
 		held = cvg_own_lease(name);
 		/* the lease may have expired before the answer arrived */
 	} while (question.result == CVG_ASK_TAKEN && !cvg_tenure_lasts(&held, cvg_boot_clock()));
 	PG_RETURN_BOOL(question.result == CVG_ASK_TAKEN);
 }
 
+/*
+ * converge.fence(name): return the fencing token of a lease, a number that increases with each
+ * holder.  ERROR unless this node holds the lease.
+ */
 CVG_FUNCTION(fence)
 {
-	char	   *name = get_name(fcinfo);
+	char	   *name = lease_name_argument(fcinfo);
 	CvgTenure	held;
 
 	(void) cvg_db();
@@ -109,9 +135,10 @@ CVG_FUNCTION(fence)
 	PG_RETURN_INT64(held.number);
 }
 
+/* converge.end_lease(name): release a lease.  Returns false if this node does not hold it. */
 CVG_FUNCTION(end_lease)
 {
-	char	   *name = get_name(fcinfo);
+	char	   *name = lease_name_argument(fcinfo);
 	CvgQuestion question = {.wish = CVG_ASK_END, .only_mine = true};
 	CvgDb	   *db = cvg_db();
 	CvgTenure	held = cvg_own_lease(name);
@@ -119,16 +146,20 @@ CVG_FUNCTION(end_lease)
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		PG_RETURN_BOOL(false);
 	cvg_own_lease_drop(name, held.number);	/* even if the voters cannot be told */
-	ask(db, &question, name);
+	ask_about_lease(db, &question, name);
 	PG_RETURN_BOOL(true);
 }
 
+/*
+ * converge.revoke_lease(name): end a lease, whoever holds it.  Returns the name of that node, or
+ * null if there is none.
+ */
 CVG_FUNCTION(revoke_lease)
 {
-	char	   *name = get_name(fcinfo);
+	char	   *name = lease_name_argument(fcinfo);
 	CvgQuestion question = {.wish = CVG_ASK_END};
 
-	ask(cvg_db(), &question, name);
+	ask_about_lease(cvg_db(), &question, name);
 	if (question.lease.holder.node_name[0] != '\0')
 		PG_RETURN_TEXT_P(cstring_to_text(question.lease.holder.node_name));
 	ereport(WARNING,
@@ -138,9 +169,13 @@ CVG_FUNCTION(revoke_lease)
 	PG_RETURN_NULL();
 }
 
+/*
+ * converge.leases(): list the leases that are held, each with the longest time that it may still
+ * last.
+ */
 CVG_FUNCTION(leases)
 {
-	const CvgAsk *found = look_at_leases(cvg_db());
+	const CvgAsk *found = list_votes_or_error(cvg_db());
 
 	InitMaterializedSRF(fcinfo, 0);
 	for (int i = 0; i < found->nlisted; i++)
@@ -164,8 +199,12 @@ CVG_FUNCTION(leases)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Copy the distinct node names of an array to question->voters.  ERROR if one is not a member, or
+ * if there are none or too many.
+ */
 static void
-get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
+read_voter_names(ArrayType *array, CvgDb *db, CvgQuestion *question)
 {
 	CvgElectorate members;
 	Datum	   *names;
@@ -203,12 +242,13 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 				 errmsg("list of voters must not be empty")));
 }
 
+/* converge.set_voters(nodes): replace the set of voters. */
 CVG_FUNCTION(set_voters)
 {
 	CvgDb	   *db = cvg_db();
 	CvgQuestion question = {.wish = CVG_ASK_VOTERS};
 
-	get_voters(PG_GETARG_ARRAYTYPE_P(0), db, &question);
+	read_voter_names(PG_GETARG_ARRAYTYPE_P(0), db, &question);
 	cvg_require_release(db, CVG_RELEASE_VOTES, "cannot set voters");
 	question.patience = Max(CHANGE_US, cvg_consistency_timeout_ms * INT64CONST(1000));
 	cvg_question(db, &question);
@@ -224,9 +264,10 @@ CVG_FUNCTION(set_voters)
 	PG_RETURN_VOID();
 }
 
+/* converge.voters(): list the voters, as a majority of them reports it. */
 CVG_FUNCTION(voters)
 {
-	const CvgElectorate *e = &look_at_leases(cvg_db())->electorate;
+	const CvgElectorate *e = &list_votes_or_error(cvg_db())->electorate;
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	for (int i = 0; i < e->n; i++)

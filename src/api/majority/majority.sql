@@ -1,4 +1,5 @@
--- What a majority of voters decides.
+-- What a majority of the voters decides: leases, globally unique indexes, and the set of voters
+-- itself.  See lease.c, unique.c and src/group/majority/.
 
 CREATE TABLE converge.votes (
     name text PRIMARY KEY,
@@ -15,7 +16,7 @@ CREATE TABLE converge.bids (
 COMMENT ON TABLE converge.bids IS
     'reservations of globally unique values that this node has recorded as a voter';
 
--- A replicated table like any other, but made here, as converge.commands is.
+-- This table is replicated like any other, but the install script creates it.
 CREATE TABLE converge.guards (
     table_name text,
     index_name text,
@@ -25,7 +26,7 @@ CREATE TABLE converge.guards (
 );
 COMMENT ON TABLE converge.guards IS
     'indexes that are globally unique; see converge.unique_everywhere()';
--- Sessions must also learn of rows that come from other nodes.
+-- The trigger fires ALWAYS, since sessions must also learn of rows that come from other nodes.
 CREATE FUNCTION converge.invalidate() RETURNS trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'invalidate';
 COMMENT ON FUNCTION converge.invalidate() IS

@@ -1,8 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * unique.c
- *	  Who decides about unique values: a majority, with unique_everywhere(), or one node, with
- *	  only_at().
+ *	  Keeping values unique across nodes: by a majority, with unique_everywhere(), or by allowing
+ *	  writes on one node only, with only_at().
+ *
+ * An ordinary unique index sees only the rows of its own node, so two nodes can insert the same
+ * value at the same time.  For a *guarded* index, a transaction must first get the value from a
+ * majority of the voters.  Such indexes are listed in the replicated table converge.guards.  This
+ * file only turns that on and off; group/majority/ has the voting.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,18 +29,23 @@
 #include "utils/builtins.h"
 #include "utils/datum.h"
 
-#define SET_UP_US	INT64CONST(20000000)
+/* How long unique_everywhere() waits for all members to guard the index. */
+#define GUARD_TIMEOUT_US	INT64CONST(20000000)
 
+/*
+ * converge.unique_everywhere(index): make all members guard a unique index.  ERROR unless all have
+ * confirmed that.
+ */
 CVG_FUNCTION(unique_everywhere)
 {
 	Oid			index = PG_GETARG_OID(0);
 	Oid			relid = IndexGetRelation(index, true);
 	CvgDb	   *db;
-	CvgQuestion question = {.wish = CVG_ASK_GUARD, .patience = SET_UP_US};
+	CvgQuestion question = {.wish = CVG_ASK_GUARD, .patience = GUARD_TIMEOUT_US};
 	char	   *definition;
 	char	   *table;
 	uint64		none = 0;
-	CvgBuf		told = cvg_new_buf();
+	CvgBuf		encoded = cvg_new_buf();
 
 	if (!OidIsValid(relid))
 		ereport(ERROR,
@@ -52,13 +62,13 @@ CVG_FUNCTION(unique_everywhere)
 				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
 				 errhint("Resolve the rows in converge.quarantined_rows first.")));
 	cvg_require_release(db, CVG_RELEASE_VOTES, "cannot enforce global uniqueness");
-	cvg_guard_put(table, get_rel_name(index), definition, &told);
-	if (told.len > CVG_GUARD_LEN)
+	cvg_guard_put(table, get_rel_name(index), definition, &encoded);
+	if (encoded.len > CVG_GUARD_LEN)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("definition of index \"%s\" is too long", get_rel_name(index))));
-	memcpy(question.index, told.data, told.len);
-	question.index_len = told.len;
+	memcpy(question.index, encoded.data, encoded.len);
+	question.index_len = encoded.len;
 	cvg_question(db, &question);
 	if (question.result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();
@@ -75,6 +85,10 @@ CVG_FUNCTION(unique_everywhere)
 	PG_RETURN_VOID();
 }
 
+/*
+ * converge.unique_here(index): stop guarding an index, on all nodes.  The argument is text, since
+ * the index need not exist on this node.
+ */
 CVG_FUNCTION(unique_here)
 {
 	char	   *index = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -100,11 +114,12 @@ CVG_FUNCTION(unique_here)
  */
 
 /*
- * Does the row claim no new value in the trigger's columns?  An UPDATE may leave them unchanged,
- * since applications like to set all columns, and an INSERT may leave them null.
+ * Does the row put no new value into the columns of the trigger's UPDATE OF list?  An UPDATE may
+ * leave them unchanged, since applications like to set all columns, and any write may set them to
+ * null.  False if the trigger has no such list.
  */
 static bool
-takes_nothing(TriggerData *trigdata)
+writes_no_new_value(TriggerData *trigdata)
 {
 	const Trigger *trigger = trigdata->tg_trigger;
 	TupleDesc	desc = RelationGetDescr(trigdata->tg_relation);
@@ -128,6 +143,9 @@ takes_nothing(TriggerData *trigdata)
 }
 
 /*
+ * converge.only_at(node): a BEFORE ROW trigger that refuses the write unless this is the named
+ * node.
+ *
  * Two nodes can take the same unique or exclusive value at the same time.  If all such writes are
  * made on one node, its own index sees them all.  The trigger restricts only sessions; changes from
  * that node are applied as usual.
@@ -146,8 +164,8 @@ CVG_FUNCTION(only_at)
 	node = trigdata->tg_trigger->tgargs[0];
 
 	/* a restored copy that is not a node has no name, and may write */
-	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata) &&
-		!cvg_name_is_dumped())
+	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 &&
+		!writes_no_new_value(trigdata) && !cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
 				 errmsg("write is only allowed on node \"%s\"", node),

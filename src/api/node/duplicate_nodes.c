@@ -3,6 +3,10 @@
  * duplicate_nodes.c
  *	  duplicate_nodes(): servers that are refused because another one has their node name.
  *
+ * A node name belongs to one running server.  A second server can appear under it if a copy of the
+ * node is started, or the old primary after a failover.  group/members/duplicates.c detects and
+ * refuses such a server, and this file lists it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,6 +17,10 @@
 #include "node/backend/result_rows.h"
 #include "utils/acl.h"
 
+/*
+ * converge.duplicate_nodes(): list each refused server, with its replica id and that of the
+ * accepted server.  Its host is shown only to members of pg_read_all_stats.
+ */
 CVG_FUNCTION(duplicate_nodes)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);

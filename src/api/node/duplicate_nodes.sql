@@ -1,4 +1,4 @@
--- Two servers that run under one node name.
+-- Listing the servers that are refused because another one runs under their node name.
 
 CREATE FUNCTION converge.duplicate_nodes(OUT node_name text, OUT accepted_replica_id text,
     OUT refused_replica_id text, OUT client_host text, OUT since timestamptz,

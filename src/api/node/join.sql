@@ -1,4 +1,5 @@
--- Joining: copying the rows of a peer.
+-- Joining, which copies all rows of a peer: the tables that record its progress, converge.join(),
+-- converge.stat_join, and the functions that the peer runs.  src/group/copy/ has the code.
 
 CREATE TABLE converge.joining (
     peer text PRIMARY KEY,

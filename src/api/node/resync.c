@@ -1,8 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * resync.c
- *	  resync() and stat_get_resync(): start merging a peer's rows, and show the progress.  The
- *	  peer's receiver does the work (group/copy/resync.c).
+ *	  converge.resync() and converge.stat_get_resync(): start a resync, and show its progress.
+ *
+ * A *resync* catches up with a peer by merging its rows, without using the change log.  The
+ * receiver, the background worker for that peer, does the work (group/copy/resync.c).  A session
+ * requests it by incrementing a counter in shared memory.  The receiver publishes the numbers of
+ * the last request that it has finished, and of the last that has succeeded.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,25 +23,28 @@
 #include "storage/log/xactlog.h"
 #include "utils/builtins.h"
 
+/* The state of a request. */
 typedef enum Outcome
 {
 	PENDING,
 	SUCCEEDED,
 	FAILED,
 	PAUSED,
-	NO_LINK
+	NO_LINK						/* the peer was removed in the meantime */
 } Outcome;
 
 /*
- * What has become of a request?  If *number is 0, make one first.  A peer that was configured a
- * moment ago may have no slot yet; then *number stays 0.
+ * Return the state of request *number.  If *number is 0, first make a request and store its number
+ * there.  A peer that was configured a moment ago may have no slot yet; then *number stays 0.  For
+ * a finished request, the peer's last error is copied to "error", of CVG_ERROR_LEN bytes.
  */
 static Outcome
-look_at_request(CvgDb *db, const char *peer, uint32 *number, char *error)
+make_or_poll_request(CvgDb *db, const char *peer, uint32 *number, char *error)
 {
 	Outcome		outcome = PENDING;
 	CvgPeerSlot *slot;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	slot = cvg_peer_slot(db, peer);
 	if (slot == NULL || cvg_resync_state(db, slot)->requested < *number)
@@ -73,6 +80,10 @@ check_outcome(Outcome outcome, const char *peer, const char *error)
 			 outcome == PAUSED ? errhint("Call converge.peer_resume() first.") : 0));
 }
 
+/*
+ * converge.resync(peer, wait): request a resync, and optionally wait for its end.  Returns true if
+ * it has finished.
+ */
 CVG_FUNCTION(resync)
 {
 	char	   *peer = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -82,6 +93,7 @@ CVG_FUNCTION(resync)
 	uint32		number = 0;
 	Outcome		outcome;
 
+	/* raises an error unless the peer is configured */
 	(void) cvg_peer_conninfo(peer, false);
 	if (!cvg_exchange)
 		ereport(ERROR,
@@ -100,11 +112,13 @@ CVG_FUNCTION(resync)
 	{
 		bool		is_new = number == 0;
 
-		outcome = look_at_request(db, peer, &number, error);
+		outcome = make_or_poll_request(db, peer, &number, error);
 		if (is_new)
 			cvg_wake_manager(db);
 		if (outcome != PENDING || (!wait && number != 0))
 			break;
+
+		/* a resync can take hours, and our snapshot would hold back VACUUM */
 		cvg_snapshot_give_back(fcinfo);
 		(void) ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_SYNC));
 	}
@@ -114,6 +128,9 @@ CVG_FUNCTION(resync)
 	PG_RETURN_BOOL(outcome == SUCCEEDED);
 }
 
+/*
+ * converge.stat_get_resync(): return the peer and the merged rows of the running resync, or no row.
+ */
 CVG_FUNCTION(stat_get_resync)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);

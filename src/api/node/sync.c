@@ -1,16 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * sync.c
- *	  wait_for_sync(): wait until the other nodes have our changes, and we have theirs.
+ *	  converge.wait_for_sync(): wait until the other nodes have our changes, and we have theirs.
  *
- * Every connected node is asked, whichever side pulls.  Its reports say how much of ours it has
- * applied, and its own last seq.  A working link in one direction proves nothing about the other,
- * which may be stuck on an error or a lock.
+ * We wait for every node that is connected to this one, in either direction.  Its *reports* say how
+ * many of our transactions it has applied, and the number (*seq*) of its own last transaction.  A
+ * working link in one direction proves nothing about the other direction, which may be stuck on an
+ * error or a lock.
  *
  * To get fresh reports we call cvg_kick().  That ends every long poll that peers have open here,
  * and their next requests carry reports.  Peers that do not pull from us report with their next
- * answers, within two heartbeats.  We are done when every report made after the kick covers our
- * commits, and we have what it announced.
+ * answers, within two heartbeats.  We are done when each node has sent a report after the kick that
+ * covers our commits, and we have applied the transactions that the report announces.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,32 +35,36 @@
 #include "storage/log/xactlog.h"
 #include "utils/timestamp.h"
 
-/* Are we in touch with a node? */
-typedef enum Touch
+/* Whether a node is connected to this one. */
+typedef enum Contact
 {
-	TOUCH_NONE = 0,
-	TOUCH_UNDECIDED,			/* connecting for the first time */
-	TOUCH_YES
-} Touch;
+	CONTACT_NONE = 0,
+	CONTACT_UNDECIDED,			/* connecting for the first time */
+	CONTACT_YES
+} Contact;
 
 /*
- * Is our link to a peer up?  A link that failed after the greeting counts: the peer is there, we
- * lack some of its changes, and we will retry.
+ * Return whether our link to a peer is up; "peer" may be NULL.  A link that failed after the
+ * greeting counts as up: the peer is there, we lack some of its changes, and we will retry.
  */
-static Touch
-link_touch(const CvgPeerSlot *peer)
+static Contact
+link_contact(const CvgPeerSlot *peer)
 {
 	if (peer == NULL || peer->paused || !cvg_exchange)
-		return TOUCH_NONE;
+		return CONTACT_NONE;
 	if (peer->state == CVG_PEER_STREAMING || peer->greeted)
-		return TOUCH_YES;
-	return peer->failures == 0 && peer->last_error_at == 0 ? TOUCH_UNDECIDED : TOUCH_NONE;
+		return CONTACT_YES;
+	return peer->failures == 0 && peer->last_error_at == 0 ? CONTACT_UNDECIDED : CONTACT_NONE;
 }
 
-/* Does a member have entries that this node wrote in a former life, and has lost? */
+/*
+ * Does a member have transactions that this node wrote under an earlier replica id, and has lost,
+ * as by a restore from a backup?
+ */
 static bool
-has_our_past(CvgDb *db, const CvgMemberSlot *m)
+has_our_lost_entries(CvgDb *db, const CvgMemberSlot *m)
 {
+	Assert(LWLockHeldByMe(&db->lock));
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
 		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
@@ -73,8 +78,9 @@ has_our_past(CvgDb *db, const CvgMemberSlot *m)
 }
 
 /*
- * Why we still wait for a member that is in touch; NULL if each of us has the other's changes.  The
- * caller holds CvgDb.lock.
+ * Return a phrase that says why we still wait for a connected member; NULL if each of us has the
+ * other's changes.  own_seq is our last commit that it must have, and its report must be newer than
+ * "kick".
  */
 static const char *
 why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
@@ -82,18 +88,23 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 	int			own = cvg_own_slot(db);
 
+	Assert(LWLockHeldByMe(&db->lock));
 	if (m->witness || cvg_standing(db)->witness)
 		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
 		return "has not applied all changes of this node";
-	if ((origin != NULL ? origin->seq : 0) < m->last_seq || has_our_past(db, m))
+	if ((origin != NULL ? origin->seq : 0) < m->last_seq || has_our_lost_entries(db, m))
 		return "has changes that this node has not applied";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
 
-/* List the members that we still wait for.  Returns whether any member is reachable. */
+/*
+ * Put a description of what we still wait for into "behind", which is empty if we are done.
+ * Returns whether any member is connected.  "orders" is cvg_orders_given() at the start of the
+ * wait: the manager must have followed that many orders before the list of members counts.
+ */
 static bool
-look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo behind)
+list_awaited_members(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo behind)
 {
 	bool		reachable = false;
 
@@ -110,14 +121,14 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_foreach_member(m, db)
 	{
-		Touch		touch = !m->in_use ? TOUCH_NONE :
-			m->server_pid != 0 ? TOUCH_YES :
-										 link_touch(cvg_peer_slot(db, m->node_name));
-		const char *why = touch == TOUCH_YES ? why_behind(db, m, own_seq, kick) :
+		Contact		contact = !m->in_use ? CONTACT_NONE :
+			m->server_pid != 0 ? CONTACT_YES :
+										 link_contact(cvg_peer_slot(db, m->node_name));
+		const char *why = contact == CONTACT_YES ? why_behind(db, m, own_seq, kick) :
 											   "connection in progress";
 
-		reachable |= touch == TOUCH_YES;
-		if (touch != TOUCH_NONE && why != NULL)
+		reachable |= contact == CONTACT_YES;
+		if (contact != CONTACT_NONE && why != NULL)
 			appendStringInfo(behind, "%s\"%s\" (%s)", behind->len > 0 ? ", " : "", m->node_name,
 							 why);
 	}
@@ -125,7 +136,10 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 	return reachable;
 }
 
-/* Tell about configured peers that were not waited for. */
+/*
+ * Raise a NOTICE for each configured peer that was not waited for, because it is paused or
+ * unreachable.
+ */
 static void
 report_unreachable(CvgDb *db)
 {
@@ -140,13 +154,17 @@ report_unreachable(CvgDb *db)
 		m = cvg_member_slot(db, cvg_slice_cstring(peer.name));
 		served = m != NULL && m->server_pid != 0;
 		LWLockRelease(&db->lock);
-		if (peer.in_use && (peer.paused || (link_touch(&peer) == TOUCH_NONE && !served)))
+		if (peer.in_use && (peer.paused || (link_contact(&peer) == CONTACT_NONE && !served)))
 			ereport(NOTICE,
 					(peer.paused || !cvg_exchange ? errmsg("peer \"%s\" is paused", peer.name) :
 					 errmsg("peer \"%s\" is not reachable", peer.name)));
 	}
 }
 
+/*
+ * converge.wait_for_sync(timeout): wait until this node and all connected members have each other's
+ * commits.  Returns false if no member is connected.  ERROR after the timeout.
+ */
 CVG_FUNCTION(wait_for_sync)
 {
 	CvgDb	   *db = cvg_db();
@@ -172,7 +190,7 @@ CVG_FUNCTION(wait_for_sync)
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
 
-		reachable = look_around(db, orders, own_seq, kick, &behind);
+		reachable = list_awaited_members(db, orders, own_seq, kick, &behind);
 		if (behind.len == 0 || left == 0)
 			break;
 		cvg_snapshot_give_back(fcinfo);

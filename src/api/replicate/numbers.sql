@@ -1,4 +1,8 @@
--- Ids that are unique across nodes.
+-- Generating ids that are unique across nodes, and finding the sequences behind columns.
+--
+-- Each node has a sequence offset ("id share" in SQL): with offset 3 of 16, its sequences generate
+-- 3, 19, 35, and so on.  tools/assess.sh also runs the views of this file, so the limits in the
+-- head of watch/rules.sql apply to them.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -15,6 +19,7 @@ COMMENT ON TABLE converge.own_numbers IS 'id share of this node; see converge.ow
 CREATE VIEW converge_internal.value_code AS
     SELECT s.relid, s.attnum::int4 AS attnum, f.code
     FROM (
+        -- the default of the column, or of its domain
         SELECT a.attrelid AS relid, a.attnum,
             -- with the table's OID this would wait for a lock on it
             COALESCE(CASE WHEN a.attgenerated = '' THEN pg_get_expr(d.adbin, 0) END,
@@ -24,6 +29,7 @@ CREATE VIEW converge_internal.value_code AS
             LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
         WHERE a.attnum > 0 AND a.attgenerated = ''
         UNION ALL
+        -- assignments to NEW.column, and SELECT ... INTO NEW.column, in triggers
         SELECT g.tgrelid, a.attnum, concat(m[1], m[3], m[4])
         FROM pg_trigger g
             JOIN pg_proc p ON p.oid = g.tgfoid
@@ -34,6 +40,7 @@ CREATE VIEW converge_internal.value_code AS
         -- for each row, before, on INSERT
         WHERE (g.tgtype::int4 & 7) = 7 AND NOT g.tgisinternal) s
     CROSS JOIN LATERAL (
+        -- add the bodies of the functions that the code calls, found by name
         WITH RECURSIVE called AS (
             SELECT s.code, 0::oid AS function
             UNION
@@ -49,21 +56,26 @@ CREATE VIEW converge_internal.value_code AS
 COMMENT ON VIEW converge_internal.value_code IS
     'internal: expressions and functions from which columns get their values';
 
+-- Each pair of a sequence and a column that takes its values from it.  "certain" is false if that
+-- is only guessed from names.
 CREATE VIEW converge_internal.drawn_sequences AS
     SELECT x.sequence, x.relid, x.attnum,
         q.seqincrement AS increment, q.seqmin AS min, q.seqmax AS max, x.certain
     FROM (SELECT y.sequence, y.relid, y.attnum, bool_or(y.certain) AS certain
         FROM (
+            -- serial and identity columns, and OWNED BY
             SELECT d.objid AS sequence, d.refobjid AS relid, d.refobjsubid AS attnum,
                 true AS certain
             FROM pg_depend d
             WHERE d.classid = 'pg_class'::regclass AND d.refclassid = 'pg_class'::regclass
                 AND d.deptype IN ('a', 'i') AND d.refobjsubid > 0
             UNION ALL
+            -- the default of the column
             SELECT d.refobjid, a.adrelid, a.adnum, true
             FROM pg_attrdef a JOIN pg_depend d ON d.objid = a.oid
             WHERE d.classid = 'pg_attrdef'::regclass AND d.refclassid = 'pg_class'::regclass
             UNION ALL
+            -- the default of the column's domain
             SELECT d.refobjid, a.attrelid, a.attnum, true
             FROM pg_attribute a JOIN pg_depend d ON d.objid = a.atttypid
             WHERE d.classid = 'pg_type'::regclass AND d.refclassid = 'pg_class'::regclass

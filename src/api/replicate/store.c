@@ -4,12 +4,12 @@
  *	  Key-value stores: store_put(), store_get(), and which nodes own a key.
  *
  * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain
- * statements with the caller's privileges.  The type merges a value that is written back, so
+ * statements with the caller's privileges.  The type mvreg merges a value that is written back, so
  * concurrent values that the writer has not seen are kept.
  *
- * All nodes keep all rows.  A key's owners (storage/log/commit_wait.h) are the nodes that must
- * confirm a put and that a get asks.  Their number is in converge.placement, an ordinary replicated
- * table.
+ * All nodes keep all rows.  A key's *owners* (storage/log/commit_wait.h) are the nodes that count
+ * toward the consistency *level* of a put or a get, such as "quorum".  They are chosen by a hash
+ * ring.  Their number, called *copies*, is in converge.placement, an ordinary replicated table.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,13 +47,14 @@
 #include "utils/syscache.h"
 
 /*
- * The prepared statements of a store.  After a rename we prepare new ones but never free the old,
- * because one of them may be running the trigger that called us.
+ * The session's cache entry for a store, with its prepared statements.  After a rename we prepare
+ * new statements but never free the old ones, because one of them may be running the trigger that
+ * called us.
  */
 typedef struct Store
 {
-	Oid			relid;			/* key */
-	uint64		checked;		/* value of "definitions" when last checked */
+	Oid			relid;			/* hash key */
+	uint64		checked;		/* value of "invalidations" when last checked */
 	char	   *name;			/* as used in the statements; NULL: none yet */
 	int			copies;			/* from converge.placement; 0: all nodes own all keys */
 	Oid			type;			/* of the value column */
@@ -62,19 +63,20 @@ typedef struct Store
 } Store;
 
 static HTAB *stores = NULL;
-static uint64 definitions = 1;		/* how often definitions have changed */
+static uint64 invalidations = 1;	/* counts them, for Store.checked */
 
-/* Invalidation callbacks, for changes to relations and schemas. */
+/* Make all cached stores be checked again.  This is the relcache callback. */
 static void
 relation_changed(Datum arg, Oid relid)
 {
-	definitions++;
+	invalidations++;
 }
 
+/* Make all cached stores be checked again.  This is the syscache callback for pg_namespace. */
 static void
 schema_changed(Datum arg, int cacheid, uint32 hashvalue)
 {
-	definitions++;
+	invalidations++;
 }
 
 /* Check that the table is a store, and return the type of its values. */
@@ -97,8 +99,9 @@ check_store(Oid relid)
 	return type;
 }
 
+/* Prepare a statement, and keep its plan for the rest of the session. */
 static SPIPlanPtr
-prepare(const char *query, int nargs, Oid *types)
+prepare_and_keep(const char *query, int nargs, Oid *types)
 {
 	SPIPlanPtr	plan = SPI_prepare(query, nargs, types);
 
@@ -107,18 +110,22 @@ prepare(const char *query, int nargs, Oid *types)
 	return plan;
 }
 
+/* Return the name under which converge.placement lists a table. */
 static char *
 placement_name(Oid relid)
 {
 	return cvg_table_name(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
 }
 
-/* SPI is connected. */
+/*
+ * Return the cache entry of a store, which is created or brought up to date if needed.  ERROR if
+ * the table is not a store.  SPI must be connected.
+ */
 static Store *
 get_store(Oid relid)
 {
 	Oid			types[] = {TEXTOID, JSONBOID, InvalidOid};
-	uint64		now = definitions;
+	uint64		now = invalidations;
 	Store	   *store;
 	bool		found;
 	char	   *name;
@@ -138,21 +145,27 @@ get_store(Oid relid)
 	name = cvg_qualified_name(relid);
 	if (store->name == NULL || store->type != types[2] || strcmp(store->name, name) != 0)
 	{
-		store->name = NULL;		/* until all is there */
-		store->put = prepare(psprintf("INSERT INTO %1$s AS s (key, value) "
-									  "VALUES ($1, converge.set(COALESCE($3, (SELECT o.value "
-									  "FROM %1$s o WHERE o.key OPERATOR(pg_catalog.=) $1), "
-									  "converge.mvreg()), $2)) ON CONFLICT (key) DO UPDATE "
-									  "SET value = converge.merge(s.value, excluded.value) "
-									  "RETURNING value", name), 3, types);
-		store->get = prepare(psprintf("SELECT s.value FROM %s s "
-									  "WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
+		store->name = NULL;		/* in case an error interrupts us */
+
+		/* $1 is the key, $2 the value, and $3 the context, which defaults to the stored register */
+		store->put = prepare_and_keep(psprintf("INSERT INTO %1$s AS s (key, value) "
+											   "VALUES ($1, converge.set(COALESCE($3, "
+											   "(SELECT o.value FROM %1$s o "
+											   "WHERE o.key OPERATOR(pg_catalog.=) $1), "
+											   "converge.mvreg()), $2)) "
+											   "ON CONFLICT (key) DO UPDATE "
+											   "SET value = converge.merge(s.value, "
+											   "excluded.value) RETURNING value", name), 3, types);
+		store->get = prepare_and_keep(psprintf("SELECT s.value FROM %s s "
+											   "WHERE s.key OPERATOR(pg_catalog.=) $1",
+											   name),
+									  1, types);
 		store->type = types[2];
 		store->name = MemoryContextStrdup(TopMemoryContext, name);
 	}
 	store->copies = cvg_placement_copies(placement_name(relid));
 
-	/* before ALTER EXTENSION UPDATE no trigger tells us when that changes */
+	/* before ALTER EXTENSION UPDATE no trigger reports a change of the copies, so always check */
 	store->checked = OidIsValid(cvg_guards_oid()) ? now : 0;
 	return store;
 }
@@ -162,7 +175,7 @@ get_store(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* The level given as an argument, or else the session's. */
+/* Return the consistency level that argument number "arg" names, or session_level if it is null. */
 static CvgLevel
 get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 {
@@ -182,7 +195,10 @@ get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 			 errhint("The valid levels are those of converge.write_consistency.")));
 }
 
-/* copies is 0 if all nodes own all keys. */
+/*
+ * Fill *owners with the nodes that own a key; "copies" is 0 if all nodes own all keys.  ERROR if
+ * they are too few for the level.
+ */
 static void
 find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owners)
 {
@@ -201,7 +217,10 @@ find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owne
  * ----------------------------------------------------------------
  */
 
-/* Run a store's statement, and return its value, allocated in the context of SPI's caller, or 0. */
+/*
+ * Run a statement of a store, and return the register that it yields, allocated in the context of
+ * SPI's caller; 0 if there is none.
+ */
 static Datum
 execute(SPIPlanPtr plan, Datum *args, const char *nulls)
 {
@@ -216,6 +235,10 @@ execute(SPIPlanPtr plan, Datum *args, const char *nulls)
 					SPI_datumTransfer(PointerGetDatum(PG_DETOAST_DATUM(value)), false, -1);
 }
 
+/*
+ * converge.store_put(store, key, value, context, level): write a value, and return the key's new
+ * register.  The commit will wait until the level is reached among the key's owners.
+ */
 CVG_FUNCTION(store_put)
 {
 	CvgLevel	level = get_level(fcinfo, 4, cvg_write_level);
@@ -249,9 +272,12 @@ CVG_FUNCTION(store_put)
 	return value;
 }
 
-/* Queue the row for comparison with another, randomly chosen owner. */
+/*
+ * Ask for the row of a key to be compared, in the background, with a randomly chosen other owner.
+ * Does nothing if there is no other owner.
+ */
 static void
-compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
+queue_read_repair(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 {
 	int			others[CVG_MAX_MEMBERS + 1];
 	int			n = 0;
@@ -278,7 +304,7 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	table_close(rel, AccessShareLock);
 }
 
-/* Can this node satisfy the level by itself? */
+/* Is the level "one", and this node an owner, so that it need not ask another node? */
 static bool
 answers_alone(CvgLevel level, const CvgOwners *owners)
 {
@@ -290,6 +316,11 @@ answers_alone(CvgLevel level, const CvgOwners *owners)
 	return false;
 }
 
+/*
+ * converge.store_get(store, key, level): return the register of a key, or null.  If the level needs
+ * other owners, first wait until this node has their changes.  With the probability
+ * converge.read_repair_chance, also queue a read repair.
+ */
 CVG_FUNCTION(store_get)
 {
 	CvgLevel	level = get_level(fcinfo, 2, cvg_read_level);
@@ -323,7 +354,7 @@ CVG_FUNCTION(store_get)
 	}
 	SPI_finish();
 	if (compares)
-		compare_later(db, PG_GETARG_OID(0), key, &owners);
+		queue_read_repair(db, PG_GETARG_OID(0), key, &owners);
 	fcinfo->isnull = value == (Datum) 0;
 	return value;
 }
@@ -333,6 +364,7 @@ CVG_FUNCTION(store_get)
  * ----------------------------------------------------------------
  */
 
+/* Return the argument "copies", the second of the SQL function; ERROR unless it is positive. */
 static int
 get_copies(FunctionCallInfo fcinfo)
 {
@@ -343,6 +375,7 @@ get_copies(FunctionCallInfo fcinfo)
 	return PG_GETARG_INT32(1);
 }
 
+/* converge.owners(key, copies): list the nodes that own a key, in order of preference. */
 CVG_FUNCTION(owners)
 {
 	int			copies = get_copies(fcinfo);
@@ -358,6 +391,10 @@ CVG_FUNCTION(owners)
 	return (Datum) 0;
 }
 
+/*
+ * converge.stat_get_ring(): list the nodes of the hash ring, each with the fraction of keys that it
+ * owns first.
+ */
 CVG_FUNCTION(stat_get_ring)
 {
 	const CvgRing *ring;
@@ -374,6 +411,7 @@ CVG_FUNCTION(stat_get_ring)
 	return (Datum) 0;
 }
 
+/* converge.set_copies(store, copies): set the number of owners of each key, on all nodes. */
 CVG_FUNCTION(set_copies)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -388,8 +426,9 @@ CVG_FUNCTION(set_copies)
 }
 
 /*
- * Move the placement of each table's former names, unless they are in use again, to its current
- * name.
+ * Update converge.placement after a table or schema was renamed.  A row under a former name of a
+ * table gets the current name, unless another table has that former name now.  Only the node that
+ * issued the command does this, since the table is replicated.
  */
 void
 cvg_stores_follow(void)

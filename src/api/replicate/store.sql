@@ -1,6 +1,6 @@
--- Keys and their owners.
+-- Key-value stores, and the nodes that own each key.  See store.c.
 
--- A replicated table like any other, but made here, as converge.commands is.
+-- This table is replicated like any other, but the install script creates it.
 CREATE TABLE converge.placement (
     table_name text PRIMARY KEY,
     copies int4 NOT NULL,
