@@ -1,4 +1,6 @@
--- Declaring shards and sharded tables.  Each call can be repeated after it has failed.
+-- Declaring shards and sharded tables.  A shard is a group of nodes, and the shard map says which
+-- of 256 buckets of keys it owns (map.sql).  Each call works through dblink connections to the
+-- nodes of all shards ("links", nodes.sql), and can be repeated after it has failed.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -8,7 +10,7 @@ CREATE FUNCTION converge_internal.shard_guard_table(map converge.shard_map, shar
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 BEGIN
-    -- rows are checked again once no more can be written to the wrong shard
+    -- check the rows, create the triggers, and check again for rows written in between
     FOR pass IN 1..2 LOOP
         PERFORM converge_internal.shard_catch_up(converge_internal.shard_link(s)),
             converge_internal.shard_query(converge_internal.shard_link(s),
@@ -51,6 +53,7 @@ BEGIN
             HINT = 'Declare its own group first, or call this on a node of an existing shard.';
     END IF;
     PERFORM converge_internal.check_shards_agree(map);
+    -- a group without a map is new, and needs our tables and the triggers of the sharded tables
     IF converge_internal.shard_link(shard, 1) IS NULL THEN
         PERFORM converge_internal.shard_write(link,
             'SELECT converge_internal.create_shard_schema()', true)
@@ -81,6 +84,7 @@ BEGIN
         RAISE object_in_use USING MESSAGE = 'cannot remove the shard of this node',
             HINT = 'Call this on a node of another shard.';
     END IF;
+    -- move each of its buckets to the shard that a hash ring of the other shards proposes
     PERFORM converge.move_buckets(array_agg(b), target)
     FROM unnest((SELECT s.buckets FROM converge.shards s WHERE s.name = remove_shard.name)) b,
         converge_internal.ring_owner(b::text, array_remove(map.names, name)) target
@@ -96,6 +100,7 @@ BEGIN
     map.names[shard] := NULL;
     map.conninfos[shard] := NULL;
     PERFORM converge_internal.shard_publish(map, 'idle', own, ARRAY[own]);
+    -- without a map, the group is no longer a shard
     PERFORM converge_internal.shard_write(converge_internal.shard_link(shard),
         'DELETE FROM converge_shards.maps',
         false);

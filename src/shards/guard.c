@@ -4,8 +4,13 @@
  *	  The triggers of a sharded table: they refuse rows of other shards, and record changes for a
  *	  move.
  *
- * A transaction that writes a row first takes a shared lock on the row's bucket, and then looks
- * into the newest map.  A move first commits its pause, and then waits for those who hold such a
+ * A *shard* is a group of nodes.  The value of a table's *shard key* column is hashed to one of 256
+ * *buckets*, and the *shard map* says which shard owns each bucket (map.h).  A *move* gives buckets
+ * to another shard (move.sql).  It copies their rows, then copies the rows that have changed
+ * meanwhile, and *pauses* the writers for the last of those rounds.
+ *
+ * A transaction that writes a row first takes a shared advisory lock on the row's bucket, and then
+ * reads the newest map.  A move first commits its pause, and then waits for those who hold such a
  * lock.  So each writer either sees the pause, or has ended before the move reads the last changes.
  * Nobody takes the lock exclusively, so it never makes a writer wait.
  *
@@ -38,19 +43,22 @@
 /* The application_name of the sessions that move rows; nodes.sql sets it. */
 #define MOVER_NAME			"pg_converge shards"
 
-/* What this transaction has done so far. */
+/*
+ * What this transaction has done so far: locked a bucket, and read the map in
+ * record_shard_change().
+ */
 static bool has_locks = false;
 static bool has_read_moving = false;
 static CvgShardMap moving_map;		/* valid if has_read_moving, except for its names */
 
-/* Has this transaction written to a sharded table of this node, or locked one of its keys? */
+/* Has this transaction locked a bucket of this node, by a write or by converge.lock_shard_key()? */
 bool
 cvg_shard_guard_has_locks(void)
 {
 	return has_locks;
 }
 
-/* Forget what the transaction has done. */
+/* Reset the state of this file at the end of a transaction. */
 void
 cvg_shard_guard_at_end(CvgXactEnd end)
 {
@@ -59,8 +67,8 @@ cvg_shard_guard_at_end(CvgXactEnd end)
 
 /*
  * Lock a bucket until the end of the transaction, and raise error 40001 unless this node may write
- * to it.  The error releases the lock, so a transaction that holds it has passed the test before.
- * Such a transaction may finish during a pause.
+ * to it.  The error releases the lock, so a transaction that holds the lock already has passed the
+ * test before.  It is not tested again, and may finish during a pause.
  */
 static void
 lock_bucket(int bucket)
@@ -68,6 +76,7 @@ lock_bucket(int bucket)
 	LOCKTAG		tag;
 	CvgShardMap map;
 
+	Assert(bucket >= 0 && bucket < CVG_BUCKETS);
 	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, 0, bucket, BUCKET_LOCK_CLASS);
 	has_locks = true;
 	if (LockAcquire(&tag, ShareLock, false, false) != LOCKACQUIRE_OK)
@@ -81,7 +90,10 @@ lock_bucket(int bucket)
 	cvg_shard_require_owner(&map, bucket);
 }
 
-/* SQL: make sure that this group owns a key, and keeps it until the transaction ends. */
+/*
+ * converge.lock_shard_key(key): raise an error unless this shard owns a key, and keep the key's
+ * bucket from moving until the transaction ends.
+ */
 CVG_FUNCTION(lock_shard_key)
 {
 	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
@@ -94,7 +106,10 @@ CVG_FUNCTION(lock_shard_key)
 	PG_RETURN_VOID();
 }
 
-/* SQL: wait for the transactions that hold the lock of a bucket now, within lock_timeout. */
+/*
+ * converge_internal.await_bucket_writers(bucket): wait for the transactions that hold the lock of a
+ * bucket now, within lock_timeout.
+ */
 CVG_FUNCTION(await_bucket_writers)
 {
 	LOCKTAG		tag;
@@ -104,7 +119,10 @@ CVG_FUNCTION(await_bucket_writers)
 	PG_RETURN_VOID();
 }
 
-/* Return the bytes of a row's shard key, and its bucket in *bucket. */
+/*
+ * Return the canonical bytes of a row's shard key, and its bucket in *bucket.  ERROR if the table
+ * has no shard key, or the key is null.
+ */
 static CvgSlice
 row_shard_key(Relation rel, TupleTableSlot *row, int *bucket)
 {
@@ -129,7 +147,10 @@ row_shard_key(Relation rel, TupleTableSlot *row, int *bucket)
 	return cvg_shard_key_bytes(key, type);
 }
 
-/* Refuse to truncate a table while it may have rows that belong to another shard. */
+/*
+ * Raise an error if a move is unfinished.  A table may then contain rows that belong to another
+ * shard, so it must not be truncated.
+ */
 static void
 check_truncate(Relation rel)
 {
@@ -143,7 +164,10 @@ check_truncate(Relation rel)
 						RelationGetRelationName(rel))));
 }
 
-/* Trigger: refuse a write to a row that another shard owns, and a change of the shard key. */
+/*
+ * converge.guard_shard(): a trigger that refuses a write to a bucket that this shard does not own
+ * or has paused, a change of the shard key, and TRUNCATE during a move.
+ */
 CVG_FUNCTION(guard_shard)
 {
 	TriggerData *event = (TriggerData *) fcinfo->context;
@@ -152,6 +176,8 @@ CVG_FUNCTION(guard_shard)
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
 		cvg_report_not_trigger("guard_shard");
+
+	/* a replicated change was checked on its own node, and a move writes to both shards */
 	if (cvg_is_applying() || (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
 							  strcmp(application_name, MOVER_NAME) == 0))
 		return PointerGetDatum(NULL);
@@ -223,7 +249,8 @@ record_change(Relation rel, TupleTableSlot *row)
 }
 
 /*
- * Trigger: record which rows of the moving buckets have changed, by a local write or by apply.
+ * converge.record_shard_change(): a trigger that records which rows of the moving buckets have
+ * changed, by a local write or by apply.
  *
  * A move enables this trigger after it has stored its map, and needs a lock on the table for that.
  * So the map that a transaction reads on its first call here is new enough until it ends.

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * guard.h
- *	  The triggers of a sharded table.
+ *	  The triggers of a sharded table, which refuse rows that belong to another shard.
  *
  *-------------------------------------------------------------------------
  */

@@ -41,8 +41,9 @@
  */
 
 /*
- * Return the bytes that stand for a key.  Equal keys have equal bytes, whatever the settings, the
- * platform and the width of the column.  Rows are placed by them, so they must never change.
+ * Return the canonical bytes of a key, from which its bucket is computed.  Equal keys have equal
+ * bytes, whatever the settings, the platform and the width of the column.  Rows are placed by these
+ * bytes, so they must never change.
  */
 CvgSlice
 cvg_shard_key_bytes(Datum key, Oid type)
@@ -88,7 +89,7 @@ cvg_shard_key_bucket(Datum key, Oid type)
 	return XXH3_64bits(bytes.data, bytes.len) % CVG_BUCKETS;
 }
 
-/* SQL: return the bucket of a key. */
+/* converge.bucket_of(key): return the bucket of a key. */
 CVG_FUNCTION(bucket_of)
 {
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);
@@ -96,7 +97,10 @@ CVG_FUNCTION(bucket_of)
 	PG_RETURN_INT32(cvg_shard_key_bucket(PG_GETARG_DATUM(0), type));
 }
 
-/* SQL: return the name that the hash ring of these names has for a key.  Null names are skipped. */
+/*
+ * converge_internal.ring_owner(key, names): return the name that owns a key on a hash ring of these
+ * names, or null if there are none.  Null and overlong names are skipped.
+ */
 CVG_FUNCTION(ring_owner)
 {
 	ArrayType  *array = PG_GETARG_ARRAYTYPE_P(1);
@@ -129,7 +133,7 @@ CVG_FUNCTION(ring_owner)
  * ----------------------------------------------------------------
  */
 
-/* Raise the error for a table of CVG_SHARD_SCHEMA that somebody has changed by hand. */
+/* Raise the error for a table of CVG_SHARD_SCHEMA that somebody has changed manually. */
 pg_noreturn static void
 report_damaged(const char *table)
 {
@@ -138,7 +142,10 @@ report_damaged(const char *table)
 			 errmsg("table \"%s.%s\" is not as pg_converge has made it", CVG_SHARD_SCHEMA, table)));
 }
 
-/* Open a table of CVG_SHARD_SCHEMA whose first columns have these types, or return NULL. */
+/*
+ * Open a table of CVG_SHARD_SCHEMA and check the types of its first columns; NULL if it does not
+ * exist.
+ */
 Relation
 cvg_shard_table_open(const char *name, Oid type1, Oid type2, LOCKMODE mode)
 {
@@ -153,7 +160,10 @@ cvg_shard_table_open(const char *name, Oid type1, Oid type2, LOCKMODE mode)
 	return rel;
 }
 
-/* Return a copy of the converge.shard_map with the highest version that a snapshot shows, or 0. */
+/*
+ * Return a copy of the converge.shard_map with the highest version that a snapshot shows, or 0 if
+ * there is none.  InvalidSnapshot means the latest snapshot.
+ */
 static Datum
 newest_map(Snapshot snapshot)
 {
@@ -186,7 +196,7 @@ newest_map(Snapshot snapshot)
 	return map;
 }
 
-/* Return a field of a converge.shard_map.  None of those that are read here may be null. */
+/* Return a field of a converge.shard_map; ERROR if it is null. */
 static Datum
 map_field(Datum map, const char *name)
 {
@@ -277,6 +287,7 @@ cvg_shard_owner_name(const CvgShardMap *map, int bucket)
 void
 cvg_shard_require_owner(const CvgShardMap *map, int bucket)
 {
+	Assert(bucket >= 0 && bucket < CVG_BUCKETS);
 	if (map->owner[bucket] != map->this_shard)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -286,7 +297,7 @@ cvg_shard_require_owner(const CvgShardMap *map, int bucket)
 						 "converge.shard_of() returns.")));
 }
 
-/* SQL: return the newest committed map of this node, or null. */
+/* converge_internal.current_shard_map(): return the newest committed map of this node, or null. */
 CVG_FUNCTION(current_shard_map)
 {
 	Datum		map = newest_map(InvalidSnapshot);
@@ -295,7 +306,10 @@ CVG_FUNCTION(current_shard_map)
 	return map;
 }
 
-/* SQL: return a connection string as keywords and values, or raise an error if it has a secret. */
+/*
+ * converge_internal.normalize_conninfo(conninfo): return the connection string of a shard as
+ * keywords and values.  ERROR if it contains a password, or lacks the host or the database.
+ */
 CVG_FUNCTION(normalize_conninfo)
 {
 	char	   *conninfo = text_to_cstring(PG_GETARG_TEXT_PP(0));

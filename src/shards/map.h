@@ -3,6 +3,10 @@
  * map.h
  *	  The bucket of a shard key, and the shard map, which says which group owns each bucket.
  *
+ * A *shard* is a group of nodes, and a *bucket* is the hash of a row's shard key, modulo 256.  A
+ * *move* gives some buckets to another shard, and *pauses* their writers for its last step.  Each
+ * change of the map is stored as a new version.  README.md in this folder explains the steps.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SHARDS_MAP_H
@@ -23,25 +27,28 @@
 /* What the C code needs of the type converge.shard_map.  Shards are numbered from 1. */
 typedef struct CvgShardMap
 {
-	int			this_shard;
+	int			this_shard;		/* the shard of this node */
 	Datum		names;			/* text[], in the memory context of the call that read the map */
-	TimestampTz stored_at;
+	TimestampTz stored_at;		/* when this version was stored */
 	bool		paused;			/* nobody may write to the moving buckets */
-	uint8		owner[CVG_BUCKETS];
-	bool		moving[CVG_BUCKETS];
+	uint8		owner[CVG_BUCKETS]; /* the shard of each bucket */
+	bool		moving[CVG_BUCKETS];	/* is the bucket part of an unfinished move? */
 } CvgShardMap;
 
-/* Return the bytes that stand for a key, and its bucket.  Keys of other types raise an error. */
+/* Return the canonical bytes of a key, and its bucket.  ERROR if the type cannot be a shard key. */
 extern CvgSlice cvg_shard_key_bytes(Datum key, Oid type);
 extern int	cvg_shard_key_bucket(Datum key, Oid type);
 
-/* Read the newest map that a snapshot shows, or raise an error if this node has none. */
+/*
+ * Fill *map with the newest map that a snapshot shows; with InvalidSnapshot, the newest committed
+ * one.  ERROR if this node has none.
+ */
 extern void cvg_shard_map_read(Snapshot snapshot, CvgShardMap *map);
 
 /*
- * Read the newest committed map.  If writes to the bucket are paused and may_wait is true, first
- * wait a few seconds for the pause to end.  The move might be waiting for the caller's locks, so
- * only a transaction that has none may wait.
+ * Fill *map with the newest committed map.  If writes to the bucket (to any, for CVG_ANY_BUCKET)
+ * are paused and may_wait is true, first wait a few seconds for the pause to end.  The move might
+ * be waiting for the caller's locks, so only a transaction that has none may wait.
  */
 extern void cvg_shard_map_await(int bucket, bool may_wait, CvgShardMap *map);
 
@@ -51,7 +58,10 @@ extern char *cvg_shard_owner_name(const CvgShardMap *map, int bucket);
 /* Raise error 40001 unless this node's group owns the bucket. */
 extern void cvg_shard_require_owner(const CvgShardMap *map, int bucket);
 
-/* Open a table of CVG_SHARD_SCHEMA whose first columns have these types, or return NULL. */
+/*
+ * Open a table of CVG_SHARD_SCHEMA, or return NULL if it does not exist.  ERROR unless its first
+ * two columns have these types.
+ */
 extern Relation cvg_shard_table_open(const char *name, Oid type1, Oid type2, LOCKMODE mode);
 
 #endif							/* CVG_SHARDS_MAP_H */

@@ -1,8 +1,10 @@
--- Buckets, and the shard map, which says which group owns each of them.
+-- Buckets and the shard map.  A shard is a group of nodes.  A row's shard key is hashed to one of
+-- 256 buckets, and the map says which shard owns each bucket.  map.c has the code.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
--- A shard's number is its place in "names", and stays when another shard is removed.  The README
+-- A shard's number is its position in "names", and stays when another shard is removed.  The fields
+-- from "step" on describe the move of buckets from shard "source" to shard "target"; README.md
 -- explains the steps.
 CREATE TYPE converge.shard_map AS (
     version int8,

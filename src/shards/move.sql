@@ -1,4 +1,10 @@
--- Moving buckets from one shard to another.  The README explains the steps.
+-- Moving buckets from one shard, the source, to another, the target.
+--
+-- A move goes through the steps copying, paused, released and moved, or else undoing; each is
+-- stored as a version of the shard map, and README.md explains them.  Rows are copied in rounds,
+-- from one node of the source (the reader) to one node of the target (the writer).  A "link" is the
+-- name of a dblink connection to a node (nodes.sql).  "everywhere" says that each write waits for
+-- all nodes of the writer's shard.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -33,6 +39,8 @@ END $$;
 COMMENT ON FUNCTION converge_internal.check_shards_agree(converge.shard_map) IS
     'internal: fail unless all shards answer, have one encoding, and generate different ids';
 
+-- The fingerprint is a hash that changes when rows of a sharded table may have changed without a
+-- trigger (converge_internal.shard_node_state).
 CREATE FUNCTION converge_internal.shard_fingerprint(link text, expected text DEFAULT NULL)
     RETURNS text
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
@@ -84,8 +92,10 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_await_writers(text[], int4[], text) IS
     'internal: wait for the present writers of buckets on these links; false after the timeout';
 
--- Other writers queue behind ALTER TABLE, so it first waits for long transactions without a lock,
--- and then tries briefly.  The last tries outlast deadlock_timeout, which cancels autovacuum.
+-- Enables or disables the trigger that records changed rows, on each sharded table of a node.
+-- Other writers queue behind ALTER TABLE, so each attempt has a short lock timeout, and between
+-- attempts we wait for long transactions without a lock.  The last attempts outlast
+-- deadlock_timeout, which cancels autovacuum.
 CREATE FUNCTION converge_internal.shard_record_changes(link text, enable bool) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -117,8 +127,9 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_record_changes(text, bool) IS
     'internal: start or stop recording which moving rows change on a node';
 
--- The batch goes between the parts of the command.  It has up to 2,000 values, and about 4 MB if
--- the values before it are any guide.
+-- Reads the values of a query in batches, and runs a command for each batch.  "command" is a list
+-- of texts, and the batch is put between each two of them as an array literal.  A batch has up to
+-- 2,000 values, and about 4 MB if the values before it are any guide.
 CREATE FUNCTION converge_internal.shard_pipe(reader text, query text, writer text, command text[],
     everywhere bool) RETURNS int8
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
@@ -159,8 +170,10 @@ COMMENT ON FUNCTION converge_internal.shard_delete_rows(text, text, text,
     converge_internal.shard_layouts, int4[],
     bool) IS 'internal: delete the rows of these buckets whose keys a query returns';
 
--- Over a tombstone, an mvreg takes only the latest of its concurrent values.  So they are written
--- again in their order: the first replaces what the column has, and the others have seen nothing.
+-- Returns the command for converge_internal.shard_pipe() that inserts rows.  When a row is inserted
+-- over its tombstone, an mvreg keeps only the latest of its concurrent values.  So an UPDATE for
+-- each such column writes them again in their order: the first replaces what the column has, and
+-- the others are written as if they had seen nothing.
 CREATE FUNCTION converge_internal.shard_insert_command(t converge_internal.shard_layouts)
     RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
@@ -186,8 +199,9 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_insert_command(converge_internal.shard_layouts) IS
     'internal: the parts of the command that inserts a batch of moving rows';
 
--- A changed row is deleted and inserted again, so that it starts over with the values that it is
--- given.  An UPDATE would merge them with what an earlier round, or an earlier stay, has left.
+-- Copies all moving rows, or with only_changes those that are listed in converge_shards.changes.  A
+-- changed row is deleted and inserted again, so that it starts over with the values that it is
+-- given.  An UPDATE would merge them with what an earlier round, or an earlier move, has left.
 CREATE FUNCTION converge_internal.shard_copy_round(map converge.shard_map,
     tables converge_internal.shard_layouts[],
     fingerprints text[], only_changes bool, everywhere bool) RETURNS int8
@@ -202,6 +216,7 @@ DECLARE
     inserted int8;
     total int8 := 0;
 BEGIN
+    -- take one snapshot that includes the commits of all nodes of the source
     changed := converge_internal.shard_query(reader,
         concat('BEGIN ISOLATION LEVEL REPEATABLE READ; ',
         'SET LOCAL converge.read_consistency = ''all''; ',
@@ -229,6 +244,7 @@ BEGIN
         total := total + CASE WHEN only_changes THEN 0 ELSE inserted END;
     END LOOP;
     PERFORM converge_internal.shard_fingerprint(writer, fingerprints[2]);
+    -- this deletes only the changes that the snapshot shows; later ones stay for the next round
     PERFORM converge_internal.shard_query(reader, 'DELETE FROM converge_shards.changes; COMMIT');
     RETURN total;
 END $$;
@@ -251,6 +267,7 @@ BEGIN
         converge_internal.shard_require(map, map.source, true);
     PERFORM converge_internal.shard_query(link, 'SELECT converge_internal.check_shard_movable()')
     FROM unnest(converge_internal.shard_links(ARRAY[map.source, map.target])) link;
+    -- both shards must have the same sharded tables
     SELECT name INTO problem
     FROM unnest(converge_internal.shard_layouts_of(converge_internal.shard_link(map.source))) s
         FULL JOIN unnest(tables) t USING (name)
@@ -261,6 +278,7 @@ BEGIN
                 map.names[map.source], map.names[map.target]),
             HINT = 'It must be sharded in both, with the same columns, types, and keys.';
     END IF;
+    -- every router must be able to reach the target
     SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
         unnest(converge_internal.shard_query(link,
             format('SELECT current_setting(''converge.node_name'') '
@@ -272,6 +290,7 @@ BEGIN
                 map.names[map.target]),
             HINT = 'Call converge.create_router() on that node.';
     END IF;
+    -- the target must have no rows of these buckets yet
     PERFORM converge_internal.shard_query(writer,
         format('SELECT converge_internal.check_sharded_table("table", '
         'shard_key, %L) FROM converge.sharded_tables', map.moving));
@@ -295,6 +314,7 @@ DECLARE
     changed int8;
     bucket int4;
 BEGIN
+    -- record changes from now on, and copy all rows
     map := converge_internal.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
     PERFORM converge_internal.shard_record_changes(sources[1], true);
     fingerprints := ARRAY[converge_internal.shard_fingerprint(sources[1]),
@@ -314,6 +334,8 @@ BEGIN
             map := converge_internal.shard_publish(map, 'copying', map.source, ARRAY[map.source]);
             CONTINUE;
         END IF;
+        -- no writer is left: copy the last changes, and then store a version of the map on the
+        -- writer, so that a node of the target that has this version has all rows
         changed := converge_internal.shard_copy_round(map, tables, fingerprints, true, everywhere);
         map := converge_internal.shard_publish(map, 'paused', map.target,
             CASE WHEN everywhere THEN ARRAY[map.target] ELSE '{}' END, true);
@@ -340,6 +362,7 @@ CREATE FUNCTION converge_internal.shard_end_pause(map converge.shard_map) RETURN
 DECLARE
     bucket int4;
 BEGIN
+    -- until the source has released the buckets, the move is undone
     IF map.step IN ('copying', 'paused', 'undoing') THEN
         PERFORM converge_internal.shard_require(map, map.source, false);
         RETURN converge_internal.shard_publish(map, 'undoing', map.source, '{}');
@@ -390,6 +413,7 @@ BEGIN
     PERFORM converge_internal.shard_record_changes(link, false),
         converge_internal.shard_query(link, 'DELETE FROM converge_shards.changes')
     FROM unnest(converge_internal.shard_links(ARRAY[map.source])) link;
+    -- the shard that does not own the buckets now deletes its copies of their rows
     loser := converge_internal.shard_link(CASE map.step WHEN 'moved' THEN map.source
         ELSE map.target END);
     PERFORM converge_internal.shard_catch_up(loser),
@@ -442,6 +466,7 @@ BEGIN
     IF (0 <= ALL (buckets) AND 255 >= ALL (buckets)) IS NOT TRUE THEN
         RAISE invalid_parameter_value USING MESSAGE = 'buckets must be numbers from 0 to 255';
     END IF;
+    -- first finish a move that was interrupted; then make one move for each source
     map := converge_internal.shard_finish(converge_internal.shard_begin());
     target := converge_internal.shard_number(map, shard);
     FOR move IN SELECT map.owners[b + 1] AS source, array_agg(DISTINCT b) AS buckets

@@ -1,7 +1,10 @@
--- Sessions on the nodes of all shards, through which the map is changed and rows are moved.
+-- Connections to the nodes of all shards, through which the shard map is changed and rows are
+-- moved.
 --
--- A "link" is the name of a dblink connection to one node.  Its session holds an advisory lock, so
--- only one call at a time works on that node.  The calling session changes nothing itself.
+-- A "link" here is the name of a dblink connection to one node: converge:SHARD:HOST, with the
+-- numbers of both.  Its session holds an advisory lock, so only one call at a time works on that
+-- node.  The calling session changes nothing itself.  A call begins with shard_begin(), stores maps
+-- with shard_publish(), and ends with shard_disconnect().
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -72,8 +75,9 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_disconnect(text[]) IS
     'internal: close links, by default all';
 
--- The settings make values read on one node as they were printed on another, keep the settings of
--- the application away, and have rows looked up by index whatever the statistics say.
+-- Runs on the remote node.  The settings make values read on one node as they were printed on
+-- another, override those of the application, and have rows looked up by index whatever the
+-- statistics say.
 CREATE FUNCTION converge_internal.prepare_shard_session(shard int4, name text, timeout_ms int4)
     RETURNS text
     LANGUAGE plpgsql
@@ -165,6 +169,7 @@ BEGIN
             format('SET search_path = pg_catalog, pg_temp; '
             'SELECT converge_internal.prepare_shard_session(%s, %L, %s)', shard, name,
                 timeout_ms)))[1];
+        -- drop a node that takes no writes, or that we have reached under another host name
         IF node IS NULL OR node = ANY (nodes) THEN
             PERFORM converge_internal.shard_disconnect(ARRAY[link]);
         END IF;
@@ -249,8 +254,8 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_require_idle(converge.shard_map) IS
     'internal: fail if a map has an unfinished move';
 
--- Each call begins a new million of versions.  So its maps replace those that an interrupted call
--- has left on a node that does not answer now.
+-- Each call advances the version to the next million.  So its maps replace those that an
+-- interrupted call has left on a node that does not answer now.
 CREATE FUNCTION converge_internal.shard_begin(new_name text DEFAULT NULL, new_conninfo text
     DEFAULT NULL)
     RETURNS converge.shard_map
@@ -340,7 +345,8 @@ CREATE FUNCTION converge_internal.shard_catch_up(link text) RETURNS void
 COMMENT ON FUNCTION converge_internal.shard_catch_up(text) IS
     'internal: wait until the node of a link has what all nodes of its group have committed';
 
--- In a group that replicates DDL, only the first node finds anything to do.
+-- This is called on each node.  In a group that replicates DDL, only the first node finds anything
+-- to do.
 CREATE FUNCTION converge_internal.create_shard_schema() RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -378,6 +384,8 @@ END $$;
 COMMENT ON FUNCTION converge_internal.store_shard_map(converge.shard_map) IS
     'internal: store a map on this node, from where it is replicated to its group';
 
+-- "first" is the shard that stores the map first, and with only_first the only one.  In the target
+-- of a move, the map is stored on a node that has the copied rows.
 CREATE FUNCTION converge_internal.shard_publish(map converge.shard_map, step text, first int4,
     confirming int4[], only_first bool DEFAULT false) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp

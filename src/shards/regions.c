@@ -3,12 +3,14 @@
  * regions.c
  *	  Subscribed copies: local tables that only a subscription may write to.
  *
- * A table that all regions share is written in one group, and each node of a region's group has a
- * copy that its own subscription fills.  A write to such a copy would stay on that node unnoticed.
+ * A *region* is a group of nodes of its own.  A table that all regions share is written in one
+ * group.  Each node of a region's group has a copy, which its own logical replication subscription
+ * fills, and which pg_converge does not replicate.  A write to such a copy would stay on that node
+ * unnoticed.
  *
- * So a copy has triggers that refuse writes.  They are ordinary triggers, which means that they are
- * replicated like any DDL, come with the schema when a node joins, and do not fire for the workers
- * of a subscription.  They are also the only record that a table is a copy (regions.sql).
+ * So a copy has two triggers that refuse writes.  They are ordinary triggers, which means that they
+ * are replicated like any DDL, come with the schema when a node joins, and do not fire for the
+ * workers of a subscription.  They are also the only record that a table is a copy (regions.sql).
  *
  * The statement trigger refuses TRUNCATE, and writes that find no row.  The row trigger is passed
  * on to later partitions by the server, and also fires for writes through a parent table.
@@ -45,7 +47,10 @@ CVG_FUNCTION(refuse_copy_write)
 	PG_RETURN_NULL();
 }
 
-/* Create one of the triggers on a table, or drop it.  SPI must be connected. */
+/*
+ * Create the row trigger or the statement trigger on a table if "wanted" is true, and otherwise
+ * drop it if it exists.  SPI must be connected.
+ */
 static void
 set_trigger(Oid relid, bool for_rows, bool wanted)
 {

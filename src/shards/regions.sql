@@ -1,4 +1,5 @@
--- Subscribed copies: local tables that only a subscription may write to.  See regions.c.
+-- Subscribed copies: local tables that only a logical replication subscription may write to.
+-- regions.c explains their triggers.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -14,11 +15,13 @@ CREATE FUNCTION converge.make_subscribed_copy("table" regclass, enable boolean D
 COMMENT ON FUNCTION converge.make_subscribed_copy(regclass, boolean) IS
     'make a table local on all nodes, and refuse all writes but those of a subscription';
 
--- An apply worker that fails is started again every few seconds, so it is mostly absent.  One that
--- has received nothing for wal_receiver_timeout is blocked, or else it would have exited.
+-- The state is "stuck" if the subscription has no working apply worker.  One that fails is started
+-- again every few seconds, so it is mostly absent.  One that has received nothing for
+-- wal_receiver_timeout is blocked, or else it would have exited.
 --
--- The row of this node in converge.origins is written when the node is restored or promoted.  Ages
--- of transactions wrap around in the end, so they are compared only for a week after that.
+-- For may_be_stale we compare the xmin of the table's row in pg_subscription_rel with that of this
+-- node's row in converge.origins, which is written when the node is restored or promoted.  Ages of
+-- transactions wrap around in the end, so they are compared only for a week after that.
 CREATE VIEW converge.subscribed_copies AS
     WITH copies AS (
         SELECT t.tgrelid AS relid, count(*) FILTER (WHERE t.tgenabled = 'O') >= 2 AS refuses_writes

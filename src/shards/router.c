@@ -3,15 +3,20 @@
  * router.c
  *	  Sending statements to the shards that own their rows.
  *
- * A router is a table that is partitioned by hash, with a foreign partition for each shard.  Its
- * hash function returns the number of the shard that owns a key, so the server routes rows and
- * prunes partitions by the shard map, and a move needs no DDL.  A function that is not immutable
- * does no harm there, because a router stores no rows.  A transaction keeps the map that it has
- * read first.
+ * A *shard* is a group of nodes.  A row's shard key is hashed to a *bucket*, and the *shard map*
+ * says which shard owns each bucket (map.h).  A *move* gives buckets to another shard.
  *
- * That map may be outdated, and a shard may have rows that it does not own, while they are moved.
- * So each scan tells its shard which buckets it wants.  The shard returns only their rows, and
- * raises an error unless it owns them all.
+ * A *router* is a table that is partitioned by hash, with a postgres_fdw partition for each shard
+ * (router.sql).  Its hash function returns the number of the shard that owns a key, so the server
+ * routes rows and prunes partitions by the shard map, and a move needs no DDL.  A function that is
+ * not immutable does no harm there, because a router stores no rows.  A transaction keeps the map
+ * that it has read first.
+ *
+ * That map may be outdated, and during a move a shard has rows that it does not own.  So each scan
+ * tells its shard which buckets it wants.  The shard returns only their rows, and raises an error
+ * unless it owns them all.
+ *
+ * The exported functions are steps of the planner, executor, utility and commit hooks (steps.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -47,21 +52,27 @@
 /* How the names of the operator classes of routers begin. */
 #define OPCLASS_PREFIX	"shard_"
 
-/* The owner of each bucket in this transaction if has_routed, and else in the last that routed. */
+/*
+ * The shard of each bucket, by the map of this transaction if has_routed is set.  Otherwise it is
+ * from the session's last transaction that used a router, or all zero.
+ */
 static uint8 routed_owner[CVG_BUCKETS];
 static bool has_routed = false;
 
 /* Has this transaction written or locked rows through a router? */
 static bool has_remote_locks = false;
 
-/* Forget what the transaction has done. */
+/* Reset the state of this file at the end of a transaction. */
 void
 cvg_router_at_end(CvgXactEnd end)
 {
 	has_routed = has_remote_locks = false;
 }
 
-/* Does this transaction hold no locks on rows or buckets, here or in a shard? */
+/*
+ * May this transaction wait for the pause of a move to end?  Only if it can hold no locks on rows
+ * or buckets, here or in a shard, for which the move might be waiting.
+ */
 static bool
 may_wait_for_move(void)
 {
@@ -70,8 +81,9 @@ may_wait_for_move(void)
 }
 
 /*
- * Fill routed_owner, unless this transaction has done so.  Returns true if buckets have moved since
- * the session last did that, in which case its cached plans are invalidated.
+ * Read the map into routed_owner, unless this transaction has done so.  This may wait while
+ * "bucket" is paused.  Returns true if buckets have moved since the session last read the map, in
+ * which case its cached plans are invalidated.
  */
 static bool
 begin_routing(int bucket)
@@ -90,7 +102,12 @@ begin_routing(int bucket)
 	return have_moved;
 }
 
-/* SQL: the hash function of a router.  The server makes the number of the key's shard of it. */
+/*
+ * Return the hash value that sends a key to the partition of its shard.  This is the support
+ * function of the routers' operator classes.  The server passes the result through
+ * hash_combine64(), which adds a constant, so we subtract that: the remainder is then the number of
+ * the shard.
+ */
 CVG_FUNCTION(route_key)
 {
 	Oid		   *types = fcinfo->flinfo->fn_extra;
@@ -110,7 +127,10 @@ CVG_FUNCTION(route_key)
 	PG_RETURN_UINT64(routed_owner[bucket] - hash_combine64(0, 0));
 }
 
-/* SQL: return the name of the shard that owns a key.  The map is read once for each query. */
+/*
+ * converge.shard_of(key): return the name of the shard that owns a key.  The map is read once for
+ * each query.
+ */
 CVG_FUNCTION(shard_of)
 {
 	CvgShardMap *map = fcinfo->flinfo->fn_extra;
@@ -138,10 +158,11 @@ CVG_FUNCTION(shard_of)
 static bool
 set_has_bucket(CvgSlice set, int bucket)
 {
+	Assert(bucket >= 0 && bucket < CVG_BUCKETS);
 	return bucket / 8 < set.len && (set.data[bucket / 8] >> bucket % 8 & 1) != 0;
 }
 
-/* SQL: is the bucket of a key in a set? */
+/* converge_internal.is_in_buckets(key, buckets): is the bucket of a key in a set? */
 CVG_FUNCTION(is_in_buckets)
 {
 	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
@@ -151,8 +172,9 @@ CVG_FUNCTION(is_in_buckets)
 }
 
 /*
- * SQL: return true if this group owns a set of buckets, and else raise error 40001.  The map is
- * read with the statement's snapshot, which shows all rows of the buckets that this map gives us.
+ * converge_internal.require_buckets(buckets): return true if this shard owns a set of buckets, and
+ * else raise error 40001.  The map is read with the statement's snapshot, which then also shows all
+ * rows of the buckets that this map gives us.
  */
 CVG_FUNCTION(require_buckets)
 {
@@ -212,7 +234,10 @@ partition_shard(Oid relid)
 	return shard;
 }
 
-/* Return the bucket of a condition "key = constant" on a router, or else CVG_ANY_BUCKET. */
+/*
+ * Return the only bucket that a scan of a router can match, if it has a condition "key = constant";
+ * otherwise CVG_ANY_BUCKET.
+ */
 static int
 only_bucket(const RelOptInfo *router)
 {
@@ -236,7 +261,7 @@ only_bucket(const RelOptInfo *router)
 	return CVG_ANY_BUCKET;
 }
 
-/* Return a call of one of our boolean functions. */
+/* Return an expression that calls one of our boolean functions, given by its qualified name. */
 static Expr *
 make_condition(const char *name, List *args)
 {
@@ -246,7 +271,10 @@ make_condition(const char *name, List *args)
 								 COERCE_EXPLICIT_CALL);
 }
 
-/* Return the conditions for a scan of one shard of a router, whose key column is given. */
+/*
+ * Return the conditions that limit the scan of one partition of a router to the buckets of its
+ * shard, or a constant false if none of them can match.  "key" is the partition's shard key column.
+ */
 static List *
 shard_conditions(const RelOptInfo *router, int shard, Node *key)
 {
@@ -306,7 +334,8 @@ cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel)
  */
 
 /*
- * Refuse the consistency levels that a shard cannot give through postgres_fdw, which takes its
+ * Raise an error if the session asks for a consistency level or guarantee; the write level counts
+ * only if the statement writes.  A shard cannot provide these through postgres_fdw, which takes its
  * snapshot there before it sends anything of ours, and drops the warning for a missed level.
  */
 static void
@@ -325,7 +354,7 @@ check_levels(bool writes)
 						 "setting off for this transaction.")));
 }
 
-/* Warn if the session has asked for a level after it wrote through a router. */
+/* Warn at commit if converge.write_consistency was raised after a write through a router. */
 void
 cvg_router_before_commit(void)
 {
@@ -339,7 +368,10 @@ cvg_router_before_commit(void)
 						   "be applied.")));
 }
 
-/* Raise the error for a transaction whose two sessions could wait for each other for ever. */
+/*
+ * Raise the error for a transaction that writes both directly and through a router.  Its two
+ * sessions on the shard could wait for each other forever.
+ */
 pg_noreturn static void
 report_both_ways(void)
 {
@@ -378,7 +410,12 @@ is_sharded(Oid relid)
 	return OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_SHARD_KEY, true));
 }
 
-/* Check a statement that uses a relation, if that is a router, its partition or a sharded table. */
+/*
+ * Raise an error if a statement may not use a router, a partition of a router, or a sharded table
+ * now; do nothing for other relations.  For a router, also read the transaction's map.  locks_rows
+ * says that the statement writes or locks rows, and scans_partitions that its plan scans the
+ * relation's partitions.
+ */
 static void
 check_relation(Oid relid, char relkind, bool locks_rows, bool scans_partitions)
 {
@@ -394,7 +431,7 @@ check_relation(Oid relid, char relkind, bool locks_rows, bool scans_partitions)
 	if (locks_rows && cvg_shard_guard_has_locks())
 		report_both_ways();
 
-	/* a cached plan has the buckets of its own time, but would be pruned by those of now */
+	/* a cached plan names the buckets of an older map, but would be pruned by the present map */
 	if (begin_routing(CVG_ANY_BUCKET) && scans_partitions)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),

@@ -1,5 +1,6 @@
--- The router of a node: a foreign server for each shard, and for each sharded table a partitioned
--- one with a foreign partition for each shard.  router.c explains how statements get through it.
+-- The router of a node, through which statements reach all shards.  It consists of a foreign server
+-- for each shard, and for each sharded table a partitioned table with a foreign partition for each
+-- shard.  router.c explains how statements get through it.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -36,15 +37,16 @@ CREATE FUNCTION converge_internal.is_in_buckets(key anycompatible, buckets bytea
 COMMENT ON FUNCTION converge_internal.is_in_buckets(anycompatible, bytea) IS
     'internal: whether the bit for the bucket of a key is set';
 
--- It is declared immutable so that postgres_fdw sends it, and so that the shard calls it while it
--- plans the statement, even if no row matches.
+-- This function is declared immutable so that postgres_fdw sends it to the shard, and so that the
+-- shard calls it while it plans the statement, even if no row matches.
 CREATE FUNCTION converge_internal.require_buckets(buckets bytea) RETURNS bool
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'require_buckets';
 COMMENT ON FUNCTION converge_internal.require_buckets(bytea) IS
     'internal: fail unless this group owns the buckets whose bits are set';
 
--- The shard computes generated columns and identities that are GENERATED ALWAYS.  postgres_fdw
--- leaves a column to it only if the column is generated here as well.
+-- "is_computed" says that the shard computes the column: it is generated, or an identity that is
+-- GENERATED ALWAYS and not the shard key.  postgres_fdw leaves a column to the shard only if the
+-- column is generated in the router as well.
 CREATE VIEW converge_internal.router_columns AS
     SELECT a.attrelid AS relid, a.attnum, a.attname AS name,
         concat_ws(' ', quote_ident(a.attname), format_type(a.atttypid, a.atttypmod),
@@ -67,7 +69,8 @@ CREATE VIEW converge_internal.router_servers AS
 COMMENT ON VIEW converge_internal.router_servers IS
     'internal: the foreign server of each shard, and the connection options that it needs and has';
 
--- A row without a table is a router whose table was renamed, dropped or unsharded.
+-- A row without a table is a router whose table was renamed, dropped or unsharded.  A row without a
+-- router is a sharded table that lacks one.
 CREATE VIEW converge_internal.routers AS
     WITH wanted AS (
         SELECT s."table", s.shard_key, c.relname, c.relowner, c.relkind,
@@ -97,7 +100,7 @@ COMMENT ON VIEW converge_internal.routers IS
     'internal: each sharded table, and its router on this node';
 GRANT SELECT ON converge_internal.routers TO PUBLIC;
 
--- A join copies user mappings without their options.
+-- A mapping without options counts as missing, because a join copies user mappings that way.
 CREATE VIEW converge_internal.missing_router_mappings AS
     SELECT DISTINCT pg_get_userbyid(r.relowner) AS role, s.shard,
         format('%s USER MAPPING FOR %I SERVER %I OPTIONS (user %2$L, password ''...'')',
@@ -139,8 +142,9 @@ COMMENT ON FUNCTION converge_internal.create_router_servers() IS
     'internal: create or update the foreign servers; options that were set by hand stay';
 
 -- A router that only lacks columns at its end is kept, and with it the views on it.  Defaults name
--- their sequences as text, so that the router does not keep a migration from dropping the table.
--- postgres_fdw updates rows by ctid, which is ambiguous in a partitioned table.
+-- their sequences as text, so that the router does not keep a migration from dropping the table.  A
+-- partitioned table is not updatable through the router, because postgres_fdw updates rows by ctid,
+-- which is ambiguous there.
 CREATE FUNCTION converge_internal.router_commands(r converge_internal.routers) RETURNS SETOF text
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -171,6 +175,7 @@ BEGIN
                 converge_internal.router_opclass(a.atttypid))
             FROM pg_attribute a WHERE a.attrelid = r."table" AND a.attname = r.shard_key;
     END IF;
+    -- copy the table's owner, defaults and privileges, and create a partition for each shard
     RETURN NEXT format('ALTER TABLE %s OWNER TO %s', parent, r.relowner::regrole);
     RETURN QUERY SELECT format('ALTER TABLE %s ALTER %I %s', parent, c.name, COALESCE(
             'SET DEFAULT ' || regexp_replace(pg_get_expr(d.adbin, d.adrelid),

@@ -1,4 +1,5 @@
--- Sharded tables: their triggers, and what a node checks for a link.
+-- Sharded tables: their triggers (guard.c), and the views and checks that declare.sql and move.sql
+-- run on each node through dblink.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -24,9 +25,15 @@ CREATE VIEW converge.sharded_tables AS
 COMMENT ON VIEW converge.sharded_tables IS 'sharded tables, with their shard keys';
 GRANT SELECT ON converge.sharded_tables TO PUBLIC;
 
--- Parts of statements, in which "t" is the table and "k.key" identifies a row.  A row travels as
--- a literal of the target's row type.  The rights of a bcounter go to the node that inserts it,
--- because those of the source's nodes would be of no use there.
+-- Fragments of SQL for copying the rows of each sharded table.  In them "t" is a row of the table,
+-- and "k.key" a key as jsonb.
+-- - identity: the key of t as jsonb; matches: the condition that t has the key k.key
+-- - row_values: the values of t on the source, which travel as a literal of the target's row type
+-- - insert_columns, insert_values: the two lists of the INSERT on the target
+-- - definition: a text that must be equal in both shards
+--
+-- The rights of a bcounter go to the node that inserts it, because those of the source's nodes
+-- would be of no use there.
 CREATE VIEW converge_internal.shard_layouts AS
     SELECT n.name, concat(CASE c.relkind WHEN 'r' THEN 'ONLY ' END, n.name) AS relation,
         quote_ident(s.shard_key) AS shard_key, k.identity, k.matches,
@@ -133,8 +140,10 @@ END $$;
 COMMENT ON FUNCTION converge_internal.check_sharded_table(regclass, name, int4[]) IS
     'internal: fail if a table cannot be sharded by a column, or has rows of these buckets';
 
--- The guard fires ALWAYS, so that it also stops subscriptions.  A move writes as a replica, to keep
--- the application's triggers and foreign keys from acting, and needs those writes replicated.
+-- The guard triggers fire ALWAYS, so that they also stop subscriptions.  The trigger that records
+-- changes is disabled until a move needs it.  A move writes with session_replication_role =
+-- replica, to keep the application's triggers and foreign keys from acting, so we make sure that
+-- such writes are replicated.
 CREATE FUNCTION converge_internal.create_shard_triggers("table" regclass, key name) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -182,6 +191,7 @@ BEGIN
             HINT = format('Run GRANT SET ON PARAMETER session_replication_role TO %I on all nodes '
                 'of both shards.', CURRENT_USER);
     END IF;
+    -- a foreign key to a sharded table must pair the shard keys of both tables
     SELECT c.conname, c.conrelid::regclass AS child INTO k
     FROM pg_constraint c
         JOIN converge.sharded_tables p
