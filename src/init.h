@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * init.h
- *	  Functions that only _PG_init() calls, of files that have no header.
+ *	  Functions that only _PG_init() calls, and whose files have no header.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * steps.h
- *	  The functions that steps.c lists.  Nothing else calls them.
+ *	  The functions that steps.c lists, grouped by the hook or callback that runs them.
+ *
+ * Nothing else calls them, unless their own file does.  steps.c says in a line what each does.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,9 +17,13 @@
 #include "node/backend/transaction.h"
 #include "node/backend/utility.h"
 
-/* Register our callbacks and hooks; only the few that the types need, unless we are preloaded. */
+/*
+ * Register our callbacks and hooks.  If the library is not preloaded, register only the few that
+ * the data types need.
+ */
 extern void cvg_steps_install(bool preloaded);
 
+/* before a commit or PREPARE TRANSACTION */
 extern void cvg_router_before_commit(void);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
@@ -36,6 +42,7 @@ extern void cvg_token_before_commit(void);
 extern void cvg_truncated_before_prepare(void);
 extern void cvg_xactlog_before_prepare(void);
 
+/* at the end of a transaction */
 extern void cvg_origins_at_end(CvgXactEnd end);
 extern void cvg_progress_at_end(CvgXactEnd end);
 extern void cvg_arrivals_at_end(CvgXactEnd end);
@@ -64,9 +71,11 @@ extern void cvg_statement_claims_at_end(CvgXactEnd end);
 extern void cvg_states_at_end(CvgXactEnd end);
 extern void cvg_token_at_end(CvgXactEnd end);
 
+/* after its locks are released */
 extern void cvg_throttle_after_locks(bool committed);
 extern void cvg_levels_after_locks(bool committed);
 
+/* at the start and the end of a subtransaction */
 extern void cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid,
 									SubTransactionId parent);
 extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
@@ -82,6 +91,7 @@ extern void cvg_turn_subxact(SubXactEvent event, SubTransactionId subid, SubTran
 extern void cvg_xactlog_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 
+/* around a utility statement */
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_unknown_names_utility(CvgUtility *u);
@@ -104,6 +114,7 @@ extern void cvg_dump_utility(CvgUtility *u);
 extern void cvg_ids_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
 
+/* after parse analysis */
 extern void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern void cvg_repack_analyzed(ParseState *pstate, Query *query);
@@ -111,11 +122,14 @@ extern void cvg_group_analyzed(ParseState *pstate, Query *query);
 extern void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
 
+/* before a query is planned */
 extern Query *cvg_ids_planner(Query *parse);
 extern Query *cvg_copied_values_planner(Query *parse);
 
+/* when the planner has looked up a relation */
 extern void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 
+/* around the phases of the executor */
 extern void cvg_group_executor_start(CvgExecution *e);
 extern void cvg_statement_claims_executor_start(CvgExecution *e);
 extern void cvg_router_executor_start(CvgExecution *e);
@@ -128,6 +142,7 @@ extern void cvg_stamp_executor_finish(CvgExecution *e);
 extern void cvg_own_statements_executor_finish(CvgExecution *e);
 extern void cvg_ids_executor_end(CvgExecution *e);
 
+/* when an object is created, altered, dropped or used */
 extern void cvg_ids_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 								  void *arg);
 extern void cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
@@ -145,14 +160,17 @@ extern void cvg_held_statements_object_access(ObjectAccessType access, Oid class
 extern void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid,
 									void *arg);
 
+/* when a function is looked up */
 extern bool cvg_owner_watches_function(Oid function);
 extern bool cvg_event_triggers_watches_function(Oid function);
 extern bool cvg_ids_watches_function(Oid function);
 
+/* around the call of a watched function */
 extern void cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo,
 											 Datum *private);
 extern void cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private);
 
+/* at the start of the server */
 extern void cvg_shmem_request(void);
 extern void cvg_saved_stamps_request(void);
 extern void cvg_key_filters_request(void);
