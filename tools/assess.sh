@@ -4,7 +4,11 @@
 # The server needs no extension, and nothing is changed there: it is one query in a transaction
 # that only reads.  Its rules are the views behind converge.advise(), as expressions of WITH.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+
+# Prints the SQL of the views.  Keep it on one line: tools/package_files.sh replaces that line with
+# its output, which gives pg_converge_assess, a script that needs no other file.
+rules() { cd "$(dirname "$0")/.." && awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql; }
+
 [ $# = 1 ] || { echo "usage: $0 \"host=... dbname=...\"" >&2; exit 2; }
 ask() { PGOPTIONS='-c default_transaction_read_only=on -c jit=off -c search_path=pg_catalog -c statement_timeout=10min' psql -XqAt -v ON_ERROR_STOP=1 -d "$1" -f -; }
 
@@ -20,7 +24,7 @@ SQL
 
 # CREATE VIEW converge.x AS ...;  becomes  x AS (...),  except for those that get a stand-in below.
 stand_ins='tables replicated strategies conflicted_columns numbering_columns own_numbers guards nodes refused_tables seen_statements'
-views=$(awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql |
+views=$(rules |
 	awk -v stand_ins="$stand_ins" '
 	/^CREATE VIEW converge(_internal)?\.[a-z_]+ AS/ { name = $3; sub(/^[a-z_]+\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
 	open { text[n] = text[n] $0 "\n"; if (/;$/) { sub(/;\n$/, "", text[n]); open = 0 } }
