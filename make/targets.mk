@@ -65,15 +65,16 @@ soak:
 mutants:
 	@bash test/mutants/run.sh $(MUTANTS)
 
-# Packages, in dist/: for Debian and Ubuntu, and the archive for PGXN.
-.PHONY: deb dist
+# Packages, in dist/: for Debian and Ubuntu, for the Red Hat family, and the archive for PGXN.
+.PHONY: deb rpm dist
 deb:
 	@bash tools/deb.sh
 
+rpm:
+	@bash tools/rpm.sh
+
 dist:
-	@mkdir -p dist
-	@git archive --format=zip --prefix=$(EXTENSION)-$(EXTVERSION)/ -o dist/$(EXTENSION)-$(EXTVERSION).zip HEAD
-	@echo dist/$(EXTENSION)-$(EXTVERSION).zip
+	@bash tools/dist.sh
 
 demo:
 	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" bash tools/demo$(if $(SHARDS),_shards).sh

@@ -6,6 +6,7 @@
 #   --test            what "make test-long" needs
 #   --coverage        what "make coverage" needs
 #   --deb             what "make deb" needs
+#   --rpm             what "make rpm" needs
 #   --server-build    what tools/server.sh needs to build PostgreSQL
 #   --peer NAME       another extension that replicates, for a benchmark
 #   --packages LIST   these packages
@@ -17,8 +18,8 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--server-build] [--peer NAME] [--packages LIST]"
-want_test= want_short= want_long= want_coverage= want_deb= want_server= want_peer= want_packages=
+usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--rpm] [--server-build] [--peer NAME] [--packages LIST]"
+want_test= want_short= want_long= want_coverage= want_deb= want_rpm= want_server= want_peer= want_packages=
 while [ $# -gt 0 ]; do
 	case $1 in
 		--tap) want_test=1 ;;
@@ -26,6 +27,7 @@ while [ $# -gt 0 ]; do
 		--test) want_test=1 want_short=1 want_long=1 ;;
 		--coverage) want_test=1 want_short=1 want_long=1 want_coverage=1 ;;
 		--deb) want_deb=1 ;;
+		--rpm) want_rpm=1 ;;
 		--server-build) want_test=1 want_server=1 ;;
 		--peer)
 			[ $# -gt 1 ] || die "$usage"
@@ -80,6 +82,7 @@ missing_packages()
 		command -v lcov >/dev/null || echo lcov
 	fi
 	[ -z "$want_deb" ] || packaging
+	[ -z "$want_rpm" ] || command -v rpmbuild >/dev/null || echo rpm
 	[ -z "$want_server" ] || not_installed bison bzip2 flex pkg-config valgrind libicu-dev liblz4-dev libssl-dev \
 		libxml2-dev uuid-dev zlib1g-dev
 	# shellcheck disable=SC2086
@@ -129,6 +132,7 @@ optional_packages()
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
 	[ -n "$want_long" ] || return 0
 	packaging
+	command -v rpmbuild >/dev/null || echo rpm
 	for v in /usr/lib/postgresql/*/bin/postgres; do
 		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json,pgaudit,repack}
 	done
