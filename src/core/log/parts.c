@@ -3,6 +3,9 @@
  * parts.c
  *	  Sending the parts of a large entry ahead of it, so that a transfer can be resumed.
  *
+ * parts.h explains the protocol and its terms.  The functions here only keep the descriptions of
+ * slots and encode messages; the callers read and store the bytes.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/log/parts.h"
@@ -38,7 +41,10 @@ cvg_held_decode(CvgReader *r, CvgHeldParts *held)
 	cvg_reader_fail_if(r, held->offset == 0, CVG_E_MALFORMED);
 }
 
-/* The last four bytes, after these were appended to what ended with "seal". */
+/*
+ * Return the last four bytes of a sequence that ended with "seal", after "bytes" are appended to
+ * it.
+ */
 static uint32
 last_bytes(uint32 seal, CvgSlice bytes)
 {
@@ -52,6 +58,7 @@ cvg_held_add(CvgHeldParts *held, const CvgPiece *piece)
 {
 	CvgSlice	bytes = piece->bytes;
 
+	/* a piece continues the current part, or begins the next part or part 1 */
 	if (piece->offset > 0 ?
 		piece->part != held->part || piece->offset != held->offset || piece->size != held->size :
 		piece->part != 1 && !cvg_held_reaches(held, piece->part - 1))
@@ -82,9 +89,9 @@ cvg_piece_next(CvgReader *r, CvgPiece *piece)
 	return cvg_reader_ok(r);
 }
 
-/* Do the source's parts begin with all that the slot has? */
+/* Do the source's parts begin with all the bytes that this slot has?  False for an empty slot. */
 static bool
-begins(const CvgHeldParts *held, const CvgPartSource *source)
+source_begins_with(const CvgHeldParts *held, const CvgPartSource *source)
 {
 	CvgSlice	part;
 	pg_crc32c	crc;
@@ -98,13 +105,18 @@ begins(const CvgHeldParts *held, const CvgPartSource *source)
 	COMP_CRC32C(crc, part.data, held->offset);
 	if (!EQ_CRC32C(crc, held->crc))
 		return false;
+
+	/* the seal of the previous part vouches for all earlier ones */
 	return held->part == 1 ||
 		last_bytes(0, source->read(held->part - 1, source->arg)) == held->previous_seal;
 }
 
-/* An empty slot is spared first, and then the one that was used longest ago. */
+/*
+ * Return how much a slot is worth keeping.  Empty slots rank lowest, and the others by their last
+ * use.
+ */
 static uint64
-worth(const CvgPartSlots *slots, int slot)
+slot_worth(const CvgPartSlots *slots, int slot)
 {
 	return slots->used_at[slot] + (slots->held[slot].part > 0 ? slots->uses + 1 : 0);
 }
@@ -118,9 +130,9 @@ cvg_parts_choose(CvgPartSlots *slots, const CvgPartSource *source)
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
 	{
 		if ((best < 0 || slots->held[i].part > slots->held[best].part) &&
-			begins(&slots->held[i], source))
+			source_begins_with(&slots->held[i], source))
 			best = i;
-		if (worth(slots, i) < worth(slots, spare))
+		if (slot_worth(slots, i) < slot_worth(slots, spare))
 			spare = i;
 	}
 	if (best < 0)
@@ -140,6 +152,7 @@ cvg_parts_send(CvgPartSlots *slots, int slot, const CvgPartSource *source, size_
 	size_t		start = out->len;
 	size_t		sent = 0;
 
+	Assert(slot >= 0 && slot < CVG_PART_SLOTS);
 	cvg_put_u8(out, CVG_MESSAGE_PIECES);
 	cvg_put_u8(out, (uint8) slot);
 	while (sent < max_bytes && held->part + (held->offset == held->size) <= source->nparts)

@@ -3,16 +3,23 @@
  * parts.h
  *	  Sending the parts of a large entry ahead of it, so that a transfer can be resumed.
  *
- * A receiver has a few slots on disk.  The sender fills one with the parts of an entry, piece by
- * piece, and then sends the entry.  Parts that are written before their transaction commits can
+ * An *entry* is one transaction in the change log.  A large entry is stored in *parts*, which are
+ * numbered from 1.  Each part ends with a *seal*, a checksum that covers all parts up to its own
+ * (entry.h).
+ *
+ * The receiver has a few *slots* on disk (node/peer/part_store.c).  The sender
+ * (replication/serve/stream.c) fills one slot with the parts of an entry, in *pieces* of bounded
+ * size, and then sends the entry.  Parts that are written before their transaction commits can
  * travel the same way, since a slot belongs to no entry: it is recognized by its content.  When a
- * stream starts, the receiver says what each slot ends with, and the sender goes on from there if
+ * stream starts, the receiver says what each slot ends with, and the sender continues from there if
  * its own parts begin with the same bytes.
  *
- * To know that, it need not read them all: each seal covers all parts up to its own (entry.h).  So
- * a slot is described by the seal of its last part but one, and a checksum of what follows.  The
- * last bytes alone would not do, since a transaction that is repeated writes the same large values.
- * Seals are checked when the parts are applied, and a slot that fails is emptied.
+ * For example, the connection breaks when a slot has parts 1 and 2, and 5000 bytes of part 3.
+ * After reconnecting, the receiver reports the seal of part 2 and a checksum of those 5000 bytes.
+ * The sender compares both with its parts, and continues at offset 5000 of part 3.  So it need not
+ * read the earlier parts.  The last bytes alone would not identify a slot, since a transaction that
+ * is repeated writes the same large values.  Seals are checked when the parts are applied, and a
+ * slot that fails is emptied.
  *
  * Message:	'Q' | u8 slot | (varint part | varint size of the part | varint offset | slice bytes)*
  *
@@ -26,51 +33,64 @@
 #define CVG_MESSAGE_PIECES	'Q'
 #define CVG_PART_SLOTS		8
 
-/* What a slot ends with; all zeroes if it is empty. */
+/* How far a slot is filled.  All zeroes if the slot is empty. */
 typedef struct CvgHeldParts
 {
-	int64		part;
-	int64		size;			/* of that part */
-	int64		offset;			/* how much of it is there */
-	uint32		previous_seal;	/* of the part before it; 0 for the first part */
-	uint32		crc;			/* CRC-32C of what is there, not finalized */
-	uint32		seal;			/* its last four bytes: the seal, if the part is complete */
+	int64		part;			/* number of the last part, which may be incomplete */
+	int64		size;			/* full size of that part */
+	int64		offset;			/* how many of its bytes the slot has */
+	uint32		previous_seal;	/* seal of the part before it; 0 for the first part */
+	uint32		crc;			/* CRC-32C of the "offset" bytes, not finalized */
+	uint32		seal;			/* the last four bytes: the seal, if the part is complete */
 } CvgHeldParts;
 
+/* Consecutive bytes of one part, as they travel in a message. */
 typedef struct CvgPiece
 {
-	int64		part;
-	int64		size;
-	int64		offset;
+	int64		part;			/* number of the part */
+	int64		size;			/* full size of the part */
+	int64		offset;			/* where "bytes" begin in the part */
 	CvgSlice	bytes;
 } CvgPiece;
 
+/* Append the description of a slot to a request. */
 extern void cvg_held_encode(const CvgHeldParts *held, CvgBuf *out);
+
+/* Read the description of a slot from a request.  Invalid bytes put an error into the reader. */
 extern void cvg_held_decode(CvgReader *r, CvgHeldParts *held);
 
-/* Are all of the first nparts parts there? */
+/* Does the slot contain exactly nparts complete parts? */
 static inline bool
 cvg_held_reaches(const CvgHeldParts *held, int64 nparts)
 {
 	return held->part == nparts && held->offset == held->size;
 }
 
-/* Are they those of this entry? */
+/* Does the slot contain all parts of the entry that has this body? */
 static inline bool
 cvg_held_completes(const CvgHeldParts *held, const CvgBody *body)
 {
 	return cvg_held_reaches(held, body->nparts) && held->seal == body->parts_seal;
 }
 
-/* Add a piece; the first one of all replaces what was there.  False if it is not the next one. */
+/*
+ * Advance the description of a slot by a piece.  The first piece of part 1 replaces what the slot
+ * had.  Returns false, with nothing changed, if the piece does not continue where the slot ends.
+ */
 extern bool cvg_held_add(CvgHeldParts *held, const CvgPiece *piece);
 
-/* The next piece of a message; false at its end, or with an error in the reader. */
+/*
+ * Read the next piece of a message.  Returns false at the end of the message, or with an error in
+ * the reader.
+ */
 extern bool cvg_piece_next(CvgReader *r, CvgPiece *piece);
 
 /* ---- the sender ---- */
 
-/* The parts of one transaction.  read() returns an empty slice if the part is gone. */
+/*
+ * The parts of one transaction, as the sender can read them.  read() returns the bytes of a part,
+ * or an empty slice if the part is gone.
+ */
 typedef struct CvgPartSource
 {
 	int64		nparts;
@@ -78,20 +98,24 @@ typedef struct CvgPartSource
 	void	   *arg;
 } CvgPartSource;
 
-/* The receiver's slots as they will be when all that was sent has arrived. */
+/* The sender's copy of the receiver's slots, as they will be when all that was sent has arrived. */
 typedef struct CvgPartSlots
 {
 	CvgHeldParts held[CVG_PART_SLOTS];
-	uint64		used_at[CVG_PART_SLOTS];
-	uint64		uses;
+	uint64		used_at[CVG_PART_SLOTS];	/* the value of "uses" at the last use of each slot */
+	uint64		uses;			/* counts the uses of all slots */
 } CvgPartSlots;
 
-/* The slot that has the most of these parts, or else the one that can best be spared, emptied. */
+/*
+ * Return the slot to send these parts to: the one that has the most of them already.  If no slot
+ * has any, an empty slot or else the least recently used one is emptied and returned.
+ */
 extern int	cvg_parts_choose(CvgPartSlots *slots, const CvgPartSource *source);
 
 /*
- * Append a message with about max_bytes of what the slot lacks.  Returns false, with nothing
- * appended, if it lacks nothing or the next part is gone.
+ * Append a message with about max_bytes of the parts that the slot lacks, and advance our copy of
+ * the slot.  Returns false, with nothing appended, if the slot lacks nothing or the next part is
+ * gone.
  */
 extern bool cvg_parts_send(CvgPartSlots *slots, int slot, const CvgPartSource *source,
 						   size_t max_bytes, CvgBuf *out);
