@@ -1,20 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * command_runner.c
- *	  The process that runs commands of other nodes beside replication (schema/run/background.c).
+ *	  The worker that runs other nodes' DDL commands in the background.
  *
- * The manager starts one for each attempt at the first pending command.  A command with
- * CONCURRENTLY commits several times, and its row of converge.pending_commands is removed by the
- * last of these transactions.  So after a crash or an error the command is still pending, and the
- * next attempt deals with what the earlier ones have left:
+ * Some commands, such as CREATE INDEX CONCURRENTLY, are not run by the receiver that gets them,
+ * since replication would stop meanwhile.  The receiver stores them as *pending* commands
+ * (schema/run/background.c).  The manager starts one process of this file for each attempt at the
+ * first pending command.
+ *
+ * A command with CONCURRENTLY commits several times, and its row of converge.pending_commands is
+ * removed by the last of these transactions.  So after a crash or an error the command is still
+ * pending, and the next attempt deals with what the earlier ones have left:
  *
  * - An invalid index is dropped.  The transaction that creates it also records its OID.
  * - A partition that is half detached is finalized.
  * - An index that is half dropped needs nothing: the command can be repeated.
  *
  * Rows that were written here before a unique index arrived may violate it.  They must be
- * quarantined in the transaction that creates the index, so then the command is run like any other
- * one.
+ * quarantined in the transaction that creates the index, so after such an error the command is run
+ * without CONCURRENTLY.
+ *
+ * Terms:
+ * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - receiver: the background worker that fetches and applies the changes of one peer.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
  *
  *-------------------------------------------------------------------------
  */
@@ -54,6 +65,7 @@
  * ----------------------------------------------------------------
  */
 
+/* The running worker, or NULL. */
 static BackgroundWorkerHandle *worker = NULL;
 
 /* The command that was last tried, how often, and when it may be tried again. */
@@ -61,10 +73,15 @@ static char *tried_id = NULL;
 static int	tries = 0;
 static TimestampTz retry_at = 0;
 
-/* In a transaction. */
+/*
+ * Start a worker for a pending command, unless the last attempt at the same command was too recent.
+ * The pause grows with each attempt.
+ */
 static void
 start_worker(CvgDb *db, const CvgPending *pending)
 {
+	Assert(worker == NULL);
+	Assert(IsTransactionState());
 	if (tried_id == NULL || strcmp(tried_id, pending->id) != 0)
 	{
 		if (tried_id != NULL)
@@ -82,7 +99,6 @@ start_worker(CvgDb *db, const CvgPending *pending)
 						   "max_worker_processes");
 }
 
-/* Whoever adds a command gives the manager an order, so an idle node does not look. */
 void
 cvg_command_runner_tend(CvgDb *db)
 {
@@ -97,6 +113,11 @@ cvg_command_runner_tend(CvgDb *db)
 		pfree(worker);
 		worker = NULL;
 	}
+
+	/*
+	 * Whoever adds a pending command also increments the count of orders to the manager.  So an
+	 * idle node need not read the table.
+	 */
 	if (worker != NULL || (!any && orders == orders_seen))
 		return;
 	cvg_sql_begin();
@@ -128,14 +149,20 @@ cvg_command_runner_pid(void)
  * ----------------------------------------------------------------
  */
 
-/* The one command of this process; all in TopMemoryContext. */
+/*
+ * The one command that this process runs: its row of converge.pending_commands, and its text and
+ * settings.  Both are allocated in TopMemoryContext.
+ */
 static CvgPending job;
 static CvgCommand command;
 
-static bool is_first_transaction = false;	/* of that command */
-static Oid	created = InvalidOid;	/* the index that it has created */
+static bool is_first_transaction = false;	/* are we in the command's first transaction? */
+static Oid	created = InvalidOid;	/* the index that the command has created */
 
-/* Note the first relation that a command with CONCURRENTLY creates: its index. */
+/*
+ * Remember the first relation that a command with CONCURRENTLY creates, which is its index.  Called
+ * from the object access hook.
+ */
 void
 cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -144,7 +171,10 @@ cvg_runner_object_access(ObjectAccessType access, Oid classid, Oid objid, int su
 		created = objid;
 }
 
-/* Record which index the command is building, so that a later attempt can drop it. */
+/*
+ * Before the command's first commit, record which index it is building, so that a later attempt can
+ * drop the index.
+ */
 void
 cvg_runner_before_commit(void)
 {
@@ -155,9 +185,9 @@ cvg_runner_before_commit(void)
 }
 
 /*
- * Leave the security-restricted operation after the command's first transaction, since no
- * transaction can begin in one.  In the later ones the server restricts what it runs for an index,
- * and cvg_define_for_owner() all other functions of users.
+ * Leave the security-restricted operation when the command's first transaction has committed, since
+ * no transaction can begin in one.  In the later transactions the server restricts what it runs for
+ * an index, and cvg_define_for_owner() restricts all other functions of users.
  */
 void
 cvg_runner_at_end(CvgXactEnd end)
@@ -167,13 +197,17 @@ cvg_runner_at_end(CvgXactEnd end)
 	is_first_transaction = false;
 }
 
+/* A utility statement, as text and as a parse tree. */
 typedef struct Statement
 {
 	const char *text;
 	Node	   *stmt;
 } Statement;
 
-/* Run a statement as if a client had sent it.  It ends in another transaction than it began in. */
+/*
+ * Run a Statement in a portal, as if a client had sent it, so that it may commit.  It can therefore
+ * end in another transaction than it began in.
+ */
 static void
 run_at_top_level(void *arg)
 {
@@ -182,6 +216,7 @@ run_at_top_level(void *arg)
 	PlannedStmt *planned = makeNode(PlannedStmt);
 	Portal		portal = CreatePortal("", true, true);
 
+	Assert(IsTransactionState());
 	planned->commandType = CMD_UTILITY;
 	planned->canSetTag = true;
 	planned->utilityStmt = s->stmt;
@@ -194,6 +229,7 @@ run_at_top_level(void *arg)
 	MemoryContextSwitchTo(old);
 }
 
+/* Begin a transaction, and allocate in TopMemoryContext so that the results survive its commit. */
 static void
 begin_transaction(void)
 {
@@ -201,7 +237,10 @@ begin_transaction(void)
 	MemoryContextSwitchTo(TopMemoryContext);
 }
 
-/* A CvgAttemptFn: drop the index that an earlier attempt has left. */
+/*
+ * Drop the invalid index that an earlier attempt at the command has left, if there is one.  Begins
+ * and commits its own transactions.
+ */
 static void
 drop_invalid_index(void *arg)
 {
@@ -212,6 +251,7 @@ drop_invalid_index(void *arg)
 		char	   *text = psprintf("DROP INDEX CONCURRENTLY %s",
 									cvg_qualified_name(job.new_index));
 
+		/* the drop concerns only this node */
 		CVG_SUSPEND(CVG_DDL_TRACKING);
 		{
 			run_at_top_level(&(Statement) {text, cvg_command_parse(text)->stmt});
@@ -221,13 +261,17 @@ drop_invalid_index(void *arg)
 	cvg_worker_commit();
 }
 
-/* Take the command's settings for good, since a commit would undo those of cvg_command_enter(). */
+/*
+ * Make the settings that the command was issued with those of this session.  cvg_command_enter()
+ * alone would not do, since the first commit would undo its settings.
+ */
 static void
 adopt_settings(void)
 {
 	char	   *settings[CVG_COMMAND_SETTINGS];
 	int			nest = cvg_command_enter(&command);
 
+	Assert(IsTransactionState());
 	cvg_command_settings(settings, CVG_NEW_TABLE_UNSAID);
 	AtEOXact_GUC(false, nest);
 	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
@@ -240,6 +284,10 @@ adopt_settings(void)
 	}
 }
 
+/*
+ * Run a Statement, with the restrictions of cvg_define_for_owner() unless the current role is a
+ * superuser.
+ */
 static void
 run_for_current_role(void *statement)
 {
@@ -249,7 +297,10 @@ run_for_current_role(void *statement)
 		cvg_define_for_owner(GetUserNameFromId(GetUserId(), false), run_at_top_level, statement);
 }
 
-/* Run another node's command, which commits as it goes, as a role.  Call in a transaction. */
+/*
+ * Run another node's command, which commits as it goes, as the given role.  The command is not sent
+ * to other nodes again.  Returns in an open transaction, as the session's role.
+ */
 static void
 run_as(Oid role, Statement *s)
 {
@@ -267,7 +318,10 @@ run_as(Oid role, Statement *s)
 	SetUserIdAndSecContext(GetSessionUserId(), 0);
 }
 
-/* A CvgAttemptFn. */
+/*
+ * Run the pending command with CONCURRENTLY, and record its success.  Begins and commits its own
+ * transactions.
+ */
 static void
 run_concurrently(void *arg)
 {
@@ -286,6 +340,7 @@ run_concurrently(void *arg)
 	{
 		bool		begun = cvg_is_detaching(job.relid);
 
+		/* an earlier attempt may have left the partition half detached */
 		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
 	}
@@ -305,9 +360,12 @@ run_concurrently(void *arg)
  * ----------------------------------------------------------------
  */
 
-/* A CvgAttemptFn: run the command in one transaction, as a receiver does. */
+/*
+ * Run the pending command in a single transaction, as a receiver does, and remove it from the
+ * pending ones.
+ */
 static void
-run_plainly(void *arg)
+run_in_one_transaction(void *arg)
 {
 	cvg_worker_activity(command.text);
 	cvg_apply_begin();
@@ -318,11 +376,16 @@ run_plainly(void *arg)
 	(void) cvg_apply_commit();
 }
 
+/*
+ * Call fn, and return its error or NULL.  Afterwards restore the role and search_path, which the
+ * command may have left changed.
+ */
 static ErrorData *
 attempt(CvgAttemptFn fn)
 {
 	ErrorData  *error;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	MemoryContextSwitchTo(TopMemoryContext);
 	error = cvg_worker_attempt(fn, NULL);
 	SetUserIdAndSecContext(GetSessionUserId(), 0);
@@ -330,7 +393,10 @@ attempt(CvgAttemptFn fn)
 	return error;
 }
 
-/* Record the failure, or leave the command for another attempt. */
+/*
+ * Clean up after a failed attempt, and log the error.  The command stays pending if another attempt
+ * may succeed; otherwise it is recorded as failed.
+ */
 static void
 handle_error(const ErrorData *error)
 {
@@ -338,6 +404,7 @@ handle_error(const ErrorData *error)
 		psprintf("%s: %s", error->message, error->detail);
 	bool		again = attempt(drop_invalid_index) != NULL || cvg_command_may_retry(error);
 
+	/* rows violate the new index, and only a single transaction can quarantine them */
 	if (job.concurrent &&
 		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_INTEGRITY_CONSTRAINT_VIOLATION)
 	{
@@ -360,6 +427,10 @@ handle_error(const ErrorData *error)
 
 PGDLLEXPORT void cvg_command_runner_main(Datum arg);
 
+/*
+ * Main function of the worker: make one attempt at the first pending command.  "arg" is the OID of
+ * the database.
+ */
 void
 cvg_command_runner_main(Datum arg)
 {
@@ -382,7 +453,7 @@ cvg_command_runner_main(Datum arg)
 
 	error = attempt(drop_invalid_index);
 	if (error == NULL)
-		error = attempt(job.concurrent ? run_concurrently : run_plainly);
+		error = attempt(job.concurrent ? run_concurrently : run_in_one_transaction);
 	if (error != NULL)
 		handle_error(error);
 }

@@ -4,13 +4,15 @@
  *	  The worker that automatically compares tables with peers.
  *
  * Each table is compared once per converge.compare_interval, with the peer it last differed from or
- * else a random one.  A new table waits a whole interval.  Differences that the clocks explain are
- * rechecked and repaired in batches; the rest stay in converge.differences.  The worker also
- * compares a sample of the rows that store_get() has read (shmem.h).
+ * else a random one.  A new table waits a whole interval.  Where the row clocks show which node has
+ * the correct version, the rows are checked again and repaired in batches; the other differences
+ * stay in converge.differences.  The worker also does *read repair*: it compares a sample of the
+ * rows that converge.store_get() has read, which sessions put into a queue in shared memory.
  *
- * The manager starts the worker when there is work, and it exits when none is left.  Between
- * transactions it sleeps nineteen times as long as it and the peer have worked, and it yields to
- * commands that wait for the table.
+ * The manager, the background worker that does the housekeeping for this database, starts this
+ * worker when there is work, and the worker exits when none is left.  After each table it sleeps
+ * nineteen times as long as it and the peer have worked, and it yields to DDL that waits for the
+ * table.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,12 +43,13 @@
 #define LOOK_MAX_S		60		/* longest delay for a table that is due */
 #define BATCH_ROWS		1000	/* repaired in one transaction at most */
 
-typedef struct Job
+/* A table to compare, and the peer to compare it with. */
+typedef struct TableJob
 {
 	Oid			relid;
 	char	   *table;			/* its name, for messages */
 	char		peer[CVG_NAME_LEN];
-} Job;
+} TableJob;
 
 static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
 
@@ -55,12 +58,17 @@ static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
  * ----------------------------------------------------------------
  */
 
-/* Choose a peer that can compare, preferring "wanted"; false if there is none. */
+/*
+ * Choose a connected peer that has data and can compare tables: "wanted" if possible, and otherwise
+ * a random one.  "wanted" may be NULL.  Copies the peer's name into "name", which must be empty on
+ * entry.  Returns false if there is no such peer, or this node is joining.
+ */
 static bool
 choose_peer(CvgDb *db, const char *wanted, char *name)
 {
 	int			n = 0;
 
+	Assert(name[0] == '\0');
 	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -73,6 +81,8 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 		if (!peer->in_use || peer->state != CVG_PEER_STREAMING ||
 			member == NULL || member->witness || member->release < CVG_RELEASE_AGAIN)
 			continue;
+
+		/* reservoir sampling: each candidate has the same chance */
 		if (is_wanted || pg_prng_uint32(&pg_global_prng_state) % ++n == 0)
 			strlcpy(name, peer->name, CVG_NAME_LEN);
 		if (is_wanted)
@@ -82,11 +92,13 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 	return name[0] != '\0';
 }
 
+/* Start the worker.  If no worker slot is free, log that, but only once. */
 static void
 start_worker(CvgDb *db)
 {
 	static bool complained = false;
 
+	Assert(worker == NULL);
 	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL,
 						  &worker) ||
 		complained)
@@ -99,8 +111,8 @@ start_worker(CvgDb *db)
 }
 
 /*
- * Return whether a table is due for a comparison.  The list of tables is read only if relations
- * have changed, or the oldest comparison has come of age.
+ * Is any table due for a comparison?  The list of tables is read only if relations have changed, or
+ * the oldest comparison is more than an interval ago.
  */
 static bool
 any_table_is_due(TimestampTz now)
@@ -159,11 +171,15 @@ cvg_comparer_stop(void)
  * ----------------------------------------------------------------
  */
 
-/* Compare a table, and repair what can be repaired. */
+/*
+ * Compare the table of a TableJob with its peer, and warn of differences.  With
+ * converge.auto_repair, repair those that the row clocks decide, at the pace of
+ * converge.repair_rate.
+ */
 static void
-do_job(void *arg)
+compare_and_repair(void *arg)
 {
-	const Job  *job = arg;
+	const TableJob  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
 	CvgCompared found;
 	bool		more;
@@ -192,11 +208,14 @@ do_job(void *arg)
 	}
 }
 
-/* Compare the table that has waited longest; false if there is nothing to do. */
+/*
+ * Compare the table that has waited longest.  Returns false if no table is due or no peer is
+ * available.  Memory that outlasts a transaction comes from mcxt.
+ */
 static bool
 compare_next_table(CvgDb *db, MemoryContext mcxt)
 {
-	Job			job = {0};
+	TableJob			job = {0};
 	CvgDueTable due;
 	ErrorData  *error;
 
@@ -214,7 +233,7 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 
 	/* an error is recorded in converge.stat_compare, and the table is tried again later */
 	MemoryContextSwitchTo(mcxt);
-	error = cvg_worker_attempt(do_job, &job);
+	error = cvg_worker_attempt(compare_and_repair, &job);
 	if (error != NULL)
 	{
 		cvg_sql_begin();
@@ -224,7 +243,7 @@ compare_next_table(CvgDb *db, MemoryContext mcxt)
 	return true;
 }
 
-/* Compare a row that store_get() has read. */
+/* Compare the row that a CvgReadRepair names with the peer's, in a transaction of its own. */
 static void
 compare_row(void *arg)
 {
@@ -238,7 +257,8 @@ compare_row(void *arg)
 }
 
 /*
- * Compare at most one queue's worth of rows, since it may refill as fast.  False if it was empty.
+ * Compare the rows that are queued for read repair.  Returns false if the queue was empty.  Stops
+ * after one queue's worth, since the queue may refill just as fast.
  */
 static bool
 compare_read_rows(CvgDb *db)
@@ -255,6 +275,10 @@ compare_read_rows(CvgDb *db)
 	return n > 0;
 }
 
+/*
+ * Main function of the worker: compare rows and tables until none is due, or replication stops.
+ * "arg" is the OID of the database.
+ */
 void
 cvg_comparer_main(Datum arg)
 {

@@ -3,19 +3,34 @@
  * forgetting.c
  *	  Removing the commands, notes and histories that no member needs any more.
  *
- * core/schema/forget.h has the rule.  Now and then, each node does this:
+ * core/schema/forget.h has the rule.  The manager calls cvg_forgetting_tend(), which runs a *round*
+ * now and then.  In its rounds, each node does this:
  *
- * - It finds the stamp up to which all members have had every command for converge.max_hint_age,
- *   and up to which none has failed or is pending here.  It also notes what it has applied by now.
- * - At a later round, once all members have that too, it removes what only it has about tables that
- *   were dropped up to the stamp.  Then it *consents*: it replaces its note of the kind
- *   "forgetting".
- * - The member whose name comes first deletes the void steps up to the lowest consent, and the
- *   notes about tables that are outdated.  Its own note says how far it has got.
- * - All remove what they have recorded about the deleted rows.
+ * - It finds the stamp up to which all members have had every command for converge.max_hint_age.
+ *   It remembers that stamp as the *mark*, together with the writes that it has applied by now.
+ * - At a later round, once all members have those writes too, it removes its local data about
+ *   tables that were dropped up to the mark.  Then it *consents* to forgetting up to the mark, or
+ *   up to the first command that has failed or is pending here.  To do so it replaces its note of
+ *   the kind "forgetting".
+ * - The member whose name sorts first deletes the void steps up to the lowest consent, and the
+ *   outdated notes about tables.  Its own note says how far it has got.
+ * - All members remove what they have recorded locally about the deleted rows.
  *
- * So nothing is forgotten while a member is away, joins, or runs an earlier release.  A node writes
- * no note unless there is something new to consent to.
+ * So nothing is forgotten while a member is disconnected, joins, or runs an earlier release.  A
+ * node writes no note unless there is something new to consent to.
+ *
+ * Terms:
+ * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
+ * - note: a message about tables or migrations, sent as a row of the replicated table
+ *   converge.notes.
+ * - stamp: a timestamp from the node's logical clock, which never goes back.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
+ *   be removed.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - record: the note that ends a migration.  It lists the migration's *steps*, one for each
+ *   command.
+ * - void step: a step of which nothing is left, such as the creation of a table that was dropped.
+ * - history: a node's list of the names and columns that a table has had.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,26 +67,29 @@
 /* The records that one transaction looks at.  Migrations cannot commit meanwhile. */
 #define BATCH			200
 
-/* What an earlier round has found. */
+/* What an earlier round has found, and this node will consent to next. */
 static struct
 {
-	CvgStamp	until;			/* 0: nothing */
-	CvgSlice	applied;		/* in TopMemoryContext */
+	CvgStamp	until;			/* migrations up to this stamp are old enough; 0: there is no
+								 * mark */
+	CvgSlice	applied;		/* vector clock of the writes that we had then; in
+								 * TopMemoryContext */
 }			mark;
 
-/* What the notes of the members say. */
+/* A summary of the members' notes of the kind "forgetting". */
 typedef struct Consents
 {
-	CvgNote		own;			/* as it is to be; empty if there is none */
-	CvgStamp	lowest;
-	CvgStamp	done;
-	bool		is_first;		/* this node's name is */
-	List	   *replaced;		/* ids (char *) of its notes, and of those of former members */
+	CvgNote		own;			/* the note that this node would write now */
+	CvgStamp	lowest;			/* the lowest consent of all members */
+	CvgStamp	done;			/* void steps are deleted up to this stamp */
+	bool		is_first;		/* does our name sort first, so that we delete? */
+	List	   *replaced;		/* ids (char *) of the notes that our next one replaces: ours, and
+								 * if is_first those of former members */
 } Consents;
 
-/* The other members (CvgMemberSlot *) that have data. */
+/* Return copies of the slots (CvgMemberSlot *) of the other members that have data. */
 static List *
-other_members(CvgDb *db)
+other_data_members(CvgDb *db)
 {
 	int			n;
 	CvgMemberSlot *slots = cvg_members_get(db, &n);
@@ -85,7 +103,7 @@ other_members(CvgDb *db)
 	return members;
 }
 
-/* The latest consent of a node among some notes. */
+/* Return the highest stamp that a node consents to in these notes, or 0 if it has written none. */
 static CvgStamp
 consent_of(const char *node, List *notes)
 {
@@ -99,13 +117,15 @@ consent_of(const char *node, List *notes)
 	return until;
 }
 
+/* Read and summarize the "forgetting" notes of all members. */
 static Consents
 read_consents(CvgDb *db)
 {
 	List	   *notes = cvg_notes_like(&(CvgNote) {CVG_NOTE_FORGETTING});
-	List	   *members = other_members(db);
+	List	   *members = other_data_members(db);
 	Consents	c = {{CVG_NOTE_FORGETTING},.is_first = true};
 
+	Assert(IsTransactionState());
 	c.lowest = c.own.forgetting.until = consent_of(db->node_name, notes);
 	foreach_ptr(CvgMemberSlot, member, members)
 	{
@@ -133,8 +153,11 @@ read_consents(CvgDb *db)
  */
 
 /*
- * The stamp up to which all members have had every migration for long enough.  The stable clock
- * moves only while all of them report, but has no entry for a node that has never written.
+ * Return the stamp up to which all members have had every migration for converge.max_hint_age.
+ *
+ * The stable clock serves as the present time, since it moves only while all members report.  We
+ * take its largest value, because it has none for a node that has never written.  The result is
+ * then lowered for each origin whose latest record the stable clock does not cover.
  */
 static CvgStamp
 old_until(CvgDb *db)
@@ -152,7 +175,10 @@ old_until(CvgDb *db)
 	return until;
 }
 
-/* The stamp of the oldest command that this node has yet to run; PG_INT64_MAX if there is none. */
+/*
+ * Return the stamp of the oldest command that has failed or is pending on this node, or
+ * PG_INT64_MAX if there is none.
+ */
 static CvgStamp
 oldest_unfinished(void)
 {
@@ -163,6 +189,7 @@ oldest_unfinished(void)
 	return oldest;
 }
 
+/* Replace the mark with one for the present moment. */
 static void
 set_mark(CvgDb *db)
 {
@@ -177,7 +204,7 @@ set_mark(CvgDb *db)
 	MemoryContextSwitchTo(old);
 }
 
-/* A list_sort_comparator for CvgPastName: by number, then by name. */
+/* Compare two list cells with a CvgPastName: by number, then by table and schema. */
 static int
 compare_names(const ListCell *a, const ListCell *b)
 {
@@ -190,9 +217,11 @@ compare_names(const ListCell *a, const ListCell *b)
 	return order != 0 ? order : cvg_slice_cmp(x->schema, y->schema);
 }
 
-/* Does a descriptor have one of the names in a sorted list? */
+/*
+ * Is the table of a descriptor in "arg", a list of CvgPastName that is sorted by compare_names()?
+ */
 static bool
-is_among(const CvgDescriptor *desc, void *arg)
+descriptor_is_among(const CvgDescriptor *desc, void *arg)
 {
 	List	   *names = arg;
 	CvgPastName name = {.schema = desc->schema,.table = desc->table,.number = desc->number};
@@ -201,9 +230,12 @@ is_among(const CvgDescriptor *desc, void *arg)
 				   sizeof(ListCell), (int (*) (const void *, const void *)) compare_names) != NULL;
 }
 
-/* A JSON array with the facts of the notes, up to a stamp, that all nodes have dropped a table. */
+/*
+ * Return a JSON array of the tables that all nodes have dropped, according to the notes up to a
+ * stamp.
+ */
 static char *
-retired_tables(CvgStamp until)
+retired_tables_json(CvgStamp until)
 {
 	StringInfoData json;
 
@@ -216,14 +248,17 @@ retired_tables(CvgStamp until)
 	return psprintf("[%s]", json.data);
 }
 
-/* Remove the histories, strategies and descriptors of tables that were dropped up to a stamp. */
+/*
+ * Remove the histories, conflict strategies and stored descriptors (table definitions) of tables
+ * that were dropped up to a stamp.
+ */
 static void
 forget_tables(CvgStamp until)
 {
 	List	   *names = NIL;
 	List	   *unused = NIL;
 
-	foreach_oid(relid, cvg_history_outdated(retired_tables(until), until))
+	foreach_oid(relid, cvg_history_outdated(retired_tables_json(until), until))
 	{
 		CvgPastName *own;
 
@@ -232,6 +267,8 @@ forget_tables(CvgStamp until)
 		cvg_history_forget(relid);
 		cvg_strategies_delete(relid, NULL);
 	}
+
+	/* a descriptor stays if the history of a remaining table has the same name and number */
 	foreach_ptr(CvgPastName, name, names)
 	{
 		if (!cvg_history_has_bearer(name))
@@ -239,20 +276,22 @@ forget_tables(CvgStamp until)
 	}
 	list_sort(unused, compare_names);
 	if (unused != NIL)
-		cvg_descriptors_delete(is_among, unused);
+		cvg_descriptors_delete(descriptor_is_among, unused);
 }
 
 /*
- * Forget what only this node has, and raise its consent.  Returns whether that is worth a note, and
- * sets *more if it has stopped early.
+ * Remove our local data about dropped tables, and raise our consent in c->own towards the mark, by
+ * one batch of records at most.  Returns false, with the consent unchanged, if it would cover no
+ * further note.  Sets *more if the batch was full.
  */
 static bool
-consent(CvgDb *db, Consents *c, bool *more)
+raise_consent(CvgDb *db, Consents *c, bool *more)
 {
 	CvgStamp	until = Min(mark.until, oldest_unfinished() - 1);
 	CvgStamp	before = c->own.forgetting.until;
 	List	   *batch = cvg_records_of_rows(cvg_record_rows_between(before, until, BATCH));
 
+	Assert(mark.until != 0);
 	*more = list_length(batch) >= BATCH;
 	if (*more)
 		until = ((CvgMigration *) llast(batch))->stamp;
@@ -268,7 +307,10 @@ consent(CvgDb *db, Consents *c, bool *more)
  * ----------------------------------------------------------------
  */
 
-/* Delete the void steps of a record and their commands, and the record if no other step is left. */
+/*
+ * Remove the void steps from a record, and delete their commands.  Delete the record if no other
+ * step is left.  void_steps is a set of pointers to steps.
+ */
 static void
 delete_steps(const CvgRecord *record, HTAB *void_steps)
 {
@@ -293,6 +335,10 @@ delete_steps(const CvgRecord *record, HTAB *void_steps)
 		cvg_note_row_delete(record->id);
 }
 
+/*
+ * Find and delete the void steps of a batch of records (CvgRecord *), and of earlier records about
+ * the same objects.  Records up to the stamp "until" count as old.
+ */
 static void
 delete_void_steps(List *batch, CvgStamp until)
 {
@@ -321,7 +367,10 @@ delete_void_steps(List *batch, CvgStamp until)
 		delete_steps(record, void_steps);
 }
 
-/* Delete a batch of what all have consented to. */
+/*
+ * Delete the void steps and outdated notes in the next batch of records that all members have
+ * consented to, and advance c->done.  The deletes are replicated.
+ */
 static void
 delete_batch(Consents *c)
 {
@@ -329,6 +378,7 @@ delete_batch(Consents *c)
 	CvgStamp	until = list_length(batch) >= BATCH ? ((CvgMigration *) llast(batch))->stamp :
 		c->lowest;
 
+	Assert(c->is_first && c->done < c->lowest);
 	delete_void_steps(batch, until);
 	foreach_ptr(CvgNoteRow, row, cvg_outdated_note_rows(until, cvg_names_in_use_query()))
 		cvg_note_row_delete(row->id);
@@ -340,7 +390,10 @@ delete_batch(Consents *c)
  * ----------------------------------------------------------------
  */
 
-/* Remove what this node has recorded about commands up to a stamp, unless that has been done. */
+/*
+ * Remove what this node has recorded locally about commands up to a stamp, unless this process has
+ * done so already.  Runs a transaction of its own.
+ */
 static void
 trim_results(CvgDb *db, CvgStamp until)
 {
@@ -357,6 +410,10 @@ trim_results(CvgDb *db, CvgStamp until)
 	trimmed = until;
 }
 
+/*
+ * May this node run a round?  It must be an active member that is neither joining nor leaving, and
+ * have no changes that wait for a retry.  All members must run a release that knows the protocol.
+ */
 static bool
 takes_part(CvgDb *db)
 {
@@ -367,15 +424,19 @@ takes_part(CvgDb *db)
 		!cvg_change_quarantine_any(db);
 }
 
-/* One round, with the records locked.  Returns whether another one is to follow at once. */
+/*
+ * Run one round, and set *done to the stamp up to which void steps are deleted.  Returns true if
+ * another round is to follow at once.  The caller holds CVG_LOCK_MIGRATIONS.
+ */
 static bool
 run_round(CvgDb *db, CvgStamp *done)
 {
 	bool		is_ripe = mark.until != 0 && cvg_clock_is_everywhere(db, mark.applied);
 	Consents	c = read_consents(db);
 	bool		more = false;
-	bool		has_news = is_ripe && consent(db, &c, &more);
+	bool		has_news = is_ripe && raise_consent(db, &c, &more);
 
+	Assert(IsTransactionState());
 	if ((is_ripe && !more) || mark.until == 0)
 		set_mark(db);
 	if (c.is_first && c.done < c.lowest)
@@ -405,6 +466,8 @@ cvg_forgetting_tend(CvgDb *db)
 	if (!cvg_has_passed(last_round, now, Min(cvg_max_hint_age_s / ROUNDS, MAX_INTERVAL_S) * 1000))
 		return;
 	cvg_sql_begin();
+
+	/* try again at the next call if a migration has the lock, or records remain to be indexed */
 	more = cvg_record_keys_exist() &&
 		(!cvg_lock(CVG_LOCK_MIGRATIONS, 0, false) || cvg_record_index_advance() ||
 		 (takes_part(db) && run_round(db, &done)));

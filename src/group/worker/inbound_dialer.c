@@ -1,14 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * inbound_dialer.c
- *	  The manager's part in being an inbound peer: keep a spare connection to whoever wants one.
+ *	  Keeping a spare connection open to each peer that cannot connect to us.
  *
- * Each connection has a sender (replication/serve/sender.c).  When the spare one is taken, we start
- * the next.  If it ends without having been taken, we pause, longer with each failure in a row; but
- * not beyond the moment when our receiver reaches that peer again.
+ * A node behind NAT is an *inbound peer* of the nodes that it connects to (node/peer/inbound.c).
+ * When a process there wants to call this node, it takes a *spare* connection that this node has
+ * opened beforehand.  Each such connection is served by a background worker, a *sender*
+ * (replication/serve/sender.c).  This file starts and stops the senders, and runs in the *manager*,
+ * the worker that does the housekeeping for this database.
  *
- * Senders belong to the manager, like receivers.  They are stopped when it exits, and when their
- * peer is removed from converge.peers or gets another connection string.
+ * When the spare sender is taken, we start the next.  If it ends without having been taken, we
+ * pause, longer with each failure in a row.  The pause ends early when our receiver, the worker
+ * that fetches the peer's changes, reaches the peer again.
+ *
+ * Senders are stopped when the manager exits, and when their peer is removed from converge.peers or
+ * gets another connection string.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,18 +36,18 @@
 /* The senders for one peer slot. */
 typedef struct Senders
 {
-	BackgroundWorkerHandle *spare;	/* or NULL */
-	List	   *taken;			/* handles, in TopMemoryContext */
-	int			failures;		/* in a row */
-	int64		retry_at;		/* by cvg_boot_clock() */
-	TimestampTz connected_at;	/* of our receiver, as last seen */
+	BackgroundWorkerHandle *spare;	/* the sender that is not in use yet, or NULL */
+	List	   *taken;			/* handles of those in use, in TopMemoryContext */
+	int			failures;		/* spare senders in a row that could not connect */
+	int64		retry_at;		/* when to start the next, by cvg_boot_clock() */
+	TimestampTz connected_at;	/* when our receiver connected, as last seen */
 } Senders;
 
 static Senders all_senders[CVG_MAX_PEERS];
 
-/* Has a worker ended?  Then its handle is freed. */
+/* If a worker has ended, free its handle and return true. */
 static bool
-reap(BackgroundWorkerHandle *handle)
+free_if_stopped(BackgroundWorkerHandle *handle)
 {
 	pid_t		pid;
 
@@ -56,6 +62,7 @@ cvg_dialer_stop(int peer)
 {
 	Senders    *s = &all_senders[peer];
 
+	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
 	if (s->spare != NULL)
 	{
 		TerminateBackgroundWorker(s->spare);
@@ -67,7 +74,10 @@ cvg_dialer_stop(int peer)
 	*s = (Senders) {0};
 }
 
-/* There is no spare sender after all: pause before the next one. */
+/*
+ * Record that the spare sender has ended unused or could not be started, and set the time of the
+ * next attempt.
+ */
 static void
 note_failure(Senders *s)
 {
@@ -79,7 +89,10 @@ note_failure(Senders *s)
 	s->retry_at = cvg_boot_clock() + pause_ms * 1000;
 }
 
-/* Notice which senders have ended, and whether the spare one was taken. */
+/*
+ * Update our view of the senders for the peer "name": forget those that have ended, and move the
+ * spare one to the taken ones if it is in use.
+ */
 static void
 watch_senders(CvgDb *db, const char *name, Senders *s)
 {
@@ -89,14 +102,14 @@ watch_senders(CvgDb *db, const char *name, Senders *s)
 
 	foreach(lc, s->taken)
 	{
-		if (reap(lfirst(lc)))
+		if (free_if_stopped(lfirst(lc)))
 			s->taken = foreach_delete_current(s->taken, lc);
 	}
 	if (s->spare == NULL)
 		return;
 
-	/* in this order, since it may be taken and end at any moment */
-	ended = reap(s->spare);
+	/* check for its end first, since it may be taken and end at any moment */
+	ended = free_if_stopped(s->spare);
 	state = cvg_dial_spare(db, name);
 	if (state != CVG_SPARE_DIALING)
 		s->failures = 0;
@@ -110,11 +123,13 @@ watch_senders(CvgDb *db, const char *name, Senders *s)
 		note_failure(s);
 }
 
+/* Start a spare sender for the peer "name".  Only every LOG_EVERY-th failure in a row is logged. */
 static void
 start_spare(CvgDb *db, const char *name, Senders *s)
 {
 	bool		quiet = s->failures % LOG_EVERY != 0;
 
+	Assert(s->spare == NULL);
 	cvg_dial_set_spare(db, name, CVG_SPARE_DIALING);
 	if (cvg_sender_launch(name, quiet, &s->spare))
 		return;
@@ -126,15 +141,15 @@ start_spare(CvgDb *db, const char *name, Senders *s)
 				 errhint("Increase max_worker_processes.")));
 }
 
-/* Call it in TopMemoryContext. */
 void
 cvg_dialer_tend(CvgDb *db, int peer)
 {
 	Senders    *s = &all_senders[peer];
-	/* only the manager changes it */
+	/* no lock is needed, since only the manager changes the name */
 	const char *name = cvg_db_peers_unlocked(db)->slots[peer].name;
 	TimestampTz connected_at;
 
+	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
 	Assert(CurrentMemoryContext == TopMemoryContext);
 	watch_senders(db, name, s);
 	if (s->spare != NULL || !cvg_dial_is_wanted(db, name))

@@ -4,19 +4,24 @@
  *	  NOTIFY across nodes, through the table converge.notices.
  *
  * There is no hook for NOTIFY, and it mostly comes from pg_notify() in triggers.  So the manager
- * listens on converge.notify_channels like any client.  It is notified after the transaction
- * commits, so what it then writes follows that transaction on every node.  Having no client, it
- * intercepts the server's messages.  It ignores notifications from receivers, which came from other
- * nodes.
+ * listens on converge.notify_channels like any client, and writes what it gets to converge.notices.
+ * It is notified after the transaction commits, so its write follows that transaction on every
+ * node.  Having no client, it intercepts the messages that the server would send to one.  It
+ * ignores the notifications of receivers, which came from other nodes.
  *
  * converge.notices is an ordinary replicated table with one row per node and channel, so its rows
- * never conflict or pile up.  A trigger repeats the notifications wherever a row arrives.
+ * never conflict or pile up.  Wherever a row arrives, the trigger function notice_arrived() repeats
+ * its notifications.
+ *
+ * Terms:
+ * - manager: the background worker that does the housekeeping for this database.
+ * - receiver: the background worker that fetches and applies the changes of one peer.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-/* as in replication/serve/messages.c */
+/* libpq.h would need the headers of GSSAPI and OpenSSL, for a structure that we do not look at. */
 #undef ENABLE_GSS
 #undef USE_OPENSSL
 #undef USE_SSL
@@ -56,17 +61,20 @@ enum
 	NOTICES_PAYLOADS
 };
 
+/* A channel, and the payloads that have arrived on it since we last forwarded any. */
 typedef struct Channel
 {
 	const char *name;
 	ArrayBuildState *payloads;
 } Channel;
 
+/* The process ids of recent receivers, as a ring buffer. */
 static pid_t receivers[RECEIVERS_KEPT];
 static int	next_receiver = 0;
-static List *heard = NIL;		/* of Channel, in heard_mcxt */
-static MemoryContext heard_mcxt = NULL;
+static List *heard = NIL;		/* Channels with notifications to forward */
+static MemoryContext heard_mcxt = NULL;	/* holds "heard"; NULL if we do not listen */
 
+/* Is this the process id of a receiver, running or recently ended? */
 static bool
 is_receiver(pid_t pid)
 {
@@ -78,11 +86,13 @@ is_receiver(pid_t pid)
 	return false;
 }
 
+/* Add a notification to those that are to be forwarded. */
 static void
 add_payload(const char *name, const char *payload)
 {
 	Channel    *channel = NULL;
 
+	Assert(CurrentMemoryContext == heard_mcxt);
 	foreach_ptr(Channel, known, heard)
 	{
 		if (strcmp(known->name, name) == 0)
@@ -98,9 +108,13 @@ add_payload(const char *name, const char *payload)
 										 TEXTOID, heard_mcxt);
 }
 
-/* Intercept a notification meant for the client: process id, channel and payload. */
+/*
+ * Stand in for pq_putmessage(): keep a NotificationResponse, unless a receiver has caused it, and
+ * discard all other messages.  Its body has the process id, the channel and the payload.  Always
+ * returns 0, for success.
+ */
 static int
-take_message(char type, const char *body, size_t len)
+intercept_message(char type, const char *body, size_t len)
 {
 	MemoryContext old;
 	uint32		pid;
@@ -117,10 +131,14 @@ take_message(char type, const char *body, size_t len)
 	return 0;
 }
 
+/*
+ * Read the server's queue of notifications into "heard".  Meanwhile we pretend to have a client,
+ * since the server would otherwise only log them.
+ */
 static void
-hear(void)
+collect_notifications(void)
 {
-	static const PQcommMethods to_us = {.putmessage = take_message};
+	static const PQcommMethods to_us = {.putmessage = intercept_message};
 	const PQcommMethods *methods = PqCommMethods;
 	CommandDest dest = whereToSendOutput;
 
@@ -138,7 +156,6 @@ hear(void)
 	PG_END_TRY();
 }
 
-/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_listener_start(void)
 {
@@ -151,16 +168,18 @@ cvg_listener_start(void)
 	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices",
 									   ALLOCSET_SMALL_SIZES);
 	cvg_worker_begin();
-	/* the server converts payloads to it */
+	/* keep the server from converting payloads to another encoding */
 	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
 	foreach_ptr(char, channel, channels)
 		Async_Listen(channel);
 	cvg_worker_commit();
 }
 
+/* Replace this node's row for a channel in converge.notices, which replicates the payloads. */
 static void
 send_notices(const char *node_name, const Channel *channel)
 {
+	Assert(IsTransactionState());
 	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
 				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) "
 				   "ON CONFLICT (node_name, channel) DO UPDATE "
@@ -184,7 +203,9 @@ cvg_listener_run(CvgDb *db)
 	}
 	if (!notifyInterruptPending)
 		return;
-	hear();
+	collect_notifications();
+
+	/* notifications are dropped during a join, or while a member's release lacks the table */
 	if (heard != NIL && cvg_join_state(db) == CVG_JOIN_NONE)
 	{
 		cvg_sql_begin();
@@ -199,6 +220,9 @@ cvg_listener_run(CvgDb *db)
 	MemoryContextReset(heard_mcxt);
 }
 
+/*
+ * Trigger function of converge.notices: send a local notification for each payload in the new row.
+ */
 CVG_FUNCTION(notice_arrived)
 {
 	TriggerData *event = (TriggerData *) fcinfo->context;

@@ -1,7 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * workers.h
- *	  What the manager does besides its receivers: housekeeping, listening, comparing tables.
+ *	  The tasks of the manager, apart from starting receivers.
+ *
+ * The *manager* (manager.c) is the background worker that looks after one database.  In each
+ * iteration of its loop it calls the functions here, directly or through the *janitor*, its table
+ * of periodic tasks (janitor.c).  A function whose name ends in "_tend" checks whether there is
+ * work, and does it or starts a worker for it.  Those functions must be called outside a
+ * transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,32 +18,45 @@
 
 #include "node/shmem.h"
 
-/* Run the housekeeping that is due.  Call outside a transaction; errors are logged, not raised. */
+/*
+ * Run the periodic tasks that are due.  Call outside a transaction; errors are logged, not raised.
+ */
 extern void cvg_janitor_run(CvgDb *db);
 
-/* A task of the janitor: remove old commands, if it is time.  Makes its own transactions. */
+/* Remove the history of old migrations that no member needs, if a round is due. */
 extern void cvg_forgetting_tend(CvgDb *db);
 
-/* Start listening on converge.notify_channels; forward notifications, once per turn. */
+/*
+ * Start to LISTEN on converge.notify_channels.  Call once, outside a transaction.  If there are any
+ * channels, TopMemoryContext becomes the current memory context.
+ */
 extern void cvg_listener_start(void);
+
+/* Forward the notifications that have arrived since the last call to the other nodes. */
 extern void cvg_listener_run(CvgDb *db);
 
-/*
- * Start the comparer if a table is due (outside a transaction); tell it to stop, without waiting.
- */
+/* Start the worker that compares tables with peers, if it is not running and has work. */
 extern void cvg_comparer_tend(CvgDb *db);
+
+/* Tell the worker that compares tables to stop, without waiting for it. */
 extern void cvg_comparer_stop(void);
 
-/* Likewise for the process that runs pending commands. */
+/* Start the worker that runs pending DDL commands, if it is not running and one is due. */
 extern void cvg_command_runner_tend(CvgDb *db);
+
+/* Tell the worker that runs pending commands to stop, without waiting for it. */
 extern void cvg_command_runner_stop(void);
-extern pid_t cvg_command_runner_pid(void);	/* 0 if none runs */
+
+/* Return the process id of the worker that runs pending commands, or 0 if none runs. */
+extern pid_t cvg_command_runner_pid(void);
 
 /*
- * Start a sender for one peer slot if it needs one; tell all its senders to stop, without
- * waiting.
+ * Start a sender for the peer in this slot, if the peer cannot connect to us and has no spare
+ * connection.  Call in TopMemoryContext.
  */
 extern void cvg_dialer_tend(CvgDb *db, int peer);
+
+/* Tell all senders for the peer in this slot to stop, without waiting for them. */
 extern void cvg_dialer_stop(int peer);
 
 #endif							/* CVG_WORKERS_H */
