@@ -1,37 +1,48 @@
 /*-------------------------------------------------------------------------
  *
  * answer.c
- *	  The answers to a peer's request for entries: which entries, and in which order.
+ *	  Building the answers to a peer's request for entries: which entries, and in which order.
  *
- * Rows are made one by one, so a response is never held in memory as a whole.  Each row comes from
- * a scan of its own with a fresh snapshot, and the statement's snapshot is given back whenever we
- * wait or return a row.  So a slow reader holds back nothing.
+ * pull.c and stream.c call this file; answer.h lists the steps.  Messages are built one by one, so
+ * an answer is never held in memory as a whole.  Each message comes from a scan of its own with a
+ * fresh snapshot, and the statement's snapshot is released whenever we wait or return a row.  So a
+ * slow reader does not hold back vacuum.
  *
  * What may be sent.  Our own entries go up to the watermark, which is read and flushed before the
  * snapshot is taken.  Entries of other origins go up to their committed progress here, after those
  * commits are flushed: apply commits asynchronously, and we must not hand out what a crash could
  * take from us.
  *
- * Our own entries have no stored prev_seq, including those of earlier incarnations.  It is the
- * entry sent before, or the requester's position, which request.c has found in our history.
+ * Each entry that is sent names its predecessor, prev_seq.  That is not stored for our own entries,
+ * including those of our former replica ids.  We use the entry that was sent before, or else the
+ * peer's position, which request.c has found in our history.
  *
- * Entries of several origins are sent in the order of their stamps, so causes come before their
+ * Entries of several origins are sent in the order of their timestamps, so causes come before their
  * effects.  Sent origin by origin, an entry could depend on one that comes only with a later
- * response.
+ * answer.
  *
- * The log may be cut while we read.  The janitor raises the floor before it truncates, and we check
- * the floor after each scan: a scan that began above it is complete.  Asking for an own entry below
- * the floor is an error.  For other origins we just stop, and the requester sees from our progress
- * that something is missing.
+ * The log may be truncated while we read.  The floor is raised before that happens, and we check
+ * the floor after each scan: a scan that began above it is complete.  Asking for one of our own
+ * entries below the floor is an error.  For other origins we just stop, and the peer sees from our
+ * progress that something is missing.
  *
- * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out
- * when the requester's time is up, or at once after a kick.  Applying an entry wakes only the
- * backends whose peer asks us for that origin (CvgMemberTable.wants).  In a full mesh none does, so
- * a commit costs in proportion to the number of nodes and not to its square.
+ * Waiting.  With nothing to send, our callers sleep on db->news, holding no lock.  An empty answer
+ * goes out when the peer's time limit is up, or at once after a kick.  Applying an entry wakes only
+ * the backends whose peer asks us for that origin (CvgMemberTable.wants).  In a full mesh none
+ * does, so a commit costs in proportion to the number of nodes and not to its square.
  *
  * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load
  * answers are a few milliseconds apart, and committing sessions need not wake us.  There is no
  * delay for the first entry after a pause, for a backlog, or while a commit waits for other nodes.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - watermark: the seq up to which each of our own entries has committed or never will.
+ * - floor: the seq up to which an origin's entries have been removed from our log.
+ * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
+ * - kick: a local request to answer all peers at once, so that they reply with new reports.
+ * - hole: one of our seqs that has no entry, because its transaction has aborted.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,26 +70,26 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-/* Responses with fewer entries than this are kept apart. */
+/* An answer is delayed only while the peer lacks fewer of our entries than this. */
 #define PACE_ENTRIES	64
 
 /* Entries of one origin that are still to be sent. */
 typedef struct Range
 {
-	int			index;			/* of its slot */
+	int			index;			/* of the origin's slot in shared memory */
 	int32		origin;
 	char		replica_id[CVG_NAME_LEN];
-	bool		own;
+	bool		own;			/* is the origin our current replica id? */
 	int64		next;			/* seq to look from */
 	int64		until;			/* last seq that may be sent */
-	int64		prev;			/* own: entry before the next one */
-	CvgStamp	stamp;			/* the next entry is not stamped below */
+	int64		prev;			/* the seq that was sent last, or the peer's position */
+	CvgStamp	stamp;			/* a lower bound for the timestamp of the next entry */
 } Range;
 
-/* A backend makes one answer at a time. */
+/* The ranges of the current answer.  A backend builds one answer at a time. */
 static Range ranges[CVG_MAX_ORIGINS];
 
-/* By origin slot: the last entry that was sent since the last restart, or 0. */
+/* For each origin slot, the last seq that was sent since cvg_answer_restart(), or 0. */
 static int64 sent[CVG_MAX_ORIGINS];
 
 /* ----------------------------------------------------------------
@@ -86,6 +97,7 @@ static int64 sent[CVG_MAX_ORIGINS];
  * ----------------------------------------------------------------
  */
 
+/* Does the request exclude the origin with this replica id?  The peer's own is always excluded. */
 static bool
 is_excepted(const CvgRequest *req, CvgSlice id)
 {
@@ -100,15 +112,15 @@ is_excepted(const CvgRequest *req, CvgSlice id)
 }
 
 /*
- * Find the origins to send.  Doing this once per request keeps the wait cheap, however many nodes
- * there are.
+ * Set a->wants to the origins that the request asks for.  Doing this once per request keeps the
+ * wait cheap, however many nodes there are.
  */
 static void
 list_wanted(CvgAnswer *a)
 {
 	CvgDb	   *db = a->db;
 
-	a->wants = PG_UINT64_MAX;	/* those still to come, too */
+	a->wants = PG_UINT64_MAX;	/* including origins that we learn of later */
 	LWLockAcquire(&db->lock, LW_SHARED);
 	a->norigins = cvg_db_origins(db)->n;
 	for (int i = 0; i < a->norigins; i++)
@@ -120,16 +132,22 @@ list_wanted(CvgAnswer *a)
 	LWLockRelease(&db->lock);
 }
 
-/* Is the i-th origin wanted?  The caller has CvgDb.lock. */
+/* Does the peer want the origin in slot i? */
 static bool
 is_wanted(const CvgAnswer *a, int i)
 {
+	Assert(LWLockHeldByMe(&a->db->lock));
+
+	/* only the first origins have a bit of their own in a->wants */
 	if (i < Min(a->norigins, CVG_OWN_BITS))
 		return (a->wants & cvg_origin_bit(i)) != 0;
 	return !is_excepted(&a->req, cvg_slice_cstring(cvg_db_origins(a->db)->slots[i].replica_id));
 }
 
-/* What the requester has of the i-th origin, and this name. */
+/*
+ * Return the last seq of an origin that the peer has or was sent.  The origin has the replica id
+ * "id", and is in slot i; i is negative if it has no slot.
+ */
 static int64
 position_of(const CvgAnswer *a, int i, CvgSlice id)
 {
@@ -137,18 +155,25 @@ position_of(const CvgAnswer *a, int i, CvgSlice id)
 			   i >= 0 ? sent[i] : 0);
 }
 
+/* Return the last seq of our own that the peer has or was sent. */
 static int64
 own_position(const CvgAnswer *a)
 {
 	return position_of(a, cvg_own_slot(a->db), cvg_slice_cstring(a->db->replica_id));
 }
 
+/*
+ * Add the seqs from "next" to "until" of an origin to the ranges, unless there are none.
+ * "position" is the last seq that the peer has.
+ */
 static void
 add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 		  int64 next, int64 until)
 {
 	Range	   *range = &ranges[a->nranges];
 
+	Assert(LWLockHeldByMe(&a->db->lock));
+	Assert(a->nranges < CVG_MAX_ORIGINS);
 	if (next > until)
 		return;
 	*range = (Range) {cvg_origin_index(a->db, slot), slot->id,.own = own,
@@ -157,7 +182,7 @@ add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 	a->nranges++;
 }
 
-/* First own seq after a position that may have an entry. */
+/* Return our first seq after "position" that is not known to be a hole. */
 static int64
 skip_holes(int64 position)
 {
@@ -166,7 +191,10 @@ skip_holes(int64 position)
 	return position + 1;
 }
 
-/* Fill in the ranges; returns the position to flush to before they are sent. */
+/*
+ * Fill "ranges" with the entries that the peer wants and lacks.  Returns the WAL position that must
+ * be flushed before they are sent, or InvalidXLogRecPtr if they are all our own.
+ */
 static XLogRecPtr
 find_ranges(CvgAnswer *a, int64 watermark)
 {
@@ -196,8 +224,8 @@ find_ranges(CvgAnswer *a, int64 watermark)
 }
 
 /*
- * The range whose next entry may have the smallest stamp, NULL at the end; *limit
- * is how far it may go before another one's turn comes.
+ * Return the range whose next entry may have the smallest timestamp, or NULL if all ranges are
+ * exhausted.  Sets *limit to the timestamp after which it is another range's turn.
  */
 static Range *
 next_range(CvgAnswer *a, CvgStamp *limit)
@@ -225,8 +253,8 @@ next_range(CvgAnswer *a, CvgStamp *limit)
 }
 
 /*
- * Add an entry of a range to a message; false if it should be the last one
- * there.
+ * Append a row of the log to the message "out", and advance its range.  Returns whether the message
+ * may take further entries.  A large entry is not appended while its parts have yet to be sent.
  */
 static bool
 add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
@@ -252,8 +280,8 @@ add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 		a->last_own = (CvgSent) {range->origin, row->seq, row->stamp};
 
 	/*
-	 * a response ends with a spilled entry, which keeps the requester busy; its parts follow if
-	 * they were asked for
+	 * A large entry ends the answer, since it keeps the peer busy.  Outside a stream, its parts
+	 * follow it if the request has asked for them.
 	 */
 	a->more |= parts.n > 0;
 	if (parts.n > 0 && a->parts_are_sent == NULL &&
@@ -263,8 +291,9 @@ add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 }
 
 /*
- * Add entries of a range to a message, up to the size of one, and up to a
- * stamp.  Nothing is added if the log was cut below us meanwhile.
+ * Append entries of a range to the message "out", until the message is full or an entry's timestamp
+ * exceeds "limit".  If the log was truncated past the start of the scan meanwhile, nothing is
+ * appended; for our own entries that is an ERROR.
  */
 static void
 fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
@@ -278,6 +307,7 @@ fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 	CvgLogRow	row;
 	bool		exhausted = true;
 
+	Assert(range->next <= range->until);
 	while (exhausted && cvg_log_scan_next(scan, &row))
 	{
 		if (row.stamp <= limit)
@@ -316,6 +346,8 @@ cvg_answer_add_entries(CvgAnswer *a)
 
 	while (buf.len < CVG_MESSAGE_BYTES && !a->more && (range = next_range(a, &limit)) != NULL)
 		fill_from_range(a, range, limit, &buf);
+
+	/* the first byte is the message type */
 	any = buf.len > 1;
 	if (any)
 		cvg_message_put(&a->messages, &buf);
@@ -352,6 +384,8 @@ cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
 	cvg_request_sent(&a->last_own);
 	if (a->messages.bytes > 0)
 		cvg_serving.sent_at = head.now;
+
+	/* the peer's next request will answer the kicks up to now */
 	if (!goes_on)
 	{
 		cvg_serving.kick = cvg_kicks(a->db);
@@ -390,7 +424,7 @@ cvg_answer_look(CvgAnswer *a)
 	if (cvg_answer_add_entries(a) || a->more)
 		return true;
 
-	/* all seqs that we looked at are holes: not to be looked at again */
+	/* all seqs that we looked at are holes; remember that, so as not to scan them again */
 	if (cvg_answer_wants_own(a))
 	{
 		cvg_serving.holes_from = own_position(a);
@@ -412,12 +446,17 @@ cvg_answer_pace(CvgAnswer *a)
 		return;
 	cvg_snapshot_give_back(a->call);
 	ConditionVariablePrepareToSleep(&db->hurry);
+
+	/* check again, now that we cannot miss the wakeup */
 	if (!cvg_answer_is_urgent(a, true))
 		(void) ConditionVariableTimedSleep(&db->hurry, left, cvg_wait_event(CVG_WAIT_PULL));
 	ConditionVariableCancelSleep();
 }
 
-/* Descriptors sent on this connection; none if a response was cut off. */
+/*
+ * Set up the set of table descriptors that were sent on this connection.  The set is emptied if the
+ * last answer was cut off, since the peer may not have got them all.
+ */
 static void
 prepare_descriptors(void)
 {
@@ -455,10 +494,10 @@ cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDecoder decode)
 	a->messages.descriptors = cvg_serving.descriptors;
 }
 
-/* log_min_duration_statement and its like measure from this time. */
 void
 cvg_answer_end(void)
 {
+	/* log_min_duration_statement and similar settings measure from this time */
 	SetCurrentStatementStartTimestamp();
 }
 

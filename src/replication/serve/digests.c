@@ -1,18 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * digests.c
- *	  What peers ask about the rows of a table.
+ *	  The functions with which peers compare, repair and fetch the rows of a table.
  *
- * converge.digests(): a peer compares a table with ours (core/copy/sums.h).  The sums of the
- * latest table are kept between calls.  They only lead to the rows that may differ, which are
- * looked up afresh.  If a pooler hands this session to another client meanwhile, the table is read
- * once more.
+ * converge.digests(): a peer compares a table with ours.  core/copy/sums.h has the protocol: each
+ * row belongs to a *leaf* by the hash of its key, a leaf's *sum* is that of its rows' hashes, and
+ * leaves form *groups*.  The peer asks for the total, then for the leaves, row hashes and rows that
+ * differ.  The sums of the latest table are kept between calls.  They may be out of date, since
+ * they only lead to the rows that may differ, which are looked up afresh.  If a pooler hands this
+ * session to another client meanwhile, the table is read once more.
  *
- * converge.again(): the peer has lost rows that we have, so we log them again.
+ * converge.again(): the peer has lost rows that we have, so we write them to our change log again.
  *
  * converge.fetch(): the peer needs the whole of one row to apply a change.
  *
  * None of them checks privileges on the table: the functions themselves are granted to peers.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
+ *   be removed.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,13 +55,15 @@
 static CvgSums *sums = NULL;	/* those of the table "summed" */
 static Oid	summed = InvalidOid;
 
+/* The result of converge.digests(), while it is being built.  Each row of it is one message. */
 typedef struct Answer
 {
 	ReturnSetInfo *rsinfo;
-	CvgBuf		buf;
+	CvgBuf		buf;			/* the message that is being filled */
 	const bool *wanted;			/* by leaf: are its rows asked for? */
 } Answer;
 
+/* Add the current message to the result, and begin an empty one. */
 static void
 send_message(Answer *answer)
 {
@@ -64,25 +75,29 @@ send_message(Answer *answer)
 	cvg_varlena_begin(&answer->buf);
 }
 
-/* A CvgRowHashFn. */
+/* Add the hash of a row to the CvgSums in "arg". */
 static void
 add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
 	cvg_sums_add(arg, key, hash.low64);
 }
 
+/* Scan a table, and keep the sums of its rows for this call and later ones. */
 static void
 sum_rows(Relation rel)
 {
+	Assert(ActiveSnapshotSet());
 	if (sums == NULL)
 		sums = MemoryContextAlloc(TopMemoryContext, sizeof(CvgSums));
+
+	/* an error must not leave partial sums marked as valid */
 	summed = InvalidOid;
 	memset(sums, 0, sizeof(CvgSums));
 	cvg_rows_hash(rel, GetActiveSnapshot(), true, add_row, sums);
 	summed = RelationGetRelid(rel);
 }
 
-/* A CvgRowHashFn.  The buffer must outlive the row's memory context. */
+/* Append the hash and key of a row to the Answer in "arg", if the row's leaf was asked for. */
 static void
 send_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
@@ -91,6 +106,8 @@ send_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 
 	if (!answer->wanted[cvg_sums_leaf(key)])
 		return;
+
+	/* the buffer must outlive the row's memory context */
 	old = MemoryContextSwitchTo(answer->rsinfo->econtext->ecxt_per_query_memory);
 	cvg_put_u64(&answer->buf, hash.low64);
 	cvg_put_slice(&answer->buf, key);
@@ -99,11 +116,13 @@ send_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 	MemoryContextSwitchTo(old);
 }
 
+/* Answer a request for the hashes and keys of all rows in some leaves. */
 static void
 send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 {
 	bool	   *wanted = palloc0(sizeof(bool) * CVG_SUM_LEAVES);
 
+	Assert(req->what == CVG_SUMS_ROWS);
 	for (int i = 0; i < req->n; i++)
 		wanted[req->places[i]] = true;
 	answer->wanted = wanted;
@@ -111,7 +130,13 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 	send_message(answer);
 }
 
-/* The horizon is read before the rows, and the stable clock after them. */
+/*
+ * Answer a request for the state and values of the rows with some keys.
+ *
+ * The first message says whether rows may be quarantined, and which writes were visible before we
+ * read the rows.  The last has the stable clock after we read them, so it covers each tombstone
+ * that counted as absent.
+ */
 static void
 send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 {
@@ -123,6 +148,7 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 												   "pg_converge row to compare",
 												   ALLOCSET_DEFAULT_SIZES);
 
+	Assert(req->what == CVG_SUMS_KEYS);
 	cvg_put_u8(&answer->buf, cvg_shelf_any_quarantined(rel->rootid, &none));
 	cvg_put_slice(&answer->buf, cvg_visible_clock(db));
 	send_message(answer);
@@ -134,6 +160,8 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 
 		CHECK_FOR_INTERRUPTS();
 		cvg_row_lookup_with(rel, req->keys[i], &row, &beside);
+
+		/* a row that was put back over its tombstone is covered by no clock */
 		if (beside.found != 0)
 			row.state = cvg_slice(NULL, 0);
 		MemoryContextSwitchTo(old);
@@ -150,6 +178,10 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 	send_message(answer);
 }
 
+/*
+ * Answer a request for the total of a table, or for the sums of the leaves in some groups.  A
+ * request for the total begins a comparison, so it always scans the table.
+ */
 static void
 send_sums(Answer *answer, Relation rel, const CvgSumsRequest *req)
 {
@@ -174,8 +206,12 @@ send_sums(Answer *answer, Relation rel, const CvgSumsRequest *req)
 	send_message(answer);
 }
 
+/*
+ * Check that the caller is a peer whom we can serve, and decode the request in the first argument.
+ * "function" is the name of the SQL function, for error messages.
+ */
 static void
-get_request(FunctionCallInfo fcinfo, const char *function, CvgSumsRequest *req)
+decode_request(FunctionCallInfo fcinfo, const char *function, CvgSumsRequest *req)
 {
 	CvgError	err;
 
@@ -186,29 +222,33 @@ get_request(FunctionCallInfo fcinfo, const char *function, CvgSumsRequest *req)
 		cvg_report_bad_request("request about rows of a table", err.status, CVG_PROTOCOL_VERSION);
 }
 
-/* The answer is a varint: how many rows were logged again. */
+/*
+ * converge.again(): write the rows with the requested keys to our change log again.  Returns the
+ * number of such rows as a varint.
+ */
 CVG_FUNCTION(again)
 {
 	int			nest = cvg_limit_lock_waits();
-	uint64		said = 0;
+	uint64		relogged = 0;
 	CvgSumsRequest req;
 	Relation	rel;
 	CvgBuf		out;
 
-	get_request(fcinfo, "again", &req);
+	decode_request(fcinfo, "again", &req);
 	rel = table_open(cvg_replicated_table(req.schema, req.table), RowExclusiveLock);
 	for (int i = 0; i < req.n && req.what == CVG_SUMS_KEYS; i++)
 	{
 		CHECK_FOR_INTERRUPTS();
-		said += cvg_relog_row(cvg_rel(rel), req.keys[i]);
+		relogged += cvg_relog_row(cvg_rel(rel), req.keys[i]);
 	}
 	table_close(rel, NoLock);
 	AtEOXact_GUC(true, nest);
 	cvg_varlena_begin(&out);
-	cvg_put_varint(&out, said);
+	cvg_put_varint(&out, relogged);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
 }
 
+/* converge.digests(): answer one question of a peer that compares a table with ours. */
 CVG_FUNCTION(digests)
 {
 	Answer		answer = {.rsinfo = (ReturnSetInfo *) fcinfo->resultinfo};
@@ -216,7 +256,7 @@ CVG_FUNCTION(digests)
 	CvgSumsRequest req;
 	Relation	rel;
 
-	get_request(fcinfo, "digests", &req);
+	decode_request(fcinfo, "digests", &req);
 	cvg_joining_refuse_compare(cvg_db());
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	cvg_varlena_begin(&answer.buf);
@@ -233,9 +273,11 @@ CVG_FUNCTION(digests)
 }
 
 /*
- * A stable tombstone counts as absent (storage/table/lookup.h), so the answer says what is stable
- * here: it may not be yet at the peer.  The row may be newer than the entry that the peer is
- * applying; it merges.
+ * converge.fetch(): return the current state and values of one row, or its tombstone.
+ *
+ * A tombstone that our stable clock covers counts as absent (storage/table/lookup.h).  The answer
+ * includes that clock, because the peer's may be behind.  The row may be newer than the change that
+ * the peer is applying, which is harmless, since the two are merged.
  */
 CVG_FUNCTION(converge_fetch)
 {
@@ -258,8 +300,7 @@ CVG_FUNCTION(converge_fetch)
 	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);
 	if (answer.state.len == 0)
-		answer.found = 0;		/* it was written while triggers were off, so others must not see
-								 * it */
+		answer.found = 0;		/* a row that was written with triggers disabled stays local */
 
 	/* read this last, so that it covers every tombstone that counted as absent */
 	answer.stable = cvg_stable_clock(cvg_db());

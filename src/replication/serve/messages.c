@@ -3,6 +3,16 @@
  * messages.c
  *	  The queue of messages that are ready to be sent to a peer.
  *
+ * The functions that peers call return one message per row.  They queue messages in a CvgMessages
+ * (serve.h), and return them one by one.  The first byte of a message is its type
+ * (core/log/wire.h).  answer.c, stream.c and the copying of a database use this file.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
+ * - seal: the checksum in the last four bytes of an entry or a part.
+ * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -14,6 +24,7 @@
 #include "storage/log/changelog.h"
 #include "utils/hsearch.h"
 
+/* Return a new buffer that contains only the type byte of a message. */
 CvgBuf
 cvg_message_begin(CvgMessage letter)
 {
@@ -23,6 +34,7 @@ cvg_message_begin(CvgMessage letter)
 	return buf;
 }
 
+/* Append a copy of a message to the queue, and free its buffer. */
 void
 cvg_message_put(CvgMessages *m, CvgBuf *buf)
 {
@@ -35,7 +47,10 @@ cvg_message_put(CvgMessages *m, CvgBuf *buf)
 	MemoryContextSwitchTo(old);
 }
 
-/* Unless "bytes" has the description, it is read from the catalog. */
+/*
+ * Queue the descriptor with this hash, unless the peer has been sent it already.  If "bytes" is
+ * empty, the descriptor is read from our catalog.
+ */
 static void
 put_descriptor(CvgMessages *m, uint64 hash, CvgSlice bytes)
 {
@@ -58,18 +73,27 @@ put_descriptor(CvgMessages *m, uint64 hash, CvgSlice bytes)
 	cvg_message_put(m, &buf);
 }
 
+/*
+ * Queue the stored descriptor with this hash, unless the peer has been sent it already.  Call
+ * before queueing a message that refers to it.
+ */
 void
 cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 {
 	put_descriptor(m, hash, cvg_slice(NULL, 0));
 }
 
+/*
+ * Queue the descriptor for a row of "rel", unless the peer has been sent it already.  This also
+ * works for the table's current descriptor, which may not be stored yet.
+ */
 void
 cvg_message_put_described(CvgMessages *m, const CvgRel *rel, uint64 hash)
 {
 	put_descriptor(m, hash, hash == rel->desc->hash ? rel->desc_bytes : cvg_slice(NULL, 0));
 }
 
+/* Raise an ERROR about an entry in our log that is corrupted. */
 void
 cvg_report_damaged_entry(const CvgEntryHeader *header, const char *reason)
 {
@@ -80,6 +104,7 @@ cvg_report_damaged_entry(const CvgEntryHeader *header, const char *reason)
 			 errdetail("Reason: %s.", reason)));
 }
 
+/* Raise an ERROR about a part that was removed from the log while we were sending its entry. */
 void
 cvg_report_missing_part(int part, int64 seq)
 {
@@ -89,6 +114,7 @@ cvg_report_missing_part(int part, int64 seq)
 			 errdetail("The log was truncated while the entry was being sent.")));
 }
 
+/* Check the seal of an entry from our log, and decode it into *body.  ERROR if it is damaged. */
 void
 cvg_message_read_entry(const CvgEntryHeader *header, CvgSlice sealed, CvgBody *body)
 {
@@ -98,6 +124,10 @@ cvg_message_read_entry(const CvgEntryHeader *header, CvgSlice sealed, CvgBody *b
 		cvg_report_damaged_entry(header, cvg_status_message(status));
 }
 
+/*
+ * Append an entry to the message "out".  The descriptors that it needs are queued at once, so they
+ * precede that message.  "body" is the decoded form of "sealed".
+ */
 void
 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed,
 					  const CvgBody *body, CvgBuf *out)
@@ -108,6 +138,7 @@ cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sea
 	cvg_put_slice(out, sealed);
 }
 
+/* Read the next part of the entry in m->parts from the log, and queue it. */
 void
 cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 {
@@ -125,6 +156,10 @@ cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 	cvg_message_put(m, &buf);
 }
 
+/*
+ * Remove the oldest message from the queue, and return a copy in the current memory context.
+ * Returns NULL if the queue is empty.
+ */
 bytea *
 cvg_message_take(CvgMessages *m)
 {
@@ -142,6 +177,7 @@ cvg_message_take(CvgMessages *m)
 	return message;
 }
 
+/* Return a compressed frame with a message, or the message itself if it cannot be compressed. */
 bytea *
 cvg_message_compress(CvgCompressor *compressor, bytea *message)
 {

@@ -1,12 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * relay.c
- *	  converge.relay(): the session of an inbound peer, lent to a process that wants to call it.
+ *	  converge.relay(): lending the session of an inbound peer to a local process.
  *
- * The procedure puts the connection into COPY BOTH mode, and passes packets between it and two
- * queues in shared memory without looking at them (see node/peer/inbound.c).  It waits for both
- * directions at once, and holds at most one packet of each.  It never returns: the session ends
- * when either side goes.
+ * An *inbound peer* is a node that we cannot connect to, as behind NAT (node/peer/inbound.c).  It
+ * connects to us instead (sender.c) and calls this procedure.  The procedure *offers* two queues in
+ * shared memory, and a local process that wants to call the peer takes them.
+ *
+ * The procedure puts the connection into COPY BOTH mode, and passes packets between the connection
+ * and the queues without looking at them.  It waits for both directions at once, and holds at most
+ * one packet of each.  It never returns: the session ends when either side disconnects.
  *
  * It is a procedure so that it can commit.  It therefore holds no snapshot and no lock, and does
  * not show as a long transaction.
@@ -39,19 +42,24 @@
 #define COPY_BOTH_RESPONSE	'W'
 #define COPY_DATA			'd'
 
+/* The state of a session that relays. */
 typedef struct Relay
 {
 	CvgDb	   *db;
-	char		peer[CVG_NAME_LEN];
-	char		role[NAMEDATALEN];
-	shm_mq_handle *from_peer;
-	shm_mq_handle *to_peer;
-	StringInfoData packet;		/* from the peer */
-	bool		holding;		/* it did not fit into the queue yet */
-	bool		abandoned;		/* at the last heartbeat it was neither offered nor in use */
+	char		peer[CVG_NAME_LEN];	/* name of the inbound peer */
+	char		role[NAMEDATALEN];	/* the role that converge.peers names for it */
+	shm_mq_handle *from_peer;	/* the queue to the local process */
+	shm_mq_handle *to_peer;		/* the queue from the local process */
+	StringInfoData packet;		/* the last packet from the peer */
+	bool		holding;		/* that packet has not fit into the queue yet */
+	bool		abandoned;		/* at the last heartbeat, the queues were neither offered nor in
+								 * use */
 } Relay;
 
-/* ERROR unless the node is an inbound peer, and the current role is the one named for it. */
+/*
+ * Set r->role.  ERROR unless r->peer is an inbound peer, and the current role is the one that is
+ * configured for it.
+ */
 static void
 check_inbound(Relay *r)
 {
@@ -63,7 +71,10 @@ check_inbound(Relay *r)
 	cvg_inbound_check_role(r->db, r->peer, r->role);
 }
 
-/* Called when we leave the segment, however the session ends. */
+/*
+ * Withdraw the offer of our queues, if nobody has taken it.  Called when we detach from the
+ * segment, however the session ends.
+ */
 static void
 withdraw_offer(dsm_segment *segment, Datum arg)
 {
@@ -72,7 +83,7 @@ withdraw_offer(dsm_segment *segment, Datum arg)
 	(void) cvg_inbound_is_offered(r->db, r->peer, true);
 }
 
-/* Create the queues and offer them.  They outlast transactions. */
+/* Create the two queues, and offer them to local processes.  They outlast transactions. */
 static void
 offer_queues(Relay *r)
 {
@@ -98,13 +109,17 @@ end_session(void)
 	proc_exit(0);
 }
 
-/* Read a packet into r->packet, if one has begun to arrive. */
+/*
+ * Read a packet from the peer into r->packet.  Returns false if none has begun to arrive.  Ends the
+ * session on anything other than a CopyData message.
+ */
 static bool
 read_packet(Relay *r)
 {
 	unsigned char type;
 	int			result;
 
+	Assert(!r->holding);
 	pq_startmsgread();
 	result = pq_getbyte_if_available(&type);
 	if (result == 0)
@@ -117,7 +132,9 @@ read_packet(Relay *r)
 	return true;
 }
 
-/* Pass on a packet from the peer; false if there is none, or no room for it. */
+/*
+ * Move a packet from the peer into the queue.  Returns false if there is none, or no room for it.
+ */
 static bool
 pass_from_peer(Relay *r)
 {
@@ -132,7 +149,10 @@ pass_from_peer(Relay *r)
 	return !r->holding;
 }
 
-/* Pass on a packet to the peer; false if there is none, or no room for it. */
+/*
+ * Move a packet from the queue to the peer.  Returns false if there is none, or the previous one
+ * has not been sent yet.
+ */
 static bool
 pass_to_peer(Relay *r)
 {
@@ -152,7 +172,7 @@ pass_to_peer(Relay *r)
 	return result == SHM_MQ_SUCCESS;
 }
 
-/* Wait until a packet may be passed on in either direction. */
+/* Wait until a packet may be passed on in either direction, or the timeout has passed. */
 static void
 await_work(const Relay *r, long timeout_ms)
 {
@@ -174,8 +194,9 @@ await_work(const Relay *r, long timeout_ms)
 }
 
 /*
- * Send a heartbeat and begin a new transaction.  End the session if the peer may not be here any
- * more, if a newer connection has replaced this one, or if whoever took it has failed to attach.
+ * Send a heartbeat, and begin a new transaction.  End the session if the peer is no longer
+ * configured with this role, if a newer connection has replaced this one, or if the process that
+ * took the queues has not attached to them by the second heartbeat.
  */
 static void
 heartbeat(Relay *r)
@@ -219,6 +240,7 @@ run_relay(Relay *r)
 	}
 }
 
+/* converge.relay(): relay packets for the inbound peer that the request names.  Never returns. */
 CVG_FUNCTION(relay)
 {
 	static Relay relay;			/* static, because withdraw_offer() needs it at exit */
@@ -243,7 +265,7 @@ CVG_FUNCTION(relay)
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("converge.relay() must be called by a client, outside a transaction")));
 
-	/* unanswered heartbeats show that the line is broken */
+	/* let unacknowledged heartbeats end the session when the network link is broken */
 	SetConfigOption("tcp_user_timeout", CppAsString2(CVG_RELAY_SILENCE_MS),
 					PGC_USERSET, PGC_S_SESSION);
 	SPI_connect_ext(SPI_OPT_NONATOMIC);
@@ -260,6 +282,10 @@ CVG_FUNCTION(relay)
 	PG_RETURN_VOID();
 }
 
+/*
+ * converge.wants_relay(): tell the calling peer whether it is configured as inbound here, and so
+ * has to keep a spare connection open.  Returns a version byte and a boolean byte.
+ */
 CVG_FUNCTION(wants_relay)
 {
 	CvgDb	   *db = cvg_db();

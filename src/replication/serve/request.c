@@ -1,11 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * request.c
- *	  What a peer says when it asks for entries: who it is, and what it has.
+ *	  Checking a peer's request for change log entries, and recording what it reports.
  *
- * The last entry that it has of ours must be in our history, or one of us was restored from an
- * older state.  We look that entry up and compare its stamp, unless we have just sent it on this
- * connection.
+ * This runs at the start of each call of converge.pull(), follow() and stream().  A request says
+ * who the peer is and which entries it has, which also acknowledges them.
+ *
+ * The last entry that the peer has of ours must be in our history.  Otherwise this node was
+ * restored to an older state, and has reused seqs.  We look that entry up and compare its timestamp
+ * with the request's *anchor*, unless we have just sent the entry on this connection.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - floor: the seq up to which an origin's entries have been removed from our log.
+ * - report: a member's status, such as which entries it has applied.  Nodes pass on each other's
+ *   reports.
+ * - kick: a local request to answer all peers at once, so that they reply with new reports.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,7 +56,7 @@ cvg_request_removed(CvgDb *db, int64 position)
 					 "call converge.resync() or converge.join() on it.")));
 }
 
-/* Was the last own entry of an answer, or of one shortly before, this one? */
+/* Was this entry the last of our own in one of the recent answers on this connection? */
 static bool
 was_sent(int32 origin, int64 seq, CvgStamp stamp)
 {
@@ -69,8 +80,9 @@ cvg_request_sent(const CvgSent *sent)
 }
 
 /*
- * Is the requester's last entry of ours in our history?  If not, we were set back
- * to an older state, and the manager has to know.
+ * Raise an ERROR unless our entry "progress", the last one that the peer has, is the same in our
+ * log.  If it differs, also tell the manager, the worker that then gives this node a new replica
+ * id.
  */
 static void
 verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
@@ -92,6 +104,8 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 		found = cvg_log_find(origin, progress, &stamp);
 		same = cvg_past_is_shared(found, stamp, req->anchor_stamp);
 	}
+
+	/* the entry may be missing only because the log was truncated meanwhile */
 	if (!same && cvg_request_floor(db, origin) <= progress)
 	{
 		cvg_note_fork(db, origin, progress);
@@ -122,14 +136,13 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("requesting node does not match the handshake of this connection")));
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
-	cvg_transfer_cancel(db, s->node_name);	/* it is not copying rows any more */
+	cvg_transfer_cancel(db, s->node_name);	/* the peer is not copying rows any more */
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
 					 s->past, NULL);
 	cvg_check_claim(db, req->progress);
 	verify_history(db, req, progress);
 }
 
-/* The acknowledgement, and what else the requester reports. */
 void
 cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at)
 {
@@ -137,7 +150,10 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, in
 	CvgMemberSlot *slot;
 	int			served = 0;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
+
+	/* the first report is the peer's own; it passes the others on */
 	for (int i = 0; i < req->nreports; i++)
 		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -151,6 +167,8 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, in
 		slot->boot_id = s->boot_id;
 		cvg_db_members(db)->wants[s->member] = wants;
 	}
+
+	/* the interval between answers depends on how many peers we serve */
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		served += cvg_db_members(db)->wants[i] != 0;
 	LWLockRelease(&db->lock);

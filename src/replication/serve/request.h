@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * request.h
- *	  What a peer says when it asks for entries.
+ *	  Checking a peer's request for change log entries, and recording what it reports.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,24 +10,32 @@
 
 #include "replication/serve/serve.h"
 
-/* ERROR unless it is the peer that greeted, and has our history. */
+/*
+ * Raise an ERROR unless a request comes from the peer that called converge.hello() in this session,
+ * that peer is admitted as a member, and its last entry of ours is in our history.
+ */
 extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
 
 /*
- * The acknowledgement, and what else the requester reports.  wants: which origins it
- * takes from us, as in CvgMemberTable.wants.  kick and head_at: as of the last answer that it had.
- * Takes CvgDb.lock.
+ * Record in shared memory what a checked request acknowledges and reports.
+ *
+ * "wants" has the origins that the peer takes from us, as in CvgMemberTable.wants.  "kick" and
+ * head_at are our kick counter and the time at the end of the last answer that the peer had
+ * received; its report is newer than both.
  */
 extern void cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
 							 int64 head_at);
 
-/* The last own entry of an answer; seq 0: there was none. */
+/*
+ * Remember the last of our own entries in an answer, so that a request which acknowledges it can be
+ * checked without reading the log.  Does nothing if sent->seq is 0.
+ */
 extern void cvg_request_sent(const CvgSent *sent);
 
-/* Entries up to this are no longer in the log. */
+/* Return the seq up to which the entries of an origin have been removed from our log. */
 extern int64 cvg_request_floor(CvgDb *db, int32 origin);
 
-/* ERROR: own entries after this one were asked for, and the log begins later. */
+/* Raise an ERROR: the peer wants our entries after "position", but the log begins later. */
 pg_noreturn extern void cvg_request_removed(CvgDb *db, int64 position);
 
 #endif							/* CVG_SERVE_REQUEST_H */

@@ -1,9 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * requester.c
- *	  The session's client as the other end of a call that returns rows until the next call.
+ *	  The session's client as the caller of converge.stream().
  *
- * Input may be hidden in the buffers of TLS.  It is then seen with the next heartbeat.
+ * This is the default implementation of requester.h.  We only wait for the socket to become
+ * readable, and leave the reading to the server.  Input that is already in the buffers of TLS is
+ * therefore not noticed until the peer sends its next heartbeat.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,6 +23,7 @@
 #include "storage/ipc.h"
 #include "tcop/tcopprot.h"
 
+/* Send the rows in the server's output buffer to the client. */
 static void
 flush_client(void)
 {
@@ -28,6 +31,10 @@ flush_client(void)
 		(void) pq_flush();		/* if it fails, the next interrupt ends the session */
 }
 
+/*
+ * Wait until the client has sent more input, the latch is set or the timeout has passed.  Returns
+ * true if there is input, or there is no client.
+ */
 static bool
 wait_for_client(long timeout_ms)
 {
@@ -48,7 +55,7 @@ wait_for_client(long timeout_ms)
 		ResetLatch(MyLatch);
 	CHECK_FOR_INTERRUPTS();
 
-	/* a latch that is set may hide the socket */
+	/* the server may report only the latch when both are ready, so poll the socket again */
 	if (occurred == WL_LATCH_SET)
 		return WaitEventSetWait(FeBeWaitSet, 0, events, 1, 0) == 1 &&
 			events[0].events == WL_SOCKET_READABLE;

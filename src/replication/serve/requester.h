@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * requester.h
- *	  The other end of a call that returns rows until the next call arrives.
+ *	  The caller of converge.stream(), as the function sees it.
+ *
+ * converge.stream() returns rows until the next call arrives.  Its caller, the *requester*, is
+ * usually the session's client.  In a sender (sender.c) it is at the other end of a connection that
+ * this node has opened.  This interface hides the difference.
  *
  * The client uses libpq's pipeline mode, and sends nothing after such a call before the next one
  * (cvg_conn_queue_open()).  So any input is the sign to return.
@@ -19,14 +23,14 @@ typedef struct CvgRequester
 	void		(*flush) (void);
 
 	/*
-	 * Sleep until the next call arrives, the latch is set or the time is up; with 0, only look.
-	 * Resets the latch and serves interrupts.  Returns whether the call is there, or the requester
-	 * has gone.
+	 * Sleep until the next call arrives, the latch is set or the timeout has passed; with 0, do not
+	 * sleep.  Resets the latch and serves interrupts.  Returns true if the next call has arrived,
+	 * or the requester has disconnected.
 	 */
 	bool		(*wait) (long timeout_ms);
 } CvgRequester;
 
-/* The session's client, unless the process has put another one here. */
+/* The requester of this process: the session's client, unless sender.c has replaced it. */
 extern const CvgRequester *cvg_requester;
 
 #endif							/* CVG_SERVE_REQUESTER_H */

@@ -1,11 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * sender.c
- *	  The process that serves a peer over a connection which this node has opened.
+ *	  The worker that serves a peer over a connection which this node has opened.
  *
- * It stands in for the backend that the peer would get if it could connect to us (see
- * node/peer/inbound.c).  It dials, waits until a process there takes the connection, and answers
- * that process's calls until the connection is closed or a call fails.
+ * If a peer cannot connect to us, as when we are behind NAT, we are its *inbound peer*
+ * (node/peer/inbound.c).  A *sender* then stands in for the backend that the peer would get here.
+ * group/worker/inbound_dialer.c starts the senders.  A sender connects and calls converge.relay()
+ * on the peer (relay.c), and then the two exchange packets (core/stream/relay.h):
+ *
+ *	sender:	OPEN, with our encoding and the functions that may be called
+ *	peer:	TAKEN, when one of its processes starts to use the connection
+ *	peer:	CALL, with a function and its argument
+ *	sender:	ROW for each row, and END; or ERROR, which ends the connection
  *
  * The peer can call nothing but the functions of the protocol.  They run as the role that our own
  * connection string names, and only if that role may connect as a peer here, too.  So this node's
@@ -34,21 +40,22 @@
 typedef struct SenderArg
 {
 	char		peer[CVG_NAME_LEN];
-	bool		quiet;
+	bool		quiet;			/* do not log a failure to connect */
 } SenderArg;
 
+/* The state of this process. */
 typedef struct Sender
 {
 	CvgDb	   *db;
 	SenderArg	arg;
-	CvgDuplex  *duplex;
-	List	   *functions;		/* names of those that may be called */
-	CvgBuf		packet;			/* that is being sent */
+	CvgDuplex  *duplex;			/* the connection, in COPY BOTH mode */
+	List	   *functions;		/* names of the functions that the peer may call */
+	CvgBuf		packet;			/* the packet that is being sent */
 	CvgBuf		incoming;		/* the next call, or its beginning */
-	bool		has_call;		/* it is complete */
-	bool		connected;
-	bool		taken;
-	ErrorData  *error;			/* that has ended the calls */
+	bool		has_call;		/* "incoming" is complete */
+	bool		connected;		/* we have sent OPEN */
+	bool		taken;			/* a process of the peer uses the connection */
+	ErrorData  *error;			/* the error that has ended serve_calls() */
 } Sender;
 
 static Sender sender;			/* static, because a CvgRequester has no argument */
@@ -68,6 +75,7 @@ cvg_sender_launch(const char *peer, bool quiet, BackgroundWorkerHandle **handle)
  * ----------------------------------------------------------------
  */
 
+/* Send a message of the type "letter" to the peer, in as many packets as it needs. */
 static void
 send_message(Sender *s, uint8 letter, CvgSlice bytes)
 {
@@ -80,14 +88,17 @@ send_message(Sender *s, uint8 letter, CvgSlice bytes)
 	}
 }
 
-/* A CvgCallRowFn. */
+/* Send one result row to the peer.  "arg" is the Sender. */
 static void
 send_row(CvgSlice row, void *arg)
 {
 	send_message(arg, CVG_PACKET_ROW, row);
 }
 
-/* Take in the packets that have arrived, up to the end of a call; true if there is one. */
+/*
+ * Read the packets that have arrived, up to the end of a call, without waiting.  Returns whether
+ * s->incoming has a complete call.
+ */
 static bool
 receive_call(Sender *s)
 {
@@ -112,13 +123,13 @@ receive_call(Sender *s)
 	return s->has_call;
 }
 
-/* CvgRequester.flush: rows are sent at once anyway. */
+/* Do nothing, as CvgRequester.flush: a sender does not buffer rows. */
 static void
 flush_rows(void)
 {
 }
 
-/* CvgRequester.wait. */
+/* Wait for the next call, as CvgRequester.wait describes.  Returns whether a call has arrived. */
 static bool
 wait_for_call(long timeout_ms)
 {
@@ -133,13 +144,17 @@ wait_for_call(long timeout_ms)
  * ----------------------------------------------------------------
  */
 
-/* The role of our connection, as it is here.  ERROR unless it may be a peer.  SPI is connected. */
+/*
+ * Return the local role that has the name with which we have connected.  ERROR unless that role may
+ * call the functions of the protocol here.  Call between cvg_sql_begin() and cvg_sql_end().
+ */
 static Oid
 consenting_role(const Sender *s)
 {
 	const char *name = cvg_duplex_user(s->duplex);
 	Oid			role = get_role_oid(name, true);
 
+	Assert(IsTransactionState());
 	if (!OidIsValid(role) ||
 		cvg_sql("SELECT WHERE pg_catalog.has_function_privilege($1, "
 				"'converge.hello(pg_catalog.bytea)', 'EXECUTE')", "o", role) == 0)
@@ -155,8 +170,8 @@ consenting_role(const Sender *s)
 }
 
 /*
- * List the functions of the protocol in s->functions.  They are those of our schema, where only
- * superusers can create any, that have the form f(request bytea) and return bytea.
+ * List the functions of the protocol in s->functions.  They are the functions of the form f(request
+ * bytea) that return bytea, in our schema, where only superusers can create any.
  */
 static void
 list_functions(Sender *s)
@@ -169,14 +184,15 @@ list_functions(Sender *s)
 							" AND prorettype = 'bytea'::regtype", "");
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
+	Assert(IsTransactionState());
 	for (uint64 i = 0; i < n; i++)
 		s->functions = lappend(s->functions, pstrdup(cvg_sql_text(i, 1)));
 	MemoryContextSwitchTo(old);
 }
 
 /*
- * Connect, take on the role, and offer the connection to the peer's processes.  Switches to
- * TopMemoryContext, and does not switch back.
+ * Connect to the peer, switch to the role of the connection, and offer the connection to the peer's
+ * processes.  TopMemoryContext becomes the current memory context.
  */
 static void
 dial(Sender *s)
@@ -210,7 +226,10 @@ dial(Sender *s)
  * ----------------------------------------------------------------
  */
 
-/* Our own copy of the name of a function that may be called; ERROR for any other. */
+/*
+ * Return our own copy of the name "wanted", which is safe to put into SQL.  ERROR unless it is a
+ * function of the protocol.
+ */
 static const char *
 find_function(const Sender *s, CvgSlice wanted)
 {
@@ -226,7 +245,7 @@ find_function(const Sender *s, CvgSlice wanted)
 	return NULL;
 }
 
-/* Answer the call that has arrived.  The next one may arrive meanwhile. */
+/* Run the call in s->incoming, and send its rows.  The next call may arrive meanwhile. */
 static void
 answer_call(Sender *s)
 {
@@ -234,6 +253,7 @@ answer_call(Sender *s)
 	CvgReader	r = cvg_reader(cvg_buf_slice(&call));
 	const char *function = find_function(s, cvg_get_slice(&r, r.len));
 
+	Assert(s->has_call);
 	s->incoming = cvg_new_buf();
 	s->has_call = false;
 	cvg_worker_call(function, cvg_get_bytes(&r, r.len - r.pos), send_row, s);
@@ -241,7 +261,10 @@ answer_call(Sender *s)
 	cvg_buf_free(&call);
 }
 
-/* A CvgAttemptFn: dial, and answer calls until an error. */
+/*
+ * Connect, and answer calls.  "arg" is the Sender.  This ends only with an ERROR, also when the
+ * connection is closed.
+ */
 static void
 serve_calls(void *arg)
 {
@@ -261,8 +284,8 @@ serve_calls(void *arg)
 }
 
 /*
- * A CvgAttemptFn: tell the caller why its call has failed.  Then wait until it closes the
- * connection, since closing it here could discard what was not read yet.
+ * Send the error of a failed call to the peer.  Then wait until the peer closes the connection,
+ * since closing it here could discard what was not read yet.  "arg" is the Sender.
  */
 static void
 send_error(void *arg)
@@ -273,6 +296,7 @@ send_error(void *arg)
 	int64		until = cvg_boot_clock() + CVG_RELAY_SILENCE_MS * INT64CONST(1000);
 	CvgBuf		buf = cvg_new_buf();
 
+	Assert(s->error != NULL);
 	for (int i = 0; i < lengthof(texts); i++)
 		cvg_put_slice(&buf, cvg_slice_cstring(texts[i] != NULL ? texts[i] : ""));
 	send_message(s, CVG_PACKET_ERROR, cvg_buf_slice(&buf));
@@ -297,14 +321,14 @@ cvg_sender_main(Datum arg)
 	s->incoming = cvg_new_buf();
 	s->error = cvg_worker_attempt(serve_calls, s);
 
-	/* the peer says so if we are not inbound there any more */
+	/* converge.relay() raises this error if we are no longer an inbound peer there */
 	if (!s->connected && s->error->sqlerrcode == ERRCODE_UNDEFINED_OBJECT)
 	{
 		cvg_dial_set_wanted(s->db, s->arg.peer, false);
 		s->arg.quiet = false;
 	}
 
-	/* every connection ends by being closed, so that is no news */
+	/* every connection ends by being closed, so that is not worth logging */
 	call_failed = s->connected && !cvg_duplex_is_broken(s->duplex);
 	s->error->elevel = call_failed || !(s->connected || s->arg.quiet) ? LOG : DEBUG1;
 	ThrowErrorData(s->error);

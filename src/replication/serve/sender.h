@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * sender.h
- *	  The process that serves a peer over a connection which this node has opened.
+ *	  The worker that serves a peer over a connection which this node has opened.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,11 +13,15 @@
 #include "postmaster/bgworker.h"
 
 /*
- * Start a sender for a peer; false if no worker slot is free.  A quiet one does not log why it
- * could not connect.  The handle is allocated in TopMemoryContext.
+ * Start a sender for a peer.  Returns false if no worker slot is free.  With "quiet", the sender
+ * does not log why it could not connect.  The handle is allocated in TopMemoryContext.
  */
 extern bool cvg_sender_launch(const char *peer, bool quiet, BackgroundWorkerHandle **handle);
 
+/*
+ * Main function of a sender: connect, and answer calls until the connection is closed or a call
+ * fails.  "arg" is the OID of the database.
+ */
 extern PGDLLEXPORT void cvg_sender_main(Datum arg);
 
 #endif							/* CVG_SERVE_SENDER_H */

@@ -3,16 +3,16 @@
  * smart_stop.c
  *	  Keeping a smart shutdown of the server from waiting for peers.
  *
- * A smart shutdown accepts no new clients, and waits until the others have
- * disconnected.  To the server a peer's session is a client that never does.  So we
- * end these sessions, but last: whatever other clients still commit reaches the
- * peers.  The peers reconnect when the server is back, as after any shutdown.
+ * A smart shutdown accepts no new clients, and waits until the others have disconnected.  To the
+ * server, a peer's session is a client that never disconnects.  So we end these sessions, but last,
+ * so that whatever other clients still commit reaches the peers.  The peers reconnect when the
+ * server is back, as after any shutdown.
  *
- * Only the postmaster knows of a smart shutdown.  It notes it in postmaster.pid
- * for pg_ctl, and that is where we look.
+ * Only the postmaster knows of a smart shutdown.  It notes that in postmaster.pid for pg_ctl, and
+ * the *launcher*, our background worker for the whole server, polls that file.
  *
- * A session counts as a peer's from its first call of the protocol until it
- * ends a transaction without one: a pooler may have given it to somebody else.
+ * A session is *marked* as a peer's in shared memory, from its first call of the peer protocol
+ * until it ends a transaction without such a call: a pooler may have given it to another client.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +34,10 @@
 /* In the data directory, which is our working directory. */
 #define LOCK_FILE	"postmaster.pid"
 
-static bool marked = false;		/* in shared memory, too */
-static bool called = false;		/* in this transaction */
+static bool marked = false;		/* is this session marked in shared memory? */
+static bool called = false;		/* has this transaction served a peer? */
 
+/* Remove this session's mark.  This also serves as an exit callback. */
 static void
 unmark(int code, Datum arg)
 {
@@ -45,7 +46,7 @@ unmark(int code, Datum arg)
 	marked = false;
 }
 
-/* Take the mark back if this transaction has served no peer. */
+/* At the end of a transaction, remove the session's mark if the transaction has served no peer. */
 void
 cvg_smart_stop_at_end(CvgXactEnd end)
 {
@@ -65,7 +66,7 @@ cvg_smart_stop_mark(void)
 	cvg_my_inflight()->peer_pid = MyProcPid;
 }
 
-/* Read the status that the postmaster has recorded. */
+/* Does postmaster.pid say that the server is shutting down? */
 static bool
 server_is_stopping(void)
 {
@@ -84,6 +85,7 @@ server_is_stopping(void)
 	return stopping;
 }
 
+/* Is the session with this process id marked as a peer's? */
 static bool
 serves_peer(int pid)
 {
@@ -95,9 +97,12 @@ serves_peer(int pid)
 	return false;
 }
 
-/* Is it a session that pulls?  Those end by themselves. */
+/*
+ * Does a member fetch change log entries through the session with this process id?  Such sessions
+ * end by themselves when the database stops serving.
+ */
 static bool
-pulls(const CvgDb *db, int pid)
+fetches_changes(const CvgDb *db, int pid)
 {
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
@@ -118,7 +123,7 @@ cvg_end_askers(Oid dboid)
 		int			pid = cvg_shared->inflight[i].peer_pid;
 		PGPROC	   *proc = pid == 0 ? NULL : BackendPidGetProc(pid);
 
-		if (proc != NULL && proc->databaseId == dboid && !pulls(db, pid))
+		if (proc != NULL && proc->databaseId == dboid && !fetches_changes(db, pid))
 			(void) kill(pid, SIGTERM);
 	}
 }

@@ -14,14 +14,14 @@
 extern void cvg_smart_stop_mark(void);
 
 /*
- * For the launcher, every second: if the server waits for its clients, and only peers are left, end
- * their sessions.
+ * End the sessions of peers, if a smart shutdown is under way and no other clients are left.  The
+ * launcher calls this every second.
  */
 extern void cvg_smart_stop_look(void);
 
 /*
- * Before a database is dropped or copied, end the peers' sessions that do not pull, such as those
- * that ask for votes.
+ * End the peers' sessions in a database that do not fetch changes, such as those that ask for
+ * votes.  Called before the database is dropped or copied.
  */
 extern void cvg_end_askers(Oid dboid);
 

@@ -1,16 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * stream.c
- *	  converge.stream(): answers that do not wait for requests.
+ *	  converge.stream(): sending change log entries without waiting for requests.
  *
- * The peer calls the function again and again without waiting for results (libpq's pipeline mode).
- * Each call takes in one request, and then sends answers until the next call has arrived.  All that
- * says where the stream is belongs to the session, so the next call goes on at once.  Being
- * ordinary statements, the calls keep no transaction open for long.
+ * This runs in the backend that a peer's receiver has connected to.  The peer calls the function
+ * again and again without waiting for results (libpq's pipeline mode).  Each call brings one
+ * *request*, which acknowledges what has arrived, and returns *answers* until the next call has
+ * arrived.  An answer is some messages, one per row, and ends with a *head*.  The position of the
+ * stream is kept in the session, so the next call continues at once.  Being ordinary statements,
+ * the calls keep no transaction open for long.
  *
- * core/stream/flight.h decides how much may be sent, and answer.c which entries.  The parts of a
- * large entry are sent before it (core/log/parts.h).  When there is nothing else to do, so are
- * those of transactions that are still running.
+ * core/stream/flight.h decides how much may be sent (the *window*), and answer.c which entries.
+ * The parts of a large entry are sent before it, into one of the receiver's *slots*
+ * (core/log/parts.h).  When there is nothing else to do, we also send the parts of transactions
+ * that are still running.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
+ * - receiver: the background worker that fetches and applies the changes of one peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,17 +43,17 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-/* With no deadline, we still look at this interval whether we are wanted. */
+/* We wake up at least this often, to check that the database still serves peers. */
 #define IDLE_MS		10000
 
-/* On a thin line an answer of this size takes seconds. */
+/* On a slow network link, an answer of this size takes seconds. */
 #define LARGE_ANSWER	(64 * 1024)
 
 /* A transaction whose parts are being sent. */
 typedef struct Transfer
 {
-	int			slot;			/* of the receiver */
-	int64		nparts;			/* 0: there is none */
+	int			slot;			/* the receiver's slot that takes the parts */
+	int64		nparts;			/* 0: there is no such transaction */
 
 	/* a committed entry: what cvg_log_read_part() needs, ... */
 	int32		origin;
@@ -52,32 +61,36 @@ typedef struct Transfer
 	int64		seq;
 
 	/* ... or a running transaction */
-	uint64		serial;
+	uint64		serial;			/* identifies it (storage/log/open_spills.h); 0 for a committed
+								 * entry */
 	CvgSpillCursor cursor;
-	int64		sent;			/* bytes */
+	int64		sent;			/* bytes sent so far */
 } Transfer;
 
-/* The stream of this session; zeroed at each greeting. */
+/*
+ * The stream of this session.  It is zeroed after converge.hello(), and after a call that has
+ * failed.
+ */
 static struct
 {
 	CvgFlight	flight;
 	CvgPartSlots slots;
-	Transfer	entry;
+	Transfer	entry;			/* the committed entry whose parts are being sent */
 	Transfer	running[CVG_OPEN_SPILLS];
-	bool		more;			/* as the last answer said */
+	bool		more;			/* the last answer said that entries remain */
 }			stream;
 
 static CvgCompressor compressor;
 
-/* One call. */
-typedef struct Call
+/* The state of one call of converge.stream(). */
+typedef struct StreamCall
 {
-	CvgAnswer	answer;
+	CvgAnswer	answer;			/* must be first: see parts_are_sent() */
 	bool		answering;		/* an answer has begun */
-	bool		blocked;		/* it has come to stream.entry, whose parts go first */
-	int64		part_bytes;		/* in this answer */
-	bool		ended;
-} Call;
+	bool		blocked;		/* the answer has reached stream.entry, whose parts go first */
+	int64		part_bytes;		/* bytes of parts in this answer */
+	bool		ended;			/* the next call has arrived */
+} StreamCall;
 
 /* ----------------------------------------------------------------
  *		Parts
@@ -85,7 +98,7 @@ typedef struct Call
  */
 
 /*
- * The part that was read last.  A large one takes many answers, and is kept from one to the next.
+ * The part that was read last.  A large part takes many answers, and is kept from one to the next.
  */
 static struct
 {
@@ -95,6 +108,7 @@ static struct
 	CvgSlice	bytes;
 }			kept;
 
+/* Free the part that was read last. */
 static void
 drop_kept_part(void)
 {
@@ -103,6 +117,7 @@ drop_kept_part(void)
 		MemoryContextReset(kept.mcxt);
 }
 
+/* Read a part of a committed entry from the log.  ERROR if it has been removed. */
 static CvgSlice
 read_logged_part(const Transfer *t, int64 part)
 {
@@ -110,6 +125,7 @@ read_logged_part(const Transfer *t, int64 part)
 	CvgSlice	bytes = {0};
 	bool		found = cvg_log_read_part(t->origin, t->spill_key, (int) part, snapshot, &bytes);
 
+	Assert(t->serial == 0);
 	UnregisterSnapshot(snapshot);
 	if (!found)
 		cvg_report_missing_part((int) part, t->seq);
@@ -117,17 +133,20 @@ read_logged_part(const Transfer *t, int64 part)
 }
 
 /* The argument of read_part(). */
-typedef struct Reading
+typedef struct PartReader
 {
 	CvgDb	   *db;
 	Transfer   *transfer;
-} Reading;
+} PartReader;
 
-/* A CvgPartSource.read. */
+/*
+ * Return the bytes of a part, which are valid until the next call.  They are empty if the part's
+ * transaction is no longer running.  "arg" is a PartReader.
+ */
 static CvgSlice
 read_part(int64 part, void *arg)
 {
-	Reading    *r = arg;
+	PartReader    *r = arg;
 	Transfer   *t = r->transfer;
 	MemoryContext old;
 
@@ -146,11 +165,11 @@ read_part(int64 part, void *arg)
 	return kept.bytes;
 }
 
-/* Find the slot for a transfer, which no other one has from now on. */
+/* Choose the receiver's slot for a transfer, and cancel any other transfer that uses that slot. */
 static void
 begin_transfer(CvgDb *db, Transfer *t)
 {
-	Reading		reading = {db, t};
+	PartReader		reading = {db, t};
 
 	drop_kept_part();
 	t->slot = cvg_parts_choose(&stream.slots, &(CvgPartSource) {t->nparts, read_part, &reading});
@@ -158,22 +177,28 @@ begin_transfer(CvgDb *db, Transfer *t)
 	{
 		Transfer   *other = i < CVG_OPEN_SPILLS ? &stream.running[i] : &stream.entry;
 
-		/* a running one keeps its serial number, so that it does not begin again */
+		/*
+		 * a running transaction keeps its serial number, so that its transfer does not begin again
+		 */
 		if (other != t && other->slot == t->slot)
 			other->nparts = 0;
 	}
 }
 
-/* Queue messages of parts until the answer is full.  Returns their size. */
+/*
+ * Queue messages with the next pieces of a transfer, until the answer is full.  Returns their size,
+ * which is 0 if nothing is left to send.
+ */
 static int64
-send_parts(Call *c, Transfer *t)
+send_parts(StreamCall *c, Transfer *t)
 {
 	CvgMessages *m = &c->answer.messages;
-	Reading		reading = {c->answer.db, t};
+	PartReader		reading = {c->answer.db, t};
 	CvgPartSource source = {t->nparts, read_part, &reading};
 	int64		before = m->bytes;
 	CvgBuf		buf = cvg_new_buf();
 
+	/* send at least one message, even if the answer is full already */
 	while ((m->bytes == before || m->bytes < c->answer.req.max_bytes) &&
 		   cvg_parts_send(&stream.slots, t->slot, &source, CVG_MESSAGE_BYTES, &buf))
 	{
@@ -186,7 +211,10 @@ send_parts(Call *c, Transfer *t)
 	return m->bytes - before;
 }
 
-/* A CvgAnswer.parts_are_sent. */
+/*
+ * Have all parts of this large entry been sent?  answer.c asks before it adds the entry.  If not,
+ * make the entry the current transfer and mark the call as blocked.  If so, end its transfer.
+ */
 static bool
 parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
 {
@@ -199,8 +227,8 @@ parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
 		begin_transfer(a->db, t);
 	}
 	held = &stream.slots.held[t->slot];
-	((Call *) a)->blocked = !cvg_held_reaches(held, t->nparts);
-	if (((Call *) a)->blocked)
+	((StreamCall *) a)->blocked = !cvg_held_reaches(held, t->nparts);
+	if (((StreamCall *) a)->blocked)
 		return false;
 	if (!cvg_held_completes(held, body))
 		cvg_report_damaged_entry(&parts->header, "its parts belong to a different entry");
@@ -211,9 +239,12 @@ parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
 	return true;
 }
 
-/* Queue parts of a running transaction; false if there are none to send. */
+/*
+ * Queue parts of a local transaction that has not committed yet.  Returns false if there are none
+ * to send.
+ */
 static bool
-send_running(Call *c)
+send_running(StreamCall *c)
 {
 	CvgOpenSpill spills[CVG_OPEN_SPILLS];
 
@@ -251,9 +282,12 @@ send_running(Call *c)
  * ----------------------------------------------------------------
  */
 
-/* Queue the head.  "full": there may be entries that the window has no room for. */
+/*
+ * End the current answer by queueing its head, which may ask the peer for a request.  "full" says
+ * that there may be entries for which the window has no room.
+ */
 static void
-end_answer(Call *c, bool full)
+end_answer(StreamCall *c, bool full)
 {
 	CvgAnswer  *a = &c->answer;
 	CvgFlightMark mark = {a->messages.bytes, c->part_bytes,
@@ -268,14 +302,18 @@ end_answer(Call *c, bool full)
 	c->part_bytes = 0;
 }
 
-/* Begin an answer if there is something to send, or a reason to say that there is not. */
+/*
+ * Begin an answer if there is something to send.  Otherwise queue an empty answer if one is urgent
+ * or due.  Returns false if it has done neither.
+ */
 static bool
-begin_answer(Call *c)
+begin_answer(StreamCall *c)
 {
 	CvgAnswer  *a = &c->answer;
 	CvgFlight  *f = &stream.flight;
 	bool		room = cvg_flight_has_room(f);
 
+	Assert(!c->answering);
 	if (!cvg_flight_may_answer(f))
 		return false;
 	c->answering = room && (cvg_answer_look(a) || (cvg_flight_is_idle(f) && send_running(c)));
@@ -289,9 +327,9 @@ begin_answer(Call *c)
 	return true;
 }
 
-/* Between two answers: wait until there is one to give, or the next call has arrived. */
+/* Between two answers, wait until the next one has begun or the next call has arrived. */
 static void
-await_answer(Call *c)
+await_answer(StreamCall *c)
 {
 	CvgDb	   *db = c->answer.db;
 	CvgFlight  *f = &stream.flight;
@@ -305,9 +343,10 @@ await_answer(Call *c)
 		int64		left_us = IDLE_MS * INT64CONST(1000);
 
 		/*
-		 * Get into the queue: for the first time, after a wakeup, or after a scan has used another
-		 * condition variable.  To prepare again would not do.  In 15 that hands our wakeup on to
-		 * the next in the queue, and the senders would wake one another for ever.
+		 * Join the wait queue of db->news: for the first time, after a wakeup, or after a scan has
+		 * used another condition variable.  Calling ConditionVariablePrepareToSleep() again would
+		 * not do.  In PostgreSQL 15 that hands our wakeup on to the next in the queue, and the
+		 * backends would wake one another for ever.
 		 */
 		(void) ConditionVariableTimedSleep(&db->news, 0, cvg_wait_event(CVG_WAIT_PULL));
 		cvg_check_serving(db, false);
@@ -321,12 +360,16 @@ await_answer(Call *c)
 	ConditionVariableCancelSleep();
 }
 
-/* Queue what comes next. */
+/*
+ * Advance the stream by one step: wait for an answer to begin, add a message to the current one, or
+ * end it.
+ */
 static void
-go_on(Call *c)
+go_on(StreamCall *c)
 {
 	CvgAnswer  *a = &c->answer;
 
+	Assert(!c->ended);
 	if (!c->answering)
 		await_answer(c);
 	else if (c->blocked)
@@ -344,11 +387,14 @@ go_on(Call *c)
  * ----------------------------------------------------------------
  */
 
-/* In the multi-call memory context. */
-static Call *
+/*
+ * Process the request of a new call, and return the call's state.  Call in the multi-call memory
+ * context.
+ */
+static StreamCall *
 begin_call(FunctionCallInfo fcinfo)
 {
-	Call	   *c = palloc0(sizeof(Call));
+	StreamCall	   *c = palloc0(sizeof(StreamCall));
 	CvgAnswer  *a = &c->answer;
 	const CvgFlightMark *heard;
 	int64		part_bytes;
@@ -367,6 +413,8 @@ begin_call(FunctionCallInfo fcinfo)
 	if ((!cvg_serving.streaming && !a->req.restart) ||
 		!cvg_flight_request(&stream.flight, &a->req, cvg_boot_clock()))
 		cvg_report_bad_request("request", CVG_E_MALFORMED, CVG_PROTOCOL_VERSION);
+
+	/* this stays false if the call fails */
 	cvg_serving.streaming = false;
 	if (a->req.restart)
 	{
@@ -377,15 +425,20 @@ begin_call(FunctionCallInfo fcinfo)
 	}
 	heard = cvg_flight_heard(&stream.flight);
 	cvg_request_take(a->db, &a->req, a->wants, heard->kick, heard->at);
+
+	/* parts have arrived, so monitoring must not report the link as stalled */
 	if (heard->part_bytes > part_bytes)
 		cvg_figures_moved(a->db, cvg_serving.node_name, true);
 	return c;
 }
 
+/*
+ * converge.stream(): return messages with entries, one per row, until the peer's next call arrives.
+ */
 CVG_FUNCTION(converge_stream)
 {
 	FuncCallContext *funcctx;
-	Call	   *c;
+	StreamCall	   *c;
 	bytea	   *message;
 
 	if (SRF_IS_FIRSTCALL())
@@ -403,7 +456,7 @@ CVG_FUNCTION(converge_stream)
 	while ((message = cvg_message_take(&c->answer.messages)) == NULL && !c->ended)
 		go_on(c);
 
-	/* the client may take its time to read it */
+	/* hold no snapshot while the row is sent, since the client may be slow to read it */
 	cvg_snapshot_give_back(fcinfo);
 	if (message == NULL)
 	{

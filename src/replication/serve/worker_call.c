@@ -3,6 +3,9 @@
  * worker_call.c
  *	  Calling a function of the peer protocol in a background worker, on behalf of a peer.
  *
+ * Peers usually call these functions as clients.  Senders (sender.c) and upgrade/legacy/transfer.c
+ * have no client, and run the calls through this file.
+ *
  * The statement runs in a portal, as a client's does, and not through SPI.  So rows are handed on
  * one by one, and a function that waits can release the statement's snapshot
  * (node/catalog/release_snapshot.c).
@@ -21,6 +24,7 @@
 #include "tcop/tcopprot.h"
 #include "utils/snapmgr.h"
 
+/* A DestReceiver that passes each row to take(row, arg). */
 typedef struct RowReceiver
 {
 	DestReceiver dest;
@@ -39,7 +43,7 @@ cvg_worker_become(Oid role)
 	MemoryContextSwitchTo(mcxt);
 }
 
-/* Hand a row to the caller's function. */
+/* Pass the only column of a result row to the caller's function. */
 static bool
 receive_row(TupleTableSlot *slot, DestReceiver *self)
 {
@@ -53,17 +57,22 @@ receive_row(TupleTableSlot *slot, DestReceiver *self)
 	return true;
 }
 
+/* Do nothing: the startup callback of a RowReceiver. */
 static void
 begin_rows(DestReceiver *self, int operation, TupleDesc desc)
 {
 }
 
+/* Do nothing: the shutdown and destroy callback of a RowReceiver. */
 static void
 end_rows(DestReceiver *self)
 {
 }
 
-/* Plan the statement and start a portal for it, in the transaction's memory. */
+/*
+ * Plan a statement whose only parameter is "request", and return a started portal for it.  The plan
+ * is allocated in the current memory context.
+ */
 static Portal
 start_portal(const char *sql, CvgSlice request)
 {
@@ -73,6 +82,7 @@ start_portal(const char *sql, CvgSlice request)
 	RawStmt    *raw = linitial_node(RawStmt, pg_parse_query(sql));
 	List	   *plans;
 
+	Assert(IsTransactionState());
 	params->params[0] = (ParamExternData) {cvg_varlena_copy(request), false, 0, type};
 	PushActiveSnapshot(GetTransactionSnapshot());
 	plans = pg_plan_queries(pg_analyze_and_rewrite_fixedparams(raw, sql, &type, 1, NULL),

@@ -12,15 +12,19 @@
 
 #include "core/base/base.h"
 
-/* Give up the worker's privileges for those of a role.  Call it outside a transaction. */
+/*
+ * Make a role the session user of this worker, giving up its own privileges.  Call outside a
+ * transaction.
+ */
 extern void cvg_worker_become(Oid role);
 
-/* Takes a row of the answer, which is valid until it returns. */
+/* Process one result row of cvg_worker_call().  The row is valid until the function returns. */
 typedef void (*CvgCallRowFn) (CvgSlice row, void *arg);
 
 /*
- * Run "SELECT function($1)" in a transaction of its own.  The function takes and returns bytea, and
- * its name must not come from a peer.  The current memory context is kept.
+ * Run "SELECT function(request)" in a transaction of its own, and pass each row to take(row, arg).
+ * The function takes and returns bytea.  Its name is put into SQL as it is, and so must not come
+ * from a peer.  The current memory context is kept.
  */
 extern void cvg_worker_call(const char *function, CvgSlice request, CvgCallRowFn take, void *arg);
 
