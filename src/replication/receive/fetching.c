@@ -1,18 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * fetching.c
- *	  What apply asks peers for: a whole row, and whether a table is still replicated anywhere.
+ *	  The questions that apply asks peers: for a whole row, and whether a table is still replicated
+ *	  anywhere.
  *
- * A row is as it is there now.  A column of it may have been dropped and added again since the
- * entries that are here (upgrade/legacy/readded_columns.h), and neither its old value may be taken
- * for one of the new column, nor its new one be passed over: the row's clock covers it.  So where
- * that is possible the peer is asked before and after, and for the row again if it was migrated in
- * between.
+ * This runs in the *receiver*, the worker that applies a peer's changes (receiver.c).  A change may
+ * contain only some columns of a row.  If the version that it builds on is missing here, apply
+ * fetches the whole row, over a second connection.
  *
- * Rows of other tables are fetched in batches (core/stream/fetch_ahead.h), as calls in a pipeline,
+ * The peer returns its current row, which may be newer than the entries (transactions) that we have
+ * applied.  Meanwhile the peer may have dropped a column and added another under the same name
+ * (upgrade/legacy/readded_columns.h).  We must neither take a value of the old column for one of
+ * the new, nor skip a value of the new column, since the row's clock covers it.  So for a table
+ * that has lost a column here (has_former), we ask for the peer's columns before and after the
+ * fetch, and fetch again if they have changed in between.
+ *
+ * Rows of other tables are fetched in *batches*: along with the row that is needed, we ask for
+ * those of the coming changes (core/stream/fetch_ahead.h).  The requests are calls in a pipeline,
  * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
- * of the transaction.  It has rows only of tables that were asked for a moment ago: a request for
- * one that the peer has dropped would fail, although apply never needed it.
+ * of the transaction.  It has rows only of tables for which a row was really needed a moment ago.
+ * A request for a table that the peer has dropped would fail, although apply never needed it.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,36 +40,42 @@
 #include "storage/table/relinfo.h"
 #include "upgrade/legacy/readded_columns.h"
 
+/*
+ * Timeouts for a call on the receiver's connection, and for the question whether a table is
+ * replicated.
+ */
 #define ANSWER_MS	10000
 #define LIFE_MS		3000
 
 /* How many changes are searched for rows to fetch ahead. */
 #define MAX_CHANGES_AHEAD	(16 * CVG_FETCH_AHEAD_MAX)
 
+/* One request of a batch, and its answer. */
 typedef struct FetchedRow
 {
 	CvgSlice	request;
 	CvgSlice	answer;			/* empty if there was no room for it */
-	bool		used;
+	bool		used;			/* apply has asked for this row */
 } FetchedRow;
 
 /* The rows of the latest round trip. */
 typedef struct Batch
 {
 	MemoryContext mcxt;			/* reset for each batch */
-	CvgSlice	received;		/* the entries that may use it */
-	int			nrows;			/* the first is the one that was needed */
+	CvgSlice	received;		/* vector clock of the entries that may use the batch */
+	int			nrows;			/* the first row is the one that was needed */
 	FetchedRow	rows[1 + CVG_FETCH_AHEAD_MAX];
-	CvgFetchRound round;
-	uint64		fetched_at;		/* a number of a change; 0: there was no batch yet */
-	List	   *tables;			/* table_hash() of those that rows were needed of lately */
+	CvgFetchRound round;		/* measurements, for the size of the next batch */
+	uint64		fetched_at;		/* cvg_lookahead_change_number() at the fetch; 0: there was no batch
+								 * yet */
+	List	   *tables;			/* table_hash() of the tables whose rows were needed lately */
 } Batch;
 
 static Batch batch;
 
-/* Those of 0.1.0 cannot. */
+/* Does the peer have converge.holds(), which answers questions about tables?  0.1.0 does not. */
 static bool
-can_tell(CvgConn *conn)
+peer_has_holds(CvgConn *conn)
 {
 	return cvg_conn_has_function(conn, "converge.holds(pg_catalog.bytea)", ANSWER_MS);
 }
@@ -71,11 +84,11 @@ void
 cvg_fetching_begin(CvgConn *conn)
 {
 	cvg_conn_prepare(conn, "converge.fetch", ANSWER_MS);
-	if (can_tell(conn))
+	if (peer_has_holds(conn))
 		cvg_conn_prepare(conn, "converge.holds", ANSWER_MS);
 }
 
-/* The argument of converge.fetch(), palloc'ed. */
+/* Return the argument for converge.fetch(), palloc'ed. */
 static CvgSlice
 encode_request(const CvgFetchRequest *req)
 {
@@ -85,13 +98,14 @@ encode_request(const CvgFetchRequest *req)
 	return cvg_buf_slice(&buf);
 }
 
+/* Fetch one row in a round trip of its own, and return the encoded answer. */
 static CvgSlice
-fetch(CvgConn *conn, const CvgFetchRequest *req)
+fetch_single(CvgConn *conn, const CvgFetchRequest *req)
 {
 	return cvg_conn_call(conn, "converge.fetch", encode_request(req), ANSWER_MS);
 }
 
-/* A hash of the table that a request names. */
+/* Return a hash of the schema and table that a request names. */
 static int
 table_hash(const CvgFetchRequest *req)
 {
@@ -99,7 +113,7 @@ table_hash(const CvgFetchRequest *req)
 							  hash_bytes(req->table.data, (int) req->table.len));
 }
 
-/* The row of the batch that answers a request, or NULL. */
+/* Return the row of the batch that has this encoded request, or NULL. */
 static FetchedRow *
 find_in_batch(CvgSlice request)
 {
@@ -111,7 +125,7 @@ find_in_batch(CvgSlice request)
 	return NULL;
 }
 
-/* Add the rows of coming changes to the batch.  Called in the batch's memory context. */
+/* Add requests for the rows of coming updates and deletes to the batch, up to its limit. */
 static void
 add_coming_rows(void)
 {
@@ -120,6 +134,7 @@ add_coming_rows(void)
 	CvgFetchRequest req = {0};
 	bool		wanted = false;
 
+	Assert(CurrentMemoryContext == batch.mcxt);
 	for (int i = 0; i < MAX_CHANGES_AHEAD && batch.nrows <= batch.round.limit; i++)
 	{
 		CvgSlice	request;
@@ -138,6 +153,8 @@ add_coming_rows(void)
 		if (!wanted)
 			continue;
 		req.key = ahead->change.key;
+
+		/* a row without a key is identified by the replica id and timestamp of its insert */
 		if (desc->flags & CVG_DESC_KEYLESS)
 		{
 			CvgBuf		birth = cvg_new_buf();
@@ -152,7 +169,10 @@ add_coming_rows(void)
 	}
 }
 
-/* Send all requests of the batch, and read the answers into the current memory context. */
+/*
+ * Send all requests of the batch, read the answers, and record how long that took.  Answers beyond
+ * CVG_FETCH_AHEAD_BYTES are discarded, except the first.
+ */
 static void
 exchange_batch(CvgConn *conn, const char *peer)
 {
@@ -163,6 +183,7 @@ exchange_batch(CvgConn *conn, const char *peer)
 	int64		call;
 	CvgSlice	answer;
 
+	Assert(CurrentMemoryContext == batch.mcxt && batch.nrows > 0);
 	for (int i = 0; i < batch.nrows; i++)
 		first_call = cvg_conn_queue(conn, "converge.fetch", batch.rows[i].request, ANSWER_MS) - i;
 	for (int i = 0; i < batch.nrows; i++)
@@ -185,7 +206,7 @@ exchange_batch(CvgConn *conn, const char *peer)
 	elog(DEBUG1, "fetched %d rows from peer \"%s\" in one round trip", batch.nrows, peer);
 }
 
-/* Replace the batch with one that begins with this request. */
+/* Replace the batch with a newly fetched one, whose first row answers "req". */
 static void
 fetch_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 {
@@ -219,7 +240,10 @@ fetch_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 	MemoryContextSwitchTo(old);
 }
 
-/* Get a row from the batch, or with a new one.  The answer is palloc'ed. */
+/*
+ * Return the answer to a request, palloc'ed.  It comes from the current batch if that has the row
+ * and is recent enough for the entry being applied, and otherwise from a new batch.
+ */
 static CvgSlice
 fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 {
@@ -236,30 +260,35 @@ fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 	return cvg_slice_copy(row->answer);
 }
 
-/* Does the peer have other columns than we knew? */
+/*
+ * Ask the peer about the columns of the table that "req" names, and record the answer.  Returns
+ * true if it shows that the peer has replaced a column, and we did not know.
+ */
 static bool
-see_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
+learn_peer_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
 			const CvgFetchRequest *req)
 {
 	CvgBuf		buf;
 	CvgReader	r;
-	CvgSlice	told;
+	CvgSlice	summary;
 
-	if (!can_tell(conn))
+	if (!peer_has_holds(conn))
 		return false;
 	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, CVG_ASK_PAST);
 	cvg_put_slice(&buf, req->schema);
 	cvg_put_slice(&buf, req->table);
 	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), ANSWER_MS));
+
+	/* skip the type of the answer, and the history of the table */
 	(void) cvg_get_u8(&r);
 	(void) cvg_get_slice(&r, r.len);
-	told = cvg_get_slice(&r, r.len);
+	summary = cvg_get_slice(&r, r.len);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("peer \"%s\" sent an invalid list of columns", peer)));
-	return cvg_readded_seen(relid, peer, replica, told);
+	return cvg_readded_seen(relid, peer, replica, summary);
 }
 
 CvgSlice
@@ -274,11 +303,11 @@ cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const Cvg
 		cvg_conn_can_queue(conn))
 		return fetch_in_batch(conn, peer, req);
 	if (rel == NULL || !rel->has_former)
-		return fetch(conn, req);
-	(void) see_columns(conn, peer, replica, relid, req);
+		return fetch_single(conn, req);
+	(void) learn_peer_columns(conn, peer, replica, relid, req);
 	do
-		answer = fetch(conn, req);
-	while (see_columns(conn, peer, replica, relid, req));
+		answer = fetch_single(conn, req);
+	while (learn_peer_columns(conn, peer, replica, relid, req));
 	return answer;
 }
 
@@ -287,15 +316,20 @@ cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const Cvg
  * ----------------------------------------------------------------
  */
 
+/* Is replication from this peer paused? */
 static bool
 is_paused(CvgDb *db, const char *peer)
 {
 	return cvg_peer_get(db, peer).paused;
 }
 
-/* One of 0.2.0 does not understand the question, and its error is no answer either. */
+/*
+ * Ask a peer, over a temporary connection, whether it replicates a table.  Returns the time at
+ * which it stopped, or CVG_LIFE_REPLICATED.  Returns CVG_LIFE_UNKNOWN if the peer does not know, is
+ * paused or is unreachable, or fails, as 0.2.0 does for this question.
+ */
 static CvgStamp
-ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
+ask_table_status(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 {
 	ErrorData  *error;
 	CvgReader	r;
@@ -310,11 +344,6 @@ ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 	return cvg_reader_finish(&r, NULL) == CVG_OK ? answer : CVG_LIFE_UNKNOWN;
 }
 
-/*
- * Somebody may have replicated a table by mistake, or dropped it since.  The node it comes from has
- * to say so, and no other peer that answers may have it.  Who is out of reach does not count: a
- * node that has it, and that nobody hears of, would hold up all tables of this one.
- */
 CvgStamp
 cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
 {
@@ -330,13 +359,14 @@ cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
 	for (int i = 0; i < nspecs; i++)
 	{
 		if (strcmp(specs[i].name, peer) == 0)
-			since = ask(db, &specs[i], cvg_buf_slice(&question));
+			since = ask_table_status(db, &specs[i], cvg_buf_slice(&question));
 	}
 	replicated = since == CVG_LIFE_REPLICATED;
 	for (int i = 0; i < nspecs && since != CVG_LIFE_UNKNOWN && !replicated; i++)
 	{
 		if (strcmp(specs[i].name, peer) != 0 && strcmp(specs[i].name, cvg_node_name) != 0)
-			replicated = ask(db, &specs[i], cvg_buf_slice(&question)) == CVG_LIFE_REPLICATED;
+			replicated = ask_table_status(db, &specs[i], cvg_buf_slice(&question)) ==
+				CVG_LIFE_REPLICATED;
 	}
 	cvg_peers_free(specs, nspecs);
 	return replicated ? CVG_LIFE_UNKNOWN : since;

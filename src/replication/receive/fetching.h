@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * fetching.h
- *	  What apply asks peers for.
+ *	  The questions that apply asks peers.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,14 +14,24 @@
 #include "node/peer/conn.h"
 #include "node/shmem.h"
 
-/* Make a connection ready for it. */
+/* Prepare the statements of cvg_fetch_row() on a new connection. */
 extern void cvg_fetching_begin(CvgConn *conn);
 
-/* The answer's bytes (CvgFetchAnswer), palloc'ed. */
+/*
+ * Fetch the current version of a row from a peer, which has this name and replica id.  Returns an
+ * encoded CvgFetchAnswer, palloc'ed.  Call during apply.
+ */
 extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id,
 							  const CvgFetchRequest *req);
 
-/* As a CvgGivenUpFn (replication/apply/apply.h) answers, for entries that come from this peer. */
+/*
+ * Return when "peer" stopped replicating a table that is unknown here.  Returns 0 if that peer or
+ * another one still replicates the table, or if "peer" cannot say.
+ *
+ * A table may have been replicated by mistake, or dropped since, and its changes should then not
+ * block apply.  The other peers count only if they answer.  Otherwise one unreachable node would
+ * hold up all tables of this one.
+ */
 extern CvgStamp cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table);
 
 #endif							/* CVG_RECEIVE_FETCHING_H */

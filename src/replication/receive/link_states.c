@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * link_states.c
- *	  The state of all links, from which core/stream/links.h decides whom to ask for what.
+ *	  A snapshot of the state of our links to all peers.
+ *
+ * A *link* is the replication connection of one *receiver*, the worker that fetches the changes of
+ * one peer.  Peers also relay the changes of other nodes.  So that these do not arrive twice, each
+ * receiver (receiver.c) looks at the other links, and core/stream/links.h decides whose changes it
+ * asks for.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +18,7 @@
 #include "replication/receive/link_states.h"
 #include "utils/timestamp.h"
 
-/* A link is healthy if it brought a response within the heartbeat and this. */
+/* A link is healthy if it has brought an answer within the heartbeat interval plus this time. */
 #define HEALTHY_MS			5000
 
 CvgLinks
@@ -24,6 +29,7 @@ cvg_link_states(CvgDb *db, int asked)
 	CvgLinks	links = {items, CVG_MAX_PEERS, asked, GetCurrentTimestamp(),
 	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
 
+	Assert(asked >= 0 && asked < CVG_MAX_PEERS);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
@@ -32,6 +38,8 @@ cvg_link_states(CvgDb *db, int asked)
 
 		items[i].starting = peer->in_use && !peer->paused && peer->failures == 0 &&
 			peer->state != CVG_PEER_STREAMING;
+
+		/* before a peer has answered, its replica id is known only from the list of members */
 		if (items[i].starting)
 			member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
 		strlcpy(names[i], member != NULL ? member->replica_id : peer->replica_id, CVG_NAME_LEN);

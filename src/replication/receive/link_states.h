@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * link_states.h
- *	  The state of all links, from which core/stream/links.h decides whom to ask for what.
+ *	  A snapshot of the state of our links to all peers.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +13,10 @@
 #include "core/stream/links.h"
 #include "node/shmem.h"
 
-/* As the receiver in slot "asked" sees them.  Takes db->lock; allocates in the current context. */
+/*
+ * Return a palloc'ed copy of the state of all links, for the receiver in the peer slot "asked".
+ * The links are indexed like the peer slots.
+ */
 extern CvgLinks cvg_link_states(CvgDb *db, int asked);
 
 #endif							/* CVG_RECEIVE_LINK_STATES_H */

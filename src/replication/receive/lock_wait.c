@@ -4,15 +4,23 @@
  *	  How a receiver waits for the locks of local transactions.
  *
  * A wait can begin anywhere in the executor or in a trigger, and the server calls no hook while it
- * lasts.  So a timer looks at our PGPROC.  Its handler takes no locks, and all that it reads is
- * only a hint: a wrong one costs a needless deadlock check, or one more attempt.
+ * lasts.  So a timer looks at our PGPROC at every *tick*.  Its handler takes no locks, and all that
+ * it reads is only a hint: a wrong one costs a needless deadlock check, or one more attempt.
  *
  * The victim of a deadlock is the process that runs the check, and a backend does that once for
- * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c).  One with
- * priority never does.  It asks the others to check again, as the startup process of a standby
- * does, because the cycle may have closed after their only check.  They then fail with the
- * ordinary "deadlock detected", and only if there is one.  A migration is never made the victim:
- * while one waits for a table, the receiver checks as if it had no priority.
+ * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c).  A
+ * receiver with priority does not check.  It asks the other processes to check again, as the
+ * startup process of a standby does, because the cycle may have closed after their only check.
+ * They then fail with the ordinary "deadlock detected", and only if there is one.
+ *
+ * While a local migration waits for the lock on a relation, the receiver checks as if it had no
+ * priority, and asks nobody, so that the migration is not made the victim.  A migration that waits
+ * for a row has no such protection, and can be the victim like any other transaction.
+ *
+ * Terms:
+ * - receiver: the background worker that fetches and applies the changes of one peer.
+ * - priority: the right to win deadlocks, which a remote transaction gets after it has lost some.
+ * - migration: a transaction that runs replicated DDL.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,24 +40,32 @@
 /* A wait of so many ticks may end in a lock timeout. */
 #define LONG_WAIT_TICKS		4
 
-/* While we wait for a row, we look this often whether we still have to. */
+/*
+ * While we wait for a row, we check at this interval whether its change is to be postponed instead.
+ */
 #define ROW_WAIT_MS			500
 
-/* Shared with the timer's handler, which runs only between begin and end. */
+/*
+ * State that is shared with the timer's handler.  The handler runs only between
+ * cvg_lock_wait_begin() and cvg_lock_wait_end().
+ */
 static struct
 {
 	CvgDb	   *db;
-	int			peer;
-	int64		priority_since;
-	CvgAwaitedLock current;
+	int			peer;			/* our peer slot */
+	int64		priority_since;	/* 0: we have no priority */
+	CvgAwaitedLock current;		/* the lock that we waited for at the last tick */
 	uint32		ticks;			/* of the current wait; 0 if there is none */
-	CvgAwaitedLock awaited;
+	CvgAwaitedLock awaited;		/* the last lock that we waited long for */
 }			watch;
 
 static TimeoutId timer = MAX_TIMEOUTS;
 static int	lock_timeout_ms = 0;
 
-/* Ask a process to check for a deadlock, if it waits for a lock and may be our victim. */
+/*
+ * Ask a process to check for a deadlock, if it waits for a lock in our database and has less
+ * priority than we have.  Runs in a signal handler.
+ */
 static void
 request_check(PGPROC *proc)
 {
@@ -61,8 +77,9 @@ request_check(PGPROC *proc)
 }
 
 /*
- * Have a cycle that includes us broken by somebody else.  Mostly we wait for a transaction, whose
- * backend is then in any such cycle.  Otherwise all that wait are asked.
+ * Ask other processes to check for a deadlock, so that one of them breaks any cycle through our
+ * wait for "tag".  Mostly we wait for a transaction, whose backend is in every such cycle, and the
+ * only one that we ask.  Otherwise we ask all that wait.  Runs in a signal handler.
  */
 static void
 request_checks(const LOCKTAG *tag)
@@ -81,7 +98,7 @@ request_checks(const LOCKTAG *tag)
 		request_check(&ProcGlobal->allProcs[i]);
 }
 
-/* Does a migration of this node wait for the lock on a relation? */
+/* Does a migration of this node wait for the lock on a relation?  Runs in a signal handler. */
 static bool
 migration_waits_for_table(void)
 {
@@ -102,7 +119,10 @@ migration_waits_for_table(void)
 	return false;
 }
 
-/* The timer's signal handler. */
+/*
+ * Handle a tick of the timer, in its signal handler: record which lock we wait for, and if we have
+ * priority, have a deadlock check run by the process that is to be the victim.
+ */
 static void
 look_at_wait(void)
 {
@@ -126,9 +146,7 @@ look_at_wait(void)
 	if (watch.priority_since == 0)
 		return;
 
-	/*
-	 * a check locks the whole lock table, so we ask others less often: at ticks 1, 2, 4 and so on
-	 */
+	/* a check locks the whole lock table, so we ask others only at ticks 1, 2, 4 and so on */
 	if (migration_waits_for_table())
 		CheckDeadLockAlert();
 	else if ((watch.ticks & (watch.ticks - 1)) == 0)
@@ -138,6 +156,7 @@ look_at_wait(void)
 void
 cvg_lock_wait_begin(CvgDb *db, int peer)
 {
+	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
 	if (timer == MAX_TIMEOUTS)
 		timer = RegisterTimeout(USER_TIMEOUT, look_at_wait);
 	memset(&watch, 0, sizeof(watch));
@@ -149,12 +168,13 @@ cvg_lock_wait_begin(CvgDb *db, int peer)
 						 TICK_MS);
 }
 
-/* Set a setting in milliseconds until the end of the transaction. */
+/* Set a parameter to a number of milliseconds, until the end of the transaction. */
 static void
 set_local(const char *name, int ms)
 {
 	char		value[16];
 
+	Assert(IsTransactionState());
 	snprintf(value, sizeof(value), "%d", ms);
 	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0,
 							 false);
@@ -163,10 +183,13 @@ set_local(const char *name, int ms)
 void
 cvg_lock_wait_insist(int timeout_ms, int64 priority_since)
 {
+	Assert(watch.db != NULL);
 	if (timeout_ms != LockTimeout)
 		set_local("lock_timeout", timeout_ms);
 	if (priority_since == 0 || watch.priority_since != 0)
 		return;
+
+	/* stop our own deadlock checks, both the periodic one and the server's */
 	cvg_worker_watch_locks(false);
 	set_local("deadlock_timeout", INT_MAX);
 	cvg_stuck_set_priority(watch.db, watch.peer, priority_since);
@@ -202,10 +225,10 @@ cvg_lock_wait_awaited(void)
 }
 
 /*
- * Wait until a lock is free.  A CvgAttemptFn.
+ * Wait until the CvgAwaitedLock in "arg" is free, in a transaction of its own.
  *
- * This is a real wait in the lock manager, so pg_blocking_pids() names the holders.  A request
- * for a strong lock on a table would make its users queue behind us; we wait for the holders'
+ * This is a real wait in the lock manager, so pg_blocking_pids() names the holders.  A request for
+ * a strong lock on a table would make its users queue behind us; we wait for the holders'
  * transactions instead.
  */
 static void
@@ -224,7 +247,6 @@ wait_for_release(void *arg)
 	cvg_worker_commit();
 }
 
-/* The wait for a row ends early if its change is to be postponed. */
 void
 cvg_lock_wait_for_release(const CvgAwaitedLock *lock)
 {

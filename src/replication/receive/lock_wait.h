@@ -3,7 +3,9 @@
  * lock_wait.h
  *	  How a receiver waits for the locks of local transactions.
  *
- * core/stream/contention.h has the rules; this carries them out with the server's lock manager.
+ * A *receiver* is the worker that applies the changes of one peer.  core/stream/contention.h has
+ * the rules for who gives way; these functions carry them out with the server's lock manager.
+ * intake.c and group/copy/resync_merge.c call them around each transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,25 +16,36 @@
 
 #include "node/shmem/stuck_entry.h"
 
-/* Call before a transaction of the receiver in this peer slot.  It will lose all deadlocks. */
+/*
+ * Start to watch the lock waits of the receiver in this peer slot.  Call before each of its
+ * transactions.  The receiver is the victim of all deadlocks until cvg_lock_wait_insist() gives it
+ * priority.
+ */
 extern void cvg_lock_wait_begin(CvgDb *db, int peer);
 
 /*
- * For the rest of the open transaction, wait this long for a lock, and win deadlocks unless
- * priority_since is 0 (see CvgContention).
+ * Set lock_timeout for the rest of the open transaction.  Unless priority_since is 0, also give the
+ * transaction priority in deadlocks.  That is the time since which it has had priority; between two
+ * receivers, the earlier time wins.
  */
 extern void cvg_lock_wait_insist(int timeout_ms, int64 priority_since);
 
-/* Call when it has ended, in either way. */
+/* Stop watching, and give up any priority.  Call when the transaction has committed or failed. */
 extern void cvg_lock_wait_end(void);
 
-/* Set lock_timeout for this process; call outside a transaction. */
+/* Set lock_timeout for this process.  Call outside a transaction. */
 extern void cvg_lock_wait_set_timeout(int ms);
 
-/* The last lock that the transaction has waited long for. */
+/*
+ * Return the last lock that the transaction has waited long for.  Its mode is NoLock if there was
+ * none.
+ */
 extern CvgAwaitedLock cvg_lock_wait_awaited(void);
 
-/* Wait, outside a transaction and without a time limit, until that lock is released. */
+/*
+ * Wait until a lock is released, without a time limit.  Call outside a transaction.  The wait for a
+ * row ends early if changes of locked rows are to be postponed for the sake of a migration.
+ */
 extern void cvg_lock_wait_for_release(const CvgAwaitedLock *lock);
 
 #endif							/* CVG_RECEIVE_LOCK_WAIT_H */

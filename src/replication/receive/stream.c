@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * stream.c
- *	  The receiver's end of converge.stream(): requests out, unpacked messages in.
+ *	  The receiver's end of converge.stream(): sending requests, and reading messages.
+ *
+ * stream.h describes the protocol, and replication/serve/stream.c is the other end.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +36,13 @@ cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
 
 	if (!cvg_conn_next(s->conn, timeout_ms, &row, &call))
 		return false;
+
+	/* the peer still answers a call whose place in the ring buffer we have reused */
 	if (s->last_call - call >= lengthof(s->sent))
 		cvg_report_bad_answer(s->peer, "The response is longer than requested.");
 	*arrival = (CvgArrival) {row, row.len, s->sent[call % lengthof(s->sent)]};
+
+	/* a frame is a compressed message */
 	if (cvg_is_frame(row))
 	{
 		CvgStatus	status = cvg_decompress(&s->decompressor, row, &arrival->message);

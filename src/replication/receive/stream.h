@@ -1,7 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * stream.h
- *	  The receiver's end of converge.stream(): requests out, unpacked messages in.
+ *	  The receiver's end of converge.stream(): sending requests, and reading messages.
+ *
+ * The *receiver* (receiver.c) is the worker that fetches a peer's changes.  It sends each *request*
+ * as a call of converge.stream() in libpq's pipeline mode.  The peer returns *answers* until the
+ * next call arrives.  An answer consists of messages, one per row, and ends with a *head*.  Each
+ * request acknowledges the answers so far, and says how many bytes may be in flight
+ * (core/stream/flight.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -14,42 +20,48 @@
 #include "core/stream/flight.h"
 #include "node/peer/conn.h"
 
-/* A request, as far as its answers need to know. */
+/* When a request was sent.  The answers to it are newer than all of these values. */
 typedef struct CvgSentRequest
 {
 	int64		number;			/* see CvgReceive.requests */
-	uint64		kick;			/* cvg_kicks() before it was made, */
-	int64		at;				/* and the time by cvg_boot_clock() */
+	uint64		kick;			/* cvg_kicks() before the request was built */
+	int64		at;				/* the time, by cvg_boot_clock() */
 } CvgSentRequest;
 
-/* Zeroes, but for the first two fields. */
+/* The state of a stream.  To start one, set "conn" and "peer", and zero the rest. */
 typedef struct CvgStream
 {
 	CvgConn    *conn;
-	const char *peer;
+	const char *peer;			/* the peer's name, for error messages */
 	CvgDecompressor decompressor;
-	CvgWindow	window;
-	int64		heard;			/* answers */
-	int64		taken;			/* bytes since the last request */
-	int64		last_call;
+	CvgWindow	window;			/* how fast we consume answers */
+	int64		heard;			/* number of complete answers received */
+	int64		taken;			/* uncompressed bytes received since the last request */
+	int64		last_call;		/* the number of the last call on the connection */
 
-	/* by call; each answer in flight causes one request at most */
+	/* ring buffer by number of call; each answer in flight causes one request at most */
 	CvgSentRequest sent[2 * CVG_MAX_IN_FLIGHT];
 } CvgStream;
 
-/* Complete a request with what concerns the stream, and send it. */
+/*
+ * Fill in the acknowledgement, window and compression of a request, and send it without waiting for
+ * an answer.  *sent is returned with the messages of this call.
+ */
 extern void cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent,
 							   int timeout_ms);
 
-/* A message of a stream, or of an answer of an older peer. */
+/* A message that has arrived, in a stream or in the answer of an older peer. */
 typedef struct CvgArrival
 {
-	CvgSlice	message;		/* unpacked, and palloc'ed in the current context */
-	size_t		size;			/* as it has travelled */
-	CvgSentRequest request;		/* the last one that the peer had when it made it */
+	CvgSlice	message;		/* decompressed, and palloc'ed in the current context */
+	size_t		size;			/* its size on the network */
+	CvgSentRequest request;		/* the last request that the peer had when it built the message */
 } CvgArrival;
 
-/* The next message.  With timeout_ms 0, false if none has arrived; otherwise, if none will. */
+/*
+ * Read the next message into *arrival.  With a timeout_ms of 0, returns false if no message has
+ * arrived yet.  Otherwise it waits, and returns false only if all calls have ended.
+ */
 extern bool cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival);
 
 #endif							/* CVG_RECEIVE_STREAM_H */
