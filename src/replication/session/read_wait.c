@@ -1,19 +1,32 @@
 /*-------------------------------------------------------------------------
  *
  * read_wait.c
- *	  What a statement is to see before it begins, and the wait for it.
+ *	  Waiting until this node has the changes that a statement must see.
  *
- * Other nodes are asked by a kick (cvg_ask()): all that pull from us are answered at
- * once, and their next request begins with a newer report.  So any number of sessions
- * share one round, and none needs a connection or message of its own.  Members that do not
- * pull from us hear the question from others, who pass the answers on (core/members/heard.h).
+ * statement.c calls this before a statement begins, for converge.read_consistency,
+ * converge.session_guarantees and converge.max_staleness.
  *
- * A member counts when it has answered and we have applied all that it had, of
- * every origin.  A commit that reached enough nodes is then seen by all who ask enough.
+ * To reach a consistency level we *poll* the other nodes with cvg_ask(): all peers that fetch
+ * changes from us are answered at once, and their next request begins with a newer report.  So any
+ * number of sessions share one round trip, and none needs a connection or message of its own.
+ * Members that do not fetch from us get the poll from others, who pass the answers on
+ * (core/members/heard.h).
  *
- * Every wait ends.  Apply may need a lock that our transaction holds, and the deadlock
- * detector does not know that we wait for apply.  So we follow whom the receivers wait
- * for, and give up at once if that leads back to us.
+ * A member counts as *seen* when it has answered, and we have applied all entries that it had, of
+ * every origin.  A commit that has reached enough nodes is then visible to all who poll enough
+ * nodes.
+ *
+ * Every wait ends.  Apply may need a lock that our transaction holds, and the deadlock detector
+ * does not know that we wait for apply.  So we follow whom the receivers wait for, and give up at
+ * once if that leads back to us.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - report: a member's status, such as which entries it has applied.  Nodes pass on each other's
+ *   reports.
+ * - receiver: the background worker that fetches and applies the changes of one peer.
+ * - staleness: the age of our copy of a member's data.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,45 +49,52 @@
 #include "storage/proc.h"
 #include "utils/timestamp.h"
 
-/* Nobody tells us that a receiver waits for a lock, or has heard of somebody through others. */
+/*
+ * The interval at which we check again without a wakeup.  We get none when a receiver begins to
+ * wait for a lock, or has got a member's report through other nodes.
+ */
 #define LOOK_AGAIN_MS	20
 
-/* What is here, by origin, indexed like the origin slots. */
+/* The last applied seq of each origin, indexed like the origin slots. */
 typedef struct Applied
 {
 	CvgDb	   *db;
 	int64		seq[CVG_MAX_ORIGINS];
 } Applied;
 
-/* One wait. */
+/* The state of one call of cvg_wants_await(). */
 typedef struct Wait
 {
 	CvgDb	   *db;
 	CvgWants	wants;
-	bool		fixed;			/* applied is as a snapshot shows it */
+	bool		fixed;			/* "applied" is what the statement's snapshot shows */
 	Applied		applied;
-	CvgPoll		poll;			/* zero: nobody is asked */
-	/* the result of the last look */
-	bool		answered;		/* by enough nodes, */
-	bool		level;			/* and we have what they had */
-	bool		clock;
-	int64		staleness_us;	/* of the worst; -1: never heard of */
+	CvgPoll		poll;			/* all zeroes if no other node is polled */
+	/* the results of check_conditions() */
+	bool		answered;		/* enough nodes have answered */
+	bool		level;			/* enough nodes are seen */
+	bool		clock;			/* we have the entries of wants.clock */
+	int64		staleness_us;	/* of the stalest member; -1: unknown */
 } Wait;
 
 /* ----------------------------------------------------------------
- *		What there is.  All under CvgDb.lock.
+ *		What is applied here.  All under CvgDb.lock.
  * ----------------------------------------------------------------
  */
 
 /*
- * All our own entries count as applied, and so do those that were moved from a former replica id.
- * Others may know of more if this machine was set back and has not noticed yet.  (An entry is
- * numbered before anybody hears of it, so commit_lock is not needed.)  fixed: the other origins
- * stay as read_fixed() found them.
+ * Fill *applied from shared memory.  With "fixed", the other origins keep the values that
+ * read_fixed() has stored.
+ *
+ * All our own entries count as applied, and so do those that were moved from a former replica id to
+ * our current one.  Others may know of more if this machine was restored to an older state and has
+ * not noticed yet.  An entry gets its seq before any other node learns of it, so commit_lock is not
+ * needed.
  */
 static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
 {
+	Assert(LWLockHeldByMe(&db->lock));
 	applied->db = db;
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
@@ -87,13 +107,16 @@ read_applied(CvgDb *db, Applied *applied, bool fixed)
 	}
 }
 
-/* A CvgProgressFn.  The caller holds CvgDb.lock. */
+/*
+ * Return the last seq of a replica id in the Applied that "arg" points to, or 0 for an unknown one.
+ */
 static int64
 applied_of(CvgSlice replica_id, void *arg)
 {
 	const Applied *applied = arg;
 	const CvgOriginSlot *slot = cvg_origin_slot_by_name(applied->db, replica_id);
 
+	Assert(LWLockHeldByMe(&applied->db->lock));
 	return slot != NULL ? applied->seq[cvg_origin_index(applied->db, slot)] : 0;
 }
 
@@ -111,31 +134,40 @@ cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock)
 {
 	Applied		there = {db};
 
+	Assert(LWLockHeldByMe(&db->lock));
 	memcpy(there.seq, member->progress, sizeof(int64) * cvg_db_origins(db)->n);
 	return cvg_clock_is_applied(clock, applied_of, &there);
 }
 
-/* The caller holds CvgDb.lock. */
+/* Has this member answered the poll of the Wait in "arg"? */
 static bool
 has_answered(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
 	const Wait *w = arg;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	return cvg_poll_answered(w->poll, &member->heard);
 }
 
-/* A CvgHasFn.  The caller holds CvgDb.lock. */
+/*
+ * Has this member answered the poll of the Wait in "arg", and have we applied all that it had?
+ * False if there is no poll.
+ */
 static bool
 is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
 	const Wait *w = arg;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	return w->poll.kick != 0 &&
 		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress},
 						w->applied.seq, cvg_db_origins(db)->n);
 }
 
-/* The caller holds CvgDb.lock. */
+/*
+ * Return the staleness of a member in microseconds, given these applied entries; -1 if it is
+ * unknown.
+ */
 static int64
 staleness_of(Applied *applied, const CvgMemberSlot *member)
 {
@@ -153,9 +185,8 @@ cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member)
 }
 
 /*
- * The age of the stalest member's data.  A member whose answer to this very wait is covered
- * counts as fresh, however tight the limit.
- * The caller holds CvgDb.lock.
+ * Return the largest staleness of any member in microseconds, or -1 if that of some member is
+ * unknown.  A member that this very wait has seen counts as fresh, however tight the limit.
  */
 static int64
 worst_staleness(Wait *w)
@@ -163,6 +194,7 @@ worst_staleness(Wait *w)
 	CvgDb	   *db = w->db;
 	int64		worst = 0;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	for (int i = 0; i < cvg_db_members(db)->n && worst >= 0; i++)
 	{
 		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
@@ -177,10 +209,11 @@ worst_staleness(Wait *w)
 }
 
 /* ----------------------------------------------------------------
- *		Looking
+ *		Checking the conditions
  * ----------------------------------------------------------------
  */
 
+/* Was the staleness within its limit at the last check? */
 static bool
 is_fresh(const Wait *w)
 {
@@ -188,34 +221,43 @@ is_fresh(const Wait *w)
 		(w->staleness_us >= 0 && w->staleness_us <= w->wants.max_staleness_ms * INT64CONST(1000));
 }
 
-/* This node alone is enough, unless others have to be asked for a key. */
+/*
+ * Is the level reached by this node alone?  Even the level "one" needs a poll if only the owners of
+ * a key count.
+ */
 static bool
-is_local(const CvgWants *wants)
+needs_no_poll(const CvgWants *wants)
 {
 	return wants->level <= CVG_LEVEL_ONE && wants->owners == NULL;
 }
 
+/* Do the nodes for which has() is true suffice for the wanted level? */
 static bool
-suffice(Wait *w, CvgHasFn has)
+enough_nodes(Wait *w, CvgHasFn has)
 {
 	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
 	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
 	int			n = cvg_voters(w->db, has, w, voters, members);
 
+	Assert(LWLockHeldByMe(&w->db->lock));
 	return w->wants.owners == NULL ? cvg_level_reached(w->wants.level, voters, n) :
 		cvg_owners_reached(w->db, w->wants.level, w->wants.owners, voters, members, n);
 }
 
+/*
+ * Check the level, the clock and the staleness, and store the results in *w.  Returns true if all
+ * three are met.
+ */
 static bool
-look(Wait *w)
+check_conditions(Wait *w)
 {
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	read_applied(w->db, &w->applied, w->fixed);
-	w->answered = w->level = is_local(&w->wants);
+	w->answered = w->level = needs_no_poll(&w->wants);
 	if (!w->level && w->poll.kick != 0)
 	{
-		w->answered = suffice(w, has_answered);
-		w->level = suffice(w, is_seen);
+		w->answered = enough_nodes(w, has_answered);
+		w->level = enough_nodes(w, is_seen);
 	}
 	w->clock = cvg_clock_is_applied(w->wants.clock, applied_of, &w->applied);
 	w->staleness_us = w->wants.max_staleness_ms < 0 ? 0 : worst_staleness(w);
@@ -224,8 +266,8 @@ look(Wait *w)
 }
 
 /*
- * Read progress as a snapshot shows it.  Our own commits are in it if they came before the
- * statement.
+ * Fill w->applied with the progress of the other origins as a snapshot shows it, and keep that for
+ * the whole wait.  Our own commits are in the snapshot if they came before the statement.
  */
 static void
 read_fixed(Wait *w, Snapshot snapshot)
@@ -246,10 +288,6 @@ read_fixed(Wait *w, Snapshot snapshot)
 	pfree(rows);
 }
 
-/*
- * Return whether a receiver waits for a lock of this process, directly or through other processes.
- * A wait that ends while we follow it does no harm.
- */
 bool
 cvg_apply_waits_for_us(CvgDb *db)
 {
@@ -262,6 +300,8 @@ cvg_apply_waits_for_us(CvgDb *db)
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		blockers = list_concat_unique_int(blockers, cvg_lock_blockers(receivers[i]));
+
+	/* search breadth-first; a wait that ends while we follow it does no harm */
 	for (int i = 0; i < Min(list_length(blockers), CVG_MAX_FOLLOWED_WAITS); i++)
 	{
 		if (list_nth_int(blockers, i) == MyProcPid)
@@ -277,15 +317,15 @@ cvg_apply_waits_for_us(CvgDb *db)
  */
 
 /*
- * List the members that we have not caught up with: for each the reason, or else how stale its data
- * is.
+ * Return a list of the members that are not seen, for an error detail.  With "staleness", it has
+ * those that exceed the limit, and their staleness.  Otherwise it says for each why it is not seen.
  */
 static char *
 list_unseen(Wait *w, bool staleness)
 {
 	StringInfoData list;
 
-	/* room for everything: no allocation under the lock */
+	/* make room beforehand, so that nothing is allocated under the lock */
 	initStringInfo(&list);
 	enlargeStringInfo(&list, (CVG_MAX_MEMBERS + 1) * (CVG_NAME_LEN + 64));
 	LWLockAcquire(&w->db->lock, LW_SHARED);
@@ -312,8 +352,9 @@ list_unseen(Wait *w, bool staleness)
 	return list.data;
 }
 
+/* Return a list of the entries of wants.clock that are not applied here, for an error detail. */
 static char *
-list_lacking(Wait *w)
+list_missing_entries(Wait *w)
 {
 	StringInfoData list;
 
@@ -333,6 +374,7 @@ list_lacking(Wait *w)
 	return list.data;
 }
 
+/* Report that converge.max_staleness is exceeded, as an ERROR or a WARNING. */
 static void
 report_stale(Wait *w, int elevel)
 {
@@ -342,8 +384,9 @@ report_stale(Wait *w, int elevel)
 			 errdetail("Lag: %s.", list_unseen(w, true))));
 }
 
+/* Raise an ERROR about the first condition that was not met at the last check. */
 static void
-report_lack(Wait *w)
+report_unmet(Wait *w)
 {
 	const char *when = w->fixed ? "in the snapshot of this statement" :
 		psprintf("within %d ms", cvg_consistency_timeout_ms);
@@ -353,7 +396,7 @@ report_lack(Wait *w)
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("changes that this session wrote or saw on other nodes were not applied %s",
 						when),
-				 errdetail("Missing entries: %s.", list_lacking(w)),
+				 errdetail("Missing entries: %s.", list_missing_entries(w)),
 				 errhint("Retry, or continue on a node that converge.nodes_with() returns.")));
 	if (!w->level)
 		ereport(ERROR,
@@ -371,14 +414,17 @@ report_lack(Wait *w)
  * ----------------------------------------------------------------
  */
 
-/* ERROR if we lack entries that waiting cannot bring. */
+/*
+ * Raise an ERROR if we lack entries and waiting cannot help: the snapshot is fixed, or apply waits
+ * for a lock of ours.  Returns if we only wait for nodes to answer.
+ */
 static void
 check_hopeless(Wait *w)
 {
 	if (w->clock && (w->level || !w->answered))
 		return;
 	if (w->fixed)
-		report_lack(w);
+		report_unmet(w);
 	if (cvg_apply_waits_for_us(w->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -388,8 +434,9 @@ check_hopeless(Wait *w)
 }
 
 /*
- * Count the statement, and decide whether it waits for fresher data.  False if the data is fresh,
- * or may be stale.
+ * Count the statement in the staleness statistics, and return whether it has to wait for fresher
+ * data.  If the data is too stale and converge.staleness_action is not "wait", raise the WARNING or
+ * ERROR that the setting asks for.
  */
 static bool
 judge_staleness(Wait *w)
@@ -422,26 +469,27 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 	Wait	   *w = palloc0(sizeof(Wait));
 	TimestampTz deadline;
 
-	if (!is_local(wants) || wants->max_staleness_ms >= 0)
+	Assert(!LWLockHeldByMe(&db->lock));
+	if (!needs_no_poll(wants) || wants->max_staleness_ms >= 0)
 		cvg_await_members(db);
 	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);
 	w->db = db;
 	w->wants = *wants;
 	if (fixed != InvalidSnapshot)
 		read_fixed(w, fixed);
-	(void) look(w);
-	if (judge_staleness(w) || !is_local(wants))
+	(void) check_conditions(w);
+	if (judge_staleness(w) || !needs_no_poll(wants))
 		w->poll.kick = cvg_ask(db, &w->poll.stamp);
 	else
 		w->wants.max_staleness_ms = -1;
 	ConditionVariablePrepareToSleep(&db->changed);
-	while (!look(w))
+	while (!check_conditions(w))
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), cvg_consistency_timeout_ms);
 
 		check_hopeless(w);
 		if (left <= 0)
-			report_lack(w);
+			report_unmet(w);
 		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS),
 									cvg_wait_event(CVG_WAIT_STATEMENT));
 	}

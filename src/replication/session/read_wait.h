@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * read_wait.h
- *	  What a statement is to see before it begins, and the wait for it.
+ *	  Waiting until this node has the changes that a statement must see.
+ *
+ * This header also declares the functions of statement.c and token.c.  An *entry* is one
+ * transaction in the change log, and its *seq* is its number among those of the replica id that
+ * wrote it.  A *clock of seqs* has a seq for each replica id, and stands for all entries up to
+ * those.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,32 +21,39 @@
 #include "storage/log/commit_wait.h"
 #include "utils/snapshot.h"
 
+/* What a statement must see. */
 typedef struct CvgWants
 {
-	CvgLevel	level;			/* all that so many nodes had; not CVG_LEVEL_ADAPTIVE */
+	CvgLevel	level;			/* all that this many nodes had when it began; not
+								 * CVG_LEVEL_ADAPTIVE */
 	CvgSlice	clock;			/* entries up to these seqs */
-	int			max_staleness_ms;	/* -1: any */
+	int			max_staleness_ms;	/* how old our copy of any member's data may be; -1: no limit */
 	const CvgOwners *owners;	/* the nodes that count for the level; NULL: all */
 } CvgWants;
 
 /*
- * Wait until this node has all that is wanted.  Raises ERROR 40001 at the timeout, or at once if
- * this transaction holds a lock that apply needs.  "fixed" is a snapshot that cannot be renewed, or
- * InvalidSnapshot; it is an ERROR if that snapshot shows too little.
+ * Wait until this node has all that "wants" describes.  Raises ERROR 40001 after
+ * converge.consistency_timeout, or at once if this transaction holds a lock that apply needs.
+ * "fixed" is a snapshot that the statement cannot replace, or InvalidSnapshot; it is an ERROR if
+ * that snapshot shows too little.
  */
 extern void cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed);
 
+/* Has this node applied all entries of a clock of seqs?  The caller holds CvgDb.lock. */
+extern bool cvg_clock_is_here(CvgDb *db, CvgSlice clock);
+
 /*
- * Does this node, or a member by its latest report, have all that a clock of seqs names?  Under
+ * Has a member, by its latest report, applied all entries of a clock of seqs?  The caller holds
  * CvgDb.lock.
  */
-extern bool cvg_clock_is_here(CvgDb *db, CvgSlice clock);
 extern bool cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock);
 
 /*
- * How old is our data of a member, in microseconds?  -1: unknown.  Only our own clock is used: the
- * time at which we sent what the member had heard when it made a report that we have caught up
- * with.  Under CvgDb.lock.
+ * Return how old our copy of a member's data is, in microseconds, or -1 if that is unknown.  The
+ * caller holds CvgDb.lock.
+ *
+ * Only our own clock is used.  We take the member's latest report that we have caught up with, and
+ * measure from when we sent the last message that the member had received by then.
  */
 extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 
@@ -50,12 +62,15 @@ extern bool cvg_apply_waits_for_us(CvgDb *db);
 
 /* --- statement.c --- */
 
-/* cvg_wants_await(), counted in the figures of the level that was asked for. */
+/*
+ * Call cvg_wants_await(), and count the wait in the statistics of the level "asked".  That differs
+ * from wants->level if the session has asked for "adaptive".
+ */
 extern void cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed);
 
 /*
- * Does the transaction have one snapshot, late enough for this level and the session's other
- * settings?
+ * Does the transaction use a single snapshot, and has it waited already for this level and the
+ * session's other consistency settings?
  */
 extern bool cvg_transaction_has_waited(CvgLevel level);
 
@@ -64,12 +79,16 @@ extern bool cvg_transaction_has_waited(CvgLevel level);
 extern uint64 cvg_tokens_set;	/* how often the client has set its token */
 
 /*
- * The entries that a statement must find here, as a clock of seqs, given the session's guarantees
- * and whether the statement reads, writes, or both.  Valid until the next call.
+ * Return the entries that a statement must find here, as a clock of seqs.  They depend on
+ * converge.session_guarantees, and on whether the statement reads, writes, or both.  The result is
+ * valid until the next call.
  */
 extern CvgSlice cvg_session_needs(bool reads, bool writes);
 
-/* Note that the transaction reads or writes, so that the token is reported when it ends. */
+/*
+ * Note that the transaction reads or writes, so that converge.session_token is reported to the
+ * client when it ends.
+ */
 extern void cvg_token_use(void);
 
 #endif							/* CVG_READ_WAIT_H */

@@ -1,23 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * statement.c
- *	  Statements that wait until they see what the session wants.
+ *	  Making statements wait for the session's consistency settings.
  *
- * We wait when the executor starts, because only that place sees prepared statements,
- * cursors, EXPLAIN ANALYZE, COPY of a query and what functions run.  The
- * statement has its snapshot already, and gets a new one after the wait.  COPY of a
- * table, TRUNCATE and BEGIN do not get there, and wait as commands.
+ * The settings are converge.read_consistency (the *level*), converge.session_guarantees and
+ * converge.max_staleness.  This file decides which statements wait, and replaces their snapshots
+ * afterwards; read_wait.c does the waiting.  It is called from our executor and utility hooks
+ * (steps.c).
  *
- * A statement waits if it uses a replicated table, or calls a user's function, which may read
- * one.  What it runs in turn, in functions and triggers, does not wait again, because it would
- * hold the statement's locks meanwhile.  Checks of foreign keys never wait.
+ * We wait when the executor starts, because only that place sees prepared statements, cursors,
+ * EXPLAIN ANALYZE, COPY of a query and the statements of functions.  The statement has its snapshot
+ * already, and gets a new one after the wait.  COPY of a table, TRUNCATE and BEGIN do not reach the
+ * executor, and wait in the utility hook.
+ *
+ * A statement waits if it uses a replicated table, or calls a user's function, which may read one.
+ * The statements that it runs in turn, in functions and triggers, do not wait again, because they
+ * would hold the outer statement's locks meanwhile.  Checks of foreign keys never wait.
  *
  * Some snapshots cannot be renewed.  At REPEATABLE READ and SERIALIZABLE, BEGIN or a SET after it
- * waits before there is one; later it is an error if the snapshot shows too little.  And a
+ * waits before the snapshot is taken; later it is an error if the snapshot shows too little.  And a
  * STABLE function uses the snapshot of its caller.  A renewed snapshot is marked, and so are its
- * copies, so a statement with a marked one knows that the wait is over.
+ * copies, so a statement with a marked snapshot knows that the wait is over.
  *
- * In a session that asks for nothing, a statement only tests three settings.
+ * In a session that asks for nothing, a statement only tests the three settings.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,26 +49,31 @@
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
 
-/* Marks a renewed snapshot, in speculativeToken, which the server uses only in dirty snapshots. */
+/*
+ * The mark of a renewed snapshot.  It is stored in speculativeToken, which the server uses only in
+ * dirty snapshots.
+ */
 #define FRESH			0x43564731
 
 /* In deeper subtransactions, snapshots are assumed to belong to a caller. */
 #define MAX_LEVELS		64
 
-static int	inside = 0;			/* while a statement that has waited is executed: its transaction's
-								 * nesting level */
+/*
+ * While a statement that has waited is running, the nesting level of its transaction; otherwise 0.
+ */
+static int	waited_stmt_level = 0;
 
-/* The settings for which the transaction's one snapshot is late enough. */
-typedef struct Begun
+/* The settings that a transaction with a single snapshot has waited for. */
+typedef struct TransactionWait
 {
-	bool		waited;
+	bool		waited;			/* false: the other fields mean nothing */
 	int			level;
 	int			guarantees;
 	int			max_staleness_ms;
-	uint64		tokens_set;
-} Begun;
+	uint64		tokens_set;		/* cvg_tokens_set at that time */
+} TransactionWait;
 
-static Begun begun;
+static TransactionWait begun;
 
 /* The snapshot that was active when a subtransaction began, by nesting level. */
 static Snapshot outer_snapshots[MAX_LEVELS];
@@ -73,13 +83,17 @@ static Snapshot outer_snapshots[MAX_LEVELS];
  * ----------------------------------------------------------------
  */
 
+/* Does any setting of this session ask for a wait? */
 static inline bool
 may_wait(void)
 {
 	return cvg_read_level > CVG_LEVEL_ONE || cvg_guarantees != 0 || cvg_max_staleness_ms >= 0;
 }
 
-/* The hashes of our own functions, by which plans name them. */
+/*
+ * Return the syscache hash values of this extension's functions, by which plans name the functions
+ * that they call.  The list is in TopMemoryContext.
+ */
 static List *
 read_own_functions(void)
 {
@@ -89,6 +103,7 @@ read_own_functions(void)
 	HeapTuple	tuple;
 	List	   *hashes = NIL;
 
+	Assert(IsTransactionState());
 	ScanKeyInit(&key[0], Anum_pg_depend_refclassid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(ExtensionRelationId));
 	ScanKeyInit(&key[1], Anum_pg_depend_refobjid, BTEqualStrategyNumber, F_OIDEQ,
@@ -109,6 +124,7 @@ read_own_functions(void)
 	return hashes;
 }
 
+/* Is this the syscache hash value of one of this extension's functions? */
 static bool
 is_own_function(CvgDb *db, uint32 hash)
 {
@@ -126,7 +142,10 @@ is_own_function(CvgDb *db, uint32 hash)
 	return list_member_oid(own, hash);
 }
 
-/* The statement that reads the table holds this lock already. */
+/*
+ * Is this relation a replicated table?  It is locked briefly, which a statement that reads the
+ * table has done already.
+ */
 static bool
 is_replicated(Oid relid)
 {
@@ -144,6 +163,7 @@ is_replicated(Oid relid)
 	return replicated;
 }
 
+/* Does a plan use any replicated table? */
 static bool
 reads_table(const PlannedStmt *stmt)
 {
@@ -155,6 +175,7 @@ reads_table(const PlannedStmt *stmt)
 	return false;
 }
 
+/* Does a plan call a function that is neither built in nor ours? */
 static bool
 calls_users_function(CvgDb *db, const PlannedStmt *stmt)
 {
@@ -171,29 +192,36 @@ calls_users_function(CvgDb *db, const PlannedStmt *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Does a caller share the snapshot of the statement that is about to begin? */
+/*
+ * May a caller also be using the snapshot of the statement that is about to begin?  Then we must
+ * not replace it.
+ */
 static bool
-is_callers(const QueryDesc *query)
+snapshot_is_shared(const QueryDesc *query)
 {
 	Snapshot	s = query->snapshot;
 	int			level = GetCurrentTransactionNestLevel();
 
 	/*
-	 * Two references may be the statement's own and that of the portal which
-	 * EXECUTE runs in; one that is executed has two of its own.
+	 * Two registrations may be the statement's own and that of the portal in which EXECUTE runs it.
+	 * A calling statement that is being executed would have added two more.
 	 */
 	return s != GetActiveSnapshot() || s->regd_count > 2 || level >= MAX_LEVELS ||
 		(level > 1 && outer_snapshots[level] == s) ||
 		(ActivePortal != NULL && ActivePortal->portalSnapshot == s);
 }
 
-/* A command's snapshot belongs to its portal, which has to know of the new one. */
+/*
+ * Replace the active snapshot with a new one, and mark that.  If the old one belongs to the active
+ * portal, as for a utility command, the portal gets the new one.
+ */
 static void
 renew_active_snapshot(void)
 {
 	Portal		portal = ActivePortal;
 	bool		is_portals = portal != NULL && portal->portalSnapshot == GetActiveSnapshot();
 
+	Assert(ActiveSnapshotSet() && !IsolationUsesXactSnapshot());
 	PopActiveSnapshot();
 	if (is_portals)
 	{
@@ -215,6 +243,10 @@ cvg_transaction_has_waited(CvgLevel level)
 		 (begun.max_staleness_ms >= 0 && begun.max_staleness_ms <= cvg_max_staleness_ms));
 }
 
+/*
+ * Is a wait unnecessary, because this snapshot is marked or the whole transaction has waited?  The
+ * snapshot may be InvalidSnapshot.
+ */
 static bool
 has_waited(Snapshot snapshot)
 {
@@ -228,17 +260,22 @@ has_waited(Snapshot snapshot)
  */
 
 /*
- * Returns NULL if there is nothing to wait for: the database is no node (one loaded from a
- * dump, for instance), or the enclosing statement has waited.  Replicated tables need a node
- * that runs; a standby knows nothing of other nodes, and must not pretend to.
+ * Return the shared state of this node, or NULL if the statement is not to wait.  It does not wait
+ * if an enclosing statement has waited, in parallel mode, in the check of a foreign key, or if the
+ * database is no node, such as one that was loaded from a dump.
+ *
+ * "concerned" says that the statement uses a replicated table.  Then it is an ERROR if the node is
+ * not running, or is a standby, which knows nothing of other nodes.  Without "concerned", we return
+ * NULL for a node that is not ready.
  */
 static CvgDb *
-current_node(bool concerned)
+node_to_wait_on(bool concerned)
 {
 	CvgDb	   *db;
 
-	if (inside > 0 || IsInParallelMode() || InNoForceRLSOperation() || cvg_shared == NULL ||
-		cvg_node_name == NULL || cvg_node_name[0] == '\0' || cvg_name_is_dumped())
+	if (waited_stmt_level > 0 || IsInParallelMode() || InNoForceRLSOperation() ||
+		cvg_shared == NULL || cvg_node_name == NULL || cvg_node_name[0] == '\0' ||
+		cvg_name_is_dumped())
 		return NULL;
 	db = cvg_db_find(MyDatabaseId);
 	if (!concerned)
@@ -272,8 +309,12 @@ cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed
 	PG_END_TRY();
 }
 
+/*
+ * Wait for all that the session's settings demand of a statement that reads, writes, or both.
+ * "fixed" is its snapshot if that cannot be renewed, or else InvalidSnapshot.
+ */
 static void
-await(CvgDb *db, bool reads, bool writes, Snapshot fixed)
+await_settings(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 {
 	CvgWants	wants = {CVG_LEVEL_ONE, cvg_session_needs(reads, writes), -1};
 
@@ -285,11 +326,15 @@ await(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 	if (wants.level > CVG_LEVEL_ONE || wants.clock.len > 0 || wants.max_staleness_ms >= 0)
 		cvg_level_await(db, cvg_read_level, &wants, fixed);
 	if (reads)
-		begun = (Begun) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees,
+		begun = (TransactionWait) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees,
 						cvg_max_staleness_ms, cvg_tokens_set};
 	cvg_token_use();
 }
 
+/*
+ * Wait before the executor starts a statement, if it has to, and give it a new snapshot if
+ * possible.
+ */
 static void
 before_statement(QueryDesc *query)
 {
@@ -300,17 +345,19 @@ before_statement(QueryDesc *query)
 	CvgDb	   *db;
 
 	if ((!tables && stmt->invalItems == NIL) || has_waited(query->snapshot) ||
-		(db = current_node(tables)) == NULL)
+		(db = node_to_wait_on(tables)) == NULL)
 		return;
 	functions = calls_users_function(db, stmt);
 	if (!functions && !tables)
 		return;
+
+	/* a user's function may write */
 	writes = functions || stmt->commandType != CMD_SELECT || stmt->hasModifyingCTE;
-	if (IsolationUsesXactSnapshot() || is_callers(query))
-		await(db, true, writes, query->snapshot);
+	if (IsolationUsesXactSnapshot() || snapshot_is_shared(query))
+		await_settings(db, true, writes, query->snapshot);
 	else
 	{
-		await(db, true, writes, InvalidSnapshot);
+		await_settings(db, true, writes, InvalidSnapshot);
 		UnregisterSnapshot(query->snapshot);
 		renew_active_snapshot();
 		query->snapshot = RegisterSnapshot(GetActiveSnapshot());
@@ -322,6 +369,7 @@ before_statement(QueryDesc *query)
  * ----------------------------------------------------------------
  */
 
+/* Our step in ExecutorStart(): wait if the session's settings ask for it, and go on. */
 void
 cvg_levels_executor_start(CvgExecution *e)
 {
@@ -330,25 +378,31 @@ cvg_levels_executor_start(CvgExecution *e)
 	cvg_executor_go_on(e);
 }
 
-/* Set "inside" if this is the statement that has waited.  After an error, the abort resets it. */
+/*
+ * If this is the outermost statement that has waited, set waited_stmt_level and return true.  The
+ * caller resets the variable, or after an error the abort does.
+ */
 static bool
-enter(const QueryDesc *query)
+enter_waited_statement(const QueryDesc *query)
 {
-	if (likely(!may_wait()) || inside > 0 || !has_waited(query->snapshot))
+	if (likely(!may_wait()) || waited_stmt_level > 0 || !has_waited(query->snapshot))
 		return false;
-	inside = GetCurrentTransactionNestLevel();
+	waited_stmt_level = GetCurrentTransactionNestLevel();
 	return true;
 }
 
-/* Note that a statement which has waited is running.  Its triggers fire in ExecutorFinish(). */
+/*
+ * Our step in ExecutorRun() and ExecutorFinish(), where triggers fire: keep the statements inside a
+ * statement that has waited from waiting again.
+ */
 void
 cvg_levels_executor_run(CvgExecution *e)
 {
-	bool		entered = enter(e->query);
+	bool		entered = enter_waited_statement(e->query);
 
 	cvg_executor_go_on(e);
 	if (entered)
-		inside = 0;
+		waited_stmt_level = 0;
 }
 
 /* ----------------------------------------------------------------
@@ -356,12 +410,16 @@ cvg_levels_executor_run(CvgExecution *e)
  * ----------------------------------------------------------------
  */
 
+/* Is this the name of a replicated table?  False for NULL. */
 static bool
 names_replicated(RangeVar *table)
 {
 	return table != NULL && is_replicated(RangeVarGetRelid(table, NoLock, true));
 }
 
+/*
+ * Wait before a COPY or TRUNCATE of a replicated table.  COPY TO gets a new snapshot if possible.
+ */
 static void
 before_command(Node *stmt)
 {
@@ -373,24 +431,22 @@ before_command(Node *stmt)
 		foreach_node(RangeVar, table, ((TruncateStmt *) stmt)->relations)
 			concerned |= names_replicated(table);
 	}
-	if (!concerned || (db = current_node(true)) == NULL)
+	if (!concerned || (db = node_to_wait_on(true)) == NULL)
 		return;
 	if (IsA(stmt, TruncateStmt) || ((CopyStmt *) stmt)->is_from)
-		await(db, false, true, InvalidSnapshot);
+		await_settings(db, false, true, InvalidSnapshot);
 	else if (has_waited(GetActiveSnapshot()))
 		return;
 	else if (IsolationUsesXactSnapshot())
-		await(db, true, false, GetActiveSnapshot());
+		await_settings(db, true, false, GetActiveSnapshot());
 	else
 	{
-		await(db, true, false, InvalidSnapshot);
+		await_settings(db, true, false, InvalidSnapshot);
 		renew_active_snapshot();
 	}
 }
 
-/*
- * Does the command begin a transaction, or may it change what the transaction asks of its snapshot?
- */
+/* Is this BEGIN, or a SET, which may change the isolation level or our settings? */
 static bool
 may_begin(const Node *stmt)
 {
@@ -400,17 +456,21 @@ may_begin(const Node *stmt)
 	return IsA(stmt, VariableSetStmt);
 }
 
-/* After such a command, before the transaction takes its snapshot. */
+/*
+ * After BEGIN or SET, wait if the transaction is going to use a single snapshot and has not taken
+ * it yet.  We do not know what it will do, so we assume that it reads and writes.
+ */
 static void
 after_begin(void)
 {
 	CvgDb	   *db;
 
 	if (IsTransactionBlock() && IsolationUsesXactSnapshot() && !FirstSnapshotSet &&
-		!has_waited(InvalidSnapshot) && (db = current_node(false)) != NULL)
-		await(db, true, true, InvalidSnapshot);
+		!has_waited(InvalidSnapshot) && (db = node_to_wait_on(false)) != NULL)
+		await_settings(db, true, true, InvalidSnapshot);
 }
 
+/* Our step in ProcessUtility(): wait before COPY and TRUNCATE, and after BEGIN and SET. */
 void
 cvg_statement_utility(CvgUtility *u)
 {
@@ -428,13 +488,18 @@ cvg_statement_utility(CvgUtility *u)
  * ----------------------------------------------------------------
  */
 
+/* At the end of a transaction, forget what it has waited for. */
 void
 cvg_levels_at_end(CvgXactEnd end)
 {
 	begun.waited = false;
-	inside = 0;
+	waited_stmt_level = 0;
 }
 
+/*
+ * Remember the active snapshot when a subtransaction starts.  When one aborts, forget the statement
+ * that was running in it.
+ */
 void
 cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
@@ -442,6 +507,6 @@ cvg_levels_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId 
 
 	if (event == SUBXACT_EVENT_START_SUB && level < MAX_LEVELS)
 		outer_snapshots[level] = ActiveSnapshotSet() ? GetActiveSnapshot() : InvalidSnapshot;
-	if (event == SUBXACT_EVENT_ABORT_SUB && inside >= level)
-		inside = 0;
+	if (event == SUBXACT_EVENT_ABORT_SUB && waited_stmt_level >= level)
+		waited_stmt_level = 0;
 }

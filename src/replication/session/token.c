@@ -1,19 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * token.c
- *	  What this session has written and may have seen, on whichever nodes.
+ *	  converge.session_token: what this session has written and may have seen, on any node.
  *
- * The two clocks are kept here, and pass in and out through the setting converge.session_token.
- * SET replaces them, even with nothing, as a pooler's RESET ALL does.  SHOW, and the report
- * to the client after each transaction, are made from them.  A rollback restores the setting
- * but leaves the clocks alone, because the session cannot unsee rows.
+ * For converge.session_guarantees, such as read-your-writes, a client carries a *token* from node
+ * to node.  The token consists of two vector clocks: "wrote" covers the session's own transactions,
+ * and "seen" those that it may have read.  Before a statement, statement.c waits until this node
+ * has the entries that the guarantees need.
  *
- * Rows of other nodes are visible before their progress is published, so pending progress counts
- * as seen.  Of this node's entries, the last committed one counts, even if it has only just become
- * visible.  One that may still fail must not count, or the session would wait for it for ever.
+ * The clocks are kept here, and pass in and out through the setting.  SET replaces them, even with
+ * nothing, as a pooler's RESET ALL does.  SHOW, and the report to the client after each
+ * transaction, are computed from them.  A rollback restores the setting but leaves the clocks
+ * alone, because the session cannot unsee rows.
  *
- * The server reports a setting to the client only after it was set.  So we set it to its own
- * value when a statement uses it, and again before the commit.
+ * Rows of other nodes are visible before their progress is published, so progress that is about to
+ * commit counts as seen.  Of this node's entries, the last committed one counts, even if it has
+ * only just become visible.  An entry that may still fail must not count, or the session would wait
+ * for it for ever.
+ *
+ * The server reports a setting to the client only after it was set.  So we set it to its own value
+ * when a statement uses it, and again before the commit.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,18 +42,21 @@
 
 uint64		cvg_tokens_set = 0;
 
-static char *token_text = NULL;	/* as it was set */
+static char *token_text = NULL;	/* the setting's variable, as the client set it */
 static CvgBuf wrote;
 static CvgBuf seen;
 
 static bool using = false;		/* this transaction uses the token */
 static bool changing = false;	/* we are changing the setting ourselves */
-static bool moved = false;		/* there may be more to add */
+static bool moved = false;		/* the clocks may lack what was read or written here */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 
-/* Empty a buffer that lives as long as the session; it grows in its own context. */
+/*
+ * Empty a buffer that lives as long as the session, and return it.  It is allocated at its first
+ * use, and stays in TopMemoryContext when it grows.
+ */
 static CvgBuf *
-emptied(CvgBuf *buf)
+reset_session_buf(CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
@@ -54,11 +67,13 @@ emptied(CvgBuf *buf)
 	return buf;
 }
 
-/* Empty slices are the empty clock. */
+/*
+ * Copy a clock into a buffer that lives as long as the session.  An empty slice is the empty clock.
+ */
 static void
 keep(CvgBuf *buf, CvgSlice value)
 {
-	cvg_put_bytes(emptied(buf), value.data, value.len);
+	cvg_put_bytes(reset_session_buf(buf), value.data, value.len);
 }
 
 /* ----------------------------------------------------------------
@@ -66,17 +81,21 @@ keep(CvgBuf *buf, CvgSlice value)
  * ----------------------------------------------------------------
  */
 
-typedef struct Ended
+/* A local transaction that has its seq, and may or may not have committed. */
+typedef struct CommittingEntry
 {
 	int64		seq;
 	TransactionId xid;
-} Ended;
+} CommittingEntry;
 
-/* The last own entry whose rows can be visible. */
+/*
+ * Return the seq of our last own entry whose rows can be visible.  That includes transactions which
+ * have committed, but not yet said so in our shared memory.
+ */
 static int64
 last_visible(CvgDb *db)
 {
-	Ended	   *ended = palloc(sizeof(Ended) * MaxBackends);
+	CommittingEntry	   *ended = palloc(sizeof(CommittingEntry) * MaxBackends);
 	int64		last;
 	int			n = 0;
 
@@ -89,8 +108,10 @@ last_visible(CvgDb *db)
 		if (cvg_inflight_read(db, slot, &seq) == 0 || seq == 0)
 			continue;
 		pg_read_barrier();
-		ended[n] = (Ended) {seq, slot->xid};
+		ended[n] = (CommittingEntry) {seq, slot->xid};
 		pg_read_barrier();
+
+		/* the xid belongs to this seq only if the slot still has the seq */
 		n += (int64) pg_atomic_read_u64(&slot->seq) == seq;
 	}
 	last = cvg_committed_seq(db);
@@ -104,8 +125,9 @@ last_visible(CvgDb *db)
 	return last;
 }
 
+/* Raise one of the session's clocks so that it covers these n clock entries. */
 static void
-join(CvgBuf *clock, CvgClockEntry *entries, int n)
+merge_into_clock(CvgBuf *clock, CvgClockEntry *entries, int n)
 {
 	CvgBuf		more = cvg_new_buf();
 	CvgBuf		all = cvg_new_buf();
@@ -117,9 +139,12 @@ join(CvgBuf *clock, CvgClockEntry *entries, int n)
 	cvg_buf_free(&all);
 }
 
-/* Add what this node has, and what was written here. */
+/*
+ * Add all entries that are visible on this node to "seen".  If the session has written since the
+ * token was set, add its last write to "wrote".
+ */
 static void
-catch_up(CvgDb *db)
+add_local_progress(CvgDb *db)
 {
 	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
 	char	   *names = palloc(CVG_MAX_ORIGINS * CVG_NAME_LEN);
@@ -146,9 +171,9 @@ catch_up(CvgDb *db)
 	{
 		CvgClockEntry last = {entries[written].id, cvg_last_write.seq};
 
-		join(&wrote, &last, 1);
+		merge_into_clock(&wrote, &last, 1);
 	}
-	join(&seen, entries, n);
+	merge_into_clock(&seen, entries, n);
 	pfree(names);
 	pfree(entries);
 }
@@ -158,6 +183,7 @@ catch_up(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Check hook of converge.session_token: is the new value a valid token? */
 static bool
 check_token(char **newval, void **extra, GucSource source)
 {
@@ -176,7 +202,9 @@ check_token(char **newval, void **extra, GucSource source)
 }
 
 /*
- * A transaction's end may restore the setting, but that does not change what the session has seen.
+ * Assign hook of converge.session_token: replace the two clocks with those of the new value.  We
+ * ignore our own assignments, and those with which the end of a transaction restores the setting,
+ * since they do not change what the session has seen.
  */
 static void
 assign_token(const char *newval, void *extra)
@@ -199,6 +227,7 @@ assign_token(const char *newval, void *extra)
 	cvg_tokens_set++;
 }
 
+/* Show hook of converge.session_token: bring the clocks up to date, and return them as text. */
 static const char *
 show_token(void)
 {
@@ -206,14 +235,17 @@ show_token(void)
 	CvgDb	   *db = moved ? cvg_db_find(MyDatabaseId) : NULL;
 
 	if (db != NULL && db->ready)
-		catch_up(db);
+		add_local_progress(db);
 	moved = false;
-	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), emptied(&text));
+	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), reset_session_buf(&text));
 	cvg_put_u8(&text, '\0');
 	return (const char *) text.data;
 }
 
-/* The server tells the client when it is ready for the next query. */
+/*
+ * Have the server report the token to the client when it is ready for the next query.  To that end
+ * we set the setting to its own value.
+ */
 static void
 report_to_client(void)
 {
@@ -230,8 +262,8 @@ report_to_client(void)
 }
 
 /*
- * Have the token reported to the client.  A report within the transaction lacks its own writes.
- * After a rollback the server reports the former value by itself.
+ * Before a commit, have the token reported again, since a report within the transaction lacks its
+ * own writes.  After a rollback the server reports the setting by itself.
  */
 void
 cvg_token_before_commit(void)
@@ -240,7 +272,7 @@ cvg_token_before_commit(void)
 		report_to_client();
 }
 
-/* Note that the token may have to cover more than before. */
+/* At the end of a transaction that has used the token, note that the clocks have to be updated. */
 void
 cvg_token_at_end(CvgXactEnd end)
 {
@@ -265,10 +297,11 @@ cvg_session_needs(bool reads, bool writes)
 	if (cvg_guarantees == 0)
 		return cvg_slice(NULL, 0);
 	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote),
-						   cvg_buf_slice(&seen), emptied(&needs));
+						   cvg_buf_slice(&seen), reset_session_buf(&needs));
 	return cvg_buf_slice(&needs);
 }
 
+/* Define the setting converge.session_token.  Called when the library is loaded. */
 void
 cvg_token_init(void)
 {
