@@ -3,9 +3,9 @@
  * cache_check.h
  *	  The developer setting converge.check_caches.
  *
- * Filters and caches spare us reads of our tables, and a wrong answer of one can lose data without
- * any sign.  While the setting is on, each of them also reads the tables, and reports a difference
- * with cvg_report_wrong_cache().
+ * Our key filters and caches save reads of the extension's tables, and a wrong answer from one of
+ * them can lose data without any sign.  While the setting is on, each filter or cache also reads
+ * the tables, and reports a difference with cvg_report_wrong_cache().
  *
  *-------------------------------------------------------------------------
  */
@@ -14,8 +14,17 @@
 
 #include "node/compat.h"
 
+/* The value of converge.check_caches. */
 extern bool cvg_check_caches;
 
+/*
+ * Report that a filter or cache has given an answer that the tables contradict.  "cache" is its
+ * name, such as "filter of tombstones".  relid is the table that the answer was about, or
+ * InvalidOid.  "detail" is a sentence that says what differs.
+ *
+ * This is a PANIC.  An ERROR could be caught, and a worker would retry after one, so a test might
+ * pass.  The restart also discards the wrong contents, in shared memory and in all processes.
+ */
 pg_noreturn extern void cvg_report_wrong_cache(const char *cache, Oid relid, const char *detail);
 
 #endif							/* CVG_BACKEND_CACHE_CHECK_H */

@@ -3,6 +3,10 @@
  * executor.c
  *	  Our hooks into the executor, and the steps that they run.
  *
+ * Each hook packs its arguments into a CvgExecution and starts the first step.  After the last
+ * step, a call_*() function unpacks them for the next extension's hook or the server.  The exported
+ * functions are described in executor.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -17,36 +21,42 @@ static ExecutorRun_hook_type next_run;
 static ExecutorFinish_hook_type next_finish;
 static ExecutorEnd_hook_type next_end;
 
+/* Pass ExecutorStart() on to the next extension or the server. */
 static void
 call_start(CvgExecution *e)
 {
 	next_start(e->query, e->eflags);
 }
 
+/* Pass ExecutorRun() on to the next extension or the server. */
 static void
 call_run(CvgExecution *e)
 {
 	next_run(e->query, e->direction, e->count CVG_RUN_ONCE_ARG(e->execute_once));
 }
 
+/* Pass ExecutorFinish() on to the next extension or the server. */
 static void
 call_finish(CvgExecution *e)
 {
 	next_finish(e->query);
 }
 
+/* Pass ExecutorEnd() on to the next extension or the server. */
 static void
 call_end(CvgExecution *e)
 {
 	next_end(e->query);
 }
 
+/* Run the steps of ExecutorStart_hook. */
 static void
 executor_start(QueryDesc *query, int eflags)
 {
 	cvg_executor_go_on(&(CvgExecution) {query, eflags, steps->start, call_start});
 }
 
+/* Run the steps of ExecutorRun_hook. */
 static void
 executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
 {
@@ -55,12 +65,14 @@ executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONC
 	cvg_executor_go_on(&e);
 }
 
+/* Run the steps of ExecutorFinish_hook. */
 static void
 executor_finish(QueryDesc *query)
 {
 	cvg_executor_go_on(&(CvgExecution) {query, 0, steps->finish, call_finish});
 }
 
+/* Run the steps of ExecutorEnd_hook. */
 static void
 executor_end(QueryDesc *query)
 {

@@ -3,9 +3,10 @@
  * executor.h
  *	  Our hooks into the executor, and the steps that they run.
  *
- * There is one hook for each of the executor's four phases, and src/steps.c lists its steps, in
- * order.  Each step does its part and calls cvg_executor_go_on(), so it runs both before and after
- * all later ones.
+ * pg_converge installs one hook for each of the executor's four phases: start, run, finish and end.
+ * A hook runs a list of our functions, called steps, which src/steps.c lists in order.  The steps
+ * nest like chained hooks: each calls cvg_executor_go_on() to run the later steps and the executor,
+ * and can do its own work before or after that call.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,21 +20,21 @@
 typedef struct CvgExecution CvgExecution;
 typedef void (*CvgExecutorStep) (CvgExecution *e);
 
-/* One call of the executor, on its way through the steps. */
+/* The arguments of one call of an executor hook, and how far that call is through the steps. */
 struct CvgExecution
 {
 	QueryDesc  *query;
 	int			eflags;			/* for ExecutorStart() only */
 
 	/* private to executor.c */
-	const CvgExecutorStep *next;
-	CvgExecutorStep call_server;
-	ScanDirection direction;
+	const CvgExecutorStep *next;	/* the next step to run */
+	CvgExecutorStep call_server;	/* runs after the last step */
+	ScanDirection direction;	/* this and the next two: for ExecutorRun() only */
 	uint64		count;
 	bool		execute_once;
 };
 
-/* Each list ends with NULL. */
+/* The steps of each phase.  Each list ends with NULL. */
 typedef struct CvgExecutorSteps
 {
 	const CvgExecutorStep *start;

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * hooks.c
- *	  Our hooks for analysis, planning, access to objects, calls and shared memory.
+ *	  Our hooks for parse analysis, planning, object access, function calls and shared memory.
+ *
+ * The exported functions are described in hooks.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,6 +29,10 @@ static fmgr_hook_type next_fmgr;
 static shmem_request_hook_type next_shmem_request;
 static shmem_startup_hook_type next_shmem_startup;
 
+/*
+ * Run the steps of post_parse_analyze_hook, with the hooks of other extensions between the two
+ * lists.
+ */
 static void
 post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
 {
@@ -38,6 +44,7 @@ post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
 		(*step) (pstate, query);
 }
 
+/* Let the steps of planner_hook rewrite a query, and then plan the result. */
 static PlannedStmt *
 plan_query(Query *query, const char *text, int options, ParamListInfo params CVG_PLANNER_PARAM)
 {
@@ -48,6 +55,7 @@ plan_query(Query *query, const char *text, int options, ParamListInfo params CVG
 	return next(query, text, options, params CVG_PLANNER_ARG);
 }
 
+/* Run the steps of get_relation_info_hook, or of its successor in later servers. */
 static void
 plan_relation(PlannerInfo *root, CVG_RELATION_INFO_PARAMS)
 {
@@ -57,6 +65,7 @@ plan_relation(PlannerInfo *root, CVG_RELATION_INFO_PARAMS)
 		(*step) (root, rel);
 }
 
+/* Run the steps of object_access_hook. */
 static void
 object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -66,6 +75,7 @@ object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *
 		(*step) (access, classid, objid, subid, arg);
 }
 
+/* Does another extension, or one of our steps, need fmgr_hook for this function? */
 static bool
 watches_function(Oid function)
 {
@@ -79,6 +89,7 @@ watches_function(Oid function)
 	return false;
 }
 
+/* Run the steps of fmgr_hook, at the start, end or abort of a call of a watched function. */
 static void
 function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 {
@@ -88,6 +99,7 @@ function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 		(*step) (event, flinfo, private);
 }
 
+/* Run the steps that request shared memory. */
 static void
 shmem_request(void)
 {
@@ -97,6 +109,7 @@ shmem_request(void)
 		(*step) ();
 }
 
+/* Run the steps that initialize shared memory. */
 static void
 shmem_startup(void)
 {

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * hooks.h
- *	  Our hooks for analysis, planning, access to objects, calls and shared memory.
+ *	  Our hooks for parse analysis, planning, object access, function calls and shared memory.
  *
- * There is one hook of each kind, and src/steps.c lists its steps, in order.  A hook calls them one
- * after the other.  Other extensions come first, unless something else is said below.  The steps
- * stay installed, so one that is needed only for a while looks whether that time has come.
+ * pg_converge installs one hook of each kind.  A hook calls a list of our functions, called steps,
+ * one after the other; src/steps.c has the lists.  The hooks of other extensions run before our
+ * steps, unless noted otherwise below.  Steps are never uninstalled, so a step that is needed only
+ * at certain times begins by checking whether it has anything to do.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,24 +25,24 @@ typedef Query *(*CvgPlannerStep) (Query *query);
 typedef void (*CvgRelationStep) (PlannerInfo *root, RelOptInfo *rel);
 typedef void (*CvgShmemStep) (void);
 
-/* Each list ends with NULL. */
+/* The steps of each hook.  Each list ends with NULL. */
 typedef struct CvgHookSteps
 {
-	/* A statement has been analyzed.  Other extensions see it between these two lists. */
+	/* After parse analysis.  The hooks of other extensions run between these two lists. */
 	const CvgAnalysisStep *replace_query;
 	const CvgAnalysisStep *examine_query;
 
-	/* Before other extensions and the planner.  Each step returns the query to go on with. */
+	/* Before other extensions and the planner.  Each step returns the query to be planned. */
 	const CvgPlannerStep *planner;
 
-	/* The planner has looked up a relation, and has not yet given it its conditions. */
+	/* The planner has looked up a relation, but has not yet attached restriction clauses. */
 	const CvgRelationStep *plan_relation;
 
 	const object_access_hook_type *object_access;
 
 	/*
-	 * If a step of watches_function says so, the function is not inlined, and all steps of
-	 * function_call run before and after each call of it.
+	 * If a step of watches_function returns true for a function, the function is not inlined, and
+	 * all steps of function_call run before and after each call of the function.
 	 */
 	const needs_fmgr_hook_type *watches_function;
 	const fmgr_hook_type *function_call;

@@ -3,6 +3,8 @@
  * lock_blockers.c
  *	  Finding the processes that keep another one from getting a heavyweight lock.
  *
+ * The exported functions are described in lock_blockers.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -20,6 +22,7 @@ cvg_lock_blockers(pid_t pid)
 	List	   *pids = NIL;
 	ArrayType  *array;
 
+	/* pg_blocking_pids() locks all partitions of the lock table, so avoid it if possible */
 	if (proc == NULL || proc->waitLock == NULL)
 		return NIL;
 	array = DatumGetArrayTypeP(DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(pid)));

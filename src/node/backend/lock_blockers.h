@@ -3,6 +3,9 @@
  * lock_blockers.h
  *	  Finding the processes that keep another one from getting a heavyweight lock.
  *
+ * Used by code that follows chains of lock waits, to find waits and deadlocks that the server
+ * cannot see by itself.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_BACKEND_LOCK_BLOCKERS_H
@@ -16,8 +19,9 @@
 #define CVG_MAX_FOLLOWED_WAITS	256
 
 /*
- * Return the pids of the processes that block a process, as a list of integers.  It is NIL if the
- * process waits for no lock, which is found out without locking the lock manager's tables.
+ * Return the pids of the processes that block a process, as a list of integers, like
+ * pg_blocking_pids().  Returns NIL if the process waits for no lock, which is found out without
+ * locking the lock manager's tables.
  */
 extern List *cvg_lock_blockers(pid_t pid);
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * relcache_watch.c
- *	  Hearing of invalidated relations.
+ *	  Callbacks for relcache invalidations.
+ *
+ * The exported functions are described in relcache_watch.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,6 +15,7 @@ static RelcacheCallbackFunction callbacks[16];
 static int	ncallbacks = 0;
 static uint64 invalidations = 0;
 
+/* Pass a relcache invalidation on to all our callbacks. */
 static void
 call_all(Datum arg, Oid relid)
 {
@@ -37,13 +40,10 @@ count_invalidation(Datum arg, Oid relid)
 	invalidations++;
 }
 
-/*
- * Return a number above 0 that grows whenever this process hears that some relation was created,
- * changed or dropped.  It hears of that when it begins a transaction or takes a lock.
- */
 uint64
 cvg_relations_version(void)
 {
+	/* start counting at the first call */
 	if (invalidations == 0)
 	{
 		cvg_watch_relcache(count_invalidation);

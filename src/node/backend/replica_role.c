@@ -4,13 +4,14 @@
  *	  What session_replication_role = replica means in this process.
  *
  * The setting has two kinds of users.  Replication software sets it to apply changes that were made
- * elsewhere, and those must not be sent on.  People set it to load data past foreign keys and
- * triggers, and expect that data on all nodes.  With converge.always_capture we tell the two apart,
- * and treat the second kind like any other session.  Without it, all are taken for the first kind.
+ * elsewhere, and those changes must not be sent on.  People set it to load data without foreign key
+ * checks and triggers, and expect that data on all nodes.  With converge.always_capture on, we tell
+ * the two apart, and treat people's sessions like any other session.  With it off, every such
+ * process is taken for replication software.
  *
- * Subscribers are known by their replication origin, not by the type of their process: pglogical
- * copies the initial rows through an ordinary connection, and job schedulers run the statements of
- * people in background workers.
+ * Subscribers are recognized by their replication origin, not by the type of their process:
+ * pglogical copies the initial rows through an ordinary connection, and job schedulers run people's
+ * statements in background workers.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,6 +3,9 @@
  * replica_role.h
  *	  What session_replication_role = replica means in this process.
  *
+ * To "capture" a write is to record it in the change log, from which other nodes receive it.
+ * Writes under session_replication_role = replica are normally not captured.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_BACKEND_REPLICA_ROLE_H
@@ -10,15 +13,18 @@
 
 #include "node/compat.h"
 
-/* The setting converge.always_capture. */
+/* The setting converge.always_capture; see replica_role.c. */
 extern bool cvg_always_capture;
 
-/* Is this process the worker of a subscription, or has it set up a replication origin like one? */
+/*
+ * Is this process the worker of a logical subscription, or has it set up a replication origin as
+ * such a worker does?
+ */
 extern bool cvg_is_subscriber(void);
 
 /*
- * Does session_replication_role keep the writes and DDL of this process on this node?  Use this in
- * place of a test of that setting.
+ * Do the writes and DDL of this process stay on this node because of session_replication_role?  Use
+ * this function instead of testing that setting.
  */
 extern bool cvg_acts_as_replica(void);
 

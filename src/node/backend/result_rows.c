@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * result_rows.c
- *	  The rows that our SQL functions return.
+ *	  Helpers for building the result rows of our SQL functions.
+ *
+ * The exported functions are described in result_rows.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +22,7 @@
 
 #define MAX_COLUMNS		32
 
+/* Form a tuple from the first desc->natts of the n columns.  Too few columns are an error. */
 static HeapTuple
 form_row(TupleDesc desc, const NullableDatum *columns, int n)
 {

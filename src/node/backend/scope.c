@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * scope.c
- *	  Suspending a part of what pg_converge normally does, for a while.
+ *	  Temporarily suspending a part of what pg_converge's triggers and hooks do.
+ *
+ * The state is local to the process, and has two parts: what the open scopes have suspended or
+ * resumed, and what the transaction has suspended.  See scope.h for the terms and for what each
+ * exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,6 +19,7 @@ int			cvg_suspended_now = 0;
 static CvgScope scope = {0};
 static int	in_transaction = 0; /* what the transaction suspends */
 
+/* Recompute cvg_suspended_now.  The open scopes take precedence over the transaction. */
 static void
 recompute(void)
 {
@@ -48,7 +53,7 @@ cvg_suspend_in_transaction(CvgSuspendable what, bool suspend)
 	recompute();
 }
 
-/* Resume what the transaction has suspended. */
+/* At the end of a transaction, resume what it has suspended.  Called from src/steps.c. */
 void
 cvg_scope_at_end(CvgXactEnd end)
 {

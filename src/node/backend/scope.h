@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * scope.h
- *	  Suspending a part of what pg_converge normally does, for a while.
+ *	  Temporarily suspending a part of what pg_converge's triggers and hooks do.
  *
  * Our triggers and hooks react to what users do.  When we write rows or run commands ourselves,
  * some of these reactions would be wrong.  A scope says which of them are suspended:
@@ -15,6 +15,14 @@
  * Scopes nest, may span transactions, and are unwound by an error.  They are built on PG_TRY, so
  * its rules hold: do not leave the block by return, break or goto.
  *
+ * Terms:
+ * - row state: the timestamps of the writes that a row contains, by which two versions of the row
+ *   are merged.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - join: the initial copy of a peer's rows to a new node.
+ * - capture: recording a write in the change log, from which other nodes receive it.
+ * - mvreg, gset: two of our CRDT types, the multi-value register and the grow-only set.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_BACKEND_SCOPE_H
@@ -22,6 +30,7 @@
 
 #include "node/compat.h"
 
+/* The behaviors that can be suspended.  Each comment first says what happens normally. */
 typedef enum CvgSuspendable
 {
 	/*
@@ -30,51 +39,59 @@ typedef enum CvgSuspendable
 	 */
 	CVG_CAPTURE = 1 << 0,
 
-	/* A write to a replicated table that is not captured gets a warning, or in apply an error. */
+	/* An uncaptured write to a replicated table causes a warning, or an error during apply. */
 	CVG_UNCAPTURED_CHECK = 1 << 1,
 
 	/* A node that is joining or leaving refuses writes. */
 	CVG_WRITE_FENCE = 1 << 2,
 
-	/* Statements wait for the holds of migrations.  Suspended for check(), which tells of them. */
+	/*
+	 * Statements wait for the holds of migrations.  Suspended for converge.check(), which has to
+	 * report those holds.
+	 */
 	CVG_HOLDS = 1 << 3,
 
 	/*
 	 * Incoming rows are checked against constraints that are NOT VALID or run users' code.
-	 * Suspended for rows that are visible on the member of a join, and so must be visible here.
+	 * Suspended during a join for rows that are visible on the node that is being copied, and so
+	 * must be visible here.
 	 */
 	CVG_UNPROVEN_CONSTRAINTS = 1 << 4,
 
 	/*
-	 * Our event triggers and utility steps follow DDL commands.  Suspended for the commands with
-	 * which each node maintains its own tables.
+	 * Our event triggers and our ProcessUtility hook react to DDL commands.  Suspended for the
+	 * commands with which each node maintains its own tables.
 	 */
 	CVG_DDL_TRACKING = 1 << 5,
 
 	/*
-	 * DDL commands are sent to other nodes.  Suspended inside a replicated command, ours or another
-	 * node's: every node runs what is nested in it.
+	 * DDL commands are sent to other nodes.  Suspended inside a replicated command, of this node or
+	 * another: every node runs the commands that are nested in it anyway.
 	 */
 	CVG_DDL_SENDING = 1 << 6,
 
-	/* DDL is sent only if converge.replicate_ddl is on.  Suspended, it is sent in any case. */
+	/* DDL is sent only if converge.replicate_ddl is on.  If suspended, DDL is always sent. */
 	CVG_DDL_OPT_IN = 1 << 7,
 
-	/* replicate() chooses a key if none is named.  Suspended, the table then has no key. */
+	/* converge.replicate() chooses a key if none is named.  If suspended, the table gets no key. */
 	CVG_KEY_CHOICE = 1 << 8,
 
-	/* replicate() shares the table's sequences, gives advice, and notes that a key was named. */
+	/*
+	 * converge.replicate() also makes the table's sequences generate distinct values on each node,
+	 * gives advice, and records that the user has named a key.
+	 */
 	CVG_REPLICATE_FOLLOW_UP = 1 << 9,
 
 	/*
 	 * [] is read as a JSON array for an mvreg, and an unquoted NULL as a null for a gset
-	 * (types/crdt_io.c).  Suspended, they mean what they meant before 0.6.0.
+	 * (types/crdt_io.c).  If suspended, both literals mean what they meant before 0.6.0.
 	 */
 	CVG_PLAIN_LITERALS = 1 << 10,
 
 	/*
-	 * The states that those two texts used to stand for are printed in another way.  Suspended for
-	 * values that travel between nodes, whose bytes must be the same in all releases.
+	 * The mvreg and gset values that [] and NULL stood for before 0.6.0 are printed in a new,
+	 * unambiguous form.  Suspended for values that travel between nodes, whose bytes must be the
+	 * same in all releases.
 	 */
 	CVG_UNAMBIGUOUS_OUTPUT = 1 << 11
 } CvgSuspendable;
@@ -89,8 +106,10 @@ typedef struct CvgScope
 	int			resumed;
 } CvgScope;
 
-extern int	cvg_suspended_now;	/* only for the functions below */
+/* The set of CvgSuspendable that is suspended now.  Only for the inline functions below. */
+extern int	cvg_suspended_now;
 
+/* Is this behavior suspended now, by an open scope or by the transaction? */
 static inline bool
 cvg_is_suspended(CvgSuspendable what)
 {
@@ -123,13 +142,16 @@ cvg_is_applying(void)
 	} while (0)
 
 /*
- * Open a scope, and return the outer one for cvg_scope_end().  Use these only where the server
- * calls us at both ends, also after an error.
+ * Open a scope that suspends one set of CvgSuspendable and resumes another, and return the outer
+ * scope for cvg_scope_end().  An error does not close such a scope.  So call this directly only if
+ * cvg_scope_end() is sure to be called after an error too, as in fmgr_hook.
  */
 extern CvgScope cvg_scope_begin(int suspend, int resume);
+
+/* Close a scope, by restoring the outer scope that cvg_scope_begin() returned. */
 extern void cvg_scope_end(CvgScope outer);
 
-/* Suspend something until the transaction ends, or until it is resumed with false. */
+/* Suspend a behavior until the transaction ends; or, if "suspend" is false, undo that. */
 extern void cvg_suspend_in_transaction(CvgSuspendable what, bool suspend);
 
 #endif							/* CVG_BACKEND_SCOPE_H */

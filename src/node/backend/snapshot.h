@@ -14,11 +14,13 @@
 #include "utils/snapmgr.h"
 
 /*
- * Return a snapshot that sees all that has committed.  Register or push it before taking another.
+ * Return a snapshot that sees all transactions that have committed by now.  Register or push it
+ * before taking another.
  *
- * Code that a function reaches which is not PARALLEL UNSAFE must use this, since the server refuses
- * GetLatestSnapshot() in parallel mode, even in the leader.  It does allow a snapshot for catalogs,
- * and takes that anew for each relation that has no syscache.
+ * Code that is reachable from a function that is not PARALLEL UNSAFE must use this, since the
+ * server refuses GetLatestSnapshot() in parallel mode, even in the leader.  The server does allow a
+ * catalog snapshot there, and takes a new one for any relation that has no syscache, which is true
+ * of InvalidOid.
  */
 static inline Snapshot
 cvg_latest_snapshot(void)

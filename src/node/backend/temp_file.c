@@ -3,9 +3,9 @@
  * temp_file.c
  *	  Named temporary files that outlive a transaction or a process, but not the server.
  *
- * They are in the server's directory for temporary files and have its prefix, so a restart removes
- * them and backups leave them out.  They are never synced.  Each call opens and closes the file, so
- * there is nothing to release after an error.
+ * The files are in the server's directory for temporary files and have the server's prefix, so a
+ * restart removes them and backups leave them out.  They are never synced.  Each call opens and
+ * closes the file, so there is nothing to release after an error.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,6 +32,7 @@ cvg_temp_file_of_transaction(void)
 	ResourceOwner owner = CurrentResourceOwner;
 	File		file;
 
+	Assert(TopTransactionResourceOwner != NULL);
 	PrepareTempTablespaces();
 	CurrentResourceOwner = TopTransactionResourceOwner;
 	file = OpenTemporaryFile(false);
@@ -68,7 +69,10 @@ cvg_temp_file_size(const char *path)
 	return 0;
 }
 
-/* Close the file after a failed read or write, and keep errno, or set it if nothing was done. */
+/*
+ * Close a file after a read or write has failed with "result", and leave the cause in errno.  A
+ * result of 0 has set no errno, so "otherwise" is used then.
+ */
 static void
 close_failed(int fd, ssize_t result, int otherwise)
 {

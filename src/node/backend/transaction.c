@@ -3,6 +3,8 @@
  * transaction.c
  *	  Our one callback for transactions, and the steps that it runs.
  *
+ * The exported functions are described in transaction.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -12,6 +14,7 @@
 
 static const CvgXactSteps *steps = NULL;
 
+/* Run a list of steps that come before a commit or a PREPARE TRANSACTION. */
 static void
 run_finish_steps(const CvgFinishStep *step)
 {
@@ -19,6 +22,7 @@ run_finish_steps(const CvgFinishStep *step)
 		(*step) ();
 }
 
+/* Run the steps for the end of a transaction. */
 static void
 run_end_steps(CvgXactEnd end)
 {
@@ -26,6 +30,7 @@ run_end_steps(CvgXactEnd end)
 		(*step) (end);
 }
 
+/* Run the steps that belong to a transaction event. */
 static void
 xact_callback(XactEvent event, void *arg)
 {
@@ -53,6 +58,7 @@ xact_callback(XactEvent event, void *arg)
 	}
 }
 
+/* Pass a subtransaction event to all steps for subtransactions. */
 static void
 subxact_callback(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
@@ -60,6 +66,10 @@ subxact_callback(SubXactEvent event, SubTransactionId subid, SubTransactionId pa
 		(*step) (event, subid, parent);
 }
 
+/*
+ * Run the after_locks steps when a top-level transaction has released its locks.  This is a
+ * resource release callback, because transaction callbacks run while the locks are still held.
+ */
 static void
 release_callback(ResourceReleasePhase phase, bool is_commit, bool is_top_level, void *arg)
 {

@@ -3,9 +3,11 @@
  * transaction.h
  *	  Our one callback for transactions, and the steps that it runs.
  *
- * src/steps.c lists the steps of each phase, in order.  They run in every process and for every
- * transaction, so each begins by looking whether it has anything to do.  None runs in a parallel
- * worker, which writes nothing.
+ * pg_converge registers one transaction callback, one subtransaction callback and one resource
+ * release callback.  They run lists of our functions, called steps; src/steps.c has the list of
+ * each phase, in order.  Steps run in every process and for every transaction, so each begins by
+ * checking whether it has anything to do.  The steps before and at the end of a transaction do not
+ * run in a parallel worker, which writes nothing.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,11 +18,12 @@
 
 #include "access/xact.h"
 
+/* How a transaction has ended. */
 typedef enum CvgXactEnd
 {
 	CVG_COMMITTED,
 	CVG_ABORTED,
-	CVG_PREPARED				/* it has left this session, and may still go either way */
+	CVG_PREPARED				/* it has left this session, and may yet commit or abort */
 } CvgXactEnd;
 
 typedef void (*CvgFinishStep) (void);
@@ -29,22 +32,23 @@ typedef void (*CvgReleaseStep) (bool committed);
 typedef void (*CvgSubxactStep) (SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 
-/* Each list ends with NULL. */
+/* The steps of each phase of a transaction.  Each list ends with NULL. */
 typedef struct CvgXactSteps
 {
-	/* Deferred triggers have fired.  These may write, and an error aborts the transaction. */
+	/* Deferred triggers have fired.  These steps may write, and an error aborts the transaction. */
 	const CvgFinishStep *before_commit;
 	const CvgFinishStep *before_prepare;
 
-	/* The outcome is decided, and locks are still held.  These must not fail. */
+	/* The outcome is decided, and locks are still held.  These steps must not fail. */
 	const CvgEndStep *at_end;
 
 	/*
-	 * Locks are released, so these can wait without being in anybody's way.  They must not fail,
+	 * Locks are released, so these steps can wait without blocking anybody.  They must not fail,
 	 * and are called once for each resource owner of the transaction.
 	 */
 	const CvgReleaseStep *after_locks;
 
+	/* A subtransaction starts, commits or aborts. */
 	const CvgSubxactStep *subxact;
 } CvgXactSteps;
 

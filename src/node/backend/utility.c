@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * utility.c
- *	  Utility statements on their way to the server.
+ *	  Our ProcessUtility hook, and the steps that it runs.
+ *
+ * The exported functions are described in utility.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,8 +38,9 @@ cvg_utility_is_last(void)
 	return next_hook == NULL;
 }
 
+/* Start a utility statement on its way through the steps.  This is our ProcessUtility_hook. */
 static void
-utility(PlannedStmt *statement, const char *text, bool read_only_tree,
+process_utility(PlannedStmt *statement, const char *text, bool read_only_tree,
 		ProcessUtilityContext context, ParamListInfo params, QueryEnvironment *environment,
 		DestReceiver *dest, QueryCompletion *completion)
 {
@@ -50,7 +53,8 @@ utility(PlannedStmt *statement, const char *text, bool read_only_tree,
 void
 cvg_utility_init(const CvgUtilityStep *steps)
 {
+	Assert(first_step == NULL);
 	first_step = steps;
 	next_hook = ProcessUtility_hook;
-	ProcessUtility_hook = utility;
+	ProcessUtility_hook = process_utility;
 }

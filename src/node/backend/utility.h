@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * utility.h
- *	  Utility statements on their way to the server.
+ *	  Our ProcessUtility hook, and the steps that it runs.
  *
- * There is one hook, and src/steps.c lists the steps that look at a statement, in order.  Each does
- * its part and calls the next, so it runs both before and after all later ones.
+ * The hook runs a list of our functions, called steps, which src/steps.c lists in order.  The steps
+ * nest like chained hooks: each calls cvg_utility_go_on() to run the later steps and the statement,
+ * and can do its own work before or after that call.
  *
- * A statement such as ROLLBACK or CALL may end the transaction that its tree belongs to, so the
- * tree may be gone afterwards.  A step must save what it needs beforehand: statement and text
- * become NULL.
+ * A statement such as ROLLBACK or CALL may end the transaction that its parse tree belongs to, so
+ * the tree may be freed when cvg_utility_go_on() returns.  A step must save what it needs
+ * beforehand: the fields "statement" and "text" become NULL.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,9 +23,10 @@
 typedef struct CvgUtility CvgUtility;
 typedef void (*CvgUtilityStep) (CvgUtility *u);
 
+/* The arguments of one call of ProcessUtility(), and how far that call is through the steps. */
 struct CvgUtility
 {
-	PlannedStmt *statement;		/* both NULL once it has run */
+	PlannedStmt *statement;		/* this and "text" are NULL once the statement has run */
 	const char *text;
 	bool		read_only_tree;
 	ProcessUtilityContext context;
@@ -32,16 +34,16 @@ struct CvgUtility
 	QueryEnvironment *environment;
 	DestReceiver *dest;
 	QueryCompletion *completion;
-	const CvgUtilityStep *next;
+	const CvgUtilityStep *next; /* the next step to run */
 };
 
-/* Run the later steps, and then the statement. */
+/* Run the later steps, then the hooks of other extensions, and then the statement. */
 extern void cvg_utility_go_on(CvgUtility *u);
 
-/* Does the server itself come after our last step, and no other extension? */
+/* Does our hook call the server directly, with no other extension's hook in between? */
 extern bool cvg_utility_is_last(void);
 
-/* From _PG_init; the list ends with NULL. */
+/* Install the hook, with a list of steps that ends with NULL.  Call once, from _PG_init(). */
 extern void cvg_utility_init(const CvgUtilityStep *steps);
 
 #endif							/* CVG_BACKEND_UTILITY_H */

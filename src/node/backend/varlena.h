@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * varlena.h
- *	  Between the server's Datum and core's slice.
+ *	  Conversions between the server's varlena Datums and the byte strings of src/core.
+ *
+ * The code in src/core runs without a server, and knows no Datums.  It reads a CvgSlice (a pointer
+ * and a length, which owns nothing), and writes to a CvgBuf (a growing buffer).
  *
  *-------------------------------------------------------------------------
  */
@@ -14,21 +17,24 @@
 #include "access/toast_internals.h"
 #include "core/base/buf.h"
 
-/* Content of a varlena that is neither compressed nor out of line. */
+/* Return the content of a varlena, which must be neither compressed nor out of line. */
 static inline CvgSlice
 cvg_varlena_slice(const struct varlena *v)
 {
 	return cvg_slice(VARDATA_ANY(v), VARSIZE_ANY_EXHDR(v));
 }
 
-/* Copies only what is toasted; the bytes live as long as the datum or call. */
+/*
+ * Return the content of a varlena Datum.  Only a toasted value is copied, so the bytes are valid
+ * only as long as both the Datum and the current memory context.
+ */
 static inline CvgSlice
 cvg_datum_slice(Datum datum)
 {
 	return cvg_varlena_slice(PG_DETOAST_DATUM_PACKED(datum));
 }
 
-/* The bytes are a copy in the current context. */
+/* Return a copy of the content of a varlena Datum, in the current memory context. */
 static inline CvgSlice
 cvg_datum_slice_copy(Datum datum)
 {
@@ -36,9 +42,8 @@ cvg_datum_slice_copy(Datum datum)
 }
 
 /*
- * A varlena is built in place: begin leaves room for its header, core
- * functions append the content, finish fills the header in.  The buffer's
- * memory is the datum then.
+ * Initialize a buffer in which a varlena is to be built, leaving room for its header.  The caller
+ * appends the content, and then calls cvg_varlena_finish().
  */
 static inline void
 cvg_varlena_begin(CvgBuf *buf)
@@ -47,6 +52,7 @@ cvg_varlena_begin(CvgBuf *buf)
 	buf->len = VARHDRSZ;
 }
 
+/* Fill in the header of a buffer from cvg_varlena_begin(), and return its memory as a Datum. */
 static inline Datum
 cvg_varlena_finish(CvgBuf *buf)
 {
@@ -54,6 +60,7 @@ cvg_varlena_finish(CvgBuf *buf)
 	return PointerGetDatum(buf->data);
 }
 
+/* Return a palloc'ed varlena with a copy of the given content. */
 static inline Datum
 cvg_varlena_copy(CvgSlice content)
 {
@@ -66,8 +73,8 @@ cvg_varlena_copy(CvgSlice content)
 }
 
 /*
- * The value compressed, ready to be stored in a row.  It is returned as it is if that saves
- * nothing, or if the server has no lz4: pglz would take more time than it saves.
+ * Return a value compressed with lz4, ready to be stored in a row.  The value itself is returned if
+ * compression saves nothing, or if the server has no lz4: pglz would take more time than it saves.
  */
 static inline Datum
 cvg_varlena_compressed(Datum value)
@@ -81,7 +88,7 @@ cvg_varlena_compressed(Datum value)
 	return value;
 }
 
-/* Compress a value that is not needed any more: it is freed unless it is the result. */
+/* Compress a value like cvg_varlena_compressed(), and free the original unless it is the result. */
 static inline Datum
 cvg_varlena_compress(Datum value)
 {

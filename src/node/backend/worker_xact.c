@@ -32,12 +32,16 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* How long an idle worker keeps counts to itself.  The server flushes no more often, either. */
+/* How long an idle worker may delay flushing its statistics.  The server flushes no more often. */
 #define FLUSH_DELAY_MS	1000
 
-static bool has_activity = false;	/* cvg_worker_activity() has named one */
+static bool has_activity = false;	/* cvg_worker_activity() has set a text */
 static TimestampTz unflushed_since = 0; /* 0 if no counts are pending */
 
+/*
+ * Try to flush this process's pending statistics, and remember since when some have been left.
+ * Without "force", the server may put the flush off.
+ */
 static void
 flush_stats(bool force)
 {
@@ -47,6 +51,7 @@ flush_stats(bool force)
 		unflushed_since = GetCurrentTimestamp();
 }
 
+/* Reset the memory context and the state in pg_stat_activity, after a commit or an abort. */
 static void
 end_transaction(void)
 {
@@ -79,6 +84,7 @@ cvg_worker_begin(void)
 void
 cvg_worker_commit(void)
 {
+	Assert(cvg_is_worker());
 	CommitTransactionCommand();
 	end_transaction();
 	flush_stats(false);
@@ -89,7 +95,7 @@ cvg_worker_abort(void)
 {
 	AbortOutOfAnyTransaction();
 
-	/* outside a transaction nobody has done these */
+	/* if the error was raised outside a transaction, no abort has done these */
 	LWLockReleaseAll();
 	ConditionVariableCancelSleep();
 	pgstat_report_wait_end();
@@ -126,7 +132,10 @@ cvg_worker_idle(void)
 		MemoryContextSwitchTo(mcxt);
 	}
 
-	/* the server goes by the time of the last commit, so by itself it would never find it due */
+	/*
+	 * The server decides whether a flush is due by the time of the last commit.  That stands still
+	 * in an idle worker, so the flush has to be forced.
+	 */
 	flush_stats(unflushed_since != 0 &&
 				TimestampDifferenceExceeds(unflushed_since, GetCurrentTimestamp(), FLUSH_DELAY_MS));
 }

@@ -3,6 +3,9 @@
  * worker_xact.h
  *	  Beginning and ending the transactions of our background workers.
  *
+ * Our workers use these functions instead of StartTransactionCommand() and its relatives.
+ * worker_xact.c explains why.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_BACKEND_WORKER_XACT_H
@@ -22,7 +25,10 @@ extern void cvg_worker_begin(void);
 /* Commit the transaction.  TopMemoryContext becomes the current memory context. */
 extern void cvg_worker_commit(void);
 
-/* Abort the transaction, if there is one, and release what an error has left outside of it. */
+/*
+ * Abort the transaction, if there is one, and release what an error may have left behind outside a
+ * transaction, such as LWLocks.  TopMemoryContext becomes the current memory context.
+ */
 extern void cvg_worker_abort(void);
 
 /* Advance statement_timestamp(), for the next piece of work in the same transaction. */
@@ -34,7 +40,10 @@ extern void cvg_worker_next_statement(void);
  */
 extern void cvg_worker_activity(const char *text);
 
-/* Show the worker as idle, and catch up on its duties.  A main loop calls this before it waits. */
+/*
+ * Show the worker as idle, process pending cache invalidations, and flush statistics if that is
+ * due.  A worker's main loop calls this before it waits.
+ */
 extern void cvg_worker_idle(void);
 
 /* Add the pending counts to the cumulative statistics at once.  Call outside a transaction. */
