@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * join_state.c
- *	  How far this node is in copying the rows of a peer.
+ *	  The state of this node's join, in shared memory.
+ *
+ * See join_state.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,9 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * join_state.h
- *	  How far this node is in copying the rows of a peer.
+ *	  The state of this node's join, in shared memory.
  *
- * Covered by CvgDb.lock.  group/copy/join.c takes a join through its states.
+ * A join is the initial copy of a peer's rows to a new node.  group/copy/join.c takes it through
+ * its states.  The state is covered by CvgDb.lock.
+ *
+ * Terms:
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - entry: one transaction in the change log.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one, and so begins a new incarnation.
+ * - kick: a numbered request to all linked members for a fresh report of their progress.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,36 +25,41 @@
 
 #include "node/shmem.h"
 
-/* How far this node is in taking over the rows of a peer: group/copy/join.c. */
+/* The phases of a join, in their order. */
 typedef enum CvgJoinState
 {
 	CVG_JOIN_NONE = 0,			/* in all other states, replicated tables cannot be written */
-	CVG_JOIN_FENCING,			/* waiting for writers and receivers to end */
-	CVG_JOIN_COPYING,			/* only the receiver of that peer runs */
+	CVG_JOIN_FENCING,			/* waiting for running writers and receivers to end */
+	CVG_JOIN_COPYING,			/* only the receiver of the copied peer runs */
 	CVG_JOIN_CATCHING_UP		/* all receivers run */
 } CvgJoinState;
 
+/* The join of one database. */
 typedef struct CvgJoin
 {
 	volatile CvgJoinState state;
-	char		peer[CVG_NAME_LEN];
-	char		table_name[2 * NAMEDATALEN];	/* whose rows came last */
-	int64		rows;
-	int64		bytes;
-	char		error[CVG_ERROR_LEN];	/* why it has ended without success; or "" */
-	bool		schema_ahead;	/* the peer's snapshot lacked a command of our schema */
-	bool		keeps_rows;		/* tables are partly filled, so no error ends it */
-	int			faults;			/* errors since its last progress that would have ended it */
-	char		replica_id[CVG_NAME_LEN];	/* catching up: the peer's when it gave its rows, */
-	int64		last_seq;		/* and its latest entry that they show */
-	TimestampTz greeted_at;		/* when that peer was greeted; since then others hear of this
-								 * node */
-	uint64		kick;			/* the kick with which members were asked; 0: not yet */
+	char		peer[CVG_NAME_LEN]; /* the node whose rows are copied */
+	char		table_name[2 * NAMEDATALEN];	/* the table whose rows arrived last */
+	int64		rows;			/* copied so far */
+	int64		bytes;			/* received so far */
+	char		error[CVG_ERROR_LEN];	/* why the join has failed, or "" */
+	bool		schema_ahead;	/* the peer's snapshot lacked a DDL command that our schema
+								 * includes */
+	bool		keeps_rows;		/* tables are partly filled, so no error ends the join */
+	int			faults;			/* errors since the last progress that would otherwise have ended
+								 * the join */
+	char		replica_id[CVG_NAME_LEN];	/* while catching up: the peer's replica id when it sent
+											 * its rows */
+	int64		last_seq;		/* while catching up: the peer's latest entry that those rows
+								 * contain */
+	TimestampTz greeted_at;		/* when we connected to the peer; other members have been learning
+								 * of this node since then */
+	uint64		kick;			/* number of the kick that asked the members; 0 if not yet sent */
 } CvgJoin;
 
 extern CvgDbArea cvg_join_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the join state of a database.  The caller holds CvgDb.lock. */
 static inline CvgJoin *
 cvg_db_join(const CvgDb *db)
 {
@@ -51,42 +67,58 @@ cvg_db_join(const CvgDb *db)
 	return cvg_db_area(&cvg_join_area, db);
 }
 
-/* For the manager, which is the only one to change the state of a join under way. */
+/*
+ * Return the join state without the lock.  This is for the manager, the only process that changes
+ * the phase of a join under way.
+ */
 static inline CvgJoin *
 cvg_db_join_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_join_area, db);
 }
 
-/* Needs no lock; every transaction that writes looks at it. */
+/* Return the phase of the join.  Needs no lock; every transaction that writes calls this. */
 static inline CvgJoinState
 cvg_join_state(const CvgDb *db)
 {
 	return cvg_db_join_unlocked(db)->state;
 }
 
-/* A copy of the state.  Takes CvgDb.lock. */
+/* Return a copy of the join state.  Takes CvgDb.lock. */
 extern CvgJoin cvg_join_get(CvgDb *db);
 
 /*
- * Begin a join, unless one is under way; writes are refused from now on.  Returns the state before.
- * Takes CvgDb.lock.
+ * Begin a join from a peer, unless a join is under way; writes are refused from now on.  Returns
+ * the previous state, whose phase is CVG_JOIN_NONE if this call has begun the join.  Takes
+ * CvgDb.lock.
  */
 extern CvgJoin cvg_join_begin_fencing(CvgDb *db, const char *peer);
 
-/* From now on no error ends the join.  Also forgets its faults.  Takes CvgDb.lock. */
+/*
+ * Record that copied rows are being kept, so that from now on no error ends the join, and reset the
+ * count of faults.  Takes CvgDb.lock.
+ */
 extern void cvg_join_keep_rows(CvgDb *db);
 
-/* Record why the copy is about to fail.  Takes CvgDb.lock. */
+/*
+ * Record that the copy is about to fail because the peer's snapshot lacks a DDL command that our
+ * schema includes.  Takes CvgDb.lock.
+ */
 extern void cvg_join_note_schema_ahead(CvgDb *db);
 
-/* Set what has been copied so far.  Takes CvgDb.lock. */
+/* Set the numbers of rows and bytes that have been copied so far.  Takes CvgDb.lock. */
 extern void cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes);
 
-/* More of a table is committed, and the link to the peer works.  Takes CvgDb.lock. */
+/*
+ * Add newly committed rows and bytes of a table to the counts.  This is progress, so the join's
+ * faults and the link's failures are reset.  Takes CvgDb.lock.
+ */
 extern void cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64 rows, int64 bytes);
 
-/* So many bytes of the snapshot of a peer are here, and its link works.  Takes CvgDb.lock. */
+/*
+ * Set how many bytes of a peer's snapshot have been downloaded.  This is progress, so the link's
+ * failures are reset.  Takes CvgDb.lock.
+ */
 extern void cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes);
 
 #endif							/* CVG_SHMEM_JOIN_STATE_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * latency_stats.c
- *	  Measuring how long changes take to arrive.
+ *	  Statistics of replication lag, and whether members respond and make progress.
+ *
+ * See latency_stats.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +25,8 @@ cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 	{
 		f->probe_at = at;
 		f->probe_origin = db->origin;
+
+		/* end_watch() reads these fields without commit_lock, once it has seen the seq */
 		pg_write_barrier();
 		pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
 	}
@@ -30,7 +34,8 @@ cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 }
 
 /*
- * Do all members have our entry seq?  False if there are no members.  The caller holds CvgDb.lock.
+ * Have all members with data reported our entry with this seq?  Returns false if there are no such
+ * members.  The caller holds CvgDb.lock.
  */
 static bool
 is_everywhere(CvgDb *db, int64 seq)
@@ -51,13 +56,14 @@ is_everywhere(CvgDb *db, int64 seq)
 	return any;
 }
 
-/* The caller holds CvgDb.lock. */
+/* If all members have the watched entry, count its lag, and let the next commit be watched. */
 static void
 end_watch(CvgDb *db, TimestampTz now)
 {
 	CvgFigures *f = cvg_figures(db);
 	int64		seq = (int64) pg_atomic_read_u64(&f->probe_seq);
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (seq == 0)
 		return;
 	pg_read_barrier();
@@ -83,7 +89,7 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 			cvg_db_origins(db)->slots[i].seq;
 		int64		there = member->progress[i];
 
-		/* its own entries: those that it has just announced, too */
+		/* the member has all its own entries, including those that it has only just announced */
 		if (strcmp(cvg_db_origins(db)->slots[i].replica_id, member->replica_id) == 0)
 			there = Max(there, member->last_seq);
 		gap.there += Max((ours != NULL ? ours[i] : here) - there, 0);
@@ -93,7 +99,7 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 		gap.sum_here += here;
 	}
 	if (cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id)) == NULL)
-		gap.here += member->last_seq;	/* nothing of it has come yet */
+		gap.here += member->last_seq;	/* none of its entries has arrived yet */
 	return gap;
 }
 
@@ -102,7 +108,7 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 {
 	CvgGap		gap = cvg_figures_gap(db, member, NULL);
 
-	/* does anything move?  See api/monitor/sync_status.c */
+	/* note when each direction last advanced; api/monitor/sync_status.c finds stalls by that */
 	if (gap.there == 0 || gap.sum_there > member->taken)
 		member->took_at = now;
 	if (gap.there == 0)
@@ -114,7 +120,9 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 	end_watch(db, now);
 }
 
-/* The member that writes under this replica id now.  The caller holds CvgDb.lock. */
+/*
+ * Return the member that now writes under this replica id, or NULL.  The caller holds CvgDb.lock.
+ */
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
 {
@@ -127,7 +135,7 @@ member_of(CvgDb *db, CvgSlice origin)
 	return NULL;
 }
 
-/* How far a member's clock is from ours. */
+/* Return the measured offset of a member's clock from ours. */
 static CvgClockOf
 clock_of(const CvgMemberSlot *m)
 {
@@ -204,5 +212,7 @@ cvg_peer_is_silent(CvgDb *db, const char *name)
 	LWLockRelease(&db->lock);
 	if (!link.in_use || link.paused || cvg_reported_lately(heard_at))
 		return false;
+
+	/* its reports have stopped, or it has never reported and connecting to it fails */
 	return heard_at != 0 || (link.failures > 0 && !link.greeted);
 }

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * manager_state.c
- *	  Whether the manager of a database runs, and the orders that sessions give it.
+ *	  The state of a database's manager process, in shared memory.
+ *
+ * See manager_state.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,18 +13,20 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 
+/* The shared state of one database's manager, under CvgDb.lock. */
 typedef struct ManagerState
 {
-	uint32		orders;			/* never reset, like the next: a session may be waiting */
-	uint32		orders_followed;
-	pid_t		pid;
+	uint32		orders;			/* orders given; never reset, since a session may be waiting */
+	uint32		orders_followed;	/* orders that the manager has acted on; never reset either */
+	pid_t		pid;			/* 0 if no manager runs */
 	Latch	   *latch;			/* valid while pid <> 0 */
-	bool		unwanted;
-	bool		members_read;
-	int64		reset_at;
+	bool		unwanted;		/* see cvg_manager_set_wanted() */
+	bool		members_read;	/* see cvg_members_are_read() */
+	int64		reset_at;		/* see cvg_db_reset_at() */
 	TimestampTz restart_asked_at;
 } ManagerState;
 
+/* Note the time at which a database's ManagerState has been zeroed. */
 static void
 reset_manager(void *state)
 {
@@ -33,7 +37,7 @@ CvgDbArea	cvg_manager_area = {
 	"pg_converge managers", sizeof(ManagerState), offsetof(ManagerState, pid), reset_manager
 };
 
-/* The caller holds CvgDb.lock. */
+/* Return the manager state of a database.  The caller holds CvgDb.lock. */
 static ManagerState *
 state_of(CvgDb *db)
 {
@@ -41,9 +45,9 @@ state_of(CvgDb *db)
 	return cvg_db_area(&cvg_manager_area, db);
 }
 
-/* For single words, without the lock. */
+/* Return the manager state of a database, for access to a single word without the lock. */
 static volatile ManagerState *
-peek(const CvgDb *db)
+state_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_manager_area, db);
 }
@@ -150,43 +154,43 @@ cvg_orders_give(CvgDb *db)
 pid_t
 cvg_manager_pid(const CvgDb *db)
 {
-	return peek(db)->pid;
+	return state_unlocked(db)->pid;
 }
 
 bool
 cvg_manager_wanted(const CvgDb *db)
 {
-	return !peek(db)->unwanted;
+	return !state_unlocked(db)->unwanted;
 }
 
 bool
 cvg_members_are_read(const CvgDb *db)
 {
-	return peek(db)->members_read;
+	return state_unlocked(db)->members_read;
 }
 
 int64
 cvg_db_reset_at(const CvgDb *db)
 {
-	return peek(db)->reset_at;
+	return state_unlocked(db)->reset_at;
 }
 
 uint32
 cvg_orders_given(const CvgDb *db)
 {
-	return peek(db)->orders;
+	return state_unlocked(db)->orders;
 }
 
 uint32
 cvg_orders_followed(const CvgDb *db)
 {
-	return peek(db)->orders_followed;
+	return state_unlocked(db)->orders_followed;
 }
 
 void
 cvg_orders_set_followed(CvgDb *db, uint32 orders)
 {
-	peek(db)->orders_followed = orders;
+	state_unlocked(db)->orders_followed = orders;
 }
 
 bool

@@ -1,7 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * manager_state.h
- *	  Whether the manager of a database runs, and the orders that sessions give it.
+ *	  The state of a database's manager process, in shared memory.
+ *
+ * Sessions change our configuration in tables, which the manager has to read again.  An "order" is
+ * the notice of such a change.  Orders are only counted: a session increments one counter at
+ * commit, and the manager sets a second counter to that value once it has acted.  A session can
+ * thus wait until its change has taken effect.
+ *
+ * Terms:
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - member: another node of the group, whether or not this node connects to it.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,70 +24,79 @@
 
 extern CvgDbArea cvg_manager_area;
 
-/* Like cvg_orders_give(), for a caller that holds CvgDb.lock exclusively. */
+/* Count an order like cvg_orders_give(), for a caller that holds CvgDb.lock exclusively. */
 extern void cvg_orders_give_locked(CvgDb *db);
 
 /* ----------------------------------------------------------------
- *		These take CvgDb.lock
+ *		Functions that take CvgDb.lock
  * ----------------------------------------------------------------
  */
 
-/* Become the manager of the database; false if there is one, or none is wanted. */
+/*
+ * Register this process as the manager of the database.  Returns false if there is a manager
+ * already, or if none is wanted.
+ */
 extern bool cvg_manager_register(CvgDb *db);
 
-/* Stop being the manager, if this process is. */
+/* Unregister this process as the manager.  Does nothing if it is not the manager. */
 extern void cvg_manager_unregister(CvgDb *db);
 
 /* Set the latch of the manager, if it runs. */
 extern void cvg_wake_manager(CvgDb *db);
 
-/* Does the manager run, and is it wanted?  Both as of one moment. */
+/* Return whether the manager runs, and set *wanted to whether it should, both as of one moment. */
 extern bool cvg_manager_runs(CvgDb *db, bool *wanted);
 
-/* Our processes must leave the database while DROP DATABASE or the like runs. */
+/*
+ * Set whether a manager should run.  It should not while DROP DATABASE or a similar command needs
+ * our processes to disconnect from the database.
+ */
 extern void cvg_manager_set_wanted(CvgDb *db, bool wanted);
 
-/* The manager is about to exit, and is to be started again at once. */
+/* Record that the manager is about to exit on purpose, and is to be restarted at once. */
 extern void cvg_manager_ask_restart(CvgDb *db);
 
-/* When it did that last. */
+/* Return when cvg_manager_ask_restart() was last called, or 0. */
 extern TimestampTz cvg_manager_restart_asked_at(CvgDb *db);
 
-/* The manager has read the members from their table. */
+/* Record that the manager has loaded the members from their table into shared memory. */
 extern void cvg_members_set_read(CvgDb *db);
 
-/* A commit has changed our settings, or has paused or forgotten peers. */
+/* Count an order: a commit has changed our settings, or has paused or removed peers. */
 extern void cvg_orders_give(CvgDb *db);
 
 /* ----------------------------------------------------------------
- *		These access one word, with or without the lock
+ *		Functions that access one word, and may be called with or without the lock
  * ----------------------------------------------------------------
  */
 
-/* 0 if the manager does not run. */
+/* Return the pid of the manager, or 0 if it does not run. */
 extern pid_t cvg_manager_pid(const CvgDb *db);
 
-/* See cvg_manager_set_wanted(). */
+/* Should a manager run?  See cvg_manager_set_wanted(). */
 extern bool cvg_manager_wanted(const CvgDb *db);
 
-/* Has the manager read the members since this server started? */
+/* Has the manager loaded the members into shared memory since this server started? */
 extern bool cvg_members_are_read(const CvgDb *db);
 
-/* When the slot began without them, by cvg_boot_clock(). */
+/*
+ * Return when the database's shared state was last reset, by cvg_boot_clock().  The members are
+ * unknown from then until the manager loads them.
+ */
 extern int64 cvg_db_reset_at(const CvgDb *db);
 
-/* The number of orders so far. */
+/* Return the number of orders so far.  It may wrap around. */
 extern uint32 cvg_orders_given(const CvgDb *db);
 
-/* How many of them the manager has followed. */
+/* Return the number of orders that the manager has acted on. */
 extern uint32 cvg_orders_followed(const CvgDb *db);
 
-/* For the manager only. */
+/* Set the number of orders that the manager has acted on.  Only the manager calls this. */
 extern void cvg_orders_set_followed(CvgDb *db, uint32 orders);
 
 /*
- * Does a manager, a receiver, a backend that serves a peer or the vote worker run?  Takes
- * CvgDb.lock.
+ * Does any of our processes run in the database: the manager, a receiver, a backend that serves a
+ * peer, or the vote worker?  Unlike the functions above, this one takes CvgDb.lock.
  */
 extern bool cvg_db_has_processes(CvgDb *db);
 

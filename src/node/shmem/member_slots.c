@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * member_slots.c
- *	  The latest report of each member of the group, and the standing of this node in it.
+ *	  The latest report of each member of the group, and this node's own status, in shared memory.
+ *
+ * See member_slots.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,6 +11,7 @@
 
 #include "node/shmem/member_slots.h"
 
+/* Change the version of a member table that has just been zeroed, to invalidate caches. */
 static void
 reset_members(void *state)
 {
@@ -47,6 +50,7 @@ cvg_member_get(CvgDb *db, const char *node_name, CvgMemberSlot *copy)
 void
 cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy)
 {
+	Assert(i >= 0 && i < CVG_MAX_MEMBERS);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_member_copy(copy, &cvg_db_members(db)->slots[i], 0);
 	LWLockRelease(&db->lock);
@@ -55,6 +59,7 @@ cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy)
 CvgMemberSlot *
 cvg_members_get(CvgDb *db, int *n)
 {
+	/* allocate before taking the lock, and start again if a slot has been added meanwhile */
 	for (;;)
 	{
 		int			room = cvg_db_members_unlocked(db)->n;

@@ -1,9 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * member_slots.h
- *	  The latest report of each member of the group, and the standing of this node in it.
+ *	  The latest report of each member of the group, and this node's own status, in shared memory.
  *
- * Covered by CvgDb.lock.  group/members/reports.c makes the slots and fills them.
+ * All of it is covered by CvgDb.lock, unless noted otherwise.  group/members/reports.c creates the
+ * slots and fills them.
+ *
+ * Terms:
+ * - member: another node of the group, whether or not this node connects to it.
+ * - report: what a member says about itself, such as its progress.  Nodes relay each other's
+ *   reports.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one, and so begins a new incarnation.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - seq: the number of an entry in the log of its origin.
+ * - progress: for each origin, the seq of the last entry that a node has applied.
+ * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
+ * - witness: a member that votes, but has no data.
+ * - forgotten: said of a member that was removed with converge.forget_peer().  An obituary is what
+ *   is kept of such a member.
+ * - question, echo: a node can ask whether the members have received a certain report of its own.
+ *   They answer by echoing that report's generation in their reports (core/members/heard.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -15,60 +32,69 @@
 #include "core/members/heard.h"
 #include "node/shmem.h"
 
-/* Latest report of a member (possibly via others); see core/log/wire.h. */
+/*
+ * What is known of one member, mostly from its latest report (CvgReport in core/log/wire.h), which
+ * other nodes may have relayed.
+ */
 typedef struct CvgMemberSlot
 {
 	bool		in_use;
-	bool		expected;		/* a peer that has never answered: nobody else hears of it */
-	bool		witness;		/* it has no data: group/members/witness.c */
+	bool		expected;		/* a peer that has never answered; other nodes are not told of it */
+	bool		witness;		/* the member is a witness; see group/members/witness.c */
 	char		node_name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
-	int64		generation;
-	int64		last_seq;
-	uint8		flags;
-	TimestampTz received_at;
-	TimestampTz pulled_at;		/* its last direct request to us; 0 = never */
-	uint64		boot_id;		/* as of that request; 0 unknown */
-	pid_t		server_pid;		/* backend that serves it here, 0 if none */
-	bool		returning;		/* see cvg_member_is_returning() */
-	uint64		obituaries;		/* which members it knows to be forgotten */
-	CvgHeard	heard;
-	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0: wants no echoes */
-	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* what it had heard of others, by slot; what it asks is
-											 * its own */
-	uint64		told;			/* changes when there is an answer for it */
-	int			release;		/* what it runs (node/catalog/versions.h), 0 old or unknown ... */
-	CvgStamp	release_at;		/* ... as of then; 0 = unknown */
-	int64		clock_ahead;	/* its clock less ours, in microseconds ... */
-	int64		clock_error;	/* ... with at most this error ... */
-	TimestampTz clock_at;		/* ... as of then; 0 = unknown */
-	int64		taken;			/* sum of its progress, ... */
-	TimestampTz took_at;		/* ... when that grew last, or it had all that we have */
-	int64		large_answer;	/* size of the last one since it had all that we have, or 0 */
-	int64		given;			/* and of ours ... */
-	TimestampTz gave_at;		/* ... when that grew last, or we had all that it has */
-	/* by origin, indexed like the origin slots */
+	int64		generation;		/* timestamp of the report, which orders the member's reports */
+	int64		last_seq;		/* the last seq that the member has assigned to an own entry */
+	uint8		flags;			/* CVG_REPORT_* bits */
+	TimestampTz received_at;	/* when the report arrived here */
+	TimestampTz pulled_at;		/* when the member last asked us directly for entries; 0 if never */
+	uint64		boot_id;		/* identifies the run of its server, as of that request; 0 if
+								 * unknown */
+	pid_t		server_pid;		/* the backend that sends entries to the member; 0 if none */
+	bool		returning;		/* was forgotten and is back; see cvg_member_is_returning() */
+	uint64		obituaries;		/* sum of the hashes of the obituaries that the member knows */
+	CvgHeard	heard;			/* which of our questions the member has answered */
+	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0 if it wants no
+								 * echoes */
+	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* the reports of others that it has received, by slot;
+											 * its own slot has its question */
+	uint64		told;			/* changes when there is a new answer to pass on to the member */
+	int			release;		/* the release that it runs (node/catalog/versions.h); 0 if old or
+								 * unknown */
+	CvgStamp	release_at;		/* when "release" was true; 0 if the release is unknown */
+	int64		clock_ahead;	/* its clock minus ours, in microseconds */
+	int64		clock_error;	/* the maximum error of clock_ahead */
+	TimestampTz clock_at;		/* when clock_ahead was measured; 0 if never */
+	int64		taken;			/* the member's progress, summed over all origins */
+	TimestampTz took_at;		/* when "taken" last grew, or the member had all our entries */
+	int64		large_answer;	/* size of the last large batch sent to it since it had caught up,
+								 * or 0 */
+	int64		given;			/* our own progress, summed over all origins, at its last report */
+	TimestampTz gave_at;		/* when "given" last grew, or we had all the member's entries */
+
+	/* the member's two vector clocks, indexed like the origin slots (origin_slots.h) */
 	int64		progress[CVG_MAX_ORIGINS];
 	CvgStamp	horizon[CVG_MAX_ORIGINS];
 } CvgMemberSlot;
 
-/* Copy a member, but of its clocks only the entries in use. */
+/* Copy a member's slot, but only the first norigins elements of its progress and horizon. */
 static inline void
 cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, int norigins)
 {
+	Assert(norigins >= 0 && norigins <= CVG_MAX_ORIGINS);
 	memcpy(to, from, offsetof(CvgMemberSlot, progress));
 	memcpy(to->progress, from->progress, norigins * sizeof(int64));
 	memcpy(to->horizon, from->horizon, norigins * sizeof(CvgStamp));
 }
 
-/* May the member be a voter?  Not after it was removed with forget_peer(). */
+/* May the member in this slot be a voter?  False for an unused slot and a forgotten member. */
 static inline bool
 cvg_member_votes(const CvgMemberSlot *m)
 {
 	return m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0;
 }
 
-/* Does the member count as a copy of the data? */
+/* Does the member in this slot count as a copy of the data?  A witness does not. */
 static inline bool
 cvg_member_counts(const CvgMemberSlot *m)
 {
@@ -76,23 +102,28 @@ cvg_member_counts(const CvgMemberSlot *m)
 }
 
 /*
- * This node's place in its group.  Each flag has one writer at a time, and is read without a lock.
+ * This node's own status in its group.  Each flag has one writer at a time, and is read without a
+ * lock.
  */
 typedef struct CvgStanding
 {
-	volatile bool leaving;		/* writes are refused: group/setup/leave_group.c */
-	volatile bool closed;		/* no receiver may run: likewise, and once the node has left */
-	volatile bool witness;		/* as converge.roster says */
-	volatile bool has_id;		/* the group has a final id: node/catalog/versions.c */
+	volatile bool leaving;		/* the node is leaving, and refuses writes
+								 * (group/setup/leave_group.c) */
+	volatile bool closed;		/* no receiver may run, because the node is leaving or has left */
+	volatile bool witness;		/* this node is a witness, according to converge.roster */
+	volatile bool has_id;		/* the group has its final id; see node/catalog/versions.c */
 } CvgStanding;
 
-/* A replica id that a member had, and may be back with; see group/members/former_incarnations.c. */
+/*
+ * A former replica id of a member, under which the member may yet come back; see
+ * group/members/former_incarnations.c.
+ */
 typedef struct CvgFormerSlot
 {
-	char		replica_id[CVG_NAME_LEN];	/* "": slot unused */
+	char		replica_id[CVG_NAME_LEN];	/* "" if the slot is unused */
 	char		node_name[CVG_NAME_LEN];
-	TimestampTz since;			/* when the member came under another one */
-	int64		progress[CVG_MAX_ORIGINS];	/* what it had, indexed like the origin slots */
+	TimestampTz since;			/* when the member first appeared under another replica id */
+	int64		progress[CVG_MAX_ORIGINS];	/* its last progress, indexed like the origin slots */
 } CvgFormerSlot;
 
 /* A removed member whose slot was needed for another node; see group/members/obituaries.c. */
@@ -103,25 +134,30 @@ typedef struct CvgObituary
 	int64		generation;
 } CvgObituary;
 
-/* One message has room for these, the members' reports, and our own. */
+/* One message has room for this many obituaries, beside the members' reports and our own. */
 #define CVG_MAX_OBITUARIES	(CVG_MAX_REPORTS - CVG_MAX_MEMBERS - 1)
 
+/* The forgotten members that no longer have a slot. */
 typedef struct CvgObituaries
 {
 	int			n;
-	uint64		sum;			/* of cvg_obituary() */
-	uint64		version;		/* changes with the list, and so when a slot changes hands */
+	uint64		sum;			/* sum of cvg_obituary() over the items */
+	uint64		version;		/* changes with the list, and so whenever a member slot is reused */
 	CvgObituary items[CVG_MAX_OBITUARIES];
 } CvgObituaries;
 
+/* All that one database knows about its members. */
 typedef struct CvgMemberTable
 {
-	pg_atomic_uint64 version;	/* never reset, for processes cache what depends on it */
+	pg_atomic_uint64 version;	/* see cvg_members_version(); never reset, since processes cache
+								 * what depends on it */
 	CvgStanding standing;
-	int			n;				/* later slots were never used; each is on a page of its own */
+	int			n;				/* slots from this one on were never used, so their memory need not
+								 * be touched */
 
 	/*
-	 * of each member that is served here, the origins that it wants besides ours: cvg_origin_bit()
+	 * For each member that we send entries to, the origins that it wants from us besides our own,
+	 * as a set of cvg_origin_bit().
 	 */
 	uint64		wants[CVG_MAX_MEMBERS];
 	CvgMemberSlot slots[CVG_MAX_MEMBERS];
@@ -131,7 +167,7 @@ typedef struct CvgMemberTable
 
 extern CvgDbArea cvg_members_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the member table of a database.  The caller holds CvgDb.lock. */
 static inline CvgMemberTable *
 cvg_db_members(const CvgDb *db)
 {
@@ -139,14 +175,17 @@ cvg_db_members(const CvgDb *db)
 	return cvg_db_area(&cvg_members_area, db);
 }
 
-/* For the address of a slot, and for single words whose value may be out of date. */
+/*
+ * Return the member table without the lock.  Use it only for the address of a slot, and for single
+ * words whose value may be out of date.
+ */
 static inline CvgMemberTable *
 cvg_db_members_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_members_area, db);
 }
 
-/* The number of a slot; needs no lock. */
+/* Return the index of a member slot.  Needs no lock. */
 static inline int
 cvg_member_index(const CvgDb *db, const CvgMemberSlot *slot)
 {
@@ -158,45 +197,52 @@ cvg_member_index(const CvgDb *db, const CvgMemberSlot *slot)
 	for (const CvgMemberSlot *m = cvg_db_members(db)->slots; \
 		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n; m++)
 
-/* Needs no lock. */
+/* Return this node's own status.  Needs no lock. */
 static inline CvgStanding *
 cvg_standing(const CvgDb *db)
 {
 	return &cvg_db_members_unlocked(db)->standing;
 }
 
-/* Changes with the set of members; needs no lock. */
+/* Return a number that changes whenever the set of members does.  Needs no lock. */
 static inline uint64
 cvg_members_version(const CvgDb *db)
 {
 	return pg_atomic_read_u64(&cvg_db_members_unlocked(db)->version);
 }
 
+/* Announce that the set of members has changed, to processes that cache what depends on it. */
 static inline void
 cvg_members_version_bump(const CvgDb *db)
 {
 	pg_atomic_fetch_add_u64(&cvg_db_members_unlocked(db)->version, 1);
 }
 
-/* The slot of a member; NULL if there is none.  The caller holds CvgDb.lock. */
+/* Return the slot of the member with this name, or NULL.  The caller holds CvgDb.lock. */
 extern CvgMemberSlot *cvg_member_slot(CvgDb *db, CvgSlice node_name);
 
-/* Copy the slot of a member, except for its clocks; false if there is none.  Takes CvgDb.lock. */
+/*
+ * Copy the slot of the member with this name, except for its progress and horizon.  Returns false
+ * if there is no such member.  Takes CvgDb.lock.
+ */
 extern bool cvg_member_get(CvgDb *db, const char *node_name, CvgMemberSlot *copy);
 
-/* Like cvg_member_get(), by the number of a slot, which may be unused. */
+/* Copy slot i, which may be unused, except for its progress and horizon.  Takes CvgDb.lock. */
 extern void cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy);
 
 /*
- * Copy all members that are known at one moment, except for their clocks, into an array in the
- * current memory context.  Takes CvgDb.lock.
+ * Return a palloc'ed array with copies of all member slots in use at one moment, except for their
+ * progress and horizon, and set *n to their number.  Takes CvgDb.lock.
  */
 extern CvgMemberSlot *cvg_members_get(CvgDb *db, int *n);
 
-/* Likewise for the removed members that have no slot. */
+/*
+ * Return a palloc'ed array of the forgotten members that no longer have a slot, and set *n to their
+ * number.  Takes CvgDb.lock.
+ */
 extern CvgObituary *cvg_obituaries_get(CvgDb *db, int *n);
 
-/* Is this a replica id that a member had, and may be back with?  Takes CvgDb.lock. */
+/* Is this a former replica id of a member, under which it may come back?  Takes CvgDb.lock. */
 extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);
 
 #endif							/* CVG_SHMEM_MEMBER_SLOTS_H */

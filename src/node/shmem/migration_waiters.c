@@ -3,6 +3,8 @@
  * migration_waiters.c
  *	  The sessions that wait for a migration, in shared memory.
  *
+ * See migration_waiters.h for the terms and for what each exported function does.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -15,6 +17,7 @@
 #include "storage/shmem.h"
 #include "utils/timestamp.h"
 
+/* One slot for each backend, in shared memory. */
 static CvgWaiter *slots = NULL;
 
 /* The database in which this session waits, or NULL. */
@@ -102,7 +105,10 @@ cvg_waiter_order(CvgDb *db, const CvgWaiter *waiter, CvgWaiterOrder order)
 {
 	CvgWaiter  *slot = &slots[waiter->slot];
 
+	Assert(waiter->slot >= 0 && waiter->slot < MaxBackends);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+
+	/* checks_at tells this wait from a later one of the same process */
 	if (slot->pid == waiter->pid && slot->checks_at == waiter->checks_at &&
 		slot->migrator == waiter->migrator)
 		slot->order = Max(slot->order, order);

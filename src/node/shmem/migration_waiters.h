@@ -4,9 +4,18 @@
  *	  The sessions that wait for a migration, in shared memory.
  *
  * Such a wait is not in the lock manager, so the server cannot find the deadlocks that it is part
- * of.  The manager looks for them (schema/turns/deadlocks.c), and tells a waiter what to do.
+ * of.  Waiting sessions therefore publish here what they wait for, and poll.  The manager looks for
+ * deadlocks (schema/turns/deadlocks.c), and leaves an order in the slot of a waiter that has to
+ * act.
  *
  * Each backend has a slot, which is covered by the CvgDb.lock of its database.
+ *
+ * Terms:
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ *   Conflicting claims are granted in the order of their tickets.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,42 +26,48 @@
 
 #include "node/shmem.h"
 
-/* What the manager has decided about a waiter. */
+/* What the manager has decided about a waiter.  A later value overrides an earlier one. */
 typedef enum CvgWaiterOrder
 {
-	CVG_WAITER_STAYS,
-	CVG_WAITER_REQUEUES,		/* see CVG_CYCLE_REQUEUE */
-	CVG_WAITER_FAILS			/* it is the victim of a deadlock */
+	CVG_WAITER_STAYS,			/* keep waiting */
+	CVG_WAITER_REQUEUES,		/* take a new ticket, which goes to the back of the queue */
+	CVG_WAITER_FAILS			/* raise an error, as the victim of a deadlock */
 } CvgWaiterOrder;
 
+/* A session that waits for a hold to end, or a migrator that waits for its claims. */
 typedef struct CvgWaiter
 {
-	int64		migrator;		/* that it waits for; 0 if it waits for none in particular */
-	int64		ticket;			/* of that migrator's claim, or 0 */
-	Oid			relid;			/* of the hold; InvalidOid for a migrator that awaits its claims */
-	bool		admits_readers; /* that hold does, although its migration may lock them out */
+	int64		migrator;		/* id of the migrator that it waits for; 0 if none in particular */
+	int64		ticket;			/* the ticket of that migrator's claim, or 0 */
+	Oid			relid;			/* the held table; InvalidOid for a migrator that awaits its
+								 * claims */
+	bool		admits_readers; /* the hold lets readers in, although its migration may lock them
+								 * out */
 
 	/* set by the functions below */
-	pid_t		pid;			/* 0: the backend does not wait */
+	pid_t		pid;			/* 0 if the backend does not wait */
 	Oid			dboid;
-	int			slot;
-	TimestampTz checks_at;		/* when a wait for a lock would be checked for a deadlock */
-	CvgWaiterOrder order;
+	int			slot;			/* index of the backend's slot */
+	TimestampTz checks_at;		/* deadlock_timeout after the wait began */
+	CvgWaiterOrder order;		/* not yet seen by the waiter */
 } CvgWaiter;
 
 /*
- * Say that this session waits, or goes on waiting, for what the first fields of the waiter say.
- * Returns what it is to do; each order is returned once.
+ * Publish that this session waits, or is still waiting, for what the first four fields of "waiter"
+ * describe.  Returns the manager's order; each order is returned once.
  */
 extern CvgWaiterOrder cvg_waiter_waits(CvgDb *db, CvgWaiter waiter);
 
-/* Say that this session does not wait.  Never an error. */
+/* Publish that this session no longer waits, if it did.  Never raises an error. */
 extern void cvg_waiter_end(void);
 
 /* Return copies of the waiters of a database, as a list of CvgWaiter *. */
 extern List *cvg_waiters(CvgDb *db);
 
-/* Give an order to a waiter, unless the wait of this copy has ended. */
+/*
+ * Leave an order for a waiter, given its copy from cvg_waiters().  Does nothing if that wait has
+ * ended since, or is now for another migrator.
+ */
 extern void cvg_waiter_order(CvgDb *db, const CvgWaiter *waiter, CvgWaiterOrder order);
 
 #endif							/* CVG_SHMEM_MIGRATION_WAITERS_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * node_clocks.c
- *	  The vector clocks of this node, made from shared memory: progress, horizons, S.
+ *	  Building this node's vector clocks from shared memory, for reports and entries.
+ *
+ * See node_clocks.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,16 +28,18 @@ cvg_make_clock(CvgClockEntry *entries, int n)
 	return cvg_buf_slice(&out);
 }
 
-/* A copy of the origin slots and of S, from which a clock can be made without the lock. */
-typedef struct Origins
+/* A copy of the origin slots, from which a vector clock can be built without the lock. */
+typedef struct OriginsCopy
 {
 	int			n;
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
-	int64		values[CVG_MAX_ORIGINS];	/* of the clock; at first those of S */
-} Origins;
+	int64		values[CVG_MAX_ORIGINS];	/* the clock to be built, by slot; initially the stable
+											 * clock */
+} OriginsCopy;
 
+/* Copy the origin slots and the stable clock.  Takes CvgDb.lock. */
 static void
-copy_origins(CvgDb *db, Origins *o)
+copy_origins(CvgDb *db, OriginsCopy *o)
 {
 	LWLockAcquire(&db->lock, LW_SHARED);
 	o->n = cvg_db_origins(db)->n;
@@ -44,9 +48,9 @@ copy_origins(CvgDb *db, Origins *o)
 	LWLockRelease(&db->lock);
 }
 
-/* Origins whose value is 0 are left out. */
+/* Encode o->values as a vector clock.  Origins whose value is 0 are left out. */
 static CvgSlice
-clock_of(const Origins *o)
+clock_of(const OriginsCopy *o)
 {
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
 	int			n = 0;
@@ -64,7 +68,7 @@ CvgSlice
 cvg_progress_clock(CvgDb *db)
 {
 	int64		own = cvg_committed_seq(db);
-	Origins		o;
+	OriginsCopy o;
 
 	copy_origins(db, &o);
 	for (int i = 0; i < o.n; i++)
@@ -72,10 +76,6 @@ cvg_progress_clock(CvgDb *db)
 	return clock_of(&o);
 }
 
-/*
- * Compute a horizon of our own stamps, and the first seq in flight, from the in-flight slots.  No
- * lock is needed; own_commits.h says what may be concluded.
- */
 void
 cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 {
@@ -95,8 +95,12 @@ cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 	pg_read_barrier();
 }
 
+/*
+ * Return a horizon with "own" for this node, and the copied horizons for all other origins.  An
+ * origin with quarantined changes stays at its horizon_limit.  Overwrites o->values.
+ */
 static CvgSlice
-make_horizon(CvgDb *db, Origins *o, CvgStamp own)
+make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own)
 {
 	for (int i = 0; i < o->n; i++)
 	{
@@ -114,18 +118,18 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 {
 	CvgStamp	ceiling = cvg_stamp_ceiling(db);
 	CvgHorizon	own;
-	Origins		o;
+	OriginsCopy o;
 
 	/*
-	 * The horizons of others first, the own last seq after: a local write
-	 * that did not see what these horizons cover had its row before that was
-	 * applied, so it has its seq by now, and last_seq must not be older.
+	 * Read the horizons of other origins first, and our last seq afterwards.  A local write that
+	 * did not see what those horizons cover had locked its row before that was applied.  So it has
+	 * its seq by now, and the last seq that we return must include it.
 	 */
 	copy_origins(db, &o);
 
 	/*
-	 * Without a write the clock does not move: bring it to now, so that an
-	 * idle node's horizon advances.
+	 * The hybrid logical clock does not move without writes.  Advance it, so that the horizon of an
+	 * idle node advances too.
 	 */
 	cvg_stamp_observe(db, cvg_time_for_reports(cvg_believed_time(db), ceiling));
 
@@ -140,7 +144,7 @@ CvgSlice
 cvg_visible_clock(CvgDb *db)
 {
 	CvgHorizon	own;
-	Origins		o;
+	OriginsCopy o;
 
 	copy_origins(db, &o);
 	cvg_horizon_inflight(db, CVG_UNSEEN_WRITERS, &own);
@@ -150,7 +154,7 @@ cvg_visible_clock(CvgDb *db)
 CvgSlice
 cvg_past_clock(CvgDb *db)
 {
-	Origins		o;
+	OriginsCopy o;
 
 	copy_origins(db, &o);
 	for (int i = 0; i < o.n; i++)
@@ -161,7 +165,7 @@ cvg_past_clock(CvgDb *db)
 CvgSlice
 cvg_stable_news(CvgDb *db, uint64 said)
 {
-	Origins		o;
+	OriginsCopy o;
 
 	copy_origins(db, &o);
 	for (int i = 0; i < o.n; i++)
@@ -192,6 +196,7 @@ cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member)
 	{
 		const char *id = cvg_db_origins(db)->slots[i].replica_id;
 
+		/* a replica id is the node's name, or that name followed by "~" and a suffix */
 		if (strcspn(id, "~") == len && strncmp(id, node, len) == 0)
 			horizon = Max(horizon, cvg_db_origins(db)->slots[i].horizon);
 	}
@@ -210,6 +215,7 @@ cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
 	{
 		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
+		/* a member's horizon may lag, so it is also enough to have all entries that we have */
 		cvg_foreach_member(m, db)
 		{
 			if (cvg_member_counts(m))

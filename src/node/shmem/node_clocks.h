@@ -1,18 +1,34 @@
 /*-------------------------------------------------------------------------
  *
  * node_clocks.h
- *	  The vector clocks of this node, made from shared memory: progress, horizons, S.
+ *	  Building this node's vector clocks from shared memory, for reports and entries.
  *
- * Stamps and the own horizon.  The own horizon h promises that every write
- * of ours stamped <= h is in an entry already taken.  A backend therefore
- * publishes a lower bound of its stamps in its in-flight slot *before* it
- * draws the first one, and a reader of the horizon reads hlc *before* it scans
- * the slots, with full barriers in between on both sides:
- *	 - the backend published before the scan: the bound is seen;
- *	 - it published after the scan: its draw comes later still, so its stamp
- *	   is larger than the hlc value the reader started from.
- * The slot is cleared only after the commit is visible (and an entry is told
- * to anybody only after it is flushed).
+ * A vector clock maps replica ids to numbers, either seqs or timestamps.  The functions here return
+ * it in its encoded form, as palloc'ed bytes.
+ *
+ * This node's own horizon h promises that each of its writes with a timestamp <= h is in an entry
+ * that already has its seq.  A backend therefore publishes a lower bound of its timestamps in its
+ * in-flight slot (CvgInflight in shmem.h) *before* it generates the first one.  A reader of the
+ * horizon reads the hybrid logical clock *before* it scans the slots.  With full barriers in
+ * between on both sides, there are two cases:
+ *
+ * - The backend published before the scan, and the reader sees the bound.
+ * - The backend published after the scan.  It generates its timestamp later still, so that is
+ *   larger than the clock value from which the reader started.
+ *
+ * The slot is cleared only after the commit is visible, and other nodes learn of an entry only
+ * after it is flushed.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - seq: the number of an entry in the log of its origin.
+ * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
+ * - progress: for each origin, the seq of the last entry that a node has applied.
+ * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
+ * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
+ * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
+ *   above it, so reported horizons stay true.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,49 +40,65 @@
 #include "core/log/horizon.h"
 #include "node/shmem.h"
 
-/* Clock of some entries, palloc'ed; sorts them. */
+/* Return the encoded vector clock of n pairs of replica id and value.  Sorts the array. */
 extern CvgSlice cvg_make_clock(CvgClockEntry *entries, int n);
 
-/* Which transactions in progress hold back a horizon of our own stamps. */
+/* Which running transactions hold back the horizon of our own writes. */
 typedef enum CvgHeldBack
 {
 	CVG_ALL_WRITERS,			/* those that have no seq yet */
-	CVG_OTHER_WRITERS,			/* the same, except for the caller's, which is about to take one */
+	CVG_OTHER_WRITERS,			/* those without a seq, except the caller's, which is about to take
+								 * one */
 	CVG_UNSEEN_WRITERS			/* all, since their rows may not be visible yet */
 } CvgHeldBack;
 
+/*
+ * Compute into *own the horizon of our own writes, and the first seq in flight, from the in-flight
+ * slots.  No lock is needed; own_commits.h says what may be concluded from the scan.
+ */
 extern void cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own);
 
+/* Return this node's progress, including its own last committed seq.  Takes CvgDb.lock. */
+extern CvgSlice cvg_progress_clock(CvgDb *db);
+
 /*
- * Clocks of the node, palloc'ed vclock bytes; they take db->lock (and
- * commit_lock for the own origin) themselves.
+ * Return the horizon that this node may report; its own part does not exceed the ceiling.  Unless
+ * own_last_seq is NULL, set it to the own seq up to which a peer needs our entries in order to have
+ * all our writes up to that horizon.  Takes CvgDb.lock, and for own_last_seq also commit_lock.
  */
-extern CvgSlice cvg_progress_clock(CvgDb *db);	/* with own last committed seq */
 extern CvgSlice cvg_horizon_clock(CvgDb *db, int64 *own_last_seq);
+
+/* Return the stable clock.  Takes CvgDb.lock. */
 extern CvgSlice cvg_stable_clock(CvgDb *db);
 
-/* The entries of S that have grown since this version; see cvg_is_unsaid(). */
+/*
+ * Return the elements of the stable clock that have grown since cvg_stable_version() was "said".
+ * An entry carries only these; see cvg_is_unsaid().  Takes CvgDb.lock.
+ */
 extern CvgSlice cvg_stable_news(CvgDb *db, uint64 said);
 
 /*
- * For each origin, a stamp up to which every write is visible from now on, or never will be.  Must
- * not be sent as a horizon, because it does not say which entries hold those writes.
+ * Return, for each origin, a timestamp up to which every write is visible from now on, or never
+ * will be.  The result must not be sent as a horizon, because it does not say which entries hold
+ * those writes.  Takes CvgDb.lock.
  */
 extern CvgSlice cvg_visible_clock(CvgDb *db);
 
 /*
- * How far entries of our former replica ids were moved to later ones (core/log/incarnation.h).
+ * Return, for each former replica id of this node, the seq up to which its entries were moved to a
+ * later replica id (core/log/incarnation.h).  Takes CvgDb.lock.
  */
 extern CvgSlice cvg_past_clock(CvgDb *db);
 
 /*
- * The highest horizon among the replica ids of a node, and whether it is a member with data.  Takes
- * CvgDb.lock.
+ * Return the highest horizon among all replica ids of the named node, or 0.  Sets *is_member to
+ * whether the node is a member with data.  Takes CvgDb.lock.
  */
 extern CvgStamp cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member);
 
 /*
- * Has every member the writes that a clock of stamps covers?  Takes CvgDb.lock.
+ * Does every member with data have the writes that a vector clock of timestamps covers?  Takes
+ * CvgDb.lock.
  */
 extern bool cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock);
 

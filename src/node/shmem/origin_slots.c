@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * origin_slots.c
- *	  The replica ids that this node knows: how far each is applied, and the stable clock.
+ *	  For each replica id that this node knows: how far its entries are applied, and its stable
+ *	  clock.
+ *
+ * See origin_slots.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,7 +12,10 @@
 
 #include "node/shmem/origin_slots.h"
 
-/* Versions start above CvgOwnCommits.*_logged, so that the first entry says everything. */
+/*
+ * Initialize the versions of an origin table that has just been zeroed.  They start above the
+ * logged versions in CvgEndedCommits, so that our first entry carries the whole clocks.
+ */
 static void
 reset_origins(void *state)
 {
@@ -100,6 +106,8 @@ cvg_origin_get_by_name(CvgDb *db, CvgSlice replica_id)
 bool
 cvg_stable_raise(CvgDb *db, int slot, CvgStamp value)
 {
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
+	Assert(slot >= 0 && slot < cvg_db_origins(db)->n);
 	if (value <= cvg_db_origins(db)->stable[slot])
 		return false;
 	cvg_db_origins(db)->stable[slot] = value;

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * own_past.c
- *	  What this node knows of its earlier entries, by which it notices that it has lost some.
+ *	  The state by which a node notices that it has lost entries that it once wrote.
+ *
+ * This file only defines the area of shared memory; see own_past.h.
  *
  *-------------------------------------------------------------------------
  */

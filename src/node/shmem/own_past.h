@@ -1,9 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * own_past.h
- *	  What this node knows of its earlier entries, by which it notices that it has lost some.
+ *	  The state by which a node notices that it has lost entries that it once wrote.
  *
- * Covered by CvgDb.lock.  storage/log/identity.c acts on it.
+ * A node that is restored from a backup or a snapshot has lost its latest entries, which peers may
+ * still have.  It must not use their seqs again for other changes.  So it compares what peers have
+ * of its log with its own log, and takes a new replica id if it finds a loss.
+ * storage/log/identity.c acts on this state, which is in shared memory and covered by CvgDb.lock.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - seq: the number of an entry in the log of its origin.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one, and so begins a new incarnation.
+ * - manager: the background worker that supervises one database, and starts its receivers.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,19 +24,20 @@
 
 #include "node/shmem.h"
 
+/* What one database knows about the entries that it has written. */
 typedef struct CvgOwnPast
 {
-	int64		boot_seq;		/* own last seq when this server started */
-	int64		claimed_seq;	/* smallest own seq of which a peer has an entry that we lack, or
-								 * 0 */
-	int64		confirmed_seq;	/* an own entry that a peer has, and all before it */
-	bool		renewing;		/* the manager is making a new incarnation */
+	int64		boot_seq;		/* our last seq when this server started */
+	int64		claimed_seq;	/* smallest own seq for which a peer has an entry that we lack; 0 if
+								 * no loss is known */
+	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
+	bool		renewing;		/* the manager is switching to a new replica id */
 	bool		out_of_ids;		/* no replica id is left for this node */
 } CvgOwnPast;
 
 extern CvgDbArea cvg_past_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the CvgOwnPast of a database.  The caller holds CvgDb.lock. */
 static inline CvgOwnPast *
 cvg_db_past(const CvgDb *db)
 {
@@ -34,7 +45,7 @@ cvg_db_past(const CvgDb *db)
 	return cvg_db_area(&cvg_past_area, db);
 }
 
-/* For flags that are polled, and whose value may be out of date. */
+/* Return the CvgOwnPast without the lock, for polling a field whose value may be out of date. */
 static inline CvgOwnPast *
 cvg_db_past_unlocked(const CvgDb *db)
 {

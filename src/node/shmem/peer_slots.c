@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * peer_slots.c
- *	  The state of the link to each entry of converge.peers.
+ *	  The state and statistics of the link to each peer, in shared memory.
+ *
+ * See peer_slots.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,6 +42,7 @@ cvg_peer_get_at(CvgDb *db, int i)
 {
 	CvgPeerSlot copy;
 
+	Assert(i >= 0 && i < CVG_MAX_PEERS);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	copy = cvg_db_peers(db)->slots[i];
 	LWLockRelease(&db->lock);

@@ -1,9 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * peer_slots.h
- *	  The state of the link to each entry of converge.peers.
+ *	  The state and statistics of the link to each peer, in shared memory.
  *
- * Covered by CvgDb.lock.
+ * There is one slot for each row of converge.peers.  A slot outlives the peer's receiver, which
+ * exits at most errors and is restarted by the manager.  The slots are covered by CvgDb.lock.
+ *
+ * Terms:
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - entry: one transaction in the change log.
+ * - witness: a member that votes, but has no data.
+ * - facts: a peer's description of its tables and settings, which we compare with ours.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,16 +26,17 @@
 #include "node/shmem.h"
 #include "node/shmem/resync_state.h"
 
+/* The state of a link. */
 typedef enum CvgPeerState
 {
-	CVG_PEER_OFF = 0,			/* no worker runs: back-off, or not started yet */
+	CVG_PEER_OFF = 0,			/* no receiver runs: backing off, or not started yet */
 	CVG_PEER_CONNECTING,
-	CVG_PEER_STREAMING,			/* connected and pulling */
+	CVG_PEER_STREAMING,			/* connected, and fetching entries */
 	CVG_PEER_PAUSED,
-	CVG_PEER_FAILED				/* stopped by an error; retried */
+	CVG_PEER_FAILED				/* stopped by an error; will be retried */
 } CvgPeerState;
 
-/* One entry of converge.peers; owned by manager (config) and receiver (rest). */
+/* The link to one peer.  The manager writes the configuration, and the receiver the rest. */
 typedef struct CvgPeerSlot
 {
 	bool		in_use;
@@ -33,36 +44,40 @@ typedef struct CvgPeerSlot
 	uint64		conninfo_hash;	/* the manager restarts the receiver when it changes */
 	bool		paused;
 	CvgPeerState state;
-	pid_t		pid;			/* receiver, 0 if none */
-	bool		stopping;		/* the manager has told it to end */
-	bool		greeted;		/* the last attempt to connect got a greeting */
-	bool		admitted;		/* it may apply what comes; see reports.c */
-	int			failures;		/* in a row */
-	bool		invalid;			/* the last failure was caused by an invalid value */
-	TimestampTz retry_at;		/* not before ... */
-	bool		back;			/* ... unless it has greeted us since we last tried */
-	char		replica_id[CVG_NAME_LEN];	/* as the peer said, "" if unknown */
-	CvgRoute	route;			/* see node/peer/route.h */
+	pid_t		pid;			/* of the receiver; 0 if none */
+	bool		stopping;		/* the manager has told the receiver to exit */
+	bool		greeted;		/* the peer answered the handshake at the last attempt to connect */
+	bool		admitted;		/* the receiver may apply what the peer sends; see
+								 * cvg_member_admit() */
+	int			failures;		/* consecutive failures of the link */
+	bool		invalid;		/* the last failure was caused by a value that is invalid here */
+	TimestampTz retry_at;		/* when to start the next receiver, unless "back" is set */
+	bool		back;			/* the peer has connected to us since our last attempt */
+	char		replica_id[CVG_NAME_LEN];	/* as the peer has stated it; "" if unknown */
+	CvgRoute	route;			/* how the peer is reached; see node/peer/route.h */
 	TimestampTz connected_at;
 	TimestampTz last_contact;	/* last complete response */
-	TimestampTz worked_at;		/* see CvgLink */
-	int64		head_seq;		/* peer's own last seq, as last told ... */
-	TimestampTz heard_at;		/* ... then, also if nothing of it is applied yet */
-	bool		waits;			/* an entry that has come cannot be applied yet */
+	TimestampTz worked_at;		/* when the receiver last received parts of an entry, or applied
+								 * changes */
+	int64		head_seq;		/* number of the peer's own last entry, as it last told us */
+	TimestampTz heard_at;		/* when the peer last sent anything, even if that is not applied
+								 * yet */
+	bool		waits;			/* an entry that has arrived cannot be applied yet */
+
 	/* counters since the slot was created */
 	int64		entries;
 	int64		rows;
-	int64		bytes;			/* as they have travelled, ... */
-	int64		unpacked_bytes; /* ... and before compression */
-	int64		transactions;	/* local commits that applied them */
+	int64		bytes;			/* as they were sent over the network */
+	int64		unpacked_bytes; /* before compression */
+	int64		transactions;	/* local commits that applied the entries */
 	int64		conflicts;
-	int64		fetches;
+	int64		fetches;		/* rows that had to be fetched from the peer */
 	int64		retries;		/* deadlock and serialization failures */
-	int64		errors;			/* that ended the link */
+	int64		errors;			/* errors that ended the receiver */
 	double		apply_rate;		/* rows/s, decaying average */
-	TimestampTz rate_at;
-	TimestampTz facts_at;		/* it was asked for facts; see group/members/facts.c */
-	TimestampTz facts_heard;	/* the facts are as of then, or later */
+	TimestampTz rate_at;		/* when apply_rate was last updated */
+	TimestampTz facts_at;		/* when the peer was last asked for facts (group/members/facts.c) */
+	TimestampTz facts_heard;	/* the stored facts are at least as recent as this */
 	TimestampTz last_error_at;
 	char		last_error[CVG_ERROR_LEN];
 	CvgResyncState resync;
@@ -75,7 +90,7 @@ typedef struct CvgPeerTable
 
 extern CvgDbArea cvg_peers_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the peer slots of a database.  The caller holds CvgDb.lock. */
 static inline CvgPeerTable *
 cvg_db_peers(const CvgDb *db)
 {
@@ -83,41 +98,48 @@ cvg_db_peers(const CvgDb *db)
 	return cvg_db_area(&cvg_peers_area, db);
 }
 
-/* For the address of a slot, for single words, and for the manager's own fields. */
+/*
+ * Return the peer slots without the lock.  Use them only for the address of a slot, for single
+ * words, and in the manager for the fields that only it writes.
+ */
 static inline CvgPeerTable *
 cvg_db_peers_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_peers_area, db);
 }
 
-/* The number of a slot; needs no lock. */
+/* Return the index of a peer slot.  Needs no lock. */
 static inline int
 cvg_peer_index(const CvgDb *db, const CvgPeerSlot *slot)
 {
 	return (int) (slot - cvg_db_peers_unlocked(db)->slots);
 }
 
-/* The slot of a peer; NULL if there is none.  The caller holds CvgDb.lock. */
+/* Return the slot of the peer with this name, or NULL.  The caller holds CvgDb.lock. */
 extern CvgPeerSlot *cvg_peer_slot(CvgDb *db, const char *name);
 
 /*
- * A copy of the slot of a peer; all zero, and so not in use, if there is none.  Takes CvgDb.lock.
+ * Return a copy of the slot of the peer with this name.  If there is no such peer, the copy is all
+ * zeroes, so its in_use is false.  Takes CvgDb.lock.
  */
 extern CvgPeerSlot cvg_peer_get(CvgDb *db, const char *name);
 
-/* Like cvg_peer_get(), by the number of a slot. */
+/* Return a copy of slot i, which may be unused.  Takes CvgDb.lock. */
 extern CvgPeerSlot cvg_peer_get_at(CvgDb *db, int i);
 
-/* The number of the slot of a peer, or -1.  Takes CvgDb.lock. */
+/* Return the index of the slot of the peer with this name, or -1.  Takes CvgDb.lock. */
 extern int cvg_peer_find(CvgDb *db, const char *name);
 
-/* The route to a peer is now this one.  Takes CvgDb.lock. */
+/* Record how a peer is now reached, if the peer has a slot.  Takes CvgDb.lock. */
 extern void cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route);
 
-/* Data has come over this link, so its failures are no longer in a row.  Takes CvgDb.lock. */
+/* Record that data has arrived over a link, and reset its failures.  Takes CvgDb.lock. */
 extern void cvg_peer_note_data(CvgDb *db, CvgPeerSlot *slot);
 
-/* The peer has answered this node, which is a witness and pulls nothing.  Takes CvgDb.lock. */
+/*
+ * Mark a link as working because the peer has answered.  This is for a node that is a witness, and
+ * so fetches no entries.  Takes CvgDb.lock.
+ */
 extern void cvg_peer_note_witness_contact(CvgDb *db, CvgPeerSlot *slot);
 
 #endif							/* CVG_SHMEM_PEER_SLOTS_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * read_repairs.c
- *	  Keys of rows that were read, and are to be compared with those of a peer.
+ *	  A small queue, in shared memory, of rows that are to be compared with a peer's copy.
+ *
+ * The exported functions are described in read_repairs.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,6 +11,7 @@
 
 #include "node/shmem/read_repairs.h"
 
+/* The queued requests of one database, in the first n slots. */
 typedef struct ReadRepairs
 {
 	int			n;
@@ -17,7 +20,7 @@ typedef struct ReadRepairs
 
 CvgDbArea	cvg_read_repairs_area = {"pg_converge read repairs", sizeof(ReadRepairs)};
 
-/* The caller holds CvgDb.lock. */
+/* Return the queue of a database.  The caller holds CvgDb.lock. */
 static ReadRepairs *
 repairs_of(CvgDb *db)
 {

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * read_repairs.h
- *	  Keys of rows that were read, and are to be compared with those of a peer.
+ *	  A small queue, in shared memory, of rows that are to be compared with a peer's copy.
+ *
+ * For read repair, a session that has read a row leaves the row's key here, and goes on without
+ * waiting.  group/worker/compare_worker.c takes the keys and compares the rows.  This is best
+ * effort: a request that does not fit is dropped.
  *
  * The functions take CvgDb.lock, unless noted otherwise.
  *
@@ -14,31 +18,31 @@
 
 #include "node/shmem.h"
 
-/* A row that was read, and is to be compared with that of a peer: group/worker/compare_worker.c. */
+/* The capacity of the queue, and the longest key in bytes. */
 #define CVG_READ_REPAIRS	64
 #define CVG_READ_KEY_LEN	128
 
+/* A request to compare one row with a peer's copy. */
 typedef struct CvgReadRepair
 {
-	Oid			relid;			/* InvalidOid: free */
-	char		peer[CVG_NAME_LEN];
-	int			len;
-	uint8		key[CVG_READ_KEY_LEN];	/* as in a change */
+	Oid			relid;			/* the row's table */
+	char		peer[CVG_NAME_LEN]; /* name of the node to compare with */
+	int			len;			/* bytes in key */
+	uint8		key[CVG_READ_KEY_LEN];	/* encoded as in the change log */
 } CvgReadRepair;
 
 extern CvgDbArea cvg_read_repairs_area;
 
 /*
- * Have a row that was read compared with that of a peer.  The reader never waits: it leaves the
- * key in one of a few slots, for group/worker/compare_worker.c.  If none is free, or the key is
- * long, nothing is compared.
+ * Queue a request to compare a row with a peer's copy.  Does nothing if the queue is full, or the
+ * key is too long.
  */
 extern void cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key);
 
-/* Take one that is waiting; false if there is none. */
+/* Remove the latest request from the queue and copy it to *out.  Returns false if there is none. */
 extern bool cvg_read_repair_take(CvgDb *db, CvgReadRepair *out);
 
-/* Are any waiting?  Without the lock, so the answer may be out of date. */
+/* Are any requests queued?  Takes no lock, so the answer may be out of date. */
 extern bool cvg_read_repairs_wait(const CvgDb *db);
 
 #endif							/* CVG_SHMEM_READ_REPAIRS_H */

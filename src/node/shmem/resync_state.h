@@ -3,8 +3,16 @@
  * resync_state.h
  *	  What a link knows about a resync with its peer, in shared memory.
  *
- * It is part of the peer's slot, so it outlives the receiver, which ends at every error.  All of it
- * is covered by CvgDb.lock.  What must survive a crash is in node/catalog/resyncs.h.
+ * The state is part of the peer's slot (peer_slots.h), so it outlives the receiver, which exits at
+ * every error.  It is covered by CvgDb.lock, and group/copy/resync.c uses it to decide when a
+ * resync is needed.  What must survive a crash is in node/catalog/resyncs.h.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - resync: catching up by merging a peer's rows, when its log no longer has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,27 +24,30 @@
 #include "core/copy/resync.h"
 #include "storage/lwlock.h"
 
+/* The signs that a link needs a resync, and the state of one that is requested or running. */
 typedef struct CvgResyncState
 {
-	CvgLogGap		gap;			/* in the peer's log, as last seen */
+	CvgLogGap	gap;			/* entries that we need and the peer's log lacks, as last seen */
 	bool		suspect;		/* the link has failed although the peer was reached */
-	int			faults;			/* errors in a row that a damaged log would cause, */
-	int64		entries;		/* and how many entries the link had brought by then */
-	bool		removed;		/* the last one said that the log was cut */
-	pid_t		pid;			/* the receiver that runs a resync, if that is still the slot's */
-	int64		rows_merged;	/* by its open transaction */
+	int			faults;			/* consecutive errors of the kind that a damaged log causes */
+	int64		entries;		/* the link's count of entries at the last such error */
+	bool		removed;		/* the last such error said that entries were removed from the
+								 * log */
+	pid_t		pid;			/* the receiver that runs a resync; stale unless it is the slot's
+								 * pid */
+	int64		rows_merged;	/* rows that the receiver's open transaction has merged */
 
 	/* calls of converge.resync() are numbered */
-	uint32		requested;		/* the latest one */
-	uint32		answered;		/* those up to this one have ended, */
-	uint32		succeeded;		/* and those up to this one have ended well */
+	uint32		requested;		/* number of the latest call */
+	uint32		answered;		/* calls up to this one have ended */
+	uint32		succeeded;		/* calls up to this one have succeeded */
 } CvgResyncState;
 
-/* The state in a CvgPeerSlot of a CvgDb, whose lock the caller holds. */
+/* Return the resync state in a CvgPeerSlot.  The caller holds the lock of the CvgDb. */
 #define cvg_resync_state(db, slot) \
 	(AssertMacro(LWLockHeldByMe(&(db)->lock)), &(slot)->resync)
 
-/* Does the slot's receiver run a resync?  Likewise. */
+/* Is the receiver of a CvgPeerSlot running a resync?  The caller holds the lock of the CvgDb. */
 #define cvg_resync_runs(db, slot) \
 	((slot)->pid != 0 && cvg_resync_state(db, slot)->pid == (slot)->pid)
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * saved_stamps.c
- *	  The last stamp of each database, kept from one run of the server to the next.
+ *	  Keeping the last timestamp of each database from one run of the server to the next.
+ *
+ * See saved_stamps.h for the reasons.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,14 +21,15 @@
 #define STAMPS_FILE		PGSTAT_STAT_PERMANENT_DIRECTORY "/pg_converge.stamps"
 #define STAMPS_VERSION	1
 
+/* The clock of one database at the end of a run of the server. */
 typedef struct SavedStamp
 {
-	uint64		dboid;			/* InvalidOid: unused, or taken */
-	CvgStamp	ceiling;
-	CvgStamp	last;
+	uint64		dboid;			/* InvalidOid if the item is unused, or has been taken */
+	CvgStamp	ceiling;		/* the ceiling then, which must match the one on disk */
+	CvgStamp	last;			/* the last timestamp that was generated or seen */
 } SavedStamp;
 
-/* The file, and its copy in shared memory. */
+/* The contents of the file, and of its copy in shared memory. */
 typedef struct SavedStamps
 {
 	uint32		version;
@@ -36,6 +39,7 @@ typedef struct SavedStamps
 
 static SavedStamps *saved = NULL;
 
+/* Return the CRC of the items. */
 static pg_crc32c
 checksum(const SavedStamps *stamps)
 {
@@ -47,7 +51,10 @@ checksum(const SavedStamps *stamps)
 	return crc;
 }
 
-/* The file is not flushed: one that is lost or torn counts as none. */
+/*
+ * Write the file, and return false if that fails.  It is not synced: a file that is lost or torn
+ * counts as missing, which is safe.
+ */
 static bool
 write_file(const SavedStamps *stamps)
 {
@@ -60,7 +67,7 @@ write_file(const SavedStamps *stamps)
 	return FreeFile(file) == 0 && written;
 }
 
-/* Read the file and remove it.  False if there is none that can be used. */
+/* Read the file and remove it.  Returns false if it is missing, damaged, or cannot be removed. */
 static bool
 consume_file(SavedStamps *stamps)
 {
@@ -78,7 +85,11 @@ consume_file(SavedStamps *stamps)
 		stamps->version == STAMPS_VERSION && EQ_CRC32C(stamps->crc, checksum(stamps));
 }
 
-/* An exit callback of the postmaster.  After a crash it may take no lock and follow no pointer. */
+/*
+ * Write the last timestamps of all databases to the file.  This is an exit callback of the
+ * postmaster.  Shared memory may be corrupt after a crash, so it takes no lock and follows no
+ * pointer that is stored there.
+ */
 static void
 save_stamps(int code, Datum arg)
 {
@@ -94,7 +105,7 @@ save_stamps(int code, Datum arg)
 			stamps.items[n++] = (SavedStamp) {db->dboid, cvg_stamp_ceiling(db), cvg_last_stamp(db)};
 	}
 
-	/* a database that has not started in this run has drawn no stamp */
+	/* a database that has not started in this run keeps its timestamp from the previous run */
 	for (int i = 0; i < CVG_MAX_DATABASES && n < CVG_MAX_DATABASES; i++)
 	{
 		if (saved->items[i].dboid != InvalidOid)
@@ -107,12 +118,17 @@ save_stamps(int code, Datum arg)
 				 errmsg("could not write file \"%s\": %m", STAMPS_FILE)));
 }
 
+/* Request the shared memory.  Called from src/steps.c. */
 void
 cvg_saved_stamps_request(void)
 {
 	RequestAddinShmemSpace(sizeof(SavedStamps));
 }
 
+/*
+ * Load the file into shared memory, and arrange for it to be written at exit.  Called from
+ * src/steps.c.
+ */
 void
 cvg_saved_stamps_startup(void)
 {

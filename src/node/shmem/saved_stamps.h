@@ -1,12 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * saved_stamps.h
- *	  The last stamp of each database, kept from one run of the server to the next.
+ *	  Keeping the last timestamp of each database from one run of the server to the next.
  *
- * Only the postmaster knows when no process can draw another stamp.  It writes them to a file once
- * its children are gone: at a shutdown in any mode, and before it restarts them after a crash.  The
- * next start reads the file and removes it durably, so it never speaks for a later run.  Without
- * it, stamps resume at the ceiling (cvg_resume_stamp()).
+ * A node's timestamps (stamps.h) must never go back, even over a restart.  The safe place to resume
+ * is the "ceiling", a timestamp that the node keeps on disk ahead of its clock.  But writes with
+ * such timestamps beat later writes of other nodes until the wall clock has caught up.  So the node
+ * resumes at its true last timestamp if that is known (cvg_resume_stamp()).
+ *
+ * Only the postmaster knows when no process can generate another timestamp.  It writes the last
+ * ones to a file once its children are gone: at a shutdown in any mode, and before it restarts them
+ * after a crash.  The next start reads the file and removes it durably, so that the file is never
+ * mistaken for that of a later run.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,8 +23,9 @@
 #include "node/shmem.h"
 
 /*
- * The database's last stamp in the previous run, if that ended with this ceiling.  Otherwise 0, as
- * for all further calls.  The caller holds db->lock exclusively.
+ * Return the database's last timestamp in the previous run of the server, and forget it.  Returns 0
+ * if none was saved, or if that run ended with a ceiling other than the given one, which is on disk
+ * now.  The caller holds CvgDb.lock exclusively.
  */
 extern CvgStamp cvg_saved_stamp_take(CvgDb *db, CvgStamp ceiling);
 

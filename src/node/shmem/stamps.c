@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * stamps.c
- *	  The node's hybrid logical clock, from which stamps are drawn.
+ *	  The node's hybrid logical clock, which generates the timestamps of writes and reports.
+ *
+ * See stamps.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,15 +16,18 @@
 #include "node/shmem/stamps.h"
 #include "storage/spin.h"
 
+/* The clock of one database, in shared memory. */
 typedef struct Stamps
 {
-	pg_atomic_uint64 hlc;		/* last stamp drawn or seen */
-	pg_atomic_uint64 ceiling;
+	pg_atomic_uint64 hlc;		/* the last timestamp that was generated or seen */
+	pg_atomic_uint64 ceiling;	/* a copy of the ceiling on disk */
 	pg_atomic_uint32 drawn;		/* see cvg_stamps_were_drawn() */
 	slock_t		wall_lock;
-	CvgWallClock wall;			/* under wall_lock, which may be taken under any other */
+	CvgWallClock wall;			/* tracks jumps of the wall clock; under wall_lock, which may be
+								 * taken under any other lock */
 } Stamps;
 
+/* Initialize the spinlock of a clock that has just been zeroed. */
 static void
 reset_stamps(void *state)
 {
@@ -31,6 +36,7 @@ reset_stamps(void *state)
 
 CvgDbArea	cvg_stamps_area = {"pg_converge stamps", sizeof(Stamps), 0, reset_stamps};
 
+/* Return the clock of a database. */
 static inline Stamps *
 stamps_of(CvgDb *db)
 {
@@ -55,6 +61,7 @@ cvg_stamp_ceiling_set(CvgDb *db, CvgStamp ceiling)
 	pg_atomic_write_u64(&stamps_of(db)->ceiling, (uint64) ceiling);
 }
 
+/* Return a reading of all clocks for core/base/wall_clock.h; "now" is the wall clock. */
 static CvgClockReading
 read_clocks(CvgDb *db, TimestampTz now)
 {
@@ -63,12 +70,17 @@ read_clocks(CvgDb *db, TimestampTz now)
 							 cvg_max_clock_skew_ms * INT64CONST(1000)};
 }
 
-/* The time to draw from when the wall clock says "now".  Any lock may be held. */
+/*
+ * Return the time on which to base a timestamp when the wall clock says "now".  That is "now"
+ * itself, unless the wall clock has jumped ahead and is doubted.  Writes are more willing to
+ * believe a jump after a restart, since a backdated write loses conflicts.
+ */
 static TimestampTz
 time_for_stamps(CvgDb *db, TimestampTz now, bool for_write)
 {
 	CvgClockReading reading;
 
+	/* the usual case needs no spinlock */
 	if (cvg_wall_is_near(now, (CvgStamp) pg_atomic_read_u64(&stamps_of(db)->hlc),
 						 cvg_max_clock_skew_ms * INT64CONST(1000)))
 		return now;
@@ -85,7 +97,6 @@ cvg_believed_time(CvgDb *db)
 	return time_for_stamps(db, GetCurrentTimestamp(), false);
 }
 
-/* A peer has sent an answer at this time of its clock. */
 void
 cvg_wall_clock_heard(CvgDb *db, TimestampTz peer_time)
 {
@@ -96,7 +107,6 @@ cvg_wall_clock_heard(CvgDb *db, TimestampTz peer_time)
 	SpinLockRelease(&stamps_of(db)->wall_lock);
 }
 
-/* Follow the wall clock or doubt it, and log a leap.  Takes CvgDb.lock. */
 void
 cvg_wall_clock_check(CvgDb *db)
 {
@@ -106,6 +116,7 @@ cvg_wall_clock_check(CvgDb *db)
 	CvgWallClock before;
 	CvgWallClock after;
 
+	/* the latest timestamp in any member's report can confirm a jump */
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
@@ -131,7 +142,7 @@ cvg_wall_clock_check(CvgDb *db)
 						   db->node_name)));
 }
 
-/* Advance the clock by n stamps from "now" or later, and return the first. */
+/* Advance the clock by n timestamps that are not before "now", and return the first. */
 static inline CvgStamp
 advance_clock(CvgDb *db, TimestampTz now, int n)
 {
@@ -147,42 +158,33 @@ advance_clock(CvgDb *db, TimestampTz now, int n)
 	}
 }
 
-/* Draw n stamps that our horizon is to pass soon, and return the first. */
+/*
+ * Generate n timestamps and return the first.  Also flags that the manager has to keep the ceiling
+ * ahead, so that our horizon can pass these timestamps soon.
+ */
 static CvgStamp
 draw_stamps(CvgDb *db, TimestampTz now, int n)
 {
 	CvgStamp	first = advance_clock(db, now, n);
 
+	/* read first, so that the flag is not written for every timestamp */
 	if (unlikely(pg_atomic_read_u32(&stamps_of(db)->drawn) == 0))
 		pg_atomic_write_u32(&stamps_of(db)->drawn, 1);
 	return first;
 }
 
-/*
- * Return whether a stamp was drawn since the last call, apart from those for reports.  Only the
- * manager calls this.  A later cvg_last_stamp() covers all the stamps that the answer is about.
- */
 bool
 cvg_stamps_were_drawn(CvgDb *db)
 {
 	return pg_atomic_exchange_u32(&stamps_of(db)->drawn, 0) != 0;
 }
 
-/*
- * Draw a stamp that only orders what this node says about itself.  It does not make the manager
- * move the ceiling, and on an idle node it may be a minute old (core/log/ceiling.h).
- */
 CvgStamp
 cvg_stamp_draw_for_report(CvgDb *db)
 {
 	return advance_clock(db, cvg_time_for_reports(cvg_believed_time(db), cvg_stamp_ceiling(db)), 1);
 }
 
-/*
- * Return the present time as a stamp, for news that nodes exchange at intervals and compare with
- * each other's.  It does not make the manager move the ceiling, so it promises nothing after a
- * crash.
- */
 CvgStamp
 cvg_stamp_now(CvgDb *db)
 {
@@ -204,7 +206,6 @@ cvg_stamp_draw(CvgDb *db)
 	return cvg_stamp_draw_at(db, cvg_believed_time(db));
 }
 
-/* Like cvg_stamp_draw(), for a caller that has called cvg_believed_time() before it took a lock. */
 CvgStamp
 cvg_stamp_draw_at(CvgDb *db, TimestampTz believed)
 {

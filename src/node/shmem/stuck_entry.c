@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * stuck_entry.c
- *	  The entry that a link cannot apply, in shared memory.
+ *	  The entry that a link is stuck on, because applying it fails.
+ *
+ * See stuck_entry.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,27 +14,30 @@
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stuck_entry.h"
 
+/* The shared state for one peer slot. */
 typedef struct StuckLink
 {
 	CvgStuckEntry entry;		/* under CvgDb.lock */
-	volatile int64 priority_since;
+	volatile int64 priority_since;	/* see cvg_stuck_set_priority() */
 } StuckLink;
 
 static CvgDbArea area = {"pg_converge stuck entries", CVG_MAX_PEERS * sizeof(StuckLink)};
 
-/* Request the shared memory; called from _PG_init(). */
 void
 cvg_stuck_init(void)
 {
 	cvg_db_area_add(&area);
 }
 
+/* Return the state for a peer slot.  Needs no lock. */
 static StuckLink *
 link_of(CvgDb *db, int peer)
 {
+	Assert(peer >= 0 && peer < CVG_MAX_PEERS);
 	return (StuckLink *) cvg_db_area(&area, db) + peer;
 }
 
+/* Return the record of a peer slot.  The caller holds CvgDb.lock. */
 static CvgStuckEntry *
 entry_of(CvgDb *db, int peer)
 {
@@ -40,6 +45,7 @@ entry_of(CvgDb *db, int peer)
 	return &link_of(db, peer)->entry;
 }
 
+/* Are two records about the same entry, received from the same peer? */
 static bool
 is_same_entry(const CvgStuckEntry *a, const CvgStuckEntry *b)
 {
@@ -47,8 +53,12 @@ is_same_entry(const CvgStuckEntry *a, const CvgStuckEntry *b)
 }
 
 /*
- * How to apply an entry that has just failed.  Row by row, a trigger that looks at several rows
- * may fail though it need not, so that is only done every other time.
+ * Choose how to apply an entry that has just failed in mode "last".
+ *
+ * A user's order to quarantine stays in force.  A merged value that is too large is quarantined
+ * without such an order.  If the failing row is unknown, the next attempt goes row by row to find
+ * it.  In that mode a trigger that looks at several rows may fail needlessly, so the mode is used
+ * only every other time.
  */
 static CvgApplyMode
 next_mode(const CvgStuckEntry *entry, CvgApplyMode last)
@@ -95,6 +105,8 @@ cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	entry = entry_of(db, peer);
+
+	/* the record is obsolete if the slot has gone to another peer, or the entry is applied */
 	stuck = entry->seq != 0 && cvg_db_peers(db)->slots[peer].in_use &&
 		strcmp(cvg_db_peers(db)->slots[peer].name, entry->peer) == 0;
 	if (stuck)

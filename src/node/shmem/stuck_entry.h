@@ -1,14 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * stuck_entry.h
- *	  The entry that a link cannot apply, in shared memory.
+ *	  The entry that a link is stuck on, because applying it fails.
  *
- * A receiver ends with most errors, so what its successor has to know is kept here, one record
- * for each peer slot: what failed and why (converge.stuck_entries), how to apply it next time,
- * and what a spilled entry has lost to local transactions.  A record is never cleared; it is
- * obsolete once its entry is applied.
+ * A receiver exits at most errors, so what its successor has to know is kept in shared memory, in
+ * one record for each peer slot (peer_slots.h): what failed and why, which converge.stuck_entries
+ * shows, how to apply the entry next time, and whether the receiver has priority over local
+ * transactions in lock conflicts.  A record is never cleared; it is obsolete once its entry is
+ * applied.
  *
- * All functions take CvgDb.lock themselves, unless they say otherwise.
+ * The argument "peer" is the index of a peer slot.  All functions take CvgDb.lock themselves,
+ * unless they say otherwise.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - seq: the number of an entry in the log of its origin.
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - to quarantine a change: to set it aside in a table, so that the rest of the entry can be
+ *   applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,7 +43,7 @@ typedef enum CvgApplyMode
 	CVG_APPLY_QUARANTINE		/* quarantine all changes that fail */
 } CvgApplyMode;
 
-/* Which change an error is about, as far as that is known. */
+/* Which change of an entry an error is about, as far as that is known. */
 typedef struct CvgErrorSite
 {
 	char		table[4 * NAMEDATALEN + 8]; /* qualified and quoted; "" if unknown */
@@ -39,15 +51,16 @@ typedef struct CvgErrorSite
 	bool		movable;		/* quarantining changes would get past the error */
 	bool		merging;		/* the error was raised while values were merged */
 	int			key_len;
-	uint8		key[1024];		/* see storage/table/key_text.h */
+	uint8		key[1024];		/* the row's key; see storage/table/key_text.h */
 } CvgErrorSite;
 
+/* An entry that could not be applied, and the error of the last attempt. */
 typedef struct CvgStuckEntry
 {
 	char		peer[CVG_NAME_LEN];
 	char		origin[CVG_NAME_LEN];
-	int64		seq;			/* 0: there is no record */
-	CvgStamp	stamp;
+	int64		seq;			/* 0 if the record is unused */
+	CvgStamp	stamp;			/* the entry's commit timestamp */
 	CvgErrorSite site;
 	int			sqlerrcode;
 	char		error[CVG_ERROR_LEN];
@@ -55,8 +68,8 @@ typedef struct CvgStuckEntry
 
 	/* maintained by cvg_stuck_note() */
 	int64		attempts;
-	TimestampTz since;
-	CvgApplyMode mode;			/* of the next attempt */
+	TimestampTz since;			/* when the first attempt failed */
+	CvgApplyMode mode;			/* how to apply the entry at the next attempt */
 } CvgStuckEntry;
 
 /* A heavyweight lock that a receiver has waited for in vain; mode is NoLock if there is none. */
@@ -66,28 +79,38 @@ typedef struct CvgAwaitedLock
 	LOCKMODE	mode;
 } CvgAwaitedLock;
 
+/* Request the shared memory.  Called from _PG_init(). */
 extern void cvg_stuck_init(void);
 
-/* Record a failed attempt, and choose the mode of the next one. */
+/* Record a failed attempt to apply an entry, and choose the mode of the next attempt. */
 extern void cvg_stuck_note(CvgDb *db, int peer, const CvgStuckEntry *entry);
 
-/* Copy the record of a peer slot; false if the link is not stuck. */
+/* Copy the record of a peer slot to *out.  Returns false if the link is not stuck. */
 extern bool cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out);
 
-/* Have the failing changes of this entry quarantined, if the link is still stuck on it. */
+/*
+ * Have the link retry at once, and quarantine the changes of this entry that fail.  Does nothing if
+ * the link's record is now about another entry.
+ */
 extern void cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry);
 
-/* Have all links that have failed try again without a pause. */
+/* Cancel the back-off of all links that have failed, so that they retry at once. */
 extern void cvg_stuck_retry_now(CvgDb *db);
 
 /*
- * CvgContention.priority_since of a receiver's transaction, and that of any process.  Neither takes
- * a lock, and a signal handler may call the second.  A stale answer costs one attempt.
+ * Publish since when a receiver's transaction has had priority in lock conflicts, or 0 if it gives
+ * way (CvgContention.priority_since).  Takes no lock.
  */
 extern void cvg_stuck_set_priority(CvgDb *db, int peer, int64 since);
+
+/*
+ * Return what the process with this pid has published with cvg_stuck_set_priority(), or 0 if it is
+ * not a receiver.  Takes no lock, so a signal handler may call it.  A stale answer costs one
+ * attempt.
+ */
 extern int64 cvg_stuck_priority_of(CvgDb *db, pid_t pid);
 
-/* "INSERT", "UPDATE" or "DELETE"; NULL for 0. */
+/* Return "INSERT", "UPDATE" or "DELETE" for an operation, or NULL for 0. */
 extern const char *cvg_op_name(CvgOp op);
 
 #endif							/* CVG_SHMEM_STUCK_ENTRY_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * turn_state.c
- *	  The turns of all nodes, and the holds on the tables of this one.
+ *	  The shared memory through which migrations of all nodes lock objects and tables.
+ *
+ * See turn_state.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +19,7 @@
 #include "node/shmem/stuck_entry.h"
 #include "node/shmem/turn_state.h"
 
-/* Reports have a turn until nobody has had a migrator for so long. */
+/* Our reports include our turn until no node has had a migrator for this long. */
 #define REPORTED_MS		60000
 
 CvgDbArea	cvg_turn_area = {"pg_converge turns", sizeof(CvgTurnState)};
@@ -27,15 +29,17 @@ CvgDbArea	cvg_turn_area = {"pg_converge turns", sizeof(CvgTurnState)};
  * ----------------------------------------------------------------
  */
 
-/*
- * After a start, any entry until now may have been a migration.  That is settled once: others would
- * never catch up with a busy node's last entry.
- */
 void
 cvg_turn_is_wanted(CvgDb *db)
 {
 	CvgTurnState *state = cvg_db_turn(db);
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
+
+	/*
+	 * After a restart, any of our entries so far may have been a migration.  Fix that bound only
+	 * once: other nodes would never catch up with the latest entry of a busy node.
+	 */
 	if (state->wanted_at == 0)
 		state->own.migrated = cvg_committed_seq(db);
 	state->wanted_at = cvg_boot_clock();
@@ -62,7 +66,7 @@ cvg_turn_to_report(CvgDb *db)
 	last_seq = cvg_committed_seq(db);
 	LWLockRelease(&db->lock);
 
-	/* a new replica id counts from 1 again */
+	/* under a new replica id our entries are numbered from 1 again, so cap older numbers */
 	turn->migrated = Min(turn->migrated, last_seq);
 	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
 		turn->migrators[i].committed = Min(turn->migrators[i].committed, Max(last_seq, 1));
@@ -71,16 +75,22 @@ cvg_turn_to_report(CvgDb *db)
 	return clock;
 }
 
-/* Replace the turn at a place.  If there is no room, the member seems to have none. */
+/*
+ * Replace the stored turn of one member.  If there is no room for the new turn, the member seems to
+ * have none.
+ */
 static void
 store_turn(CvgTurnState *state, CvgTurnPlace *place, CvgSlice clock)
 {
 	int			end = place->offset + place->len;
 
+	/* close the gap that the old turn leaves */
 	memmove(state->turns + place->offset, state->turns + end, state->turns_len - end);
 	state->turns_len -= place->len;
 	for (CvgTurnPlace *other = state->places; other < state->places + CVG_MAX_MEMBERS; other++)
 		other->offset -= other != place && other->offset >= end ? place->len : 0;
+
+	/* append the new turn */
 	place->offset = state->turns_len;
 	place->len = clock.len <= CVG_TURNS_SIZE - state->turns_len ? (int) clock.len : 0;
 	if (place->len > 0)
@@ -95,6 +105,7 @@ cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const Cv
 	CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
 	bool		changed = !cvg_slice_eq(clock, cvg_slice(state->turns + place->offset, place->len));
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	place->generation = member->generation;
 	if (changed)
 		store_turn(state, place, clock);
@@ -106,18 +117,21 @@ cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const Cv
 	return cvg_turn_hear(&state->own, turn) || changed;
 }
 
-/* A slot may have gone to another member since. */
 CvgSlice
 cvg_turn_of_member(const CvgDb *db, const CvgMemberSlot *member)
 {
 	const CvgTurnState *state = cvg_db_turn(db);
 	const CvgTurnPlace *place = &state->places[cvg_member_index(db, member)];
 
+	/* if the generations differ, the slot may have gone to another member since */
 	return cvg_slice(state->turns + place->offset,
 					 place->generation == member->generation ? place->len : 0);
 }
 
-/* Copy a member, and its turn into a buffer.  Returns false if it has no data. */
+/*
+ * Fill *node from a member slot, except for its turn, which is appended to "clock" still encoded.
+ * Returns false if the slot has no member with data.
+ */
 static bool
 copy_member(CvgDb *db, int slot, CvgNodeTurn *node, CvgBuf *clock)
 {
@@ -197,6 +211,7 @@ cvg_turn_announce(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Is a link stuck only because of a lock timeout, a deadlock or a serialization failure? */
 static bool
 waits_for_locks(const CvgStuckEntry *stuck)
 {
@@ -204,7 +219,6 @@ waits_for_locks(const CvgStuckEntry *stuck)
 		ERRCODE_TO_CATEGORY(stuck->sqlerrcode) == ERRCODE_TRANSACTION_ROLLBACK;
 }
 
-/* Any link will do, since entries are passed on.  An entry that fails does so on all links. */
 bool
 cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 {
@@ -212,6 +226,8 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 
 	if (member->slot == CVG_THIS_NODE)
 		return true;
+
+	/* Any link will do, since nodes relay entries.  An entry that fails does so on all links. */
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgPeerSlot link = cvg_peer_get_at(db, i);
@@ -229,7 +245,10 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 	return linked;
 }
 
-/* Is the link to a member at work, with no entry that fails or waits for another origin's? */
+/*
+ * Is the direct link to a member working, with no entry that fails or waits for the entries of
+ * another origin?
+ */
 static bool
 direct_link_is_flowing(CvgDb *db, const CvgNodeTurn *member)
 {
@@ -286,7 +305,10 @@ cvg_any_holds(bool writes)
 						  (writes && !cvg_db_turn_unlocked(db)->no_key_holds));
 }
 
-/* Return our database if it has holds.  Without a manager nobody would end them. */
+/*
+ * Return the shared state of this database if it has holds, else NULL.  Holds are ignored while no
+ * manager runs, since nobody would end them.
+ */
 static CvgDb *
 db_with_holds(void)
 {
@@ -295,7 +317,10 @@ db_with_holds(void)
 	return db != NULL && cvg_manager_pid(db) != 0 ? db : NULL;
 }
 
-/* A hold for a migrator of this node is over with its transaction, before the manager notices. */
+/*
+ * Does a hold block this lock mode on this relation?  A hold for a migrator of this node stops
+ * counting when that transaction ends, even before the manager removes the hold.
+ */
 static bool
 keeps_out(const CvgTurnState *state, const CvgHold *hold, Oid relid, bool is_replicated,
 		  LOCKMODE mode)
@@ -341,5 +366,7 @@ cvg_was_held_at(Oid rootid, CvgStamp stamp)
 		hold.member == CVG_THIS_NODE)
 		return false;
 	cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
+
+	/* convert the start of the hold to the member's clock */
 	return hold.since + member.clock_ahead - member.clock_error < stamp;
 }

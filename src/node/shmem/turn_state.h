@@ -1,9 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * turn_state.h
- *	  The turns of all nodes (core/schema/turns.h), and the holds on the tables of this one.
+ *	  The shared memory through which migrations of all nodes lock objects and tables.
  *
- * Covered by CvgDb.lock, which the functions take unless they say otherwise.
+ * core/schema/turns.h explains the protocol, and the files of schema/turns run it.  This file
+ * stores the turn of this node, the latest turn of each member, and the holds on this node's
+ * tables.  All of it is covered by CvgDb.lock, which the functions take unless they say otherwise.
+ *
+ * Terms:
+ * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
+ * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ *   Conflicting claims are granted in the order of their tickets.
+ * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - turn (CvgTurn): the part of a node's report that lists its migrators and their claims.
+ * - member: another node of the group, whether or not this node connects to it.
+ * - report: what a member says about itself, such as its progress.  Nodes relay each other's
+ *   reports.
+ * - entry: one transaction in the change log.
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - whole turn: a turn under the rule of release 0.5.0, which has one lock for all objects.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,11 +35,15 @@
 #define CVG_RELEASE_MIGRATORS		CVG_RELEASE(0, 6, 0)
 
 /*
- * A node that migrates reports twice a second.  After so long without a report it counts as lost.
+ * A node that migrates reports twice a second.  After this long without a report it counts as
+ * unreachable, and its claims lapse.
  */
 #define CVG_TURN_SILENCE_MS		5000
 
-/* The first attempt at holds lasts this long, and each later one twice as long, up to a limit. */
+/*
+ * An attempt to establish holds waits for the transactions that have locked the tables.  The first
+ * attempt lasts this long, and each later one twice as long, up to a limit.
+ */
 #define CVG_FIRST_ATTEMPT_MS	500
 #define CVG_LONGEST_ATTEMPT_MS	4000
 
@@ -33,105 +52,108 @@
 #define CVG_MAX_TOOL_TABLES		16
 #define CVG_MAX_LOCKED_EARLY	8
 
-/* Room for the turns of all members.  One that has all the claims it can have takes 14 kB. */
+/* Bytes for the turns of all members.  A turn with the maximum number of claims takes 14 kB. */
 #define CVG_TURNS_SIZE			(96 * 1024)
 
-/* In place of the slot of a member. */
+/* Stands for this node where the index of a member slot is expected. */
 #define CVG_THIS_NODE			CVG_MAX_MEMBERS
 
 /* The stages of a hold, in their order. */
 typedef enum CvgHoldStage
 {
 	CVG_NOT_HELD,
-	CVG_HOLD_CLOSING,			/* transactions that have written anything may still come in */
-	CVG_HOLD_CLOSED,			/* only those that have the relation locked may go on */
-	CVG_HOLD_QUIET				/* they have ended */
+	CVG_HOLD_CLOSING,			/* transactions that have written anything may still use the
+								 * table */
+	CVG_HOLD_CLOSED,			/* only transactions that have the table locked may go on */
+	CVG_HOLD_QUIET				/* those transactions have ended */
 } CvgHoldStage;
 
-/* A relation whose statements wait for a migration. */
+/* A hold: statements on a relation wait for a migration. */
 typedef struct CvgHold
 {
-	CvgTurnClaim claim;
-	int64		migrator;
-	Oid			relid;			/* never a partition; InvalidOid: all replicated tables */
+	CvgTurnClaim claim;			/* the claim that asks for the hold, with its lock mode */
+	int64		migrator;		/* id of the migrator that has the claim */
+	Oid			relid;			/* never a partition; InvalidOid means all replicated tables */
 	uint8		member;			/* the slot of the migrator's node, or CVG_THIS_NODE */
 	uint8		stage;			/* a CvgHoldStage */
 	bool		is_whole;		/* the claim is from a whole turn, and its lock mode is a guess */
-	TimestampTz since;
-	int64		needed;			/* see cvg_hold_is_over() */
-	TimestampTz committed_at;	/* when we heard that its migration has ended; 0 until then */
+	TimestampTz since;			/* when the hold began */
+	int64		needed;			/* the entry that must be applied first; see cvg_hold_is_over() */
+	TimestampTz committed_at;	/* when we learned that the migration has ended; 0 until then */
 } CvgHold;
 
-/* What this node has given up waiting for. */
+/* What a migrator of this node has given up waiting for from one member. */
 typedef struct CvgPassedOver
 {
 	int64		generation;		/* a report of the member with at least this generation */
-	int64		own_seq;		/* the member to apply this entry of ours */
-	int64		its_seq;		/* to apply this one of the member's */
+	int64		own_seq;		/* the member's applying this entry of ours */
+	int64		its_seq;		/* our applying this entry of the member's */
 } CvgPassedOver;
 
-/* Something that happened to a table, an object or a command at some time. */
+/* When something last happened to a table, an object or a command. */
 typedef struct CvgArrived
 {
-	uint64		key;
+	uint64		key;			/* a table's OID, or a hash of an object's name or of a command */
 	TimestampTz at;
 } CvgArrived;
 
-/* Where a member's turn is in CvgTurnState.turns, and of which report it is. */
+/* Where a member's turn is stored in CvgTurnState.turns. */
 typedef struct CvgTurnPlace
 {
 	int			offset;
 	int			len;
-	int64		generation;
+	int64		generation;		/* of the report that the turn came with */
 } CvgTurnPlace;
 
+/* The state of one database. */
 typedef struct CvgTurnState
 {
 	/* These three are read without the lock. */
 	volatile int nholds;
-	volatile bool no_key_holds; /* converge.key_holds is known to stop nobody */
-	volatile int64 postpone_until;	/* by cvg_boot_clock(); see schema/turns/deadlocks.c */
+	volatile bool no_key_holds; /* converge.key_holds is known to stop no writer */
+	volatile int64 postpone_until;	/* by cvg_boot_clock(); see cvg_postpones_changes() */
 
-	int			nwaiters;		/* see migration_waiters.h */
+	int			nwaiters;		/* sessions that wait; see migration_waiters.h */
 	int64		wanted_at;		/* when any node last had a migrator, by cvg_boot_clock() */
-	CvgTurn		own;
-	CvgPassedOver passed_over[CVG_MAX_MEMBERS]; /* by the slots of the members */
+	CvgTurn		own;			/* this node's turn */
+	CvgPassedOver passed_over[CVG_MAX_MEMBERS]; /* by member slot */
 
-	/* only the manager changes these */
+	/* the first nholds are in use; only the manager changes them */
 	CvgHold		holds[CVG_MAX_HOLDS];
 
 	/* tables that migrations have locked before their first command; see statement_claims.c */
 	CvgArrived	locked_early[CVG_MAX_LOCKED_EARLY];
 
-	/* see stale_reads.c */
-	int			arriving;		/* commits in progress */
+	/* what recently applied migrations have touched; see schema/turns/stale_reads.c */
+	int			arriving;		/* transactions that are committing such a migration */
 	TimestampTz unknown_at;		/* when a migration arrived that may have touched anything */
-	CvgArrived	tool_tables[CVG_MAX_TOOL_TABLES];
-	CvgArrived	arrived[CVG_MAX_ARRIVED];
+	CvgArrived	tool_tables[CVG_MAX_TOOL_TABLES];	/* writes to the version tables of migration
+													 * tools */
+	CvgArrived	arrived[CVG_MAX_ARRIVED];	/* changed objects, and commands that were run */
 
-	/* the turns of the members as they came (core/schema/turn_formats.h), without gaps */
+	/* the members' turns, still encoded (core/schema/turn_formats.h), and packed without gaps */
 	CvgTurnPlace places[CVG_MAX_MEMBERS];
 	int			turns_len;
 	uint8		turns[CVG_TURNS_SIZE];
 } CvgTurnState;
 
-/* A member with the turn of its latest report, or this node with its own. */
+/* A copy of a member's state with the turn of its latest report, or of this node's own turn. */
 typedef struct CvgNodeTurn
 {
-	int			slot;			/* or CVG_THIS_NODE */
+	int			slot;			/* index of the member slot, or CVG_THIS_NODE */
 	char		name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
-	int64		generation;
+	int64		generation;		/* timestamp of the report */
 	TimestampTz received_at;
-	int64		last_seq;
-	int64		applied;		/* its last entry that is applied here */
-	int64		has;			/* our last entry that is applied there */
+	int64		last_seq;		/* number of the member's own last entry */
+	int64		applied;		/* the member's last entry that is applied here */
+	int64		has;			/* our last entry that the member has applied */
 	CvgTurn		turn;
 } CvgNodeTurn;
 
 extern CvgDbArea cvg_turn_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the turn state of a database.  The caller holds CvgDb.lock. */
 static inline CvgTurnState *
 cvg_db_turn(const CvgDb *db)
 {
@@ -139,62 +161,90 @@ cvg_db_turn(const CvgDb *db)
 	return cvg_db_area(&cvg_turn_area, db);
 }
 
-/* For the volatile fields, and for the manager to read what only it changes. */
+/*
+ * Return the turn state without the lock.  Use it only for the volatile fields, and in the manager
+ * to read what only the manager changes.
+ */
 static inline CvgTurnState *
 cvg_db_turn_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_turn_area, db);
 }
 
-/* Note that this node or another one has a migrator.  The caller holds CvgDb.lock exclusively. */
+/*
+ * Record that this node or another one has a migrator now, so that our reports include our turn for
+ * a while.  The caller holds CvgDb.lock exclusively.
+ */
 extern void cvg_turn_is_wanted(CvgDb *db);
 
 /*
- * Return our turn for the next report, as a clock.  Call before the report's other clocks are read.
+ * Return our turn for the next report, encoded as a vector clock.  The result is empty if no node
+ * has had a migrator lately.  Call this before reading the report's other clocks.
  */
 extern CvgSlice cvg_turn_to_report(CvgDb *db);
 
 /*
- * Keep the turn of a member's new report, as a clock and decoded; that is NULL if the clock is
- * empty.  Returns true if anybody has to be told.  The caller holds CvgDb.lock exclusively.
+ * Store the turn of a member's new report, and take note of its tickets.  "clock" is the encoded
+ * turn, and "turn" the decoded one, or NULL if "clock" is empty.  Returns true if something has
+ * changed that calls for cvg_turn_announce().  The caller holds CvgDb.lock exclusively.
  */
 extern bool cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock,
 							const CvgTurn *turn);
 
-/* Return a member's turn as a clock in shared memory.  The caller holds CvgDb.lock. */
+/*
+ * Return a member's encoded turn, which is empty if it has none.  The bytes are in shared memory,
+ * so the caller holds CvgDb.lock for as long as it uses them.
+ */
 extern CvgSlice cvg_turn_of_member(const CvgDb *db, const CvgMemberSlot *member);
 
-/* Return this node and then all members that have data, as a list of CvgNodeTurn *. */
+/* Return this node and then all members that have data, as a palloc'ed list of CvgNodeTurn *. */
 extern List *cvg_node_turns(CvgDb *db);
 
 /* Has the node reported so recently that its claims count? */
 extern bool cvg_node_is_heard(const CvgNodeTurn *node);
 
-/* A turn has changed: have the reports sent at once, and wake whoever waits.  Never an error. */
+/*
+ * Announce that a turn has changed: have reports sent at once, and wake the manager and all waiting
+ * sessions.  Never raises an error.
+ */
 extern void cvg_turn_announce(CvgDb *db);
 
-/* Can the entries of a member be expected to be applied here, without anybody's help? */
+/*
+ * Can a member's entries be expected to be applied here without an operator's help?  Not if no link
+ * works, a resync is running, or one of its entries fails for a reason other than locks.
+ */
 extern bool cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member);
 
 /*
- * Since when has a lock on this node kept a member's entries from being applied?  0 if none does.
+ * Return since when a lock on this node has kept a member's entries from being applied, or 0 if no
+ * lock does.
  */
 extern TimestampTz cvg_entries_blocked_since(CvgDb *db, const CvgNodeTurn *member);
 
-/* Are receivers to postpone changes of locked rows (schema/turns/deadlocks.c)?  Takes no lock. */
+/*
+ * Should receivers set changes of locked rows aside instead of waiting, in order to break a
+ * deadlock with a migration (schema/turns/deadlocks.c)?  Takes no lock.
+ */
 extern bool cvg_postpones_changes(const CvgDb *db);
 
-/* May a statement of this database have to wait for a hold?  Takes no lock. */
+/*
+ * Might a statement of this database have to wait for a hold?  If "writes" is true, the stored
+ * holds of converge.key_holds count too.  Takes no lock, so every statement can afford it.
+ */
 extern bool cvg_any_holds(bool writes);
 
 /*
- * Return the latest stage of the holds that keep this lock off a relation, other than those of one
- * migrator.  That hold is copied, unless hold is NULL.  is_replicated says whether the relation is.
+ * Return the most advanced stage among the holds that conflict with a lock mode on a relation, or
+ * CVG_NOT_HELD.  Holds of the migrator "except" are ignored.  The hold that was found is copied to
+ * *hold, unless that is NULL.  is_replicated says whether the relation is a replicated table.
  */
 extern CvgHoldStage cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except,
 								CvgHold *hold);
 
-/* Have all writers of a table been held since before this stamp of the node that has asked? */
+/*
+ * Are all writers of a table stopped by a hold for another node, which began before "stamp"?  That
+ * is a timestamp by the clock of the node that has asked for the hold.
+ */
 extern bool cvg_was_held_at(Oid rootid, CvgStamp stamp);
 
 #endif							/* CVG_SHMEM_TURN_STATE_H */
