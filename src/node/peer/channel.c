@@ -1,11 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * channel.c
- *	  A connection that a peer has opened to us, used to call that peer (see inbound.c).
+ *	  Calling a peer over a connection that this peer has opened to us.
  *
- * We exchange packets (core/stream/relay.h) with the backend of that connection through two queues
- * in shared memory.  Sending never waits: what does not fit into the queue is kept, and is sent
- * while we wait for rows.  So full queues in both directions are no deadlock.
+ * We exchange packets (core/stream/relay.h) with the relay, the backend of the peer's connection,
+ * through two queues in shared memory.  A message consists of one or more packets, and the first
+ * byte of a packet, its "letter", gives its type.
+ *
+ * Sending never waits: what does not fit into the queue is kept, and is sent while we wait for
+ * rows.  So full queues in both directions cause no deadlock.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,25 +23,26 @@
 #include "storage/shm_mq.h"
 #include "utils/memutils.h"
 
+/* One session with an inbound peer. */
 struct CvgChannel
 {
-	MemoryContext mcxt;			/* holds all of this */
+	MemoryContext mcxt;			/* contains this struct and all that it points to */
 	char	   *name;			/* of the peer */
-	char	   *role;
-	char	   *function;		/* that the caller wants, or "" */
+	char	   *role;			/* that the peer must connect as; for messages */
+	char	   *function;		/* that the caller wants to call, or "" */
 	int64		created_at;		/* by cvg_boot_clock() */
-	int64		timeout_us;
+	int64		timeout_us;		/* how long to wait for a connection */
 
-	dsm_segment *segment;		/* NULL until a connection is taken */
-	shm_mq_handle *in;
-	shm_mq_handle *out;
-	List	   *unsent;			/* of CvgBuf, one for each packet */
-	CvgBuf		message;		/* what has arrived of the next one */
+	dsm_segment *segment;		/* the relay's queues; NULL until a connection is taken */
+	shm_mq_handle *in;			/* packets from the peer */
+	shm_mq_handle *out;			/* packets to the peer */
+	List	   *unsent;			/* packets (CvgBuf) that did not fit into the queue yet */
+	CvgBuf		message;		/* what has arrived of the next message */
 
-	char	   *encoding;		/* NULL until it is open */
-	List	   *functions;		/* of names */
-	int64		called;			/* number of the last call */
-	int64		ended;
+	char	   *encoding;		/* of the peer's database; NULL until the channel is open */
+	List	   *functions;		/* names of the functions that the peer has */
+	int64		called;			/* number of the last call that was sent */
+	int64		ended;			/* number of the last call that has ended */
 };
 
 CvgChannel *
@@ -70,6 +74,7 @@ cvg_channel_free(CvgChannel *c)
  * ----------
  */
 
+/* Raise the ERROR for a relay that has gone. */
 static void
 report_lost(const CvgChannel *c)
 {
@@ -79,6 +84,7 @@ report_lost(const CvgChannel *c)
 			 errdetail("The inbound connection was closed.")));
 }
 
+/* Raise the ERROR for a packet that is malformed or unexpected. */
 static void
 report_invalid(const CvgChannel *c)
 {
@@ -87,7 +93,10 @@ report_invalid(const CvgChannel *c)
 			 errmsg("peer \"%s\" sent an invalid packet", c->name)));
 }
 
-/* Send what fits into the queue.  If the relay has gone, we notice when we have read all. */
+/*
+ * Send as many unsent packets as fit into the queue.  If the relay has gone, nothing is reported
+ * here: receive_packet() notices that once it has read all that the relay had sent.
+ */
 static void
 send_some(CvgChannel *c)
 {
@@ -103,7 +112,9 @@ send_some(CvgChannel *c)
 	}
 }
 
-/* Send a message, now or later. */
+/*
+ * Split a message into packets, and send those that fit into the queue.  The rest are sent later.
+ */
 static void
 send_message(CvgChannel *c, uint8 letter, CvgSlice bytes)
 {
@@ -122,7 +133,10 @@ send_message(CvgChannel *c, uint8 letter, CvgSlice bytes)
 	send_some(c);
 }
 
-/* Add a packet to c->message, and return its letter; 0 if none has arrived. */
+/*
+ * Append the next packet to c->message, and return its letter, or 0 if none has arrived.  Also
+ * sends unsent packets.  Does not wait.
+ */
 static uint8
 receive_packet(CvgChannel *c)
 {
@@ -131,6 +145,7 @@ receive_packet(CvgChannel *c)
 	shm_mq_result result;
 	uint8		letter;
 
+	Assert(c->segment != NULL);
 	send_some(c);
 	result = shm_mq_receive(c->in, &len, &data, true);
 	if (result == SHM_MQ_WOULD_BLOCK)
@@ -143,7 +158,10 @@ receive_packet(CvgChannel *c)
 	return letter;
 }
 
-/* The next text of a message, palloc'ed, as far as it is valid in our encoding. */
+/*
+ * Read the next string of a message, and return a palloc'ed copy.  The copy ends before the first
+ * byte that is invalid in our database encoding.
+ */
 static char *
 get_text(CvgReader *r)
 {
@@ -153,7 +171,7 @@ get_text(CvgReader *r)
 	return text;
 }
 
-/* Raise the peer's error, which is in c->message, as conn.c does. */
+/* Raise the peer's error, which is in c->message, with the peer's SQLSTATE. */
 static void
 report_remote_error(const CvgChannel *c)
 {
@@ -177,16 +195,22 @@ report_remote_error(const CvgChannel *c)
  * ----------
  */
 
-/* Attach to the segment of a relay, unless that has just ended. */
+/*
+ * Attach to the queues of a relay, and tell the peer that its idle connection is taken.  c->segment
+ * stays NULL if the relay has just exited.
+ */
 static void
 attach(CvgChannel *c, dsm_handle handle)
 {
 	MemoryContext old;
 	char	   *queues;
 
+	Assert(c->segment == NULL);
 	c->segment = dsm_attach(handle);
 	if (c->segment == NULL)
 		return;
+
+	/* the channel may outlive the transaction */
 	dsm_pin_mapping(c->segment);
 	queues = dsm_segment_address(c->segment);
 	shm_mq_set_receiver((shm_mq *) queues, MyProc);
@@ -198,7 +222,7 @@ attach(CvgChannel *c, dsm_handle handle)
 	send_message(c, CVG_PACKET_TAKEN, cvg_slice_cstring(""));
 }
 
-/* Take in the peer's first message, which is in c->message. */
+/* Store the peer's encoding and functions from its first message, which is in c->message. */
 static void
 take_opening(CvgChannel *c)
 {
@@ -214,10 +238,6 @@ take_opening(CvgChannel *c)
 	cvg_buf_reset(&c->message);
 }
 
-/*
- * Waiting for a connection is worth it only shortly after the last one went, when the peer is
- * dialing again.  Others may be waiting too, so we may have to wait for more than one.
- */
 bool
 cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 {
@@ -239,6 +259,12 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 	}
 	if (letter != 0)
 		report_invalid(c);
+
+	/*
+	 * Waiting for a connection is worthwhile only shortly after the last one was taken or closed,
+	 * while the peer is connecting again.  Other processes may be waiting too and take that one, so
+	 * allow twice the timeout in all.
+	 */
 	if (now - c->created_at > 2 * c->timeout_us ||
 		(c->segment == NULL && (gone_at == 0 || now - gone_at > c->timeout_us)))
 		ereport(ERROR,
@@ -293,14 +319,14 @@ cvg_channel_call(CvgChannel *c, const char *function, CvgSlice arg)
 	return ++c->called;
 }
 
-/* Move the row in c->message to the current memory context. */
+/* Move the row in c->message to the current memory context, and return it. */
 static CvgSlice
 take_row(CvgChannel *c)
 {
 	CvgSlice	row = cvg_slice_copy(cvg_buf_slice(&c->message));
 	MemoryContext old = MemoryContextSwitchTo(c->mcxt);
 
-	/* do not keep the memory of a very long one */
+	/* do not keep the memory of a very long row */
 	cvg_buf_free(&c->message);
 	c->message = cvg_new_buf();
 	MemoryContextSwitchTo(old);

@@ -3,9 +3,10 @@
  * conn_duplex.c
  *	  A client connection to a peer's converge.relay(), on which both sides send packets.
  *
- * Here the client sends most of the bytes, and the server may be unable to take them for a long
- * time, while it applies earlier ones.  tcp_user_timeout would take that for a broken line.  So we
- * turn it off, and go by the relay's heartbeats.  Only time spent waiting counts as silence.
+ * On this connection the client sends most of the bytes, and the server may be unable to take them
+ * for a long time, while it applies earlier ones.  tcp_user_timeout would mistake that for a broken
+ * network link.  So we turn it off, and rely on the heartbeats that converge.relay() sends.  Only
+ * time that we spend waiting counts as silence of the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,16 +23,20 @@
 #include "node/shmem.h"
 #include "utils/builtins.h"
 
+/* A connection to a peer's converge.relay(). */
 struct CvgDuplex
 {
 	const char *name;			/* of the peer */
 	PGconn	   *pg;
-	char	   *packet;			/* libpq's memory for the last one, or NULL */
-	int64		silent_us;
-	bool		broken;
+	char	   *packet;			/* the last packet received, allocated by libpq; or NULL */
+	int64		silent_us;		/* time spent waiting since the last event on the socket */
+	bool		broken;			/* see cvg_duplex_is_broken() */
 };
 
-/* Raise the error of a result, or else libpq's about the connection.  res may be NULL. */
+/*
+ * Mark the connection as broken, and raise the peer's error from a result.  If res is NULL or has
+ * no such error, raise libpq's error about the connection.
+ */
 static void
 report_error(CvgDuplex *d, const PGresult *res)
 {
@@ -53,7 +58,9 @@ report_error(CvgDuplex *d, const PGresult *res)
 			 hint != NULL ? errhint("%s", hint) : 0));
 }
 
-/* Wait for a socket or the latch, serve interrupts, and return the events. */
+/*
+ * Wait for events on a socket or for the latch, process interrupts, and return what has occurred.
+ */
 static int
 wait_for(pgsocket socket, int events, long timeout_ms, CvgWaitEvent name)
 {
@@ -67,7 +74,10 @@ wait_for(pgsocket socket, int events, long timeout_ms, CvgWaitEvent name)
 	return occurred;
 }
 
-/* Wait for input or these other events, and take in what has arrived.  ERROR after long silence. */
+/*
+ * Wait for input or for the given other events, and let libpq read what has arrived.  May return
+ * before timeout_ms.  Raises an ERROR if the peer has been silent for too long.
+ */
 static void
 await_socket(CvgDuplex *d, int events, long timeout_ms)
 {
@@ -87,7 +97,10 @@ await_socket(CvgDuplex *d, int events, long timeout_ms)
 			 errdetail("No data was received from the peer for %d ms.", CVG_RELAY_SILENCE_MS)));
 }
 
-/* Send all that libpq has queued; "queued" is what its function has returned. */
+/*
+ * Wait until the socket has taken all that libpq has buffered.  "queued" is the result of the libpq
+ * function that buffered it; anything but 1 is reported as an error.
+ */
 static void
 flush(CvgDuplex *d, int queued)
 {
@@ -175,7 +188,7 @@ cvg_duplex_wait(CvgDuplex *d, long timeout_ms)
 {
 	await_socket(d, 0, timeout_ms);
 
-	/* a latch that is set may have hidden the socket */
+	/* if the latch was set, the wait may not have reported that the socket is readable */
 	if (PQconsumeInput(d->pg) == 0)
 		report_error(d, NULL);
 }

@@ -13,8 +13,8 @@
  * stood in while its primary restarted, so of several addresses we accept only a primary, unless
  * the connection string has its own target_session_attrs.
  *
- * We resolve host names ourselves, because libpq would block (lookup.h).  The resolver is told to
- * give up within the timeout, so abandoned lookups do not pile up.
+ * We resolve host names ourselves, because libpq would block (resolve_host.h).  The resolver is
+ * told to give up within the timeout, so abandoned lookups do not pile up.
  *
  * Timeouts use the clock since boot, and apply only when the socket has nothing for us, so a peer
  * is not blamed for a clock step or for a caller that was busy.
@@ -39,15 +39,15 @@
 #include "utils/memutils.h"
 
 /*
- * Settings for our session at the peer, so that nothing set for the database or role there changes
- * our role, cuts a long poll short, or affects what our functions see.  The first four have no
- * effect inside a transaction.
+ * Settings for our session at the peer, so that nothing that is set for the database or role there
+ * changes our role, cuts a long poll short, or affects what our functions see.  The first four have
+ * no effect inside a transaction, so a pooled session leaves them out.
  */
 static const struct
 {
 	const char *name;
 	const char *value;
-	int			since;			/* version of the server */
+	int			since;			/* first server version that has the setting */
 	bool		superuser;		/* only superusers may set it */
 }			session_settings[] =
 {
@@ -67,21 +67,26 @@ static const struct
 
 #define FIRST_TRANSACTION_SETTING	4
 
+/*
+ * Begins a transaction in a pooled session, in place of the three default_transaction_* settings.
+ */
 #define BEGIN_CALL \
 	"BEGIN ISOLATION LEVEL READ COMMITTED, READ WRITE, NOT DEFERRABLE; "
 
+/* The states of a connector.  A failed attempt returns to STEP_NEXT. */
 typedef enum Step
 {
 	STEP_NEXT,					/* choose the next address, or fail */
 	STEP_LOOKUP,				/* resolve a host name */
 	STEP_CONNECT,				/* TCP, TLS and authentication */
-	STEP_PROBE,					/* ask what is at the other end */
-	STEP_ASK_PEERS,				/* rarely: ask whether it lists this node */
+	STEP_PROBE,					/* ask about pooling, the extension, the function and the group
+								 * id */
+	STEP_ASK_PEERS,				/* rarely: ask whether the peer has this node in converge.peers */
 	STEP_SET_UP,				/* send our settings, and prepare the function */
 	STEP_DONE
 } Step;
 
-/* One item of libpq's parallel lists; "" where it has its default. */
+/* One item of libpq's lists host, hostaddr and port.  A field is "" where the default applies. */
 typedef struct Host
 {
 	const char *host;
@@ -89,15 +94,16 @@ typedef struct Host
 	const char *port;
 } Host;
 
+/* The state of connecting to one peer. */
 struct CvgConnector
 {
-	MemoryContext mcxt;			/* holds all of this */
+	MemoryContext mcxt;			/* contains this struct and all that it points to */
 	char	   *name;			/* of the peer */
 	char	   *conninfo;
 	char	   *application_name;
-	char	   *function;		/* or NULL */
+	char	   *function;		/* to be prepared, or NULL */
 	int			timeout_ms;		/* for each lookup, connection and session setup */
-	bool		started;		/* the following are set */
+	bool		started;		/* read_options() has set the following fields */
 	CvgRoute	known;			/* the route when we started */
 	List	   *hosts;			/* of Host, yet to be tried */
 	bool		several;		/* there is more than one address */
@@ -107,12 +113,13 @@ struct CvgConnector
 	Step		step;
 	Host	   *host;
 	List	   *addresses;		/* of that host, yet to be tried */
-	const char *address;
-	CvgLookup  *lookup;
+	const char *address;		/* the one being tried; "" if libpq has to find it */
+	CvgLookup  *lookup;			/* of the host's name, while that runs */
 	uint32		events;			/* what the step waits for: WL_SOCKET_* */
 	int64		since;			/* start of the timeout, by cvg_boot_clock() */
-	bool		has_extension;
-	bool		stranger;		/* see core/members/group_id.h */
+	bool		has_extension;	/* the peer's database has our schema */
+	bool		stranger;		/* the peer was asked, and does not list this node; see
+								 * core/members/group_id.h */
 	CvgSession	session;
 };
 
@@ -121,7 +128,7 @@ struct CvgConnector
  * ----------
  */
 
-/* The value of a connection option, palloc'ed; NULL if it is not set. */
+/* Return the palloc'ed value of a connection option, or NULL if it is not set. */
 static char *
 get_option(PGconn *pg, const char *keyword)
 {
@@ -137,7 +144,10 @@ get_option(PGconn *pg, const char *keyword)
 	return value;
 }
 
-/* A line that says why libpq found no password, which it only prints to stderr; or "". */
+/*
+ * If a connection has failed for lack of a password, return a line that says what is wrong with the
+ * password file, which libpq prints only to stderr, if at all.  Otherwise return "".
+ */
 static const char *
 explain_no_password(PGconn *pg)
 {
@@ -178,7 +188,10 @@ split_list(const char *list)
 	}
 }
 
-/* Combine libpq's lists.  Lists that do not match stay in one piece, so that libpq reports it. */
+/*
+ * Combine libpq's comma-separated lists into a list of Host.  Lists whose lengths do not match
+ * become a single Host, so that libpq reports the mismatch.
+ */
 static List *
 make_hosts(const char *host, const char *hostaddr, const char *port)
 {
@@ -223,8 +236,9 @@ append_option(StringInfo conninfo, const char *keyword, const char *value)
 }
 
 /*
- * The connection string for the current address alone; palloc'ed.  It is rebuilt because only an
- * empty value in the string itself overrides a list from a service file or the environment.
+ * Return a palloc'ed connection string for the current address alone.  The string is rebuilt
+ * because only an empty value in the string itself overrides a list from a service file or the
+ * environment.
  */
 static char *
 single_conninfo(const CvgConnector *c)
@@ -232,7 +246,7 @@ single_conninfo(const CvgConnector *c)
 	PQconninfoOption *options = PQconninfoParse(c->conninfo, NULL);
 	StringInfoData result;
 
-	/* it was checked when it was set */
+	/* the string was validated when it was set, so only memory can be lacking */
 	if (options == NULL)
 		ereport(ERROR, (errcode(ERRCODE_OUT_OF_MEMORY), errmsg("out of memory")));
 	initStringInfo(&result);
@@ -253,7 +267,7 @@ single_conninfo(const CvgConnector *c)
  * ----------
  */
 
-/* The route to a peer; all zero if none is known.  Takes CvgDb.lock. */
+/* Return the stored route to a peer, or all zeroes if none is known.  Takes CvgDb.lock. */
 static CvgRoute
 get_route(const char *peer)
 {
@@ -271,7 +285,7 @@ cvg_route_set(const char *peer, CvgRoute route)
 		cvg_peer_set_route(db, peer, route);
 }
 
-/* Identify a host for CvgRoute. */
+/* Return the hash that identifies a host in a CvgRoute. */
 static uint32
 hash_host(const Host *host)
 {
@@ -280,17 +294,18 @@ hash_host(const Host *host)
 	return string_hash(key, strlen(key) + 1);
 }
 
-/* Identify an address for CvgRoute. */
+/* Return the hash that identifies an address in a CvgRoute. */
 static uint32
 hash_address(const char *address)
 {
 	return string_hash(address, strlen(address) + 1);
 }
 
-/* Rotate a list so that it begins with item i, or with the one after it. */
+/* Rotate a list so that it begins with item i, or, if "after" is true, ends with that item. */
 static List *
-begin_with(List *list, int i, bool after)
+rotate_list(List *list, int i, bool after)
 {
+	Assert(i >= 0 && i < list_length(list));
 	for (int k = 0; k < i + after; k++)
 	{
 		void	   *first = linitial(list);
@@ -301,9 +316,12 @@ begin_with(List *list, int i, bool after)
 }
 
 /*
- * Read the hosts and the timeout, after applying service files and the environment.  libpq only
- * reveals them for a connection, so we start one with an invalid option, which fails before doing
- * anything, and with a password, so that it does not look for one.
+ * Set the connector's hosts and timeout from the connection string, service files and the
+ * environment, and order the hosts by the stored route.
+ *
+ * libpq reveals the combined options only for a connection.  So we start one with an invalid
+ * option, which makes it fail before it does anything, and with a password, so that libpq does not
+ * look for one.
  */
 static void
 read_options(CvgConnector *c)
@@ -314,6 +332,7 @@ read_options(CvgConnector *c)
 	char	   *timeout = get_option(pg, "connect_timeout");
 	long		seconds = timeout != NULL ? strtol(timeout, NULL, 10) : 0;
 
+	Assert(!c->started);
 	c->hosts = make_hosts(get_option(pg, "host"), get_option(pg, "hostaddr"),
 						  get_option(pg, "port"));
 	PQfinish(pg);
@@ -323,7 +342,7 @@ read_options(CvgConnector *c)
 	{
 		if (hash_host(list_nth(c->hosts, i)) == c->known.host)
 		{
-			c->hosts = begin_with(c->hosts, i, c->known.hung);
+			c->hosts = rotate_list(c->hosts, i, c->known.hung);
 			c->timeout_ms = Max(c->timeout_ms, c->known.needs_ms);
 			break;
 		}
@@ -342,7 +361,7 @@ read_options(CvgConnector *c)
  * ----------
  */
 
-/* Release the socket of the current attempt.  Never raises an error. */
+/* End the lookup or the connection of the current attempt.  Never raises an error. */
 static void
 close_attempt(CvgConnector *c)
 {
@@ -362,7 +381,10 @@ fail_attempt(CvgConnector *c, const char *problem)
 	c->step = STEP_NEXT;
 }
 
-/* Fail with libpq's message.  That omits the host name if libpq was given an address. */
+/*
+ * Fail the current attempt with libpq's error message.  We add the host name, which libpq omits if
+ * it was given an address.
+ */
 static void
 fail_in_libpq(CvgConnector *c)
 {
@@ -376,7 +398,7 @@ fail_in_libpq(CvgConnector *c)
 	fail_attempt(c, psprintf("%s%s", message, explain_no_password(c->session.pg)));
 }
 
-/* Fail because the time for the current step is up. */
+/* Fail the current attempt because its step has timed out. */
 static void
 fail_by_timeout(CvgConnector *c)
 {
@@ -421,6 +443,7 @@ start_connection(CvgConnector *c)
 		GetDatabaseEncodingName(), NULL
 	};
 
+	Assert(c->session.pg == NULL);
 	libpqsrv_connect_prepare();
 	c->session.pg = PQconnectStartParams(keywords, values, 1);
 	if (c->session.pg == NULL)
@@ -435,10 +458,14 @@ start_connection(CvgConnector *c)
 		start_step(c, STEP_CONNECT, WL_SOCKET_WRITEABLE);
 }
 
-/* Start with the next address, or the next host.  ERROR if none is left. */
+/*
+ * Start an attempt with the next address, or move on to the next host.  Raises an ERROR, which
+ * lists the failures of all attempts, if no host is left.
+ */
 static void
 try_next(CvgConnector *c)
 {
+	Assert(c->step == STEP_NEXT);
 	if (c->addresses != NIL)
 	{
 		c->address = linitial(c->addresses);
@@ -456,18 +483,24 @@ try_next(CvgConnector *c)
 	if (c->host->hostaddr[0] == '\0' && strchr(c->host->host, ',') == NULL &&
 		cvg_is_host_name(c->host->host))
 		c->lookup = cvg_lookup_start(c->host->host);
+
+	/* without a lookup there is one attempt, in which libpq resolves the host if necessary */
 	if (c->lookup != NULL)
 		start_step(c, STEP_LOOKUP, WL_SOCKET_READABLE);
 	else
 		c->addresses = list_make1(pstrdup(c->host->hostaddr));
 }
 
-/* Take the addresses that the lookup has found. */
+/*
+ * Take the addresses that the lookup has found, and order them by the stored route.  If there are
+ * none, fail the attempt.
+ */
 static void
 finish_lookup(CvgConnector *c)
 {
 	const char *problem;
 
+	Assert(c->lookup != NULL);
 	c->addresses = cvg_lookup_addresses(c->lookup, &problem);
 	if (c->addresses == NIL)
 	{
@@ -480,7 +513,7 @@ finish_lookup(CvgConnector *c)
 	{
 		if (hash_address(list_nth(c->addresses, i)) == c->known.address)
 		{
-			c->addresses = begin_with(c->addresses, i, c->known.hung);
+			c->addresses = rotate_list(c->addresses, i, c->known.hung);
 			break;
 		}
 	}
@@ -488,7 +521,10 @@ finish_lookup(CvgConnector *c)
 	c->step = STEP_NEXT;
 }
 
-/* Send the query of a step.  It is far smaller than a socket's buffer. */
+/*
+ * Send a query, and enter the step that awaits its result.  The query is far smaller than a
+ * socket's buffer, so one flush sends all of it.
+ */
 static void
 send_query(CvgConnector *c, Step step, const char *sql)
 {
@@ -498,7 +534,7 @@ send_query(CvgConnector *c, Step step, const char *sql)
 		start_step(c, step, WL_SOCKET_READABLE);
 }
 
-/* The session is ready: tell other processes which address works. */
+/* Mark the session as established, and tell other processes which address works. */
 static void
 succeed(CvgConnector *c)
 {
@@ -509,14 +545,16 @@ succeed(CvgConnector *c)
 }
 
 /*
- * Let libpq go on.  When it is done, ask which process answers, and whether it has the extension
- * and the function.  Asking avoids errors that would fill the log of a peer that lacks them.
+ * Let libpq continue to connect.  When it is done, send the probe, which asks for the pid of the
+ * backend, the group id, and whether the extension and the function exist.  Asking avoids errors
+ * that would fill the log of a peer that lacks them.
  */
 static void
 continue_connection(CvgConnector *c)
 {
 	PostgresPollingStatusType status = PQconnectPoll(c->session.pg);
 
+	Assert(c->step == STEP_CONNECT);
 	if (status == PGRES_POLLING_READING || status == PGRES_POLLING_WRITING)
 		c->events = status == PGRES_POLLING_READING ? WL_SOCKET_READABLE : WL_SOCKET_WRITEABLE;
 	else if (status != PGRES_POLLING_OK || PQsetnonblocking(c->session.pg, 1) != 0)
@@ -526,6 +564,7 @@ continue_connection(CvgConnector *c)
 		const char *function = c->function == NULL ? "NULL" :
 			psprintf("pg_catalog.to_regprocedure('%s(pg_catalog.bytea)')", c->function);
 
+		/* remember twice the time that connecting took, in milliseconds */
 		c->session.route.needs_ms = (int) Min((cvg_boot_clock() - c->since) / 500, c->timeout_ms);
 		send_query(c, STEP_PROBE,
 				   psprintf("SELECT pg_catalog.pg_backend_pid(),"
@@ -550,12 +589,17 @@ append_settings(StringInfo sql, PGconn *pg, const char *set, int from)
 	}
 }
 
-/* The probe is answered.  Set up the session, unless a pooler shares it with others. */
+/*
+ * Take the next step after the probe or STEP_ASK_PEERS is answered.  Refuse a peer that lacks the
+ * extension or belongs to another group.  Otherwise send our settings and prepare the function,
+ * unless a pooler shares the session with other clients.
+ */
 static void
 set_up_session(CvgConnector *c)
 {
 	StringInfoData sql;
 
+	Assert(c->step == STEP_PROBE || c->step == STEP_ASK_PEERS);
 	if (!c->has_extension)
 		cvg_report_no_extension(c->name, c->session.pg);
 	if (c->step == STEP_PROBE && cvg_may_be_stranger(c->name, c->session.group_id))
@@ -601,6 +645,7 @@ continue_query(CvgConnector *c)
 		}
 		if (c->step == STEP_PROBE && PQntuples(res) == 1 && PQnfields(res) == 4)
 		{
+			/* a pooler announces a pid of its own invention when the connection starts */
 			c->session.pooled = atoi(PQgetvalue(res, 0, 0)) != PQbackendPID(pg);
 			c->has_extension = !PQgetisnull(res, 0, 1);
 			c->session.has_function = !PQgetisnull(res, 0, 2);
@@ -617,7 +662,7 @@ continue_query(CvgConnector *c)
 		fail_in_libpq(c);
 }
 
-/* Has what the step waits for happened, or has its socket failed? */
+/* Is the socket of the current step ready, or has it failed?  Does not wait. */
 static bool
 is_ready(const CvgConnector *c)
 {
@@ -627,12 +672,15 @@ is_ready(const CvgConnector *c)
 	return poll(&fd, 1, 0) > 0;
 }
 
-/* Do what can be done now; false if we have to wait. */
+/*
+ * Take one step of the state machine, if that is possible without waiting.  Returns false if not.
+ */
 static bool
 advance(CvgConnector *c)
 {
 	int64		overdue;
 
+	Assert(c->step != STEP_DONE);
 	if (c->step == STEP_NEXT)
 	{
 		try_next(c);

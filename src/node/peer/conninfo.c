@@ -3,6 +3,8 @@
  * conninfo.c
  *	  Checking connection strings, taking them apart and putting them together.
  *
+ * The exported functions are described in conninfo.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -14,7 +16,7 @@
 
 #define INBOUND		"inbound"
 
-/* What follows the word "inbound" at the start of a connection string; NULL if it is not there. */
+/* If a string begins with the word "inbound", return what follows that word; else NULL. */
 static const char *
 after_inbound(const char *conninfo)
 {
@@ -46,10 +48,12 @@ cvg_conninfo_inbound_role(const char *conninfo, char *role)
 	return role[0] != '\0' && !others;
 }
 
+/* The options that make up the location, in the order in which we write them. */
 static const char *const location_keywords[] = {
 	"host", "hostaddr", "port", "dbname", "target_session_attrs"
 };
 
+/* Is this option a part of the location, rather than of the login? */
 static bool
 is_location(const char *keyword)
 {
@@ -61,7 +65,7 @@ is_location(const char *keyword)
 	return false;
 }
 
-/* Copy one value out of libpq's options, and free them. */
+/* Return a copy of one option's value, or NULL if it is unset or empty.  Frees the options. */
 static char *
 take_option(PQconninfoOption *options, const char *keyword)
 {
@@ -93,7 +97,7 @@ cvg_conninfo_user(const char *conninfo)
 	return take_option(PQconndefaults(), "user");
 }
 
-/* Append keyword=value, quoted if necessary. */
+/* Append keyword=value to a connection string, with quotes if necessary. */
 static void
 append_option(StringInfo out, const char *keyword, const char *value)
 {
@@ -109,7 +113,7 @@ append_option(StringInfo out, const char *keyword, const char *value)
 	appendStringInfoString(out, quote);
 }
 
-/* Append the location of a connection string, or its login. */
+/* Append the location of a connection string to "out", or its login if "location" is false. */
 static void
 append_part(StringInfo out, const char *conninfo, bool location)
 {

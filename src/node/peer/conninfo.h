@@ -3,9 +3,14 @@
  * conninfo.h
  *	  Checking connection strings, taking them apart and putting them together.
  *
- * A connection string has two parts.  Its location says where a database is, and may be told to
- * other nodes.  Its login is everything else: user, files, TLS.  That never comes from another
- * node.  All results are palloc'ed in the current memory context.
+ * We regard a connection string as having two parts.  Its location says where a database is, and
+ * may be passed to other nodes.  Its login is everything else: user, files, TLS options.  The login
+ * never comes from another node.
+ *
+ * An inbound peer, which connects to us and cannot be connected to, has "inbound user=ROLE" in
+ * place of a connection string.
+ *
+ * All results are palloc'ed in the current memory context.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,39 +19,49 @@
 
 #include "node/compat.h"
 
+/* The result of cvg_conninfo_check(). */
 typedef enum CvgConninfoCheck
 {
 	CVG_CONNINFO_OK,
-	CVG_CONNINFO_INVALID,
+	CVG_CONNINFO_INVALID,		/* libpq cannot parse it */
 	CVG_CONNINFO_BAD_INBOUND,	/* begins with "inbound", and the rest is not just a user */
-	CVG_CONNINFO_PASSWORD		/* holds a secret */
+	CVG_CONNINFO_PASSWORD		/* contains a password or another secret */
 } CvgConninfoCheck;
 
-/* Is the connection string valid, and free of secrets?  Never raises an error. */
+/* Check that a connection string is valid, and contains no secret.  Never raises an error. */
 extern CvgConninfoCheck cvg_conninfo_check(const char *conninfo);
 
 /*
- * Does it have the form "inbound user=ROLE", for a peer that connects to us and cannot be connected
- * to?  Then the role is copied into NAMEDATALEN bytes.  Never raises an error.
+ * Does the string have the form "inbound user=ROLE"?  If so, the role is copied to "role", which
+ * has NAMEDATALEN bytes.  Never raises an error.
  */
 extern bool cvg_conninfo_inbound_role(const char *conninfo, char *role);
 
-/* The entry of an inbound peer that connects as this role; palloc'ed. */
+/* Return the string "inbound user=ROLE" for this role, quoted if necessary. */
 extern char *cvg_conninfo_inbound(const char *role);
 
-/* The value of one option; NULL if the string does not set it, or is invalid. */
+/* Return the value of one option, or NULL if the string does not set it or is invalid. */
 extern char *cvg_conninfo_option(const char *conninfo, const char *keyword);
 
-/* The role that libpq logs in as; NULL if a connection service file decides. */
+/*
+ * Return the role that a string logs in as, which may be libpq's default.  Returns NULL if that is
+ * left to a connection service file.
+ */
 extern char *cvg_conninfo_user(const char *conninfo);
 
-/* The location alone; NULL if the string is invalid, or leaves it to a connection service file. */
+/*
+ * Return the location part of a string.  Returns NULL if the string is invalid, has no location, or
+ * leaves the host to a connection service file.
+ */
 extern char *cvg_conninfo_location(const char *conninfo);
 
-/* The location of the first string with the login of the second. */
+/* Return a connection string with the location of the first string and the login of the second. */
 extern char *cvg_conninfo_combine(const char *location, const char *login);
 
-/* Why libpq rejects the string, without quoting it; NULL if it is valid. */
+/*
+ * Return why libpq rejects a string, or NULL if it is valid.  The message quotes no part of the
+ * string that could be a password.
+ */
 extern char *cvg_conninfo_problem(const char *conninfo);
 
 #endif							/* CVG_PEER_CONNINFO_H */

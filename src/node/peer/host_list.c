@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * host_list.c
- *	  The syntax of converge.accept_peers.
+ *	  Parsing and checking the setting converge.accept_peers.
+ *
+ * The exported functions are described in host_list.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,12 +33,14 @@ cvg_host_list_items(const char *list)
 	return items;
 }
 
+/* Does the text contain only the given characters? */
 static bool
 consists_of(const char *text, const char *characters)
 {
 	return text[strspn(text, characters)] == '\0';
 }
 
+/* Does an item have the form of a socket directory, an address, a network, or a name? */
 static bool
 is_valid_item(const char *item)
 {
@@ -44,6 +48,8 @@ is_valid_item(const char *item)
 
 	if (is_unixsock_path(item))
 		return true;
+
+	/* what looks like an address or a network must parse as one */
 	if (strpbrk(item, ":/") != NULL || consists_of(item, DIGITS ".-"))
 		return pg_inet_net_pton(strchr(item, ':') != NULL ? PGSQL_AF_INET6 : PGSQL_AF_INET, item,
 								address, -1) >= 0;

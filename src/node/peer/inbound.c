@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * inbound.c
- *	  Shared state for nodes that only dial out.
+ *	  Shared state for inbound peers: nodes that connect to us, but accept no connections from us.
  *
  * A branch behind NAT can connect to the head office, but not the other way round.  The head office
  * lists it in converge.peers as "branch=inbound user=ROLE".  The branch's receiver learns that
@@ -14,7 +14,7 @@
  *
  * A process of the head office that would connect to the branch takes the spare connection instead,
  * and the branch dials the next one.  So each process has a session of its own, as with any peer,
- * and nothing above node/peer/conn.h knows the difference.
+ * and no caller of node/peer/conn.h knows the difference.  See inbound.h for the terms.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,17 +25,17 @@
 #include "node/shmem/manager_state.h"
 #include "node/shmem/peer_slots.h"
 
-/* One for each of CvgDb.peers, under CvgDb.lock. */
+/* The state for one peer slot (node/shmem/peer_slots.h), under CvgDb.lock. */
 typedef struct InboundPeer
 {
 	/* if the peer dials us */
-	NameData	role;			/* empty if it does not */
-	pid_t		relay_pid;		/* of the spare connection; 0 if there is none */
-	dsm_handle	segment;
-	int64		gone_at;
+	NameData	role;			/* the role that the peer connects as; empty if it is not inbound */
+	pid_t		relay_pid;		/* relay of the spare connection; 0 if none is offered */
+	dsm_handle	segment;		/* the queues of that relay */
+	int64		gone_at;		/* when the last offer was removed, by cvg_boot_clock() */
 
 	/* if we dial the peer */
-	bool		wanted;
+	bool		wanted;			/* see cvg_dial_is_wanted() */
 	CvgSpareState spare;
 } InboundPeer;
 
@@ -47,7 +47,7 @@ cvg_inbound_init(void)
 	cvg_db_area_add(&area);
 }
 
-/* The state of a peer's slot.  The caller holds CvgDb.lock. */
+/* Return the state for a peer slot.  The caller holds CvgDb.lock. */
 static InboundPeer *
 state_of(CvgDb *db, const CvgPeerSlot *peer)
 {
@@ -55,7 +55,10 @@ state_of(CvgDb *db, const CvgPeerSlot *peer)
 	return (InboundPeer *) cvg_db_area(&area, db) + (cvg_peer_index(db, peer));
 }
 
-/* Take CvgDb.lock, and return the state of a peer; an empty one if there is no such peer. */
+/*
+ * Acquire CvgDb.lock, which the caller releases, and return the state of the named peer.  If there
+ * is no such peer, return a zeroed dummy in local memory, which the caller may write to.
+ */
 static InboundPeer *
 lock_peer(CvgDb *db, const char *name, LWLockMode mode)
 {
@@ -109,17 +112,18 @@ cvg_inbound_offer(CvgDb *db, const char *peer, dsm_handle segment)
 	p->relay_pid = MyProcPid;
 	p->segment = segment;
 
-	/* a receiver that has found no connection need not wait any longer */
+	/* a receiver that has failed for lack of a connection can be restarted at once */
 	if (slot != NULL)
 		slot->back = true;
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
 }
 
-/* The spare connection is not there any more.  The caller holds CvgDb.lock. */
+/* Record that the spare connection is no longer on offer.  The caller holds CvgDb.lock. */
 static void
 remove_offer(InboundPeer *p)
 {
+	Assert(p->relay_pid != 0);
 	p->relay_pid = 0;
 	p->gone_at = cvg_boot_clock();
 }

@@ -1,10 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * inbound.h
- *	  Shared state for nodes that only dial out.
+ *	  Shared state for inbound peers: nodes that connect to us, but accept no connections from us.
  *
- * Peers are named as in converge.peers.  All functions take CvgDb.lock unless they say otherwise,
- * and none raises an error.
+ * inbound.c explains how such a peer is reached.  The argument "peer" is a name in converge.peers.
+ * All functions take CvgDb.lock and raise no error, unless they say otherwise.
+ *
+ * Terms:
+ * - manager: the background worker that supervises one database, and starts its receivers.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - to dial: to open a connection on which the other node then calls us.
+ * - sender: the worker that dials, and answers those calls.
+ * - relay: the backend of such a connection, on the node that is dialed.  It passes packets between
+ *   the socket and two queues in a DSM segment.
+ * - spare: a dialed connection that is still idle.  Its relay "offers" the segment, and the first
+ *   process that needs to call the peer takes the offer.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,15 +30,21 @@
 /* Request the shared memory; called from _PG_init(). */
 extern void cvg_inbound_init(void);
 
-/* A peer has a new connection string.  role is NULL unless it is inbound.  Under CvgDb.lock. */
+/*
+ * Reset the state of a peer that has a new connection string.  "role" is the role of an inbound
+ * peer, or NULL for any other peer.  The caller holds CvgDb.lock.
+ */
 extern void cvg_inbound_configure(CvgDb *db, const CvgPeerSlot *peer, const char *role);
 
 /* ---- on the node that is dialed ---- */
 
-/* Copy the role of an inbound peer into NAMEDATALEN bytes; false if it is no such peer. */
+/* Is this an inbound peer?  If so, its role is copied to "role", which has NAMEDATALEN bytes. */
 extern bool cvg_inbound_role(CvgDb *db, const char *peer, char *role);
 
-/* ERROR unless the current role is the one that converge.peers names for an inbound peer. */
+/*
+ * Raise an ERROR unless the current user is "role", the role that converge.peers names for an
+ * inbound peer.  Needs a transaction, and takes no LWLock of ours.
+ */
 extern void cvg_inbound_check_role(CvgDb *db, const char *peer, const char *role);
 
 /*
@@ -37,33 +53,39 @@ extern void cvg_inbound_check_role(CvgDb *db, const char *peer, const char *role
  */
 #define CVG_RELAY_QUEUE_BYTES	(256 * 1024)
 
-/* Offer the segment of this process's relay, in place of any earlier offer. */
+/* Offer this relay's segment as the peer's spare connection, in place of any earlier offer. */
 extern void cvg_inbound_offer(CvgDb *db, const char *peer, dsm_handle segment);
 
-/* Is this process's offer still there?  If so, it is removed on request. */
+/* Is this process's offer still there?  If it is, and "withdraw" is true, the offer is removed. */
 extern bool cvg_inbound_is_offered(CvgDb *db, const char *peer, bool withdraw);
 
 /*
- * Take the offer.  If there is none, return false and set *gone_at to when the last one went, by
- * cvg_boot_clock(); 0 if there never was one.
+ * Take the peer's spare connection, and set *segment to its queues.  If none is offered, return
+ * false and set *gone_at to when the last offer was taken or withdrawn, by cvg_boot_clock(), or to
+ * 0 if there never was one.
  */
 extern bool cvg_inbound_take(CvgDb *db, const char *peer, dsm_handle *segment, int64 *gone_at);
 
 /* ---- on the node that dials ---- */
 
-/* Does the peer want us to dial it?  A change wakes the manager. */
+/* Does the peer list us as an inbound peer, so that we have to dial it? */
 extern bool cvg_dial_is_wanted(CvgDb *db, const char *peer);
+
+/* Record whether we have to dial the peer, and wake the manager. */
 extern void cvg_dial_set_wanted(CvgDb *db, const char *peer, bool wanted);
 
-/* How far the sender has got that the manager started last.  A change wakes the manager. */
+/* The state of the sender that the manager has started last for a peer. */
 typedef enum CvgSpareState
 {
-	CVG_SPARE_DIALING,
-	CVG_SPARE_WAITING,			/* connected */
-	CVG_SPARE_TAKEN				/* in use, so another one is needed */
+	CVG_SPARE_DIALING,			/* not connected yet */
+	CVG_SPARE_WAITING,			/* connected, and idle */
+	CVG_SPARE_TAKEN				/* in use, so another sender is needed */
 } CvgSpareState;
 
+/* Return the state of the latest sender for a peer. */
 extern CvgSpareState cvg_dial_spare(CvgDb *db, const char *peer);
+
+/* Set the state of the latest sender for a peer, and wake the manager. */
 extern void cvg_dial_set_spare(CvgDb *db, const char *peer, CvgSpareState state);
 
 #endif							/* CVG_PEER_INBOUND_H */

@@ -1,10 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * part_store.c
- *	  The parts of large entries that a link has received and not applied yet.
+ *	  Temporary files for the parts of large transactions that are received and not yet applied.
  *
- * File: CvgPartFile.head | (uint32 size | part)*, in the machine's byte order.  The head is
- * written last, so a process that ends in between leaves a slot as it was.
+ * A file has this layout, in the machine's byte order:
+ *
+ *	CvgPartFile.head | (uint32 size | part)*
+ *
+ * The header is written last, so a process that exits in between leaves the slot as it was.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,7 +24,7 @@
 #define EXPIRE_US		(30 * USECS_PER_MINUTE)
 #define SWEEP_AFTER_S	(7 * SECS_PER_DAY)
 
-/* The result lasts until the next call. */
+/* Return the path of a slot's file, in a static buffer that the next call overwrites. */
 static const char *
 path_of(int peer, int slot)
 {
@@ -33,6 +36,7 @@ path_of(int peer, int slot)
 	return path;
 }
 
+/* Write bytes at a position in a slot's file.  A failure is an ERROR. */
 static void
 write_at(CvgPartStore *store, int slot, const void *data, size_t len, int64 position)
 {
@@ -46,6 +50,7 @@ write_at(CvgPartStore *store, int slot, const void *data, size_t len, int64 posi
 						   "completely.")));
 }
 
+/* Read bytes at a position in a slot's file.  Returns false on any failure. */
 static bool
 read_at(CvgPartStore *store, int slot, void *data, size_t len, int64 position)
 {
@@ -86,7 +91,7 @@ cvg_part_store_drop(CvgPartStore *store, int slot)
 	store->slots[slot] = (CvgPartFile) {0};
 }
 
-/* Its file is made by the first write. */
+/* Empty a slot and mark it as in use, for a new entry.  The first write creates its file. */
 static void
 begin_slot(CvgPartStore *store, int slot)
 {
@@ -116,13 +121,15 @@ cvg_part_store_add(CvgPartStore *store, int slot, const CvgPiece *pieces, int n)
 		}
 		if (!cvg_held_add(&f->head.held, piece))
 			break;
+
+		/* each part is preceded by its size */
 		if (piece->offset == 0)
 			cvg_put_bytes(&buf, &size, sizeof(size));
 		cvg_put_bytes(&buf, piece->bytes.data, piece->bytes.len);
 	}
 	if (buf.len > 0)
 	{
-		/* a write would make a removed file anew, with a hole */
+		/* if the file has been removed, a write would create it again, with a hole */
 		if (f->head.end > sizeof(f->head) &&
 			cvg_temp_file_size(path_of(store->peer, slot)) < f->head.end)
 			report_lost(store, slot);

@@ -1,11 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * part_store.h
- *	  The parts of large entries that a link has received and not applied yet.
+ *	  Temporary files for the parts of large transactions that are received and not yet applied.
  *
- * Each slot (core/log/parts.h) is a temporary file that outlives the receiver, so a transfer
- * goes on after an error.  The server removes the files when it restarts; nothing is lost then,
- * since parts are not acknowledged.  Only the link's receiver uses a store, so there are no locks.
+ * A large transaction (an "entry" of the change log) is split into parts, which a peer sends in
+ * pieces, ahead of the entry itself (core/log/parts.h).  The receiver, the worker that applies that
+ * peer's changes, collects the parts of each entry in one of a few slots
+ * (replication/receive/intake.c).
+ *
+ * Each slot is a temporary file that outlives the receiver, so a transfer resumes after an error.
+ * The server removes the files when it restarts; nothing is lost then, since parts are not
+ * acknowledged and the peer sends them again.  Only the peer's receiver uses a store, so there are
+ * no locks.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,12 +22,13 @@
 
 #include "core/log/parts.h"
 
+/* One slot. */
 typedef struct CvgPartFile
 {
 	bool		in_use;
-	int64		used_at;		/* by cvg_boot_clock() */
+	int64		used_at;		/* when it was last written or found, by cvg_boot_clock() */
 
-	/* the file begins with this */
+	/* the file's header: which piece came last, and the offset at which the next one goes */
 	struct
 	{
 		CvgHeldParts held;
@@ -29,34 +36,44 @@ typedef struct CvgPartFile
 	}			head;
 } CvgPartFile;
 
+/* The slots of one receiver. */
 typedef struct CvgPartStore
 {
-	int			peer;			/* index of the peer's slot */
+	int			peer;			/* index of the peer in shared memory; a part of the files' names */
 	CvgPartFile slots[CVG_PART_SLOTS];
 } CvgPartStore;
 
-/* Open what earlier receivers of this database and peer have left. */
+/* Initialize a store with the files that earlier receivers of this database and peer have left. */
 extern void cvg_part_store_open(CvgPartStore *store, int peer);
 
-/* Append pieces to a slot, as far as they follow what it has.  Returns whether all did. */
+/*
+ * Append n pieces to a slot.  The first piece of an entry empties the slot first.  Stops at a piece
+ * that does not continue what the slot has, and returns false then.
+ */
 extern bool cvg_part_store_add(CvgPartStore *store, int slot, const CvgPiece *pieces, int n);
 
-/* The slot that has all parts of an entry, or -1. */
+/* Return the slot that has all parts of the entry with this body, or -1. */
 extern int	cvg_part_store_find(CvgPartStore *store, const CvgBody *body);
 
-/* Read a part, palloc'ed, and advance *position, which is 0 for the first one. */
+/*
+ * Return the next part in a slot, palloc'ed, and advance *position, which is 0 for the first part.
+ * If the file is damaged or gone, the slot is emptied and an ERROR is raised.
+ */
 extern CvgSlice cvg_part_store_read(CvgPartStore *store, int slot, int64 *position);
 
-/* Empty a slot; never an error. */
+/* Empty a slot and remove its file.  Never raises an error. */
 extern void cvg_part_store_drop(CvgPartStore *store, int slot);
 
-/* Empty the slots of transactions that have probably rolled back, or come by another link. */
+/*
+ * Empty the slots that have not been used for a long time.  Their transactions have probably rolled
+ * back, or have arrived from another peer.
+ */
 extern void cvg_part_store_expire(CvgPartStore *store);
 
 /* Remove the files of a peer that has no receiver any more. */
 extern void cvg_part_store_remove(int peer);
 
-/* Remove those of any database that nobody has written for a week, as after DROP DATABASE. */
+/* Remove the files, of any database, that nobody has written for a week, as after DROP DATABASE. */
 extern void cvg_part_store_sweep(void);
 
 #endif							/* CVG_PEER_PART_STORE_H */

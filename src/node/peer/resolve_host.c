@@ -27,18 +27,20 @@
 #include "port/atomics.h"
 #include "storage/fd.h"
 
+/* The state that the thread and its caller share.  It is malloc'ed. */
 struct CvgLookup
 {
-	pg_atomic_uint32 users;		/* the thread and the caller */
-	int			done;			/* end of a pipe that the thread closes */
-	int			fd;				/* the other end, for the caller */
-	int			error;
+	pg_atomic_uint32 users;		/* reference count: the thread and the caller */
+	int			done;			/* write end of a pipe; the thread closes it when it is done */
+	int			fd;				/* read end of that pipe, for the caller */
+	int			error;			/* result of getaddrinfo() */
 	struct addrinfo *found;
 	char		name[FLEXIBLE_ARRAY_MEMBER];
 };
 
+/* Drop one reference to a lookup, and free it if that was the last one. */
 static void
-leave(CvgLookup *lookup)
+release_reference(CvgLookup *lookup)
 {
 	if (pg_atomic_sub_fetch_u32(&lookup->users, 1) > 0)
 		return;
@@ -47,6 +49,7 @@ leave(CvgLookup *lookup)
 	free(lookup);
 }
 
+/* Resolve the name and signal completion.  This is the main function of the thread. */
 static void *
 run_lookup(void *arg)
 {
@@ -57,11 +60,11 @@ run_lookup(void *arg)
 	if (lookup->error != 0)
 		lookup->found = NULL;
 	(void) close(lookup->done);
-	leave(lookup);
+	release_reference(lookup);
 	return NULL;
 }
 
-/* Start a detached thread that none of our signals reaches. */
+/* Start a detached thread for a lookup, with all signals blocked.  Returns false on failure. */
 static bool
 start_thread(CvgLookup *lookup)
 {
@@ -70,6 +73,7 @@ start_thread(CvgLookup *lookup)
 	sigset_t	before;
 	int			rc;
 
+	/* a new thread inherits our signal mask */
 	(void) sigfillset(&all);
 	(void) pthread_sigmask(SIG_SETMASK, &all, &before);
 	rc = pthread_create(&thread, NULL, run_lookup, lookup);
@@ -135,7 +139,7 @@ cvg_lookup_end(CvgLookup *lookup)
 {
 	(void) close(lookup->fd);
 	ReleaseExternalFD();
-	leave(lookup);
+	release_reference(lookup);
 }
 
 bool

@@ -3,6 +3,8 @@
  * resolve_host.h
  *	  Resolving host names without blocking.
  *
+ * connect.c starts a lookup, waits until its file descriptor is readable, and takes the addresses.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_RESOLVE_HOST_H
@@ -12,17 +14,21 @@
 
 typedef struct CvgLookup CvgLookup;
 
-/* Is it a host name, rather than a socket directory or an address? */
+/* Is this a host name, rather than an empty string, a socket directory or a numeric address? */
 extern bool cvg_is_host_name(const char *host);
 
-/* Start to resolve a name; NULL if no thread can be started.  End it with cvg_lookup_end(). */
+/*
+ * Start to resolve a host name.  Returns NULL if no thread can be started.  Otherwise the caller
+ * must release the lookup with cvg_lookup_end().
+ */
 extern CvgLookup *cvg_lookup_start(const char *name);
 
-/* A descriptor that becomes readable when the lookup is complete. */
+/* Return a file descriptor that becomes readable when the lookup is complete. */
 extern int	cvg_lookup_fd(const CvgLookup *lookup);
 
 /*
- * The addresses of a complete lookup, as palloc'ed strings.  If there are none, *problem says why.
+ * Return the numeric addresses that a complete lookup has found, as a list of palloc'ed strings.
+ * If the list is empty, *problem says why.
  */
 extern List *cvg_lookup_addresses(const CvgLookup *lookup, const char **problem);
 

@@ -3,8 +3,9 @@
  * same_group.c
  *	  Refusing connections to the nodes of another group.
  *
- * The node that connects does this, before it calls anything.  So it covers all that nodes ask one
- * another, and the other end learns nothing.  It guards against mistakes; roles keep others out.
+ * The node that connects makes this check, before it calls anything.  So the check covers every
+ * request between nodes, and the other end learns nothing.  It guards against mistakes; keeping
+ * attackers out is the job of roles.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,7 +34,7 @@ cvg_may_be_stranger(const char *peer, const char *group_id)
 void
 cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 {
-	/* this node may have met the peer, and taken its id, since our statement began */
+	/* since our statement began, this node may have connected to the peer and adopted its id */
 	if (stranger && IsTransactionState())
 	{
 		AcceptInvalidationMessages();

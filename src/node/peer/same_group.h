@@ -3,6 +3,12 @@
  * same_group.h
  *	  Refusing connections to the nodes of another group.  core/members/group_id.h has the rules.
  *
+ * Each group of nodes has an id, converge.group_id, and no node connects to a node that has
+ * another.  A node that has no final id yet adopts that of a peer, unless the peer is a "stranger":
+ * it has the name of a member, but does not list this node in converge.peers.
+ *
+ * connect.c calls these functions while it sets up a session.  Neither needs a transaction.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_PEER_SAME_GROUP_H
@@ -10,10 +16,13 @@
 
 #include "node/compat.h"
 
-/* Does it matter whether a peer with this converge.group_id lists this node?  Takes CvgDb.lock. */
+/*
+ * Do we have to ask a peer with this group id whether it lists this node?  That is so if the answer
+ * decides whether the peer is refused, and we know the peer as a member.  Takes CvgDb.lock.
+ */
 extern bool cvg_may_be_stranger(const char *peer, const char *group_id);
 
-/* ERROR if the peer belongs to another group.  Neither function needs a transaction. */
+/* Raise an ERROR if a peer with this group id belongs to another group. */
 extern void cvg_check_same_group(const char *peer, const char *group_id, bool stranger);
 
 #endif							/* CVG_PEER_SAME_GROUP_H */

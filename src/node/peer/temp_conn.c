@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * temp_conn.c
- *	  Connections that are opened for one purpose, and closed however that ends.
+ *	  Connections to a peer that are opened for one purpose, and closed even after an error.
+ *
+ * The two exported functions are declared and described in conn.h.  cvg_conn_use() runs a callback
+ * on a new connection.  cvg_ask_peer() calls one function on the peer, and returns an error instead
+ * of raising it.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,38 +31,42 @@ cvg_conn_use(const char *name, const char *conninfo, const char *application_nam
 	PG_END_TRY();
 }
 
-typedef struct Asked
+/* The arguments of cvg_ask_peer(), and what connect_and_ask() has produced. */
+typedef struct PeerCall
 {
-	const char *name;
+	const char *name;			/* of the peer */
 	const char *conninfo;
 	const char *application_name;
 	const char *function;
-	CvgSlice	request;
-	int			answer_ms;
-	CvgConn    *conn;
-	CvgSlice	answer;
-} Asked;
+	CvgSlice	request;		/* the function's argument */
+	int			answer_ms;		/* timeout of the call */
+	CvgConn    *conn;			/* NULL until connecting starts; the caller closes it */
+	CvgSlice	answer;			/* stays empty if the peer lacks the function */
+} PeerCall;
 
-/* A CvgAttemptFn. */
+/*
+ * Connect to the peer, and call the function if the peer has it.  cvg_attempt() runs this and
+ * catches its errors.
+ */
 static void
 connect_and_ask(void *arg)
 {
-	Asked	   *asked = arg;
+	PeerCall   *call = arg;
 
-	asked->conn = cvg_conn_start(asked->name, asked->conninfo, asked->application_name,
-								 asked->function);
-	if (cvg_conn_await_start(asked->conn))
-		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request,
-									  asked->answer_ms);
+	call->conn = cvg_conn_start(call->name, call->conninfo, call->application_name,
+								 call->function);
+	if (cvg_conn_await_start(call->conn))
+		call->answer = cvg_conn_call(call->conn, call->function, call->request,
+									  call->answer_ms);
 }
 
 CvgSlice
 cvg_ask_peer(const char *name, const char *conninfo, const char *application_name,
 			 const char *function, CvgSlice request, int answer_ms, ErrorData **error)
 {
-	Asked		asked = {name, conninfo, application_name, function, request, answer_ms};
+	PeerCall	call = {name, conninfo, application_name, function, request, answer_ms};
 
-	*error = cvg_attempt(connect_and_ask, &asked);
-	cvg_conn_close(asked.conn);
-	return *error == NULL ? asked.answer : cvg_slice(NULL, 0);
+	*error = cvg_attempt(connect_and_ask, &call);
+	cvg_conn_close(call.conn);
+	return *error == NULL ? call.answer : cvg_slice(NULL, 0);
 }
