@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * change_quarantine.c
- *	  converge.change_quarantine: changes of peers that failed here, and wait for a retry.
+ *	  converge.change_quarantine: changes from peers that have failed here, and wait for a retry.
+ *
+ * See change_quarantine.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +22,6 @@
 
 static CvgDbArea area = {"pg_converge retries", sizeof(CvgRetryRequests)};
 
-/* Request the shared memory; called from _PG_init(). */
 void
 cvg_change_quarantine_init(void)
 {
@@ -34,6 +35,7 @@ cvg_retry_requests(CvgDb *db)
 	return cvg_db_area(&area, db);
 }
 
+/* Return the OID of converge.change_quarantine, or InvalidOid if it does not exist. */
 static Oid
 table_oid(void)
 {
@@ -94,7 +96,7 @@ cvg_change_quarantine_count(const char *origin, int64 seq)
 										  "sl", origin, seq));
 }
 
-/* Lower the limits of those origin slots that the clock names. */
+/* Lower the horizon_limit of each origin slot to its value in the vector clock "limits", if any. */
 static void
 limit_horizons(CvgOriginSlot *slots, int nslots, CvgSlice limits)
 {
@@ -111,6 +113,7 @@ void
 cvg_change_quarantine_add(CvgDb *db, const CvgQuarantinedChange *change,
 						  const CvgChangeLabel *label, CvgStamp horizon)
 {
+	/* a limit of 0 would mean none */
 	CvgClockEntry limit = {change->entry.origin, Max(horizon, 1)};
 	bool		resync = change->resync_peer != NULL;
 	CvgSlice	limits = resync ? change->resync_horizons : cvg_make_clock(&limit, 1);

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * commands.c
- *	  Replicated DDL: converge.commands, and its local results in seen_commands and command_results.
+ *	  Access to the tables of replicated DDL commands.
+ *
+ * The exported functions are described in commands.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +22,7 @@
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 
-/* The settings as the text of an array. */
+/* Return the settings of a command as the literal of a text array. */
 static char *
 settings_text(const CvgCommand *command)
 {
@@ -39,7 +41,10 @@ cvg_command_write(const CvgCommand *command)
 						   command->id, command->text, command->role, settings_text(command));
 }
 
-/* The condition refers to arg as $1.  It sees the latest rows, whatever the isolation level. */
+/*
+ * Return the commands (CvgCommand *) that satisfy an SQL condition, which refers to arg as $1.
+ * Sees the latest committed rows, whatever the isolation level.
+ */
 static List *
 find_commands(const char *condition, const char *arg)
 {
@@ -97,7 +102,6 @@ cvg_commands_like(const char *prefix)
 	return find_commands("starts_with(command, '-- ') AND starts_with(command, $1)", prefix);
 }
 
-/* Ids end with ":" and a stamp.  Notes about tables start with "-- " and are skipped. */
 List *
 cvg_commands_after(CvgStamp stamp)
 {
@@ -215,10 +219,11 @@ cvg_commands_note_all(void)
 }
 
 /* ----------------------------------------------------------------
- *		Forgetting
+ *		Deleting old commands
  * ----------------------------------------------------------------
  */
 
+/* The SQL expression for the timestamp in the column "id". */
 #define STAMP_OF_ID		"substring(id, ':([0-9]{1,18})$')::int8"
 
 CvgStamp
@@ -250,7 +255,6 @@ cvg_commands_seen_until(const char *origin, CvgStamp stamp)
 						   "sl", origin, stamp);
 }
 
-/* Somebody may have settled a command whose entry still waits. */
 void
 cvg_command_results_trim(CvgStamp until)
 {
@@ -281,7 +285,10 @@ cvg_common_object_exists(Oid classid, Oid objid)
 						"oo", classid, objid) > 0;
 }
 
-/* Run a statement with the objects' catalogs as $1, their OIDs as $2, and a flag as $3. */
+/*
+ * Run a statement on converge.common_objects, with the objects' catalogs as the array $1, their
+ * OIDs as the array $2, and a flag as $3.  Does nothing without objects, or without the table.
+ */
 static void
 objects_sql(const char *query, List *objects, bool flag)
 {

@@ -1,7 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * commands.h
- *	  Replicated DDL: converge.commands, and its local results in seen_commands and command_results.
+ *	  Access to the tables of replicated DDL commands.
+ *
+ * A "command" is a DDL statement that is sent to all nodes, as a row of the replicated table
+ * converge.commands.  Its id is "REPLICA_ID:TIMESTAMP", of the node that has issued it.  A "note"
+ * is a message about tables or migrations, with an id of the same form (notes.h).  Older releases
+ * send notes as commands whose text begins with "-- ".
+ *
+ * Each node also has these tables to itself:
+ *
+ * - seen_commands: the ids of the commands and notes that it has processed.
+ * - seen_until: for each replica id, a timestamp that replaces the older rows of seen_commands.
+ * - command_results: when each command ran here, and its error if it failed.
+ * - settled_commands: conflicting commands whose resolution a user has accepted.
+ * - common_objects: objects that all nodes are known to have.
+ *
+ * The code in src/schema calls these functions.  Those that access a table need a transaction, and
+ * work for any role unless they say otherwise.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,74 +28,109 @@
 
 #include "core/base/base.h"
 
-/* A command as its origin issued it.  Strings live in the context it was read into. */
+/* How many settings of the issuing session a command can carry. */
 #define CVG_COMMAND_SETTINGS	19
+
+/* A command as it was issued.  Its strings are in the memory context that it was read into. */
 typedef struct CvgCommand
 {
 	const char *id;
 	const char *text;
-	const char *role;
+	const char *role;			/* that has issued it */
 	char	   *settings[CVG_COMMAND_SETTINGS]; /* name=value, or empty */
 } CvgCommand;
 
-/* The table is replicated, so this sends it. */
+/* Insert a command into converge.commands.  The table is replicated, so this sends the command. */
 extern void cvg_command_write(const CvgCommand *command);
 
-/* Read a command from the table; false if it is not there. */
+/* Read the command with this id.  Returns false if there is none. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
-/* The name of the node that has issued a command or written a note, and when it did. */
+/* Return the palloc'ed name of the node in the id of a command or note. */
 extern char *cvg_command_author(const char *id);
+
+/* Return the timestamp in the id of a command or note, or 0 if it has none. */
 extern CvgStamp cvg_command_stamp(const char *id);
 
-/* Has the command or note been dealt with here, or on the node that this is a copy of? */
+/* Has a command or note been processed here, or on the node that this one was copied from? */
 extern bool cvg_command_was_seen(const char *id);
+
+/* Record that a command or note has been processed. */
 extern void cvg_command_seen(const char *id);
 
-/* The commands (CvgCommand *) whose text starts with prefix, which starts with "-- ". */
+/* Return the commands (CvgCommand *) whose text starts with prefix, which must start with "-- ". */
 extern List *cvg_commands_like(const char *prefix);
 
-/* The commands that ran here and are later than stamp, in no particular order. */
+/*
+ * Return the commands (CvgCommand *) that have succeeded here and were issued after a timestamp, in
+ * no particular order.  Notes in the form of commands are left out.
+ */
 extern List *cvg_commands_after(CvgStamp stamp);
 
-/* The id of the latest command that may have granted a privilege; empty if there is none. */
+/*
+ * Return the id of the latest command whose text suggests that it has granted a privilege or
+ * changed an owner, or "" if there is none.
+ */
 extern const char *cvg_latest_grant(void);
 
-/* Record the result; error is NULL on success. */
+/* Record a command as processed, with its result.  "error" is NULL on success. */
 extern void cvg_command_note(const char *id, const char *error);
 
-/* Is an error recorded as its result? */
+/* Is an error recorded as the result of this command? */
 extern bool cvg_command_has_failed(const char *id);
 
-/* The errors (char *) that are recorded for replicated DDL, the oldest first. */
+/* Return the error messages (char *) that are recorded for replicated DDL, the oldest first. */
 extern List *cvg_command_errors(void);
 
-/* Consent to the settling of a command's conflicts on this node, and ask whether somebody has. */
+/* Record that a user accepts the resolution of a command's conflicts on this node. */
 extern void cvg_command_settle(const char *id);
+
+/* Has cvg_command_settle() been called for this command? */
 extern bool cvg_command_is_settled(const char *id);
 
-/* Mark all commands and notes as done.  Call as the superuser, with SPI connected. */
+/*
+ * Record all commands and notes as processed, and the commands that have no result as successful.
+ * Call as the superuser, with SPI connected.
+ */
 extern void cvg_commands_note_all(void);
 
-/* The stamp of the oldest command that has failed or was skipped here; PG_INT64_MAX if none. */
+/*
+ * Return the timestamp of the oldest command that has failed or was skipped here, or PG_INT64_MAX.
+ */
 extern CvgStamp cvg_oldest_failed_command(void);
 
-/* Delete a command on all nodes. */
+/* Delete a command.  The table is replicated, so the command is deleted on all nodes. */
 extern void cvg_command_delete(const char *id);
 
-/* All of a replica id's commands and notes up to a stamp have been seen: keep one row for them. */
+/*
+ * Replace a replica id's rows in seen_commands, up to a timestamp, by one row in seen_until.  All
+ * its commands and notes up to then must have been processed.
+ */
 extern void cvg_commands_seen_until(const char *origin, CvgStamp stamp);
 
-/* Delete what this node has recorded about commands up to a stamp that have been deleted. */
+/*
+ * Delete this node's results and settlements of the commands that have been deleted, up to a
+ * timestamp.  Later ones stay, since a user may have settled a command that is not applied here
+ * yet.
+ */
 extern void cvg_command_results_trim(CvgStamp until);
 
 /*
- * converge.common_objects (schema/send/command_objects.c).  The table is missing before ALTER
- * EXTENSION UPDATE; then it counts as empty and stays so.  Lists hold ObjectAddress pointers.
+ * Does converge.common_objects exist?  Before ALTER EXTENSION UPDATE it does not; the functions
+ * below then treat it as empty, and change nothing.  schema/send/command_objects.c uses them.
  */
 extern bool cvg_common_objects_known(void);
+
+/* Is this object known to exist on all nodes? */
 extern bool cvg_common_object_exists(Oid classid, Oid objid);
+
+/*
+ * Record that objects (ObjectAddress *) exist on all nodes, and, if with_dependents is true, also
+ * the objects that depend directly on them.
+ */
 extern void cvg_common_objects_add(List *objects, bool with_dependents);
+
+/* Delete the records of objects (ObjectAddress *). */
 extern void cvg_common_objects_remove(List *objects);
 
 #endif							/* CVG_CATALOG_COMMANDS_H */

@@ -1,8 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.c
- *	  Automatic comparisons with peers (converge.comparisons), their findings
- *	  (found_differences), and the writes that call for one (local_writes).
+ *	  The tables behind the automatic comparison of replicated tables with peers.
+ *
+ * The exported functions are described in comparisons.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,6 +23,7 @@
 /* After a failure, the table is due again after this fraction of the interval. */
 #define RETRY_PART		24
 
+/* The condition that row c of converge.comparisons is due; $1 is the interval in seconds. */
 #define DUE	"c.compared_at + pg_catalog.make_interval(secs => $1) <= pg_catalog.now() AND " \
 	"(c.tried_at IS NULL OR c.tried_at + pg_catalog.make_interval(secs => $1 / " \
 	CppAsString2(RETRY_PART) ") <= pg_catalog.now())"
@@ -39,10 +41,6 @@ cvg_local_writes_exist(void)
 	return cvg_table_exists(CVG_T_LOCAL_WRITES);
 }
 
-/*
- * Concurrent transactions may each add a row, so that neither waits.  SQL would increment the
- * command counter, and the running statement already has its command id.
- */
 void
 cvg_local_write_record(Oid relid, bool as_replica)
 {
@@ -56,6 +54,11 @@ cvg_local_write_record(Oid relid, bool as_replica)
 			DatumGetBool(cvg_rows_get(&rows, LOCAL_WRITES_AS_REPLICA)) == as_replica;
 	if (found)
 		return;
+
+	/*
+	 * Concurrent transactions may each add a row, so that neither waits.  SPI is not used, because
+	 * it would increment the command counter, and the running statement already has its command id.
+	 */
 	rel = table_open(cvg_table_oid(CVG_T_LOCAL_WRITES), RowExclusiveLock);
 	cvg_meta_insert(rel, CVG_ROW(ObjectIdGetDatum(relid), BoolGetDatum(as_replica),
 								 TimestampTzGetDatum(GetCurrentTimestamp())));
@@ -90,7 +93,6 @@ cvg_comparison_is_due(int interval_s)
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
 }
 
-/* Return a time before which no listed table was last compared. */
 TimestampTz
 cvg_oldest_comparison(void)
 {
@@ -124,6 +126,8 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	forget_local_writes(relid);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
 			peer);
+
+	/* a finding that cannot be repaired is stored as already tried */
 	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM "
 			"converge_internal.compare_rows($1::pg_catalog.regclass, $2, NULL, false)), "
 			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, "
@@ -149,6 +153,7 @@ cvg_comparison_failed(Oid relid, const char *peer, const char *message)
 			"oss", relid, peer, message);
 }
 
+/* Add to the number of a table's rows that have been repaired. */
 static void
 count_repaired(Oid relid, int64 rows)
 {

@@ -1,11 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.h
- *	  Automatic comparisons with peers (converge.comparisons) and their findings
- *	  (found_differences).
+ *	  The tables behind the automatic comparison of replicated tables with peers.
  *
- * group/worker/compare_worker.c drives them, and converge_internal.compare_rows() compares the
- * rows.  Call these functions as the superuser, with SPI connected.
+ * At intervals, group/worker/compare_worker.c compares each replicated table with a peer's copy,
+ * and may repair the rows that differ.  converge_internal.compare_rows() does the comparing, and
+ * this file keeps the books:
+ *
+ * - converge.comparisons: for each table, when it was last compared, and the outcome.
+ * - converge.found_differences: the rows that differed, called findings.
+ * - converge.local_writes: tables with writes that were not replicated, and so call for a
+ *   comparison.
+ *
+ * Call these functions as the superuser, with SPI connected.  The last three need only a
+ * transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,48 +22,71 @@
 
 #include "node/compat.h"
 
-/* Bring the list of tables up to date, and return whether any is due. */
+/*
+ * Bring converge.comparisons in line with the list of replicated tables, and return whether any
+ * table is due: last compared more than interval_s seconds ago, and not just after a failure.
+ */
 extern bool cvg_comparison_is_due(int interval_s);
+
+/*
+ * Return the earliest of the times at which the listed tables were last compared.  That is now if
+ * no table is listed, and 0 if converge.comparisons does not exist.
+ */
 extern TimestampTz cvg_oldest_comparison(void);
 
-/* The table that has waited longest; false if none is due.  Strings live until SPI_finish(). */
+/* A table that is due for a comparison.  The strings live until SPI_finish(). */
 typedef struct CvgDueTable
 {
 	Oid			relid;
 	const char *table;			/* its name, for messages */
-	const char *peer;			/* the peer it last differed from, or NULL */
+	const char *peer;			/* a peer that it last differed from, or NULL */
 } CvgDueTable;
+
+/* Find the due table that has waited longest.  Returns false if no table is due. */
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
-/*
- * Compare a table, and record the differences and the outcome.  With repair, findings that did not
- * fit keep it due.
- */
+/* The outcome of comparing a table. */
 typedef struct CvgCompared
 {
-	int64		rows;			/* that differ */
+	int64		rows;			/* rows that differ */
 	int64		known;			/* how many of them can be repaired automatically */
 } CvgCompared;
+
+/*
+ * Compare a table with a peer's copy, and record the findings and the outcome.  Repairs nothing.
+ * "repair" says that the caller will: the table then stays due if there were more repairable
+ * findings than could be recorded.
+ */
 extern CvgCompared cvg_comparison_make(Oid relid, const char *peer, bool repair);
 
-/* Record that this has failed. */
+/* Record that comparing a table with a peer has failed.  The table is due again after a while. */
 extern void cvg_comparison_failed(Oid relid, const char *peer, const char *message);
 
-/* Repair up to max recorded rows; false if there were none. */
+/*
+ * Try to repair up to max of a table's findings that have not been tried yet.  Those that cannot be
+ * repaired stay on record.  Returns false if there was none to try.
+ */
 extern bool cvg_comparison_repair(Oid relid, const char *peer, int max);
 
-/* Compare one row, whose key is given in hexadecimal. */
+/*
+ * Compare one row, whose encoded key is given in hexadecimal, and repair it if "repair" is true.  A
+ * difference that remains is recorded as a finding.
+ */
 extern void cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair);
 
-/* Keep only the n findings whose keys, given as the text of a bytea[], still differ. */
+/*
+ * Record that n rows of a table still differ from a peer's after a repair.  Only the findings with
+ * the given keys are kept; "keys" is the literal of a bytea[].
+ */
 extern void cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n);
 
 /* Is there a table converge.local_writes?  It comes with the SQL objects of 0.6.0. */
 extern bool cvg_local_writes_exist(void);
 
 /*
- * Record a write to a replicated table that is not captured, because of session_replication_role
- * or else of disabled triggers.  The record lasts until the table is compared or repaired.
+ * Record a write to a replicated table that will not be sent to other nodes, because of
+ * session_replication_role (as_replica) or of disabled triggers.  The record lasts until the table
+ * is compared or repaired.
  */
 extern void cvg_local_write_record(Oid relid, bool as_replica);
 

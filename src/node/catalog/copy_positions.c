@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * copy_positions.c
- *	  A copy in parts (converge.copying), and how far each table has come (copy_positions).
+ *	  The durable progress of a join: converge.copying and converge.copy_positions.
+ *
+ * See copy_positions.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,7 +20,9 @@
 	" (array_position('{rows,indexes,done}', stage) - 1)::int8, complete, relid::int8, spooled," \
 	" rows, work, work_done FROM converge.copy_positions"
 
-/* Receiving a byte is one unit of work.  With its merge from the spool it is this many. */
+/*
+ * Receiving a byte is one unit of work.  Receiving it and merging it from the spool is this many.
+ */
 #define SPOOLED_WORK	4
 
 static const char *const stage_names[] = {"rows", "indexes", "done"};
@@ -94,7 +98,7 @@ cvg_copied_table_add(const CvgCopyLeaf *leaf)
 						   leaf->bytes * SPOOLED_WORK);
 }
 
-/* A row of the result of SELECT_TABLES. */
+/* Return row i of the SPI result of SELECT_TABLES as a palloc'ed CvgCopiedTable. */
 static CvgCopiedTable *
 table_of_row(uint64 i)
 {
@@ -142,7 +146,6 @@ cvg_copied_table_write(const CvgCopiedTable *table)
 						   table->work_done);
 }
 
-/* It is not known which table those in the spool belong to. */
 List *
 cvg_copied_tables(bool only_unfinished)
 {

@@ -1,10 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * copy_positions.h
- *	  A copy in parts (converge.copying), and how far each table has come (copy_positions).
+ *	  The durable progress of a join: converge.copying and converge.copy_positions.
  *
- * Both are empty unless such a copy is under way.  All functions need a transaction, and allocate
- * in the current memory context.
+ * A new node copies a peer's database table by table, in many transactions, and resumes after an
+ * interruption (core/copy/bulk_copy.h).  This is called a copy in parts.  converge.copying has one
+ * row for the whole copy, and copy_positions one for each table or partition of the peer.  Both are
+ * empty unless such a copy is under way.  The code in group/copy calls these functions; all need a
+ * transaction, and allocate in the current memory context.
+ *
+ * Terms:
+ * - basis: the description of the first snapshot that the peer has used for the copy.
+ * - settled: said of a row version whose transaction is older than all that were running at the
+ *   basis.  Only these are copied table by table; a resync brings the rest at the end.
+ * - spool: the table in which received rows wait until they are merged (resyncs.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -16,54 +25,65 @@
 #include "core/copy/bulk_copy.h"
 #include "nodes/pg_list.h"
 
+/* The row of converge.copying. */
 typedef struct CvgCopying
 {
 	CvgCopyBasis basis;
-	bool		first;			/* rows go into the tables; otherwise they replace ours at the
-								 * end */
+	bool		first;			/* our tables were empty, so rows go straight into them; otherwise
+								 * they replace ours at the end */
 	bool		placed;			/* each table of the peer has been matched with one here */
 } CvgCopying;
 
-/* Their names are stored. */
+/* How far the copy of one table is.  The stages are stored by name. */
 typedef enum CvgTableStage
 {
-	CVG_TABLE_ROWS,
-	CVG_TABLE_INDEXES,
+	CVG_TABLE_ROWS,				/* receiving rows */
+	CVG_TABLE_INDEXES,			/* building indexes */
 	CVG_TABLE_DONE
 } CvgTableStage;
 
-/* A table or partition of the peer. */
+/* A row of converge.copy_positions: one table or partition of the peer. */
 typedef struct CvgCopiedTable
 {
-	CvgCopyLeaf leaf;
-	CvgCopyPosition position;
+	CvgCopyLeaf leaf;			/* the peer's description of it */
+	CvgCopyPosition position;	/* where in the peer's file the copy resumes */
 	CvgTableStage stage;
 	bool		complete;		/* all its settled rows have arrived */
-	Oid			relid;			/* here, if rows have gone into it or are to */
+	Oid			relid;			/* our table, if rows have gone or will go into it */
 	bool		spooled;		/* further rows go into the spool instead */
-	int64		rows;
-	int64		work;			/* in any unit, for an estimate of the time left */
+	int64		rows;			/* copied so far */
+	int64		work;			/* the total, in arbitrary units, for estimating the time left */
 	int64		work_done;
 } CvgCopiedTable;
 
 /* Do the tables exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_copying_exists(void);
 
-/* False if no copy in parts is under way. */
+/* Read the row of converge.copying.  Returns false if no copy in parts is under way. */
 extern bool cvg_copying_read(CvgCopying *copying);
+
+/* Replace the row of converge.copying. */
 extern void cvg_copying_write(const CvgCopying *copying);
 
-/* Estimate the time left by what is done from now on.  Returns the rows so far. */
+/*
+ * Record that the copy resumes now, so that the time left is estimated from the work that is done
+ * from now on.  Returns the number of rows copied so far.
+ */
 extern int64 cvg_copying_resumed(void);
 
-/* Forget the copy and all positions. */
+/* Delete the record of the copy, all positions, and the row states that it has spooled. */
 extern void cvg_copying_end(void);
 
+/* Add the row for one of the peer's tables, with nothing copied yet. */
 extern void cvg_copied_table_add(const CvgCopyLeaf *leaf);
+
+/* Return the row with this id of the peer's table, or NULL if there is none. */
 extern CvgCopiedTable *cvg_copied_table_read(uint64 id);
+
+/* Store the progress of a table: all its fields except "leaf". */
 extern void cvg_copied_table_write(const CvgCopiedTable *table);
 
-/* The tables (CvgCopiedTable *), the largest first. */
+/* Return the tables (CvgCopiedTable *), the largest first; optionally only those not yet done. */
 extern List *cvg_copied_tables(bool only_unfinished);
 
 #endif							/* CVG_CATALOG_COPY_POSITIONS_H */

@@ -9,7 +9,7 @@
  * pg_db_role_setting.  It is transactional, and arrives no later than a lock on a table that the
  * same transaction has changed.
  *
- * A database that was configured by hand has no converge.accept_peers.  Its sessions follow only
+ * A manually configured database has no converge.accept_peers.  Its sessions follow only
  * converge.peers and converge.group_id.
  *
  *-------------------------------------------------------------------------
@@ -35,8 +35,10 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
+/* Has an announcement arrived that this session has not followed yet? */
 static bool announced = false;
 
+/* Note an announcement.  This is a relcache callback; a reset of all caches may hide one. */
 static void
 notice_announcement(Datum arg, Oid relid)
 {
@@ -49,7 +51,7 @@ cvg_db_settings_init(void)
 	cvg_watch_relcache(notice_announcement);
 }
 
-/* Our settings for this database, as a list of DefElem. */
+/* Return the converge.* settings that are stored for this database, as a list of DefElem. */
 static List *
 stored_settings(void)
 {
@@ -120,7 +122,10 @@ cvg_latest_setting_is_on(const char *name)
 	return parse_bool(cvg_latest_setting(name), &on) && on;
 }
 
-/* Use a value as if the session had started with it.  Settings of the role or session still win. */
+/*
+ * Apply a value as if the session had started with it.  Values of the role or the session still
+ * win, and an invalid value only causes a warning.
+ */
 static void
 use_setting(const char *name, const char *value)
 {
@@ -170,7 +175,7 @@ cvg_db_settings_follow(void)
 	managed = cvg_db_setting("converge.accept_peers") != NULL;
 	foreach_node(DefElem, setting, stored_settings())
 	{
-		/* join_group() renames a copy, and what the session has cached is about the original */
+		/* join_group() renames a copied node, and the session's caches are about the original */
 		if (pg_strcasecmp(setting->defname, "converge.node_name") == 0)
 			renamed = managed && cvg_node_name[0] != '\0' &&
 				strcmp(cvg_node_name, strVal(setting->arg)) != 0;

@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * descriptors.c
- *	  converge.descriptors: table descriptions that log entries refer to.
+ *	  converge.descriptors: the table definitions that entries of the change log refer to.
  *
- * The cache may keep a descriptor whose row was rolled back, or went with a dropped extension.  So
- * after either, we check the table again before we rely on it.  Two transactions may both insert
- * the same descriptor: the index is not unique, and a duplicate is harmless.
+ * The cache may keep a descriptor whose row was rolled back, or was lost with a dropped extension.
+ * So after either event, we check the table again before we rely on its having the row.  Two
+ * transactions may both insert the same descriptor: the index is not unique, and a duplicate is
+ * harmless.
  *
- * Those of dropped tables are deleted after longer than the log has to last.  A peer that asks for
- * such an old entry is told that the log is damaged, and resyncs.
+ * The descriptors of dropped tables are deleted after longer than the log has to be kept.  A peer
+ * that asks for such an old entry is told that the log is damaged, and catches up by copying rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,40 +24,47 @@
 #include "utils/hsearch.h"
 #include "utils/inval.h"
 
-/* A cache with more entries than this is rid of those that have not been used for an hour. */
+/* A cache with at least this many entries drops those that have not been used for an hour. */
 #define SMALL_CACHE		1024
 
-/* Columns. */
+/* Columns of converge.descriptors. */
 enum
 {
 	DESCRIPTOR_HASH = 1,
 	DESCRIPTOR_BODY
 };
 
+/* A cached descriptor. */
 typedef struct DescriptorEntry
 {
 	uint64		hash;			/* key */
 	CvgDescriptor *desc;
 	CvgSlice	bytes;
-	uint64		stored_in;		/* the generation in which the table was known to have it */
-	TimestampTz used_at;
-	MemoryContext mcxt;
+	uint64		stored_in;		/* the value of "generation" when the table was last known to have
+								 * it */
+	TimestampTz used_at;		/* start of the last transaction that used it */
+	MemoryContext mcxt;			/* contains desc and bytes */
 } DescriptorEntry;
 
 static HTAB *descriptors = NULL;
 static MemoryContext descriptors_context = NULL;
 static Oid	descriptors_table = InvalidOid;
 static uint64 generation = 0;	/* incremented when rows may have vanished */
-static uint64 meta_version = 0;
-static bool stored_in_xact = false;
-static int64 swept_at_size = SMALL_CACHE;
+static uint64 meta_version = 0; /* cvg_meta_version at the last lookup */
+static bool stored_in_xact = false; /* has this transaction inserted a row? */
+static int64 swept_at_size = SMALL_CACHE;	/* size at which the cache is next swept */
 
+/*
+ * Drop the cached descriptors that have not been used for an hour, and choose the size for the next
+ * sweep.
+ */
 static void
 sweep_cache(void)
 {
 	HASH_SEQ_STATUS seq;
 	DescriptorEntry *entry;
 
+	Assert(descriptors != NULL);
 	hash_seq_init(&seq, descriptors);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
@@ -68,7 +76,10 @@ sweep_cache(void)
 	swept_at_size = Max(2 * hash_get_num_entries(descriptors), SMALL_CACHE);
 }
 
-/* Descriptors that a transaction has stored are not in the table unless it commits. */
+/*
+ * At the end of a transaction, distrust the cache if inserted rows may have been rolled back, and
+ * sweep it if it has grown large.  Called from src/steps.c.
+ */
 void
 cvg_descriptors_at_end(CvgXactEnd end)
 {
@@ -79,6 +90,9 @@ cvg_descriptors_at_end(CvgXactEnd end)
 		sweep_cache();
 }
 
+/*
+ * Distrust the cache if an aborted subtransaction may have inserted rows.  Called from src/steps.c.
+ */
 void
 cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
@@ -86,7 +100,7 @@ cvg_descriptors_subxact(SubXactEvent event, SubTransactionId subid, SubTransacti
 		generation++;
 }
 
-/* The bytes of a descriptor in the table; empty if it is not there. */
+/* Read an encoded descriptor from the table.  The result is empty if the table does not have it. */
 static CvgSlice
 read_descriptor(uint64 hash)
 {
@@ -97,7 +111,10 @@ read_descriptor(uint64 hash)
 	return cvg_rows_lookup(CVG_T_DESCRIPTORS, &key, DESCRIPTOR_BODY);
 }
 
-/* The cache entry of a descriptor; NULL if neither the cache nor the table has it. */
+/*
+ * Return the cache entry of a descriptor, loading it from the table if necessary.  Returns NULL if
+ * neither the cache nor the table has it.
+ */
 static DescriptorEntry *
 find_descriptor(uint64 hash)
 {
@@ -115,6 +132,8 @@ find_descriptor(uint64 hash)
 		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry,
 									  TopMemoryContext);
 	}
+
+	/* the extension was recreated, or rows may have been deleted */
 	if (table != descriptors_table || meta_version != cvg_meta_version)
 		generation++;
 	descriptors_table = table;
@@ -129,6 +148,7 @@ find_descriptor(uint64 hash)
 	if (bytes.len == 0)
 		return NULL;
 
+	/* the context joins the cache only at the end, so that an error leaks nothing */
 	mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge descriptor",
 								 ALLOCSET_SMALL_SIZES);
 	old = MemoryContextSwitchTo(mcxt);

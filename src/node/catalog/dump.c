@@ -4,12 +4,13 @@
  *	  Security labels that carry our metadata through pg_dump.
  *
  * Our tables refer to users' tables by OID, which means nothing in another database.  So a column's
- * strategy is also kept in a security label, which pg_dump includes even for a single table and
- * which follows a rename.  replicate() reads it if the table has no strategies.
+ * strategy is also kept in a security label, which pg_dump includes even when it dumps a single
+ * table, and which follows a rename.  converge.replicate() reads the labels if the table has no
+ * strategies.
  *
- * Peers' logs may hold entries older than the dump, which use columns and names that the dump no
- * longer has.  A table's label records those (schema/history/history.c), and a type's label its
- * former members (storage/table/typeform.c).
+ * Peers' change logs may hold transactions that are older than the dump, and that use columns and
+ * names which the dump no longer has.  A table's label records its former columns and names
+ * (schema/history/history.c), and a type's label its former members (storage/table/typeform.c).
  *
  * The labels cannot be restored without the extension, so they are dropped with it.
  *
@@ -36,7 +37,10 @@
 #define PROVIDER	"pg_converge"
 #define HISTORY		"history "
 
-/* "stamp replica-id strategy" */
+/*
+ * Parse a column's label, which has the form "TIMESTAMP REPLICA_ID STRATEGY".  Returns false if it
+ * is malformed.  The slices point into the label.
+ */
 static bool
 parse_label(const char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *set_at)
 {
@@ -52,7 +56,10 @@ parse_label(const char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *s
 	return cvg_replica_id_valid(*set_by);
 }
 
-/* "history " and bytes in hexadecimal digits */
+/*
+ * Parse the label of a table or type, which is "history " followed by hexadecimal digits, into
+ * palloc'ed bytes.  Returns false if it is malformed.
+ */
 static bool
 parse_history(const char *label, CvgSlice *bytes)
 {
@@ -68,7 +75,11 @@ parse_history(const char *label, CvgSlice *bytes)
 	return true;
 }
 
-/* Only restoring a dump may set them by SQL; we maintain those of replicated tables ourselves. */
+/*
+ * Refuse a SECURITY LABEL command that cannot be part of restoring a dump.  The label must be well
+ * formed, and be for a type or for a table that is not replicated: we maintain the labels of
+ * replicated tables ourselves.  This is our label provider's callback.
+ */
 static void
 check_label(const ObjectAddress *object, const char *label)
 {
@@ -89,6 +100,7 @@ check_label(const ObjectAddress *object, const char *label)
 				 errhint("Use converge.set_strategy().")));
 }
 
+/* Delete all our security labels in this database. */
 static void
 forget_labels(void)
 {
@@ -110,9 +122,11 @@ forget_labels(void)
 }
 
 /*
+ * Register our label provider when a SECURITY LABEL command names it, and delete our labels after a
+ * command that has dropped the extension.  This is a step of our ProcessUtility hook (src/steps.c).
+ *
  * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other
- * providers' way, we register only when a command names us, as dumps do.  Our labels go when the
- * extension is dropped.
+ * providers' way, we register only when a command names us, as dumps do.
  */
 void
 cvg_dump_utility(CvgUtility *u)

@@ -3,6 +3,10 @@
  * dump.h
  *	  Security labels that carry our metadata through pg_dump.
  *
+ * dump.c explains why.  Column labels carry strategies: a "strategy" is the rule by which
+ * concurrent writes to a column are merged, such as "counter".  Labels of tables and types carry
+ * their former names and definitions, in an encoding that is the caller's business.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_DUMP_H
@@ -12,16 +16,20 @@
 
 #include "core/base/buf.h"
 
-/* Label a column with its strategy, who set it, and when. */
+/* Label a column with its strategy, the replica id of the node that set it, and when it did. */
 extern void cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,
 						   CvgStamp set_at);
 
-/* Read a column's label; false if it has none. */
+/* Read what cvg_dump_label() has stored.  Returns false if the column has no valid label. */
 extern bool cvg_dump_read_label(Oid relid, AttrNumber attnum, CvgSlice *strategy,
 								CvgSlice *set_by, CvgStamp *set_at);
 
-/* Write and read the encoded history of a table or type; catalog is pg_class or pg_type. */
+/* Label a table or type with its encoded history.  "catalog" is the OID of pg_class or pg_type. */
 extern void cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes);
+
+/*
+ * Read what cvg_dump_label_history() has stored.  Returns false if the object has no valid label.
+ */
 extern bool cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes);
 
 #endif							/* CVG_CATALOG_DUMP_H */

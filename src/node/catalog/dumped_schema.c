@@ -1,21 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * dumped_schema.c
- *	  converge.dumped_schema: the commands that the schema of a joining node includes.
+ *	  converge.dumped_schema: which replicated DDL commands the schema of a joining node includes.
  *
  * The first snapshot of a join is later than the dump, and counts as including all replicated DDL
  * up to then.  So this table records which commands the dump includes.  If the member's schema
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
- * in just before it are run right after it, and newer ones wait until then
+ * in just before the snapshot are run right after it, and newer ones wait until then
  * (converge_internal.held_commands).  A snapshot can also lack commands of the dump, if the member
- * has been restored in between.  It is then refused, and we load the schema again.
+ * has been restored in between.  That snapshot is refused, and we load the schema again.
  *
- * If the member's schema never rests, loading it again would not end.  It is then recorded as
+ * If the member's schema keeps changing, reloading would never end.  The schema is then recorded as
  * "moving", by an empty version, and the snapshot's commands run before anything else is done with
  * the snapshot (group/copy/join_rows.c).
  *
- * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
- * wait for join(), which skips them.
+ * Of a dump that a user restores we know only the time.  Older commands may be part of it, so they
+ * wait for converge.join(), which skips them.
  *
  *-------------------------------------------------------------------------
  */
@@ -64,7 +64,7 @@ cvg_schema_is_caught_up(void)
 	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE caught_up", "") > 0;
 }
 
-/* A CvgAttemptFn. */
+/* Run the replicated command with this id.  Called through cvg_attempt(), which catches errors. */
 static void
 run_command(void *id)
 {

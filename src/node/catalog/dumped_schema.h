@@ -1,7 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * dumped_schema.h
- *	  The commands that the schema of a joining node includes.  All functions need a transaction.
+ *	  converge.dumped_schema: which replicated DDL commands the schema of a joining node includes.
+ *
+ * A node that joins a group first loads a dump of a member's schema, and later copies that member's
+ * rows, beginning with the "first snapshot".  Replicated DDL commands are rows too (commands.h),
+ * and must run here exactly if the dump does not include their effects.  dumped_schema.c has the
+ * rules.
+ *
+ * All functions need a transaction.  An argument "group" is the JSON of the member's
+ * converge_internal.group_description, which has a version of its schema and the ids of its
+ * commands.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,18 +20,21 @@
 #include "node/compat.h"
 
 /*
- * Record the schema of a member as of its converge_internal.group_description.  drop_commands is an
- * array, or NULL if the user has loaded the schema.
+ * Record that the schema of a member has been loaded.  drop_commands is the literal of an array of
+ * the commands that would drop it again, or NULL if the user has loaded the schema.
  */
 extern void cvg_schema_note_load(const char *group, const char *drop_commands);
 
-/* The commands that drop what we have loaded; NULL if there are none. */
+/* Return the SQL script that drops the schema that we have loaded, or NULL if there is none. */
 extern char *cvg_schema_drop_script(void);
 
-/* Did we load the schema, and has the peer's changed since? */
+/* Has the member's schema changed since we loaded it?  False if we cannot drop and reload it. */
 extern bool cvg_schema_is_outdated(const char *group);
 
-/* With the first snapshot: the id of a command that the schema includes and it lacks, or NULL. */
+/*
+ * Return the id of a command that the loaded schema includes but the first snapshot lacks, or NULL.
+ * Call this when converge.commands has the rows of that snapshot.
+ */
 extern char *cvg_schema_surplus_command(void);
 
 /* Has cvg_schema_catch_up() committed? */
@@ -31,15 +43,19 @@ extern bool cvg_schema_is_caught_up(void);
 /* Was the schema loaded from a member whose replicated commands keep changing it? */
 extern bool cvg_schema_is_moving(void);
 
-/* Run the commands of a snapshot that the schema lacks, or record them as not run. */
+/*
+ * Run the copied commands that the loaded schema lacks.  A command that fails is recorded as
+ * failed, and so are all of them, without being run, if "run" is false.
+ */
 extern void cvg_schema_run_missed(bool run);
 
 /*
- * After the first snapshot: like cvg_schema_run_missed(), and let newer commands run from now on.
+ * After the first snapshot, call cvg_schema_run_missed(), and let newer commands run from now on.
+ * Does nothing unless we know which commands the loaded schema includes.
  */
 extern void cvg_schema_catch_up(bool run);
 
-/* For a session that is restoring a dump of the schema alone. */
+/* Record the time at which a user restores a dump of only the schema into a fresh database. */
 extern void cvg_schema_note_restore(void);
 
 #endif							/* CVG_CATALOG_DUMPED_SCHEMA_H */

@@ -1,13 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * history.c
- *	  The past of replicated tables and their columns.
+ *	  The former names and columns of replicated tables.
  *
  * This file owns converge.column_history (former names and types of columns), former_columns (see
- * upgrade/legacy/readded_columns.c), table_history (former names of tables) and gone_tables.
+ * upgrade/legacy/readded_columns.c), table_history (former names of tables) and gone_tables.  See
+ * history.h for the terms and for what each exported function does.
  *
- * table_history refers to tables by OID, which means nothing in another database.  A node restored
- * from a dump reads gone_tables instead, since its peers' logs may hold entries for those tables.
+ * table_history refers to tables by OID, which means nothing in another database.  A node that is
+ * restored from a dump reads gone_tables instead, which has only names, since its peers' logs may
+ * still hold changes to those tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,6 +47,7 @@ cvg_history_changes(void)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.column_history. */
 enum
 {
 	COLUMN_RELID = 1,
@@ -170,6 +173,8 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 	if (last == NULL ||
 		number <= cvg_past_next_number(past, npast, last->attnum, cvg_slice_cstring(column), false))
 		return;
+
+	/* the new record comes just after the last one */
 	numbered = *last;
 	numbered.since++;
 	numbered.number = number;
@@ -179,7 +184,6 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 	CommandCounterIncrement();
 }
 
-/* The dropped one gets an attribute number that no real column can have. */
 AttrNumber
 cvg_history_renumber_column(Oid rootid, const char *column)
 {
@@ -190,6 +194,7 @@ cvg_history_renumber_column(Oid rootid, const char *column)
 	AttrNumber	unused = MaxHeapAttributeNumber + 1;
 	AttrNumber	attnum;
 
+	/* find the column with the highest number, and an attnum that no real column can have */
 	for (int i = 0; i < npast; i++)
 	{
 		unused = Max(unused, past[i].attnum + 1);
@@ -203,6 +208,8 @@ cvg_history_renumber_column(Oid rootid, const char *column)
 			cvg_slice_eq(cvg_rows_get_name(&rows, COLUMN_ATTNAME), name))
 			cvg_rows_delete(&rows);
 	}
+
+	/* write each deleted record again with the next number, after a made-up column and its drop */
 	for (CvgPastColumn *record = past; record < past + npast; record++)
 	{
 		if (record->attnum != attnum || !cvg_slice_eq(record->name, name))
@@ -231,6 +238,8 @@ cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_name)
 
 	if (last == NULL || cvg_type_same(last->type_name, type_name))
 		return;
+
+	/* record a change to that type, and a change back */
 	record = (CvgPastColumn) {attnum, last->name, type_name, last->unit, last->number,
 	last->since + 1};
 	cvg_history_add_column(rootid, &record);
@@ -245,6 +254,7 @@ cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_name)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.former_columns. */
 enum
 {
 	FORMER_RELID = 1,
@@ -311,6 +321,7 @@ cvg_formers(Oid rootid)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.table_history. */
 enum
 {
 	TABLE_RELID = 1,
@@ -325,8 +336,9 @@ enum
 #define GONE_NAME	"schema_name = $1::name AND table_name = $2::name"
 
 /*
- * Run a statement on converge.gone_tables, with a name as $1 and $2 and a stamp as $3.  Returns the
- * first value of its result, or NULL.  The table is missing before ALTER EXTENSION UPDATE.
+ * Run a statement on converge.gone_tables, with a schema as $1, a table name as $2 and a timestamp
+ * as $3.  Returns the first value of its result, or NULL.  Does nothing if the table is missing, as
+ * it is before ALTER EXTENSION UPDATE.
  */
 static char *
 gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
@@ -351,6 +363,7 @@ cvg_history_now(void)
 	return db != NULL ? cvg_stamp_draw(db) : GetCurrentTimestamp();
 }
 
+/* Is the current row of a scan of converge.table_history about this name? */
 static bool
 has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 {
@@ -358,6 +371,7 @@ has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 		cvg_slice_eq(cvg_rows_get_name(rows, TABLE_TABLE_NAME), table);
 }
 
+/* Return the current row of a scan of converge.table_history. */
 static CvgPastName
 get_name(CvgRows *rows)
 {
@@ -371,7 +385,10 @@ get_name(CvgRows *rows)
 	};
 }
 
-/* Append the current row to an array of n names, and return their new number. */
+/*
+ * Append the current row of a scan of converge.table_history to an array of n names, and return the
+ * new length.
+ */
 static int
 append_name(CvgRows *rows, CvgPastName **names, int n)
 {
@@ -391,18 +408,24 @@ cvg_history_names(Oid rootid, CvgPastName **names)
 	return n;
 }
 
-/* Which records of a name are wanted.  A job that re-creates a table leaves many. */
-typedef enum Bearers
+/*
+ * Which of the tables that have had one name are wanted.  A job that keeps re-creating a table
+ * leaves many records, so callers read no more than they need.
+ */
+typedef enum NameRecords
 {
-	ALL_BEARERS,
-	REPLICATED_BEARERS,
-	LAST_GONE,					/* at least that one */
-	FIRST_TWO
-} Bearers;
+	ALL_RECORDS,
+	REPLICATED_RECORDS,			/* only those that are not gone */
+	LAST_GONE,					/* at least the one that has gone last */
+	FIRST_TWO					/* any two */
+} NameRecords;
 
-/* Read records of one name, and return their number.  The index came with 0.6.0. */
+/*
+ * Set *names to records of the tables that have had a name, and return how many there are.  The
+ * index on names exists only since 0.6.0; without it the whole table is read, in no order.
+ */
 static int
-read_bearers(CvgSlice schema, CvgSlice table, Bearers which, CvgPastName **names)
+read_name_records(CvgSlice schema, CvgSlice table, NameRecords which, CvgPastName **names)
 {
 	ScanKeyData keys[3];
 	CvgRows		rows;
@@ -417,7 +440,7 @@ read_bearers(CvgSlice schema, CvgSlice table, Bearers which, CvgPastName **names
 	ScanKeyInit(&keys[1], TABLE_TABLE_NAME, BTEqualStrategyNumber, F_NAMEEQ, cvg_name_datum(table));
 	ScanKeyInit(&keys[2], TABLE_GONE, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(0));
 	ordered = cvg_rows_scan_by(&rows, CVG_T_TABLE_HISTORY, "table_history_name_idx",
-							   which == REPLICATED_BEARERS ? 3 : 2, keys);
+							   which == REPLICATED_RECORDS ? 3 : 2, keys);
 	while (!(which == LAST_GONE && ordered && n > 0) && !(which == FIRST_TWO && n == 2) &&
 		   cvg_rows_next(&rows))
 		n = append_name(&rows, names, n);
@@ -425,24 +448,25 @@ read_bearers(CvgSlice schema, CvgSlice table, Bearers which, CvgPastName **names
 	return n;
 }
 
-/* Return whether the history knows of another table that has had this table's name. */
 bool
 cvg_history_has_namesake(Oid relid)
 {
 	CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	CvgPastName *names;
-	int			n = read_bearers(schema, cvg_slice_cstring(get_rel_name(relid)), FIRST_TWO, &names);
+	int			n = read_name_records(schema, cvg_slice_cstring(get_rel_name(relid)), FIRST_TWO,
+									  &names);
 
 	return n > 1 || (n == 1 && names[0].id != relid);
 }
 
-/* The number that a table has under a name, or would get with it. */
+/* Return the number that a table has under a name, or would get if it took that name. */
 static int
 number_under(Oid rootid, CvgSlice schema, CvgSlice table)
 {
 	CvgPastName *names;
-	int			n = read_bearers(schema, table, REPLICATED_BEARERS, &names);
+	int			n = read_name_records(schema, table, REPLICATED_RECORDS, &names);
 
+	/* a table that is gone keeps the number that it had */
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
 	{
 		if (DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)) != 0 && has_name(&rows, schema, table))
@@ -508,7 +532,6 @@ cvg_history_table_number(Oid rootid)
 	return number_under(rootid, schema, table);
 }
 
-/* The server would refuse an UPDATE statement if a publication includes this table. */
 void
 cvg_history_count_tables(void)
 {
@@ -522,6 +545,11 @@ cvg_history_count_tables(void)
 				"FROM (SELECT *, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY "
 				"schema_name, table_name ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING "
 				"AND 1 PRECEDING) AS counted FROM converge.table_history) o WHERE number = 0", "");
+
+	/*
+	 * We do not use UPDATE, which the server would refuse if a publication includes this table.
+	 * The number is negated to show that the record was created without one.
+	 */
 	for (uint64 i = 0; i < n; i++)
 	{
 		cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, (Oid) cvg_sql_int64(i, 1), RowExclusiveLock)
@@ -546,7 +574,7 @@ cvg_history_predecessor(Oid relid, CvgPastName *dropped)
 	*dropped = (CvgPastName) {0};
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, relid, AccessShareLock)
 		had_name |= has_name(&rows, schema, table);
-	for (int n = had_name ? 0 : read_bearers(schema, table, LAST_GONE, &names); n > 0; n--)
+	for (int n = had_name ? 0 : read_name_records(schema, table, LAST_GONE, &names); n > 0; n--)
 	{
 		if (names[n - 1].gone > dropped->gone)
 			*dropped = names[n - 1];
@@ -676,7 +704,8 @@ cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTa
 }
 
 /*
- * Adopt a table that had been dropped before the dump that this database was restored from, unless
+ * Add a record for a table that was dropped before the dump from which this database was restored,
+ * and that only converge.gone_tables still lists.  Returns false if there is no such table, or if
  * its name is in use.
  */
 static bool
@@ -705,7 +734,7 @@ cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 	*past = (CvgPastTable) {.relid = present,.replicated = true};
 	if (OidIsValid(present) && cvg_history_table_number(present) == number)
 		return true;
-	n = read_bearers(schema, table, ALL_BEARERS, &names);
+	n = read_name_records(schema, table, ALL_RECORDS, &names);
 	found = cvg_past_name_find(names, n, present, number);
 	if (found == NULL)
 		return !OidIsValid(present) && adopt_gone(schema, table, past);
@@ -727,7 +756,7 @@ cvg_history_renumber_table(Oid rootid)
 }
 
 /* ----------------------------------------------------------------
- *		Forgetting
+ *		Deleting old history
  * ----------------------------------------------------------------
  */
 
@@ -737,14 +766,13 @@ cvg_names_in_use_query(void)
 	return "SELECT schema_name, table_name FROM converge.table_history WHERE gone = 0";
 }
 
-/* The tables in the JSON array $1, with the highest number of each name. */
+/* A WITH clause for the tables in the JSON array $1, with the highest number of each name. */
 #define RETIRED \
 	"WITH retired AS (SELECT r.schema::name AS schema_name, r.table::name AS table_name," \
 	"     max(r.number) AS highest" \
 	"   FROM jsonb_to_recordset($1::jsonb) r (schema text, \"table\" text, number int8)" \
 	"   GROUP BY 1, 2) "
 
-/* A table that only this node has dropped stays while the others' changes to it are skipped. */
 List *
 cvg_history_outdated(const char *retired, CvgStamp until)
 {
@@ -769,7 +797,6 @@ cvg_history_outdated(const char *retired, CvgStamp until)
 	return relids;
 }
 
-/* One that was recorded without a number may be meant by any. */
 bool
 cvg_history_has_bearer(const CvgPastName *name)
 {

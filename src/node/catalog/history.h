@@ -1,7 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * history.h
- *	  The past of replicated tables and their columns.
+ *	  The former names and columns of replicated tables.
+ *
+ * A change can arrive from a node that has not yet run a DDL command that this node has.  It then
+ * uses a name or a type that its table or column no longer has here, or its table is gone.  So each
+ * node records what its replicated tables and their columns were called and looked like, and when.
+ * schema/history/history.c decides what to record, and apply translates changes by it.
+ *
+ * All functions that access tables need a transaction, and allocate in the current memory context.
+ * "rootid" is the OID of a replicated table, never of a partition.
+ *
+ * Terms:
+ * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
+ * - number: tells apart tables, or columns of one table, that have had the same name.  The first is
+ *   1 (core/schema/tables.h, columns.h).
+ * - gone: said of a table that was dropped, or is no longer replicated.  Changes to it are skipped.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,157 +28,210 @@
 #include "core/schema/columns.h"
 #include "core/schema/tables.h"
 
-/* Grows whenever this session records that a replicated table was created, changed or dropped. */
+/*
+ * Return a counter that grows whenever this session records that a replicated table was created,
+ * changed or dropped.
+ */
 extern uint64 cvg_history_changes(void);
 
 /* Does converge.column_history exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);
 
-/* The history of a table's columns, in the current context. */
+/* Return all records of a table's columns, and set *n to their number.  NULL if there are none. */
 extern CvgPastColumn *cvg_history_columns(Oid rootid, int *n);
 
-/* When that history begins; the oldest record of one column, or NULL. */
+/* Return the timestamp at which the history of a table's columns begins. */
 extern CvgStamp cvg_history_began(Oid rootid);
+
+/* Return the oldest record of a column, or NULL. */
 extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
 
 /*
- * Are columns numbered here?  Only once all members can read the numbers (core/schema/columns.h).
+ * Does this node give numbers to tables and columns?  It does only once all members run a release
+ * that can read them.
  */
 extern bool cvg_history_counts(void);
 
 /*
- * Has this table, or a column of it, got a number above 1?  Then it is described with its numbers
- * even while a new member may be too old for them, since without them it would be another table.
+ * Does this table, or one of its columns, have a number above 1?  Then it is described to other
+ * nodes with its numbers even while a new member may be too old for them, since without them it
+ * would be taken for another table.
  */
 extern bool cvg_history_has_numbers(Oid rootid);
 
 /*
- * Adopt a column's number among those that had its name from a node that has had the table longer,
- * if it is higher.
+ * Raise the number of a column to the one that it has on a node that has had the table longer.
+ * Does nothing if its number is that high already.
  */
 extern void cvg_history_raise_number(Oid rootid, const char *column, int number);
 
 /*
- * Give the last column that has had a name the next number, as if one with its present number had
- * been dropped before.  Returns its attribute number, or 0.
+ * Give the last column that has had this name the next number, as if a column with its present
+ * number had been dropped before it.  Returns its attribute number, or 0 if there is none.
  */
 extern AttrNumber cvg_history_renumber_column(Oid rootid, const char *column);
 
-/* Record that a column has had another type for a moment, so that values of that are converted. */
+/*
+ * Record that a column has had another type for a moment, so that incoming values of that type are
+ * converted.
+ */
 extern void cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_name);
 
-/* Add one record. */
+/* Add a record of a column, and count that in cvg_history_changes(). */
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 
-/* Add a record that follows from an earlier command, and so is no change by the present one. */
+/*
+ * Add a record of a column that follows from an earlier DDL command.  The current command has not
+ * changed the table, so cvg_history_changes() stays the same.
+ */
 extern void cvg_history_complete_column(Oid rootid, const CvgPastColumn *column);
 
 /*
- * A replica that may still write to the dropped column.  It has the new column once it has applied
- * our writes up to the stamp "since".  "renewed" means that it does, but older changes are still in
- * transit.
+ * A row of converge.former_columns.  A column was dropped, and a new one has taken its name; the
+ * row names a replica id that may still write to the old column (upgrade/legacy/readded_columns.c).
  */
 typedef struct CvgFormer
 {
-	AttrNumber	attnum;			/* local number of the new column */
+	AttrNumber	attnum;			/* our attribute number of the new column */
 	CvgSlice	replica;
-	CvgStamp	since;
-	bool		renewed;
+	CvgStamp	since;			/* the replica has the new column once it has applied our writes up
+								 * to this timestamp */
+	bool		renewed;		/* it has the new column, but its older changes are still in
+								 * transit */
 } CvgFormer;
 
+/* Add a CvgFormer record for a table, and invalidate the table's relcache entry. */
 extern void cvg_former_add(Oid rootid, const CvgFormer *former);
 
-/* Delete a replica's record.  An empty replica means all replicas, and attnum 0 all columns. */
+/*
+ * Delete a table's CvgFormer records for one column and replica id.  attnum 0 means all columns,
+ * and an empty replica all replica ids.
+ */
 extern void cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica);
 
-/* Does the table have any such record? */
+/* Does a table have any CvgFormer record? */
 extern bool cvg_former_any(Oid rootid);
 
-/* The records of a table, as a list of CvgFormer *. */
+/* Return the CvgFormer records of a table, as a list of pointers. */
 extern List *cvg_formers(Oid rootid);
 
-/* All names of a table, in the current context; returns their number. */
+/* Set *names to the records of all names that a table has had, and return how many there are. */
 extern int	cvg_history_names(Oid rootid, CvgPastName **names);
+
+/* Add a record of a table's name, exactly as given. */
 extern void cvg_history_add_name(Oid rootid, const CvgPastName *name);
 
 /* Delete all records of a table's names and columns. */
 extern void cvg_history_forget(Oid rootid);
 
-/* Record the table's current name.  Returns true if it is new for this table. */
+/*
+ * Record the current name of a replicated table, which is no longer gone if it was.  Returns true
+ * if the table has not had that name before.
+ */
 extern bool cvg_history_note_name(Oid rootid, const CvgPastName *name);
 
-/*
- * A table's number among those that had its current name; the setter adopts it from another node.
- */
+/* Return a table's number among the tables that have had its current name. */
 extern int	cvg_history_table_number(Oid rootid);
+
+/* Set a table's number under its current name, usually to the one that another node uses. */
 extern void cvg_history_set_table_number(Oid rootid, int number);
 
-/* Like cvg_history_renumber_column(), for the table's present name. */
+/*
+ * Give a table the next number under its current name, and record its present number as that of a
+ * dropped table.
+ */
 extern void cvg_history_renumber_table(Oid rootid);
 
-/* Permanently number the existing records, once descriptors start to carry the numbers. */
+/*
+ * Store a number in each record of a table name that has none.  Called when this node begins to
+ * send numbers to other nodes, after which they must not change.
+ */
 extern void cvg_history_count_tables(void);
 
 /*
- * The last dropped table that had this table's name; false if there is none, or this one was
- * replicated before.
+ * Find the last table that had this table's name and is gone.  Returns false if there is none, or
+ * if this table itself has been replicated under that name before.
  */
 extern bool cvg_history_predecessor(Oid relid, CvgPastName *dropped);
+
+/* Does the history know of another table that has had this table's name? */
 extern bool cvg_history_has_namesake(Oid relid);
 
-/* Record that the table was dropped or unreplicated. */
+/* Record that a table is gone from now on. */
 extern void cvg_history_end(Oid rootid);
 
+/* The local table that a name from another node stands for. */
 typedef struct CvgPastTable
 {
 	Oid			relid;
-	bool		replicated;		/* it still is, perhaps under another name */
-	CvgStamp	gone;			/* otherwise, since when it is not */
+	bool		replicated;		/* it is still replicated, perhaps under another name */
+	CvgStamp	gone;			/* otherwise, since when it has been gone */
 } CvgPastTable;
 
 /*
- * Find the table meant by a name and number (cvg_numbered_name()), even if it was renamed; false if
- * there is none.
+ * Find the table that another node means by a name, which may include a number
+ * (cvg_numbered_name()).  The table may have been renamed, or be gone.  Returns false if there is
+ * none.  May add a record for a table that was dropped before this database was dumped.
  */
 extern bool cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past);
 
 /*
- * The OID of such a table if it is replicated.  Otherwise the first returns InvalidOid, and the
- * second fails.
+ * Return the OID of the table that cvg_history_table() finds, or InvalidOid unless it is
+ * replicated.
  */
 extern Oid	cvg_history_oid(CvgSlice schema, CvgSlice table);
+
+/*
+ * Return the OID of the table that cvg_history_table() finds.  Raises an ERROR unless it is
+ * replicated.
+ */
 extern Oid	cvg_replicated_table(CvgSlice schema, CvgSlice table);
 
-/* Record as dropped a table that only other nodes ever had. */
+/*
+ * Record a table that only other nodes have had as gone since a timestamp, so that changes to it
+ * are skipped.  "table" may include a number.  *past is set to the new record.
+ */
 extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since,
 								  CvgPastTable *past);
 
-/* Count skipped changes to a table that is gone. */
+/* Add to the count of skipped changes to a table that is gone. */
 extern void cvg_history_passed(Oid rootid, int64 changes);
 
-/* The tables that have such a count, as a list of CvgPastName *. */
+/* Return the gone tables for which changes have been skipped, as a list of CvgPastName *. */
 extern List *cvg_history_passed_tables(void);
 
-/* Was the table unreplicated here?  *missed is set to the number of changes skipped since. */
+/*
+ * Has this table stopped being replicated here?  *missed is set to the number of skipped changes.
+ */
 extern bool cvg_history_left(Oid rootid, int64 *missed);
 
-/* Did a table with this name stop being replicated here?  The name may be in use again. */
+/* Does converge.gone_tables list a table of this name?  The name may be in use again. */
 extern bool cvg_gone_was_here(CvgSlice schema, CvgSlice table);
 
-/* The text of a query for the schemas and names that the replicated tables have, or have had. */
+/*
+ * Return the text of a query for the schemas and names that the replicated tables have, or have
+ * had.
+ */
 extern const char *cvg_names_in_use_query(void);
 
 /*
- * The OIDs of dropped tables for which no change can arrive any more: those that were dropped up to
- * a stamp, and those in a JSON array of objects with "schema", "table" and "number", which all
- * nodes have dropped.  The names of the latter are taken out of converge.gone_tables.
+ * Return the OIDs of the dropped tables whose history is no longer needed, since no change can
+ * arrive for them any more.  These are:
+ *
+ * - the tables in "retired", which all nodes have dropped.  It is a JSON array of objects with
+ *   "schema", "table" and "number".  Their names are also deleted from converge.gone_tables.
+ * - the tables that were dropped up to "until", unless changes to them have been skipped, which
+ *   suggests that only this node has dropped them.
  */
 extern List *cvg_history_outdated(const char *retired, CvgStamp until);
 
-/* Is there a record of a table with this name and number? */
+/*
+ * Is there a record of a table with this name and number?  A record that was created without a
+ * number matches any number.
+ */
 extern bool cvg_history_has_bearer(const CvgPastName *name);
 
-/* The current time, as a stamp. */
+/* Return a timestamp for a new record: from the node's clock, or else from the wall clock. */
 extern CvgStamp cvg_history_now(void);
 
 #endif							/* CVG_CATALOG_HISTORY_H */

@@ -3,6 +3,8 @@
  * internal_schema.c
  *	  Finding our internal views and functions, before and after ALTER EXTENSION UPDATE.
  *
+ * The exported functions are described in internal_schema.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -85,6 +87,7 @@ cvg_locate_internal_names(const char *sql)
 	if (strstr(sql, prefix) == NULL || has_internal_schema())
 		return sql;
 
+	/* use the server's lexer, so that the prefix counts only at the start of a token */
 	initStringInfo(&result);
 	scanner = scanner_init(sql, &extra, &ScanKeywords, ScanKeywordTokens);
 	extra.escape_string_warning = false;

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * key_holds.c
- *	  converge.key_holds: tables that take no writes while another node changes their key.
+ *	  converge.key_holds: tables that accept no writes because another node is changing their key.
+ *
+ * The exported functions are described in key_holds.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,6 +23,7 @@
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
+/* Columns of converge.key_holds. */
 enum
 {
 	HOLD_RELID = 1,
@@ -29,16 +32,17 @@ enum
 };
 
 /* A barrier that all members have answered with a hold. */
-typedef struct Completed
+typedef struct CompletedBarrier
 {
 	Oid			rootid;
 	CvgStamp	stamp;
 	MemoryContextCallback forget;
-} Completed;
+} CompletedBarrier;
 
-/* Those of this transaction, in TopTransactionContext. */
+/* The completed barriers of this transaction, in TopTransactionContext. */
 static List *completed = NIL;
 
+/* Reset the list of completed barriers.  This is a reset callback of TopTransactionContext. */
 static void
 forget_completed(void *arg)
 {
@@ -49,9 +53,10 @@ void
 cvg_key_barrier_completed(Oid rootid, CvgStamp stamp)
 {
 	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
-	Completed  *barrier = palloc_object(Completed);
+	CompletedBarrier *barrier = palloc_object(CompletedBarrier);
 
-	*barrier = (Completed) {rootid, stamp, {.func = forget_completed}};
+	Assert(IsTransactionState());
+	*barrier = (CompletedBarrier) {rootid, stamp, {.func = forget_completed}};
 	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
 	completed = lappend(completed, barrier);
 	MemoryContextSwitchTo(caller);
@@ -60,7 +65,7 @@ cvg_key_barrier_completed(Oid rootid, CvgStamp stamp)
 CvgStamp
 cvg_key_barrier_stamp(Oid rootid)
 {
-	foreach_ptr(Completed, barrier, completed)
+	foreach_ptr(CompletedBarrier, barrier, completed)
 	{
 		if (barrier->rootid == rootid)
 			return barrier->stamp;
@@ -68,7 +73,10 @@ cvg_key_barrier_stamp(Oid rootid)
 	return 0;
 }
 
-/* Is a hold over?  Its node may have had several replica ids since; the latest horizon counts. */
+/*
+ * Is the hold of a node's barrier over, without the change of key?  Returns false while the members
+ * are unknown.  The node may have had several replica ids since; the highest horizon counts.
+ */
 static bool
 is_over(const char *node, CvgStamp stamp)
 {
@@ -159,7 +167,6 @@ cvg_key_holder(Oid rootid, bool *any)
 	return found;
 }
 
-/* This writer has had no chance to wait, and now has a lock that the change of the key needs. */
 bool
 cvg_key_holds_check(Oid rootid)
 {
@@ -178,6 +185,9 @@ cvg_key_holds_check(Oid rootid)
 	return any;
 }
 
+/*
+ * SQL function: return the node whose hold stops this transaction from writing to a table, or NULL.
+ */
 CVG_FUNCTION(key_holder)
 {
 	bool		any;

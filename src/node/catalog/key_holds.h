@@ -1,10 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * key_holds.h
- *	  Tables that take no writes because another node is changing their key.
+ *	  converge.key_holds: tables that accept no writes because another node is changing their key.
  *
- * core/schema/key_barrier.h has the protocol.  All functions need a transaction, allocate in the
- * current memory context, and take the OID of a replicated table, not of a partition.
+ * No write under the old key may be concurrent with a change of the key.  So the node that changes
+ * it first raises a "barrier", identified by a timestamp: it asks every member to store a "hold" on
+ * the table, which stops writers there.  A hold is removed by the transaction that changes the key.
+ * If that never comes, the hold is "over" once this node has all of the other node's writes up to
+ * the barrier's timestamp, or once that node is no longer a member.  core/schema/key_barrier.h has
+ * the protocol.
+ *
+ * All functions need a transaction, and allocate in the current memory context.  "rootid" is the
+ * OID of a replicated table, not of a partition.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,35 +23,53 @@
 #include "core/schema/key_barrier.h"
 #include "node/shmem.h"
 
-/* In place of a table: the hold keeps join_group() from ending. */
+/* A rootid for a hold that stops no table, but keeps converge.join_group() from finishing. */
 #define CVG_HOLD_ON_JOIN	InvalidOid
 
-/* Add a hold.  The caller's locks keep writers out, and it invalidates the partitions. */
+/*
+ * Store a hold for the barrier of the named node.  The caller's locks keep writers out, and the
+ * caller invalidates the table's partitions.
+ */
 extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
 
-/* For the manager: if all holds are over, spare statements the look at them. */
+/*
+ * If all stored holds are over, set a flag in shared memory that spares statements the lookup.  The
+ * manager calls this.  Does nothing while another transaction is writing to converge.key_holds.
+ */
 extern void cvg_key_holds_look(CvgDb *db);
 
-/* Remove that hold, and those that have ended without an entry. */
+/* Remove the hold of the given barrier from a table, and all its holds that are over. */
 extern void cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp);
 
 /* Remove all holds of a table that is no longer replicated. */
 extern void cvg_key_holds_forget(Oid rootid);
 
-/* Is any hold recorded, even one that is over? */
+/* Does a table have any stored hold, even one that is over? */
 extern bool cvg_key_holds_any(Oid rootid);
 
-/* A node whose hold stops this transaction, or NULL.  *any says whether one would stop others. */
+/*
+ * Return the name of a node whose hold stops this transaction from writing to a table, or NULL.
+ * *any is set to whether the table has any hold that is not over, and so may stop others.
+ */
 extern const char *cvg_key_holder(Oid rootid, bool *any);
 
-/* ERROR if there is such a node.  Returns whether later writes need to be checked, too. */
+/*
+ * Raise a serialization failure if a hold stops this transaction from writing to a table.
+ * Otherwise return whether later writes need to be checked, too.
+ *
+ * This is for a writer that has had no chance to wait for the hold.  It cannot wait now, because it
+ * has a lock that the change of the key needs.
+ */
 extern bool cvg_key_holds_check(Oid rootid);
 
 /*
- * Record that all members hold the table for this transaction, or for the one whose entry it
- * applies; and ask for the stamp of that barrier, which is 0 if there is none.
+ * Remember, until the transaction ends, that all members hold a table for the barrier with this
+ * timestamp.  The barrier is this transaction's own, or that of the peer's transaction that it
+ * applies.
  */
 extern void cvg_key_barrier_completed(Oid rootid, CvgStamp stamp);
+
+/* Return the timestamp of this transaction's completed barrier on a table, or 0 if it has none. */
 extern CvgStamp cvg_key_barrier_stamp(Oid rootid);
 
 #endif							/* CVG_CATALOG_KEY_HOLDS_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * log_tables.c
- *	  The tables of the change log: converge.own_N and converge.log_N.
+ *	  Opening the tables of the change log, and forming their rows.
+ *
+ * See log_tables.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -70,6 +72,7 @@ cvg_log_number(Relation rel, HeapTuple tuple, CvgLogColumn column)
 	bool		isnull;
 	Datum		value = heap_getattr(tuple, column, RelationGetDescr(rel), &isnull);
 
+	Assert(column != CVG_LOG_ORIGIN && column != CVG_LOG_PART && column != CVG_LOG_BODY);
 	return isnull ? 0 : DatumGetInt64(value);
 }
 

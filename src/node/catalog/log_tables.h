@@ -1,10 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * log_tables.h
- *	  The tables of the change log: converge.own_N and converge.log_N, whose rows
- *	  converge.log has together.
+ *	  Opening the tables of the change log, and forming their rows.
  *
- * What is in them, and how they are read, is the matter of storage/log/changelog.h.
+ * The log is a ring of CVG_LOG_SEGMENTS segments, of which the oldest is truncated for reuse.
+ * Segment N has two tables.  converge.own_N has this node's own entries, and converge.log_N has the
+ * entries of other origins and all parts.  converge.log shows them together.
+ * storage/log/changelog.h explains how they are written and read.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - seq: the number of an entry in the log of its origin.
+ * - part: a section of a large entry, in a row of its own.  Parts are numbered from 1.
+ * - spill: the number under which our own large transaction stores its parts, as seq = -spill,
+ *   because they are written before its seq is known.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,11 +26,13 @@
 #include "core/base/base.h"
 #include "node/catalog/meta.h"
 
-/* Of a segment: those of our own entries, or of others and of parts. */
+/* Open a segment's table own_N if "own" is true, or else its table log_N. */
 extern Relation cvg_log_open(int segment, bool own, LOCKMODE lockmode);
 
-/* Of the latter: the index on origin, seq and part. */
+/* Return the OID of the index of a segment's table log_N, on origin, seq and part. */
 extern Oid	cvg_log_index(int segment);
+
+/* The CvgTable of a segment's table log_N. */
 #define CVG_LOG_TABLE(segment)	(CVG_T_LOG_0 + (segment))
 
 /* Columns of the log's tables: log_N and own_N. */
@@ -36,34 +48,45 @@ typedef enum CvgLogColumn
 	CVG_LOG_COLUMNS = CVG_LOG_BODY
 } CvgLogColumn;
 
-/* A row of the log.  part -1 = null, prev_seq and spill 0 = null. */
+/*
+ * Form a row of the log, with a copy of the body, which is compressed if it is a small part.  A
+ * negative "part" is stored as NULL, and so are prev_seq and spill if they are 0.
+ */
 extern HeapTuple cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part,
 									int64 prev_seq, CvgStamp stamp, int64 spill,
 									CvgSlice body);
+
+/* Form a row like cvg_log_form_tuple(), from a body that is a varlena ready to be stored. */
 extern HeapTuple cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part,
 								  int64 prev_seq, CvgStamp stamp, int64 spill, Datum body);
 
 /*
- * A part as it is stored: compressed, since it holds many rows that are alike.  Takes over the
- * value.
+ * Return a part as it is to be stored.  One that is smaller than a page is compressed here, since
+ * it holds many similar rows.  The argument is freed unless it is the result.
  */
 extern Datum cvg_log_part_value(Datum bytes);
 
-/* One of its int8 columns; 0 if it is null. */
+/* Return an int8 column of a row of the log, or 0 if it is NULL. */
 extern int64 cvg_log_number(Relation rel, HeapTuple tuple, CvgLogColumn column);
 
-/* ---- both tables of a segment; in cvg_sql_begin() ---- */
+/* ---- on both tables of a segment; call these inside cvg_sql_begin() ---- */
 
+/* Return the size of a segment in bytes, with indexes and TOAST. */
 extern int64 cvg_log_segment_size(int segment);
+
+/* Does a segment have no rows? */
 extern bool cvg_log_segment_is_empty(int segment);
 
-/* Keep all others out, and empty it. */
+/* Take AccessExclusiveLock on a segment, until the transaction ends. */
 extern void cvg_log_segment_lock(int segment);
+
+/* Truncate a segment. */
 extern void cvg_log_segment_truncate(int segment);
 
 /*
- * The last entry of an origin, anywhere, whose parts are in this segment; 0: none.  A scan of
- * the whole log, but only where there are such parts.
+ * Return the seq of an origin's last entry, in any segment, that has spilled parts in this segment,
+ * and set *stamp to its timestamp.  Returns 0 if there is none.  This scans the whole log, but only
+ * if the segment has such parts.
  */
 extern int64 cvg_log_last_with_parts(int segment, int32 origin, CvgStamp *stamp);
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * losses.c
- *	  What merges have probably taken from users.
+ *	  Recording the values and rows that conflicts have probably cost users.
+ *
+ * The exported functions are described in losses.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +22,7 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
-/* What is acknowledged separately within a table. */
+/* The SQL expression for what is acknowledged separately within a table: a column, or a kind. */
 #define SUBJECT		"COALESCE(column_name, kind)"
 
 static const char *const kind_names[] = {
@@ -42,12 +44,14 @@ cvg_losses_exist(void)
 	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "loss_log"));
 }
 
+/* Return a text Datum for CVG_ROW(), or 0, which becomes NULL, for a null pointer. */
 static Datum
 text_or_null(const char *value)
 {
 	return value != NULL ? CStringGetTextDatum(value) : (Datum) 0;
 }
 
+/* Return the vector clock of a row state, which covers the writes that the row contains. */
 static CvgSlice
 clock_of(CvgSlice state)
 {
@@ -57,7 +61,10 @@ clock_of(CvgSlice state)
 	return cvg_buf_slice(&clock);
 }
 
-/* The clock that covers both states; 0 if there is none. */
+/*
+ * Return a converge.vclock that covers two row states, either of which may be empty.  Returns 0 if
+ * both are empty, or if their clocks cannot be joined.
+ */
 static Datum
 joined_clock(CvgSlice a, CvgSlice b)
 {
@@ -70,7 +77,6 @@ joined_clock(CvgSlice a, CvgSlice b)
 	return cvg_varlena_copy(cvg_buf_slice(&both));
 }
 
-/* We avoid SPI because, with hot rows, every other change can be a loss. */
 int64
 cvg_loss_record(const CvgLoss *loss)
 {
@@ -78,8 +84,11 @@ cvg_loss_record(const CvgLoss *loss)
 	Relation	rel;
 	int64		id;
 
+	Assert((size_t) loss->kind < lengthof(kind_names));
 	if (!cvg_losses_exist())
 		return 0;
+
+	/* avoid SPI: with hot rows, every other change can be a loss */
 	rel = table_open(cvg_relation_named(CVG_SCHEMA, "loss_log"), RowExclusiveLock);
 	id = nextval_internal(cvg_relation_named(CVG_SCHEMA, "loss_log_id_seq"), false);
 	cvg_meta_insert(rel, CVG_ROW(Int64GetDatum(id),
@@ -109,6 +118,7 @@ cvg_loss_record(const CvgLoss *loss)
 bool
 cvg_loss_is_recorded(const CvgLoss *loss)
 {
+	Assert(loss->lost != (Datum) 0);
 	return cvg_trusted_sql("SELECT FROM converge.loss_log"
 						   " WHERE relid = $1 AND kind = $2 AND lost = $3::jsonb LIMIT 1", "oss",
 						   loss->relid, kind_names[loss->kind],
@@ -148,7 +158,7 @@ cvg_united_changes_store(int64 loss_id, List *changes)
 	table_close(rel, NoLock);
 }
 
-/* Return a copy of an array in the latest result. */
+/* Return a detoasted copy of an array in the latest SPI result. */
 static Datum
 copy_array(uint64 row, int column)
 {
@@ -193,12 +203,10 @@ cvg_losses_are_open(void)
 		cvg_trusted_sql("SELECT FROM converge.loss_log WHERE NOT acknowledged LIMIT 1", "") > 0;
 }
 
-/*
- * The clock of the node is taken first, so that we see all losses among the writes that it covers.
- */
 uint64
 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 {
+	/* read the node's clock first, so that the query sees all losses among the writes it covers */
 	Datum		visible = cvg_varlena_copy(cvg_visible_clock(db));
 	Oid			output;
 	bool		is_varlena;
@@ -222,7 +230,6 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 				   OidOutputFunctionCall(output, visible));
 }
 
-/* A receiver calls this, and must not wait for somebody who is acknowledging here. */
 void
 cvg_losses_follow_peer(const char *facts)
 {
@@ -250,10 +257,6 @@ delete_losses(const char *ids)
 					ids, OidIsValid(united_changes_table()) ? changes : "SELECT");
 }
 
-/*
- * At the limit, the most frequent losses give way first, so that one hot column hides no other.
- * That takes a sort, so the table may grow by a tenth in between.
- */
 void
 cvg_losses_trim(TimestampTz oldest, int limit)
 {
@@ -263,6 +266,12 @@ cvg_losses_trim(TimestampTz oldest, int limit)
 								 " OR dropped_table IS NULL"
 								 "   AND relid NOT IN (SELECT oid FROM pg_class))"
 								 " FOR UPDATE SKIP LOCKED"), "t", oldest);
+
+	/*
+	 * At the limit, acknowledged records go first, and then those of the most frequent losses, so
+	 * that one hot column hides no other.  That takes a sort, so the table may exceed the limit by
+	 * a tenth in between.
+	 */
 	if (cvg_sql("SELECT FROM converge.loss_log HAVING max(id) - min(id) >= $1", "i", limit) == 0 ||
 		cvg_sql("SELECT FROM converge.loss_log HAVING count(*) > 1.1 * $1", "i", limit) == 0)
 		return;

@@ -1,17 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * losses.h
- *	  What merges have probably taken from users: converge.loss_log, converge.acknowledgments and
- *	  converge.united_changes.
+ *	  Recording the values and rows that conflicts have probably cost users.
  *
- * Most conflicts lose nothing, and push older ones out of converge.conflict_log.  So a loss has a
- * record of its own, which stays until somebody has acknowledged it.
+ * A "loss" is a value or row that the resolution of a conflict has probably taken from a user.
+ * Most conflicts lose nothing, and they push older ones out of converge.conflict_log.  So a loss
+ * gets a record in converge.loss_log, which stays until somebody acknowledges it.
  *
- * Each node that resolves a conflict records it in its own way.  So that one call is enough, a node
- * tells its peers a clock for each column, or each kind of loss of whole rows: the writes that it
- * had when all of these were acknowledged there, or else those of the acknowledged ones.  Peers
- * acknowledge their losses among such writes.  A node never applies its own clocks, so if these
- * cover too much, it goes on reporting the rest.
+ * Each node that resolves a conflict records the loss in its own way.  So that one call of
+ * converge.acknowledge() is enough, a node publishes a vector clock for each column, and for each
+ * kind of loss of whole rows (converge.acknowledgments).  That clock covers the writes that the
+ * node had when all such losses were acknowledged there; while some are still open, it covers only
+ * the writes of the acknowledged ones.  Peers acknowledge their own losses among those writes.  A
+ * node never applies its own clocks, so if they cover too much, it goes on reporting the rest.
+ *
+ * converge.unite() merges duplicate rows.  What it has changed is kept in converge.united_changes,
+ * so that converge.undo_unite() can undo it.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,65 +26,71 @@
 
 #include "node/shmem.h"
 
+/* What was lost, and how. */
 typedef enum CvgLossKind
 {
-	CVG_LOSS_OVERWRITTEN,		/* a value, by a concurrent one */
+	CVG_LOSS_OVERWRITTEN,		/* a value, to a concurrent write */
 	CVG_LOSS_MISCOUNTED,		/* two changes have led to the same number, and count as one */
-	CVG_LOSS_NUMBER_REUSED,		/* two nodes have drawn the same number from this column */
-	CVG_LOSS_REPLACED,			/* a new row, by another one with its key */
-	CVG_LOSS_DELETED,			/* a write, by a concurrent delete; or the parent of an orphan */
-	CVG_LOSS_REVIVED,			/* a delete, by a concurrent write */
+	CVG_LOSS_NUMBER_REUSED,		/* two nodes have generated the same number from this column */
+	CVG_LOSS_REPLACED,			/* a new row, to another new row with the same key */
+	CVG_LOSS_DELETED,			/* a write, to a concurrent delete; or the parent of an orphan */
+	CVG_LOSS_REVIVED,			/* a delete, to a concurrent write */
 	CVG_LOSS_DOUBLED,			/* a row that was deleted here is deleted and inserted again */
-	CVG_LOSS_UNITED,			/* a row, by converge.unite() */
+	CVG_LOSS_UNITED,			/* a duplicate row, to converge.unite() */
 	CVG_LOSS_COLUMN_DROPPED,	/* a value for a column that a migration has dropped */
-	CVG_LOSS_TABLE_DROPPED
+	CVG_LOSS_TABLE_DROPPED		/* a row of a table that a migration has dropped */
 } CvgLossKind;
 
-/* Only relid and kind are required; what is zero becomes NULL.  losses.sql explains the fields. */
+/*
+ * A row of converge.loss_log.  Only relid and kind are required; null pointers and zero Datums are
+ * stored as NULL.
+ */
 typedef struct CvgLoss
 {
 	Oid			relid;
 	CvgLossKind kind;
-	Datum		key;			/* jsonb, like the next two */
-	Datum		lost;
-	Datum		kept;
-	const char *column;
-	Datum		texts;			/* cvg_texts_to_array() */
-	CvgDot		lost_write;
-	CvgSlice	local_state;	/* the clocks of these two say which conflict it was */
+	Datum		key;			/* jsonb: the key of the row */
+	Datum		lost;			/* jsonb: the value or row that was lost */
+	Datum		kept;			/* jsonb: the value or row that took its place */
+	const char *column;			/* NULL if the loss concerns the whole row */
+	Datum		texts;			/* a lost row for converge.restore(); see cvg_texts_to_array() */
+	CvgDot		lost_write;		/* replica id and timestamp of the lost write */
+	CvgSlice	local_state;	/* the row states in the conflict, whose clocks identify it */
 	CvgSlice	remote_state;
 	bool		acknowledged;
-	const char *dropped_table;
+	const char *dropped_table;	/* name of the table, if it has been dropped */
 
-	/* for numbers */
-	bool		was_here;
-	CvgStamp	stamp_here;
-	const char *strategy;
-	bool		was_raised;
-	Oid			numbered_relid;
-	Datum		numbered_key;
+	/* for losses in numeric columns */
+	bool		was_here;		/* the lost value was here when the other one arrived */
+	CvgStamp	stamp_here;		/* timestamp of the value that was here */
+	const char *strategy;		/* the strategy that the column probably needs: max or counter */
+	bool		was_raised;		/* both nodes have probably added to a counter */
+	Oid			numbered_relid; /* the table in which two rows got a reused number, if known */
+	Datum		numbered_key;	/* jsonb: the key of one of those rows */
 } CvgLoss;
 
-/* Are the tables there?  They are not before ALTER EXTENSION UPDATE. */
+/* Does converge.loss_log exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_losses_exist(void);
 
-/* Insert a record, and return its id.  This does nothing without the tables. */
+/* Insert the record of a loss, and return its id.  Returns 0 if the table does not exist. */
 extern int64 cvg_loss_record(const CvgLoss *loss);
 
-/* Is there a record with the table, kind and lost row of this one? */
+/* Is there a record with the same relid, kind and "lost" as this loss? */
 extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
 
-/* A row that converge.unite() has changed.  losses.sql explains the fields. */
+/* A row that converge.unite() has updated or removed. */
 typedef struct CvgUnitedChange
 {
-	int32		step;
+	int32		step;			/* equal for the changes of one statement */
 	Oid			relid;
-	int64		removed_as;
-	Datum		old_texts;		/* cvg_texts_to_array(), like the next one */
-	Datum		new_texts;
+	int64		removed_as;		/* id of the loss that records the removed row; 0 if it was
+								 * updated */
+	Datum		old_texts;		/* the removed row, or the key and the changed columns before the
+								 * update; see cvg_texts_to_array() */
+	Datum		new_texts;		/* the row that stayed in its place, or those columns afterwards */
 } CvgUnitedChange;
 
 /* Store the CvgUnitedChanges that belong to a loss.  This does nothing without their table. */
@@ -95,18 +105,26 @@ extern void cvg_united_changes_delete(int64 loss_id);
 /* Is there a record that nobody has acknowledged? */
 extern bool cvg_losses_are_open(void);
 
-/* Call the following as the superuser, with SPI connected. */
+/* ---- call the following as the superuser, with SPI connected ---- */
 
 /*
- * Acknowledge the records of these tables whose ids are in a range.  SPI_tuptable has them as
- * converge.acknowledge() returns them.
+ * Acknowledge the open records of these tables whose ids are between first and last, and publish
+ * that for peers.  Returns their number; SPI_tuptable has them as converge.acknowledge() returns
+ * them.
  */
 extern uint64 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last);
 
-/* Acknowledge what a peer has, according to the JSON of its converge.facts(). */
+/*
+ * Acknowledge the records that a peer's acknowledgments cover; "facts" is the JSON from its
+ * converge.facts().  Locked records are skipped, since the caller applies the peer's changes and
+ * must not wait for a user.
+ */
 extern void cvg_losses_follow_peer(const char *facts);
 
-/* Delete acknowledged records that are older than "oldest", and any that exceed the limit. */
+/*
+ * Delete the records from before "oldest" that are acknowledged, or whose table no longer exists
+ * and is not named in dropped_table.  Then delete any records in excess of "limit".
+ */
 extern void cvg_losses_trim(TimestampTz oldest, int limit);
 
 #endif							/* CVG_CATALOG_LOSSES_H */

@@ -3,6 +3,8 @@
  * members.c
  *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
+ * The exported functions are described in members.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -17,7 +19,6 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* Needs SPI. */
 CvgMemberRow *
 cvg_member_rows(uint64 *n)
 {
@@ -49,7 +50,6 @@ cvg_member_row_write(const CvgMemberRow *member)
 						   "ssb", member->node_name, member->replica_id, member->forgotten);
 }
 
-/* Needs SPI. */
 CvgFormerRow *
 cvg_former_rows(uint64 *n)
 {
@@ -83,7 +83,6 @@ cvg_former_rows_write(const CvgFormerRow *rows, int n)
 	}
 }
 
-/* Needs SPI. */
 List *
 cvg_peer_state_paused(void)
 {
@@ -108,24 +107,32 @@ cvg_peer_state_write(const char *peer, bool paused)
  * ----------------------------------------------------------------
  */
 
-/* Cached until an object or a role changes, because there may be thousands of tables. */
+/*
+ * The result of cvg_own_definitions(), in TopMemoryContext.  It is cached until an object or a role
+ * changes, because there may be thousands of tables.
+ */
 static char *definitions = NULL;
 static uint64 definitions_of = 0;	/* value of "changes" when cached */
-static uint64 changes = 1;
+static uint64 changes = 1;		/* counts invalidations */
 
+/* Invalidate the cached definitions.  This is a relcache callback. */
 static void
 forget_definitions_of_table(Datum arg, Oid relid)
 {
 	changes++;
 }
 
+/* Invalidate the cached definitions.  This is a syscache callback. */
 static void
 forget_definitions(Datum arg, int cacheid, uint32 hash)
 {
 	changes++;
 }
 
-/* Does peer_facts track definitions?  Not before ALTER EXTENSION UPDATE. */
+/*
+ * Does converge.peer_facts have the columns that track definitions?  Not before ALTER EXTENSION
+ * UPDATE.
+ */
 static bool
 knows_definitions(void)
 {
@@ -168,6 +175,8 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 {
 	if (!cvg_table_exists(CVG_T_PEER_FACTS))
 		return;
+
+	/* "settled" hashes the definitions of both nodes; settled_since is when either last changed */
 	if (knows_definitions())
 		(void)
 			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "

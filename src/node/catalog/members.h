@@ -3,8 +3,15 @@
  * members.h
  *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
+ * - members: the nodes of the group that we have heard of.
+ * - former_members: their former replica ids, under which they may yet come back.  A node takes a
+ *   new replica id when it is restored or promoted.
+ * - peer_state: which peers (nodes that we connect to) are paused.
+ * - peer_facts: the "facts" of each peer, a JSON description of its tables and settings.
+ *
  * While the server runs, most of this is in shared memory (group/members/reports.h).  Unless noted
- * otherwise, call these functions inside cvg_sql_begin(); results live until cvg_sql_end().
+ * otherwise, call these functions as the superuser with SPI connected, as inside cvg_sql_begin();
+ * their results live until SPI_finish().
  *
  *-------------------------------------------------------------------------
  */
@@ -16,56 +23,66 @@
 #include "core/base/base.h"
 #include "datatype/timestamp.h"
 
-/* A node that we have heard of. */
+/* A row of converge.members. */
 typedef struct CvgMemberRow
 {
 	const char *node_name;
-	const char *replica_id;		/* the latest */
-	bool		forgotten;
+	const char *replica_id;		/* its latest */
+	bool		forgotten;		/* it was removed with converge.forget_peer() */
 } CvgMemberRow;
 
+/* Return all rows of converge.members, and set *n to their number. */
 extern CvgMemberRow *cvg_member_rows(uint64 *n);
 
 /*
- * Any session may write.  A removed member stays removed until it has another replica id, so a
- * writer takes the lock before it reads that id in shared memory: it might put an older one back
- * otherwise.
+ * Serialize the writers of converge.members until the transaction ends.  A writer must call this
+ * before it reads a member's replica id in shared memory, or it might put an older id back.  Any
+ * session may call it.
  */
 extern void cvg_member_rows_lock(void);
+
+/*
+ * Insert or update the row of a member.  A forgotten member stays forgotten until it has another
+ * replica id.  Any session may call this, after cvg_member_rows_lock().
+ */
 extern void cvg_member_row_write(const CvgMemberRow *member);
 
 /*
- * A member's former replica id, for which the log is still kept
+ * A member's former replica id, for which our change log is still kept
  * (group/members/former_incarnations.c).
  */
 typedef struct CvgFormerRow
 {
 	const char *replica_id;
 	const char *node_name;
-	CvgSlice	progress;		/* a clock */
-	TimestampTz since;
+	CvgSlice	progress;		/* vector clock of the transactions that it had applied */
+	TimestampTz since;			/* when the member first appeared under another replica id */
 } CvgFormerRow;
 
+/* Return all rows of converge.former_members, and set *n to their number. */
 extern CvgFormerRow *cvg_former_rows(uint64 *n);
 
-/* Replace all rows.  Needs SPI. */
+/* Replace all rows of converge.former_members, if that table exists. */
 extern void cvg_former_rows_write(const CvgFormerRow *rows, int n);
 
-/* The names (char *) of paused peers.  Any session may call the second function. */
+/* Return the names (char *) of the paused peers. */
 extern List *cvg_peer_state_paused(void);
+
+/* Record whether a peer is paused.  Any session may call this. */
 extern void cvg_peer_state_write(const char *peer, bool paused);
 
-/*
- * Store what a peer reported about itself (group/members/facts.c), given as jsonb text.  Needs SPI.
- */
+/* Store the facts that a peer has sent (group/members/facts.c), given as JSON text. */
 extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
-/* Did a peer that has not been forgotten replicate a table of this name when it last reported? */
+/*
+ * Do the stored facts of a peer list a replicated table with this table's name?  False for a
+ * forgotten peer.  Any session may call this.
+ */
 extern bool cvg_peer_facts_have_table(const char *node_name, Oid relid);
 
 /*
- * The definitions of our replicated tables, as jsonb text that lives until the next call.  Needs
- * SPI.
+ * Return the definitions of our replicated tables, as JSON text that is valid until the next call.
+ * The text is "null" before ALTER EXTENSION UPDATE.
  */
 extern const char *cvg_own_definitions(void);
 

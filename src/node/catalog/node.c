@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * node.c
- *	  This node's tables: converge.node (its identity, in one row), own_numbers and joining.
+ *	  The tables that describe this node: converge.node, own_numbers and joining.
+ *
+ * See node.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +21,7 @@
 #include "utils/builtins.h"
 #include "utils/inval.h"
 
+/* Columns of converge.node. */
 enum
 {
 	NODE_SINGLETON = 1,
@@ -36,7 +39,6 @@ enum
 	NODE_CONFIRMED_SEQ
 };
 
-/* A NULL snapshot reads the latest version; a NULL row only tests for existence. */
 bool
 cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 {
@@ -127,12 +129,13 @@ cvg_node_table(void)
 }
 
 /* ----------------------------------------------------------------
- *		Its numbers
+ *		The sequence offset
  * ----------------------------------------------------------------
  */
 
-static uint64 numbers_version = 0;	/* cvg_meta_version when they were read */
+static uint64 numbers_version = 0;	/* cvg_meta_version when the offset was cached */
 
+/* Columns of converge.own_numbers. */
 enum
 {
 	NUMBERS_NODE_NAME = 2,

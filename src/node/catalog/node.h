@@ -1,7 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * node.h
- *	  This node's tables: converge.node (its identity, in one row), own_numbers and joining.
+ *	  The tables that describe this node: converge.node, own_numbers and joining.
+ *
+ * - node has one row, with the node's identity and durable state (storage/log/identity.c).
+ * - own_numbers has its sequence offset, which keeps its ids apart from those of other nodes.
+ * - joining has the progress of its join, the initial copy of a peer's rows.
+ *
+ * All functions that access a table need a transaction.  Those that say "Needs SPI" must be called
+ * as the superuser, with SPI connected.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - seq: the number of an entry in the log of its origin.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one, and so begins a new incarnation.
+ * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
+ * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
+ *   above it, so reported horizons stay true.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,85 +29,108 @@
 #include "node/shmem.h"
 #include "utils/snapshot.h"
 
-/* Where the row was written, which reveals a restore or a copy. */
+/*
+ * The server and database in which the row of converge.node was written.  A difference from the
+ * present ones reveals a restore or a copy.
+ */
 typedef struct CvgNodePlace
 {
 	int64		system_identifier;
 	int32		timeline;
 	Oid			database_oid;
-	int64		file_id;
+	int64		file_id;		/* the inode of pg_control, which changes when the files are
+								 * copied */
 } CvgNodePlace;
 
+/* The row of converge.node. */
 typedef struct CvgNodeRow
 {
 	char		replica_id[CVG_NAME_LEN];
 	char		node_name[CVG_NAME_LEN];
-	int32		origin;
+	int32		origin;			/* the number of replica_id in converge.origins */
 	CvgNodePlace where;
 	CvgStamp	stamp_ceiling;
-	int32		log_segment;
-	CvgSlice	stable;			/* clock, palloc'ed */
-	int64		confirmed_seq;
+	int32		log_segment;	/* the segment of the change log that takes new entries */
+	CvgSlice	stable;			/* the stable clock, palloc'ed */
+	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
 } CvgNodeRow;
 
-/* Returns false if the row does not exist yet. */
+/*
+ * Read the row of converge.node, and return false if it does not exist yet.  A NULL snapshot reads
+ * the latest version.  "row" may be NULL, to test only for existence.
+ */
 extern bool cvg_node_read(Snapshot snapshot, CvgNodeRow *row);
 
-/* Merge a clock into the stable clock, which others may have advanced concurrently. */
+/*
+ * Merge a vector clock into the stored stable clock, which other processes may have advanced
+ * concurrently.  The row stays locked until the transaction ends.
+ */
 extern void cvg_node_join_stable(CvgSlice clock);
 
 /*
- * These need SPI.  The first stores a new identity with no confirmed entries, and keeps the log
- * segment and stable clock of an existing row.
+ * Store a new identity, with no confirmed entries.  If the row exists, its log segment and stable
+ * clock are kept.  Needs SPI.
  */
 extern void cvg_node_write(const CvgNodeRow *row, bool exists);
+
+/* Store the ceiling and confirmed_seq.  Needs SPI. */
 extern void cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq);
+
+/* Store which log segment takes new entries.  Needs SPI. */
 extern void cvg_node_write_segment(int segment);
 
-/* With SPI: when the present identity began. */
+/* Return when the present identity began, or 0 if there is none.  Needs SPI. */
 extern TimestampTz cvg_node_since(void);
 
-/* The table's OID; if it changes, the extension was recreated. */
+/* Return the OID of converge.node.  If that changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 
-/* The numbers from which this node generates ids (schema/ids/adopt.c). */
+/* The sequence offset of this node (schema/ids/adopt.c), called its id share in SQL. */
 typedef struct CvgOwnNumbers
 {
-	int32		number;			/* 0: none assigned */
-	int32		total;
+	int32		number;			/* this node's offset, from 1; 0 if none is assigned */
+	int32		total;			/* how many offsets there are */
 } CvgOwnNumbers;
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
+/* Does converge.own_numbers exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_own_numbers_exist(void);
 
-/* The numbers recorded for the current node name; cached until they change. */
+/* Return the sequence offset that is stored for the current node name, or zeroes.  It is cached. */
 extern CvgOwnNumbers cvg_own_numbers(void);
 
-/* As the superuser, with SPI connected. */
+/* Store the sequence offset for the current node name, and invalidate all caches.  Needs SPI. */
 extern void cvg_own_numbers_write(CvgOwnNumbers own);
 
-/* For a copy of a node that takes another name. */
+/* Delete the stored sequence offset, as a copy of a node must when it takes another name. */
 extern void cvg_own_numbers_forget(void);
 
-/* The progress of a join, which copies a peer's rows (group/copy/join.c). */
+/* A join that is under way (group/copy/join.c). */
 typedef struct CvgJoining
 {
-	const char *peer;
-	bool		copied;			/* its rows are here, and these are set: */
-	int64		last_seq;		/* its last entry that the copy may contain */
-	const char *replica_id;
+	const char *peer;			/* the node whose rows are copied */
+	bool		copied;			/* its rows are here, and the next two fields are set */
+	int64		last_seq;		/* the peer's last entry that the copy may contain */
+	const char *replica_id;		/* the peer's, at the time of the copy */
 } CvgJoining;
 
-/* These need SPI, and strings live until SPI_finish().  Returns false if no join is under way. */
+/*
+ * Read the join that is under way, and return false if there is none.  Needs SPI, and the strings
+ * live until SPI_finish().
+ */
 extern bool cvg_joining_read(CvgJoining *joining);
 
-/* Record that copying has begun, that it is done, and that the join has succeeded or failed. */
+/* Record that a join from a peer has begun, in place of any earlier join.  Needs SPI. */
 extern void cvg_joining_begin(const char *peer);
+
+/* Record that the peer's rows are copied, and that this node is catching up.  Needs SPI. */
 extern void cvg_joining_copied(const char *replica_id, int64 last_seq);
+
+/* Record that the join has ended.  "error" is NULL if it has succeeded.  Needs SPI. */
 extern void cvg_joining_end(const char *error);
 
 /*
- * ERROR during a join: deletes that all other nodes have forgotten may still be on their way here.
+ * Raise an ERROR during a join, when this node's rows must not be compared with those of others:
+ * deletes whose tombstones all other nodes have removed may still be on their way here.
  */
 extern void cvg_joining_refuse_compare(CvgDb *db);
 

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * notes.c
- *	  converge.notes: what nodes tell each other about their tables and migrations.
+ *	  Access to converge.notes, in which nodes tell each other about their tables and migrations.
+ *
+ * The exported functions are described in notes.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,18 +20,22 @@
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
-/* The expressions of the table's indexes.  A stamp is padded, so that it sorts as text. */
+/*
+ * The SQL expressions of the table's indexes, which queries must repeat exactly.  A timestamp is
+ * padded with zeroes, so that it sorts as text.
+ */
 #define ORIGIN		"split_part(id, ':', 1) COLLATE \"C\""
 #define PADDED(stamp)	"lpad(" stamp ", 19, '0') COLLATE \"C\""
 #define STAMP		PADDED("split_part(id, ':', 2)")
 #define RANK		"COALESCE(facts -> 'round', facts -> 'number', '0')"
 #define IS_RECORD	"kind = 'migration'"
 
-/* The note is about the table that the facts of another one name. */
+/* The SQL condition that a note is about the table which the jsonb expression "other" names. */
 #define IS_ABOUT(other) \
 	"kind <> 'migration' AND facts ->> 'table' = " other " ->> 'table'" \
 	" AND facts ->> 'schema' = " other " ->> 'schema'"
 
+/* Does converge.notes exist?  Not before ALTER EXTENSION UPDATE. */
 static bool
 table_exists(void)
 {
@@ -43,7 +49,10 @@ cvg_note_row_add(const char *id, const char *kind, const char *facts)
 						   "VALUES ($1, $2, $3::jsonb)", "sss", id, kind, facts);
 }
 
-/* The source refers to the two texts as $1 and $2. */
+/*
+ * Return the notes that "SELECT id, kind, facts FROM source" finds.  "source" may refer to the two
+ * texts as $1 and $2.
+ */
 static List *
 find_rows(const char *source, const char *first, const char *second)
 {
@@ -85,10 +94,10 @@ cvg_note_row_find(const char *id)
 	return rows != NIL ? linitial(rows) : NULL;
 }
 
-/* The test of the kind is written so that its index is not chosen. */
 List *
 cvg_note_rows(const char *kind, const char *patterns)
 {
+	/* IS NOT DISTINCT FROM keeps the planner from choosing the index on the kind */
 	return find_rows(strcmp(patterns, "[{}]") == 0 ? "converge.notes WHERE kind = $1" :
 					 "converge.notes WHERE kind IS NOT DISTINCT FROM $1 AND "
 					 "facts @> ANY (ARRAY(SELECT jsonb_array_elements($2::jsonb)))",
@@ -105,6 +114,7 @@ cvg_highest_note_rows(const char *kind, const char *name)
 CvgSlice
 cvg_latest_record_stamps(void)
 {
+	/* a loose index scan: step from one replica id to the next, and read the last record of each */
 	List	   *rows =
 		find_rows("(WITH RECURSIVE origins (origin) AS ("
 				  "    SELECT min(" ORIGIN ") FROM converge.notes WHERE " IS_RECORD
@@ -123,10 +133,10 @@ cvg_latest_record_stamps(void)
 		cvg_slice(NULL, 0);
 }
 
-/* A comparison of rows keeps the planner from the index of stamps, which has all origins. */
 List *
 cvg_record_rows_of(const char *origin, CvgStamp after, int limit)
 {
+	/* the row comparison keeps the planner from the index on timestamps, which mixes all origins */
 	return find_rows(psprintf("(SELECT * FROM converge.notes WHERE " IS_RECORD
 							  "   AND (" ORIGIN ", " STAMP ") > ($1, " PADDED("$2") ")"
 							  "   AND " ORIGIN " <= $1 ORDER BY " ORIGIN ", " STAMP " LIMIT %d) n",
@@ -143,7 +153,7 @@ cvg_record_rows_between(CvgStamp after, CvgStamp until, int limit)
 }
 
 /* ----------------------------------------------------------------
- *		Forgetting
+ *		Deleting old notes
  * ----------------------------------------------------------------
  */
 
@@ -179,13 +189,14 @@ cvg_dropped_note_rows(CvgStamp until)
 					 psprintf(INT64_FORMAT, until));
 }
 
-/*
- * Of the notes that count the tables of a name, the highest old one stays while the name is in use:
- * a node that is restored from a backup counts on from there.
- */
 List *
 cvg_outdated_note_rows(CvgStamp until, const char *names_in_use)
 {
+	/*
+	 * The notes 'dropped' and 'recreated' count the tables that have had a name.  The highest old
+	 * one stays while the name is in use, since a node that is restored from a backup counts on
+	 * from there.  The notes about the key and options of a dropped table go with it.
+	 */
 	return find_rows(psprintf("(WITH old AS (SELECT id, kind, facts AS its, row_number() OVER"
 							  "     (PARTITION BY kind, facts ->> 'schema', facts ->> 'table'"
 							  "       ORDER BY " RANK " DESC, " STAMP " DESC) > 1 AS is_overtaken"
@@ -214,11 +225,11 @@ cvg_note_ids_query(void)
 }
 
 /* ----------------------------------------------------------------
- *		Facts
+ *		Reading the facts of a note
  * ----------------------------------------------------------------
  */
 
-/* A field, if it has this type; otherwise NULL. */
+/* Return a field of a JSON object if it exists and has this type, or else NULL. */
 static JsonbValue *
 find_fact(JsonbContainer *facts, const char *name, enum jbvType type)
 {
@@ -252,7 +263,7 @@ cvg_facts_string(JsonbContainer *facts, const char *name)
 	return value != NULL ? pnstrdup(value->val.string.val, value->val.string.len) : pstrdup("");
 }
 
-/* The elements of an array (JsonbValue *) that have this type. */
+/* Return those elements (JsonbValue *) of an array field that have this type. */
 static List *
 find_elements(JsonbContainer *facts, const char *name, enum jbvType type)
 {
@@ -291,7 +302,6 @@ cvg_facts_strings(JsonbContainer *facts, const char *name)
 	return strings;
 }
 
-/* One that is no valid clock counts as empty. */
 CvgSlice
 cvg_facts_stamps(JsonbContainer *facts, const char *name)
 {

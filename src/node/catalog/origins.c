@@ -5,9 +5,9 @@
  *	  (converge.progress).
  *
  * The transaction that first needs a replica id inserts its row, holding a self-conflicting table
- * lock until it ends, and at once takes a shared slot marked uncommitted.  Others cannot find such
- * a slot by name: they wait for the lock, and then find the slot committed or gone.  So any id in
- * use has a committed row.
+ * lock until it ends, and at once takes a slot in shared memory that is marked uncommitted.  Other
+ * processes cannot find such a slot by name: they wait for the lock, and then find the slot
+ * committed or gone.  So any number that another process uses has a committed row.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,11 +25,12 @@
 #include "node/shmem/own_past.h"
 #include "steps.h"
 #include "storage/bufmgr.h"
+#include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 
-/* Columns. */
+/* Columns of converge.origins. */
 enum
 {
 	ORIGIN_ID = 1,
@@ -61,7 +62,10 @@ cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 	return n;
 }
 
-/* Keep or drop the slots of the origins that this transaction inserted. */
+/*
+ * At the end of a transaction, publish the slots of the origins that it has inserted, or remove
+ * them if it has aborted.  Called from src/steps.c.
+ */
 void
 cvg_origins_at_end(CvgXactEnd end)
 {
@@ -78,7 +82,7 @@ cvg_origins_at_end(CvgXactEnd end)
 		cvg_db_origins(db)->slots[i].uncommitted = 0;
 		if (end == CVG_ABORTED)
 		{
-			/* the table lock made us the only one to append: these are last */
+			/* under the table lock nobody else has appended, so our slots are the last */
 			memset(&cvg_db_origins(db)->slots[i], 0, sizeof(CvgOriginSlot));
 			cvg_db_origins(db)->n = i;
 		}
@@ -98,7 +102,7 @@ cvg_report_out_of_ids(void)
 					 "see \"Replica ids\" in docs/operations/monitoring.md.")));
 }
 
-/* The number of a replica id that has a slot, or 0. */
+/* Return the number of a replica id that has a slot, or 0.  Takes CvgDb.lock. */
 static int32
 find_origin(CvgDb *db, CvgSlice replica_id)
 {
@@ -112,7 +116,7 @@ find_origin(CvgDb *db, CvgSlice replica_id)
 	return id;
 }
 
-/* A number above all those in use.  The caller holds db->lock. */
+/* Return a number above those of all origins.  The caller holds CvgDb.lock. */
 static int32
 next_number(CvgDb *db)
 {
@@ -139,7 +143,10 @@ cvg_origin_renumber(CvgDb *db, int32 id)
 	return next;
 }
 
-/* Take the next slot and number.  ERROR if all are in use. */
+/*
+ * Add an uncommitted slot for a replica id, and return the origin's new number.  Raises an ERROR if
+ * all slots are in use.  The caller has locked converge.origins against other writers.
+ */
 static int32
 append_origin(CvgDb *db, CvgSlice replica_id)
 {
@@ -194,6 +201,8 @@ cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 
 	Assert(replica_id.len < CVG_NAME_LEN);
 	rel = table_open(cvg_table_oid(CVG_T_ORIGINS), ShareRowExclusiveLock);
+
+	/* another transaction may have added it while we waited for the lock */
 	id = find_origin(db, replica_id);
 	if (id == 0)
 	{
@@ -216,7 +225,7 @@ cvg_origin_note_moved(int32 id, int64 seq)
  * ----------------------------------------------------------------
  */
 
-/* Columns. */
+/* Columns of converge.progress. */
 enum
 {
 	PROGRESS_ORIGIN = 1,
@@ -228,6 +237,7 @@ enum
 	PROGRESS_COLUMNS = PROGRESS_OWN_SEQ
 };
 
+/* Return the current row of a scan of converge.progress. */
 static CvgProgressRow
 read_row(const CvgRows *rows)
 {
@@ -259,10 +269,12 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
 }
 
 /*
- * Lock an origin's row.  A receiver mostly finds it where it has left it, which spares a small
- * transaction the index and the row's older versions.  The server forgets the target block when the
- * table shrinks or gets another file, and a page that is nearly full is left to the index scan,
- * which prunes it.
+ * Lock and return an origin's row in converge.progress, or NULL if it has none.
+ *
+ * left_at is where this process last wrote a row.  The row is mostly still there, which spares a
+ * small transaction the index and the row's older versions.  cvg_has_block() guards against a table
+ * that has shrunk or got another file.  A page that is nearly full is left to the index scan, which
+ * prunes it.
  */
 static HeapTuple
 lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlot *slot)
@@ -270,6 +282,7 @@ lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlo
 	ScanKeyData key;
 	bool		isnull;
 
+	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
 	if (ItemPointerIsValid(&left_at) && cvg_has_block(rel, ItemPointerGetBlockNumber(&left_at)) &&
 		table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
 		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin &&
@@ -326,10 +339,10 @@ cvg_progress_add(int32 origin)
 			origin);
 }
 
-/* Resets own_seq everywhere, because those confirmations were for our former identity. */
 void
 cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon)
 {
+	/* own_seq says which of our entries an origin has; that was about our former replica id */
 	cvg_sql("UPDATE converge.progress SET own_seq = 0 WHERE own_seq <> 0", "");
 	cvg_sql("INSERT INTO converge.progress AS p VALUES ($1, $2, $3, $4, 0, 0) "
 			"ON CONFLICT (origin) DO UPDATE SET "

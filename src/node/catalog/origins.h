@@ -4,6 +4,22 @@
  *	  The replica ids known here (converge.origins), and how far each is applied
  *	  (converge.progress).
  *
+ * The change log refers to an origin by a small number, which converge.origins assigns on each
+ * node.  Shared memory has a slot for each origin, which caches both tables
+ * (node/shmem/origin_slots.h).
+ *
+ * All functions need a transaction.  Those that say "Needs SPI" must be called as the superuser,
+ * with SPI connected.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - seq: the number of an entry in the log of its origin.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one, and so begins a new incarnation.
+ * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
+ * - floor: the seq up to which an origin's entries are no longer in our log.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_ORIGINS_H
@@ -17,50 +33,60 @@
 #include "node/shmem/origin_slots.h"
 #include "utils/snapshot.h"
 
-/* Read all rows into CVG_MAX_ORIGINS slots, zeroing the other fields; returns their number. */
+/*
+ * Read converge.origins into an array of CVG_MAX_ORIGINS slots in local memory, and return the
+ * number of rows.  Fields that the table does not have are zeroed.
+ */
 extern int	cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots);
 
 /*
- * The number of a replica id.  A new one gets its row, in the caller's transaction, and its shared
- * slot.  ERROR 54000 if CVG_MAX_ORIGINS are in use.
+ * Return the number of a replica id.  A new replica id gets its row, in the caller's transaction,
+ * and its slot in shared memory.  Raises an ERROR if CVG_MAX_ORIGINS are in use.
  */
 extern int32 cvg_origin_id(CvgDb *db, CvgSlice replica_id);
+
+/* Raise the ERROR for having CVG_MAX_ORIGINS replica ids in use. */
 pg_noreturn extern void cvg_report_out_of_ids(void);
 
 /*
- * Give a new, highest number to an origin that has no entries in the log, when a node reuses that
- * replica id.  Its new entries continue after its old ones.  The shared slot keeps the old number
- * until the identity is loaded.  Takes CvgDb.lock.
+ * Give an origin a new number, above all others, and return it.  This is for a node that reuses one
+ * of its former replica ids, of which the log has no entries any more; new entries continue after
+ * the old seqs.  The slot in shared memory keeps the old number until the identity is loaded again.
+ * Needs SPI, and takes CvgDb.lock.
  */
 extern int32 cvg_origin_renumber(CvgDb *db, int32 id);
 
-/* Record that a former identity's entries up to seq were reissued under a later one. */
+/*
+ * Record that the entries of one of our former replica ids, up to seq, were reissued under a later
+ * one.  Needs SPI.
+ */
 extern void cvg_origin_note_moved(int32 id, int64 seq);
 
+/* A row of converge.progress. */
 typedef struct CvgProgressRow
 {
 	int32		origin;
-	CvgReached	reached;
+	CvgReached	reached;		/* the last applied entry, and the origin's horizon */
 	int64		floor;			/* entries up to this one are no longer in the log */
 } CvgProgressRow;
 
-/* All rows, palloc'ed; returns how many. */
+/* Set *rows to a palloc'ed array of all rows of converge.progress, and return their number. */
 extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
 /*
- * Record how far an origin is applied, and set *reached to the stored result
- * (cvg_reached_publish()).  Entries up to floor are applied but not in the log; pass 0 if there are
- * none.
+ * Record how far an origin is applied.  *reached is merged with the stored values by
+ * cvg_reached_publish(), and set to the result.  The floor is raised to "floor"; pass 0 unless
+ * entries have been applied without being logged.  The row stays locked until the transaction ends.
  */
 extern void cvg_progress_put(int32 origin, CvgReached *reached, int64 floor);
 
-/* With SPI: add an origin that has nothing applied yet. */
+/* Add the row for an origin of which nothing is applied yet, unless it has one.  Needs SPI. */
 extern void cvg_progress_add(int32 origin);
 
-/* With SPI: record the end of an origin that was ours until now. */
+/* Record the last entry and the horizon of an origin that was our own until now.  Needs SPI. */
 extern void cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon);
 
-/* With SPI: record that an origin's entries up to seq leave the log. */
+/* Record that an origin's entries up to seq are being removed from the log.  Needs SPI. */
 extern void cvg_progress_raise_floor(int32 origin, int64 seq);
 
 #endif							/* CVG_CATALOG_ORIGINS_H */

@@ -3,28 +3,30 @@
  * own_statements.c
  *	  Running our own statements so that monitoring tools do not take them for the application's.
  *
- * Statements that we run through SPI pass the same hooks as those of users.  An idle node runs some
- * each second, and create_group() several for each table, each with a text of its own.
+ * Statements that we run through SPI pass through the same hooks as those of users.  An idle node
+ * runs some each second, and create_group() runs several for each table, each with a different
+ * text.
  *
- * - pg_stat_statements, and whatever builds on it, ignores a statement whose query id is 0.  None
- *   of ours has one.
+ * - pg_stat_statements, and whatever builds on it, ignores a statement whose query id is 0.  So we
+ *   clear the query ids of our statements.
  * - A statement of ours is "bookkeeping" if it uses only our tables and the catalogs.  pgaudit is
- *   turned off while the server checks its permissions, which is when pgaudit would log it.  What
- *   a session writes to our tables is audited all the same, since a user or a peer has asked for
- *   that.  So is all DDL, and whatever concerns a table of users.
- * - pg_stat_statements and auto_explain report a statement from its timer.  We take the timer away
- *   from bookkeeping, and from the calls of peers, which spend their time waiting for changes.
+ *   turned off while the server checks its permissions, which is when pgaudit would log it.  What a
+ *   session writes to our tables is audited all the same, since a user or a peer has asked for
+ *   that.  So is all DDL, and whatever concerns a user's table.
+ * - pg_stat_statements and auto_explain report a statement from its timer in the QueryDesc.  We
+ *   remove the timer from bookkeeping, and from the calls of peers (other nodes), which spend their
+ *   time waiting for changes.
  *
- * A peer polls with the same call at each heartbeat.  The audit gets the first one of a session,
- * and then one an hour.  Calls that change something, or ask for particular rows, are always
- * audited.
+ * A peer polls with the same call at each heartbeat.  The audit log gets the first such call of a
+ * session, and then one an hour.  Calls that change something, or ask for particular rows, are
+ * always audited.
  *
- * All this happens between the hooks of these libraries and the server, or before they look, so the
- * order of shared_preload_libraries does not matter.
+ * All this happens between the hooks of those libraries and the server, or before those hooks look
+ * at the statement, so the order of shared_preload_libraries does not matter.
  *
- * We know our statement by the address of its text, which nobody can imitate.  The triggers and
- * functions of users that it runs stay audited: only a superuser's reads within bookkeeping, which
- * are those of our functions in SQL, count as a part of it.
+ * We recognize our statement by the address of its text, which nobody can imitate.  Users' triggers
+ * and functions that it runs stay audited.  Only a superuser's reads within bookkeeping, which are
+ * those of our functions in SQL, count as a part of it.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,11 +48,12 @@
 /* A peer's polling is audited once in this time. */
 #define AUDIT_POLLS_MS	(SECS_PER_HOUR * 1000)
 
+/* A statement of ours that is running in SPI. */
 typedef struct OwnStatement
 {
 	const char *text;
 	bool		is_bookkeeping; /* known once the executor has started */
-	int			nest;			/* level of the settings that it runs under, or 0 */
+	int			nest;			/* GUC nest level at which pgaudit is turned off for it, or 0 */
 } OwnStatement;
 
 static OwnStatement *running = NULL;	/* the innermost one */
@@ -60,7 +63,7 @@ static OwnStatement *running = NULL;	/* the innermost one */
  * ----------------------------------------------------------------
  */
 
-/* Restore the settings of a level, if there is one.  After an error the abort does that. */
+/* Undo suspend_audit(), given its result.  After an error the abort does that instead. */
 static void
 resume_audit(int nest)
 {
@@ -117,21 +120,25 @@ cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
  * ----------------------------------------------------------------
  */
 
-/* Is it the text of the statement that we are running? */
+/* Is this the text of our statement that is running, by its address? */
 static bool
 is_own(const char *text)
 {
 	return running != NULL && running->text == text;
 }
 
-/* Is the current statement nested in bookkeeping, and not that of an ordinary role? */
+/* Is the current statement nested in bookkeeping, and run by a superuser? */
 static bool
 is_within_bookkeeping(void)
 {
 	return running != NULL && running->is_bookkeeping && superuser();
 }
 
-/* Is the query bookkeeping, as the comment at the top of this file defines it? */
+/*
+ * Is a query bookkeeping?  It must use only our tables and the catalogs, and be either our own
+ * statement, or a read that is nested in bookkeeping.  A write counts only in our background
+ * workers.
+ */
 static bool
 is_bookkeeping(const QueryDesc *query)
 {
@@ -164,7 +171,10 @@ are_own_tables(List *tables)
 	return true;
 }
 
-/* Is a utility statement of ours bookkeeping? */
+/*
+ * Is a utility statement of ours bookkeeping?  SET LOCAL and LOCK on our tables are, and in a
+ * background worker TRUNCATE of our tables.
+ */
 static bool
 is_bookkeeping_command(Node *stmt)
 {
@@ -182,8 +192,8 @@ is_bookkeeping_command(Node *stmt)
 }
 
 /*
- * If the plan does nothing but call a function of the peer protocol, return that; else InvalidOid.
- * Those are our functions from bytea to bytea.
+ * If a plan does nothing but call a function of the peer protocol, return the function's OID;
+ * otherwise InvalidOid.  The protocol consists of our functions from bytea to bytea.
  */
 static Oid
 peer_function(const PlannedStmt *stmt)
@@ -207,7 +217,10 @@ peer_function(const PlannedStmt *stmt)
 	return call->funcid;
 }
 
-/* Is it a peer's polling call, of a function that was audited in this session within the hour? */
+/*
+ * Is a plan a peer's polling call, of a function that this session has had audited within the last
+ * hour?  If it is a polling call that is due for an audit, the hour starts again.
+ */
 static bool
 is_repeated_poll(const PlannedStmt *stmt)
 {
@@ -230,11 +243,13 @@ is_repeated_poll(const PlannedStmt *stmt)
 }
 
 /* ----------------------------------------------------------------
- *		Steps
+ *		Steps of our hooks, called from src/steps.c
  * ----------------------------------------------------------------
  */
 
-/* Turn pgaudit off.  Returns the level for resume_audit(), which is 0 if it is not loaded. */
+/*
+ * Turn pgaudit off.  Returns the GUC nest level for resume_audit(), or 0 if pgaudit is not loaded.
+ */
 static int
 suspend_audit(void)
 {
@@ -251,8 +266,9 @@ suspend_audit(void)
 }
 
 /*
- * Take the query id from a statement of ours.  pgaudit logs a utility statement when it has ended,
- * so for one that is bookkeeping, and all of its text, it stays off until SPI returns.
+ * After parse analysis, clear the query id of a statement of ours.  Also turn pgaudit off for a
+ * utility statement that is bookkeeping, if the text has no other statement.  pgaudit logs such a
+ * statement when it has ended, so it stays off until SPI returns.
  */
 void
 cvg_own_statements_analyzed(ParseState *pstate, Query *query)
@@ -266,7 +282,7 @@ cvg_own_statements_analyzed(ParseState *pstate, Query *query)
 		running->nest = suspend_audit();
 }
 
-/* Start bookkeeping, or a repeated poll, without an audit. */
+/* Run ExecutorStart(), with pgaudit turned off if the query is bookkeeping or a repeated poll. */
 void
 cvg_own_statements_executor_start(CvgExecution *e)
 {
@@ -279,7 +295,10 @@ cvg_own_statements_executor_start(CvgExecution *e)
 	resume_audit(nest);
 }
 
-/* Drop the timer of bookkeeping or of a peer's call, before ExecutorEnd() hooks read it. */
+/*
+ * Run ExecutorFinish(), and then remove the timer of bookkeeping or of a peer's call, before the
+ * ExecutorEnd() hooks of other extensions read it.
+ */
 void
 cvg_own_statements_executor_finish(CvgExecution *e)
 {

@@ -3,6 +3,9 @@
  * own_statements.h
  *	  Running our own statements so that monitoring tools do not take them for the application's.
  *
+ * own_statements.c explains what pg_stat_statements, auto_explain and pgaudit get to see.  Both
+ * functions need SPI to be connected.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_OWN_STATEMENTS_H
@@ -12,11 +15,14 @@
 
 #include "executor/spi.h"
 
-/* SPI_execute_with_args(), for a text that we have written.  Most callers want cvg_sql(). */
+/*
+ * Run a statement of ours like SPI_execute_with_args(), marked as ours for monitoring tools.  Most
+ * callers want cvg_sql() instead.
+ */
 extern int	cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values,
 							const char *nulls, bool read_only, long count);
 
-/* SPI_prepare_cursor(), for a text that we have written. */
+/* Prepare a statement of ours like SPI_prepare_cursor(), marked as ours while it is analyzed. */
 extern SPIPlanPtr cvg_spi_prepare(const char *text, int nargs, Oid *types, int options);
 
 #endif							/* CVG_CATALOG_OWN_STATEMENTS_H */

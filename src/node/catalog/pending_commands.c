@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * pending_commands.c
- *	  converge.pending_commands: the commands that wait to be run in the background.
+ *	  converge.pending_commands: the replicated DDL commands that wait to be run in the background.
+ *
+ * The exported functions are described in pending_commands.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +25,6 @@ cvg_pending_exists(void)
 	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "pending_commands"));
 }
 
-/* The query has a row for each name.  It sees the latest rows, whatever the isolation level. */
 List *
 cvg_pending_all(void)
 {
@@ -43,6 +44,8 @@ cvg_pending_all(void)
 		elog(ERROR, "could not read converge.pending_commands");
 	PopActiveSnapshot();
 	MemoryContextSwitchTo(caller.mcxt);
+
+	/* the result has one row for each name of a command */
 	for (uint64 i = 0; i < SPI_processed; i++)
 	{
 		if (last == NULL || strcmp(last->id, cvg_sql_text(i, 1)) != 0)

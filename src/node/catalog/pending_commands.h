@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * pending_commands.h
- *	  converge.pending_commands: the commands that wait to be run in the background.
+ *	  converge.pending_commands: the replicated DDL commands that wait to be run in the background.
  *
- * All functions need a transaction and allocate in the current memory context.  The table is
- * missing before ALTER EXTENSION UPDATE; then it counts as empty.
+ * Commands from other nodes that are meant to take long, such as CREATE INDEX CONCURRENTLY, are
+ * queued here when they arrive (schema/run/background.c), and a background worker runs them in
+ * order.  The id of a pending command is that of its row in converge.commands (commands.h).
+ *
+ * All functions need a transaction, and allocate in the current memory context.  The table is
+ * missing before ALTER EXTENSION UPDATE; cvg_pending_all() then treats it as empty.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,29 +19,38 @@
 
 #include "core/base/base.h"
 
+/* A pending command. */
 typedef struct CvgPending
 {
 	const char *id;
 	Oid			relid;			/* the table, if it was known when the command arrived */
-	List	   *names;			/* char *: of the relations that it concerns */
-	CvgStamp	seen;			/* this node's entry in the stable clock at that time */
-	bool		concurrent;		/* to be run with CONCURRENTLY, else in one transaction */
-	bool		detaches;		/* a partition of the table */
-	Oid			new_index;		/* that an attempt has created */
+	List	   *names;			/* names (char *) of the relations that it concerns */
+	CvgStamp	seen;			/* our own timestamp in the stable clock when it arrived: up to
+								 * there, all nodes had our writes */
+	bool		concurrent;		/* to be run with CONCURRENTLY; otherwise in one transaction */
+	bool		detaches;		/* it detaches a partition of the table */
+	Oid			new_index;		/* the index that an attempt has created, if any */
 	bool		is_uncommitted; /* this transaction has queued it */
 } CvgPending;
 
+/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_pending_exists(void);
 
-/* All of them (CvgPending *), in their order. */
+/*
+ * Return all pending commands (CvgPending *), in the order of the queue.  Sees the latest committed
+ * rows, whatever the isolation level.
+ */
 extern List *cvg_pending_all(void);
 
-/* Add one at the end, unless it is there. */
+/* Add a command at the end of the queue, unless it is queued already. */
 extern void cvg_pending_add(const CvgPending *pending);
 
-/* Store its fields "concurrent" and "new_index", and why it is to be tried again (or NULL). */
+/*
+ * Store a command's fields "concurrent" and "new_index", and the error of its last attempt or NULL.
+ */
 extern void cvg_pending_update(const CvgPending *pending, const char *error);
 
+/* Remove a command from the queue. */
 extern void cvg_pending_remove(const char *id);
 
 /* Return the ids of the replicated commands that are here and not pending, as a JSON array. */

@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * receiver_settings.h
- *	  The fast path of user_settings.c.
+ *	  The fast path of user_settings.c, for the workers that apply changes from peers.
+ *
+ * Such a worker, a "receiver", switches to the settings of a table's owner whenever it runs the
+ * table's triggers or constraints.  See user_settings.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,8 +14,9 @@
 #include "node/compat.h"
 
 /*
- * cvg_pin_user_settings() for a receiver, which always comes from the same settings, and so looks
- * for those that differ once in a transaction.  Setting lc_monetary is slow, and can be left out.
+ * Set the current user's settings like cvg_pin_user_settings().  A receiver always starts from the
+ * same settings, so which of them differ is worked out only once in a transaction.  Setting
+ * lc_monetary is slow, and is left out unless "monetary" is true.
  */
 extern void cvg_pin_receiver_settings(int *nestlevel, Oid schema, bool monetary);
 

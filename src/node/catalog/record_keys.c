@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * record_keys.c
- *	  converge.record_keys: the rows of the index of core/schema/record_index.h.
+ *	  converge.record_keys: an index for finding the records of migrations.
+ *
+ * The exported functions are described in record_keys.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,6 +19,7 @@
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 
+/* Columns of converge.record_keys, and of its index. */
 enum
 {
 	KEYS_KEY = 1,

@@ -1,10 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * record_keys.h
- *	  converge.record_keys: the rows of the index of core/schema/record_index.h.
+ *	  converge.record_keys: an index for finding the records of migrations.
  *
- * Each node fills the table from its converge.notes.  A row may outlive its record for a while.
- * All functions need a transaction, and see the latest rows whatever the isolation level.
+ * A "record" is the row of converge.notes that describes one migration, a transaction of replicated
+ * DDL.  It is identified by its origin (the replica id of the node that wrote it) and its
+ * timestamp.  This table lists each record under several keys, which are hashes of what its
+ * commands do; core/schema/record_index.h defines them.
+ *
+ * Each node fills the table from its own copy of converge.notes.  A row may outlive its record for
+ * a while.  All functions need a transaction, and scans see the latest committed rows whatever the
+ * isolation level.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,15 +27,19 @@
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_record_keys_exist(void);
 
+/* List a record under a key. */
 extern void cvg_record_key_add(uint64 key, CvgSlice origin, CvgStamp stamp);
 
-/*
- * Call fn for the stamps in a range, in its order, until it returns false.  The limit is ignored.
- */
+/* A callback that gets the timestamp of a record, and returns whether the scan is to go on. */
 typedef bool (*CvgStampFn) (CvgStamp stamp, void *arg);
+
+/*
+ * Call fn for each record of one origin under one key, within the times and in the order that the
+ * range gives, until fn returns false.  range->limit is ignored.
+ */
 extern void cvg_record_keys_scan(const CvgRecordRange *range, CvgStampFn fn, void *arg);
 
-/* Delete the rows of records up to a stamp that have been deleted. */
+/* Delete the rows, up to a timestamp, whose records have been deleted. */
 extern void cvg_record_keys_trim(CvgStamp until);
 
 #endif							/* CVG_NODE_CATALOG_RECORD_KEYS_H */

@@ -29,7 +29,7 @@
 #include "utils/resowner.h"
 #include "utils/snapmgr.h"
 
-/* Is the plan a call of this function and nothing else? */
+/* Does a plan consist of a call of this function and nothing else? */
 static bool
 plan_is_call(const PlannedStmt *stmt, Oid function)
 {
@@ -48,8 +48,8 @@ plan_is_call(const PlannedStmt *stmt, Oid function)
 }
 
 /*
- * Replace the statement's snapshot, if we may: with a fresh one, or with one that sees and retains
- * nothing.
+ * Replace the statement's snapshot with a fresh one, or with one that sees and retains nothing.
+ * Does nothing unless that is safe.
  */
 static void
 replace_snapshot(FunctionCallInfo fcinfo, bool fresh)
@@ -58,6 +58,7 @@ replace_snapshot(FunctionCallInfo fcinfo, bool fresh)
 	static SnapshotData nothing = {.snapshot_type = SNAPSHOT_MVCC};
 	QueryDesc  *query = ActivePortal != NULL ? ActivePortal->queryDesc : NULL;
 
+	/* it must be the portal's own SELECT, with a snapshot of its own, and we its only call */
 	if (query == NULL || query->estate == NULL || ActivePortal->strategy != PORTAL_ONE_SELECT ||
 		CurrentResourceOwner != ActivePortal->resowner ||
 		IsolationUsesXactSnapshot() || IsInParallelMode() ||
@@ -66,7 +67,7 @@ replace_snapshot(FunctionCallInfo fcinfo, bool fresh)
 		!plan_is_call(query->plannedstmt, fcinfo->flinfo->fn_oid))
 		return;
 
-	/* the old one is only released once all references to it are gone */
+	/* the old snapshot is released only when all references to it are gone */
 	PopActiveSnapshot();
 	UnregisterSnapshot(query->estate->es_snapshot);
 	UnregisterSnapshot(query->snapshot);

@@ -3,6 +3,9 @@
  * release_snapshot.h
  *	  Waiting in a function without holding back VACUUM.
  *
+ * SQL functions that may wait for a long time, such as converge.wait_for_sync(), call these around
+ * their waits, with their own fcinfo.  release_snapshot.c explains when that has an effect.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_RELEASE_SNAPSHOT_H
@@ -11,11 +14,12 @@
 #include "node/compat.h"
 
 /*
- * Before a wait: if the statement only calls this function, replace its snapshot with an empty one.
+ * Before a wait, replace the statement's snapshot with one that sees nothing and holds back
+ * nothing.  Does nothing unless the statement consists of only the call of this SQL function.
  */
 extern void cvg_snapshot_give_back(FunctionCallInfo fcinfo);
 
-/* After the last wait: give such a statement a fresh snapshot. */
+/* After the last wait, give a statement that consists of only this call a fresh snapshot. */
 extern void cvg_snapshot_renew(FunctionCallInfo fcinfo);
 
 #endif							/* CVG_RELEASE_SNAPSHOT_H */

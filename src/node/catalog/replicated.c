@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * replicated.c
- *	  What is replicated, and how.
+ *	  Which tables are replicated, and with which options.
  *
  * This file owns converge.replicated, replicated_columns, column_strategies, uncaptured,
  * replicated_schemas and placement.  Table owners have no privileges on these tables, so callers
  * check permissions themselves.
+ *
+ * The exported functions are described in replicated.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,14 +35,14 @@
  *		The index that identifies rows
  *
  * It is recorded by OID, so renaming it is harmless.  But REINDEX CONCURRENTLY swaps in an index
- * with a new OID, and before 17 no event tells an extension.  So we also record the key's attribute
- * numbers, and if the recorded index is no longer valid, readers use the valid index on those
- * columns.  The swap sends a relcache invalidation, so everyone looks again before the old index
- * stops being maintained.  The manager updates the record later (janitor.c).
+ * with a new OID, and before v17 no event tells an extension.  So we also record the key's
+ * attribute numbers, and if the recorded index is no longer valid, readers use the valid index on
+ * those columns.  The swap sends a relcache invalidation, so everyone looks again before the old
+ * index stops being maintained.  The manager updates the record later (janitor.c).
  * ----------------------------------------------------------------
  */
 
-/* The attribute numbers of an index's key columns, as an int2[]. */
+/* Return the attribute numbers of an index's key columns, as an int2[].  0 is an expression. */
 static ArrayType *
 key_columns_of(Oid indexid)
 {
@@ -54,7 +56,10 @@ key_columns_of(Oid indexid)
 	return construct_array(values, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT);
 }
 
-/* A user's key is unique and on plain columns, so it cannot look like this. */
+/*
+ * Could an index be a birth index: is it not unique, and on an expression?  The index of a user's
+ * key is unique and on plain columns, so it never looks like this.
+ */
 static bool
 looks_like_birth(Form_pg_index form)
 {
@@ -74,7 +79,10 @@ cvg_is_birth_index(Oid indexid)
 	return result;
 }
 
-/* The user may have other indexes on expressions, but not over the state. */
+/*
+ * Does the expression of an index use our column _converge?  That tells the birth index from the
+ * user's own indexes on expressions.
+ */
 static bool
 is_on_state(Relation index)
 {
@@ -84,12 +92,15 @@ is_on_state(Relation index)
 	Datum		exprs = SysCacheGetAttr(INDEXRELID, index->rd_indextuple, Anum_pg_index_indexprs,
 										&isnull);
 
+	Assert(looks_like_birth(index->rd_index));
+
 	/* RelationGetIndexExpressions() would run functions in them */
 	pull_varattnos(stringToNode(TextDatumGetCString(exprs)), 1, &attrs);
 	return state != InvalidAttrNumber &&
 		bms_is_member(state - FirstLowInvalidHeapAttributeNumber, attrs);
 }
 
+/* Can an index serve as the key index on these n columns?  Column 0 asks for a birth index. */
 static bool
 can_replace(Relation index, const int16 *columns, int n)
 {
@@ -105,8 +116,8 @@ can_replace(Relation index, const int16 *columns, int n)
 }
 
 /*
- * The valid index on these columns: the recorded one, or its replacement.  The recorded one if
- * there is none.
+ * Return the valid key index of a table on these columns: the recorded index, or else its
+ * replacement.  If there is no replacement either, return "recorded", which may be InvalidOid.
  */
 static Oid
 key_index_now(Oid relid, Oid recorded, ArrayType *columns)
@@ -157,7 +168,6 @@ cvg_key_named(Oid relid, char *const *names, int n)
 						 construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
 }
 
-/* RelationGetPrimaryKeyIndex() would skip a deferrable key. */
 Oid
 cvg_primary_key(Relation rel)
 {
@@ -245,6 +255,7 @@ cvg_registration_of(Oid relid, CvgRegistration *reg)
 	return InvalidOid;
 }
 
+/* Is this a partitioned table? */
 static bool
 is_partitioned(Oid relid)
 {
@@ -367,7 +378,6 @@ cvg_registrations_follow_keys(void)
 	}
 }
 
-/* The recorded key index may have been replaced, so this must not be a join with pg_index. */
 CvgNamedRegistration *
 cvg_registrations_named(uint64 *n)
 {
@@ -377,6 +387,8 @@ cvg_registrations_named(uint64 *n)
 
 	*n = 0;
 	list_sort(tables, list_oid_cmp);
+
+	/* the recorded key index may have been replaced, so we cannot simply join with pg_index */
 	foreach_oid(relid, tables)
 	{
 		if (cvg_registration_find(relid, &reg) && get_rel_name(relid) != NULL)
@@ -424,6 +436,7 @@ cvg_groups_replace(Oid relid, List *members)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.column_strategies. */
 enum
 {
 	STRATEGY_RELID = 1,
@@ -480,15 +493,19 @@ cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.uncaptured. */
 enum
 {
 	UNCAPTURED_RELID = 1,
 	UNCAPTURED_SINCE
 };
 
-/* Does the table have a note?  With take, delete it.  There are few, so scan them all. */
+/*
+ * Does converge.uncaptured list this table?  If "take" is true, also delete its rows there.  There
+ * are few rows, so all are scanned.
+ */
 static bool
-find_note(Oid root, bool take)
+find_or_delete_uncaptured(Oid root, bool take)
 {
 	bool		found = false;
 
@@ -503,18 +520,19 @@ find_note(Oid root, bool take)
 	return found;
 }
 
-/*
- * Two transactions may both note the same table.  We must not increment the command counter here,
- * because the running statement already has its command id.
- */
 void
 cvg_uncaptured_note(Oid root)
 {
 	Relation	notes;
 
 	/* not there before ALTER EXTENSION UPDATE */
-	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_note(root, false))
+	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_or_delete_uncaptured(root, false))
 		return;
+
+	/*
+	 * Two transactions may both insert a row for the table.  We must not increment the command
+	 * counter here, because the running statement already has its command id.
+	 */
 	notes = table_open(cvg_table_oid(CVG_T_UNCAPTURED), RowExclusiveLock);
 	cvg_meta_insert(notes,
 					CVG_ROW(ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())));
@@ -524,7 +542,7 @@ cvg_uncaptured_note(Oid root)
 bool
 cvg_uncaptured_forget(Oid root)
 {
-	return find_note(root, true);
+	return find_or_delete_uncaptured(root, true);
 }
 
 /* ----------------------------------------------------------------
@@ -598,18 +616,19 @@ cvg_schema_note_delete(Oid schema)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.placement. */
 enum
 {
 	PLACEMENT_TABLE_NAME = 1,
 	PLACEMENT_COPIES
 };
 
-/* There are few stores, so a scan is faster than the index. */
 int
 cvg_placement_copies(const char *store)
 {
 	int			copies = 0;
 
+	/* there are few stores, so a scan is faster than the index */
 	cvg_foreach_row(rows, CVG_T_PLACEMENT, InvalidOid, AccessShareLock)
 	{
 		if (cvg_slice_eq(cvg_datum_slice(cvg_rows_get(&rows, PLACEMENT_TABLE_NAME)),
@@ -653,8 +672,8 @@ cvg_placement_rename(const char *from, const char *to)
  */
 
 /*
- * A name that an application might also use only matches together with a column typical of the
- * tool.
+ * The tables of known migration tools.  A name that an application might also use matches only if
+ * the table has a column that is typical of the tool.
  */
 static const struct
 {
@@ -725,6 +744,7 @@ static const struct
 	{"versioninfo", "appliedon"}	/* FluentMigrator */
 };
 
+/* Does a table have a column of this name, ignoring case? */
 static bool
 has_column(Oid relid, const char *column)
 {

@@ -1,12 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * reported_voters.h
- *	  Who the voters are, as far as any node knows.  This is only for the view converge.nodes.
+ *	  converge.reported_voters: which nodes are the voters, as far as each node knows.
+ *
+ * The "voters" are the nodes whose majority grants leases and guards unique values (core/majority).
+ * Each keeps its votes in converge.votes, among them its vote on the set of voters.  This table is
+ * only for the view converge.nodes.
  *
  * A change of voters takes a majority, and the other nodes are not told.  So a node's own votes may
  * name an outdated set of voters, or none.  Each node therefore reports the latest set in its own
- * votes along with the roster, nodes pass these reports on, and the view shows the most recent set.
- * A node is the authority on its own report, so emptying converge.votes makes all forget a set.
+ * votes along with the roster (roster.h), nodes pass these reports on, and the view shows the most
+ * recent set.  A node is the authority on its own report, so emptying converge.votes makes all
+ * nodes forget a set.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,15 +24,18 @@
 #include "node/shmem.h"
 
 /*
- * Get the latest set of voters in this node's votes, which is empty if there is none.  Returns its
- * recency, a number that is larger for later sets, and 0 for none.
+ * Set *voters to the latest set of voters in this node's votes, which is empty if there is none.
+ * Returns its recency, a number that is larger for later sets, and 0 for none.
  */
 extern int64 cvg_own_voters(CvgElectorate *voters);
 
-/* The reports of all nodes, including this one, as JSON; NULL before ALTER EXTENSION UPDATE. */
+/*
+ * Return the reports of all nodes, including this one, as a JSON array.  Returns NULL before ALTER
+ * EXTENSION UPDATE.
+ */
 extern char *cvg_reported_voters_read(CvgDb *db);
 
-/* Store those of a peer's reports that are newer than ours.  "reports" may be NULL. */
+/* Store those reports in a peer's JSON array that are newer than ours.  "reports" may be NULL. */
 extern void cvg_reported_voters_merge(CvgDb *db, const char *reports);
 
 #endif							/* CVG_CATALOG_REPORTED_VOTERS_H */

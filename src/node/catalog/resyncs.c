@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * resyncs.c
- *	  The latest resync with each peer (converge.resyncs), and what it has received (resync_spool).
+ *	  The durable state of resyncs: converge.resyncs and converge.resync_spool.
+ *
+ * The exported functions are described in resyncs.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,7 +30,7 @@ cvg_resync_reason_name(CvgResyncReason reason)
 	return reason_names[reason];
 }
 
-/* The index of a name in a list; the last one if it is not there. */
+/* Return the index of a name in an array of n names, or the last index if it is not there. */
 static int
 index_of(const char *name, const char *const *names, int n)
 {
@@ -71,10 +73,10 @@ cvg_resync_read(const char *peer, MemoryContext mcxt, CvgResyncRow *row)
 	return found;
 }
 
-/* A cancellation that commits while the DELETE waits for it makes the INSERT fail instead. */
 void
 cvg_resync_write(const CvgResyncRow *row)
 {
+	/* if a cancellation commits while the DELETE waits for it, the INSERT fails instead */
 	uint64		canceled = cvg_trusted_sql("WITH old AS (DELETE FROM converge.resyncs "
 										   "WHERE peer = $1 RETURNING state, started_at) "
 										   "SELECT FROM old "
@@ -115,6 +117,7 @@ cvg_resyncs_unfinished(void)
 void
 cvg_spool_add(CvgResyncRow *row, CvgSpoolPass pass, CvgStamp stamp, CvgSlice message)
 {
+	Assert(pass != CVG_SPOOL_STATES && pass != CVG_SPOOL_ALL);
 	(void) cvg_trusted_sql("INSERT INTO converge.resync_spool VALUES ($1, $2, $3, $4, $5)", "silly",
 						   row->peer, (int32) pass, stamp, ++row->messages, &message);
 }
@@ -151,14 +154,13 @@ cvg_spool_delete(const char *peer, CvgSpoolPass pass)
 }
 
 /* ----------------------------------------------------------------
- *		Row states of a first copy.  They have no peer, and their relation for a stamp.
+ *		Row states of an initial copy.  Their peer is "", and their "stamp" is the relation's OID.
  * ----------------------------------------------------------------
  */
 
 #define NO_PEER		""
 #define STATES_OF	"FROM converge.resync_spool WHERE peer = '' AND pass = $1 AND stamp = $2"
 
-/* Add a message with row states of a relation. */
 void
 cvg_spool_add_states(Oid relid, CvgSlice message)
 {
@@ -167,7 +169,6 @@ cvg_spool_add_states(Oid relid, CvgSlice message)
 						   "ily", (int32) CVG_SPOOL_STATES, (int64) relid, &message);
 }
 
-/* Does the spool have row states of this relation? */
 bool
 cvg_spool_has_states(Oid relid)
 {
@@ -175,10 +176,6 @@ cvg_spool_has_states(Oid relid)
 						   "il", (int32) CVG_SPOOL_STATES, (int64) relid) > 0;
 }
 
-/*
- * Read the message of a relation that follows *number, which is 0 at first, into the current
- * context.  Returns false at the end.
- */
 bool
 cvg_spool_next_states(Oid relid, int64 *number, CvgSlice *message)
 {
@@ -189,7 +186,6 @@ cvg_spool_next_states(Oid relid, int64 *number, CvgSlice *message)
 	return found;
 }
 
-/* Delete the row states of a relation, or those of all relations for InvalidOid. */
 void
 cvg_spool_delete_states(Oid relid)
 {
@@ -199,10 +195,6 @@ cvg_spool_delete_states(Oid relid)
 		cvg_spool_delete(NO_PEER, CVG_SPOOL_STATES);
 }
 
-/*
- * If the spool has pages but no rows, and nobody else uses it, lock it exclusively and return its
- * OID.  Otherwise return InvalidOid.
- */
 Oid
 cvg_spool_lock_if_empty(void)
 {

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * roster.c
- *	  converge.roster: the state and id share of each node, and whether it is a witness.
+ *	  converge.roster: the state and sequence offset of each node, and whether it is a witness.
+ *
+ * See roster.h for the terms and for what each exported function does.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +21,7 @@
 #include "node/shmem/stamps.h"
 #include "utils/inval.h"
 
+/* The first columns of converge.roster. */
 enum
 {
 	ROSTER_NODE_NAME = 1,
@@ -26,7 +29,10 @@ enum
 	ROSTER_WITNESS
 };
 
-/* The rows in $1 that are newer than ours and say something else; $2 is this node. */
+/*
+ * The query for the rows in $1 that are newer than ours and differ from them.  $2 is the name of
+ * this node, and $3 the latest timestamp that we accept.
+ */
 #define NEWS \
 	"SELECT n.* FROM jsonb_to_recordset($1::jsonb) n (node_name text, state text, witness bool," \
 	"     voter bool, number int4, total int4, stamp int8)" \
@@ -49,12 +55,14 @@ cvg_roster_exists(void)
 	return cvg_extension_exists() && cvg_table_exists(CVG_T_ROSTER);
 }
 
+/* Does a column of the current row of a scan have this text? */
 static bool
 has_text(const CvgRows *rows, AttrNumber attnum, const char *text)
 {
 	return cvg_slice_eq(cvg_rows_get_text(rows, attnum), cvg_slice_cstring(text));
 }
 
+/* Read the state of this node from the table, bypassing the cache. */
 static CvgNodeState
 read_own_state(void)
 {
@@ -110,7 +118,9 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 	const char *text = state == CVG_NODE_JOINING ? "joining" :
 		state == CVG_NODE_LEFT ? "left" : "active";
 
-	/* a witness that leaves stays one: it has no tables for the entries of a full node */
+	Assert(state != CVG_NODE_UNLISTED);
+
+	/* a witness that leaves stays a witness: it has no tables to apply a full node's changes to */
 	cvg_roster_lock();
 	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, witness)"
 						   " VALUES ($1, $2, $3) ON CONFLICT (node_name)"
@@ -119,13 +129,15 @@ cvg_own_state_write(const char *name, CvgNodeState state)
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_ROSTER));
 }
 
-/* Nodes that are configured by hand have no converge.accept_peers, or else have peers. */
 bool
 cvg_group_is_unfinished(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	int			nmembers = 0;
 
+	/*
+	 * a manually configured node is unlisted too, but has no converge.accept_peers, or has members
+	 */
 	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_db_setting("converge.accept_peers") == NULL)
 		return false;
 	if (db != NULL)
@@ -180,6 +192,8 @@ cvg_writes_reach_group(CvgDb *db)
 		if (!cvg_member_counts(m) || !cvg_reported_lately(m->received_at))
 			continue;
 		any_up = true;
+
+		/* the member has all our changes, is connected, or has asked for changes lately */
 		fetched |= own < 0 || m->progress[own] >= last_seq || m->server_pid != 0 ||
 			cvg_reported_lately(m->pulled_at);
 	}
@@ -212,13 +226,15 @@ cvg_roster_read(CvgDb *db)
 							" FROM converge_internal.roster_now) r", "l", cvg_stamp_now(db));
 }
 
-/* A node that is joining has no number of its own yet, which must not erase its reservation. */
 void
 cvg_roster_merge(CvgDb *db, const char *rows)
 {
+	/* usually nothing is new, and then no lock is needed */
 	if (cvg_trusted_sql(NEWS, "ssl", rows, db->node_name, cvg_latest_stamp()) == 0)
 		return;
 	cvg_roster_lock();
+
+	/* a joining node reports no offset of its own yet, which must not erase its reservation */
 	(void) cvg_trusted_sql("INSERT INTO converge.roster AS o"
 						   " (node_name, state, witness, voter, number, total, stamp) " NEWS
 						   " ON CONFLICT (node_name) DO UPDATE SET state = excluded.state,"

@@ -1,11 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * roster.h
- *	  converge.roster: the state and id share of each node, and whether it is a witness.
+ *	  converge.roster: the state and sequence offset of each node, and whether it is a witness.
  *
- * A node's own row says whether it takes writes.  The other rows are what the nodes have said of
- * themselves (group/members/membership_calls.c).  Rows are exchanged as a JSON array.  All
- * functions need a transaction, and allocate their results in the current memory context.
+ * A node's own row says whether it accepts writes.  The other rows are what the nodes have said
+ * about themselves; nodes exchange them as a JSON array (group/members/membership_calls.c), and the
+ * row with the later timestamp wins.  All functions need a transaction unless they say otherwise,
+ * and allocate their results in the current memory context.
+ *
+ * Terms:
+ * - member: another node of the group, whether or not this node connects to it.
+ * - witness: a member that votes, but has no data.
+ * - sequence offset (id share in SQL): the "number", out of a "total", that keeps the ids which a
+ *   node generates apart from those of other nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,65 +26,83 @@
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_roster_exists(void);
 
-/* Lock the roster until the transaction ends, so that writers do not reserve a number twice. */
+/*
+ * Serialize the writers of the roster until the transaction ends, so that no sequence offset is
+ * reserved twice.
+ */
 extern void cvg_roster_lock(void);
 
+/* The state of a node in its group. */
 typedef enum CvgNodeState
 {
-	CVG_NODE_UNLISTED,			/* configured by hand, or no node at all */
+	CVG_NODE_UNLISTED,			/* not in the roster: manually configured, or no node at all */
 	CVG_NODE_JOINING,			/* join_group() has not finished */
 	CVG_NODE_ACTIVE,
 	CVG_NODE_WITNESS,
 	CVG_NODE_LEFT
 } CvgNodeState;
 
-/* The state of the node with the current converge.node_name; cached until it changes. */
+/* Return the state of the node with the current converge.node_name.  It is cached. */
 extern CvgNodeState cvg_own_state(void);
 
-/* Has create_group() committed some of its parts, but not the last?  Takes CvgDb.lock. */
+/*
+ * Has converge.create_group() committed some of its transactions, but not the last?  Takes
+ * CvgDb.lock.
+ */
 extern bool cvg_group_is_unfinished(void);
 
-/* Read it, and keep others from changing it until the transaction ends. */
+/* Lock the roster with cvg_roster_lock(), and return the latest state of this node. */
 extern CvgNodeState cvg_own_state_lock(void);
 
 /* Record the state of this node, which has or is about to get this name. */
 extern void cvg_own_state_write(const char *name, CvgNodeState state);
 
-/* ERROR unless this node takes writes.  db may be NULL. */
+/* Raise an ERROR if this node is joining, leaving, has left, or is a witness.  db may be NULL. */
 extern void cvg_check_takes_writes(CvgDb *db);
 
 /*
- * Would what clients write here reach the group?  Not if this node refuses writes, nor if members
- * are up, but none fetches what it has written.  Takes db->lock.
+ * Would what clients write here reach the group?  Not if this node refuses writes, nor if some
+ * members are up, but none of them fetches our changes.  Takes CvgDb.lock.
  */
 extern bool cvg_writes_reach_group(CvgDb *db);
 
-/* ERROR if this command of another node must wait for a join: see group/setup/schema_dump.c. */
+/*
+ * Raise an ERROR if the replicated DDL command with this id must wait until this node has joined,
+ * because the dump that its schema was loaded from may include the command (dumped_schema.h).
+ */
 extern void cvg_check_runs_command(const char *id);
 
-/* All rows, with this node's own as of now. */
+/* Return all rows as a JSON array for a peer, with this node's own row as of now. */
 extern char *cvg_roster_read(CvgDb *db);
 
-/* Store those rows that are news. */
+/* Store those rows of a peer's JSON array that are newer than ours, except the row of this node. */
 extern void cvg_roster_merge(CvgDb *db, const char *rows);
 
-/* Give a node this id share, unless another one has it. */
+/*
+ * Reserve a sequence offset for a node.  Returns false if another node has that offset and has not
+ * been removed from the group.
+ */
 extern bool cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp);
 
-/* Record a node that is about to join. */
+/* Add a row for a node that is about to join, unless it has one. */
 extern void cvg_roster_expect(const char *name, bool witness);
 
-/* Is neither this node nor that one a witness?  Needs no transaction; takes CvgDb.lock. */
+/*
+ * Do this node and the named one both have data, so that neither is a witness?  Needs no
+ * transaction; takes CvgDb.lock.
+ */
 extern bool cvg_shares_data_with(const char *name);
 
-/* The names (char *) of the witnesses. */
+/* Return the names (char *) of the witnesses. */
 extern List *cvg_roster_witnesses(void);
 
 /*
- * Has the node ever been in converge.peers?  Its address is learned only once, so that an entry
- * that somebody has removed stays out.
+ * Has a node ever been in this node's converge.peers?  Its address is added automatically only
+ * once, so that a peer which somebody has removed stays out.
  */
 extern bool cvg_roster_was_listed(const char *name);
+
+/* Record that a node has been in converge.peers; see cvg_roster_was_listed(). */
 extern void cvg_roster_note_listed(const char *name);
 
 #endif							/* CVG_CATALOG_ROSTER_H */

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * share_range.c
- *	  converge.id_share_range: the id shares that this node's group may use.
+ *	  The setting converge.id_share_range: the sequence offsets that this node's group may use.
+ *
+ * The exported functions are described in share_range.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,13 +35,13 @@ cvg_share_range_to_text(CvgShareRange range)
 	return range.first == 0 ? pstrdup("") : psprintf("%d-%d", range.first, range.last);
 }
 
-/* A session or role cannot override the database's value: the range belongs to the group. */
 CvgShareRange
 cvg_share_range(void)
 {
 	const char *text = cvg_db_setting(CVG_SHARE_RANGE_SETTING);
 	const char *in_session = GetConfigOption(CVG_SHARE_RANGE_SETTING, true, false);
 
+	/* the range belongs to the group, so a session or role cannot override the database's value */
 	if (text == NULL && in_session != NULL && in_session[0] != '\0')
 		text = cvg_latest_setting(CVG_SHARE_RANGE_SETTING);
 	return cvg_share_range_from_text(text);

@@ -1,9 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * share_range.h
- *	  converge.id_share_range: the id shares that this node's group may use.
+ *	  The setting converge.id_share_range: the sequence offsets that this node's group may use.
  *
- * All functions need a transaction.
+ * Each node has a sequence offset, called its id share in SQL, which keeps the ids that it
+ * generates apart from those of other nodes.  Groups with disjoint ranges of offsets generate
+ * disjoint ids.  A CvgShareRange whose "first" is 0 means that no range is set.
+ *
+ * Reading and storing the setting needs a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,16 +20,19 @@
 
 #define CVG_SHARE_RANGE_SETTING "converge.id_share_range"
 
-/* The range of the group, with any ALTER DATABASE that has committed since the session began. */
+/*
+ * Return the range of the group, taking into account any ALTER DATABASE that has committed since
+ * the session began.
+ */
 extern CvgShareRange cvg_share_range(void);
 
 /* Store the range as a setting of the database, and have all sessions use it. */
 extern void cvg_share_range_store(CvgShareRange range);
 
-/* Parse a range, or raise an error.  NULL means no range. */
+/* Parse a range such as "9-16", or raise an error.  NULL means no range. */
 extern CvgShareRange cvg_share_range_from_text(const char *text);
 
-/* The canonical text of a range: "9-16", or "" if there is none. */
+/* Return the canonical text of a range, palloc'ed: "9-16", or "" if there is no range. */
 extern char *cvg_share_range_to_text(CvgShareRange range);
 
 #endif							/* CVG_CATALOG_SHARE_RANGE_H */

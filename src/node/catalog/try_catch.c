@@ -3,6 +3,8 @@
  * try_catch.c
  *	  Catching an error and carrying on.
  *
+ * The exported functions are described in try_catch.h.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,6 +15,10 @@
 #include "utils/resowner.h"
 #include "utils/timeout.h"
 
+/*
+ * Call fn(arg) in a subtransaction, and return its error or NULL.  The subtransaction is committed
+ * only if fn succeeds and "keep" is true.
+ */
 static ErrorData *
 attempt(CvgAttemptFn fn, void *arg, bool keep)
 {

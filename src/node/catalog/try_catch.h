@@ -3,6 +3,10 @@
  * try_catch.h
  *	  Catching an error and carrying on.
  *
+ * The cvg_attempt*() functions are for code inside a transaction, and use a subtransaction.  The
+ * cvg_worker_*() functions are for the top level of our background workers, and abort the whole
+ * transaction.  A returned error is allocated in the caller's memory context.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TRY_CATCH_H
@@ -10,17 +14,25 @@
 
 #include "node/compat.h"
 
-/*
- * Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL, or its error
- * after rolling back.
- */
+/* A function whose errors are to be caught. */
 typedef void (*CvgAttemptFn) (void *arg);
+
+/*
+ * Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL if it succeeds.
+ * Otherwise the subtransaction is rolled back, and the error is returned.
+ */
 extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
 
-/* Rethrow the error if it is a cancel or shutdown request, which must not be swallowed. */
+/*
+ * Rethrow a caught error if it is a cancel or shutdown request, which must not be swallowed.
+ * "error" may be NULL.
+ */
 extern void cvg_attempt_obey(ErrorData *error);
 
-/* Like cvg_attempt(), but always rolls back: it only finds out whether fn would fail. */
+/*
+ * Call fn(arg) like cvg_attempt(), but always roll back.  This only finds out whether fn would
+ * fail.
+ */
 extern ErrorData *cvg_attempt_undone(CvgAttemptFn fn, void *arg);
 
 /*
@@ -30,8 +42,8 @@ extern ErrorData *cvg_attempt_undone(CvgAttemptFn fn, void *arg);
 extern void cvg_worker_recover(void);
 
 /*
- * Call fn(arg) in a worker, outside a transaction.  Returns NULL, or its error after recovering
- * from it.
+ * Call fn(arg) in a background worker, outside a transaction; fn may run transactions of its own.
+ * Returns NULL if it succeeds, or else its error, after cvg_worker_recover().
  */
 extern ErrorData *cvg_worker_attempt(CvgAttemptFn fn, void *arg);
 

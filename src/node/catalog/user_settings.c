@@ -30,6 +30,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/user_settings.h"
 #include "nodes/makefuncs.h"
+#include "storage/lmgr.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -38,29 +39,36 @@
 #include "utils/syscache.h"
 #include "utils/varlena.h"
 
-/* Those that cvg_codec_enter() pins, and others that change the results of built-in functions. */
+/*
+ * The settings that we take from the owner: those that cvg_codec_enter() pins, and others that
+ * change the results of built-in functions.  search_path must be the first.
+ */
 static const char *const setting_names[] = {
 	"search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output",
 	"quote_all_identifiers", "array_nulls", "xmloption", "lc_monetary", "lc_numeric", "lc_time",
 	"default_text_search_config"
 };
 
+/* Their values when the library was loaded, in TopMemoryContext. */
 static char *at_server_start[lengthof(setting_names)];
 
+/* The settings for the code of one role in one schema, cached for a transaction. */
 typedef struct Profile
 {
 	Oid			role;
 	Oid			schema;
-	char	   *path;
-	char	   *problem;		/* why a schema is left out, or NULL */
-	List	   *settings;		/* DefElem, without search_path */
-	bool		compared;
-	List	   *differing;		/* those of them that a receiver has to set */
+	char	   *path;			/* the value for search_path */
+	char	   *problem;		/* why a schema is left out of the path, or NULL */
+	List	   *settings;		/* the other settings, as DefElems */
+	bool		compared;		/* has "differing" been computed? */
+	List	   *differing;		/* those of "settings" that cvg_pin_receiver_settings() has to
+								 * set */
 } Profile;
 
 static List *profiles = NIL;	/* in TopTransactionContext */
 static uint64 invalidations = 0;
 
+/* Empty the cache of profiles.  This is also a reset callback of TopTransactionContext. */
 static void
 forget_profiles(void *arg)
 {
@@ -68,6 +76,7 @@ forget_profiles(void *arg)
 	invalidations++;
 }
 
+/* Empty the cache of profiles, because schemas or role memberships have changed. */
 static void
 privileges_changed(Datum arg, int cache, uint32 hash)
 {
@@ -89,7 +98,11 @@ cvg_user_settings_init(void)
  * ----------------------------------------------------------------
  */
 
-/* The server's values, in the order of setting_names.  A session's own default hides a reload. */
+/*
+ * Return the server-wide values of setting_names, in that order, as a list of DefElem.  If this
+ * session has a default of its own, which hides the server's current value, the value from the
+ * server's start is used.
+ */
 static List *
 server_settings(void)
 {
@@ -110,7 +123,7 @@ server_settings(void)
 	return settings;
 }
 
-/* Is it a setting that the application has made up, such as app.currency? */
+/* Is this a setting that the application has made up, such as app.currency? */
 static bool
 is_custom(const char *name)
 {
@@ -119,7 +132,10 @@ is_custom(const char *name)
 		 (GetConfigOptionFlags(name, true) & GUC_CUSTOM_PLACEHOLDER) != 0);
 }
 
-/* Put a stored "name=value" into the list, if it is one that we use. */
+/*
+ * Apply a stored "name=value" to a list of settings, and return the list.  A setting that is not in
+ * the list is added if it is custom, and otherwise ignored.  The string is modified.
+ */
 static List *
 override_setting(List *settings, char *name)
 {
@@ -140,6 +156,10 @@ override_setting(List *settings, char *name)
 		settings;
 }
 
+/*
+ * Apply one row of pg_db_role_setting, which is open as "rel", to a list of settings, and return
+ * the list.  InvalidOid stands for all databases or all roles.
+ */
 static List *
 override_with_stored(List *settings, Relation rel, Oid database, Oid role)
 {
@@ -151,6 +171,7 @@ override_with_stored(List *settings, Relation rel, Oid database, Oid role)
 	Datum	   *items;
 	int			nitems = 0;
 
+	Assert(CheckRelationLockedByMe(rel, AccessShareLock, false));
 	ScanKeyInit(&keys[0], Anum_pg_db_role_setting_setdatabase, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(database));
 	ScanKeyInit(&keys[1], Anum_pg_db_role_setting_setrole, BTEqualStrategyNumber, F_OIDEQ,
@@ -169,12 +190,14 @@ override_with_stored(List *settings, Relation rel, Oid database, Oid role)
 	return settings;
 }
 
+/* Return the settings that a new session of a role would start with, as a list of DefElem. */
 static List *
 session_settings(Oid role)
 {
 	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
 	List	   *settings = server_settings();
 
+	/* from the weakest source to the strongest */
 	settings = override_with_stored(settings, rel, InvalidOid, InvalidOid);
 	settings = override_with_stored(settings, rel, MyDatabaseId, InvalidOid);
 	settings = override_with_stored(settings, rel, InvalidOid, role);
@@ -188,7 +211,10 @@ session_settings(Oid role)
  * ----------------------------------------------------------------
  */
 
-/* The name of "other" for a message, unless it could run code as the role anyway. */
+/*
+ * Return a description of the role "other" for a message if it cannot become "role".  Returns NULL
+ * if it can, since it could then run code as that role anyway.
+ */
 static char *
 untrusted_name(Oid other, Oid role)
 {
@@ -204,7 +230,10 @@ untrusted_name(Oid other, Oid role)
 		psprintf("role \"%s\"", GetUserNameFromId(other, false));
 }
 
-/* Somebody who can create objects in a schema and cannot become the role, or NULL. */
+/*
+ * Return a description of a role that can create objects in a schema and cannot become "role", or
+ * NULL if there is none.  "schema" is a tuple of pg_namespace.
+ */
 static char *
 untrusted_creator(HeapTuple schema, Oid role)
 {
@@ -221,7 +250,10 @@ untrusted_creator(HeapTuple schema, Oid role)
 	return name;
 }
 
-/* OIDs of the schemas in a value of search_path; InvalidOid for one that does not exist. */
+/*
+ * Return the OIDs of the schemas in a value of search_path, with InvalidOid for each that does not
+ * exist.  "user" is the name that "$user" stands for.
+ */
 static List *
 schemas_of_path(const char *path, const char *user)
 {
@@ -235,6 +267,11 @@ schemas_of_path(const char *path, const char *user)
 	return schemas;
 }
 
+/*
+ * Set the path of a profile: the schemas of the configured search_path and the profile's own
+ * schema, except those in which an untrusted role can create objects.  The first of these is
+ * explained in profile->problem.
+ */
 static void
 make_path(Profile *profile, const char *configured)
 {
@@ -265,6 +302,10 @@ make_path(Profile *profile, const char *configured)
 	profile->path = psprintf("%s, pg_temp", path);
 }
 
+/*
+ * Return the profile of a role and a schema, from the cache if possible.  It is valid until the
+ * transaction ends.
+ */
 static Profile *
 get_profile(Oid role, Oid schema)
 {
@@ -289,12 +330,15 @@ get_profile(Oid role, Oid schema)
 	*profile = (Profile) {role, schema};
 	make_path(profile, strVal(linitial_node(DefElem, settings)->arg));
 	profile->settings = list_delete_first(settings);
+
+	/* do not cache a profile that an invalidation may have outdated while we built it */
 	if (invalidations == before)
 		profiles = lappend(profiles, profile);
 	MemoryContextSwitchTo(old);
 	return profile;
 }
 
+/* Return those settings of a profile whose values differ from the current ones. */
 static List *
 differing_settings(const Profile *profile)
 {
@@ -310,7 +354,11 @@ differing_settings(const Profile *profile)
 	return differing;
 }
 
-/* Like a new session, we go on if a stored value has become invalid. */
+/*
+ * Set search_path and a list of other settings, at the GUC nest level *nestlevel.  lc_monetary is
+ * left out unless "monetary" is true.  Like a new session, we go on if a stored value has become
+ * invalid.
+ */
 static void
 pin_settings(int *nestlevel, const char *path, List *settings, bool monetary)
 {

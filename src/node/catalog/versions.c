@@ -1,19 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * versions.c
- *	  Which release of pg_converge each member runs.
+ *	  Which release of pg_converge each member runs, so that no node writes what another cannot
+ *	  read.
  *
- * Entries pass unchanged through nodes of every release, so no node may write what a member cannot
- * read.  Receivers call converge.versions() on their peers, which answer for themselves and for the
- * nodes they know, so indirectly connected nodes learn it too.  A peer without that function is
- * older than any release we ask about, and that is passed on as well.
+ * Changes pass unchanged through nodes of every release, so no node may write what a member cannot
+ * read.  The workers that receive changes call converge.versions() on their peers, which answer for
+ * themselves and for the nodes they know, so nodes that are connected only indirectly learn each
+ * other's releases too.  A peer without that function is older than any release we ask about, and
+ * that is passed on as well.
  *
  * The releases are kept in shared memory, and in converge.member_versions across restarts, so an
- * absent node counts with its last known release.
+ * unreachable node counts with its last known release.
  *
- * A node that has not said its release counts as old, except in a group with an id.  All members of
- * that have run 0.5.0, and so does a newcomer until it says otherwise.  Else each join, and each
- * peer that is not up yet, would take the whole group back to the forms and rules of 0.1.0.
+ * A node that has not stated its release counts as old, except in a group that has an id
+ * (converge.group_id).  All members of such a group have run 0.5.0, and a new node is presumed to
+ * run it too.  Otherwise each join, and each peer that is not up yet, would take the whole group
+ * back to the formats and rules of 0.1.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,16 +45,19 @@
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
 
-/* After this, sessions go on without the manager. */
+/* How long after a start sessions wait for the manager to load the members. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)
 
 /*
- * The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension
- * has another.
+ * The OID of converge.node, once the SQL objects are known to be as new as the library; that spares
+ * cvg_all_run() a catalog lookup.  A recreated extension has another OID.
  */
 static Oid	up_to_date = InvalidOid;
 
-/* The older of the library and its SQL objects.  Needs a transaction. */
+/*
+ * Return the release of this node: the older of the library and its SQL objects.  Also sets
+ * up_to_date.  Needs a transaction.
+ */
 static int
 own_release(void)
 {
@@ -72,6 +78,8 @@ own_release(void)
 		committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
 	}
 	table_close(rel, AccessShareLock);
+
+	/* do not remember an ALTER EXTENSION UPDATE that may still roll back */
 	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() :
 																			 InvalidOid;
 	return release;
@@ -86,19 +94,21 @@ cvg_members_known_soon(CvgDb *db)
 		RecoveryInProgress())
 		return cvg_members_are_read(db);
 
-	/* a slot that is not ready may be that of a manager which is about to find no extension */
+	/* if the CvgDb is not ready, its manager may be about to find that there is no extension */
 	while (!cvg_members_are_read(db) && db->ready && cvg_manager_wanted(db) &&
 		   cvg_boot_clock() < until)
 		(void) cvg_wait_latch(10, CVG_WAIT_ATTACH);
 	return cvg_members_are_read(db);
 }
 
+/* Return the release that is presumed of a node that has not stated one. */
 static int
 presumed_release(bool has_id)
 {
 	return has_id ? CVG_RELEASE_GROUP_ID : 0;
 }
 
+/* Does the group have a final id, according to the stored settings of the database? */
 static bool
 group_has_id(void)
 {
@@ -113,6 +123,7 @@ cvg_versions_note_id(CvgDb *db)
 	cvg_standing(db)->has_id = group_has_id();
 }
 
+/* Return the release that a member has stated, or else the presumed one. */
 static int
 release_of(const CvgDb *db, const CvgMemberSlot *m)
 {
@@ -137,7 +148,7 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 {
 	bool		found = false;
 
-	/* no member in sight does not mean that there is none */
+	/* until the members are loaded, an empty table does not mean that there are none */
 	if (!cvg_members_known_soon(db))
 	{
 		if (laggard != NULL)
@@ -170,7 +181,10 @@ cvg_member_is_known_to_predate(CvgDb *db, int release)
 	return found;
 }
 
-/* Without a manager, go by what the last one has saved. */
+/*
+ * Does every member run at least this release, according to the tables that the last manager has
+ * saved?  This is for when no manager runs.  "laggard" is set as by cvg_all_run().
+ */
 static bool
 saved_members_run(int release, char *laggard)
 {
@@ -214,6 +228,7 @@ cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
 {
 	bool		all = cvg_all_run(db, release, laggard);
 
+	Assert(laggard != NULL);
 	if (all || !cvg_members_are_read(db) || strcmp(laggard, db->node_name) == 0)
 		return all;
 	all = true;
@@ -245,13 +260,13 @@ cvg_require_release(CvgDb *db, int release, const char *what)
 }
 
 /* ----------------------------------------------------------------
- *		Passing on
+ *		Exchanging releases with peers
  * ----------------------------------------------------------------
  */
 
 /*
- * Copy the known releases into CVG_MAX_MEMBERS + 1 elements, and return their number.  The first
- * names this node.
+ * Copy the members' known releases into an array of CVG_MAX_MEMBERS + 1 elements, and return how
+ * many elements are used.  The first has only the name of this node.
  */
 static int
 copy_known(CvgDb *db, CvgRuns *runs)
@@ -283,9 +298,6 @@ cvg_versions_known(CvgDb *db)
 	return cvg_buf_slice(&out);
 }
 
-/*
- * Nodes that are not members here yet are skipped; we will hear of them again.  Takes CvgDb.lock.
- */
 void
 cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 {
@@ -339,13 +351,13 @@ cvg_versions_save(CvgDb *db)
 					   "sil", cvg_slice_string(runs[i].node_name), runs[i].release, runs[i].stamp);
 }
 
-/* A role that may call converge.hello() may call the rest of the protocol. */
 void
 cvg_check_peer(const char *function)
 {
 	Oid			argtypes[1] = {BYTEAOID};
 	Oid			hello = LookupFuncName(cvg_name_list("converge.hello"), 1, argtypes, false);
 
+	/* a role that may call converge.hello() may call the rest of the protocol */
 	if (cvg_function_aclcheck(hello, GetUserId()) != ACLCHECK_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),

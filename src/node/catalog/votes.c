@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * votes.c
- *	  The tables of majorities: this node's votes and bids, and converge.guards.
+ *	  The tables behind decisions by majority: converge.votes, converge.bids and converge.guards.
+ *
+ * The exported functions are described in votes.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,15 +17,19 @@
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
+/* Columns of converge.votes. */
 enum
 {
 	VOTES_NAME = 1,
 	VOTES_VOTE
 };
 
-/* Every vote calls this several times, so it avoids SPI. */
+/*
+ * Return the encoded vote with this name, or an empty slice.  Voting calls this several times for
+ * each request, so it avoids SPI.
+ */
 static CvgSlice
-get(void *arg, const char *name)
+get_vote(void *arg, const char *name)
 {
 	ScanKeyData key;
 
@@ -34,22 +40,25 @@ get(void *arg, const char *name)
 	return cvg_rows_lookup(CVG_T_VOTES, &key, VOTES_VOTE);
 }
 
+/* Insert or replace the vote with this name. */
 static void
-put(void *arg, const char *name, CvgSlice vote)
+put_vote(void *arg, const char *name, CvgSlice vote)
 {
 	(void) cvg_sql("INSERT INTO converge.votes AS v (name, vote) VALUES ($1, $2) "
 				   "ON CONFLICT (name) DO UPDATE SET vote = excluded.vote", "sy", name, &vote);
 }
 
+/* Delete all votes and bids. */
 static void
-clear(void *arg)
+clear_votes(void *arg)
 {
 	(void) cvg_sql("DELETE FROM converge.votes", "");
 	(void) cvg_sql("DELETE FROM converge.bids", "");
 }
 
+/* Set *names to a palloc'ed array of the names of all votes on leases, and return its length. */
 static int
-list(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
+list_lease_names(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
 {
 	char		letter[] = {CVG_VOTE_LEASE, '\0'};
 	uint64		n = cvg_sql("SELECT name FROM converge.votes "
@@ -72,6 +81,7 @@ cvg_votes_lock(void)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.bids. */
 enum
 {
 	BIDS_PLACE = 1,
@@ -79,7 +89,7 @@ enum
 	BIDS_REPLICA_ID
 };
 
-/* Append the bids for a place to an array of n; returns its new length. */
+/* Append the stored bids for a place to an array of n bids, and return its new length. */
 static int
 find_bids(uint64 place, CvgBid **bids, int n)
 {
@@ -99,7 +109,10 @@ find_bids(uint64 place, CvgBid **bids, int n)
 	return n;
 }
 
-/* The caller holds cvg_votes_lock(), so nobody inserts the same bid concurrently. */
+/*
+ * Insert those of n bids that are not stored yet.  The caller holds cvg_votes_lock(), so nobody
+ * inserts the same bid concurrently.
+ */
 static void
 put_bids(void *arg, const CvgBid *bids, int n)
 {
@@ -115,6 +128,10 @@ put_bids(void *arg, const CvgBid *bids, int n)
 	}
 }
 
+/*
+ * Copy the n rows (place, stamp, replica_id) of the latest SPI result into a palloc'ed array of
+ * bids, and return n.
+ */
 static int
 take_result(uint64 n, CvgBid **found)
 {
@@ -128,6 +145,10 @@ take_result(uint64 n, CvgBid **found)
 	return (int) n;
 }
 
+/*
+ * Set *found to an array of the stored bids for the same places as the n wanted bids, and return
+ * its length.  If n is 0, all bids are returned, ordered by replica id.
+ */
 static int
 get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found)
 {
@@ -145,7 +166,8 @@ get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found)
 CvgVoteStore
 cvg_votes(void)
 {
-	return (CvgVoteStore) {NULL, get, put, clear, list, put_bids, get_bids};
+	return (CvgVoteStore) {NULL, get_vote, put_vote, clear_votes, list_lease_names,
+						  put_bids, get_bids};
 }
 
 bool
@@ -173,6 +195,7 @@ cvg_bids_oldest(CvgBid **oldest)
  * ----------------------------------------------------------------
  */
 
+/* Columns of converge.guards. */
 enum
 {
 	GUARDS_TABLE_NAME = 1,
@@ -186,12 +209,12 @@ cvg_guards_exist(void)
 	return cvg_rows_any(CVG_T_GUARDS, InvalidOid);
 }
 
-/* There are few rows, so a scan is faster than the index. */
 List *
 cvg_guard_rows(const char *table)
 {
 	List	   *found = NIL;
 
+	/* there are few rows, so a scan is faster than the index */
 	cvg_foreach_row(rows, CVG_T_GUARDS, InvalidOid, AccessShareLock)
 	{
 		CvgGuardRow *row = palloc(sizeof(CvgGuardRow));
