@@ -1,11 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * acks.c
- *	  Which members have acknowledged an entry of this node.
+ *	  Tracking which other nodes have acknowledged a transaction of this node.
  *
- * The progress in a member's report counts only for entries that some request has verified
- * (core/members/quorum.h).  When the node gets a new replica id, its latest entries move to that,
- * and sessions that wait for one of them have to follow it.
+ * The seq in a member's report is not proof enough: after a restore, this node may have used that
+ * seq for another transaction.  So a seq counts only once some peer's request has confirmed it
+ * together with its commit timestamp (core/members/quorum.h).
+ *
+ * When the node gets a new replica id, its latest entries move to the new id.  A session that waits
+ * for one of them still knows it by the old id, so we remember the last few such changes.  acks.h
+ * defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,15 +23,15 @@
 /* A session's last write can be followed through this many new replica ids. */
 #define MAX_RENEWALS	4
 
-/* A replica id of this node has ended. */
+/* A change of this node's replica id. */
 typedef struct Renewal
 {
-	int32		origin;			/* 0: unused */
+	int32		origin;			/* the former id; 0 if this element is unused */
 	int64		certain;		/* entries after this one have moved, with their seqs, ... */
 	int32		later;			/* ... to this origin */
 } Renewal;
 
-/* What the numbers in the members' reports mean; under CvgDb.lock. */
+/* What is needed to interpret the seqs that members report of us.  Protected by CvgDb.lock. */
 typedef struct OwnEntries
 {
 	int32		origin;			/* a peer has the entries of this origin of ours ... */
@@ -43,6 +47,7 @@ cvg_acks_init(void)
 	cvg_db_area_add(&area);
 }
 
+/* Return the database's OwnEntries in shared memory. */
 static OwnEntries *
 own_entries(CvgDb *db)
 {
@@ -70,6 +75,7 @@ cvg_acks_note_renewal(CvgDb *db, int32 origin, int64 certain, int32 later)
 {
 	Renewal    *renewals;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	renewals = own_entries(db)->renewals;
 	memmove(renewals, renewals + 1, sizeof(Renewal) * (MAX_RENEWALS - 1));
@@ -84,6 +90,7 @@ cvg_acks_member_has(CvgDb *db, const CvgMemberSlot *member, int32 origin, int64 
 	int64		verified = 0;
 	const CvgOriginSlot *slot;
 
+	/* follow the entry to its present origin; those that stayed behind need no verification */
 	for (const Renewal *r = own->renewals; r < own->renewals + MAX_RENEWALS; r++)
 	{
 		if (r->origin == origin && seq > r->certain)

@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * acks.h
- *	  Which members have acknowledged an entry of this node.
+ *	  Tracking which other nodes have acknowledged a transaction of this node.
+ *
+ * A COMMIT that waits for other nodes (commit_wait.c) asks here whether a node has its transaction.
+ * The backends that serve peers supply the facts, and identity.c says when this node's replica id
+ * changes, as it does after a restore or a promotion.
+ *
+ * Terms:
+ * - entry: one committed transaction in the change log.
+ * - seq: the number of a transaction in the change log of the node that wrote it.
+ * - origin: a replica id as the author of transactions; within a node it has a small number.
+ * - member: another node of the group.  Its *report* says how far it has applied each log.
+ * - CvgDb: the shared memory of one database.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,15 +28,22 @@
 extern void cvg_acks_init(void);
 
 /*
- * A peer has our entries of this origin up to seq, and the last one has the stamp that it has here.
- * Call this before the peer's report is taken in, which wakes the sessions.  Takes CvgDb.lock.
+ * Record that a peer has our entries of this origin up to seq, and that the last of them has the
+ * same commit timestamp there as here.  Call this before the peer's report is stored, because that
+ * wakes the waiting sessions.  Takes CvgDb.lock.
  */
 extern void cvg_acks_note_verified(CvgDb *db, int32 origin, int64 seq);
 
-/* Our entries after "certain" have moved to a later origin.  Takes CvgDb.lock. */
+/*
+ * Record that this node has changed its replica id from "origin" to "later", and that its entries
+ * after the seq "certain" now belong to the new id.  Takes CvgDb.lock.
+ */
 extern void cvg_acks_note_renewal(CvgDb *db, int32 origin, int64 certain, int32 later);
 
-/* Does the member have the entry that was committed here as this one?  Under CvgDb.lock. */
+/*
+ * Does the member have the transaction that was committed here under this origin and seq?  The
+ * caller holds CvgDb.lock.
+ */
 extern bool cvg_acks_member_has(CvgDb *db, const CvgMemberSlot *member, int32 origin, int64 seq);
 
 #endif							/* CVG_LOG_ACKS_H */

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * attach.c
- *	  How a process gets at the shared memory of its database.
+ *	  Attaching a process to the shared memory of its database.
  *
- * The first process that needs it reads the node's identity from the tables, or waits until the
- * manager has made one.  Only the manager reads which other nodes there are.
+ * The first process that needs the slot loads the node's identity from our tables.  If there is no
+ * valid identity, the process waits until the manager has created one.  Only the manager loads the
+ * list of other nodes.  attach.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,6 +32,7 @@
 /* This backend's database, once attached. */
 static CvgDb *my_db = NULL;
 
+/* Raise the error for a wait that has timed out.  "lack" says what the manager has not done. */
 static void
 report_no_manager(const char *lack)
 {
@@ -43,7 +45,10 @@ report_no_manager(const char *lack)
 					 "You might need to increase max_worker_processes.")));
 }
 
-/* The manager cannot see the extension before the transaction that makes it has committed. */
+/*
+ * Raise an error if this transaction has created the extension.  The manager cannot see the
+ * extension before the commit, so waiting for it would be pointless.
+ */
 static void
 check_committed(void)
 {
@@ -59,8 +64,8 @@ check_committed(void)
 }
 
 /*
- * Wait until the manager has made the identity.  It may release the slot meanwhile, so the result
- * may be another.
+ * Wait until the manager has created the node's identity, and return the database's slot.  That may
+ * differ from "db", because the manager can release the slot meanwhile.
  */
 static CvgDb *
 wait_until_ready(CvgDb *db)
@@ -69,6 +74,7 @@ wait_until_ready(CvgDb *db)
 													   ATTACH_TIMEOUT_MS);
 	long		left = ATTACH_TIMEOUT_MS;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	check_committed();
 	cvg_wake_launcher();
 	while (!cvg_db_is_current(db) && left > 0 && !cvg_db_past_unlocked(db)->out_of_ids)
@@ -125,6 +131,7 @@ cvg_await_members(CvgDb *db)
 	TimestampTz deadline;
 	long		left = ATTACH_TIMEOUT_MS;
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	if (likely(cvg_members_are_read(db)))
 		return;
 	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);

@@ -1,7 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * attach.h
- *	  How a process gets at the shared memory of its database.
+ *	  Attaching a process to the shared memory of its database.
+ *
+ * Each database that is a node has a slot in shared memory, a CvgDb.  Nearly all code that
+ * replicates begins by calling cvg_db() to get that slot.
+ *
+ * Terms:
+ * - manager: our background worker that does the housekeeping of one database.
+ * - identity: the node's name and the replica id under which it currently writes.
+ * - member: another node of the group.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,14 +21,15 @@
 #include "node/shmem.h"
 
 /*
- * This database's slot, ready for use.  ERROR if preloading, the extension, the node name or the
+ * Return this database's slot, with the node's identity loaded.  The first call may wait for the
+ * manager.  Raises an ERROR if the library is not preloaded, or the extension, the node name or the
  * manager is missing.
  */
 extern CvgDb *cvg_db(void);
 
 /*
- * Before counting other nodes: wait until the manager has read them after a start.  ERROR if it
- * does not.
+ * Wait until the manager has loaded the list of members after a start of the server.  Call this
+ * before counting nodes, or this node would seem to be alone.  Raises an ERROR on a timeout.
  */
 extern void cvg_await_members(CvgDb *db);
 

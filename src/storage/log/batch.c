@@ -1,20 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * batch.c
- *	  Rows of the change log, which hold one entry or a batch of them.
+ *	  Writing and reading rows of the change log that hold one transaction or a batch of them.
  *
- * Many small entries of other nodes are applied in one transaction, and a row with an index entry
- * for each takes more WAL than the entry itself.  So they wait until a page is full, somebody looks
- * for one, or the transaction is about to commit; nobody else could see them sooner.  Those of one
- * origin then become one compressed row.
+ * Apply puts many small entries of other nodes into one local transaction.  A row and an index
+ * entry for each would take more WAL than the entry itself.  So entries are buffered until they
+ * fill a page, this process searches the log, or the transaction is about to commit; no other
+ * process could see them sooner anyway.  The buffered entries of each origin then become one
+ * compressed row.
  *
- * Such a row has the seq and stamp of its last entry, so that a search for a seq and for the end of
- * the log find it, and minus the number of its entries in the column "spill".  Its body:
+ * Such a row has the seq and stamp of its last entry, so that searches for a seq and for the end of
+ * the log find it.  Its column "spill" holds the number of its entries, negated.  Its body is:
  *
  *	  u8 version | (varint seq | varint (seq - prev_seq) | varint stamp | slice sealed body)*
  *
- * where seq and stamp are differences from the entry before, modulo 2^64.  Written once all members
- * run 0.3.0.
+ * where seq and stamp are differences from the previous entry, modulo 2^64.  Batches are written
+ * only once all nodes run release 0.3.0 or later.  batch.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,6 +23,7 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/log_tables.h"
 #include "node/catalog/versions.h"
@@ -32,21 +34,24 @@
 
 #define BATCH_VERSION	1
 
+/* Limits of the buffer, so that a batch fits into a page. */
 #define WAITING_ENTRIES	64
 #define WAITING_BYTES	(BLCKSZ - 2048)
 
+/* The entries that this transaction has added to the log, but not yet written. */
 static struct
 {
 	MemoryContext mcxt;			/* child of TopTransactionContext */
-	MemoryContextCallback forget;
-	Relation	rel;			/* open while some wait */
-	bool		batches;		/* may be written */
+	MemoryContextCallback forget;	/* resets this struct when the transaction ends */
+	Relation	rel;			/* the log table; open while n > 0 */
+	bool		batches;		/* may entries share a row? */
 	int			n;
-	Size		bytes;
-	int32		origins[WAITING_ENTRIES];	/* 0 once it is in a row */
+	Size		bytes;			/* total length of the bodies */
+	int32		origins[WAITING_ENTRIES];	/* of each entry; 0 once form_row() has used it */
 	CvgLogRow	entries[WAITING_ENTRIES];
 }			waiting;
 
+/* Empty the buffer when the transaction's memory is freed. */
 static void
 forget_waiting(void *arg)
 {
@@ -54,7 +59,10 @@ forget_waiting(void *arg)
 	waiting.n = 0;
 }
 
-/* A row for the entry "first", and for the later ones of its origin. */
+/*
+ * Build a row of the log from buffered entry "first" and, if batches are allowed, from the later
+ * entries of the same origin.  Marks those entries as used.
+ */
 static HeapTuple
 form_row(int first)
 {
@@ -63,6 +71,7 @@ form_row(int first)
 	CvgBuf		body;
 	int			n = 0;
 
+	Assert(first < waiting.n && waiting.origins[first] != 0);
 	cvg_varlena_begin(&body);
 	cvg_put_u8(&body, BATCH_VERSION);
 	for (int i = first; i < (waiting.batches ? waiting.n : first + 1); i++)
@@ -111,6 +120,8 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 {
 	CvgLogRow  *entry;
 
+	Assert(IsTransactionState());
+	Assert(origin != 0);
 	if (waiting.n == WAITING_ENTRIES || waiting.bytes + body.len > WAITING_BYTES)
 		(void) cvg_log_flush();
 	if (waiting.mcxt == NULL)
@@ -141,6 +152,7 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
  * ----------------------------------------------------------------
  */
 
+/* Return the body of the reader's row, and detoast it on the first call. */
 static CvgSlice
 whole_body(CvgBatchReader *reader)
 {

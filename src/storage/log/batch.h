@@ -1,7 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * batch.h
- *	  Rows of the change log, which hold one entry or a batch of them.
+ *	  Writing and reading rows of the change log that hold one transaction or a batch of them.
+ *
+ * A node keeps the transactions that it applies in its own change log, to relay them to other
+ * nodes.  Apply adds them with cvg_log_add().  Scans of the log (changelog.c) read each row with a
+ * CvgBatchReader, whether or not it is a batch.
+ *
+ * Terms:
+ * - entry: one committed transaction in the change log.
+ * - seq: the number of a transaction in the change log of the node that wrote it.
+ * - origin: a replica id as the author of transactions; within a node it has a small number.
+ * - stamp: the timestamp of a write or a commit, from a clock that never goes back.
+ * - batch: several entries of one origin that share a row of the log.
+ * - part: a section of a large ("spilled") entry, stored in a row of its own.
+ * - sealed: ending in a checksum.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,36 +32,45 @@
 typedef struct CvgLogRow
 {
 	int64		seq;
-	int64		prev_seq;		/* 0 for own entries: the reader has it from the row before */
-	CvgStamp	stamp;
-	int64		spill_key;		/* seq under which parts are found */
-	CvgSlice	body;			/* sealed */
+	int64		prev_seq;		/* of the origin's previous entry; 0 for this node's own entries,
+								 * where the reader takes it from the row before */
+	CvgStamp	stamp;			/* of the commit */
+	int64		spill_key;		/* the value of column "seq" in the rows of its parts */
+	CvgSlice	body;			/* the encoded transaction, sealed */
 } CvgLogRow;
 
 /*
- * Add an entry of another origin to the log.  It is written together with others, by
- * cvg_log_flush() or at the end of the transaction.  Not in a subtransaction.
+ * Add an entry of another origin to the log.  The entry is buffered, and written together with
+ * others by cvg_log_flush() or just before the commit.  A rollback to a savepoint would not remove
+ * it from the buffer, so do not call this in a subtransaction.
  */
 extern void cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp,
 						CvgSlice body);
 
-/* False if none was waiting. */
+/* Write the buffered entries to the log.  Returns false if there were none. */
 extern bool cvg_log_flush(void);
 
-/* Reads the entries in one row of the log, in order.  The tuple has to stay until it is closed. */
+/* An iterator over the entries in one row of the log, in the order of their seqs. */
 typedef struct CvgBatchReader
 {
-	Datum		body;			/* of the row */
-	void	   *copy;			/* of that, if it was compressed or out of line */
-	CvgReader	rest;
-	int64		left;
+	Datum		body;			/* the row's column "body" */
+	void	   *copy;			/* its detoasted copy, or NULL if none was needed */
+	CvgReader	rest;			/* the unread bytes of a batch */
+	int64		left;			/* number of unread entries */
 	bool		is_batch;
-	CvgLogRow	entry;			/* the one at hand; has its body only after cvg_batch_entry() */
+	CvgLogRow	entry;			/* the current entry; its body is set by cvg_batch_entry() */
 } CvgBatchReader;
 
+/* Begin reading a row of the log.  The tuple must stay valid until the reader is closed. */
 extern void cvg_batch_open(CvgBatchReader *reader, Relation rel, HeapTuple tuple);
+
+/* Advance to the next entry.  Returns false after the last one. */
 extern bool cvg_batch_next(CvgBatchReader *reader);
+
+/* Return the current entry with its body, which is detoasted only now if the row is no batch. */
 extern const CvgLogRow *cvg_batch_entry(CvgBatchReader *reader);
+
+/* Free what the reader has allocated, including the bodies of the entries that it returned. */
 extern void cvg_batch_close(CvgBatchReader *reader);
 
 #endif							/* CVG_LOG_BATCH_H */

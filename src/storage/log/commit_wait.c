@@ -4,19 +4,22 @@
  *	  Making COMMIT wait until enough nodes have the transaction.
  *
  * With converge.write_consistency above "one", COMMIT returns once that many nodes have applied and
- * flushed the transaction, or after converge.consistency_timeout.  It is already committed here,
- * and spreads whatever the outcome of the wait.
+ * flushed the transaction, or after converge.consistency_timeout.  The transaction is already
+ * committed here, and is replicated whatever the outcome of the wait.
  *
  * We wait in a resource release callback, after the locks are released.  The rows are visible by
- * then and nobody waits for us, so applying, here or elsewhere, needs nothing that we hold.
+ * then and nobody waits for us, so the wait cannot block the application of changes, here or on
+ * another node.
  *
  * It is too late to abort, so an ERROR would bring the server down.  Like the server's wait for
  * standbys, we check the interrupt flags ourselves and allocate nothing.  We also avoid condition
  * variables, which end the process when the postmaster dies.
  *
- * A member acknowledges entries by asking for later ones.  The backend that serves it sets the
- * latches of the sessions whose entries that covers (cvg_reach_tell()), and each of them counts the
- * members for itself.
+ * A member acknowledges our entries by requesting later ones.  The backend that serves the member
+ * then sets the latches of the sessions whose entries are acknowledged (cvg_reach_tell()).  Each of
+ * these sessions checks for itself whether it has enough acknowledgements.
+ *
+ * commit_wait.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,11 +40,12 @@
 #include "utils/resowner.h"
 #include "utils/timestamp.h"
 
-/* Names of nodes in a warning; what does not fit is cut off. */
+/* Size of a list of node names in a warning; a longer list is truncated. */
 #define NAMES_LEN	1024
 
 CvgLastWrite cvg_last_write;
 
+/* The shared state of one database. */
 typedef struct CommitWaits
 {
 	pg_atomic_uint32 waiting;	/* commits that wait for other nodes; never reset */
@@ -52,12 +56,12 @@ static CvgDbArea area = {
 	"pg_converge commit waits", sizeof(CommitWaits), offsetof(CommitWaits, adaptive)
 };
 
-static CvgDb *due = NULL;		/* cvg_last_write is to be waited for */
+static CvgDb *due = NULL;		/* set if we still have to wait for cvg_last_write */
 
-/* For further puts of a transaction, all members count. */
+/* Puts that are tracked with their owners.  Further puts must reach their level among all nodes. */
 #define MAX_PUTS	16
 
-/* Changes that must reach the owners of their key. */
+/* One put: a range of the transaction's changes that must reach the owners of a key. */
 typedef struct Put
 {
 	int64		from;			/* the number of changes in the transaction before it */
@@ -66,37 +70,40 @@ typedef struct Put
 	CvgOwners	owners;
 } Put;
 
+/* The puts of one transaction. */
 typedef struct Puts
 {
 	int			n;
-	uint32		more;			/* a bit for each level of those that did not fit, as one level need
-								 * not imply another */
-	bool		adaptive;		/* one of them was asked for as that */
+	uint32		more;			/* a bit for the level of each put beyond MAX_PUTS; the highest
+								 * is not enough, as one level need not imply another */
+	bool		adaptive;		/* did any put ask for level "adaptive"? */
 	Put			puts[MAX_PUTS];
 } Puts;
 
 static Puts put;				/* of the current transaction */
 
-/* What cvg_last_write is to reach: its puts, and a level for all its other changes. */
+/* What cvg_last_write has to reach: the levels of its puts, and one for all its other changes. */
 static Puts last;
 static CvgLevel last_rest;
 
+/* How the wait of a commit has ended. */
 typedef enum Outcome
 {
 	REACHED,
 	TIMED_OUT,
 	CANCELED,
 	TERMINATED,
-	ABANDONED					/* there is no server any more */
+	ABANDONED					/* the postmaster has died */
 } Outcome;
 
+/* Return the shared count of commits that are waiting. */
 static inline pg_atomic_uint32 *
 waiting_of(CvgDb *db)
 {
 	return &((CommitWaits *) cvg_db_area(&area, db))->waiting;
 }
 
-/* The caller holds CvgDb.lock. */
+/* Return the shared state of level "adaptive". */
 static CvgAdaptive *
 adaptive_of(CvgDb *db)
 {
@@ -126,13 +133,13 @@ cvg_adaptive_get(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* The caller holds CvgDb.lock. */
 int
 cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 		   const CvgMemberSlot **members)
 {
 	int			n = 0;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	if (members != NULL)
 		members[n] = NULL;
 	voters[n++] = (CvgVoter) {cvg_topology_datacenter(&cvg_topology, db->node_name), true};
@@ -148,7 +155,6 @@ cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 	return n;
 }
 
-/* The caller holds CvgDb.lock. */
 bool
 cvg_has_write(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
@@ -183,7 +189,7 @@ cvg_reach_check(CvgDb *db)
 }
 
 /* ----------------------------------------------------------------
- *		Keys that some nodes answer for
+ *		Puts, and the owners of their keys
  * ----------------------------------------------------------------
  */
 
@@ -194,6 +200,7 @@ cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners, const Cvg
 	CvgVoter	counted[CVG_MAX_MEMBERS + 1];
 	int			n = 0;
 
+	Assert(nvoters >= 1 && members[0] == NULL);
 	for (int i = 0; i < nvoters; i++)
 	{
 		int			member = members[i] == NULL ? CVG_SELF : cvg_member_index(db, members[i]);
@@ -212,7 +219,7 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 {
 	CvgLevel	level = cvg_level_now(db, asked, true);
 
-	(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
+	(void) cvg_wait_event(CVG_WAIT_COMMIT); /* can fail, so do it before the commit */
 	put.adaptive |= asked == CVG_LEVEL_ADAPTIVE;
 	if (put.n < MAX_PUTS)
 		put.puts[put.n++] = (Put) {from, until, level, *owners};
@@ -220,10 +227,10 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 		put.more |= 1 << level;
 }
 
-/* Once a put did not fit, all members count, whatever is left. */
 void
 cvg_reach_undone(int64 changes)
 {
+	/* once MAX_PUTS was exceeded, we no longer know which puts were rolled back, and keep all */
 	while (put.more == 0 && put.n > 0 && put.puts[put.n - 1].until > changes)
 		put.n--;
 	put.adaptive &= put.n > 0;
@@ -234,7 +241,7 @@ cvg_reach_undone(int64 changes)
  * ----------------------------------------------------------------
  */
 
-/* "adaptive" is a quorum, if it is more than this node. */
+/* Return the most that a level can demand, which for "adaptive" is "quorum". */
 static CvgLevel
 strictest(CvgLevel level)
 {
@@ -252,11 +259,13 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 		highest = Max(highest, put.puts[i].level);
 		changes -= put.puts[i].until - put.puts[i].from;
 	}
+
+	/* the session's level does not apply if all changes belong to puts */
 	last_rest = put.n > 0 && put.more == 0 && changes <= 0 ? CVG_LEVEL_ANY : cvg_write_level;
 	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last_rest), highest)};
 	if (cvg_last_write.asked == CVG_LEVEL_QUORUM &&
 		(last_rest == CVG_LEVEL_ADAPTIVE || put.adaptive))
-		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* which learns from this wait */
+		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* so that it learns from this wait */
 	due = last_rest > CVG_LEVEL_ONE || highest > CVG_LEVEL_ANY ? db : NULL;
 }
 
@@ -279,8 +288,8 @@ cvg_reach_tell(CvgDb *db, int64 progress)
 }
 
 /*
- * The highest level that the last write has yet to reach, or "any".  "rest" is the one for changes
- * other than puts.
+ * Return the highest level that cvg_last_write has yet to reach, or CVG_LEVEL_ANY if it has reached
+ * all.  "rest" is the level for its changes outside of puts.
  */
 static CvgLevel
 missed_level(CvgDb *db, CvgLevel rest)
@@ -293,6 +302,8 @@ missed_level(CvgDb *db, CvgLevel rest)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nvoters = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
 	LWLockRelease(&db->lock);
+
+	/* among all nodes: step down past the levels that are not wanted, or are reached */
 	while (missed > CVG_LEVEL_ANY &&
 		   ((missed != rest && !(last.more >> missed & 1)) ||
 			cvg_level_reached(missed, voters, nvoters)))
@@ -312,6 +323,11 @@ cvg_last_write_reached(CvgDb *db)
 	return missed_level(db, strictest(last_rest)) == CVG_LEVEL_ANY;
 }
 
+/*
+ * Sleep until cvg_last_write has reached its levels, the deadline has passed, or we are
+ * interrupted.  "level" applies to the changes outside of puts.  *missed is set to the highest
+ * level that was not reached.
+ */
 static Outcome
 wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline, CvgLevel *missed)
 {
@@ -346,7 +362,10 @@ wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline, CvgLevel *miss
 	}
 }
 
-/* List the nodes that have the commit, or those that do not, in the caller's buffer. */
+/*
+ * Write the names of the nodes that have cvg_last_write, or with have = false of those that lack
+ * it, into a buffer of NAMES_LEN bytes.
+ */
 static void
 list_names(CvgDb *db, bool have, char *names)
 {
@@ -369,12 +388,14 @@ list_names(CvgDb *db, bool have, char *names)
 		strlcpy(names, "none", NAMES_LEN);
 }
 
+/* Warn the client that its commit has not reached level "missed", and say which nodes have it. */
 static void
-warn(CvgDb *db, Outcome outcome, CvgLevel missed)
+warn_not_reached(CvgDb *db, Outcome outcome, CvgLevel missed)
 {
 	char		have[NAMES_LEN];
 	char		lack[NAMES_LEN];
 
+	Assert(outcome != REACHED && outcome != ABANDONED);
 	list_names(db, true, have);
 	list_names(db, false, lack);
 	ereport(WARNING,
@@ -399,6 +420,8 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 	CvgLevelStats *stats = &cvg_figures(db)->levels[asked];
 	CvgAdaptiveChange change = CVG_ADAPTIVE_STAYS;
 
+	Assert(asked < CVG_NUM_LEVELS);
+	Assert(!LWLockHeldByMe(&db->lock));
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	stats->commits += commit;
 	stats->statements += !commit;
@@ -436,6 +459,7 @@ cvg_level_now(CvgDb *db, CvgLevel asked, bool commit)
 	return waits ? CVG_LEVEL_QUORUM : CVG_LEVEL_ONE;
 }
 
+/* Wait for other nodes to acknowledge cvg_last_write, count the wait, and warn if it fails. */
 static void
 await_members(CvgDb *db)
 {
@@ -449,7 +473,7 @@ await_members(CvgDb *db)
 		return;
 	start = GetCurrentTimestamp();
 
-	/* let others wake us, and tell processes that pause to hurry */
+	/* advertise the wait, so that cvg_reach_tell() wakes us and senders stop batching */
 	slot = cvg_my_inflight();
 	slot->wait_db = db - cvg_shared->db;
 	slot->wait_latch = MyLatch;
@@ -469,9 +493,13 @@ await_members(CvgDb *db)
 	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
 					GetCurrentTimestamp() - start);
 	if (outcome != REACHED && outcome != ABANDONED)
-		warn(db, outcome, missed);
+		warn_not_reached(db, outcome, missed);
 }
 
+/*
+ * Wait for other nodes if the transaction that has just ended requires it, and forget its puts.
+ * This runs after the transaction's locks are released (steps.c).
+ */
 void
 cvg_levels_after_locks(bool committed)
 {

@@ -3,6 +3,21 @@
  * commit_wait.h
  *	  Making COMMIT wait until enough nodes have the transaction.
  *
+ * This implements converge.write_consistency.  xactlog.c calls it around each commit that has
+ * replicated changes.  The functions that count nodes also serve reads and DDL that wait for other
+ * nodes.  key_owners.c implements the first two functions.
+ *
+ * Terms:
+ * - level: a consistency level such as "one", "quorum" or "all" (core/members/quorum.h).
+ *   "adaptive" means "quorum" while that works, and "one" otherwise.
+ * - voter: this node, or a member that counts for a level.
+ * - put: a write to a key-value store (api/replicate/store.c).  Its level counts only the *owners*
+ *   of its key, which are chosen by a ring of consistent hashing.
+ * - entry: one committed transaction in the change log.
+ * - seq: the number of a transaction in the change log of the node that wrote it.
+ * - origin: a replica id as the author of transactions; within a node it has a small number.
+ * - member: another node of the group.  Its *report* says how far it has applied each log.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_COMMIT_WAIT_H
@@ -17,6 +32,7 @@
 
 #define CVG_SELF	(-1)		/* this node, which has no slot among the members */
 
+/* The nodes that own a key. */
 typedef struct CvgOwners
 {
 	int			n;
@@ -25,81 +41,104 @@ typedef struct CvgOwners
 
 /* ---- key_owners.c ---- */
 
-/* Find up to "copies" owners of a key, in order of preference. */
+/* Fill in *owners with up to "copies" owners of a key, in order of preference. */
 extern void cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners);
 
-/* The ring of the members as they are known now; it lives until the next call here. */
+/*
+ * Return the hash ring of the currently known nodes.  It is valid until the next call of this
+ * function or of cvg_owners().
+ */
 extern const CvgRing *cvg_ring(CvgDb *db);
 
 /* ---- commit_wait.c ---- */
 
-/* The latest commit of this session that has an entry. */
+/* The latest commit of this session that had replicated changes. */
 typedef struct CvgLastWrite
 {
 	int32		origin;			/* origins.id; 0: there was none */
 	int64		seq;
-	CvgLevel	asked;
+	CvgLevel	asked;			/* the strictest level that was requested for it */
 } CvgLastWrite;
 
 extern CvgLastWrite cvg_last_write;
 
-/* Has it reached its level by now, also among the owners of each key that it put? */
+/* Has cvg_last_write reached its level by now, including the levels of its puts? */
 extern bool cvg_last_write_reached(CvgDb *db);
 
+/* Request the shared memory of this file and of acks.c; called while the library is preloaded. */
 extern void cvg_reach_init(void);
 
-/* Does a commit wait for other nodes?  Meanwhile nothing pauses.  Needs no lock. */
+/*
+ * Is any commit waiting for other nodes?  If so, senders do not hold back entries to batch them.
+ * Needs no lock.
+ */
 extern bool cvg_commits_wait(CvgDb *db);
 
-/* The state of level "adaptive".  Takes CvgDb.lock. */
+/* Return a copy of the state of level "adaptive".  Takes CvgDb.lock. */
 extern CvgAdaptive cvg_adaptive_get(CvgDb *db);
 
 /* ---- for xactlog.c ---- */
 
-/* ERROR if there are too few nodes for this session's write level. */
+/* Before a commit, raise an ERROR if the group has too few nodes for the session's level. */
 extern void cvg_reach_check(CvgDb *db);
 
-/* The transaction has committed as this entry.  We wait for it once its locks are released. */
+/*
+ * Record that the transaction has committed as this entry, with this many changed rows.  The wait
+ * itself comes later, after the transaction's locks are released.  Raises no error.
+ */
 extern void cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes);
 
-/* A subtransaction was rolled back, and this many changes are left. */
+/*
+ * Forget the puts of a subtransaction that was rolled back.  "changes" is the number of changed
+ * rows that the transaction has left.
+ */
 extern void cvg_reach_undone(int64 changes);
 
 /* ---- for others ---- */
 
 /*
- * The transaction's changes after the first "from", up to "until", are to reach a level among the
- * owners of their key.  The session's level applies to all other changes.
+ * Register a put, which is to reach level "asked" among these owners.  "from" and "until" are the
+ * numbers of rows that the transaction had changed before and after the put.  The session's level
+ * applies to all changes outside of puts.
  */
 extern void cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from,
 						  int64 until);
 
-/* Is the level reached among those voters (see cvg_voters()) that are owners? */
+/*
+ * Is the level reached if only the owners count?  The last three arguments come from cvg_voters().
+ */
 extern bool cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners,
 							   const CvgVoter *voters, const CvgMemberSlot **members, int nvoters);
 
-/* Another node has our entries up to this one: wake the sessions that wait for that. */
+/* Wake the sessions that wait for a seq up to "progress", which another node has just reported. */
 extern void cvg_reach_tell(CvgDb *db, int64 progress);
 
-/* Does a member have what is asked about?  Under CvgDb.lock. */
+/* Does a member have what the caller of cvg_voters() is waiting for?  Called under CvgDb.lock. */
 typedef bool (*CvgHasFn) (CvgDb *db, const CvgMemberSlot *member, const void *arg);
 
 /*
- * List this node, which counts as having it, and all members that were not removed: at most
- * CVG_MAX_MEMBERS + 1. If members is given, members[i] is the slot of voters[i], or NULL for this
- * node.  The caller holds CvgDb.lock.
+ * Fill in voters[] with this node, followed by all members that were not removed, and return their
+ * number, which is at most CVG_MAX_MEMBERS + 1.  The flag "has" is true for this node; for a member
+ * it is the result of has(), or false if that is NULL.  If "members" is given, members[i] is set to
+ * the slot of voters[i], or NULL for this node.  The caller holds CvgDb.lock.
  */
 extern int	cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 					   const CvgMemberSlot **members);
 
 /*
- * The level to wait for now; it differs from the one asked for only with "adaptive".  The second
- * function counts the outcome of a wait, from which "adaptive" learns.
+ * Return the level to wait for now.  That is "asked", except that "adaptive" becomes "quorum" or
+ * "one".  Call it once for each commit, or for each statement with commit = false, because it also
+ * counts those that "adaptive" does not make wait.
  */
 extern CvgLevel cvg_level_now(CvgDb *db, CvgLevel asked, bool commit);
+
+/*
+ * Add a wait of "us" microseconds to the statistics of level "asked".  Level "adaptive" learns from
+ * the outcome, and may change its meaning.
+ */
 extern void cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us);
 
-/* A CvgHasFn: the entry that a CvgLastWrite names. */
+/* Does a member have the transaction that "arg", a CvgLastWrite, names?  For cvg_voters(). */
 extern bool cvg_has_write(CvgDb *db, const CvgMemberSlot *member, const void *arg);
 
 #endif							/* CVG_COMMIT_WAIT_H */

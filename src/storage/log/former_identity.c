@@ -1,16 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * former_identity.c
- *	  This node's former replica ids: reusing an old one, and what a new one takes over.
+ *	  Handing over from one replica id of this node to the next.
  *
- * A database can know only so many replica ids, and each restore and promotion uses one up.  Once
- * half of them are taken, a node looks among its former ids for one that nobody needs any more
- * (core/log/incarnation.h has the rule).  Until then a new id costs nothing, and does not depend
- * on who can be reached.
+ * A database can store only CVG_MAX_ORIGINS replica ids, and each restore or promotion uses one up.
+ * Once half of them are taken, a node looks among its former ids for one that nobody needs any more
+ * (core/log/incarnation.h has the rule).  Until then it creates a new id, which works even if no
+ * other node is reachable.
  *
  * Two incarnations that start at the same time, as when a copy runs beside the node, must not take
  * the same id.  Each starts its search at a random place, and the members that know the first
  * refuse the second.
+ *
+ * former_identity.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,19 +35,21 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-/* The entries of an incarnation up to this one keep their numbers. */
+/* Return the seq of the last entry that stays with the ending incarnation. */
 static int64
 last_certain(const CvgPast *past)
 {
 	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->claimed_seq);
 }
 
+/* Return an origin's replica id as a slice. */
 static CvgSlice
 id_of(const CvgOriginSlot *origin)
 {
 	return cvg_slice_cstring(origin->replica_id);
 }
 
+/* Return the last seq of an origin in the change log, or 0 if the log has none. */
 static int64
 last_logged(int32 origin)
 {
@@ -54,6 +58,11 @@ last_logged(int32 origin)
 	return cvg_log_last_now(origin, &stamp);
 }
 
+/*
+ * Return a vector clock with a seq for each origin: the last one that this node has or, with
+ * "moved", the last one that has moved to a later id.  "latest" is this node's current origin,
+ * whose last seq is read from the log.
+ */
 static CvgSlice
 clock_of(const CvgOriginSlot *origins, int norigins, int32 latest, bool moved)
 {
@@ -84,9 +93,9 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 		return NULL;
 
 	/*
-	 * A node that was heard from after this time may just be away, or be restored from a backup,
-	 * and still use the id in its old meaning.  With unlimited retention, that can happen after any
-	 * time.
+	 * A node that was heard from after this time may merely be disconnected, or be restored from a
+	 * backup, and still use the id in its old meaning.  With unlimited retention, that can happen
+	 * after any time.
 	 */
 	oldest = cvg_tombstone_retention_s < 0 ? 0 : GetCurrentTimestamp() - seconds * USECS_PER_SEC;
 	if (last_logged(past->origin) <= moves_after)
@@ -131,7 +140,10 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
  * ----------------------------------------------------------------
  */
 
-/* The stamp up to which all writes of the former self are in this entry or earlier ones. */
+/*
+ * Return the horizon in the former incarnation's entry "seq": the timestamp up to which all its
+ * writes are in that entry or in earlier ones.  Returns 0 if the entry is missing or damaged.
+ */
 static CvgStamp
 horizon_at(const CvgPast *past, int64 seq)
 {
@@ -153,7 +165,10 @@ horizon_at(const CvgPast *past, int64 seq)
 	return horizon;
 }
 
-/* The first entry that moves depends on "kept", the last one that stays; pass 0 for the others. */
+/*
+ * Insert a copy of an entry into the log table "rel", under the new replica id.  The first entry
+ * that moves has to depend on the last one that stays, whose seq is "kept"; pass 0 for the others.
+ */
 static void
 move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 {
@@ -177,15 +192,20 @@ typedef struct OldRows
 {
 	const CvgPast *past;
 	int64		certain;		/* entries up to here stay */
-	Snapshot	before;			/* as it was before anything moved */
-	Relation	rel;
-	int64	   *spills;			/* the keys of the parts of entries that move */
+	Snapshot	before;			/* a snapshot from before anything was moved */
+	Relation	rel;			/* the table that is being scanned */
+	int64	   *spills;			/* column "seq" of the parts that belong to entries that move */
 	int			nspills;
 	int			max_spills;
 } OldRows;
 
+/* Process one row of the log; seq is its column "seq". */
 typedef void (*OldRowFn) (OldRows *old, HeapTuple tuple, int64 seq);
 
+/*
+ * Call fn for each row of the former incarnation in one table of a segment of the log: the table
+ * for this node's own entries, which has no index, or the table for all other rows.
+ */
 static void
 each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
 {
@@ -193,6 +213,7 @@ each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
 	ScanKeyData key;
 	HeapTuple	tuple;
 
+	Assert(segment >= 0 && segment < CVG_LOG_SEGMENTS);
 	old->rel = cvg_log_open(segment, own, RowExclusiveLock);
 	ScanKeyInit(&key, CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ,
 				Int32GetDatum(old->past->origin));
@@ -207,7 +228,7 @@ each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
 	table_close(old->rel, NoLock);
 }
 
-/* Nobody else writes to the log during a renewal. */
+/* Delete a row of the log.  Nobody else writes to the log while the replica id changes. */
 static void
 delete_row(OldRows *old, HeapTuple tuple)
 {
@@ -219,7 +240,7 @@ delete_row(OldRows *old, HeapTuple tuple)
 			 RelationGetRelationName(old->rel));
 }
 
-/* Give the entries of a batch that stay their own rows. */
+/* Copy the certain entries of a batch (a row with several entries) into rows of their own. */
 static void
 keep_certain(OldRows *old, HeapTuple tuple)
 {
@@ -237,6 +258,10 @@ keep_certain(OldRows *old, HeapTuple tuple)
 	cvg_batch_close(&batch);
 }
 
+/*
+ * Delete a row of the log if it holds an entry that moves.  Remembers the parts of a large entry
+ * for move_part(), and preserves the certain entries of a batch.
+ */
 static void
 delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 {
@@ -252,7 +277,7 @@ delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 	delete_row(old, tuple);
 }
 
-/* A part of a spilled entry that moves gets another origin. */
+/* If a row is a part of a large entry that moves, replace it by a copy with the new origin. */
 static void
 move_part(OldRows *old, HeapTuple tuple, int64 seq)
 {
@@ -270,7 +295,7 @@ move_part(OldRows *old, HeapTuple tuple, int64 seq)
 	delete_row(old, tuple);
 }
 
-/* Take out of the log what does not stay, and give its parts to the later self. */
+/* Delete the entries after "certain" from the whole log, and give their parts the new origin. */
 static void
 clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 {
@@ -289,8 +314,9 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 }
 
 /*
- * Delete first, then copy through an older snapshot.  That reveals the last entry that stays:
- * "certain" may have none.
+ * Move the entries after "certain", up to "last", to the new incarnation.  We delete them first,
+ * and then copy them through an older snapshot.  In between, the end of the log shows the last
+ * entry that stays, which is needed because there may be no entry with the seq "certain".
  */
 static void
 move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
@@ -303,6 +329,7 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 	CvgLogRow	row;
 	int64		kept;
 
+	Assert(certain < last);
 	clear_entries(past, certain, before);
 	kept = Max(last_logged(past->origin), past->floor);
 
@@ -332,6 +359,7 @@ cvg_past_divide(const CvgPast *past, int segment)
 	int64		last = cvg_log_last_now(past->origin, &stamp);
 	int64		certain = last_certain(past);
 
+	Assert(IsTransactionState());
 	if (certain < last)
 		move_entries(past, certain, last, segment);
 	if (past->claimed_seq != 0 && past->confirmed_seq > past->boot_seq)
@@ -344,7 +372,7 @@ cvg_past_divide(const CvgPast *past, int segment)
 						   "and accepted writes before a peer reported its later entries."),
 				 errhint("Compare the tables of all nodes with converge.digest().")));
 
-	/* the former self becomes an origin like any other */
+	/* the former incarnation becomes an origin like any other */
 	last = cvg_log_last_now(past->origin, &stamp);
 	cvg_progress_retire(past->origin, last, stamp,
 						last > 0 ? horizon_at(past, last) : (CvgStamp) 0);

@@ -1,10 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * key_owners.c
- *	  The members that own a key.
+ *	  Finding the nodes that own a key of a key-value store.
  *
- * The ring is built from this node, all members that were not removed, whether reachable or not,
- * and converge.topology.  A backend keeps it until one of them changes.
+ * A write to a store (api/replicate/store.c) waits only for a few nodes, the *owners* of its key.
+ * They are chosen by consistent hashing, on a *ring* of all nodes (core/members/ring.h).
+ * commit_wait.h declares the functions.
+ *
+ * The ring is built from this node, from all other nodes (*members*) that were not removed,
+ * reachable or not, and from the datacenters and racks in converge.topology.  A backend caches the
+ * ring until the members or that setting change.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,23 +22,26 @@
 
 #define MAX_NODES	(CVG_MAX_MEMBERS + 1)
 
-static struct Known
+/* This backend's ring, and the versions that it was built from. */
+static struct CachedRing
 {
 	CvgDb	   *db;
 	uint64		members_version;
 	uint32		topology_version;
 	CvgRing		ring;
 	CvgRingNode nodes[MAX_NODES];
-	int			members[MAX_NODES];
+	int			members[MAX_NODES]; /* of each node: index in CvgMemberTable, or CVG_SELF */
 	char		names[MAX_NODES][CVG_NAME_LEN];
 	CvgRingPoint points[MAX_NODES * CVG_RING_POINTS];
 }		   *known = NULL;
 
+/* Set node i of the cached ring, with the datacenter and rack that converge.topology gives it. */
 static void
 add_node(int i, const char *name, int member)
 {
 	CvgRingNode *node = &known->nodes[i];
 
+	Assert(i < MAX_NODES);
 	known->members[i] = member;
 	strlcpy(known->names[i], name, CVG_NAME_LEN);
 	*node = (CvgRingNode) {.name = cvg_slice_cstring(known->names[i])};
@@ -61,7 +69,7 @@ cvg_ring(CvgDb *db)
 		known->topology_version == cvg_topology_version)
 		return &known->ring;
 	if (known == NULL)
-		known = MemoryContextAllocZero(TopMemoryContext, sizeof(struct Known));
+		known = MemoryContextAllocZero(TopMemoryContext, sizeof(struct CachedRing));
 	known->db = NULL;			/* in case of an error */
 	LWLockAcquire(&db->lock, LW_SHARED);
 	add_node(n++, db->node_name, CVG_SELF);
@@ -82,6 +90,8 @@ void
 cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners)
 {
 	owners->n = cvg_ring_owners(cvg_ring(db), key, copies, owners->members);
+
+	/* convert the ring's node numbers to member indexes */
 	for (int i = 0; i < owners->n; i++)
 		owners->members[i] = known->members[owners->members[i]];
 }

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * open_spills.c
- *	  The parts that running transactions have written, so that they can travel before the commit.
+ *	  Letting other backends read the changes of large transactions before they commit.
+ *
+ * open_spills.h explains the protocol.  A file consists of one varlena value for each part.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +18,7 @@
 #include "storage/log/open_spills.h"
 #include "utils/memutils.h"
 
+/* One advertised file. */
 typedef struct SpillSlot
 {
 	CvgOpenSpill spill;
@@ -23,6 +26,7 @@ typedef struct SpillSlot
 	char		path[MAXPGPATH];
 } SpillSlot;
 
+/* The shared state of one database, protected by CvgDb.lock. */
 typedef struct OpenSpills
 {
 	uint64		last_serial;
@@ -37,6 +41,7 @@ cvg_open_spills_init(void)
 	cvg_db_area_add(&area);
 }
 
+/* Return the database's OpenSpills. */
 static OpenSpills *
 spills_of(CvgDb *db)
 {
@@ -44,7 +49,7 @@ spills_of(CvgDb *db)
 	return cvg_db_area(&area, db);
 }
 
-/* The slot of a writer, or with 0 a free one; NULL if there is none. */
+/* Return the slot of a writing process, or a free slot if pid is 0.  NULL if there is none. */
 static SpillSlot *
 slot_of(CvgDb *db, pid_t pid)
 {
@@ -101,7 +106,9 @@ cvg_open_spills(CvgDb *db, CvgOpenSpill spills[CVG_OPEN_SPILLS])
 	LWLockRelease(&db->lock);
 }
 
-/* Is the serial number still in use?  Then copy the path of its file. */
+/*
+ * Copy the path of the file with this serial number.  Returns false if no file has the number now.
+ */
 static bool
 find_path(CvgDb *db, uint64 serial, char *path)
 {
@@ -120,7 +127,10 @@ find_path(CvgDb *db, uint64 serial, char *path)
 	return found;
 }
 
-/* Move the cursor to a part, and read its varlena.  NULL if the file has no such thing. */
+/*
+ * Advance the cursor to a part, and return the part as a palloc'ed varlena.  Returns NULL if the
+ * file ends before that, as it may if the writer has rolled back.
+ */
 static void *
 read_value(int fd, int64 part, CvgSpillCursor *cursor)
 {
@@ -159,6 +169,8 @@ cvg_open_spill_read(CvgDb *db, uint64 serial, int64 part, CvgSpillCursor *cursor
 	(void) CloseTransientFile(fd);
 	if (value == NULL)
 		return bytes;
+
+	/* the bytes are valid only if the writer has not rolled back while we were reading */
 	if (find_path(db, serial, path))
 		bytes = cvg_datum_slice_copy(PointerGetDatum(value));
 	pfree(value);

@@ -1,16 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * throttle.c
- *	  Slow commits down while another node is further behind than converge.max_lag.
+ *	  Slowing commits down while another node is further behind than converge.max_lag.
  *
- * core/stream/lag_control.h has the rule.  The committing sessions that have the setting measure
- * the lag themselves, one of them every few milliseconds; the others read its result.  So it costs
- * nothing while it is off, and needs no process.
+ * core/stream/lag_control.h computes the lag and the pause.  The committing sessions that have the
+ * setting measure the lag themselves, one of them every few milliseconds; the others read its
+ * result.  So it costs nothing while it is off, and needs no process.
  *
  * A session pauses in a resource release callback, after its commit is visible and its locks are
  * released, so nobody waits for it.  As in commit_wait.c, it is too late for an ERROR there.  A
  * cancel request ends the pause.  Inside a procedure it stays pending, to stop one that commits in
  * a loop.  Otherwise it is dropped, or the client could be told that a committed write has failed.
+ *
+ * Terms:
+ * - member: another node of the group.  Its *report* says how far it has applied each log.
+ * - seq: the number of a transaction in the change log of the node that wrote it.
+ * - origin: a replica id as the author of transactions; within a node it has a small number.
+ * - lag: roughly, the age of the oldest of our transactions that a member has not applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,16 +34,17 @@
 #include "tcop/pquery.h"
 #include "utils/resowner.h"
 
-/* Of one database, in shared memory. */
+/* The latest measurement of one database and its samples, in shared memory. */
 typedef struct LagControl
 {
 	pg_atomic_uint64 measured_at;	/* by cvg_boot_clock() */
 	pg_atomic_uint64 lag;		/* the largest of any member then, in microseconds */
 
 	/* under CvgDb.lock */
-	int32		origin;			/* whose seqs the rest is about */
-	CvgCommitTimes commits;
-	CvgApplyPace paces[CVG_MAX_MEMBERS];	/* indexed like CvgMemberTable */
+	int32		origin;			/* our origin when the samples below were taken */
+	CvgCommitTimes commits;		/* when our transactions were committed */
+	CvgApplyPace paces[CVG_MAX_MEMBERS];	/* how fast each member applies; indexed like
+											 * CvgMemberTable */
 } LagControl;
 
 static CvgDbArea area = {"pg_converge lag control", sizeof(LagControl)};
@@ -46,7 +53,10 @@ static CvgDb *committing = NULL;	/* the current transaction may have to pause */
 static bool in_procedure = false;	/* it is committed by a procedure, which goes on */
 static int64 owed_us = 0;		/* pauses add up until they are worth a sleep */
 
-/* How does a member get our entries?  The caller holds CvgDb.lock. */
+/*
+ * Return how a member gets our transactions: over a connection to us, through other nodes, or not
+ * at all.  The caller holds CvgDb.lock.
+ */
 static CvgLagRoute
 route_of(const CvgMemberSlot *member)
 {
@@ -54,12 +64,14 @@ route_of(const CvgMemberSlot *member)
 		return CVG_LAG_UNREACHABLE;
 	if (member->server_pid != 0)
 		return CVG_LAG_CONNECTED;
+
+	/* a member that was connected to us until recently has lost that connection */
 	return cvg_reported_lately(member->pulled_at) ? CVG_LAG_UNREACHABLE : CVG_LAG_INDIRECT;
 }
 
 /*
- * Note how far this node and the members are, and return the largest lag.  The caller holds
- * CvgDb.lock.
+ * Take a sample of our last commit and of each member's progress, and return the largest lag in
+ * microseconds.
  */
 static int64
 measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
@@ -77,6 +89,8 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 		control->commits.n = 0;
 		memset(control->paces, 0, sizeof(control->paces));
 	}
+
+	/* find the last seq that all members have; older samples are no longer needed */
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		if (cvg_member_counts(&cvg_db_members(db)->slots[i]))
@@ -101,13 +115,14 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 	return lag;
 }
 
-/* The largest lag, measured anew if the last result is too old.  Called without locks. */
+/* Return the largest lag of any member, and measure it again if the last result is too old. */
 static int64
 current_lag(CvgDb *db, int64 max_lag)
 {
 	LagControl *control = cvg_db_area(&area, db);
 	int64		now = cvg_boot_clock();
 
+	Assert(!LWLockHeldByMe(&db->lock));
 	if (now - (int64) pg_atomic_read_u64(&control->measured_at) >= CVG_LAG_TICK_US)
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -123,7 +138,7 @@ current_lag(CvgDb *db, int64 max_lag)
 	return (int64) pg_atomic_read_u64(&control->lag);
 }
 
-/* Sleep for what is owed, unless we are interrupted.  Raises no error. */
+/* Sleep for owed_us once that has reached a millisecond, or until interrupted.  Raises no error. */
 static void
 pay_pause(void)
 {

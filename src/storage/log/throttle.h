@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * throttle.h
- *	  Slow commits down while another node is further behind than converge.max_lag.
+ *	  Slowing commits down while another node is further behind than converge.max_lag.
+ *
+ * xactlog.c announces each commit that has replicated changes.  The pause itself is a step after
+ * the transaction's locks are released (steps.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -12,10 +15,10 @@
 
 #include "node/shmem.h"
 
-/* From _PG_init(). */
+/* Request the shared memory; called while the library is preloaded. */
 extern void cvg_throttle_init(void);
 
-/* The transaction is about to commit with an entry, and may have to pause afterwards. */
+/* Note that a transaction with replicated changes is about to commit, and may have to pause. */
 extern void cvg_throttle_commit(CvgDb *db);
 
 #endif							/* CVG_LOG_THROTTLE_H */
