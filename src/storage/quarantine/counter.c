@@ -1,11 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * counter.c
- *	  Whether a database has quarantined rows, without a look at the table.
+ *	  Knowing that a database has no quarantined rows, without reading converge.quarantine.
  *
- * "added" changes with every row that is quarantined, before that commits, and is never 0.
- * "none_at" is the value it had when the manager last found none.  After a start they differ until
- * the manager has looked.  Both are atomic, so no lock is needed.
+ * A row that violates a constraint on this node is *quarantined*: it waits in converge.quarantine.
+ * Most databases have no such rows, and writers want to know that cheaply.
+ *
+ * So shared memory has a version number, which grows with every row that is quarantined, before
+ * that commits.  The manager (our housekeeping worker) now and then reads the table, and records
+ * the version with which it found no rows.  While the two numbers are equal, there are none.  After
+ * a start they differ until the manager has looked.  Both are atomic, so no lock is needed.
+ * quarantine.h declares the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,12 +18,14 @@
 
 #include "storage/quarantine/quarantine.h"
 
+/* The shared state of one database. */
 typedef struct Counter
 {
-	pg_atomic_uint64 added;
-	pg_atomic_uint64 none_at;
+	pg_atomic_uint64 added;		/* the version; never 0 */
+	pg_atomic_uint64 none_at;	/* the version with which the table was last found empty */
 } Counter;
 
+/* Initialize a zeroed Counter, so that the two numbers differ. */
 static void
 reset_counter(void *state)
 {
@@ -27,6 +34,7 @@ reset_counter(void *state)
 
 CvgDbArea	cvg_quarantine_area = {"pg_converge quarantine", sizeof(Counter), 0, reset_counter};
 
+/* Return the database's Counter. */
 static inline Counter *
 counter_of(CvgDb *db)
 {

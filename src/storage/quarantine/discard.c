@@ -1,17 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * discard.c
- *	  Quarantined rows: how they are shown, and how converge.discard() ends them.
+ *	  Showing quarantined rows, and discarding them on request or by a rule.
  *
- * Discarding a row is not a write: on nodes where it is visible, it stays.  It is logged as a
- * delete with the row's unchanged state, which no ordinary delete has.  A node that has the row
- * quarantined, with no later write to it, moves it to the tombstones as it is.  There it is
- * ignored, a later write from a node where it is visible brings it back, and it is
- * forgotten like any tombstone.
+ * Discarding a row is not a write: on nodes where the row is visible, it stays.  The discard is
+ * logged as a delete with the row's unchanged state, which no ordinary delete has.  A node that has
+ * the row quarantined, with no later write to it, turns it into a tombstone (the record of a
+ * deleted row).  From then on the row is treated like any deleted one: a later write from a node
+ * where it is visible brings it back, and otherwise the tombstone expires.
  *
- * Tables that fill themselves, such as a list of tags, often get two rows for one thing; and late
- * rows for a partition that was dropped for its age would wait for ever.  The owner sets a rule
- * for these once, and the manager then calls unite() or discard() in the owner's name.
+ * Some tables get quarantined rows routinely.  A table that applications fill on demand, such as a
+ * list of tags, often gets two rows for one thing; and late rows for a partition that was dropped
+ * for its age would wait for ever.  The owner can set a rule for such a table, and the manager then
+ * calls converge.unite() or converge.discard() as the owner.
+ *
+ * Terms:
+ * - image: all values of a row, in bytes that every node can read.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,6 +42,7 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
+/* Return the descriptor under which an image was written, or NULL if it is unknown. */
 static const CvgDescriptor *
 descriptor_of(CvgSlice image)
 {
@@ -45,6 +51,7 @@ descriptor_of(CvgSlice image)
 	return cvg_descriptor_lookup(cvg_get_u64(&reader));
 }
 
+/* Return the values in an image as a jsonb object, or 0 if they cannot be read. */
 static Datum
 show_image(Relation relation, CvgRel *rel, CvgSlice image)
 {
@@ -71,11 +78,14 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	CvgKey		key;
 
 	cvg_key_of_bytes(rel, row->key, &key);
+
+	/* the timestamp is not used, but a transaction must take one before it logs a change */
 	(void) cvg_xactlog_stamp(db);
 	cvg_deleters_join(db, rel->rootid);
 	cvg_quarantined_forget(quarantined);
 	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);
 
+	/* log a delete whose state is unchanged */
 	change = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, CVG_OP_DELETE, row->state);
 	if (!(rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_put_bytes(change, row->key.data, row->key.len);
@@ -85,6 +95,7 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	cvg_xactlog_end();
 }
 
+/* Return a palloc'ed copy of the scan's current row.  Its key is 0 if that cannot be shown. */
 static CvgQuarantinedRow *
 read_row(Relation relation, CvgRel *rel, CvgShelfScan *scan)
 {
@@ -142,6 +153,7 @@ cvg_quarantined_texts(const CvgQuarantinedRow *row)
 	return texts;
 }
 
+/* converge.discard(table, key): discard the matching quarantined rows, and return their number. */
 CVG_FUNCTION(discard)
 {
 	Relation	relation = relation_open(PG_GETARG_OID(0), RowExclusiveLock);
@@ -155,13 +167,14 @@ CVG_FUNCTION(discard)
 }
 
 /* ----------------------------------------------------------------
- *		Rules that end rows automatically
+ *		Rules that merge or discard quarantined rows automatically
  * ----------------------------------------------------------------
  */
 
 /*
- * The arguments are the table and the rule's value, which is NULL to remove it.  out is the value's
- * output function.
+ * Set or remove a rule for the table's owner.  The SQL arguments are the table and the rule's
+ * value, which is NULL to remove the rule.  "out" is the value's output function, and set() stores
+ * the text.
  */
 static void
 change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value), Oid out)
@@ -186,13 +199,16 @@ cvg_change_unite_rule(FunctionCallInfo fcinfo)
 	change_rule(fcinfo, cvg_quarantine_rule_unite, F_ARRAY_OUT);
 }
 
+/* converge.discard_after(table, interval): set or remove the rule to discard old rows. */
 CVG_FUNCTION(discard_after)
 {
 	change_rule(fcinfo, cvg_quarantine_rule_discard, F_INTERVAL_OUT);
 	PG_RETURN_VOID();
 }
 
-/* Runs as the owner of the table. */
+/*
+ * Merge or discard the row in "arg", a CvgEndedRow, as its rule says.  Runs as the table's owner.
+ */
 static void
 end_row(void *arg)
 {
@@ -205,7 +221,10 @@ end_row(void *arg)
 		(void) cvg_sql("SELECT converge.discard($1, $2::jsonb)", "os", row->relid, row->key);
 }
 
-/* Apply the rules, for the manager.  Returns how many rows have ended. */
+/*
+ * Apply the rules to a batch of quarantined rows, and return how many were merged or discarded.
+ * The manager calls this.  A row that fails is left for a later call.
+ */
 CVG_FUNCTION(end_quarantined)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
@@ -239,8 +258,8 @@ CVG_FUNCTION(end_quarantined)
  */
 
 /*
- * Decode a key or a row, for the owner of its table.  Returns NULL if the table is gone, or is not
- * replicated any more.
+ * Decode the SQL arguments (table, bytes) as a key or as an image, and return jsonb.  The user must
+ * own the table.  Returns NULL if the table is gone or no longer replicated.
  */
 static Datum
 show(FunctionCallInfo fcinfo, bool is_key)
@@ -266,11 +285,13 @@ show(FunctionCallInfo fcinfo, bool is_key)
 	return result;
 }
 
+/* converge.show_key(table, bytes): return the key of a quarantined row as jsonb. */
 CVG_FUNCTION(show_key)
 {
 	return show(fcinfo, true);
 }
 
+/* converge.show_row(table, bytes): return the values of a quarantined row as jsonb. */
 CVG_FUNCTION(show_row)
 {
 	return show(fcinfo, false);

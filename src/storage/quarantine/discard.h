@@ -3,6 +3,15 @@
  * discard.h
  *	  Finding quarantined rows by the keys that users give, and discarding them.
  *
+ * This serves converge.discard(), and the functions in api/mend that restore rows or merge
+ * duplicates.
+ *
+ * Terms:
+ * - quarantined row: a row from any node that violates a constraint here, and is kept in
+ *   converge.quarantine instead of its table.
+ * - row state: the metadata that records which writes a row contains.
+ * - manager: our background worker that does the housekeeping of one database.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_QUARANTINE_DISCARD_H
@@ -13,33 +22,42 @@
 #include "storage/table/row_texts.h"
 #include "storage/tombstone/tombstone.h"
 
+/* A row that was found in converge.quarantine. */
 typedef struct CvgQuarantinedRow
 {
-	Relation	relation;
-	CvgShelved	shelved;
+	Relation	relation;		/* the table that it belongs to */
+	CvgShelved	shelved;		/* its stored key, row state and values */
 	Datum		key;			/* jsonb; in a table without a key, the whole row */
 } CvgQuarantinedRow;
 
 /*
- * Up to "max" rows whose key contains this JSON, or any if it is 0, in the same order everywhere.
+ * Return a list of up to "max" CvgQuarantinedRows of a table whose keys contain the jsonb "key", or
+ * of any rows if "key" is 0.  They come in the order of the hashes of their keys.
  */
 extern List *cvg_quarantined_rows(Relation relation, Datum key, int max);
 
-/* All such rows, which stay until the transaction ends.  The current user must own the table. */
+/*
+ * Return all rows that cvg_quarantined_rows() finds, after locking the table's quarantined rows
+ * until the end of the transaction.  Raises an ERROR unless the current user owns the table.
+ */
 extern List *cvg_quarantined_rows_lock(Relation relation, Datum key);
 
+/* Return the values of a quarantined row as texts. */
 extern CvgRowTexts *cvg_quarantined_texts(const CvgQuarantinedRow *row);
 
 /*
- * Remove a locked row from this node, after the transaction has inserted its key.  That insert
- * includes the row's state, so the merge that the manager would do later changes nothing.
+ * Delete a locked row from converge.quarantine on this node only.  This is for a transaction that
+ * has inserted the row's key into the table.  That insert includes the quarantined row's state, so
+ * merging the two later, as the manager would, could not change anything.
  */
 extern void cvg_quarantined_forget(const CvgQuarantinedRow *row);
 
-/* Discard a locked row on all nodes. */
+/* Discard a locked row on all nodes where it is quarantined. */
 extern void cvg_discard(const CvgQuarantinedRow *quarantined);
 
-/* Set or remove the rule of converge.unite_always(), given the arguments of that function. */
+/*
+ * Set or remove a table's rule for merging duplicates; fcinfo is that of converge.unite_always().
+ */
 extern void cvg_change_unite_rule(FunctionCallInfo fcinfo);
 
 #endif							/* CVG_QUARANTINE_DISCARD_H */

@@ -3,6 +3,10 @@
  * quarantine.h
  *	  Rows that violate a constraint on this node, and wait in converge.quarantine.
  *
+ * Two nodes can write rows that are valid by themselves, but violate a constraint together, such as
+ * two rows with one unique value.  The row that loses is *quarantined*: it is kept outside its
+ * table until the conflict is resolved.  The files of this folder are:
+ *
  * discard.c		showing and discarding quarantined rows
  * wanted_values.c	the values that a row needs in unique indexes and exclusion constraints
  * counter.c		whether there are any, in shared memory
@@ -19,6 +23,13 @@
  * like tombstones (storage/tombstone/tombstone.h).  rows.c, contest.c and local_write.c are steps
  * of apply and of capture, and work on their state, so replication/apply/apply_int.h and
  * replication/capture/capture_int.h declare them.
+ *
+ * Terms:
+ * - manager: our background worker that does the housekeeping of one database.
+ * - apply: the code that writes the changes of other nodes to the tables here.
+ * - wanted value: the value that a quarantined row would have in a unique index or an exclusion
+ *   constraint.
+ * - reason: a row of converge.reasons, which says that a quarantined row wants a value.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,12 +50,18 @@
 
 extern CvgDbArea cvg_quarantine_area;
 
-/* A number, never 0, that changes with every row that is quarantined, before that commits. */
+/*
+ * Return a number, never 0, that changes with every row that is quarantined, before that commits.
+ */
 extern uint64 cvg_quarantine_version(CvgDb *db);
+
+/* Change the version.  Call this after inserting a quarantined row, and before the commit. */
 extern void cvg_quarantine_version_bump(CvgDb *db);
 
-/* The manager has found no rows with this version; and the question whether it has. */
+/* Record that the manager has found no quarantined rows after it read this version. */
 extern void cvg_quarantine_found_empty(CvgDb *db, uint64 version);
+
+/* Has the manager found no quarantined rows with this version? */
 extern bool cvg_quarantine_was_empty(CvgDb *db, uint64 version);
 
 /* ----------------------------------------------------------------
@@ -53,8 +70,8 @@ extern bool cvg_quarantine_was_empty(CvgDb *db, uint64 version);
  */
 
 /*
- * Look again at quarantined rows of tables that local writes may have freed;
- * called now and then by the manager, in a transaction of its own.
+ * Check again the quarantined rows whose conflicts local writes may have resolved.  The manager
+ * calls this now and then, in a transaction of its own.
  */
 extern void cvg_quarantine_sweep(void);
 
@@ -66,7 +83,9 @@ extern void cvg_quarantine_sweep(void);
  * ----------------------------------------------------------------
  */
 
-/* The first release in which a claim is as old as its value (core/row/claims.h). */
+/*
+ * The first release in which the row that wrote a unique value first keeps it (core/row/claims.h).
+ */
 #define CVG_RELEASE_CLAIMS		CVG_RELEASE(0, 3, 0)
 
 /* Is this a unique index or an exclusion constraint that writes must respect? */
@@ -76,23 +95,27 @@ cvg_index_excludes(const IndexInfo *info)
 	return info->ii_ReadyForInserts && (info->ii_Unique || info->ii_ExclusionOps != NULL);
 }
 
-/* Columns that decide whether, and under which value, a row is in an index; numbered as in RTEs. */
+/*
+ * Return the columns that decide whether, and under which value, a row is in an index.  Attribute
+ * numbers are offset by FirstLowInvalidHeapAttributeNumber.
+ */
 extern Bitmapset *cvg_index_attrs(const IndexInfo *info);
 
 /*
- * A row's values in such an index, in the per-tuple context.  False if it is not in the index, or a
- * NULL exempts it.
+ * Compute a row's values in a unique or exclusion index, in the per-tuple context.  Returns false
+ * if the row cannot conflict there, because of the index's predicate or a NULL.
  */
 extern bool cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *values,
 							  bool *nulls);
 
 /*
- * Hash those values.  The operators are those of BuildSpeculativeIndexInfo(), or of the constraint.
+ * Return the hash of values from cvg_wanted_values().  For a unique index, "info" must have been
+ * completed by BuildSpeculativeIndexInfo().
  */
 extern int64 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values,
 							 const bool *nulls);
 
-/* Do these values of two rows exclude each other? */
+/* Do two rows exclude each other in an index, given their results of cvg_wanted_values()? */
 extern bool cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a,
 								const bool *anull, const Datum *b, const bool *bnull);
 
@@ -101,33 +124,45 @@ extern bool cvg_wanted_conflict(Relation index, const IndexInfo *info, const Dat
  * ----------------------------------------------------------------
  */
 
-/* Is the table there? */
+/* Does converge.reasons exist?  It may not before ALTER EXTENSION UPDATE. */
 extern bool cvg_reasons_exist(void);
 
-/* Record a value that a row wants; false if it was already recorded. */
+/*
+ * Record that the row whose key has the hash "quarantined" wants the value with the hash "keyhash".
+ * Returns false if that was already recorded.
+ */
 extern bool cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined);
 
-/* Call fn for all rows that may want this value, those of transactions in progress included. */
+/* Receives the hash of the key of a quarantined row. */
 typedef void (*CvgReasonFn) (int64 quarantined, void *arg);
+
+/* Call fn for all rows that may want the value with this hash, including uncommitted ones. */
 extern void cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg);
 
-/* Delete the entries of rows that are no longer quarantined.  The caller holds the lock. */
+/*
+ * Delete a table's reasons whose rows are no longer quarantined.  The caller has called
+ * cvg_shelf_lock_quarantined().
+ */
 extern void cvg_reasons_purge(Oid relid);
 
-/*
- * Delete a table's entries; find the next table that has any; delete all (as the superuser, with
- * SPI).
- */
+/* Delete all reasons of a table. */
 extern void cvg_reasons_forget(Oid relid);
+
+/* Return the next larger OID of a table that has reasons, or InvalidOid. */
 extern Oid	cvg_reasons_next_table(Oid after);
+
+/* Delete the reasons of all tables.  Call this as the superuser, with SPI connected. */
 extern void cvg_reasons_clear(void);
 
 /* Unless noted otherwise, call the following as the superuser, with SPI connected. */
 
-/* columns is as for converge.unite(); NULL turns the rule off. */
+/*
+ * Set a table's rule to merge duplicate rows automatically.  "columns" is the text of an array, as
+ * for converge.unite(); NULL removes the rule.
+ */
 extern void cvg_quarantine_rule_unite(Oid relid, const char *columns);
 
-/* after is the text of an interval; NULL turns the rule off. */
+/* Set a table's rule to discard quarantined rows "after" an interval; NULL removes the rule. */
 extern void cvg_quarantine_rule_discard(Oid relid, const char *after);
 
 /* Delete the rules of a table that is no longer replicated.  Any session may call this. */
@@ -137,13 +172,15 @@ extern void cvg_quarantine_rules_forget(Oid relid);
 typedef struct CvgEndedRow
 {
 	Oid			relid;
-	Oid			owner;
-	char	   *key;			/* jsonb */
-	char	   *columns;		/* set: unite it; NULL: discard it */
+	Oid			owner;			/* of the table */
+	char	   *key;			/* the row's key, as the text of a jsonb */
+	char	   *columns;		/* the argument for converge.unite(); NULL to discard the row */
 } CvgEndedRow;
 
-/* Are there any rules?  Fetch a batch of such rows. */
+/* Does any table have a rule? */
 extern bool cvg_quarantine_rules_any(void);
+
+/* Set *rows to a palloc'ed batch of rows to which a rule applies, and return their number. */
 extern int	cvg_quarantine_rule_rows(CvgEndedRow **rows);
 
 #endif							/* CVG_QUARANTINE_H */

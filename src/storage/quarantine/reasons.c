@@ -1,20 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * reasons.c
- *	  What quarantined rows wait for (converge.reasons), and when they end (quarantine_rules).
+ *	  Access to converge.reasons and converge.quarantine_rules.
  *
- * Entries are inserted and deleted, never updated.  An entry that is being
- * inserted or deleted by a transaction in progress counts as there.
+ * converge.reasons lists the values that quarantined rows want in unique indexes and exclusion
+ * constraints (wanted_values.c).  In each *reason*, relid is the root table, keyhash is the hash of
+ * the value, and quarantined is the hash of the row's key, as in converge.quarantine.  The table is
+ * indexed on (relid, keyhash), and may be missing before ALTER EXTENSION UPDATE.
  *
- * converge.reasons lists the values that quarantined rows claim in unique indexes and exclusion
- * constraints (wanted_values.c).  relid is the root table, keyhash the hash of the
- * value, and quarantined the hash of the row's key, as in converge.quarantine.  It is indexed on
- * (relid, keyhash).
+ * When a visible row changes, replication/quarantine looks up the rows that wanted its old values,
+ * and checks whether they can become visible.  A stale reason only costs a lookup, and
+ * cvg_reasons_purge() removes it.
  *
- * When a visible row changes, we look up the rows that wanted its old values and reconsider them
- * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.
- * Writers hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The
- * table is missing before ALTER EXTENSION UPDATE.
+ * Reasons are inserted and deleted, never updated.  One that a transaction in progress is inserting
+ * or deleting counts as present.  Writers hold the lock on the table's quarantined rows;
+ * core/row/claims.h explains why no reason is missed.
+ *
+ * converge.quarantine_rules says for which tables the manager merges or discards quarantined rows
+ * by itself (discard.c).  quarantine.h declares the functions, and defines the terms.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +38,10 @@ enum
 	REASON_QUARANTINED
 };
 
-/* Scan the entries of a table, or only those for one value.  The snapshot must outlive the scan. */
+/*
+ * Begin a scan of a table's reasons, or only of those for one value if keyhash is not NULL.  *dirty
+ * is initialized as the scan's snapshot, and must outlive the scan.
+ */
 static void
 begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE lockmode)
 {
@@ -130,9 +136,10 @@ cvg_reasons_clear(void)
  * ----------------------------------------------------------------
  */
 
-/* The most rows ended in one pass. */
+/* The most rows that cvg_quarantine_rule_rows() returns at once. */
 #define MAX_ROWS	"100"
 
+/* Delete a table's row of converge.quarantine_rules if neither rule is set any more. */
 static void
 drop_empty(Oid relid)
 {

@@ -1,7 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * wanted_values.c
- *	  The values of a row that no other row may have.
+ *	  Computing, hashing and comparing a row's values in unique indexes and exclusion constraints.
+ *
+ * A row that loses a conflict over such a value is *quarantined*: it is kept outside its table, and
+ * so is in none of the table's indexes.  To decide whether it can become visible,
+ * replication/quarantine needs the values that it *wants*, and has to compare them without the
+ * index.  Globally unique indexes (storage/table/guarded.c) use the same hashes.  quarantine.h
+ * declares the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,6 +61,7 @@ cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, cons
 															info->ii_UniqueOps;
 	uint64		hash = 0;
 
+	Assert(info->ii_ExclusionOps != NULL || info->ii_UniqueOps != NULL);
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		Oid			type = TupleDescAttr(RelationGetDescr(index), i)->atttypid;
@@ -62,7 +69,10 @@ cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, cons
 			lookup_type_cache(type, TYPECACHE_EQ_OPR | TYPECACHE_HASH_EXTENDED_PROC_FINFO);
 		uint64		part = 0;
 
-		/* values that are not equal may exclude each other, too */
+		/*
+		 * hash only columns that are compared for equality; with other operators, such as &&,
+		 * different values can conflict
+		 */
 		if (!nulls[i] && operators[i] == entry->eq_opr && OidIsValid(entry->hash_extended_proc))
 			part = DatumGetUInt64(FunctionCall2Coll(&entry->hash_extended_proc_finfo,
 													index->rd_indcollation[i], values[i],
@@ -79,6 +89,7 @@ cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a, const
 	const Oid  *procs = info->ii_ExclusionOps != NULL ? info->ii_ExclusionProcs :
 														info->ii_UniqueProcs;
 
+	Assert(info->ii_ExclusionOps != NULL || info->ii_UniqueProcs != NULL);
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		if (anull[i] && bnull[i])
