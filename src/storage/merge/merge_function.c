@@ -1,14 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * merge_function.c
- *	  Users' functions that merge concurrent values or rows.
+ *	  Looking up users' merge functions, and calling those that merge whole rows.
  *
- * Versions of a row are merged in dot order: fn(fn(v1, v2), v3).  They have
- * the root's row type, whichever partition the row is in.  Everything in them
- * comes from the row's state and key, so the result is the same on every node.
- * Generated columns, columns that merge by their type, and the state itself
- * are passed as NULL and ignored in the result.  The function must return the
- * key that it was given.
+ * The versions of a row are merged in the order of their dots: fn(fn(v1, v2), v3).  They have the
+ * row type of the root table, whichever partition the row is in.  Everything in them comes from the
+ * row's state and key, so the result is the same on every node.  Generated columns, CRDT columns
+ * and the state column are passed as NULL, and ignored in the result.  The function must return the
+ * key that it was given.  merge_function.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,8 +26,9 @@
 #include "utils/typcache.h"
 
 /*
- * 0.1.0 stored names without a schema, as some session's search_path had resolved
- * them.  Other nodes have other paths, so the table's schema and public are tried too.
+ * Return the OID of the function with this name and these argument types, or InvalidOid.  Release
+ * 0.1.0 stored names without a schema, as some session's search_path had resolved them.  Other
+ * nodes have other paths, so for such a name we also try the table's schema and public.
  */
 static Oid
 find_function(CvgRel *rel, const char *name, int nargs, const Oid *args)
@@ -51,8 +51,8 @@ cvg_function_name(Oid function)
 }
 
 /*
- * ERROR unless a function exists and may merge values of this type.  name and more_args are for
- * messages.
+ * Return "function" if it is valid and may merge values of this type, or else raise an ERROR.  name
+ * and more_args are for the messages.
  */
 static Oid
 check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char *more_args)
@@ -81,7 +81,7 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 	return function;
 }
 
-/* The function of this name over whole rows, or InvalidOid. */
+/* Return the OID of the function with this name that takes two rows and a jsonb, or InvalidOid. */
 static Oid
 find_row_function(CvgRel *rel, const char *name)
 {
@@ -143,7 +143,10 @@ cvg_merge_function_enter(const CvgRel *rel)
 
 /* --- whole rows ---------------------------------------------------------- */
 
-/* A version of the row, by the descriptor's columns.  Empty bytes give NULL for all but the key. */
+/*
+ * Decode one version of a row into a palloc'ed value for each column of the descriptor.  Empty
+ * bytes give NULL for all columns but the key.
+ */
 static NullableDatum *
 get_version(CvgRel *rel, CvgSlice bytes, const Datum *keys)
 {
@@ -160,7 +163,7 @@ get_version(CvgRel *rel, CvgSlice bytes, const Datum *keys)
 	return v;
 }
 
-/* The descriptor's column for an attribute of the root, or -1. */
+/* Return the index of the descriptor's column for an attribute of the root table, or -1. */
 static int
 column_of(CvgRel *rel, Form_pg_attribute att)
 {
@@ -169,6 +172,7 @@ column_of(CvgRel *rel, Form_pg_attribute att)
 		cvg_descriptor_column(rel->desc, cvg_slice_cstring(NameStr(att->attname)));
 }
 
+/* Build a composite value of the table's row type from the result of get_version(). */
 static Datum
 to_row(CvgRel *rel, TupleDesc tupdesc, const NullableDatum *v)
 {
@@ -186,7 +190,10 @@ to_row(CvgRel *rel, TupleDesc tupdesc, const NullableDatum *v)
 	return heap_copy_tuple_as_datum(heap_form_tuple(tupdesc, values, nulls), tupdesc);
 }
 
-/* Take the unit's columns from what the function returned; false if the key has changed. */
+/*
+ * Copy the mergeable columns of "row", which the function has returned, into v[].  Returns false if
+ * the row's key differs from "keys".
+ */
 static bool
 from_row(CvgRel *rel, TupleDesc tupdesc, Datum row, const Datum *keys, NullableDatum *v)
 {
@@ -208,6 +215,7 @@ from_row(CvgRel *rel, TupleDesc tupdesc, Datum row, const Datum *keys, NullableD
 	return !key_is_null && cvg_rel_key_equal(rel, key, unconstify(Datum *, keys));
 }
 
+/* Append a JSON member that says which node wrote a version, and when. */
 static void
 put_writer(StringInfo out, const char *label, CvgDot dot)
 {
@@ -221,6 +229,7 @@ put_writer(StringInfo out, const char *label, CvgDot dot)
 	appendStringInfo(out, ", \"written_at\": \"%s\"}, ", when);
 }
 
+/* Return the function's third argument: a jsonb with the table and the writers of both versions. */
 static Datum
 make_info(CvgRel *rel, CvgDot mine, CvgDot theirs)
 {
@@ -267,6 +276,8 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 			fcinfo->args[2] = (NullableDatum) {make_info(rel, view->dots[latest], view->dots[i])};
 			result = FunctionCallInvoke(fcinfo);
 			cvg_codec_leave(nest);
+
+			/* the result replaces "theirs"; if it is NULL, the later version wins unchanged */
 			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
 				ereport(ERROR,
 						(errcode(ERRCODE_INVALID_PARAMETER_VALUE),

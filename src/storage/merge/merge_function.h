@@ -1,14 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * merge_function.h
- *	  Users' functions that merge concurrent values of a column, or
- *	  concurrent versions of a whole row.
+ *	  Users' functions that merge concurrent values of a column, or concurrent versions of a row.
  *
- * Strategy "row_function:schema.fn" needs a table that is replicated by row.
- * The unit is then the whole row, so each value that is kept is a complete
- * version.  With replication by column, the state does not say what the other
- * columns were when a value was written, and a result that depended on them
- * would differ from node to node.
+ * A column with the strategy "function:schema.fn" keeps the values of concurrent writes in its
+ * row's state, and shows the result of merging them with fn.  strategies.c checks a function when
+ * the strategy is set, and strategy.c computes the result.
+ *
+ * Strategy "row_function:schema.fn" merges whole rows, and needs a table that is replicated by row.
+ * Each value that is kept is then a complete version of the row.  With replication by column, the
+ * state does not say what the other columns were when a value was written, and a result that
+ * depended on them would differ from node to node.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - dot: a replica id and a timestamp, which identify one write to a row.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,27 +29,33 @@
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
-/* Look up a function fn(t, t) returns t; ERROR if there is none or it is unfit. */
+/*
+ * Return the OID of the function name(type, type) that returns type.  Raises an ERROR if there is
+ * none, it is not immutable, or the table's owner may not execute it.
+ */
 extern Oid	cvg_merge_function(CvgRel *rel, const char *name, Oid type);
 
 /*
- * Look up a function fn(t, t, jsonb) returns t, where t is the table's row type.
- * ERROR if there is none, it is unfit, or the table is replicated by column.
+ * Return the OID of the function name(t, t, jsonb) that returns t, the table's row type.  Raises an
+ * ERROR as cvg_merge_function() does, and if the table is replicated by column.
  */
 extern Oid	cvg_row_function(CvgRel *rel, const char *name);
 
-/* The name with its schema, which means the same in every session and on every node. */
+/* Return a function's qualified name, which means the same in every session and on every node. */
 extern char *cvg_function_name(Oid function);
 
 /*
- * Merge all versions of a row.  The result is by the descriptor's columns; keys are in key order.
+ * Merge the concurrent versions of a row, which are in "view", with the named function.  "keys" are
+ * the values of the row's key, in key order.  Returns a palloc'ed value for each column of the
+ * descriptor.
  */
 extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
 											const Datum *keys);
 
 /*
- * Pin the settings for calling one, until cvg_codec_leave().  It gets the user's search path, but
- * runs in UTC, because nodes in different time zones must come to the same result.
+ * Change the settings for calling a merge function, and return a GUC nest level for
+ * cvg_codec_leave().  The function gets the user's search path, but runs in UTC, because nodes in
+ * different time zones must come to the same result.
  */
 extern int	cvg_merge_function_enter(const CvgRel *rel);
 

@@ -1,7 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * strategies.h
- *	  Which columns have which strategy, and which they can have.
+ *	  Setting and checking the merge strategies of columns.
+ *
+ * By default the later of two concurrent writes to a column wins ("lww").  A *strategy*, such as
+ * "counter" or "max", merges them instead.  These functions serve converge.set_strategy(), the
+ * event triggers that follow DDL, and apply, which learns of other nodes' strategies from their
+ * descriptors.
+ *
+ * Terms:
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - root: the top of a partition tree, or a plain table itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,20 +24,25 @@
 #include "storage/table/relinfo.h"
 
 /*
- * The strategy of that name for a column of that type, or an ERROR.  A function is not looked up.
+ * Return the strategy that "text" names, for a column of this type.  Raises an ERROR if it is
+ * unknown or does not suit the type.  The function of a strategy is not looked up.
  */
 extern CvgStrategy *cvg_strategy_parse(const char *text, Oid type, const char *column);
+
+/* Raise the error for a text that names no strategy. */
 pg_noreturn extern void cvg_strategy_unknown(const char *text);
 
-/* Do the columns that this one moves together with allow such a strategy? */
+/*
+ * May a column have this kind of strategy, given its unit?  Most kinds need a unit of one column.
+ */
 extern bool cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind);
 
-/* ERROR when columns move together whose strategies do not allow it. */
+/* Raise an ERROR if a column of the table has a strategy that its unit does not allow. */
 extern void cvg_strategies_check_units(Relation root);
 
 /*
- * ERROR when a column may not get that type, before it does.  The caller holds
- * AccessExclusiveLock on the table, which is the root.
+ * Raise an ERROR if a column's strategy does not allow changing it to this type.  Call this before
+ * the change, with AccessExclusiveLock on the table, which must be a root.
  */
 extern void cvg_strategies_check_type(Oid relid, const char *column, Oid type);
 
@@ -35,34 +50,36 @@ extern void cvg_strategies_check_type(Oid relid, const char *column, Oid type);
 extern bool cvg_type_is_readable(Oid from, Oid to);
 
 /*
- * After DDL on a root: a renamed column keeps its strategy, one that has been
- * dropped leaves none behind.  For the caller that holds the DDL's lock.
+ * Bring the stored strategies up to date after DDL: a renamed column keeps its strategy, and that
+ * of a dropped column is removed.  The caller holds the lock that the DDL has taken.
  */
 extern void cvg_strategies_follow(Relation root);
 
-/*
- * For a table that is replicated again: its columns have the strategies that
- * they had, unless these do not fit any more.
- */
+/* Restore the strategies that a table had when it was last replicated, where they still fit. */
 extern void cvg_strategies_revive(Relation root);
 
-/* Set the strategy of some columns (a list of names), and recompute what rows show. */
+/* Set the strategy of some columns (a list of names), and recompute their values in all rows. */
 extern void cvg_strategy_set(Relation rel, List *columns, const char *strategy);
 
-/* Which of our columns is meant by a column in another node's descriptor. */
+/* How a column in another node's descriptor is matched with one of ours. */
 typedef enum CvgWhichColumns
 {
-	CVG_COLUMNS_BY_NAME,
-	CVG_COLUMNS_ALIKE			/* not one that commands have yet to make like theirs */
+	CVG_COLUMNS_BY_NAME,		/* even if its type differs, or DDL is still to replace ours */
+	CVG_COLUMNS_ALIKE			/* only if ours has, or once had, the same definition */
 } CvgWhichColumns;
 
 /*
- * Adopt the strategies of another node's descriptor that are newer, and recompute what rows show.
- * cvg_strategies_news() tells whether there are any, and so does
- * cvg_strategies_differ() for a table that the caller has at hand (or NULL).
+ * Adopt the strategies in another node's descriptor that were set later than ours, and recompute
+ * the values of those columns in all rows.
  */
 extern void cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which);
+
+/* Would cvg_strategies_adopt() find any strategy to adopt? */
 extern bool cvg_strategies_news(const CvgDescriptor *theirs, CvgWhichColumns which);
+
+/*
+ * Does the descriptor have a strategy that the table "ours" should adopt?  False if that is NULL.
+ */
 extern bool cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours, CvgWhichColumns which);
 
 #endif							/* CVG_MERGE_STRATEGIES_H */

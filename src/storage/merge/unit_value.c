@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * unit_value.c
- *	  Values of units as they are kept in the state of a row.
+ *	  Encoding and decoding the column values that are kept in a row's state.
  *
- * A cell holds a column's value as a change does: varint of kind and length,
- * then bytes.  For a unit of several columns it holds a u32 id and a value for
- * each, by ascending id, where the id is the hash of the column's name.
+ * A cell holds a column's value in the same form as a change does: a varint of kind and length,
+ * then the bytes.  For a unit of several columns it holds a u32 id and a value for each column, by
+ * ascending id.  The id is the hash of the column's name.  unit_value.h defines the terms that are
+ * used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,7 +25,7 @@ cvg_nearest_int(Oid type, int128 sum)
 	return Int64GetDatum((int64) Max(Min(sum, (int128) PG_INT64_MAX), (int128) PG_INT64_MIN));
 }
 
-/* Is a unit more than one column?  Then each value in it comes with the column's id. */
+/* Does a unit have more than one column?  Then each value in it is preceded by the column's id. */
 static bool
 is_several(const CvgRel *rel, int unit)
 {
@@ -36,6 +37,7 @@ cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot)
 {
 	CvgBuf		out = cvg_new_buf();
 
+	Assert(unit >= 0 && unit < rel->nunits);
 	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
 	{
 		CvgRelColumn *col = &rel->columns[rel->members[m]];
@@ -69,8 +71,8 @@ cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
 }
 
 /*
- * A value as it is in a cell.  Integers may have been written when the column
- * was of another integer type.
+ * Decode one column's value from a cell.  An integer may have been written when the column had
+ * another integer type, and is then clamped to the present one.
  */
 static Datum
 get_value(CvgRelColumn *col, CvgValue value, bool *isnull)

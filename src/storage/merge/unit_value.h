@@ -1,7 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * unit_value.h
- *	  Values of units as they are kept in the state of a row.
+ *	  Encoding and decoding the column values that are kept in a row's state.
+ *
+ * To merge concurrent writes to a column with a strategy, a node keeps the written values in the
+ * row's state.  strategy.c and merge_function.c convert them with these functions.  The header also
+ * declares json_paths.c, which implements the strategy "jsonb_merge".
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - image: all values of a row, in bytes that every node can read.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - cell: the values of one unit in a row state, each with the write that it came from.
+ * - leaf: a value in a JSON document that is merged as a whole, with its path.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,13 +27,14 @@
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
+/* Is the type smallint, integer or bigint?  A domain over one of them is not. */
 static inline bool
 cvg_is_integer_type(Oid type)
 {
 	return type == INT2OID || type == INT4OID || type == INT8OID;
 }
 
-/* An integer of 2, 4 or 8 bytes, in send format. */
+/* Decode an integer of 2, 4 or 8 bytes in the binary send format. */
 static inline int64
 cvg_sent_integer(CvgSlice bytes)
 {
@@ -31,35 +45,38 @@ cvg_sent_integer(CvgSlice bytes)
 	return n;
 }
 
-/* Bytes of the value of a unit in a row, as they are kept in a cell. */
+/* Return the values that a row has in a unit's columns, encoded for a cell. */
 extern CvgSlice cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot);
 
 /*
- * Those bytes, made from the values of a change or image, indexed by our columns; NULL is left out.
+ * Return a unit's value for a cell, given the encoded values of a change or an image.  values[] is
+ * indexed like rel->columns; columns for which it has a NULL pointer are left out.
  */
 extern CvgSlice cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values);
 
-/* Value of one column of a unit whose value is these bytes. */
+/*
+ * Decode one column from its unit's value in a cell.  The result is null if the column is missing.
+ */
 extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnull);
 
-/* A sum of integers, as the nearest value of an integer type. */
+/* Return a sum as a Datum of an integer type, clamped to that type's range. */
 extern Datum cvg_nearest_int(Oid type, int128 sum);
 
 /* ---- json_paths.c ---- */
 
 /*
- * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments
- * are as for cvg_strategy_record().  False if it has to count as a write of the whole document.
+ * Record in *out which paths of a jsonb column an update has changed, or an insert if oldslot is
+ * NULL.  The other arguments are as for cvg_strategy_record().  Returns false if the write has to
+ * count as one of the whole document.
  */
 extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state,
 							CvgSlice image, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 							CvgCellWrite *out);
 
-/*
- * The leaves of a document, in order; false if it is not an object.  And the document of some
- * leaves.
- */
+/* Split a document into its leaves, sorted.  Returns false if the document is not an object. */
 extern bool cvg_json_leaves(NullableDatum doc, CvgLeaves *out);
+
+/* Return the document that consists of these leaves. */
 extern NullableDatum cvg_json_document(const CvgLeaves *leaves);
 
 #endif							/* CVG_MERGE_UNIT_VALUE_H */
