@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * column_roles.c
- *	  What a column is probably for, judging by its name and its values.
+ *	  Guessing what a column is for, from its name and its values.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +23,7 @@
  * ----------------------------------------------------------------
  */
 
+/* Regular expressions for the names of each role, in snake case. */
 static const char bookkeeping[] =
 "^(date_?)?(created|inserted|added|joined|updated|modified|changed|touched)"
 "(_?(at|on|by|by_id|date|time|timestamp|unix|ts))?$"
@@ -40,7 +41,7 @@ static const char tally[] =
 
 static const char amount[] = "(^|_)(stock|balance|points)$";
 
-/* "lastSeen" becomes "last_seen". */
+/* Return a palloc'ed copy of a name in snake case: "lastSeen" becomes "last_seen". */
 static char *
 in_snake_case(const char *name)
 {
@@ -80,7 +81,7 @@ is_in_foreign_key(Relation rel, AttrNumber attnum)
 	return false;
 }
 
-/* Is a column part of a unique index?  Then it tells rows apart, whatever its name. */
+/* Is a column part of a unique index?  Then it identifies rows, whatever its name suggests. */
 static bool
 is_unique(Relation rel, AttrNumber attnum)
 {
@@ -108,6 +109,8 @@ cvg_column_role(Relation rel, AttrNumber attnum)
 		return CVG_ROLE_BOOKKEEPING;
 	if (is_in_foreign_key(rel, attnum))
 		return CVG_ROLE_REFERENCE;
+
+	/* the order matters: "next_id" matches both this pattern and that of a reference */
 	if (is_integer && matches(name, next_number))
 		return CVG_ROLE_NEXT_NUMBER;
 	if (matches(name, reference))
@@ -126,11 +129,18 @@ cvg_column_role(Relation rel, AttrNumber attnum)
  * ----------------------------------------------------------------
  */
 
-/* now() is when the transaction began, and an application has its own clock. */
+/*
+ * How far a value may be from the time of its write, and how much that distance may differ between
+ * two writes.  now() is the start of the transaction, and an application has its own clock.
+ */
 #define NEAR_SECONDS	600.0
 #define DRIFT_SECONDS	60.0
 
-/* For a Unix time in seconds, milliseconds, microseconds or nanoseconds.  NaN if it is none. */
+/*
+ * Return by how many seconds a Unix time is ahead of "at".  The value may be in seconds,
+ * milliseconds, microseconds or nanoseconds.  Returns NaN if it is within a year of "at" in none of
+ * these units.
+ */
 static double
 number_ahead(const char *value, TimestampTz at)
 {
@@ -146,7 +156,7 @@ number_ahead(const char *value, TimestampTz at)
 	return NAN;
 }
 
-/* By how many seconds is a value ahead of the time when it was written?  NaN if it is no time. */
+/* Return by how many seconds a value is ahead of the time of its write, or NaN if it is no time. */
 static double
 seconds_ahead(Oid type, CvgWritten written)
 {
@@ -176,6 +186,7 @@ cvg_values_follow_clock(Oid type, CvgWritten a, CvgWritten b)
 	double		a_ahead = seconds_ahead(getBaseType(type), a);
 	double		b_ahead = seconds_ahead(getBaseType(type), b);
 
+	/* all comparisons with NaN are false */
 	if (a.value == NULL || b.value == NULL)
 		return fabs(a.value == NULL ? b_ahead : a_ahead) <= NEAR_SECONDS;
 	return (fabs(a_ahead) <= NEAR_SECONDS && fabs(b_ahead) <= NEAR_SECONDS) ||

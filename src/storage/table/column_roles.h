@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * column_roles.h
- *	  What a column is probably for, judging by its name and its values.
+ *	  Guessing what a column is for, from its name and its values.
  *
- * These are guesses.  They decide what check() reports and which choices it offers.  They never
- * decide how rows are merged, nor make check() print a command that writes without an alternative.
+ * When a conflict overwrites a value, it matters whether that was a balance or only an
+ * "updated_at".  Apply uses these guesses to decide which overwritten values to record for
+ * converge.check(), and api/mend uses them to choose the repairs that check() offers.
+ *
+ * They are only guesses.  They never decide how rows are merged, nor make check() print a command
+ * that writes without offering an alternative.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,31 +20,34 @@
 #include "utils/relcache.h"
 #include "utils/timestamp.h"
 
+/* The likely purpose of a column. */
 typedef enum CvgColumnRole
 {
 	CVG_ROLE_DATA,				/* none of the following */
-	CVG_ROLE_BOOKKEEPING,		/* when or by whom the row was made, changed or seen */
+	CVG_ROLE_BOOKKEEPING,		/* when or by whom the row was created, changed or seen */
 	CVG_ROLE_REFERENCE,			/* the id of something else */
 	CVG_ROLE_NEXT_NUMBER,		/* the number that is given out next, or was last */
 	CVG_ROLE_TALLY,				/* how many there are of something */
 	CVG_ROLE_AMOUNT				/* a stock or a balance, which goes up and down */
 } CvgColumnRole;
 
+/* Guess the role of a column from its name, type and constraints, and from its table's name. */
 extern CvgColumnRole cvg_column_role(Relation rel, AttrNumber attnum);
 
-/* Is it smallint, integer or bigint, or a domain over one? */
+/* Is the type smallint, integer or bigint, or a domain over one of them? */
 extern bool cvg_type_is_integer(Oid type);
 
-/* A value as text, NULL if it is null, and when it was written. */
+/* A value that was written to a column. */
 typedef struct CvgWritten
 {
-	const char *value;
-	TimestampTz at;
+	const char *value;			/* as text; NULL for a null */
+	TimestampTz at;				/* when it was written */
 } CvgWritten;
 
 /*
- * Do both values only tell when they were written, or a time that is always equally far from that,
- * like the end of a session?  Numbers count if they are Unix times.
+ * Do two values of a column merely reflect the time of their writes?  They do if each is close to
+ * that time, or if both are equally far from it, like the expiry of a session.  Numbers count if
+ * they are Unix times.  If one value is null, the other alone decides.
  */
 extern bool cvg_values_follow_clock(Oid type, CvgWritten a, CvgWritten b);
 

@@ -9,15 +9,18 @@
  *
  * A tombstone is removed when no concurrent write can arrive any more, so at that moment all such
  * orphans are here.  The manager looks for them then, and records their parents as losses.  That
- * takes one query for each foreign key and batch of tombstones, where the deletes took one for each
- * row.  A large table without an index on the foreign key is not searched, since that would keep
- * the manager from its other tasks.
+ * takes only one query for each foreign key and batch of tombstones, whereas the foreign key checks
+ * of the deletes took one for each row.  A large table without an index on the foreign key is not
+ * searched, since that would keep the manager from its other tasks.
+ *
+ * deleted_parents.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "access/xact.h"
 #include "node/backend/scope.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/losses.h"
@@ -53,18 +56,18 @@ typedef struct ExpiringTable
 } ExpiringTable;
 
 /* The search for the orphans of one foreign key. */
-typedef struct Search
+typedef struct OrphanSearch
 {
 	const ExpiringTable *table;
 	const CvgForeignKey *key;
-} Search;
+} OrphanSearch;
 
 /* ----------------------------------------------------------------
  *		The values in a tombstone
  * ----------------------------------------------------------------
  */
 
-/* Return the description of the table under which an image was written; NULL if it is empty. */
+/* Return the descriptor under which an image was written, or NULL if the image is empty. */
 static const CvgDescriptor *
 descriptor_of(CvgSlice image)
 {
@@ -127,7 +130,7 @@ column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
  * ----------------------------------------------------------------
  */
 
-/* Return the entry of a table, and make it if there is none yet. */
+/* Return the ExpiringTable for a table, and create it if there is none yet. */
 static ExpiringTable *
 expiring_table(CvgExpiringTombstones *expiring, Oid relid)
 {
@@ -142,7 +145,7 @@ expiring_table(CvgExpiringTombstones *expiring, Oid relid)
 	return table;
 }
 
-/* The "matches" of a CvgShelfKey that takes any key. */
+/* Accept any key.  This is the "matches" callback for a tombstone whose TID is known. */
 static bool
 is_any_key(CvgSlice key, void *arg)
 {
@@ -178,7 +181,7 @@ cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tomb
 	table->tombstones = lappend(table->tombstones, copy);
 }
 
-/* Can the rows that refer to a given key be found quickly? */
+/* Can the referring table of a foreign key be searched quickly, because it is small or indexed? */
 static bool
 is_searchable(const CvgForeignKey *key)
 {
@@ -192,8 +195,9 @@ is_searchable(const CvgForeignKey *key)
 }
 
 /*
- * Find the tombstones that rows refer to by a foreign key.  Their places in the list, from 1, are
- * left in SPI_tuptable.  Casts between the two types may run, so each table is read as its owner.
+ * Find the tombstones in a list that rows still refer to by a foreign key.  Their positions in the
+ * list, counted from 1, are left in SPI_tuptable.  Users' casts between the two column types may
+ * run, so each table is read as its owner.
  */
 static void
 find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
@@ -246,11 +250,11 @@ record_parent(Relation relation, const CvgShelved *tombstone)
 		(void) cvg_loss_record(&loss);
 }
 
-/* Record the deleted parents of one foreign key.  A CvgAttemptFn for a Search. */
+/* Record the deleted parents of one foreign key as losses.  "arg" is an OrphanSearch. */
 static void
 keep_parents_of_key(void *arg)
 {
-	const Search *search = arg;
+	const OrphanSearch *search = arg;
 	Relation	relation = relation_open(search->table->relid, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(relation);
 
@@ -270,13 +274,16 @@ keep_parents_of_key(void *arg)
 	relation_close(relation, NoLock);
 }
 
-/* Record the deleted parents of one table.  Only a lock or an interrupt keeps its tombstones. */
+/*
+ * Record the deleted parents of one table, for each foreign key in a subtransaction.  A lock
+ * timeout or an interrupt is rethrown, so that the tombstones stay.  Other errors are only logged.
+ */
 static void
 keep_parents_of_table(const ExpiringTable *table)
 {
 	foreach_ptr(CvgForeignKey, key, table->tombstones != NIL ? table->foreign_keys : NIL)
 	{
-		ErrorData  *error = cvg_attempt(keep_parents_of_key, &(Search) {table, key});
+		ErrorData  *error = cvg_attempt(keep_parents_of_key, &(OrphanSearch) {table, key});
 
 		cvg_attempt_obey(error);
 		if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
@@ -293,6 +300,8 @@ void
 cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring)
 {
 	int			nest = 0;
+
+	Assert(IsTransactionState());
 
 	/* the manager must wait for no migration, since migrations wait for its reports */
 	cvg_pin_setting(&nest, expiring->tables == NIL, "lock_timeout", LOCK_TIMEOUT);
@@ -339,7 +348,10 @@ find_by_key(Relation relation, const CvgRowTexts *wanted, Snapshot snapshot)
 	return found ? row_of(relation, &tombstone) : NULL;
 }
 
-/* Return the row that was deleted last among those with these values of "wanted", or NULL. */
+/*
+ * Scan the table's tombstones for rows that agree with "wanted" in these columns.  Returns the one
+ * that was deleted last, or NULL.
+ */
 static CvgRowTexts *
 find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *columns,
 			 Snapshot snapshot)

@@ -3,6 +3,17 @@
  * deleted_parents.h
  *	  Keeping the values of deleted rows that other rows still refer to.
  *
+ * The manager (group/worker/janitor.c) passes tombstones through here before it removes them.
+ * converge.restore() calls cvg_deleted_row() to find a row that is to be inserted again.
+ *
+ * Terms:
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - manager: our background worker that does the housekeeping of one database.
+ * - image: all values of a row, in bytes that every node can read.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - parent, orphan: a deleted row, and a row whose foreign key still refers to it.
+ * - loss: a record of a value or row that a conflict has taken from a user (node/catalog/losses.h).
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_DELETED_PARENTS_H
@@ -16,11 +27,13 @@
 /* The tombstones that one transaction of the manager removes.  Initialize it with zeroes. */
 typedef struct CvgExpiringTombstones
 {
-	List	   *tables;
+	List	   *tables;			/* of ExpiringTable, which is private */
 } CvgExpiringTombstones;
 
-/* Note a tombstone before it is removed: a row of converge.tombstones, or one in a pack. */
+/* Add a row of converge.tombstones to the set, before it is removed. */
 extern void cvg_expiring_add_single(CvgExpiringTombstones *expiring, const CvgTombstone *tombstone);
+
+/* Add a tombstone from a pack (tombstone/packs.h) to the set, before the pack is removed. */
 extern void cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tombstone);
 
 /*
@@ -30,9 +43,9 @@ extern void cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKe
 extern void cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring);
 
 /*
- * Return the deleted row that had the known values of "wanted", or NULL if there is no tombstone
- * with its values.  The known columns must be the table's key, or those that a foreign key refers
- * to; for any others the result is NULL.
+ * Return the values of the deleted row that matches the known columns of "wanted", or NULL if there
+ * is no such tombstone or it lacks the values.  The known columns must be the table's key, or those
+ * that a foreign key refers to; for any others the result is NULL.
  */
 extern CvgRowTexts *cvg_deleted_row(Relation relation, const CvgRowTexts *wanted);
 

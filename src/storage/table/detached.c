@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * detached.c
- *	  Tables that were partitions of a replicated table, and whose rows still have their states.
+ *	  Finding detached partitions of replicated tables, whose rows still have their row states.
+ *
+ * Such a table is recognized by its trigger CVG_TRIGGER_DELETED.  detached.h defines the terms that
+ * are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +20,10 @@
 #include "storage/table/states.h"
 #include "utils/lsyscache.h"
 
-/* They are lost with the key, or if the column is dropped, and a dump of the schema lacks them. */
+/*
+ * Does a table still have its row states, in converge.states or in its state column?  They are lost
+ * if the key or that column is dropped, and a dump of the schema alone lacks them.
+ */
 static bool
 has_states(Oid relid)
 {
@@ -41,17 +47,18 @@ cvg_rel_or_detached(Relation relation)
 	return rel;
 }
 
-typedef struct Excess
+/* The search for a row state that a clock does not cover. */
+typedef struct UncoveredSearch
 {
 	CvgSlice	clock;
 	bool		found;
-} Excess;
+} UncoveredSearch;
 
-/* A CvgStateFn. */
+/* Set "found" in the UncoveredSearch if its clock does not cover this row state. */
 static void
 look_at_state(Datum value, void *arg)
 {
-	Excess	   *excess = arg;
+	UncoveredSearch	   *excess = arg;
 	struct varlena *state = PG_DETOAST_DATUM_PACKED(value);
 
 	excess->found = excess->found || !cvg_rowstate_covered(cvg_varlena_slice(state), excess->clock);
@@ -62,7 +69,7 @@ look_at_state(Datum value, void *arg)
 bool
 cvg_may_exceed(CvgRel *rel, CvgSlice clock)
 {
-	Excess		excess = {clock};
+	UncoveredSearch		excess = {clock};
 
 	if (rel->state_attnum != 0 ||
 		(rel->first_state.len > 0 && !cvg_rowstate_covered(rel->first_state, clock)))

@@ -1,7 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * detached.h
- *	  Tables that were partitions of a replicated table, and whose rows still have their states.
+ *	  Finding detached partitions of replicated tables, whose rows still have their row states.
+ *
+ * A partition that is detached is no longer replicated.  But it may hold rows that another node has
+ * not received yet.  A resync (group/copy), which sends a node the rows that it has missed,
+ * therefore reads such tables too.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - clock: for each node, the timestamp up to which its writes are covered.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,14 +24,21 @@
 /* Each table of a detached partition has this trigger (schema/ddl/partitions.c). */
 #define CVG_TRIGGER_DELETED		"~~converge_deleted"
 
-/* Like cvg_rel(), or else the info of such a table; NULL if it is none, or has lost its key. */
+/*
+ * Return the CvgRel of a replicated relation or of a detached partition.  Returns NULL for other
+ * tables, and for a detached partition that has lost its key or its row states.
+ */
 extern CvgRel *cvg_rel_or_detached(Relation relation);
 
-/* False if a clock is sure to cover all rows of a relation.  Does not read the relation itself. */
+/*
+ * May a relation have a row with a write that the clock does not cover?  This does not read the
+ * relation itself, so the answer is always true if the states are in a column of it.
+ */
 extern bool cvg_may_exceed(CvgRel *rel, CvgSlice clock);
 
 /*
- * The OIDs of the detached tables that may have rows which the clock does not cover.  Locks them.
+ * Return the OIDs of the detached partitions that may have rows which the clock does not cover.
+ * They stay locked with AccessShareLock.
  */
 extern List *cvg_detached_tables(CvgSlice clock);
 

@@ -1,10 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * earlier_columns.c
- *	  Columns of earlier definitions of a table.
+ *	  Matching the columns of earlier definitions of a table with its present columns.
  *
- * Tombstones, quarantined rows and row states outlive migrations.  The name that a column has in
- * them may belong to another column by now, so it is followed through the history of the table.
+ * Row states, and the stored values of deleted and quarantined rows, outlive ALTER TABLE.  They
+ * identify columns by name, and a name may belong to another column by now.  So the name is
+ * followed through the recorded history of the table's columns (CvgPastColumn).  relcache.c
+ * computes the moves when it caches a table.  relrow.h declares the functions.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - image: all values of a row, in bytes that every node can read.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - root: the top of a partition tree, or a plain table itself.
+ * - unit: columns that win or lose a conflict together; usually one.  Row states name a unit by an
+ *   id that is derived from the column's name.
+ * - move: the rule that what row states say of one unit id now applies to another.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,17 +26,24 @@
 #include "storage/table/relrow.h"
 #include "utils/lsyscache.h"
 
-/* The last answer is kept, since rows that were deleted together often come back together. */
+/*
+ * The latest mapping from an earlier descriptor to the present one.  It is cached, since rows that
+ * were deleted together often come back together.
+ */
 static struct
 {
-	Oid			rootid;
-	uint64		present;
+	Oid			rootid;			/* InvalidOid if nothing is cached */
+	uint64		present;		/* hashes of the two descriptors */
 	uint64		earlier;
-	int16		column[CVG_MAX_COLUMNS];	/* present, by earlier column; -1: dropped */
+	int16		column[CVG_MAX_COLUMNS];	/* for each earlier column the present one, or -1 */
 }			followed;
 
+/*
+ * Fill in "followed" for an earlier descriptor.  A column that the history lacks is matched by
+ * name.
+ */
 static void
-follow(const CvgRel *rel, const CvgDescriptor *earlier)
+map_earlier_columns(const CvgRel *rel, const CvgDescriptor *earlier)
 {
 	const CvgPastColumn **then = palloc0(sizeof(CvgPastColumn *) * (earlier->ncolumns + 1));
 	int			npast;
@@ -58,7 +76,7 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 	if (!same &&
 		(followed.rootid != rel->rootid || followed.present != rel->desc->hash ||
 		 followed.earlier != earlier->hash))
-		follow(rel, earlier);
+		map_earlier_columns(rel, earlier);
 	for (int i = 0; i < image->ncolumns && image->cols[i] < earlier->ncolumns; i++)
 	{
 		int			then = image->cols[i];
@@ -72,7 +90,7 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 	return NULL;
 }
 
-/* The present unit of a column, by its number in the root; 0 if it is dropped or has none. */
+/* Return the present unit id of the root's column attnum; 0 if it is dropped or has no unit. */
 static uint32
 present_unit(const CvgRel *rel, AttrNumber attnum)
 {
@@ -91,8 +109,8 @@ present_unit(const CvgRel *rel, AttrNumber attnum)
 }
 
 /*
- * Since when the unit has had its present column; 0 if it has none.  Earlier writes to it belong to
- * another column of the same name.
+ * Return the time since which a unit id has stood for its present column, or 0 if it stands for
+ * none.  Earlier writes to that id belong to another column of the same name.
  */
 static CvgStamp
 unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
@@ -108,7 +126,7 @@ unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
 	return since;
 }
 
-/* Is there a move from this unit: to that one, or to any if "to" is NULL? */
+/* Is there a move from unit "from" to unit *to, or to any unit if "to" is NULL? */
 static bool
 has_move(const CvgUnitMove *moves, int n, uint32 from, const uint32 *to)
 {
@@ -128,6 +146,7 @@ cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit)
 	return unit == present || has_move(rel->moves, rel->nmoves, unit, &present);
 }
 
+/* Compare moves for qsort(), so that those without a time limit ("before") come first. */
 static int
 by_before(const void *a, const void *b)
 {

@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * foreign_keys.c
- *	  The foreign keys that refer to a table or to any of its partitions.
+ *	  Listing the foreign keys that refer to a table or to any of its partitions.
+ *
+ * The keys are read from pg_constraint.  Their columns are translated by name to those of the root
+ * tables, because a partition can number its columns differently.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,7 +19,10 @@
 #include "utils/syscache.h"
 #include "utils/typcache.h"
 
-/* One row for each column.  The copies of a constraint that partitions inherit are left out. */
+/*
+ * Returns a row for each column of each foreign key that refers to table $1.  The copies of a
+ * constraint that partitions inherit are left out.
+ */
 static const char columns_query[] =
 "SELECT k.oid::int8, k.conrelid::int8, k.confrelid::int8, c.attname, p.attname, u.operator::int8"
 " FROM pg_constraint k"

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * foreign_keys.h
- *	  The foreign keys that refer to a table or to any of its partitions.
+ *	  Listing the foreign keys that refer to a table or to any of its partitions.
+ *
+ * Concurrent writes on different nodes can leave rows that refer to a deleted row.
+ * deleted_parents.c and the repair functions in api/mend use these descriptions to build queries
+ * that find such rows.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,9 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * guarded.c
- *	  Guarded indexes: each value belongs to one row at a time, across all nodes.
+ *	  Finding and checking the unique indexes that are enforced across all nodes.
  *
- * A relation's guards are cached in its CvgRel, and rebuilt when converge.guards is invalidated.
+ * A relation's guarded indexes are cached in its CvgRel, and looked up again after a relcache
+ * invalidation of converge.guards.  guarded.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,7 +38,10 @@ static uint64 changes = 1;		/* CvgRel.guards are valid if guards_version equals 
  * ----------------------------------------------------------------
  */
 
-/* The types of the values, and the definition without the names of the table and the index. */
+/*
+ * Return a text that is equal on all nodes where an index is defined alike: the types of its
+ * values, and its definition without the names of the table and the index.
+ */
 static char *
 definition_of(Relation index)
 {
@@ -81,7 +85,10 @@ hashes_alike(Relation index, const IndexInfo *info, int column)
 	return !OidIsValid(collation) || get_collation_isdeterministic(collation);
 }
 
-/* ERROR unless all columns of the index are in one unit, and the latest write wins. */
+/*
+ * Raise an ERROR unless the index's columns, "attrs", are all in one unit in which the latest write
+ * wins.  Otherwise a merge could produce a value that nobody has reserved.
+ */
 static void
 check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 {
@@ -116,7 +123,10 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 	}
 }
 
-/* This runs the constant parts of the index's expressions, which are the owner's code. */
+/*
+ * Call BuildIndexInfo() as the table's owner, because it evaluates the constant parts of the
+ * index's expressions.
+ */
 static IndexInfo *
 index_info(Relation index)
 {
@@ -187,6 +197,7 @@ cvg_guarded_check(Oid indexid, char **table_name)
  * ----------------------------------------------------------------
  */
 
+/* Outdate all cached guards when converge.guards is invalidated.  A relcache callback. */
 static void
 guards_inval(Datum arg, Oid relid)
 {
@@ -196,7 +207,10 @@ guards_inval(Datum arg, Oid relid)
 	cvg_guards_none = false;
 }
 
-/* The root's index of this name or, in a partition, the index attached to it. */
+/*
+ * Return the root table's index of this name or, in a partition, the index that is attached to it.
+ * Returns InvalidOid if there is none.
+ */
 static Oid
 find_index(Relation relation, Oid rootid, const char *name)
 {
@@ -214,8 +228,12 @@ find_index(Relation relation, Oid rootid, const char *name)
 	return found;
 }
 
+/*
+ * Append the index that a row of converge.guards names to *guards.  "table" is the root's qualified
+ * name.  Raises an ERROR if the index is missing or has changed.
+ */
 static void
-fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *table,
+add_guarded_index(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *table,
 		const CvgGuardRow *row)
 {
 	CvgGuarded *guarded = &guards->indexes[guards->n++];
@@ -248,7 +266,10 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 	index_close(index, NoLock);
 }
 
-/* All of it lives in the context of its executor state. */
+/*
+ * Build the CvgGuards of a relation, or return NULL if it has no guarded index.  Everything is
+ * allocated in the context of the executor state, which becomes a child of the CvgRel's context.
+ */
 static CvgGuards *
 build_guards(Relation relation, const CvgRel *rel)
 {
@@ -266,7 +287,7 @@ build_guards(Relation relation, const CvgRel *rel)
 	guards = palloc(sizeof(CvgGuards));
 	*guards = (CvgGuards) {0, palloc0(sizeof(CvgGuarded) * list_length(rows)), estate};
 	foreach_ptr(CvgGuardRow, row, rows)
-		fill_in(guards, relation, rel, table, row);
+		add_guarded_index(guards, relation, rel, table, row);
 	MemoryContextSwitchTo(old);
 	MemoryContextSetParent(estate->es_query_cxt, rel->mcxt);
 	return guards;
@@ -299,6 +320,8 @@ cvg_guards_of(Relation relation)
 	/* a caller may still use the outdated ones */
 	if (rel->guards != NULL)
 		MemoryContextSetParent(rel->guards->estate->es_query_cxt, TopTransactionContext);
+
+	/* leave no dangling pointer if build_guards() fails */
 	rel->guards = NULL;
 	rel->guards = build_guards(relation, rel);
 	rel->guards_version = before;
@@ -345,6 +368,7 @@ cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTable
 	bool		nulls[INDEX_MAX_KEYS];
 	Relation	index;
 
+	Assert(guarded >= guards->indexes && guarded < guards->indexes + guards->n);
 	if (!cvg_wanted_values(guarded->info, slot, guards->estate, values, nulls))
 		return false;
 	index = index_open(guarded->index, AccessShareLock);

@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * invalid_value.c
- *	  Values that a column cannot have here.
+ *	  Handling values from other nodes that a column cannot have here.
+ *
+ * invalid_value.h explains when errors are caught, and what becomes of the row.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,19 +46,20 @@ cvg_invalid_attempt(CvgAttemptFn fn, void *arg)
 	return error;
 }
 
-/* An attempt to get a value. */
-typedef struct Get
+/* The arguments and the result of get_value(). */
+typedef struct DecodeAttempt
 {
 	CvgCodec   *codec;
 	CvgValue	value;
 	Datum		result;
 	bool		isnull;
-} Get;
+} DecodeAttempt;
 
+/* Decode the value in a DecodeAttempt; called in a subtransaction. */
 static void
 get_value(void *arg)
 {
-	Get		   *get = arg;
+	DecodeAttempt		   *get = arg;
 
 	get->result = cvg_codec_get(get->codec, get->value, &get->isnull);
 }
@@ -66,6 +69,7 @@ cvg_invalid_add(CvgInvalid **list, CvgRel *rel, int column, CvgValue value, cons
 {
 	CvgInvalid *invalid = palloc(sizeof(CvgInvalid));
 
+	Assert(column >= 0 && column < rel->desc->ncolumns);
 	reason = psprintf("column \"%s\": %s", cvg_slice_string(rel->desc->columns[column].name),
 					  reason);
 	*invalid = (CvgInvalid) {column, value, reason, *list};
@@ -75,7 +79,7 @@ cvg_invalid_add(CvgInvalid **list, CvgRel *rel, int column, CvgValue value, cons
 Datum
 cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value, bool *isnull)
 {
-	Get			get = {&rel->columns[column].codec, value};
+	DecodeAttempt			get = {&rel->columns[column].codec, value};
 	const ErrorData *error;
 
 	if (!cvg_invalid_allowed || invalid == NULL)
@@ -96,6 +100,8 @@ cvg_invalid_fit(CvgInvalid **invalid, CvgRel *rel, int column, Datum value, bool
 
 	if (codec->typmod == -1 && codec->type == codec->base)
 		return value;
+
+	/* decoding applies the typmod and the domain, so encode the value and decode it again */
 	cvg_buf_init(&buf);
 	cvg_codec_put(codec, value, *isnull, &buf);
 	reader = cvg_reader(cvg_buf_slice(&buf));

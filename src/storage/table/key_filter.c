@@ -3,10 +3,12 @@
  * key_filter.c
  *	  Filters in shared memory that say which keys one of our tables cannot have.
  *
+ * key_filter.h defines the terms that are used here.
+ *
  * A filter has a bit for each key, chosen by its hash, and one for each replicated table.  A bit
- * that is not set spares a search of the index.  One that is set says nothing, so a filter that is
- * full costs time, and never gives a wrong answer.  A filter speaks only of the latest rows: an
- * older snapshot may see rows that it has forgotten.
+ * that is not set spares a search of the index.  A bit that is set proves nothing, so a filter that
+ * is full costs time, and never gives a wrong answer.  A filter covers only the latest rows: an
+ * older snapshot may see deleted rows that the filter no longer has.
  *
  * Order.  A writer sets the bits after it has stored the row, and before it does anything that
  * relies on the row, such as a commit.  So to others, a bit that is not set is the same as a row
@@ -15,14 +17,15 @@
  * Building.  Bits are never cleared one by one.  The manager clears all of them, and then reads the
  * table, including uncommitted rows.  A row that was stored before the bits were cleared is there
  * to be read, and a later one sets its own bits.  So the manager waits for no writer, and can read
- * the table in many short transactions.  It reads a table again from the start if that has got
- * another file, since rows may have moved from the unread part to the part that was read.
+ * the table in many short transactions.  The manager starts over if the table has been rewritten
+ * into a new file, since rows may have moved from the unread part to the part that was read.
  *
  * Version.  The version is odd while the filter is complete, and never repeats.  A process that
  * finds a bit cleared reads the version once more, because a build may just have begun.
  *
- * Ageing.  Rows are deleted or rolled back, and their bits stay.  Once more searches have been in
- * vain than the last build read keys and blocks, another build is cheap in comparison.
+ * Ageing.  Rows are deleted or rolled back, and their bits stay.  Such bits cause searches that
+ * find nothing (*misses*).  Once there have been more misses than the last build read keys and
+ * blocks, another build is cheap in comparison.
  *
  * Crash and standbys.  Shared memory starts with no filter complete, and only the manager completes
  * one.  A standby has no manager until it is promoted, so rows that WAL replay stores need no bits.
@@ -50,22 +53,23 @@
 /* Bits for tables. */
 #define TABLE_BITS			(64 * 1024)
 
-/* So many neighbouring hashes share a cache line. */
+/* The bits of this many consecutive hashes share a cache line. */
 #define LINE_SHIFT			9
 #define LINE_BITS			(1 << LINE_SHIFT)
 
-/* So many searches in vain are no reason for a new build. */
+/* Up to this many misses never cause a new build. */
 #define MIN_MISSES			1000
 
-/* The manager reads for so long in one call, and looks at the clock after so many blocks. */
+/* The manager builds for this long in one call, and checks the time after this many blocks. */
 #define BUILD_BUDGET_US		(200 * 1000)
 #define BLOCKS_AT_ONCE		64
 
+/* The version and counters of one filter of one database. */
 typedef struct FilterHead
 {
 	pg_atomic_uint64 version CVG_NEW_CACHE_LINE;
 	int64		cost;			/* of the last build; only the manager uses it */
-	pg_atomic_uint64 misses CVG_NEW_CACHE_LINE; /* searches in vain since then */
+	pg_atomic_uint64 misses CVG_NEW_CACHE_LINE; /* since the last build */
 } FilterHead;
 
 /* The bits of all databases.  Their memory is not touched before a filter is used. */
@@ -160,7 +164,7 @@ is_complete(uint64 version)
 	return (version & 1) != 0;
 }
 
-/* Give a filter a new version that is not complete, and return it. */
+/* Mark a filter as incomplete by giving it a new, even version, and return that version. */
 static uint64
 distrust(FilterHead *head)
 {
@@ -171,7 +175,7 @@ distrust(FilterHead *head)
 	return (version | 1) + 1;
 }
 
-/* Distrust the filters of a slot that a database takes or releases. */
+/* Mark all filters of a CvgDb as incomplete, when a database takes or releases that slot. */
 static void
 distrust_all(void *heads)
 {
@@ -181,7 +185,8 @@ distrust_all(void *heads)
 
 /*
  * Stop the use of a filter until a build that begins after this call has ended.  This is for rows
- * that were stored without cvg_key_filter_add(), and follows the same order.
+ * that were stored without cvg_key_filter_add().  Call it after storing them, and before the
+ * commit.
  */
 void
 cvg_key_filter_distrust(CvgDb *db, CvgKeyFilter filter)
@@ -216,6 +221,7 @@ cvg_key_filter_bit(Oid relid, int64 keyhash, uint32 nbits)
 	uint64		high = (uint64) keyhash >> LINE_SHIFT;
 	uint64		line = hash_bytes_uint32_extended((uint32) high, (high >> 32) << 32 | relid);
 
+	Assert(nbits >= LINE_BITS && (nbits & (nbits - 1)) == 0);
 	return ((uint32) line * LINE_BITS + ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS) &
 		(nbits - 1);
 }
@@ -296,7 +302,10 @@ begin_build(CvgDb *db, CvgFilterBuild *build)
 	build->cost = 0;
 }
 
-/* Read on in the build's current table until a deadline.  Returns true at the end of the table. */
+/*
+ * Continue reading the build's current table until a deadline.  Returns true at the end of the
+ * table.
+ */
 static bool
 read_table(CvgDb *db, CvgFilterBuild *build, int64 deadline)
 {
@@ -331,6 +340,7 @@ read_table(CvgDb *db, CvgFilterBuild *build, int64 deadline)
 static void
 end_build(FilterHead *head, CvgFilterBuild *build)
 {
+	Assert(build->table == build->ntables && !is_complete(build->version));
 	head->cost = build->cost;
 	pg_atomic_write_u64(&head->misses, 0);
 	(void) pg_atomic_compare_exchange_u64(&head->version, &build->version, build->version + 1);
@@ -338,8 +348,8 @@ end_build(FilterHead *head, CvgFilterBuild *build)
 }
 
 /*
- * Build a filter if it is not complete, or if it has let many searches be in vain.  The manager
- * calls this often, outside a transaction; each call works for a limited time.
+ * Build a filter if it is not complete, or if it has caused many misses.  The manager calls this
+ * often, outside a transaction; each call works for a limited time.
  */
 void
 cvg_key_filter_tend(CvgDb *db, CvgFilterBuild *build)

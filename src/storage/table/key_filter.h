@@ -3,6 +3,17 @@
  * key_filter.h
  *	  Filters in shared memory that say which keys one of our tables cannot have.
  *
+ * Every write to a replicated row would have to search converge.tombstones (deleted rows) or
+ * converge.states (the metadata of rows) for its key, and mostly finds nothing.  A filter is a
+ * bitmap, like a Bloom filter with one hash function, that spares most of these searches.
+ * tombstone/filter.c and state_filter.c each use one filter.  The functions are described in
+ * key_filter.c.
+ *
+ * Terms:
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - manager: our background worker that does the housekeeping of one database.
+ * - CvgDb: the shared memory of one database.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_KEY_FILTER_H
@@ -27,11 +38,14 @@ typedef Relation (*CvgFilterOpenFn) (int table);
 typedef int64 (*CvgFilterBlockFn) (CvgDb *db, Relation rel, BlockNumber block,
 								   BufferAccessStrategy strategy);
 
-/* How a filter is built, and how far the manager has got with that. */
+/*
+ * The recipe for building a filter from its tables, and the progress of the manager's current
+ * build.
+ */
 typedef struct CvgFilterBuild
 {
 	CvgKeyFilter filter;
-	int			ntables;		/* that have the keys */
+	int			ntables;		/* number of tables that have the keys */
 	CvgFilterOpenFn open_table;
 	CvgFilterBlockFn add_block;
 
@@ -39,8 +53,8 @@ typedef struct CvgFilterBuild
 	uint64		version;		/* of the filter when the build began; 0 if none is running */
 	int			table;			/* index of the table that is being read */
 	Oid			file;			/* its file number */
-	BlockNumber next;
-	BlockNumber end;
+	BlockNumber next;			/* the next block to read */
+	BlockNumber end;			/* blocks from here on need not be read */
 	int64		cost;			/* keys and blocks that were read */
 } CvgFilterBuild;
 

@@ -32,7 +32,9 @@ names_of_key(Jsonb *key)
 	return names;
 }
 
-/* ERROR unless the table has a column of this name. */
+/*
+ * Raise an ERROR unless the table has a column of this name, with a hint if only the case differs.
+ */
 static void
 check_column(Relation relation, const char *name)
 {

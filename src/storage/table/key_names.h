@@ -3,7 +3,8 @@
  * key_names.h
  *	  Checking the column names in a key that a user has given as JSON.
  *
- * Such a key is matched by containment, so a misspelled name would just match no row.
+ * Functions such as converge.discard() take the key of a row as in '{"id": 7}', and match it by
+ * jsonb containment.  Without these checks, a misspelled name would silently match no row.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,10 +13,13 @@
 
 #include "node/compat.h"
 
-/* ERROR unless the key is a JSON object, and each name in it is a column of the table. */
+/* Raise an ERROR unless the key is a JSON object, and each name in it is a column of the table. */
 extern void cvg_check_column_names(Relation relation, Jsonb *key);
 
-/* Like cvg_check_column_names(), but if the table has a key, only its columns are allowed. */
+/*
+ * Raise an ERROR unless the key is a JSON object whose names are key columns of the replicated
+ * table.  In a table without a key, any of its columns is allowed.
+ */
 extern void cvg_check_key_names(Relation relation, Jsonb *key);
 
 #endif							/* CVG_TABLE_KEY_NAMES_H */

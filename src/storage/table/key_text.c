@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * key_text.c
- *	  The key of a peer's change as text, whether or not its table exists here.
+ *	  Showing the key of a row that a peer has changed, whether or not its table exists here.
+ *
+ * key_text.h describes the two steps, and the packed form.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +21,7 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* Longer values are cut. */
+/* Longer values are truncated. */
 #define MAX_VALUE_BYTES		200
 
 /* One value to be converted, and the result. */
@@ -53,6 +55,7 @@ cvg_key_pack(const CvgDescriptor *desc, const CvgChange *change, uint8 *out, int
 	return (int) len;
 }
 
+/* Set the text of a Conversion with its type's output function; called in a subtransaction. */
 static void
 convert_value(void *arg)
 {
@@ -68,7 +71,11 @@ convert_value(void *arg)
 	conversion->text = OidOutputFunctionCall(output, value);
 }
 
-/* Append a value.  Only built-in types are asked, so that no user's code runs. */
+/*
+ * Append the text of a value, whose type is given as in a descriptor.  Only built-in types are
+ * decoded, so that no user's code runs.  Other values, and those that cannot be decoded, are shown
+ * as they are if they are text, and otherwise in hex.
+ */
 static void
 append_value(StringInfo out, CvgSlice type_form, CvgValue value)
 {

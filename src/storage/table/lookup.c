@@ -3,6 +3,9 @@
  * lookup.c
  *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
+ * Partitions are searched one after the other, each through its key index.  lookup.h defines the
+ * terms that are used here.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -22,7 +25,7 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-/* Scan the key index of a plain table or leaf for one key. */
+/* Open a leaf's key index, and begin a scan for one key. */
 static IndexScanDesc
 begin_key_scan(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot)
 {
@@ -40,6 +43,7 @@ begin_key_scan(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot)
 	return scan;
 }
 
+/* End a scan from begin_key_scan(), and close its index. */
 static void
 end_key_scan(IndexScanDesc scan)
 {
@@ -49,7 +53,7 @@ end_key_scan(IndexScanDesc scan)
 	index_close(index, AccessShareLock);
 }
 
-/* The row of a key, as the snapshot has it. */
+/* Fetch the row of a key that the snapshot sees into "slot".  Returns false if there is none. */
 static bool
 read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, TupleTableSlot *slot)
 {
@@ -93,7 +97,8 @@ cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapsh
 }
 
 /*
- * Look in one plain table or leaf, and fill in the answer.  True if it has the row, with a state.
+ * Look for a key in one leaf, and fill in the answer if its row is there.  Returns true only if
+ * that row also has a state.
  */
 static bool
 fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
@@ -118,6 +123,10 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 	return found && answer->state.len > 0;
 }
 
+/*
+ * Look for a key among the tombstones or the quarantined rows, as "shelf" says.  Fills in the
+ * answer and returns true if it is there.
+ */
 static bool
 fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 			  Snapshot snapshot, CvgFetchAnswer *answer)
@@ -136,7 +145,10 @@ fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 	return true;
 }
 
-/* Look for a tombstone or a quarantined row; false if there is neither. */
+/*
+ * Look for a key's tombstone, or else for its quarantined row, and fill in the answer.  Returns
+ * false if there is neither.  A tombstone that is due for removal gives true, but no answer.
+ */
 static bool
 fetch_elsewhere(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
 {
@@ -167,7 +179,7 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 			fetch_from_leaf(relid, &key, snapshot, answer))
 			break;
 	}
-	/* a tombstone beside a row that does not know of it means that somebody has put the row back */
+	/* if a live row's state is not newer than its key's tombstone, the row has been put back */
 	if (answer->found == 1 && fetch_shelved(CVG_TOMBSTONES, root, &key, snapshot, &dead) &&
 		!cvg_tombstone_forgotten(cvg_db(), root->rootid, cvg_key_hash(root, &key), dead.state) &&
 		(answer->state.len == 0 || cvg_rowstate_compare(dead.state, answer->state) != CVG_BEFORE))
@@ -176,7 +188,7 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	{
 		bool		shelved = !unreadable && fetch_elsewhere(root, &key, snapshot, answer);
 
-		/* it may have arrived while this node could not read its key */
+		/* the row may have arrived while this node could not read its key */
 		if (unreadable || (!shelved && !(root->desc->flags & CVG_DESC_KEYLESS)))
 		{
 			key.bytes = cvg_rel_unreadable_key(root, bytes);
@@ -197,7 +209,7 @@ cvg_row_lookup(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer)
 		*answer = beside;
 }
 
-/* Lock the row if it is in this plain table or leaf. */
+/* Lock the row of a key and call fn, if the row is in this leaf.  Returns false if it is not. */
 static bool
 lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
 {

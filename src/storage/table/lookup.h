@@ -3,8 +3,22 @@
  * lookup.h
  *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
- * All three places are searched with one snapshot, so a row that moves between them is found
- * exactly once.
+ * This serves peers that fetch a row, the functions that compare and repair tables, and capture.
+ * The table, the tombstones and the quarantined rows are searched with one snapshot, so a row that
+ * moves between them is found exactly once.
+ *
+ * Keys in bytes are encoded as in a change.  In a table without a key, they are the row's birth.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - quarantined row: a row from any node that violates a constraint here, and is kept in
+ *   converge.quarantine instead of its table.
+ * - image: all values of a row, in bytes that every node can read.
+ * - birth: the replica id and timestamp of the insert that created a row.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - unreadable key: a key from another node that is no valid value of its type here.
+ * - leaf: a plain table, or a partition that stores rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,30 +34,35 @@
 #include "storage/table/relkey.h"
 
 /*
- * Fill in a zeroed answer, except for its stable clock.  The key is given as in a change, or is the
- * birth of a row without one.  A stable tombstone counts as absent.  A live row without a state was
- * written while triggers were off, and is returned only if there is nothing else.  Call inside
+ * Look up a row, and fill in *answer, which the caller has zeroed.  Its field "found" becomes 1 for
+ * a live or quarantined row, 2 for a tombstone, and stays 0 otherwise; "stable" is not set.
+ *
+ * A tombstone that is due for removal counts as absent.  A live row without a state was written
+ * while triggers were off, and is returned only if there is nothing else.  Call this inside
  * cvg_rel_codec_enter().
  */
 extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
 
 /*
- * cvg_row_lookup() for comparisons.  If the row was put back over its tombstone, it is returned in
- * beside, which the caller has zeroed.  No clock covers such a row, though it may have a state.
+ * Look up a row like cvg_row_lookup(), and also detect a live row that was put back without
+ * triggers after its deletion.  The live row is then returned in *answer, and its tombstone in
+ * *beside, which the caller has zeroed.  No clock covers such a row, though it may have a state.
  */
 extern void cvg_row_lookup_with(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer,
 								CvgFetchAnswer *beside);
 
-/*
- * Lock the live row of a key against changes to the end of the transaction, and call fn
- * for it, with the relation that it is in.  False if there is none.
- */
+/* Receives a locked row, and the leaf that it is in. */
 typedef void (*CvgLockedRowFn) (Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg);
+
+/*
+ * Lock the live row of a key against changes until the end of the transaction, and call fn for it.
+ * Returns false if there is no such row.
+ */
 extern bool cvg_row_lock(CvgRel *root, CvgSlice key, CvgLockedRowFn fn, void *arg);
 
 /*
- * A copy of the last version of a key that this transaction has written in or after a command,
- * deleted or not; or NULL.
+ * Return a copy of the last version of a key's row that this transaction has written in or after
+ * "command", even if that version is deleted by now.  Returns NULL if there is none.
  */
 extern TupleTableSlot *cvg_row_written_since(Relation leaf, CvgRel *info, const CvgKey *key,
 											 CommandId command);

@@ -1,16 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * owner_calls.c
- *	  Defining users' objects as a superuser, while their code runs with their own rights.
+ *	  Running DDL on users' objects as a superuser, without running their code as one.
  *
  * Our workers load a dump and alter tables as a superuser, since an owner need not have the
  * privileges to create what it owns.  But the server evaluates constants while it defines: the
  * immutable parts of generated columns, constraints and partition keys, and the checks of a domain
  * in a literal.  Whoever can create a table chooses that code.
  *
- * So functions in SQL and procedural languages change the user for the time of the call, through
- * the hook that the server has for security modules.  In a dump, functions in C, which include the
- * built-in ones, are refused unless they are of no more use to a superuser than to anybody else.
+ * So we change the user for the duration of each call of a function in SQL or a procedural
+ * language, through fmgr_hook, which the server has for security modules (steps.c installs it).  In
+ * a dump, functions in C, which include the built-in ones, are refused unless they are of no more
+ * use to a superuser than to anybody else.
  *
  * Index expressions that are loaded meanwhile are not inlined, and so match no query.  Therefore
  * this is not for the sessions of users.
@@ -34,12 +35,13 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-static const char *object_owner = NULL;
+static const char *object_owner = NULL; /* the role's name; NULL while the hooks are idle */
 static bool from_dump = false;	/* the statements are not our own */
 static int	depth = 0;			/* of calls that have gone through the hook */
 static bool switched = false;	/* the outermost one has changed the user ... */
 static CvgAsOwner before_call;	/* ... from this one */
 
+/* Return a copy of the fixed part of a function's row in pg_proc. */
 static FormData_pg_proc
 function_row(Oid function)
 {
@@ -53,7 +55,10 @@ function_row(Oid function)
 	return row;
 }
 
-/* Event triggers, which only superusers create, are hooked so that we leave them alone. */
+/*
+ * Do calls of this function go through fmgr_hook?  Those of functions that are not in C do.  So do
+ * event triggers, which only superusers create: that is how we know to leave them alone.
+ */
 static bool
 is_hooked(const FormData_pg_proc *row)
 {
@@ -73,7 +78,11 @@ cvg_owner_watches_function(Oid function)
 	return is_hooked(&row);
 }
 
-/* The server has changed the user itself if it builds an index, or for SECURITY DEFINER. */
+/*
+ * Switch to the object's owner for a call of this function, unless it is an event trigger or one of
+ * ours.  If the server has already changed the user, to build an index or for SECURITY DEFINER,
+ * that user stays.  If the chosen role is a superuser, the function's owner is used instead.
+ */
 static void
 begin_call(Oid function)
 {
@@ -94,7 +103,10 @@ begin_call(Oid function)
 	cvg_pin_user_path(&before_call.nest, row.pronamespace);
 }
 
-/* Change the user for the outermost call.  After an error, the abort restores it. */
+/*
+ * Change the user at the start of the outermost hooked call, and restore it at the end.  After an
+ * error, the abort restores it.
+ */
 void
 cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private)
 {
@@ -109,7 +121,11 @@ cvg_owner_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *privat
 		cvg_as_owner_end(&before_call);
 }
 
-/* Stable functions that read tables are not parallel safe.  Others can show the server's state. */
+/*
+ * Is a function in C safe to call as a superuser?  Immutable ones are.  Of the stable ones, those
+ * that read tables are not parallel safe, and those that show the server's state are recognized by
+ * their names.
+ */
 static bool
 is_harmless(const FormData_pg_proc *row)
 {
@@ -142,6 +158,9 @@ cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid function, int 
 						 "yourself, and call join_group() again.")));
 }
 
+/*
+ * Call fn(arg) with the hooks active for role "owner".  "dump" says that fn runs SQL from a dump.
+ */
 static void
 run_with_hooks(const char *owner, bool dump, void (*fn) (void *), void *arg)
 {

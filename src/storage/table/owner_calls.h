@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * owner_calls.h
- *	  Defining users' objects as a superuser, while their code runs with their own rights.
+ *	  Running DDL on users' objects as a superuser, without running their code as one.
+ *
+ * Our workers call these functions when they load the schema of another node, or alter a user's
+ * table.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,12 +14,15 @@
 #include "node/compat.h"
 
 /*
- * Call fn(arg), which defines an object as the superuser.  Functions that this evaluates run as
- * the object's owner, or raise an ERROR.
+ * Call fn(arg), which defines an object of role "owner" as the superuser.  Functions that the
+ * server evaluates meanwhile run as that role, or raise an ERROR.
  */
 extern void cvg_define_for_owner(const char *owner, void (*fn) (void *), void *arg);
 
-/* Call fn(arg), which alters a locked table.  In our workers, its functions run as its owner. */
+/*
+ * Call fn(arg), which alters a table that the caller has locked.  In our workers, the functions in
+ * the table's expressions run as its owner meanwhile.  In other processes this only calls fn.
+ */
 extern void cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg);
 
 #endif							/* CVG_TABLE_OWNER_CALLS_H */

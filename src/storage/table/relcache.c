@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * relcache.c
- *	  Per-backend cache of replicated tables.
+ *	  The per-backend cache of what we know about replicated tables.
  *
  * An entry is built from the catalogs on first use, and dropped by relcache
  * invalidation of the table or, for a partition, of its root.  It also contains
@@ -12,7 +12,9 @@
  * it was looked up.
  *
  * Every session hears of every change, and may have thousands of entries.  So a second hash table
- * leads from what has changed to the entries that were built from it.
+ * leads from each *source* (a relation, schema or type) to the entries that were built from it.
+ *
+ * relcache.h defines the other terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,12 +49,14 @@
 typedef struct Source
 {
 	uint64		key;			/* an OID, or CATALOG_ROW() */
-	dlist_head	users;			/* of Use */
+	dlist_head	users;			/* the Uses of this source */
 } Source;
 
 #define CATALOG_ROW(hash)	(UINT64CONST(1) << 32 | (uint32) (hash))
 
-/* One entry's use of a source; in the memory of the entry's CvgRel. */
+/*
+ * The dependency of one entry on one source.  It is allocated in the memory of the entry's CvgRel.
+ */
 typedef struct Use
 {
 	dlist_node	node;
@@ -61,6 +65,7 @@ typedef struct Use
 	struct Use *next;			/* of the same entry */
 } Use;
 
+/* The cache entry of one relation. */
 typedef struct RelEntry
 {
 	Oid			relid;			/* hash key */
@@ -73,9 +78,10 @@ static HTAB *rel_cache = NULL;
 static HTAB *sources = NULL;
 static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
-static bool waits_for_members = false;	/* some table is described for an older release than ours */
-static uint64 changes_heard = 0;	/* of tables, schemas and types */
+static bool waits_for_members = false;	/* some descriptor has an older release's format */
+static uint64 changes_heard = 0;	/* counts invalidations */
 
+/* Record that a CvgRel depends on the catalog row with this OID, by the row's syscache hash. */
 static void
 add_source(CvgRel *rel, int cacheid, Oid oid)
 {
@@ -111,7 +117,9 @@ note_sources(CvgRel *rel, Relation root)
 }
 
 /*
- * Among nodes that are configured by hand, also false while a new member has not said its release.
+ * Do all nodes run a release that understands descriptors with numbers, which tell apart tables or
+ * columns that have had the same name?  Among manually configured nodes, this is also false while a
+ * new node has not reported its release.
  */
 static bool
 members_read_numbers(void)
@@ -121,6 +129,7 @@ members_read_numbers(void)
 	return db != NULL && cvg_members_run(db, CVG_RELEASE_NUMBERS, NULL);
 }
 
+/* Remove an entry from the cache.  Its CvgRel is freed only at the end of the transaction. */
 static void
 drop_entry(RelEntry *entry)
 {
@@ -136,6 +145,7 @@ drop_entry(RelEntry *entry)
 	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
 
+/* Register that an entry depends on the source with this key. */
 static void
 add_use(RelEntry *entry, uint64 key)
 {
@@ -143,6 +153,7 @@ add_use(RelEntry *entry, uint64 key)
 	bool		found;
 	Source	   *source = hash_search(sources, &key, HASH_ENTER, &found);
 
+	Assert(entry->rel != NULL);
 	if (!found)
 		dlist_init(&source->users);
 	*use = (Use) {.source = source,.entry = entry,.next = entry->uses};
@@ -150,7 +161,10 @@ add_use(RelEntry *entry, uint64 key)
 	entry->uses = use;
 }
 
-/* Have a new entry dropped when anything changes that it was built from. */
+/*
+ * Register all sources of a new entry.  On an error the entry is dropped, as it could miss a
+ * change.
+ */
 static void
 watch_sources(RelEntry *entry)
 {
@@ -180,6 +194,7 @@ drop_users(uint64 key)
 		drop_entry(dlist_head_element(Use, node, &source->users)->entry);
 }
 
+/* Drop all entries. */
 static void
 drop_all(void)
 {
@@ -192,7 +207,7 @@ drop_all(void)
 		drop_entry(entry);
 }
 
-/* A relation was changed; InvalidOid stands for all. */
+/* Drop the entries that depend on a relation, or all for InvalidOid.  A relcache callback. */
 static void
 rel_inval(Datum arg, Oid relid)
 {
@@ -207,7 +222,7 @@ rel_inval(Datum arg, Oid relid)
 		drop_all();
 }
 
-/* A schema or a type was changed; hash 0 stands for all. */
+/* Drop the entries that depend on a schema or type, or all for hash 0.  A syscache callback. */
 static void
 catalog_inval(Datum arg, int cacheid, uint32 hash)
 {
@@ -218,7 +233,9 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 		drop_all();
 }
 
-/* Free the descriptions of tables that were invalidated while they may have been in use. */
+/*
+ * Free the CvgRels of dropped entries at the end of a transaction, when nobody can be using them.
+ */
 void
 cvg_relcache_at_end(CvgXactEnd end)
 {
@@ -226,9 +243,11 @@ cvg_relcache_at_end(CvgXactEnd end)
 		MemoryContextDeleteChildren(stale_contexts);
 }
 
+/* Create the hash tables, and register the invalidation callbacks. */
 static void
 init_cache(void)
 {
+	Assert(rel_cache == NULL);
 	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info",
 										   ALLOCSET_SMALL_SIZES);
 	sources = CVG_HASH_CREATE("pg_converge sources of relations", uint64, Source, TopMemoryContext);
@@ -243,14 +262,17 @@ init_cache(void)
  * ----------------------------------------------------------------
  */
 
-/* The descriptor's column for an attribute, or -1. */
+/* Return the index of the descriptor's column for an attribute, or -1. */
 static int
 column_of(const CvgDescriptor *desc, Form_pg_attribute att)
 {
 	return cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(att->attname)));
 }
 
-/* The column of this name, if it can be in a group or have a strategy. */
+/*
+ * Return the descriptor's column of this name, or NULL if it cannot share a unit or have a
+ * strategy: it is missing, part of the key, generated, or a CRDT.
+ */
 static CvgColumn *
 plain_column(CvgDescriptor *desc, const char *name)
 {
@@ -262,7 +284,9 @@ plain_column(CvgDescriptor *desc, const char *name)
 	return &desc->columns[i];
 }
 
-/* Apply the table's groups of columns and its strategies. */
+/*
+ * Enter the table's stored options into its descriptor: which columns share a unit, and strategies.
+ */
 static void
 read_options(Oid relid, CvgDescriptor *desc)
 {
@@ -287,7 +311,7 @@ read_options(Oid relid, CvgDescriptor *desc)
 	}
 }
 
-/* Number the key columns in the order of the index. */
+/* Mark the key columns in a descriptor, in the order of the index.  They belong to no unit. */
 static void
 set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 {
@@ -313,7 +337,10 @@ set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 	index_close(index, AccessShareLock);
 }
 
-/* Describe the root, in the current context.  "past" is the history of its columns. */
+/*
+ * Build the descriptor of a root in the current context, except for its hash.  "past" is the
+ * history of the table's columns.
+ */
 static CvgDescriptor *
 build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn *past, int npast)
 {
@@ -323,6 +350,7 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 	bool		counts = (members && cvg_history_counts()) ||
 		cvg_history_has_numbers(RelationGetRelid(root));
 
+	/* "counts": use the format that numbers reused names and describes types by their members */
 	if (!counts)
 		npast = 0;
 	waits_for_members |= !members;
@@ -362,7 +390,7 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 	return desc;
 }
 
-/* Order the columns of a CvgRel by unit, then by id. */
+/* Compare two column indexes of the CvgRel in "arg", by unit and then by id. */
 static int
 compare_members(const void *a, const void *b, void *arg)
 {
@@ -374,7 +402,7 @@ compare_members(const void *a, const void *b, void *arg)
 	return order != 0 ? order : cvg_uint32_cmp(&rel->columns[x].id, &rel->columns[y].id);
 }
 
-/* List the distinct units in ascending order, and the columns of each. */
+/* Fill in a CvgRel's list of distinct units, in ascending order, and the columns of each. */
 static void
 set_units(CvgRel *rel)
 {
@@ -406,7 +434,10 @@ set_units(CvgRel *rel)
 	rel->first_member[rel->nunits] = n;
 }
 
-/* Where the descriptor's columns and the row states are in this relation. */
+/*
+ * Fill in rel->columns with each column's attribute number, codec and strategy in this relation,
+ * and find out where the relation's row states are stored.
+ */
 static void
 map_columns(CvgRel *rel, Relation relation)
 {
@@ -445,7 +476,10 @@ map_columns(CvgRel *rel, Relation relation)
 				 errhint("Call converge.unreplicate() and converge.replicate() on the table.")));
 }
 
-/* The index of a partition, at any depth, that belongs to one of the root's. */
+/*
+ * Return the index of a partition, at any depth, that is attached to an index of the root, or
+ * InvalidOid.
+ */
 static Oid
 index_of_partition(Relation partition, Oid rootid, Oid index)
 {
@@ -461,6 +495,7 @@ index_of_partition(Relation partition, Oid rootid, Oid index)
 	return OidIsValid(index) ? index_get_partition(partition, index) : InvalidOid;
 }
 
+/* Build the CvgRel of a table or partition in the current memory context, which becomes its own. */
 static CvgRel *
 build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 {
@@ -497,16 +532,20 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);
 	rel->has_former = cvg_former_any(rootid);
+
+	/* is another node changing the table's key, or running other DDL that writers must wait for? */
 	rel->has_holds = cvg_key_holds_any(rootid) ||
 		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;
+
+	/* count the moves that rows in the table need; they are sorted first */
 	while (rel->nlive < rel->nmoves && rel->moves[rel->nlive].before == 0)
 		rel->nlive++;
 	return rel;
 }
 
 /*
- * Build an entry and cache it.  Without a rootid the relation is not replicated, and the result is
- * NULL.
+ * Build and cache the entry of a relation, and return its CvgRel.  If rootid is invalid, cache that
+ * the relation is not replicated, and return NULL.
  */
 static CvgRel *
 add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
@@ -516,6 +555,7 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	CvgRel	   *rel = NULL;
 	RelEntry   *entry;
 
+	Assert(IsTransactionState());
 	if (OidIsValid(rootid))
 	{
 		MemoryContext mcxt = AllocSetContextCreate(stale_contexts, "pg_converge relation info",
@@ -549,6 +589,8 @@ cvg_rel(Relation relation)
 
 	if (unlikely(rel_cache == NULL))
 		init_cache();
+
+	/* once all nodes have been upgraded, descriptors are rebuilt in the newer format */
 	if (unlikely(waits_for_members) && members_read_numbers())
 	{
 		waits_for_members = false;
@@ -626,7 +668,7 @@ cvg_rel_by_oid(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* A name that ends in a colon is followed by the name of a function. */
+/* The names of the strategies.  One that ends in a colon is followed by the name of a function. */
 static const char *const strategy_names[] = {
 	[CVG_STRATEGY_LWW] = "lww",
 	[CVG_STRATEGY_COUNTER] = "counter",
@@ -639,7 +681,10 @@ static const char *const strategy_names[] = {
 	[CVG_STRATEGY_SIBLINGS] = "siblings"
 };
 
-/* Fill in the strategy that a text names, if there is one. */
+/*
+ * Fill in *s with the strategy that a text names, or return false.  s->function points into the
+ * text.
+ */
 static bool
 parse_strategy(const char *text, CvgStrategy *s)
 {

@@ -1,10 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * relcache.h
- *	  Replicated tables, cached per backend: the hot paths do no catalog lookup.
+ *	  The per-backend cache of what we know about replicated tables.
  *
- * Entries live until the table, or a schema or type that it names, changes; a
- * pointer is good until the end of the transaction.
+ * The code that captures and applies a row's change gets a CvgRel (relinfo.h) from here, so that it
+ * needs no catalog lookup.  A cache entry lives until the table changes, or a schema or type that
+ * it names.  A pointer to a CvgRel stays valid until the end of the transaction even then.
+ *
+ * Terms:
+ * - root: the top of a partition tree, or a plain table itself.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - strategy: the rule that merges concurrent writes to a column, such as "max" or "counter".
+ * - row state: the metadata that records which writes a row contains.
+ * - birth: the replica id and timestamp of the insert that created a row.
+ * - registration: the record that converge.replicate() has made for a root.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,21 +26,30 @@
 #include "storage/table/relinfo.h"
 
 /*
- * Info of a locked relation; NULL if it is not replicated.  ERROR if it has lost its _converge
- * column or its key.
+ * Return the CvgRel of a locked table or partition, or NULL if it is not replicated.  Raises an
+ * ERROR if it has lost its _converge column or its key.
  */
 extern CvgRel *cvg_rel(Relation rel);
+
+/* Lock a relation with AccessShareLock, and return cvg_rel() for it. */
 extern CvgRel *cvg_rel_by_oid(Oid relid);
 
-/* Like cvg_rel(), but NULL unless it is cached; so it raises no error and takes no lock. */
+/*
+ * Return a replicated relation's CvgRel if it is cached, or else NULL.  Takes no lock, and raises
+ * no error.
+ */
 extern CvgRel *cvg_rel_if_cached(Oid relid);
 
-/* Like cvg_replicated_oid(), but faster for a table that is cached. */
+/*
+ * Return the OID of a replicated table by name, like cvg_replicated_oid(), but faster if it is
+ * cached.
+ */
 extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
 
 /*
- * Of a relation that is not replicated, by the key that the trigger's arguments name, or the
- * primary one.  NULL if it lacks that.
+ * Return a CvgRel for a relation that is not replicated but has row states, such as one that was
+ * restored from a dump.  Its key consists of the columns that the trigger's arguments name, or else
+ * is the primary key or the birth.  Returns NULL if there is no such index.  trigger may be NULL.
  */
 extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 
@@ -38,8 +57,8 @@ extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 extern bool cvg_strategy_is_name(const char *text);
 
 /*
- * The named strategy for a column of that type; lww if the name is unknown or does not suit the
- * type.
+ * Return the named strategy for a column of this type, allocated in mcxt.  The result is "lww" (the
+ * last write wins) if the name is unknown or the strategy does not suit the type.
  */
 extern CvgStrategy *cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt);
 

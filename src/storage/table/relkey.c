@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * relkey.c
- *	  The key of a replicated table: bytes, values, hashing and comparing.
+ *	  Encoding, decoding, hashing and comparing the keys of replicated rows.
  *
  * We look a row up by its key before we know whether the column accepts that value.  So keys are
  * read without domain checks and declared lengths, and a row whose key violates these is found,
@@ -9,10 +9,11 @@
  *
  * An unreadable key has no value here at all: a number that is too large, say, or a label that an
  * enum does not have yet.  A row of the table can have it only in a former form
- * (replication/quarantine/sweep.c).  The shelves store it as a NULL, which no other key contains,
- * followed by the text of its values.  That text does not depend on the type, so whoever has a
- * value can check whether something arrived for its key while it was unreadable, without knowing
- * when that changed.  The hashes of unreadable keys are adjacent.
+ * (replication/quarantine/sweep.c).  Tombstones and quarantined rows store such a key as a NULL,
+ * which no other key contains, followed by the text of its values.  That text does not depend on
+ * the type.  So code that has a valid key can check whether something arrived for that key while it
+ * was unreadable, without knowing when that changed.  The hashes of unreadable keys are in a small
+ * range, so that one index scan finds them all.  relkey.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,15 +34,19 @@ typedef struct CvgKeyColumn
 	FmgrInfo	hash;			/* extended hash function; invalid: hash the bytes */
 	FmgrInfo	eq;
 	Oid			collation;
-	CvgCodec	codec;			/* of the type below domains, of any length */
+	CvgCodec	codec;			/* for the base type, without a declared length */
 } CvgKeyColumn;
 
-/* Bits of a key's hash for what follows a leading number. */
+/*
+ * If a key of several columns begins with a number, the others get this many low bits of its hash.
+ */
 #define NUMBER_SHIFT	24
 
+/* Return the value of a key column that is a number, date or timestamp, as an int64. */
 static int64
 number_value(const CvgKeyColumn *kc, Datum value)
 {
+	Assert(kc->number);
 	switch (kc->eq.fn_oid)
 	{
 		case F_INT2EQ:
@@ -136,6 +141,7 @@ cvg_rel_put_key(CvgRel *rel, TupleTableSlot *slot, CvgBuf *out)
 	}
 }
 
+/* Hash the value of key column i with its type's hash function, or else by its encoded bytes. */
 static uint64
 hash_key_column(CvgRel *rel, int i, Datum value)
 {
@@ -154,8 +160,9 @@ hash_key_column(CvgRel *rel, int i, Datum value)
 }
 
 /*
- * Bulk work visits keys roughly in order, and its searches of the index on the hash should be in
- * order too.  So a leading number also leads the hash, and a birth hashes to its stamp.
+ * Return the hash of a key.  Bulk work visits keys roughly in order, and its searches of our
+ * indexes on the hash should be in order too.  So a key's leading number is also the high part of
+ * its hash, and the hash of a birth is its timestamp.
  */
 int64
 cvg_key_hash(CvgRel *rel, const CvgKey *k)
@@ -186,7 +193,7 @@ cvg_key_hash(CvgRel *rel, const CvgKey *k)
 	return (int64) hash;
 }
 
-/* The next value of key bytes. */
+/* Read the next value from key bytes.  Raises an ERROR if it is malformed or null. */
 static CvgValue
 next_key_value(CvgRel *rel, CvgReader *r)
 {
@@ -205,6 +212,7 @@ cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value)
 {
 	bool		isnull;
 
+	Assert(i >= 0 && i < rel->desc->nkeys);
 	return cvg_codec_get(&rel->keys[i].codec, value, &isnull);
 }
 
@@ -236,7 +244,7 @@ cvg_key_of_bytes(CvgRel *rel, CvgSlice bytes, CvgKey *key)
 	cvg_rel_decode_key(rel, bytes, key->values);
 }
 
-/* An attempt to read one value of a key. */
+/* The arguments of read_value(). */
 typedef struct ValueReading
 {
 	CvgRel	   *rel;
@@ -244,6 +252,7 @@ typedef struct ValueReading
 	CvgValue	value;
 } ValueReading;
 
+/* Decode one value of a key only to see whether that fails; called in a subtransaction. */
 static void
 read_value(void *arg)
 {
@@ -253,11 +262,11 @@ read_value(void *arg)
 }
 
 /*
- * Is a stored value a name that nothing has any more?  Labels are stored by name, and so are
- * regclass and its like, which are passed by value but travel as text.
+ * Is the stored value of key column i a name that no longer exists?  Enum labels are stored by
+ * name, and so are regclass and its like, which are passed by value but are encoded as text.
  */
 static bool
-is_lost(CvgRel *rel, int i, CvgValue value)
+names_missing_object(CvgRel *rel, int i, CvgValue value)
 {
 	CvgCodec   *codec = &rel->keys[i].codec;
 	ValueReading reading = {rel, i, value};
@@ -278,7 +287,7 @@ cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 		r = cvg_reader(bytes);
 		for (int i = 0; i < rel->desc->nkeys; i++)
 		{
-			if (is_lost(rel, i, next_key_value(rel, &r)))
+			if (names_missing_object(rel, i, next_key_value(rel, &r)))
 				return false;
 		}
 		cvg_rel_decode_key(rel, bytes, key.values);
@@ -300,8 +309,8 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 		CvgKeyColumn *kc = &rel->keys[i];
 		CvgValue	value = next_key_value(rel, &r);
 
-		/* a renamed label or object keeps its hash */
-		if (!is_lost(rel, i, value) &&
+		/* skip a name that is gone: a renamed label or object keeps its hash, which has matched */
+		if (!names_missing_object(rel, i, value) &&
 			!DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation,
 											cvg_rel_key_datum(rel, i, value), values[i])))
 			return false;
@@ -325,7 +334,10 @@ cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b)
  * ----------------------------------------------------------------
  */
 
-/* Integers are read as they came, and labels are text. */
+/*
+ * Convert the value of a key column to text, even if it does not fit the column.  Integers are read
+ * as bigint, and enum labels are text already.
+ */
 static CvgValue
 value_as_text(CvgKeyColumn *kc, CvgValue value)
 {
@@ -367,18 +379,19 @@ cvg_rel_unreadable_key_values(CvgSlice key)
 	return cvg_reader_rest(r);
 }
 
-/* An attempt to read a key. */
-typedef struct Reading
+/* The arguments and the result of read_key(). */
+typedef struct KeyReading
 {
 	CvgRel	   *rel;
 	CvgSlice	key;
 	Datum	   *values;
-} Reading;
+} KeyReading;
 
+/* Decode the key of a KeyReading; called in a subtransaction. */
 static void
 read_key(void *arg)
 {
-	Reading    *reading = arg;
+	KeyReading    *reading = arg;
 
 	cvg_rel_decode_key(reading->rel, reading->key, reading->values);
 }
@@ -386,7 +399,7 @@ read_key(void *arg)
 const char *
 cvg_rel_try_key(CvgRel *rel, CvgSlice key, Datum *values)
 {
-	Reading		reading = {rel, key, values};
+	KeyReading		reading = {rel, key, values};
 	const ErrorData *error = rel->desc->nkeys > 0 ? cvg_invalid_attempt(read_key, &reading) : NULL;
 
 	return error != NULL ? error->message : NULL;

@@ -1,7 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * relkey.h
- *	  Keys of rows.
+ *	  Encoding, decoding, hashing and comparing the keys of replicated rows.
+ *
+ * All nodes identify a row by its key, normally the primary key.  Tombstones, quarantined rows and
+ * row states are stored in tables of ours that serve all replicated tables.  They have the key as
+ * bytes, and are indexed by a hash of it.
+ *
+ * Terms:
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - birth: the replica id and timestamp of the insert that created a row.
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - quarantined row: a row from any node that violates a constraint here, and is kept in
+ *   converge.quarantine instead of its table.
+ * - row state: the metadata that records which writes a row contains.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
+ * - unreadable key: a key from another node that is no valid value of its type here, such as a
+ *   number that is too large.  It is stored in a form of its own (relkey.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -22,59 +37,68 @@ typedef struct CvgKey
 	CvgSlice	bytes;
 } CvgKey;
 
-/* Get the key of a row from its slot and state, or from key bytes. */
+/* Fill in *key from a row.  "state" is needed only in a table without a key, for the birth. */
 extern void cvg_key_of_row(CvgRel *rel, TupleTableSlot *slot, CvgSlice state, CvgKey *key);
+
+/* Fill in *key from its bytes, which are not copied. */
 extern void cvg_key_of_bytes(CvgRel *rel, CvgSlice bytes, CvgKey *key);
 
-/* Get only the key values of a row. */
+/* Store a row's key values in values[], in key order.  Raises an ERROR if one is null. */
 extern void cvg_rel_key_values(CvgRel *rel, TupleTableSlot *slot, Datum *values);
 
-/* Append the key values of a tuple (slot of this relation) as in a change. */
+/* Append the key of a row of this relation, encoded as in a change. */
 extern void cvg_rel_put_key(CvgRel *rel, TupleTableSlot *slot, CvgBuf *out);
 
 /*
- * A hash for finding tombstones and quarantined rows.  Keys that their operators call equal, like
- * 1.0 and 1.00, share it.
+ * Return the hash under which a key is stored.  Keys that are equal by their operators, like 1.0
+ * and 1.00, have the same hash.
  */
 extern int64 cvg_key_hash(CvgRel *rel, const CvgKey *key);
 
-/* Hash stored key bytes; false if they contain an enum label that no longer exists. */
+/*
+ * Set *hash to the present hash of stored key bytes.  Returns false if they contain a name that no
+ * longer exists, such as an enum label.
+ */
 extern bool cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash);
 
-/*
- * Decode key bytes, or value i of a key, ignoring declared lengths and domains.  ERROR on bad
- * bytes.
- */
+/* Decode key bytes into values[], ignoring declared lengths and domains.  ERROR on bad bytes. */
 extern void cvg_rel_decode_key(CvgRel *rel, CvgSlice key, Datum *values);
+
+/*
+ * Decode the value of key column i, ignoring its declared length and domain.  ERROR on bad bytes.
+ */
 extern Datum cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value);
 
 /*
- * Do key bytes of the same hash mean the row with this key?  They may have been
- * written when a key column had another type, or its enum other labels.
+ * Do stored key bytes equal the key with these values?  The caller has found their hashes equal.
+ * The bytes may have been written when a key column had another type, or its enum other labels.
  */
 extern bool cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values);
 
-/* Do two keys (in key order) mean the same row? */
+/* Are two keys equal by the operators of the key index?  Their values are in key order. */
 extern bool cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b);
 
-/* The range of the hashes of unreadable keys, which have no value here (see relkey.c). */
+/* The range of the hashes of unreadable keys. */
 #define CVG_ODD_KEYHASH		(PG_INT64_MIN + 1)
 #define CVG_ODD_KEYHASH_END (CVG_ODD_KEYHASH + PG_UINT32_MAX)
 
+/* Are these bytes in the form of an unreadable key, which begins with a NULL? */
 static inline bool
 cvg_rel_key_is_unreadable(const CvgRel *rel, CvgSlice key)
 {
 	return !(rel->desc->flags & CVG_DESC_KEYLESS) && key.len > 0 && key.data[0] == 0;
 }
 
-/*
- * Convert any key to the form of an unreadable one, and that form back to key bytes with text
- * values.
- */
+/* Convert ordinary key bytes to the form of an unreadable key, whether or not they are readable. */
 extern CvgSlice cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key);
+
+/* Convert the form of an unreadable key back to ordinary key bytes, whose values are texts. */
 extern CvgSlice cvg_rel_unreadable_key_values(CvgSlice key);
 
-/* A key as text, the same whatever types its columns have; empty in a table without one. */
+/*
+ * Return a key in a form that does not depend on the types of its columns; empty if there is no
+ * key.
+ */
 static inline CvgSlice
 cvg_rel_key_text(CvgRel *rel, CvgSlice key)
 {
@@ -83,7 +107,10 @@ cvg_rel_key_text(CvgRel *rel, CvgSlice key)
 	return cvg_rel_key_is_unreadable(rel, key) ? key : cvg_rel_unreadable_key(rel, key);
 }
 
-/* Try to decode a key.  Returns NULL, or why it is unreadable. */
+/*
+ * Try to decode ordinary key bytes, in a subtransaction.  Returns NULL, or why the key is
+ * unreadable.
+ */
 extern const char *cvg_rel_try_key(CvgRel *rel, CvgSlice key, Datum *values);
 
 /* Set up equality scan keys for a key index; the caller fills in their arguments. */

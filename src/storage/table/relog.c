@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * relog.c
- *	  Logging a row again, for nodes that have lost it.
+ *	  Logging existing rows again, for nodes that have lost them.
+ *
+ * relog.h explains why this is safe, and defines the terms.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,18 +22,23 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
+/*
+ * Add an insert of a row to the transaction's changes.  "hash" and "descriptor" give the definition
+ * of the table under which the image was written.
+ */
 static void
 log_row(const CvgRel *root, uint64 hash, CvgSlice descriptor, CvgSlice state, CvgSlice key,
 		CvgSlice image)
 {
 	CvgBuf	   *out = cvg_xactlog_begin(hash, descriptor, CVG_OP_INSERT, state);
 
+	Assert(state.len > 0);
 	cvg_change_whole_row(out, root->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key,
 						 image);
 	cvg_xactlog_end();
 }
 
-/* A CvgLockedRowFn. */
+/* Log the row in a slot, and set the bool at "arg".  A row without a state is skipped. */
 static void
 log_live_row(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 {
@@ -49,18 +56,19 @@ log_live_row(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 	*said = true;
 }
 
-/*
- * A transaction that takes a row out of the quarantine holds this lock, so it ends before we look.
- */
+/* Log the quarantined row or the tombstone of a key, and return whether anything was logged. */
 static bool
 log_shelved_row(CvgRel *root, CvgSlice key)
 {
 	CvgFetchAnswer row = {0};
 	CvgReader	reader;
 
+	/* wait for any transaction that is taking a row out of the quarantine */
 	if (cvg_shelf_any_quarantined(root->rootid, &root->none_quarantined))
 		cvg_shelf_lock_quarantined(root->rootid);
 	cvg_row_lookup(root, key, &row);
+
+	/* found == 2 means a tombstone */
 	if (row.state.len == 0 || row.descriptor.len == 0 ||
 		(row.found == 2 && !cvg_all_run(cvg_db(), CVG_RELEASE_AGAIN, NULL)))
 		return false;
@@ -75,6 +83,7 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 	int			nest = cvg_rel_codec_enter(root);
 	bool		said = false;
 
+	/* this must come before the row is locked; see relog.h */
 	(void) cvg_xactlog_stamp(cvg_db());
 	if (!cvg_row_lock(root, key, log_live_row, &said))
 		said = log_shelved_row(root, key);
@@ -82,7 +91,7 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 	return said;
 }
 
-/* A CvgRowFn. */
+/* Log one row of a table scan, and let the scan continue. */
 static bool
 relog_live_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 {
@@ -90,6 +99,7 @@ relog_live_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Log all tombstones, or all quarantined rows, of a table. */
 static void
 relog_shelf(CvgRel *root, CvgShelf shelf)
 {
@@ -99,6 +109,7 @@ relog_shelf(CvgRel *root, CvgShelf shelf)
 	CvgShelved	row;
 	Snapshot	snapshot;
 
+	/* the scan would not see tombstones that are still buffered in memory */
 	cvg_tombstones_write();
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	cvg_shelf_begin(&scan, shelf, root->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);

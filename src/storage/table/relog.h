@@ -1,17 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * relog.h
- *	  Logging a row again, for nodes that have lost it.
+ *	  Logging existing rows again, for nodes that have lost them.
  *
- * The row is logged as an insert with its present state and no new dot.  On a node that already has
- * all of that state it does nothing, and it depends on everything applied here, so it cannot arrive
- * too early.  The simulator has a mutation for each of two rules (test/sim/relog.c):
+ * This serves the repair of tables, and tables whose key or replication has changed.
  *
- *	* We publish a stamp first, which holds our horizon back, then lock the row, and then read it.
- *	  Otherwise it could be deleted meanwhile, all nodes could forget the delete, and the row
- *	  would come back.
- *	* A tombstone that is logged again is skipped where it has been forgotten.  Older releases do
- *	  not skip it, so none is logged until all nodes run this one.
+ * A row is logged as an insert with its present row state, which records no new write.  On a node
+ * that already has all of that state, the insert does nothing.  The transaction depends on
+ * everything that is applied here, so it cannot arrive too early.  Two rules keep this safe, and
+ * the simulator has a mutation for each (test/sim/relog.c):
+ *
+ * - We take a timestamp first, which holds our horizon back, then lock the row, and then read it.
+ *   Otherwise the row could be deleted meanwhile, all nodes could remove its tombstone, and the row
+ *   would come back.
+ * - A node that has already removed a tombstone skips it when it is logged again.  Older releases
+ *   do not, so tombstones are logged only once all nodes run CVG_RELEASE_AGAIN.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - quarantined row: a row from any node that violates a constraint here, and is kept in
+ *   converge.quarantine instead of its table.
+ * - image: all values of a row, in bytes that every node can read.
+ * - horizon: the timestamp up to which this node has told others that all its writes are logged.
+ *   Nodes remove tombstones only when all horizons have passed them.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,14 +35,14 @@
 #include "storage/table/relinfo.h"
 
 /*
- * Log the row of a key, whether live, quarantined or deleted.  False if there is no row, or it was
- * written while triggers were off.
+ * Log the row of a key, whether live, quarantined or deleted.  Returns false if there is no such
+ * row, or it has no state because it was written while triggers were off.
  */
 extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 
 /*
- * All rows of a table and its partitions: live, quarantined and deleted.  The caller's lock keeps
- * writers out.
+ * Log all rows of a table and its partitions: live, quarantined and deleted.  The caller holds a
+ * lock that keeps writers out.
  */
 extern void cvg_relog_table(Oid rootid);
 

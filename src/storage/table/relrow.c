@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * relrow.c
- *	  Rows of replicated tables: their states and images, and scans of whole tables.
+ *	  Reading the states and values of rows in replicated tables, and scanning whole tables.
+ *
+ * relrow.h describes the functions, and defines the terms.
  *
  *-------------------------------------------------------------------------
  */
@@ -80,7 +82,7 @@ cvg_rel_set_state(const CvgRel *rel, TupleTableSlot *slot, Datum state)
 	slot->tts_isnull[rel->state_attnum - 1] = false;
 }
 
-/* Make room for the state, one derived value, and "more" others. */
+/* Start an empty list with room for the state, one derived value, and "more" others. */
 static void
 init_replaced(CvgReplaced *replaced, int more)
 {
@@ -118,6 +120,7 @@ cvg_replaced_add(CvgReplaced *replaced, AttrNumber attnum, Datum value, bool isn
 void
 cvg_replaced_state(CvgReplaced *replaced, AttrNumber state_attnum, CvgSlice state)
 {
+	Assert(state_attnum > 0);
 	cvg_replaced_add(replaced, state_attnum, cvg_varlena_copy(state), false);
 }
 
@@ -189,9 +192,10 @@ cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
 }
 
 /*
- * The planner runs the constant parts of the table's indexes and statistics, which are the owner's
- * code.  So only the names are looked up as the superuser.  Such code needs the owner's schemas,
- * which come after pg_catalog: qualify a function unless its argument types match exactly.
+ * Run a query about a table as its owner.  The planner runs the constant parts of the table's
+ * indexes and statistics, which are the owner's code.  So only the names are looked up as the
+ * superuser.  Such code needs the owner's schemas, which come after pg_catalog: qualify a function
+ * unless its argument types match exactly.
  */
 char *
 cvg_ask_table(const char *query, Oid relid)

@@ -1,7 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * relrow.h
- *	  Rows of replicated tables: their states and images, and scans of whole tables.
+ *	  Reading the states and values of rows in replicated tables, and scanning whole tables.
+ *
+ * These helpers hide whether a table keeps its row states in the column _converge or outside the
+ * table (states.h), and adapt states that were written before a column was renamed or dropped.  The
+ * header also declares truncate.c and earlier_columns.c.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - image: all values of a row, in bytes that every node can read.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
+ * - unit: columns that win or lose a conflict together; usually one.  Row states name a unit by an
+ *   id that is derived from the column's name.
+ * - move: the rule that what row states say of one unit id now applies to another.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,25 +26,28 @@
 #include "core/row/rowstate.h"
 #include "storage/table/relinfo.h"
 
+struct CvgInvalid;
 struct CvgPastColumn;
 #include "storage/table/states.h"
 
 /*
- * The state of a row, in the present units; empty if it has none.  A state outside the table
- * (states.h) is the latest one, which stays valid only while the caller holds the row, or the one
- * that the snapshot sees.
+ * Return the state of a row with the present unit ids, or an empty slice if it has none.  If states
+ * are outside the table, this is the latest one, which stays right only while the caller has the
+ * row locked.
  */
 extern CvgSlice cvg_rel_state(CvgRel *rel, TupleTableSlot *slot);
+
+/* Return a row's state like cvg_rel_state(); one outside the table is read with the snapshot. */
 extern CvgSlice cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot);
 
-/* A row's state with its entry, in a table whose states are outside. */
+/* Find a state outside the table like cvg_state_find(), and convert it to the present unit ids. */
 extern void cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot,
 							   CvgStateEntry *entry);
 
-/* A state that was kept elsewhere than in the row, in the present units. */
+/* Convert the state of a deleted or quarantined row to the present unit ids. */
 extern CvgSlice cvg_rel_present_state(const CvgRel *rel, CvgSlice state);
 
-/* Apply moves of units to a state.  Returns the input if nothing moves. */
+/* Return a state with n moves applied to it, or the input itself if none concerns it. */
 extern CvgSlice cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves,
 								   int n);
 
@@ -53,23 +68,28 @@ typedef struct CvgReplaced
 	bool	   *nulls;
 } CvgReplaced;
 
-/* Start an empty list, with room for the state and for all columns that merge. */
+/*
+ * Start an empty list, with room for the state and for all columns that are CRDTs or have a
+ * strategy.
+ */
 extern void cvg_replaced_init(CvgReplaced *replaced, CvgRel *rel);
-/* any column may be replaced */
+
+/* Start an empty list, with room for the state and for every column. */
 extern void cvg_replaced_init_all(CvgReplaced *replaced, CvgRel *rel);
+
+/* Add a column's new value to the list, which must have room for it. */
 extern void cvg_replaced_add(CvgReplaced *replaced, AttrNumber attnum, Datum value,
 							 bool isnull);
 
-/* Add a copy of the state. */
+/* Add a copy of a row state to the list, as the new value of the state column. */
 extern void cvg_replaced_state(CvgReplaced *replaced, AttrNumber state_attnum, CvgSlice state);
 
 /* ---- whole rows ---- */
 
 /*
- * Append the image of a row: all stored columns, with the key.  The invalid values override those
- * in the slot.
+ * Append the image of a row: all columns but generated ones, including the key.  Values in the list
+ * "invalid" (invalid_value.h), which may be NULL, override those in the slot.
  */
-struct CvgInvalid;
 extern void cvg_rel_put_image(CvgRel *rel, TupleTableSlot *slot, const struct CvgInvalid *invalid,
 							  CvgBuf *out);
 
@@ -83,8 +103,8 @@ typedef bool (*CvgRowFn) (CvgRel *rel, TupleTableSlot *slot, void *arg);
 extern bool cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgRowFn fn, void *arg);
 
 /*
- * Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers
- * out.
+ * Call cvg_rel_scan() with the latest snapshot, as the table's owner and inside cvg_codec_enter().
+ * The caller holds a lock that keeps writers out.
  */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
@@ -94,36 +114,40 @@ extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *
  */
 extern char *cvg_ask_table(const char *query, Oid relid);
 
-/* Does it have a row for which this SQL condition holds? */
+/* Does a table have a row for which this SQL condition holds? */
 extern bool cvg_has_rows(Oid relid, const char *condition);
 
 /* ---- truncate.c ---- */
 
 /*
- * TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this
- * transaction.
+ * Do a TRUNCATE ONLY, whatever foreign keys refer to the table.  The caller fills the table again
+ * in this transaction.
  */
 extern void cvg_truncate(Oid relid);
 
-/* Rid a table that is empty for us, and locked exclusively, of its deleted rows. */
+/*
+ * Physically remove the deleted rows of a table in which no row is visible any more, by giving it
+ * new files.  Fires no triggers.  The caller holds AccessExclusiveLock.
+ */
 extern void cvg_shed_deleted_rows(Relation rel);
 
 /* ---- earlier_columns.c ---- */
 
 /*
- * The moves from former units to the present ones, or NULL.  Those with "before" come last: live
- * rows do not need them.
+ * Return the moves from former unit ids to the present ones, or NULL, and set *n.  "past" is the
+ * history of the table's columns.  Moves with a time limit ("before") come last, because rows that
+ * are in the table do not need them.
  */
 extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, const struct CvgPastColumn *past,
 									  int npast, int *n);
 
 /*
- * The value that an image has for a present column, whatever the column was called when the
- * image was made.  NULL if it has none, or one of another type.
+ * Return the value that an image has for a present column, whatever the column was called when the
+ * image was written.  Returns NULL if the image has none, or one of another type.
  */
 extern const CvgValue *cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image);
 
-/* Is this the unit of the column, or one that it had under an earlier name? */
+/* Is this the unit id of a column, or one that the column had under an earlier name? */
 extern bool cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit);
 
 #endif							/* CVG_TABLE_RELROW_H */

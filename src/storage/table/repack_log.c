@@ -5,8 +5,9 @@
  *
  * pg_repack copies a table, and has a trigger log what is written meanwhile.  The trigger is ENABLE
  * ALWAYS, so it fires for the changes of other nodes.  But we fire no triggers when we complete a
- * value that merges, give a row a new state, or remove a row in the course of a command.  The copy
- * would lack these writes, so we call the trigger's function for them.
+ * CRDT value that a statement has written, update a row's replication metadata, or remove a row in
+ * the course of a DDL command.  The copy would lack these writes, so we call the trigger's function
+ * for them.
  *
  * pg_repack replays its log in order.  Our AFTER trigger fires before pg_repack's, which then logs
  * the version that the statement wrote, not the one that we have put in its place.  So ours is
@@ -32,6 +33,7 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
+/* A row version that is to be logged before the commit. */
 typedef struct RowVersion
 {
 	Oid			relid;
@@ -143,7 +145,7 @@ cvg_repack_before_commit(void)
 		log_if_current(version);
 }
 
-/* Forget those versions. */
+/* Forget the list of unlogged versions, whose memory goes with the transaction. */
 void
 cvg_repack_at_end(CvgXactEnd end)
 {

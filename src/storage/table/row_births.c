@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * row_births.c
- *	  Giving each row of a table that loses its key a birth of its own.
+ *	  Giving each row of a table that loses its key a distinct birth.
  *
  * Without a key, a row is identified by its birth.  But the rows that a table had when it was
  * replicated may all share one (states.c).  Every node drops the key by itself, and all must give a
- * row the same new birth.  So a shared birth is moved back by a hash of the row's key, which
- * depends on neither the order of the rows nor the node.  The few births that collide after that
- * are moved again, in further rounds, until all are distinct.
+ * row the same new birth.  So the timestamp of a shared birth is moved back by a hash of the row's
+ * key, which depends on neither the order of the rows nor the node.  The few births that collide
+ * after that are moved again, in further rounds, until all are distinct.
  *
  * Each round reads the table and sorts its births within maintenance_work_mem.  A table whose
  * births are distinct already is read once, and none of its rows changes.
@@ -42,6 +42,7 @@ struct CvgBirths
 	CvgStamp   *shared[MAX_ROUNDS]; /* ascending: the births that are moved in each round */
 };
 
+/* Compare two timestamps, for bsearch(). */
 static int
 compare_stamps(const void *a, const void *b)
 {
@@ -51,7 +52,10 @@ compare_stamps(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* The state that a row with this key gets; the same slice if it does not change. */
+/*
+ * Return the state of the row with this key after all rounds of the plan.  If the birth does not
+ * move, that is the very slice that was passed in.
+ */
 static CvgSlice
 separate_birth(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice key)
 {
@@ -77,17 +81,17 @@ separate_birth(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice ke
 }
 
 /* One pass over the rows of a table. */
-typedef struct Pass
+typedef struct TableScanState
 {
 	const CvgBirths *births;
-	Tuplesortstate *sort;		/* while planning */
-	TupleTableSlot *slot;
-	CvgRestamp *restamp;		/* while writing */
-} Pass;
+	Tuplesortstate *sort;		/* while planning: sorts the births */
+	TupleTableSlot *slot;		/* while planning: holds one birth */
+	CvgRestamp *restamp;		/* while writing: updates the rows */
+} TableScanState;
 
-/* The state that a row gets by the rounds so far; *moved says whether that is another one. */
+/* Return a row's state after the rounds planned so far, and set *moved if its birth has changed. */
 static CvgSlice
-new_state(const Pass *pass, CvgRel *rel, TupleTableSlot *row, bool *moved)
+new_state(const TableScanState *pass, CvgRel *rel, TupleTableSlot *row, bool *moved)
 {
 	CvgSlice	state = cvg_rel_state(rel, row);
 	CvgSlice	result;
@@ -99,11 +103,13 @@ new_state(const Pass *pass, CvgRel *rel, TupleTableSlot *row, bool *moved)
 	return result;
 }
 
-/* A CvgRowFn. */
+/*
+ * Add a row's birth, as it is after the rounds planned so far, to the sort.  Never stops the scan.
+ */
 static bool
 sort_birth(CvgRel *rel, TupleTableSlot *row, void *arg)
 {
-	Pass	   *pass = arg;
+	TableScanState	   *pass = arg;
 	bool		moved;
 	CvgSlice	state = new_state(pass, rel, row, &moved);
 
@@ -117,9 +123,12 @@ sort_birth(CvgRel *rel, TupleTableSlot *row, void *arg)
 	return true;
 }
 
-/* Call fn for each row of a tree.  With write, it can give the rows new states in the column. */
+/*
+ * Call fn for each row of a partition tree.  With "write", pass->restamp is set up for each
+ * partition, so that fn can store new states.
+ */
 static void
-scan_tree(List *tree, CvgRowFn fn, Pass *pass, bool write)
+scan_tree(List *tree, CvgRowFn fn, TableScanState *pass, bool write)
 {
 	foreach_oid(relid, tree)
 	{
@@ -137,12 +146,15 @@ scan_tree(List *tree, CvgRowFn fn, Pass *pass, bool write)
 	}
 }
 
-/* Find the births that several rows have after the rounds so far.  Returns their number. */
+/*
+ * Set *shared to a sorted array of the births that several rows still have after the rounds planned
+ * so far, and return its length.
+ */
 static int
 find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 {
 	TupleDesc	desc = CreateTemplateTupleDesc(1);
-	Pass		pass = {births};
+	TableScanState		pass = {births};
 	CvgStamp	previous = 0;
 	int			n = 0;
 	int			nest = 0;
@@ -175,12 +187,12 @@ find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 	return n;
 }
 
-/* Work out which births have to move.  The result is in the current memory context. */
 CvgBirths *
 cvg_births_plan(List *tree)
 {
 	CvgBirths  *births = palloc0_object(CvgBirths);
 
+	Assert(tree != NIL);
 	while (births->nrounds < MAX_ROUNDS)
 	{
 		int			round = births->nrounds;
@@ -194,11 +206,14 @@ cvg_births_plan(List *tree)
 		 get_rel_name(linitial_oid(tree)));
 }
 
-/* A CvgRowFn. */
+/*
+ * Store a row's state in the column if its birth has moved, or if the state was kept outside the
+ * table.  Never stops the scan.
+ */
 static bool
 write_birth(CvgRel *rel, TupleTableSlot *row, void *arg)
 {
-	Pass	   *pass = arg;
+	TableScanState	   *pass = arg;
 	bool		moved;
 	CvgSlice	state = new_state(pass, rel, row, &moved);
 
@@ -207,10 +222,9 @@ write_birth(CvgRel *rel, TupleTableSlot *row, void *arg)
 	return true;
 }
 
-/* Put the new states into the column, which must exist, even if the states are outside so far. */
 void
 cvg_births_write(const CvgBirths *births, List *tree)
 {
 	if (births->nrounds > 0 || cvg_states_outside(linitial_oid(tree), NULL))
-		scan_tree(tree, write_birth, &(Pass) {births}, true);
+		scan_tree(tree, write_birth, &(TableScanState) {births}, true);
 }

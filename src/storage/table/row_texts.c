@@ -3,6 +3,9 @@
  * row_texts.c
  *	  A row as the texts of its values.
  *
+ * Output functions run under cvg_codec_enter(), which fixes settings such as DateStyle, so that a
+ * text means the same in every session.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -1,9 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * row_texts.h
- *	  A row as the texts of its values, from which an INSERT makes exactly that row again.
+ *	  A row as the texts of its values, from which an INSERT creates exactly that row again.
  *
- * JSON would not do: it has one null for two, and types choose their own form in it.
+ * Rows and values that a conflict has overwritten or deleted are recorded in this form, so that
+ * functions such as converge.restore() can put them back.  Only some of a row's columns may be
+ * known.
+ *
+ * JSON would not do: it cannot distinguish an SQL NULL from a JSON null, and a cast can give a type
+ * any JSON form.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,33 +20,40 @@
 #include "executor/tuptable.h"
 #include "utils/relcache.h"
 
-/* The arrays are indexed by the attribute numbers of "relid", which is no partition. */
+/* Some or all columns of a row.  The arrays are indexed by attribute number, from 1. */
 typedef struct CvgRowTexts
 {
-	Oid			relid;
+	Oid			relid;			/* the table; never a partition */
 	int			natts;
-	bool	   *known;
-	char	  **values;			/* NULL for a null */
+	bool	   *known;			/* is the column's value known? */
+	char	  **values;			/* NULL for a null, or if not known */
 } CvgRowTexts;
 
-/* A row of which no column is known. */
+/* Return a palloc'ed row of a table, with no column known.  Locks the table for reading. */
 extern CvgRowTexts *cvg_texts_new(Oid relid);
+
+/* Return a copy of a row, which shares the strings with the original. */
 extern CvgRowTexts *cvg_texts_copy(const CvgRowTexts *row);
 
-/* Set a column by its name.  Generated columns and the row state are passed over. */
+/*
+ * Set a column, given by name, to a value of this type.  Does nothing for a column that does not
+ * exist, a generated column, or our state column.
+ */
 extern void cvg_texts_set(CvgRowTexts *row, const char *column, Oid type, Datum value, bool isnull);
 
-/* Set the included columns of a slot, or all if "include" is NULL. */
+/* Set the columns of a slot for which include[attnum - 1] is true, or all if "include" is NULL. */
 extern void cvg_texts_set_slot(CvgRowTexts *row, TupleTableSlot *slot, const bool *include);
 
-/* From a value of the table's row type. */
+/* Return the row for a composite value of the table's row type. */
 extern CvgRowTexts *cvg_texts_of_record(Oid relid, Datum record);
 
-/* As a text[] of attribute numbers and values in turn, and back. */
+/* Return the known columns as a text[], in which attribute numbers and values alternate. */
 extern Datum cvg_texts_to_array(const CvgRowTexts *row);
+
+/* Return the row for a result of cvg_texts_to_array().  Invalid attribute numbers are ignored. */
 extern CvgRowTexts *cvg_texts_from_array(Oid relid, Datum array);
 
-/* Do two rows have the same text in a column, or both none? */
+/* Do two rows have the same text in a column?  Nulls and unknown values count as equal. */
 extern bool cvg_texts_agree(const CvgRowTexts *a, const CvgRowTexts *b, AttrNumber attnum);
 
 #endif							/* CVG_TABLE_ROW_TEXTS_H */

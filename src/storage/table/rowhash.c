@@ -3,6 +3,8 @@
  * rowhash.c
  *	  Hashing the rows of a table so that all nodes get the same result.
  *
+ * rowhash.h says what is hashed, and defines the terms.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -12,6 +14,7 @@
 #include "executor/tuptable.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
+#include "storage/lmgr.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/relkey.h"
@@ -24,20 +27,24 @@
 #define LOOK_MS		1000
 #define LOOK_ROWS	1024
 
-typedef struct Hashing
+/* The state of one call of cvg_rows_hash(). */
+typedef struct HashScan
 {
 	Relation	root;
 	Snapshot	snapshot;
-	bool		gives_way;
-	TimestampTz looked_at;
-	uint64		rows;
+	bool		gives_way;		/* fail if a command waits for the table? */
+	TimestampTz looked_at;		/* when we last checked for that */
+	uint64		rows;			/* number of rows hashed, if gives_way */
 	CvgRowHashFn fn;
 	void	   *arg;
-	int		   *order;			/* the columns to hash */
+	int		   *order;			/* indexes of the columns to hash, sorted by name */
 	int			ncolumns;
-} Hashing;
+} HashScan;
 
-/* Column indexes of a descriptor by name, generated ones left out. */
+/*
+ * Return the indexes of a descriptor's columns sorted by name, without the generated columns, and
+ * set *n to their number.
+ */
 static int *
 columns_by_name(const CvgDescriptor *desc, int *n)
 {
@@ -58,7 +65,10 @@ columns_by_name(const CvgDescriptor *desc, int *n)
 	return order;
 }
 
-/* Rewrite the value at the end of the buffer with its attributes sorted by name. */
+/*
+ * Sort the attributes of a composite value by name, since nodes may have them in different orders.
+ * The value is the last in the buffer, from offset "start"; "form" describes its type (typeform.h).
+ */
 static void
 order_value(CvgBuf *out, size_t start, CvgSlice form)
 {
@@ -73,10 +83,11 @@ order_value(CvgBuf *out, size_t start, CvgSlice form)
 }
 
 /*
- * ERROR if a command waits for the table.  Only ALTER TABLE and the like have to wait for a reader.
+ * Check now and then whether a command is waiting for the table, and raise an ERROR if so.  Only
+ * commands that need AccessExclusiveLock have to wait for a reader.
  */
 static void
-give_way(Hashing *h)
+give_way(HashScan *h)
 {
 	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 ||
 		!cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
@@ -99,11 +110,11 @@ give_way(Hashing *h)
 				 errhint("Compare the table again after that command has finished.")));
 }
 
-/* A CvgRowFn: hash the portable form of a row. */
+/* Hash one row, and pass the result to the HashScan's callback.  Never stops the scan. */
 static bool
 hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	Hashing    *h = arg;
+	HashScan    *h = arg;
 	CvgSlice	state = cvg_rel_state_as_of(rel, slot, h->snapshot);
 	CvgBuf		key = cvg_new_buf();
 	CvgBuf		clock = cvg_new_buf();
@@ -135,11 +146,12 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 void
 cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn, void *arg)
 {
-	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
+	HashScan		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
 	List	   *relids = cvg_table_tree(RelationGetRelid(root), AccessShareLock);
 	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
 	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 
+	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
 	h.order = columns_by_name(cvg_rel(root)->desc, &h.ncolumns);
 	foreach_oid(relid, relids)
 	{

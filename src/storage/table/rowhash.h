@@ -3,9 +3,16 @@
  * rowhash.h
  *	  Hashing the rows of a table so that all nodes get the same result.
  *
- * A row is hashed in its portable form (what would be sent to a peer): key, row clock,
- * and the stored columns by name, so that neither encodings nor the order of columns nor
- * partitioning matter.  Generated columns are not part of it.
+ * Nodes compare their tables by these hashes (api/compare, replication/serve/digests.c).  A row is
+ * hashed in the form in which it would be sent to a peer: its key, its clock, and the stored
+ * columns sorted by name.  So neither encodings, nor the order of columns, nor partitioning matter.
+ * Generated columns are left out.
+ *
+ * Terms:
+ * - clock of a row: for each node, the timestamp of its last write to the row.
+ * - birth: the replica id and timestamp of the insert that created a row.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,18 +26,21 @@
 
 #include <xxhash.h>
 
-/* key is encoded as in a change, or is the row's birth if the table has no key. */
+/*
+ * Receives the hash of a row.  "key" is encoded as in a change, or is the row's birth if the table
+ * has no key.
+ */
 typedef void (*CvgRowHashFn) (CvgSlice key, XXH128_hash_t hash, void *arg);
 
 /*
- * Call fn for each visible row of a replicated table, its partitions included, in a
- * context that is reset after each.  The caller has a lock on the table.  With gives_way
- * it ends with an error (55P03) as soon as a command waits for that lock.
+ * Call fn for each row that the snapshot sees in a replicated table and its partitions, in a memory
+ * context that is reset after each.  The caller has locked the table.  With gives_way, the scan
+ * ends with an error (55P03) soon after another command begins to wait for that lock.
  */
 extern void cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 						  void *arg);
 
-/* A hash of the names and types of the columns that are hashed. */
+/* Return a hash of the names and types of the columns that go into the hashes of rows. */
 extern uint64 cvg_columns_hash(Relation root);
 
 #endif							/* CVG_TABLE_ROWHASH_H */

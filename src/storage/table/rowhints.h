@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * rowhints.h
- *	  Where rows, and their entries in converge.states, were when they were last seen.
+ *	  Remembering where rows were last found, to spare index searches.
+ *
+ * A *hint* is a guess at a row's TID, kept in shared memory under its table and the hash of its key
+ * (relkey.h).  Apply, which writes the changes of other nodes, uses hints to find rows of users'
+ * tables.  state_singles.c uses them for converge.states, which has the replication metadata of
+ * such rows.  A hint may be wrong, so the caller must check the key of the row that it finds.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,36 +21,39 @@
 #include "storage/itemptr.h"
 #include "utils/snapshot.h"
 
-/* What a key is used to find. */
+/* What a hint leads to. */
 typedef enum CvgHinted
 {
-	CVG_HINTED_STATE,			/* the row's entry in converge.states */
-	CVG_HINTED_ROW
+	CVG_HINTED_STATE,			/* the key's row in converge.states */
+	CVG_HINTED_ROW				/* the row in the user's table */
 } CvgHinted;
 
 #define CVG_MAX_HINTS	2
 
-/* Fill in the line pointers that its index entry may have, and return their number. */
+/*
+ * Fill in places[] with up to CVG_MAX_HINTS TIDs that a key's index entry may point to, and return
+ * their number.
+ */
 extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places);
 
 /*
- * Find the version at that place that the snapshot sees, whatever its key, and return its pinned
- * buffer or InvalidBuffer.  The page is pruned if it has less free space than "room".  The caller
- * has locked the table.
+ * Set *tuple to the version that the snapshot sees in the HOT chain at "place", whatever its key,
+ * and return its pinned buffer.  Returns InvalidBuffer if there is none.  The page is pruned if it
+ * has less free space than "room".  The caller has locked the table.
  */
 extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
 							  HeapTuple tuple);
 
-/* Remember a place that the hints did not lead to. */
+/* Remember the TID of a key's index entry, after the hints have not led to it. */
 extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place);
 
 /*
- * Call between index_getnext_tid() and index_fetch_heap(); row is the expected length of a row.
- *
- * An index scan prunes each page that it moves to, as soon as the page has one dead version and is
- * as full as its fillfactor allows.  Where rows are updated all the time, that costs a fifth of
- * applying an UPDATE.  So we move the scan to the page beforehand, and prune only if the next
- * version has no room.
+ * Make an index scan prune its next heap page only if that is full.  Call this between
+ * index_getnext_tid() and index_fetch_heap(); "row" is the expected length of a row.  An index scan
+ * prunes each page that it moves to, as soon as the page has one dead version and is as full as its
+ * fillfactor allows.  Where rows are updated all the time, that costs a fifth of applying an
+ * UPDATE.  So we move the scan to the page beforehand, and prune only if the next version has no
+ * room.
  */
 static inline void
 cvg_prune_if_full(IndexScanDesc scan, Size row)
@@ -53,7 +61,7 @@ cvg_prune_if_full(IndexScanDesc scan, Size row)
 	cvg_index_prune(scan, 2 * MAXALIGN(row));
 }
 
-/* The length of a row that was fetched. */
+/* Return the length of a row that was fetched into a slot, or BLCKSZ if it is not a heap tuple. */
 static inline Size
 cvg_fetched_length(TupleTableSlot *slot)
 {

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * rowjson.c
- *	  Rows and keys as jsonb, for people to read.
+ *	  Converting rows and keys to jsonb, for people to read.
+ *
+ * We call jsonb_build_object() directly.  Its arguments are collected in a list called "members",
+ * of Const nodes in which names and values alternate.  rowjson.h defines the terms that are used
+ * here.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +24,7 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+/* Return a Const of type text, which is null if "value" is NULL. */
 static Const *
 make_text(const char *value)
 {
@@ -38,10 +43,7 @@ add_column(List *members, Relation relation, AttrNumber attnum, Datum value, boo
 							 isnull, att->attbyval));
 }
 
-/*
- * jsonb_build_object(...) takes the types of its arguments from the call's expression.  Returns 0
- * if there are none.
- */
+/* Return jsonb_build_object() of the members, or 0 if there are none. */
 static Datum
 build_object(List *members)
 {
@@ -51,8 +53,11 @@ build_object(List *members)
 	int			nest = 0;
 	Datum		result;
 
+	Assert(n % 2 == 0);
 	if (n == 0)
 		return (Datum) 0;
+
+	/* the function takes the types of its arguments from the expression of the call */
 	fmgr_info(F_JSONB_BUILD_OBJECT_ANY, &flinfo);
 	fmgr_info_set_expr((Node *) makeFuncExpr(F_JSONB_BUILD_OBJECT_ANY, JSONBOID, members,
 											 InvalidOid, InvalidOid, COERCE_EXPLICIT_CALL),
@@ -76,44 +81,47 @@ build_object(List *members)
 	return result;
 }
 
-typedef struct Building
+/* The argument and the result of try_build_object(). */
+typedef struct BuildAttempt
 {
 	List	   *members;
 	Datum		result;
-} Building;
+} BuildAttempt;
 
-/* A CvgAttemptFn. */
+/* Build the object of a BuildAttempt; called in a subtransaction. */
 static void
-build(void *arg)
+try_build_object(void *arg)
 {
-	((Building *) arg)->result = build_object(((Building *) arg)->members);
+	((BuildAttempt *) arg)->result = build_object(((BuildAttempt *) arg)->members);
 }
 
 /*
- * Not all values fit jsonb: json may have \u0000, or a number beyond numeric.  Those are shown as
- * text.  0 if even that fails.
+ * Build an object like build_object(), but show values that jsonb cannot hold as text.  A json
+ * value may contain \u0000, for example, or a number beyond numeric.  Returns 0 if even that fails.
  */
 static Datum
 build_carefully(List *members)
 {
-	Building	all = {members};
+	BuildAttempt	all = {members};
 
-	if (cvg_invalid_attempt(build, &all) == NULL)
+	if (cvg_invalid_attempt(try_build_object, &all) == NULL)
 		return all.result;
 	for (int i = 1; i < list_length(members); i += 2)
 	{
 		Const	   *value = list_nth(members, i);
 
-		if (cvg_invalid_attempt(build, &(Building) {list_make2(list_nth(members, i - 1), value)}) ==
+		if (cvg_invalid_attempt(try_build_object,
+								&(BuildAttempt) {list_make2(list_nth(members, i - 1), value)}) ==
 			NULL)
 			continue;
 		lfirst(list_nth_cell(members, i)) = make_text(
 			OidOutputFunctionCall(cvg_type_row(value->consttype).typoutput, value->constvalue));
 	}
-	(void) cvg_invalid_attempt(build, &all);
+	(void) cvg_invalid_attempt(try_build_object, &all);
 	return all.result;
 }
 
+/* Call build_carefully() as the table's owner, since casts to json are users' code. */
 static Datum
 build_as_owner(const CvgRel *rel, List *members)
 {
@@ -124,22 +132,26 @@ build_as_owner(const CvgRel *rel, List *members)
 	return result;
 }
 
-typedef struct Reading
+/* The arguments and the result of read_columns(). */
+typedef struct ImageReader
 {
 	Relation	relation;
 	CvgRel	   *rel;
-	const CvgDescriptor *descriptor;
+	const CvgDescriptor *descriptor;	/* under which the image was written */
 	const CvgImage *image;
-	int			from;			/* of the image's columns */
+	int			from;			/* range of the image's columns to read */
 	int			until;
-	List	   *members;
-} Reading;
+	List	   *members;		/* the result */
+} ImageReader;
 
-/* A CvgAttemptFn. */
+/*
+ * Decode a range of an image's columns, and append those that the table still has to the
+ * ImageReader's members.  Called in a subtransaction.
+ */
 static void
 read_columns(void *arg)
 {
-	Reading    *r = arg;
+	ImageReader    *r = arg;
 
 	for (int i = r->from; i < r->until; i++)
 	{
@@ -156,12 +168,12 @@ read_columns(void *arg)
 	}
 }
 
-/* Names and values in turn, as add_column() makes them. */
+/* Decode an image into a list of members.  Returns NIL if it is empty or the descriptor is NULL. */
 static List *
 read_image(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescriptor *descriptor)
 {
 	CvgImage   *image = palloc(sizeof(CvgImage));
-	Reading		r = {relation, rel, descriptor, image};
+	ImageReader		r = {relation, rel, descriptor, image};
 	int			nest;
 
 	if (bytes.len == 0 || descriptor == NULL)

@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * rowjson.h
- *	  Rows and keys as jsonb, for people to read.
+ *	  Converting rows and keys to jsonb, for people to read.
+ *
+ * The records of conflicts and the views of quarantined rows show rows this way.  A row becomes an
+ * object with a member for each column.  The functions that return a Datum return 0 if there is
+ * nothing to show.
+ *
+ * Terms:
+ * - image: all values of a row, in bytes that every node can read.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - unreadable key: a key from another node that is no valid value of its type here.
+ * - invalid value: a value from another node that its column cannot have here (invalid_value.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -14,27 +25,33 @@
 #include "storage/table/row_texts.h"
 
 /*
- * Some columns of a row; 0 if none are included.  Runs the types' casts, so call it as the table's
- * owner.
+ * Return the columns of a row for which include[attnum - 1] is true, or 0 if there are none.  This
+ * runs the types' casts to json, so call it as the table's owner.
  */
 extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
-/* The JSON text of a value of a built-in type. */
+/* Return a value of a built-in type as a palloc'ed JSON text. */
 extern char *cvg_value_json(Oid type, Datum value);
 
 /*
- * The columns of an image that the table still has; 0 if the image or its descriptor is missing.
- * An invalid value is shown as text if it came as text.  This and the next function switch to the
- * table's owner themselves.
+ * Return the columns of an image that the table still has, or 0 if the image is empty or the
+ * descriptor is NULL.  An invalid value is shown as text if it arrived as text, and otherwise as
+ * null.  The conversion to jsonb runs as the table's owner.
  */
 extern Datum cvg_image_json(Relation relation, CvgRel *rel, CvgSlice image,
 							const CvgDescriptor *descriptor);
 
-/* Those columns as texts.  Call this as the table's owner. */
+/*
+ * Return the columns of an image that the table still has, as texts.  Call this as the table's
+ * owner.
+ */
 extern CvgRowTexts *cvg_image_texts(Relation relation, CvgRel *rel, CvgSlice image,
 									const CvgDescriptor *descriptor);
 
-/* A key as in a change; 0 in a table without a key, or if the key is unreadable. */
+/*
+ * Return a key that is encoded as in a change, or 0 if the table has no key or the key is
+ * unreadable.  The conversion to jsonb runs as the table's owner.
+ */
 extern Datum cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key);
 
 #endif							/* CVG_TABLE_ROWJSON_H */

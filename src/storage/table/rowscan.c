@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * rowscan.c
- *	  Reading all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
+ *	  Scanning all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
+ *
+ * The scan is a state machine: row.place goes from live rows to tombstones, to quarantined rows, to
+ * CVG_ROW_ABSENT.  Tombstones and quarantined rows are each in one table for the whole database,
+ * called a *shelf*, which is read once for all tables.  rowscan.h defines the terms that are used
+ * here.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,29 +31,31 @@
 
 struct CvgRowScan
 {
-	MemoryContext mcxt;
+	MemoryContext mcxt;			/* lasts as long as the scan */
 	MemoryContext row_mcxt;		/* reset before each row */
 	Snapshot	snapshot;
 	CvgTableFn	begin_table;
 	void	   *arg;
 	int			ntables;
 	Oid		   *tables;			/* ascending */
-	int			next_table;
-	List	   *detached;		/* that are read too */
-	List	   *leaves;			/* what is left of the current table's partitions */
+	int			next_table;		/* index in tables[] */
+	List	   *detached;		/* OIDs of detached partitions that are read too */
+	List	   *leaves;			/* OIDs of the current table's partitions that are still to be
+								 * read */
 
 	/* row.place says which of these is being read; CVG_ROW_ABSENT after the end */
 	Relation	rel;
 	TableScanDesc heap;
 	TupleTableSlot *slot;
-	bool		all_first;		/* no row of it has a state of its own */
+	bool		all_first;		/* do all rows of "rel" have its default state
+								 * (CvgRel.first_state)? */
 	CvgShelfScan shelf;			/* its scan is NULL until it has begun */
-	CvgShelved	shelved;
+	CvgShelved	shelved;		/* the current row of the shelf */
 
 	CvgScannedRow row;
 };
 
-/* Returns the table and its partitions, or NIL if it was dropped. */
+/* Lock a table and its partitions for reading, and return their OIDs; NIL if it was dropped. */
 static List *
 lock_table(Oid relid)
 {
@@ -90,11 +97,12 @@ cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table, void
 void
 cvg_row_scan_add_detached(CvgRowScan *scan, List *tables)
 {
+	Assert(scan->next_table == 0 && scan->rel == NULL);
 	scan->detached = tables;
 	scan->leaves = list_copy(tables);
 }
 
-/* Go on to the next table, and list its partitions unless it is not replicated any more. */
+/* Advance to the next table, and list its partitions unless it is no longer replicated. */
 static void
 next_table(CvgRowScan *scan)
 {
@@ -135,10 +143,11 @@ cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block)
 	return scan;
 }
 
-/* Open the next relation that can have rows; false after the last.  In the scan's context. */
+/* Open the next relation that can have rows, and begin its scan.  Returns false after the last. */
 static bool
 open_relation(CvgRowScan *scan)
 {
+	Assert(CurrentMemoryContext == scan->mcxt && scan->rel == NULL);
 	for (;;)
 	{
 		Oid			relid;
@@ -159,12 +168,16 @@ open_relation(CvgRowScan *scan)
 	}
 }
 
-/* One step through the tables; true if it has found a row.  Begins in the scan's context. */
+/*
+ * Take one step through the live rows, and return true if that has found a row with a state.  After
+ * the last table, moves the scan on to the tombstones.  May switch to the row's memory context.
+ */
 static bool
 read_live(CvgRowScan *scan)
 {
 	CvgScannedRow *row = &scan->row;
 
+	Assert(row->place == CVG_ROW_LIVE);
 	if (scan->rel == NULL && !open_relation(scan))
 	{
 		row->place = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
@@ -189,7 +202,11 @@ read_live(CvgRowScan *scan)
 	return row->state.len > 0;
 }
 
-/* One step through the tombstones or the quarantine, like read_live(). */
+/*
+ * Take one step through the current shelf, and return true if that has found a row of one of the
+ * scan's tables.  At the end of the shelf, advances row.place.  May switch to the row's memory
+ * context.
+ */
 static bool
 read_shelved(CvgRowScan *scan)
 {
@@ -199,6 +216,7 @@ read_shelved(CvgRowScan *scan)
 	int64		keyhash;
 	Oid			relid;
 
+	Assert(dead || row->place == CVG_ROW_QUARANTINED);
 	if (scan->shelf.scan == NULL)
 		cvg_shelf_begin_all(&scan->shelf, dead ? CVG_TOMBSTONES : CVG_QUARANTINE, scan->snapshot);
 	if (!cvg_shelf_next(&scan->shelf))
@@ -259,8 +277,9 @@ cvg_row_scan_descriptor(CvgRowScan *scan)
 }
 
 /*
- * The key that a row is shelved under may be spelled differently (1.0, 1.00), but an insert must
- * have it as its columns do.
+ * Return the key of a tombstone or quarantined row as its image has it, or else the key that the
+ * row is stored under.  The two can be equal but spelled differently (1.0, 1.00), and the key of an
+ * insert must agree with its columns.
  */
 static CvgSlice
 key_of_image(const CvgShelved *row, const CvgDescriptor *desc)

@@ -1,10 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * rowscan.h
- *	  Reading all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
+ *	  Scanning all that a snapshot has of replicated tables: rows, tombstones and quarantined rows.
  *
- * The scan can be left between any two rows, so a set-returning function can drive it.  Call it
- * inside cvg_codec_enter().
+ * This serves the code that copies rows to a node that joins or has fallen too far behind
+ * (group/copy).  A scan returns the live rows of all its tables first, then their tombstones, and
+ * then their quarantined rows.  It can be suspended between any two rows, so a set-returning
+ * function can drive it.  Call it inside cvg_codec_enter().
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - quarantined row: a row from any node that violates a constraint here, and is kept in
+ *   converge.quarantine instead of its table.
+ * - image: all values of a row, in bytes that every node can read.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - root: the top of a partition tree, or a plain table itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,14 +31,14 @@
 
 typedef struct CvgRowScan CvgRowScan;
 
-/* The row at hand.  All of it is valid until the next one is read. */
+/* The current row of a scan.  All of it is valid until the next row is read. */
 typedef struct CvgScannedRow
 {
-	CvgRowPlace place;
-	bool		detached;		/* it is live, but in a table that is not replicated */
+	CvgRowPlace place;			/* is it live, a tombstone, or quarantined? */
+	bool		detached;		/* it is live, but in a detached partition (detached.h) */
 	CvgRel	   *info;			/* its partition if it is live, otherwise its table */
 	CvgSlice	state;
-	uint64		descriptor;		/* hash of the description that its values go by */
+	uint64		descriptor;		/* hash of the descriptor under which its values are encoded */
 } CvgScannedRow;
 
 /* Called before the live rows of each table. */
@@ -39,35 +51,44 @@ typedef void (*CvgTableFn) (CvgRel *root, void *arg);
  */
 extern void cvg_row_scan_lock(List *tables);
 
-/* Begin a scan in the current memory context.  begin_table may be NULL. */
+/*
+ * Begin a scan of tables (OIDs of roots) in the current memory context.  begin_table may be NULL.
+ */
 extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table,
 									  void *arg);
 
-/* Begin a scan of the live rows of one locked heap relation, in their order, from a block on. */
+/*
+ * Begin a scan of only the live rows of one locked heap relation, in physical order from "block".
+ */
 extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block);
 
-/* Before its first row: have it also read these, which cvg_detached_tables() has locked. */
+/* Have a new scan also read these detached partitions, which cvg_detached_tables() has locked. */
 extern void cvg_row_scan_add_detached(CvgRowScan *scan, List *tables);
 
 /*
- * The next row, or NULL after the last, when all is closed again but for the locks.  Rows that were
- * written while triggers were off have no state, and are left out.
+ * Return the next row, or NULL after the last; by then all relations are closed, but stay locked.
+ * Rows that were written while triggers were off have no state, and are skipped.
  */
 extern CvgScannedRow *cvg_row_scan_next(CvgRowScan *scan);
 
-/* The tuple of the row at hand; NULL unless it is live, in a heap relation. */
+/* Return the tuple of the current row, or NULL unless the row is live and in a heap relation. */
 extern HeapTuple cvg_row_scan_tuple(CvgRowScan *scan);
 
-/* The description that the row at hand goes by. */
+/*
+ * Return the descriptor of the current row's values, or the table's present one if that is unknown.
+ */
 extern const CvgDescriptor *cvg_row_scan_descriptor(CvgRowScan *scan);
 
-/* Its key, as in a change; empty in a table without one. */
+/* Return the current row's key, encoded as in a change; it is empty in a table without a key. */
 extern CvgSlice cvg_row_scan_key(CvgRowScan *scan);
 
-/* Append a change that inserts it with its present state. */
+/* Append a change that inserts the current row with its present state. */
 extern void cvg_row_scan_put_insert(CvgRowScan *scan, CvgBuf *out);
 
-/* Append a change that deletes it, with this state; "back" is as in core/log/entry.h. */
+/*
+ * Append a change that deletes the current row, with this state.  "back" is the distance to the
+ * deleting node's previous write to the row (core/log/entry.h).
+ */
 extern void cvg_row_scan_put_delete(CvgRowScan *scan, CvgSlice state, CvgStamp back, CvgBuf *out);
 
 #endif							/* CVG_TABLE_ROWSCAN_H */

@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * state_filter.c
- *	  Which keys have no row in converge.states.
+ *	  Knowing which keys have no row in converge.states, without searching it.
  *
- * The state of most rows is packed, and most inserted keys are new.  A filter in shared memory
- * (key_filter.c) spares their writers the search of converge.states.  A wrong answer would make a
- * writer build on an older state, so each way in which a row gets into that table is covered:
+ * The states of most rows are in packs instead, and most inserted keys are new.  A filter in shared
+ * memory (key_filter.c) spares their writers the search of converge.states.  It is a bitmap that a
+ * background worker *builds* by reading the table, and that writers keep up to date.  A wrong
+ * answer would make a writer build on an older state, so each way in which a row gets into that
+ * table is covered:
  *
  *  - state_singles.c adds the key whenever it makes an index entry: for an insert, for an update
  *    that is not HOT, and for a new hash.  That serves local writes, apply, joins, resyncs and

@@ -1,7 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * state_filter.h
- *	  Which keys have no row in converge.states.  For state_singles.c and states.c.
+ *	  Knowing which keys have no row in converge.states, without searching it.
+ *
+ * converge.states has the row states (the replication metadata) of recently written rows.
+ * state_singles.c and states.c call these functions, which state_filter.c describes.
+ *
+ * Terms:
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
+ * - packer: the background task that moves row states into the lowest layer of packs.
+ * - apply: the code that writes the changes of other nodes to the tables here.
  *
  *-------------------------------------------------------------------------
  */

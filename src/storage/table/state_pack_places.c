@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * state_pack_places.c
- *	  Where a process has seen the packs in the lowest layer of a table.
+ *	  Remembering the TIDs of a table's packs of row states, to spare index searches.
  *
  * The first write to a row reads its state from a pack, and an index scan for that pack costs more
  * than the rest of the read.  So a process that often searches a table keeps a copy of that table's
@@ -14,7 +14,7 @@
  *
  * Reading the entries costs no more than the searches that it would have spared since the last
  * reading.  Entries are read from the highest hash down, because new rows are written most often.
- * The places of all tables together take at most work_mem, which is 16 bytes for each pack.
+ * A place takes 16 bytes, and those of all tables together take at most work_mem.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +23,9 @@
 #include "storage/table/state_pack_places.h"
 #include "storage/table/state_packs.h"
 
-/* Searches before the first reading; and entries that can be read in the time of one search. */
+/*
+ * Index searches before places are first read; and index entries that cost as much as one search.
+ */
 #define MIN_MISSES		8
 #define READ_PER_MISS	32
 
@@ -32,12 +34,12 @@ struct CvgPackPlaces
 	Oid			relid;
 	CvgPackPlace *items;			/* in descending order of hashes */
 	int			n;
-	bool		complete;		/* they reach down to the first pack */
+	bool		complete;		/* do they reach down to the first pack? */
 	int			misses;			/* searches of the index since they were read */
-	MemoryContextCallback forget;
+	MemoryContextCallback forget;	/* corrects total_places when the memory is freed */
 };
 
-/* The places that this process has, of all tables. */
+/* The number of places that this process has, for all tables. */
 static int64 total_places = 0;
 
 /* Stop counting the places of a table, whose memory is about to be freed. */
@@ -100,9 +102,12 @@ read_places(CvgPackPlaces *places, int most)
 	CvgPackPlace *items = palloc(sizeof(CvgPackPlace) * most);
 	int			n = cvg_state_packs_read_places(places->relid, items, most);
 
+	Assert(most > 0);
 	forget_places(places);
 	if (places->items != NULL)
 		pfree(places->items);
+
+	/* leave no dangling pointer if the allocation fails */
 	places->items = NULL;
 	places->items = MemoryContextAlloc(GetMemoryChunkContext(places), sizeof(CvgPackPlace) * n);
 	memcpy(places->items, items, sizeof(CvgPackPlace) * n);

@@ -1,7 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * state_pack_places.h
- *	  Where a process has seen the packs in the lowest layer of a table.
+ *	  Remembering the TIDs of a table's packs of row states, to spare index searches.
+ *
+ * Only state_pack_search.c uses this.  The functions are described in state_pack_places.c.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - packer: the background task that moves row states into the lowest layer of packs.
+ * - place: the last hash and the TID of a pack in the lowest layer, which has most of the states.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,6 +22,7 @@
 
 #include "storage/itemptr.h"
 
+/* The places that this process knows for one table. */
 typedef struct CvgPackPlaces CvgPackPlaces;
 
 extern CvgPackPlaces *cvg_pack_places_create(Oid relid, MemoryContext mcxt);

@@ -1,19 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * state_pack_search.c
- *	  Finding the state of a key in the packs of its table (state_packs.c).
+ *	  Finding the row state of a key in the packs of its table.
  *
- * Searches for the latest state use a dirty snapshot, because an MVCC snapshot would make
- * serializable transactions fail over unrelated keys.  They never wait.
+ * A search goes through the layers from the highest down, and in each reads the one pack whose
+ * range includes the key's hash (state_packs.c).  A search for the latest state uses a dirty
+ * snapshot, because an MVCC snapshot would make serializable transactions fail over unrelated keys.
+ * It never waits.  state_pack_search.h defines the terms that are used here.
  *
- * What is remembered.  A process knows where each layer of a relation ends, so a new key above all
- * others needs no search.  For each layer, a transaction also keeps a window: the pack that it has
- * read last, or the range that it has found empty.  That pays because keys that are numbers mostly
- * come in order.  Where keys come at random, it keeps all packs that it reads, as memory allows.
- * All of that is dropped when somebody writes packs (state_watch.h).
+ * Most of this file avoids reading the table:
  *
- * A pack of the lowest layer is mostly found without the index, at the place where the process has
- * seen it before (state_pack_places.c).
+ * - A process remembers the highest hash of each layer, so a new key above all others needs no
+ *   search.
+ * - For each layer, a transaction keeps a *window*: the pack that it has read last, or a range that
+ *   it has found empty.  That pays because keys that are numbers mostly come in order.  The windows
+ *   of one relation make up a *view*.
+ * - Where keys come at random, the view keeps all packs that it reads, as memory allows.
+ * - A pack of the lowest layer is mostly found without the index, at the TID where the process has
+ *   seen it before (state_pack_places.c).
+ *
+ * Layers and views are labelled with a Moment: the snapshot, or the values of shared counters that
+ * change when somebody writes packs (state_watch.h).  They are dropped when the Moment differs.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,20 +33,21 @@
 #include "storage/table/state_watch.h"
 #include "storage/table/waiting_rows.h"
 
-/* Relations of which a transaction keeps packs at a time. */
+/* Number of relations for which a transaction keeps packs at a time. */
 #define VIEWS	4
 
-/* After so many searches below the last pack of their layer, keys count as random. */
+/* After this many searches for a hash below the current window, keys count as random. */
 #define TURNS_BEFORE_KEEPING	32
 
-/* While this stays the same, so do the packs that a search finds. */
+/* Identifies the set of packs that a search sees.  Two searches with equal Moments see the same. */
 typedef struct Moment
 {
-	uint64		epoch;			/* 0 matches nothing */
-	uint64		changes;		/* these two without a snapshot, */
-	uint64		packer;
-	CvgSnapshotId snapshot;		/* and these with one */
-	bool		others;
+	uint64		epoch;			/* changes with this process's transactions and writes; 0 equals
+								 * nothing */
+	uint64		changes;		/* without a snapshot: cvg_state_changes() */
+	uint64		packer;			/* without a snapshot: cvg_packer_version() */
+	CvgSnapshotId snapshot;		/* the snapshot, if there is one */
+	bool		others;			/* are this transaction's packs left out? */
 } Moment;
 
 /* What is known of the layers of a relation. */
@@ -50,26 +58,27 @@ typedef struct CvgPackLayers
 	CvgPackPlaces *places;		/* NULL in the layers of a snapshot */
 } CvgPackLayers;
 
-/* A range of one layer, with one pack or none. */
+/* A range of hashes in one layer, which is either that of a pack, or known to have no pack. */
 typedef struct Window
 {
-	bool		known;
-	int64		from;
+	bool		known;			/* is the range valid? */
+	int64		from;			/* first and last hash of the range */
 	int64		until;
 	CvgPackHead head;
-	void	   *body;			/* NULL: there is no pack */
-	CvgStatePack pack;
+	void	   *body;			/* a copy of the pack's bytes, or NULL if there is no pack */
+	CvgStatePack pack;			/* the reader for that copy */
 } Window;
 
+/* The packs of one relation that this transaction has in memory. */
 typedef struct View
 {
 	Oid			relid;
 	Moment		moment;
 	CvgPackLayers layers;		/* only with a snapshot; else they are in the CvgRel */
-	MemoryContext mcxt;			/* has the packs */
-	Window		windows[CVG_STATE_LAYERS];
-	int			turns;
-	List	   *kept[CVG_STATE_LAYERS]; /* more windows, each with a pack; in order */
+	MemoryContext mcxt;			/* holds the copies of packs */
+	Window		windows[CVG_STATE_LAYERS];	/* the current window of each layer */
+	int			turns;			/* searches for a hash below the current window */
+	List	   *kept[CVG_STATE_LAYERS];	/* earlier windows with packs, by hash */
 	Size		kept_bytes;
 } View;
 
@@ -127,19 +136,19 @@ is_same_moment(const Moment *a, const Moment *b)
 		a->others == b->others;
 }
 
-/* One search.  Mostly it needs no cursor. */
-typedef struct Search
+/* One search for a key. */
+typedef struct PackSearch
 {
 	Oid			relid;
 	Snapshot	snapshot;
 	Moment		moment;
-	CvgPackCursor *cursor;
-	bool		has_read;		/* the table, with the cursor or without */
-} Search;
+	CvgPackCursor *cursor;		/* NULL until it is needed */
+	bool		has_read;		/* has it read converge.state_packs? */
+} PackSearch;
 
 /* Return the cursor of a search, which is opened at its first use. */
 static CvgPackCursor *
-cursor_of(Search *s)
+cursor_of(PackSearch *s)
 {
 	if (s->cursor == NULL)
 	{
@@ -151,20 +160,27 @@ cursor_of(Search *s)
 	return s->cursor;
 }
 
-/* Read where the layers end, unless that is known for this moment. */
+/*
+ * Read the highest hash of each layer into *layers, unless that is already known for the moment
+ * "now".
+ */
 static void
-update_layers(Search *s, CvgPackLayers *layers, const Moment *now)
+update_layers(PackSearch *s, CvgPackLayers *layers, const Moment *now)
 {
 	if (is_same_moment(&layers->moment, now))
 		return;
+
+	/* in case of an error */
 	layers->moment.epoch = 0;
 	cvg_pack_cursor_layers(cursor_of(s), &layers->ends);
 	layers->moment = *now;
 }
 
-/* Return the latest layers of a relation.  They outlast the transaction. */
+/*
+ * Return the up-to-date layers of a relation.  They are cached in the CvgRel, across transactions.
+ */
 static CvgPackLayers *
-layers_of(Search *s, CvgRel *rel)
+layers_of(PackSearch *s, CvgRel *rel)
 {
 	Moment		now = s->moment;
 
@@ -183,7 +199,7 @@ layers_of(Search *s, CvgRel *rel)
 
 /* Return the view for a search, emptied if it is of another relation or moment. */
 static View *
-view_of(const Search *s)
+view_of(const PackSearch *s)
 {
 	View	   *view = &views[s->snapshot != NULL][s->relid % VIEWS];
 
@@ -198,18 +214,22 @@ view_of(const Search *s)
 	return view;
 }
 
-/* Let a window show the range of the pack that has just been read into it. */
+/* Set a window's range to that of the pack that has just been read into it. */
 static void
 show_pack(Window *w)
 {
+	Assert(w->body != NULL);
 	w->from = w->head.first;
 	w->until = w->head.last;
 	w->known = true;
 }
 
-/* Move the window of the lowest layer to a hash, if its pack is where it was seen before. */
+/*
+ * Load the pack for a hash into the lowest layer's window from its remembered TID.  Returns false
+ * if no TID is known, or the pack is no longer there.
+ */
 static bool
-move_by_place(Search *s, View *view, const CvgPackPlaces *places, int64 keyhash)
+move_by_place(PackSearch *s, View *view, const CvgPackPlaces *places, int64 keyhash)
 {
 	Window	   *w = &view->windows[0];
 	ItemPointerData tid;
@@ -227,12 +247,15 @@ move_by_place(Search *s, View *view, const CvgPackPlaces *places, int64 keyhash)
 }
 
 /*
- * Move a window to a hash with a search of the index.  An uncommitted pack of another writer shows
- * that no other one has its range.  Those of the packer do not, since they lie over the ones that
- * it replaces.
+ * Move a layer's window to a hash by searching the index.  *width is the width of a typical pack's
+ * range, and is updated.
+ *
+ * An uncommitted pack of another writer proves that the layer has no other pack in its range.  An
+ * uncommitted pack of the packer does not, since it overlaps those that it replaces, and so is
+ * skipped.
  */
 static void
-move_by_index(Search *s, View *view, int layer, uint64 *width, int64 keyhash)
+move_by_index(PackSearch *s, View *view, int layer, uint64 *width, int64 keyhash)
 {
 	Window	   *w = &view->windows[layer];
 	CvgPackCursor *c = cursor_of(s);
@@ -262,13 +285,14 @@ move_by_index(Search *s, View *view, int layer, uint64 *width, int64 keyhash)
 	}
 }
 
-/* Move the window of a layer to a hash. */
+/* Move a layer's window to a hash.  Afterwards it has a pack only if that may contain the hash. */
 static void
-move_window(Search *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash)
+move_window(PackSearch *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash)
 {
 	Window	   *w = &view->windows[layer];
 	CvgPackPlaces *places = layer == 0 ? layers->places : NULL;
 
+	Assert(layer >= 0 && layer < CVG_STATE_LAYERS);
 	w->known = false;
 	cvg_state_pack_close(&w->pack);
 	if (w->body != NULL)
@@ -307,7 +331,7 @@ kept_position(const List *kept, int64 keyhash)
 	return low;
 }
 
-/* Move a layer's window to a position among the kept ones, and return it. */
+/* Move a layer's current window into the list of kept ones at "position", and return it. */
 static const Window *
 keep_window(View *view, int layer, int position)
 {
@@ -327,7 +351,7 @@ keep_window(View *view, int layer, int position)
 
 /* Return a window of a layer for a hash, and read its pack if it is not in memory. */
 static const Window *
-window_at(Search *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash)
+window_at(PackSearch *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash)
 {
 	Window	   *w = &view->windows[layer];
 	List	   *kept = view->kept[layer];
@@ -345,10 +369,11 @@ window_at(Search *s, View *view, CvgPackLayers *layers, int layer, int64 keyhash
 	return w;
 }
 
-/* Find a key in the pack of a window. */
+/* Look for a key in the pack of a window.  If it is there, fill in *out and return true. */
 static bool
 find_in_window(const Window *w, const CvgStateKey *key, CvgStoredState *out)
 {
+	Assert(w->body != NULL);
 	for (int i = cvg_state_pack_seek(&w->pack, key->keyhash);
 		 i < w->pack.n && cvg_state_pack_hash(&w->pack, i) == key->keyhash; i++)
 	{
@@ -362,9 +387,9 @@ find_in_window(const Window *w, const CvgStateKey *key, CvgStoredState *out)
 	return false;
 }
 
-/* Find a key in the highest layer that has it. */
+/* Fill in *out from the highest layer that has the key.  Returns false if none has it. */
 static bool
-search_layers(Search *s, const CvgStateKey *key, CvgStoredState *out)
+search_layers(PackSearch *s, const CvgStateKey *key, CvgStoredState *out)
 {
 	View	   *view = s->snapshot != NULL ? view_of(s) : NULL;
 	CvgPackLayers *layers = view != NULL ? &view->layers : layers_of(s, key->rel);
@@ -386,14 +411,17 @@ search_layers(Search *s, const CvgStateKey *key, CvgStoredState *out)
 	return false;
 }
 
-/* Search with all that is remembered.  *moment is set to the one that the answer is about. */
+/*
+ * Find a key, using all that is cached.  *moment is set to the moment for which the answer holds.
+ * The search is repeated if the packer may have moved the state while we were reading.
+ */
 static bool
 find_remembering(const CvgStateKey *key, Snapshot snapshot, bool others, CvgStoredState *out,
 				 Moment *moment)
 {
 	for (;;)
 	{
-		Search		s = {key->relid, snapshot, moment_of(key->relid, snapshot, others)};
+		PackSearch		s = {key->relid, snapshot, moment_of(key->relid, snapshot, others)};
 		bool		found = search_layers(&s, key, out);
 
 		if (s.cursor != NULL)
@@ -404,7 +432,7 @@ find_remembering(const CvgStateKey *key, Snapshot snapshot, bool others, CvgStor
 	}
 }
 
-/* Search each layer in the table itself, without anything that is remembered. */
+/* Find a key by reading each layer from the table, without any cache.  For check_answer(). */
 static bool
 find_in_table(const CvgStateKey *key, Snapshot snapshot, bool others, CvgStoredState *out)
 {
@@ -443,8 +471,9 @@ is_same_answer(const CvgStoredState *a, const CvgStoredState *b)
 }
 
 /*
- * For converge.check_caches: compare an answer, or NULL, with the table.  Another transaction may
- * have committed packs since that answer, so a difference counts only if it is given once more.
+ * For converge.check_caches: compare an answer, or NULL for none, with the table, and report a
+ * difference.  Another transaction may have committed packs since that answer, so a difference
+ * counts only if the caches give the same answer again for the same moment.
  */
 static void
 check_answer(const CvgStateKey *key, Snapshot snapshot, const Moment *moment,
@@ -467,8 +496,9 @@ check_answer(const CvgStateKey *key, Snapshot snapshot, const Moment *moment,
 }
 
 /*
- * Find what the highest layer says of a key.  Without a snapshot, that is what is committed now or
- * written by this transaction.  With one, "others" leaves out the packs of this transaction.
+ * Find the newest packed state of a key, fill in *out, and return whether there is one.  Without a
+ * snapshot, this sees what is committed now or written by this transaction.  With a snapshot,
+ * "others" leaves out the packs of this transaction.
  */
 bool
 cvg_packed_state_find(const CvgStateKey *key, Snapshot snapshot, bool others, CvgStoredState *out)
@@ -481,11 +511,11 @@ cvg_packed_state_find(const CvgStateKey *key, Snapshot snapshot, bool others, Cv
 	return found;
 }
 
-/* Return a bit for each layer that may have the hash. */
+/* Return a bitmask of the layers that have a pack which ends at or after the hash. */
 uint32
 cvg_state_packs_layers(CvgRel *rel, int64 keyhash)
 {
-	Search		s = {rel->relid, NULL, moment_of(rel->relid, NULL, false)};
+	PackSearch		s = {rel->relid, NULL, moment_of(rel->relid, NULL, false)};
 	const CvgPackLayers *layers = layers_of(&s, rel);
 	uint32		result = 0;
 

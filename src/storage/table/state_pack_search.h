@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * state_pack_search.h
- *	  Finding the state of a key in the packs of its table.  Only if cvg_state_packs_exist().
+ *	  Finding the row state of a key in the packs of its table.
+ *
+ * states.c calls this when a key has no row in converge.states.  The searches may be called only if
+ * cvg_state_packs_exist().  The functions are described in state_pack_search.c.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - packer: the background task that moves row states into the lowest layer of packs.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,10 +3,11 @@
  * state_packer.c
  *	  Packing row states in the background.
  *
- * The manager merges two things into the lowest layer of packs (state_packs.c): soon, the packs of
- * the higher layers; and the rows of converge.states that are older than
- * converge.pack_states_after.  A step is one short transaction, for some range of one relation's
- * hashes.  It looks only at bytes, so no code of a user runs.
+ * The manager merges two things into the lowest layer of packs (state_packs.c): the packs of the
+ * higher layers, within seconds, and the single states that are older than
+ * converge.pack_states_after.  Each has its own *sweep*, a pass over all relations.  A sweep
+ * consists of *steps*: short transactions for a range of one relation's hashes.  A step looks only
+ * at bytes, so no user's code runs.  state_packer.h defines the other terms.
  *
  * Concurrency.  A step changes where states are stored, and not what a search finds.
  *	- For each hash it takes all that its snapshot sees in the higher layers, or nothing.  What it
@@ -19,10 +20,12 @@
  *	- It waits for no transaction, so it is in no deadlock.
  * Older snapshots, those of standbys included, go on seeing the states where they were.
  *
- * Sweeps.  A sweep visits only the relations whose watch (state_watch.h) has counted a change, or
- * in which the last one has left something for later.  So an idle database is not read.
+ * Sweeps.  A sweep visits only the relations whose *watch*, a change counter in shared memory
+ * (state_watch.h), has advanced, or in which the last sweep has left something for later.  So an
+ * idle database is not read.
  *
- * Crash.  Steps commit asynchronously, for nothing is lost with one.  Sweeps start again.
+ * Crash.  Steps commit asynchronously, because losing a step loses no state.  Sweeps start again
+ * after a crash.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,55 +48,58 @@
 #include "utils/snapmgr.h"
 
 /*
- * What one step reads: rows of converge.states, packs of each higher layer; and what it rewrites.
+ * Limits of one step: single states read, packs read from each higher layer, and packs rewritten.
  */
 #define STEP_SINGLES		2000
 #define STEP_PACKS			16
 #define STEP_REWRITES		128
 
-/* So many bytes of a pack are rewritten to save one row of converge.states, which has about 120. */
+/*
+ * It is worth rewriting this many bytes of a pack to save one single state, which takes about 120.
+ */
 #define BYTES_PER_SINGLE	600
 
-/* Each of the two sweeps works so long in one call. */
+/* Each of the two sweeps works for this long in one call. */
 #define BUDGET_US			(150 * 1000)
 
-/* Between sweeps of the higher layers, unless converge.pack_states_after is less. */
+/* Time between sweeps of the higher layers, unless converge.pack_states_after is less. */
 #define LAYERS_INTERVAL_S	5
 
 /* A state that is to go into the lowest layer. */
-typedef struct Incoming
+typedef struct IncomingState
 {
 	CvgPackRow	row;
 	int			order;			/* of two with one hash, the lower is newer */
-	struct Upper *pack;			/* where it is, */
-	int			index;
-	ItemPointerData tid;		/* or without a pack, its row of converge.states */
-} Incoming;
+	struct UpperPack *pack;			/* the higher pack that it is in, or NULL for a single state */
+	int			index;			/* its position in that pack */
+	ItemPointerData tid;		/* of a single state */
+} IncomingState;
 
 /* A pack of a higher layer. */
-typedef struct Upper
+typedef struct UpperPack
 {
 	CvgPackHead head;
-	CvgPackRow *rows;			/* those that were taken have no bytes */
-	int			ntaken;
-} Upper;
+	CvgPackRow *rows;			/* "bytes" is NULL in those that were moved down */
+	int			ntaken;			/* number of those */
+} UpperPack;
 
+/* The work of one step. */
 typedef struct Step
 {
 	Oid			relid;
-	int64		from;
-	int64		until;			/* all that is incoming up to here has been read */
-	TransactionId cold;			/* older rows of converge.states are taken; invalid: none */
+	int64		from;			/* first hash of the range */
+	int64		until;			/* last hash; lowered when a limit is reached */
+	TransactionId cold;			/* single states older than this are packed; invalid: none */
 	MemoryContext mcxt;
-	Relation	singles;
-	CvgPackCursor *packs;
-	List	   *uppers;
-	Incoming   *incoming;
+	Relation	singles;		/* converge.states */
+	CvgPackCursor *packs;		/* sees uncommitted packs too */
+	List	   *uppers;			/* the UpperPacks that were read */
+	IncomingState   *incoming;	/* the states to move down, n of them */
 	int			n;
 	int			max;
-	int			nread;			/* rows of converge.states */
-	int64		last_read;
-	bool		left;			/* something has to wait for a later sweep */
+	int			nread;			/* single states read so far */
+	int64		last_read;		/* hash of the last of them */
+	bool		left;			/* was anything left for a later sweep? */
 } Step;
 
 /* ----------------------------------------------------------------
@@ -101,6 +107,10 @@ typedef struct Step
  * ----------------------------------------------------------------
  */
 
+/*
+ * Read the packs of all higher layers from step->from on, newest layer first.  If a layer has too
+ * many, shorten the step's range.
+ */
 static void
 read_upper_layers(Step *step, Snapshot snapshot)
 {
@@ -114,9 +124,9 @@ read_upper_layers(Step *step, Snapshot snapshot)
 		cvg_pack_cursor_seek(c, top.layer, step->from);
 		for (int n = 1; cvg_pack_cursor_next(c, &head) && head.first <= step->until; n++)
 		{
-			Upper	   *upper = palloc(sizeof(Upper));
+			UpperPack	   *upper = palloc(sizeof(UpperPack));
 
-			*upper = (Upper) {head, cvg_pack_cursor_rows(c, &head)};
+			*upper = (UpperPack) {head, cvg_pack_cursor_rows(c, &head)};
 			step->uppers = lappend(step->uppers, upper);
 			if (n == STEP_PACKS)
 				step->until = Min(step->until, head.last);
@@ -125,14 +135,19 @@ read_upper_layers(Step *step, Snapshot snapshot)
 	cvg_pack_cursor_close(c);
 }
 
+/* Add a state to those that the step moves down.  Newer states must be added first. */
 static void
-add_incoming(Step *step, Incoming in)
+add_incoming(Step *step, IncomingState in)
 {
 	in.order = step->n;
 	*CVG_PUSH(step->incoming, step->n, step->max) = in;
 }
 
-/* A CvgSingleFn. */
+/*
+ * Add a single state to the Step in "arg", if it is old enough and can be packed.  Returns false at
+ * the end of the step's range, which is shortened after STEP_SINGLES states, but never within one
+ * hash.
+ */
 static bool
 read_single(const CvgSingle *single, void *arg)
 {
@@ -146,6 +161,8 @@ read_single(const CvgSingle *single, void *arg)
 	if (single->keyhash > step->until)
 		return false;
 	step->last_read = single->keyhash;
+
+	/* a pack can hold neither a long state, nor the mark of a live row without a state */
 	if (len > CVG_MAX_PACKED_BYTES || (single->state.len == 0 && !single->deleted))
 		return true;
 	if (!TransactionIdPrecedes(single->xmin, step->cold))
@@ -158,23 +175,25 @@ read_single(const CvgSingle *single, void *arg)
 	if (single->state.len > 0)
 		memcpy(bytes + single->key.len, single->state.data, single->state.len);
 	add_incoming(step,
-				 (Incoming) {{single->keyhash, bytes, single->key.len, single->state.len},
+				 (IncomingState) {{single->keyhash, bytes, single->key.len, single->state.len},
 							 .tid = single->tid});
 	MemoryContextSwitchTo(old);
 	return true;
 }
 
+/* Compare IncomingStates for qsort(): by hash, and then newest first. */
 static int
 compare_incoming(const void *a, const void *b)
 {
-	const Incoming *x = a;
-	const Incoming *y = b;
+	const IncomingState *x = a;
+	const IncomingState *y = b;
 
 	if (x->row.keyhash != y->row.keyhash)
 		return x->row.keyhash < y->row.keyhash ? -1 : 1;
 	return x->order - y->order;
 }
 
+/* Collect all states that the step is to move down, as of one snapshot, and sort them. */
 static void
 read_incoming(Step *step)
 {
@@ -184,16 +203,16 @@ read_incoming(Step *step)
 	if (TransactionIdIsValid(step->cold))
 		(void) cvg_singles_each(step->relid, step->from, snapshot, read_single, step);
 	UnregisterSnapshot(snapshot);
-	foreach_ptr(Upper, upper, step->uppers)
+	foreach_ptr(UpperPack, upper, step->uppers)
 	{
 		for (int i = 0; i < upper->head.nrows; i++)
 		{
 			if (upper->rows[i].keyhash >= step->from && upper->rows[i].keyhash <= step->until)
-				add_incoming(step, (Incoming) {upper->rows[i],.pack = upper,.index = i});
+				add_incoming(step, (IncomingState) {upper->rows[i],.pack = upper,.index = i});
 		}
 	}
 	if (step->n > 1)
-		qsort(step->incoming, step->n, sizeof(Incoming), compare_incoming);
+		qsort(step->incoming, step->n, sizeof(IncomingState), compare_incoming);
 }
 
 /* ----------------------------------------------------------------
@@ -201,12 +220,15 @@ read_incoming(Step *step)
  * ----------------------------------------------------------------
  */
 
-/* Remove a state from where it is.  False if a writer has come first. */
+/*
+ * Remove a state from its present place: delete a single state without waiting, or mark the row in
+ * its higher pack.  Returns false if a writer has changed the single state first.
+ */
 static bool
-take(Step *step, Incoming *in)
+remove_from_source(Step *step, IncomingState *in)
 {
 	TM_FailureData failure;
-	Upper	   *upper = in->pack;
+	UpperPack	   *upper = in->pack;
 
 	if (upper == NULL)
 		return cvg_heap_try_delete(step->singles, &in->tid, GetCurrentCommandId(true), &failure) ==
@@ -216,21 +238,27 @@ take(Step *step, Incoming *in)
 	return true;
 }
 
-/* Write a pack of the lowest layer anew, with these states.  It has no rows if there is none. */
+/*
+ * Replace a pack of the lowest layer by packs that also have these n states.  If there is no such
+ * pack yet, base->nrows is 0.
+ */
 static void
-rewrite(Step *step, const CvgPackHead *base, Incoming *incoming, int n)
+rewrite_base_pack(Step *step, const CvgPackHead *base, IncomingState *incoming, int n)
 {
 	CvgPackRow *old = base->nrows > 0 ? cvg_pack_cursor_rows(step->packs, base) : NULL;
 	CvgPackRow *rows = palloc(sizeof(CvgPackRow) * (base->nrows + n));
 	int			nold = 0;
 	int			count = 0;
 
+	Assert(n > 0 && !TransactionIdIsValid(base->writer));
 	cvg_packer_begins(step->relid);
-	for (Incoming *in = incoming; in < incoming + n; in++)
+
+	/* merge by hash; incoming states come before old ones of the same hash, as they are newer */
+	for (IncomingState *in = incoming; in < incoming + n; in++)
 	{
 		while (nold < base->nrows && old[nold].keyhash < in->row.keyhash)
 			rows[count++] = old[nold++];
-		if (take(step, in))
+		if (remove_from_source(step, in))
 			rows[count++] = in->row;
 		else
 			step->left = true;
@@ -258,6 +286,11 @@ find_base(Step *step, int64 keyhash, CvgPackHead *base)
 	return PG_INT64_MAX;
 }
 
+/*
+ * Merge the sorted states into the lowest layer, one pack at a time.  A pack is skipped if it is
+ * not committed, or if it would get only a few single states.  After STEP_REWRITES packs, the
+ * step's range is shortened.
+ */
 static void
 merge_incoming(Step *step)
 {
@@ -275,7 +308,7 @@ merge_incoming(Step *step)
 			step->left = true;
 		else if (has_packed || (Size) (end - i) * BYTES_PER_SINGLE >= base.size)
 		{
-			rewrite(step, &base, &step->incoming[i], end - i);
+			rewrite_base_pack(step, &base, &step->incoming[i], end - i);
 			if (++rewrites < STEP_REWRITES)
 				continue;
 			step->until = Min(step->until, last);
@@ -284,9 +317,9 @@ merge_incoming(Step *step)
 	}
 }
 
-/* What was not taken of a higher pack stays in its layer. */
+/* Rewrite a higher pack, in its layer, without the states that were moved down. */
 static void
-shrink_upper(Step *step, Upper *upper)
+shrink_upper(Step *step, UpperPack *upper)
 {
 	int			n = 0;
 
@@ -301,10 +334,15 @@ shrink_upper(Step *step, Upper *upper)
 	cvg_pack_cursor_insert(step->packs, upper->head.layer, upper->rows, n);
 }
 
-/* The hashes of a restored table may be wrong until it is replicated. */
+/*
+ * Run one step from step->from on, and set step->until and step->left.  Does nothing if the locks
+ * are not free.  A table that was restored from a dump is skipped until it is replicated, because
+ * its hashes may be wrong until then.
+ */
 static void
-make_step(Step *step)
+run_step(Step *step)
 {
+	Assert(IsTransactionState());
 	step->until = PG_INT64_MAX;
 	step->left = !ConditionalLockRelationOid(step->relid, RowExclusiveLock);
 	if (step->left || get_rel_name(step->relid) == NULL ||
@@ -321,7 +359,7 @@ make_step(Step *step)
 		step->mcxt = CurrentMemoryContext;
 		read_incoming(step);
 		merge_incoming(step);
-		foreach_ptr(Upper, upper, step->uppers)
+		foreach_ptr(UpperPack, upper, step->uppers)
 			shrink_upper(step, upper);
 	}
 	cvg_pack_cursor_close(step->packs);
@@ -334,35 +372,43 @@ make_step(Step *step)
  */
 
 /* What a sweep knows of the relations that share a watch. */
-typedef struct Watched
+typedef struct WatchStatus
 {
-	uint64		changes;
-	TransactionId writers;		/* who made these changes is older; invalid before the first look */
+	uint64		changes;		/* the watch's counter at the last look */
+	TransactionId writers;		/* the transactions that made these changes are older; invalid
+								 * before the first look */
 	bool		clean;			/* nothing is to be done until the next change */
-	bool		due;			/* the running sweep visits them */
-} Watched;
+	bool		due;			/* the running sweep visits these relations */
+} WatchStatus;
 
+/* The state of one of the two sweeps, which lasts across calls. */
 typedef struct Sweep
 {
-	CvgStateStore store;
-	Watched		watched[CVG_STATE_WATCHES];
-	int64		began;			/* by the clock since boot */
-	TransactionId next_xid;		/* at that time */
-	TransactionId cold;			/* the same of the sweep before, if it takes single states */
+	CvgStateStore store;		/* whether it is for single states or for higher layers */
+	WatchStatus		watched[CVG_STATE_WATCHES];
+	int64		began;			/* when it last began, by cvg_boot_clock() */
+	TransactionId next_xid;		/* the next transaction id at that time */
+	TransactionId cold;			/* next_xid of the previous sweep, if it packs single states */
 	bool		running;
-	Oid			relid;			/* the one that it is at, or has finished */
-	bool		finished;
-	int64		from;
+	Oid			relid;			/* the current relation */
+	bool		finished;		/* is that relation done? */
+	int64		from;			/* otherwise the hash at which its next step begins */
 } Sweep;
 
 static Sweep sweeps[] = {{CVG_PACKED_STATES}, {CVG_SINGLE_STATES}};
 
+/*
+ * Begin a sweep by finding out which watches are due.  Sets sweep->running if any is.  The first
+ * sweep for single states only records the next transaction id, by which the second one tells old
+ * from new.
+ */
 static void
 begin_sweep(Sweep *sweep, int64 now)
 {
 	TransactionId oldest;
 	bool		possible;
 
+	Assert(!sweep->running);
 	cvg_worker_begin();
 	oldest = GetTransactionSnapshot()->xmin;
 	possible = cvg_state_packs_exist();
@@ -374,12 +420,14 @@ begin_sweep(Sweep *sweep, int64 now)
 		return;
 	for (int i = 0; i < CVG_STATE_WATCHES; i++)
 	{
-		Watched    *w = &sweep->watched[i];
+		WatchStatus    *w = &sweep->watched[i];
 		uint64		changes = cvg_state_changes(i, sweep->store);
 
 		if (changes != w->changes || !TransactionIdIsValid(w->writers))
-			*w = (Watched) {changes, ReadNextTransactionId()};
+			*w = (WatchStatus) {changes, ReadNextTransactionId()};
 		w->due = !w->clean;
+
+		/* this sweep sees all counted changes only if their writers have ended */
 		w->clean = w->clean || TransactionIdPrecedesOrEquals(w->writers, oldest);
 		sweep->running |= w->due;
 	}
@@ -387,7 +435,7 @@ begin_sweep(Sweep *sweep, int64 now)
 	sweep->finished = true;
 }
 
-/* Go on to the next relation that is due.  False at the end. */
+/* Advance a sweep to the next relation that is due.  Returns false if there is none. */
 static bool
 next_relation(Sweep *sweep)
 {
@@ -400,14 +448,16 @@ next_relation(Sweep *sweep)
 	return OidIsValid(sweep->relid);
 }
 
+/* Run the next step of a sweep in a transaction of its own, or end the sweep. */
 static void
 continue_sweep(Sweep *sweep)
 {
+	Assert(sweep->running);
 	cvg_sql_begin();
 	sweep->running = cvg_state_packs_exist() && (!sweep->finished || next_relation(sweep));
 	if (sweep->running)
 	{
-		Watched    *w = &sweep->watched[cvg_state_watch_of(sweep->relid)];
+		WatchStatus    *w = &sweep->watched[cvg_state_watch_of(sweep->relid)];
 		Step		step = {sweep->relid, sweep->from,.cold = sweep->cold};
 		bool		clean = w->clean;
 
@@ -415,7 +465,7 @@ continue_sweep(Sweep *sweep)
 		sweep->finished = true;
 		w->clean = false;
 		(void) cvg_sql("SET LOCAL synchronous_commit = off", "");
-		make_step(&step);
+		run_step(&step);
 		w->clean = clean && !step.left;
 		sweep->finished = step.until == PG_INT64_MAX;
 		sweep->from = sweep->finished ? PG_INT64_MIN : step.until + 1;
@@ -426,6 +476,7 @@ continue_sweep(Sweep *sweep)
 void
 cvg_pack_states(CvgDb *db)
 {
+	Assert(!IsTransactionState());
 	for (int i = 0; i < lengthof(sweeps) && cvg_pack_states_after_s >= 0; i++)
 	{
 		Sweep	   *sweep = &sweeps[i];

@@ -3,6 +3,18 @@
  * state_packer.h
  *	  Packing row states in the background.
  *
+ * Tables without a state column keep their row states in two tables of ours (states.c).  Writers
+ * mostly store single states, which are quick to update but take much space.  The *packer*, a task
+ * of the manager, moves them into packs once they have not been written for a while.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - single state: a row state that has a row of converge.states to itself.
+ * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - manager: our background worker that does the housekeeping of one database.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_STATE_PACKER_H
@@ -12,7 +24,10 @@
 
 #include "node/shmem.h"
 
-/* For the manager, outside a transaction: do a little of what there is to do. */
+/*
+ * Pack states for a fraction of a second, if any are due.  The manager calls this often, outside a
+ * transaction.
+ */
 extern void cvg_pack_states(CvgDb *db);
 
 #endif							/* CVG_TABLE_STATE_PACKER_H */

@@ -1,17 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * state_packs.c
- *	  converge.state_packs: row states that are stored many to a row.
+ *	  Access to converge.state_packs, which stores row states many to a row.
  *
- * A pack (core/row/state_pack.h) has the states of a relation's keys in some range of hashes.  It
- * is never changed, so writers of its rows cannot be in each other's way.  They store the new state
- * in front of it: in converge.states, or in another pack.
+ * A pack (core/row/state_pack.h) has the states of a relation's keys in some range of hashes.  A
+ * pack is never updated, so transactions that write different rows cannot block each other on it.
+ * They store a new state where searches look first: in converge.states, or in a pack of a higher
+ * layer.  state_packs.h defines the terms that are used here.
  *
  * Layers.  The ranges of the packs in one layer do not overlap, so a hash can only be in the first
- * pack of each layer that ends at or after it.  The highest layer that has a key is right.  A
- * writer puts its packs above all that overlap them, committed or not.  It has its rows locked, so
- * their earlier states are among those.  A short lock keeps two writers from choosing the same
- * place.  The packer merges all layers into the lowest one (state_packer.c).
+ * pack of each layer that ends at or after it.  The highest layer that has a key has its newest
+ * state.  A writer puts its packs above all packs that overlap them, committed or not.  It has its
+ * rows locked, so their earlier states are in those packs.  A short lock keeps two writers from
+ * choosing the same layer for overlapping ranges.  The packer merges all layers into the lowest one
+ * (state_packer.c).
  *
  * The search for a key is in state_pack_search.c.
  *
@@ -48,8 +50,8 @@ enum
 };
 
 /*
- * The packer will rewrite each pack that lies below new ones.  With fewer new rows than this for
- * each, single states cost less.
+ * The packer will have to rewrite each pack that lies below new ones.  With fewer new states than
+ * this for each such pack, single states cost less.
  */
 #define ROWS_PER_PACK_BELOW		8
 
@@ -61,10 +63,11 @@ struct CvgPackCursor
 	IndexScanDesc scan;
 	TupleTableSlot *slot;
 	Datum		body;			/* of the pack that was just found */
-	SnapshotData dirty;
+	SnapshotData dirty;			/* used if there is no snapshot; else its xmin stays invalid */
 	bool		others;			/* skip the packs of this transaction */
 	int			layer;
-	int64		until;			/* where the index scan ends for now */
+	int64		until;			/* the index scan ends at this hash; cvg_pack_cursor_next()
+								 * continues beyond it */
 };
 
 /* How often this process has inserted or deleted packs. */
@@ -110,7 +113,6 @@ cvg_pack_cursor_open(Oid relid, Snapshot snapshot, LOCKMODE lockmode)
 	return c;
 }
 
-/* A writer's locks are kept. */
 void
 cvg_pack_cursor_close(CvgPackCursor *c)
 {
@@ -124,6 +126,7 @@ cvg_pack_cursor_close(CvgPackCursor *c)
 	pfree(c);
 }
 
+/* Restart the index scan for the packs of a layer whose last hash is between "from" and "until". */
 static void
 scan_index(CvgPackCursor *c, int layer, int64 from, int64 until)
 {
@@ -139,9 +142,9 @@ scan_index(CvgPackCursor *c, int layer, int64 from, int64 until)
 }
 
 /*
- * Like cvg_pack_cursor_seek(), for a caller that wants only the first pack.  "width" is that of a
- * usual pack's range, or 0.  An index scan copies all that matches of a page before it returns
- * anything, so it first goes only as far as two packs are likely to reach.
+ * Position a cursor like cvg_pack_cursor_seek(), for a caller that wants only the first pack.
+ * "width" is that of a usual pack's range, or 0.  An index scan copies all that matches of a page
+ * before it returns anything, so it first goes only as far as two packs are likely to reach.
  */
 void
 cvg_pack_cursor_seek_near(CvgPackCursor *c, int layer, int64 keyhash, uint64 width)
@@ -186,7 +189,7 @@ read_head(HeapTuple tuple, TupleDesc desc, CvgPackHead *head)
 
 /* Go to the next pack of the index scan, and describe it in *head.  False at the end. */
 static bool
-step(CvgPackCursor *c, ScanDirection direction, CvgPackHead *head)
+fetch_next_pack(CvgPackCursor *c, ScanDirection direction, CvgPackHead *head)
 {
 	/* the index allocates as it goes, and the caller's context may be that of one row */
 	MemoryContext old = MemoryContextSwitchTo(GetMemoryChunkContext(c));
@@ -208,7 +211,7 @@ step(CvgPackCursor *c, ScanDirection direction, CvgPackHead *head)
 bool
 cvg_pack_cursor_next(CvgPackCursor *c, CvgPackHead *head)
 {
-	while (!step(c, ForwardScanDirection, head))
+	while (!fetch_next_pack(c, ForwardScanDirection, head))
 	{
 		if (c->until == PG_INT64_MAX)
 			return false;
@@ -228,7 +231,7 @@ cvg_pack_cursor_last(CvgPackCursor *c, int layer, CvgPackHead *head)
 		ScanKeyInit(&keys[i], PACK_LAYER, BTLessEqualStrategyNumber, F_INT2LE,
 					Int16GetDatum(layer));
 	index_rescan(c->scan, keys, lengthof(keys), NULL, 0);
-	return step(c, BackwardScanDirection, head) && head->layer >= 0;
+	return fetch_next_pack(c, BackwardScanDirection, head) && head->layer >= 0;
 }
 
 /* Find out which layers have packs, and where each of them ends. */
@@ -246,7 +249,9 @@ cvg_pack_cursor_layers(CvgPackCursor *c, CvgLayerEnds *layers)
 	}
 }
 
-/* Open a copy of the body of a pack, and return that copy. */
+/*
+ * Copy the stored body of a pack, open the copy in *pack, and return it.  ERROR if it is damaged.
+ */
 static void *
 open_pack(Datum stored, const CvgPackHead *head, CvgStatePack *pack)
 {
@@ -287,6 +292,7 @@ cvg_pack_cursor_rows(CvgPackCursor *c, const CvgPackHead *head)
 	return rows;
 }
 
+/* Invalidate what this and other processes have cached of a relation's packs. */
 static void
 note_change(Oid relid)
 {
@@ -306,6 +312,7 @@ cvg_pack_cursor_delete(CvgPackCursor *c, const CvgPackHead *head)
 {
 	ItemPointerData tid = head->tid;
 
+	Assert(c->lockmode >= RowExclusiveLock);
 	simple_heap_delete(c->rel, &tid);
 	note_change(c->relid);
 }
@@ -313,6 +320,8 @@ cvg_pack_cursor_delete(CvgPackCursor *c, const CvgPackHead *head)
 void
 cvg_pack_cursor_insert(CvgPackCursor *c, int layer, const CvgPackRow *rows, int n)
 {
+	Assert(c->lockmode >= RowExclusiveLock);
+	Assert(layer >= 0 && layer < CVG_STATE_LAYERS);
 	for (int count; n > 0; rows += count, n -= count)
 	{
 		CvgBuf		body;
@@ -392,7 +401,10 @@ cvg_state_pack_read_at(Oid relid, ItemPointerData tid, int64 keyhash, CvgPackHea
  * ----------------------------------------------------------------
  */
 
-/* The layer above all packs in a range, or CVG_STATE_LAYERS if there are more than "most". */
+/*
+ * Return the lowest layer that is above all packs in a range of hashes.  Returns CVG_STATE_LAYERS
+ * if there is none, or if more than "most" packs overlap the range.
+ */
 static int
 choose_layer(CvgPackCursor *c, int64 first, int64 last, int most)
 {
@@ -423,6 +435,7 @@ cvg_state_packs_add(Oid relid, const CvgPackRow *rows, int n)
 	CvgPackCursor *c = cvg_pack_cursor_open(relid, NULL, RowExclusiveLock);
 	int			layer;
 
+	Assert(n > 0 && rows[0].keyhash <= rows[n - 1].keyhash);
 	(void) cvg_state_packs_lock(relid, true);
 	layer = choose_layer(c, rows[0].keyhash, rows[n - 1].keyhash, n / ROWS_PER_PACK_BELOW);
 	if (layer < CVG_STATE_LAYERS)
@@ -478,10 +491,10 @@ cvg_state_packs_delete(Oid relid)
 	note_change(relid);
 }
 
-/* One statement, so that packs and pg_class are seen as of the same moment. */
 void
 cvg_state_packs_drop_left(int max)
 {
+	/* one statement, so that packs and pg_class are seen as of the same moment */
 	(void) cvg_sql("WITH RECURSIVE t AS (SELECT min(relid::oid) AS relid FROM converge.state_packs "
 				   "UNION ALL SELECT (SELECT min(p.relid::oid) FROM converge.state_packs p "
 				   "WHERE p.relid::oid > t.relid) FROM t WHERE t.relid IS NOT NULL) "

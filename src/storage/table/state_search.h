@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * state_search.h
- *	  Question and answer of a search for a row's state, wherever that is stored.
+ *	  The argument and the result of a search for a row's state.
+ *
+ * A *row state* is the metadata that records which writes a row contains.  If a table has no column
+ * for it, the state is in a row of converge.states (state_singles.c), in a *pack* of many states
+ * (state_packs.c), or still in memory (states.c).  The searches in all three share these types.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,27 +18,31 @@
 #include "storage/table/relkey.h"
 #include "utils/snapshot.h"
 
+/* The row whose state is wanted. */
 typedef struct CvgStateKey
 {
-	Oid			relid;
-	int64		keyhash;
-	CvgSlice	bytes;
-	CvgRel	   *rel;			/* NULL: only the same bytes match */
-	const Datum *values;
+	Oid			relid;			/* its table or partition */
+	int64		keyhash;		/* from cvg_key_hash() */
+	CvgSlice	bytes;			/* the encoded key */
+	CvgRel	   *rel;			/* for the key's operators; NULL: only the same bytes match */
+	const Datum *values;		/* the decoded key, if rel is set */
 } CvgStateKey;
 
+/* A state that was found, and where it is. */
 typedef struct CvgStoredState
 {
 	ItemPointerData tid;		/* invalid unless it is a row of converge.states */
 	CvgSlice	state;			/* a copy */
-	bool		deleted;		/* it only hides the state that a pack still has */
-	bool		packed;
+	bool		deleted;		/* the row is deleted; this only hides a state that a pack still
+								 * has */
+	bool		packed;			/* was it found in a pack? */
 	bool		ours;			/* this transaction has written it */
 	CommandId	command;		/* and by which command, if so */
 } CvgStoredState;
 
 /*
- * Is a stored key with the right hash equal to the CvgStateKey in arg, by the key's own operators?
+ * Does a stored key equal the CvgStateKey in "arg", by the key's operators?  The caller has found
+ * their hashes equal.
  */
 static inline bool
 cvg_state_key_matches(CvgSlice stored, void *arg)
@@ -45,16 +53,17 @@ cvg_state_key_matches(CvgSlice stored, void *arg)
 		(key->rel != NULL && stored.len > 0 && cvg_rel_key_matches(key->rel, stored, key->values));
 }
 
-/* Tells MVCC snapshots that see different rows apart.  All zero stands for none. */
+/* Enough of an MVCC snapshot to tell whether another one sees the same rows. */
 typedef struct CvgSnapshotId
 {
 	TransactionId xmin;
 	TransactionId xmax;
-	uint32		xcnt;			/* below one xmax, transactions can only end */
+	uint32		xcnt;			/* counts suffice: for one xmax, transactions can only end */
 	int32		subxcnt;
 	CommandId	curcid;
 } CvgSnapshotId;
 
+/* Return the id of a snapshot, which is all zeroes for NULL. */
 static inline CvgSnapshotId
 cvg_snapshot_id(Snapshot s)
 {
@@ -62,6 +71,7 @@ cvg_snapshot_id(Snapshot s)
 					   (CvgSnapshotId) {0};
 }
 
+/* Do two snapshots see the same rows? */
 static inline bool
 cvg_same_snapshot(CvgSnapshotId a, CvgSnapshotId b)
 {

@@ -1,22 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * state_singles.c
- *	  converge.states: row states that are stored one to a row.
+ *	  Access to converge.states, which stores row states one to a row.
  *
- * An entry is found by relation and key, like a tombstone.  Updates of it are HOT where the page
- * has room, since no indexed column changes.  Its place is usually remembered (rowhints.c).
+ * An entry is found through an index on its relation and hash, and then by comparing keys.  Updates
+ * of an entry are HOT where the page has room, since no indexed column changes.  Its TID is usually
+ * remembered (rowhints.c).  state_singles.h defines the terms that are used here.
  *
- * Most keys have no entry, and a filter in shared memory knows that of the latest rows
+ * Most keys have no entry.  For searches of the latest rows, a filter in shared memory knows that
  * (state_filter.c).
  *
  * Surveys.  The filter does not help a search with a snapshot, nor while it is full or being built.
  * Searching the index for each row of a large statement would then cost as much as the statement
- * itself.  So after some searches in vain, a transaction reads the next hashes in the index into
- * memory.  It does not look at the table: entries that are dead or uncommitted count as well.  A
- * survey holds until somebody adds to the index (state_watch.h), and for a snapshot that is older
- * than it, for good.  If it did not reach the end, or has spared less than it cost, the next one
- * comes later and reads more.  A search that finds nothing in the index is a survey of one hash,
- * which serves apply: that looks again once it has locked the row.
+ * itself.  So after some searches that found nothing (*misses*), a transaction copies a range of
+ * hashes from the index into memory.  We call that copy a *survey*.  A hash that is not in it has
+ * no entry.  The heap is not read, so entries that are dead or uncommitted count as well.
+ *
+ * A survey is valid until somebody adds to the index (state_watch.h), and always for the snapshot
+ * that it was made for.  If it did not reach the end of the relation, or has saved less than it
+ * cost, the next survey comes later and reads more.
+ *
+ * A search that finds nothing in the index is remembered as a survey of one hash.  That serves the
+ * applying of other nodes' changes, which searches again once it has locked the row.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,38 +57,41 @@ enum
 	STATE_DELETED
 };
 
-/* Relations that have a survey at a time. */
+/* Number of relations that can have a survey at a time. */
 #define SURVEYS				8
 
-/* Searches in vain before the first survey; and hashes that can be read in the time of a search. */
+/*
+ * Misses before the first survey; hashes that cost as much to read as one search; the most hashes.
+ */
 #define SURVEY_AFTER		16
 #define READ_PER_SEARCH		16
 #define SURVEY_MAX			(1024 * 1024)
 
 #define INSERTED_AT_ONCE	500
 
+/* The hashes that the index has in one range for one relation. */
 typedef struct Survey
 {
 	Oid			relid;
-	bool		holds;
-	uint64		changes;		/* the counter before it was made */
+	bool		holds;			/* has it been made? */
+	uint64		changes;		/* cvg_state_changes() before it was made */
 	CvgSnapshotId snapshot;		/* of the search that has led to it */
-	int64		from;
+	int64		from;			/* first and last hash of the range */
 	int64		until;
-	int64	   *hashes;			/* all that the index has in that range; in TopTransactionContext */
+	int64	   *hashes;			/* sorted; in TopTransactionContext */
 	int			n;
 	int			max;
-	int64		spared;			/* searches */
+	int64		spared;			/* searches that it has saved */
 
-	/* for the next one */
-	int64		patience;
-	int64		vain;
-	int64		lowest;			/* hash of those searches */
+	/* for the next survey */
+	int64		patience;		/* misses that cause the next survey */
+	int64		vain;			/* misses so far */
+	int64		lowest;			/* the lowest hash among them */
 } Survey;
 
 static Survey surveys[SURVEYS];
 static bool any_survey = false;
-static Survey last_search;
+static Survey last_search;		/* the hash of the last index search, if it found nothing */
 
 bool
 cvg_singles_exist(void)
@@ -103,6 +111,9 @@ cvg_singles_index(void)
 	return cvg_index_oid(CVG_T_STATES);
 }
 
+/*
+ * Return the bytes of an entry's column, which are empty for a null, and a copy if "copy" is set.
+ */
 static CvgSlice
 get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 {
@@ -114,6 +125,7 @@ get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 	return copy ? cvg_datum_slice_copy(value) : cvg_datum_slice(value);
 }
 
+/* Does an entry mark a deleted row?  Before release 0.5.0 the table has no column for that. */
 static bool
 is_deleted(HeapTuple tuple, TupleDesc desc)
 {
@@ -138,6 +150,7 @@ scan_from(Relation states, Snapshot snapshot, Oid relid, int64 from, bool index_
 	return scan;
 }
 
+/* End a scan from scan_from(), and close its index. */
 static void
 end_scan(IndexScanDesc scan)
 {
@@ -160,13 +173,14 @@ cvg_singles_forget(void)
 	any_survey = last_search.holds = false;
 }
 
-/* Read up to "most" hashes. */
+/* Fill a survey with up to "most" hashes from s->from on, and set the end of its range. */
 static void
 make_survey(Survey *s, Relation states, int64 most)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	IndexScanDesc scan;
 
+	Assert(most > 0);
 	s->holds = false;
 	s->changes = cvg_state_changes(cvg_state_watch_of(s->relid), CVG_SINGLE_STATES);
 	s->until = PG_INT64_MAX;
@@ -187,9 +201,13 @@ make_survey(Survey *s, Relation states, int64 most)
 	MemoryContextSwitchTo(old);
 }
 
-/* The first survey tries to cover the whole relation, and so do the next ones while they can. */
+/*
+ * Count a miss, and make a new survey of the relation once there have been enough.  The first
+ * survey begins at the lowest possible hash, and so do later ones while they cover the whole
+ * relation.  Otherwise a survey begins at the lowest hash that was missed.
+ */
 static void
-note_vain_search(Relation states, const CvgStateKey *key, Snapshot snapshot)
+count_miss(Relation states, const CvgStateKey *key, Snapshot snapshot)
 {
 	Survey	   *s = &surveys[key->relid % SURVEYS];
 
@@ -200,6 +218,8 @@ note_vain_search(Relation states, const CvgStateKey *key, Snapshot snapshot)
 	s->lowest = s->vain == 0 ? key->keyhash : Min(s->lowest, key->keyhash);
 	if (++s->vain < s->patience || cvg_shared == NULL)
 		return;
+
+	/* wait longer and read more if the last survey did not pay, or was too short */
 	if (s->spared < s->n / READ_PER_SEARCH ||
 		(s->until != PG_INT64_MAX && s->patience * READ_PER_SEARCH < SURVEY_MAX))
 		s->patience *= 2;
@@ -210,7 +230,10 @@ note_vain_search(Relation states, const CvgStateKey *key, Snapshot snapshot)
 	s->vain = s->spared = 0;
 }
 
-/* On a standby nobody counts, and all searches have a snapshot. */
+/*
+ * Is a survey still valid for a search with this snapshot?  On a standby, changes are not counted,
+ * so only the same snapshot will do; all searches have one there.
+ */
 static bool
 still_holds(const Survey *s, Snapshot snapshot)
 {
@@ -220,6 +243,7 @@ still_holds(const Survey *s, Snapshot snapshot)
 		!RecoveryInProgress();
 }
 
+/* Does a survey prove that a key has no entry?  If so, count that as a search saved. */
 static bool
 is_known_absent(Survey *s, const CvgStateKey *key, Snapshot snapshot)
 {
@@ -249,7 +273,9 @@ is_known_absent(Survey *s, const CvgStateKey *key, Snapshot snapshot)
  * ----------------------------------------------------------------
  */
 
-/* Take a row with the right relation and hash if it has the key. */
+/*
+ * Fill in *entry and return true if a tuple, whose relation and hash are right, has the wanted key.
+ */
 static bool
 take_entry(const CvgStateKey *wanted, HeapTuple tuple, TupleDesc desc, CvgStoredState *entry)
 {
@@ -263,7 +289,7 @@ take_entry(const CvgStateKey *wanted, HeapTuple tuple, TupleDesc desc, CvgStored
 	return true;
 }
 
-/* Look at the hinted places, as the index would; see rowhints.c. */
+/* Look for the latest entry of a key at its remembered TIDs (rowhints.c).  False proves nothing. */
 static bool
 find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *entry)
 {
@@ -294,7 +320,10 @@ find_by_hints(Relation states, const CvgStateKey *wanted, CvgStoredState *entry)
 	return found;
 }
 
-/* Search the index for a key.  *survey is set to what that has shown of the key's hash. */
+/*
+ * Search the index for the entry of a key, and return whether there is one.  *survey is set to a
+ * survey of the key's hash, which is valid if the index has no item for that hash.
+ */
 static bool
 find_by_index(Relation states, const CvgStateKey *wanted, Snapshot snapshot, CvgStoredState *entry,
 			  Survey *survey)
@@ -388,7 +417,7 @@ cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode, Cv
 		find_by_index(states, key, snapshot != NULL ? snapshot : SnapshotSelf, out, &last_search);
 	if (!found && key->bytes.len > 0)
 	{
-		note_vain_search(states, key, snapshot);
+		count_miss(states, key, snapshot);
 		if (snapshot == NULL)
 			cvg_state_filter_missed();
 	}
@@ -396,6 +425,7 @@ cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode, Cv
 	return found;
 }
 
+/* Build a tuple for converge.states.  An empty state is stored as a null. */
 static HeapTuple
 form_entry(Relation states, Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, bool deleted)
 {
@@ -412,8 +442,9 @@ form_entry(Relation states, Oid relid, int64 keyhash, CvgSlice key, CvgSlice sta
 }
 
 /*
- * A command cannot change what it has written itself.  A new one for each row would take memory,
- * for combo command ids.
+ * Start a new command if the current one has written this entry, since it could not change it
+ * again.  We do that only when necessary, because a command for each row would use memory for combo
+ * command ids.
  */
 static void
 prepare_change(const CvgStoredState *entry)
@@ -431,12 +462,17 @@ note_indexed(const CvgStateKey *key, const ItemPointerData *tid)
 	cvg_hint_note(CVG_HINTED_STATE, key->relid, key->keyhash, tid);
 }
 
+/* Return the description of an entry that the current command has just written. */
 static CvgStoredState
 just_stored(ItemPointerData tid, CvgSlice state, bool deleted)
 {
 	return (CvgStoredState) {tid, state, deleted, false, true, GetCurrentCommandId(false)};
 }
 
+/*
+ * Insert an entry, and describe it in *at.  With "probe", returns true if the insert into the index
+ * has shown that the hash had no other entry.  Otherwise returns false.
+ */
 static bool
 insert_entry(const CvgStateKey *key, CvgSlice state, bool deleted, bool probe, CvgStoredState *at)
 {
@@ -470,6 +506,7 @@ cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool 
 	bool		indexed = true;
 	bool		done;
 
+	Assert(!deleted || state.len == 0);
 	if (!ItemPointerIsValid(&tid))
 	{
 		(void) insert_entry(key, state, deleted, false, at);
@@ -495,6 +532,7 @@ cvg_single_delete(const CvgStoredState *at)
 	TM_FailureData failure;
 	TM_Result	result;
 
+	Assert(ItemPointerIsValid(&tid));
 	prepare_change(at);
 	result = cvg_heap_delete(states, &tid, GetCurrentCommandId(true), &failure);
 	table_close(states, NoLock);
@@ -530,7 +568,9 @@ cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n)
  * ----------------------------------------------------------------
  */
 
-/* Add the key of an entry to the filter, and count it in *count.  A CvgTupleFn. */
+/*
+ * Add the key of an entry to the filter, increment the int64 at "count", and let the scan continue.
+ */
 static bool
 add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
 {
@@ -542,14 +582,14 @@ add_to_filter(HeapTuple tuple, TupleDesc desc, void *count)
 	return true;
 }
 
-/* Open converge.states, if it exists.  A CvgFilterOpenFn. */
+/* Open converge.states for a build of the filter, or return NULL if it does not exist. */
 static Relation
 open_for_filter(int table)
 {
 	return cvg_singles_exist() ? table_open(cvg_singles_table(), AccessShareLock) : NULL;
 }
 
-/* Add the entries in a block to the filter.  A CvgFilterBlockFn. */
+/* Add the entries in a block to the filter, including uncommitted ones, and return their number. */
 static int64
 add_block_to_filter(CvgDb *db, Relation states, BlockNumber block, BufferAccessStrategy strategy)
 {
@@ -561,7 +601,6 @@ add_block_to_filter(CvgDb *db, Relation states, BlockNumber block, BufferAccessS
 	return count;
 }
 
-/* Build the filter of single states when that is due.  This is a task of the manager. */
 void
 cvg_singles_tend_filter(CvgDb *db)
 {
@@ -673,10 +712,10 @@ cvg_singles_any_new(Oid relid)
 	") AND EXISTS (SELECT FROM converge.states d" \
 	" WHERE d.relid::oid = " relid " AND d.keyhash = int8 '-9223372036854775808' AND d.key = ''))"
 
-/* A relation may start keeping its states here at any moment, so the DELETE checks again. */
 void
 cvg_singles_drop_left(int max)
 {
+	/* a relation may start keeping its states here at any moment, so the DELETE checks again */
 	if (cvg_sql("WITH RECURSIVE t AS ((SELECT relid::oid FROM converge.states "
 				"ORDER BY relid::oid LIMIT 1) UNION ALL SELECT (SELECT s.relid::oid "
 				"FROM converge.states s WHERE s.relid::oid > t.relid "

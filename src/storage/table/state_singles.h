@@ -1,8 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * state_singles.h
- *	  converge.states: row states that are stored one to a row.  For states.c, state_packer.c and
- *	  the manager.
+ *	  Access to converge.states, which stores row states one to a row.
+ *
+ * A table without a state column keeps the states of its recently written rows here.  This header
+ * is for states.c, state_packer.c and the manager; the rest of the code uses states.h.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - entry, or single: a row of converge.states.
+ * - default entry: the entry with the empty key.  It has the state of all rows without another.
+ * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
+ * - manager: our background worker that does the housekeeping of one database.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,36 +25,48 @@
 #include "node/shmem.h"
 #include "storage/table/state_search.h"
 
-/* The entry with the empty key is the first of its relation. */
+/* The hash of the default entry, which makes it the first of its relation. */
 #define CVG_DEFAULT_KEYHASH		PG_INT64_MIN
 
+/* Does converge.states exist?  It may not before ALTER EXTENSION UPDATE. */
 extern bool cvg_singles_exist(void);
+
+/* Return the OID of converge.states. */
 extern Oid	cvg_singles_table(void);
+
+/* Return the OID of its index, which is on (relid, keyhash). */
 extern Oid	cvg_singles_index(void);
 
-/* A NULL snapshot finds the latest one.  A lock other than AccessShareLock is kept. */
+/*
+ * Find the entry of a key, fill in *out, and return whether there is one.  A NULL snapshot finds
+ * the latest entry.  If the table is read, a lockmode other than AccessShareLock is kept on it.
+ */
 extern bool cvg_single_find(const CvgStateKey *key, Snapshot snapshot, LOCKMODE lockmode,
 							CvgStoredState *out);
 
 /*
- * Replace the entry that was found, or insert one if that has no tid.  *at becomes the new one.
- * False if somebody else has changed it.
+ * Update the entry that was found as *at, or insert one if at->tid is invalid, and set *at to the
+ * new entry.  Returns false if somebody else has changed the old one.  With "deleted", the entry
+ * only hides a state that a pack still has.
  */
 extern bool cvg_single_put(const CvgStateKey *key, CvgStoredState *at, CvgSlice state,
 						   bool deleted);
 
-/* Insert an entry without a search, as *at.  False if its key may have had one already. */
+/*
+ * Insert an entry without searching first, and describe it in *at.  Returns false if the key may
+ * have had an entry already; the caller must then delete the new one.
+ */
 extern bool cvg_single_add(const CvgStateKey *key, CvgSlice state, CvgStoredState *at);
 
 /* Delete the entry that was found.  False if somebody else has changed it. */
 extern bool cvg_single_delete(const CvgStoredState *at);
 
-/* Insert entries for keys that have none. */
+/* Insert n entries for keys that have none.  An empty state marks a deleted row. */
 extern void cvg_singles_insert(Oid relid, const CvgPackRow *rows, int n);
 
 /* ---- all of a relation ---- */
 
-/* An entry.  Its bytes are good until the next one is read. */
+/* An entry in a scan.  Its bytes are valid until the next one is read. */
 typedef struct CvgSingle
 {
 	ItemPointerData tid;
@@ -55,31 +77,37 @@ typedef struct CvgSingle
 	bool		deleted;
 } CvgSingle;
 
-/*
- * Call fn for the entries of rows from this hash on, in order, until it returns false.  A NULL
- * snapshot is the latest one.  Returns false if fn did.
- */
+/* Receives one entry.  Returns false to stop the scan. */
 typedef bool (*CvgSingleFn) (const CvgSingle *single, void *arg);
+
+/*
+ * Call fn for a relation's entries, except the default, in order from hash "from" on.  A NULL
+ * snapshot means the latest one.  Returns false if fn stopped the scan.
+ */
 extern bool cvg_singles_each(Oid relid, int64 from, Snapshot snapshot, CvgSingleFn fn, void *arg);
 
-/* Give each entry the hash that its key has here. */
+/* Recompute the hash of each of a relation's entries, and update those that were wrong. */
 extern void cvg_singles_hash_again(CvgRel *rel);
 
+/* Delete all entries of a relation, including the default. */
 extern void cvg_singles_delete_all(Oid relid);
 
-/* The next larger OID of a relation that has entries, or InvalidOid. */
+/* Return the next larger OID of a relation that has entries, or InvalidOid. */
 extern Oid	cvg_singles_next_relid(Oid after);
 
-/* See cvg_states_any_new(). */
+/* Does the table, or one of its partitions, have an entry that marks a live row without a state? */
 extern bool cvg_singles_any_new(Oid relid);
 
-/* These need SPI. */
+/* Revoke SELECT on converge.states from PUBLIC, since entries contain keys.  Needs SPI. */
 extern void cvg_singles_hide(void);
+
+/* Delete up to "max" entries of one relation that is gone or has no default entry.  Needs SPI. */
 extern void cvg_singles_drop_left(int max);
 
+/* Build the filter of keys without an entry (state_filter.c) when that is due.  For the manager. */
 extern void cvg_singles_tend_filter(CvgDb *db);
 
-/* Forget what this transaction has learned. */
+/* Forget which keys were found to have no entry; called at the end of each transaction. */
 extern void cvg_singles_forget(void);
 
 #endif							/* CVG_TABLE_STATE_SINGLES_H */

@@ -1,13 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * state_watch.c
- *	  Does what a process has found out about the stored row states of a table still hold?
+ *	  Detecting changes to the stored row states of a table, so that searches can be cached.
  *
- * The word for the packer has its xid and a phase.  Nobody can change the word at the moment when
- * a commit becomes visible, so for the short time around that moment readers ask the server, as
- * their visibility checks do.
+ * state_watch.h explains watches.
  *
- * Crash.  Shared memory starts again, and so do all processes that have remembered something.
+ * A watch's atomic word for the packer has the xid of its transaction, and a phase.  Nobody can
+ * change the word at the very moment when a commit becomes visible.  So during PHASE_COMMITTING,
+ * readers ask the server whether the transaction is in progress, as their visibility checks do.
+ *
+ * After a crash the counters start again, but so do all processes that have cached something.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +22,7 @@
 #include "storage/procarray.h"
 #include "storage/table/state_watch.h"
 
+/* How far the packer's transaction is. */
 typedef enum Phase
 {
 	PHASE_ENDED,
@@ -33,14 +36,17 @@ typedef enum Phase
 static CvgStateWatch *packing = NULL;
 static TransactionId packing_xid;
 
+/* Return a watch's counter for one of the two tables. */
 static pg_atomic_uint64 *
 counter_of(int watch, CvgStateStore store)
 {
 	CvgStateWatch *w = &cvg_shared->state_watches[watch];
 
+	Assert(watch >= 0 && watch < CVG_STATE_WATCHES);
 	return store == CVG_SINGLE_STATES ? &w->singles : &w->packs;
 }
 
+/* Read an atomic word, with read barriers before and after. */
 static uint64
 read_word(pg_atomic_uint64 *word)
 {
@@ -73,11 +79,15 @@ cvg_packer_version(Oid relid)
 	TransactionId xid = (TransactionId) (word >> PHASE_BITS);
 	Phase		phase = word % (1 << PHASE_BITS);
 
+	/* the lowest bit says whether the transaction has ended */
 	return (uint64) xid << 1 |
 		(phase == PHASE_ENDED || (phase == PHASE_COMMITTING && !TransactionIdIsInProgress(xid)));
 }
 
-/* The lock covers a watch, so it belongs to no database. */
+/*
+ * Return the tag of the lock on a relation's packs.  It covers a whole watch, so it has no
+ * database.
+ */
 static LOCKTAG
 lock_tag(Oid relid)
 {
@@ -103,9 +113,11 @@ cvg_state_packs_unlock(Oid relid)
 	LockRelease(&tag, ExclusiveLock, false);
 }
 
+/* Publish the phase of the packer's transaction.  This is a full memory barrier. */
 static void
 enter_phase(Phase phase)
 {
+	Assert(packing != NULL);
 	(void) pg_atomic_exchange_u64(&packing->packer, (uint64) packing_xid << PHASE_BITS | phase);
 }
 
@@ -127,7 +139,7 @@ cvg_state_watch_before_commit(void)
 		enter_phase(PHASE_COMMITTING);
 }
 
-/* Let them know that it has ended.  The server releases its locks afterwards. */
+/* Let readers of states know that the packer's transaction has ended.  It still has its locks. */
 void
 cvg_state_watch_at_end(CvgXactEnd end)
 {

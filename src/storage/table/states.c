@@ -3,9 +3,9 @@
  * states.c
  *	  Row states that are kept outside their table.
  *
- * A table need not have the column _converge.  Then each of its rows has an entry, found by
- * relation and key; partitions have their own.  The first of these places that has the key is
- * right:
+ * A table need not have the column _converge.  Then the state of each row is found by relation and
+ * key; partitions have their own.  states.h defines the terms that are used here.  A search takes
+ * the state from the first of these places that has the key:
  *
  *	 1. memory, while a large statement runs (waiting_rows.c);
  *	 2. converge.states, where a row that is written often stays (state_singles.c);
@@ -13,11 +13,11 @@
  *		(state_packs.c, state_packer.c).
  *
  * A key that is in converge.states is always changed there, so it is never in memory as well, and
- * never newer in a pack.  Packs are not changed by writers.  So deleting a row whose state is
- * packed makes an entry that says so, until the packer drops both.
+ * never newer in a pack.  Writers do not change packs.  So deleting a row whose state is packed
+ * creates an entry that marks it as deleted, until the *packer*, a background task, drops both.
  *
- * The entry with the empty key marks the relation as keeping its states here.  It holds the state
- * of all rows without an entry: those that existed when the table was replicated.
+ * The entry with the empty key marks the relation as keeping its states here.  It holds the default
+ * state.
  *
  * Concurrency.  A transaction that writes an entry has written or locked the row, so entries need
  * no locks of their own.  Only the packer can take one away meanwhile; the writer then looks again.
@@ -25,8 +25,8 @@
  * writes.  Callers that need both as of one moment pass a snapshot.
  *
  * Leftovers.  Entries of a relation without the empty key belong to nobody, and the manager deletes
- * them gradually, so dropping a large table is quick.  Packs are left to it only if their relation
- * is gone, because a dump loads them before the empty key.
+ * them gradually, so dropping a large table is quick.  Packs are left to the manager only if their
+ * relation is gone, because a dump loads them before the empty key.
  *
  * Dumps.  pg_dump includes both tables, with relations by name.  Loaded rows pass a trigger, which
  * our own writes bypass.  It discards entries for a table that is replicated, whose rows have their
@@ -59,32 +59,33 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
-/* The first states of a transaction are stored at once. */
+/* A transaction stores this many states at once, before it begins to buffer them. */
 #define FEW_WRITES		8
 
-/* Fewer rows make no pack. */
+/* Fewer buffered states than this are stored singly. */
 #define WORTH_PACKING	32
 
-/* Rows that get one layer, and for which the lock on packs is held. */
+/* States that are stored into one layer of packs, under one acquisition of the lock on packs. */
 #define PACKED_AT_ONCE	(16 * CVG_STATE_PACK_ROWS)
 
-/* States that one pack of leftovers counts as. */
+/* When leftovers are deleted, one pack counts as this many entries. */
 #define LEFT_PER_PACK	10
 
-/* A waiting row has the command that wrote it for an image. */
+/* The buffered states.  In place of an image, each has the id of the command that wrote it. */
 static CvgWaiting waiting;
 
-/* The current transaction. */
+/* What the current transaction has written. */
 static struct
 {
-	int64		writes;
-	bool		committing;
-	CommandId	first_command;	/* of the waiting rows */
+	int64		writes;			/* number of states written */
+	bool		committing;		/* is the commit under way?  Then nothing is buffered */
+	CommandId	first_command;	/* that wrote the oldest buffered state */
 }			own;
 
-/* Changes when waiting rows are written, which may give a key a row in converge.states. */
+/* Changes when a CvgStoredState may have become outdated, as when buffered states are stored. */
 static uint64 generation = 1;
 
+/* Return the search key for a row of a relation. */
 static CvgStateKey
 key_of(CvgRel *rel, const CvgKey *key)
 {
@@ -96,12 +97,18 @@ key_of(CvgRel *rel, const CvgKey *key)
  * ----------------------------------------------------------------
  */
 
-/* How many of the rows go together: they are of one relation, and no hash is parted. */
+/*
+ * Return how many of these sorted rows to store together.  A batch is of one relation, and never
+ * ends between two rows with the same hash.
+ */
 static int
 next_batch(CvgKeyedRow **rows, int n)
 {
 	int			count = 1;
 
+	Assert(n > 0);
+
+	/* allow half as many again, so that the last batch is not tiny */
 	while (count < Min(n, PACKED_AT_ONCE * 3 / 2) && rows[count]->relid == rows[0]->relid)
 		count++;
 	if (count < PACKED_AT_ONCE * 3 / 2)
@@ -113,12 +120,14 @@ next_batch(CvgKeyedRow **rows, int n)
 	return count;
 }
 
+/* Store n buffered states of one relation: in packs if that pays, and otherwise singly. */
 static void
 write_batch(CvgKeyedRow **from, int n)
 {
 	CvgPackRow *rows = palloc(sizeof(CvgPackRow) * n);
 	Oid			relid = from[0]->relid;
 
+	Assert(from[n - 1]->relid == relid);
 	for (int i = 0; i < n; i++)
 		rows[i] = (CvgPackRow) {from[i]->keyhash, from[i]->bytes, from[i]->key_len,
 								from[i]->state_len};
@@ -126,6 +135,7 @@ write_batch(CvgKeyedRow **from, int n)
 		cvg_singles_insert(relid, rows, n);
 }
 
+/* Store all buffered states, and make them visible to this transaction. */
 static void
 write_waiting(void)
 {
@@ -154,6 +164,7 @@ write_waiting(void)
 	cvg_waiting_written(&waiting);
 }
 
+/* Return the index of a key's buffered state, or -1. */
 static int
 find_waiting(const CvgStateKey *key)
 {
@@ -161,6 +172,7 @@ find_waiting(const CvgStateKey *key)
 							unconstify(CvgStateKey *, key));
 }
 
+/* Remove a key's buffered state, if it has one. */
 static void
 drop_waiting(const CvgStateKey *key)
 {
@@ -170,9 +182,12 @@ drop_waiting(const CvgStateKey *key)
 		(void) cvg_waiting_take(&waiting, i);
 }
 
-/* Keep a state in memory, or an empty one for a deleted row.  False if it has to be stored now. */
+/*
+ * Buffer a state in memory, or an empty one for a deleted row.  Returns false if the caller has to
+ * store it now.
+ */
 static bool
-put_off(const CvgStateKey *key, CvgSlice state)
+buffer_state(const CvgStateKey *key, CvgSlice state)
 {
 	CommandId	command = GetCurrentCommandId(true);
 	CvgSlice	image = cvg_slice(&command, sizeof(command));
@@ -192,9 +207,12 @@ put_off(const CvgStateKey *key, CvgSlice state)
 	return true;
 }
 
-/* Rows that come in order gain nothing by waiting to be sorted. */
+/*
+ * Store the buffered states if there are enough for a batch, and they have come in the order of
+ * their hashes.  Such states gain nothing by waiting to be sorted.
+ */
 static void
-write_if_ripe(void)
+write_waiting_if_sorted(void)
 {
 	if (cvg_waiting_in_order(&waiting, PACKED_AT_ONCE) && cvg_waiting_can_go(&waiting))
 		write_waiting();
@@ -213,7 +231,7 @@ cvg_states_statement_ends(CommandId command)
 		write_waiting();
 }
 
-/* Write the row states that wait in memory. */
+/* Store the buffered states before the commit, and buffer no more. */
 void
 cvg_states_before_commit(void)
 {
@@ -231,7 +249,7 @@ cvg_states_at_end(CvgXactEnd end)
 	cvg_state_packs_forget(end != CVG_COMMITTED);
 }
 
-/* Follow a subtransaction with the waiting states; a rollback also outdates what was read. */
+/* Update the buffer at the end of a subtransaction.  A rollback also outdates what was read. */
 void
 cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
@@ -247,15 +265,20 @@ cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId 
  * ----------------------------------------------------------------
  */
 
+/*
+ * Find a key's state in converge.states or else in the packs, and return whether it is there.  A
+ * NULL snapshot finds the latest state.  "others" skips this transaction's packs.
+ */
 static bool
 find_stored(const CvgStateKey *key, Snapshot snapshot, bool others, LOCKMODE lockmode,
 			CvgStoredState *out)
 {
-	/* in this order, for the packer moves states from the first to the second */
+	/* in this order, because the packer moves states from the first to the second */
 	return cvg_single_find(key, snapshot, lockmode, out) ||
 		(cvg_state_packs_exist() && cvg_packed_state_find(key, snapshot, others, out));
 }
 
+/* Find the latest state of a key in the buffer or the tables, and return whether there is one. */
 static bool
 find_latest(const CvgStateKey *key, LOCKMODE lockmode, CvgStoredState *out)
 {
@@ -272,20 +295,23 @@ find_latest(const CvgStateKey *key, LOCKMODE lockmode, CvgStoredState *out)
 }
 
 /*
- * An old snapshot sees our own writes beside entries that the packer has moved before those writes.
- * The order of the places does not hold between the two, so our own are looked for first.
+ * Find the state of a key as of an MVCC snapshot.  An old snapshot sees our own writes together
+ * with entries that the packer had already moved before those writes.  The order of the three
+ * places does not hold between the two, so we look for our own writes first.
  */
 static bool
 find_as_of(const CvgStateKey *key, Snapshot snapshot, CvgStoredState *out)
 {
 	bool		wrote = own.writes > 0 && find_latest(key, AccessShareLock, out) && out->ours;
 
+	Assert(IsMVCCSnapshot(snapshot));
 	return (wrote && out->command < snapshot->curcid) ||
 		find_stored(key, snapshot, own.writes > 0 && !wrote, AccessShareLock, out);
 }
 
+/* Find the state of a key as of an MVCC snapshot, or otherwise the latest one. */
 static bool
-find(const CvgStateKey *key, Snapshot snapshot, CvgStoredState *out)
+find_state(const CvgStateKey *key, Snapshot snapshot, CvgStoredState *out)
 {
 	bool		found;
 
@@ -298,17 +324,20 @@ find(const CvgStateKey *key, Snapshot snapshot, CvgStoredState *out)
 	if (!RecoveryInProgress())
 		return find_latest(key, AccessShareLock, out);
 
-	/* a standby does not hear of the packer */
+	/* a standby is not told when the packer moves states, so it needs a snapshot */
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	found = find_as_of(key, snapshot, out);
 	UnregisterSnapshot(snapshot);
 	return found;
 }
 
+/*
+ * Fill in *entry for a key.  A key without a state, or marked as deleted, gets the default state.
+ */
 static void
 fill_entry(const CvgStateKey *key, Snapshot snapshot, CvgStateEntry *entry)
 {
-	entry->exists = find(key, snapshot, &entry->stored);
+	entry->exists = find_state(key, snapshot, &entry->stored);
 	if (!entry->exists)
 		entry->stored = (CvgStoredState) {0};
 	entry->exists = entry->exists && !entry->stored.deleted;
@@ -325,7 +354,10 @@ cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry 
 	fill_entry(&wanted, snapshot, entry);
 }
 
-/* An entry may have moved.  Another transaction must not have changed it. */
+/*
+ * Find where an entry is now, since it may have moved.  Raises a serialization failure if another
+ * transaction has changed its state.
+ */
 static void
 find_again(const CvgStateKey *key, CvgStateEntry *entry)
 {
@@ -342,19 +374,22 @@ find_again(const CvgStateKey *key, CvgStateEntry *entry)
 	entry->generation = generation;
 }
 
-/* A write to converge.states notices by itself. */
 void
 cvg_state_confirm(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry)
 {
 	CvgStateKey wanted = key_of(rel, key);
 
+	/* if the entry is in converge.states, updating it will detect a change */
 	if (!ItemPointerIsValid(&entry->stored.tid))
 		find_again(&wanted, entry);
 }
 
-/* False if the entry is not where it was found. */
+/*
+ * Store a key's new state, or with "deleted" the mark of a deleted row, in place of *at, and update
+ * *at.  Returns false if the entry is no longer where it was found.
+ */
 static bool
-store(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
+store_state(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
 {
 	own.writes++;
 	if (ItemPointerIsValid(&at->tid))
@@ -363,7 +398,7 @@ store(const CvgStateKey *key, CvgStoredState *at, CvgSlice state, bool deleted)
 		drop_waiting(key);
 
 	/* only converge.states can have a row without a state */
-	if ((state.len == 0 && !deleted) || !put_off(key, state))
+	if ((state.len == 0 && !deleted) || !buffer_state(key, state))
 		return cvg_single_put(key, at, state, deleted);
 	*at = (CvgStoredState) {.state = state,.deleted = deleted,.ours = true,
 							.command = GetCurrentCommandId(false)};
@@ -377,11 +412,11 @@ cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice s
 
 	if (entry->generation != generation)
 		find_again(&wanted, entry);
-	while (!store(&wanted, &entry->stored, state, false))
+	while (!store_state(&wanted, &entry->stored, state, false))
 		find_again(&wanted, entry);
 	entry->exists = entry->ours = true;
 	entry->state = state;
-	write_if_ripe();
+	write_waiting_if_sorted();
 }
 
 bool
@@ -409,7 +444,10 @@ cvg_state_add(CvgRel *rel, const CvgKey *key, CvgSlice state)
 	return false;
 }
 
-/* False if the entry is not where it was found. */
+/*
+ * Remove a key's entry or, if a pack has a state for the key, replace it by the mark of a deleted
+ * row.  Returns false if the entry is no longer where it was found.
+ */
 static bool
 remove_entry(const CvgStateKey *key, CvgStoredState *at)
 {
@@ -418,7 +456,7 @@ remove_entry(const CvgStateKey *key, CvgStoredState *at)
 	if ((at->packed ||
 		 (cvg_state_packs_exist() && cvg_packed_state_find(key, NULL, false, &below))) &&
 		!below.deleted)
-		return store(key, at, cvg_slice(NULL, 0), true);
+		return store_state(key, at, cvg_slice(NULL, 0), true);
 	if (!ItemPointerIsValid(&at->tid))
 		drop_waiting(key);
 	else if (!cvg_single_delete(at))
@@ -439,10 +477,13 @@ cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry)
 	while (!remove_entry(&wanted, &entry->stored))
 		find_again(&wanted, entry);
 	entry->exists = entry->ours = false;
-	write_if_ripe();
+	write_waiting_if_sorted();
 }
 
-/* What the packs have is hidden anyway, so they are not searched. */
+/*
+ * Store the state of an inserted row.  The packs are not searched, since the new state hides
+ * theirs.
+ */
 static void
 write_new_row(const CvgStateKey *key, CvgSlice state)
 {
@@ -452,8 +493,8 @@ write_new_row(const CvgStateKey *key, CvgSlice state)
 	{
 		if (!cvg_single_find(key, NULL, RowExclusiveLock, &at))
 			at = (CvgStoredState) {.ours = true};	/* it may be waiting */
-	} while (!store(key, &at, state, false));
-	write_if_ripe();
+	} while (!store_state(key, &at, state, false));
+	write_waiting_if_sorted();
 }
 
 void
@@ -470,6 +511,8 @@ cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *state
 
 		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
 		wanted = key_of(rel, &key);
+
+		/* the default state needs an entry only if it has to hide an earlier one */
 		if (!cvg_slice_eq(states[i], rel->first_state) ||
 			(find_latest(&wanted, RowExclusiveLock, &stored) && !stored.deleted))
 			write_new_row(&wanted, states[i]);
@@ -483,6 +526,10 @@ cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *state
  * ----------------------------------------------------------------
  */
 
+/*
+ * Find the entry with a relation's default state.  Returns false if its states are not kept
+ * outside.
+ */
 static bool
 find_default(Oid relid, CvgStoredState *out)
 {
@@ -502,9 +549,11 @@ cvg_states_outside(Oid relid, CvgSlice *first)
 	return found;
 }
 
-/* Let a snapshot that is taken next see all states that this transaction has written. */
+/*
+ * Store the buffered states, so that the next snapshot sees all that this transaction has written.
+ */
 static void
-show_all(void)
+make_states_visible(void)
 {
 	write_waiting();
 	CommandCounterIncrement();
@@ -517,7 +566,7 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	CvgStoredState at = {0};
 
 	/* entries may be left from an earlier time */
-	show_all();
+	make_states_visible();
 	cvg_singles_delete_all(relid);
 	if (cvg_state_packs_exist())
 		cvg_state_packs_delete(relid);
@@ -526,10 +575,6 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	CommandCounterIncrement();
 }
 
-/*
- * A write to a restored table that is not replicated also calls this, and several may do so at
- * once.
- */
 void
 cvg_states_end(Oid relid)
 {
@@ -537,8 +582,10 @@ cvg_states_end(Oid relid)
 
 	if (!find_default(relid, &entry))
 		return;
+
+	/* this may fail: concurrent writers of a restored table that is not replicated all get here */
 	(void) cvg_single_delete(&entry);
-	show_all();
+	make_states_visible();
 	if (get_rel_name(relid) != NULL)
 		CacheInvalidateRelcacheByRelid(relid);	/* has the manager delete the other states */
 	if (cvg_state_packs_exist() && get_rel_name(relid) != NULL)
@@ -553,46 +600,52 @@ cvg_states_clear(Oid relid)
 		cvg_states_begin(relid, cvg_slice(NULL, 0));
 }
 
-/* Something that is done with each entry.  False ends that. */
-typedef struct Visit
+/* A callback for entries, whether single or packed.  It returns false to stop the scan. */
+typedef struct Visitor
 {
 	bool		(*fn) (int64 keyhash, CvgSlice key, CvgSlice state, void *arg);
 	void	   *arg;
-} Visit;
+} Visitor;
 
+/* Pass a row of converge.states to a Visitor. */
 static bool
 visit_single(const CvgSingle *single, void *visit)
 {
-	return ((Visit *) visit)->fn(single->keyhash, single->key, single->state,
-								 ((Visit *) visit)->arg);
+	return ((Visitor *) visit)->fn(single->keyhash, single->key, single->state,
+								 ((Visitor *) visit)->arg);
 }
 
+/* Pass a packed state to a Visitor. */
 static bool
 visit_packed(const CvgPackRow *row, void *visit)
 {
-	return ((Visit *) visit)->fn(row->keyhash, cvg_pack_row_key(row), cvg_pack_row_state(row),
-								 ((Visit *) visit)->arg);
+	return ((Visitor *) visit)->fn(row->keyhash, cvg_pack_row_key(row), cvg_pack_row_state(row),
+								 ((Visitor *) visit)->arg);
 }
 
+/* Visit a relation's rows in converge.states.  Returns false if the Visitor stopped the scan. */
 static bool
-visit_singles(Oid relid, Snapshot snapshot, Visit visit)
+visit_singles(Oid relid, Snapshot snapshot, Visitor visit)
 {
 	return cvg_singles_each(relid, PG_INT64_MIN, snapshot, visit_single, &visit);
 }
 
+/* Visit a relation's packed states.  Returns false if the Visitor stopped the scan. */
 static bool
-visit_packs(Oid relid, Snapshot snapshot, Visit visit)
+visit_packs(Oid relid, Snapshot snapshot, Visitor visit)
 {
 	return !cvg_state_packs_exist() ||
 		cvg_packed_states_each(relid, snapshot, visit_packed, &visit);
 }
 
+/* The callback of cvg_states_each(), with its argument. */
 typedef struct StateCall
 {
 	CvgStateFn	fn;
 	void	   *arg;
 } StateCall;
 
+/* Pass an entry's state to a StateCall, unless it is empty.  Never stops the scan. */
 static bool
 call_with_state(int64 keyhash, CvgSlice key, CvgSlice state, void *call)
 {
@@ -607,15 +660,16 @@ cvg_states_each(Oid relid, CvgStateFn fn, void *arg)
 	StateCall	call = {fn, arg};
 	CvgStoredState first;
 
-	show_all();
+	make_states_visible();
 	if (find_default(relid, &first))
 		(void) call_with_state(CVG_DEFAULT_KEYHASH, cvg_slice(NULL, 0), first.state, &call);
-	(void) visit_singles(relid, NULL, (Visit) {call_with_state, &call});
-	(void) visit_packs(relid, NULL, (Visit) {call_with_state, &call});
+	(void) visit_singles(relid, NULL, (Visitor) {call_with_state, &call});
+	(void) visit_packs(relid, NULL, (Visitor) {call_with_state, &call});
 }
 
+/* Stop a scan at its first entry. */
 static bool
-stop(int64 keyhash, CvgSlice key, CvgSlice state, void *arg)
+stop_at_first(int64 keyhash, CvgSlice key, CvgSlice state, void *arg)
 {
 	return false;
 }
@@ -624,8 +678,8 @@ bool
 cvg_states_any(Oid relid, Snapshot snapshot)
 {
 	return cvg_waiting_has(&waiting, relid, PG_INT64_MIN, PG_INT64_MAX) ||
-		!visit_singles(relid, snapshot, (Visit) {stop}) ||
-		!visit_packs(relid, snapshot, (Visit) {stop});
+		!visit_singles(relid, snapshot, (Visitor) {stop_at_first}) ||
+		!visit_packs(relid, snapshot, (Visitor) {stop_at_first});
 }
 
 bool
@@ -634,14 +688,15 @@ cvg_states_any_new(Oid relid)
 	return cvg_singles_any_new(relid);
 }
 
-/* A look at the hashes of entries. */
+/* A check of whether stored hashes are those that their keys have in this database. */
 typedef struct HashCheck
 {
 	CvgRel	   *rel;
-	bool		all;			/* or only the first that can be computed */
-	bool		wrong;
+	bool		all;			/* check all entries, or only the first whose key can be read? */
+	bool		wrong;			/* has a wrong hash been found? */
 } HashCheck;
 
+/* Check the hash of one entry for a HashCheck, and return whether to continue. */
 static bool
 check_hash(int64 keyhash, CvgSlice key, CvgSlice state, void *arg)
 {
@@ -674,17 +729,20 @@ unpack(int64 keyhash, CvgSlice bytes, CvgSlice state, void *rel)
 	return true;
 }
 
-/* Packs are sorted by hash, so wrong ones are taken apart.  The packer will make new ones. */
+/*
+ * Correct the hashes of all of a relation's entries.  Packs are sorted by hash, so if one has a
+ * wrong hash, all are turned into rows of converge.states.  The packer will create new ones.
+ */
 static void
-mend_hashes(CvgRel *rel)
+repair_hashes(CvgRel *rel)
 {
 	HashCheck	check = {rel, true};
 
 	LockRelationOid(rel->relid, ShareUpdateExclusiveLock);	/* one session does it */
-	(void) visit_packs(rel->relid, NULL, (Visit) {check_hash, &check});
+	(void) visit_packs(rel->relid, NULL, (Visitor) {check_hash, &check});
 	if (check.wrong)
 	{
-		(void) visit_packs(rel->relid, NULL, (Visit) {unpack, rel});
+		(void) visit_packs(rel->relid, NULL, (Visitor) {unpack, rel});
 		cvg_state_packs_delete(rel->relid);
 		CommandCounterIncrement();
 	}
@@ -705,13 +763,13 @@ cvg_states_hash_again(CvgRel *rel, bool all)
 	nest = cvg_codec_enter();
 	if (!all)
 	{
-		(void) visit_singles(rel->relid, NULL, (Visit) {check_hash, &check});
-		(void) visit_packs(rel->relid, NULL, (Visit) {check_hash, &check});
+		(void) visit_singles(rel->relid, NULL, (Visitor) {check_hash, &check});
+		(void) visit_packs(rel->relid, NULL, (Visitor) {check_hash, &check});
 	}
 	if (all || check.wrong)
 	{
-		show_all();
-		mend_hashes(rel);
+		make_states_visible();
+		repair_hashes(rel);
 	}
 	cvg_codec_leave(nest);
 }
@@ -735,9 +793,9 @@ cvg_is_states_table(Oid relid)
 }
 
 /*
- * A statement has stored rows in a table with this OID.  If that is converge.states, the filter
- * does not have their keys.  The trigger load_state() cannot add them: it runs before a row is
- * stored, and pg_restore may have disabled it.
+ * Have the filter of converge.states (state_filter.c) built again if a statement has stored rows in
+ * that table, because the filter lacks their keys.  The trigger load_state() cannot add them: it
+ * runs before a row is stored, and pg_restore may have disabled it.
  */
 void
 cvg_states_written_by_sql(Oid relid)
@@ -746,6 +804,7 @@ cvg_states_written_by_sql(Oid relid)
 		cvg_state_filter_distrust();
 }
 
+/* Does PUBLIC have SELECT on a table? */
 static bool
 is_public(Oid relid)
 {
@@ -776,7 +835,10 @@ cvg_states_drop_left(int max)
 		cvg_state_packs_drop_left(max / LEFT_PER_PACK);
 }
 
-/* A dump revokes the privilege after its rows, or not at all. */
+/*
+ * Revoke SELECT on both tables from PUBLIC, on this node only, before a dump's keys are loaded.
+ * The dump itself would do so only after its rows, or not at all.
+ */
 static void
 hide_loaded_keys(void)
 {
@@ -787,6 +849,10 @@ hide_loaded_keys(void)
 	cvg_trusted_end(&caller);
 }
 
+/*
+ * Filter the rows that a dump loads into converge.states and converge.state_packs; a BEFORE INSERT
+ * trigger.  Rows are dropped if their table does not exist or is already replicated.
+ */
 CVG_FUNCTION(load_state)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * truncate.c
- *	  Emptying a user's table.
+ *	  Emptying a user's table without a TRUNCATE statement.
  *
- * A TRUNCATE statement would run triggers with the rights of its caller, and refuse a table that
- * others refer to unless they are truncated too.  So we take its steps ourselves, as the table's
- * owner.
+ * A node that joins a group empties its tables before it loads another node's rows (group/copy).  A
+ * TRUNCATE statement would run triggers with the rights of its caller, and refuse a table that
+ * foreign keys refer to unless the referring tables are truncated too.  So we take the steps of
+ * ExecuteTruncateGuts() ourselves, as the table's owner.  relrow.h declares the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,14 +19,20 @@
 #include "catalog/catalog.h"
 #include "commands/tablecmds.h"
 #include "pgstat.h"
+#include "storage/lmgr.h"
 #include "storage/predicate.h"
 #include "storage/table/relrow.h"
 
+/*
+ * Give a table, its TOAST table and its indexes new, empty files.  A rollback restores the old
+ * ones.
+ */
 static void
 replace_files(Relation rel)
 {
 	Oid			toast = rel->rd_rel->reltoastrelid;
 
+	Assert(CheckRelationLockedByMe(rel, AccessExclusiveLock, false));
 	CheckTableForSerializableConflictIn(rel);
 	cvg_set_new_file(rel);
 	if (OidIsValid(toast))
@@ -50,7 +57,7 @@ cvg_shed_deleted_rows(Relation rel)
 	CommandCounterIncrement();
 }
 
-/* Tell logical decoding. */
+/* Write the WAL record by which logical decoding learns of a TRUNCATE, if the table needs one. */
 static void
 log_logically(Relation rel)
 {

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * typeform.c
- *	  Names and forms of types, and conversion of values between forms.
+ *	  Naming types alike on all nodes, and converting values between versions of a type.
  *
  * A value of a composite type or an enum either does not name its members, or names them as they
- * were called when it was written.  So table descriptors contain the forms of such types
- * (typeform.h), and a value of another form is read by the names and numbers of its members.
+ * were called when it was written.  So the descriptions of tables contain the *forms* of such
+ * types, which typeform.h defines, and a value of another form is read by the names and numbers of
+ * its members.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,12 +42,14 @@
  * ----------------------------------------------------------------
  */
 
-typedef struct Former
+/* A name that a member of a type has given up. */
+typedef struct FormerName
 {
 	char	   *name;
 	char	   *present;		/* that member's current name; empty if dropped */
-} Former;
+} FormerName;
 
+/* Return the FormerNames of a type, oldest first. */
 static List *
 read_formers(Oid type)
 {
@@ -59,25 +62,29 @@ read_formers(Oid type)
 	r = cvg_reader(bytes);
 	while (!cvg_reader_at_end(&r))
 	{
-		Former	   *former = palloc(sizeof(Former));
+		FormerName	   *former = palloc(sizeof(FormerName));
 		CvgSlice	name = cvg_get_slice(&r, NAMEDATALEN - 1);
 		CvgSlice	present = cvg_get_slice(&r, NAMEDATALEN - 1);
 
 		if (!cvg_reader_ok(&r))
 			break;
-		*former = (Former) {cvg_slice_string(name), cvg_slice_string(present)};
+		*former = (FormerName) {cvg_slice_string(name), cvg_slice_string(present)};
 		result = lappend(result, former);
 	}
 	return result;
 }
 
+/*
+ * Record that a member of a type was renamed, or dropped if "to" is empty.  Earlier records of the
+ * same member are updated to its new name.
+ */
 static void
-member_renamed(Oid type, const char *from, const char *to)
+record_member_rename(Oid type, const char *from, const char *to)
 {
-	Former		last = {pstrdup(from), pstrdup(to)};
+	FormerName		last = {pstrdup(from), pstrdup(to)};
 	CvgBuf		out = cvg_new_buf();
 
-	foreach_ptr(Former, former, lappend(read_formers(type), &last))
+	foreach_ptr(FormerName, former, lappend(read_formers(type), &last))
 	{
 		cvg_put_slice(&out, cvg_slice_cstring(former->name));
 		cvg_put_slice(&out,
@@ -95,18 +102,19 @@ cvg_labels_note(Node *stmt)
 	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
 
 	if (IsA(stmt, AlterEnumStmt) && label->oldVal != NULL)
-		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)),
+		record_member_rename(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)),
 					   label->oldVal, label->newVal);
 	else if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_ATTRIBUTE)
-		member_renamed(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)),
+		record_member_rename(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)),
 					   rename->subname, rename->newname);
 	else if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TYPE)
 	{
 		foreach_node(AlterTableCmd, cmd, alter->cmds)
 		{
 			if (cmd->subtype == AT_DropColumn)
-				member_renamed(get_rel_type_id(RangeVarGetRelid(alter->relation, NoLock, false)),
-							   cmd->name, "");
+				record_member_rename(get_rel_type_id(
+										 RangeVarGetRelid(alter->relation, NoLock, false)),
+									 cmd->name, "");
 		}
 	}
 }
@@ -120,15 +128,15 @@ cvg_type_has_member(Oid type, const char *name)
 }
 
 /*
- * The current name of the n-th member that had this name: empty if it was dropped, NULL if there
- * were fewer.
+ * Return the current name of the n-th member that had this name.  The result is empty if that
+ * member was dropped, and NULL if fewer members have had the name.
  */
 static const char *
 member_named(Oid type, const char *name, int n)
 {
 	List	   *seen = NIL;
 
-	foreach_ptr(Former, former, read_formers(type))
+	foreach_ptr(FormerName, former, read_formers(type))
 	{
 		if (strcmp(former->name, name) != 0)
 			continue;
@@ -139,13 +147,15 @@ member_named(Oid type, const char *name, int n)
 			return former->present;
 		seen = lappend(seen, makeString(former->present));
 	}
+
+	/* the member that has the name now comes last, unless it was counted above */
 	return n == 1 && !list_member(seen, makeString(pstrdup(name))) &&
 			cvg_type_has_member(type, name) ?
 		name :
 		NULL;
 }
 
-/* The number of a current member among those that had its name. */
+/* Return the number of a current member among all that have had its name, counted from 1. */
 static int
 member_number(Oid type, const char *name)
 {
@@ -179,7 +189,7 @@ cvg_former_label(Oid type, const char *label)
  * ----------------------------------------------------------------
  */
 
-/* An identifier, quoted if need be. */
+/* Append an identifier, quoted unless it has only lower-case letters, digits and underscores. */
 static void
 append_name(StringInfo out, const char *name)
 {
@@ -246,7 +256,7 @@ cvg_table_name(const char *schema, const char *table)
  * ----------------------------------------------------------------
  */
 
-/* The attributes of a composite type, as String nodes. */
+/* Return the names of a composite type's attributes, as String nodes. */
 static List *
 attribute_names(Oid type)
 {
@@ -262,19 +272,20 @@ attribute_names(Oid type)
 	return names;
 }
 
+/* Compare two String nodes, for list_sort(). */
 static int
 compare_names(const ListCell *a, const ListCell *b)
 {
 	return strcmp(strVal(lfirst(a)), strVal(lfirst(b)));
 }
 
-/* The labels of an enum that other values had before, as sorted String nodes. */
+/* Return the labels of an enum that other values of it had before, as sorted String nodes. */
 static List *
 reused_labels(Oid type)
 {
 	List	   *names = NIL;
 
-	foreach_ptr(Former, former, read_formers(type))
+	foreach_ptr(FormerName, former, read_formers(type))
 	{
 		if (cvg_type_has_member(type, former->name) && member_number(type, former->name) > 1)
 			names = list_append_unique(names, makeString(former->name));
@@ -283,6 +294,9 @@ reused_labels(Oid type)
 	return names;
 }
 
+/*
+ * Append members with their numbers as a form has them, between the two characters of "brackets".
+ */
 static void
 append_members(StringInfo out, Oid type, List *names, const char *brackets)
 {
@@ -355,20 +369,22 @@ cvg_type_of_form(CvgSlice form)
 	return array && OidIsValid(type) ? get_array_type(type) : type;
 }
 
+/* A member of a type, as a form names it. */
 typedef struct Member
 {
 	char	   *name;
-	int			number;
-	const char *field;			/* of the row at hand */
+	int			number;			/* among the members that have had this name */
+	const char *field;			/* for order_row(): its value in the current row */
 } Member;
 
-/* Members that a form names, as Member *. */
+/* Parse a form, and return its list of Members. */
 static List *
 read_members(CvgSlice form)
 {
 	const char *p = pnstrdup((const char *) form.data, form.len) + cvg_type_bare(form).len;
 	List	   *members = NIL;
 
+	/* at the top of each round, *p is the opening bracket or a comma */
 	while (*p != '\0' && *p != ')' && *p != '}' && p[1] != ')')
 	{
 		Member	   *member = palloc(sizeof(Member));
@@ -389,7 +405,7 @@ read_members(CvgSlice form)
 	return members;
 }
 
-/* The type whose members count: for an array, that of its elements. */
+/* Return the type whose members a form lists: for an array its element type, otherwise itself. */
 static Oid
 type_with_members(Oid type)
 {
@@ -420,8 +436,8 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
  */
 
 /*
- * The raw fields (char *) of a row literal.  NIL if it is malformed; record_in() will then refuse
- * it.
+ * Split a row literal into a list of strings, which keep their quotes and escapes.  Returns NIL if
+ * the literal is malformed; record_in() will then refuse it.
  */
 static List *
 split_fields(const char *literal)
@@ -473,7 +489,10 @@ cvg_present_composite(Oid type, const char *literal)
 	return buf.data;
 }
 
-/* Rearrange a row literal that was written with these members for the present attributes. */
+/*
+ * Return a row literal that was written with these members, rearranged for the type's present
+ * attributes.  New attributes become null, and dropped ones are left out.
+ */
 static char *
 translate_row(Oid type, List *members, const char *literal)
 {
@@ -507,6 +526,7 @@ translate_row(Oid type, List *members, const char *literal)
  * ----------------------------------------------------------------
  */
 
+/* Return the present name of an enum label that was written under a form with these members. */
 static char *
 translate_label(Oid type, List *members, const char *label)
 {
@@ -525,7 +545,7 @@ translate_label(Oid type, List *members, const char *label)
 /* Converts the text of one value of a type with members. */
 typedef char *(*TextFn) (Oid type, List *members, const char *text);
 
-/* Any array can be read as one of texts. */
+/* Return an array literal with fn applied to each element.  Any array can be parsed as a text[]. */
 static char *
 translate_array(Oid type, List *members, char *literal, TextFn fn)
 {
@@ -545,6 +565,7 @@ translate_array(Oid type, List *members, char *literal, TextFn fn)
 	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(array));
 }
 
+/* Return a value with fn applied to its text, or to each element if "array" is set. */
 static CvgValue
 translate_value(Oid type, bool array, CvgSlice form, CvgValue value, TextFn fn)
 {
@@ -571,14 +592,14 @@ cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
 /* ----------------------------------------------------------------
  *		Labels within other values
  *
- * A form tells only of labels that were reused.  One that was merely given up is recognized when it
- * is read, however deep it is in arrays, rows and ranges.  What is malformed is left to the input
- * function.
- * ----------------------------------------------------------------
+ * A form lists only the labels that were reused.  A label that was merely renamed is recognized
+ * when it is read, however deep it is in arrays, rows and ranges.  What is malformed is left to the
+ * input function.  ----------------------------------------------------------------
  */
 
 /*
- * The types (OIDs) of the values in one of this type, which is no domain: one for each attribute.
+ * Return the OIDs of the types that a range, multirange, array or composite type consists of; for a
+ * composite type, one for each attribute.  "type" must not be a domain.
  */
 static List *
 inner_types(Oid type)
@@ -622,7 +643,10 @@ cvg_has_former_labels(Oid type)
 	return false;
 }
 
-/* Reads a field of a row or a bound of a range, and moves *p to the character that ends it. */
+/*
+ * Return the unquoted field of a row, or bound of a range, that begins at *p.  Advances *p to the
+ * character that ends it, which is one of "ends".
+ */
 static char *
 read_field(const char **p, const char *ends)
 {
@@ -643,7 +667,7 @@ read_field(const char **p, const char *ends)
 	return field.data;
 }
 
-/* Copies the field at *p, which is empty for a null, with its present labels. */
+/* Copy the field at *p to "out" with the present labels, and advance *p.  A null field is empty. */
 static void
 relabel_field(StringInfo out, const char **p, const char *ends, Oid type)
 {
@@ -666,7 +690,10 @@ relabel_field(StringInfo out, const char **p, const char *ends, Oid type)
 	appendStringInfoChar(out, '"');
 }
 
-/* Copies the row or range at *p, whose fields have these types, up to its closing bracket. */
+/*
+ * Copy the row or range at *p to "out" with the present labels, and advance *p to its closing
+ * bracket.  "types" are the types of its fields.
+ */
 static void
 relabel_fields(StringInfo out, const char **p, const char *ends, List *types)
 {
@@ -696,7 +723,7 @@ relabel_ranges(Oid bound, const char *p)
 	return out.data;
 }
 
-/* A TextFn: return an element of an array with the present labels. */
+/* Return an element of an array with the present labels.  A callback for translate_array(). */
 static char *
 relabel_element(Oid type, List *members, const char *text)
 {
@@ -742,13 +769,17 @@ cvg_present_labels(Oid type, const char *literal)
  * ----------------------------------------------------------------
  */
 
+/* Compare two Members by name, for list_sort(). */
 static int
 compare_members(const ListCell *a, const ListCell *b)
 {
 	return strcmp(((const Member *) lfirst(a))->name, ((const Member *) lfirst(b))->name);
 }
 
-/* The fields of a row literal, each with a comma, in the order of their names. */
+/*
+ * Return the fields of a row literal sorted by the names of their members, each followed by a
+ * comma.
+ */
 static char *
 order_row(Oid type, List *members, const char *literal)
 {
@@ -769,6 +800,7 @@ order_row(Oid type, List *members, const char *literal)
 	return out.data;
 }
 
+/* Is this the form of a composite type, or of an array of one?  *array is set to say which. */
 static bool
 has_order(CvgSlice form, bool *array)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * user_code.c
- *	  Which tables, types and expressions run users' code.
+ *	  Finding out which tables, types and expressions run users' code.
  *
  * Changing settings takes about as long as applying a row, and most tables have nothing that would
  * notice.  We find that out from the catalogs, because opening the partitions would lock them, and
@@ -34,16 +34,16 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* Where a catalog has expressions that belong to a table or domain. */
-typedef struct Source
+/* A catalog column with expressions that belong to a table or domain. */
+typedef struct CatalogColumn
 {
 	Oid			catalog;
-	Oid			index;
-	AttrNumber	object;
-	AttrNumber	expression;
-} Source;
+	Oid			index;			/* on the column "object" */
+	AttrNumber	object;			/* the column with the OID of the table or domain */
+	AttrNumber	expression;		/* the column with the expression */
+} CatalogColumn;
 
-static const Source table_sources[] = {
+static const CatalogColumn table_sources[] = {
 	{ConstraintRelationId, ConstraintRelidTypidNameIndexId, Anum_pg_constraint_conrelid,
 	Anum_pg_constraint_conbin},
 	{IndexRelationId, IndexIndrelidIndexId, Anum_pg_index_indrelid, Anum_pg_index_indexprs},
@@ -56,26 +56,28 @@ static const Source table_sources[] = {
 	Anum_pg_partitioned_table_partexprs}
 };
 
-static const Source domain_source = {
+static const CatalogColumn domain_source = {
 	ConstraintRelationId, ConstraintTypidIndexId, Anum_pg_constraint_contypid,
 	Anum_pg_constraint_conbin
 };
 
+/* The cached answer for a table and its partitions. */
 typedef struct TableEntry
 {
 	Oid			relid;
 	uint64		version;		/* valid while this is tables_version */
-	Oid			parent;			/* whose entry includes this one */
+	Oid			parent;			/* the table whose answer includes this one, if any */
 	Oid			row_type;
 	bool		runs_code;		/* apart from the types of its columns */
 } TableEntry;
 
+/* The cached answers for a type. */
 typedef struct TypeEntry
 {
 	Oid			type;
 	uint64		version;		/* valid while this is types_version */
 	bool		runs_code;
-	bool		not_valid;		/* it is a domain with such a constraint */
+	bool		not_valid;		/* it is a domain with a NOT VALID constraint */
 } TypeEntry;
 
 static HTAB *tables = NULL;
@@ -88,7 +90,10 @@ static uint64 types_version = 1;
  * ----------------------------------------------------------------
  */
 
-/* A check_function_callback.  Sets *schema to that of a user's function. */
+/*
+ * Is a function neither built in nor ours?  Sets the Oid at "schema" to its schema, unless it is
+ * built in.  A callback for check_functions_in_node().
+ */
 static bool
 is_user_function(Oid function, void *schema)
 {
@@ -98,6 +103,10 @@ is_user_function(Oid function, void *schema)
 	return !cvg_is_own_schema(*(Oid *) schema);
 }
 
+/*
+ * Does an expression call a user's function, or check a domain?  A tree walker; "schema" is passed
+ * to is_user_function().
+ */
 static bool
 calls_user_function(Node *node, void *schema)
 {
@@ -115,6 +124,10 @@ cvg_expression_runs_code(Node *expr)
 	return calls_user_function(expr, &schema) || contain_mutable_functions(expr);
 }
 
+/*
+ * Switch to the user's search path if an expression calls a user's function.  Returns a GUC nest
+ * level for cvg_codec_leave().
+ */
 static int
 enter_expression(Expr *expr)
 {
@@ -151,10 +164,14 @@ cvg_run_expression(ExprState *state, ExprContext *econtext, bool *isnull)
  * ----------------------------------------------------------------
  */
 
-typedef bool (*RowTest) (const Source *source, HeapTuple tuple, TupleDesc desc);
+/* A test of one catalog row, for any_row(). */
+typedef bool (*RowTest) (const CatalogColumn *source, HeapTuple tuple, TupleDesc desc);
 
+/*
+ * Does a catalog row have an expression or trigger that runs users' code for a replicated change?
+ */
 static bool
-row_runs_code(const Source *source, HeapTuple tuple, TupleDesc desc)
+row_runs_code(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 {
 	bool		isnull;
 	Datum		tree = heap_getattr(tuple, source->expression, desc, &isnull);
@@ -175,21 +192,23 @@ row_runs_code(const Source *source, HeapTuple tuple, TupleDesc desc)
 		Form_pg_attrdef def = (Form_pg_attrdef) GETSTRUCT(tuple);
 		HeapTuple	column = SearchSysCacheCopyAttNum(def->adrelid, def->adnum);
 
-		/* rows arrive with their defaults */
+		/* replicated rows arrive with their defaults, so only generated columns count */
 		if (!HeapTupleIsValid(column) || !((Form_pg_attribute) GETSTRUCT(column))->attgenerated)
 			return false;
 	}
 	return !isnull && cvg_expression_runs_code(stringToNode(TextDatumGetCString(tree)));
 }
 
+/* Is this row of pg_constraint a NOT VALID constraint? */
 static bool
-row_is_not_valid(const Source *source, HeapTuple tuple, TupleDesc desc)
+row_is_not_valid(const CatalogColumn *source, HeapTuple tuple, TupleDesc desc)
 {
 	return !((Form_pg_constraint) GETSTRUCT(tuple))->convalidated;
 }
 
+/* Does any of the catalog's rows for a table or domain pass the test? */
 static bool
-any_row(const Source *source, Oid object, RowTest test)
+any_row(const CatalogColumn *source, Oid object, RowTest test)
 {
 	Relation	rel = table_open(source->catalog, AccessShareLock);
 	bool		found = false;
@@ -211,6 +230,10 @@ any_row(const Source *source, Oid object, RowTest test)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Invalidate the answers for a relation, for the tables above it, and for all types.  A relcache
+ * callback.
+ */
 static void
 relation_changed(Datum arg, Oid relid)
 {
@@ -226,12 +249,14 @@ relation_changed(Datum arg, Oid relid)
 	}
 }
 
+/* Invalidate the answers for all types, since a domain may have changed.  A syscache callback. */
 static void
 constraint_changed(Datum arg, int cache, uint32 hash)
 {
 	types_version++;
 }
 
+/* Create the two caches and register their callbacks, on first use. */
 static void
 make_caches(void)
 {
@@ -247,7 +272,7 @@ make_caches(void)
 	CacheRegisterSyscacheCallback(CONSTROID, constraint_changed, (Datum) 0);
 }
 
-/* The types that a type is made of, some of which may be InvalidOid. */
+/* Return the OIDs of the types that a type consists of, some of which may be InvalidOid. */
 static List *
 inner_types(Form_pg_type type)
 {
@@ -262,6 +287,7 @@ inner_types(Form_pg_type type)
 	return inner;
 }
 
+/* Return the answers for a type, from the cache or else from the catalogs. */
 static TypeEntry
 look_at_type(Oid oid)
 {
@@ -293,6 +319,10 @@ look_at_type(Oid oid)
 	return result;
 }
 
+/*
+ * Return the valid cache entry of a table, computing it and those of its partitions if necessary.
+ * "parent" is the table on whose behalf we ask, or InvalidOid.
+ */
 static TableEntry *
 look_at_table(Oid relid, Oid parent)
 {
@@ -348,6 +378,10 @@ cvg_pin_table_settings(int *nestlevel, Oid relid)
 		cvg_pin_user_settings(nestlevel, get_rel_namespace(relid));
 }
 
+/*
+ * SQL function: return the search path for code of a table's owner, or NULL if there is no such
+ * table.
+ */
 CVG_FUNCTION(owner_search_path)
 {
 	HeapTuple	tuple = SearchSysCacheCopy1(RELOID, PG_GETARG_DATUM(0));

@@ -1,9 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * user_code.h
- *	  Which tables, types and expressions run users' code.
+ *	  Finding out which tables, types and expressions run users' code.
  *
- * That is whatever may depend on settings: a function that is not built in, or not immutable.
+ * Our workers run with a safe search_path and fixed settings.  Code that users have written may
+ * need its owner's settings instead, and changing settings is slow.  So callers ask here whether
+ * they have to.
+ *
+ * "Users' code" is whatever may depend on settings: a function that is not built in, or not
+ * immutable.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,24 +20,33 @@
 #include "node/catalog/user_settings.h"
 
 /*
- * Does writing a row of the table, or of one of its partitions, or planning a query on it?  Of
- * triggers, only those count that fire for replicated changes.  The answer is cached.
+ * Can writing a row of the table or of its partitions, or planning a query on it, run users' code?
+ * Of triggers, only those count that fire for replicated changes.  The answer is cached.
  */
 extern bool cvg_table_runs_code(Oid relid);
 
-/* Does reading a value of the type, through the constraints of a domain in it?  Also cached. */
+/*
+ * Can reading a value of the type run users' code, through the constraints of a domain in it?  The
+ * answer is cached.
+ */
 extern bool cvg_type_runs_code(Oid type);
 
 /* Can stored values violate this domain?  They can if a constraint is NOT VALID or runs code. */
 extern bool cvg_domain_may_be_violated(Oid type);
 
+/* Can evaluating the expression run users' code? */
 extern bool cvg_expression_runs_code(Node *expr);
 
-/* cvg_pin_user_settings(), if the table runs code. */
+/*
+ * Switch to the user's settings with cvg_pin_user_settings(), if the table runs users' code.
+ * *nestlevel is the GUC nest level that undoes this, or 0 if there is none yet.
+ */
 extern void cvg_pin_table_settings(int *nestlevel, Oid relid);
 
-/* expression_planner() and ExecEvalExpr(), with cvg_pin_user_path() if they may need it. */
+/* Call expression_planner(), with the user's search path if the expression may need it. */
 extern Expr *cvg_plan_expression(Expr *expr);
+
+/* Call ExecEvalExpr(), with the user's search path if the expression may need it. */
 extern Datum cvg_run_expression(ExprState *state, ExprContext *econtext, bool *isnull);
 
 #endif							/* CVG_TABLE_USER_CODE_H */

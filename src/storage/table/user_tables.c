@@ -1,7 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * user_tables.c
- *	  Helpers for users' tables, and running our own commands without firing our event triggers.
+ *	  Helpers for running commands on users' tables, and for locking them.
+ *
+ * user_tables.h describes the functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -68,12 +70,15 @@ cvg_lock_together(List *relids, LOCKMODE mode)
 	{
 		int			held = 1;
 
+		/* wait for one lock while holding none, and then try the others without waiting */
 		LockRelationOid(list_nth_oid(relids, first), mode);
 		while (held < n &&
 			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n), mode))
 			held++;
 		if (held == n)
 			return;
+
+		/* release them all, which leaves "first" at the lock that we did not get */
 		for (; held > 0; held--, first = (first + 1) % n)
 			UnlockRelationOid(list_nth_oid(relids, first), mode);
 	}
@@ -107,7 +112,10 @@ cvg_live_columns(Relation rel)
 	return columns;
 }
 
-/* A trigger for tables of ours whose rows sessions keep in memory. */
+/*
+ * Send a relcache invalidation for the table that this trigger is on.  It is used on those of our
+ * tables whose rows sessions cache.
+ */
 CVG_FUNCTION(invalidate)
 {
 	if (!CALLED_AS_TRIGGER(fcinfo))

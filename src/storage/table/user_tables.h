@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * user_tables.h
- *	  Working on users' tables, and checking them.
+ *	  Helpers for running commands on users' tables, and for checking such tables.
+ *
+ * The first half is implemented in user_tables.c.  The second is in schema/replicate/table_check.c,
+ * and has the checks that converge.replicate() and other SQL functions apply to a table and to
+ * their arguments.
+ *
+ * Terms:
+ * - key: the unique index by which all nodes identify the rows of a table.
+ * - birth: the replica id and timestamp of a row's insert.  It identifies rows in a table without a
+ *   key.
+ * - state column: the column _converge, which holds each row's replication metadata.
+ * - unit: columns that win or lose a conflict together; usually a single column.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +38,7 @@
 		for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; \
 			 table_close(rel, NoLock), rel = NULL)
 
-/* Like cvg_foreach_relation(), but skips those that store no rows. */
+/* Loop like cvg_foreach_relation(), but skip relations that store no rows. */
 #define cvg_foreach_leaf(rel, oids, lockmode) \
 	cvg_foreach_relation(rel, oids, lockmode) \
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
@@ -35,15 +46,23 @@
 /* Loop over the columns of a relation, except dropped ones. */
 #define cvg_foreach_column(att, rel) \
 	foreach_ptr(FormData_pg_attribute, att, cvg_live_columns(rel))
+
+/* Return a list of the Form_pg_attributes of a relation's columns that are not dropped. */
 extern List *cvg_live_columns(Relation rel);
 
 /* Is there a column _converge, of whatever type? */
 #define cvg_has_state_column(relid)		(get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
 
-/* Run one command as the current user, with CVG_DDL_TRACKING suspended. */
+/*
+ * Run one SQL command, given as for printf(), as the current user.  Our own event triggers and
+ * hooks for DDL ignore it (CVG_DDL_TRACKING is suspended).
+ */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
 
-/* Call work inside cvg_trusted_begin() (node/catalog/sql.h), also without our event triggers. */
+/*
+ * Call work(arg) as the superuser with SPI connected (cvg_trusted_begin()), and with our own event
+ * triggers and hooks for DDL suspended.
+ */
 extern void cvg_run_trusted(void (*work) (void *), void *arg);
 
 /* Drop a trigger with cvg_run_command(), if it exists. */
@@ -55,11 +74,12 @@ extern void cvg_drop_trigger(Oid relid, const char *trigger);
  */
 extern void cvg_lock_together(List *relids, LOCKMODE mode);
 
-/* Make every backend look at the table and its partitions again. */
+/* Invalidate the relcache entries, and so our cached data, of a table and its partitions. */
 extern void cvg_invalidate_tree(Oid relid);
 
 /* ---- table_check.c: each check raises an ERROR that says what to do ---- */
 
+/* Raise an ERROR unless the current user owns the table. */
 extern void cvg_check_owner(Oid relid);
 
 /*
@@ -67,14 +87,19 @@ extern void cvg_check_owner(Oid relid);
  */
 extern bool cvg_rows_are_hidden(Oid relid);
 
-/* For functions that show or change any row: the user must own the table, and see all of it. */
+/*
+ * Raise an ERROR unless the current user owns the table, and no row-level security hides rows from
+ * that user.  This is for functions that show or change any row.
+ */
 extern void cvg_check_owner_of_all_rows(Oid relid);
 
 /* Open and lock a table that the current user must own. */
 extern Relation cvg_open_own_table(Oid relid, LOCKMODE lockmode);
 
-/* ERROR unless the table is replicated.  The first also accepts its partitions. */
+/* Return the CvgRel of a replicated table or of one of its partitions, or raise an ERROR. */
 extern CvgRel *cvg_check_replicated(Relation rel);
+
+/* Fill in *reg for a replicated table, or raise an ERROR.  A partition is not accepted. */
 extern void cvg_check_registered(Oid relid, CvgRegistration *reg);
 
 /* Refuse a command that would break the replication of a table. */
@@ -83,39 +108,51 @@ pg_noreturn extern void cvg_refuse_change(Oid relid, const char *detail);
 /* ERROR if an argument of a function is null. */
 extern void cvg_check_argument(FunctionCallInfo fcinfo, int arg, const char *name);
 
-/* The index of a value in a NULL-terminated list, ignoring case. */
+/*
+ * Return the index of a parameter's value in a NULL-terminated list, ignoring case, or raise an
+ * ERROR.
+ */
 extern int	cvg_parse_choice(const char *parameter, const char *value, const char *const *choices);
 
-/* The table that has rows of this type.  The hint for the error may be NULL. */
+/*
+ * Return the relation whose row type this is, or raise an ERROR with the hint, which may be NULL.
+ */
 extern Oid	cvg_table_of_row(Oid type, const char *hint);
 
-/*
- * Requirements for the table that replicate() is called for, and for every relation in its
- * partition tree.
- */
+/* Raise an ERROR unless converge.replicate() may be called for this table. */
 extern void cvg_check_root(Relation rel);
+
+/* Raise an ERROR unless a relation may be a replicated table, or a partition of one. */
 extern void cvg_check_member(Relation rel);
 
-/* Attribute number of _converge; 0 when there is no such column. */
+/*
+ * Return the attribute number of the state column, or 0 if there is none.  Raises an ERROR if that
+ * column has the wrong type, or there is no room to add it.
+ */
 extern AttrNumber cvg_check_state_column(Relation rel);
 
-/* The index that identifies rows: the named one, or the primary key, or InvalidOid. */
+/*
+ * Return the index that is to be the key: the named one, or else the primary key, or InvalidOid.
+ * Raises an ERROR if that index is unfit.
+ */
 extern Oid	cvg_choose_key(Relation rel, const char *index_name);
 
 /*
- * The best unique index to use instead of a primary key, or InvalidOid.  Unless columns is NULL, it
- * must be on exactly these, as cvg_key_names() lists them.
+ * Return the best unique index to use instead of a primary key, or InvalidOid.  Unless "columns" is
+ * NULL, the index must be on exactly these, as cvg_key_names() lists them.
  */
 extern Oid	cvg_unique_key(Relation rel, const char *columns);
+
+/* Return the quoted names of an index's key columns, separated by commas. */
 extern char *cvg_key_names(Oid index);
 
-/* The columns of a replicated table's key, as cvg_key_names() lists them; empty if it has none. */
+/* Return cvg_key_names() for the key of a replicated table, or an empty string if it has none. */
 extern const char *cvg_present_key(Oid relid);
 
 /* Can this index be the key of its table? */
 extern bool cvg_is_fit_key(Relation rel, Oid index);
 
-/* The primary key if it is fit to be the key, or else cvg_unique_key(). */
+/* Return the primary key if it is fit to be the key, or else the result of cvg_unique_key(). */
 extern Oid	cvg_best_key(Relation rel);
 
 /* Do two key indexes identify rows by columns of the same names?  False for an index on births. */
@@ -124,12 +161,12 @@ extern bool cvg_is_same_key(Oid a, Oid b);
 /* ERROR unless an index is still fit to be the key of a table. */
 extern void cvg_check_key_index(Relation rel, Oid index);
 
-/* Attribute numbers of an index's key columns; none for InvalidOid. */
+/* Return the attribute numbers of an index's key columns; the set is empty for InvalidOid. */
 extern Bitmapset *cvg_index_columns(Oid index);
 
 /*
- * Is this live column merged as part of a unit?  Key columns, generated ones, CRDTs and the state
- * are not.
+ * Does this column, which is not dropped, belong to a unit?  Key columns (the set "key"), generated
+ * columns, CRDTs and the state column do not.
  */
 extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 

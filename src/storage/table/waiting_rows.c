@@ -1,11 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * waiting_rows.c
- *	  Tombstones or row states of this transaction that are not in their table yet.
+ *	  Buffering the tombstones or row states of a transaction before they are written.
  *
- * The lock on a written row keeps others from its key until the transaction ends, so nobody needs
- * its tombstone or state before.  Most tombstones that a reload leaves (TRUNCATE and COPY in one
- * transaction) are gone by then.  The rest is written in order, and many to a pack.
+ * The lock on a written row keeps other transactions from its key until ours ends, so nobody else
+ * needs its tombstone or state before the commit.  Most tombstones that a reload leaves (TRUNCATE
+ * and COPY in one transaction) are taken again by then.  The rest are written in order, many to a
+ * row.  waiting_rows.h defines the terms that are used here.
+ *
+ * Rows are kept in an array in the order of their arrival, and are only flagged when taken.  A hash
+ * table over them is built lazily, when somebody searches.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +21,7 @@
 #include "storage/table/waiting_rows.h"
 #include "utils/memutils.h"
 
-/* Where a subtransaction began to add and take. */
+/* The numbers of added and taken rows when a subtransaction first changed the buffer. */
 typedef struct CvgWaitingMark
 {
 	SubTransactionId subid;
@@ -25,22 +29,26 @@ typedef struct CvgWaitingMark
 	int			ntaken;
 } Mark;
 
+/* The flag in CvgKeyedRow.next, and the sizes of the chunks that hold the bytes of rows. */
 #define TAKEN			((uint32) 1 << 31)
 #define ROOM_MIN		1024
 #define ROOM_MAX		(1024 * 1024)
 
+/* Has a row been removed from the buffer? */
 static bool
 is_taken(const CvgKeyedRow *row)
 {
 	return (row->next & TAKEN) != 0;
 }
 
+/* Zero a buffer when its memory context is deleted. */
 static void
-forget(void *arg)
+reset_buffer(void *arg)
 {
 	memset(arg, 0, sizeof(CvgWaiting));
 }
 
+/* Double an array of *max elements of "size" bytes each, and return it. */
 static void *
 grow(void *array, int *max, Size size)
 {
@@ -49,14 +57,16 @@ grow(void *array, int *max, Size size)
 	return array;
 }
 
+/* Allocate the memory of an empty buffer, for the rest of the transaction. */
 static void
-begin(CvgWaiting *p)
+init_buffer(CvgWaiting *p)
 {
 	MemoryContext old;
 
+	Assert(p->mcxt == NULL);
 	p->mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge rows to write",
 										 ALLOCSET_DEFAULT_SIZES);
-	p->forget.func = forget;
+	p->forget.func = reset_buffer;
 	p->forget.arg = p;
 	MemoryContextRegisterResetCallback(p->mcxt, &p->forget);
 	old = MemoryContextSwitchTo(p->mcxt);
@@ -68,8 +78,8 @@ begin(CvgWaiting *p)
 }
 
 /*
- * Keys that are numbers are their own hashes, and often come in order: neighbours get neighbouring
- * buckets.
+ * Return the bucket for a hash.  Keys that are numbers are their own hashes and often come in
+ * order, so consecutive hashes get consecutive buckets.
  */
 static uint32 *
 bucket_of(const CvgWaiting *p, int64 keyhash)
@@ -79,6 +89,9 @@ bucket_of(const CvgWaiting *p, int64 keyhash)
 	return &p->buckets[place & (p->nbuckets - 1)];
 }
 
+/*
+ * Enter the rows that were added since the last search into the hash table, enlarging it if needed.
+ */
 static void
 link_rows(CvgWaiting *p)
 {
@@ -123,7 +136,10 @@ cvg_waiting_memory(void)
 	return maintenance_work_mem * 1024.0 * hash_mem_multiplier;
 }
 
-/* Few large pieces: there may be millions of rows. */
+/*
+ * Allocate len bytes for a row.  They are cut from large chunks, since there may be millions of
+ * rows.
+ */
 static uint8 *
 get_room(CvgWaiting *p, Size len)
 {
@@ -142,21 +158,21 @@ get_room(CvgWaiting *p, Size len)
 }
 
 /*
- * Where a row belongs in the order of tables and hashes.  Sorting these spares a cache miss in each
- * comparison.
+ * The sort key of a row, with its index.  Sorting these instead of pointers to rows spares a cache
+ * miss in each comparison.
  */
-typedef struct Place
+typedef struct SortItem
 {
 	int64		keyhash;
 	Oid			relid;
 	int			index;
-} Place;
+} SortItem;
 
 #define IS_AFTER(a, b) \
 	((a)->relid != (b)->relid ? (a)->relid > (b)->relid : (a)->keyhash > (b)->keyhash)
 
 #define ST_SORT sort_places
-#define ST_ELEMENT_TYPE Place
+#define ST_ELEMENT_TYPE SortItem
 #define ST_COMPARE(a, b) (IS_AFTER(a, b) - IS_AFTER(b, a))
 #define ST_CHECK_FOR_INTERRUPTS
 #define ST_SCOPE static
@@ -177,7 +193,7 @@ cvg_waiting_add(CvgWaiting *p, Oid relid, int64 keyhash, CvgSlice key, CvgSlice 
 	uint8	   *bytes;
 
 	if (p->mcxt == NULL)
-		begin(p);
+		init_buffer(p);
 	if (p->n == PG_INT32_MAX / 2 ||
 		MemoryContextMemAllocated(p->mcxt, false) > cvg_waiting_memory())
 		return false;
@@ -201,9 +217,9 @@ int
 cvg_waiting_find(CvgWaiting *p, Oid relid, int64 keyhash, bool (*matches) (CvgSlice key, void *arg),
 				 void *arg)
 {
-	Place		sought = {keyhash, relid};
+	SortItem		sought = {keyhash, relid};
 
-	/* a load in order looks for each key before it adds it */
+	/* a load in order looks for each key before adding it, and so needs no hash table */
 	if (p->nlive == 0 || (!p->unordered && IS_AFTER(&sought, &p->rows[p->n - 1])))
 		return -1;
 	link_rows(p);
@@ -221,6 +237,7 @@ cvg_waiting_find(CvgWaiting *p, Oid relid, int64 keyhash, bool (*matches) (CvgSl
 const CvgKeyedRow *
 cvg_waiting_get(const CvgWaiting *p, int i)
 {
+	Assert(i >= 0);
 	return i < p->n && !is_taken(&p->rows[i]) ? &p->rows[i] : NULL;
 }
 
@@ -258,16 +275,16 @@ CvgKeyedRow **
 cvg_waiting_all(CvgWaiting *p, int *n)
 {
 	CvgKeyedRow **rows;
-	Place	   *places;
+	SortItem	   *places;
 
 	*n = 0;
 	if (p->nlive == 0)
 		return NULL;
-	places = MemoryContextAllocHuge(p->mcxt, sizeof(Place) * p->nlive);
+	places = MemoryContextAllocHuge(p->mcxt, sizeof(SortItem) * p->nlive);
 	for (int i = 0; i < p->n; i++)
 	{
 		if (!is_taken(&p->rows[i]))
-			places[(*n)++] = (Place) {p->rows[i].keyhash, p->rows[i].relid, i};
+			places[(*n)++] = (SortItem) {p->rows[i].keyhash, p->rows[i].relid, i};
 	}
 	if (p->unordered)
 		sort_places(places, *n);
@@ -296,7 +313,7 @@ cvg_waiting_written(CvgWaiting *p)
 		MemoryContextDelete(p->mcxt);
 	else
 	{
-		/* rolling back takes them out of the table again */
+		/* keep the memory: a rollback removes the rows from the table, and they must wait again */
 		for (int i = 0; i < p->n && p->nlive > 0; i++)
 			(void) cvg_waiting_take(p, i);
 	}
@@ -307,9 +324,13 @@ cvg_waiting_written(CvgWaiting *p)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Roll back to a mark: restore the rows that were taken since, and flag those added since as taken.
+ */
 static void
 undo(CvgWaiting *p, const Mark *mark)
 {
+	Assert(mark->n <= p->n && mark->ntaken <= p->ntaken);
 	for (; p->ntaken > mark->ntaken; p->nlive++)
 		p->rows[p->taken[--p->ntaken]].next &= ~TAKEN;
 	for (int i = mark->n; i < p->n; i++)
@@ -330,7 +351,7 @@ cvg_waiting_subxact(CvgWaiting *p, SubXactEvent event, SubTransactionId subid,
 		p->marks[p->nmarks - 1].subid < subid)
 		return;
 
-	/* the parent goes on from where its child began, unless it has begun before */
+	/* the parent inherits the child's mark, unless it has its own or is the top transaction */
 	if (parent != TopSubTransactionId &&
 		(p->nmarks == 1 || p->marks[p->nmarks - 2].subid < parent))
 		p->marks[p->nmarks - 1].subid = parent;
