@@ -1,15 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * deleters.c
- *	  Counting the transactions that write tombstones.
+ *	  Counting the transactions that write tombstones, so that others can skip searches.
+ *
+ * A *tombstone* records a deleted row, and every insert has to look for one of its key, often
+ * twice.  These counters in shared memory tell a transaction whether anybody can have written a
+ * tombstone since it last looked.  tombstone.h declares and describes the functions.
  *
  * A transaction is counted from before its first tombstone until its end is visible.  The low 32
  * bits of a counter are the transactions that are running, the high 32 bits those that have ended.
- * So if a counter shows none running and has not changed, what was found out about tombstones still
- * holds, and need not be looked up again.
+ * A table is *calm* while no other transaction is running.  If its counter shows that and has not
+ * changed, earlier findings about its tombstones still hold.
  *
- * Tables share a few counters, so that a queue that is emptied all day seldom slows down the load
- * of another table.
+ * Tables are spread over several counters, so that a queue that is emptied all day seldom slows
+ * down the load of another table.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,24 +40,27 @@ static CvgDbArea area = {"pg_converge deleters", AREA_SIZE, AREA_SIZE};
 static struct
 {
 	CvgDb	   *db;
-	uint64		joined;			/* a bit for each counter that includes it */
-	uint64		looked;			/* and for each that is in "seen" */
-	uint64		seen[CVG_DELETER_COUNTERS];
+	uint64		joined;			/* a bit for each counter that includes this transaction */
+	uint64		looked;			/* a bit for each valid element of seen[] */
+	uint64		seen[CVG_DELETER_COUNTERS];	/* each counter before our first search for a
+											 * tombstone */
 }			own;
 
+/* Return the array of a database's counters. */
 static inline pg_atomic_uint64 *
 counters(CvgDb *db)
 {
 	return cvg_db_area(&area, db);
 }
 
+/* Return the index of a table's counter. */
 static int
 counter_of(Oid relid)
 {
 	return murmurhash32(relid) % CVG_DELETER_COUNTERS;
 }
 
-/* Neither earlier nor later reads are moved across this one. */
+/* Return counter i.  Neither earlier nor later reads are moved across this one. */
 static uint64
 read_counter(CvgDb *db, int i)
 {
@@ -83,6 +90,7 @@ cvg_deleters_calm(CvgDb *db, Oid relid)
 	int			i = counter_of(relid);
 	uint64		others = read_counter(db, i) - (own.joined >> i & 1);
 
+	/* add 1, because 0 means "not calm" */
 	return (uint32) others == 0 ? others + 1 : 0;
 }
 

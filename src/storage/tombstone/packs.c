@@ -1,41 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * packs.c
- *	  converge.tombstone_packs: tombstones of large transactions, many to a row.
+ *	  Access to converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
- * pack holds up to 64 tombstones of one table whose hashes follow one another, and is never
- * changed:
+ * packs.h explains the design and its terms.  The body of a pack is:
  *
  *	  u8 version | (varint hash - the one before | varint key length | varint state length |
- *		varint image length | key | state | image)*
- *
- * Finding.  A table has a few layers of packs, and the ranges of hashes in one layer do not
- * overlap.  So a hash can only be in the first pack of each layer that ends at or after it.
- * Writers of packs for one table exclude each other by a lock.  A writer that does not get it at
- * once, or finds no layer with room for its range, writes ordinary tombstones, and so the cost of a
- * search is bounded.
- *
- * Taking.  If a transaction that uses a key again had to change the pack, it would keep others from
- * 63 unrelated keys.  Instead it adds a row before its commit, whose bits say which tombstones it
- * has taken.  That is no lock, and two transactions may take the same tombstone.  Nor is there a
- * lock for a key that has no tombstone, and the same checks make both cases safe
- * (core/row/arrival.h); the simulator has such tombstones, too.
- *
- * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over
- * unrelated keys.  In the index the rows of bits come before their pack, so a pack that is dropped
- * meanwhile is never seen without them.
- *
- * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them
- * to the next pack.  So a transaction remembers one such gap in each layer, for as long as no pack
- * can have appeared in it: another writer is counted in CvgShared.packers from before its commit
- * until after it.
- *
- * Copies.  Keys that are numbers mostly come in order, and the next one is in the pack at hand.
- * Other keys come to their packs at random, so a transaction keeps copies of the packs that it has
- * had to read several times, as memory allows.
- *
- * Crash: packs and bits are ordinary rows of the transaction that deletes or inserts.
+ *	  varint image length | key | state | image)*
  *
  *-------------------------------------------------------------------------
  */
@@ -66,7 +37,7 @@
 /* An insert looks twice, so even keys in order read a pack twice. */
 #define READS_BEFORE_KEEPING	2
 
-/* Copies in a layer; each new one moves half of the list. */
+/* The most copies in a layer.  Their list is sorted, so each new one moves half of it. */
 #define MAX_KEPT		100000
 
 /* Packs that one call of the sweep looks at. */
@@ -85,44 +56,46 @@ enum
 	PACK_COLUMNS = PACK_BODY
 };
 
+/* The identity of a pack, and its position in the index. */
 typedef struct PackName
 {
-	int64		id;				/* first: the key of own.packs */
+	int64		id;				/* must be first: it is the key of own.packs */
 	Oid			relid;
 	int16		layer;
 	int64		last;
 } PackName;
 
 /* A pack in which this transaction has found something. */
-typedef struct Known
+typedef struct KnownPack
 {
 	PackName	name;
-	uint32		number;
-	uint64		taken;			/* by this transaction */
+	uint32		number;			/* its index in own.numbered */
+	uint64		taken;			/* a bit for each tombstone that this transaction took */
 	int			reads;
 	struct Pack *kept;			/* a copy, or NULL */
-} Known;
+} KnownPack;
 
+/* A decoded pack. */
 typedef struct Pack
 {
 	PackName	name;
 	int64		first;
-	uint64		taken;			/* by committed transactions */
+	uint64		taken;			/* bits set by committed transactions */
 	bool		ours;			/* this transaction has written it */
-	Known	   *known;			/* or NULL */
-	uint64		calm;			/* in a copy: CvgShelfKey.calm when it was read, */
-	uint32		epoch;			/* and own.epoch */
+	KnownPack	   *known;			/* or NULL */
+	uint64		calm;			/* in a copy: CvgShelfKey.calm when it was read */
+	uint32		epoch;			/* in a copy: own.epoch when it was read */
 	int			n;
 	Size		len;			/* of the body; a kept copy has room for no more */
 	CvgKeyedRow	rows[CVG_PACK_ROWS];
 	uint8		body[PACK_BYTES];
 } Pack;
 
-/* What a subtransaction has taken. */
+/* The tombstones that a subtransaction has taken from one pack. */
 typedef struct Undo
 {
 	SubTransactionId subid;
-	Known	   *pack;
+	KnownPack	   *pack;
 	uint64		bits;
 } Undo;
 
@@ -135,6 +108,7 @@ typedef struct Gap
 	uint64		packers;		/* CvgShared.packers before it was found */
 } Gap;
 
+/* What the current transaction knows of packs. */
 static struct
 {
 	HTAB	   *packs;			/* of Known; all of this is in TopTransactionContext */
@@ -154,7 +128,7 @@ static struct
 	Gap			gaps[LAYERS];
 }			own;
 
-/* Of the range of hashes in the pack that was read last. */
+/* The width of the range of hashes in the pack that was read last. */
 static uint64 usual_width = PG_UINT64_MAX;
 
 struct CvgPackScan
@@ -168,10 +142,10 @@ struct CvgPackScan
 	int64		first;
 	int64		last;
 	int64		until;			/* where the index scan ends for now */
-	Gap			gap;			/* since the layer was entered; no table if gaps are not used */
+	Gap			gap;			/* since the layer was entered; unused if its relid is invalid */
 	List	   *passed;			/* copies of the rows that were read, for the sweep */
 	bool		keeps_passed;
-	int			next;			/* row of the pack */
+	int			next;			/* index in pack.rows */
 	Pack		pack;
 };
 
@@ -180,6 +154,7 @@ struct CvgPackScan
  * ----------------------------------------------------------------
  */
 
+/* Return a column of a row, which must not be null. */
 static Datum
 column(HeapTuple tuple, TupleDesc desc, AttrNumber attnum)
 {
@@ -188,6 +163,7 @@ column(HeapTuple tuple, TupleDesc desc, AttrNumber attnum)
 	return heap_getattr(tuple, attnum, desc, &isnull);
 }
 
+/* Decode the tombstones of a pack whose head has been read.  Raises an ERROR if it is damaged. */
 static void
 open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 {
@@ -225,7 +201,10 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 				 errdetail("Its id is " INT64_FORMAT ".", pack->name.id)));
 }
 
-/* False if it is a row of bits. */
+/*
+ * Read a row's name and first hash into *pack.  Returns false, with only the name, for a row of
+ * bits.
+ */
 static bool
 read_head(Pack *pack, HeapTuple tuple, TupleDesc desc)
 {
@@ -251,6 +230,7 @@ cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, void *arg)
 		(void) fn(&pack.rows[i], arg);
 }
 
+/* Reset "own" when the transaction has ended, and count it as ended in CvgShared.packers. */
 static void
 forget_own(void *arg)
 {
@@ -259,6 +239,7 @@ forget_own(void *arg)
 	memset(&own, 0, sizeof(own));
 }
 
+/* Have forget_own() called when the transaction's memory is freed. */
 static void
 forget_at_end(void)
 {
@@ -322,7 +303,10 @@ enter_layer(CvgPackScan *s, int layer, int64 keyhash)
 				   PG_INT64_MAX);
 }
 
-/* The index allocates as it goes, and the caller's context may be that of one row. */
+/*
+ * Fetch the next pack or row of bits of the layer into the slot; false at the end.  We switch
+ * contexts because the index allocates as it goes, and the caller's may be reset for each row.
+ */
 static bool
 next_row(CvgPackScan *s)
 {
@@ -380,8 +364,7 @@ cvg_packs_end(CvgPackScan *s)
 }
 
 /*
- * The first pack since the layer was entered ends here.  Remember the gap if the scan had to go
- * far.
+ * Note that the gap since enter_layer() ends at "until", and remember it if the scan had to go far.
  */
 static void
 end_gap(CvgPackScan *s, int64 until)
@@ -396,8 +379,8 @@ end_gap(CvgPackScan *s, int64 until)
 }
 
 /*
- * The next pack of the layer, with its bits but not yet its rows; NULL if none is left in the
- * range.
+ * Return the tuple of the layer's next pack, or NULL if none is left in the range.  Fills in
+ * s->pack, except for its tombstones.
  */
 static HeapTuple
 next_in_layer(CvgPackScan *s)
@@ -430,6 +413,7 @@ next_in_layer(CvgPackScan *s)
 	return NULL;
 }
 
+/* Decode the scan's next pack into s->pack, going through all layers.  Returns false at the end. */
 static bool
 next_pack(CvgPackScan *s)
 {
@@ -454,6 +438,7 @@ next_pack(CvgPackScan *s)
 	return true;
 }
 
+/* Has a committed transaction, or this one, taken tombstone i of a pack? */
 static bool
 is_taken(const Pack *pack, int i)
 {
@@ -499,6 +484,7 @@ cvg_packs_survey(CvgPackScan *s, int64 most, CvgKeyedRowFn fn, void *arg)
  * ----------------------------------------------------------------
  */
 
+/* Allocate the transaction's hash table of packs and its spare copy, on first use. */
 static void
 begin_own(void)
 {
@@ -506,11 +492,11 @@ begin_own(void)
 		return;
 	forget_at_end();
 	own.spare = MemoryContextAlloc(TopTransactionContext, sizeof(Pack));
-	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, Known,
+	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, KnownPack,
 								TopTransactionContext);
 }
 
-/* The position of the first kept copy of a layer that ends at or after a hash. */
+/* Return the position of the first kept copy of a layer that ends at or after a hash. */
 static int
 kept_position(int layer, Oid relid, int64 keyhash)
 {
@@ -530,21 +516,21 @@ kept_position(int layer, Oid relid, int64 keyhash)
 	return low;
 }
 
-/* Copy a pack that was just read: more of its keys are likely to be wanted. */
+/* Copy a pack that was just read to own.at_hand, and keep the copy if it has been read often. */
 static void
 take_in_hand(const Pack *pack, uint64 calm)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	const PackName *name = &pack->name;
 	Size		size = offsetof(Pack, body) + pack->len;
-	Known	   *known;
+	KnownPack	   *known;
 	bool		found;
 
 	begin_own();
 	known = hash_search(own.packs, &name->id, HASH_ENTER, &found);
 	if (!found)
 	{
-		*known = (Known) {*name, list_length(own.numbered)};
+		*known = (KnownPack) {*name, list_length(own.numbered)};
 		own.numbered = lappend(own.numbered, known);
 	}
 	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING &&
@@ -568,7 +554,7 @@ take_in_hand(const Pack *pack, uint64 calm)
 	MemoryContextSwitchTo(old);
 }
 
-/* The first row of a pack whose hash is not below this one.  "guess" is tried first. */
+/* Return the index of a pack's first row whose hash is not below this one.  Tries "guess" first. */
 static int
 first_row_from(const Pack *pack, int64 keyhash, int guess)
 {
@@ -590,6 +576,7 @@ first_row_from(const Pack *pack, int64 keyhash, int guess)
 	return low;
 }
 
+/* Look for a key in one copy, as cvg_packed_at_hand() does.  On success, that copy is at hand. */
 static bool
 find_in_copy(Pack *pack, const CvgShelfKey *key, CvgPacked *out, bool *certain)
 {
@@ -655,10 +642,11 @@ cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out)
 bool
 cvg_packed_take(uint32 number, int index)
 {
-	Known	   *pack = list_nth(own.numbered, number);
+	KnownPack	   *pack = list_nth(own.numbered, number);
 	uint64		bit = UINT64CONST(1) << index;
 	SubTransactionId subid = GetCurrentSubTransactionId();
 
+	Assert(index >= 0 && index < CVG_PACK_ROWS);
 	if (pack->taken & bit)
 		return false;
 	if (subid != TopSubTransactionId)
@@ -680,16 +668,14 @@ cvg_packed_take(uint32 number, int index)
 	return true;
 }
 
-/*
- * A subtransaction's children have larger numbers than it, and whatever came before it has smaller
- * ones.
- */
 void
 cvg_packs_roll_back(SubTransactionId subid)
 {
 	memset(own.gaps, 0, sizeof(own.gaps));	/* packs that it deleted are back */
 	own.epoch++;				/* and those that it wrote are gone */
 	own.written.relid = InvalidOid; /* and the lock may be gone */
+
+	/* the subtransaction's children have larger ids than it, and earlier ones smaller ids */
 	while (own.undo != NIL && ((Undo *) llast(own.undo))->subid >= subid)
 	{
 		Undo	   *undo = llast(own.undo);
@@ -705,7 +691,7 @@ cvg_packs_roll_back(SubTransactionId subid)
  * ----------------------------------------------------------------
  */
 
-/* A pack, or without a body a row of bits. */
+/* Insert a pack of n tombstones or, if "body" is empty, a row of bits. */
 static void
 insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body)
 {
@@ -735,7 +721,7 @@ cvg_packs_commit(void)
 		pg_atomic_fetch_add_u64(&cvg_shared->packers, 1);
 		own.counted = true;
 	}
-	foreach_ptr(Known, pack, own.numbered)
+	foreach_ptr(KnownPack, pack, own.numbered)
 	{
 		if (pack->taken != 0 && cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
 			insert_row(&pack->name, pack->taken, 0, 0, cvg_slice(NULL, 0));
@@ -743,8 +729,8 @@ cvg_packs_commit(void)
 }
 
 /*
- * Give a new pack a layer that has nothing in its range.  False if there is none, or somebody else
- * is writing packs.
+ * Set name->layer to a layer that has no pack in the range from "first" to name->last.  Returns
+ * false if there is none, or if somebody else is writing packs for the table.
  */
 static bool
 choose_layer(PackName *name, int64 first)
@@ -792,6 +778,7 @@ cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed)
 	CvgBuf		body = cvg_new_buf();
 	int			i;
 
+	Assert(n > 0);
 	cvg_put_u8(&body, PACK_VERSION);
 	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
 	{
@@ -834,7 +821,9 @@ cvg_packs_delete(Oid relid)
 	own.epoch++;
 }
 
-/* Delete the rows that the scan has passed, except for those of one pack. */
+/*
+ * Delete the rows that the scan has passed, except those of pack "kept", and return their number.
+ */
 static int
 delete_passed(CvgPackScan *s, const Pack *kept)
 {
@@ -857,7 +846,7 @@ delete_passed(CvgPackScan *s, const Pack *kept)
 bool
 cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped)
 {
-	static PackName at;			/* of the next one; no table: the sweep has not begun */
+	static PackName at;			/* the next pack; no relid: the sweep has not begun */
 	Snapshot	snapshot;
 	CvgPackScan *s;
 	bool		more = true;

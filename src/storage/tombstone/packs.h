@@ -1,11 +1,43 @@
 /*-------------------------------------------------------------------------
  *
  * packs.h
- *	  converge.tombstone_packs: tombstones of large transactions, many to a row.
+ *	  Access to converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * Tombstones are found and taken through storage/tombstone/storage.h, so that nobody else has to
- * know where one is.  Before ALTER EXTENSION UPDATE has made the table there are no packs, and none
- * is written.
+ * A *tombstone* has the key, the replication metadata and the values of a deleted row.  It is
+ * *taken* when a transaction uses it up, as by inserting the key again.  Other files find and take
+ * tombstones through storage.h, which hides where they are.  Before ALTER EXTENSION UPDATE has
+ * created the table, there are no packs.
+ *
+ * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
+ * *pack* holds up to 64 tombstones of one table, sorted by the hashes of their keys (relkey.h).  It
+ * is never updated.
+ *
+ * Finding.  A table has a few *layers* of packs, and the ranges of hashes in one layer do not
+ * overlap.  So a hash can only be in the first pack of each layer that ends at or after it.
+ * Writers of packs for one table exclude each other by a lock.  A writer that does not get the lock
+ * at once, or finds no layer with room for its range, writes ordinary tombstones.  So the cost of a
+ * search is bounded.
+ *
+ * Taking.  If a transaction had to update a pack to take a tombstone, it would block writers of 63
+ * unrelated keys.  Instead, before its commit it inserts a *row of bits*, which says which
+ * tombstones of that pack it has taken.  That is no lock, and two transactions may take the same
+ * tombstone.  Nor is there a lock for a key that has no tombstone, and the same checks make both
+ * cases safe (core/row/arrival.h); the simulator has such tombstones, too.
+ *
+ * Searches use SnapshotSelf, because an MVCC snapshot would make serializable transactions fail
+ * over unrelated keys.  In the index the rows of bits come before their pack, so a pack that is
+ * dropped meanwhile is never seen without them.
+ *
+ * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them
+ * to the next pack.  So a transaction remembers one such *gap* in each layer, for as long as no
+ * pack can have appeared in it.  For that, a writer is counted in CvgShared.packers from before its
+ * commit until after it.
+ *
+ * Copies.  Keys that are numbers mostly come in order, so the next one is in the pack that was read
+ * last, which is said to be *at hand*.  Other keys come to their packs at random, so a transaction
+ * also keeps copies of the packs that it has had to read several times, as memory allows.
+ *
+ * Crash.  Packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,18 +53,18 @@
 
 #define CVG_PACK_ROWS	64
 
-/* A key whose row is looked for on a shelf. */
+/* A key that is looked for among the tombstones or the quarantined rows. */
 typedef struct CvgShelfKey
 {
 	Oid			relid;
 	int64		keyhash;
-	bool		(*matches) (CvgSlice key, void *arg);	/* is it this one? */
+	bool		(*matches) (CvgSlice key, void *arg);	/* is a stored key equal to it? */
 	void	   *arg;
 	bool		others;			/* skip what this transaction has written */
 	uint64		calm;			/* cvg_deleters_calm() before the search, or 0 */
 } CvgShelfKey;
 
-/* A tombstone in a pack.  Its bytes are good until the next call here. */
+/* A tombstone in a pack.  Its bytes are valid until the next call of a function in this file. */
 typedef struct CvgPacked
 {
 	const CvgKeyedRow *row;
@@ -41,9 +73,9 @@ typedef struct CvgPacked
 } CvgPacked;
 
 /*
- * Write one pack of the first few of these rows, which are in the order of tables and hashes.
- * Returns how many rows that is about; if *packed is false, the caller has to write them one by
- * one.
+ * Try to write one pack from the first of these rows, which are sorted by table and hash.  Returns
+ * the number of rows that were considered, at least 1.  If *packed is false, no pack was written,
+ * and the caller has to write those rows singly.
  */
 extern int	cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed);
 
@@ -51,59 +83,73 @@ extern int	cvg_pack_write(CvgKeyedRow **rows, int n, bool *packed);
 extern bool cvg_packs_begun(Oid relid);
 
 /*
- * Find the tombstone of a key.  Without a snapshot, what is committed now and our own.  Never
- * waits.
+ * Find the packed tombstone of a key, and return whether there is one.  Without a snapshot, this
+ * sees what is committed now or written by this transaction.  Never waits.
  */
 extern bool cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out);
 
 /*
- * Look only into the packs of which this transaction has copies.  *certain: nobody else has deleted
- * anything since that one was read, so that this is the key's only tombstone.
+ * Find the tombstone of a key in this transaction's copies of packs only.  *certain is set if
+ * nobody else has deleted rows of the table since the copy was read, so that this is the key's only
+ * tombstone.
  */
 extern bool cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain);
 
 /*
- * Call this on writing tombstones.  A copy does not show what others have taken since it was read,
- * so a tombstone in it could hide the new one of its key.
+ * Stop using the present copies of packs; call this on writing tombstones.  A copy does not show
+ * what others have taken since it was read, so a tombstone in it could hide the new one of its key.
  */
 extern void cvg_packs_distrust_copies(void);
 
-/* False if this transaction has taken it before.  Others may take it as well. */
+/*
+ * Take a tombstone that one of the two searches above has returned.  Returns false if this
+ * transaction has taken it before.  Other transactions may take it as well.
+ */
 extern bool cvg_packed_take(uint32 pack, int index);
 
-/* Before the commit: write down what was taken. */
+/* Before the commit, insert the rows of bits for what was taken, and announce any new packs. */
 extern void cvg_packs_commit(void);
 
 /* Put back what an aborted subtransaction has taken. */
 extern void cvg_packs_roll_back(SubTransactionId subid);
 
-/*
- * The tombstones of a table that have these hashes, in no order; or with InvalidOid all.  NULL is
- * an empty scan.
- */
+/* A scan of packed tombstones.  A NULL pointer is a valid, empty scan. */
 typedef struct CvgPackScan CvgPackScan;
 
+/*
+ * Begin an unordered scan of a table's packed tombstones with hashes from "first" to "last", or of
+ * those of all tables for InvalidOid.  A NULL snapshot means SnapshotSelf.
+ */
 extern CvgPackScan *cvg_packs_begin(Oid relid, int64 first, int64 last, Snapshot snapshot);
+
+/*
+ * Fetch the next tombstone that is not taken; false at the end.  It cannot be taken through *out.
+ */
 extern bool cvg_packs_next(CvgPackScan *scan, CvgPacked *out);
+
+/* End a scan, and free it. */
 extern void cvg_packs_end(CvgPackScan *scan);
 
-/* Offer all tombstones in a row of the table to fn, taken ones too. */
+/* Receives one tombstone.  Only cvg_packs_sweep() uses the result. */
 typedef bool (*CvgKeyedRowFn) (const CvgKeyedRow *row, void *arg);
+
+/* Call fn for each tombstone in a row of converge.tombstone_packs, including taken ones. */
 extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgKeyedRowFn fn, void *arg);
 
 /*
- * Pass all that a new scan finds to fn.  Gives up and returns false after "most" tombstones, taken
- * ones included.
+ * Call fn for each tombstone in the packs that a new scan finds.  Gives up and returns false after
+ * reading about "most" tombstones, taken ones included.
  */
 extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgKeyedRowFn fn, void *arg);
 
 /*
- * Go through some more packs, and drop those whose tombstones have all been taken or are forgotten,
- * as fn says.  True at the end; the next call then begins anew.  Adds to *dropped.
+ * Examine the next few packs, and drop those whose tombstones are all taken, or expired as
+ * forgotten() says.  Adds an estimate of the dropped tombstones to *dropped.  Returns true after
+ * the last pack of all tables; the next call then starts over.
  */
 extern bool cvg_packs_sweep(CvgKeyedRowFn forgotten, void *arg, int *dropped);
 
-/* Their table, or NULL. */
+/* Open converge.tombstone_packs with AccessShareLock, or return NULL if it does not exist. */
 extern Relation cvg_packs_open(void);
 
 /* Delete the packs of a table, or with InvalidOid all. */
