@@ -111,6 +111,10 @@ cvg_deleters_note_look(CvgDb *db, Oid relid)
 	own.looked |= UINT64CONST(1) << i;
 }
 
+/*
+ * May any transaction, including this one, have written a tombstone of the table since this
+ * transaction first called cvg_deleters_note_look() for it?
+ */
 bool
 cvg_deleters_since_look(CvgDb *db, Oid relid)
 {
@@ -132,6 +136,7 @@ cvg_deleters_at_end(CvgXactEnd end)
 	own.looked = 0;
 }
 
+/* Request the shared memory; called while the library is preloaded. */
 void
 cvg_deleters_init(void)
 {
