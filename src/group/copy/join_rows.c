@@ -138,28 +138,14 @@ cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes)
 	LWLockRelease(&db->lock);
 }
 
-/* A list_sort_comparator: by name, then by history. */
-static int
-compare_tables(const ListCell *a, const ListCell *b)
-{
-	const CvgJoinTable *x = lfirst(a);
-	const CvgJoinTable *y = lfirst(b);
-	int			cmp = cvg_slice_cmp(x->schema, y->schema);
-
-	if (cmp == 0)
-		cmp = cvg_slice_cmp(x->table, y->table);
-	return cmp != 0 ? cmp : cvg_slice_cmp(x->history, y->history);
-}
-
 bool
 cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table)
 {
-	ListCell	key = {.ptr_value = table};
+	const CvgJoinTable *listed;
 
 	cvg_check_message(cvg_join_table_decode(message, table, NULL), t->rs->peer, "table");
-	return t->tables != NIL &&
-		bsearch(&key, list_head(t->tables), list_length(t->tables), sizeof(ListCell),
-				(int (*) (const void *, const void *)) compare_tables) != NULL;
+	listed = cvg_join_find_table(t->tables, table->schema, table->table);
+	return listed != NULL && cvg_slice_eq(listed->history, table->history);
 }
 
 void
@@ -188,7 +174,7 @@ void
 cvg_taking_set_tables(CvgTaking *t, CvgSlice list)
 {
 	t->tables = cvg_join_decode_tables(list, t->rs->peer);
-	list_sort(t->tables, compare_tables);
+	cvg_join_sort_tables(t->tables);
 }
 
 CvgSlice

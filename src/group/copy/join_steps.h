@@ -33,6 +33,12 @@ extern void cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq);
 extern CvgSlice cvg_join_list_tables(CvgConn *conn, const char *peer);
 extern List *cvg_join_decode_tables(CvgSlice list, const char *peer);
 
+/* Sort a list of CvgJoinTable by schema and name, as cvg_join_find_table() requires. */
+extern void cvg_join_sort_tables(List *tables);
+
+/* Find a table in a sorted list of CvgJoinTable.  Returns NULL if the list lacks the table. */
+extern const CvgJoinTable *cvg_join_find_table(List *tables, CvgSlice schema, CvgSlice name);
+
 /* Replicate them as the peer does, in a transaction of its own.  ERROR if one is missing. */
 extern void cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables);
 

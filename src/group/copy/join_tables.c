@@ -214,6 +214,37 @@ cvg_join_decode_tables(CvgSlice list, const char *peer)
 	return tables;
 }
 
+/* Compare two CvgJoinTables by schema and name, for list_sort() and bsearch(). */
+static int
+compare_names(const ListCell *a, const ListCell *b)
+{
+	const CvgJoinTable *x = lfirst(a);
+	const CvgJoinTable *y = lfirst(b);
+	int			cmp = cvg_slice_cmp(x->schema, y->schema);
+
+	return cmp != 0 ? cmp : cvg_slice_cmp(x->table, y->table);
+}
+
+void
+cvg_join_sort_tables(List *tables)
+{
+	list_sort(tables, compare_names);
+}
+
+const CvgJoinTable *
+cvg_join_find_table(List *tables, CvgSlice schema, CvgSlice name)
+{
+	CvgJoinTable wanted = {.schema = schema,.table = name};
+	ListCell	key = {.ptr_value = &wanted};
+	const ListCell *found;
+
+	if (tables == NIL)
+		return NULL;
+	found = bsearch(&key, list_head(tables), list_length(tables), sizeof(ListCell),
+					(int (*) (const void *, const void *)) compare_names);
+	return found != NULL ? lfirst(found) : NULL;
+}
+
 /* ----------------------------------------------------------------
  *		Tables with and without rows
  * ----------------------------------------------------------------
@@ -242,20 +273,17 @@ tree_has_pages(Oid root)
 	return false;
 }
 
-/* Does the peer's list (CvgJoinTable *) have a table with the key and options that it has here? */
+/* Does the peer's sorted list have a table with the key and options that the table has here? */
 static bool
 is_listed_alike(const CvgNamedRegistration *ours, List *tables)
 {
-	foreach_ptr(CvgJoinTable, theirs, tables)
-	{
-		if (cvg_slice_eq(theirs->schema, cvg_slice_cstring(ours->schema)) &&
-			cvg_slice_eq(theirs->table, cvg_slice_cstring(ours->table)))
-			return theirs->on_delete == ours->on_delete &&
-				theirs->granularity == ours->granularity &&
-				cvg_slice_eq(theirs->key_index,
-							 cvg_slice_cstring(ours->key_index != NULL ? ours->key_index : ""));
-	}
-	return false;
+	const CvgJoinTable *theirs = cvg_join_find_table(tables, cvg_slice_cstring(ours->schema),
+													 cvg_slice_cstring(ours->table));
+
+	return theirs != NULL && theirs->on_delete == ours->on_delete &&
+		theirs->granularity == ours->granularity &&
+		cvg_slice_eq(theirs->key_index,
+					 cvg_slice_cstring(ours->key_index != NULL ? ours->key_index : ""));
 }
 
 void
