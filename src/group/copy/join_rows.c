@@ -23,6 +23,7 @@
 #include "group/copy/log_tail.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/backend/temp_file.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/dumped_schema.h"
@@ -51,6 +52,16 @@ typedef struct FirstSnapshot
 	CvgCopying	copying;		/* to be recorded */
 	bool		emptied;		/* our rows are gone, and those of our own schema are applied */
 } FirstSnapshot;
+
+/* A position in the answer of converge.copy_start(), for next_message(). */
+typedef struct AnswerReader
+{
+	const CvgTaking *taking;
+	const char *path;			/* of the saved answer; NULL to read from the connection */
+	int64		size;			/* of the file */
+	int64		offset;			/* of the next message in the file */
+	CvgDecompressor decompressor;	/* for the connection */
+} AnswerReader;
 
 /* ----------------------------------------------------------------
  *		Messages
@@ -403,63 +414,98 @@ ask_for_snapshot(CvgResync *rs)
 	cvg_conn_send(rs->conn, "converge.copy_start", cvg_buf_slice(&request), CVG_JOIN_ANSWER_MS);
 }
 
-/* Receive all messages of the first snapshot, as a list of CvgSlice * in the current context. */
-static List *
-receive_all(CvgResync *rs)
+/*
+ * Begin to read the answer to ask_for_snapshot(): from the file that save_answer() has written, or
+ * from the connection if path is NULL.  t->mcxt is used for each message.
+ */
+static AnswerReader
+begin_answer(const CvgTaking *t, const char *path)
 {
-	CvgDecompressor decompressor = {0};
-	CvgSlice	message;
-	List	   *messages = NIL;
+	return (AnswerReader) {t, path,.size = path != NULL ? cvg_temp_file_size(path) : 0};
+}
 
-	while (cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
-	{
-		CvgSlice   *copy = palloc_object(CvgSlice);
-
-		*copy = cvg_slice_copy(message);
-		messages = lappend(messages, copy);
-	}
-	cvg_decompressor_free(&decompressor);
-	return messages;
+/* Read the next bytes of a saved answer. */
+static void
+read_saved(AnswerReader *reader, void *into, size_t len)
+{
+	if (!cvg_temp_file_try_read(reader->path, reader->offset, into, len))
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not read file \"%s\": %m", reader->path)));
+	reader->offset += len;
 }
 
 /*
- * Take all messages of the first snapshot: those that were received before, or else as they come.
+ * Read the next message of the answer, and return false after the last.  Resets the memory context
+ * of the previous message, and switches to that context.
  */
-static void
-take_answer(FirstSnapshot *s, List *received)
+static bool
+next_message(AnswerReader *reader, CvgSlice *message)
 {
-	CvgResync  *rs = s->t.rs;
-	CvgDecompressor decompressor = {0};
-	CvgSlice	message;
+	const CvgResync *rs = reader->taking->rs;
+	size_t		len;
+	uint8	   *bytes;
 
-	MemoryContextSwitchTo(s->t.mcxt);
-	for (int i = 0; received != NIL ? i < list_length(received) :
-		 cvg_join_receive(rs->conn, rs->peer, &decompressor, &message); i++)
+	MemoryContextSwitchTo(reader->taking->mcxt);
+	MemoryContextReset(reader->taking->mcxt);
+	CHECK_FOR_INTERRUPTS();
+	if (reader->path == NULL)
 	{
-		take_message(s, received != NIL ? *(CvgSlice *) list_nth(received, i) : message);
-		MemoryContextSwitchTo(s->t.mcxt);
-		MemoryContextReset(s->t.mcxt);
+		if (cvg_join_receive(rs->conn, rs->peer, &reader->decompressor, message))
+			return true;
+		cvg_decompressor_free(&reader->decompressor);
+		return false;
 	}
-	cvg_decompressor_free(&decompressor);
-	if (!s->t.ended || !s->has_basis)
-		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+	if (reader->offset == reader->size)
+		return false;
+	read_saved(reader, &len, sizeof(len));
+	bytes = palloc(len);
+	read_saved(reader, bytes, len);
+	*message = cvg_slice(bytes, len);
+	return true;
 }
 
-/* Store the rows of our own schema that a snapshot has, among them the commands, and commit. */
+/* Receive the whole answer into a temporary file, each message after its length. */
 static void
-take_commands(CvgResync *rs, List *messages)
+save_answer(const CvgTaking *t, const char *path)
+{
+	AnswerReader reader = begin_answer(t, NULL);
+	int64		size = 0;
+	CvgSlice	message;
+
+	cvg_temp_file_remove(path); /* a receiver that was terminated may have left the file */
+	while (next_message(&reader, &message))
+	{
+		cvg_temp_file_write(path, size, cvg_slice(&message.len, sizeof(message.len)));
+		cvg_temp_file_write(path, size + sizeof(message.len), message);
+		size += sizeof(message.len) + message.len;
+	}
+}
+
+/*
+ * Store the rows of schema converge in a saved answer, among them the commands, and commit.
+ * Returns the tables that the answer lists, for cvg_taking_set_tables().  Switches to rs->mcxt.
+ */
+static CvgSlice
+take_commands(CvgResync *rs, const char *path)
 {
 	CvgTaking	t = cvg_taking_begin(rs);
+	AnswerReader reader = begin_answer(&t, path);
+	CvgBuf		tables;
+	CvgSlice	message;
 	CvgTrusted	caller;
 
+	MemoryContextSwitchTo(rs->mcxt);
+	tables = cvg_new_buf();
 	cvg_apply_begin();
-	foreach_ptr(CvgSlice, message, messages)
+	while (next_message(&reader, &message))
 	{
-		MemoryContextSwitchTo(t.mcxt);
-		if (cvg_taking_message(&t, *message) == CVG_MESSAGE_ROWS && !has_users_rows(*message))
-			cvg_taking_rows(&t, *message, 0);
-		MemoryContextSwitchTo(t.mcxt);
-		MemoryContextReset(t.mcxt);
+		uint8		letter = cvg_taking_message(&t, message);
+
+		if (letter == CVG_MESSAGE_TABLE)
+			cvg_put_slice(&tables, message);
+		else if (letter == CVG_MESSAGE_ROWS && !has_users_rows(message))
+			cvg_taking_rows(&t, message, 0);
 	}
 	if (!t.ended)
 		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
@@ -468,6 +514,8 @@ take_commands(CvgResync *rs, List *messages)
 	cvg_commands_note_all();
 	cvg_trusted_end(&caller);
 	(void) cvg_apply_commit();
+	MemoryContextSwitchTo(rs->mcxt);
+	return cvg_buf_slice(&tables);
 }
 
 /*
@@ -475,20 +523,10 @@ take_commands(CvgResync *rs, List *messages)
  * the tables that the snapshot lists.  This takes the place of cvg_taking_prepare().
  */
 static void
-follow_snapshot(CvgTaking *t, List *messages)
+follow_snapshot(CvgTaking *t, const char *path)
 {
-	MemoryContext caller = CurrentMemoryContext;
-	CvgBuf		list = cvg_new_buf();
-
 	Assert(!IsTransactionState());
-	take_commands(t->rs, messages);
-	MemoryContextSwitchTo(caller);
-	foreach_ptr(CvgSlice, message, messages)
-	{
-		if (message->data[0] == CVG_MESSAGE_TABLE)
-			cvg_put_slice(&list, *message);
-	}
-	cvg_taking_set_tables(t, cvg_buf_slice(&list));
+	cvg_taking_set_tables(t, take_commands(t->rs, path));
 
 	cvg_sql_begin();
 	CVG_SUSPEND(CVG_JOIN_SETUP);
@@ -500,7 +538,7 @@ follow_snapshot(CvgTaking *t, List *messages)
 	}
 	CVG_END_SCOPE();
 	cvg_sql_end();
-	MemoryContextSwitchTo(caller);
+	MemoryContextSwitchTo(t->rs->mcxt);
 	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id, t->tables);
 }
 
@@ -545,14 +583,52 @@ record_copy(FirstSnapshot *s)
 		cvg_join_keep_rows(rs->db);
 }
 
+/*
+ * Handle all messages of the first snapshot and record the copy, in one transaction.  path is that
+ * of the saved answer, or NULL to read from the connection.
+ */
+static void
+take_answer(FirstSnapshot *s, const char *path)
+{
+	AnswerReader reader = begin_answer(&s->t, path);
+	CvgSlice	message;
+
+	cvg_apply_begin();
+	while (next_message(&reader, &message))
+		take_message(s, message);
+	if (!s->t.ended || !s->has_basis)
+		cvg_check_message(CVG_E_TRUNCATED, s->t.rs->peer, "end of its rows");
+	record_copy(s);
+}
+
+/*
+ * Take the first snapshot of a peer whose schema keeps changing.  The answer is read twice, and
+ * contains all commands that the peer has kept, so it is saved in a file and not in memory.
+ */
+static void
+take_answer_twice(FirstSnapshot *s)
+{
+	char		path[MAXPGPATH];
+
+	cvg_temp_file_format(path, "first_snapshot");
+	PG_TRY();
+	{
+		save_answer(&s->t, path);
+		follow_snapshot(&s->t, path);
+		take_answer(s, path);
+	}
+	PG_FINALLY();
+	{
+		cvg_temp_file_remove(path);
+	}
+	PG_END_TRY();
+}
+
 CvgSlice
 cvg_join_take_start(CvgResync *rs, bool again)
 {
 	FirstSnapshot s = {cvg_taking_begin(rs), again};
 	bool		is_moving = !again && schema_is_moving(rs);
-	MemoryContext answer_mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge first snapshot",
-													  ALLOCSET_DEFAULT_SIZES);
-	List	   *received = NIL;
 
 	if (is_moving)
 		s.t.beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
@@ -560,16 +636,10 @@ cvg_join_take_start(CvgResync *rs, bool again)
 		(void) cvg_taking_prepare(&s.t);
 	ask_for_snapshot(rs);
 	if (is_moving)
-	{
-		MemoryContextSwitchTo(answer_mcxt);
-		received = receive_all(rs);
-		follow_snapshot(&s.t, received);
-	}
-	cvg_apply_begin();
-	take_answer(&s, received);
-	record_copy(&s);
+		take_answer_twice(&s);
+	else
+		take_answer(&s, NULL);
 	MemoryContextSwitchTo(rs->mcxt);
-	MemoryContextDelete(answer_mcxt);
 	return s.t.beside;
 }
 

@@ -74,6 +74,7 @@ my $busy = $g->database('busy', 'OWNER shop');
 like(start('busy', $g->join_call('busy', 'first', 'ddl => true'))->(), qr/\A(?!.*WARNING).*has joined the group/s,
 	'a node joins while a job runs DDL all the time');
 $g->count_in('busy');
+is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'and leaves no temporary file');
 $first->sql('SET ROLE shop; INSERT INTO job_ends VALUES (1)');
 unlike($job->(), qr/ERROR/, 'the job has not failed');
 my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
