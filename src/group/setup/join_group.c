@@ -50,6 +50,7 @@
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "utils/builtins.h"
+#include "utils/memutils.h"
 
 #define LOOK_MS			20
 #define HOLD_MS			200		/* between two looks at a hold on the join */
@@ -75,7 +76,6 @@ typedef struct Newcomer
 	char	   *member_conninfo;
 	char	   *answer;			/* its answer to "describe" ... */
 	char	   *group;			/* ... and converge_internal.group_description in that */
-	bool		schema_is_moving;	/* see node/catalog/dumped_schema.c */
 	CvgDb	   *db;
 } Newcomer;
 
@@ -346,6 +346,9 @@ copy_schema(Newcomer *j, bool has_changed)
 {
 	bool		can_follow = cvg_json_get(j->answer, "lists_commands") != NULL &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
+	MemoryContext caller = CurrentMemoryContext;
+	MemoryContext dump_mcxt = AllocSetContextCreate(caller, "pg_converge schema dump",
+													ALLOCSET_DEFAULT_SIZES);
 
 	ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
 	for (int tries = 1; tries <= DUMP_TRIES; tries++)
@@ -353,9 +356,14 @@ copy_schema(Newcomer *j, bool has_changed)
 		char	   *version = cvg_json_get(j->group, "schema_version");
 		CvgSchemaDump dump = {j->member, j->member_conninfo, j->node.name,
 		can_follow && (has_changed || tries > QUIET_DUMP_TRIES)};
-		ErrorData  *error = cvg_attempt(cvg_dump_schema, &dump);
+		ErrorData  *error;
 		bool		was_quiet;
 
+		/* free the dump of the previous try */
+		MemoryContextReset(dump_mcxt);
+		MemoryContextSwitchTo(dump_mcxt);
+		error = cvg_attempt(cvg_dump_schema, &dump);
+		MemoryContextSwitchTo(caller);
 		cvg_attempt_obey(error);
 		ask_description(j);
 		was_quiet = strcmp(version, cvg_json_get(j->group, "schema_version")) == 0;
@@ -365,10 +373,12 @@ copy_schema(Newcomer *j, bool has_changed)
 			ReThrowError(error);
 		if (error != NULL || (!was_quiet && !dump.lists_commands))
 			continue;
-		j->schema_is_moving = dump.lists_commands;
-		load_dump(j, dump.script, !j->schema_is_moving ? j->group :
+
+		/* an empty version records the schema as moving */
+		load_dump(j, dump.script, !dump.lists_commands ? j->group :
 				  cvg_trusted_text("SELECT jsonb_build_object('schema_version', '',"
 								   " 'commands', $1::jsonb)", "s", dump.commands));
+		MemoryContextDelete(dump_mcxt);
 		return;
 	}
 	ereport(ERROR,
@@ -471,7 +481,7 @@ start_copy(Newcomer *j, bool has_failed)
 	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
 		return;
 	cvg_step_begin();
-	if (cvg_schema_is_outdated(j->group) && (has_failed || !j->schema_is_moving))
+	if (cvg_schema_is_outdated(j->group) && (has_failed || !cvg_schema_is_moving()))
 		copy_schema(j, has_failed);
 	cvg_copy_undumped(j->member, j->member_conninfo);
 	cvg_step_commit();
