@@ -122,6 +122,26 @@ checked_text(CvgSlice bytes)
 	return cvg_slice_string(bytes);
 }
 
+char *
+cvg_membership_call(CvgConn *conn, const char *peer, const char *request)
+{
+	const char *encoding = cvg_conn_encoding(conn);
+
+	if (encoding != NULL && strcmp(encoding, GetDatabaseEncodingName()) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
+						peer, encoding, GetDatabaseEncodingName()),
+				 errhint("Create the new database with the encoding of the group.")));
+	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", peer),
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
+	return checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
+}
+
+/* The arguments and results of make_call(). */
 typedef struct Call
 {
 	const char *peer;
@@ -131,29 +151,15 @@ typedef struct Call
 	char	   *answer;
 } Call;
 
-/* A CvgAttemptFn.  The caller closes the connection. */
+/* Connect to a node and send the request of a Call.  The caller closes the connection. */
 static void
 make_call(void *arg)
 {
 	Call	   *call = arg;
-	CvgConn    *conn = call->conn = cvg_conn_open(call->peer, call->conninfo,
-												  "pg_converge membership",
-												  cvg_connect_timeout_s * 1000);
-	const char *encoding = cvg_conn_encoding(conn);
 
-	if (encoding != NULL && strcmp(encoding, GetDatabaseEncodingName()) != 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
-						call->peer, encoding, GetDatabaseEncodingName()),
-				 errhint("Create the new database with the encoding of the group.")));
-	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", call->peer),
-				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
-	call->answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(call->request),
-											  ANSWER_MS));
+	call->conn = cvg_conn_open(call->peer, call->conninfo, "pg_converge membership",
+							   cvg_connect_timeout_s * 1000);
+	call->answer = cvg_membership_call(call->conn, call->peer, call->request);
 }
 
 char *

@@ -35,6 +35,12 @@ extern char *cvg_database_identity(void);
 extern char *cvg_membership_request(const char *action, const char *name, const char *fields);
 
 /*
+ * Send a request over an open connection, and return the answer.  This prepares the call, so use it
+ * only once on a connection.  It runs in the transaction that is open there, if any.
+ */
+extern char *cvg_membership_call(CvgConn *conn, const char *peer, const char *request);
+
+/*
  * Connect to a node and send it a request.  If that fails, returns NULL and sets *error, or raises
  * the error if error is NULL.
  */

@@ -183,17 +183,10 @@ try_dump_in_snapshot(CvgConn *conn, void *arg)
 {
 	CvgSchemaDump *dump = arg;
 	char	   *request = cvg_membership_request("commands", dump->own_name, NULL);
-	char	   *query =
-		cvg_trusted_text("SELECT format('SELECT pg_catalog.encode(converge.membership("
-						 "pg_catalog.decode(%L, ''hex'')), ''hex'')',"
-						 " encode(textsend($1), 'hex'))",
-						 "s", request);
 	char	   *snapshot = cvg_conn_query(conn, "BEGIN ISOLATION LEVEL REPEATABLE READ;"
 										  " SELECT pg_catalog.pg_export_snapshot()", ANSWER_MS);
 
-	dump->commands = cvg_trusted_text("SELECT convert_from(decode($1, 'hex'), "
-									  "getdatabaseencoding())",
-									  "s", cvg_conn_query(conn, query, ANSWER_MS));
+	dump->commands = cvg_membership_call(conn, dump->peer, request);
 	dump->script = try_dump(dump->peer, dump->conninfo, snapshot);
 }
 

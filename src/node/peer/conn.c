@@ -524,9 +524,9 @@ cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 		return;
 	}
 	leave_pipeline(conn, timeout_ms);
-	if (conn->pooled)
+	if (conn->pooled && PQtransactionStatus(conn->pg) != PQTRANS_INTRANS)
 	{
-		/* begin the transaction of the call; cvg_conn_recv() ends it */
+		/* unless the caller has begun a transaction, begin one; cvg_conn_recv() ends it */
 		char	   *begin = cvg_session_begin_sql(conn->pg);
 
 		(void) run_sql(conn, begin, timeout_ms);
