@@ -458,7 +458,7 @@ my @mutants = (
 
 	# --- a copy in parts
 	[ 'join-drops-later-spool', 'the end of a join drops the spool of a resync that has begun since', 'src/group/copy/join.c',
-		"if (error != NULL)\n\t\tcvg_join_drop_parts", "if (true)\n\t\tcvg_join_drop_parts", 'group/join_then_resync' ],
+		"if (error != NULL)\n\t\tcvg_join_discard_copy", "if (true)\n\t\tcvg_join_discard_copy", 'group/join_then_resync' ],
 	[ 'schema-ahead-of-rows', 'a join takes rows that are older than its schema', 'src/group/copy/join_rows.c',
 		"\tcheck_schema(t);\n", "\t(void) check_schema;\n", 'group/join_restored_member' ],
 	[ 'part-read-for-each-answer', 'a large part is read again for each piece that is sent', 'src/replication/serve/stream.c',

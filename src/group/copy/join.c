@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * join.c
- *	  Joining a group by copying all replicated rows of a peer: the steps, and what ends a join.
+ *	  The phases of a join, in which this node copies all replicated rows of a peer.
  *
- * The manager starts each step when the previous one is done:
+ * converge.join() and join_group() start a join (group/setup/start_join.c).  The manager then calls
+ * cvg_join_tend(), which starts each phase when the previous one is done:
  *	fencing		 Transactions that have written here end, new ones are refused, and the receivers
  *				 exit, so that nothing else advances progress.
- *	copying		 Only the receiver for that peer runs.  It replicates the tables that the peer
- *				 replicates, and takes its rows and its progress (join_copy.c).
+ *	copying		 Only the receiver for the chosen peer runs (join_copy.c).
  *	catching up	 All receivers run, but nothing may be written here until
  *				 core/copy/newcomer.h allows it.
  *
@@ -17,9 +17,17 @@
  * A join in progress is recorded in the catalog (node/catalog/node.h).  After a crash, that record
  * is read with the node's identity, without which nobody writes (storage/log/identity.c).
  *
- * An error that a retry cannot mend ends the join, with the rows as they were before.  That is not
- * possible once a first copy has begun to fill the tables.  It is then retried like a link that is
- * stuck, and the node stays fenced.
+ * An error that a retry cannot fix ends the join, with the rows as they were before.  That is not
+ * possible once a first copy has begun to fill the tables.  The copy is then retried like a link
+ * that is stuck, and the node keeps refusing writes.
+ *
+ * Terms:
+ * - manager: the background worker of a database that starts the receivers.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - first copy: a join into empty tables, whose rows can be loaded in bulk.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,12 +54,12 @@
 #include "upgrade/legacy/download.h"
 #include "utils/timestamp.h"
 
-/* This long after its greeting, all members have heard of a new member, even over several links. */
+/* This long after we have greeted the peer, all members are assumed to have heard of this node. */
 #define HEARD_MS		1000
 
 /*
- * Go to the next step.  Receivers that failed before may try again at once, since the reason
- * may be gone.
+ * Move the join to another phase, and wake all who wait for it.  Receivers that failed before may
+ * try again at once, since the cause may be gone.
  */
 static void
 set_state(CvgDb *db, CvgJoinState state)
@@ -65,7 +73,8 @@ set_state(CvgDb *db, CvgJoinState state)
 }
 
 /*
- * Go on once the receivers, and all transactions that may write to replicated tables, have ended.
+ * End the fencing phase and record the join, if all receivers have exited and no transaction may
+ * still write to replicated tables.  Otherwise do nothing.
  */
 static void
 begin_copying(CvgDb *db)
@@ -73,6 +82,7 @@ begin_copying(CvgDb *db)
 	bool		gone = true;
 	CvgCopying	copying;
 
+	/* a writer either sees that the join has begun, or is seen in its slot here */
 	pg_memory_barrier();
 	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
@@ -95,17 +105,20 @@ begin_copying(CvgDb *db)
 		cvg_joining_begin(cvg_db_join_unlocked(db)->peer);
 	}
 	cvg_sql_end();
+
+	/* an interrupted first copy has filled tables, and cannot be given up any more */
 	if (copying.first)
 		cvg_join_keep_rows(db);
 	set_state(db, CVG_JOIN_COPYING);
 }
 
 void
-cvg_join_drop_parts(const char *peer)
+cvg_join_discard_copy(const char *peer)
 {
 	CvgCopying	copying;
 	CvgResyncRow row;
 
+	Assert(IsTransactionState());
 	if (!cvg_copying_read(&copying))
 		return;
 	cvg_copying_end();
@@ -118,8 +131,10 @@ cvg_join_drop_parts(const char *peer)
 }
 
 /*
- * Once the rows are here, the spool is the receiver's again.  It drops what the copy has left, and
- * may have begun a resync by now.
+ * Record that the join has ended, and allow writes again.  error is NULL if the join has succeeded.
+ *
+ * Only a failed join drops the spool.  After a successful copy the receiver drops what is left, and
+ * may already be using the spool for a resync.
  */
 static void
 end_join(CvgDb *db, const char *error)
@@ -127,7 +142,7 @@ end_join(CvgDb *db, const char *error)
 	cvg_download_discard();
 	cvg_sql_begin();
 	if (error != NULL)
-		cvg_join_drop_parts(cvg_db_join_unlocked(db)->peer);
+		cvg_join_discard_copy(cvg_db_join_unlocked(db)->peer);
 	else if (cvg_copying_exists())
 		cvg_copying_end();
 	cvg_joining_end(error);
@@ -135,9 +150,12 @@ end_join(CvgDb *db, const char *error)
 	set_state(db, CVG_JOIN_NONE);
 }
 
-/* Has the receiver committed the rows, or given up? */
+/*
+ * Check on the receiver during the copying phase.  Go on to catching up if it has committed the
+ * rows, and end the join if it has reported an error.
+ */
 static void
-look_at_copy(CvgDb *db)
+check_copy_phase(CvgDb *db)
 {
 	char		error[CVG_ERROR_LEN];
 	CvgJoining	joining;
@@ -166,8 +184,10 @@ look_at_copy(CvgDb *db)
 }
 
 /*
- * If the peer has a new replica id by now, its last entries come under that one, and its
- * report says how many we need.
+ * Have we applied all entries of the peer whose effects the copied rows show?
+ *
+ * If the peer has a new replica id by now, return true: its last entries arrive under the new id,
+ * and its report says how many we need.
  */
 static bool
 has_source(void *arg)
@@ -188,19 +208,21 @@ has_source(void *arg)
 	return has;
 }
 
+/* Make all members send a new report at once, and return the number of that request. */
 static uint64
 kick_members(void *db)
 {
 	return cvg_kick(db);
 }
 
+/* Have we applied all that the members had when they answered this call of kick_members()? */
 static bool
 covers_members(void *db, uint64 kick)
 {
 	return cvg_covers_members(db, kick);
 }
 
-/* A CvgAttemptFn. */
+/* Call converge.own_sequences() with the sequence offset in a CvgOwnNumbers. */
 static void
 set_sequences(void *arg)
 {
@@ -209,13 +231,15 @@ set_sequences(void *arg)
 	(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", own->number, own->total);
 }
 
-/* This node may have got its number before it had any rows, or given out ids in a former life. */
 void
-cvg_join_follow_rows(void)
+cvg_join_advance_sequences(void)
 {
 	CvgOwnNumbers own;
 	ErrorData  *error = NULL;
 
+	Assert(!IsTransactionOrTransactionBlock());
+
+	/* the node may have got its offset before it had rows, or used ids under an old replica id */
 	cvg_sql_begin();
 	own = cvg_own_numbers();
 	if (own.number != 0)
@@ -228,8 +252,9 @@ cvg_join_follow_rows(void)
 				 errhint("Call converge.own_sequences(%d, %d).", own.number, own.total)));
 }
 
+/* End the join if this node has caught up with all members, and otherwise do nothing. */
 static void
-catch_up(CvgDb *db)
+finish_if_caught_up(CvgDb *db)
 {
 	static const CvgCatchUpOps ops = {kick_members, has_source, covers_members};
 
@@ -238,7 +263,7 @@ catch_up(CvgDb *db)
 											  GetCurrentTimestamp(), HEARD_MS),
 							   &cvg_db_join_unlocked(db)->kick))
 		return;
-	cvg_join_follow_rows();
+	cvg_join_advance_sequences();
 	end_join(db, NULL);
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" has joined after copying " INT64_FORMAT
@@ -252,12 +277,13 @@ cvg_join_tend(CvgDb *db)
 {
 	CvgJoinState state = cvg_join_state(db);
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (state == CVG_JOIN_FENCING)
 		begin_copying(db);
 	else if (state == CVG_JOIN_COPYING)
-		look_at_copy(db);
+		check_copy_phase(db);
 	else if (state == CVG_JOIN_CATCHING_UP)
-		catch_up(db);
+		finish_if_caught_up(db);
 
 	/* while rows are copied, the receiver wakes us */
 	return cvg_join_state(db) == CVG_JOIN_FENCING || cvg_join_state(db) == CVG_JOIN_CATCHING_UP;
@@ -266,6 +292,7 @@ cvg_join_tend(CvgDb *db)
 bool
 cvg_join_blocks_peer(const CvgDb *db, const char *peer)
 {
+	Assert(LWLockHeldByMe(unconstify(LWLock *, &db->lock)));
 	return cvg_join_state(db) == CVG_JOIN_FENCING ||
 		(cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) != 0);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * join.h
- *	  Joining a group by copying all replicated rows of a peer.
+ *	  The phases of a join, in which this node copies all replicated rows of a peer (join.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -13,42 +13,56 @@
 #include "node/peer/conn.h"
 #include "node/shmem.h"
 
-/* For the manager, once per turn: take the next step if it is time.  True means call again soon. */
+/*
+ * Start the next phase of a join if the current one is done.  The manager calls this in each cycle,
+ * outside a transaction.  Returns true if it should call again soon.
+ */
 extern bool cvg_join_tend(CvgDb *db);
 
-/* Must the receiver for a peer not run at the moment?  Under db->lock. */
+/* Does a join forbid the receiver for this peer to run?  The caller holds CvgDb.lock. */
 extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
 
-/* For a connected receiver: should it copy its peer's rows?  Takes CvgDb.lock. */
+/* Should the receiver for this peer copy the peer's rows now?  Takes CvgDb.lock. */
 extern bool cvg_join_is_due(CvgDb *db, const char *peer);
 
-/* Move the sequences past the ids that have arrived.  Outside a transaction. */
-extern void cvg_join_follow_rows(void);
+/*
+ * Advance this node's sequences past the ids in its tables, in a transaction of its own.  A failure
+ * is only a warning.
+ */
+extern void cvg_join_advance_sequences(void);
 
-/* Forget a copy in parts, if there is one, and its spool.  In a transaction. */
-extern void cvg_join_drop_parts(const char *peer);
+/* Delete the record of an unfinished copy from a peer, if there is one, and its spool. */
+extern void cvg_join_discard_copy(const char *peer);
 
-/* ERROR unless the last message of a peer's rows says that this many came before it. */
+/*
+ * Check the 'Z' message that ends a peer's answer.  Raises an error unless the count in it equals
+ * "messages", the number of messages that were received before it.
+ */
 extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);
 
 /*
- * May an error in taking a peer's rows pass by itself?  A lost connection, a lock conflict and a
- * shutdown do, and so does a value that the next try will quarantine.
+ * May an error in copying a peer's rows go away on a retry?  That is true of a lost connection, a
+ * lock conflict, a lack of resources and a shutdown, and of an invalid value that the next try will
+ * quarantine.
  */
 extern bool cvg_error_is_transient(int sqlerrcode);
 
 /*
- * Copying has failed.  Ends the join, unless a retry may help or it keeps its rows.  Takes
- * CvgDb.lock.
+ * Record that the receiver's copy has failed.  Unless the error is transient, this ends the join,
+ * or counts a fault if a first copy has begun to fill the tables.  Takes CvgDb.lock.
  */
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
 
 /*
- * What a joining node needs besides rows (join_extras.c).  The answer is palloc'ed, and empty if
- * the peer runs an older release.  Store it in the transaction that copies the rows, with SPI
- * connected.
+ * Ask the peer for what a joining node needs besides replicated rows (join_extras.c).  Returns the
+ * palloc'ed answer, which is empty if the peer's release lacks converge.beside().
  */
-extern CvgSlice cvg_beside_ask(CvgConn *conn, int timeout_ms);
-extern void cvg_beside_take(const char *peer, CvgSlice answer);
+extern CvgSlice cvg_join_extras_ask(CvgConn *conn, int timeout_ms);
+
+/*
+ * Store an answer of cvg_join_extras_ask().  Call with SPI connected, in the transaction that
+ * copies the rows.
+ */
+extern void cvg_join_extras_store(const char *peer, CvgSlice answer);
 
 #endif							/* CVG_COPY_JOIN_H */

@@ -3,19 +3,30 @@
  * join_copy.c
  *	  A receiver's part in a join: copying the rows of its peer.
  *
- * core/copy/bulk_copy.h has the rules.  Each step is committed, and the next receiver goes on
- * from there, after an error or a restart of either server:
+ * The receiver calls cvg_join_copy() in the copying phase (join.c).  core/copy/bulk_copy.h has the
+ * rules.  Each step is committed, and the next receiver resumes from there, after an error or a
+ * restart of either server:
  *
  * 1. Take the first snapshot (join_rows.c).
  * 2. Run the commands between the dump of the schema and that snapshot, and match the peer's tables
  *    with ours.  From here on no definition changes until step 5.
  * 3. Receive the settled rows of each table, from its position on (loaders.c).  In a first copy
  *    they go into the tables, and otherwise into the spool.
- * 4. Receive a resync from an empty clock, less those rows, and the tail of the log (log_tail.h).
- * 5. Merge it as any resync, with the migrations that the peer has had meanwhile.  A node that had
- *    rows replaces them with the spool instead.
+ * 4. Spool all other rows, as a resync would, and the tail of the log (log_tail.h).
+ * 5. Merge the spool as a resync does, with the migrations that the peer has had meanwhile.  A node
+ *    that had rows replaces them with the spool instead.
  *
  * The node has no progress from the peer before step 5, so nobody relies on its rows.
+ *
+ * Terms:
+ * - receiver: the background worker that pulls changes from one peer.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - basis: the description of the first snapshot of a join.
+ * - settled: a row version that is older than all transactions that ran at the basis.
+ * - first copy: a join into empty tables, whose rows can be loaded in bulk.
+ * - tail of the log: the change log entries that some member still lacks.
+ * - progress: for each origin, the last change log entry that a node has applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +49,7 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* Begin and commit a transaction, and stay in rs->mcxt. */
+/* Begin a transaction with SPI connected, and switch to rs->mcxt. */
 static void
 begin_step(CvgResync *rs)
 {
@@ -46,6 +57,7 @@ begin_step(CvgResync *rs)
 	MemoryContextSwitchTo(rs->mcxt);
 }
 
+/* Commit the transaction of begin_step(), and switch to rs->mcxt. */
 static void
 commit_step(CvgResync *rs)
 {
@@ -53,7 +65,10 @@ commit_step(CvgResync *rs)
 	MemoryContextSwitchTo(rs->mcxt);
 }
 
-/* Read the copy in parts and its resync; false if there is none. */
+/*
+ * Read the stored state of an unfinished copy into *copying and rs->row, in a transaction of its
+ * own.  Returns false if there is no such copy.
+ */
 static bool
 read_copy(CvgResync *rs, CvgCopying *copying)
 {
@@ -67,9 +82,12 @@ read_copy(CvgResync *rs, CvgCopying *copying)
 	return found;
 }
 
-/* Can it go on?  Another replica id may stand for another past, with other transaction ids. */
+/*
+ * Can the copy in rs->row be resumed?  Not if it was canceled, or if either node has a new replica
+ * id: that node may have been restored, and have reused transaction ids.
+ */
 static bool
-can_go_on(const CvgResync *rs)
+can_resume(const CvgResync *rs)
 {
 	return rs->row.stage == CVG_RESYNC_DONE ||
 		(rs->row.stage != CVG_RESYNC_CANCELED &&
@@ -77,7 +95,10 @@ can_go_on(const CvgResync *rs)
 		 strcmp(rs->row.own_replica_id, rs->db->replica_id) == 0);
 }
 
-/* Record that the copy has to start over.  Its workers look at that when they start. */
+/*
+ * Record that the copy has to start over, and log "detail" as the reason.  Loader workers check the
+ * record when they start.
+ */
 static void
 cancel_copy(CvgResync *rs, const char *detail)
 {
@@ -90,7 +111,10 @@ cancel_copy(CvgResync *rs, const char *detail)
 	commit_step(rs);
 }
 
-/* Take back what a copy has done.  A first copy stays recorded, with its definitions. */
+/*
+ * Remove the rows that an unfinished copy has loaded or spooled, after its workers have exited.  A
+ * first copy stays recorded, and its tables keep their definitions.
+ */
 static void
 undo_copy(CvgResync *rs, const CvgCopying *copying)
 {
@@ -102,7 +126,7 @@ undo_copy(CvgResync *rs, const CvgCopying *copying)
 	begin_step(rs);
 	tables = cvg_copied_tables(false);
 	if (!copying->first)
-		cvg_join_drop_parts(rs->peer);
+		cvg_join_discard_copy(rs->peer);
 	commit_step(rs);
 	foreach_ptr(CvgCopiedTable, table, copying->first ? tables : NIL)
 	{
@@ -112,9 +136,14 @@ undo_copy(CvgResync *rs, const CvgCopying *copying)
 	}
 }
 
+/*
+ * Do step 2: run the commands that the dumped schema lacks, and choose the local relation for each
+ * table of the peer.
+ */
 static void
-place_tables(CvgResync *rs, CvgCopying *copying)
+match_tables(CvgResync *rs, CvgCopying *copying)
 {
+	Assert(copying->first && !copying->placed);
 	cvg_sql_begin();
 	CVG_SUSPEND(CVG_JOIN_SETUP);
 	{
@@ -123,7 +152,7 @@ place_tables(CvgResync *rs, CvgCopying *copying)
 	CVG_END_SCOPE();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 	{
-		cvg_load_place(table);
+		cvg_load_choose_relation(table);
 		cvg_copied_table_write(table);
 	}
 	copying->placed = true;
@@ -131,7 +160,11 @@ place_tables(CvgResync *rs, CvgCopying *copying)
 	commit_step(rs);
 }
 
-/* Fill the spool with all that was not sent ahead.  ERROR, to be retried, if that is not enough. */
+/*
+ * Do step 4: spool all rows that step 3 has not brought, and return the description of their
+ * snapshot.  If those rows cannot bring the earlier ones up to date, cancel the copy and raise an
+ * error, after which the join starts over.
+ */
 static CvgJoinStart
 receive_rest(CvgResync *rs, const CvgCopying *copying)
 {
@@ -169,18 +202,22 @@ receive_rest(CvgResync *rs, const CvgCopying *copying)
 	return start;
 }
 
-/* Count the rows that have gone into the tables in bulk.  In a transaction. */
+/* Return the number of rows that were loaded into the tables in bulk. */
 static int64
 count_loaded_rows(void)
 {
 	int64		rows = 0;
 
+	Assert(IsTransactionState());
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 		rows += table->spooled ? 0 : table->rows;
 	return rows;
 }
 
-/* Steps 2 to 5.  "beside" is empty unless this process has asked for it in step 1. */
+/*
+ * Do steps 2 to 5.  "beside" is the answer of cvg_join_extras_ask() if this process has got it in
+ * step 1, and otherwise empty.  "invalid" is as for cvg_join_copy().
+ */
 static void
 copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 {
@@ -188,19 +225,19 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 
 	cvg_invalid_allowed = false;
 	if (copying->first && !copying->placed)
-		place_tables(rs, copying);
+		match_tables(rs, copying);
 	cvg_load_tables(rs, copying);
 	if (!copying->first && beside.len == 0)
-		beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+		beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 
-	/* the merge may have failed for lack of a migration, which has been run by hand since */
+	/* the merge may have failed for lack of a migration, which has been run manually since */
 	if (cvg_join_get(rs->db).faults > 0)
 		cvg_join_prepare_late_tables(rs);
 	start = receive_rest(rs, copying);
 	cvg_worker_activity("join: merging");
 	if (!copying->first)
 	{
-		/* an earlier receiver may have done it, and dropped the spool, before the manager looked */
+		/* an earlier receiver may have replaced the rows before the manager noticed */
 		cvg_invalid_allowed = invalid;
 		if (rs->row.stage != CVG_RESYNC_DONE)
 			cvg_join_take_spool(rs, beside);
@@ -216,7 +253,10 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 	commit_step(rs);
 }
 
-/* Begin a copy, or go on with one, and finish it. */
+/*
+ * Begin or resume a copy, and finish it.  If either node's SQL objects are older than 0.5.0, the
+ * peer sends one whole snapshot instead (upgrade/legacy/whole_copy.c).
+ */
 static void
 copy_rows(CvgResync *rs, bool invalid)
 {
@@ -234,7 +274,7 @@ copy_rows(CvgResync *rs, bool invalid)
 		cvg_copy_whole(rs);
 		return;
 	}
-	if (!found || !can_go_on(rs))
+	if (!found || !can_resume(rs))
 	{
 		if (found)
 		{
@@ -252,6 +292,7 @@ cvg_join_copy(CvgResync *rs, bool invalid)
 {
 	MemoryContext old = CurrentMemoryContext;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	cvg_db_join(rs->db)->greeted_at = GetCurrentTimestamp();
 	LWLockRelease(&rs->db->lock);

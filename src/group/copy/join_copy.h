@@ -13,8 +13,9 @@
 #include "group/copy/resync.h"
 
 /*
- * Copy them, or what is missing of them, outside a transaction.  With invalid, rows whose values do
- * not fit here are quarantined.  Takes CvgDb.lock.
+ * Copy the rows of the peer, or resume an interrupted copy, and take over the peer's progress.
+ * Call outside a transaction.  If "invalid" is true, a row with a value that its column cannot have
+ * here is quarantined and raises no error.  Takes CvgDb.lock.
  */
 extern void cvg_join_copy(CvgResync *rs, bool invalid);
 

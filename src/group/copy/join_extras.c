@@ -3,14 +3,16 @@
  * join_extras.c
  *	  What a joining node needs from its peer besides replicated rows.
  *
- * It needs the list of schemas whose future tables are replicated.  Otherwise it would lack the
- * next such table, and stop at its first row.  It also needs the bookkeeping tables of migration
- * tools.  These are local to each node, but a new node's definitions come from a dump, and an
- * application that finds the tables empty takes the database for a new one.  Tables that already
- * have rows are left alone.
+ * The joining node's receiver calls converge.beside() on the peer, and this file has both sides.
+ * The answer contains two things:
+ * - The schemas whose future tables are replicated.  Without them the node would not replicate the
+ *   next such table, and would stop at its first row.
+ * - The bookkeeping tables of migration tools, where these are not replicated.  A new node's
+ *   definitions come from a dump, and an application that finds those tables empty takes the
+ *   database for a new one.  Tables that already have rows are left alone.
  *
- * The request of converge.beside() is the byte 1.  The answer is the byte 1; the schemas, each with
- * its excluded names; and the tables, each with its rows in JSON.
+ * The request is the byte 1.  The answer is the byte 1; the schemas, each with the names of its
+ * excluded tables; and the tables, each with its rows in JSON.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,11 +35,12 @@
 /* A user's table, opened for queries that run as its owner. */
 typedef struct UsersTable
 {
-	char	   *name;			/* quoted */
+	char	   *name;			/* qualified and quoted */
 	Relation	rel;
-	CvgAsOwner	outer;
+	CvgAsOwner	outer;			/* the user and settings to restore */
 } UsersTable;
 
+/* Open a table, and become its owner until close_table(). */
 static UsersTable
 open_table(Oid relid, LOCKMODE lockmode)
 {
@@ -48,6 +51,7 @@ open_table(Oid relid, LOCKMODE lockmode)
 	return t;
 }
 
+/* Restore the user, and close a table of open_table().  The lock is kept. */
 static void
 close_table(UsersTable *t)
 {
@@ -60,12 +64,14 @@ close_table(UsersTable *t)
  * ----------------------------------------------------------------
  */
 
+/* Append a string with its length.  NULL is sent as an empty string. */
 static void
 put_text(CvgBuf *out, const char *text)
 {
 	cvg_put_slice(out, text != NULL ? cvg_slice_cstring(text) : cvg_slice(NULL, 0));
 }
 
+/* Append the schemas whose future tables are replicated, each with its excluded tables. */
 static void
 put_schemas(CvgBuf *out)
 {
@@ -83,7 +89,7 @@ put_schemas(CvgBuf *out)
 	}
 }
 
-/* The tables of migration tools that are not replicated, with their rows. */
+/* Append the tables of migration tools that are not replicated, with their rows. */
 static void
 put_tables(CvgBuf *out)
 {
@@ -113,6 +119,7 @@ put_tables(CvgBuf *out)
 	}
 }
 
+/* converge.beside(): return the replicated schemas and the tables of migration tools. */
 CVG_FUNCTION(beside)
 {
 	int			nest = cvg_limit_lock_waits();
@@ -136,7 +143,7 @@ CVG_FUNCTION(beside)
  */
 
 CvgSlice
-cvg_beside_ask(CvgConn *conn, int timeout_ms)
+cvg_join_extras_ask(CvgConn *conn, int timeout_ms)
 {
 	static const char request[] = {FORMAT};
 
@@ -145,14 +152,19 @@ cvg_beside_ask(CvgConn *conn, int timeout_ms)
 	return cvg_conn_call(conn, "converge.beside", cvg_slice(request, sizeof(request)), timeout_ms);
 }
 
+/* Read a string that put_text() has written, and return a palloc'ed copy. */
 static char *
 get_text(CvgReader *r)
 {
 	return cvg_slice_string(cvg_get_slice(r, r->len));
 }
 
+/*
+ * Read one schema of the answer, and record that its future tables are replicated.  A schema that
+ * does not exist here, or has such a record already, is skipped.
+ */
 static void
-take_schema(CvgReader *r)
+store_schema(CvgReader *r)
 {
 	char	   *name = get_text(r);
 	uint64		n = cvg_get_varint_max(r, r->len);
@@ -168,9 +180,11 @@ take_schema(CvgReader *r)
 		cvg_schema_note_write(schema, exclude);
 }
 
-/* Fill a table, unless it has rows. */
+/*
+ * Insert the rows of a JSON array into a table, and advance its sequences, if the table is empty.
+ */
 static void
-take_rows(Oid relid, const char *rows)
+fill_if_empty(Oid relid, const char *rows)
 {
 	UsersTable	t = open_table(relid, RowExclusiveLock);
 	TupleDesc	desc = RelationGetDescr(t.rel);
@@ -192,7 +206,7 @@ take_rows(Oid relid, const char *rows)
 								"$1::pg_catalog.json)",
 								t.name, columns.data, columns.data, t.name), "s", rows);
 
-	/* the tool's next note must not reuse the number of one that was copied */
+	/* the tool's next row must not reuse the id of a row that was copied */
 	for (int i = 0; i < desc->natts && empty; i++)
 	{
 		const char *name = NameStr(TupleDescAttr(desc, i)->attname);
@@ -211,8 +225,12 @@ take_rows(Oid relid, const char *rows)
 	close_table(&t);
 }
 
+/*
+ * Read one table of the answer, and store its rows unless the table is replicated here.  A missing
+ * table is only a warning.
+ */
 static void
-take_table(CvgReader *r, const char *peer)
+store_table(CvgReader *r, const char *peer)
 {
 	char	   *schema = get_text(r);
 	char	   *table = get_text(r);
@@ -230,25 +248,26 @@ take_table(CvgReader *r, const char *peer)
 				 errhint("Create it with the rows from that node before starting an application on "
 						 "this node.")));
 	else if (!cvg_registration_find(relid, NULL))
-		take_rows(relid, rows);
+		fill_if_empty(relid, rows);
 }
 
 void
-cvg_beside_take(const char *peer, CvgSlice answer)
+cvg_join_extras_store(const char *peer, CvgSlice answer)
 {
 	CvgReader	r;
 	uint64		n;
 
+	Assert(IsTransactionState());
 	if (answer.len == 0)
 		return;
 	r = cvg_reader(answer);
 	cvg_get_version(&r, FORMAT);
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
-		take_schema(&r);
+		store_schema(&r);
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
-		take_table(&r, peer);
+		store_table(&r, peer);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),

@@ -1,14 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * join_rows.c
- *	  The transactions in which a joining node takes a snapshot of its peer (snapshot.c).
+ *	  The transactions in which a joining node applies a snapshot of its peer (snapshot.c).
  *
- * The first takes the basis, the list of tables and, in a first copy, the rows of our own schema.
- * join_copy.c goes on from there.  If the peer's schema keeps changing, that snapshot is read
- * twice: first to give our tables the definitions that they have in it, and then as any other.
+ * The receiver calls the two entry points from join_copy.c.
  *
- * A node that has rows keeps them until all of the peer's are in the spool, and then replaces them
- * here.  The step to catching up is always part of the transaction that replaces rows.
+ * cvg_join_take_start() handles the first snapshot.  It stores the basis, the list of tables and,
+ * in a first copy, the rows of schema converge.  If the peer's schema keeps changing, that snapshot
+ * is read twice: first to run its commands, which gives our tables the definitions that they have
+ * in the snapshot, and then as usual.
+ *
+ * cvg_join_take_spool() is for a node that had rows before the join.  Such a node keeps its rows
+ * until all of the peer's are in the spool, and then replaces them.  The transaction that replaces
+ * rows always also records that the join may go on to catching up.
+ *
+ * Terms:
+ * - basis: the description of the first snapshot of a join.
+ * - first copy: a join into empty tables, whose rows can be loaded in bulk.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
+ * - leaf: a table or partition that stores rows.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - command: a replicated DDL statement, which travels as a row of converge.commands.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,15 +57,15 @@
 #include "storage/table/relrow.h"
 #include "utils/memutils.h"
 
-/* The answer of converge.copy_start(), while it is taken. */
+/* What has been read so far of the answer of converge.copy_start(). */
 typedef struct FirstSnapshot
 {
 	CvgTaking	t;
 	bool		again;			/* a first copy starts over, with the definitions that it has */
 	List	   *leaves;			/* CvgCopyLeaf */
-	bool		has_basis;
+	bool		has_basis;		/* the 'B' message has arrived */
 	CvgCopying	copying;		/* to be recorded */
-	bool		emptied;		/* our rows are gone, and those of our own schema are applied */
+	bool		emptied;		/* our tables were emptied, so rows of schema converge apply */
 } FirstSnapshot;
 
 /* A position in the answer of converge.copy_start(), for next_message(). */
@@ -68,12 +83,17 @@ typedef struct AnswerReader
  * ----------------------------------------------------------------
  */
 
+/*
+ * Decode the 'S' message that describes a snapshot into t->start, and advance our clock past its
+ * timestamps.  Raises an error if those are too far in the future.
+ */
 static void
 take_start(CvgTaking *t, CvgSlice message)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	CvgSlice	copy = cvg_slice_copy(message);
 
+	Assert(IsTransactionState());
 	MemoryContextSwitchTo(old);
 	cvg_check_message(cvg_join_start_decode(copy, &t->start, NULL), t->rs->peer,
 					  "start of its rows");
@@ -87,6 +107,7 @@ take_start(CvgTaking *t, CvgSlice message)
 	cvg_stamp_observe(t->rs->db, t->start.latest);
 }
 
+/* Store the descriptor in a 'D' message, and adopt the merge strategies of its columns. */
 static void
 take_descriptor(CvgTaking *t, CvgSlice message)
 {
@@ -118,7 +139,7 @@ cvg_taking_message(CvgTaking *t, CvgSlice message)
 	return 0;
 }
 
-/* Return the hash of the description that a message with rows goes by; *rows gets these. */
+/* Return the descriptor hash of a message with rows, and set *rows to the encoded rows. */
 static uint64
 split_rows(CvgSlice message, CvgSlice *rows)
 {
@@ -140,6 +161,7 @@ cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes)
 	const CvgDescriptor *desc = cvg_descriptor_lookup(descriptor);
 	int64		rows = cvg_apply_rows(descriptor, changes);
 
+	Assert(IsTransactionState());
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_db_join(db)->rows = rows;
 	cvg_db_join(db)->bytes += bytes;
@@ -197,13 +219,14 @@ cvg_taking_prepare(CvgTaking *t)
 	Assert(!IsTransactionState());
 	cvg_join_prepare_tables(rs->peer, rs->replica_id, cvg_join_decode_tables(list, rs->peer));
 	cvg_taking_set_tables(t, list);
-	t->beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+	t->beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	return list;
 }
 
 void
 cvg_taking_empty_tables(void)
 {
+	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_JOIN_SETUP);
 	{
 		cvg_join_empty_tables();
@@ -211,7 +234,7 @@ cvg_taking_empty_tables(void)
 	CVG_END_SCOPE();
 }
 
-/* ERROR if we have entries of others that the snapshot lacks. */
+/* Raise an error if we have applied entries of other nodes that the snapshot lacks. */
 static void
 check_progress(CvgTaking *t)
 {
@@ -219,13 +242,14 @@ check_progress(CvgTaking *t)
 	{
 		CvgReached	theirs = {cvg_vclock_get(t->start.progress, entry.id)};
 
+		/* cvg_apply_taken_over() refuses to set progress back */
 		if (theirs.seq < entry.value &&
 			!cvg_slice_eq(entry.id, cvg_slice_cstring(t->rs->db->replica_id)))
 			cvg_apply_taken_over(entry.id, &theirs, 0);
 	}
 }
 
-/* Take over the progress of all origins but our own. */
+/* Take over the snapshot's stable clock, and its progress of all origins but our own. */
 static void
 take_progress(CvgTaking *t)
 {
@@ -241,7 +265,10 @@ take_progress(CvgTaking *t)
 	cvg_apply_stable(t->start.stable);
 }
 
-/* ERROR if our schema is ahead of the snapshot: the log would bring its commands a second time. */
+/*
+ * Raise an error if our schema includes a command that the snapshot lacks.  The log would bring
+ * that command a second time.
+ */
 static void
 check_schema(CvgTaking *t)
 {
@@ -257,7 +284,9 @@ check_schema(CvgTaking *t)
 			 errdetail("The peer is behind the node that the schema came from, or was restored.")));
 }
 
-/* Record that the commands among the rows have run, and store what comes besides rows. */
+/*
+ * Record that the commands among the rows have run, and store the answer of cvg_join_extras_ask().
+ */
 static void
 take_extras(CvgTaking *t)
 {
@@ -265,7 +294,7 @@ take_extras(CvgTaking *t)
 
 	check_schema(t);
 	cvg_commands_note_all();
-	cvg_beside_take(t->rs->peer, t->beside);
+	cvg_join_extras_store(t->rs->peer, t->beside);
 	cvg_trusted_end(&caller);
 }
 
@@ -288,13 +317,14 @@ cvg_taking_commit(CvgTaking *t)
  * ----------------------------------------------------------------
  */
 
-/* A reader after the letter of a message, which is copied into the current context. */
+/* Copy a message into the current memory context, and return a reader after its type letter. */
 static CvgReader
-read_copy(CvgSlice message)
+read_message_copy(CvgSlice message)
 {
 	return cvg_reader(cvg_slice_copy(cvg_slice(message.data + 1, message.len - 1)));
 }
 
+/* Add the table or partition in an 'L' message to s->leaves. */
 static void
 take_leaf(FirstSnapshot *s, CvgSlice message)
 {
@@ -302,14 +332,14 @@ take_leaf(FirstSnapshot *s, CvgSlice message)
 	CvgReader	r;
 
 	MemoryContextSwitchTo(TopTransactionContext);
-	r = read_copy(message);
+	r = read_message_copy(message);
 	leaf = palloc_object(CvgCopyLeaf);
 	*leaf = cvg_get_leaf(&r);
 	cvg_check_message(cvg_reader_finish(&r, NULL), s->t.rs->peer, "list of tables");
 	s->leaves = lappend(s->leaves, leaf);
 }
 
-/* Does this node have no rows yet, and nothing else of the group? */
+/* Can this join be a first copy?  This node must have no rows, and nothing else of the group. */
 static bool
 is_first_copy(CvgDb *db, const CvgCopyBasis *basis)
 {
@@ -324,7 +354,10 @@ is_first_copy(CvgDb *db, const CvgCopyBasis *basis)
 	return true;
 }
 
-/* Take the basis, and find out now whether our tables can take the rows that are to come. */
+/*
+ * Handle the 'B' message: store the basis, decide whether this is a first copy, and raise an error
+ * now if our tables cannot take the rows that are to come.
+ */
 static void
 take_basis(FirstSnapshot *s, CvgSlice message)
 {
@@ -334,14 +367,14 @@ take_basis(FirstSnapshot *s, CvgSlice message)
 	CvgReader	r;
 
 	MemoryContextSwitchTo(TopTransactionContext);
-	r = read_copy(message);
+	r = read_message_copy(message);
 	cvg_reader_fail_if(&r, s->has_basis, CVG_E_MALFORMED);
 	(void) cvg_get_u8(&r);
 	*basis = cvg_get_basis(&r);
 	cvg_check_message(cvg_reader_finish(&r, NULL), s->t.rs->peer, "start of its rows");
 	s->has_basis = true;
 
-	/* so the snapshot has all that we have reported, which the peer may forget */
+	/* the snapshot must contain all that we have reported, since the peer may discard that */
 	check_progress(&s->t);
 	known = cvg_new_buf();
 	if (cvg_vclock_join(basis->known, cvg_visible_clock(db), &known) != CVG_OK)
@@ -357,7 +390,7 @@ take_basis(FirstSnapshot *s, CvgSlice message)
 		cvg_apply_check_table(leaf->descriptor);
 }
 
-/* Does a message have rows of a user's table? */
+/* Are the rows of a message from a table outside schema converge? */
 static bool
 has_users_rows(CvgSlice message)
 {
@@ -368,7 +401,7 @@ has_users_rows(CvgSlice message)
 }
 
 /*
- * Take a message of converge.copy_start().  A peer of 0.5.0 with a small database sends all its
+ * Handle one message of converge.copy_start().  A peer of 0.5.0 with a small database sends all its
  * rows and the tail of its log at once; these are dropped.
  */
 static void
@@ -401,7 +434,7 @@ take_message(FirstSnapshot *s, CvgSlice message)
 	}
 }
 
-/* Ask the peer for the first snapshot. */
+/* Send the call of converge.copy_start(), without waiting for its answer. */
 static void
 ask_for_snapshot(CvgResync *rs)
 {
@@ -519,8 +552,8 @@ take_commands(CvgResync *rs, const char *path)
 }
 
 /*
- * Bring our schema to where it is in a snapshot, as if the dump had been made then, and replicate
- * the tables that the snapshot lists.  This takes the place of cvg_taking_prepare().
+ * Bring our schema to where it is in a saved answer, as if the dump had been made from that
+ * snapshot, and replicate the tables that it lists.  This takes the place of cvg_taking_prepare().
  */
 static void
 follow_snapshot(CvgTaking *t, const char *path)
@@ -542,7 +575,7 @@ follow_snapshot(CvgTaking *t, const char *path)
 	cvg_join_prepare_tables(t->rs->peer, t->rs->replica_id, t->tables);
 }
 
-/* Do we have to expect that the peer's tables differ from ours?  Call outside a transaction. */
+/* Was our schema dumped from a member whose schema keeps changing?  Uses its own transaction. */
 static bool
 schema_is_moving(CvgResync *rs)
 {
@@ -555,13 +588,14 @@ schema_is_moving(CvgResync *rs)
 	return is_moving;
 }
 
-/* Record the copy, with an empty spool, and commit. */
+/* Record the basis and the tables of the copy, empty the spool, and commit. */
 static void
 record_copy(FirstSnapshot *s)
 {
 	CvgResync  *rs = s->t.rs;
 	CvgBuf		nothing = cvg_new_buf();
 
+	Assert(s->has_basis);
 	if (s->emptied)
 		take_extras(&s->t);
 	cvg_copying_end();
@@ -630,8 +664,9 @@ cvg_join_take_start(CvgResync *rs, bool again)
 	FirstSnapshot s = {cvg_taking_begin(rs), again};
 	bool		is_moving = !again && schema_is_moving(rs);
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (is_moving)
-		s.t.beside = cvg_beside_ask(rs->conn, CVG_JOIN_ANSWER_MS);
+		s.t.beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	else if (!again)
 		(void) cvg_taking_prepare(&s.t);
 	ask_for_snapshot(rs);
@@ -648,8 +683,9 @@ cvg_join_take_start(CvgResync *rs, bool again)
  * ----------------------------------------------------------------
  */
 
+/* Apply all messages of one pass of the spool. */
 static void
-take_pass(CvgTaking *t, CvgSpoolPass pass)
+apply_pass(CvgTaking *t, CvgSpoolPass pass)
 {
 	CvgSpoolCursor cursor = {t->rs->peer, pass};
 	CvgSlice	message;
@@ -668,6 +704,7 @@ take_pass(CvgTaking *t, CvgSpoolPass pass)
 			take_descriptor(t, message);
 		else if (letter == CVG_MESSAGE_ROWS || letter == CVG_MESSAGE_LIVE_ROWS)
 		{
+			/* a call without rows tells apply that the next rows are visible on the peer */
 			if (letter == CVG_MESSAGE_LIVE_ROWS)
 				(void) cvg_apply_rows(split_rows(message, &rows), cvg_slice(NULL, 0));
 			cvg_taking_rows(t, message, 0);
@@ -682,15 +719,16 @@ cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
 {
 	CvgTaking	t = cvg_taking_begin(rs);
 
+	Assert(!IsTransactionOrTransactionBlock());
 	t.beside = beside;
 	cvg_apply_begin();
 	take_start(&t, rs->row.start);
 	cvg_taking_empty_tables();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 		cvg_join_take_first_state(cvg_join_leaf_here(&table->leaf), table->leaf.first_state);
-	take_pass(&t, CVG_SPOOL_TABLES);
-	take_pass(&t, CVG_SPOOL_COMMANDS);
-	take_pass(&t, CVG_SPOOL_ROWS);
+	apply_pass(&t, CVG_SPOOL_TABLES);
+	apply_pass(&t, CVG_SPOOL_COMMANDS);
+	apply_pass(&t, CVG_SPOOL_ROWS);
 	cvg_tail_write_spooled(rs->db, rs->peer, &t.start);
 	rs->row.stage = CVG_RESYNC_DONE;
 	rs->row.rows_merged = cvg_apply_counts().rows;

@@ -1,9 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * join_rows.h
- *	  The steps of a transaction in which a joining node takes the messages of a peer's snapshot.
+ *	  The steps of a transaction in which a joining node applies the messages of a peer's snapshot.
  *
- * They are exported for upgrade/legacy/whole_copy.c.
+ * They are exported for upgrade/legacy/whole_copy.c.  core/log/wire.h describes the messages.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,43 +14,53 @@
 
 #include "group/copy/resync.h"
 
+/* The state of reading one snapshot of a peer. */
 typedef struct CvgTaking
 {
 	CvgResync  *rs;
 	MemoryContext mcxt;			/* to be reset after each message */
-	List	   *tables;			/* CvgJoinTable: as they were listed, sorted by name */
-	CvgSlice	beside;			/* see join_extras.c */
-	CvgJoinStart start;
-	uint64		messages;		/* how many were taken */
-	bool		ended;
+	List	   *tables;			/* CvgJoinTable: the peer's tables, sorted by name */
+	CvgSlice	beside;			/* the answer of cvg_join_extras_ask() */
+	CvgJoinStart start;			/* from the first message */
+	uint64		messages;		/* how many were handled */
+	bool		ended;			/* the 'Z' message has arrived */
 } CvgTaking;
 
 /* ---- outside a transaction ---- */
 
+/* Return the initial state, with a new memory context under rs->mcxt. */
 extern CvgTaking cvg_taking_begin(CvgResync *rs);
 
-/* Ask for the peer's tables and replicate them.  Returns their list as it has arrived. */
+/*
+ * Ask the peer for its tables, replicate them here, and set t->tables and t->beside.  Returns the
+ * encoded list of the tables.
+ */
 extern CvgSlice cvg_taking_prepare(CvgTaking *t);
 
-/* Set t->tables from such a list. */
+/* Set t->tables from an encoded list, which must outlive them. */
 extern void cvg_taking_set_tables(CvgTaking *t, CvgSlice list);
 
 /* ---- after cvg_apply_begin() ---- */
 
-/* Remove all our rows. */
+/* Remove all rows of the replicated tables, with their tombstones and quarantined rows. */
 extern void cvg_taking_empty_tables(void);
 
-/* Count a message, and take it if it is 'S', 'D' or 'Z'.  Returns any other letter, or else 0. */
+/*
+ * Count a message, and handle it if it is 'S' (start), 'D' (descriptor) or 'Z' (end).  Returns 0 in
+ * that case, and otherwise the letter of the message, which the caller has to handle.
+ */
 extern uint8 cvg_taking_message(CvgTaking *t, CvgSlice message);
 
-/* Is the table of a 'T' message as it was listed?  If not, the caller is to report that. */
+/* Decode a 'T' message into *table.  Is that table in t->tables, with the same history? */
 extern bool cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table);
+
+/* Raise the error for a table that fails cvg_taking_is_listed().  The copy is then retried. */
 pg_noreturn extern void cvg_taking_report_altered(const CvgTaking *t, const CvgJoinTable *table);
 
 /* Apply a message with rows.  "bytes" are added to those that converge.stat_join shows. */
 extern void cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes);
 
-/* All rows are here: take over the progress, go on to catching up, and commit. */
+/* Take over the peer's progress, record that the rows are copied, and commit. */
 extern void cvg_taking_commit(CvgTaking *t);
 
 #endif							/* CVG_COPY_JOIN_ROWS_H */

@@ -3,7 +3,8 @@
  * join_steps.h
  *	  The steps in which a receiver copies the rows of its peer (join_copy.c).
  *
- * Those that take a CvgResync are called outside a transaction, in rs->mcxt, and return to it.
+ * A function that takes a CvgResync is called outside a transaction, in the memory context
+ * rs->mcxt, and switches back to that context.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,15 +23,20 @@
 
 /* ---- join_tables.c ---- */
 
-/* The next message of an answer, unpacked; false after the last. */
+/* Receive and decompress the next message of an answer.  Returns false after the last. */
 extern bool cvg_join_receive(CvgConn *conn, const char *peer, CvgDecompressor *decompressor,
 							 CvgSlice *message);
 
-/* Send a call of converge.snapshot(). */
+/*
+ * Send a call of converge.snapshot().  With "tables" it only lists the tables.  Otherwise the peer
+ * first waits until it has our change log entries up to last_seq.
+ */
 extern void cvg_join_ask_snapshot(CvgConn *conn, bool tables, int64 last_seq);
 
-/* Ask for the peer's tables; and decode that into a list of CvgJoinTable, which point into it. */
+/* Ask the peer for its replicated tables, and return the encoded list. */
 extern CvgSlice cvg_join_list_tables(CvgConn *conn, const char *peer);
+
+/* Decode the result of cvg_join_list_tables() into a list of CvgJoinTable that point into it. */
 extern List *cvg_join_decode_tables(CvgSlice list, const char *peer);
 
 /* Sort a list of CvgJoinTable by schema and name, as cvg_join_find_table() requires. */
@@ -39,74 +45,107 @@ extern void cvg_join_sort_tables(List *tables);
 /* Find a table in a sorted list of CvgJoinTable.  Returns NULL if the list lacks the table. */
 extern const CvgJoinTable *cvg_join_find_table(List *tables, CvgSlice schema, CvgSlice name);
 
-/* Replicate them as the peer does, in a transaction of its own.  ERROR if one is missing. */
+/*
+ * Replicate the tables of a peer's list as the peer does, in a transaction of its own.  Raises an
+ * error if one is missing here, or if a replicated table that the list lacks has rows.
+ */
 extern void cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables);
 
-/* Likewise for the empty tables that a user has created here since, and cannot replicate. */
+/*
+ * Replicate those of the peer's tables that a user has created here during the join, and that are
+ * still empty.  The user cannot call converge.replicate() while the node is joining.
+ */
 extern void cvg_join_prepare_late_tables(CvgResync *rs);
 
 /*
- * Stop replicating the empty tables that the peer's list (CvgJoinTable *) lacks, or has with
- * another key or other options.  In a transaction.
+ * Stop replicating the empty tables that the peer's sorted list (CvgJoinTable *) lacks, or has with
+ * another key or other options.  Needs a transaction.
  */
 extern void cvg_join_unreplicate_unlike(List *tables);
 
-/* The users' replicated tables that have pages, in themselves or in a partition. */
+/*
+ * Return the OIDs of the users' replicated tables that have pages, or have a partition with pages.
+ */
 extern List *cvg_join_filled_tables(void);
 
-/* Remove all rows, states, tombstones and quarantined rows.  The peer has them too. */
+/*
+ * Remove all replicated rows, row states, tombstones and quarantined rows, which the copy replaces.
+ */
 extern void cvg_join_empty_tables(void);
 
-/* The replicated table or partition that has the name of the peer's; InvalidOid if none has. */
+/* Return the replicated table or partition that has the name of the peer's, or InvalidOid. */
 extern Oid	cvg_join_leaf_here(const CvgCopyLeaf *leaf);
 
-/* Give an empty relation, if it keeps states outside, the state of rows that have no entry. */
+/*
+ * Set the row state that an empty relation assumes for rows without a stored state.  Does nothing
+ * if relid is invalid, or if the table keeps its states in a column.
+ */
 extern void cvg_join_take_first_state(Oid relid, CvgSlice state);
 
 /* ---- join_rows.c ---- */
 
 /*
- * Take the peer's first snapshot, record the copy, and return the answer of cvg_beside_ask().
- * again: a first copy starts over, and its tables have been emptied; that answer is empty then.
+ * Read the peer's first snapshot, record the copy, and return the answer of cvg_join_extras_ask().
+ * "again" says that a first copy starts over and its tables have been emptied; the result is empty
+ * then.
  */
 extern CvgSlice cvg_join_take_start(CvgResync *rs, bool again);
 
-/* Replace all rows with those of the complete spool.  "beside" is from cvg_beside_ask(). */
+/* Replace all rows with those of the complete spool.  "beside" is from cvg_join_extras_ask(). */
 extern void cvg_join_take_spool(CvgResync *rs, CvgSlice beside);
 
 /* ---- loaders.c ---- */
 
-/* Receive the rest of each table, and build its indexes.  Workers help if that pays. */
+/*
+ * Receive the settled rows that each table still lacks, and build its indexes.  Starts workers to
+ * help if there is enough to do.
+ */
 extern void cvg_load_tables(CvgResync *rs, const CvgCopying *copying);
 
-/* Wait until those workers have exited. */
+/* Wait until the workers of cvg_load_tables() have exited. */
 extern void cvg_loaders_await(void);
 
+/* The entry point of a worker of cvg_load_tables().  The argument is the OID of the database. */
 extern PGDLLEXPORT void cvg_loader_main(Datum arg);
 
 /* ---- load_rows.c: all in a transaction ---- */
 
+/* A relation that is open for loading rows in bulk. */
 typedef struct CvgLoad CvgLoad;
 
-/* Choose the relation here that takes a table's rows in bulk, if one can, and make it ready. */
-extern void cvg_load_place(CvgCopiedTable *table);
+/*
+ * Find the local relation for a table of the peer.  If the relation can be loaded in bulk, set
+ * table->relid and clear table->spooled.
+ */
+extern void cvg_load_choose_relation(CvgCopiedTable *table);
 
-/* Take all rows of a table out of that relation again, and mend its indexes. */
+/*
+ * Truncate the relation of a table, rebuild its invalid indexes, and reset the position in *table.
+ */
 extern void cvg_load_undo(CvgCopiedTable *table);
 
-/* Open the relation for rows of a descriptor, and mark its indexes invalid; NULL if they differ. */
+/*
+ * Open a relation for rows with the peer's descriptor, and mark its indexes invalid.  Returns NULL
+ * if the relation cannot take such rows in bulk; the caller must then abort.
+ */
 extern CvgLoad *cvg_load_begin(Oid relid, const CvgDescriptor *theirs);
 
-/* Insert the rows of an 'R' message, and return their number.  ERROR if one does not fit. */
+/*
+ * Insert the rows of an 'R' message, and return their number.  Raises an error if one is invalid
+ * here.
+ */
 extern int64 cvg_load_rows(CvgLoad *load, CvgSlice changes);
+
+/* Store the row states that were collected, and close the relation. */
 extern void cvg_load_end(CvgLoad *load);
 
 /*
- * Pack spooled states, or else build one invalid index, or else analyze and set the stage to done.
+ * Do the next step for a table that has all its rows: pack its spooled row states, or else build
+ * one invalid index, or else analyze it and set its stage to done.
  */
 extern void cvg_load_finish_step(CvgCopiedTable *table);
 
-/* Analyze those of cvg_join_filled_tables() that have no statistics. */
+/* Analyze the tables of cvg_join_filled_tables() that have no statistics. */
 extern void cvg_analyze_filled_tables(void);
 
 #endif							/* CVG_COPY_JOIN_STEPS_H */

@@ -3,6 +3,12 @@
  * join_tables.c
  *	  Making the tables of a joining node ready for the rows of its peer.
  *
+ * The receiver asks the peer for its list of tables, replicates the same tables here, and empties
+ * them before rows arrive.  The callers are join_rows.c, join_copy.c and load_rows.c, and the
+ * exported functions are described in join_steps.h.
+ *
+ * The *history* of a table records its earlier names and columns (schema/history/history.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -72,8 +78,9 @@ lock_new_tables(List *tables)
 }
 
 /*
- * Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here.
- * *any_fresh is set if it was not replicated before.
+ * Replicate a table as the peer does, store its history, and return its OID.  Returns InvalidOid
+ * for a table of schema converge, and for one that does not exist here, whose name is appended to
+ * "missing".  Sets *any_fresh if the table was not replicated before.
  */
 static Oid
 prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing,
@@ -106,6 +113,8 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	relid = cvg_replicated_oid(t->schema, t->table);
 	if (fresh && !cvg_history_told(relid, t->history))
 		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
+
+	/* the second branch is for nodes whose tables and columns have no numbers yet */
 	if (cvg_history_counts())
 		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	else
@@ -113,7 +122,7 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	return relid;
 }
 
-/* The peer does not replicate this table, so its rows would not come back. */
+/* Raise an error if a table that the peer does not replicate has rows.  The join would empty it. */
 static void
 check_unlisted(const char *peer, Oid relid)
 {
@@ -129,7 +138,9 @@ check_unlisted(const char *peer, Oid relid)
 						 "or converge.unreplicate() on this node.")));
 }
 
-/* Replicate the peer's tables as it has them.  Returns whether any was not replicated before. */
+/*
+ * Replicate the peer's tables in one transaction.  Returns whether any was not replicated before.
+ */
 static bool
 prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
@@ -159,11 +170,12 @@ cvg_join_prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
 	MemoryContext old = CurrentMemoryContext;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	CVG_SUSPEND(CVG_JOIN_SETUP | CVG_KEY_CHOICE);
 	{
 		/* replicate() leaves the sequences to us, and tables stay replicated if the join fails */
 		if (prepare_tables(peer, replica_id, tables))
-			cvg_join_follow_rows();
+			cvg_join_advance_sequences();
 	}
 	CVG_END_SCOPE();
 	MemoryContextSwitchTo(old);
@@ -250,6 +262,7 @@ cvg_join_find_table(List *tables, CvgSlice schema, CvgSlice name)
  * ----------------------------------------------------------------
  */
 
+/* Is this a plain table with at least one page? */
 static bool
 has_pages(Oid relid)
 {
@@ -261,7 +274,7 @@ has_pages(Oid relid)
 	return has;
 }
 
-/* Has it, or one of its partitions? */
+/* Does a table, or one of its partitions, have a page? */
 static bool
 tree_has_pages(Oid root)
 {
@@ -292,6 +305,7 @@ cvg_join_unreplicate_unlike(List *tables)
 	uint64		n;
 	const CvgNamedRegistration *named = cvg_registrations_named(&n);
 
+	Assert(IsTransactionState());
 	for (uint64 i = 0; i < n; i++)
 	{
 		if (strcmp(named[i].schema, CVG_SCHEMA) != 0 && !is_listed_alike(&named[i], tables) &&
@@ -346,6 +360,7 @@ cvg_join_empty_tables(void)
 	CvgTrusted	caller = cvg_trusted_begin();
 	List	   *relids = NIL;
 
+	Assert(IsTransactionState());
 	foreach_oid(root, cvg_registered_tables())
 		relids = list_concat(relids, cvg_table_tree(root, NoLock));
 	list_sort(relids, list_oid_cmp);
@@ -372,12 +387,13 @@ cvg_join_leaf_here(const CvgCopyLeaf *leaf)
 		relid : InvalidOid;
 }
 
-/* A stamp in the future is left to the rows, which are refused with it. */
 void
 cvg_join_take_first_state(Oid relid, CvgSlice state)
 {
 	if (!OidIsValid(relid) || !cvg_states_outside(relid, NULL))
 		return;
+
+	/* ignore a state from the future; the rows that have it are refused when they arrive */
 	if (state.len > 0 && cvg_rowstate_last_dot(state).stamp > cvg_latest_stamp())
 		state.len = 0;
 	cvg_states_begin(relid, state);

@@ -3,13 +3,21 @@
  * load_rows.c
  *	  Filling an empty table as a restore does: rows in bulk, then indexes, then statistics.
  *
- * The rows of a first copy are all from one snapshot of the peer, so none meets another, and
- * nothing is looked up.  No index entries are made.  The indexes are marked invalid with the first
- * rows, so that no query uses them; that mark also says, after a crash, which are still to be
- * built.  Nobody else writes, since the node is joining.
+ * loaders.c calls this file during a join; join_steps.h describes the exported functions.  The rows
+ * of a first copy are all from one snapshot of the peer, so they cannot conflict, and nothing is
+ * looked up.  No index entries are made.  The indexes are marked invalid with the first rows, so
+ * that no query uses them; that mark also says, after a crash, which are still to be built.  Nobody
+ * else writes, since the node is joining.
  *
- * Whatever is unusual is left to apply: a table with other columns, or with triggers that fire for
- * replicated changes, and a row that does not fit.  The caller sends those through the spool.
+ * Whatever is unusual is left to replication/apply: a table with other columns, or with triggers
+ * that fire for replicated changes, and a row that does not fit.  The caller sends those through
+ * the spool.
+ *
+ * Terms:
+ * - first copy: a join into empty tables, whose rows can be loaded in bulk.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,6 +43,7 @@
 #include "nodes/makefuncs.h"
 #include "replication/apply/rowstore.h"
 #include "schema/ids/ids.h"
+#include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
@@ -51,13 +60,13 @@
 struct CvgLoad
 {
 	CvgTarget	target;			/* without indexes, for the checks of apply */
-	const CvgDescriptor *theirs;
+	const CvgDescriptor *theirs;	/* the peer's definition of the table */
 	int		   *local;			/* column there -> column here, or -1 */
 	TupleDesc	desc;			/* a copy, which the slots need not pin */
-	CvgChange	change;
-	int			n;
+	CvgChange	change;			/* the row that is being decoded */
+	int			n;				/* slots that hold a row */
 	TupleTableSlot *slots[BATCH_ROWS];	/* NULL until they are needed */
-	CvgLoadedStates states;		/* of those that keep theirs outside */
+	CvgLoadedStates states;		/* if the table keeps row states outside */
 };
 
 /* ----------------------------------------------------------------
@@ -65,6 +74,7 @@ struct CvgLoad
  * ----------------------------------------------------------------
  */
 
+/* Return the OIDs of a relation's valid indexes, or of its invalid ones. */
 static List *
 indexes_of(Relation rel, bool valid)
 {
@@ -78,9 +88,11 @@ indexes_of(Relation rel, bool valid)
 	return indexes;
 }
 
+/* Clear pg_index.indisvalid for all indexes of a relation. */
 static void
 invalidate_indexes(Relation rel)
 {
+	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, true));
 	foreach_oid(index, indexes_of(rel, true))
 	{
 		Relation	catalog = table_open(IndexRelationId, RowExclusiveLock);
@@ -97,8 +109,9 @@ invalidate_indexes(Relation rel)
 }
 
 /*
- * Take the settings of the table's owner, but stay who we are.  REINDEX and ANALYZE become the
- * owner themselves, after they have looked up the name.  Undo with cvg_as_owner_end().
+ * Switch to the settings under which the table owner's code runs, but keep the current user.
+ * REINDEX and ANALYZE become the owner themselves, after they have looked up the name.  Undo with
+ * cvg_as_owner_end().
  */
 static CvgAsOwner
 take_owner_settings(Oid relid)
@@ -111,13 +124,14 @@ take_owner_settings(Oid relid)
 	return outer;
 }
 
+/* Return the qualified name of a relation as a RangeVar. */
 static RangeVar *
 name_of(Oid relid)
 {
 	return makeRangeVar(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid), -1);
 }
 
-/* This checks the index's constraint, and marks it valid. */
+/* Build an index of a table with REINDEX, which checks its constraint and marks it valid. */
 static void
 build_index(Oid relid, Oid index)
 {
@@ -132,7 +146,7 @@ build_index(Oid relid, Oid index)
 	CommandCounterIncrement();
 }
 
-/* A CvgAttemptFn. */
+/* Run ANALYZE on the table whose OID "arg" points to. */
 static void
 run_analyze(void *arg)
 {
@@ -147,7 +161,10 @@ run_analyze(void *arg)
 	cvg_as_owner_end(&outer);
 }
 
-/* An expression of extended statistics can fail, which is no reason to stop a join. */
+/*
+ * Analyze a table, and only warn if that fails.  An expression of extended statistics can raise an
+ * error, which is no reason to stop a join.
+ */
 static void
 analyze(Oid relid)
 {
@@ -170,7 +187,6 @@ cvg_analyze_filled_tables(void)
 	}
 }
 
-/* Partitions are analyzed with their table, at the end of the join. */
 void
 cvg_load_finish_step(CvgCopiedTable *table)
 {
@@ -178,6 +194,7 @@ cvg_load_finish_step(CvgCopiedTable *table)
 	List	   *invalid = rel != NULL ? indexes_of(rel, false) : NIL;
 	bool		analyzes = rel != NULL && !rel->rd_rel->relispartition && !table->spooled;
 
+	Assert(table->stage == CVG_TABLE_INDEXES);
 	if (rel != NULL)
 		table_close(rel, NoLock);
 	if (rel != NULL && cvg_loaded_states_pack(table->relid))
@@ -186,6 +203,8 @@ cvg_load_finish_step(CvgCopiedTable *table)
 		build_index(table->relid, linitial_oid(invalid));
 	else
 		table->stage = CVG_TABLE_DONE;
+
+	/* partitions are analyzed with their table, at the end of the join */
 	if (invalid == NIL && analyzes)
 		analyze(table->relid);
 	if (!table->spooled)
@@ -197,6 +216,7 @@ cvg_load_finish_step(CvgCopiedTable *table)
  * ----------------------------------------------------------------
  */
 
+/* Does a table have a row trigger, other than ours, that fires for replicated changes? */
 static bool
 fires_triggers(Relation rel)
 {
@@ -214,9 +234,11 @@ fires_triggers(Relation rel)
 }
 
 /*
- * For each of their columns ours, or -1; NULL unless they have all of ours as we do.  They may have
- * added columns since the copy began.  Those commands run here later, and give the settled rows the
- * same values as there.
+ * Map each of the peer's columns to the index of ours, or to -1.  Returns NULL unless the peer's
+ * table has our name, key and options, and all our columns with the same definitions.
+ *
+ * The peer may have added columns since the copy began.  Those commands run here later, and give
+ * the loaded rows the same values as there.
  */
 static int *
 match_columns(const CvgDescriptor *ours, const CvgDescriptor *theirs)
@@ -242,7 +264,10 @@ match_columns(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 		local : NULL;
 }
 
-/* The result of match_columns(), or NULL if there is another obstacle. */
+/*
+ * Return the result of match_columns() for a relation, or NULL if the relation is not replicated or
+ * has triggers that must fire.
+ */
 static int *
 match_table(Relation rel, const CvgDescriptor *theirs)
 {
@@ -252,7 +277,7 @@ match_table(Relation rel, const CvgDescriptor *theirs)
 }
 
 void
-cvg_load_place(CvgCopiedTable *table)
+cvg_load_choose_relation(CvgCopiedTable *table)
 {
 	const CvgDescriptor *theirs = cvg_descriptor_lookup(table->leaf.descriptor);
 	Oid			relid = cvg_join_leaf_here(&table->leaf);
@@ -279,6 +304,7 @@ cvg_load_undo(CvgCopiedTable *table)
 		try_table_open(table->relid, AccessExclusiveLock) : NULL;
 	List	   *invalid = rel != NULL ? indexes_of(rel, false) : NIL;
 
+	Assert(IsTransactionState());
 	table->stage = CVG_TABLE_ROWS;
 	table->complete = false;
 	table->position.row = table->rows = table->work_done = 0;
@@ -310,6 +336,7 @@ cvg_load_begin(Oid relid, const CvgDescriptor *theirs)
 	CvgLoad    *load;
 	CvgAsOwner	outer;
 
+	Assert(ActiveSnapshotSet());
 	if (local == NULL)
 		return NULL;			/* the caller aborts */
 	invalidate_indexes(rel);
@@ -342,10 +369,11 @@ cvg_load_end(CvgLoad *load)
 	table_close(load->target.rel, NoLock);
 }
 
-/* The slot for the next row, with all columns null. */
+/* Return the slot for the next row of the batch, with all columns null. */
 static TupleTableSlot *
 next_slot(CvgLoad *load)
 {
+	Assert(load->n < BATCH_ROWS);
 	if (load->slots[load->n] == NULL)
 	{
 		MemoryContext old = MemoryContextSwitchTo(load->target.estate->es_query_cxt);
@@ -356,6 +384,10 @@ next_slot(CvgLoad *load)
 	return ExecStoreAllNullTuple(load->slots[load->n]);
 }
 
+/*
+ * Compute the generated columns of a row, and raise an error if the row violates a constraint of
+ * the table or belongs to another partition.
+ */
 static void
 check_row(CvgTarget *target, TupleTableSlot *slot)
 {
@@ -375,7 +407,7 @@ check_row(CvgTarget *target, TupleTableSlot *slot)
 				 errmsg("row belongs to another partition on this node")));
 }
 
-/* Put the next row of a message into the batch. */
+/* Decode and check the next row of a message, and add it to the batch. */
 static void
 add_row(CvgLoad *load, CvgReader *r)
 {
@@ -411,6 +443,7 @@ add_row(CvgLoad *load, CvgReader *r)
 	load->n++;
 }
 
+/* Insert the rows of the batch into the heap, and advance the table's sequences past their ids. */
 static void
 write_batch(CvgLoad *load)
 {

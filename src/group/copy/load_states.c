@@ -3,9 +3,12 @@
  * load_states.c
  *	  The row states of a table that a first copy fills in bulk (load_rows.c).
  *
- * Packs of states are sorted by the hash of the key, and rows arrive in the order of the peer's
- * table, some thousands to a transaction.  While the hashes of each transaction lie above those of
- * all earlier ones, as with a serial key, its states are packed at once.
+ * A row state records which writes a row contains.  A table without a column for it stores the
+ * states in *packs*, each of which has the states for a range of key hashes
+ * (core/row/state_pack.h).  The packs of one *layer* do not overlap.  Packs are sorted by the hash
+ * of the key, and rows arrive in the order of the peer's table, some thousands to a transaction.
+ * While the hashes of each transaction lie above those of all earlier ones, as with a serial key,
+ * its states are packed at once.
  *
  * With any other key, each transaction would cover the whole range of hashes, and merging it into
  * the earlier packs would rewrite all of them.  So from the first transaction that overlaps, states
@@ -16,8 +19,8 @@
  *
  *   (u64 first hash | u64 last hash | slice pack)*
  *
- * Crash.  Spooled states commit with their rows, and are deleted by the transaction that packs
- * them.
+ * This is safe in a crash: spooled states commit with their rows, and are deleted by the
+ * transaction that packs them.
  *
  *-------------------------------------------------------------------------
  */
@@ -64,7 +67,10 @@ typedef struct StateSort
  * ----------------------------------------------------------------
  */
 
-/* Keep the state of a row that has been inserted.  One that no pack can hold is stored at once. */
+/*
+ * Collect the state of a row that is being loaded.  A state that no pack can hold is stored at
+ * once.
+ */
 void
 cvg_loaded_states_add(CvgLoadedStates *states, TupleTableSlot *slot, CvgSlice state)
 {
@@ -96,7 +102,7 @@ compare_hashes(const void *a, const void *b)
 	return CVG_SIGN_OF(((const CvgPackRow *) a)->keyhash, ((const CvgPackRow *) b)->keyhash);
 }
 
-/* Has a relation a pack that ends at or after this hash? */
+/* Does a relation have a pack that ends at or after this hash? */
 static bool
 has_packs_from(Oid relid, int64 keyhash)
 {
@@ -118,6 +124,7 @@ spool_rows(Oid relid, const CvgPackRow *rows, int n)
 	CvgBuf		message = cvg_new_buf();
 	CvgBuf		pack = cvg_new_buf();
 
+	Assert(n > 0);
 	for (int count; n > 0; rows += count, n -= count)
 	{
 		cvg_buf_reset(&pack);
@@ -129,7 +136,7 @@ spool_rows(Oid relid, const CvgPackRow *rows, int n)
 	cvg_spool_add_states(relid, cvg_buf_slice(&message));
 }
 
-/* Store the states that were kept, in packs or in the spool.  Call before the commit. */
+/* Store the collected states, in packs or in the spool.  Call before the commit. */
 void
 cvg_loaded_states_store(CvgLoadedStates *states)
 {
@@ -281,6 +288,7 @@ cvg_loaded_states_pack(Oid relid)
 	StateSort	s;
 	int			nest = 0;
 
+	Assert(IsTransactionState());
 	if (!cvg_spool_has_states(relid))
 		return false;
 
@@ -301,14 +309,13 @@ cvg_loaded_states_pack(Oid relid)
 	return true;
 }
 
-/*
- * Give back the space that the states took in the spool, if that is empty now.  In a transaction.
- */
+/* Truncate the spool if it is empty now, to free the space that the states took. */
 void
 cvg_loaded_states_release(void)
 {
 	Oid			spool = cvg_spool_lock_if_empty();
 
+	Assert(IsTransactionState());
 	if (OidIsValid(spool))
 		cvg_truncate(spool);
 }

@@ -17,10 +17,10 @@
 typedef struct CvgLoadedStates
 {
 	CvgRel	   *rel;
-	MemoryContext mcxt;			/* has the rows; lasts until they are stored */
+	MemoryContext mcxt;			/* holds the rows until they are stored */
 	CvgPackRow *rows;
-	int			n;
-	int			max;
+	int			n;				/* rows in use */
+	int			max;			/* rows allocated */
 } CvgLoadedStates;
 
 extern void cvg_loaded_states_add(CvgLoadedStates *states, TupleTableSlot *slot, CvgSlice state);

@@ -1,16 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * loaders.c
- *	  Receiving the tables of a copy in parts: the receiver, and workers that help it.
+ *	  Loading the tables of a joining node, by the receiver and the workers that help it.
  *
- * Each of them has a connection of its own.  It claims the largest table that nobody has, or some
- * small ones, asks for their rows (send_tables.c), and builds their indexes.  The rows up to a mark
- * are committed together with the table's position, and each index by itself.
+ * join_copy.c calls cvg_load_tables() in the receiver, which may start workers.  Each of these
+ * *loaders* has its own connection to the peer.  A loader claims a *batch*: the largest table that
+ * no other loader has, or several small ones.  It asks for their rows (send_tables.c), and builds
+ * their indexes.  The rows up to a mark are committed together with the table's position, and each
+ * index is committed by itself.
  *
- * A claim is a session lock, so it ends with its process.  Workers do not depend on the receiver,
- * which exits whenever its connection breaks: an index that takes an hour is still finished.  What
- * a worker leaves behind after an error, the receiver takes.  Only the receiver writes rows to the
- * spool; row states that wait there are the business of load_states.c.
+ * A claim is an advisory session lock, so it ends with its process.  Workers do not depend on the
+ * receiver, which exits whenever its connection breaks: an index that takes an hour is still
+ * finished.  If a worker fails, the receiver takes over its tables.
+ *
+ * A table that cannot be loaded in bulk is *spooled*.  Only the receiver writes rows to the spool;
+ * the row states that wait there belong to load_states.c.
+ *
+ * Terms:
+ * - receiver: the background worker that pulls changes from one peer.
+ * - mark: a message with the position in a table from which a copy can be resumed.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - basis: the description of the first snapshot of a join.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,34 +51,39 @@
 #define MAX_WORKERS		16
 
 /*
- * Small tables share a request: up to this many, and this part of all that is left, within bounds.
+ * Limits of a batch.  It is full at BATCH_TABLES tables, or once it has 1/BATCH_SHARE of the bytes
+ * that are left, a limit that is kept between BATCH_MIN_BYTES and BATCH_BYTES.
  */
 #define BATCH_TABLES	64
 #define BATCH_MIN_BYTES	(512 * 1024)
 #define BATCH_BYTES		(32 * 1024 * 1024)
 #define BATCH_SHARE		16
 
-/* A worker is started for no less than this, and none if all that is left is quickly done alone. */
+/* Each worker needs WORKER_BYTES to load, and none is started for ALONE_BYTES or less in all. */
 #define WORKER_BYTES	(1024 * 1024)
 #define ALONE_BYTES		(4 * 1024 * 1024)
 
 #define LOOK_MS			50
 
-/* The last field of our advisory locks. */
-typedef enum Claim
+/*
+ * What an advisory lock stands for: a table, or the number of a worker.  It is the tag's last
+ * field.
+ */
+typedef enum ClaimKind
 {
 	CLAIM_TABLE = 1001,
 	CLAIM_WORKER
-} Claim;
+} ClaimKind;
 
-/* A 'D' message of the answer at hand. */
-typedef struct Described
+/* A descriptor that the peer has sent in the current answer. */
+typedef struct PeerDescriptor
 {
 	CvgSlice	message;
-	CvgSlice	bytes;
+	CvgSlice	bytes;			/* the descriptor in the message, without the checksum */
 	CvgDescriptor desc;
-} Described;
+} PeerDescriptor;
 
+/* The state of one loader: the receiver or a worker. */
 typedef struct Loader
 {
 	CvgDb	   *db;
@@ -79,11 +95,11 @@ typedef struct Loader
 	MemoryContext message_mcxt;
 	CvgDecompressor decompressor;
 
-	List	   *batch;			/* CvgCopiedTable *: those that are claimed */
-	List	   *descriptors;	/* Described * */
-	CvgCopiedTable *table;		/* the one at hand, or NULL */
-	const Described *described;
-	bool		differs;		/* it cannot take rows of that description */
+	List	   *batch;			/* CvgCopiedTable *: the claimed tables */
+	List	   *descriptors;	/* PeerDescriptor * */
+	CvgCopiedTable *table;		/* being loaded or indexed; or NULL */
+	const PeerDescriptor *described;	/* the peer's descriptor of that table */
+	bool		differs;		/* our table does not match that descriptor */
 
 	/* since the last mark */
 	bool		in_transaction;
@@ -97,8 +113,9 @@ typedef struct Loader
  * ----------------------------------------------------------------
  */
 
+/* Return the advisory lock tag for a table id or a worker number. */
 static LOCKTAG
-claim_tag(Claim kind, uint64 number)
+claim_tag(ClaimKind kind, uint64 number)
 {
 	LOCKTAG		tag;
 
@@ -106,42 +123,48 @@ claim_tag(Claim kind, uint64 number)
 	return tag;
 }
 
+/* Try to take the session lock for a table or a worker number.  Returns false if it is taken. */
 static bool
-claim(Claim kind, uint64 number)
+try_claim(ClaimKind kind, uint64 number)
 {
 	LOCKTAG		tag = claim_tag(kind, number);
 
 	return LockAcquire(&tag, ExclusiveLock, true, true) != LOCKACQUIRE_NOT_AVAIL;
 }
 
+/* Release a lock of try_claim(). */
 static void
-release(Claim kind, uint64 number)
+release_claim(ClaimKind kind, uint64 number)
 {
 	LOCKTAG		tag = claim_tag(kind, number);
 
 	(void) LockRelease(&tag, ExclusiveLock, true);
 }
 
+/* Is a table unfinished, and may this loader work on it?  Workers skip spooled tables. */
 static bool
 has_work_for(const Loader *l, const CvgCopiedTable *table)
 {
 	return table != NULL && table->stage != CVG_TABLE_DONE && (l->rs != NULL || !table->spooled);
 }
 
-/* Add a table to the batch, unless another process has it or has finished it.  Returns its size. */
+/*
+ * Add a table to the batch, and return its size.  Returns 0 if another process has claimed the
+ * table, or if this loader has nothing to do for it.
+ */
 static int64
 claim_table(Loader *l, uint64 id)
 {
 	CvgCopiedTable *table;
 
-	if (!claim(CLAIM_TABLE, id))
+	if (!try_claim(CLAIM_TABLE, id))
 		return 0;
 	cvg_sql_begin();
 	MemoryContextSwitchTo(l->batch_mcxt);
 	table = cvg_copied_table_read(id);
 	if (!has_work_for(l, table))
 	{
-		release(CLAIM_TABLE, id);
+		release_claim(CLAIM_TABLE, id);
 		table = NULL;
 	}
 	else
@@ -155,6 +178,7 @@ claim_table(Loader *l, uint64 id)
 	return table != NULL ? table->leaf.bytes : 0;
 }
 
+/* Unlock all tables of the batch, and free its memory. */
 static void
 release_batch(Loader *l)
 {
@@ -163,15 +187,17 @@ release_batch(Loader *l)
 		if (OidIsValid(table->relid))
 			UnlockRelationIdForSession(&(LockRelId) {table->relid, MyDatabaseId},
 									   ShareUpdateExclusiveLock);
-		release(CLAIM_TABLE, table->leaf.id);
+		release_claim(CLAIM_TABLE, table->leaf.id);
 	}
 	l->batch = l->descriptors = NIL;
 	MemoryContextReset(l->batch_mcxt);
 }
 
-/* A worker ends with the join, with its manager, and when the link is paused. */
+/*
+ * Exit if this is a worker and the copy has ended, the manager is to stop, or the link is paused.
+ */
 static void
-check_wanted(const Loader *l)
+exit_if_unwanted(const Loader *l)
 {
 	bool		wanted;
 
@@ -190,6 +216,9 @@ check_wanted(const Loader *l)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Raise a protocol error unless "right" is true and the message was read to its end without error.
+ */
 static void
 check_form(const Loader *l, CvgReader *r, bool right)
 {
@@ -199,6 +228,7 @@ check_form(const Loader *l, CvgReader *r, bool right)
 		pg_unreachable();
 }
 
+/* Begin a transaction unless one is open, and switch to the memory context of the message. */
 static void
 need_transaction(Loader *l)
 {
@@ -208,7 +238,7 @@ need_transaction(Loader *l)
 	MemoryContextSwitchTo(l->message_mcxt);
 }
 
-/* The table of the batch that has this id and still lacks rows, or NULL. */
+/* Return the table of the batch that has this id and still lacks rows, or NULL. */
 static CvgCopiedTable *
 table_of(const Loader *l, uint64 id)
 {
@@ -220,14 +250,15 @@ table_of(const Loader *l, uint64 id)
 	return NULL;
 }
 
+/* Decode a 'D' message, and keep its descriptor for the rest of the batch. */
 static void
 take_descriptor(Loader *l, CvgSlice message)
 {
-	Described  *d;
+	PeerDescriptor *d;
 	uint32		seal = 0;
 
 	MemoryContextSwitchTo(l->batch_mcxt);
-	d = palloc_object(Described);
+	d = palloc_object(PeerDescriptor);
 	d->message = cvg_slice_copy(message);
 	d->bytes = cvg_slice(d->message.data + 1, message.len - 1);
 	cvg_check_message(cvg_unseal(&d->bytes, &seal, NULL), l->peer, "table description");
@@ -236,6 +267,7 @@ take_descriptor(Loader *l, CvgSlice message)
 	l->descriptors = lappend(l->descriptors, d);
 }
 
+/* Handle an 'H' message, which says from which table and position the following rows are. */
 static void
 take_head(Loader *l, CvgReader *r)
 {
@@ -244,7 +276,7 @@ take_head(Loader *l, CvgReader *r)
 	CvgCopiedTable *table = table_of(l, position.id);
 
 	l->described = NULL;
-	foreach_ptr(Described, d, l->descriptors)
+	foreach_ptr(PeerDescriptor, d, l->descriptors)
 		l->described = d->desc.hash == hash ? d : l->described;
 	check_form(l, r, l->table == NULL && table != NULL && l->described != NULL &&
 			   position.row == cvg_copy_resumes_at(&table->position, position.file));
@@ -268,7 +300,10 @@ take_head(Loader *l, CvgReader *r)
 	}
 }
 
-/* The rows are visible on the peer. */
+/*
+ * Add the rows of an 'R' message to the spool, marked as visible on the peer.  Returns their
+ * number.
+ */
 static int64
 spool_rows(Loader *l, CvgSlice message, CvgReader *r)
 {
@@ -276,6 +311,7 @@ spool_rows(Loader *l, CvgSlice message, CvgReader *r)
 	CvgBuf		live = cvg_new_buf();
 	int64		n = 0;
 
+	Assert(l->rs != NULL);
 	cvg_put_u8(&live, CVG_MESSAGE_LIVE_ROWS);
 	cvg_put_bytes(&live, message.data + 1, message.len - 1);
 	cvg_spool_add(&l->rs->row, CVG_SPOOL_ROWS, 0, cvg_buf_slice(&live));
@@ -286,9 +322,14 @@ spool_rows(Loader *l, CvgSlice message, CvgReader *r)
 	return n;
 }
 
+/*
+ * Insert rows into the current table in bulk, and return their number.  Sets l->differs and raises
+ * an error if the table does not match the peer's descriptor.
+ */
 static int64
 load_rows(Loader *l, CvgSlice changes)
 {
+	Assert(l->in_transaction && !l->table->spooled);
 	if (l->load == NULL)
 	{
 		MemoryContextSwitchTo(TopTransactionContext);
@@ -305,6 +346,7 @@ load_rows(Loader *l, CvgSlice changes)
 	return cvg_load_rows(l->load, changes);
 }
 
+/* Handle an 'R' message: load or spool its rows, and count them. */
 static void
 take_rows(Loader *l, CvgSlice message, CvgReader *r)
 {
@@ -320,7 +362,7 @@ take_rows(Loader *l, CvgSlice message, CvgReader *r)
 	l->bytes += message.len;
 }
 
-/* Commit the rows since the last mark, with the position after them. */
+/* Handle an 'M' message: commit the rows since the last mark, with the position after them. */
 static void
 take_mark(Loader *l, CvgReader *r)
 {
@@ -349,10 +391,10 @@ take_mark(Loader *l, CvgReader *r)
 	l->load = NULL;
 	l->rows = l->bytes = 0;
 	(void) cvg_worker_reload();
-	check_wanted(l);
+	exit_if_unwanted(l);
 }
 
-/* Ask for the rows that the tables of the batch lack, and take them. */
+/* Ask the peer for the rows that the tables of the batch lack, and handle its whole answer. */
 static void
 receive_batch(Loader *l)
 {
@@ -404,9 +446,9 @@ receive_batch(Loader *l)
  * ----------------------------------------------------------------
  */
 
-/* An ErrorContextCallback. */
+/* Error context callback: name the table that a Loader is working on. */
 static void
-name_table(void *arg)
+table_error_context(void *arg)
 {
 	const CvgCopiedTable *table = ((Loader *) arg)->table;
 
@@ -415,22 +457,22 @@ name_table(void *arg)
 				   CVG_SLICE_ARGS(table->leaf.name));
 }
 
-/* A CvgAttemptFn. */
+/* Receive the rows of a Loader's batch, and then index and analyze each of its tables. */
 static void
 finish_batch(void *arg)
 {
 	Loader	   *l = arg;
-	ErrorContextCallback callback = {error_context_stack, name_table, l};
+	ErrorContextCallback callback = {error_context_stack, table_error_context, l};
 
 	error_context_stack = &callback;
 	MemoryContextSwitchTo(l->message_mcxt);
 	receive_batch(l);
 
-	/* or the new rows would be counted after ANALYZE, and once more */
+	/* flush now, or the new rows would be added to the count that ANALYZE has found */
 	cvg_worker_flush_stats();
 	foreach_ptr(CvgCopiedTable, table, l->batch)
 	{
-		for (l->table = table; table->stage != CVG_TABLE_DONE; check_wanted(l))
+		for (l->table = table; table->stage != CVG_TABLE_DONE; exit_if_unwanted(l))
 		{
 			cvg_sql_begin();
 			cvg_worker_activity(psprintf("join: indexing table %.*s",
@@ -445,14 +487,15 @@ finish_batch(void *arg)
 }
 
 /*
- * The table at hand cannot take its rows in bulk.  Have the rest sent through the spool, or all of
- * them if it is an index that refuses them.  The error ends the answer, and is retried.
+ * Record that the current table cannot be loaded in bulk, and raise an error.  On the retry, the
+ * rest of its rows go through the spool, or all of them if building an index has failed.
  */
 pg_noreturn static void
 give_up_table(Loader *l, const ErrorData *error)
 {
 	CvgCopiedTable *table;
 
+	Assert(l->table != NULL);
 	cvg_sql_begin();
 	table = cvg_copied_table_read(l->table->leaf.id);
 	if (table->stage == CVG_TABLE_INDEXES)
@@ -468,6 +511,10 @@ give_up_table(Loader *l, const ErrorData *error)
 			 errdetail("Its rows will be merged one by one.")));
 }
 
+/*
+ * Finish the claimed tables and release them.  If a row or definition does not fit here, switch its
+ * table to the spool; all errors are raised.  mcxt must outlive a transaction.
+ */
 static void
 run_batch(Loader *l, MemoryContext mcxt)
 {
@@ -485,7 +532,10 @@ run_batch(Loader *l, MemoryContext mcxt)
 		ReThrowError(error);
 }
 
-/* The tables that are not done, the largest first, and their size; in the current context. */
+/*
+ * Return the tables (CvgCopiedTable *) that are not done, the largest first, and set *bytes to
+ * their total size.  Uses its own transaction, and allocates in the current memory context.
+ */
 static List *
 unfinished_tables(int64 *bytes)
 {
@@ -503,7 +553,7 @@ unfinished_tables(int64 *bytes)
 	return tables;
 }
 
-/* Finish each table that nobody else has.  Returns false if all were done before. */
+/* Finish each table that no other loader has claimed.  Returns false if all were done before. */
 static bool
 load_round(Loader *l)
 {
@@ -514,6 +564,7 @@ load_round(Loader *l)
 	int64		total;
 	int64		bytes = 0;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	MemoryContextSwitchTo(mcxt);
 	tables = unfinished_tables(&total);
 	foreach_ptr(CvgCopiedTable, table, tables)
@@ -533,6 +584,7 @@ load_round(Loader *l)
 	return tables != NIL;
 }
 
+/* Return the state of a new loader, and prepare converge.copy_tables() on its connection. */
 static Loader
 begin_loader(CvgDb *db, const char *peer, CvgConn *conn, const CvgCopying *copying)
 {
@@ -551,14 +603,17 @@ begin_loader(CvgDb *db, const char *peer, CvgConn *conn, const CvgCopying *copyi
  * ----------------------------------------------------------------
  */
 
-/* A CvgGreeting. */
+/* Return this node's argument for converge.hello(). */
 static CvgSlice
 greeting(void *db)
 {
 	return cvg_member_own_greeting(db);
 }
 
-/* Connect to the peer; NULL if it is not the one that the copy is from. */
+/*
+ * Connect a worker to the peer.  Returns NULL if the peer's replica id has changed since the copy
+ * began.
+ */
 static CvgConn *
 connect_to_peer(CvgDb *db, const CvgResyncRow *row)
 {
@@ -591,7 +646,7 @@ cvg_loader_main(Datum arg)
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(true);
 	db = cvg_db_find(MyDatabaseId);
-	if (db == NULL || !claim(CLAIM_WORKER, which.slot))
+	if (db == NULL || !try_claim(CLAIM_WORKER, which.slot))
 		proc_exit(0);
 	cvg_sql_begin();
 	MemoryContextSwitchTo(TopMemoryContext);
@@ -608,7 +663,10 @@ cvg_loader_main(Datum arg)
 	proc_exit(0);
 }
 
-/* The receiver takes the largest table.  One that has a number in use exits at once. */
+/*
+ * Start workers for all tables but the largest, which the receiver loads.  A worker whose number is
+ * still in use by an earlier worker exits at once.
+ */
 static void
 start_workers(const CvgResync *rs, List *tables)
 {
@@ -634,9 +692,9 @@ cvg_loaders_await(void)
 {
 	for (int i = 0; i < MAX_WORKERS; i++)
 	{
-		while (!claim(CLAIM_WORKER, i))
+		while (!try_claim(CLAIM_WORKER, i))
 			(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_TRANSFER);
-		release(CLAIM_WORKER, i);
+		release_claim(CLAIM_WORKER, i);
 	}
 }
 
@@ -647,6 +705,7 @@ cvg_load_tables(CvgResync *rs, const CvgCopying *copying)
 	List	   *tables = unfinished_tables(&bytes);
 	Loader		l;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (tables == NIL)
 		return;
 	cvg_sql_begin();
@@ -657,6 +716,8 @@ cvg_load_tables(CvgResync *rs, const CvgCopying *copying)
 	l.rs = rs;
 	if (bytes > ALONE_BYTES)
 		start_workers(rs, tables);
+
+	/* wait for the workers' tables too, and take over those of a worker that fails */
 	for (int rounds = 0; load_round(&l); rounds++)
 	{
 		if (rounds > 0)

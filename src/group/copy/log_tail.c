@@ -3,6 +3,20 @@
  * log_tail.c
  *	  Sending the tail of the change log to a node that joins, and storing it there.
  *
+ * snapshot.c and missing_rows.c send the tail along with a snapshot.  join_rows.c and
+ * resync_merge.c add it to the log of the new node, without applying it: the copied rows contain
+ * its effects.
+ *
+ * An 'E' message contains entries.  A large entry continues in 'P' messages, one for each *part*.
+ *
+ * Terms:
+ * - tail of the log: the change log entries that some member still lacks.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - origin: a replica id as the author of entries.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - floor: for each origin, the seq after which the log has all entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -31,18 +45,18 @@ typedef struct OriginRange
 {
 	int32		origin;
 	char		replica_id[CVG_NAME_LEN];
-	int64		after;
-	int64		until;
+	int64		after;			/* the last seq that was sent */
+	int64		until;			/* the last seq to send */
 } OriginRange;
 
 struct CvgTailReader
 {
 	CvgDb	   *db;
 	Snapshot	snapshot;
-	List	   *ranges;			/* OriginRange *; the first is at hand */
+	List	   *ranges;			/* OriginRange *; the first is being sent */
 };
 
-/* The argument of read_all(). */
+/* The argument of read_all(): a reader, and the messages that it has produced. */
 typedef struct WholeTail
 {
 	CvgTailReader *reader;
@@ -79,7 +93,7 @@ cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start)
 	return reader;
 }
 
-/* Append an entry to a message.  If it has parts, they are the next to be queued. */
+/* Append an entry of the log to a message.  If the entry has parts, they are queued next. */
 static void
 add_entry(OriginRange *range, const CvgLogRow *row, CvgBuf *message, CvgMessages *out)
 {
@@ -94,7 +108,7 @@ add_entry(OriginRange *range, const CvgLogRow *row, CvgBuf *message, CvgMessages
 	range->after = row->seq;
 }
 
-/* Queue a message with the next entries of an origin; false if they were its last. */
+/* Queue a message with the next entries of an origin.  Returns false if none are left. */
 static bool
 queue_entries(CvgTailReader *reader, OriginRange *range, CvgMessages *out)
 {
@@ -109,7 +123,7 @@ queue_entries(CvgTailReader *reader, OriginRange *range, CvgMessages *out)
 		add_entry(range, &row, &message, out);
 	cvg_log_scan_end(scan);
 
-	/* a segment that is emptied vanishes from older snapshots too */
+	/* a log segment that is truncated vanishes from older snapshots too */
 	if (cvg_request_floor(reader->db, range->origin) > begin)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -133,7 +147,7 @@ cvg_tail_queue(CvgTailReader *reader, CvgMessages *out)
 	return true;
 }
 
-/* Queue the messages of a WholeTail, until there are no more or too many. */
+/* Queue the messages of a WholeTail, until the tail ends or exceeds MAX_TAIL_BYTES. */
 static void
 read_all(void *arg)
 {
@@ -175,7 +189,7 @@ cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start, CvgM
  * ----------------------------------------------------------------
  */
 
-/* Is an entry to be added to our log?  A node that was a member before has some of them. */
+/* Should an entry be added to our log?  A node that was a member before already has some. */
 static bool
 lacks_entry(const CvgTailWriter *writer, const CvgEntryHeader *header)
 {
@@ -223,6 +237,7 @@ cvg_tail_write_spooled(CvgDb *db, const char *peer, CvgJoinStart *start)
 	CvgSlice	message;
 	CvgReader	r;
 
+	Assert(IsTransactionState());
 	start->floor = start->progress;
 	if (!cvg_spool_next(&cursor, &message))
 		return;

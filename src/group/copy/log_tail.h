@@ -3,8 +3,8 @@
  * log_tail.h
  *	  The tail of the change log: the entries of a snapshot that some member still lacks.
  *
- * They come along with the rows of a join, so that the new node can hand them on if its peer dies.
- * Without them, such a member has to resync with the new node.
+ * These entries come along with the rows of a join, so that the new node can relay them if its peer
+ * is lost.  Without them, a member that lacks them has to resync with the new node.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,21 +19,28 @@
 
 typedef struct CvgTailReader CvgTailReader;
 
-/* Begin to read the entries between a snapshot's floor and its progress; NULL if there are none. */
+/*
+ * Begin to read the entries between start->floor and start->progress.  Returns NULL if there are
+ * none.
+ */
 extern CvgTailReader *cvg_tail_begin(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start);
 
-/* Queue some more of them; false after the last.  ERROR if the log no longer has them. */
+/*
+ * Queue the next message of the tail.  Returns false at the end, and raises an error if the log was
+ * truncated meanwhile.
+ */
 extern bool cvg_tail_queue(CvgTailReader *reader, CvgMessages *out);
 
 /*
- * Queue an 'F' message and the whole tail in an empty queue.  It stays empty if the tail is too
- * long or cannot be read, since a join can do without.
+ * Queue an 'F' message with the floor, and then the whole tail, in an empty queue.  The queue stays
+ * empty if the tail is too long or cannot be read, since a join can do without it.
  */
 extern void cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start,
 							   CvgMessages *out);
 
 /* ---- the node that joins, in the transaction that takes over the snapshot's progress ---- */
 
+/* The state of adding a tail to our log.  The caller sets the first three fields. */
 typedef struct CvgTailWriter
 {
 	CvgDb	   *db;
@@ -42,7 +49,7 @@ typedef struct CvgTailWriter
 	bool		wants_parts;	/* the latest entry was added to our log */
 } CvgTailWriter;
 
-/* Add what our log lacks of an 'E' or 'P' message. */
+/* Add the entries of an 'E' message, or the part in a 'P' message, to our log if it lacks them. */
 extern void cvg_tail_write(CvgTailWriter *writer, CvgSlice message);
 
 /*

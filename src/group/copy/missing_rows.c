@@ -1,14 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * missing_rows.c
- *	  converge.log_bounds() and missing_rows(): what a peer needs to catch up without the log.
- *	  copy_rest() leaves out the rows that a joining node has got ahead (core/copy/bulk_copy.h),
- *	  and adds the tail of the log.
+ *	  The sending side of a resync: converge.log_bounds(), missing_rows() and copy_rest().
  *
- * core/copy/resync.h has the rules and the messages.  An answer has two stages.  First all
- * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by
- * their position.  Then the snapshot and the locks are released, and the sorted rows are sent.  So
- * a slow link holds back neither VACUUM nor DDL here.
+ * The peer's receiver calls these functions (resync.c, resync_receive.c).  copy_rest() is the
+ * variant of missing_rows() that completes a join: it leaves out the rows that the joining node has
+ * already loaded (core/copy/bulk_copy.h), and adds the tail of the log.  core/copy/resync.h has the
+ * rules and the messages.  An answer has two stages.  First all replicated tables are read with one
+ * snapshot, and the rows that the peer lacks are sorted by their position.  Then the snapshot and
+ * the locks are released, and the sorted rows are sent.  So a slow link holds back neither VACUUM
+ * nor DDL here.
+ *
+ * The *position* of a row is the timestamp of its latest write that the peer lacks.  A *checkpoint*
+ * tells the peer up to which position it has all rows, so that it can resume from there.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - watermark: a seq up to which each local entry has committed, or never will.
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - tail of the log: the change log entries that some member still lacks.
  *
  *-------------------------------------------------------------------------
  */
@@ -67,34 +80,36 @@ enum
 	ITEM_POSITION, ITEM_DESCRIPTOR, ITEM_LETTER, ITEM_CHANGE, ITEM_COLUMNS
 };
 
+/* What an Answer is doing.  The stages come in this order. */
 typedef enum Stage
 {
 	READ_ROWS,
-	READ_KEYS,					/* for the census */
+	READ_KEYS,					/* a second scan, for the census */
 	SEND_ROWS,
 	SENT
 } Stage;
 
+/* The state of one call of missing_rows() or copy_rest(). */
 typedef struct Answer
 {
 	CvgDb	   *db;
 	CvgResyncRequest req;
-	CvgCopyBasis basis;			/* of copy_rest(), */
-	Oid		   *complete;		/* and the relations that it names, ascending */
+	CvgCopyBasis basis;			/* copy_rest(): the first snapshot of the join */
+	Oid		   *complete;		/* copy_rest(): relations that the peer has loaded; sorted */
 	int			ncomplete;
 	bool		wants_tail;
 	CvgJoinStart start;
 	Stage		stage;
-	CvgMessages ready;
+	CvgMessages ready;			/* messages that wait to be returned */
 	CvgMessages last;			/* follow all rows: the tail of the log, and the end */
 	uint64		messages;		/* how many were sent */
 
 	/* while tables are read */
 	ResourceOwner reading;		/* has the snapshot and the locks */
 	Snapshot	snapshot;
-	uint64		next_xid;		/* after it was taken */
-	CvgSlice	horizon;
-	int64	   *pending;		/* by origin slot: what own entries may depend on */
+	uint64		next_xid;		/* read after the snapshot was taken */
+	CvgSlice	horizon;		/* the snapshot has all writes up to these timestamps */
+	int64	   *pending;		/* by origin slot: the seq that our entries may depend on */
 	int			npending;
 	List	   *whole;			/* OIDs of the tables that are sent whole */
 	CvgRowScan *scan;
@@ -107,13 +122,14 @@ typedef struct Answer
 	CvgStamp	position;		/* of the last row that was queued */
 } Answer;
 
+/* The hash key for grouping rows into messages: their descriptor and message type. */
 typedef struct RowsKind
 {
 	uint64		descriptor;
 	uint64		letter;			/* as wide, so that there is no padding */
 } RowsKind;
 
-/* The rows of one kind in the chunk at hand. */
+/* The message that collects the rows of one kind in the current chunk. */
 typedef struct RowsMessage
 {
 	RowsKind	kind;
@@ -125,6 +141,7 @@ typedef struct RowsMessage
  * ----------------------------------------------------------------
  */
 
+/* Note up to which timestamps the snapshot that is taken next will contain all writes. */
 static void
 read_horizon(void *arg)
 {
@@ -133,12 +150,17 @@ read_horizon(void *arg)
 	a->horizon = cvg_send_horizon(a->db);
 }
 
+/* Return the seq up to which each of our entries has committed, or never will. */
 static int64
 read_watermark(void *arg)
 {
 	return cvg_log_own_watermark(((Answer *) arg)->db);
 }
 
+/*
+ * Replace the Answer's snapshot with a new one, and note which entries of other origins our own
+ * entries may depend on by now.
+ */
 static void
 take_snapshot(void *arg)
 {
@@ -157,6 +179,10 @@ take_snapshot(void *arg)
 	LWLockRelease(&a->db->lock);
 }
 
+/*
+ * Return how many of our entries after the watermark the snapshot shows, and set *last to the seq
+ * of the last one, if any.
+ */
 static int64
 count_after(void *arg, int64 watermark, int64 *last)
 {
@@ -171,6 +197,7 @@ count_after(void *arg, int64 watermark, int64 *last)
 	return n;
 }
 
+/* Does the snapshot's progress cover the entries that take_snapshot() has noted? */
 static bool
 has_dependencies(void *arg)
 {
@@ -194,7 +221,10 @@ has_dependencies(void *arg)
 	return has;
 }
 
-/* Take the snapshot, make it durable, and queue its description. */
+/*
+ * Take the snapshot, flush the WAL of all that it shows, and queue the 'S' message that describes
+ * it.
+ */
 static void
 queue_start(Answer *a)
 {
@@ -221,7 +251,10 @@ queue_start(Answer *a)
  * ----------------------------------------------------------------
  */
 
-/* Our progress covers changes to these tables, but our rows do not have them. */
+/*
+ * Queue a 'U' message for each table whose changes this node has skipped.  Our progress covers
+ * those changes, but our rows do not contain them.
+ */
 static void
 queue_unapplied(Answer *a)
 {
@@ -235,7 +268,10 @@ queue_unapplied(Answer *a)
 	}
 }
 
-/* Promise those of the tables that are wanted whole which are replicated here. */
+/*
+ * Queue an 'H' message, the promise to send all rows, for each table that the peer wants whole
+ * (resync_whole.c) and that is replicated here.
+ */
 static void
 queue_promises(Answer *a)
 {
@@ -258,7 +294,10 @@ queue_promises(Answer *a)
 	}
 }
 
-/* A CvgTableFn.  Strategies travel in descriptions, and may have been set without any row. */
+/*
+ * Queue the descriptor of a table that the scan has reached, if a column has a merge strategy.
+ * Strategies travel in descriptors, and may have been set although no row is sent.
+ */
 static void
 begin_table(CvgRel *root, void *arg)
 {
@@ -269,6 +308,7 @@ begin_table(CvgRel *root, void *arg)
 	}
 }
 
+/* Create the sort that orders the rows to be sent by position. */
 static void
 begin_sort(Answer *a)
 {
@@ -287,9 +327,9 @@ begin_sort(Answer *a)
 								   maintenance_work_mem, NULL, TUPLESORT_NONE);
 }
 
-/* Has the row at hand been sent ahead? */
+/* Has the joining node already got the current row of the scan from converge.copy_tables()? */
 static bool
-is_held(Answer *a, const CvgScannedRow *row)
+was_sent_ahead(Answer *a, const CvgScannedRow *row)
 {
 	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
 		!list_member_oid(a->whole, row->info->rootid) &&
@@ -298,6 +338,7 @@ is_held(Answer *a, const CvgScannedRow *row)
 						 row->state, a->start.progress);
 }
 
+/* Return the type of the message in which a row is sent.  Only 'R' is known before 0.5.0. */
 static int
 letter_of(const Answer *a, const CvgScannedRow *row)
 {
@@ -306,20 +347,24 @@ letter_of(const Answer *a, const CvgScannedRow *row)
 	return row->detached ? CVG_MESSAGE_DETACHED : CVG_MESSAGE_LIVE_ROWS;
 }
 
-/* Add the row at hand to the sort, if the peer needs it.  "outer" is to own the sort's files. */
+/*
+ * Add the current row of the scan to the sort, if the peer needs it.  "outer" is the resource owner
+ * for the sort's files, which must outlive a->reading.
+ */
 static void
 sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 {
 	CvgOnDelete policy = row->info->desc->on_delete;
 	bool		dead = row->place == CVG_ROW_TOMBSTONE;
 
-	/* discarding is no write, so no clock says whether the peer has heard of it */
+	/* discarding a quarantined row is no write, so no clock says whether the peer knows of it */
 	bool		discarded = dead && cvg_rowstate_alive(row->state, policy);
 	CvgSlice	known = list_member_oid(a->whole, row->info->rootid) ? a->req.whole_known :
 		a->req.known;
 	CvgStamp	position = discarded ? PG_INT64_MAX : cvg_resync_position(row->state, known);
 	CvgBuf		item;
 
+	Assert(CurrentResourceOwner == a->reading);
 	if (position == 0 || (dead && !discarded && !cvg_newcomer_needs(&a->start, row->state, policy)))
 		return;
 	cvg_message_put_described(&a->ready, row->info, row->descriptor);
@@ -341,6 +386,7 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 	a->nrows++;
 }
 
+/* Queue a 'W' message with the number of rows found so far, which also serves as a keepalive. */
 static void
 queue_working(Answer *a)
 {
@@ -350,14 +396,14 @@ queue_working(Answer *a)
 	cvg_message_put(&a->ready, &buf);
 }
 
-/* A CvgCensusFn. */
+/* Queue a message of the census for the Answer "arg". */
 static void
 queue_keys(CvgBuf *message, void *arg)
 {
 	cvg_message_put(&((Answer *) arg)->ready, message);
 }
 
-/* A scan has ended: begin the census' second one if it needs that, or else go on to sending. */
+/* Go on after a scan has ended: to a second scan if the census needs one, or else to sending. */
 static void
 end_scan(Answer *a)
 {
@@ -370,10 +416,11 @@ end_scan(Answer *a)
 	MemoryContextSwitchTo(old);
 }
 
-/* Release the snapshot and the locks.  Nothing was written under them. */
+/* Release the snapshot and the table locks, under which nothing was written. */
 static void
 end_reading(Answer *a)
 {
+	Assert(CurrentResourceOwner != a->reading);
 	UnregisterSnapshotFromOwner(a->snapshot, a->reading);
 	ResourceOwnerRelease(a->reading, RESOURCE_RELEASE_BEFORE_LOCKS, false, false);
 	ResourceOwnerRelease(a->reading, RESOURCE_RELEASE_LOCKS, false, false);
@@ -381,7 +428,10 @@ end_reading(Answer *a)
 	ResourceOwnerDelete(a->reading);
 }
 
-/* Read rows for a while. */
+/*
+ * Scan rows for up to WORKING_MS, and queue a keepalive.  After the last scan, release the snapshot
+ * and sort the rows.
+ */
 static void
 read_rows(Answer *a)
 {
@@ -390,6 +440,7 @@ read_rows(Answer *a)
 	int			nest = cvg_codec_enter();
 	CvgScannedRow *row;
 
+	Assert(a->stage == READ_ROWS || a->stage == READ_KEYS);
 	cvg_lift_temp_file_limit(&nest);
 	cvg_requester->flush();
 	CurrentResourceOwner = a->reading;
@@ -397,7 +448,7 @@ read_rows(Answer *a)
 	{
 		if (a->census != NULL)
 			cvg_census_count(a->census, a->scan, row);
-		if (a->stage == READ_ROWS && !is_held(a, row))
+		if (a->stage == READ_ROWS && !was_sent_ahead(a, row))
 			sort_row(a, row, outer);
 		if (n % 256 == 0 && cvg_has_passed(began, GetCurrentTimestamp(), WORKING_MS))
 			break;
@@ -419,7 +470,7 @@ read_rows(Answer *a)
  * ----------------------------------------------------------------
  */
 
-/* Add the item that the sort has returned to the message of its description; returns its size. */
+/* Append the row that the sort has returned to the message of its kind, and return its size. */
 static size_t
 add_item(Answer *a, HTAB *groups)
 {
@@ -443,7 +494,7 @@ add_item(Answer *a, HTAB *groups)
 	return change.len;
 }
 
-/* Queue a chunk of rows, and after it a checkpoint or the end. */
+/* Queue about CHUNK_BYTES of sorted rows, followed by a checkpoint or by the end of the answer. */
 static void
 queue_chunk(Answer *a)
 {
@@ -455,6 +506,7 @@ queue_chunk(Answer *a)
 	CvgBuf		buf;
 	size_t		bytes = 0;
 
+	Assert(a->stage == SEND_ROWS);
 	while (bytes < CHUNK_BYTES && tuplesort_gettupleslot(a->sort, true, false, a->out, NULL))
 		bytes += add_item(a, groups);
 	hash_seq_init(&each, groups);
@@ -482,7 +534,10 @@ queue_chunk(Answer *a)
  * ----------------------------------------------------------------
  */
 
-/* Called in the memory context that lives as long as the answer. */
+/*
+ * Decode a request for missing rows, lock the tables, take the snapshot and begin the scan.
+ * Returns "a".  Call in a memory context that lasts as long as the answer.
+ */
 static Answer *
 begin_answer(Answer *a, CvgSlice request)
 {
@@ -517,7 +572,7 @@ begin_answer(Answer *a, CvgSlice request)
 	return a;
 }
 
-/* A CvgSendBeginFn. */
+/* Begin the answer to a call of converge.missing_rows(), and return its Answer. */
 static void *
 begin_missing_rows(CvgSlice request)
 {
@@ -527,7 +582,7 @@ begin_missing_rows(CvgSlice request)
 	return begin_answer(a, request);
 }
 
-/* A CvgSendBeginFn. */
+/* Begin the answer to a call of converge.copy_rest(), and return its Answer. */
 static void *
 begin_copy_rest(CvgSlice request)
 {
@@ -558,7 +613,7 @@ begin_copy_rest(CvgSlice request)
 	return begin_answer(a, inner);
 }
 
-/* A CvgSendNextFn. */
+/* Return the next message of an Answer, or NULL after the last. */
 static bytea *
 next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 {
@@ -569,6 +624,8 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 		(a->stage == SEND_ROWS ? queue_chunk : read_rows) (a);
 	if (message == NULL)
 		message = cvg_message_take(&a->last);
+
+	/* the snapshot of the calling statement would hold back VACUUM too */
 	if (a->stage >= SEND_ROWS)
 		cvg_snapshot_give_back(fcinfo);
 	a->messages++;
@@ -576,17 +633,23 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 	return message;
 }
 
+/* converge.missing_rows(): return the rows with writes that the caller's clock does not cover. */
 CVG_FUNCTION(missing_rows)
 {
 	return cvg_send_answer(fcinfo, begin_missing_rows, next_message);
 }
 
+/* converge.copy_rest(): return the rows that a joining node lacks after converge.copy_tables(). */
 CVG_FUNCTION(copy_rest)
 {
 	return cvg_send_answer(fcinfo, begin_copy_rest, next_message);
 }
 
-/* The floors are read last, so an entry that is above its floor can be served. */
+/*
+ * converge.log_bounds(): return our progress and stable clock, and for each origin the seq after
+ * which our log has all entries.  Those floors are read last, so an entry above its floor can be
+ * served.
+ */
 CVG_FUNCTION(log_bounds)
 {
 	CvgDb	   *db = cvg_send_begin_call("log_bounds");

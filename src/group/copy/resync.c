@@ -1,15 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * resync.c
- *	  When a receiver merges its peer's rows instead of applying entries.
+ *	  Deciding when a receiver needs a resync, and running it.
  *
- * A healthy link pays nothing for this.  Only after an error, or while entries do not come, is the
- * peer asked which entries its log still has.  A log that has them but cannot deliver them, because
- * it is damaged, counts as having none.  core/copy/resync.h decides how long to wait for other
- * links.  One resync runs at a time, since it usually closes the gaps of the other links too.
+ * The receiver calls cvg_resync_tend() between its requests; at most once in a heartbeat that is a
+ * *look* at the link.  A healthy link pays nothing for this.  Only after an error, or while entries
+ * do not come, is the peer asked which entries its log still has.  A log that has them but cannot
+ * deliver them, because it is damaged, counts as having none.  core/copy/resync.h decides how long
+ * to wait for other links.  One resync runs at a time, since it usually closes the gaps of the
+ * other links too.
  *
  * Each step leaves the spool and converge.resyncs in a state from which the next receiver goes on,
  * after an error or a crash.  A spool is dropped when the gap has closed by other means.
+ *
+ * Terms:
+ * - receiver: the background worker that pulls changes from one peer.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - origin: a replica id as the author of entries.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - gap: the change log entries that this node lacks, and that a resync replaces.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +44,10 @@
 /* After this many errors in a row, the cause is in the log and not on the way here. */
 #define DAMAGE_FAULTS	3
 
-/* They are forgotten when a link has worked for this many heartbeats. */
+/* The count of errors is reset when a link has worked for this many heartbeats. */
 #define HEALTHY_LOOKS	10
 
+/* Return converge.heartbeat_interval in microseconds. */
 static int64
 heartbeat_us(void)
 {
@@ -48,9 +59,12 @@ heartbeat_us(void)
  * ----------------------------------------------------------------
  */
 
-/* Find out which of the functions that a resync can use the peer has, and prepare them. */
+/*
+ * Find out which functions for a resync the peer has, and prepare them.  Sets rs->prepared, or
+ * rs->all_rows for a peer that only has converge.snapshot().
+ */
 static void
-prepare(CvgResync *rs)
+prepare_calls(CvgResync *rs)
 {
 	if (rs->prepared || rs->all_rows)
 		return;
@@ -61,14 +75,17 @@ prepare(CvgResync *rs)
 		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", ANSWER_MS);
 }
 
-/* Ask for the bounds of the peer's log.  An older release cannot say where it begins. */
+/*
+ * Ask the peer which entries its log has.  An older release cannot say; the result then has only
+ * "theirs", the peer's progress.
+ */
 static CvgLogBounds
 ask_bounds(CvgResync *rs, CvgSlice theirs)
 {
 	static const uint8 request[] = {CVG_RESYNC_VERSION};
 	CvgLogBounds bounds = {theirs};
 
-	prepare(rs);
+	prepare_calls(rs);
 	if (rs->prepared)
 	{
 		CvgSlice	answer = cvg_conn_call(rs->conn, "converge.log_bounds",
@@ -79,7 +96,7 @@ ask_bounds(CvgResync *rs, CvgSlice theirs)
 	return bounds;
 }
 
-/* Has the peer sent entries that do not follow ours, or kept back some for a long time? */
+/* Has the peer sent entries that do not follow those we have, or kept some back for a long time? */
 static bool
 withholds_entries(const CvgLack *lack, const CvgBlocks *blocks)
 {
@@ -91,7 +108,10 @@ withholds_entries(const CvgLack *lack, const CvgBlocks *blocks)
 	return lack->said && lack->there > lack->here;
 }
 
-/* Update the gap of this link, and return whether there is one.  "broken": its log is of no use. */
+/*
+ * Update state->gap from the bounds of the peer's log, set *reason, and return whether there is a
+ * gap.  "broken" says that the log fails to deliver entries, so that it counts as empty.
+ */
 static bool
 find_gap(CvgResync *rs, CvgResyncState *state, CvgLogBounds bounds, bool broken,
 		 CvgResyncReason *reason)
@@ -113,7 +133,7 @@ find_gap(CvgResync *rs, CvgResyncState *state, CvgLogBounds bounds, bool broken,
 	return gap.origin[0] != '\0';
 }
 
-/* Have the other links had their chance to close the gap?  Under db->lock. */
+/* Have the other links had their chance to close the gap?  The caller holds CvgDb.lock. */
 static bool
 gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 {
@@ -122,6 +142,7 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 	CvgGapRival rivals[CVG_MAX_PEERS];
 	int			n = 0;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	for (CvgPeerSlot *slot = cvg_db_peers(db)->slots;
 		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
 	{
@@ -141,9 +162,13 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 	return cvg_gap_is_final(gap, rivals, n, heartbeat_us(), cvg_boot_clock());
 }
 
-/* Publish the gap.  If "wanted", become the receiver that runs a resync, unless it is too early. */
+/*
+ * Publish this link's gap, and try to become the one receiver that runs a resync.  That succeeds if
+ * no other runs one, and a user has "requested" it, or it is "wanted" and the other links have had
+ * their chance.  Returns whether it has succeeded.
+ */
 static bool
-take_turn(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool requested)
+try_become_runner(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool requested)
 {
 	CvgDb	   *db = rs->db;
 	CvgResyncState *state;
@@ -173,10 +198,11 @@ take_turn(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool requested)
  * ----------------------------------------------------------------
  */
 
-/* Delete a spool, and mark its resync as canceled unless it is done.  In a transaction. */
+/* Delete a spool, and mark its resync as canceled unless it is done. */
 static void
 drop_spool(CvgResyncRow *row)
 {
+	Assert(IsTransactionState());
 	cvg_spool_delete(row->peer, CVG_SPOOL_ALL);
 	if (row->stage >= CVG_RESYNC_DONE)
 		return;
@@ -185,9 +211,9 @@ drop_spool(CvgResyncRow *row)
 }
 
 /*
- * Read this peer's unfinished resync, if there is one.  Those of nodes that are no peers any more
- * are dropped.  Returns false if the extension has not been updated yet.  Switches to rs->mcxt, and
- * does not switch back.
+ * Read this peer's unfinished resync into rs->row, and set rs->has_spool.  Also drops the spools of
+ * nodes that are no longer peers.  Returns false if the extension has not been updated yet.
+ * Switches to rs->mcxt.
  */
 static bool
 load_spool(CvgResync *rs)
@@ -212,10 +238,7 @@ load_spool(CvgResync *rs)
 	return exists;
 }
 
-/*
- * Finish with this peer's spool, whether it was merged or not.  Switches to rs->mcxt, and does not
- * switch back.
- */
+/* Drop this peer's spool, merged or not, in a transaction of its own.  Switches to rs->mcxt. */
 static void
 end_spool(CvgResync *rs)
 {
@@ -226,15 +249,20 @@ end_spool(CvgResync *rs)
 	rs->has_spool = false;
 }
 
-/* Can the spool still be merged?  A new replica id may stand for another past. */
+/* Can the spool still be merged?  Not if either node has a new replica id, as after a restore. */
 static bool
 spool_is_valid(CvgResync *rs)
 {
+	Assert(rs->has_spool);
 	return rs->row.stage < CVG_RESYNC_DONE &&
 		strcmp(rs->row.peer_replica_id, rs->replica_id) == 0 &&
 		strcmp(rs->row.own_replica_id, rs->db->replica_id) == 0;
 }
 
+/*
+ * Set up rs->row for a new resync, with the clock of the writes that we have.  Nothing is stored
+ * yet.
+ */
 static void
 begin_spool(CvgResync *rs, CvgResyncReason reason)
 {
@@ -260,11 +288,16 @@ begin_spool(CvgResync *rs, CvgResyncReason reason)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Run or resume a resync: receive the rows, merge them, and reset the link's errors.  "requested"
+ * says that a call of converge.resync() is waiting.
+ */
 static void
-run(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
+run_resync(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *bounds)
 {
 	CvgResyncState *state;
 
+	Assert(rs->running);
 	if (!rs->has_spool)
 		begin_spool(rs, reason);
 
@@ -302,9 +335,13 @@ run(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *b
 	cvg_tell_all(rs->db);
 }
 
-/* Something may be wrong with the peer's log, or there is a spool or a request: find out. */
+/*
+ * Find out whether a resync is due, run it if so, and return whether it has run.  "theirs" is the
+ * peer's progress.  "suspect" says that the peer's log may have a gap, and "broken" that it fails
+ * to deliver entries.
+ */
 static bool
-look(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool broken)
+resync_if_due(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool broken)
 {
 	bool		requested = state->requested != state->answered;
 	CvgResyncReason reason;
@@ -316,7 +353,7 @@ look(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool b
 	if (rs->has_spool && !spool_is_valid(rs))
 		end_spool(rs);
 	if (!suspect && !requested && !rs->has_spool)
-		return take_turn(rs, &(CvgLogGap) {0}, false, false);
+		return try_become_runner(rs, &(CvgLogGap) {0}, false, false);
 
 	bounds = ask_bounds(rs, theirs);
 
@@ -328,9 +365,9 @@ look(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool b
 		end_spool(rs);
 	gap &= cvg_auto_resync || (rs->has_spool && rs->row.reason == CVG_RESYNC_REQUESTED);
 	gap &= rs->prepared || rs->all_rows;
-	if (!take_turn(rs, &state->gap, gap, requested))
+	if (!try_become_runner(rs, &state->gap, gap, requested))
 		return false;
-	run(rs, reason, requested, &bounds);
+	run_resync(rs, reason, requested, &bounds);
 	return true;
 }
 
@@ -345,6 +382,7 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 	bool		suspect;
 	bool		ran;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	LWLockAcquire(&rs->db->lock, LW_SHARED);
 	state = *cvg_resync_state(rs->db, rs->slot);
 	LWLockRelease(&rs->db->lock);
@@ -361,6 +399,7 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 		LWLockRelease(&rs->db->lock);
 	}
 
+	/* errors end a receiver, so the first look of the next one has to consider them */
 	broken = withholds_entries(lack, blocks) || (rs->looks == 1 && state.faults >= DAMAGE_FAULTS);
 	suspect = broken ||
 		(rs->looks == 1 ? state.suspect :
@@ -375,7 +414,7 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 										 ALLOCSET_DEFAULT_SIZES);
 	MemoryContextReset(rs->mcxt);
 	old = MemoryContextSwitchTo(rs->mcxt);
-	ran = look(rs, &state, theirs, suspect || state.gap.origin[0] != '\0', broken);
+	ran = resync_if_due(rs, &state, theirs, suspect || state.gap.origin[0] != '\0', broken);
 	MemoryContextSwitchTo(old);
 	return ran;
 }
@@ -385,7 +424,10 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
  * ----------------------------------------------------------------
  */
 
-/* Older releases have no SQLSTATE of their own for this. */
+/*
+ * Does an error say that the peer has removed entries that we need?  Older releases have no
+ * SQLSTATE for this, so the message is examined.
+ */
 static bool
 says_removed(const ErrorData *error)
 {
@@ -393,7 +435,7 @@ says_removed(const ErrorData *error)
 		strstr(error->message, "were removed from the log") != NULL;
 }
 
-/* Is it what an entry causes that the peer cannot read, or that is not what its seals say? */
+/* Does an error mean that the peer cannot read an entry, or has sent one with a wrong checksum? */
 static bool
 says_damaged(const ErrorData *error)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * resync.h
- *	  A receiver's part in catching up without the log (core/copy/resync.h).
+ *	  A receiver's part in a resync: catching up by merging a peer's rows (core/copy/resync.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +17,8 @@
 #include "node/shmem/peer_slots.h"
 
 /*
- * One per receiver process.  The receiver sets the first five fields once it has greeted its peer.
+ * A receiver's state for resyncs and joins; one per process.  The receiver sets the first five
+ * fields once it has greeted its peer.
  */
 typedef struct CvgResync
 {
@@ -28,30 +29,30 @@ typedef struct CvgResync
 	const char *replica_id;		/* the peer's */
 
 	MemoryContext mcxt;			/* reset with each look */
-	int			looks;
+	int			looks;			/* how often cvg_resync_tend() has looked at the link */
 	int64		looked_at;		/* by cvg_boot_clock() */
 	bool		prepared;		/* the peer has the functions of a resync */
 	bool		all_rows;		/* it is older, and can only send all its rows */
-	bool		has_spool;
-	bool		running;
+	bool		has_spool;		/* "row" is an unfinished resync with this peer */
+	bool		running;		/* this receiver is the one that runs a resync */
 	uint32		request;		/* the latest call of converge.resync() that this run answers */
-	CvgResyncRow row;			/* in mcxt */
+	CvgResyncRow row;			/* the row of converge.resyncs, in mcxt */
 	CvgSlice	sent_ahead;		/* for a join: the end of the request of copy_rest(); or empty */
 } CvgResync;
 
 /* ---- resync.c ---- */
 
 /*
- * Call between an answer and the next request, outside a transaction.  Runs a resync if one is
- * due, and then returns true; the connection cannot be used after that.  "theirs" is the peer's
- * latest progress.  Takes CvgDb.lock.
+ * Run a resync if one is due, and then return true; the connection cannot be used after that.  Call
+ * between an answer and the next request, outside a transaction.  "theirs" is the peer's latest
+ * progress; lack and blocks say which entries the receiver is waiting for.  Takes CvgDb.lock.
  */
 extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
 							const CvgBlocks *blocks);
 
 /*
- * The receiver ends with this error, which is already noted in its slot.  Never fails.  Takes
- * CvgDb.lock.
+ * Record the error with which the receiver is about to exit, so that the next receiver considers a
+ * resync.  The error is already in the peer's slot.  Never fails.  Takes CvgDb.lock.
  */
 extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
 
@@ -59,7 +60,7 @@ extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
  * ---- both of these begin and commit transactions, and keep rs->row and its table row current ----
  */
 
-/* Fill the spool, or what is missing of it (resync_receive.c). */
+/* Receive into the spool the peer's rows that it still lacks (resync_receive.c). */
 extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
 
 /*

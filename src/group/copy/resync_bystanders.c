@@ -1,11 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * resync_bystanders.c
- *	  The tables that the commands of a gap do not concern.
+ *	  Finding the tables that the commands of a resync do not affect.
  *
- * The locks of commands last until a merge ends, and keep readers out too.  So the rows of the
- * other tables, which may be most, are merged before them.  A table is such a bystander if the
- * commands have not locked it, and cannot have changed in another way which rows it takes.
+ * A resync runs the DDL commands that this node has missed in the transaction that merges the
+ * peer's rows (resync_merge.c).  The locks of those commands last until the merge ends, and keep
+ * readers out too.  So the rows of the other tables, which may be most, are merged before the
+ * commands.
+ *
+ * Such a table is a *bystander*: the commands have not locked it, and cannot have changed in
+ * another way which rows it accepts.  Only running the commands shows that, so the merge runs them
+ * once, rolls back, and starts again with the list.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,14 +31,18 @@
 #include "storage/merge/strategies.h"
 #include "storage/table/user_tables.h"
 
+/* A table whose rows can be merged before the commands. */
 typedef struct Bystander
 {
-	uint64		theirs;			/* hashes of descriptions */
-	uint64		ours;
+	uint64		theirs;			/* the hash of the peer's descriptor */
+	uint64		ours;			/* the hash of our descriptor after the commands */
 	Oid			relid;
 } Bystander;
 
-/* Functions and domains are changed without a lock on the tables that use them. */
+/*
+ * Does a table use functions, or user-defined types such as domains?  Commands can change those
+ * without locking the table.
+ */
 static bool
 depends_on_others(const CvgRel *rel)
 {
@@ -44,6 +58,7 @@ depends_on_others(const CvgRel *rel)
 	return cvg_table_runs_code(rel->relid);
 }
 
+/* Do we hold a lock as strong as DDL takes on a table or on one of its partitions? */
 static bool
 is_locked(Oid relid)
 {
@@ -54,7 +69,10 @@ is_locked(Oid relid)
 	return locked;
 }
 
-/* The table of a description, if it is a bystander.  Our own rows are about objects of commands. */
+/*
+ * Return the local table for a peer's descriptor if it is a bystander, or else NULL.  The tables of
+ * schema converge never are, because their rows are about the objects of commands.
+ */
 static CvgRel *
 bystander_of(const CvgDescriptor *desc)
 {
@@ -75,6 +93,7 @@ cvg_bystanders_find(const char *peer, MemoryContext mcxt)
 	List	   *bystanders = NIL;
 	CvgSlice	message;
 
+	Assert(IsTransactionState());
 	while (cvg_spool_next(&cursor, &message))
 	{
 		CvgSlice	bytes = cvg_slice(message.data + 1, message.len - 1);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * resync_bystanders.h
- *	  The tables that the commands of a gap do not concern.
+ *	  Finding the bystanders: the tables that the commands of a resync do not affect.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,13 +12,19 @@
 
 #include "nodes/pg_list.h"
 
-/* After the commands: list those that a peer's spool has rows of, in mcxt. */
+/*
+ * Return the bystanders among the tables in a peer's spool, allocated in mcxt.  Call in the
+ * transaction that has run the commands.
+ */
 extern List *cvg_bystanders_find(const char *peer, MemoryContext mcxt);
 
-/* Before the commands are run again: remove those whose descriptions they change. */
+/*
+ * Return the list without the tables whose descriptors the commands change.  Call after the
+ * rollback, before the commands run again.
+ */
 extern List *cvg_bystanders_confirm(List *bystanders);
 
-/* Is this the peer's description of one of them? */
+/* Is this the hash of the peer's descriptor for a table in the list? */
 extern bool cvg_is_bystander(List *bystanders, uint64 descriptor);
 
 #endif							/* CVG_COPY_RESYNC_BYSTANDERS_H */

@@ -3,6 +3,20 @@
  * resync_census.c
  *	  Finding rows that the other nodes have deleted and forgotten, during a resync.
  *
+ * A node that was restored from an old backup may have rows whose tombstones the others have
+ * removed.  A *census* finds these rows in three steps:
+ * 1.  The restored node hashes its rows into buckets, and sends the sums (resync_receive.c).
+ * 2.  The peer subtracts its own rows, and in a second scan lists its hashes in the buckets that
+ *    differ (missing_rows.c).
+ * 3.  The restored node deletes its rows in those buckets that are not listed (resync_merge.c).
+ *
+ * The *birth* of a row is the timestamp of its insert.  The *form* of a key is a hash of its types.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - row state: the metadata that records which writes a row contains.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -36,31 +50,32 @@
 #define KEYS_TABLE		0
 #define KEYS_HASHES		1
 
-typedef struct Table
+/* The census of one table. */
+typedef struct CensusTable
 {
-	Oid			relid;			/* here */
-	uint64		key_form;
+	Oid			relid;			/* on this node */
+	uint64		key_form;		/* see key_form() */
 	CvgTally	tally;
 	bool		doubtful;		/* the peer has a row with a key of another form */
 	List	   *partitions;		/* from the answer: OIDs of those that the peer has too */
-} Table;
+} CensusTable;
 
 struct CvgCensus
 {
 	CvgSlice	replica_id;		/* of the restored node */
-	HTAB	   *tables;
-	List	   *listed;			/* Table *, in the order of the request */
+	HTAB	   *tables;			/* Table, by OID */
+	List	   *listed;			/* CensusTable *, in the order of the request */
 	CvgBuf		scratch;
 
 	/* the peer */
 	CvgCensusFn send;
 	void	   *arg;
 	bool		listing;		/* the second scan has begun */
-	CvgBuf		message;
+	CvgBuf		message;		/* hashes that have not been sent yet */
 
 	/* the restored node */
 	bool		requesting;		/* the latest births are not known yet */
-	CvgListed	theirs;
+	CvgListed	theirs;			/* the hashes that the peer has listed */
 };
 
 CvgCensus *
@@ -69,14 +84,17 @@ cvg_census_new(CvgSlice replica_id)
 	CvgCensus  *census = palloc0(sizeof(CvgCensus));
 
 	census->replica_id = cvg_slice_copy(replica_id);
-	census->tables = CVG_HASH_CREATE("pg_converge census", Oid, Table, CurrentMemoryContext);
+	census->tables = CVG_HASH_CREATE("pg_converge census", Oid, CensusTable, CurrentMemoryContext);
 	census->theirs.hashes = palloc(0);
 	cvg_buf_init(&census->scratch);
 	cvg_buf_init(&census->message);
 	return census;
 }
 
-/* A hash of the types of the key.  Keys have the same bytes only where this is the same. */
+/*
+ * Return a hash of the types of a table's key.  Equal keys have the same bytes only if this is the
+ * same.
+ */
 static uint64
 key_form(const CvgDescriptor *desc)
 {
@@ -91,11 +109,14 @@ key_form(const CvgDescriptor *desc)
 	return hash;
 }
 
-/* The table of a row that is counted, or NULL. */
-static Table *
+/*
+ * Return the Table in which a row is counted.  Returns NULL if its table is not in the census, if
+ * it is a tombstone, or if it was inserted too late to count.
+ */
+static CensusTable *
 counted_in(CvgCensus *census, const CvgScannedRow *row)
 {
-	Table	   *table = hash_search(census->tables, &row->info->rootid, HASH_FIND, NULL);
+	CensusTable *table = hash_search(census->tables, &row->info->rootid, HASH_FIND, NULL);
 
 	if (table == NULL || row->place == CVG_ROW_TOMBSTONE ||
 		!cvg_tally_counts(row->state, census->replica_id,
@@ -104,20 +125,23 @@ counted_in(CvgCensus *census, const CvgScannedRow *row)
 	return table;
 }
 
+/* Does the current row of a scan have a key of the types that the census uses? */
 static bool
-has_key_form(const Table *table, CvgRowScan *scan)
+has_key_form(const CensusTable *table, CvgRowScan *scan)
 {
 	return key_form(cvg_row_scan_descriptor(scan)) == table->key_form;
 }
 
+/* Return the hash of the key and birth of the current row of a scan. */
 static uint64
-hash_row(CvgCensus *census, const Table *table, CvgRowScan *scan, const CvgScannedRow *row)
+hash_row(CvgCensus *census, const CensusTable *table, CvgRowScan *scan, const CvgScannedRow *row)
 {
 	return cvg_tally_hash(&table->tally, cvg_row_scan_key(scan), row->state, &census->scratch);
 }
 
+/* Append the element "table" of a request or answer, as resync_census.h describes it. */
 static void
-put_table(CvgBuf *out, const Table *table)
+put_table(CvgBuf *out, const CensusTable *table)
 {
 	cvg_put_slice(out, table->tally.schema);
 	cvg_put_slice(out, table->tally.name);
@@ -126,10 +150,13 @@ put_table(CvgBuf *out, const Table *table)
 	cvg_put_varint(out, (uint64) table->tally.nbuckets);
 }
 
-static Table
+/*
+ * Read what put_table() has written.  The result has no OID yet, and errors are left in the reader.
+ */
+static CensusTable
 get_table(CvgReader *r)
 {
-	Table		table = {InvalidOid};
+	CensusTable	table = {InvalidOid};
 
 	table.tally.schema = cvg_slice_copy(cvg_get_object_name(r));
 	table.tally.name = cvg_slice_copy(cvg_get_numbered_name(r));
@@ -140,12 +167,12 @@ get_table(CvgReader *r)
 	return table;
 }
 
-/* Add a table if it is replicated here with that key, and lock it. */
+/* Add a table to the census and lock it, if it is replicated here with a key of the same form. */
 static void
-add_table(CvgCensus *census, Table table)
+add_table(CvgCensus *census, CensusTable table)
 {
 	CvgRel	   *root;
-	Table	   *added;
+	CensusTable *added;
 	bool		found;
 
 	table.relid = cvg_history_oid(table.tally.schema, table.tally.name);
@@ -158,13 +185,13 @@ add_table(CvgCensus *census, Table table)
 		census->listed = lappend(census->listed, added);
 }
 
-/* Scan the tables as they are now.  The caller releases *snapshot. */
+/* Begin a scan of the census' tables with a new snapshot.  The caller unregisters *snapshot. */
 static CvgRowScan *
 scan_tables(CvgCensus *census, Snapshot *snapshot)
 {
 	List	   *relids = NIL;
 
-	foreach_ptr(Table, table, census->listed)
+	foreach_ptr(CensusTable, table, census->listed)
 		relids = lappend_oid(relids, table->relid);
 	cvg_row_scan_lock(relids);
 	*snapshot = RegisterSnapshot(GetLatestSnapshot());
@@ -176,6 +203,7 @@ scan_tables(CvgCensus *census, Snapshot *snapshot)
  * ----------------------------------------------------------------
  */
 
+/* Return the number of buckets for a table: one more than its blocks, up to MAX_BUCKETS. */
 static int
 count_buckets(Oid root)
 {
@@ -202,10 +230,11 @@ cvg_census_request(CvgDb *db)
 	CvgRowScan *scan;
 	Snapshot	snapshot;
 
+	Assert(IsTransactionState());
 	foreach_oid(relid, cvg_registered_tables())
 	{
 		CvgRel	   *root = cvg_rel_by_oid(relid);
-		Table		table = {InvalidOid};
+		CensusTable	table = {InvalidOid};
 
 		if (root == NULL)
 			continue;
@@ -220,7 +249,7 @@ cvg_census_request(CvgDb *db)
 	scan = scan_tables(census, &snapshot);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{
-		Table	   *table = counted_in(census, row);
+		CensusTable *table = counted_in(census, row);
 
 		if (table != NULL && has_key_form(table, scan))
 			cvg_tally_add(&table->tally, hash_row(census, table, scan, row), row->state);
@@ -229,7 +258,7 @@ cvg_census_request(CvgDb *db)
 	cvg_codec_leave(nest);
 
 	cvg_put_slice(&out, census->replica_id);
-	foreach_ptr(Table, table, census->listed)
+	foreach_ptr(CensusTable, table, census->listed)
 	{
 		if (table->tally.born_until == 0)
 			continue;
@@ -255,7 +284,7 @@ cvg_census_begin(CvgSlice request, CvgCensusFn fn, void *arg)
 	census->arg = arg;
 	while (cvg_reader_has_more(&r))
 	{
-		Table		table = get_table(&r);
+		CensusTable	table = get_table(&r);
 
 		if (!cvg_reader_need(&r, sizeof(uint64) * table.tally.nbuckets))
 			break;
@@ -268,12 +297,13 @@ cvg_census_begin(CvgSlice request, CvgCensusFn fn, void *arg)
 	return census;
 }
 
-/* Send the hashes that have been collected. */
+/* Send the hashes that have been collected, as a 'K' message. */
 static void
 send_hashes(CvgCensus *census)
 {
 	CvgBuf		buf = cvg_new_buf();
 
+	Assert(census->listing);
 	cvg_put_u8(&buf, CVG_MESSAGE_KEYS);
 	cvg_put_u8(&buf, KEYS_HASHES);
 	cvg_put_bytes(&buf, census->message.data, census->message.len);
@@ -284,7 +314,7 @@ send_hashes(CvgCensus *census)
 void
 cvg_census_count(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row)
 {
-	Table	   *table = counted_in(census, row);
+	CensusTable *table = counted_in(census, row);
 	uint64		hash;
 
 	if (table == NULL)
@@ -300,9 +330,12 @@ cvg_census_count(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row)
 		send_hashes(census);
 }
 
-/* If any bucket of a table differs, send which do, and return true. */
+/*
+ * Send a 'K' message that says which buckets of a table differ, and return true.  Returns false,
+ * and sends nothing, if all agree or if the peer has keys that cannot be compared.
+ */
 static bool
-send_table(CvgCensus *census, const Table *table)
+send_table(CvgCensus *census, const CensusTable *table)
 {
 	CvgBuf		buf = cvg_new_buf();
 	bool		any = false;
@@ -335,7 +368,7 @@ cvg_census_end_scan(CvgCensus *census)
 		return NIL;
 	}
 	census->listing = true;
-	foreach_ptr(Table, table, census->listed)
+	foreach_ptr(CensusTable, table, census->listed)
 	{
 		if (send_table(census, table))
 			differing = lappend_oid(differing, table->relid);
@@ -349,7 +382,8 @@ cvg_census_end_scan(CvgCensus *census)
  */
 
 /*
- * The relations of a table that the rest of a message names, or the table if it is not partitioned.
+ * Read the names of the peer's partitions from the rest of a message, and return the OIDs of those
+ * that a table has here too.  If neither side is partitioned, return the table, whatever its name.
  */
 static List *
 get_partitions(CvgReader *r, Oid root)
@@ -388,7 +422,7 @@ cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer)
 	}
 	else
 	{
-		Table		table = get_table(&r);
+		CensusTable	table = get_table(&r);
 
 		table.tally.differs = cvg_slice_copy(cvg_get_slice(&r, MAX_BUCKETS));
 		cvg_reader_fail_if(&r, table.tally.differs.len != table.tally.nbuckets, CVG_E_MALFORMED);
@@ -406,18 +440,18 @@ cvg_census_limit_to_commands(CvgCensus *census)
 	List	   *all = census->listed;
 
 	census->listed = NIL;
-	foreach_ptr(Table, table, all)
+	foreach_ptr(CensusTable, table, all)
 	{
 		if (cvg_descriptor_is_commands(cvg_rel_by_oid(table->relid)->desc))
 			census->listed = lappend(census->listed, table);
 	}
 }
 
-/* Has the peer deleted the row at hand? */
+/* Does the census show that the peer has deleted the current row of a scan? */
 static bool
 is_deleted(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row, CvgSlice stable)
 {
-	Table	   *table = counted_in(census, row);
+	CensusTable *table = counted_in(census, row);
 
 	return table != NULL && has_key_form(table, scan) &&
 		cvg_tally_removes(&table->tally, &census->theirs, hash_row(census, table, scan, row),
@@ -425,7 +459,7 @@ is_deleted(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row, CvgSli
 		(row->place != CVG_ROW_LIVE || list_member_oid(table->partitions, row->info->relid));
 }
 
-/* Append a delete of the row at hand. */
+/* Append a change that deletes the current row of a scan. */
 static void
 put_delete(CvgCensus *census, CvgRowScan *scan, CvgSlice state, CvgSlice stable, CvgBuf *out)
 {
@@ -444,6 +478,7 @@ cvg_census_remove(CvgCensus *census, CvgSlice stable, CvgCensusFn fn, void *arg)
 	CvgRowScan *scan = scan_tables(census, &snapshot);
 	CvgScannedRow *row;
 
+	Assert(IsTransactionState());
 	cvg_listed_sort(&census->theirs);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{

@@ -25,7 +25,7 @@
 
 typedef struct CvgCensus CvgCensus;
 
-/* Takes a message, and frees its buffer. */
+/* Handle a message of a census, and take ownership of its buffer. */
 typedef void (*CvgCensusFn) (CvgBuf *message, void *arg);
 
 /* ---- the restored node; all in a transaction, with results in the current context ---- */
@@ -33,11 +33,13 @@ typedef void (*CvgCensusFn) (CvgBuf *message, void *arg);
 /* Count the rows here, and return the request. */
 extern CvgSlice cvg_census_request(CvgDb *db);
 
-/* Collect the peer's 'K' messages.  ERROR if one is malformed. */
+/* Return an empty census for the restored node that has this replica id. */
 extern CvgCensus *cvg_census_new(CvgSlice replica_id);
+
+/* Add a 'K' message of the peer to the census.  Raises an error if it is malformed. */
 extern void cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer);
 
-/* Leave out all tables but converge.commands and converge.notes. */
+/* Restrict the census to converge.commands and converge.notes. */
 extern void cvg_census_limit_to_commands(CvgCensus *census);
 
 /*
@@ -48,13 +50,19 @@ extern void cvg_census_remove(CvgCensus *census, CvgSlice stable, CvgCensusFn fn
 
 /* ---- the peer ---- */
 
-/* Begin an answer, whose messages go to fn.  The tables are locked.  ERROR for a bad request. */
+/* Decode a request, lock its tables, and return the census, whose messages go to fn. */
 extern CvgCensus *cvg_census_begin(CvgSlice request, CvgCensusFn fn, void *arg);
 
-/* Call for each row of a scan of the snapshot. */
+/*
+ * Count a row in the first scan of the snapshot, or list its hash in the second.  Call for each
+ * row.
+ */
 extern void cvg_census_count(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row);
 
-/* After a scan: returns the tables that have to be scanned once more. */
+/*
+ * End a scan, and return the OIDs of the tables that need a second scan.  Returns NIL after the
+ * second.
+ */
 extern List *cvg_census_end_scan(CvgCensus *census);
 
 #endif							/* CVG_COPY_RESYNC_CENSUS_H */

@@ -1,12 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * resync_commands.c
- *	  What the commands of a gap do while the rows are not there yet.
+ *	  Running the commands of a resync before its rows are merged.
  *
- * A resync has one rule for them: commands make the definitions, and the rows are the peer's.  The
- * rows that a command finds here are out of date, so they must neither stop it nor decide its
- * result.  Those that refuse it are quarantined (schema/run/late_rows.c), and there their later
- * versions find them.  This file sees to the rest, as a step for the utility statements of a merge:
+ * resync_merge.c *replays* the DDL commands that this node has missed, and then merges the peer's
+ * rows.  There is one rule: commands make the definitions, and the rows are the peer's.  The rows
+ * that a command finds here are out of date, so they must neither stop it nor decide its result.
+ * Rows that would make it fail are quarantined (schema/run/late_rows.c), where their later versions
+ * are merged with them.  This file handles the other cases, in the ProcessUtility hook:
  *
  * - A materialized view is filled after the rows.
  * - A table is copied whole if a command gives it another key or other options, brings rows into
@@ -15,6 +16,11 @@
  *
  * The server lets no transaction use a label that it has added to an enum, because an index could
  * keep the label after a rollback.  So such labels are committed ahead, and the merge is repeated.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */
@@ -51,15 +57,16 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-/* Set while a command or a note of a merge is applied. */
+/* The replay whose command or note is being applied, or NULL. */
 static CvgReplay *current = NULL;
 
-/* Append a copy of an item to one of the lists of the replay. */
+/* Append a copy of an item to a list, in the memory of the current replay, and return the list. */
 static List *
 remember(List *list, const void *item, size_t size)
 {
 	MemoryContext old = MemoryContextSwitchTo(current->mcxt);
 
+	Assert(current != NULL);
 	list = lappend(list, memcpy(palloc(size), item, size));
 	MemoryContextSwitchTo(old);
 	return list;
@@ -70,21 +77,25 @@ remember(List *list, const void *item, size_t size)
  * ----------------------------------------------------------------
  */
 
-typedef struct Detached
+/* A partition that a command has detached or dropped from the table "root". */
+typedef struct DetachedPartition
 {
 	Oid			leaf;
 	Oid			root;
 	CvgStamp	stamp;			/* of the command */
-} Detached;
+} DetachedPartition;
 
-/* A table whose key was converted. */
-typedef struct Converted
+/* A table in which a command has changed the type of a key column. */
+typedef struct ConvertedKey
 {
 	Oid			root;
 	CvgStamp	stamp;			/* of the command */
-} Converted;
+} ConvertedKey;
 
-/* Call with the table locked. */
+/*
+ * Return a clock such that the peer's snapshot contains every write here that the clock covers.
+ * Call with the affected table locked.
+ */
 static CvgSlice
 seen_by_peer(void)
 {
@@ -95,7 +106,10 @@ seen_by_peer(void)
 	return cvg_buf_slice(&seen);
 }
 
-/* Returns false if the peer will not send the table. */
+/*
+ * Lock a table, and remove the rows that the peer has seen, so that a whole copy replaces them
+ * (resync_whole.c).  Returns false, and removes nothing, if the peer will not send the table.
+ */
 static bool
 copy_whole(Oid relid)
 {
@@ -104,14 +118,19 @@ copy_whole(Oid relid)
 							 current->mcxt);
 }
 
-/* The cvg_tombstones_end_hook. */
+/*
+ * Have a table copied whole, because a command discards its tombstones (cvg_tombstones_end_hook).
+ */
 static void
 end_tombstones(Oid root)
 {
 	(void) copy_whole(root);
 }
 
-/* The relation of that name, if the command may change it; else the server will refuse. */
+/*
+ * Return the OID of a named relation if the current user owns it, or else InvalidOid.  In that case
+ * the server will refuse the command, so nothing must be prepared for it.
+ */
 static Oid
 own_relation(const RangeVar *name)
 {
@@ -120,13 +139,17 @@ own_relation(const RangeVar *name)
 	return OidIsValid(relid) && cvg_class_ownercheck(relid, GetUserId()) ? relid : InvalidOid;
 }
 
+/* Return the replicated table that a relation is or belongs to, or InvalidOid. */
 static Oid
 replicated_root(Oid relid)
 {
 	return OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 }
 
-/* Is it replicated, or was it?  The rows of other tables are new to the group, and get clocks. */
+/*
+ * Do the rows of a relation have states, because it is replicated or was detached from a replicated
+ * table?  The rows of any other table are new to the group when it is attached.
+ */
 static bool
 has_states(Oid relid)
 {
@@ -137,13 +160,17 @@ has_states(Oid relid)
 	return has;
 }
 
+/* Is this the type text or varchar? */
 static bool
 is_text(Oid type)
 {
 	return type == TEXTOID || type == VARCHAROID;
 }
 
-/* Tools write USING id::bigint where nothing is needed. */
+/*
+ * Is a USING expression absent, a column, or a cast of a column?  Migration tools write USING
+ * id::bigint where nothing is needed.
+ */
 static bool
 is_column_or_cast(const Node *using)
 {
@@ -152,7 +179,7 @@ is_column_or_cast(const Node *using)
 	return using == NULL || IsA(using, ColumnRef);
 }
 
-/* Might a subcommand change values of the key, so that two of them become equal? */
+/* Might an ALTER TABLE subcommand change key values of a table, so that two become equal? */
 static bool
 converts_key(const AlterTableCmd *cmd, Oid root)
 {
@@ -174,6 +201,7 @@ converts_key(const AlterTableCmd *cmd, Oid root)
 		!((cvg_is_integer_type(from) && cvg_is_integer_type(to)) || (is_text(from) && is_text(to)));
 }
 
+/* Have a table copied whole if a subcommand drops a generation expression or converts its key. */
 static void
 prepare_subcommand(const AlterTableCmd *cmd, Oid root)
 {
@@ -181,14 +209,10 @@ prepare_subcommand(const AlterTableCmd *cmd, Oid root)
 		(void) copy_whole(root);
 	else if (converts_key(cmd, root) && copy_whole(root))
 		current->converted = remember(current->converted,
-									  &(Converted) {root, current->position.stamp},
-									  sizeof(Converted));
+									  &(ConvertedKey) {root, current->position.stamp},
+									  sizeof(ConvertedKey));
 }
 
-/*
- * The peer has kept such a tombstone under its old key, where it concerns no row.  Converted, it
- * might delete one that has got the same key.
- */
 bool
 cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state)
 {
@@ -198,9 +222,14 @@ cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state)
 	if (replay->converted == NIL)
 		return false;
 	desc = cvg_descriptor_lookup(descriptor);
+
+	/*
+	 * The peer keeps a tombstone from before the conversion under its old key, where it concerns no
+	 * row.  Converted, it might delete a row that has got the same key.
+	 */
 	if (!cvg_rowstate_alive(state, desc->on_delete))
 		root = cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number));
-	foreach_ptr(Converted, converted, replay->converted)
+	foreach_ptr(ConvertedKey, converted, replay->converted)
 	{
 		if (converted->root == root && cvg_rowstate_last_dot(state).stamp < converted->stamp)
 			return true;
@@ -208,7 +237,10 @@ cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state)
 	return false;
 }
 
-/* Run a command that takes these partitions (OIDs) out of their tables. */
+/*
+ * Run a statement that may detach or drop these relations (OIDs).  For each that is a partition of
+ * a replicated table, first keep the rows that the peer has not seen (resync_detached.c).
+ */
 static void
 remove_partitions(CvgUtility *u, List *partitions)
 {
@@ -225,9 +257,10 @@ remove_partitions(CvgUtility *u, List *partitions)
 		foreach_oid(member, cvg_table_tree(partition, AccessExclusiveLock))
 		{
 			if (get_rel_relkind(member) == RELKIND_RELATION)
-				current->detached = remember(current->detached,
-											 &(Detached) {member, root, current->position.stamp},
-											 sizeof(Detached));
+				current->detached =
+					remember(current->detached,
+							 &(DetachedPartition) {member, root, current->position.stamp},
+							 sizeof(DetachedPartition));
 		}
 		cvg_keep_late_rows(partition, seen_by_peer());
 	}
@@ -237,11 +270,12 @@ remove_partitions(CvgUtility *u, List *partitions)
 	/* a row that an earlier command has quarantined may have belonged to the partition */
 	foreach_oid(root, roots)
 	{
-		if (get_rel_name(root) != NULL && cvg_has_displaced_seen(root, seen_by_peer()))
+		if (get_rel_name(root) != NULL && cvg_has_quarantined_seen(root, seen_by_peer()))
 			(void) copy_whole(root);
 	}
 }
 
+/* Run ALTER TABLE, after preparing for subcommands that move rows or change their keys. */
 static void
 alter_table(CvgUtility *u, AlterTableStmt *stmt)
 {
@@ -268,6 +302,7 @@ alter_table(CvgUtility *u, AlterTableStmt *stmt)
 	remove_partitions(u, leaving);
 }
 
+/* Run DROP TABLE, after preparing for the partitions among its tables. */
 static void
 drop_tables(CvgUtility *u, DropStmt *stmt)
 {
@@ -283,13 +318,15 @@ drop_tables(CvgUtility *u, DropStmt *stmt)
  * ----------------------------------------------------------------
  */
 
-typedef struct View
+/* A materialized view that is to be filled after the rows. */
+typedef struct PendingView
 {
 	Oid			relid;
-	const char *command_id;		/* the last one that has filled it */
-	const char *error;
-} View;
+	const char *command_id;		/* the last command that would have filled it */
+	const char *error;			/* why it could not be filled */
+} PendingView;
 
+/* Remove a materialized view from those that are to be filled. */
 static void
 forget_view(Oid relid)
 {
@@ -297,18 +334,21 @@ forget_view(Oid relid)
 
 	foreach(lc, current->views)
 	{
-		if (((View *) lfirst(lc))->relid == relid)
+		if (((PendingView *) lfirst(lc))->relid == relid)
 			current->views = foreach_delete_current(current->views, lc);
 	}
 }
 
+/* Note that the current command's materialized view is to be filled after the rows. */
 static void
 fill_later(Oid relid)
 {
 	forget_view(relid);
-	current->views = remember(current->views, &(View) {relid, current->command_id}, sizeof(View));
+	current->views = remember(current->views, &(PendingView) {relid, current->command_id},
+							  sizeof(PendingView));
 }
 
+/* Run CREATE MATERIALIZED VIEW as if WITH NO DATA, and have the view filled later. */
 static void
 create_view(CvgUtility *u, CreateTableAsStmt *stmt)
 {
@@ -322,6 +362,10 @@ create_view(CvgUtility *u, CreateTableAsStmt *stmt)
 		fill_later(RangeVarGetRelid(stmt->into->rel, NoLock, false));
 }
 
+/*
+ * Put off REFRESH MATERIALIZED VIEW until after the rows.  One that is WITH NO DATA, or that the
+ * server will refuse, runs now.
+ */
 static void
 refresh_view(CvgUtility *u, RefreshMatViewStmt *stmt)
 {
@@ -336,11 +380,11 @@ refresh_view(CvgUtility *u, RefreshMatViewStmt *stmt)
 		fill_later(relid);
 }
 
-/* A CvgAttemptFn: with the settings of the view's command, but under its present name and owner. */
+/* Refresh a View with the settings of its command, but under its present name and owner. */
 static void
 fill_view(void *arg)
 {
-	const View *view = arg;
+	const PendingView *view = arg;
 	CvgCommand	command;
 
 	if (!cvg_command_find(view->command_id, &command))
@@ -359,6 +403,7 @@ static const char order_query[] =
 "       AND d.refclassid = 'pg_class'::regclass)"
 " SELECT top::int8 FROM reads GROUP BY top ORDER BY count(*), array_position($1, top)";
 
+/* Return a list of View, sorted so that each comes after those that it reads. */
 static List *
 views_in_order(List *views)
 {
@@ -367,14 +412,14 @@ views_in_order(List *views)
 	CvgTrusted	caller;
 	uint64		n;
 
-	foreach_ptr(View, view, views)
+	foreach_ptr(PendingView, view, views)
 		relids = lappend_oid(relids, view->relid);
 	caller = cvg_trusted_begin();
 	n = cvg_sql(order_query, "O", relids);
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)
 	{
-		foreach_ptr(View, view, views)
+		foreach_ptr(PendingView, view, views)
 		{
 			if (view->relid == (Oid) cvg_sql_int64(i, 1))
 				ordered = lappend(ordered, view);
@@ -384,7 +429,10 @@ views_in_order(List *views)
 	return ordered;
 }
 
-/* Functions hide what a view reads, so those that fail are tried again while any succeeds. */
+/*
+ * Refresh a list of View, and record the error of each that fails with its command.  Functions can
+ * hide what a view reads, so failed views are tried again as long as any succeeds.
+ */
 static void
 fill_views(List *views)
 {
@@ -393,7 +441,7 @@ fill_views(List *views)
 		List	   *failed = NIL;
 
 		before = list_length(views);
-		foreach_ptr(View, view, views)
+		foreach_ptr(PendingView, view, views)
 		{
 			ErrorData  *error = cvg_attempt(fill_view, view);
 
@@ -407,7 +455,7 @@ fill_views(List *views)
 		}
 		views = failed;
 	}
-	foreach_ptr(View, view, views)
+	foreach_ptr(PendingView, view, views)
 		cvg_command_note(view->command_id, view->error);
 }
 
@@ -416,15 +464,17 @@ fill_views(List *views)
  * ----------------------------------------------------------------
  */
 
+/* An enum label that has to be committed ahead of the merge. */
 typedef struct Label
 {
 	Oid			type;
 	char	   *name;
-	Oid			neighbor;		/* an older label, which may have had another name; */
-	char	   *neighbor_name;	/* or one that is added ahead too; NULL: none */
+	Oid			neighbor;		/* the label in BEFORE or AFTER, which may have been renamed */
+	char	   *neighbor_name;	/* its name, used if it is new too; NULL if there is none */
 	bool		is_after;
 } Label;
 
+/* Return the OID of an enum's label, or InvalidOid. */
 static Oid
 label_oid(Oid type, const char *name)
 {
@@ -432,14 +482,17 @@ label_oid(Oid type, const char *name)
 						   CStringGetDatum(name));
 }
 
-/* Under this name a label is added ahead if its own is taken until an earlier command frees it. */
+/*
+ * Return the name under which a label is added ahead if its own name is still taken, because the
+ * command that frees that name has not run yet.
+ */
 static char *
 interim_name(const char *name)
 {
 	return psprintf("~converge %08x", string_hash(name, NAMEDATALEN));
 }
 
-/* The name that a label has now, or else the given one. */
+/* Return the present name of the label with this OID, or "otherwise" if there is no such label. */
 static char *
 label_name(Oid label, char *otherwise)
 {
@@ -448,6 +501,7 @@ label_name(Oid label, char *otherwise)
 	return name != NULL ? name : otherwise;
 }
 
+/* Return the OIDs of all enum types, allocated in mcxt. */
 static List *
 find_enums(MemoryContext mcxt)
 {
@@ -463,8 +517,11 @@ find_enums(MemoryContext mcxt)
 }
 
 /*
+ * Run ALTER TYPE ... ADD VALUE, and note the label if it has to be committed ahead.
+ *
  * Using a new label is safe if the type is new too, and in a transaction that writes no rows and is
- * rolled back.  So the server is made to forget it, and later commands can use it.
+ * rolled back.  So the server is made to forget that the label is uncommitted, and later commands
+ * can use it.
  */
 static void
 add_label(CvgUtility *u, AlterEnumStmt *stmt)
@@ -496,7 +553,10 @@ add_label(CvgUtility *u, AlterEnumStmt *stmt)
 	AtEOXact_Enum();
 }
 
-/* The commands have shown that their roles may do this. */
+/*
+ * Add a list of Label to their types.  Privileges are not checked, because the commands have passed
+ * that check in the attempt that was rolled back.
+ */
 static void
 add_labels_ahead(List *labels)
 {
@@ -516,6 +576,10 @@ add_labels_ahead(List *labels)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Our step in the ProcessUtility hook: adapt the statements of a replayed command, and pass on all
+ * others.
+ */
 void
 cvg_resync_utility(CvgUtility *u)
 {
@@ -550,6 +614,8 @@ cvg_replay_begin(CvgReplay *replay, const char *peer, CvgSlice stable)
 {
 	MemoryContext old = MemoryContextSwitchTo(replay->mcxt);
 
+	Assert(IsTransactionState());
+	Assert(current == NULL);
 	replay->whole = cvg_whole_read(peer);
 	cvg_whole_check_stable(&replay->whole, stable);
 	replay->old_enums = find_enums(replay->mcxt);
@@ -568,19 +634,19 @@ cvg_replay_command(CvgReplay *replay, const char *id, const CvgSpoolCursor *posi
 }
 
 bool
-cvg_replay_may_lack(const CvgReplay *replay)
+cvg_replay_may_roll_back(const CvgReplay *replay)
 {
 	return replay->labels != NIL || replay->whole.wanted != NIL;
 }
 
 bool
-cvg_replay_lacks(CvgReplay *replay)
+cvg_replay_needs_rollback(CvgReplay *replay)
 {
 	MemoryContext old = MemoryContextSwitchTo(replay->mcxt);
 
 	cvg_whole_name_wanted(&replay->whole);
 	MemoryContextSwitchTo(old);
-	return cvg_replay_may_lack(replay);
+	return cvg_replay_may_roll_back(replay);
 }
 
 bool
@@ -596,11 +662,12 @@ cvg_replay_provide(CvgReplay *replay, CvgResyncRow *row)
 void
 cvg_replay_finish(CvgReplay *replay)
 {
+	Assert(!cvg_replay_may_roll_back(replay));
 	if (replay->detached == NIL && replay->views == NIL)
 		return;
 	cvg_apply_settle(true);
 	PushActiveSnapshot(GetTransactionSnapshot());
-	foreach_ptr(Detached, detached, replay->detached)
+	foreach_ptr(DetachedPartition, detached, replay->detached)
 		cvg_detached_follow_deletes(detached->leaf, detached->root, detached->stamp);
 	fill_views(views_in_order(replay->views));
 	PopActiveSnapshot();

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * resync_commands.h
- *	  What the commands of a gap do while the rows are not there yet.
+ *	  Running the commands of a resync before its rows are merged.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,44 +13,62 @@
 #include "group/copy/resync_whole.h"
 #include "node/shmem.h"
 
-/* One attempt at a merge.  The caller sets the first three fields, and zeroes the rest. */
+/*
+ * The replay of commands in one attempt at a merge.  The caller sets the first three fields, and
+ * zeroes the rest.
+ */
 typedef struct CvgReplay
 {
 	CvgDb	   *db;
 	const CvgJoinStart *start;	/* of the last snapshot */
 	MemoryContext mcxt;			/* for the rest; it outlives the transaction */
 
-	CvgWhole	whole;
+	CvgWholeTables whole;			/* the tables that are copied whole */
 
 	/* private */
-	const char *command_id;		/* the one at hand, */
-	CvgSpoolCursor position;	/* and where it is in the spool */
-	List	   *old_enums;		/* OIDs of those from before the transaction */
-	List	   *labels;			/* that have to be added ahead */
-	List	   *views;			/* that are to be filled */
-	List	   *detached;
-	List	   *converted;
+	const char *command_id;		/* the current command */
+	CvgSpoolCursor position;	/* where that command is in the spool */
+	List	   *old_enums;		/* OIDs of the enums that are older than the transaction */
+	List	   *labels;			/* enum labels that have to be committed ahead */
+	List	   *views;			/* materialized views that are to be filled */
+	List	   *detached;		/* partitions that have left their tables */
+	List	   *converted;		/* tables whose keys were converted */
 } CvgReplay;
 
-/* Call at the beginning of the merge's transaction.  "stable" is our clock. */
+/* Prepare a replay at the beginning of the merge's transaction.  "stable" is our stable clock. */
 extern void cvg_replay_begin(CvgReplay *replay, const char *peer, CvgSlice stable);
 
-/* Call before each command or note is applied, and after it with NULL; also after an error. */
+/*
+ * Make a command or note the current one, before it is applied.  Call again with a NULL id
+ * afterwards, also after an error.
+ */
 extern void cvg_replay_command(CvgReplay *replay, const char *id, const CvgSpoolCursor *position);
 
-/* Is a row with this description and state to be left out? */
+/* Must a spooled row be left out, because it is a tombstone from before its key was converted? */
 extern bool cvg_replay_skips(const CvgReplay *replay, uint64 descriptor, CvgSlice state);
 
-/* Might the transaction have to be rolled back?  Then rows need not be merged meanwhile. */
-extern bool cvg_replay_may_lack(const CvgReplay *replay);
+/*
+ * Have the commands so far needed an enum label or a whole table that is not there yet?  The
+ * transaction will then be rolled back, so rows need not be merged.
+ */
+extern bool cvg_replay_may_roll_back(const CvgReplay *replay);
 
-/* After the last command: must it be rolled back? */
-extern bool cvg_replay_lacks(CvgReplay *replay);
+/*
+ * After the last command, look up the tables to ask the peer for, and return whether the
+ * transaction must be rolled back.
+ */
+extern bool cvg_replay_needs_rollback(CvgReplay *replay);
 
-/* If so, provide what it lacks, in another transaction.  Returns true if that takes a transfer. */
+/*
+ * After that rollback, in a new transaction, add the enum labels and store the request for whole
+ * tables.  Returns true if rows have to be received again.
+ */
 extern bool cvg_replay_provide(CvgReplay *replay, CvgResyncRow *row);
 
-/* Or else, after the rows: do what had to wait for them. */
+/*
+ * After the rows, if there is no rollback: apply the deletes to detached partitions, and fill the
+ * materialized views.
+ */
 extern void cvg_replay_finish(CvgReplay *replay);
 
 #endif							/* CVG_COPY_RESYNC_COMMANDS_H */

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * resync_detached.c
- *	  Partitions that are detached or dropped inside the gap of a resync.
+ *	  Partitions that are detached or dropped by a command that a resync replays.
  *
  * The log would have brought the writes to such a partition before the command.  A resync runs the
- * command first, so they are made up for afterwards:
+ * command first (resync_commands.c), so the writes are made up for afterwards:
  *
  * - The rows of a detached table keep their states until they are written to there.  The peer sends
  *   those that we lack, under the table's own name.  They are merged like any others, for which the
@@ -12,9 +12,15 @@
  * - The tombstones stay with the partitioned table, and arrive as usual.  They are looked up for
  *   each row of the detached one.
  *
- * Our own writes that the peer has not seen are late for the command, and have to survive in the
+ * Our own writes that the peer has not seen are *late* for the command, and have to survive in the
  * partitioned table (schema/notes/removed_partitions.c).  The peer would send them back, but it may
- * never get them if our log is gone too.  So they go there by way of the quarantine at once.
+ * never get them if our log is gone too.  So those rows are put into the quarantine of the
+ * partitioned table at once.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - row state: the metadata that records which writes a row contains.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +44,10 @@
  * ----------------------------------------------------------------
  */
 
-/* A CvgRowFn. */
+/*
+ * Copy a row into the quarantine, unless the clock "seen" covers its writes or its key is there
+ * already.  Always returns true, to continue the scan.
+ */
 static bool
 keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 {
@@ -54,7 +63,7 @@ keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 	cvg_quarantine_absent(rel, slot, &key, state, "partition",
 						  "written while another node removed its partition");
 
-	/* that has taken its state away, but it also stays in a partition that is detached */
+	/* that has removed the row's state, which the row needs if it stays in a detached table */
 	if (rel->state_attnum == 0)
 	{
 		CvgStateEntry entry;
@@ -69,6 +78,7 @@ keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 void
 cvg_keep_late_rows(Oid partition, CvgSlice seen)
 {
+	Assert(IsTransactionState());
 	cvg_foreach_leaf(leaf, cvg_table_tree(partition, NoLock), NoLock)
 	{
 		if (cvg_may_exceed(cvg_rel(leaf), seen))
@@ -78,7 +88,7 @@ cvg_keep_late_rows(Oid partition, CvgSlice seen)
 }
 
 bool
-cvg_has_displaced_seen(Oid root, CvgSlice seen)
+cvg_has_quarantined_seen(Oid root, CvgSlice seen)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgShelfScan scan;
@@ -104,7 +114,10 @@ cvg_has_displaced_seen(Oid root, CvgSlice seen)
  * ----------------------------------------------------------------
  */
 
-/* Lock a table against writers.  NULL unless it was detached, and still has its key. */
+/*
+ * Lock a table against writers, and return its CvgRel.  Returns NULL unless the table was detached
+ * from a replicated table and still has its key.
+ */
 static CvgRel *
 detached_rel(Oid relid)
 {
@@ -119,6 +132,7 @@ detached_rel(Oid relid)
 	return rel;
 }
 
+/* Do two descriptors have the same flags, and the same columns with the same types and key? */
 static bool
 has_same_columns(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 {
@@ -135,7 +149,6 @@ has_same_columns(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 	return same;
 }
 
-/* A detached table is each node's own.  One that was dropped or changed here holds nothing up. */
 bool
 cvg_detached_open(uint64 descriptor, const char *peer, List **opened)
 {
@@ -147,6 +160,8 @@ cvg_detached_open(uint64 descriptor, const char *peer, List **opened)
 
 	if (list_member_oid(*opened, relid))
 		return true;
+
+	/* a detached table is local, so one that was dropped or altered here stops nothing */
 	rel = detached_rel(relid);
 	if (rel == NULL || rel->rootid != relid)
 		return false;
@@ -194,13 +209,15 @@ cvg_detached_close(List **opened)
  * ----------------------------------------------------------------
  */
 
-typedef struct Deletes
+/* The argument of remove_if_deleted(). */
+typedef struct DeleteScan
 {
-	Relation	relation;
-	CvgRel	   *root;
-	CvgStamp	before;			/* later ones concern a row of another partition */
-} Deletes;
+	Relation	relation;		/* the detached table */
+	CvgRel	   *root;			/* its former table, which has the tombstones */
+	CvgStamp	before;			/* later deletes concern a row of another partition */
+} DeleteScan;
 
+/* Do two descriptors have keys of the same types? */
 static bool
 has_same_key(const CvgDescriptor *a, const CvgDescriptor *b)
 {
@@ -212,11 +229,14 @@ has_same_key(const CvgDescriptor *a, const CvgDescriptor *b)
 	return same;
 }
 
-/* A CvgRowFn. */
+/*
+ * Remove a row of a detached table if a tombstone of its former table deletes it.  Always returns
+ * true, to continue the scan.
+ */
 static bool
 remove_if_deleted(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const Deletes *deletes = arg;
+	const DeleteScan *deletes = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgBuf		merged = cvg_new_buf();
 	CvgShelved	grave;
@@ -237,7 +257,7 @@ void
 cvg_detached_follow_deletes(Oid partition, Oid root, CvgStamp detached_at)
 {
 	CvgRel	   *rel = detached_rel(partition);
-	Deletes		deletes = {.before = detached_at};
+	DeleteScan	deletes = {.before = detached_at};
 
 	if (rel == NULL || get_rel_name(root) == NULL ||
 		(deletes.root = cvg_rel_by_oid(root)) == NULL ||

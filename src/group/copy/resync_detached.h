@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * resync_detached.h
- *	  Partitions that are detached or dropped inside the gap of a resync.
+ *	  Partitions that are detached or dropped by a command that a resync replays.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,21 +13,29 @@
 #include "core/base/base.h"
 #include "nodes/pg_list.h"
 
-/* Before a locked partition leaves its table: keep the rows that "seen" does not cover. */
+/*
+ * Quarantine copies of the rows that have writes which the clock "seen" does not cover.  Call
+ * before a locked partition leaves its table.
+ */
 extern void cvg_keep_late_rows(Oid partition, CvgSlice seen);
 
-/* Has this transaction quarantined a row of the table that "seen" covers? */
-extern bool cvg_has_displaced_seen(Oid root, CvgSlice seen);
+/* Has this transaction quarantined a row of the table whose writes the clock "seen" covers? */
+extern bool cvg_has_quarantined_seen(Oid root, CvgSlice seen);
 
 /*
- * Make ready for rows that a peer has in a detached table with this description.  Returns false if
- * there is no such table here.  *opened lists those that cvg_detached_close() must be called for
- * before the next command, and before the commit; it is in the transaction's memory.
+ * Register a detached table as replicated for the moment, so that the peer's rows with this
+ * descriptor can be applied, and add it to *opened, in the transaction's memory.  Returns false if
+ * there is no matching table here.
  */
 extern bool cvg_detached_open(uint64 descriptor, const char *peer, List **opened);
+
+/* Unregister the tables in *opened again.  Call before the next command, and before the commit. */
 extern void cvg_detached_close(List **opened);
 
-/* After the rows: remove those of a table that were deleted before it was detached from root. */
+/*
+ * Remove the rows of a former partition that were deleted before it was detached from root.  Call
+ * after the rows are merged.
+ */
 extern void cvg_detached_follow_deletes(Oid partition, Oid root, CvgStamp detached_at);
 
 #endif							/* CVG_COPY_RESYNC_DETACHED_H */

@@ -5,7 +5,12 @@
  *
  * A node that is restored from an old backup may have a table that the others have dropped since,
  * and whose commands they have deleted (core/schema/forget.h).  No DROP will come.  But the resync
- * deletes the CREATE here too, and that tells us enough.
+ * deletes the row of the CREATE from converge.commands here too.  From that, resync_merge.c
+ * concludes that the object is a *leftover*, and has this file drop it.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - command: a replicated DDL statement, which travels as a row of converge.commands.
  *
  *-------------------------------------------------------------------------
  */
@@ -49,13 +54,18 @@ cvg_add_deleted_commands(List *ids, CvgSlice message)
 	return ids;
 }
 
+/* Error context callback: name the object that is being dropped. */
 static void
 leftover_error_context(void *object)
 {
 	errcontext("dropping %s, which the other nodes have dropped long ago", (char *) object);
 }
 
-/* As the role that has made it.  Rows that were written since the restore count as lost. */
+/*
+ * Drop an object that the command with this id has created, as the role of that command.  Rows that
+ * were written to it since the restore are recorded as lost.  Only warns if converge.accept_ddl
+ * forbids the command.
+ */
 static void
 drop_leftover(CvgReplay *replay, const char *id, CvgThing object)
 {
@@ -86,6 +96,7 @@ drop_leftover(CvgReplay *replay, const char *id, CvgThing object)
 	error_context_stack = callback.previous;
 }
 
+/* Compare two command ids, for list_sort() and bsearch(). */
 static int
 compare_ids(const ListCell *a, const ListCell *b)
 {
@@ -98,6 +109,7 @@ cvg_drop_leftovers(CvgReplay *replay, List *ids)
 	List	   *records;
 	CvgKnown   *known;
 
+	Assert(IsTransactionState());
 	if (ids == NIL)
 		return;
 	list_sort(ids, compare_ids);

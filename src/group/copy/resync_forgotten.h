@@ -13,8 +13,8 @@
 #include "group/copy/resync_commands.h"
 
 /*
- * Append the ids (char *) of the commands that a message with rows deletes, which may be about any
- * table.  They are allocated in the transaction's memory.
+ * Append the ids (char *) of the commands that a message with rows deletes, and return the list.  A
+ * message about another table adds nothing.  The ids are in the transaction's memory.
  */
 extern List *cvg_add_deleted_commands(List *ids, CvgSlice message);
 

@@ -3,9 +3,11 @@
  * resync_merge.c
  *	  The second half of a resync: merging the spool.
  *
- * Commands come first, since the rows have the definitions that the peer has now.  That is so for
- * each snapshot of the spool: its rows follow the commands that it has.  resync_commands.c has what
- * it takes for commands to do without the rows that they were written for.
+ * The receiver calls cvg_resync_merge() when the spool is complete.  Commands come first, since the
+ * rows have the definitions that the peer has now.  That is so for each snapshot of the spool: its
+ * rows follow the commands that it has.  resync_commands.c adapts the commands to running without
+ * the rows that they were written for.  Only the rows of *bystanders*, the tables that no command
+ * affects, can come earlier (resync_bystanders.c).
  *
  * Commands and rows are one transaction, which also takes over the progress.  It locks all origins
  * of the snapshot first, so no other receiver applies their entries meanwhile.  Rows come in the
@@ -15,6 +17,16 @@
  *
  * In converge.stuck_entries the merge appears as the last entry that it stands for.  So
  * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
+ * - command: a replicated DDL statement, which travels as a row of converge.commands.
+ * - origin: a replica id as the author of entries.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,40 +78,45 @@
 #define RETRY_BASE_MS	10
 #define RETRY_MAX_MS	5000
 
+/* The state of a merge, over all its attempts. */
 typedef struct Merge
 {
 	CvgResync  *rs;
 	CvgJoinStart start;			/* of the last snapshot */
 	MemoryContext mcxt;			/* reset before each message */
-	CvgReplay	replay;			/* of the attempt at hand */
-	CvgSpoolCursor commands;	/* after the last one that it has run */
-	bool		all_run;		/* there are no more */
+	CvgReplay	replay;			/* of the current attempt */
+	CvgSpoolCursor commands;	/* after the last command that this attempt has run */
+	bool		all_run;		/* no commands are left */
 	CvgSpoolCursor ahead;		/* in the rows that a join has spooled before the first snapshot */
 	List	   *detached;		/* see cvg_detached_open() */
-	bool		again;			/* it was rolled back, to be made with what it has found out */
-	bool		has_looked;		/* an attempt has looked for bystanders, */
-	List	   *bystanders;		/* whose rows of the first snapshot precede the commands */
+	bool		again;			/* the attempt is to be rolled back and repeated */
+	bool		has_looked;		/* an attempt has looked for bystanders */
+	List	   *bystanders;		/* their rows of the first snapshot precede the commands */
 	CvgRepeatedInserts repeated;	/* kept between attempts, for the rows of bystanders */
-	bool		renewed;		/* a table was replicated anew, so rows may be absent for that */
-	int			timeouts;		/* that the transaction at hand has had */
-	int64		priority_since; /* when it lost its first deadlock, or 0 */
-	CvgSlice	stable;			/* ours when the transaction began, */
-	uint64		stable_version; /* and its version */
-	CvgEntryHeader entry;		/* the last one that the merge stands for; seq 0: none */
+	bool		renewed;		/* a table was replicated anew, which makes a census void */
+	int			timeouts;		/* lock timeouts of the current transaction */
+	int64		priority_since;	/* when the transaction lost its first deadlock, or 0 */
+	CvgSlice	stable;			/* our stable clock when the transaction began */
+	uint64		stable_version;	/* the version of that clock */
+	CvgEntryHeader entry;		/* the last entry that the merge stands for; seq 0: none */
 	CvgErrorSite site;			/* of the merge's latest error */
 } Merge;
 
-/* Read the next message of a pass, and switch to its memory context.  In a transaction. */
+/*
+ * Read the next message of a pass, and return false at its end.  Resets m->mcxt, and switches to
+ * it.
+ */
 static bool
 next_message(Merge *m, CvgSpoolCursor *cursor, CvgSlice *message)
 {
+	Assert(IsTransactionState());
 	MemoryContextSwitchTo(m->mcxt);
 	MemoryContextReset(m->mcxt);
 	CHECK_FOR_INTERRUPTS();
 	return cvg_spool_next(cursor, message);
 }
 
-/* The hash of the description that a message with rows goes by. */
+/* Return the descriptor hash of a message with rows. */
 static uint64
 descriptor_of(CvgSlice message)
 {
@@ -126,6 +143,7 @@ apply_message(Merge *m, CvgSlice message)
 	return cvg_apply_rows(descriptor, cvg_reader_rest(r));
 }
 
+/* Is this the SQLSTATE of a conflict with another transaction, which a retry may avoid? */
 static bool
 is_lock_conflict(int sqlerrcode)
 {
@@ -159,12 +177,16 @@ note_stuck(Merge *m, const ErrorData *error)
 	cvg_stuck_note(rs->db, cvg_peer_index(rs->db, rs->slot), &stuck);
 }
 
-/* Run a transaction until it succeeds.  Errors other than lock conflicts are thrown on. */
+/*
+ * Call fn, which runs one transaction, until it succeeds.  It is repeated after a lock conflict,
+ * and once after an invalid value.  Other errors are rethrown.
+ */
 static void
 run_transaction(Merge *m, CvgAttemptFn fn)
 {
 	CvgResync  *rs = m->rs;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_invalid_allowed = false;
 	m->timeouts = 0;
 	m->priority_since = 0;
@@ -218,7 +240,7 @@ run_transaction(Merge *m, CvgAttemptFn fn)
  * ----------------------------------------------------------------
  */
 
-/* The id of the command or note in a message. */
+/* Return the id of the command or note in a message of the pass CVG_SPOOL_COMMANDS. */
 static char *
 command_id(Merge *m, CvgSlice message)
 {
@@ -233,6 +255,7 @@ command_id(Merge *m, CvgSlice message)
 	return cvg_slice_string(change->keys[0].bytes);
 }
 
+/* Is this the id of a note which says that a table was unreplicated and replicated again? */
 static bool
 is_replicated_again(const char *id)
 {
@@ -244,7 +267,10 @@ is_replicated_again(const char *id)
 	return is_note && note.kind == CVG_NOTE_REPLICATED_AGAIN;
 }
 
-/* The record of a migration follows its commands, and is needed before them. */
+/*
+ * Show all spooled commands and notes to apply in advance.  The record of a migration follows its
+ * commands, but is needed to run them.
+ */
 static void
 foresee_migrations(Merge *m)
 {
@@ -260,7 +286,10 @@ foresee_migrations(Merge *m)
 	}
 }
 
-/* Run the next commands, up to a stamp.  One that has come before is not run again. */
+/*
+ * Run the next spooled commands, up to a timestamp, and set m->all_run after the last.  A command
+ * that has arrived before is not run again.
+ */
 static void
 run_commands(Merge *m, CvgStamp until)
 {
@@ -288,7 +317,7 @@ run_commands(Merge *m, CvgStamp until)
  * ----------------------------------------------------------------
  */
 
-/* Would we take over the progress of a node other than the peer? */
+/* Would the merge advance our progress for a node other than the peer and this node? */
 static bool
 advances_third_node(Merge *m)
 {
@@ -304,7 +333,10 @@ advances_third_node(Merge *m)
 	return false;
 }
 
-/* ERROR if the peer has skipped changes of other nodes to a table that is replicated here. */
+/*
+ * Handle a 'U' message: raise an error if the peer has skipped changes of other nodes to a table
+ * that is replicated here.
+ */
 static void
 check_unapplied(Merge *m, CvgReader *r)
 {
@@ -328,7 +360,10 @@ check_unapplied(Merge *m, CvgReader *r)
 						 "or converge.resync() with another peer.")));
 }
 
-/* Adopt strategies, which needs closed tables.  "last": no command is still to be run. */
+/*
+ * Adopt the merge strategies in the spooled descriptors, for which no table may be open.  If
+ * "last", no command is left to run, and the tables that the peer has skipped are checked too.
+ */
 static void
 prepare_tables(Merge *m, bool last)
 {
@@ -351,7 +386,10 @@ prepare_tables(Merge *m, bool last)
 	}
 }
 
-/* A CvgAttemptFn: do ahead what would keep others waiting until the merge ends. */
+/*
+ * Run a short transaction ahead of the merge, for work that would keep others waiting until the
+ * merge ends: registering new origins and, if there are no commands, adopting strategies.
+ */
 static void
 prepare_merge(void *arg)
 {
@@ -400,7 +438,10 @@ allow_quarantine(Merge *m)
 		cvg_apply_set_mode(stuck.mode, stuck.sqlerrcode);
 }
 
-/* Whoever has one of these locks never waits for another, so waiting for all is safe. */
+/*
+ * Lock all origins of the snapshot, so that no other receiver applies their entries.  A receiver
+ * that has one of these locks never waits for another, so waiting for all is safe.
+ */
 static void
 lock_origins(Merge *m)
 {
@@ -408,7 +449,9 @@ lock_origins(Merge *m)
 		(void) cvg_lock(CVG_LOCK_ORIGIN, (uint32) cvg_origin_id(m->rs->db, entry.id), true);
 }
 
-/* Have other links brought rows that the census should have counted?  The origins are locked. */
+/*
+ * Have other links brought rows that the census should have counted?  Call with the origins locked.
+ */
 static bool
 census_is_outdated(Merge *m)
 {
@@ -427,7 +470,7 @@ census_is_outdated(Merge *m)
 							m->start.stable);
 }
 
-/* Have the transfer go on from its last checkpoint, with a new request. */
+/* Set the resync back to receiving, so that it sends a new request from its last checkpoint. */
 static void
 reopen_spool(CvgResync *rs)
 {
@@ -436,7 +479,10 @@ reopen_spool(CvgResync *rs)
 	cvg_resync_write(&rs->row);
 }
 
-/* Take over the progress of the origins that the snapshot has more of, and for a join the log. */
+/*
+ * Take over the progress of the origins of which the snapshot has more than we do, and set m->entry
+ * to the latest of those entries.  For a join, also store the tail of the log.
+ */
 static void
 take_progress(Merge *m)
 {
@@ -462,8 +508,9 @@ take_progress(Merge *m)
 }
 
 /*
- * ERROR, to be retried, if our stable clock has grown: the tombstone of a row that was just merged
- * may have been dropped before.  That is rare, since the clock waits for the entries that we lack.
+ * Raise an error, to be retried, if our stable clock has grown: the tombstone of a row that was
+ * just merged may have been removed before.  That is rare, since the clock waits for the entries
+ * that we lack.
  */
 static void
 check_stable(Merge *m)
@@ -474,7 +521,7 @@ check_stable(Merge *m)
 				 errmsg("tombstones were removed while a resync was merging rows")));
 }
 
-/* A CvgCensusFn. */
+/* Apply a message with rows for the Merge "arg", free its buffer, and publish the count of rows. */
 static void
 merge_message(CvgBuf *message, void *arg)
 {
@@ -489,7 +536,7 @@ merge_message(CvgBuf *message, void *arg)
 	LWLockRelease(&rs->db->lock);
 }
 
-/* The census in the spool, or NULL.  Switches to the transaction's memory. */
+/* Return the census in the spool, or NULL.  Switches to the transaction's memory context. */
 static CvgCensus *
 read_census(Merge *m)
 {
@@ -520,7 +567,7 @@ remove_forgotten(Merge *m)
 	cvg_census_remove(census, m->start.stable, merge_message, m);
 }
 
-/* A CvgCensusFn. */
+/* Append a message of the census to the List that "arg" points to. */
 static void
 keep_message(CvgBuf *message, void *arg)
 {
@@ -530,8 +577,11 @@ keep_message(CvgBuf *message, void *arg)
 }
 
 /*
- * Follow the group in forgetting commands, before those are run that came afterwards.  The deletes
- * that still have tombstones are among the commands, and early enough there.
+ * Delete the commands that the group has forgotten, and drop the objects that they have left here
+ * (resync_forgotten.c).  Call before newer commands run.
+ *
+ * Only the deletes that the census has found are applied here.  Those that still have tombstones
+ * are among the spooled commands, which is early enough.
  */
 static void
 forget_commands(Merge *m)
@@ -559,8 +609,9 @@ forget_commands(Merge *m)
 }
 
 /*
- * Merge a message with rows, less those that may have been deleted and forgotten here since.  After
- * a request for whole tables there are none (cvg_whole_check_stable()).
+ * Merge a message with rows, whose number in the spool is given.  Rows that our stable clock covers
+ * are skipped, since they may have been deleted here, and their tombstones removed.  That cannot be
+ * so after a request for whole tables (cvg_whole_check_stable()).
  */
 static void
 merge_rows(Merge *m, CvgSlice message, int64 number)
@@ -584,8 +635,8 @@ merge_rows(Merge *m, CvgSlice message, int64 number)
 }
 
 /*
- * Merge the rows of the snapshot at the cursor: those of bystanders, or else the others.  Leaves
- * the cursor before the next snapshot.
+ * Merge the rows of the snapshot at the cursor: those of the bystanders if "theirs", or else all
+ * others.  Leaves the cursor before the next snapshot.
  */
 static void
 merge_segment(Merge *m, CvgSpoolCursor *cursor, List *bystanders, bool theirs)
@@ -597,17 +648,18 @@ merge_segment(Merge *m, CvgSpoolCursor *cursor, List *bystanders, bool theirs)
 	{
 		*cursor = next;
 		if (cvg_is_bystander(bystanders, descriptor_of(message)) == theirs &&
-			!cvg_replay_may_lack(&m->replay))
+			!cvg_replay_may_roll_back(&m->replay))
 			merge_rows(m, message, cursor->number);
 	}
 }
 
 /*
- * After the first commands: is it worth running them again, after the rows of other tables?  Their
- * WAL says how much work they were.  A census has to come before all rows, and a join has no users.
+ * After the first commands, set m->bystanders, and return whether to roll back so that their rows
+ * come first.  That pays only if the commands were cheap to run, which wal_bytes measures.  It is
+ * not done with a census, which has to come before all rows, nor in a join, which has no users.
  */
 static bool
-finds_bystanders(Merge *m, uint64 wal_bytes)
+choose_bystanders(Merge *m, uint64 wal_bytes)
 {
 	CvgSpoolCursor census = {m->rs->peer, CVG_SPOOL_CENSUS};
 	CvgSlice	message;
@@ -637,15 +689,15 @@ merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List
 	if (!m->all_run)
 	{
 		run_commands(m, is_last ? PG_INT64_MAX : start->latest);
-		m->again |= finds_bystanders(m, pgWalUsage.wal_bytes - wal_bytes);
-		if (m->again && !cvg_replay_may_lack(&m->replay))
+		m->again |= choose_bystanders(m, pgWalUsage.wal_bytes - wal_bytes);
+		if (m->again && !cvg_replay_may_roll_back(&m->replay))
 			return;
-		if (!cvg_replay_may_lack(&m->replay))
+		if (!cvg_replay_may_roll_back(&m->replay))
 			prepare_tables(m, m->all_run);
-		if (!cvg_replay_may_lack(&m->replay) && m->all_run)
+		if (!cvg_replay_may_roll_back(&m->replay) && m->all_run)
 			remove_forgotten(m);
 	}
-	if (m->all_run && cvg_replay_may_lack(&m->replay))
+	if (m->all_run && cvg_replay_may_roll_back(&m->replay))
 		return;
 
 	/* a later snapshot's stable clock may cover a tombstone that these rows know nothing of */
@@ -654,7 +706,10 @@ merge_snapshot(Merge *m, CvgSpoolCursor *cursor, const CvgJoinStart *start, List
 	merge_segment(m, cursor, bystanders, false);
 }
 
-/* All commands and rows of the spool.  Returns false if the transaction has to be rolled back. */
+/*
+ * Run all commands and merge all rows of the spool.  Returns false if the transaction must roll
+ * back.
+ */
 static bool
 merge_spool(Merge *m)
 {
@@ -678,10 +733,10 @@ merge_spool(Merge *m)
 		bystanders = NIL;
 
 		/* what the replay lacks is known only after the last command */
-		if (cvg_replay_may_lack(&m->replay) ? m->all_run : m->again)
+		if (cvg_replay_may_roll_back(&m->replay) ? m->all_run : m->again)
 			break;
 	}
-	m->again |= cvg_replay_lacks(&m->replay);
+	m->again |= cvg_replay_needs_rollback(&m->replay);
 	if (m->again)
 		return false;
 	cvg_detached_close(&m->detached);
@@ -689,7 +744,10 @@ merge_spool(Merge *m)
 	return true;
 }
 
-/* The transaction of the merge. */
+/*
+ * Run the transaction of the merge.  It commits with the stage done; or is rolled back, with
+ * m->again set; or only sets the stage back to receiving, if the census is outdated.
+ */
 static void
 merge_all(Merge *m)
 {
@@ -725,7 +783,10 @@ merge_all(Merge *m)
 	m->rs->row = row;
 }
 
-/* A CvgAttemptFn.  Which row an error is about can be told only before the abort. */
+/*
+ * Reset the state of a Merge for a new attempt, and call merge_all().  After an error, note which
+ * row it was about, which is known only before the abort.
+ */
 static void
 attempt_merge(void *arg)
 {
@@ -751,9 +812,12 @@ attempt_merge(void *arg)
 	PG_END_TRY();
 }
 
-/* A CvgAttemptFn: provide what a merge has found to be lacking. */
+/*
+ * Run the transaction that supplies what an attempt has lacked: enum labels, or a request for whole
+ * tables, which sets the stage back to receiving.
+ */
 static void
-provide(void *arg)
+provide_missing(void *arg)
 {
 	Merge	   *m = arg;
 	CvgResync  *rs = m->rs;
@@ -773,6 +837,7 @@ cvg_resync_merge(CvgResync *rs)
 {
 	Merge		m = {rs};
 
+	Assert(!IsTransactionOrTransactionBlock());
 	m.repeated.mcxt = rs->mcxt;
 	m.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message", ALLOCSET_DEFAULT_SIZES);
 	m.replay.mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge replay", ALLOCSET_DEFAULT_SIZES);
@@ -791,7 +856,7 @@ cvg_resync_merge(CvgResync *rs)
 	{
 		run_transaction(&m, attempt_merge);
 		if (m.again)
-			run_transaction(&m, provide);
+			run_transaction(&m, provide_missing);
 	} while (m.again && rs->row.stage == CVG_RESYNC_MERGING);
 	MemoryContextSwitchTo(rs->mcxt);
 	if (rs->row.stage != CVG_RESYNC_DONE)

@@ -3,11 +3,22 @@
  * resync_receive.c
  *	  The first half of a resync: storing the peer's rows in the spool.
  *
- * No replicated table is locked meanwhile.  Each checkpoint is committed with the clock for the
- * next request, so a transfer that is interrupted goes on from there, with a later snapshot.
+ * The receiver calls cvg_resync_receive() for a resync (resync.c), and for the last rows of a join
+ * (join_copy.c).  missing_rows.c is the other side.  No replicated table is locked meanwhile.  The
+ * request has a clock, "known", of the writes that need not be sent.  At each *checkpoint* of the
+ * answer, the spool is committed with the clock for the next request, so a transfer that is
+ * interrupted goes on from there, with a later snapshot.
  *
  * A peer of an older release can only send all its rows, as for a join.  Those that we have are
  * dropped as they arrive, and there are no checkpoints.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - tail of the log: the change log entries that some member still lacks.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,22 +47,24 @@
 /* The peer sends nothing while it sorts the rows.  A dead link is noticed by its keepalives. */
 #define ANSWER_MS		(15 * 60 * 1000)
 
+/* The state of one request for rows and of its answer. */
 typedef struct Transfer
 {
 	CvgResync  *rs;
 	CvgResyncRow *row;
 	CvgSlice	known;			/* as in the request */
-	bool		census;			/* the request has one */
+	bool		census;			/* the request includes a census */
 	CvgCensusBase base;			/* what we had before the request */
-	CvgWhole	whole;			/* as in the request */
+	CvgWholeTables whole;			/* as in the request */
 	bool		had_tail;		/* an earlier answer to a join has got as far as the log's tail */
-	bool		in_tail;		/* this one has */
+	bool		in_tail;		/* this answer has reached the tail */
 	CvgJoinStart start;
-	int64		rows_before;	/* that earlier transfers have received */
+	int64		rows_before;	/* rows that earlier transfers have received */
 	uint64		messages;
 	bool		ended;
 } Transfer;
 
+/* Return the writes and entries that this node has now, for deciding about a census. */
 static CvgCensusBase
 read_base(CvgDb *db)
 {
@@ -62,19 +75,26 @@ read_base(CvgDb *db)
 	return (CvgCensusBase) {cvg_buf_slice(&known), cvg_progress_clock(db)};
 }
 
-/* With SPI. */
+/*
+ * May a peer with this progress and stable clock have removed tombstones that we lack?  Needs SPI.
+ */
 static bool
 needs_census(Transfer *t, CvgSlice progress, CvgSlice stable)
 {
 	CvgDb	   *db = t->rs->db;
 	CvgCensusBase now = read_base(db);
 
+	Assert(IsTransactionState());
+
 	/* a join has a rule of its own: cvg_copy_is_outdated() */
 	return t->rs->sent_ahead.len == 0 &&
 		cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
 }
 
-/* Only the census of the last request counts. */
+/*
+ * Delete the census of an earlier request from the spool.  If this request has a census, store what
+ * we had when we counted.
+ */
 static void
 replace_census(Transfer *t)
 {
@@ -98,6 +118,10 @@ commit_spool(Transfer *t)
 	cvg_sql_begin();
 }
 
+/*
+ * Handle the 'S' message that describes the peer's snapshot.  Raises an error if the snapshot shows
+ * that this node has lost writes of its own, or needs a census that was not requested.
+ */
 static void
 take_start(Transfer *t, CvgSlice message)
 {
@@ -132,6 +156,7 @@ take_start(Transfer *t, CvgSlice message)
 	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);
 }
 
+/* Store the descriptor in a 'D' message, and spool it unless it belongs to the tail of the log. */
 static void
 take_descriptor(Transfer *t, CvgSlice message)
 {
@@ -158,7 +183,10 @@ take_tail(Transfer *t, CvgSlice message)
 		commit_spool(t);
 }
 
-/* Spool the rows that we lack.  Commands are kept apart, each by itself. */
+/*
+ * Spool the rows of a message that we lack.  Each command becomes a message of its own, in the pass
+ * of the commands, which is ordered by timestamp.
+ */
 static void
 take_rows(Transfer *t, CvgSlice message)
 {
@@ -194,6 +222,7 @@ take_rows(Transfer *t, CvgSlice message)
 	t->row->rows_total = Max(t->row->rows_total, t->row->rows_received);
 }
 
+/* Commit the spool, with a clock for the next request that covers all rows up to this position. */
 static void
 take_checkpoint(Transfer *t, CvgStamp position)
 {
@@ -205,12 +234,15 @@ take_checkpoint(Transfer *t, CvgStamp position)
 	cvg_whole_checkpoint(&t->whole, t->row, t->start.horizon, position);
 	t->row->known = cvg_buf_slice(&known);
 	commit_spool(t);
+
+	/* the new clock was in the memory of this message */
 	t->row->known = t->known;
 
 	/* if the link breaks now, it has not failed in vain, and is tried again soon */
 	cvg_peer_note_data(rs->db, rs->slot);
 }
 
+/* Handle one message of the answer. */
 static void
 take_message(Transfer *t, CvgSlice message)
 {
@@ -274,8 +306,9 @@ take_message(Transfer *t, CvgSlice message)
 }
 
 /*
- * Send the request of a resync that completes a join.  If the link has broken in the tail of the
- * log, it might do so each time, so we do without.
+ * Send a request for missing rows as a call of converge.copy_rest(), which completes a join.  If
+ * the link has once broken in the tail of the log, it might do so each time, so we then do without
+ * the tail.
  */
 static void
 ask_for_rest(Transfer *t, CvgSlice request)
@@ -284,6 +317,7 @@ ask_for_rest(Transfer *t, CvgSlice request)
 	CvgBuf		buf = cvg_new_buf();
 	CvgSlice	head;
 
+	Assert(rs->sent_ahead.len > 0);
 	t->had_tail = t->row->start.len > 0 &&
 		cvg_spool_next(&(CvgSpoolCursor) {rs->peer, CVG_SPOOL_LOG}, &head);
 	cvg_put_u8(&buf, CVG_COPY_VERSION);
@@ -295,7 +329,7 @@ ask_for_rest(Transfer *t, CvgSlice request)
 	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), ANSWER_MS);
 }
 
-/* In a transaction. */
+/* Send the request for the rows that we lack, with the function that the peer's release has. */
 static void
 send_request(Transfer *t)
 {
@@ -303,6 +337,7 @@ send_request(Transfer *t)
 	CvgResyncRequest req = {t->known,.compress = cvg_compression};
 	CvgBuf		buf = cvg_new_buf();
 
+	Assert(IsTransactionState());
 	if (rs->prepared)
 	{
 		if (t->census)
@@ -338,6 +373,7 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	CvgDecompressor decompressor = {0};
 	CvgSlice	message;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	MemoryContextSwitchTo(rs->mcxt);
 	t.base = read_base(rs->db);
 	cvg_sql_begin();

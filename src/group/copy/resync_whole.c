@@ -3,17 +3,25 @@
  * resync_whole.c
  *	  Tables that a resync has to copy whole.
  *
- * Clocks and tombstones tell what has changed as long as a row stays in one table, under one key.
- * A command that ends this leaves the peer without the tombstones from before, and the rows here
- * without a way to meet their later versions.  So the rows that the peer has seen are removed
- * before such a command, and the peer sends all that it has.  Rows with other writes stay.
+ * A resync sends only the rows that have changed.  That works as long as a row stays in one table,
+ * under one key.  A DDL command that ends this (resync_commands.c) leaves the peer without the
+ * tombstones from before, and the rows here cannot be matched with their later versions.  So the
+ * rows that the peer has seen are removed before such a command, and the peer sends all that it
+ * has.  Rows with other writes stay.
  *
  * Only running the commands shows which tables these are.  So the first merge is rolled back, and
  * the transfer goes on with their names.  They have a clock of their own, which begins empty.  The
  * spool lists the relations by their OIDs here, since names change from one command to the next.
  *
- * Rows are removed for good only if the peer has promised their table.  One that is older, or does
- * not replicate the table, promises nothing, and the command then runs on the rows as they are.
+ * Rows are removed for good only if the peer has *promised*, in an 'H' message, to send their
+ * table.  A peer that is older, or does not replicate the table, promises nothing, and the command
+ * then runs on the rows as they are.
+ *
+ * Terms:
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,14 +43,15 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
-typedef struct Listed
+/* A relation whose rows a whole copy replaces. */
+typedef struct WholeRelation
 {
 	Oid			relid;			/* a table or a partition, from before the commands */
-	CvgSlice	schema;			/* of its table after them; */
-	CvgSlice	table;			/* empty if that is not replicated */
+	CvgSlice	schema;			/* of its replicated table after the commands */
+	CvgSlice	table;			/* the name of that table; empty if there is none */
 	bool		dropped;		/* by the commands, so nothing is lost without a copy */
-	bool		promised;
-} Listed;
+	bool		promised;		/* the peer sends that table whole */
+} WholeRelation;
 
 /* ----------------------------------------------------------------
  *		The spool
@@ -52,15 +61,16 @@ typedef struct Listed
  * ----------------------------------------------------------------
  */
 
+/* Write the list of whole tables to the spool, in place of the previous one. */
 static void
-store(const CvgWhole *whole, CvgResyncRow *row)
+store_list(const CvgWholeTables *whole, CvgResyncRow *row)
 {
 	CvgBuf		buf = cvg_new_buf();
 
 	cvg_put_varint(&buf, (uint64) whole->asked_at);
 	cvg_put_clock(&buf, whole->stable);
 	cvg_put_clock(&buf, whole->known);
-	foreach_ptr(Listed, listed, whole->relations)
+	foreach_ptr(WholeRelation, listed, whole->relations)
 	{
 		cvg_put_varint(&buf, listed->relid);
 		cvg_put_slice(&buf, listed->schema);
@@ -71,8 +81,9 @@ store(const CvgWhole *whole, CvgResyncRow *row)
 	cvg_spool_add(row, CVG_SPOOL_WHOLE, 0, cvg_buf_slice(&buf));
 }
 
+/* Mark the listed relations whose tables the peer has promised in its last answer. */
 static void
-read_promises(CvgWhole *whole, const char *peer)
+read_promises(CvgWholeTables *whole, const char *peer)
 {
 	CvgSpoolCursor cursor = {peer, CVG_SPOOL_PROMISES};
 	CvgSlice	message;
@@ -84,20 +95,21 @@ read_promises(CvgWhole *whole, const char *peer)
 		CvgSlice	table = cvg_get_numbered_name(&r);
 
 		cvg_check_message(cvg_reader_finish(&r, NULL), peer, "table");
-		foreach_ptr(Listed, listed, whole->relations)
+		foreach_ptr(WholeRelation, listed, whole->relations)
 			listed->promised |= cvg_slice_eq(listed->schema, schema) &&
 				cvg_slice_eq(listed->table, table);
 	}
 }
 
-CvgWhole
+CvgWholeTables
 cvg_whole_read(const char *peer)
 {
 	CvgSpoolCursor cursor = {peer, CVG_SPOOL_WHOLE};
-	CvgWhole	whole = {.known = cvg_make_clock(NULL, 0)};
+	CvgWholeTables whole = {.known = cvg_make_clock(NULL, 0)};
 	CvgSlice	message;
 	CvgReader	r;
 
+	Assert(IsTransactionState());
 	if (!cvg_spool_next(&cursor, &message))
 		return whole;
 	r = cvg_reader(message);
@@ -106,7 +118,7 @@ cvg_whole_read(const char *peer)
 	whole.known = cvg_get_clock(&r);
 	while (cvg_reader_has_more(&r))
 	{
-		Listed	   *listed = palloc0_object(Listed);
+		WholeRelation *listed = palloc0_object(WholeRelation);
 
 		listed->relid = (Oid) cvg_get_varint(&r);
 		listed->schema = cvg_get_slice(&r, r.len);
@@ -119,14 +131,14 @@ cvg_whole_read(const char *peer)
 	return whole;
 }
 
-/* The partitions of a table follow one another, so most repetitions are left out. */
 void
-cvg_whole_put_request(const CvgWhole *whole, CvgResyncRequest *req)
+cvg_whole_put_request(const CvgWholeTables *whole, CvgResyncRequest *req)
 {
 	CvgBuf		names = cvg_new_buf();
-	const Listed *last = NULL;
+	const WholeRelation *last = NULL;
 
-	foreach_ptr(Listed, listed, whole->relations)
+	/* the partitions of a table follow one another, so most repetitions are left out */
+	foreach_ptr(WholeRelation, listed, whole->relations)
 	{
 		if (listed->table.len == 0 || (last != NULL && cvg_slice_eq(last->table, listed->table) &&
 									   cvg_slice_eq(last->schema, listed->schema)))
@@ -140,9 +152,10 @@ cvg_whole_put_request(const CvgWhole *whole, CvgResyncRequest *req)
 }
 
 void
-cvg_whole_checkpoint(const CvgWhole *whole, CvgResyncRow *row, CvgSlice horizon, CvgStamp position)
+cvg_whole_checkpoint(const CvgWholeTables *whole, CvgResyncRow *row, CvgSlice horizon,
+					 CvgStamp position)
 {
-	CvgWhole	next = *whole;
+	CvgWholeTables next = *whole;
 	CvgBuf		known = cvg_new_buf();
 
 	if (whole->asked_at == 0)
@@ -150,7 +163,7 @@ cvg_whole_checkpoint(const CvgWhole *whole, CvgResyncRow *row, CvgSlice horizon,
 	cvg_check_message(cvg_resync_resume(whole->known, horizon, position, &known), row->peer,
 					  "checkpoint");
 	next.known = cvg_buf_slice(&known);
-	store(&next, row);
+	store_list(&next, row);
 }
 
 /* ----------------------------------------------------------------
@@ -158,10 +171,11 @@ cvg_whole_checkpoint(const CvgWhole *whole, CvgResyncRow *row, CvgSlice horizon,
  * ----------------------------------------------------------------
  */
 
+/* The argument of remove_if_seen(). */
 typedef struct Removal
 {
 	Relation	relation;
-	CvgSlice	seen;
+	CvgSlice	seen;			/* the peer has all writes that this clock covers */
 } Removal;
 
 void
@@ -170,6 +184,7 @@ cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 	CvgStateEntry entry;
 	CvgKey		key;
 
+	Assert(ActiveSnapshotSet());
 	if (rel->state_attnum == 0)
 	{
 		cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
@@ -180,7 +195,10 @@ cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 	cvg_repack_log(relation, slot, NULL);
 }
 
-/* A CvgRowFn.  A row without a state was never sent. */
+/*
+ * Remove a row if the peer has seen all its writes.  A row without a state was never sent, and
+ * stays.  Always returns true, to continue the scan.
+ */
 static bool
 remove_if_seen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -192,6 +210,7 @@ remove_if_seen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Remove the quarantined rows of a table whose writes the clock "seen" covers. */
 static void
 remove_quarantined(Oid relid, CvgSlice seen)
 {
@@ -218,9 +237,14 @@ remove_quarantined(Oid relid, CvgSlice seen)
 	MemoryContextDelete(mcxt);
 }
 
+/*
+ * Remove the rows whose writes the clock "seen" covers from a locked table and its quarantine.
+ * "tree" has the OIDs of the table and then of its partitions.
+ */
 static void
 remove_seen(List *tree, CvgSlice seen)
 {
+	Assert(tree != NIL);
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
 		CvgRel	   *rel = cvg_rel_or_detached(leaf);
@@ -237,18 +261,19 @@ remove_seen(List *tree, CvgSlice seen)
  * ----------------------------------------------------------------
  */
 
-/* The copy would bring back a row that was deleted and forgotten here after it was read. */
 void
-cvg_whole_check_stable(CvgWhole *whole, CvgSlice stable)
+cvg_whole_check_stable(CvgWholeTables *whole, CvgSlice stable)
 {
+	/* the copy could bring back a row that was deleted here after the peer read it */
 	if (!cvg_slice_eq(whole->stable, stable))
 		whole->asked_at = 0;
 }
 
-static Listed *
-find_listed(const CvgWhole *whole, Oid relid)
+/* Return the entry of a relation in whole->relations, or NULL. */
+static WholeRelation *
+find_listed(const CvgWholeTables *whole, Oid relid)
 {
-	foreach_ptr(Listed, listed, whole->relations)
+	foreach_ptr(WholeRelation, listed, whole->relations)
 	{
 		if (listed->relid == relid)
 			return listed;
@@ -256,7 +281,10 @@ find_listed(const CvgWhole *whole, Oid relid)
 	return NULL;
 }
 
-/* The members of a tree that are older than this transaction; NIL if none of them has rows. */
+/*
+ * Return the members of a partition tree that are older than this transaction.  Returns NIL if the
+ * tree has neither pages nor quarantined rows.
+ */
 static List *
 old_relations(List *tree)
 {
@@ -275,7 +303,8 @@ old_relations(List *tree)
 }
 
 bool
-cvg_whole_replace(CvgWhole *whole, Oid relid, CvgSlice seen, int64 command, MemoryContext mcxt)
+cvg_whole_replace(CvgWholeTables *whole, Oid relid, CvgSlice seen, int64 command,
+				  MemoryContext mcxt)
 {
 	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
 	List	   *relations = old_relations(tree);
@@ -284,7 +313,7 @@ cvg_whole_replace(CvgWhole *whole, Oid relid, CvgSlice seen, int64 command, Memo
 
 	foreach_oid(member, relations)
 	{
-		const Listed *listed = find_listed(whole, member);
+		const WholeRelation *listed = find_listed(whole, member);
 
 		asked &= listed != NULL;
 		promised &= listed != NULL && (listed->promised || listed->dropped);
@@ -299,23 +328,23 @@ cvg_whole_replace(CvgWhole *whole, Oid relid, CvgSlice seen, int64 command, Memo
 		MemoryContextSwitchTo(old);
 	}
 
-	/* also without a copy, so that the later commands get through */
+	/* also in an attempt that will be rolled back, so that its later commands succeed */
 	remove_seen(tree, seen);
 	return true;
 }
 
 void
-cvg_whole_name_wanted(CvgWhole *whole)
+cvg_whole_name_wanted(CvgWholeTables *whole)
 {
 	foreach_oid(relid, whole->wanted)
 	{
 		if (find_listed(whole, relid) == NULL)
 		{
-			whole->relations = lappend(whole->relations, palloc0_object(Listed));
-			((Listed *) llast(whole->relations))->relid = relid;
+			whole->relations = lappend(whole->relations, palloc0_object(WholeRelation));
+			((WholeRelation *) llast(whole->relations))->relid = relid;
 		}
 	}
-	foreach_ptr(Listed, listed, whole->wanted != NIL ? whole->relations : NIL)
+	foreach_ptr(WholeRelation, listed, whole->wanted != NIL ? whole->relations : NIL)
 	{
 		Oid			root = cvg_registered_root(listed->relid);
 		const CvgDescriptor *desc = OidIsValid(root) ? cvg_rel_by_oid(root)->desc : NULL;
@@ -330,10 +359,10 @@ cvg_whole_name_wanted(CvgWhole *whole)
 }
 
 void
-cvg_whole_ask(CvgWhole *whole, CvgResyncRow *row, CvgSlice stable)
+cvg_whole_ask(CvgWholeTables *whole, CvgResyncRow *row, CvgSlice stable)
 {
 	whole->asked_at = row->messages;
 	whole->stable = stable;
 	whole->known = cvg_make_clock(NULL, 0);
-	store(whole, row);
+	store_list(whole, row);
 }

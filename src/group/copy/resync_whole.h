@@ -14,31 +14,35 @@
 #include "node/catalog/resyncs.h"
 #include "storage/table/relinfo.h"
 
-/* What a spool says of them.  All functions need a transaction, and use the current context. */
-typedef struct CvgWhole
+/*
+ * The tables that a resync copies whole, as its spool lists them.  All functions here need a
+ * transaction, and allocate in the current memory context.
+ */
+typedef struct CvgWholeTables
 {
 	int64		asked_at;		/* the number of the last message before the request; 0: none */
-	CvgSlice	stable;			/* ours at that time */
+	CvgSlice	stable;			/* our stable clock at that time */
 	CvgSlice	known;			/* for these tables, in place of CvgResyncRow.known */
 	List	   *relations;		/* private */
 	List	   *wanted;			/* OIDs of relations that a merge needs, and the spool lacks */
-} CvgWhole;
+} CvgWholeTables;
 
-extern CvgWhole cvg_whole_read(const char *peer);
+/* Read the list from a peer's spool.  The result is empty if no table was asked for. */
+extern CvgWholeTables cvg_whole_read(const char *peer);
 
 /* ---- receiving ---- */
 
-/* Name the tables in a request. */
-extern void cvg_whole_put_request(const CvgWhole *whole, CvgResyncRequest *req);
+/* Add the names of the tables, and their clock, to a request for missing rows. */
+extern void cvg_whole_put_request(const CvgWholeTables *whole, CvgResyncRequest *req);
 
-/* Store that their rows have arrived up to a position, as cvg_resync_resume() says. */
-extern void cvg_whole_checkpoint(const CvgWhole *whole, CvgResyncRow *row, CvgSlice horizon,
+/* Store that the tables' rows have arrived up to a position, as cvg_resync_resume() defines it. */
+extern void cvg_whole_checkpoint(const CvgWholeTables *whole, CvgResyncRow *row, CvgSlice horizon,
 								 CvgStamp position);
 
 /* ---- merging ---- */
 
-/* Forget the copies if this node has forgotten tombstones since it asked for them. */
-extern void cvg_whole_check_stable(CvgWhole *whole, CvgSlice stable);
+/* Treat the copies as not requested if our stable clock has changed since we asked for them. */
+extern void cvg_whole_check_stable(CvgWholeTables *whole, CvgSlice stable);
 
 /*
  * Remove the rows of a locked table that "seen" covers, for the copy to take their place.
@@ -46,18 +50,18 @@ extern void cvg_whole_check_stable(CvgWhole *whole, CvgSlice stable);
  * is later, whole->wanted grows, in mcxt, and the transaction must not commit.  Returns false if
  * the rows have to stay.
  */
-extern bool cvg_whole_replace(CvgWhole *whole, Oid relid, CvgSlice seen, int64 command,
+extern bool cvg_whole_replace(CvgWholeTables *whole, Oid relid, CvgSlice seen, int64 command,
 							  MemoryContext mcxt);
 
-/* After the last command: find out which names to ask for. */
-extern void cvg_whole_name_wanted(CvgWhole *whole);
+/* After the last command, add whole->wanted to the list, and look up the names to ask for. */
+extern void cvg_whole_name_wanted(CvgWholeTables *whole);
 
-/* In the next transaction: have the transfer go on with these tables. */
-extern void cvg_whole_ask(CvgWhole *whole, CvgResyncRow *row, CvgSlice stable);
+/* After the rollback, store the list in the spool, so that the next request asks for its tables. */
+extern void cvg_whole_ask(CvgWholeTables *whole, CvgResyncRow *row, CvgSlice stable);
 
 /*
- * Take the row at hand out of a locked relation, with its state.  No trigger fires, nothing is
- * logged.
+ * Delete the row in a slot from a locked relation, with its state.  No trigger fires, and nothing
+ * is written to the change log.
  */
 extern void cvg_remove_row(Relation relation, CvgRel *rel, TupleTableSlot *slot);
 

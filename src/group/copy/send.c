@@ -3,6 +3,14 @@
  * send.c
  *	  What the functions have in common that send this node's rows to a peer.
  *
+ * Those functions are in snapshot.c, send_tables.c and missing_rows.c.  Each takes a request as
+ * bytea, and returns its answer as a set of messages.
+ *
+ * Terms:
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - basis: the description of the first snapshot of a join.
+ * - settled: a row version that is older than all transactions that ran at the basis.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -56,13 +64,13 @@ cvg_send_answer(FunctionCallInfo fcinfo, CvgSendBeginFn begin, CvgSendNextFn nex
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
 }
 
-/* The horizon that we report is the one that holds after a crash. */
 CvgSlice
 cvg_send_horizon(CvgDb *db)
 {
 	CvgSlice	reported = cvg_horizon_clock(db, NULL);
 	CvgBuf		both = cvg_new_buf();
 
+	/* promise no more than the horizon that we report, which also holds after a crash */
 	if (cvg_vclock_meet(reported, cvg_visible_clock(db), &both) != CVG_OK)
 		elog(ERROR, "could not combine two horizons");
 	return cvg_buf_slice(&both);

@@ -14,22 +14,26 @@
 #include "node/shmem.h"
 #include "storage/table/rowscan.h"
 
-/* ERROR unless a peer may call the function now.  Returns the database. */
+/*
+ * Raise an error unless the caller is a peer that may call this function now.  Returns our CvgDb.
+ */
 extern CvgDb *cvg_send_begin_call(const char *function);
 
-/* Returns the state of an answer.  It and the request are in a context that lasts as long. */
+/*
+ * Begin an answer, and return its state.  The current memory context and the request last as long.
+ */
 typedef void *(*CvgSendBeginFn) (CvgSlice request);
 
-/* Returns the next message, or NULL after the last. */
+/* Return the next message of an answer, or NULL after the last.  Sets whether to compress it. */
 typedef bytea *(*CvgSendNextFn) (void *answer, FunctionCallInfo fcinfo, bool *compress);
 
-/* The body of a function from bytea to SETOF bytea. */
+/* Run one call of a function from bytea to SETOF bytea, whose messages the callbacks produce. */
 extern Datum cvg_send_answer(FunctionCallInfo fcinfo, CvgSendBeginFn begin, CvgSendNextFn next);
 
-/* A snapshot that is taken after this call has every write up to the returned stamps. */
+/* Return a clock of timestamps up to which any snapshot taken after this call has every write. */
 extern CvgSlice cvg_send_horizon(CvgDb *db);
 
-/* cvg_copy_is_settled(), for the row at hand. */
+/* Is the current row of a scan settled?  next_xid was read after the scan's snapshot was taken. */
 extern bool cvg_send_is_settled(CvgRowScan *scan, const CvgCopyBasis *basis, uint64 next_xid);
 
 #endif							/* CVG_COPY_SEND_H */

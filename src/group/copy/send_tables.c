@@ -3,9 +3,15 @@
  * send_tables.c
  *	  converge.copy_tables(): the settled rows of some tables, in the order of their pages.
  *
- * core/copy/bulk_copy.h has the rules and the messages.  Only the tables of the request are
- * locked, and nothing is kept from one call to the next, so the peer can go on after any mark,
- * whatever has happened here meanwhile.
+ * The loaders of a joining node call this function (loaders.c).  core/copy/bulk_copy.h has the
+ * rules and the messages.  Only the tables of the request are locked, and nothing is kept from one
+ * call to the next, so the peer can go on after any mark, whatever has happened here meanwhile.
+ *
+ * Terms:
+ * - basis: the description of the first snapshot of a join.
+ * - settled: a row version that is older than all transactions that ran at the basis.
+ * - mark: a message with the position in a table from which a copy can be resumed.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,9 +39,12 @@
 #define MARK_BYTES		(512 * 1024)
 #define MARK_ROWS		100000
 
-/* A place in a file has the block above these bits, and the offset in them. */
+/*
+ * A position in a table is a TID as one number: the offset in these low bits, the block above them.
+ */
 #define OFFSET_BITS		16
 
+/* The state of one call of converge.copy_tables(). */
 typedef struct Sender
 {
 	CvgCopyBasis basis;
@@ -43,20 +52,21 @@ typedef struct Sender
 	List	   *tables;			/* CvgCopyPosition *: those that have not been begun */
 	List	   *locked;			/* OIDs of those that were locked before the snapshot */
 	Snapshot	snapshot;		/* NULL after the end */
-	uint64		next_xid;		/* after it was taken */
-	CvgMessages ready;
+	uint64		next_xid;		/* read after the snapshot was taken */
+	CvgMessages ready;			/* messages that wait to be returned */
 	uint64		messages;		/* how many were sent */
 
-	/* the table at hand */
+	/* the table that is being sent */
 	MemoryContext table_mcxt;
 	CvgRowScan *scan;			/* NULL: there is none */
 	CvgCopyPosition position;
 	BlockNumber nblocks;
 	uint64		descriptor;
-	int64		bytes;			/* since the last mark, */
-	int			rows;			/* and rows that were read */
+	int64		bytes;			/* queued since the last mark */
+	int			rows;			/* read since the last mark */
 } Sender;
 
+/* Queue a mark with the position in the current table, and the share of its pages that was read. */
 static void
 queue_mark(Sender *s, CvgCopyOutcome outcome)
 {
@@ -70,7 +80,10 @@ queue_mark(Sender *s, CvgCopyOutcome outcome)
 	s->bytes = s->rows = 0;
 }
 
-/* Open a relation if its rows can be sent by their places; otherwise return NULL. */
+/*
+ * Open a relation if it is a replicated heap table, whose rows can be sent by TID; else return
+ * NULL.
+ */
 static Relation
 open_table(Oid relid)
 {
@@ -83,6 +96,11 @@ open_table(Oid relid)
 	return NULL;
 }
 
+/*
+ * Queue the descriptor and the 'H' message of a requested table, and begin to scan it at the
+ * requested position, or at the start if it has been rewritten.  A table that cannot be sent gets
+ * only a mark that refuses it.
+ */
 static void
 begin_table(Sender *s, const CvgCopyPosition *wanted)
 {
@@ -91,6 +109,7 @@ begin_table(Sender *s, const CvgCopyPosition *wanted)
 	MemoryContext old;
 	CvgBuf		buf;
 
+	Assert(s->scan == NULL);
 	s->position = *wanted;
 	if (rel == NULL)
 	{
@@ -115,7 +134,7 @@ begin_table(Sender *s, const CvgCopyPosition *wanted)
 	relation_close(rel, NoLock);
 }
 
-/* Queue a message of rows, and a mark if one is due. */
+/* Queue a message with the next settled rows of the current table, and a mark if one is due. */
 static void
 queue_rows(Sender *s)
 {
@@ -148,6 +167,7 @@ queue_rows(Sender *s)
 		s->scan = NULL;
 }
 
+/* Queue the 'Z' message that ends the answer, and release the snapshot. */
 static void
 queue_end(Sender *s)
 {
@@ -160,7 +180,8 @@ queue_end(Sender *s)
 }
 
 /*
- * A CvgSendBeginFn.  The locks come first: a table that is rewritten is empty to older snapshots.
+ * Decode a request, lock its tables, take a snapshot, and return the Sender.  The locks come first,
+ * because a table that is rewritten is empty to older snapshots.
  */
 static void *
 begin_sending(CvgSlice request)
@@ -198,7 +219,7 @@ begin_sending(CvgSlice request)
 	s->snapshot = RegisterSnapshot(GetLatestSnapshot());
 	s->next_xid = U64FromFullTransactionId(ReadNextFullTransactionId());
 
-	/* a state that is kept outside may be newer than its row */
+	/* flush all that we show: a row state outside the table may be newer than its settled row */
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
 	s->ready.mcxt = CurrentMemoryContext;
 	s->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64,
@@ -208,11 +229,13 @@ begin_sending(CvgSlice request)
 	return s;
 }
 
-/* Queue what comes next. */
+/* Queue the next messages: rows of the current table, the start of the next table, or the end. */
 static void
-go_on(Sender *s)
+queue_next(Sender *s)
 {
 	int			nest = cvg_codec_enter();
+
+	Assert(s->snapshot != NULL);
 
 	/* the peer commits at a mark, which must not wait here while we read on */
 	if (s->rows == 0)
@@ -229,7 +252,7 @@ go_on(Sender *s)
 	cvg_codec_leave(nest);
 }
 
-/* A CvgSendNextFn. */
+/* Return the next message of a Sender, or NULL after the last. */
 static bytea *
 next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 {
@@ -237,12 +260,13 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 	bytea	   *message;
 
 	while ((message = cvg_message_take(&s->ready)) == NULL && s->snapshot != NULL)
-		go_on(s);
+		queue_next(s);
 	s->messages++;
 	*compress = s->compress;
 	return message;
 }
 
+/* converge.copy_tables(): return the settled rows of the requested tables. */
 CVG_FUNCTION(copy_tables)
 {
 	return cvg_send_answer(fcinfo, begin_sending, next_message);

@@ -3,8 +3,9 @@
  * snapshot.c
  *	  converge.copy_start() and snapshot(): the first snapshot for a node that joins.
  *
- * copy_start() sends the basis of a copy in parts (core/copy/bulk_copy.h), the list of tables, and
- * the rows of our own schema.  Before that, the node has snapshot() list the tables' definitions.
+ * The receiver of the joining node calls these functions (join_rows.c).  copy_start() sends the
+ * basis (core/copy/bulk_copy.h), the list of tables, and the rows of schema converge.  Before that,
+ * the node has snapshot() list the tables' definitions.
  *
  * A node of 0.4.0 or earlier has snapshot() send everything instead: rows, tombstones, the progress
  * of each origin, the stable clock, and the tail of the log.  core/copy/newcomer.h decides what
@@ -13,6 +14,16 @@
  * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
  * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
  * rows from it.
+ *
+ * Terms:
+ * - basis: the description of the first snapshot of a join.
+ * - origin: a replica id as the author of entries.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - watermark: a seq up to which each local entry has committed, or never will.
+ * - floor: for each origin, the seq after which the log has all entries.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - tail of the log: the change log entries that some member still lacks.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -68,6 +79,7 @@ typedef enum Phase
 	SENT
 } Phase;
 
+/* The state of one call of copy_start() or snapshot(). */
 typedef struct Copy
 {
 	CvgDb	   *db;
@@ -76,12 +88,13 @@ typedef struct Copy
 	Phase		phase;
 	bool		compress;
 	uint64		messages;		/* how many were sent */
-	CvgMessages ready;
+	CvgMessages ready;			/* messages that wait to be returned */
 
 	CvgRowScan *rows;
 	CvgTailReader *tail;		/* NULL: no entries come along */
 } Copy;
 
+/* Queue the 'T' message with the name, key, options and history of a table. */
 static void
 queue_table(Copy *copy, const CvgJoinTable *table)
 {
@@ -121,7 +134,11 @@ list_tables(Copy *copy)
  * ----------------------------------------------------------------
  */
 
-/* The last of our entries up to the watermark, which may be a hole itself. */
+/*
+ * Return the seq of an origin's last entry up to the watermark, or 0 if the log has none, and set
+ * *stamp to its timestamp.  The watermark itself may be the seq of an aborted transaction.
+ * *last_seq is set to the last entry that the snapshot shows, which may be later.
+ */
 static int64
 last_entry(int32 origin, Snapshot snapshot, int64 watermark, int64 floor, int64 *last_seq,
 		   CvgStamp *stamp)
@@ -131,6 +148,8 @@ last_entry(int32 origin, Snapshot snapshot, int64 watermark, int64 floor, int64 
 	*last_seq = cvg_log_last(origin, snapshot, stamp);
 	if (*last_seq <= watermark)
 		return *last_seq;
+
+	/* the log is scanned forwards, so search ever wider ranges below the watermark */
 	for (int64 step = 64; found == 0 && watermark - step / 2 > floor; step *= 16)
 	{
 		CvgLogScan *scan = cvg_log_scan_begin(origin, Max(watermark - step, floor) + 1,
@@ -149,7 +168,7 @@ last_entry(int32 origin, Snapshot snapshot, int64 watermark, int64 floor, int64 
 	return found;
 }
 
-/* The entries of the clocks in the first message. */
+/* The elements of the four clocks in a CvgJoinStart, one for each origin. */
 typedef struct Clocks
 {
 	int			n;
@@ -159,6 +178,10 @@ typedef struct Clocks
 	CvgClockEntry floor[CVG_MAX_ORIGINS];
 } Clocks;
 
+/*
+ * Add an origin to the clocks.  Its floor is set so that the tail has what one of the members
+ * lacks.
+ */
 static void
 add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
 {
@@ -166,6 +189,7 @@ add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members
 	int64		acknowledged = cvg_members_acknowledged(members, nmembers, id);
 	int			i = clocks->n++;
 
+	Assert(clocks->n < CVG_MAX_ORIGINS);
 	clocks->progress[i] = (CvgClockEntry) {id, origin->seq};
 	clocks->stamps[i] = (CvgClockEntry) {id, origin->stamp};
 	clocks->horizon[i] = (CvgClockEntry) {id, origin->horizon};
@@ -173,6 +197,10 @@ add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members
 		(CvgClockEntry) {id, cvg_newcomer_log_after(acknowledged, origin->floor, origin->seq)};
 }
 
+/*
+ * Fill in *start with the progress, floors and stable clock that go with a snapshot.  Our own
+ * entries count up to the watermark.  The clocks are palloc'ed.  Takes CvgDb.lock.
+ */
 void
 cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStart *start)
 {
@@ -197,7 +225,7 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 	{
 		CvgOriginSlot *origin = &origins[i];
 
-		/* converge.progress says how much of it is in the rows */
+		/* shared memory may be ahead; the snapshot's converge.progress matches the rows */
 		origin->seq = 0;
 		for (const CvgProgressRow *row = rows; row < rows + nrows; row++)
 		{
@@ -230,6 +258,7 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 	start->latest = cvg_last_stamp(db);
 }
 
+/* Call cvg_snapshot_describe() for the snapshot of a Copy. */
 static void
 describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 {
@@ -244,8 +273,9 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
  */
 
 /*
- * A CvgTableFn.  Send the table's history again: it may have changed since the tables were listed,
- * and a name may mean another column now.  Its description has its strategies.
+ * Queue the 'T' message and the descriptor of a table, before its rows.  The history is sent again
+ * because it may have changed since the tables were listed, and a name may mean another column now.
+ * The descriptor carries the merge strategies.
  */
 static void
 begin_table(CvgRel *root, void *arg)
@@ -269,6 +299,7 @@ begin_table(CvgRel *root, void *arg)
 	cvg_message_put_described(&copy->ready, root, root->desc->hash);
 }
 
+/* Queue the message with rows in *out, unless it is empty, and begin a new buffer. */
 static void
 end_rows(Copy *copy, CvgBuf *out)
 {
@@ -278,7 +309,8 @@ end_rows(Copy *copy, CvgBuf *out)
 }
 
 /*
- * A message without rows says that those of the next one are visible here.  Older nodes ignore it.
+ * Queue a message without rows, which says that the rows of the next message are visible here, and
+ * neither deleted nor quarantined.  Older nodes ignore it.
  */
 static void
 announce_live_rows(Copy *copy, uint64 descriptor)
@@ -290,7 +322,10 @@ announce_live_rows(Copy *copy, uint64 descriptor)
 	cvg_message_put(&copy->ready, &buf);
 }
 
-/* Queue some rows, each with the description that it was made with; false after the last. */
+/*
+ * Queue the next rows of the scan, each with the descriptor that it was written with.  Returns
+ * false after the last.
+ */
 static bool
 queue_rows(Copy *copy)
 {
@@ -332,7 +367,7 @@ queue_rows(Copy *copy)
  * ----------------------------------------------------------------
  */
 
-/* The size of a relation with its TOAST table. */
+/* Return the size in bytes of a relation with its TOAST table. */
 static int64
 size_of(Oid relid)
 {
@@ -345,7 +380,7 @@ size_of(Oid relid)
 	return bytes;
 }
 
-/* Queue a message about a table or partition, unless it is empty. */
+/* Queue the 'L' message with the name and size of a table or partition, unless it has no pages. */
 static void
 queue_leaf(Copy *copy, Oid relid)
 {
@@ -364,7 +399,10 @@ queue_leaf(Copy *copy, Oid relid)
 	cvg_message_put(&copy->ready, &buf);
 }
 
-/* Describe the users' tables, and return the OIDs of those of our own schema. */
+/*
+ * Queue the messages that describe the users' tables and their partitions.  Returns the OIDs of the
+ * replicated tables in schema converge.
+ */
 static List *
 queue_leaves(Copy *copy)
 {
@@ -391,7 +429,7 @@ queue_leaves(Copy *copy)
 	return own;
 }
 
-/* A transaction id of a current snapshot, with its epoch. */
+/* Return a recent transaction id with its epoch. */
 static uint64
 full_xid(TransactionId xid)
 {
@@ -405,7 +443,10 @@ full_xid(TransactionId xid)
  * ----------------------------------------------------------------
  */
 
-/* Wait until we have the asker's own entries, which would be lost when it takes our rows. */
+/*
+ * Wait until we have applied the caller's own entries up to last_seq, whose changes would be lost
+ * when it takes our rows.  Raises an error after ENTRIES_MS.
+ */
 static void
 await_entries(CvgDb *db, int64 last_seq)
 {
@@ -432,25 +473,32 @@ await_entries(CvgDb *db, int64 last_seq)
 	ConditionVariableCancelSleep();
 }
 
+/* Return the seq up to which each of our entries has committed, or never will. */
 static int64
 read_watermark(void *arg)
 {
 	return cvg_log_own_watermark(((Copy *) arg)->db);
 }
 
+/* Take and register the snapshot of a Copy. */
 static void
 take_snapshot(void *arg)
 {
+	Assert(((Copy *) arg)->snapshot == NULL);
 	((Copy *) arg)->snapshot = RegisterSnapshot(GetLatestSnapshot());
 }
 
+/* Flush the WAL, so that a crash cannot lose what the snapshot shows. */
 static void
 flush_all(void *arg)
 {
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
 }
 
-/* Check the caller.  The result is in the current context, which lasts as long as the answer. */
+/*
+ * Check the caller, and return a new Copy.  The current memory context must last as long as the
+ * answer.
+ */
 static Copy *
 begin_copy(const char *function)
 {
@@ -463,7 +511,10 @@ begin_copy(const char *function)
 	return copy;
 }
 
-/* Take the snapshot and queue its description.  Returns up to where it has all writes. */
+/*
+ * Lock the tables, take the snapshot, and queue the 'S' message that describes it.  last_seq is the
+ * caller's last entry.  Returns a clock up to which the snapshot contains all writes.
+ */
 static CvgSlice
 queue_start(Copy *copy, int64 last_seq)
 {
@@ -481,7 +532,7 @@ queue_start(Copy *copy, int64 last_seq)
 	return horizon;
 }
 
-/* A CvgSendBeginFn. */
+/* Begin the answer to a call of converge.snapshot(), and return its Copy. */
 static void *
 begin_snapshot(CvgSlice request)
 {
@@ -507,7 +558,7 @@ begin_snapshot(CvgSlice request)
 	return copy;
 }
 
-/* A CvgSendBeginFn. */
+/* Begin the answer to a call of converge.copy_start(), and return its Copy. */
 static void *
 begin_copy_start(CvgSlice request)
 {
@@ -535,6 +586,7 @@ begin_copy_start(CvgSlice request)
 	return copy;
 }
 
+/* Queue the 'Z' message that ends the answer, and release the snapshot. */
 static void
 queue_end(Copy *copy)
 {
@@ -545,13 +597,14 @@ queue_end(Copy *copy)
 	UnregisterSnapshot(copy->snapshot);
 }
 
-/* Queue what comes next, in the order in which it is needed. */
+/* Queue the next messages of the current phase, and advance the phase when it has no more. */
 static void
-go_on(Copy *copy)
+queue_next(Copy *copy)
 {
 	int			nest = cvg_codec_enter();
 	bool		more = false;
 
+	Assert(copy->phase != SENT);
 	CHECK_FOR_INTERRUPTS();
 	if (copy->phase == SEND_ROWS)
 		more = queue_rows(copy);
@@ -564,7 +617,7 @@ go_on(Copy *copy)
 	cvg_codec_leave(nest);
 }
 
-/* A CvgSendNextFn. */
+/* Return the next message of a Copy, or NULL after the last. */
 static bytea *
 next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 {
@@ -572,17 +625,21 @@ next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 	bytea	   *message;
 
 	while ((message = cvg_message_take(&copy->ready)) == NULL && copy->phase != SENT)
-		go_on(copy);
+		queue_next(copy);
 	copy->messages++;
 	*compress = copy->compress;
 	return message;
 }
 
+/* converge.snapshot(): return the list of replicated tables, or all rows for an older node. */
 CVG_FUNCTION(snapshot)
 {
 	return cvg_send_answer(fcinfo, begin_snapshot, next_message);
 }
 
+/*
+ * converge.copy_start(): return the basis of a join, the tables, and the rows of schema converge.
+ */
 CVG_FUNCTION(copy_start)
 {
 	return cvg_send_answer(fcinfo, begin_copy_start, next_message);
