@@ -1,9 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * listing.c
- *	  What the voters have agreed to.
+ *	  Asking the voters who they are and which leases they have granted.
  *
- * Reading needs no promises, so the session asks the voters directly.
+ * converge.leases() calls this file, and so do the checks before a node leaves or is removed.
+ * Reading needs no promises from the voters, and writes nothing.  So the session connects to them
+ * itself, without the background worker.  core/majority/ask.h decides whom to ask (the *targets*),
+ * and when the answers are enough.
+ *
+ * Terms:
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ * - lease: a named lock with a time limit, which at most one node holds.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,14 +23,14 @@
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 
-/* Give the question an answer.  A CvgVoterAnswerFn. */
+/* Pass a voter's answer to the CvgAsk that the call belongs to. */
 static void
-hear(CvgVoterCall call, CvgSlice answer)
+deliver_answer(CvgVoterCall call, CvgSlice answer)
 {
 	cvg_ask_answer(call.owner, call.target, call.turn, answer, cvg_boot_clock());
 }
 
-/* Ask this node, which is that target. */
+/* Answer the current request locally.  "target" is this node's index among the targets. */
 static void
 ask_ourselves(CvgDb *db, CvgAsk *ask, int target)
 {
@@ -32,16 +39,17 @@ ask_ourselves(CvgDb *db, CvgAsk *ask, int target)
 	CvgTrusted	caller;
 	CvgSlice	answer;
 
+	Assert(IsTransactionState());
 	cvg_ask_request(ask, target, &request);
 	caller = cvg_trusted_begin();
 	answer = cvg_vote_here(db, cvg_buf_slice(&request));
 	MemoryContextSwitchTo(caller.mcxt);
 	answer = cvg_slice_copy(answer);
 	cvg_trusted_end(&caller);
-	hear(call, answer);
+	deliver_answer(call, answer);
 }
 
-/* Ask every target of the current phase whose link is free. */
+/* Send the current request to each target that is still to be asked, and whose link is free. */
 static void
 ask_targets(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
 {
@@ -61,14 +69,15 @@ ask_targets(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
 }
 
 /*
- * Carry a question through.  It fails when an attempt has failed after the timeout, and each node
- * has had its time to connect.  Returns why, or NULL.
+ * Ask until the listing is complete, and return NULL.  Gives up, and returns the reason, when an
+ * attempt has failed after converge.consistency_timeout and no connection is still being opened.
  */
 static char *
 await_listing(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
 {
 	int64		give_up_at = cvg_boot_clock() + cvg_consistency_timeout_ms * INT64CONST(1000);
 
+	Assert(ask->wish == CVG_ASK_LIST);
 	for (ask_targets(db, links, ask); ask->phase != CVG_ASK_DONE; ask_targets(db, links, ask))
 	{
 		bool		opening = cvg_voter_links_opening(links, &ask->targets, false);
@@ -91,7 +100,7 @@ await_listing(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
 const CvgAsk *
 cvg_list_votes(CvgDb *db, char **problem)
 {
-	CvgVoterLinks *links = cvg_voter_links_create(db, "pg_converge leases()", hear);
+	CvgVoterLinks *links = cvg_voter_links_create(db, "pg_converge leases()", deliver_answer);
 	CvgAsk	   *ask = palloc0_object(CvgAsk);
 
 	cvg_all_members(db, &ask->members);

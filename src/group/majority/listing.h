@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * listing.h
- *	  What the voters have agreed to.
+ *	  Asking the voters who they are and which leases they have granted.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,12 +13,16 @@
 #include "core/majority/ask.h"
 #include "node/shmem.h"
 
-/* The voters and their leases; NULL if no majority answers, and then *problem says why. */
+/*
+ * Return the finished CvgAsk with the voters and their leases, palloc'ed.  Returns NULL if no
+ * majority answers, and sets *problem to the reason.  Needs a transaction.
+ */
 extern const CvgAsk *cvg_list_votes(CvgDb *db, char **problem);
 
 /*
- * Like cvg_is_voter(), but false if a majority knows of later voters without that node.  Voters are
- * changed by a majority, and the others are not told.
+ * Is a node a voter?  Unlike cvg_is_voter(), this asks the voters, and returns false if a majority
+ * knows of a later set without that node.  Voters are changed by a majority, and the others are not
+ * told.
  */
 extern bool cvg_is_still_voter(CvgDb *db, const char *node_name);
 

@@ -1,10 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * unique_values.c
- *	  Taking values of guarded indexes for the current transaction.
+ *	  Reserving values of guarded indexes for the current transaction.
+ *
+ * replication/capture/guarded.c calls cvg_places_take() for the rows that a transaction writes.  We
+ * have a majority of the voters record our bids, and they return the rivals.  Then we wait until
+ * each rival is *seen*: its transaction has ended, and its rows are here.  After that the local
+ * index decides whether the value is free.  core/majority/bids.h has the protocol.
  *
  * We wait for a rival by watching its node's horizon, which comes with every report.  Other
  * transactions on that node can hold the horizon back, so we also ask the node directly.
+ *
+ * Terms:
+ * - guarded index: a unique index that is enforced across all nodes.
+ * - place: the hash of a guarded index and one of its values.
+ * - bid: a transaction's request for a place, which the voters record.
+ * - rival: another transaction's bid for the same place.
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,6 +47,7 @@
 #define NEWS_MS			1000
 #define MAX_DOUBLED		5			/* ask about an open rival less and less often */
 
+/* A rival of the current transaction, and what its node has said about it. */
 typedef struct Rival
 {
 	CvgBid		bid;
@@ -40,22 +55,24 @@ typedef struct Rival
 	int64		over_in;		/* its node's last entry when it ended; -1: it may still run */
 } Rival;
 
-typedef struct Taking
+/* The state of one call of cvg_places_take(). */
+typedef struct Reservation
 {
 	CvgDb	   *db;
-	CvgBidderSlot *slot;
+	CvgBidderSlot *slot;		/* this backend's, in shared memory */
 	TimestampTz deadline;
-	int			n;
+	int			n;				/* elements of "rivals" in use */
 	Rival		rivals[CVG_MAX_RIVALS + CVG_MAX_AHEAD];
 	int			nahead;			/* how many rivals we have yielded to */
-	int			looks;
+	int			looks;			/* how often we have checked the rivals and had to wait */
 	char		problem[CVG_ERROR_LEN];
-} Taking;
+} Reservation;
 
 static bool bids = false;		/* this transaction has a stamp in its slot */
 
+/* Has converge.consistency_timeout passed since the reservation began? */
 static bool
-is_late(const Taking *t)
+is_late(const Reservation *t)
 {
 	return cvg_has_come(t->deadline, GetCurrentTimestamp(), cvg_consistency_timeout_ms);
 }
@@ -83,7 +100,10 @@ cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in)
 	return cvg_bid_is_seen(bid, &facts);
 }
 
-/* Find the node that currently has this replica id; false if none does. */
+/*
+ * Copy the name of the member that has this replica id now into node_name.  Returns false if none
+ * has.
+ */
 static bool
 find_node(CvgDb *db, const char *replica_id, char *node_name)
 {
@@ -121,8 +141,9 @@ cvg_places_await_news(CvgDb *db)
 	return kick;
 }
 
+/* Raise the serialization failure for a conflict with the first rival in t->rivals. */
 pg_noreturn static void
-report_rival(Taking *t, const char *hint)
+report_rival(Reservation *t, const char *hint)
 {
 	char		node_name[CVG_NAME_LEN];
 	const char *id = t->n > 0 ? t->rivals[0].bid.replica_id : "";
@@ -137,9 +158,12 @@ report_rival(Taking *t, const char *hint)
 			 errhint("%s", hint)));
 }
 
-/* Ask a rival's node about the state of its bid. */
+/*
+ * Ask a rival's node about its bid, and record the answer in *rival.  Raises an error if the two
+ * transactions wait for each other and ours has to abort.
+ */
 static void
-ask_about(Taking *t, Rival *rival)
+ask_about(Reservation *t, Rival *rival)
 {
 	CvgQuestion question = {.wish = CVG_ASK_RIVAL,
 							.patience = RIVAL_US,
@@ -148,6 +172,7 @@ ask_about(Taking *t, Rival *rival)
 
 	if (!find_node(t->db, rival->bid.replica_id, question.voters[0]))
 	{
+		/* no member has that replica id, so the bid is over if the id is gone for good */
 		if (cvg_life_has_ended(t->db, rival->bid.replica_id, cvg_places_await_news(t->db)))
 			rival->over_in = 0;
 		return;
@@ -169,8 +194,9 @@ ask_about(Taking *t, Rival *rival)
  * ----------------------------------------------------------------
  */
 
+/* Add a bid to the rivals, unless its transaction is listed already or the array is full. */
 static void
-add_rival(Taking *t, const CvgBid *bid)
+add_rival(Reservation *t, const CvgBid *bid)
 {
 	for (int i = 0; i < t->n; i++)
 	{
@@ -184,7 +210,7 @@ add_rival(Taking *t, const CvgBid *bid)
 
 /* Move the rivals we still wait for to the front, and return their number. */
 static int
-sort_rivals(Taking *t)
+sort_rivals(Reservation *t)
 {
 	int			left = 0;
 
@@ -200,12 +226,16 @@ sort_rivals(Taking *t)
 	return left;
 }
 
-/* Publish whom we wait for, and pick up the rivals that were allowed to go ahead of us. */
+/*
+ * Publish the first "left" rivals, for which we wait, in our slot.  Add to the rivals those that
+ * were allowed to go ahead of us meanwhile.
+ */
 static void
-exchange_rivals(Taking *t, int left)
+exchange_rivals(Reservation *t, int left)
 {
 	CvgBid		ahead[CVG_MAX_AHEAD];
 
+	Assert(left <= t->n);
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	t->slot->bidder.nrivals = Min(left, CVG_MAX_AHEAD);
 	for (int i = 0; i < t->slot->bidder.nrivals; i++)
@@ -218,11 +248,11 @@ exchange_rivals(Taking *t, int left)
 }
 
 /*
- * Wait for the entry in which a rival committed; ERROR if it cannot arrive.  False if there is
- * none.
+ * Wait for the change log entry of a rival that is known to have ended, and return true.  Returns
+ * false if there is no such rival, and raises an error if the entry does not arrive.
  */
 static bool
-await_entries(Taking *t)
+await_entries(Reservation *t)
 {
 	for (int i = 0; i < t->n; i++)
 	{
@@ -239,9 +269,12 @@ await_entries(Taking *t)
 	return false;
 }
 
-/* Wait until all rivals are seen. */
+/*
+ * Wait until all rivals are seen, and then hold the places, unless the voters had more rivals than
+ * fit into the slot.  Raises an error at the deadline.
+ */
 static void
-await_rivals(Taking *t)
+await_rivals(Reservation *t)
 {
 	for (;;)
 	{
@@ -263,6 +296,8 @@ await_rivals(Taking *t)
 			report_rival(t, "Retry the transaction.");
 		if (await_entries(t))
 			continue;
+
+		/* ask at looks 0, 1, 2, 4, 8, ..., and then at a fixed interval */
 		if ((t->looks & (t->looks - 1)) == 0 || t->looks % (1 << MAX_DOUBLED) == 0)
 		{
 			for (int i = 0; i < left; i++)
@@ -276,14 +311,18 @@ await_rivals(Taking *t)
 	}
 }
 
-/* Have a majority record our bids; false means try again. */
+/*
+ * Have a majority record our bids, which puts the rivals into our slot.  Returns false if the
+ * caller should try again, and raises an error at the deadline.
+ */
 static bool
-ask_voters(Taking *t)
+ask_voters(Reservation *t)
 {
 	CvgQuestion question = {.wish = CVG_ASK_BID,
 							.patience = VOTE_US,
 							.session = t->slot - cvg_bidders};
 
+	Assert(bids);
 	cvg_question(t->db, &question);
 	if (question.result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();
@@ -303,11 +342,13 @@ ask_voters(Taking *t)
 	return question.result == CVG_ASK_NOTED && !question.behind;
 }
 
+/* Put the wanted places into our slot.  All bids of a transaction have the same timestamp. */
 static void
 start_bidding(CvgDb *db, CvgBidderSlot *slot, const uint64 *places, int n)
 {
 	CvgStamp	stamp = bids ? slot->bidder.stamp : cvg_xactlog_stamp(db);
 
+	Assert(n <= CVG_MAX_BIDS);
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	slot->dboid = MyDatabaseId;
 	slot->bidder.stamp = stamp;
@@ -321,7 +362,7 @@ start_bidding(CvgDb *db, CvgBidderSlot *slot, const uint64 *places, int n)
 void
 cvg_places_take(CvgDb *db, const uint64 *places, int n)
 {
-	Taking	   *t = palloc0(sizeof(Taking));
+	Reservation *t = palloc0(sizeof(Reservation));
 	bool		more;
 
 	(void) cvg_my_inflight();	/* make sure that searches for bidders reach our slot */
@@ -344,7 +385,7 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 	pfree(t);
 }
 
-/* End this transaction's bids. */
+/* End this transaction's bids, at commit or abort. */
 void
 cvg_bids_at_end(CvgXactEnd end)
 {

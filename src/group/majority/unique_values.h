@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * unique_values.h
- *	  Taking values of guarded indexes for the current transaction.
+ *	  Reserving values of guarded indexes for the current transaction.
  *
  * The protocol is in core/majority/bids.h.  A place is the hash of a guarded index and a value.
  *
@@ -22,17 +22,21 @@
 extern void cvg_places_take(CvgDb *db, const uint64 *places, int n);
 
 /*
- * Is the transaction of this bid over, and are its rows here?  over_in is its node's last entry
- * when it was, or -1.  Takes CvgDb.lock.
+ * Has the transaction of this bid ended, and are its rows here?  over_in is the last entry of its
+ * node when it had ended, or -1 if that is unknown.  Takes CvgDb.lock.
  */
 extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in);
 
 /*
- * Wait briefly for the latest writes of the reachable nodes.  Returns the kick that asked for them.
+ * Wait up to a second for the latest writes of the reachable nodes.  Returns the number of the
+ * cvg_kick() that asked for them.
  */
 extern uint64 cvg_places_await_news(CvgDb *db);
 
-/* Tell a rival's node the state of our bid with this stamp. */
+/*
+ * Return the state of the local transaction that bids with this timestamp, for the rival "asker".
+ * Sets *last_seq to our last committed entry, which includes that transaction if it has ended.
+ */
 extern CvgBidWord cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker,
 									int64 *last_seq);
 

@@ -3,6 +3,20 @@
  * vote.c
  *	  This node as a voter: converge.vote().
  *
+ * The asker of another node calls converge.vote(), and our own asker calls cvg_vote_here().
+ * core/majority/vote.h decides on the requests that concern a voter's durable state.  Three kinds
+ * go to any member, and are answered here: to drop a lease, to say whether a bid has ended, and to
+ * begin guarding an index.  The manager also has old bids deleted here.
+ *
+ * Terms:
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ * - asker: the background worker that sends requests to the voters (vote_worker.c).
+ * - lease: a named lock with a time limit, which at most one node holds.
+ * - guarded index: a unique index that is enforced across all nodes.
+ * - place: the hash of a guarded index and one of its values.
+ * - bid: a transaction's request for a place, which the voters record.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -31,7 +45,10 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* This node's current identity as a voter; palloc'ed. */
+/*
+ * Return this node's replica id, palloc'ed, and its clock, as a voter needs them.  Takes
+ * CvgDb.lock.
+ */
 static CvgVoterSelf
 voter_self(CvgDb *db)
 {
@@ -73,6 +90,7 @@ cvg_guard_put(const char *table, const char *index, const char *definition, CvgB
 	cvg_put_slice(out, cvg_slice_cstring(definition));
 }
 
+/* Read the next string that cvg_guard_put() has written.  Raises an error if it is malformed. */
 static char *
 next_part(CvgReader *r)
 {
@@ -85,7 +103,9 @@ next_part(CvgReader *r)
 	return cvg_slice_string(part);
 }
 
-/* Check that the same index exists here, and lock its table against writers. */
+/*
+ * Lock a table against writers, and raise an error unless it has this index with this definition.
+ */
 static void
 check_index(const char *table, const char *index, const char *definition)
 {
@@ -103,8 +123,9 @@ check_index(const char *table, const char *index, const char *definition)
 				 errmsg("index \"%s\" has a different definition on this node", index)));
 }
 
+/* Does converge.guards have this index with this definition? */
 static bool
-is_noted(const char *table, const char *index, const char *definition)
+is_guarded(const char *table, const char *index, const char *definition)
 {
 	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(table))
 	{
@@ -114,7 +135,11 @@ is_noted(const char *table, const char *index, const char *definition)
 	return false;
 }
 
-/* ERROR if the index is missing here, or defined differently. */
+/*
+ * Answer a request to guard an index with our last entry, or refuse it if we lack the entries that
+ * it names, or the index's row in converge.guards.  The node that asks adds that row.  Raises an
+ * error if the index is missing here, or defined differently.
+ */
 static void
 guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 {
@@ -126,6 +151,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	bool		ours = strcmp(req->asker, req->voter) == 0;
 	bool		behind;
 
+	Assert(req->kind == CVG_VOTE_GUARD);
 	table = next_part(&r);
 	index = next_part(&r);
 	definition = next_part(&r);
@@ -139,7 +165,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	LWLockRelease(&db->lock);
 	if (!behind)
 		check_index(table, index, definition);
-	if (behind || (!ours && !is_noted(table, index, definition)))
+	if (behind || (!ours && !is_guarded(table, index, definition)))
 	{
 		cvg_vote_say(CVG_VOTE_REFUSED, out);
 		return;
@@ -155,11 +181,15 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Answer a request to stop holding a lease.  It is ignored if it is for another of our replica ids.
+ */
 static void
 drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 {
 	bool		mine = strcmp(req->voter, self->replica_id) == 0;
 
+	Assert(req->kind == CVG_VOTE_DROP);
 	if (mine)
 		cvg_own_lease_drop(req->name + 1, req->age);
 	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, out);
@@ -174,6 +204,7 @@ answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, Cvg
 	CvgBidWord	word;
 	int64		last_seq;
 
+	Assert(req->kind == CVG_VOTE_RIVAL);
 	cvg_get_bid(&r, &asker);
 	if (strcmp(req->voter, self->replica_id) != 0 || !cvg_reader_ok(&r))
 	{
@@ -192,6 +223,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	CvgVoteRequest req;
 	CvgBuf		out = cvg_new_buf();
 
+	Assert(IsTransactionState());
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
 	cvg_duplicate_check_vote(db, cvg_slice_cstring(req.asker));
 	/* three kinds of requests do not concern the durable state of a voter */
@@ -210,11 +242,12 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
 
 		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_LIFE)
-			cvg_mend_voters(db);
+			cvg_repair_voters(db);
 	}
 	return cvg_buf_slice(&out);
 }
 
+/* converge.vote(): answer one request of another node's asker. */
 CVG_FUNCTION(vote)
 {
 	CvgDb	   *db = cvg_db();
@@ -249,7 +282,7 @@ CVG_FUNCTION(vote)
  * ----------------------------------------------------------------
  */
 
-/* What this node had at one point in time. */
+/* The mark: what this node had applied at one time.  The bids that it covers are forgotten next. */
 static struct
 {
 	TimestampTz at;				/* 0: none */
@@ -258,6 +291,7 @@ static struct
 	MemoryContext mcxt;			/* holds both */
 }			mark;
 
+/* Set the mark to what this node has applied now.  A witness goes by the members' reports. */
 static void
 set_mark(CvgDb *db)
 {
@@ -277,8 +311,9 @@ set_mark(CvgDb *db)
 	MemoryContextSwitchTo(old);
 }
 
+/* Have all members applied the entries up to the mark?  Takes CvgDb.lock. */
 static bool
-all_have_it(CvgDb *db)
+all_reached_mark(CvgDb *db)
 {
 	bool		all = true;
 
@@ -291,8 +326,8 @@ all_have_it(CvgDb *db)
 }
 
 /*
- * Forget the bids that the mark covers.  The note that they are forgotten commits before they are
- * deleted.
+ * Delete the bids that the mark covers.  First commit the record that later bidders need the mark's
+ * entries in their place.
  */
 static void
 forget_bids(CvgDb *db)
@@ -302,6 +337,7 @@ forget_bids(CvgDb *db)
 	CvgBid	   *oldest;
 	int			n;
 
+	Assert(mark.at != 0);
 	cvg_sql_begin();
 	n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
 	if (n > 0)
@@ -322,7 +358,8 @@ forget_bids(CvgDb *db)
 void
 cvg_bids_tend(CvgDb *db)
 {
-	if (mark.at != 0 && !all_have_it(db) &&
+	Assert(!IsTransactionOrTransactionBlock());
+	if (mark.at != 0 && !all_reached_mark(db) &&
 		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(),
 									Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
 		return;

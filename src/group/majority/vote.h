@@ -13,7 +13,7 @@
 #include "core/majority/vote.h"
 #include "node/shmem.h"
 
-/* Is that node a voter, as far as we know?  This node need not be one. */
+/* Is the named node a voter, as far as this node knows?  This node need not be one. */
 extern bool cvg_is_voter(const char *node_name);
 
 /*

@@ -3,6 +3,20 @@
  * vote_request.c
  *	  How a session puts a question to the voters, and the leases that this node has won.
  *
+ * A session puts a question into a slot in shared memory, starts or wakes the asker, and sleeps
+ * until the answer is in the slot.  The callers are the SQL functions for leases and voters, and
+ * unique_values.c.  The second half of the file keeps the list of this node's leases, which
+ * sessions and the asker share.
+ *
+ * A lease is *in doubt* if voters may count it as this node's, although the node does not hold it.
+ * The asker releases such leases.
+ *
+ * Terms:
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ * - lease: a named lock with a time limit, which at most one node holds.
+ * - asker: the background worker that sends requests to the voters (vote_worker.c).
+ * - question: what a session wants from the voters; it may take several rounds of requests.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -18,10 +32,12 @@
 #include "utils/timestamp.h"
 
 #define LOOK_MS		100			/* how often to check that the asker runs */
+
+/* The least time between two repairs of the voters. */
 #define MEND_US		INT64CONST(5000000)
 #define START_US	INT64CONST(5000000) /* start it again if it has not appeared by then */
 
-/* Whoever made this node drop a lease has this long to release it, before the node does. */
+/* A node that makes this node drop a lease has this long to release it, before this node does. */
 #define DROPPED_US	INT64CONST(5000000)
 
 /* After this long, no request for an expired or revoked lease can still be in progress. */
@@ -47,7 +63,7 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	LWLockRelease(&db->lock);
 }
 
-/* Wake or start the asker; false if no worker slot is free. */
+/* Wake the asker, or start it.  Returns false if no worker slot is free. */
 static bool
 wake_asker(CvgDb *db)
 {
@@ -71,6 +87,7 @@ wake_asker(CvgDb *db)
 	return false;
 }
 
+/* Wake or start the asker, and raise an error if no worker slot is free. */
 static void
 need_asker(CvgDb *db)
 {
@@ -81,7 +98,7 @@ need_asker(CvgDb *db)
 				 errhint("Increase max_worker_processes.")));
 }
 
-/* Queue a question; NULL if all slots are taken. */
+/* Copy a question into a free slot in shared memory, and return the slot; NULL if all are taken. */
 static CvgQuestion *
 put_question(const CvgQuestion *question)
 {
@@ -104,9 +121,12 @@ put_question(const CvgQuestion *question)
 	return slot;
 }
 
-/* Withdraw a question after an error or at exit. */
+/*
+ * Withdraw the question in the slot "arg", after an error or at exit.  If the asker is working on
+ * it, the asker frees the slot.
+ */
 static void
-give_up(int code, Datum arg)
+withdraw_question(int code, Datum arg)
 {
 	CvgQuestion *slot = (CvgQuestion *) DatumGetPointer(arg);
 
@@ -115,6 +135,7 @@ give_up(int code, Datum arg)
 	LWLockRelease(&cvg_shared->majority.lock);
 }
 
+/* Wait until the question in a slot is answered, copy it to *question, and free the slot. */
 static void
 wait_for_answer(CvgDb *db, CvgQuestion *slot, CvgQuestion *question)
 {
@@ -144,6 +165,7 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 	ConditionVariable *answered = &cvg_shared->majority.answered;
 	CvgQuestion *slot;
 
+	Assert(!LWLockHeldByMe(&cvg_shared->majority.lock));
 	cvg_await_members(db);
 	while ((slot = put_question(question)) == NULL)
 	{
@@ -160,15 +182,15 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 									cvg_wait_event(CVG_WAIT_MAJORITY));
 	}
 	ConditionVariableCancelSleep();
-	PG_ENSURE_ERROR_CLEANUP(give_up, PointerGetDatum(slot));
+	PG_ENSURE_ERROR_CLEANUP(withdraw_question, PointerGetDatum(slot));
 	{
 		wait_for_answer(db, slot, question);
 	}
-	PG_END_ENSURE_ERROR_CLEANUP(give_up, PointerGetDatum(slot));
+	PG_END_ENSURE_ERROR_CLEANUP(withdraw_question, PointerGetDatum(slot));
 }
 
 void
-cvg_mend_voters(CvgDb *db)
+cvg_repair_voters(CvgDb *db)
 {
 	CvgAsker   *asker = cvg_asker(db);
 	CvgQuestion question = {.wish = CVG_ASK_MEND, .unattended = true, .patience = 2 * MEND_US};
@@ -212,12 +234,13 @@ cvg_report_no_majority(const char *problem)
  * ----------------------------------------------------------------
  */
 
-/* The caller holds the lock. */
+/* Return the slot of this database's lease with that name, or NULL. */
 static CvgOwnLease *
 find_lease(const char *name)
 {
 	CvgMajority *m = &cvg_shared->majority;
 
+	Assert(LWLockHeldByMe(&m->lock));
 	for (int i = 0; i < m->nleases; i++)
 	{
 		if (m->leases[i].dboid == MyDatabaseId && strcmp(m->leases[i].name, name) == 0)
@@ -227,8 +250,8 @@ find_lease(const char *name)
 }
 
 /*
- * A free slot; as a last resort, that of an old lease in doubt; or NULL.  The caller holds the
- * lock.
+ * Return a slot for another lease: one that is long out of use, or a new one, or as a last resort
+ * that of an old lease in doubt.  Returns NULL if there is none.
  */
 static CvgOwnLease *
 find_room(int64 now)
@@ -236,6 +259,7 @@ find_room(int64 now)
 	CvgMajority *m = &cvg_shared->majority;
 	CvgOwnLease *in_doubt = NULL;
 
+	Assert(LWLockHeldByMeInMode(&m->lock, LW_EXCLUSIVE));
 	for (int i = 0; i < m->nleases; i++)
 	{
 		CvgOwnLease *lease = &m->leases[i];

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * vote_worker.c
- *	  The worker that puts sessions' questions to the voters.
+ *	  The asker: the background worker that puts sessions' questions to the voters.
  *
- * A job is a question in progress (core/majority/ask.h).  Jobs run concurrently, but only one per
- * lease, so this node's view of a lease changes in one place.  There is also one job for bids:
- * sessions that arrive while it runs are batched into the next.
+ * Sessions start this worker, and leave their questions in shared memory (vote_request.c).  A *job*
+ * is a question in progress; core/majority/ask.h decides whom it asks, its *targets*.  Jobs run
+ * concurrently, but only one per lease, so this node's view of a lease changes in one place.  There
+ * is also one job for bids: sessions that arrive while it runs are batched into the next.
  *
  * A session that timed out or disconnected may have won a lease without knowing it.  So a lease is
  * "in doubt" from when we propose ourselves as its holder until this node has taken it.  Whenever
@@ -13,7 +14,15 @@
  * releases it, for as long as that takes.  The mark is in shared memory, and outlives this process.
  *
  * The time that it takes to connect to a voter that is known to be up does not count against a
- * question's timeout.  Otherwise the first question over a long line would always fail.
+ * question's timeout.  Otherwise the first question over a slow network link would always fail.
+ *
+ * Terms:
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ * - lease: a named lock with a time limit, which at most one node holds.
+ * - question: what a session wants from the voters; it may take several rounds of requests.
+ * - place: the hash of a guarded index and one of its values.
+ * - bid: a transaction's request for a place, which the voters record.
+ * - rival: another transaction's bid for the same place.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,20 +47,21 @@
 #include "utils/timestamp.h"
 
 #define IDLE_US			INT64CONST(600000000)	/* exit after this long without a question */
-#define RELEASE_US		INT64CONST(30000000)	/* then the job is replaced by a new one */
-#define MAX_RELEASES	4		/* such jobs at a time */
+#define RELEASE_US		INT64CONST(30000000)	/* time limit of a job that releases a lease */
+#define MAX_RELEASES	4		/* jobs at a time that release leases */
 #define BID_US			INT64CONST(1000000)	/* after this, bidders get an answer and retry */
 #define LOOK_MS			1000
 
+/* A question in progress.  Times are in microseconds, by cvg_boot_clock(). */
 typedef struct Job
 {
 	MemoryContext mcxt;			/* NULL: free */
-	CvgAsk	   *ask;
+	CvgAsk	   *ask;			/* the state of the protocol */
 	CvgQuestion *question;		/* NULL: nobody waits for it */
 	int			nbidders;		/* for bids: the number of bidders' questions */
 	CvgQuestion *bidders[CVG_MAX_QUESTIONS];
 	int64		started_at;
-	int64		patience;
+	int64		patience;		/* how long the job may take */
 	int64		give_up_at;
 } Job;
 
@@ -66,7 +76,10 @@ static CvgVoterLinks *links;
  * ----------------------------------------------------------------
  */
 
-/* Hand the answer to the waiting session, or free the slot if nobody waits. */
+/*
+ * Hand the result of a CvgAsk to the waiting session, or free the slot if nobody waits.  ask is
+ * NULL if there is no result, and problem then says why.
+ */
 static void
 answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 {
@@ -87,9 +100,12 @@ answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 	ConditionVariableBroadcast(&m->answered);
 }
 
+/* Free a job and its memory. */
 static void
 end_job(Job *job)
 {
+	Assert(job->mcxt != NULL);
+
 	/* a lease that stays in doubt is released in the next turn */
 	if (job->question != NULL && job->ask->name[0] == CVG_VOTE_LEASE)
 		SetLatch(MyLatch);
@@ -97,6 +113,7 @@ end_job(Job *job)
 	memset(job, 0, sizeof(*job));
 }
 
+/* Return the running job with this name, or NULL. */
 static Job *
 find_job(const char *name)
 {
@@ -108,7 +125,7 @@ find_job(const char *name)
 	return NULL;
 }
 
-/* Create a job without starting it; NULL if all slots are taken. */
+/* Create a job without starting it.  Returns NULL if all slots are taken. */
 static Job *
 make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 {
@@ -134,6 +151,7 @@ make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 	return job;
 }
 
+/* Start or restart the protocol of a job.  Its requests are sent by advance_job(). */
 static void
 begin_job(Job *job)
 {
@@ -144,7 +162,10 @@ begin_job(Job *job)
 	MemoryContextSwitchTo(old);
 }
 
-/* Look up the current replica ids of the named nodes; false if one is unknown. */
+/*
+ * Append the nodes that a question names to *wanted, with their current replica ids.  Returns false
+ * if one is unknown.
+ */
 static bool
 find_voters(const CvgElectorate *members, const CvgQuestion *question, CvgElectorate *wanted)
 {
@@ -182,8 +203,12 @@ give_details(Job *job, const CvgQuestion *question)
 	MemoryContextSwitchTo(old);
 }
 
+/*
+ * Start a job for a question other than a bid.  If a job with the same name is running for another
+ * question, or no slot is free, the question stays for a later cycle.
+ */
 static void
-take_up(CvgDb *db, CvgQuestion *question)
+take_up_question(CvgDb *db, CvgQuestion *question)
 {
 	char		name[CVG_MAX_VOTE_NAME + 1];
 	Job		   *job;
@@ -196,6 +221,8 @@ take_up(CvgDb *db, CvgQuestion *question)
 	else
 		strlcpy(name, question->wish == CVG_ASK_GUARD ? "guard" : CVG_VOTE_SUCCESSOR, sizeof(name));
 	job = find_job(name);
+
+	/* wait for another session's job, but replace a job that only releases the lease */
 	if (job != NULL && job->question != NULL)
 		return;
 	if (job != NULL)
@@ -235,6 +262,7 @@ take_up(CvgDb *db, CvgQuestion *question)
 	}
 }
 
+/* Is this a question from our database that no job has taken up yet? */
 static bool
 is_asked(const CvgQuestion *question)
 {
@@ -243,7 +271,10 @@ is_asked(const CvgQuestion *question)
 
 #define BID_BYTES		20		/* in a request */
 
-/* Collect the places of all waiting bidders that fit in the list; false if there are none. */
+/*
+ * Add the waiting bidders to a job, and their bids to the list, as far as they fit without
+ * enlarging it.  Returns false if there are none.
+ */
 static bool
 gather_bidders(Job *job, CvgBuf *list)
 {
@@ -267,6 +298,7 @@ gather_bidders(Job *job, CvgBuf *list)
 	return job->nbidders > 0;
 }
 
+/* Start one job for all waiting bidders, who want nplaces in all, unless such a job is running. */
 static void
 take_up_bidders(CvgDb *db, int nplaces)
 {
@@ -322,6 +354,7 @@ take_up_releases(CvgDb *db)
 	}
 }
 
+/* Start jobs for all questions that are waiting. */
 static void
 take_up_all(CvgDb *db)
 {
@@ -333,7 +366,7 @@ take_up_all(CvgDb *db)
 		if (is_asked(&m->questions[i]) && m->questions[i].wish == CVG_ASK_BID)
 			nplaces += cvg_bidders[m->questions[i].session].bidder.nplaces;
 		else if (is_asked(&m->questions[i]))
-			take_up(db, &m->questions[i]);
+			take_up_question(db, &m->questions[i]);
 	}
 	if (nplaces > 0)
 		take_up_bidders(db, nplaces);
@@ -344,7 +377,10 @@ take_up_all(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Drop the rivals whose rows are already here; a recently reused value can have many. */
+/*
+ * Return the rivals that the voters have named, without those whose rows are already here.  A value
+ * that was recently reused can have many.
+ */
 static CvgSlice
 unseen_rivals(CvgDb *db, const CvgAsk *ask)
 {
@@ -362,12 +398,16 @@ unseen_rivals(CvgDb *db, const CvgAsk *ask)
 	return cvg_buf_slice(&left);
 }
 
-/* Give a bidder its rivals.  Several bids of one transaction count as one. */
+/*
+ * Store in a bidder's slot the rivals that want one of its places.  Several bids of one transaction
+ * count as one.
+ */
 static void
 give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 {
 	CvgReader	r;
 
+	Assert(LWLockHeldByMeInMode(&cvg_shared->majority.lock, LW_EXCLUSIVE));
 	slot->nrivals = 0;
 	slot->more = false;
 	r = cvg_reader(rivals);
@@ -391,6 +431,7 @@ give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 	}
 }
 
+/* Answer all bidders of a job: with their rivals if it is done, or else with the problem. */
 static void
 answer_bidders(CvgDb *db, Job *job, const char *problem)
 {
@@ -420,8 +461,9 @@ answer_bidders(CvgDb *db, Job *job, const char *problem)
 	SetLatch(MyLatch);			/* others may have come meanwhile */
 }
 
+/* End a job that has run out of time, and tell its sessions which voters could not be asked. */
 static void
-give_up(CvgDb *db, Job *job)
+time_out_job(CvgDb *db, Job *job)
 {
 	char	   *problem = cvg_voter_links_problems(links, &job->ask->targets);
 
@@ -431,12 +473,17 @@ give_up(CvgDb *db, Job *job)
 	end_job(job);
 }
 
+/*
+ * End a job that is done, record a lease that it has won, and answer its sessions.  If that lease
+ * was revoked meanwhile, restart the job instead.
+ */
 static void
 finish_job(CvgDb *db, Job *job)
 {
 	CvgAsk	   *ask = job->ask;
 	const char *name = ask->name + 1;
 
+	Assert(ask->phase == CVG_ASK_DONE);
 	voters = ask->electorate;
 	answer_bidders(db, job, "");
 	if (ask->only_mine)
@@ -463,9 +510,9 @@ finish_job(CvgDb *db, Job *job)
  * ----------------------------------------------------------------
  */
 
-/* Give a job the answer to one of its requests.  A CvgVoterAnswerFn. */
+/* Pass the answer to one of its requests to the job that owns the call, unless that has ended. */
 static void
-hear(CvgVoterCall call, CvgSlice answer)
+deliver_answer(CvgVoterCall call, CvgSlice answer)
 {
 	Job		   *job = call.owner;
 	MemoryContext old;
@@ -477,13 +524,17 @@ hear(CvgVoterCall call, CvgSlice answer)
 	MemoryContextSwitchTo(old);
 }
 
-/* Vote locally, as durably as any other voter. */
+/*
+ * Vote locally, in a transaction of its own, and return the answer.  An error is logged, and gives
+ * an empty answer.
+ */
 static CvgSlice
 ask_ourselves(CvgDb *db, CvgSlice request)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	CvgSlice	answer;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	PG_TRY();
 	{
 		CvgSlice	bytes;
@@ -507,7 +558,10 @@ ask_ourselves(CvgDb *db, CvgSlice request)
 	return answer;
 }
 
-/* Send the request to one target; false if its link is not free yet. */
+/*
+ * Send a job's request to one target, which may be this node.  Returns false if the link is not
+ * free.
+ */
 static bool
 ask_target(CvgDb *db, Job *job, int target, bool ourselves)
 {
@@ -520,11 +574,14 @@ ask_target(CvgDb *db, Job *job, int target, bool ourselves)
 		return cvg_voter_links_ask(links, job->ask, target, job);
 	cvg_buf_init(&request);
 	cvg_ask_request(job->ask, target, &request);
-	hear(call, ask_ourselves(db, cvg_buf_slice(&request)));
+	deliver_answer(call, ask_ourselves(db, cvg_buf_slice(&request)));
 	return true;
 }
 
-/* Ask one available target.  Other nodes go first, so that they work while this one votes. */
+/*
+ * Ask one target that is due and available, and return false if there is none.  Other nodes go
+ * first, so that they work while this node votes.
+ */
 static bool
 ask_one(CvgDb *db, Job *job)
 {
@@ -562,7 +619,7 @@ extend_job(Job *job, int64 now)
 
 /* Advance a job as far as possible without waiting. */
 static void
-go_on(CvgDb *db, Job *job)
+advance_job(CvgDb *db, Job *job)
 {
 	MemoryContext old = MemoryContextSwitchTo(job->mcxt);
 	int64		now = cvg_boot_clock();
@@ -576,7 +633,7 @@ go_on(CvgDb *db, Job *job)
 	if (job->ask->phase == CVG_ASK_DONE)
 		finish_job(db, job);
 	else if (now >= job->give_up_at)
-		give_up(db, job);
+		time_out_job(db, job);
 }
 
 /* ----------------------------------------------------------------
@@ -586,7 +643,7 @@ go_on(CvgDb *db, Job *job)
 
 /* At exit, fail all open questions so that no session keeps waiting. */
 static void
-leave(int code, Datum arg)
+unregister_asker(int code, Datum arg)
 {
 	CvgAsker   *asker = (CvgAsker *) DatumGetPointer(arg);
 
@@ -605,9 +662,9 @@ leave(int code, Datum arg)
 	}
 }
 
-/* Register as the database's asker; false if there already is one. */
+/* Register as the database's asker.  Returns false if it already has one. */
 static bool
-enter(CvgDb *db)
+register_asker(CvgDb *db)
 {
 	CvgAsker   *asker = cvg_asker(db);
 	bool		first;
@@ -621,7 +678,7 @@ enter(CvgDb *db)
 	}
 	LWLockRelease(&cvg_shared->majority.lock);
 	if (first)
-		before_shmem_exit(leave, PointerGetDatum(asker));
+		before_shmem_exit(unregister_asker, PointerGetDatum(asker));
 	return first;
 }
 
@@ -639,6 +696,7 @@ await_work(void)
 	cvg_voter_links_wait(links, until);
 }
 
+/* The entry point of the asker.  The argument is the OID of the database. */
 void
 cvg_asker_main(Datum arg)
 {
@@ -651,11 +709,11 @@ cvg_asker_main(Datum arg)
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
 	db = cvg_db_find(MyDatabaseId);
-	if (db == NULL || !enter(db))
+	if (db == NULL || !register_asker(db))
 		return;
 	manager = cvg_manager_pid(db);
 	MemoryContextSwitchTo(TopMemoryContext);
-	links = cvg_voter_links_create(db, "pg_converge asker", hear);
+	links = cvg_voter_links_create(db, "pg_converge asker", deliver_answer);
 	turn = AllocSetContextCreate(TopMemoryContext, "pg_converge asker", ALLOCSET_DEFAULT_SIZES);
 	/* a new manager means that settings changed, or that the database is being dropped */
 	while (db->dboid == MyDatabaseId && cvg_manager_wanted(db) &&
@@ -677,7 +735,7 @@ cvg_asker_main(Datum arg)
 		for (Job *job = jobs; job < jobs + NJOBS; job++)
 		{
 			if (job->mcxt != NULL)
-				go_on(db, job);
+				advance_job(db, job);
 			busy |= job->mcxt != NULL && !is_release(job);
 		}
 		if (busy)

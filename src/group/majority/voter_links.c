@@ -3,11 +3,13 @@
  * voter_links.c
  *	  Connections to the nodes that are asked for votes.
  *
- * A link carries one call at a time.  It stays open, because connecting takes far longer than
- * asking.  We do not try a node that our receiver knows to be unreachable.
+ * vote_worker.c and listing.c call converge.vote() on other nodes through this file.  A *link* here
+ * is such a connection, which is separate from that of our *receiver*, the worker that pulls the
+ * node's changes.  A link carries one call at a time.  It stays open, because connecting takes far
+ * longer than asking.  We do not try a node that our receiver knows to be unreachable.
  *
  * How long an answer may take follows from how long the last one took, or was waited for in vain.
- * So a voter with a long line or a slow disk is slow, but not lost.
+ * So a voter with a slow network link or a slow disk is slow, but not lost.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,21 +36,22 @@ typedef enum LinkState
 	LINK_CALLING
 } LinkState;
 
+/* The connection to one node.  Times are in microseconds, by cvg_boot_clock(). */
 typedef struct Link
 {
 	CvgVoterLinks *set;
 	char		node_name[CVG_NAME_LEN];
 	LinkState	state;
 	CvgConn    *conn;			/* NULL if closed */
-	CvgVoterCall call;
+	CvgVoterCall call;			/* whom to deliver the answer to */
 	CvgSlice	request;		/* valid while it is being sent */
 	CvgSlice	answer;			/* as far as it has arrived, in the context of the set */
 	int64		sent_at;
 	int64		answered_at;	/* 0: no answer on this connection yet */
 	int64		latency;		/* of the last call; 0: unknown */
-	bool		timed_out;		/* the current call has */
+	bool		timed_out;		/* the current call has passed its deadline */
 	int64		failed_at;		/* 0: no failure since the last answer */
-	char		problem[CVG_ERROR_LEN];
+	char		problem[CVG_ERROR_LEN];	/* the latest error, or "" */
 } Link;
 
 struct CvgVoterLinks
@@ -73,7 +76,7 @@ cvg_voter_links_create(CvgDb *db, const char *application_name, CvgVoterAnswerFn
 	return set;
 }
 
-/* A node's link, or NULL if it has never been asked. */
+/* Return a node's link, or NULL if the node has never been asked. */
 static Link *
 find_link(CvgVoterLinks *set, const char *node_name)
 {
@@ -127,7 +130,10 @@ cvg_voter_links_close(CvgVoterLinks *set)
 		close_link(link);
 }
 
-/* Call work(link).  If that fails, close the link and return false. */
+/*
+ * Call work(link).  If that raises an error, record it in the link, close the link and return
+ * false.
+ */
 static bool
 try_link(Link *link, CvgAttemptFn work)
 {
@@ -152,13 +158,16 @@ try_link(Link *link, CvgAttemptFn work)
 	return false;
 }
 
-/* Start or go on connecting.  A CvgAttemptFn. */
+/*
+ * Start to connect a Link, or continue without waiting.  It is idle once the connection is ready.
+ */
 static void
 connect_link(void *arg)
 {
 	Link	   *link = arg;
 	bool		has_function;
 
+	Assert(link->state == LINK_CLOSED || link->state == LINK_CONNECTING);
 	if (link->state == LINK_CLOSED)
 	{
 		char	   *conninfo = cvg_exchange ? cvg_peer_conninfo(link->node_name, true) : NULL;
@@ -181,25 +190,28 @@ connect_link(void *arg)
 	link->state = LINK_IDLE;
 }
 
-/* Start the call.  A CvgAttemptFn. */
+/* Start the call with the request of a Link. */
 static void
 send_request(void *arg)
 {
 	Link	   *link = arg;
 
+	Assert(link->state == LINK_IDLE);
 	cvg_conn_start_call(link->conn, FUNCTION, link->request);
 	link->state = LINK_CALLING;
 	link->sent_at = cvg_boot_clock();
 }
 
-/* When the current call times out. */
+/* Return the time at which the current call times out. */
 static int64
 answer_deadline(const Link *link)
 {
 	return link->sent_at + ANSWER_US + 2 * link->latency;
 }
 
-/* Read what has arrived of the answer.  A CvgAttemptFn. */
+/*
+ * Read what has arrived of a Link's answer, without waiting.  Raises an error after the deadline.
+ */
 static void
 poll_call(void *arg)
 {
@@ -208,6 +220,7 @@ poll_call(void *arg)
 	bool		complete = cvg_conn_poll_call(link->conn, &link->answer);
 	int64		now = cvg_boot_clock();
 
+	Assert(link->state == LINK_CALLING);
 	MemoryContextSwitchTo(old);
 	if (complete)
 	{
@@ -227,7 +240,7 @@ poll_call(void *arg)
 	}
 }
 
-/* What our receiver knows of the node: is it connected, or do its attempts fail? */
+/* Find out whether our receiver is connected to a link's node, or whether its attempts fail. */
 static void
 ask_receiver(const Link *link, bool *streaming, bool *failing)
 {
@@ -237,13 +250,17 @@ ask_receiver(const Link *link, bool *streaming, bool *failing)
 	*failing = !peer.paused && peer.failures > 0 && !*streaming;
 }
 
-/* Start to connect a closed link, unless that has just failed or is bound to. */
+/*
+ * Start to connect a closed link, unless that has just failed, or our receiver cannot connect
+ * either.
+ */
 static void
 open_link(Link *link)
 {
 	bool		streaming;
 	bool		failing;
 
+	Assert(link->state == LINK_CLOSED);
 	if (link->failed_at != 0 && cvg_boot_clock() - link->failed_at < RETRY_US)
 		return;
 	ask_receiver(link, &streaming, &failing);

@@ -19,12 +19,12 @@
 
 typedef struct CvgVoterLinks CvgVoterLinks;
 
-/* Identifies a request, for delivering its answer. */
+/* The identity of a request, which is passed back with its answer. */
 typedef struct CvgVoterCall
 {
-	void	   *owner;
-	int			target;
-	int			turn;
+	void	   *owner;			/* as given to cvg_voter_links_ask() */
+	int			target;			/* the index of the node in CvgAsk.targets */
+	int			turn;			/* CvgAsk.turn when the request was made */
 } CvgVoterCall;
 
 /* Delivers an answer, which is empty if the call has failed, and valid only during the call. */
@@ -36,6 +36,8 @@ typedef void (*CvgVoterAnswerFn) (CvgVoterCall call, CvgSlice answer);
  */
 extern CvgVoterLinks *cvg_voter_links_create(CvgDb *db, const char *application_name,
 											 CvgVoterAnswerFn deliver);
+
+/* Close all connections of a set.  Never raises an error. */
 extern void cvg_voter_links_close(CvgVoterLinks *links);
 
 /*
@@ -57,10 +59,10 @@ extern void cvg_voter_links_wait(CvgVoterLinks *links, int64 until);
 extern bool cvg_voter_links_opening(CvgVoterLinks *links, const CvgElectorate *nodes,
 									bool streaming);
 
-/* How many microseconds a quorum of these nodes has lately taken to answer. */
+/* Return how many microseconds a quorum of these nodes has lately taken to answer. */
 extern int64 cvg_voter_links_latency(CvgVoterLinks *links, const CvgElectorate *nodes);
 
-/* Say which of these nodes could not be asked, and why; palloc'ed. */
+/* Return sentences that say which of these nodes could not be asked, and why; palloc'ed. */
 extern char *cvg_voter_links_problems(CvgVoterLinks *links, const CvgElectorate *nodes);
 
 #endif							/* CVG_MAJORITY_VOTER_LINKS_H */
