@@ -5,7 +5,9 @@
  *
  * A copy of a node that is started with unchanged settings gets a new replica id, and looks just
  * like that node after a failover.  Only the signs of life of the original tell the two apart.
- * core/members/membership.h has the rule; this file collects the signs and raises the error.
+ * core/members/membership.h has the rule; this file collects the signs and raises the error.  It is
+ * called by the backend that serves a peer (the *client*), for each greeting, request for changes
+ * and request for a vote.
  *
  * Two servers with the same replica id, such as clones of a virtual machine, are told apart by
  * their boot ids (replication/serve/serve.c).
@@ -49,7 +51,7 @@ cvg_duplicates_init(void)
 	cvg_db_area_add(&area);
 }
 
-/* The state of a member's name.  The caller holds db->lock exclusively. */
+/* Return the state of a member's name, which is reset if the slot had another member before. */
 static MemberName *
 name_of(CvgDb *db, const CvgMemberSlot *member)
 {
@@ -64,13 +66,14 @@ name_of(CvgDb *db, const CvgMemberSlot *member)
 	return name;
 }
 
-/* Copy what the slots know about connections to and from a member.  The caller holds db->lock. */
+/* Update *use from the member and peer slots: is the member connected to us, and are we to it? */
 static void
 read_connections(CvgDb *db, const CvgMemberSlot *member, int64 now, CvgNameUse *use)
 {
 	const CvgPeerSlot *peer = cvg_peer_slot(db, member->node_name);
 	int64		silence;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	use->served.connected = member->server_pid != 0;
 	use->dialed = (CvgContact) {0};
 	if (peer == NULL)
@@ -82,21 +85,25 @@ read_connections(CvgDb *db, const CvgMemberSlot *member, int64 now, CvgNameUse *
 }
 
 /*
- * Our link decides who has the name, so one that is down tries again at once.  Returns whether the
- * manager has to be woken for that.  The caller holds db->lock exclusively.
+ * Let our link to a node retry at once if it has failed, since the server that it reaches keeps the
+ * name.  Returns whether the manager has to be woken for that.
  */
 static bool
 hurry_link(CvgDb *db, const char *node_name)
 {
 	CvgPeerSlot *peer = cvg_peer_slot(db, node_name);
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (peer == NULL || peer->state != CVG_PEER_FAILED)
 		return false;
 	peer->retry_at = 0;
 	return true;
 }
 
-/* The numeric address of this session's client, or "".  Neither blocks nor raises an error. */
+/*
+ * Copy the numeric address of this session's client, or "", into a buffer of CVG_NAME_LEN bytes.
+ * Neither blocks nor raises an error.
+ */
 static void
 get_client_host(char *host)
 {
@@ -108,11 +115,12 @@ get_client_host(char *host)
 }
 
 /*
- * Decide on a client.  Returns false if it is accepted; else *refusal says why it is not.  With
- * "serves", an accepted client becomes the one that is served under its name.
+ * Decide whether a client may use a node name, and record the outcome.  Returns true if it is
+ * refused, and sets *refusal to the reason.  With "serves", an accepted client becomes the one that
+ * is served under the name.
  */
 static bool
-is_refused(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, bool serves, CvgRefusal *refusal)
+refuse_client(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, bool serves, CvgRefusal *refusal)
 {
 	const CvgMemberSlot *member;
 	const CvgRefusal *found = NULL;
@@ -141,6 +149,7 @@ is_refused(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, bool serves, CvgR
 	return found != NULL;
 }
 
+/* Raise the error that another server is running under the client's name. */
 static void
 report_refusal(CvgDb *db, CvgSlice node_name, const CvgRefusal *refusal)
 {
@@ -159,7 +168,7 @@ cvg_duplicate_check_greeting(CvgDb *db, CvgSlice node_name, CvgSlice replica_id)
 	int64		deadline = cvg_boot_clock() + DEAD_CLIENT_US;
 	CvgRefusal	refusal;
 
-	if (!is_refused(db, node_name, replica_id, true, &refusal))
+	if (!refuse_client(db, node_name, replica_id, true, &refusal))
 		return;
 
 	/* a backend in a long poll notices that its client is gone only when it answers */
@@ -168,7 +177,7 @@ cvg_duplicate_check_greeting(CvgDb *db, CvgSlice node_name, CvgSlice replica_id)
 	while (!refusal.duplicate && cvg_boot_clock() < deadline)
 	{
 		(void) cvg_wait_latch(50, CVG_WAIT_PULL);
-		if (!is_refused(db, node_name, replica_id, true, &refusal))
+		if (!refuse_client(db, node_name, replica_id, true, &refusal))
 			return;
 	}
 	report_refusal(db, node_name, &refusal);
@@ -179,7 +188,7 @@ cvg_duplicate_check_request(CvgDb *db, CvgSlice node_name, CvgSlice replica_id)
 {
 	CvgRefusal	refusal;
 
-	if (is_refused(db, node_name, replica_id, true, &refusal))
+	if (refuse_client(db, node_name, replica_id, true, &refusal))
 		report_refusal(db, node_name, &refusal);
 }
 
@@ -189,7 +198,7 @@ cvg_duplicate_check_vote(CvgDb *db, CvgSlice replica_id)
 	CvgSlice	node_name = cvg_incarnation_node(replica_id);
 	CvgRefusal	refusal;
 
-	if (is_refused(db, node_name, replica_id, false, &refusal))
+	if (refuse_client(db, node_name, replica_id, false, &refusal))
 		report_refusal(db, node_name, &refusal);
 }
 

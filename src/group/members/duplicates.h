@@ -19,7 +19,7 @@ typedef struct CvgDuplicate
 {
 	char		node_name[CVG_NAME_LEN];
 	char		accepted[CVG_NAME_LEN]; /* replica id of the server that keeps the name */
-	char		refused[CVG_NAME_LEN];
+	char		refused[CVG_NAME_LEN];	/* replica id of the server that is refused */
 	char		client_host[CVG_NAME_LEN];	/* where it connects from; "" if unknown */
 	TimestampTz since;
 	TimestampTz last_refused;
@@ -29,14 +29,18 @@ typedef struct CvgDuplicate
 extern void cvg_duplicates_init(void);
 
 /*
- * ERROR if another server has the name of the client, who greets us, requests entries, or asks for
- * a vote.  The first may wait a second for an old connection to end.
+ * Raise an error if another server has the name of a client that calls converge.hello().  May wait
+ * a second for an old connection to end.
  */
 extern void cvg_duplicate_check_greeting(CvgDb *db, CvgSlice node_name, CvgSlice replica_id);
+
+/* Raise an error if another server has the name of a client that requests changes. */
 extern void cvg_duplicate_check_request(CvgDb *db, CvgSlice node_name, CvgSlice replica_id);
+
+/* Raise an error if another server has the name of a client that asks for a vote. */
 extern void cvg_duplicate_check_vote(CvgDb *db, CvgSlice replica_id);
 
-/* The servers that have lately been running beside a member of their name; palloc'ed. */
+/* Return a palloc'ed array of the *n servers that were lately refused as duplicates of a member. */
 extern CvgDuplicate *cvg_duplicates(CvgDb *db, int *n);
 
 #endif							/* CVG_GROUP_DUPLICATES_H */

@@ -4,10 +4,12 @@
  *	  What a receiver periodically asks its peer: who runs which release, and the peer's tables,
  *	  peers and clock.
  *
- * converge.versions() and converge.facts() are separate calls because the messages of 0.1.0 have no
- * room for more; a peer of 0.1.0 has neither.  Releases are kept by node/catalog/versions.c.  Facts
- * go to converge.peer_facts, where converge.check() compares them with ours, and clocks go to the
- * members' slots.
+ * The receiver, which pulls changes from one peer, calls cvg_ask_about_peer() between its requests.
+ * The peer's side is at the end of this file.  *Facts* are a JSON object in which a node describes
+ * its tables, settings and peers.  converge.versions() and converge.facts() are separate calls
+ * because the messages of 0.1.0 have no room for more; a peer of 0.1.0 has neither.  Releases are
+ * kept by node/catalog/versions.c.  Facts go to converge.peer_facts, where converge.check()
+ * compares them with ours, and clocks go to the members' slots.
  *
  * An error ends the link like any other.  So the time of a request for facts is first noted in
  * shared memory: the next receiver gets on with the changes, and asks again when that is due.
@@ -57,8 +59,11 @@
  * ----------------------------------------------------------------
  */
 
+/*
+ * Return the encoded list of the releases that we know the nodes to run.  Uses its own transaction.
+ */
 static CvgSlice
-own_knowledge(CvgDb *db)
+known_versions(CvgDb *db)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	CvgSlice	known;
@@ -71,7 +76,10 @@ own_knowledge(CvgDb *db)
 	return known;
 }
 
-/* Ask at every heartbeat while some node runs an older or unknown release. */
+/*
+ * Exchange with the peer which release each node runs, if that is due.  It is due at every
+ * heartbeat while some node runs an older or unknown release.
+ */
 static void
 ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
@@ -85,12 +93,15 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 						cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
 		return;
 	asked->versions_at = now;
+
+	/* a peer without converge.versions() is recorded with this entry, as running 0.1.0 */
 	old.stamp = cvg_stamp_now(db);
 	asked->has_versions = asked->has_versions ||
 		cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
 	if (asked->has_versions)
 	{
-		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS);
+		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", known_versions(db),
+										   ANSWER_MS);
 
 		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
 						  "list of versions");
@@ -134,14 +145,19 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		cvg_dial_set_wanted(db, peer_name, true);
 }
 
+/* Error context callback: name the peer whose facts are being stored. */
 static void
 facts_error_context(void *arg)
 {
 	errcontext("reading the status reported by peer \"%s\"", (const char *) arg);
 }
 
+/*
+ * Store a peer's facts in converge.peer_facts, and follow the losses that it has acknowledged.
+ * Uses its own transaction.
+ */
 static void
-keep(const char *peer_name, const char *about)
+store_facts(const char *peer_name, const char *about)
 {
 	ErrorContextCallback callback = {error_context_stack, facts_error_context, (void *) peer_name};
 
@@ -153,6 +169,10 @@ keep(const char *peer_name, const char *about)
 	error_context_stack = callback.previous;
 }
 
+/*
+ * Call converge.facts() on the peer, and record its facts, its group id, and how far its clock and
+ * those of the other members are ahead of ours.
+ */
 static void
 ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 {
@@ -180,7 +200,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 	}
 	about = cvg_slice_string(facts.about);
 	if (cvg_shares_data_with(peer_name))
-		keep(peer_name, about);
+		store_facts(peer_name, about);
 	cvg_group_id_agree(about);
 }
 
@@ -199,6 +219,7 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 	MemoryContext old = MemoryContextSwitchTo(scratch);
 	TimestampTz now = GetCurrentTimestamp();
 
+	Assert(!IsTransactionOrTransactionBlock());
 	asked->looked_at = now;
 	ask_versions(conn, db, peer->name, asked);
 	ask_relay(conn, db, peer->name, asked);
@@ -230,7 +251,10 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
  * ----------------------------------------------------------------
  */
 
-/* The other members' clocks as we measured them, allowing for drift since then. */
+/*
+ * Return a palloc'ed array of the *n clock offsets of other members that we have measured.  Their
+ * errors allow for drift since then.  Takes CvgDb.lock.
+ */
 static CvgClockOf *
 known_clocks(CvgDb *db, TimestampTz now, int *n)
 {
@@ -252,6 +276,10 @@ known_clocks(CvgDb *db, TimestampTz now, int *n)
 	return clocks;
 }
 
+/*
+ * converge.facts(): return our facts, the times of receiving and answering, and the members'
+ * clocks.
+ */
 CVG_FUNCTION(facts)
 {
 	CvgDb	   *db = cvg_db();
@@ -278,6 +306,7 @@ CVG_FUNCTION(facts)
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
 }
 
+/* converge.versions(): merge the caller's list of who runs which release, and return ours. */
 CVG_FUNCTION(versions)
 {
 	CvgDb	   *db = cvg_db();

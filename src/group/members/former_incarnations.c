@@ -1,19 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * former_incarnations.c
- *	  What is kept for former incarnations of other nodes.
+ *	  Keeping the change log for the former replica ids of other nodes.
  *
- * A node that appears under a new replica id may be the same node, restored or promoted, whose
- * former self is gone for good.  Or it may be a copy that somebody started for an experiment while
- * the original is down for an hour.  Nobody can tell which.  So the log keeps for the former self
- * what it would have kept without the copy, within converge.max_hint_age and converge.max_log_size.
- * If it returns, it is the member again.
+ * reports.c calls this file when a member's replica id changes, and the manager before it truncates
+ * the log; reports.h describes the exported functions.  A node that appears under a new replica id
+ * may be the same node, restored or promoted, whose former self is gone for good.  Or it may be a
+ * copy that somebody started for an experiment while the original is down for an hour.  Nobody can
+ * tell which.  So the log keeps for the former self what it would have kept without the copy,
+ * within converge.max_hint_age and converge.max_log_size.  If it returns, it is the member again.
  *
  * Only the log is kept.  The stable clock advances without the former self;
  * converge.tombstone_retention protects nodes that return from the past.
  *
  * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of
  * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
+ *
+ * Terms:
+ * - incarnation: a node's time under one replica id; a restore or failover starts the next.
+ * - origin: a replica id as the author of entries.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,16 +49,18 @@ cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *values)
 	return cvg_buf_slice(&out);
 }
 
+/* Does a slot hold a former incarnation? */
 static bool
 is_used(const CvgFormerSlot *slot)
 {
 	return slot->replica_id[0] != '\0';
 }
 
-/* The caller holds CvgDb.lock. */
+/* Return the slot of a former replica id, or NULL. */
 static CvgFormerSlot *
 find_former(CvgDb *db, CvgSlice replica_id)
 {
+	Assert(LWLockHeldByMe(&db->lock));
 	for (int i = 0; i < CVG_MAX_FORMERS; i++)
 	{
 		if (cvg_slice_eq(replica_id, cvg_slice_cstring(cvg_db_members(db)->formers[i].replica_id)))
@@ -61,14 +70,15 @@ find_former(CvgDb *db, CvgSlice replica_id)
 }
 
 /*
- * Set up a slot: the one that has this id, or a free one, or the one that was made first.  The
- * caller holds CvgDb.lock.
+ * Initialize and return a slot for a former replica id: the one that has this id, or a free one, or
+ * else the oldest.
  */
 static CvgFormerSlot *
 make_former(CvgDb *db, const char *replica_id, const char *node_name, TimestampTz since)
 {
 	CvgFormerSlot *slot = find_former(db, cvg_slice_cstring(replica_id));
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (slot == NULL)
 	{
 		slot = &cvg_db_members(db)->formers[0];
@@ -92,6 +102,7 @@ cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 	CvgSlice	former = cvg_slice_cstring(member->replica_id);
 	CvgFormerSlot *slot = find_former(db, later);
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (slot != NULL)
 		memset(slot, 0, sizeof(CvgFormerSlot));
 	/* until a member is reported, its slot has the node's name in place of a replica id */
@@ -125,7 +136,10 @@ cvg_formers_acknowledged(CvgDb *db, int origin)
  * ----------------------------------------------------------------
  */
 
-/* Takes CvgDb.lock. */
+/*
+ * Load the stored former incarnations into shared memory, in its own transaction.  Takes
+ * CvgDb.lock.
+ */
 void
 cvg_formers_load(CvgDb *db)
 {
@@ -151,7 +165,10 @@ cvg_formers_load(CvgDb *db)
 	cvg_sql_end();
 }
 
-/* Takes CvgDb.lock. */
+/*
+ * Drop the former incarnations that have expired, and store the rest if they have changed, in a
+ * transaction of its own.  Takes CvgDb.lock.
+ */
 void
 cvg_formers_save(CvgDb *db)
 {
@@ -168,8 +185,7 @@ cvg_formers_save(CvgDb *db)
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(slot->node_name));
 
 		/*
-		 * the log keeps nothing for one that is too old, or whose node was removed with
-		 * forget_peer()
+		 * drop an incarnation that is too old, or whose node was removed with forget_peer()
 		 */
 		if (slot->since < oldest || (member != NULL && !cvg_member_counts(member)))
 			memset(slot, 0, sizeof(CvgFormerSlot));

@@ -3,8 +3,9 @@
  * membership_calls.c
  *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
  *
- * A request has an "action" and the "name" of the node that asks.  Readers ignore keys that they do
- * not know.
+ * join_group(), leave_group() and the receivers send these requests; this file has both sides.  A
+ * request is a JSON object with an "action" and the "name" of the node that asks.  Readers ignore
+ * keys that they do not know.
  *
  * identify  Which database are you?  Works before the database has a node name.  With "as_member",
  *           fails unless the node that asks would be served.
@@ -23,7 +24,16 @@
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
- * Each node is the authority on its own row of the roster, and stamps it whenever it tells it.
+ * Each node is the authority on its own row of the roster, and gives that row a new timestamp
+ * whenever it sends it.
+ *
+ * Terms:
+ * - roster: the table converge.roster, with the state and sequence offset of each node.
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - location: the part of a connection string that names the server and the database.
+ * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
+ * - forgotten: said of a member that was removed from the group.
+ * - witness: a node that votes, but has no copy of the data.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,7 +76,7 @@
 #define FUNCTION	"converge.membership"
 #define ANSWER_MS	60000
 
-/* How long the news may take that another member has admitted a node. */
+/* How long we wait to hear that another member has admitted a node. */
 #define NEWS_MS		3000
 
 /* ----------------------------------------------------------------
@@ -114,7 +124,9 @@ cvg_membership_request(const char *action, const char *name, const char *fields)
 							" || coalesce($3::jsonb, '{}')", "sss", action, name, fields);
 }
 
-/* Bytes from another node as text. */
+/*
+ * Return bytes from another node as a string.  Raises an error if they are invalid in our encoding.
+ */
 static char *
 checked_text(CvgSlice bytes)
 {
@@ -191,10 +203,13 @@ cvg_gossip_request(CvgDb *db)
 	return cvg_membership_request("gossip", db->node_name, fields);
 }
 
-/* Store the roster and the voters in a request or answer, and mark its witnesses. */
+/*
+ * Store the roster and the voters of a request or answer, and mark the members that are witnesses.
+ */
 static void
 take_roster(CvgDb *db, const char *message)
 {
+	Assert(IsTransactionState());
 	cvg_roster_merge(db, cvg_json_get(message, "roster"));
 	cvg_reported_voters_merge(db, cvg_json_get(message, "voters"));
 	cvg_members_mark_witnesses(db);
@@ -207,6 +222,7 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 	char	   *request = NULL;
 	char	   *answer;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_sql_begin();
 	if (cvg_roster_exists())
 		request = MemoryContextStrdup(mcxt, cvg_gossip_request(db));
@@ -226,6 +242,7 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Raise the error that a key of the request is missing or invalid. */
 pg_noreturn static void
 report_invalid_request(const char *key)
 {
@@ -235,6 +252,7 @@ report_invalid_request(const char *key)
 			 errdetail("Key \"%s\" is missing or invalid.", key)));
 }
 
+/* Return the value of a key in a JSON object as text.  Raises an error if it is missing or null. */
 static char *
 required(const char *request, const char *key)
 {
@@ -245,6 +263,7 @@ required(const char *request, const char *key)
 	return value;
 }
 
+/* Does a JSON object have this key with the value true? */
 static bool
 is_true(const char *request, const char *key)
 {
@@ -253,7 +272,9 @@ is_true(const char *request, const char *key)
 	return value != NULL && strcmp(value, "true") == 0;
 }
 
-/* The members that we have heard of, each with whether it is forgotten.  Takes db->lock. */
+/*
+ * Return a JSON object that says for each known member whether it is forgotten.  Takes CvgDb.lock.
+ */
 static char *
 members_object(CvgDb *db)
 {
@@ -277,7 +298,7 @@ members_object(CvgDb *db)
 	return psprintf("{%s}", out.data);
 }
 
-/* The replica ids under which members were last heard of.  Takes db->lock. */
+/* Return a JSON object with the latest known replica id of each member.  Takes CvgDb.lock. */
 static char *
 replica_ids_object(CvgDb *db)
 {
@@ -296,7 +317,10 @@ replica_ids_object(CvgDb *db)
 	return psprintf("{%s}", out.data);
 }
 
-/* The range of id shares that we tell and enforce.  A witness's is not kept up to date. */
+/*
+ * Return the range of id shares that we report and enforce.  A witness has none, because its range
+ * is not kept up to date.
+ */
 static CvgShareRange
 enforced_range(void)
 {
@@ -335,6 +359,7 @@ cvg_own_view(CvgDb *db)
 							cvg_reported_voters_read(db));
 }
 
+/* What this node knows of a node name. */
 typedef enum Acquaintance
 {
 	STRANGER,
@@ -342,6 +367,7 @@ typedef enum Acquaintance
 	FORGOTTEN
 } Acquaintance;
 
+/* Return whether a name is that of a member, of a removed member, or unknown.  Takes CvgDb.lock. */
 static Acquaintance
 acquaintance(CvgDb *db, const char *name)
 {
@@ -382,6 +408,7 @@ cvg_check_admitted(CvgDb *db, const char *name)
 	}
 }
 
+/* Raise the error that a name is that of a member, or of a removed member.  detail may be NULL. */
 pg_noreturn static void
 report_name_taken(const char *name, bool forgotten, const char *detail)
 {
@@ -395,7 +422,10 @@ report_name_taken(const char *name, bool forgotten, const char *detail)
 					 "converge.add_peer() with that address on the members.")));
 }
 
-/* How we may connect to a newcomer that is not in converge.peers; ERROR if we may not. */
+/*
+ * Return the connection string for a new node that is not in converge.peers.  Raises an error if
+ * location is NULL, or if converge.accept_peers does not cover it.
+ */
 static char *
 agreed_conninfo(CvgDb *db, const char *name, const char *location)
 {
@@ -412,7 +442,7 @@ agreed_conninfo(CvgDb *db, const char *name, const char *location)
 	return shown;
 }
 
-/* A newcomer that only dials out is not in converge.peers. */
+/* Raise the error for a new node that accepts no connections, and is not in converge.peers. */
 pg_noreturn static void
 report_inbound_unlisted(CvgDb *db, const char *name)
 {
@@ -427,8 +457,9 @@ report_inbound_unlisted(CvgDb *db, const char *name)
 }
 
 /*
- * ERROR unless the connection string leads to the newcomer's database.  An inbound one leads
- * nowhere before the newcomer has joined, so it is enough that the caller has its role.
+ * Raise an error unless the connection string leads to the new node's database.  An inbound one
+ * leads nowhere before the node has joined, so it is enough that the caller has the role that it
+ * names.
  */
 static void
 check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *request)
@@ -461,9 +492,12 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 }
 
 /*
+ * Carry out "admit": check a new node's name and address, and add it to converge.peers and the
+ * roster.
+ *
  * A member's name can be taken by the database that its entry in converge.peers leads to.  That is
- * a join that is tried again, or a node that has lost its disk.  A join that is tried
- * again may also be known here only by gossip, from the member that it has tried first.
+ * a join that is tried again, or a node that has lost its disk.  A join that is tried again may
+ * also be known here only by gossip, from the member that it has tried first.
  */
 static void
 admit(CvgDb *db, const char *name, const char *request)
@@ -490,6 +524,8 @@ admit(CvgDb *db, const char *name, const char *request)
 	check_leads_back(db, name, conninfo, request);
 	if (is_true(request, "dry_run"))
 		return;
+
+	/* check again under the lock, since another node may be joining under the same name */
 	(void) cvg_db_settings_lock(true);
 	if (listed == NULL && cvg_peer_list_find(name) != NULL)
 		report_name_taken(name, false, NULL);
@@ -500,8 +536,9 @@ admit(CvgDb *db, const char *name, const char *request)
 }
 
 /*
- * Add a member that has told its location to converge.peers, if we have agreed to that.  During
- * join_group() the list is that function's.
+ * Add a member to converge.peers at the location that it has sent, if converge.accept_peers allows
+ * that and the member has never been listed.  While this node is joining, only join_group() changes
+ * the list.
  */
 static void
 learn_location(CvgDb *db, const char *name, const char *told)
@@ -524,9 +561,11 @@ learn_location(CvgDb *db, const char *name, const char *told)
 	cvg_roster_note_listed(name);
 }
 
-/* Forget a member at its own request. */
+/*
+ * Carry out "forget": remove a member at its own request.  Raises an error if we lack its changes.
+ */
 static void
-forget(CvgDb *db, const char *name, const char *request)
+forget_member(CvgDb *db, const char *name, const char *request)
 {
 	char	   *replica_id = required(request, "replica_id");
 	int64		last_seq = pg_strtoint64(required(request, "last_seq"));
@@ -547,6 +586,7 @@ forget(CvgDb *db, const char *name, const char *request)
 		cvg_peer_list_set(name, NULL);
 }
 
+/* Return a JSON object with one more key, whose value is given as JSON. */
 static char *
 with_field(const char *object, const char *key, const char *json)
 {
@@ -554,6 +594,9 @@ with_field(const char *object, const char *key, const char *json)
 							object, key, json);
 }
 
+/*
+ * Carry out "reserve": try to give an id share to the caller, and return the answer with "granted".
+ */
 static char *
 reserve(CvgDb *db, const char *name, const char *request)
 {
@@ -569,8 +612,10 @@ reserve(CvgDb *db, const char *name, const char *request)
 }
 
 /*
+ * Carry out "forward": send a request to the next node of its route, and return the answer.
+ *
  * The next node sees our role and address, which it may trust further than the caller's.  So gossip
- * is replaced by our own, and the caller can only reserve a number, as it can here.
+ * is replaced by our own, and the caller can only reserve an id share, as it can here.
  */
 static char *
 forward(CvgDb *db, const char *request)
@@ -592,7 +637,11 @@ forward(CvgDb *db, const char *request)
 	return cvg_membership_ask(next, conninfo, passed, NULL);
 }
 
-/* The hold of a node that is not known as a member would count as over. */
+/*
+ * Carry out "hold": keep this node from finishing its join while the caller changes a key.  The
+ * answer has "held" if that was done.  It is not done for an unknown caller, whose hold would count
+ * as ended.
+ */
 static char *
 hold_join(CvgDb *db, const char *name, const char *request)
 {
@@ -650,7 +699,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(action, "admit") == 0)
 		admit(db, name, request);
 	else if (strcmp(action, "forget") == 0)
-		forget(db, name, request);
+		forget_member(db, name, request);
 	else if (strcmp(action, "gossip") != 0)
 		report_invalid_request("action");
 	else if (acquaintance(db, name) == MEMBER)
@@ -661,6 +710,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 	return cvg_own_view(db);
 }
 
+/* converge.membership(): carry out one request, and return the answer. */
 CVG_FUNCTION(membership)
 {
 	char	   *request;

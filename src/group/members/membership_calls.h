@@ -19,19 +19,22 @@
 /* How often a request may be forwarded.  Each time takes a connection. */
 #define CVG_MAX_HOPS	8
 
-/* A member of a JSON object as text; NULL if it is missing or null. */
+/* Return the value of a key in a JSON object as text; NULL if it is missing or null. */
 extern char *cvg_json_get(const char *object, const char *key);
 
 /* For loops over rows of text: the foreach_ptr() of PostgreSQL 17 and later takes no "char *". */
 typedef char *CvgTextColumn;
 
-/* The rows of a query about a JSON value, $1.  Each is an array of its columns as text. */
+/*
+ * Run a query with one text parameter, usually JSON, and return its rows as a list.  Each row is an
+ * array of CvgTextColumn, with NULL for a null.
+ */
 extern List *cvg_json_rows(const char *query, const char *json);
 
-/* Identifies this database among all that exist. */
+/* Return a string that tells this database from all others, even from copies of its files. */
 extern char *cvg_database_identity(void);
 
-/* A request.  fields is a JSON object, or NULL. */
+/* Return a request from the node "name".  fields is a JSON object with more keys, or NULL. */
 extern char *cvg_membership_request(const char *action, const char *name, const char *fields);
 
 /*
@@ -41,32 +44,30 @@ extern char *cvg_membership_request(const char *action, const char *name, const 
 extern char *cvg_membership_call(CvgConn *conn, const char *peer, const char *request);
 
 /*
- * Connect to a node and send it a request.  If that fails, returns NULL and sets *error, or raises
- * the error if error is NULL.
+ * Connect to a node, send it a request, and return the answer.  If that fails, returns NULL and
+ * sets *error, or raises the error if error is NULL.
  */
 extern char *cvg_membership_ask(const char *peer, const char *conninfo, const char *request,
 								ErrorData **error);
 
 /*
- * What every answer has: our "name", the "roster", the "members", and the locations of our "peers".
- * Since 0.5.0 also the "group_id", the peers to which our "links" work, and whether we have
- * "quarantined" changes.
+ * Return the JSON object that most answers consist of: our "name", the "roster", the "members", and
+ * the locations of our "peers".  Since 0.5.0 also the "group_id", the peers to which our "links"
+ * work, and whether we have "quarantined" changes.
  */
 extern char *cvg_own_view(CvgDb *db);
 
 /*
- * ERROR unless this node serves a caller of that name: a member, or one that it may admit.  The
- * name is the caller's word, so this keeps nodes out of the group, but not the peers' role away
+ * Raise an error unless this node serves a caller of that name: a member, or one that it may admit.
+ * The name is the caller's word, so this keeps nodes out of the group, but not the peers' role away
  * from the rows.
  */
 extern void cvg_check_admitted(CvgDb *db, const char *name);
 
-/* The request "gossip", which tells our roster and location. */
+/* Return the request "gossip", with our roster, voters and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 
-/*
- * For a receiver, between two requests and outside a transaction: exchange rosters with its peer.
- */
+/* Exchange rosters with a receiver's peer.  Call between two requests, outside a transaction. */
 extern void cvg_roster_exchange(CvgConn *conn, CvgDb *db);
 
 #endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

@@ -3,11 +3,19 @@
  * obituaries.c
  *	  Giving members their slots, so that removed ones do not count towards CVG_MAX_MEMBERS.
  *
+ * Each member has a slot in shared memory for its latest report, and reports.c gets the slots from
+ * this file.  An *obituary* is the record that a member was removed.  It is *settled* once all
+ * other members know of it, and this node has all that they have from the removed member.
+ *
  * A removed member is never dropped: its obituary keeps it out, is part of the sum that members
  * compare, and accounts for its entries (reports.c).  But only its last clocks need a slot, and
  * they can be given up at any time, as every restart does: an obituary without clocks holds the
  * stable clock back until it is settled.  So when the slots run out, obituaries move to a list of
  * names.  A node that is heard of again gets a slot back, where the usual rules judge it.
+ *
+ * Terms:
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +31,7 @@ cvg_obituary_find(CvgDb *db, CvgSlice node_name)
 {
 	CvgObituaries *list = &cvg_db_members(db)->obituaries;
 
+	Assert(LWLockHeldByMe(&db->lock));
 	for (int i = 0; i < list->n; i++)
 	{
 		if (cvg_slice_eq(cvg_slice_cstring(list->items[i].node_name), node_name))
@@ -31,12 +40,16 @@ cvg_obituary_find(CvgDb *db, CvgSlice node_name)
 	return NULL;
 }
 
-/* Returns false if the list is full. */
+/*
+ * Add a removed member to the list of obituaries without a slot.  Returns false if the list is
+ * full.
+ */
 static bool
 add_obituary(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, int64 generation)
 {
 	CvgObituaries *list = &cvg_db_members(db)->obituaries;
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (list->n == CVG_MAX_OBITUARIES)
 		return false;
 	cvg_id_copy(list->items[list->n].node_name, node_name);
@@ -47,16 +60,19 @@ add_obituary(CvgDb *db, CvgSlice node_name, CvgSlice replica_id, int64 generatio
 	return true;
 }
 
+/* Remove an item from the list of obituaries.  The last item takes its place. */
 static void
 remove_obituary(CvgDb *db, CvgObituary *obituary)
 {
 	CvgObituaries *list = &cvg_db_members(db)->obituaries;
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	list->sum -= cvg_obituary(cvg_slice_cstring(obituary->replica_id), CVG_REPORT_FORGOTTEN, false);
 	list->version++;
 	*obituary = list->items[--list->n];
 }
 
+/* Return a member slot that is free, or NULL. */
 static CvgMemberSlot *
 unused_slot(CvgDb *db)
 {
@@ -68,7 +84,10 @@ unused_slot(CvgDb *db)
 	return NULL;
 }
 
-/* Take the slot of a removed member with which no process of ours deals any more; or NULL. */
+/*
+ * Move a removed member from its slot to the list of obituaries, and return the slot.  Returns NULL
+ * if the list is full, or if each removed member still has a connection with us.
+ */
 static CvgMemberSlot *
 vacate_slot(CvgDb *db)
 {
@@ -91,6 +110,9 @@ vacate_slot(CvgDb *db)
 	return NULL;
 }
 
+/*
+ * Initialize a slot for a node.  If the node has an obituary in the list, move that into the slot.
+ */
 static void
 occupy_slot(CvgDb *db, CvgMemberSlot *slot, CvgSlice node_name)
 {
@@ -118,6 +140,7 @@ cvg_member_slot_make(CvgDb *db, CvgSlice node_name, bool expected)
 {
 	CvgMemberSlot *slot = cvg_member_slot(db, node_name);
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (slot == NULL)
 	{
 		slot = unused_slot(db);
@@ -136,6 +159,7 @@ cvg_obituaries_take(CvgDb *db, const CvgReport *report)
 {
 	CvgObituary *known;
 
+	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (cvg_member_slot(db, report->node_name) != NULL)
 		return false;
 	known = cvg_obituary_find(db, report->node_name);

@@ -20,13 +20,17 @@
  */
 extern CvgMemberSlot *cvg_member_slot_make(CvgDb *db, CvgSlice node_name, bool expected);
 
-/* The obituary of a removed member that has no slot, or NULL. */
+/* Return the obituary of a removed member that has no slot, or NULL. */
 extern CvgObituary *cvg_obituary_find(CvgDb *db, CvgSlice node_name);
 
-/* Take in a report that needs no slot, or return false.  Its clocks are not looked at. */
+/*
+ * Handle a report about a node without a slot, if that takes no slot: the report is older than the
+ * node's obituary, or is itself an obituary while no slot is free.  Returns false if the caller has
+ * to store the report in a slot.  The report's clocks are ignored.
+ */
 extern bool cvg_obituaries_take(CvgDb *db, const CvgReport *report);
 
-/* A copy of an obituary as a report, palloc'ed.  Needs no lock. */
+/* Return an obituary as a report with empty clocks, palloc'ed.  Needs no lock. */
 extern CvgReport cvg_obituary_report(const CvgObituary *obituary);
 
 #endif							/* CVG_GROUP_OBITUARIES_H */

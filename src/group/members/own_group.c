@@ -3,6 +3,11 @@
  * own_group.c
  *	  Getting and keeping converge.group_id.
  *
+ * The id keeps nodes of different groups from replicating with each other.  create_group()
+ * generates one.  In a group that has none, a node *proposes* an id, and makes it *final* once all
+ * members have it (core/members/group_id.h).  Receivers call this file when they connect, and when
+ * they get the *facts* in which a peer describes itself (facts.c).
+ *
  * The id is a setting of the database, so a connection can ask for it without another round trip,
  * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
  * They do not wait for that lock; the next facts bring another chance.
@@ -27,13 +32,13 @@
 #include "utils/timestamp.h"
 
 char *
-cvg_group_id_draw(void)
+cvg_group_id_generate(void)
 {
 	return psprintf("%016llx%016llx", (unsigned long long) GetCurrentTimestamp(),
 					(unsigned long long) pg_prng_uint64(&pg_global_prng_state));
 }
 
-/* Have all other members told us this proposal?  Witnesses tell nothing, and propose nothing. */
+/* Do the facts of all other members contain this proposal?  Witnesses do not count. */
 static bool
 is_agreed(const char *proposal)
 {
@@ -45,7 +50,11 @@ is_agreed(const char *proposal)
 	return cvg_group_has_agreed(proposal, told, (int) n);
 }
 
-/* The id that this node should change to, or NULL.  Strangers were refused when we connected. */
+/*
+ * Return the id that this node should change to, given a peer's id, or NULL to keep ours.  With
+ * may_propose, that can also be a new proposal, or ours made final.  A peer of another group was
+ * refused when we connected.
+ */
 static const char *
 next_id(const char *theirs, bool may_propose)
 {
@@ -57,16 +66,23 @@ next_id(const char *theirs, bool may_propose)
 	if (!may_propose || cvg_group_id_is_final(ours))
 		return NULL;
 	if (ours[0] == '\0')
-		return psprintf("%s" CVG_GROUP_PROPOSED, cvg_group_id_draw());
+		return psprintf("%s" CVG_GROUP_PROPOSED, cvg_group_id_generate());
 	return is_agreed(ours) ? pnstrdup(ours, CVG_GROUP_ID_DIGITS) : NULL;
 }
 
+/*
+ * Store the result of next_id() if the settings can be locked at once, and use the stored id in
+ * this process.
+ */
 static void
 update_id(const char *theirs, bool may_propose)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	const char *id = NULL;
 
+	Assert(IsTransactionState());
+
+	/* lock only if there is something to do, and decide again under the lock */
 	if (next_id(theirs, may_propose) != NULL && cvg_db_settings_lock(false))
 		id = next_id(theirs, may_propose);
 	if (id != NULL)
@@ -88,6 +104,7 @@ cvg_group_id_learn(const char *theirs)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_group_meet(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
 		return;
 	cvg_sql_begin();
@@ -102,6 +119,7 @@ cvg_group_id_agree(const char *facts)
 	MemoryContext mcxt = CurrentMemoryContext;
 	const char *theirs;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_group_id_is_final(cvg_group_id))
 		return;
 	cvg_sql_begin();

@@ -10,13 +10,19 @@
 
 #include "node/compat.h"
 
-/* A new, final id; palloc'ed. */
-extern char *cvg_group_id_draw(void);
+/* Return a new, final group id; palloc'ed. */
+extern char *cvg_group_id_generate(void);
 
-/* For a receiver, outside a transaction: take the id of a peer that it has connected to, if due. */
+/*
+ * Adopt the id of a peer that a receiver has connected to, if the rules say so.  Call outside a
+ * transaction.
+ */
 extern void cvg_group_id_learn(const char *theirs);
 
-/* Likewise for the facts that a peer has just told; also propose an id, or make it final. */
+/*
+ * Adopt the id in a peer's facts (JSON), or propose an id, or make ours final, as the rules say.
+ * Call outside a transaction.
+ */
 extern void cvg_group_id_agree(const char *facts);
 
 #endif							/* CVG_GROUP_OWN_GROUP_H */

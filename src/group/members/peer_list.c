@@ -8,6 +8,10 @@
  * far as converge.accept_peers allows, and even then it chooses nothing but the location
  * (node/peer/conninfo.h).
  *
+ * The callers are add_peer(), remove_peer(), the setup functions, and converge.membership().  A
+ * *location* is the part of a connection string that names the server and the database, without the
+ * login.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -80,6 +84,7 @@ cvg_peer_list_set(const char *name, const char *conninfo)
 	StringInfoData list;
 	bool		found = false;
 
+	Assert(IsTransactionState());
 	(void) cvg_db_settings_lock(true);
 	initStringInfo(&list);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
@@ -96,7 +101,6 @@ cvg_peer_list_set(const char *name, const char *conninfo)
 	cvg_db_settings_announce();
 }
 
-/* Our own entry is written for others to use, so another one is the better model. */
 char *
 cvg_peer_list_conninfo(const char *location)
 {
@@ -107,6 +111,8 @@ cvg_peer_list_conninfo(const char *location)
 		if (cvg_conninfo_location(peer->conninfo) == NULL)
 			continue;
 		login = peer->conninfo;
+
+		/* our own entry is written for others to use, so another one is the better model */
 		if (strcmp(peer->name, cvg_node_name) != 0)
 			break;
 	}
@@ -132,19 +138,21 @@ cvg_peer_list_prune(const char *const *forgotten, int n)
  * ----------------------------------------------------------------
  */
 
+/* Does a host mean a Unix-domain socket?  An empty one does. */
 static bool
 is_socket(const char *host)
 {
 	return host[0] == '\0' || is_unixsock_path(host);
 }
 
+/* Is a numeric address that of the loopback interface? */
 static bool
 is_loopback(const char *address)
 {
 	return strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0;
 }
 
-/* An address as text; "" if it has no such form. */
+/* Return a socket address in numeric form, or "" if it has no such form. */
 static char *
 address_text(const void *address, int len)
 {
@@ -155,7 +163,10 @@ address_text(const void *address, int len)
 	return text;
 }
 
-/* The addresses (char *) of a host.  flags is AI_NUMERICHOST to keep names from being looked up. */
+/*
+ * Return the numeric addresses (char *) of a host, or NIL.  With AI_NUMERICHOST in flags, no name
+ * is looked up.
+ */
 static List *
 host_addresses(const char *host, int flags)
 {
@@ -171,7 +182,7 @@ host_addresses(const char *host, int flags)
 	return addresses;
 }
 
-/* Where the client of this session is connected from; "" for a socket. */
+/* Return the address of this session's client, or "" for a Unix-domain socket. */
 static char *
 caller_address(void)
 {
@@ -195,6 +206,7 @@ is_caller(const char *host)
 	return false;
 }
 
+/* The arguments and the result of test_network(). */
 typedef struct NetworkTest
 {
 	const char *address;
@@ -202,7 +214,10 @@ typedef struct NetworkTest
 	bool		inside;
 } NetworkTest;
 
-/* A CvgAttemptFn; fails if the network is not one. */
+/*
+ * Find out whether the address of a NetworkTest is in its network.  Raises an error if either is
+ * invalid.
+ */
 static void
 test_network(void *arg)
 {
@@ -212,7 +227,10 @@ test_network(void *arg)
 								   test->address, test->network) > 0;
 }
 
-/* Does one item of converge.accept_peers cover the host? */
+/*
+ * Does one item of converge.accept_peers cover a host?  The item is "all", "caller", a host, a
+ * domain suffix or a network.  With "vouched", "caller" covers any host.
+ */
 static bool
 item_covers(const char *item, const char *host, bool vouched)
 {
@@ -233,6 +251,7 @@ item_covers(const char *item, const char *host, bool vouched)
 	return test.inside;
 }
 
+/* Does any item of converge.accept_peers cover a host? */
 static bool
 accepts_host(const char *host, bool vouched)
 {
@@ -260,13 +279,13 @@ accepts_hosts(const char *hosts, bool vouched)
 	}
 }
 
-/* Both options count: hostaddr says where to connect, and host which password to send. */
 bool
 cvg_peer_list_accepts(const char *location, bool vouched)
 {
 	char	   *host = cvg_conninfo_option(location, "host");
 	char	   *hostaddr = cvg_conninfo_option(location, "hostaddr");
 
+	/* both options count: hostaddr says where to connect, and host which password to send */
 	if (host == NULL)
 		return accepts_hosts(hostaddr != NULL ? hostaddr : "", vouched);
 	return accepts_hosts(host, vouched) && (hostaddr == NULL || accepts_hosts(hostaddr, vouched));

@@ -14,16 +14,19 @@
 
 #include "core/members/peers.h"
 
-/* The entries (CvgPeerSpec *) as new sessions get them, including this node's own. */
+/* Return the entries (CvgPeerSpec *) as new sessions get them, including this node's own. */
 extern List *cvg_peer_list(void);
 
-/* The connection string of one entry; NULL if there is none. */
+/* Return the connection string of the named node, or NULL if it is not listed. */
 extern char *cvg_peer_list_find(const char *name);
 
 /* Add or replace an entry, or remove it if conninfo is NULL.  Locks the database's settings. */
 extern void cvg_peer_list_set(const char *name, const char *conninfo);
 
-/* How this node would connect to a location: with the login that it uses for its other peers. */
+/*
+ * Return a connection string for a location, with the login that this node uses for its other
+ * peers.
+ */
 extern char *cvg_peer_list_conninfo(const char *location);
 
 /*
@@ -34,13 +37,14 @@ extern bool cvg_peer_list_accepts(const char *location, bool vouched);
 
 /*
  * May the client of this session become a member under that name?  Yes if the name is listed, if
- * converge.accept_peers covers the client's address, or if the database is configured by hand.
+ * converge.accept_peers covers the client's address, or if the database is manually configured.
  */
 extern bool cvg_peer_list_admits(const char *name);
 
 /*
- * Remove the entries of forgotten members, unless the list is kept by hand.  For the manager.
- * Returns false if it must be tried again, because somebody is changing settings.
+ * Remove the entries of removed members, unless converge.accept_peers is empty, which means that
+ * the list is kept manually.  For the manager.  Returns false if it must be tried again, because
+ * somebody is changing settings.
  */
 extern bool cvg_peer_list_prune(const char *const *forgotten, int n);
 

@@ -1,13 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * retired_replicas.c
- *	  Replica ids that nobody has any more.
+ *	  Replica ids that no node uses any more.
  *
- * This node can take back one of its former ids if no member needs it.  To find out, it greets the
+ * A node gets a new replica id after a restore or failover.  majority/unique_values.c asks here
+ * whether an id is gone for good, and the manager whether this node may reuse an old one.  This
+ * node can take back one of its former ids if no member needs it.  To find out, it greets the
  * members under that id.  A member that has removed the id, serves another node with it, or has
  * more of its entries than we do, turns us away or shows that by its progress; this works with all
  * releases.  A member that cannot be asked may need the id.  So all must be in converge.peers, and
  * must answer quickly, because sessions are waiting to write.
+ *
+ * Terms:
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - kick: a numbered request that members send a new report at once (cvg_kick()).
  *
  *-------------------------------------------------------------------------
  */
@@ -26,8 +34,8 @@
 #define ANSWER_MS	3000
 
 /*
- * An id that we have never heard from may be later than the one we know of its node.  Only that
- * node can tell.
+ * Might a replica id be newer than the one that we know of its node?  That is so if we have never
+ * heard from the id, and its node has not reported since the kick.  Takes CvgDb.lock.
  */
 static bool
 may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
@@ -48,6 +56,10 @@ may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
 	return unasked;
 }
 
+/*
+ * Is a replica id gone for good, with no member holding entries of it that we lack?  Only reports
+ * after the kick count, which the caller makes once it has seen the id.
+ */
 bool
 cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 {
@@ -82,11 +94,11 @@ cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 }
 
 /* ----------------------------------------------------------------
- *		A former life of this node
+ *		A former replica id of this node
  * ----------------------------------------------------------------
  */
 
-/* Are all members among our peers, apart from removed ones? */
+/* Is each member among these peers, apart from this node and removed members? */
 static bool
 know_all(const CvgPeerSpec *peers, int npeers)
 {
@@ -106,6 +118,10 @@ know_all(const CvgPeerSpec *peers, int npeers)
 	return true;
 }
 
+/*
+ * Greet all peers under a former replica id of this node, and return whether all of them allow its
+ * reuse.  Returns false if a member cannot be asked.
+ */
 bool
 cvg_members_let_take_back(const CvgFormerQuestion *question)
 {

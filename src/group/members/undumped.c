@@ -3,6 +3,9 @@
  * undumped.c
  *	  What a full dump has, and a dump of the schema by the peers' role lacks.
  *
+ * join_group() copies the schema with pg_dump, as the role of the peers.  It then sends the
+ * membership request "undumped" to the member (setup/schema_dump.c), and this file has both sides.
+ *
  * Extensions mark tables whose rows belong in a dump: projections in PostGIS, partition sets in
  * pg_partman.  These are not replicated, but a new node gets their rows once.  Values travel as
  * text and by column name, because it may have another version of the extension.
@@ -31,7 +34,7 @@ cvg_undumped_exists(void)
 	return cvg_internal_view_exists("extension_tables");
 }
 
-/* A column of a result that later statements have replaced in SPI_tuptable. */
+/* Return a column of an SPI result as text.  Later statements may have replaced SPI_tuptable. */
 static char *
 text_at(const SPITupleTable *result, uint64 row, int column)
 {
@@ -43,7 +46,11 @@ text_at(const SPITupleTable *result, uint64 row, int column)
  * ----------------------------------------------------------------
  */
 
-/* An item of "tables", or NULL if the table has no rows to dump. */
+/*
+ * Return the JSON object for an extension's table, with its rows that meet "condition", a WHERE
+ * clause.  If "withheld" gives a reason, that is sent in place of the rows.  Returns NULL if there
+ * are no such rows.
+ */
 static char *
 describe_table(Oid relid, const char *condition, const char *withheld)
 {
@@ -71,6 +78,7 @@ cvg_undumped_describe(void)
 	StringInfoData items;
 	char	   *answer;
 
+	Assert(IsTransactionState());
 	initStringInfo(&items);
 	(void) cvg_sql("SELECT relid, condition, withheld FROM converge_internal.extension_tables", "");
 	tables = SPI_tuptable;
@@ -96,8 +104,9 @@ cvg_undumped_describe(void)
  */
 
 /*
- * The statement that adds the rows $2 to table $1, but for those that it has.  Those that the
- * extension itself has put there are updated, since users may have changed them on the member.
+ * A query that returns the INSERT for adding the JSON rows $2 to table $1, except those that the
+ * table has.  Rows that the extension itself has put there are updated, since users may have
+ * changed them on the member.
  */
 static const char insert_query[] =
 "SELECT format('INSERT INTO %1$s (%2$s) OVERRIDING SYSTEM VALUE SELECT %3$s FROM ("
@@ -114,17 +123,21 @@ static const char insert_query[] =
 " FROM pg_attribute WHERE attrelid = $1"
 "   AND attname IN (SELECT json_object_keys($2::json -> 0))";
 
-typedef struct Table
+/* An extension's table, and its rows on the member as a JSON array. */
+typedef struct ExtensionTable
 {
 	Oid			relid;
 	char	   *rows;
-} Table;
+} ExtensionTable;
 
-/* A CvgAttemptFn.  Tables come in any order, so their foreign keys are not checked. */
+/*
+ * Insert the rows of a Table, as its owner.  Tables come in any order, so foreign keys are not
+ * checked.
+ */
 static void
 insert_rows(void *arg)
 {
-	const Table *table = arg;
+	const ExtensionTable *table = arg;
 	char	   *insert = cvg_trusted_text(insert_query, "os", table->relid, table->rows);
 	Relation	rel = table_open(table->relid, RowExclusiveLock);
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
@@ -137,7 +150,10 @@ insert_rows(void *arg)
 	table_close(rel, NoLock);
 }
 
-/* Returns why the rows were not copied, or NULL.  The member's word counts for no other table. */
+/*
+ * Copy rows into the named table, and return NULL, or else the reason why that failed.  The table
+ * must be one that an extension here has marked for dumps, whatever the member says.
+ */
 static const char *
 take_table(const char *name, char *rows)
 {
@@ -147,11 +163,12 @@ take_table(const char *name, char *rows)
 
 	if (relid == NULL)
 		return "No extension on this node has that table.";
-	error = cvg_attempt(insert_rows, &(Table) {atooid(relid), rows});
+	error = cvg_attempt(insert_rows, &(ExtensionTable) {atooid(relid), rows});
 	cvg_attempt_obey(error);
 	return error != NULL ? error->message : NULL;
 }
 
+/* Copy the rows of all tables in the member's answer, and warn of each table that is not copied. */
 static void
 take_tables(const char *member, const char *answer)
 {
@@ -185,6 +202,7 @@ cvg_undumped_take(const char *member, const char *answer)
 	CvgTrusted	caller;
 	uint64		n;
 
+	Assert(IsTransactionState());
 	if (answer == NULL)
 	{
 		if (cvg_trusted_sql("SELECT FROM converge_internal.extension_tables"
@@ -218,8 +236,10 @@ cvg_undumped_take(const char *member, const char *answer)
 #define MAX_COMPARED_BYTES	(16 * 1024 * 1024)
 
 /*
- * Times and OIDs are left out, since they record what has happened on one node.  Returns NULL while
- * the table is locked.
+ * Return the number of rows and a digest of an extension's table, as a text array.  The arguments
+ * are the table, a WHERE clause, and whether to leave out all columns.  Times and OIDs are always
+ * left out, since they record what has happened on one node.  Returns NULL if the table is locked
+ * or too large.
  */
 CVG_FUNCTION(extension_digest)
 {

@@ -10,10 +10,10 @@
 
 #include "node/compat.h"
 
-/* Has the database been updated to a release that has the views for this? */
+/* Does the database have the views that these functions need?  It has from 0.5.0 on. */
 extern bool cvg_undumped_exists(void);
 
-/* For a member: the answer to the membership request "undumped", as JSON. */
+/* Return a member's answer to the membership request "undumped", as JSON. */
 extern char *cvg_undumped_describe(void);
 
 /*

@@ -10,6 +10,13 @@
  *
  * Its own receivers only greet their peers, ask for facts, and keep the connection alive.
  *
+ * Terms:
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - origin: a replica id as the author of entries.
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -28,7 +35,9 @@
 #define ANSWER_MS	10000
 
 /*
- * Reports keep only the clocks of known origins, and we get no entries that would make them known.
+ * Register the replica id of a peer as an origin, in its own transaction, unless it is one.
+ * Reports keep only the clocks of known origins, and a witness gets no entries that would make them
+ * known.
  */
 static void
 add_origin(CvgDb *db, const CvgPeerSlot *slot)
@@ -47,8 +56,11 @@ cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scra
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	add_origin(db, slot);
 	MemoryContextSwitchTo(scratch);
+
+	/* any query would do; it only shows that the peer answers */
 	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", ANSWER_MS);
 	MemoryContextSwitchTo(mcxt);
 	MemoryContextReset(scratch);

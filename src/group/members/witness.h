@@ -15,14 +15,14 @@
 #include "node/shmem/peer_slots.h"
 
 /*
- * For a witness's receiver, outside a transaction, in place of a request for changes: check that
- * the peer still answers, and wait for a heartbeat.  Resets scratch.
+ * Check that the peer still answers, and wait for a heartbeat.  A witness's receiver calls this in
+ * place of a request for changes, outside a transaction.  Resets scratch.
  */
 extern void cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scratch);
 
 /*
- * What the other members have written, by their own reports: all writes up to *stamps are in the
- * entries up to *entries.  The clocks are palloc'ed.  Takes db->lock.
+ * Return what the other members have written, by their own reports: all writes up to the timestamps
+ * in *stamps are in the entries up to *entries.  The clocks are palloc'ed.  Takes CvgDb.lock.
  */
 extern void cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries);
 
