@@ -3,6 +3,11 @@
  * contacts.c
  *	  The other nodes that a joining or leaving node calls.
  *
+ * A *contact* is a node that we send requests of converge.membership() to
+ * (group/members/membership_calls.c).  A node that we cannot connect to is reached through others,
+ * which forward the request.  With links a - b - c - d, node a has the contact d with via = b and
+ * route = [c, d].  setup.h describes the exported functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -74,6 +79,7 @@ cvg_contacts_ask(List *contacts, const char *request)
 	return n;
 }
 
+/* Does a list of CvgContact have the named node? */
 static bool
 has_contact(List *contacts, const char *name)
 {
@@ -85,10 +91,14 @@ has_contact(List *contacts, const char *name)
 	return false;
 }
 
-/* Append those peers of a contact that are not in the list yet, and answer through it. */
+/*
+ * Send a request through a contact to each of its peers that is not in "reached" yet.  Returns that
+ * list with those that have answered.
+ */
 static List *
 reach_through(const CvgContact *relay, List *reached, const char *request)
 {
+	Assert(relay->answer != NULL);
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT l FROM jsonb_array_elements_text($1::jsonb -> 'links') l"
 							  " WHERE l IS NOT NULL", relay->answer))
@@ -109,7 +119,7 @@ reach_through(const CvgContact *relay, List *reached, const char *request)
 	return reached;
 }
 
-/* A list_sort_comparator. */
+/* Compare two CvgContacts by name, for list_sort(). */
 static int
 compare_names(const ListCell *a, const ListCell *b)
 {
@@ -127,6 +137,8 @@ cvg_contacts_reach(CvgDb *db, List *contacts)
 		if (cvg_contact_ask(contact, request))
 			reached = lappend(reached, contact);
 	}
+
+	/* search breadth first; the list grows meanwhile */
 	for (int i = 0; i < Min(list_length(reached), CVG_MAX_MEMBERS); i++)
 		reached = reach_through(list_nth(reached, i), reached, request);
 	list_sort(reached, compare_names);

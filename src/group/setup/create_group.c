@@ -3,20 +3,26 @@
  * create_group.c
  *	  create_group(): make a database, with the data that it has, the first node of a group.
  *
- * Tables can only be replicated once the manager has given the node an identity, for which the node
- * name must be committed.  In a small database all the rest is one transaction.  If that fails, the
- * name is removed again.
+ * The setup worker runs cvg_create_group() (runner.c).  Tables can only be replicated once the
+ * manager has given the node an identity, for which the node name must be committed.  In a small
+ * database all the rest is one transaction.  If that fails, the name is removed again.
  *
- * Writers wait for a transaction of ours, so its work must not grow with the tables.  Rows share
- * the first state of their table, and are not logged (replication/capture/preexisting_rows.c).  Two
- * kinds of tables take longer: one without a key is rewritten, and one from the dump of a node has
- * states to check.
+ * Writers wait for a transaction of ours, so its work must not grow with the tables.  Existing rows
+ * share one initial row state, and are not written to the change log
+ * (replication/capture/preexisting_rows.c).  Two kinds of tables take longer: one without a key is
+ * rewritten, and one from the dump of a node has states to check.
  *
  * Nor must it grow with their number.  So a larger database is done in *parts*, each a transaction
  * that locks only its own tables or sequences.  No write is missed in between: there is no other
  * node yet, and those that come later get a table's rows as they are when its part commits.  Once a
  * part has committed, a failure leaves it in place, and the next call goes on from there.  Only the
  * last transaction lets other nodes join.
+ *
+ * Terms:
+ * - manager: the background worker of a database that starts the receivers.
+ * - row state: the metadata that records which writes a row contains.
+ * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
  *
  *-------------------------------------------------------------------------
  */
@@ -81,9 +87,11 @@
 	" FROM pg_class c JOIN (" SCHEMAS ") s ON s.oid = c.relnamespace" \
 	" WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition"
 
+/* The relations that belong to extensions. */
 #define OF_EXTENSIONS \
 	"SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'"
 
+/* The application's sequences in those schemas. */
 #define SEQUENCES \
 	"SELECT q.oid FROM pg_class q JOIN (" SCHEMAS ") s ON s.oid = q.relnamespace" \
 	" WHERE q.relkind = 'S' AND q.oid NOT IN (" OF_EXTENSIONS ")"
@@ -107,15 +115,15 @@ typedef struct Table
 	Oid			relid;
 	List	   *tree;			/* itself and its partitions, when the call began */
 	bool		keyless;
-	bool		is_prepared;	/* its partitions are too many for a part */
+	bool		is_prepared;	/* too many partitions for a part: see prepare_partitions() */
 } Table;
 
-/* The call.  The worker serves only one. */
+/* The state of the call.  The worker serves only one. */
 static struct
 {
 	CvgNewNode	node;
-	CvgShareRange range;
-	bool		in_parts;
+	CvgShareRange range;		/* the id shares that the group may use */
+	bool		in_parts;		/* the database is too large for one transaction */
 	int			parts_done;
 }			founding;
 
@@ -124,7 +132,7 @@ static struct
  * ----------------------------------------------------------------
  */
 
-/* The tables (Table *) that are still to be replicated.  Those without a key come first. */
+/* Return the tables (Table *) that are still to be replicated.  Those without a key come first. */
 static List *
 find_tables(const char *args)
 {
@@ -143,6 +151,7 @@ find_tables(const char *args)
 	return tables;
 }
 
+/* Return the OIDs of the application's sequences in the chosen schemas. */
 static List *
 find_sequences(const char *args)
 {
@@ -153,6 +162,7 @@ find_sequences(const char *args)
 	return sequences;
 }
 
+/* Return the number of tables and partitions in a list of Table. */
 static int
 count_relations(List *tables)
 {
@@ -163,7 +173,10 @@ count_relations(List *tables)
 	return n;
 }
 
-/* A table and its partitions are locked together. */
+/*
+ * Add an obstacle if the table with the most partitions needs more locks than the server has room
+ * for.  A table and its partitions are locked together.
+ */
 static void
 check_lock_space(CvgNewNode *node, List *tables)
 {
@@ -175,6 +188,10 @@ check_lock_space(CvgNewNode *node, List *tables)
 	cvg_check_lock_space(node, needed);
 }
 
+/*
+ * Add an obstacle for each item of "schemas" or "exclude" that names nothing, and warn of an item
+ * that excludes several tables.
+ */
 static void
 check_names(CvgNewNode *node, const char *args)
 {
@@ -198,7 +215,7 @@ check_names(CvgNewNode *node, const char *args)
 				 errhint("Call converge.replicate() for those that were not meant.")));
 }
 
-/* Note each table that replicate_schema() would refuse. */
+/* Add an obstacle for each table that replicate_schema() would refuse. */
 static void
 check_tables(CvgNewNode *node, const char *args)
 {
@@ -216,7 +233,7 @@ check_tables(CvgNewNode *node, const char *args)
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
 }
 
-/* Note an obstacle unless the node can have a share in the range.  It keeps one that it has. */
+/* Add an obstacle unless the node can have an id share in the range.  It keeps one that it has. */
 static void
 check_range(CvgNewNode *node, int id_shares)
 {
@@ -235,6 +252,7 @@ check_range(CvgNewNode *node, int id_shares)
 					 own.number, own.total, range);
 }
 
+/* Check the arguments and the database, and raise one error that lists all obstacles, if any. */
 static void
 check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 {
@@ -255,6 +273,7 @@ check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 	cvg_refuse_if_obstacles(node, "create a group");
 }
 
+/* Remove converge.group_id after a failure, in a transaction of its own. */
 static void
 remove_group_id(void)
 {
@@ -263,7 +282,7 @@ remove_group_id(void)
 	cvg_step_commit();
 }
 
-/* Take the name away again, and the note that the manager has made of it. */
+/* Remove the node name, the manager's record of its database, and the group id after a failure. */
 static void
 remove_name(void)
 {
@@ -274,7 +293,7 @@ remove_name(void)
 	remove_group_id();
 }
 
-/* The name has come with a dump.  The peers that came with it belong to another group. */
+/* Adopt a node name that has come with a dump, and drop the peers of the dump's group. */
 static void
 take_over_name(void)
 {
@@ -283,14 +302,16 @@ take_over_name(void)
 	cvg_new_node_set("converge.peers", "");
 }
 
-/* Has the table come with the dump of a node? */
+/* Does a table already have row states, because it has come with the dump of a node? */
 static bool
 has_states(Oid relid)
 {
 	return cvg_states_outside(relid, NULL) || cvg_has_state_column(relid);
 }
 
-/* Say what will keep writers waiting, while the call can still be canceled without harm. */
+/*
+ * Tell the user what will keep writers waiting, while the call can still be canceled without harm.
+ */
 static void
 announce_work(const char *args, int nrelations)
 {
@@ -322,10 +343,11 @@ announce_work(const char *args, int nrelations)
  * ----------------------------------------------------------------
  */
 
-/* Commit what is done, if the database is done in parts. */
+/* Commit the current part and begin the next, if the database is done in parts. */
 static void
 end_part(void)
 {
+	Assert(IsTransactionState());
 	if (!founding.in_parts)
 		return;
 
@@ -342,7 +364,10 @@ end_part(void)
 		InvalidateSystemCaches();
 }
 
-/* Append the locks that replicating these tables will need.  One without a key gets a column. */
+/*
+ * Append the locks for replicating these tables to a list.  A table without a key gets a new
+ * column, and so needs an exclusive lock.
+ */
 static List *
 want_tables(List *locks, List *tables)
 {
@@ -361,8 +386,9 @@ is_still_wanted(Oid relid)
 }
 
 /*
- * Has a locked table rows that need not be logged?  States from a dump have dots that a later node
- * may take for known, so a resync would miss their rows.
+ * May a locked table have rows, and can they stay out of the change log?  Rows from the dump of a
+ * node cannot: their states name writes that a later node may take for known, so a resync would
+ * miss them.
  */
 static bool
 has_new_rows(Oid relid)
@@ -374,6 +400,7 @@ has_new_rows(Oid relid)
 	return has_pages && !has_states(relid);
 }
 
+/* Error context callback: name the table that is being replicated. */
 static void
 table_error_context(void *name)
 {
@@ -419,6 +446,7 @@ replicate_part(List *tables)
 static void
 prepare_partitions(const Table *table)
 {
+	Assert(table->is_prepared && founding.in_parts);
 	for (int first = 0; first < list_length(table->tree); first += PART_SIZE)
 	{
 		List	   *members = NIL;
@@ -460,14 +488,17 @@ replicate_partitioned(Table *table)
 	end_part();
 }
 
-/* Is the time that a table takes more than that of its definition? */
+/* May replicating a table take long, because its rows are read or it has many partitions? */
 static bool
 may_take_long(const Table *table)
 {
 	return table->keyless || list_length(table->tree) > PART_SIZE || has_states(table->relid);
 }
 
-/* A table that may take long is a part by itself, so that it keeps no other table locked. */
+/*
+ * Replicate a list of Table, in parts of up to PART_SIZE relations.  A table that may take long is
+ * a part by itself, so that it keeps no other table locked.
+ */
 static void
 replicate_tables(List *tables)
 {
@@ -493,7 +524,7 @@ replicate_tables(List *tables)
 		replicate_part(part);
 }
 
-/* For cvg_ids_found_group(). */
+/* Begin a part for these sequences (OIDs), and lock them.  A callback of cvg_ids_found_group(). */
 static void
 begin_sequences(List *sequences)
 {
@@ -506,6 +537,7 @@ begin_sequences(List *sequences)
  * ----------------------------------------------------------------
  */
 
+/* Warn of what may go wrong in replicating these tables (Table *), as converge.replicate() does. */
 static void
 give_advice(List *tables)
 {
@@ -549,12 +581,16 @@ replicate_schemas(const char *args)
 	return names.data;
 }
 
+/*
+ * Store a new group id and, unless the database has one, the node name.  Both are removed on
+ * failure.
+ */
 static void
 take_name(void)
 {
 	/* no later than the name: the nodes of a former group may be trying to connect */
 	cvg_step_on_failure(remove_group_id);
-	cvg_new_node_set("converge.group_id", cvg_group_id_draw());
+	cvg_new_node_set("converge.group_id", cvg_group_id_generate());
 	if (cvg_name_is_dumped())
 		take_over_name();
 	else if (cvg_node_name[0] == '\0')
@@ -582,6 +618,10 @@ open_group(const char *args, bool all_schemas)
 	return schemas;
 }
 
+/*
+ * Tell the user what was created, after warning of an own address that fails and of superuser
+ * owners.
+ */
 static void
 report_group(const char *schemas, bool all_schemas)
 {
@@ -617,6 +657,7 @@ cvg_create_group(const char *args)
 	char	   *schemas;
 	bool		all_schemas;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	founding.node = cvg_new_node(args);
 	cvg_check_exchange(&founding.node);
@@ -654,6 +695,7 @@ cvg_create_group(const char *args)
 	cvg_step_commit();
 }
 
+/* converge.create_group(): have the setup worker run cvg_create_group(). */
 CVG_FUNCTION(create_group)
 {
 	cvg_group_run(fcinfo, CVG_TASK_CREATE);

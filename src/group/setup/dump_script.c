@@ -3,9 +3,10 @@
  * dump_script.c
  *	  Running the script that pg_dump has written.
  *
- * The statements run one by one, so that an error quotes its statement and not the whole script.
- * Unlike psql we cannot go on after an error, so we skip those that are known not to fit this
- * server.  Code in a definition runs as the object's owner (storage/table/owner_calls.c).
+ * join_group() loads a member's schema with this file (schema_dump.c).  The statements run one by
+ * one, so that an error quotes its statement and not the whole script.  Unlike psql we cannot go on
+ * after an error, so we skip those that are known not to fit this server.  Code in a definition
+ * runs as the object's owner (storage/table/owner_calls.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -25,12 +26,13 @@
 #define OWNER_FIELD			"; Owner: "
 #define TABLESPACE_FIELD	"; Tablespace: "
 
+/* One statement of the script. */
 typedef struct Statement
 {
-	Node	   *tree;
+	Node	   *tree;			/* its raw parse tree */
 	char	   *text;
 	char	   *owner;			/* of the object that it belongs to, if that has one */
-	Oid			grantor;		/* who has passed on this privilege, if not the owner */
+	Oid			grantor;		/* the role that is to run a GRANT, if not the owner */
 } Statement;
 
 /* ----------------------------------------------------------------
@@ -57,8 +59,9 @@ remove_restrict(char *script)
 }
 
 /*
- * The role at the end of "-- Name: ...; Owner: ...".  The names before it are chosen by users, and
- * may contain anything but a line end.
+ * Return the role at the end of a comment "-- Name: ...; Owner: ...", or NULL if there is none.
+ * The line is modified.  The names before the role are chosen by users, and may contain anything
+ * but a line end.
  */
 static char *
 owner_in_header(char *line)
@@ -75,7 +78,10 @@ owner_in_header(char *line)
 	return name;
 }
 
-/* Skip the comments before a statement.  If they begin another object, set *owner. */
+/*
+ * Return the text after the comments that precede a statement.  If they begin another object, set
+ * *owner to its owner.
+ */
 static const char *
 skip_header(const char *text, char **owner)
 {
@@ -90,7 +96,10 @@ skip_header(const char *text, char **owner)
 	return text;
 }
 
-/* If the statement sets this parameter: the value, which is empty for RESET.  Otherwise NULL. */
+/*
+ * Return the value to which a statement sets this parameter: "" for RESET, NULL if it does not set
+ * it.
+ */
 static const char *
 value_set(Node *tree, const char *name)
 {
@@ -101,7 +110,10 @@ value_set(Node *tree, const char *name)
 	return set->args != NIL ? ExtractSetVariableArgs(set) : "";
 }
 
-/* A background worker cannot RESET SESSION AUTHORIZATION, so we change the user ourselves. */
+/*
+ * Parse a script into a list of Statement.  SET SESSION AUTHORIZATION is left out, and sets the
+ * grantor of the following statements instead, because a background worker cannot RESET it.
+ */
 static List *
 read_statements(const char *script)
 {
@@ -126,8 +138,8 @@ read_statements(const char *script)
 }
 
 /*
- * A dump has the privileges last.  Move those of schemas to where all schemas exist, because the
- * owners' code needs them, and because they tell which schemas it may search.
+ * Return the statements with the privileges on schemas moved up to where all schemas exist.  A dump
+ * has them last, but the owners' code needs them, and they decide which schemas it may search.
  */
 static List *
 grant_schemas_early(List *statements)
@@ -155,7 +167,10 @@ grant_schemas_early(List *statements)
  * ----------------------------------------------------------------
  */
 
-/* The dump's IF NOT EXISTS would let this pass, and names that use the schema would fail later. */
+/*
+ * Raise an error if an extension is already installed here in another schema.  The dump's IF NOT
+ * EXISTS would let that pass, and names that use the schema would fail later.
+ */
 static void
 check_extension(const CreateExtensionStmt *stmt)
 {
@@ -176,7 +191,10 @@ check_extension(const CreateExtensionStmt *stmt)
 	}
 }
 
-/* Does it let a role use pg_converge that only the member has, such as one of its own peers? */
+/*
+ * Is this a privilege on an object of pg_converge for a role that does not exist here, such as one
+ * that the member's other peers log in as?
+ */
 static bool
 is_for_missing_role(const GrantStmt *stmt)
 {
@@ -193,7 +211,10 @@ is_for_missing_role(const GrantStmt *stmt)
 		grantee->roletype == ROLESPEC_CSTRING && !OidIsValid(get_role_oid(grantee->rolename, true));
 }
 
-/* Adapt a statement, and return whether to run it.  *lacking collects names of tablespaces. */
+/*
+ * Adapt a statement to this server, and return whether to run it.  The name of a tablespace that
+ * does not exist here is added to *lacking.
+ */
 static bool
 fit_statement(Statement *statement, List **lacking)
 {
@@ -220,6 +241,7 @@ fit_statement(Statement *statement, List **lacking)
  * ----------------------------------------------------------------
  */
 
+/* Run a Statement through SPI, as its grantor if it has one. */
 static void
 execute_statement(void *arg)
 {
@@ -245,6 +267,7 @@ cvg_run_dump_script(char *script)
 	int			nest = NewGUCNestLevel();
 	List	   *lacking = NIL;
 
+	Assert(IsTransactionState());
 	remove_restrict(script);
 	SPI_connect();
 	foreach_ptr(Statement, statement, grant_schemas_early(read_statements(script)))

@@ -13,7 +13,10 @@
 #define CVG_LOAD_BY_HAND_HINT \
 	"You can load the output of pg_dump --schema-only yourself, and call join_group() again."
 
-/* Run it in the current transaction, and undo its SET commands.  The text is modified. */
+/*
+ * Run a script in the current transaction, and undo its SET commands afterwards.  The text is
+ * modified.
+ */
 extern void cvg_run_dump_script(char *script);
 
 #endif							/* CVG_SETUP_DUMP_SCRIPT_H */

@@ -3,7 +3,14 @@
  * id_share.c
  *	  Getting an id share that no other node has, for a join or in a new range of shares.
  *
- * core/members/id_shares.h has the rules.
+ * join_group() and join() reserve a number at every member that they can reach, with the membership
+ * request "reserve".  converge.set_id_share_range() limits a group to a range of the numbers, and
+ * moves this node into that range.  core/members/id_shares.h has the rules.
+ *
+ * Terms:
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - contact: another node that this node can send membership requests to (CvgContact).
+ * - roster: the table converge.roster, with the state and sequence offset of each node.
  *
  *-------------------------------------------------------------------------
  */
@@ -48,12 +55,12 @@ static const char holders_query[] =
 typedef struct Survey
 {
 	int			n;
-	CvgShareHolder *holders;
-	int			total;			/* 0 if no node has a share */
+	CvgShareHolder *holders;	/* n elements: who has which number */
+	int			total;			/* the number of id shares; 0 if no node has one */
 	List	   *absent;			/* names of members that have not answered */
 } Survey;
 
-/* Collect the latest answers of the contacts. */
+/* Return what the latest answers of the contacts say about the other nodes and their id shares. */
 static Survey
 read_answers(CvgDb *db, List *contacts)
 {
@@ -85,7 +92,7 @@ read_answers(CvgDb *db, List *contacts)
 	return survey;
 }
 
-/* The names of the members that have not answered, as a list for a message. */
+/* Return the names of the members that have not answered, as a list for a message. */
 static char *
 absent_names(const Survey *survey)
 {
@@ -141,6 +148,7 @@ reserve_everywhere(CvgDb *db, List *contacts, int number, int total)
 								  cvg_own_numbers().number != 0 ? "true" : "false");
 	char	   *request = cvg_membership_request("reserve", db->node_name, fields);
 
+	Assert(number >= 1);
 	foreach_ptr(CvgContact, contact, contacts)
 	{
 		char	   *granted;
@@ -203,8 +211,9 @@ is_joining(const CvgContact *contact)
 }
 
 /*
- * Store the range of id shares that the members have told.  A dump may have brought an old one or
- * none, and the member that we join through may not have the range yet.
+ * Store the range of id shares that the members have reported, and raise an error if they disagree.
+ * A dump may have brought an old range or none, and the member that we join through may not have
+ * the range yet.
  */
 static void
 take_range(List *contacts)
@@ -267,6 +276,7 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	int			total;
 	int			number;
 
+	Assert(IsTransactionState());
 	if (cvg_own_numbers().number != 0)
 		return;
 	reached = cvg_contacts_reach(db, contacts);
@@ -280,7 +290,7 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	take_range(contacts);
 	number = reserve_number(db, contacts, &survey, wanted);
 
-	/* before we deal numbers ourselves, we must know which are taken */
+	/* before we grant numbers to others, we must know which are taken */
 	foreach_ptr(CvgContact, contact, contacts)
 	{
 		if (contact->answer != NULL)
@@ -290,19 +300,19 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	ereport(NOTICE, (errmsg("this node has id share %d of %d", number, total)));
 }
 
-/* Take an id share at the nodes in converge.peers.  A CvgAttemptFn. */
+/* Reserve an id share at the nodes in converge.peers.  The argument is not used. */
 static void
 take_share_from_peers(void *arg)
 {
 	cvg_take_id_share(cvg_db(), cvg_contacts(), 0);
 }
 
-/* join() has always worked without a share, so a failure is only a warning. */
 void
 cvg_join_id_share(const char *args)
 {
 	ErrorData  *error;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	error = cvg_attempt(take_share_from_peers, NULL);
 	cvg_attempt_obey(error);

@@ -3,6 +3,8 @@
  * join_group.c
  *	  join_group(): make an empty database a node of the group that a member belongs to.
  *
+ * The setup worker runs cvg_join_group() (runner.c), in these steps:
+ *
  * 1. Ask the member about the group, and check all that can be checked, including that the member
  *    can log in here.  Nothing is changed but the grant that this takes.  Then copy the properties
  *    of the database, on which the schema and the code in it may rely.
@@ -17,6 +19,14 @@
  *
  * Each step notices if it was done before, so the call can be repeated after any failure.  A copy
  * of a member's files has the schema and the rows already: see physical_copy.c.
+ *
+ * Terms:
+ * - description: the member's row of converge_internal.group_description, as JSON.
+ * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
+ * - contact: another node that this node can send membership requests to (CvgContact).
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - witness: a node that votes, but has no copy of the data.
+ * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  *
  *-------------------------------------------------------------------------
  */
@@ -64,19 +74,20 @@
 #define DUMP_TRIES			20
 #define SCHEMA_TRIES		5
 
+/* The state of a call of join_group(). */
 typedef struct Newcomer
 {
 	CvgNewNode	node;
 	bool		witness;
-	bool		is_copy;		/* of a member's files */
-	bool		resumed;		/* an earlier call has made it a node */
+	bool		is_copy;		/* the database is a physical copy of a member */
+	bool		resumed;		/* an earlier call has made it a witness, but not finished */
 	int			id_share;		/* that the user has chosen, or 0 */
 	CvgShareRange range;		/* that the user has set */
 	char	   *member;			/* name of the member that we join through */
 	char	   *member_conninfo;
-	char	   *answer;			/* its answer to "describe" ... */
-	char	   *group;			/* ... and converge_internal.group_description in that */
-	CvgDb	   *db;
+	char	   *answer;			/* the member's latest answer to "describe" */
+	char	   *group;			/* the description in that answer */
+	CvgDb	   *db;				/* NULL until the database is a node */
 } Newcomer;
 
 /* ----------------------------------------------------------------
@@ -84,11 +95,16 @@ typedef struct Newcomer
  * ----------------------------------------------------------------
  */
 
+/*
+ * Send "describe" to the member, and set j->answer, j->member and j->group.  Raises an error if the
+ * member cannot be reached, or its answer is incomplete.
+ */
 static void
 ask_description(Newcomer *j)
 {
 	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
 
+	Assert(IsTransactionState());
 	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
 								   cvg_membership_request("describe", j->node.name, NULL), NULL);
 	j->member = cvg_json_get(j->answer, "name");
@@ -99,7 +115,10 @@ ask_description(Newcomer *j)
 		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
 }
 
-/* Ask the member to add this node to its peers, or only whether it would. */
+/*
+ * Ask the member to add this node to its peers, or with dry_run only whether it would.  Raises the
+ * member's error if it refuses.
+ */
 static void
 ask_admission(const Newcomer *j, bool dry_run)
 {
@@ -112,11 +131,12 @@ ask_admission(const Newcomer *j, bool dry_run)
 										  cvg_conninfo_inbound_role(j->node.conninfo, role),
 										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
 
+	Assert(j->member != NULL);
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
 }
 
-/* Those of the group's tables that exist here, by their qualified names. */
+/* Return the qualified names of the group's tables that exist here, as rows of cvg_json_rows(). */
 static List *
 tables_here(const Newcomer *j)
 {
@@ -124,7 +144,10 @@ tables_here(const Newcomer *j)
 						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
 }
 
-/* Is the schema still to be loaded?  A group without tables may have other objects. */
+/*
+ * Is the schema still to be loaded?  Not if one of the group's tables exists here or, for a group
+ * without tables, if this database has any object of an application.
+ */
 static bool
 needs_schema(const Newcomer *j)
 {
@@ -141,7 +164,10 @@ needs_schema(const Newcomer *j)
 						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
 }
 
-/* The tables stay locked, so that they are still empty when writes begin to be refused. */
+/*
+ * Add an obstacle for each of the group's tables that has rows here.  The tables stay locked, so
+ * that they are still empty when writes begin to be refused.
+ */
 static void
 check_tables_empty(Newcomer *j)
 {
@@ -155,8 +181,8 @@ check_tables_empty(Newcomer *j)
 }
 
 /*
- * All tables are created in one transaction, and replicated in another, which takes half as many
- * locks.
+ * Add an obstacle if the lock table is too small for the group's tables.  They are all created in
+ * one transaction, and replicated in another, which takes half as many locks.
  */
 static void
 check_lock_space(Newcomer *j)
@@ -179,6 +205,10 @@ check_range(Newcomer *j)
 					 cvg_share_range_to_text(j->range), cvg_share_range_to_text(theirs), j->member);
 }
 
+/*
+ * Add an obstacle for each way in which this database does not fit the member's description: its
+ * name, tables, locale, roles and extensions, among others.
+ */
 static void
 check_requirements(Newcomer *j)
 {
@@ -235,8 +265,9 @@ check_requirements(Newcomer *j)
 }
 
 /*
- * Find out whether a node that has the name and the kind that were asked for has joined, or is to
- * go on.  A witness has its state from the start, and becomes a voter last.
+ * Has this database, which has the requested name and state, already joined the member's group?  A
+ * witness has its state from the start and becomes a voter last, so j->resumed is set if it has not
+ * finished.
  */
 static bool
 has_joined(Newcomer *j)
@@ -255,7 +286,8 @@ has_joined(Newcomer *j)
 }
 
 /*
- * Check the arguments, this database and the member.  Returns false if the node has joined already.
+ * Check the arguments, this database and the member, and raise one error that lists all obstacles.
+ * Returns false if the node has joined already.
  */
 static bool
 check_all(Newcomer *j)
@@ -305,7 +337,10 @@ check_all(Newcomer *j)
  * ----------------------------------------------------------------
  */
 
-/* The member's word counts only for the settings that we would tell a newcomer ourselves. */
+/*
+ * Store the group's settings that differ from ours.  Only those are taken that we would pass to a
+ * new node ourselves, whatever the member sends.
+ */
 static void
 take_settings(const Newcomer *j)
 {
@@ -316,6 +351,7 @@ take_settings(const Newcomer *j)
 		cvg_new_node_set(row[0], row[1]);
 }
 
+/* The settings that are stored for this database, as an array. */
 static const char stored_settings_query[] =
 "SELECT ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting, pg_database d"
 "   WHERE setdatabase = d.oid AND datname = current_database() AND setrole = 0)";
@@ -337,9 +373,11 @@ load_dump(Newcomer *j, const char *script, const char *group)
 }
 
 /*
- * Dump the member's schema and load it.  We have to know what the dump includes.  That is certain
- * if the schema has not changed meanwhile.  If it keeps changing by replicated commands, a list of
- * those that the dump includes will do.  has_changed says that it has, since an earlier dump.
+ * Dump the member's schema and load it.  has_changed says that the schema has changed since an
+ * earlier dump.
+ *
+ * We have to know what the dump includes.  That is certain if the schema has not changed meanwhile.
+ * If it keeps changing by replicated commands, a list of those that the dump includes will do.
  */
 static void
 copy_schema(Newcomer *j, bool has_changed)
@@ -388,11 +426,13 @@ copy_schema(Newcomer *j, bool has_changed)
 			 errhint("Call converge.join_group() again after the migration has finished.")));
 }
 
+/* Do step 2: load the schema, store the name and settings, and record the node's state. */
 static void
 become_node(Newcomer *j)
 {
 	char	   *group_id;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	if (cvg_own_state() != CVG_NODE_JOINING && j->is_copy)
 		cvg_copy_leave_original();
@@ -418,8 +458,9 @@ become_node(Newcomer *j)
 }
 
 /*
- * Should we link to a peer of the member?  A node behind NAT has a login of its own, and may have
- * no route to the others, so it takes only links that work.
+ * Should we add a peer of the member, at this location, to our own peers?  converge.accept_peers
+ * must allow it.  A node behind NAT has a login of its own, and may have no route to the others, so
+ * it takes only links that work.
  */
 static bool
 should_link(const Newcomer *j, const char *name, const char *location)
@@ -432,7 +473,7 @@ should_link(const Newcomer *j, const char *name, const char *location)
 		 (strcmp(name, j->member) != 0 && cvg_contact_ask(&contact, cvg_gossip_request(j->db))));
 }
 
-/* The member, our own peers, and those of the member's peers that we should link to. */
+/* Return the contacts to link to: the member, our own peers, and some of the member's peers. */
 static List *
 known_nodes(const Newcomer *j)
 {
@@ -456,7 +497,10 @@ known_nodes(const Newcomer *j)
 	return contacts;
 }
 
-/* The member comes first, as the model for the logins of later peers. */
+/*
+ * Store the contacts in converge.peers.  The member comes first, as the model for the logins of
+ * later peers.
+ */
 static void
 store_peers(const Newcomer *j, List *contacts)
 {
@@ -472,12 +516,13 @@ store_peers(const Newcomer *j, List *contacts)
 }
 
 /*
- * Start the copy, unless an earlier call has left one running.  An outdated schema is loaded again
- * first, unless that would be outdated too and no copy has failed.  Call outside a transaction.
+ * Start the copy, unless an earlier call has left one running, and wait until writers have ended.
+ * An outdated schema is loaded again first, unless it keeps changing and no copy has failed.
  */
 static void
 start_copy(Newcomer *j, bool has_failed)
 {
+	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
 		return;
 	cvg_step_begin();
@@ -492,14 +537,15 @@ start_copy(Newcomer *j, bool has_failed)
 }
 
 /*
- * Can a migration be why the copy has failed?  A member that had lost one may have it back by now.
- * Call outside a transaction.
+ * Can a migration be the reason why the copy has failed?  That is so if the member's schema has
+ * changed, or if its snapshot lacked a command of our dump, which it may have got back by now.
  */
 static bool
 schema_has_changed(Newcomer *j)
 {
 	bool		changed;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	ask_description(j);
 	changed = cvg_schema_is_outdated(j->group) || cvg_join_get(j->db).schema_ahead;
@@ -517,15 +563,13 @@ warn_of_failed_commands(void)
 				 errhint("See converge.check().")));
 }
 
-/*
- * Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a
- * transaction.
- */
+/* Do step 4: copy the rows and catch up, or resume where an earlier call has stopped. */
 static void
 copy_rows(Newcomer *j, List *contacts)
 {
 	bool		copied;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	copied = cvg_schema_is_caught_up() ||
 		cvg_trusted_sql("SELECT FROM converge.stat_join WHERE state = 'done'", "") > 0;
@@ -556,7 +600,11 @@ copy_rows(Newcomer *j, List *contacts)
  * ----------------------------------------------------------------
  */
 
-/* A view fails until those that it reads are populated, so repeat while any succeeds. */
+/*
+ * Refresh the materialized views that are populated on the member, and warn of those that fail.  A
+ * view fails until those that it reads are populated, so failed views are tried again as long as
+ * any succeeds.
+ */
 static void
 refresh_views(const Newcomer *j)
 {
@@ -566,6 +614,8 @@ refresh_views(const Newcomer *j)
 									  " ORDER BY c.oid", j->group);
 
 	foreach_ptr(CvgTextColumn, row, views)
+
+		/* so that no view is computed from the stale contents of another */
 		(void) cvg_trusted_sql(psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA", row[0]), "");
 	for (int before = list_length(views) + 1; views != NIL && list_length(views) < before;)
 	{
@@ -593,10 +643,14 @@ refresh_views(const Newcomer *j)
 				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));
 }
 
-/* Take writes, after the key changes that have not waited for us.  Call outside a transaction. */
+/*
+ * Advance the sequences and record the node as active, so that it accepts writes.  First wait while
+ * another node is changing a key and has asked us to hold back.
+ */
 static void
 become_active(const Newcomer *j)
 {
+	Assert(!IsTransactionOrTransactionBlock());
 	for (bool told = false;; told = true)
 	{
 		const char *holder;
@@ -620,7 +674,10 @@ become_active(const Newcomer *j)
 	cvg_step_commit();
 }
 
-/* A CvgAttemptFn.  The first voters are all nodes. */
+/*
+ * Add this node to the voters.  If there are none yet, make all nodes voters.  The argument is not
+ * used.
+ */
 static void
 add_to_voters(void *arg)
 {
@@ -630,6 +687,7 @@ add_to_voters(void *arg)
 						   "s", cvg_node_name);
 }
 
+/* Make this witness a voter, with a few tries.  A failure is only a warning. */
 static void
 become_voter(void)
 {
@@ -665,15 +723,21 @@ links_are_tried(CvgDb *db, List *contacts)
 	return true;
 }
 
-/* A node listens to our gossip once we have greeted it.  Call outside a transaction. */
+/*
+ * Wait up to LINKS_MS until our receivers have tried each contact.  A node accepts our gossip only
+ * after we have greeted it.
+ */
 static void
 await_links(const Newcomer *j, List *contacts)
 {
+	Assert(!IsTransactionOrTransactionBlock());
 	for (int waited = 0; waited < LINKS_MS && !links_are_tried(j->db, contacts); waited += LOOK_MS)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 }
 
-/* Tell the members our state and address, and name the links that must be added by hand. */
+/*
+ * Send our state and address to the members, and warn of each that will not connect to this node.
+ */
 static void
 tell_members(Newcomer *j, List *contacts)
 {
@@ -701,6 +765,9 @@ tell_members(Newcomer *j, List *contacts)
 	}
 }
 
+/*
+ * Warn of what will not work on the new node: properties that were not copied, DDL, and unique ids.
+ */
 static void
 warn_of_limits(const Newcomer *j)
 {
@@ -726,7 +793,11 @@ warn_of_limits(const Newcomer *j)
 						 "each with its own number.")));
 }
 
-/* Ask for the peers once more: of two nodes that join at once, the later then finds the other. */
+/*
+ * Do step 6: link to all members, tell them of this node, and make a witness a voter.  The member
+ * is asked for its peers once more, so that of two nodes that join at once, the later finds the
+ * other.
+ */
 static void
 finish(Newcomer *j)
 {
@@ -820,6 +891,7 @@ cvg_join_group(const char *args)
 	finish(&j);
 }
 
+/* converge.join_group(): have the setup worker run cvg_join_group(). */
 CVG_FUNCTION(join_group)
 {
 	cvg_group_run(fcinfo, CVG_TASK_JOIN);

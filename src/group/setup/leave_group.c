@@ -3,14 +3,20 @@
  * leave_group.c
  *	  leave_group(): take this node out of its group without losing a write.
  *
- * While the node waits for the others, it refuses writes by a flag in shared memory, so a call that
- * is canceled, or a crash, leaves it a full member.  Only when the others have everything does it
- * record that it has left, and ask them to forget it.  One member that does so is enough: gossip
- * tells the rest.
+ * The setup worker runs cvg_leave_group() (runner.c).  While the node waits for the others, it
+ * refuses writes by a flag in shared memory, so a call that is canceled, or a crash, leaves it a
+ * full member.  Only when the others have everything does it record that it has left, and ask them
+ * to forget it.  One member that does so is enough: gossip tells the rest.
  *
  * Entries of other origins keep arriving during that wait.  If their origin is lost, this node may
  * have the only copy.  So for a last wait the node is *closed*: its receivers are stopped, and what
  * it has no longer grows.  It still hears how far the members are, from their requests.
+ *
+ * Terms:
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - origin: a replica id as the author of entries.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - contact: another node that this node can send membership requests to (CvgContact).
  *
  *-------------------------------------------------------------------------
  */
@@ -50,9 +56,12 @@ set_closed(CvgDb *db, bool closed)
 	cvg_wake_manager(db);
 }
 
-/* Take writes and entries again.  Runs however the worker exits, unless the node has left. */
+/*
+ * Accept writes and entries again.  This exit callback runs however the worker ends, unless the
+ * node has left.
+ */
 static void
-stay(int code, Datum arg)
+cancel_leaving(int code, Datum arg)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
@@ -77,7 +86,7 @@ has_writers(CvgDb *db)
 	return false;
 }
 
-/* List the members that lack some of these entries.  Takes db->lock. */
+/* Set "names" to the members that lack some of the entries up to this clock.  Takes CvgDb.lock. */
 static void
 list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
 {
@@ -123,7 +132,7 @@ close_node(CvgDb *db)
 	}
 }
 
-/* Wait until every member has all that this node has now.  False if that takes over limit_ms. */
+/* Wait until every member has all that this node has now.  Returns false after limit_ms. */
 static bool
 await_copies(CvgDb *db, int64 limit_ms)
 {
@@ -131,6 +140,7 @@ await_copies(CvgDb *db, int64 limit_ms)
 	CvgSlice	entries = cvg_progress_clock(db);
 	int64		waited = 0;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	initStringInfo(&lagging);
 	(void) cvg_kick(db);
 	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
@@ -176,7 +186,7 @@ hand_over(CvgDb *db, List *contacts)
 	}
 }
 
-/* Ask the members to forget this node.  ERROR if none of them does. */
+/* Ask the members to remove this node.  Raises an error if none of them does. */
 static void
 ask_to_be_forgotten(CvgDb *db, List *contacts)
 {
@@ -202,7 +212,10 @@ ask_to_be_forgotten(CvgDb *db, List *contacts)
 	}
 }
 
-/* A node that has got a row already merged, by a resync, has no record of what the merge lost. */
+/*
+ * Warn if this node has recorded losses in conflicts that nobody has acknowledged.  A node that got
+ * the merged row by a resync has no record of them.
+ */
 static void
 warn_of_losses(CvgDb *db)
 {
@@ -221,6 +234,7 @@ cvg_leave_group(const char *args)
 	List	   *contacts;
 	bool		has_left;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	db = cvg_db();
 	cvg_await_members(db);
@@ -239,7 +253,7 @@ cvg_leave_group(const char *args)
 
 	if (!has_left)
 	{
-		before_shmem_exit(stay, (Datum) 0);
+		before_shmem_exit(cancel_leaving, (Datum) 0);
 		cvg_standing(db)->leaving = true;
 		hand_over(db, contacts);
 
@@ -248,7 +262,7 @@ cvg_leave_group(const char *args)
 		cvg_own_state_write(db->node_name, CVG_NODE_LEFT);
 		HOLD_INTERRUPTS();
 		cvg_step_commit();
-		cancel_before_shmem_exit(stay, (Datum) 0);
+		cancel_before_shmem_exit(cancel_leaving, (Datum) 0);
 		RESUME_INTERRUPTS();
 	}
 
@@ -265,6 +279,7 @@ cvg_leave_group(const char *args)
 					   "be read.")));
 }
 
+/* converge.leave_group(): have the setup worker run cvg_leave_group(). */
 CVG_FUNCTION(leave_group)
 {
 	cvg_group_run(fcinfo, CVG_TASK_LEAVE);

@@ -3,11 +3,12 @@
  * lock_tables.c
  *	  Locking many tables beside an application that takes them in any order.
  *
- * We ask for a lock only for half of deadlock_timeout, because the table's writers queue behind us.
- * And we look for a deadlock at once, so that we give way before a transaction of the application
- * would be aborted.  Then we give up all locks, wait for the transactions that were in the way, and
- * start again with their table.  If that keeps failing, we ask for longer, so that the call ends
- * even beside long transactions that overlap.
+ * create_group() locks tables with cvg_lock_politely().  We wait for a lock only for half of
+ * deadlock_timeout, because the table's writers queue behind us.  And we look for a deadlock at
+ * once, so that we give way before a transaction of the application would be aborted.  Then we give
+ * up all locks, wait for the transactions that were in the way, and start again with their table.
+ * If that keeps failing, we wait longer, so that the call ends even beside long transactions that
+ * overlap.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,15 +22,18 @@
 #include "storage/proc.h"
 #include "utils/guc.h"
 
+/* After this many rounds, each timeout doubles the wait. */
 #define POLITE_ROUNDS	20
 
+/* One attempt to take all locks. */
 typedef struct Round
 {
 	List	   *locks;			/* CvgWantedLock *, in the order of this round */
-	int			wait_ms;
-	int			taken;
+	int			wait_ms;		/* for each lock */
+	int			taken;			/* how many locks the round has got */
 } Round;
 
+/* Set a timeout, in milliseconds, for the current GUC nesting level. */
 static void
 set_timeout(const char *name, int ms)
 {
@@ -37,7 +41,9 @@ set_timeout(const char *name, int ms)
 							 true, 0, false);
 }
 
-/* A CvgAttemptFn. */
+/*
+ * Take the locks of a Round in order, and count them.  Raises an error at a timeout or a deadlock.
+ */
 static void
 take_locks(void *arg)
 {
@@ -61,6 +67,7 @@ cvg_lock_politely(List *locks)
 	Round		round = {locks, Max(DeadlockTimeout / 2, 1)};
 	ErrorData  *error;
 
+	Assert(IsTransactionState());
 	for (int n = 1; (error = cvg_attempt(take_locks, &round)) != NULL; n++)
 	{
 		CvgWantedLock *busy;
@@ -92,13 +99,13 @@ cvg_want_locks(List *locks, List *relids, LOCKMODE mode)
 	return locks;
 }
 
-/* Half as many locks again as the lock table is made for fit into the server's spare memory. */
 void
 cvg_check_lock_space(CvgNewNode *node, int64 needed)
 {
 	int64		sessions = MaxBackends + max_prepared_xacts;
 	int64		room = max_locks_per_xact * sessions;
 
+	/* half as many locks again as the lock table is made for fit into spare shared memory */
 	if (needed > room + room / 2)
 		cvg_obstacle(node,
 					 "The tables of the group require about " INT64_FORMAT " locks at once. "

@@ -3,6 +3,16 @@
  * may_leave.c
  *	  Whether the other nodes can do without this one: its data, its vote, and its links.
  *
+ * leave_group() calls cvg_check_may_leave() before the node refuses writes, and again before it
+ * stops receiving.  A node may leave if another node has the data, if it is not a voter, if no
+ * member has quarantined changes, and if all other nodes still get each other's changes without it
+ * (core/members/topology.h).
+ *
+ * Terms:
+ * - contact: another node that this node can send membership requests to (CvgContact).
+ * - roster: the table converge.roster, with the state and sequence offset of each node.
+ * - voter: one of the nodes whose majority grants leases and records bids.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -21,8 +31,9 @@
 #define LINK_PAUSE_MS	500
 
 /*
- * From the answers in $1, of which ours is the first: the members, with the fields of a
- * CvgLinkedNode.  Each link is a digit.  Releases before 0.5.0 tell only which are listed.
+ * A query for the members, with the fields of a CvgLinkedNode, from the JSON array of answers in
+ * $1, of which ours is the first.  Each link is a digit, a CvgLinkReport.  Releases before 0.5.0
+ * report only which peers are listed.
  */
 static const char nodes_query[] =
 "WITH nodes AS (SELECT n.*, a FROM converge.nodes n"
@@ -34,6 +45,7 @@ static const char nodes_query[] =
 "     FROM nodes o)"
 " FROM nodes n ORDER BY node_name";
 
+/* Raise an error if no other node that stays has the data, or if this node is a voter. */
 static void
 check_data_and_vote(CvgDb *db)
 {
@@ -58,13 +70,17 @@ check_data_and_vote(CvgDb *db)
 										  "     WHERE voter)) v", "s", db->node_name))));
 }
 
-/* The nodes that answer, whose states are stored.  ERROR if none of them could carry on. */
+/*
+ * Return the nodes that answer, directly or through others, and commit their rosters.  Raises an
+ * error if none answers, or if check_data_and_vote() does.
+ */
 static List *
 reach_members(CvgDb *db, List *contacts)
 {
 	List	   *reached = cvg_contacts_reach(db, contacts);
 	ErrorData  *first = contacts != NIL ? ((CvgContact *) linitial(contacts))->error : NULL;
 
+	Assert(IsTransactionState());
 	foreach_ptr(CvgContact, contact, reached)
 		cvg_roster_merge(db, cvg_json_get(contact->answer, "roster"));
 	cvg_step_commit();			/* other nodes must not wait for our lock on the roster */
@@ -80,7 +96,10 @@ reach_members(CvgDb *db, List *contacts)
 	return reached;
 }
 
-/* A member's progress covers its quarantined changes, but their rows may exist only here. */
+/*
+ * Raise an error if a member has quarantined changes.  Its progress covers those, but their rows
+ * may exist only here.
+ */
 static void
 check_all_applied(CvgDb *db, List *reached)
 {
@@ -96,7 +115,10 @@ check_all_applied(CvgDb *db, List *reached)
 	}
 }
 
-/* Find the names of two nodes, of which *to gets the changes of *from only through this one. */
+/*
+ * Does a node get the changes of another only through this one?  If so, set *to and *from to their
+ * names.
+ */
 static bool
 find_cut(CvgDb *db, List *reached, char **to, char **from)
 {

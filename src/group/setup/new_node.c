@@ -3,6 +3,10 @@
  * new_node.c
  *	  What create_group() and join_group() have in common: their first arguments, and the settings.
  *
+ * Both calls check all that they can before they change anything.  Each problem becomes an
+ * *obstacle*, and all obstacles are reported in one error.  setup.h describes the exported
+ * functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -109,7 +113,7 @@ cvg_address_problem(const char *conninfo)
 	return NULL;
 }
 
-/* Can other nodes log in as the role that our own address names? */
+/* Add an obstacle unless other nodes can log in as the role that our own address names. */
 static void
 check_role(CvgNewNode *node)
 {
@@ -144,6 +148,7 @@ cvg_new_node(const char *args)
 	};
 	const char *problem;
 
+	Assert(IsTransactionState());
 	problem = cvg_host_list_problem(node.accept_peers);
 	if (problem != NULL)
 		cvg_obstacle(&node, "%s", problem);
@@ -174,6 +179,7 @@ cvg_check_exchange(CvgNewNode *node)
 void
 cvg_new_node_set(const char *name, const char *value)
 {
+	Assert(IsTransactionState());
 	cvg_db_setting_store(name, value);
 	SetConfigOption(name, value, PGC_SUSET, PGC_S_OVERRIDE);
 }

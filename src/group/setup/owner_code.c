@@ -3,6 +3,9 @@
  * owner_code.c
  *	  Running the code of users with their own rights while a node is set up.
  *
+ * The worker of join_group() is a superuser.  Planning a query on a table, or refreshing a view,
+ * can run functions that the owner has written, so the worker does these as the owner.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -22,6 +25,7 @@ cvg_refresh_as_owner(void *name)
 	CvgTrusted	caller = cvg_trusted_begin();
 	CvgAsOwner	outer;
 
+	Assert(IsTransactionState());
 	(void) cvg_sql("SELECT relowner::int8, relnamespace::int8 FROM pg_class"
 				   " WHERE oid = $1::regclass", "s", (char *) name);
 	outer = cvg_as_owner_begin((Oid) cvg_sql_int64(0, 1));

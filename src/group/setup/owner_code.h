@@ -10,10 +10,10 @@
 
 #include "node/compat.h"
 
-/* Has the table with this qualified name any row?  Even planning that runs its owner's code. */
+/* Does the table with this qualified name have any row?  The query runs as the table's owner. */
 extern bool cvg_owner_finds_rows(const char *name);
 
-/* A CvgAttemptFn: refresh the materialized view with this qualified name, as its owner would. */
+/* Refresh the materialized view with this qualified name, as its owner would. */
 extern void cvg_refresh_as_owner(void *name);
 
 #endif							/* CVG_SETUP_OWNER_CODE_H */

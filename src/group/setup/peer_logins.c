@@ -3,9 +3,10 @@
  * peer_logins.c
  *	  Trying whether this server can log in to all peers of its node.
  *
- * A standby has the addresses of the peers, since they are settings of the database.  But password
- * files and certificates are mostly outside the data directory, and the peers may not admit its
- * host.  Without a trial, that would show only after a failover.
+ * converge.check() does this on a standby.  A standby has the addresses of the peers, since they
+ * are settings of the database.  But password files and certificates are mostly outside the data
+ * directory, and the peers may not admit its host.  Without a trial, that would show only after a
+ * failover.
  *
  * We do not call the peer protocol, so a peer cannot mistake this server for a second one with the
  * name of the node.  All connections are opened at once, because a firewall makes each of them wait
@@ -26,6 +27,7 @@
 
 #define POLL_MS		1000
 
+/* The attempt to log in to one peer. */
 typedef struct Trial
 {
 	CvgPeerLogin login;			/* the result */
@@ -34,7 +36,7 @@ typedef struct Trial
 	bool		is_over;
 } Trial;
 
-/* Start or continue to connect, and examine the peer once that has succeeded.  A CvgAttemptFn. */
+/* Start or continue to connect for a Trial, and examine the peer once that has succeeded. */
 static void
 advance_trial(void *arg)
 {
@@ -42,6 +44,7 @@ advance_trial(void *arg)
 	CvgDestination found = {0};
 	bool		has_function;
 
+	Assert(!trial->is_over);
 	if (trial->conn == NULL)
 		trial->conn = cvg_conn_start(trial->login.name, trial->conninfo,
 									 "pg_converge login check", NULL);

@@ -10,6 +10,7 @@
 
 #include "node/compat.h"
 
+/* The result of logging in to one peer. */
 typedef struct CvgPeerLogin
 {
 	const char *name;			/* of the peer */

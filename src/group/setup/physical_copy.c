@@ -4,11 +4,12 @@
  *	  join_group() on a copy of a member's files: a base backup, a disk snapshot, a promoted
  *	  standby.
  *
- * Such a database has the schema, the rows, and the progress that goes with them.  So it only needs
- * a name, for which the manager makes a new identity (storage/log/identity.c), and an id share.
- * The rest reaches it like any node that was away: through the log, or by a resync.  It takes no
- * writes until it has all that the member had, since the others may have forgotten deletes that it
- * lacks.
+ * join_group.c calls this file for such a *copy*; the node that it was taken from is the
+ * *original*.  The copy has the schema, the rows, and the progress that goes with them.  So it only
+ * needs a name, for which the manager makes a new identity (storage/log/identity.c), and an id
+ * share.  The rest reaches it like any node that was disconnected: through the log, or by a resync.
+ * It takes no writes until it has all that the member had, since the others may have forgotten
+ * deletes that it lacks.
  *
  * The same call on the original would take a node out of its group.  So it is refused without
  * evidence that another server has the name.
@@ -16,6 +17,14 @@
  * Until the call, a copy tries to connect under the original's name, and is refused while the
  * original lives (group/members/duplicates.c).  With converge.exchange off it tries nothing; then
  * the call ends when the name is changed, and is repeated with the setting on.
+ *
+ * Terms:
+ * - manager: the background worker of a database that starts the receivers.
+ * - origin: a replica id as the author of entries.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
  *
  *-------------------------------------------------------------------------
  */
@@ -44,13 +53,17 @@
 #define LOOK_MS		20
 #define RENAME_MS	60000		/* for the manager to take the new name */
 
-/* The first origin of a database is its first identity.  That of a copy is the original's. */
+/*
+ * Was this database's first identity that of another node?  The first origin of a copy is the
+ * original's.
+ */
 static bool
 began_under_other_name(void)
 {
 	CvgOriginSlot *origins = palloc_array(CvgOriginSlot, CVG_MAX_ORIGINS);
 	int			n = cvg_origins_read(GetActiveSnapshot(), origins);
 
+	Assert(ActiveSnapshotSet());
 	for (int i = 0; i < n; i++)
 	{
 		if (origins[i].id == 1)
@@ -91,7 +104,9 @@ leads_to_original(const char *conninfo)
 }
 
 /*
- * The original may be down, or behind NAT.  Then the member still knows it by another replica id.
+ * Is there evidence that another server has our present name?  Either the member's answer has
+ * another replica id for the name, which works even if the original is down or behind NAT, or an
+ * address leads to the original.
  */
 static bool
 has_original(const char *member_conninfo, const char *answer)
@@ -132,10 +147,10 @@ cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer
  * ----------------------------------------------------------------
  */
 
-/* Peers are stored again once the member has admitted us, with the login that this node has. */
 void
 cvg_copy_leave_original(void)
 {
+	/* peers are stored again once the member has admitted us, with this node's login */
 	cvg_new_node_set("converge.peers", "");
 	cvg_own_numbers_forget();
 }
@@ -157,6 +172,7 @@ cvg_copy_await_identity(void)
 {
 	CvgDb	   *db = cvg_db_acquire(MyDatabaseId);
 
+	Assert(!IsTransactionOrTransactionBlock());
 	for (int waited = 0; !has_new_identity(db); waited += LOOK_MS)
 	{
 		if (waited >= RENAME_MS)
@@ -183,7 +199,10 @@ cvg_copy_await_identity(void)
  * ----------------------------------------------------------------
  */
 
-/* Copy a member's report, if it is recent and names only origins known here.  Takes db->lock. */
+/*
+ * Copy a member's report to *report and return true, if it has arrived after "since" and names only
+ * origins that are known here.  Takes CvgDb.lock.
+ */
 static bool
 has_reported(CvgDb *db, const char *member, TimestampTz since, CvgMemberSlot *report)
 {
@@ -199,7 +218,7 @@ has_reported(CvgDb *db, const char *member, TimestampTz since, CvgMemberSlot *re
 	return reported;
 }
 
-/* Takes db->lock. */
+/* Have we applied all entries that a member had at the time of this report?  Takes CvgDb.lock. */
 static bool
 has_all_of(CvgDb *db, const CvgMemberSlot *report)
 {
@@ -217,7 +236,11 @@ has_all_of(CvgDb *db, const CvgMemberSlot *report)
 	return has;
 }
 
-/* A link that fails is tried again, or leads to a resync.  So its errors are only passed on. */
+/*
+ * Raise an error if the link to the member is paused, and pass on a new error of the link as a
+ * notice.  The link is retried, or leads to a resync.  last_error, of CVG_ERROR_LEN bytes, keeps
+ * the error that was shown last.
+ */
 static void
 watch_link(CvgDb *db, const char *member, char *last_error)
 {
@@ -246,6 +269,7 @@ cvg_copy_catch_up(CvgDb *db, const char *member)
 	TimestampTz since = GetCurrentTimestamp();
 	bool		reported = false;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	ereport(NOTICE, (errmsg("catching up with node \"%s\"", member)));
 	for (;;)
 	{

@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * properties.c
- *	  Giving a joining database the properties of the member's: api/watch/properties.sql.
+ *	  Giving a joining database the owner, privileges and settings of the member's.
  *
- * We copy what belongs to the database and any session could set.  We only name secrets, settings
- * that need a superuser, and what belongs to the server, whose other databases it would affect.
- * What was set here beforehand stays, unless the member has another value for it.
+ * join_group() calls this file with "group", the member's converge_internal.group_description as
+ * JSON.  api/watch/properties.sql computes the differences.  We copy what belongs to the database
+ * and any session could set.  We only name secrets, settings that need a superuser, and what
+ * belongs to the server, whose other databases it would affect.  What was set here beforehand
+ * stays, unless the member has another value for it.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,6 +22,7 @@
 #include "utils/acl.h"
 #include "utils/builtins.h"
 
+/* The properties in which the description in $1 differs from this database. */
 #define DIFFERENCES	"converge_internal.property_differences($1::jsonb -> 'properties')"
 
 void
@@ -46,7 +49,11 @@ cvg_check_locale(CvgNewNode *node, const char *group, bool tolerate)
 					 quote_identifier(get_database_name(MyDatabaseId)), options);
 }
 
-/* Schema "public" belongs to the owner of the database, who could create no table otherwise. */
+/*
+ * Give the database to the role that owns the member's, if a superuser owns it here and that role
+ * is none.  Schema "public" belongs to the owner of the database, who could create no table
+ * otherwise.
+ */
 static void
 take_owner(const char *member, const char *group)
 {
@@ -65,7 +72,10 @@ take_owner(const char *member, const char *group)
 					member)));
 }
 
-/* A CvgAttemptFn for a command and the OID of its role, if any.  An error restores the user. */
+/*
+ * Run a command.  "arg" is a row with its text and the OID of the role to run it as, or NULL.  An
+ * error restores the user.
+ */
 static void
 run_command(void *arg)
 {
@@ -78,7 +88,10 @@ run_command(void *arg)
 	cvg_trusted_end(&caller);
 }
 
-/* The peers may have relied on a privilege of PUBLIC that is revoked now. */
+/*
+ * Grant CONNECT to the peers' role if it lacks that.  It may have relied on a privilege of PUBLIC
+ * that is revoked now.
+ */
 static void
 let_peers_connect(const char *role)
 {
@@ -89,10 +102,10 @@ let_peers_connect(const char *role)
 										quote_identifier(role)), "");
 }
 
-/* A command fails if this server does not know a setting or its value; it is named later. */
 void
 cvg_copy_properties(const CvgNewNode *node, const char *member, const char *group)
 {
+	Assert(IsTransactionState());
 	(void) cvg_db_settings_lock(true);
 	take_owner(member, group);
 	foreach_ptr(CvgTextColumn, row,
@@ -103,6 +116,7 @@ cvg_copy_properties(const CvgNewNode *node, const char *member, const char *grou
 	{
 		ErrorData  *error = cvg_attempt(run_command, row);
 
+		/* a command fails if this server does not know a setting or its value */
 		cvg_attempt_obey(error);
 		if (error != NULL)
 			ereport(WARNING, (errmsg("could not copy %s: %s", row[2], error->message)));

@@ -44,11 +44,12 @@
 #define LOOK_MS			500		/* between two looks at whether the worker waits for its caller */
 #define STOP_MS			10000	/* for a canceled worker to clean up */
 
+/* A session's handle on the worker that carries out its call. */
 typedef struct Run
 {
-	const char *function;
+	const char *function;		/* the name of the SQL function */
 	dsm_segment *segment;
-	shm_mq_handle *queue;
+	shm_mq_handle *queue;		/* for the worker's messages */
 	BackgroundWorkerHandle *worker;
 } Run;
 
@@ -70,8 +71,8 @@ in_transaction_block(void)
 }
 
 /*
- * The arguments of a call as a JSON object of their text forms.  The session's range of id shares
- * counts as one, because the worker would not see a SET.
+ * Return the arguments of a call as a JSON object of their text forms, without the nulls.  The
+ * session's converge.id_share_range is added, because the worker would not see a SET.
  */
 static char *
 arguments_as_json(FunctionCallInfo fcinfo)
@@ -100,6 +101,7 @@ arguments_as_json(FunctionCallInfo fcinfo)
 	return psprintf("{%s}", json.data);
 }
 
+/* Create the shared memory segment with the queue and the task, and start the worker. */
 static void
 start_worker(Run *run, CvgGroupTask task, const char *args)
 {
@@ -147,7 +149,10 @@ cancel_worker(int code, Datum arg)
 	}
 }
 
-/* The server cannot see this deadlock, because we wait for the queue and not for a lock. */
+/*
+ * Raise an error if the worker waits for a lock on which this session has a hold.  The server
+ * cannot see that deadlock, because we wait for the queue and not for a lock.
+ */
 static void
 check_deadlock(const Run *run)
 {
@@ -169,7 +174,10 @@ check_deadlock(const Run *run)
 	}
 }
 
-/* Pass on the worker's notices until it has ended.  Returns its error, or NULL. */
+/*
+ * Pass on the worker's notices until it has ended.  Returns its error, or NULL.  Sets *done if it
+ * has completed its task.
+ */
 static ErrorData *
 relay_messages(Run *run, FunctionCallInfo fcinfo, bool *done)
 {
@@ -215,6 +223,7 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 	ErrorData  *volatile error = NULL;
 	bool		done = false;
 
+	Assert(IsTransactionState());
 	cvg_require_preload();
 	if (!superuser())
 		ereport(ERROR,

@@ -3,10 +3,10 @@
  * schema_dump.c
  *	  Copying the schema of a member with this server's pg_dump.
  *
- * pg_dump connects as the peers' role.  That role can read no table, but a dump of the schema only
- * needs to lock them, which members allow (sessions.c).  The script is run in one transaction
- * (dump_script.c).  What that role cannot dump is the subject of group/members/undumped.c, and
- * migrations meanwhile are that of node/catalog/dumped_schema.c.
+ * join_group.c calls this file.  pg_dump connects as the peers' role.  That role can read no table,
+ * but a dump of the schema only needs to lock them, which members allow (sessions.c).  The script
+ * is run in one transaction (dump_script.c).  What that role cannot dump is the subject of
+ * group/members/undumped.c, and migrations meanwhile are that of node/catalog/dumped_schema.c.
  *
  * pg_dump locks one table after the other, so it can deadlock with a migration on the member.  It
  * therefore gives up on a lock before the server would abort either of them, and we start it again.
@@ -62,6 +62,7 @@ static const char drop_commands_query[] =
 "   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = a.classid AND d.objid = a.objid"
 "     AND d.objsubid = 0 AND d.deptype IN ('a', 'i', 'e'))";
 
+/* Is the script of a dump being run? */
 static bool loading = false;
 
 /* The objects that the script has created so far, each as "classid/objid", with commas between. */
@@ -115,7 +116,7 @@ dump_command(const char *conninfo, const char *snapshot, const char *error_file)
 	return command.data;
 }
 
-/* Read a descriptor to its end, handling interrupts. */
+/* Append all that can be read from a file descriptor to text, handling interrupts. */
 static void
 read_all(int fd, StringInfo text)
 {
@@ -177,7 +178,10 @@ try_dump(const char *peer, const char *conninfo, const char *snapshot)
 	return script.data;
 }
 
-/* Run pg_dump once in a snapshot of this connection, and list its commands.  A CvgConnFn. */
+/*
+ * Try a CvgSchemaDump once, in a snapshot that is exported from this connection, and list the
+ * replicated commands that the snapshot includes.
+ */
 static void
 try_dump_in_snapshot(CvgConn *conn, void *arg)
 {
@@ -195,6 +199,7 @@ cvg_dump_schema(void *arg)
 {
 	CvgSchemaDump *dump = arg;
 
+	Assert(IsTransactionState());
 	for (int tries = 1;; tries++)
 	{
 		if (dump->lists_commands)
@@ -215,13 +220,14 @@ cvg_dump_schema(void *arg)
 	}
 }
 
+/* Error context callback: name the peer whose schema is being loaded. */
 static void
 load_error_context(void *arg)
 {
 	errcontext("loading the schema of peer \"%s\"", (const char *) arg);
 }
 
-/* Note the objects that a dump creates, while one is being loaded. */
+/* Our step in the object access hook: note the objects that the script of a dump creates. */
 void
 cvg_schema_dump_object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
@@ -235,6 +241,7 @@ run_dump(const char *peer, char *script)
 {
 	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
 
+	Assert(!loading);
 	initStringInfo(&created);
 	error_context_stack = &callback;
 	loading = true;

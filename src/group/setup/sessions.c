@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * sessions.c
- *	  What forming a group means for ordinary sessions.
+ *	  What forming a group means for ordinary sessions: our steps in the hooks (src/steps.c).
  *
  * - They pick up the settings that create_group() and its like have stored
  *   (node/catalog/db_settings.c).
@@ -30,7 +30,10 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* ERROR if the table is one of the application's, and this node is joining. */
+/*
+ * Raise an error if a relation is a permanent table of the application, and this node refuses
+ * writes.
+ */
 static void
 check_write(Oid relid)
 {
@@ -39,7 +42,10 @@ check_write(Oid relid)
 		cvg_check_takes_writes(NULL);
 }
 
-/* Our workers fill the tables of a joining node. */
+/*
+ * Must this process not write, because the node is joining?  Background workers may, since ours
+ * fill the tables.
+ */
 static bool
 refuses_all_writes(void)
 {
@@ -66,6 +72,7 @@ cvg_group_executor_start(CvgExecution *e)
 	cvg_executor_go_on(e);
 }
 
+/* Is the current user a role of peers: one that may call converge.hello(), but is no superuser? */
 static bool
 is_peer_role(void)
 {
@@ -80,7 +87,7 @@ is_peer_role(void)
 	return OidIsValid(hello) && cvg_function_aclcheck(hello, GetUserId()) == ACLCHECK_OK;
 }
 
-/* Is it a lock that pg_dump takes for a node that joins? */
+/* Is a statement, which may be NULL, a LOCK TABLE such as pg_dump runs for a joining node? */
 static bool
 is_lock_for_peer(Node *stmt)
 {
@@ -88,7 +95,10 @@ is_lock_for_peer(Node *stmt)
 		is_peer_role();
 }
 
-/* Keep these locks out of pg_stat_statements, where each table would take an entry. */
+/*
+ * Keep the locks of a peer's pg_dump out of pg_stat_statements, where each table would take an
+ * entry.
+ */
 void
 cvg_group_analyzed(ParseState *pstate, Query *query)
 {
@@ -110,7 +120,9 @@ lock_for_peer(CvgUtility *u)
 }
 
 /*
- * Only a dump has a statement that creates our trigger.  A full one has filled our tables before.
+ * Does this statement show that the session is restoring a node's schema without its data?  Only a
+ * dump has a statement that creates our trigger, and a full dump has filled our tables before.
+ * Call for every utility statement, so that such a COPY is noticed.
  */
 static bool
 restores_schema_alone(const CvgUtility *u)
@@ -130,6 +142,10 @@ restores_schema_alone(const CvgUtility *u)
 		strcmp(((CreateTrigStmt *) stmt)->trigname, CVG_TRIGGER_CAPTURE) == 0;
 }
 
+/*
+ * Pick up new settings, refuse COPY FROM on a joining node, let a peer's pg_dump lock tables, and
+ * record the restore of a schema.
+ */
 void
 cvg_group_utility(CvgUtility *u)
 {

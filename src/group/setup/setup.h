@@ -7,6 +7,10 @@
  * otherwise, a function here is for that worker, runs between cvg_step_begin() and
  * cvg_step_commit(), and allocates in TopMemoryContext.
  *
+ * "args" is a JSON object with the arguments of the SQL function as text.  An *obstacle* is a
+ * reason to refuse the call; all are collected, and reported in one error.  An *id share* is a
+ * node's sequence offset.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_SETUP_H
@@ -21,6 +25,7 @@
 
 /* ---- runner.c ---- */
 
+/* The calls that the worker can carry out. */
 typedef enum CvgGroupTask
 {
 	CVG_TASK_CREATE,
@@ -37,63 +42,85 @@ extern void cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task);
 
 /* ---- task_worker.c ---- */
 
+/* The entry point of the worker.  The argument is the OID of the database. */
 extern PGDLLEXPORT void cvg_group_main(Datum arg);
 
 /* ---- steps.c ---- */
 
+/* Begin a transaction with an active snapshot, and switch to TopMemoryContext. */
 extern void cvg_step_begin(void);
+
+/* Commit the transaction of cvg_step_begin(), and switch to TopMemoryContext. */
 extern void cvg_step_commit(void);
 
 /* Have a function called outside a transaction if the task fails or is canceled.  NULL: none. */
 extern void cvg_step_on_failure(void (*undo) (void));
+
+/* Call the function of cvg_step_on_failure(), if one is set. */
 extern void cvg_steps_undo(void);
 
 /* ---- the tasks, called outside a transaction ---- */
 
+/* Carry out converge.create_group(). */
 extern void cvg_create_group(const char *args);
+
+/* Carry out converge.join_group(). */
 extern void cvg_join_group(const char *args);
+
+/* Carry out converge.leave_group(). */
 extern void cvg_leave_group(const char *args);
+
+/*
+ * Reserve an id share for converge.join().  A failure is only a warning: join() works without one.
+ */
 extern void cvg_join_id_share(const char *args);
 
 /* ---- new_node.c: what create_group() and join_group() have in common ---- */
 
+/* The node that create_group() or join_group() is setting up. */
 typedef struct CvgNewNode
 {
 	char	   *name;
 	char	   *conninfo;		/* how others reach it */
-	char	   *role;			/* as which they log in */
-	char	   *accept_peers;
-	bool		ddl;
+	char	   *role;			/* the role that other nodes log in as */
+	char	   *accept_peers;	/* the value for converge.accept_peers */
+	bool		ddl;			/* replicate DDL, and accept it from other nodes */
 	List	   *obstacles;		/* sentences (char *) */
 } CvgNewNode;
 
-/* Read the arguments that both have, and note what is wrong with them or with this server. */
+/* Return the arguments that both calls have, with obstacles for what is wrong with them or here. */
 extern CvgNewNode cvg_new_node(const char *args);
 
-/* Note it as an obstacle if converge.exchange is off. */
+/* Add an obstacle if converge.exchange is off. */
 extern void cvg_check_exchange(CvgNewNode *node);
 
+/* Add an obstacle, given as whole sentences, to node->obstacles. */
 extern void cvg_obstacle(CvgNewNode *node, const char *format,...) pg_attribute_printf(2, 3);
 
-/* One ERROR that lists all obstacles, if there are any.  "what" follows "cannot". */
+/* Raise one error that lists all obstacles, if there are any.  "what" follows "cannot". */
 extern void cvg_refuse_if_obstacles(const CvgNewNode *node, const char *what);
 
-/* The value of a boolean argument; false if it is null. */
+/* Return the value of a boolean key in a JSON object; false if it is missing or null. */
 extern bool cvg_argument_is_true(const char *args, const char *name);
 
 /* Store a setting for the database, and use it in this process. */
 extern void cvg_new_node_set(const char *name, const char *value);
 
-/* Store the node's own address, and what it has agreed to. */
+/*
+ * Store the node's own address, converge.accept_peers and the DDL settings, and tell all sessions.
+ */
 extern void cvg_new_node_configure(const CvgNewNode *node);
 
 /* Does this database know other nodes? */
 extern bool cvg_has_members(void);
 
-/* Also for a session: what is wrong with a connection string, as a sentence; NULL if nothing is. */
+/*
+ * Return what is wrong with a connection string, as the end of a sentence such as "is empty.", or
+ * NULL if nothing is.  Sessions may call this too.
+ */
 extern char *cvg_address_problem(const char *conninfo);
 
-/* Also for a session: a copy without white space at its ends.  NULL gives "". */
+/* Return a copy without white space at its ends; "" for NULL.  Sessions may call this too. */
 extern char *cvg_trimmed(const char *text);
 
 /* ---- try_address.c; also for a session ---- */
@@ -101,8 +128,8 @@ extern char *cvg_trimmed(const char *text);
 /* Where an address leads. */
 typedef struct CvgDestination
 {
-	char	   *problem;		/* why nowhere that we could use, as sentences; or NULL */
-	bool		is_self;		/* to this database */
+	char	   *problem;		/* why the login or the query failed; or NULL */
+	bool		is_self;		/* it leads to this database */
 	char	   *node_name;		/* "" if the database is no node */
 	bool		is_peer_role;	/* our role there may call the peer protocol */
 } CvgDestination;
@@ -113,33 +140,45 @@ extern void cvg_ask_destination(CvgConn *conn, void *arg);
 /* Describe the error of a login, for CvgDestination.problem.  A cancel request is thrown on. */
 extern char *cvg_login_problem(ErrorData *error);
 
-/* Why a link to the peer of this name would fail at that destination; NULL if it would not. */
+/*
+ * Return why a link to the peer of this name would fail at that destination; NULL if it would work.
+ */
 extern char *cvg_link_problem(const char *name, const CvgDestination *found);
 
-/* Log in with a valid connection string that is not inbound.  name is for messages. */
+/*
+ * Log in with a valid connection string that is not inbound, and return where it leads.  name is
+ * for messages.
+ */
 extern CvgDestination cvg_try_address(const char *name, const char *conninfo);
 
-/* WARNING unless an address leads to this database. */
+/* Warn unless this node's own address leads to this database. */
 extern void cvg_try_own_address(const char *name, const char *conninfo);
 
-/* WARNING unless it leads to that peer; ERROR if it would then replace one that works. */
+/*
+ * Warn unless an address leads to the named peer.  Raises an error instead if the address would
+ * replace one that works.
+ */
 extern void cvg_try_peer_address(const char *name, const char *conninfo);
 
 /* ---- lock_tables.c ---- */
 
+/* A relation lock for cvg_lock_politely(). */
 typedef struct CvgWantedLock
 {
 	Oid			relid;
 	LOCKMODE	mode;
 } CvgWantedLock;
 
-/* Take all locks of a list, which is used up, and give way where that would deadlock. */
+/*
+ * Take all locks in a list of CvgWantedLock, and give way to the application where that would
+ * deadlock.  The list is reordered, and must not be used again.
+ */
 extern void cvg_lock_politely(List *locks);
 
-/* Append a lock for each of these relations to such a list. */
+/* Append a CvgWantedLock for each of these relations to a list, and return the list. */
 extern List *cvg_want_locks(List *locks, List *relids, LOCKMODE mode);
 
-/* Note it as an obstacle if one transaction cannot have so many locks. */
+/* Add an obstacle if the server's lock table is too small for so many locks. */
 extern void cvg_check_lock_space(CvgNewNode *node, int64 needed);
 
 /* ---- contacts.c ---- */
@@ -151,18 +190,20 @@ typedef struct CvgContact
 	char	   *conninfo;
 	char	   *via;			/* the node that conninfo leads to, if that is another one, */
 	char	   *route;			/* and the JSON array of the nodes after it */
-	char	   *answer;			/* its latest; NULL if it could not be asked */
-	ErrorData  *error;			/* why not */
+	char	   *answer;			/* its latest answer; NULL if it could not be asked */
+	ErrorData  *error;			/* why it could not be asked */
 } CvgContact;
 
-/* The other nodes in converge.peers (CvgContact *), ordered by name. */
+/* Return the other nodes in converge.peers (CvgContact *), ordered by name. */
 extern List *cvg_contacts(void);
 
-/* Add a node, unless its name is there already. */
+/* Insert a node into a list that is ordered by name, unless it is there, and return the list. */
 extern List *cvg_contacts_add(List *contacts, const char *name, const char *conninfo);
 
-/* Send a request to one, or to all.  Returns whether it has answered, or how many have. */
+/* Send a membership request to a contact, and store its answer or error.  Has it answered? */
 extern bool cvg_contact_ask(CvgContact *contact, const char *request);
+
+/* Send a membership request to each contact, and return how many have answered. */
 extern int	cvg_contacts_ask(List *contacts, const char *request);
 
 /*
@@ -173,7 +214,10 @@ extern List *cvg_contacts_reach(CvgDb *db, List *contacts);
 
 /* ---- may_leave.c ---- */
 
-/* ERROR if the other nodes cannot do without this one.  Asks the contacts, and commits. */
+/*
+ * Raise an error if the other nodes cannot do without this one.  Asks the contacts, and commits the
+ * current step and begins another.
+ */
 extern void cvg_check_may_leave(CvgDb *db, List *contacts);
 
 /* ---- id_share.c ---- */
@@ -187,29 +231,39 @@ extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 /* ---- physical_copy.c ---- */
 
 /*
- * Would a join under this name be that of a copy of a node's files?  It may yet prove to be none.
+ * Does this database look like a physical copy of a node, which is to join under this new name?
+ * cvg_check_copy() may still refuse it.
  */
 extern bool cvg_joins_as_copy(const char *name);
 
-/* Note what speaks against such a join.  "answer" is that of the member to "describe". */
+/*
+ * Add the obstacles to joining as a physical copy.  "answer" is the member's answer to "describe".
+ */
 extern void cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer);
 
-/* In the transaction that changes the name: drop what belongs to the original alone. */
+/*
+ * Drop the peers and the id share of the original.  Call in the transaction that changes the name.
+ */
 extern void cvg_copy_leave_original(void);
 
-/* After it, outside a transaction: wait for the identity; later, for all that the member has. */
+/*
+ * Wait, outside a transaction, until the manager has created the identity for the new name.  Raises
+ * an error if converge.exchange is off, since the join cannot go on then.
+ */
 extern void cvg_copy_await_identity(void);
+
+/* Wait, outside a transaction, until this node has applied all that the member has now. */
 extern void cvg_copy_catch_up(CvgDb *db, const char *member);
 
 /* ---- properties.c: "group" is the member's converge_internal.group_description ---- */
 
-/* Another locale is an obstacle, or with "tolerate" a warning. */
+/* Add an obstacle if the group has another locale, or with "tolerate" only warn. */
 extern void cvg_check_locale(CvgNewNode *node, const char *group, bool tolerate);
 
 /* Give this database the owner, privileges and settings of the member's.  Locks all settings. */
 extern void cvg_copy_properties(const CvgNewNode *node, const char *member, const char *group);
 
-/* Warn of those that were not copied, with their commands. */
+/* Warn of the member's properties that were not copied, with the commands that would set them. */
 extern void cvg_name_missing_properties(const char *member, const char *group);
 
 /* ---- schema_dump.c ---- */
@@ -219,7 +273,7 @@ typedef struct CvgSchemaDump
 {
 	const char *peer;
 	const char *conninfo;
-	const char *own_name;
+	const char *own_name;		/* of this node, for requests to the peer */
 	bool		lists_commands; /* find out which replicated commands the dump includes */
 
 	/* results */
@@ -227,22 +281,25 @@ typedef struct CvgSchemaDump
 	char	   *commands;		/* their ids, as a JSON array; NULL unless lists_commands is set */
 } CvgSchemaDump;
 
-/* Fill in the results of a CvgSchemaDump.  A CvgAttemptFn. */
+/* Run pg_dump until it gets its locks, and fill in the results of the CvgSchemaDump "arg". */
 extern void cvg_dump_schema(void *arg);
 
 /*
- * Run such a script in place of the one that was loaded before, if any, and record the peer's
- * schema as of group, its converge_internal.group_description.  Without a script, the user has
- * loaded the schema.
+ * Run the script of a dump, after dropping what an earlier one has created, and record which schema
+ * was loaded.  group is the peer's converge_internal.group_description as of the dump.  script is
+ * NULL if the user has loaded the schema.
  */
 extern void cvg_load_schema(const char *peer, const char *script, const char *group);
 
-/* Copy or name what the dump lacks, before the rows, whose constraints may need it. */
+/* Copy what the dump lacks, or warn of it.  Call before the rows, whose constraints may need it. */
 extern void cvg_copy_undumped(const char *peer, const char *conninfo);
 
 /* ---- superusers.c ---- */
 
-/* A WARNING if it takes a superuser to migrate here.  group is a member's description, or NULL. */
+/*
+ * Warn if migrations here would have to be run by a superuser, and so would not be replicated.
+ * group is a member's converge_internal.group_description, or NULL.
+ */
 extern void cvg_warn_of_superusers(const char *group);
 
 #endif							/* CVG_SETUP_H */

@@ -4,6 +4,11 @@
  *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager
  *	  and a receiver do the work (group/copy/join.c).
  *
+ * Terms:
+ * - manager: the background worker of a database that starts the receivers.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -32,9 +37,13 @@
 
 #define NOTICE_MS	5000		/* between two notices about the progress */
 
-/* A caller stops waiting for a copy that keeps its rows after this many errors in a row. */
+/*
+ * A copy that has begun to fill tables is retried for ever.  A caller stops waiting after so many
+ * errors.
+ */
 #define MAX_FAULTS	3
 
+/* The phases of a join as converge.stat_join shows them. */
 static const char *const state_names[] = {
 	[CVG_JOIN_NONE] = "done",
 	[CVG_JOIN_FENCING] = "fencing",
@@ -55,7 +64,7 @@ cvg_join_request(CvgDb *db, const char *peer)
 	cvg_wake_manager(db);
 }
 
-/* Say how far the join is, or what holds it up. */
+/* Send a notice that says how far the join is, or what holds it up. */
 static void
 report_progress(CvgDb *db, const CvgJoin *join)
 {
@@ -63,6 +72,7 @@ report_progress(CvgDb *db, const CvgJoin *join)
 	const char *problem = link.state == CVG_PEER_FAILED ? link.last_error : "";
 	char	   *detail;
 
+	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	detail = cvg_trusted_text("SELECT format('%s of %s tables are complete.', tables_done, tables)"
 							  " || coalesce(' About ' || time_left || ' to go.', '')"
@@ -78,6 +88,7 @@ report_progress(CvgDb *db, const CvgJoin *join)
 			 detail != NULL && problem[0] == '\0' ? errdetail_internal("%s", detail) : 0));
 }
 
+/* Raise the error that the copy keeps failing.  It goes on in the background. */
 pg_noreturn static void
 report_stuck(CvgDb *db, const CvgJoin *join)
 {
@@ -91,7 +102,11 @@ report_stuck(CvgDb *db, const CvgJoin *join)
 					 "Remove the cause, and call the function again.")));
 }
 
-/* Wait until the join has ended or is in that state.  Without fcinfo, report the progress. */
+/*
+ * Wait until the join has ended or reached a phase, and return its state then.  Raises an error if
+ * the copy keeps failing.  Without fcinfo, the caller is outside a transaction, and notices report
+ * the progress.
+ */
 static CvgJoin
 await_state(CvgDb *db, CvgJoinState state, FunctionCallInfo fcinfo)
 {
@@ -143,7 +158,10 @@ cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
 							   (long long) now.rows)));
 }
 
-/* libpq has no code for a refused login, but quotes the server's FATAL error. */
+/*
+ * Does an error mean that the peer has refused our login?  libpq has no code for that, but quotes
+ * the server's FATAL error.
+ */
 static bool
 is_refused_login(const ErrorData *error)
 {
@@ -157,13 +175,17 @@ is_refused_login(const ErrorData *error)
 		  strstr(detail, "not permitted") != NULL));
 }
 
+/* The argument of log_in(). */
 typedef struct Login
 {
 	const char *peer;
 	const char *conninfo;
 } Login;
 
-/* A CvgAttemptFn. */
+/*
+ * Connect to the peer of a Login.  Raises an error if that fails, or if the peer has not admitted
+ * us.
+ */
 static void
 log_in(void *arg)
 {
@@ -182,8 +204,9 @@ log_in(void *arg)
 }
 
 /*
- * Try the login.  A refused one does not mend itself, so it is an error; a peer that is down is
- * waited for.
+ * Try to log in to the peer, and return whether that works.  A failure is a warning, since the join
+ * waits for a peer that is down.  But a refused login does not go away by itself, so it is an error
+ * if the caller is going to wait.
  */
 static bool
 peer_answers(const char *peer, const char *conninfo, bool wait)
@@ -203,6 +226,7 @@ peer_answers(const char *peer, const char *conninfo, bool wait)
 	return false;
 }
 
+/* converge.join(): start to replace this node's rows with those of a peer, and wait if asked to. */
 CVG_FUNCTION(join)
 {
 	char	   *peer = text_to_cstring(PG_GETARG_TEXT_PP(0));
@@ -231,6 +255,7 @@ CVG_FUNCTION(join)
 	PG_RETURN_BOOL(PG_GETARG_BOOL(1));
 }
 
+/* converge.stat_get_join(): return the peer, phase and progress of the current or latest join. */
 CVG_FUNCTION(stat_get_join)
 {
 	CvgJoin		join = cvg_join_get(cvg_db());

@@ -19,13 +19,15 @@
 extern void cvg_join_request(CvgDb *db, const char *peer);
 
 /*
- * Wait outside a transaction until the rows are committed, with notices.  False if the join failed.
+ * Wait outside a transaction until the copied rows are committed, with notices about the progress.
+ * Returns false if the join has failed.
  */
 extern bool cvg_join_await_rows(CvgDb *db);
 
 /*
- * Wait until the join has ended; ERROR if it has failed.  A SQL function passes its call.  With
- * NULL, the caller is in no transaction, and notices report the progress.
+ * Wait until the join has ended, and raise an error if it has failed.  An SQL function passes its
+ * fcinfo, so that its snapshot is released meanwhile.  With NULL, the caller is in no transaction,
+ * and notices report the progress.
  */
 extern void cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo);
 

@@ -3,6 +3,9 @@
  * steps.c
  *	  The transactions of a task, and what is undone if it fails.
  *
+ * A *task* is a call such as join_group() that the setup worker carries out (task_worker.c), and a
+ * *step* is one of its transactions.  setup.h describes these functions.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,9 +16,9 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
+/* The function to call if the task fails, or NULL. */
 static void (*undo_task) (void) = NULL;
 
-/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_step_begin(void)
 {
@@ -24,10 +27,11 @@ cvg_step_begin(void)
 	MemoryContextSwitchTo(TopMemoryContext);
 }
 
-/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_step_commit(void)
 {
+	Assert(IsTransactionState());
+	Assert(ActiveSnapshotSet());
 	PopActiveSnapshot();
 	cvg_worker_commit();
 }
@@ -41,6 +45,7 @@ cvg_step_on_failure(void (*undo) (void))
 void
 cvg_steps_undo(void)
 {
+	Assert(!IsTransactionOrTransactionBlock());
 	if (undo_task != NULL)
 		undo_task();
 }

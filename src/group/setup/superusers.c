@@ -21,9 +21,10 @@
 #include "utils/builtins.h"
 
 /*
- * The objects of superusers, as in ALTER ... OWNER TO, without those that follow another object.
- * The second column says whether one must stay theirs: a function that does what its new owner must
- * not be able to define, or a schema in which superusers call the functions of an extension.
+ * A query for the objects that superusers own, named as in ALTER ... OWNER TO, without those that
+ * follow another object.  The second column says whether an object must keep its owner: a function
+ * that does what its new owner must not be able to define, or a schema in which superusers call the
+ * functions of an extension.
  */
 static const char objects_query[] =
 "SELECT replace(i.type, 'statistics object', 'statistics') || ' ' || i.identity, o.stays"
@@ -76,6 +77,10 @@ cvg_warn_of_superusers(const char *group)
 				 errhint("%s", cvg_superuser_hint())));
 }
 
+/*
+ * converge.set_owner(): give the database, and the application's objects that superusers own, to an
+ * ordinary role on this node.  Returns the number of objects.
+ */
 CVG_FUNCTION(set_owner)
 {
 	const char *name = NameStr(*PG_GETARG_NAME(0));

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * task_order.h
- *	  What runner.c and task_worker.c share.
+ *	  The shared memory in which a session (runner.c) hands a task to its worker (task_worker.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -15,11 +15,11 @@
 #define CVG_TASK_QUEUE_SIZE 16384
 #define CVG_TASK_DONE		'Z'		/* the worker's last message */
 
-/* The shared segment has the queue, followed by this. */
+/* The task for the worker.  In the shared segment it follows the message queue. */
 typedef struct CvgTaskOrder
 {
 	CvgGroupTask task;
-	char		args[FLEXIBLE_ARRAY_MEMBER];
+	char		args[FLEXIBLE_ARRAY_MEMBER];	/* the arguments of the call, as a JSON object */
 } CvgTaskOrder;
 
 #endif							/* CVG_SETUP_TASK_ORDER_H */

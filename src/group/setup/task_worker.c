@@ -3,7 +3,9 @@
  * task_worker.c
  *	  The background worker that runner.c starts.
  *
- * An advisory lock lets one of them run in a database at a time.
+ * The worker carries out one call of create_group(), join_group() or leave_group(), or reserves a
+ * sequence offset for join(), and exits.  Its notices and errors go to the calling session through
+ * a shared memory queue.  An advisory lock lets only one such worker run in a database at a time.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +25,7 @@
 #include "storage/shm_mq.h"
 #include "utils/memutils.h"
 
-/* Take the lock that is held until this process exits. */
+/* Take the advisory lock until this process exits.  Raises an error if another worker has it. */
 static void
 exclude_other_workers(void)
 {
@@ -39,6 +41,7 @@ exclude_other_workers(void)
 	cvg_step_commit();
 }
 
+/* Carry out the task, and tell the calling session that it is done. */
 static void
 run_task(const CvgTaskOrder *order)
 {
@@ -49,6 +52,7 @@ run_task(const CvgTaskOrder *order)
 		[CVG_TASK_ID_SHARE] = cvg_join_id_share
 	};
 
+	Assert(!IsTransactionOrTransactionBlock());
 	exclude_other_workers();
 	tasks[order->task] (order->args);
 	pq_putemptymessage(CVG_TASK_DONE);

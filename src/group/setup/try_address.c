@@ -3,8 +3,10 @@
  * try_address.c
  *	  Trying an address before it is stored.
  *
- * An address that fails may still be right: its node is not up yet, or only other hosts can use it.
- * So that is a warning, unless the address would replace one that works.
+ * add_peer(), create_group() and join_group() log in with a connection string, and ask which
+ * database and node it leads to.  setup.h describes the exported functions.  An address that fails
+ * may still be right: its node is not up yet, or only other hosts can use it.  So that is a
+ * warning, unless the address would replace one that works.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +25,10 @@
 
 #define ANSWER_MS	10000
 
-/* Any role may ask this, of any release.  Behind a pooler the search_path is not ours. */
+/*
+ * A query that identifies a database and its node.  Any role may run it, on any release.  All names
+ * are qualified, because behind a pooler the search_path is not ours.
+ */
 static const char destination_query[] =
 "SELECT pg_catalog.json_build_object("
 "  'database', pg_catalog.concat(EXTRACT(epoch FROM pg_catalog.pg_postmaster_start_time()),"
@@ -31,6 +36,7 @@ static const char destination_query[] =
 "  'name', pg_catalog.current_setting('converge.node_name', true),"
 "  'peer', pg_catalog.has_function_privilege('converge.hello(pg_catalog.bytea)', 'EXECUTE'))";
 
+/* The arguments and the result of log_in(). */
 typedef struct Trial
 {
 	const char *name;
@@ -51,7 +57,7 @@ cvg_ask_destination(CvgConn *conn, void *arg)
 	found->is_peer_role = cvg_argument_is_true(there, "peer");
 }
 
-/* A CvgAttemptFn. */
+/* Connect to the address of a Trial, and store where it leads.  Raises an error if that fails. */
 static void
 log_in(void *arg)
 {
@@ -75,6 +81,7 @@ cvg_try_address(const char *name, const char *conninfo)
 	Trial		trial = {name, conninfo, {.node_name = ""}};
 	ErrorData  *error = cvg_attempt(log_in, &trial);
 
+	Assert(IsTransactionState());
 	if (error != NULL)
 		trial.found.problem = cvg_login_problem(error);
 	return trial.found;
@@ -113,6 +120,7 @@ cvg_link_problem(const char *name, const CvgDestination *found)
 	return found->is_peer_role ? NULL : "The role needs converge.grant_peer() on that node.";
 }
 
+/* Return why a peer could not connect to this node as a role, or NULL if it could. */
 static char *
 inbound_problem(const char *role)
 {
@@ -124,7 +132,7 @@ inbound_problem(const char *role)
 					role);
 }
 
-/* Does the peer have another address, which works? */
+/* Would this address replace another one of the peer that works? */
 static bool
 would_cut_link(const char *name, const char *conninfo)
 {
