@@ -5,10 +5,10 @@
  *
  * A node that was restored from an old backup may have rows whose tombstones the others have
  * removed.  A *census* finds these rows in three steps:
- * 1.  The restored node hashes its rows into buckets, and sends the sums (resync_receive.c).
- * 2.  The peer subtracts its own rows, and in a second scan lists its hashes in the buckets that
+ * 1. The restored node hashes its rows into buckets, and sends the sums (resync_receive.c).
+ * 2. The peer subtracts its own rows, and in a second scan lists its hashes in the buckets that
  *    differ (missing_rows.c).
- * 3.  The restored node deletes its rows in those buckets that are not listed (resync_merge.c).
+ * 3. The restored node deletes its rows in those buckets that are not listed (resync_merge.c).
  *
  * The *birth* of a row is the timestamp of its insert.  The *form* of a key is a hash of its types.
  *
