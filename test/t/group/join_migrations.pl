@@ -75,6 +75,22 @@ like(start('busy', $g->join_call('busy', 'first', 'ddl => true'))->(), qr/\A(?!.
 	'a node joins while a job runs DDL all the time');
 $g->count_in('busy');
 is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'and leaves no temporary file');
+
+# The call that lists the commands must not end the transaction whose snapshot pg_dump uses.
+my @pooled;
+SKIP:
+{
+	skip 'no pgbouncer here', 1 if system('command -v pgbouncer >/dev/null 2>&1') != 0;
+	my ($pooler, $through) = $g->start_pooler('pool = ' . $g->address('first'));
+	push @pooled, $g->database('pooled', 'OWNER shop');
+	my $call = sprintf "SELECT converge.join_group('pooled', '%s', '%s', ddl => true)", $g->address('pooled'),
+	  "$through dbname=pool user=replicator";
+	like(start('pooled', $call)->(), qr/has joined the group/, 'so does a node that reaches the member through a pooler');
+	$g->count_in('pooled');
+	$pooled[0]->sql(sprintf "SELECT converge.add_peer('first', '%s')", $g->address('first'));
+	$pooler->signal('TERM');
+	$pooler->finish;
+}
 $first->sql('SET ROLE shop; INSERT INTO job_ends VALUES (1)');
 unlike($job->(), qr/ERROR/, 'the job has not failed');
 my $days = q{SELECT relname FROM pg_class WHERE relname ~ '^day_\d+$' ORDER BY 1};
@@ -82,13 +98,13 @@ $g->converged_ok('the new node has the rows of its tables', 'staging', split /\n
 my $objects = qq{$days; TABLE latest; SELECT "table"::text, on_delete FROM converge.tables ORDER BY 1};
 is($busy->sql($objects), $first->sql($objects), 'and the same objects, replicated in the same way');
 
-$_->pause('early') for $first, $during, $busy;
+$_->pause('early') for $first, $during, $busy, @pooled;
 $early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
 my $finish = start('early', 'SELECT converge.leave_group()');
 ok($early->wait_for('SELECT state FROM converge.nodes WHERE is_local', 'leaving'), 'a node waits to leave');
 $first->sql('SET ROLE shop; CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)');
 ok($early->wait_for('SELECT id FROM late', '1'), 'and gets a new table meanwhile');
-$_->resume('early') for $first, $during, $busy;
+$_->resume('early') for $first, $during, $busy, @pooled;
 like($finish->(), qr/has left its group/, 'then it leaves');
 
 done_testing();
