@@ -1,8 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * claim_ages.c
- *	  Since when has a row had its values in the unique indexes and exclusion constraints of its
- *	  table?
+ *	  Computing since when a row has had its values in unique indexes and exclusion constraints.
+ *
+ * When rows from different nodes have the same unique value, the row with the older claim is
+ * visible, and the others are quarantined outside the table (core/row/claims.h).  contest.c and
+ * rows.c get the ages from here.
+ *
+ * Terms:
+ * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
+ *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
+ * - row state: the metadata that says which writes a row contains.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - target: the table or leaf partition of a row, as apply has opened it.
+ * - rival: a unique index or exclusion constraint of the target, other than its key.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,13 +23,17 @@
 #include "replication/quarantine/rows_int.h"
 #include "storage/quarantine/quarantine.h"
 
-/* Units of the columns that one constraint, or any, depends on. */
+/*
+ * Store in "units" the unit of each column that the constraint target->rivals[rival] depends on, in
+ * the order of the columns, and return their number.  If "rival" is -1, all constraints count.
+ */
 static int
 claimed_units(const CvgTarget *target, int rival, uint32 *units)
 {
 	CvgRel	   *rel = target->info;
 	int			n = 0;
 
+	Assert(rival >= -1 && rival < target->nrivals);
 	for (int j = 0; j < rel->desc->ncolumns; j++)
 	{
 		bool		claims = false;
@@ -33,6 +48,11 @@ claimed_units(const CvgTarget *target, int rival, uint32 *units)
 	return n;
 }
 
+/*
+ * Return the age of the claim that a row with this state has in the constraint
+ * target->rivals[rival].  If "rival" is -1, return that of its latest claim in any constraint,
+ * which is the rank of the row.
+ */
 CvgRank
 cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state)
 {
@@ -51,7 +71,7 @@ cvg_claims_differ_in_age(CvgDb *db, const CvgTarget *target)
 
 	for (int i = 0; i < target->nrivals; i++)
 	{
-		/* in the order of the columns, so equal sets are equal bytes */
+		/* both arrays are in the order of the columns, so equal sets are equal bytes */
 		if (claimed_units(target, i, units) != nall ||
 			memcmp(all, units, nall * sizeof(uint32)) != 0)
 			return cvg_all_run(db, CVG_RELEASE_CLAIMS, NULL);

@@ -1,11 +1,30 @@
 /*-------------------------------------------------------------------------
  *
  * contest.c
- *	  Before apply commits: which of the rows that it has noted are visible?
+ *	  Deciding, before apply commits, which of the rows that compete for unique values are visible.
  *
- * core/row/claims.h decides.  This file finds the rows for it, the visible ones by the table's
- * indexes and quarantined ones by the hashes of what they want, and has apply_row.c move them.  The
- * head of rows.c explains the locking.
+ * While it applies changes, a transaction *notes* the key hashes of the quarantined rows that these
+ * may affect, in store->recheck (rows.c).  Before the commit, cvg_quarantine_recheck() puts the
+ * noted rows into a queue, oldest claim first.  Each row of the queue begins a *contest* with the
+ * rows that have or want the same values.
+ *
+ * core/row/claims.h drives this and decides.  This file has its callbacks (CvgVisibleOps).  They
+ * find the visible rows through the table's indexes, and quarantined ones by the hashes of the
+ * values that they want.  apply_row.c moves the rows in and out of the quarantine.  The head of
+ * rows.c explains the locking.
+ *
+ * Terms:
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
+ *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
+ * - shelf: converge.tombstones or converge.quarantine.  Their rows are found by a hash of the key.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
+ *   partition in it that takes a row (CvgTarget).
+ * - constraint: here a unique index or exclusion constraint other than the key, one of
+ *   target->rivals.
+ * - a quarantined row *wants* the values that it would have in the constraints.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,32 +46,33 @@
 /* The work on one table, and the contest that is being decided. */
 typedef struct Contest
 {
-	CvgVisible	visible;		/* first; its rows are Claimant */
+	CvgVisible	visible;		/* must be first; each of its rows is a Claimant */
 	CvgApply   *ap;
 	CvgStore   *store;
-	MemoryContext mcxt;			/* of the queue and its claims */
+	MemoryContext mcxt;			/* holds the queue and its claims */
 	int			noted;			/* rows before this index in store->recheck are queued later */
-	HTAB	   *decided;		/* hashes of keys of rows that were decided with others */
-	CvgTarget  *target;			/* of all rows of the contest */
-	CvgHashes	seen;			/* quarantined rows that were looked at for it */
+	HTAB	   *decided;		/* key hashes of quarantined rows that need no contest of their
+								 * own */
+	CvgTarget  *target;			/* the table or partition of all rows in the contest */
+	CvgHashes	seen;			/* key hashes that were searched for this contest */
 } Contest;
 
-/* What a row has or wants in one constraint. */
-typedef struct Claimed
+/* The values that a row has or wants in one constraint. */
+typedef struct ClaimedValues
 {
-	bool		there;
+	bool		there;			/* false: the constraint does not apply to the row */
 	CvgClaim	claim;
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
-} Claimed;
+} ClaimedValues;
 
-/* A row of a contest, as it is now. */
+/* A copy of a row that takes part in a contest. */
 typedef struct Claimant
 {
 	CvgSlice	key;
 	CvgSlice	state;
 	HeapTuple	tuple;
-	Claimed    *claimed;		/* by constraint; NULL unless claims differ in age */
+	ClaimedValues    *claimed;	/* by constraint; NULL unless visible.by_column */
 } Claimant;
 
 /* ----------------------------------------------------------------
@@ -60,6 +80,7 @@ typedef struct Claimant
  * ----------------------------------------------------------------
  */
 
+/* Return the hash of an encoded key of the contest's table. */
 static int64
 hash_of_key(const Contest *c, CvgSlice bytes)
 {
@@ -69,7 +90,10 @@ hash_of_key(const Contest *c, CvgSlice bytes)
 	return cvg_key_hash(c->store->info, &key);
 }
 
-/* Record what the quarantined row in "fresh" wants, so that writers of those values find it. */
+/*
+ * Record the values that the quarantined row in target->fresh wants, so that whoever writes those
+ * values finds the row.  "key" is its key.
+ */
 static void
 note_wants(Contest *c, CvgSlice key)
 {
@@ -83,11 +107,11 @@ note_wants(Contest *c, CvgSlice key)
 }
 
 /*
- * Values of columns are in the row.  Those of expressions are in memory of the estate, which the
- * next row takes: they are copied.
+ * Replace the values of an index's expressions with copies.  The originals are in per-tuple memory,
+ * which the next row reuses.  Values of plain columns point into the row, and need no copy.
  */
 static void
-keep_expressions(const IndexInfo *info, Datum *values, const bool *nulls)
+copy_expression_values(const IndexInfo *info, Datum *values, const bool *nulls)
 {
 	ListCell   *expression = list_head(info->ii_Expressions);
 
@@ -105,7 +129,10 @@ keep_expressions(const IndexInfo *info, Datum *values, const bool *nulls)
 	}
 }
 
-/* Add a row to the contest; tid is NULL unless it is visible. */
+/*
+ * Add a copy of the row in "slot" to the contest.  "tid" is its place in the table, or NULL if it
+ * is quarantined.  May overwrite target->fresh.
+ */
 static void
 add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const ItemPointerData *tid)
 {
@@ -113,20 +140,21 @@ add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const It
 	Claimant   *row = palloc(sizeof(Claimant));
 	CvgClaim	claim = {cvg_claimed_since(target, -1, state), key};
 
+	Assert(target != NULL);
 	*row = (Claimant) {key, state, ExecCopySlotHeapTuple(slot)};
 	if (c->visible.by_column)
 	{
 		/* from the copy, so that values which point into the row stay valid */
 		ExecForceStoreHeapTuple(row->tuple, target->fresh, false);
-		row->claimed = palloc(sizeof(Claimed) * target->nrivals);
+		row->claimed = palloc(sizeof(ClaimedValues) * target->nrivals);
 		for (int i = 0; i < target->nrivals; i++)
 		{
-			Claimed    *claimed = &row->claimed[i];
+			ClaimedValues    *claimed = &row->claimed[i];
 
 			claimed->there = cvg_wanted_values(target->rivals[i].info, target->fresh,
 											   target->estate, claimed->values, claimed->nulls);
 			if (claimed->there)
-				keep_expressions(target->rivals[i].info, claimed->values, claimed->nulls);
+				copy_expression_values(target->rivals[i].info, claimed->values, claimed->nulls);
 			claimed->claim = (CvgClaim) {cvg_claimed_since(target, i, state), key};
 		}
 	}
@@ -134,7 +162,10 @@ add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const It
 					(CvgContestant) {tid != NULL, tid != NULL ? cvg_row_version(tid) : 0, row});
 }
 
-/* Add the visible row that cvg_rival_find() has found. */
+/*
+ * Add the visible row that cvg_rival_find() has put into target->other, unless it is in the contest
+ * already.  "arg" is the Contest.
+ */
 static void
 add_visible(void *arg)
 {
@@ -155,8 +186,9 @@ add_visible(void *arg)
 }
 
 /*
- * Add a quarantined row that may want the same as another; false if it was merged with one of its
- * key.
+ * Add a quarantined row to the contest, if it belongs to the same target and only other rows can
+ * keep it out.  Returns false if it was merged with another row of its key instead, which makes the
+ * contest out of date.
  */
 static bool
 add_quarantined(Contest *c, CvgShelved *row)
@@ -173,9 +205,12 @@ add_quarantined(Contest *c, CvgShelved *row)
 	return true;
 }
 
-/* Is it the first look at the quarantined rows of this hash? */
+/*
+ * Add a key hash to those that were searched for this contest.  Returns false if it was among them
+ * already.
+ */
 static bool
-is_unseen(Contest *c, int64 keyhash)
+mark_seen(Contest *c, int64 keyhash)
 {
 	for (int i = 0; i < c->seen.n; i++)
 	{
@@ -187,8 +222,8 @@ is_unseen(Contest *c, int64 keyhash)
 }
 
 /*
- * Call fn for the rows of a shelf with this key hash, until it returns false; returns whether it
- * never did.
+ * Call fn for each row of a shelf that has this key hash, until fn returns false.  Returns false if
+ * it did.
  */
 static bool
 each_shelved(Contest *c, CvgShelf shelf, int64 keyhash, bool (*fn) (Contest *c, CvgShelved *row))
@@ -209,6 +244,12 @@ each_shelved(Contest *c, CvgShelf shelf, int64 keyhash, bool (*fn) (Contest *c, 
 	return go_on;
 }
 
+/*
+ * Add the rows that compete with row "at" to the contest.  For a quarantined row, those are the
+ * visible rows that have its values.  With v->by_column, also add the quarantined rows that want
+ * its values.  Returns false if one of them was merged with another row, so that the contest is out
+ * of date.
+ */
 static bool
 add_neighbours(CvgVisible *v, int at)
 {
@@ -216,9 +257,11 @@ add_neighbours(CvgVisible *v, int at)
 	const Claimant *row = v->rows[at].row;
 	CvgHashes	wanting = {0};
 
+	Assert(at >= 0 && at < v->n);
 	ExecForceStoreHeapTuple(row->tuple, c->target->fresh, false);
 	if (!v->rows[at].visible)
 	{
+		/* record before searching, so that we see a concurrent writer or it sees us */
 		if (cvg_reasons_exist())
 			note_wants(c, row->key);
 		for (int i = 0; i < c->target->nrivals; i++)
@@ -232,7 +275,7 @@ add_neighbours(CvgVisible *v, int at)
 		cvg_each_wanting(c->target, c->target->fresh, cvg_hashes_add, &wanting);
 	for (int i = 0; i < wanting.n; i++)
 	{
-		if (is_unseen(c, wanting.hashes[i]) &&
+		if (mark_seen(c, wanting.hashes[i]) &&
 			!each_shelved(c, CVG_QUARANTINE, wanting.hashes[i], add_quarantined))
 		{
 			c->decided = NULL;
@@ -242,24 +285,30 @@ add_neighbours(CvgVisible *v, int at)
 	return true;
 }
 
+/*
+ * Return the claim of row "at" in one constraint, or NULL if the constraint does not apply to the
+ * row.
+ */
 static const CvgClaim *
 claim_of(CvgVisible *v, int at, int constraint)
 {
-	const Claimed *claimed = &((const Claimant *) v->rows[at].row)->claimed[constraint];
+	const ClaimedValues *claimed = &((const Claimant *) v->rows[at].row)->claimed[constraint];
 
 	return claimed->there ? &claimed->claim : NULL;
 }
 
+/* Do the rows a and b of the contest conflict in this constraint? */
 static bool
 want_same(CvgVisible *v, int constraint, int a, int b)
 {
 	const CvgRival *rival = &((Contest *) v)->target->rivals[constraint];
-	const Claimed *x = &((const Claimant *) v->rows[a].row)->claimed[constraint];
-	const Claimed *y = &((const Claimant *) v->rows[b].row)->claimed[constraint];
+	const ClaimedValues *x = &((const Claimant *) v->rows[a].row)->claimed[constraint];
+	const ClaimedValues *y = &((const Claimant *) v->rows[b].row)->claimed[constraint];
 
 	return cvg_wanted_conflict(rival->index, rival->info, x->values, x->nulls, y->values, y->nulls);
 }
 
+/* Could row "at" be in the table if no other row were in its way? */
 static bool
 is_writable(CvgVisible *v, int at)
 {
@@ -267,11 +316,14 @@ is_writable(CvgVisible *v, int at)
 	CvgViolation violation;
 
 	ExecForceStoreHeapTuple(((const Claimant *) v->rows[at].row)->tuple, target->fresh, false);
-	target->invalid = NULL;		/* that was of the last row that was loaded, perhaps in vain */
+	target->invalid = NULL;		/* this described the row that was loaded last */
 	return cvg_row_complete(target, true, &violation);
 }
 
-/* Put a quarantined row into the queue. */
+/*
+ * Put a quarantined row into the queue, unless its key or values cannot be read.  Always returns
+ * true, to continue the scan.
+ */
 static bool
 queue_row(Contest *c, CvgShelved *quarantined)
 {
@@ -294,6 +346,10 @@ queue_row(Contest *c, CvgShelved *quarantined)
 	return true;
 }
 
+/*
+ * Merge a tombstone into the row of its key, if that key could not be read here before and now can.
+ * Always returns true, to continue the scan.
+ */
 static bool
 settle_grave(Contest *c, CvgShelved *grave)
 {
@@ -301,13 +357,14 @@ settle_grave(Contest *c, CvgShelved *grave)
 	return true;
 }
 
+/* Has an earlier contest decided about the quarantined row with this key hash? */
 static bool
 is_decided(Contest *c, int64 keyhash)
 {
 	return c->decided != NULL && hash_search(c->decided, &keyhash, HASH_FIND, NULL) != NULL;
 }
 
-/* Move what is noted into the queue. */
+/* Move the noted rows from index c->noted on into the queue. */
 static void
 queue_noted(Contest *c)
 {
@@ -315,6 +372,7 @@ queue_noted(Contest *c)
 	{
 		int64		keyhash = c->store->recheck.hashes[--c->store->recheck.n];
 
+		/* this range of hashes is for keys that could not be read here */
 		if (keyhash <= CVG_ODD_KEYHASH_END && cvg_invalid_allowed)
 			(void) each_shelved(c, CVG_TOMBSTONES, keyhash, settle_grave);
 		if (!is_decided(c, keyhash))
@@ -327,6 +385,10 @@ queue_noted(Contest *c)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Between contests, queue the rows that were noted meanwhile, and free the memory of the last
+ * contest.
+ */
 static void
 queue_later(CvgVisible *v)
 {
@@ -336,8 +398,9 @@ queue_later(CvgVisible *v)
 }
 
 /*
- * Quarantined rows that were decided with others need not be looked at, until one of them is merged
- * with another.  Those that were displaced do: what they want is not noted yet.
+ * Remember the quarantined rows of a finished contest, so that they begin no contest of their own.
+ * That holds until any row is merged with another.  Rows that this contest has displaced are left
+ * out, since the values that they want are not recorded yet.
  */
 static void
 note_decided(CvgVisible *v)
@@ -357,8 +420,13 @@ note_decided(CvgVisible *v)
 	}
 }
 
+/*
+ * Begin a contest with the quarantined row that has this key.  Returns false if none is needed: the
+ * row is decided already, is no longer quarantined, was merged with another row of its key, or
+ * violates a constraint regardless of other rows.
+ */
 static bool
-begin(CvgVisible *v, CvgSlice bytes)
+begin_contest(CvgVisible *v, CvgSlice bytes)
 {
 	Contest    *c = (Contest *) v;
 	CvgStore   *store = c->store;
@@ -389,8 +457,9 @@ begin(CvgVisible *v, CvgSlice bytes)
 	return true;
 }
 
+/* Move the visible row "at" into the quarantine.  Returns false if it has changed meanwhile. */
 static bool
-displace(CvgVisible *v, int at)
+displace_row(CvgVisible *v, int at)
 {
 	Contest    *c = (Contest *) v;
 	const Claimant *row = v->rows[at].row;
@@ -398,8 +467,9 @@ displace(CvgVisible *v, int at)
 	return cvg_row_move(c->ap, c->store, row->key, row->state, &v->rows[at].version);
 }
 
+/* Move the quarantined row "at" into its table.  Returns false if it has changed meanwhile. */
 static bool
-release(CvgVisible *v, int at)
+release_row(CvgVisible *v, int at)
 {
 	Contest    *c = (Contest *) v;
 	const Claimant *row = v->rows[at].row;
@@ -409,17 +479,20 @@ release(CvgVisible *v, int at)
 
 static const CvgVisibleOps ops = {
 	.queue_noted = queue_later,
-	.begin = begin,
+	.begin = begin_contest,
 	.add_neighbours = add_neighbours,
 	.claim = claim_of,
 	.same = want_same,
 	.is_writable = is_writable,
-	.displace = displace,
-	.release = release,
+	.displace = displace_row,
+	.release = release_row,
 	.decided = note_decided,
 };
 
-/* Look at all rows that are noted, and at those that this concerns. */
+/*
+ * Decide about all noted rows, QUEUE_ROWS at a time, and about the rows that this affects in turn.
+ * Raises a serialization failure if concurrent writes keep getting in the way.
+ */
 static void
 look_at_noted(Contest *c)
 {
@@ -450,7 +523,10 @@ look_at_noted(Contest *c)
 	}
 }
 
-/* Decide which rows of a table are visible, as far as this transaction may have changed that. */
+/*
+ * Decide which rows of one table are visible, as far as this transaction may have changed that.
+ * Takes the lock on the table's quarantined rows, and works as the table's owner.
+ */
 static void
 recheck_store(CvgApply *ap, CvgStore *store)
 {
@@ -458,6 +534,7 @@ recheck_store(CvgApply *ap, CvgStore *store)
 	Contest    *c = MemoryContextAllocZero(ap->xact_mcxt, sizeof(Contest));
 	int			nest;
 
+	Assert(ActiveSnapshotSet());
 	c->visible.ops = &ops;
 	c->ap = ap;
 	c->store = store;
@@ -475,10 +552,14 @@ recheck_store(CvgApply *ap, CvgStore *store)
 	MemoryContextReset(ap->row_mcxt);
 }
 
+/*
+ * Decide about the noted rows of all tables that apply has open.  Call before the tables are
+ * closed.  Overwrites ap->header.origin.
+ */
 void
 cvg_quarantine_recheck(CvgApply *ap)
 {
-	/* whatever is reported now is our own doing */
+	/* conflicts that are logged from here on are attributed to this node */
 	ap->header.origin = cvg_slice_cstring(ap->db->replica_id);
 	for (CvgStore *store = cvg_open_stores; store != NULL; store = store->next)
 	{

@@ -1,15 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * local_write.c
- *	  A local write takes a value that quarantined rows want.
+ *	  Letting a local write keep a unique value that quarantined rows want.
  *
- * Of rows that did not know of one another the first one is visible.  Here the writer knows of
- * those that wait: whoever was in their way has given the value up, or does so in this
- * transaction, as applications do that replace a row by DELETE and INSERT.  So the new row is put
- * ahead of them (core/row/claims.h), by an update of it that writes no column.  Nothing is written
- * to the rows that wait: others may be deleting them.
+ * Of rows from different nodes that have the same unique value, the one with the oldest claim is
+ * visible.  The others are quarantined, and become visible when the value is free.  A local write
+ * would lose against them, being younger.  But it could write the value only because the former
+ * holder has given it up, perhaps in this very transaction, as when an application replaces a row
+ * by DELETE and INSERT.
  *
- * Most tables have no quarantined rows, and of those that have, few rows want what is written.
+ * So capture.c calls cvg_overtake() for each written row, which puts the row *ahead* of those that
+ * wait (core/row/claims.h).  That is recorded in the row's state, and replicated as an update that
+ * writes no column.  Nothing is written to the rows that wait, since other nodes may be deleting
+ * them.
+ *
+ * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
+ * value that is written.
+ *
+ * Terms:
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - claim: a row's hold on its value in a unique index or exclusion constraint.  Its age, or
+ *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - image: all values of a row, encoded in a portable form.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,22 +41,22 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* What the row that was written has in one index. */
-typedef struct Taken
+/* The value that the written row has in one unique index or exclusion constraint. */
+typedef struct TakenValue
 {
 	CvgRel	   *rel;
 	Relation	index;
 	IndexInfo  *info;
 	EState	   *estate;
-	TupleTableSlot *other;
-	CvgImage   *image;			/* of the other; large */
+	TupleTableSlot *other;		/* scratch slot for a quarantined row */
+	CvgImage   *image;			/* scratch space to decode that row; large */
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
-	uint32		units[CVG_MAX_UNITS];	/* that it depends on */
+	uint32		units[CVG_MAX_UNITS];	/* the units that the index depends on */
 	int			nunits;
-	CvgRank		rank;
-	int			ahead;			/* how far it has to be */
-} Taken;
+	CvgRank		rank;			/* age of the written row's claim */
+	int			ahead;			/* the CvgRank.ahead that it needs to come first */
+} TakenValue;
 
 int
 cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
@@ -64,9 +80,12 @@ cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 	return n;
 }
 
-/* Does a quarantined row want the same?  One of another definition does, by its hash. */
+/*
+ * Does a quarantined row conflict with the written row in this index?  If the row was stored under
+ * another definition of the table, we go by the matching hash and assume so.
+ */
 static bool
-wants_it(Taken *taken, const CvgShelved *row)
+wants_same_value(TakenValue *taken, const CvgShelved *row)
 {
 	CvgImage   *image = taken->image;
 	TupleTableSlot *slot = taken->other;
@@ -90,11 +109,14 @@ wants_it(Taken *taken, const CvgShelved *row)
 		cvg_wanted_conflict(taken->index, taken->info, taken->values, taken->nulls, values, nulls);
 }
 
-/* A CvgReasonFn. */
+/*
+ * Raise taken->ahead above each quarantined row with this key hash that wants the value and would
+ * come first.  "arg" is the TakenValue.
+ */
 static void
 look_at_waiting(int64 keyhash, void *arg)
 {
-	Taken	   *taken = arg;
+	TakenValue	   *taken = arg;
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgShelfScan scan;
 
@@ -107,22 +129,25 @@ look_at_waiting(int64 keyhash, void *arg)
 		cvg_shelf_row(&scan, &row);
 		rank = cvg_claim_rank(row.state, taken->units, taken->nunits);
 		if (cvg_claim_overtakes(&rank, &taken->rank, taken->ahead) > taken->ahead &&
-			wants_it(taken, &row))
+			wants_same_value(taken, &row))
 			taken->ahead = rank.ahead + 1;
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
 }
 
-/* Must the row be put ahead for what it has in this index? */
+/*
+ * Must the written row be put ahead for its value in taken->index?  Fills in the rest of *taken;
+ * "ahead" then says how far.
+ */
 static bool
-has_to_overtake(Taken *taken, CvgSlice state, TupleTableSlot *slot)
+has_to_overtake(TakenValue *taken, CvgSlice state, TupleTableSlot *slot)
 {
 	taken->nunits = cvg_units_of(taken->rel, cvg_index_attrs(taken->info), taken->units);
 	taken->rank = cvg_claim_rank(state, taken->units, taken->nunits);
 	taken->ahead = 0;
 
-	/* what it had before this transaction is decided */
+	/* a value that the row had before this transaction is no new claim */
 	if (!cvg_xactlog_is_own(taken->rank.dot.stamp) ||
 		!cvg_wanted_values(taken->info, slot, taken->estate, taken->values, taken->nulls))
 		return false;
@@ -132,14 +157,18 @@ has_to_overtake(Taken *taken, CvgSlice state, TupleTableSlot *slot)
 	return taken->ahead > 0;
 }
 
-/* Write the state, and log it. */
+/*
+ * Put the row ahead by taken->ahead: store its new state, and log that as an update.  *slot and
+ * *state become those of the new version.
+ */
 static void
-go_ahead(const CvgWriter *w, const Taken *taken, TupleTableSlot **slot, CvgSlice *state)
+go_ahead(const CvgWriter *w, const TakenValue *taken, TupleTableSlot **slot, CvgSlice *state)
 {
 	CvgRel	   *rel = taken->rel;
 	CvgSlice	old = *state;
 	CvgBuf		fresh = cvg_new_buf();
 
+	Assert(taken->ahead > 0);
 	if (cvg_claim_go_ahead(old, cvg_writer_id(w), cvg_xactlog_stamp(w->db), taken->units,
 						   taken->nunits, taken->ahead, &fresh) != CVG_OK)
 		return;					/* so many units that the state has no room */
@@ -162,7 +191,7 @@ void
 cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgRel	   *rel = w->rel;
-	Taken		taken;			/* large: not cleared for each row */
+	TakenValue		taken;			/* large: not cleared for each row */
 
 	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) || !cvg_reasons_exist() ||
 		!cvg_all_run(w->db, CVG_RELEASE_CLAIMS, NULL))

@@ -1,7 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * rows_int.h
- *	  What contest.c needs of rows.c and claim_ages.c.
+ *	  Functions of rows.c and claim_ages.c that contest.c uses.
+ *
+ * A *quarantined* row violates a constraint here, and is kept outside its table.  It *wants* the
+ * values that it would have in unique indexes and exclusion constraints.  A *target* is the table
+ * or leaf partition of a row (replication/apply/rowstore.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -12,29 +16,38 @@
 
 #include "replication/apply/apply_int.h"
 
-/* Append to a CvgHashes. */
+/* Append a key hash to the CvgHashes that "arg" points to. */
 extern void cvg_hashes_add(int64 keyhash, void *arg);
 
-/* Hash of what a slot has in a constraint; false if it has nothing there. */
+/*
+ * Set *hash to the hash of a row's values in the constraint target->rivals[rival].  Returns false
+ * if the constraint does not apply to the row.
+ */
 extern bool cvg_target_wanted_hash(CvgTarget *target, int rival, TupleTableSlot *slot, int64 *hash);
 
-/* Call fn for the quarantined rows that want what a row has. */
+/*
+ * Call fn with the key hash of each quarantined row that may want one of this row's unique values.
+ */
 extern void cvg_each_wanting(CvgTarget *target, TupleTableSlot *slot,
 							 void (*fn) (int64 keyhash, void *arg), void *arg);
 
-/* Put a quarantined row into "fresh" of its target.  NULL if it fails a constraint of its own. */
+/*
+ * Load a quarantined row into the slot "fresh" of its target, and return the target.  Returns NULL
+ * if the row violates a constraint regardless of other rows, such as a CHECK.
+ */
 extern CvgTarget *cvg_load_contender(CvgApply *ap, CvgStore *store, const CvgShelved *row);
 
 /*
- * Scan a table's rows on a shelf within a range of key hashes, own changes included.  The caller
- * unregisters the snapshot.
+ * Begin a scan of a table's tombstones or quarantined rows with key hashes from "first" to "last".
+ * The scan sees this transaction's changes.  Returns its snapshot, which the caller unregisters.
  */
 extern Snapshot cvg_begin_shelf_scan(CvgShelfScan *scan, CvgStore *store, CvgShelf shelf,
 									 int64 first, int64 last);
 
 /*
- * Can the claims of one row differ in age between constraints, and do all members take that into
- * account?
+ * Must the age of a row's values be compared for each constraint separately?  That is so if the
+ * constraints depend on different columns, and all members run a release that compares them that
+ * way.
  */
 extern bool cvg_claims_differ_in_age(CvgDb *db, const CvgTarget *target);
 
