@@ -1,18 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * copied_values.c
- *	  Assignments that copy a value from another row.
+ *	  Recognizing assignments that copy a CRDT value from another row.
  *
- * UPDATE t SET n = s.n FROM s, ON CONFLICT DO UPDATE SET n = excluded.n: what is
- * assigned is the value of another row as it stands.  A value says by its
- * updates whether it goes back to that of the column it is assigned to (see
- * "Assignment" in core/crdt/crdt.h), but not always: one row can have begun as a copy
- * of the other, the values of some types do not tell, and an empty one cannot.
- * The statement does.  So before it is planned, such an expression is put into a
- * call of converge.copied(), which marks the value as a plain one.
+ * Examples are UPDATE t SET n = s.n FROM s, and ON CONFLICT DO UPDATE SET n = excluded.n.
  *
- * An expression that computes something from a column, or takes a parameter, is
- * left alone: there the value decides.
+ * A CRDT value carries the history of its updates.  When one is assigned to a column, we have to
+ * know whether it was derived from the column's own value, as in n = n + 1, or is to replace it
+ * (see "Assignment" in core/crdt/crdt.h).  The history usually shows that, but not always: one row
+ * can have begun as a copy of the other, some types record too little, and an empty value has no
+ * history.
+ *
+ * The statement does show it.  So our planner hook wraps an expression that is just a column of
+ * another row in a call of converge.copied().  That function marks the value as *plain*: only what
+ * it reads as counts, as for a literal.  An expression that computes something from a column, or
+ * takes a parameter, is left alone, and there the value's history decides.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,9 +40,11 @@
 
 static bool is_column(Query *query, Index target, Node *expr);
 
-/* Is the first column of a subquery, or that with this number, a column of a table? */
+/*
+ * Is the output column "attno" of a subquery, or of its RETURNING list, just a column of a table?
+ */
 static bool
-is_column_of(Query *query, AttrNumber attno)
+output_is_column(Query *query, AttrNumber attno)
 {
 	List	   *targets = query->commandType == CMD_SELECT ?
 		query->targetList : query->returningList;
@@ -49,17 +53,26 @@ is_column_of(Query *query, AttrNumber attno)
 	return entry != NULL && is_column(query, 0, (Node *) entry->expr);
 }
 
+/*
+ * Is the output column "attno" of the WITH query that "rte" names just a column of a table?  False
+ * for a WITH query of an outer level.
+ */
 static bool
 is_column_of_cte(Query *query, const RangeTblEntry *rte, AttrNumber attno)
 {
+	Assert(rte->rtekind == RTE_CTE);
 	foreach_node(CommonTableExpr, cte, query->cteList)
 	{
 		if (rte->ctelevelsup == 0 && strcmp(cte->ctename, rte->ctename) == 0)
-			return is_column_of(castNode(Query, cte->ctequery), attno);
+			return output_is_column(castNode(Query, cte->ctequery), attno);
 	}
 	return false;
 }
 
+/*
+ * Does a Var stand for a column of a table other than the range table entry "target"?  Follows
+ * subqueries, WITH queries and joins.
+ */
 static bool
 is_column_var(Query *query, Index target, const Var *var)
 {
@@ -73,7 +86,7 @@ is_column_var(Query *query, Index target, const Var *var)
 		case RTE_RELATION:
 			return true;
 		case RTE_SUBQUERY:
-			return is_column_of(rte->subquery, var->varattno);
+			return output_is_column(rte->subquery, var->varattno);
 		case RTE_CTE:
 			return is_column_of_cte(query, rte, var->varattno);
 		case RTE_JOIN:
@@ -83,22 +96,29 @@ is_column_var(Query *query, Index target, const Var *var)
 	}
 }
 
-/* SET (a, b) = (SELECT ...): a parameter names the subquery and its column. */
+/*
+ * Does a parameter of SET (a, b) = (SELECT ...) stand for a column of a table?  Its id has the
+ * number of the subquery in the upper half, and that of the output column in the lower.
+ */
 static bool
 is_multiexpr_column(Query *query, const Param *param)
 {
+	Assert(param->paramkind == PARAM_MULTIEXPR);
 	foreach_node(TargetEntry, entry, query->targetList)
 	{
 		SubLink    *link = (SubLink *) entry->expr;
 
 		if (IsA(link, SubLink) && link->subLinkType == MULTIEXPR_SUBLINK &&
 			link->subLinkId == param->paramid >> 16)
-			return is_column_of(castNode(Query, link->subselect), param->paramid & 0xFFFF);
+			return output_is_column(castNode(Query, link->subselect), param->paramid & 0xFFFF);
 	}
 	return false;
 }
 
-/* Is this the column of a table, not of the target, as it stands? */
+/*
+ * Is an expression just the unchanged value of a table's column?  Columns of the range table entry
+ * "target", which is being updated, do not count; pass 0 if there is none.
+ */
 static bool
 is_column(Query *query, Index target, Node *expr)
 {
@@ -110,13 +130,13 @@ is_column(Query *query, Index target, Node *expr)
 	if (IsA(expr, CoerceToDomain))
 		return is_column(query, target, (Node *) ((CoerceToDomain *) expr)->arg);
 	if (IsA(expr, SubLink) && ((SubLink *) expr)->subLinkType == EXPR_SUBLINK)
-		return is_column_of(castNode(Query, ((SubLink *) expr)->subselect), 1);
+		return output_is_column(castNode(Query, ((SubLink *) expr)->subselect), 1);
 	if (IsA(expr, Param) && ((Param *) expr)->paramkind == PARAM_MULTIEXPR)
 		return is_multiexpr_column(query, (Param *) expr);
 	return IsA(expr, Var) && is_column_var(query, target, (Var *) expr);
 }
 
-/* converge.copied(); an older install script does not have it. */
+/* Return the OID of converge.copied(), or InvalidOid if the installed version lacks it. */
 static Oid
 copied_function(void)
 {
@@ -128,6 +148,10 @@ copied_function(void)
 						   ObjectIdGetDatum(get_namespace_oid(CVG_SCHEMA, true)));
 }
 
+/*
+ * Wrap each assignment in "targets" that copies a CRDT column of another row in a call of
+ * converge.copied().
+ */
 static void
 mark_copies(Query *query, List *targets)
 {
@@ -150,6 +174,7 @@ mark_copies(Query *query, List *targets)
 	}
 }
 
+/* Is the table that a query writes to replicated? */
 static bool
 is_replicated(Query *query)
 {
@@ -157,6 +182,7 @@ is_replicated(Query *query)
 	Relation	relation;
 	bool		result;
 
+	Assert(query->resultRelation > 0);
 	if (rte->rtekind != RTE_RELATION ||
 		(rte->relkind != RELKIND_RELATION && rte->relkind != RELKIND_PARTITIONED_TABLE))
 		return false;
@@ -166,6 +192,10 @@ is_replicated(Query *query)
 	return result;
 }
 
+/*
+ * Mark the copied values in all SET lists of a query that writes to a replicated table, and in
+ * those of its WITH queries.
+ */
 static void
 examine_query(Query *query)
 {
@@ -188,8 +218,8 @@ examine_query(Query *query)
 }
 
 /*
- * The value of another row, assigned to a column: what counts is what it reads
- * as.  A set that only grows takes it in, as it does with a literal.
+ * converge.copied(): return a CRDT value marked as plain.  A grow-only set is returned unchanged,
+ * since a column takes in its elements anyway, as it does those of a literal.
  */
 CVG_FUNCTION(copied)
 {
@@ -208,10 +238,13 @@ CVG_FUNCTION(copied)
 	return cvg_varlena_finish(&buf);
 }
 
+/*
+ * Our step in the planner hook: mark the copied values of a query in place, and return the query.
+ */
 Query *
 cvg_copied_values_planner(Query *parse)
 {
-	/* its input may be used again, but what is done to it is done once */
+	/* a query may be planned again, but an expression that is wrapped is not wrapped twice */
 	if (parse->commandType != CMD_UTILITY && !cvg_is_applying() &&
 		(parse->commandType != CMD_SELECT || parse->hasModifyingCTE))
 		examine_query(parse);

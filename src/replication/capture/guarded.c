@@ -1,22 +1,30 @@
 /*-------------------------------------------------------------------------
  *
  * guarded.c
- *	  Rows that take values of guarded indexes ask for them.
+ *	  Reserving the values that local writes put into guarded indexes.
  *
- * The first row of a statement asks before it is written: then nothing of ours is in the way of
- * what has to come here first, and the index says what it says on one server.  The places of
- * further rows are noted, and asked for by the hundred: when there are so many, and when the
- * statement has written all, before any of them is captured.  So COPY asks once for a batch.
+ * A *guarded* index is a unique index that is kept unique across all nodes.  Before a transaction
+ * may use a value in one, it has to *ask* a majority of the nodes for it
+ * (group/majority/unique_values.c).  A *place* is the hash that stands for such a value.  stamp.c
+ * calls this file before a row is written, and capture.c afterwards, before the row is *captured*
+ * for the change log.
  *
- * A value that the index here has already is not asked for, for the server will refuse it, or ON
- * CONFLICT finds the row.  Perhaps it was deleted elsewhere a moment ago: so the other nodes are
- * asked for news first, once for a statement.  Should the value be free by the time the row is
- * written, the row asks afterwards: what is captured has all its places.
+ * The first row of a statement asks before it is written.  Then none of our rows is in the way of a
+ * remote row that has to arrive first, and the index behaves as it would on a single server.  The
+ * places of further rows are only *noted*.  We ask for them together, when CVG_MAX_BIDS have
+ * gathered or the first of the rows is captured.  So COPY asks once for a batch.
  *
- * It is the server's own index that refuses a value, so programs get the error that they know.  We
- * only add a hint that says which node has it.
+ * We do not ask for a value that the local index has already, since the server will refuse the row,
+ * or ON CONFLICT will find the existing one.  But that row may have been deleted on another node a
+ * moment ago.  So we first wait for the latest changes of the other nodes, once per statement.
+ * Should the value be free by the time the row is written, the row asks afterwards.  So every row
+ * that is captured has all its places.
  *
- * A quarantined row is in no index.  It keeps its values.
+ * It is the server's own index that refuses a duplicate, so programs get the error that they know.
+ * We only add a hint that says which node has written the value.
+ *
+ * A *quarantined* row, which violates a constraint here and is kept outside its table, is in no
+ * index.  It keeps its values all the same, so we check those rows separately.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,22 +52,25 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-static HTAB *held = NULL;		/* places of this transaction, until their rows are captured */
+static HTAB *held = NULL;		/* places that we were granted, until their rows are captured */
 static int	nnoted = 0;
-static uint64 noted[CVG_MAX_BIDS];
-static CommandId asked_in = InvalidCommandId;	/* a row of this command has asked */
-static CommandId news_in = InvalidCommandId;	/* it has asked for news */
-static bool on_conflict = false;	/* the statement has ON CONFLICT, and takes the row that is here
-									 * as it is */
-static char holder[CVG_NAME_LEN];	/* a node, or "" */
-static char holder_index[NAMEDATALEN];
+static uint64 noted[CVG_MAX_BIDS];	/* places that we have yet to ask for */
+static CommandId asked_in = InvalidCommandId;	/* the last command whose first row has asked */
+static CommandId news_in = InvalidCommandId;	/* the last one that waited for others' changes */
+static bool on_conflict = false;	/* the statement has ON CONFLICT, and accepts the local row
+									 * without a wait */
+static char holder[CVG_NAME_LEN];	/* the node to name in the hint, or "" */
+static char holder_index[NAMEDATALEN];	/* the index that the hint is about */
 
 /* ----------------------------------------------------------------
  *		Which node has a value
  * ----------------------------------------------------------------
  */
 
-/* This row has a value that the current statement wants, too. */
+/*
+ * Remember which node has written the value that an existing row has in a guarded index, for the
+ * hint of a later unique violation.
+ */
 static void
 note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 {
@@ -69,16 +80,20 @@ note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 
 	holder[0] = '\0';
 	if (state.len == 0)
-		return;					/* it was written while triggers were off */
+		return;					/* the row was written with triggers disabled */
 	rank = cvg_claim_rank(state, units, cvg_units_of(rel, guarded->attrs, units));
 
-	/* a node has one name in all its lives */
+	/* the node's name is its replica id up to any "~" */
 	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len),
 			CVG_NAME_LEN);
 	holder[strcspn(holder, "~")] = '\0';
 	strlcpy(holder_index, get_rel_name(guarded->index), NAMEDATALEN);
 }
 
+/*
+ * If the current error is a unique violation in holder_index, throw it again with a hint that names
+ * the node.  Otherwise return.  Call in PG_CATCH; the error is copied into mcxt.
+ */
 static void
 explain_refusal(MemoryContext mcxt)
 {
@@ -97,7 +112,10 @@ explain_refusal(MemoryContext mcxt)
 	ReThrowError(error);
 }
 
-/* If a guarded index refuses a row of the statement, add to the error who has the value. */
+/*
+ * Our step in ExecutorRun(): note whether the statement has ON CONFLICT, and add the hint to its
+ * error if a guarded index refuses a row.
+ */
 void
 cvg_guarded_executor_run(CvgExecution *e)
 {
@@ -132,12 +150,14 @@ cvg_guarded_executor_run(CvgExecution *e)
  * ----------------------------------------------------------------
  */
 
+/* Has this transaction been granted a place, for a row that is not captured yet? */
 static bool
 is_held(uint64 place)
 {
 	return held != NULL && hash_search(held, &place, HASH_FIND, NULL) != NULL;
 }
 
+/* Is a place among those that we have yet to ask for? */
 static bool
 is_noted(uint64 place)
 {
@@ -148,6 +168,10 @@ is_noted(uint64 place)
 	return i < nnoted;
 }
 
+/*
+ * Ask the other nodes for all noted places, and wait until they are granted.  ERROR if they are
+ * not.
+ */
 static void
 ask_for_noted(void)
 {
@@ -166,14 +190,20 @@ ask_for_noted(void)
 		(void) hash_search(held, &places[i], HASH_ENTER, NULL);
 }
 
+/* Add a place to those that we have yet to ask for.  If the list is full, ask for those first. */
 static void
-note(uint64 place)
+note_place(uint64 place)
 {
+	Assert(nnoted <= CVG_MAX_BIDS);
 	if (nnoted == CVG_MAX_BIDS)
 		ask_for_noted();
 	noted[nnoted++] = place;
 }
 
+/*
+ * Do two versions of a row differ in a column that a guarded index depends on?  A reference to the
+ * whole row counts as a difference.
+ */
 static bool
 attrs_changed(const CvgGuarded *guarded, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
@@ -189,7 +219,11 @@ attrs_changed(const CvgGuarded *guarded, TupleTableSlot *oldslot, TupleTableSlot
 	return false;
 }
 
-/* Does the row take a value there, and which?  *kept: it had the same under another key. */
+/*
+ * Does a write need a place in this guarded index?  If so, set *place.  oldslot is NULL for an
+ * insert.  Sets *kept if the old version had the same value; a place is then needed only if the
+ * row's key changes.
+ */
 static bool
 takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 			TupleTableSlot *oldslot, TupleTableSlot *newslot, uint64 *place, bool *kept)
@@ -203,7 +237,7 @@ takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarde
 		return false;
 	*kept = oldslot != NULL && cvg_guarded_place(guards, guarded, oldslot, &before) &&
 		before == *place;
-	/* under another key it is another row, and others may take the value from the former one */
+	/* with a new key it is a new row, and other nodes may take the value from the old one */
 	return moves || !*kept;
 }
 
@@ -212,7 +246,10 @@ takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarde
  * ----------------------------------------------------------------
  */
 
-/* In the index: as committed now, and of this transaction. */
+/*
+ * Does the local index have a row with the same value as "slot"?  Rows count if they are committed
+ * by now, or were written by this transaction.  If there is one, remember its node for the hint.
+ */
 static bool
 index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 		  TupleTableSlot *slot)
@@ -243,8 +280,13 @@ index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 	return found;
 }
 
+/*
+ * Does an existing row have the value of "slot", so that we need not ask for it?  Before answering
+ * yes, wait for the other nodes' latest changes and look again, once per command, unless the
+ * statement has ON CONFLICT.
+ */
 static bool
-row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
+value_is_in_use(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 			 TupleTableSlot *slot)
 {
 	CommandId	now = GetCurrentCommandId(false);
@@ -258,6 +300,9 @@ row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guard
 	return index_has(relation, guards, guarded, slot);
 }
 
+/*
+ * Does a quarantined row of the table have this place in the guarded index?  Reads all such rows.
+ */
 static bool
 is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, uint64 place)
 {
@@ -294,7 +339,10 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	return found;
 }
 
-/* A quarantined row has no place in the index, and may be back in its table, here or elsewhere. */
+/*
+ * Raise a unique violation if a quarantined row has this place.  Such a row is not in the index,
+ * but may return to its table, here or on another node.
+ */
 static void
 check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 				 uint64 place)
@@ -312,7 +360,10 @@ check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *g
 				 errtableconstraint(relation, get_rel_name(guarded->index))));
 }
 
-/* The server is about to refuse what somebody else has got: whoever looks notes who that is. */
+/*
+ * Look up the values of a row in all guarded indexes, to remember the node of any row that is in
+ * the way.  The server is about to refuse the row then.
+ */
 static void
 note_holders(Relation relation, const CvgGuards *guards, TupleTableSlot *slot)
 {
@@ -346,9 +397,9 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 
 		if (!takes_place(relation, guards, guarded, oldslot, newslot, &place, &kept) ||
 			is_held(place) || is_noted(place) ||
-			(!kept && row_is_there(relation, guards, guarded, newslot)))
+			(!kept && value_is_in_use(relation, guards, guarded, newslot)))
 			continue;
-		note(place);
+		note_place(place);
 	}
 	ResetPerTupleExprContext(guards->estate);
 	now = GetCurrentCommandId(false);
@@ -356,8 +407,8 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 	{
 		asked_in = now;
 		ask_for_noted();
-		note_holders(relation, guards, newslot);	/* also without rivals: a row may have come
-													 * before the answer */
+		note_holders(relation, guards, newslot);	/* also without competing requests: a row may
+													 * have arrived before the answer */
 	}
 }
 
@@ -378,10 +429,13 @@ cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *ne
 		if (!is_held(place))
 		{
 			if (!is_noted(place))
-				note(place);
+				note_place(place);
 			ask_for_noted();
 		}
-		/* once it is captured nobody asks again, unless the transaction gives it to another row */
+		/*
+		 * once the row is captured, the transaction has to ask again to give the value to another
+		 * row
+		 */
 		if (held != NULL)
 			(void) hash_search(held, &place, HASH_REMOVE, NULL);
 		check_quarantine(relation, guards, &guards->indexes[i], place);
@@ -389,7 +443,7 @@ cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *ne
 	ResetPerTupleExprContext(guards->estate);
 }
 
-/* Forget which guarded values this transaction has taken or noted. */
+/* At the end of a transaction, forget the places that it was granted or has noted. */
 void
 cvg_guarded_at_end(CvgXactEnd end)
 {

@@ -1,20 +1,35 @@
 /*-------------------------------------------------------------------------
  *
  * late_events.c
- *	  Events of rows that were written again before we hear of them.
+ *	  Capturing a write to a row that the transaction has since written again.
  *
- * AFTER ROW triggers of one statement fire when all of its rows are written, and those of
- * the user, or functions in the statement, may write to a row whose own event is still to
- * come.  Its later versions are captured first then.
+ * We capture a write, for the change log, in an AFTER ROW trigger (capture.c).  Those triggers fire
+ * when all rows of the statement are written.  Before ours fires for a row, a user's trigger or a
+ * function in the statement may write to the same row.  Those later writes are captured first, and
+ * the *event* of the earlier write comes *late*.
  *
- * Whatever a state speaks of has to be in the log, for the row may come back to life: some
- * node has changed it without knowing of the delete.  So when a row has gone, its tombstone
- * has all of its last values, and each event that comes late says what it changed of them.
- * It is logged as an update that leaves the row deleted.
+ * For example, an UPDATE changes rows 1 and 2, and a trigger for row 1 deletes row 2.  We capture
+ * the delete of row 2 before its update.  The update must still be logged, for the row may come
+ * back to life if some node has changed it without knowing of the delete, and every write that a
+ * row state mentions has to be in the log.  So the tombstone has all of the row's last values, and
+ * the late event says which of them it has changed.  It is logged as an update that leaves the row
+ * deleted.
  *
  * A delete comes late, too, if such a function has inserted the key again.  That insert found no
- * tombstone, and is in the log already.  So the delete covers both rows, and the new one, if it is
- * still there, is inserted once more.
+ * tombstone, and is in the log already.  So we log one delete that covers both rows.  The new row,
+ * its *successor*, is then logged as inserted once more, if it is still there.
+ *
+ * The exported functions are described in capture_int.h.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - image: all values of a row, encoded in a portable form.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,14 +44,16 @@
 #include "storage/table/restamp.h"
 #include "utils/snapmgr.h"
 
+/* Return the heap tuple header of a stored row. */
 static HeapTupleHeader
 header_of(TupleTableSlot *slot)
 {
 	return ExecFetchSlotHeapTuple(slot, false, NULL)->t_data;
 }
 
+/* Has this transaction neither updated nor deleted this row version? */
 static bool
-is_current(HeapTupleHeader header)
+version_is_current(HeapTupleHeader header)
 {
 	return (header->t_infomask & HEAP_XMAX_INVALID) != 0 ||
 		HEAP_XMAX_IS_LOCKED_ONLY(header->t_infomask) ||
@@ -46,7 +63,7 @@ is_current(HeapTupleHeader header)
 bool
 cvg_is_replaced_here(TupleTableSlot *slot)
 {
-	return !is_current(header_of(slot));
+	return !version_is_current(header_of(slot));
 }
 
 bool
@@ -56,8 +73,9 @@ cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 	HeapTupleHeader header;
 
 	if (TTS_IS_VIRTUAL(*slot))
-		return true;			/* of copy_from.c, where nobody writes in between */
-	while (!is_current(header = header_of(*slot)))
+		return true;			/* a row of copy_from.c, which nobody can write before its
+								 * capture */
+	while (!version_is_current(header = header_of(*slot)))
 	{
 		ItemPointerData tid = header->t_ctid;
 
@@ -73,10 +91,13 @@ cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 	}
 	if (next != NULL)
 		ExecDropSingleTupleTableSlot(next);
-	return is_current(header);
+	return version_is_current(header);
 }
 
-/* The tombstone of this very row: one of a later row of the key has other values. */
+/*
+ * Find the tombstone of the row in "slot".  Returns false if its key has none, or has that of a
+ * later row, which we recognize by its different values.
+ */
 static bool
 find_own_tombstone(CvgRel *rel, const CvgKey *key, TupleTableSlot *slot, CvgShelved *grave)
 {
@@ -98,7 +119,7 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	CvgKey		key;
 	CvgSlice	state;
 
-	/* nobody else can write to a row without a key that nobody has heard of */
+	/* no other node knows of this keyless row, so none can bring it back */
 	if (oldslot == NULL && (w->rel->desc->flags & CVG_DESC_KEYLESS) != 0)
 		return;
 	cvg_key_of_row(w->rel, last, cvg_rel_state(w->rel, last), &key);
@@ -117,14 +138,17 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
  * ----------------------------------------------------------------
  */
 
-/* The latest command whose insert was captured, which spares most deletes a search. */
+/*
+ * The last transaction that has captured an insert, and the latest command of such an insert.  A
+ * delete by that command or a later one has no successor, which saves most deletes a search.
+ */
 static TransactionId inserting_xid = InvalidTransactionId;
 static CommandId inserting_command;
 
 void
 cvg_note_inserted(TupleTableSlot *slot)
 {
-	/* rows of COPY may have no header, or a frozen one */
+	/* rows of COPY may have no header, or a frozen one; the current command is an upper bound */
 	bool		tells = !TTS_IS_VIRTUAL(slot) &&
 		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header_of(slot)));
 	CommandId	command = tells ? HeapTupleHeaderGetCmin(header_of(slot)) :
@@ -135,7 +159,10 @@ cvg_note_inserted(TupleTableSlot *slot)
 	inserting_xid = GetTopTransactionId();
 }
 
-/* The row that a later command has inserted in the place of a deleted one, or NULL. */
+/*
+ * Return the row that a later command of this transaction has inserted under the key of the deleted
+ * row in "slot", and set *key.  Returns NULL if there is none.
+ */
 static TupleTableSlot *
 find_successor(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key)
 {
@@ -151,9 +178,12 @@ find_successor(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key)
 	return cvg_row_written_since(w->relation, w->rel, key, deleted_by + 1);
 }
 
-/* The row that other nodes have made of the two. */
+/*
+ * Return a copy of "later" whose CRDT columns are merged with those of "earlier".  That is the row
+ * that other nodes have after applying the second insert.
+ */
 static TupleTableSlot *
-merge_rows(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *later)
+merge_crdt_columns(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *later)
 {
 	CvgReplaced replaced;
 
@@ -179,7 +209,7 @@ cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successo
 			  const CvgKey *key, CvgSlice state)
 {
 	state = cvg_join_states(w->rel, state, cvg_take_tombstones(w, key).state);
-	(void) cvg_bury(w, merge_rows(w, slot, successor), state);
+	(void) cvg_bury(w, merge_crdt_columns(w, slot, successor), state);
 	return cvg_is_replaced_here(successor) ? NULL : successor;
 }
 

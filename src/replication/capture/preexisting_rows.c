@@ -3,16 +3,27 @@
  * preexisting_rows.c
  *	  Rows that were in a table when create_group(), or a command of another node, replicated it.
  *
+ * converge.replicate() usually logs each existing row as an insert (whole_tables.c).  This file has
+ * the two exceptions.
+ *
  * The first node of a group has nobody to send its rows to, so they are neither read nor logged.
- * Instead its log begins with an entry that is missing.  A node that joins copies the rows anyway,
- * and one that is added by hand finds the gap, and resyncs.
+ * Instead its change log begins with a missing entry.  A node that joins copies the rows anyway,
+ * and a manually configured node finds the gap, and resyncs.
  *
  * Rows that are there when replicate() is called are new to the group, and win over what others
- * have written before.  Not so with another node's command: it comes later than it was issued, and
- * meanwhile the other node may have changed or deleted its rows.  So the rows here get no
- * state at first.  The entry that has the command has the other node's rows, too; they take
- * the place of those with their keys, and what was written to them since comes after them.
- * Rows that are left without a state then are this node's, and new.
+ * have written before.  That would be wrong when another node's command replicates the table: the
+ * command arrives later than it was issued, and meanwhile the other node may have changed or
+ * deleted its rows.  So our rows get no state at first.  The entry that has the command has the
+ * other node's rows, too.  They replace our rows with the same keys, and later writes to them
+ * follow in the log.  The rows that are *left over*, without a state, exist only on this node, and
+ * are logged as new.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,9 +41,14 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* The tables of cvg_leave_rows_unlogged(), in the memory of its caller. */
+/* The tables that were passed to cvg_leave_rows_unlogged(), in the memory of its caller. */
 static List *unlogged = NIL;
 
+/*
+ * Have the existing rows of these tables (a list of OIDs) reach other nodes by a copy, and not
+ * through the log.  The transaction must go on to replicate the tables, and then call this with
+ * NIL.
+ */
 void
 cvg_leave_rows_unlogged(List *tables)
 {
@@ -41,24 +57,30 @@ cvg_leave_rows_unlogged(List *tables)
 		cvg_log_skip_entry(cvg_db());
 }
 
+/* Is this table among those that were passed to cvg_leave_rows_unlogged()? */
 bool
 cvg_rows_stay_unlogged(const CvgRel *rel)
 {
 	return list_member_oid(unlogged, rel->rootid);
 }
 
-typedef struct LeftOver
+/* The state of the two scans for the left-over rows of one relation. */
+typedef struct LeftOverScan
 {
 	CvgWriter	w;
-	CvgRestamp *restamp;
-	CvgSlice	state;			/* that they all get */
-	bool		any;
-} LeftOver;
+	CvgRestamp *restamp;		/* writes the states */
+	CvgSlice	state;			/* the state that all such rows get */
+	bool		any;			/* was such a row found? */
+} LeftOverScan;
 
+/*
+ * Give a row the state of left-over rows, if it has no state.  "arg" is the LeftOverScan.  Always
+ * returns true, to continue the scan.
+ */
 static bool
-begin_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	LeftOver   *l = arg;
+	LeftOverScan   *l = arg;
 	CvgReplaced replaced;
 
 	if (cvg_rel_state(rel, slot).len > 0)
@@ -70,31 +92,45 @@ begin_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/*
+ * Log a row as inserted, if it has the state of left-over rows.  "arg" is the LeftOverScan.  Always
+ * returns true, to continue the scan.
+ */
 static bool
 capture_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const LeftOver *l = arg;
+	const LeftOverScan *l = arg;
 
 	if (cvg_slice_eq(cvg_rel_state(rel, slot), l->state))
 		cvg_log_inserted(&l->w, slot, l->state);
 	return true;
 }
 
+/*
+ * Give the left-over rows of a plain table or leaf partition this state, and log them in a second
+ * scan.
+ */
 static void
 capture_relation(Relation relation, CvgRel *rel, CvgSlice state)
 {
-	LeftOver	l = {{cvg_db(), relation, rel},
+	LeftOverScan	l = {{cvg_db(), relation, rel},
 					 cvg_restamp_begin(relation, rel->state_attnum, false),
 					 state,
 					 false};
 
-	(void) cvg_rel_each_row(rel, relation, begin_row, &l);
+	Assert(relation->rd_rel->relkind == RELKIND_RELATION);
+	(void) cvg_rel_each_row(rel, relation, give_state, &l);
 	cvg_restamp_end(l.restamp);
 	CommandCounterIncrement();
 	if (l.any)
 		(void) cvg_rel_each_row(rel, relation, capture_row, &l);
 }
 
+/*
+ * Give the left-over rows of a table and its partitions this state, and log them as inserts.
+ * Called at the end of an entry whose command has replicated the table or attached it as a
+ * partition.  The table may have been dropped since.
+ */
 void
 cvg_capture_left_over(Oid relid, CvgSlice state)
 {
@@ -105,7 +141,7 @@ cvg_capture_left_over(Oid relid, CvgSlice state)
 		Relation	relation = table_open(member, RowExclusiveLock);
 		CvgRel	   *rel = cvg_rel(relation);
 
-		/* a later command may have ended it */
+		/* a later command may have stopped its replication */
 		if (rel != NULL && relation->rd_rel->relkind == RELKIND_RELATION)
 			capture_relation(relation, rel, state);
 		table_close(relation, NoLock);

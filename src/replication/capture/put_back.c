@@ -1,19 +1,33 @@
 /*-------------------------------------------------------------------------
  *
  * put_back.c
- *	  A row that a transaction truncates and puts back unchanged counts as not written.
+ *	  Treating a row that a transaction truncates and inserts again unchanged as not written.
  *
- * TRUNCATE deletes each row as usual, for we cannot know what will come back.  If a row is then
- * inserted with the very values in the tombstone that TRUNCATE has left, all that is undone: the
- * tombstone goes, the row gets its former state, and neither the delete nor the insert is in the
- * entry.  Later writes build on that state.  Other nodes cannot tell that anything has happened.
+ * This keeps a job that reloads a table from replicating all its rows.  TRUNCATE captures a delete
+ * of each row as usual, for we cannot know what will come back.  If a row is then inserted with the
+ * very values in the tombstone that TRUNCATE has left, it is *put back*: the tombstone goes, the
+ * row gets its former state, and neither the delete nor the insert is in the transaction's entry.
+ * Later writes build on that state.  Other nodes cannot tell that anything has happened.
+ * truncated_rows.c remembers the former states.
  *
- * As with any insert there are two steps.  Before the row is written it is only *offered* the
- * state, and its values that merge are left alone; ON CONFLICT may still skip it.  The rest is done
- * when the insert is captured.  If other statements have deleted or changed the row in between
- * (late_events.c), they find the tombstone still there, and the row is written as any other.
+ * As with any insert there are two steps.  Before the row is written (stamp.c), it is only
+ * *offered* the former state, and its CRDT columns are left alone; ON CONFLICT may still skip it.
+ * The rest is done when the insert is captured (capture.c).  If other statements have deleted or
+ * changed the row in between (late_events.c), they find the tombstone still there, and the row is
+ * written like any other.
  *
- * Without a key, any truncated row with the same values will do, and each is offered once.
+ * In a keyless table, any truncated row with the same values will do, and each is offered once.
+ *
+ * The exported functions are described in capture_int.h.
+ *
+ * Terms:
+ * - capture: adding a local write to the transaction's entry in the change log.
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - image: all values of a row, encoded in a portable form.
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,12 +38,12 @@
 #include "replication/capture/capture_int.h"
 #include "replication/capture/truncated_rows.h"
 
-/* A truncated row that a new one is equal to. */
+/* A truncated row that has the same values as a new row. */
 typedef struct Match
 {
 	CvgKey		key;
-	CvgShelved	grave;
-	CvgTruncatedRow row;
+	CvgShelved	grave;			/* its tombstone */
+	CvgTruncatedRow row;		/* its state before the TRUNCATE */
 } Match;
 
 static bool
@@ -38,6 +52,7 @@ is_keyless(const CvgRel *rel)
 	return (rel->desc->flags & CVG_DESC_KEYLESS) != 0;
 }
 
+/* Return the image of a row, palloc'ed. */
 static CvgSlice
 image_of(CvgRel *rel, TupleTableSlot *slot)
 {
@@ -47,6 +62,7 @@ image_of(CvgRel *rel, TupleTableSlot *slot)
 	return cvg_buf_slice(&image);
 }
 
+/* Return the hash of a row's image. */
 static uint64
 hash_of_values(CvgRel *rel, TupleTableSlot *slot)
 {
@@ -62,6 +78,7 @@ cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 	CvgStamp	stamp;
 	uint64		hash;
 
+	/* a row without a state was never replicated */
 	if (old.len == 0)
 		return;
 	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
@@ -70,8 +87,8 @@ cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 }
 
 /*
- * Does the row's key have a tombstone that a TRUNCATE of this transaction has left, with the same
- * values?  "state" identifies a row without a key.
+ * Has a TRUNCATE of this transaction left a tombstone with the key and values of this row?  If so,
+ * fill *match.  In a keyless table, "state" supplies the birth to look for.
  */
 static bool
 find_match(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, Match *match)
@@ -82,12 +99,17 @@ find_match(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state, Match *matc
 		cvg_truncated_find(cvg_rowstate_latest(match->grave.state, cvg_writer_id(w)), &match->row);
 }
 
+/*
+ * Find a truncated row of a keyless table that has the values of this row, has not been offered
+ * yet, and can still be put back.  Fills *match and returns true if there is one.
+ */
 static bool
 find_keyless_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
 {
 	uint64		hash = hash_of_values(w->rel, slot);
 	CvgTruncatedRow row;
 
+	Assert(is_keyless(w->rel));
 	while (cvg_truncated_claim(hash, &row))
 	{
 		if (!row.is_final && find_match(w, slot, row.state, match))
@@ -121,13 +143,16 @@ cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replac
 	return true;
 }
 
-/* Find the truncated row that an inserted one is to stand for. */
+/*
+ * Find the truncated row that an inserted row puts back.  Fills *match and returns true if there is
+ * one.
+ */
 static bool
 find_inserted_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
 {
 	CvgSlice	state;
 
-	/* a state outside has to fit the row's last version (outside_states.c) */
+	/* a state outside the table must describe the row's last version (outside_states.c) */
 	if (w->rel->state_attnum == 0)
 		return (TTS_IS_VIRTUAL(slot) || !cvg_is_replaced_here(slot)) &&
 			find_match(w, slot, cvg_slice(NULL, 0), match) && !match->row.is_final;

@@ -3,17 +3,24 @@
  * restored_tables.c
  *	  Writes to a table that came from a dump and is not replicated yet, or to a detached partition.
  *
- * The table has triggers of ours, and its rows have the states that the dump had.  A row
- * that is written now is another one than its state says, so it gives that away, and
- * replicate() gives it a new one.  All other rows keep theirs.
+ * Such a table has triggers of ours, and its rows still have their row states, but nothing is
+ * logged.  A row that is written now no longer is what its state says.  So we remove its state, and
+ * converge.replicate() or ATTACH PARTITION later gives it a new one.  All other rows keep theirs.
  *
- * A state in the column is taken away before the row is written.  Outside, the row
- * gets an entry without a state; that of one that is gone is deleted.  This is done after
- * the write, when the row is ours, by what there is of the key by then: so the order
- * in which triggers hear of several writes to a row does not matter.
+ * A state in the row's column is set to NULL before the row is written.  Where states are outside
+ * the table, the row gets an empty *entry* in converge.states, and the entry of a deleted row is
+ * removed.  This is done after the write, when we have the row locked, and depends only on whether
+ * the key exists by then.  So the order in which triggers fire for several writes to a row does not
+ * matter.
  *
- * Entries are found by the primary key, unless our trigger has the columns of another one for
- * arguments.  If that key is not there, all rows of the table give their states away.
+ * Entries are found by the primary key, unless the arguments of our trigger name the columns of
+ * another key.  If that key does not exist, all rows of the table lose their states.
+ *
+ * cvg_restored_stamp() and cvg_restored_written() are described in capture_int.h.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,6 +41,10 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
+/*
+ * Return the arguments for our triggers on a replicated table, as SQL literals: the names of its
+ * key columns, or an empty string if its key is the primary key.
+ */
 const char *
 cvg_key_arguments(Oid relid)
 {
@@ -41,6 +52,7 @@ cvg_key_arguments(Oid relid)
 	const CvgRel *rel = cvg_rel(relation);
 	const char *names = "";
 
+	Assert(rel != NULL);
 	for (int i = rel->key_index == cvg_primary_key(relation) ? rel->desc->nkeys : 0;
 		 i < rel->desc->nkeys; i++)
 		names = psprintf("%s%s%s", names, i > 0 ? ", " : "",
@@ -50,6 +62,10 @@ cvg_key_arguments(Oid relid)
 	return names;
 }
 
+/*
+ * Return a CvgRel with which the states of a restored or detached table can be found, or NULL if
+ * its key is not known.
+ */
 CvgRel *
 cvg_restored_rel(Relation relation)
 {
@@ -74,8 +90,12 @@ cvg_restored_stamp(Relation relation, HeapTuple tuple)
 									 &isnull);
 }
 
+/*
+ * Remove the outside state for the key of a written row: delete its entry if no row has the key any
+ * more, and otherwise make the entry empty.
+ */
 static void
-give_away(Relation relation, CvgRel *rel, TupleTableSlot *slot)
+remove_state(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 {
 	CvgStateEntry entry;
 	CvgKey		key;
@@ -105,14 +125,18 @@ cvg_restored_written(TriggerData *trigdata)
 	}
 	nest = cvg_codec_enter();
 	cvg_states_hash_again(rel, false);
-	give_away(relation, rel, trigdata->tg_trigslot);
+	remove_state(relation, rel, trigdata->tg_trigslot);
 	if (TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) &&
 		cvg_key_changed(rel, trigdata->tg_trigslot, trigdata->tg_newslot))
-		give_away(relation, rel, trigdata->tg_newslot);
+		remove_state(relation, rel, trigdata->tg_newslot);
 	cvg_codec_leave(nest);
 }
 
-/* Of rows that were deleted only this is left: that there were some. */
+/*
+ * Trigger function of a detached partition.  As a row trigger, it removes the state of the written
+ * row.  As a statement trigger, it records that the table has writes that were not logged, which is
+ * all that remains of deleted rows.
+ */
 CVG_FUNCTION(written_detached)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;

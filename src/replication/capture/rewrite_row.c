@@ -1,15 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * rewrite_row.c
- *	  Write a row anew, as it is: then this version stays on all nodes.
+ *	  Writing a row again with the values that it has, so that this version wins on all nodes.
  *
- * No trigger of the user's fires, for to him nothing has changed.  The row gets a state that comes
- * after all that is known of it: its own, that of a tombstone beside it, and what a peer
- * has.  It is inserted over these where no state says that it is alive, else all of its
- * units are written; and it goes to the others whole.
+ * Repairs use this, and DDL after which nodes may have different values.  No trigger of the user
+ * fires, since no value changes.  The row gets a state that comes after all that is known of it:
+ * its own state, that of any tombstone with its key, and optionally its state on a peer.  If there
+ * is a tombstone, or the merged state says that the row is deleted, the write is recorded as an
+ * insert.  Otherwise it is an update of all units.  In both cases the whole row is sent to the
+ * other nodes.
  *
- * A row without a key is known by its birth.  Where that one was deleted, it is another row from
- * now on.
+ * A row of a keyless table whose birth was deleted becomes a new row, with a new birth.
+ *
+ * cvg_take_tombstones() and cvg_write_row_anew() are described in capture_int.h.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,12 +51,16 @@ cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
 		taken.state = cvg_join_states(w->rel, taken.state, grave.state);
 		taken.image = grave.image;
 		if (w->rel->desc->flags & CVG_DESC_KEYLESS)
-			break;				/* it stays with the former birth */
+			break;				/* the tombstone stays, since the row gets a new birth */
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 	}
 	return taken;
 }
 
+/*
+ * Advance *state as if an update had written one column, or all if "column" is NULL, although no
+ * value has changed.  Columns whose values have to change as a result are added to "replaced".
+ */
 static void
 write_units(const CvgWriter *w, const char *column, CvgSlice *state, TupleTableSlot *slot,
 			CvgReplaced *replaced)
@@ -64,7 +79,11 @@ write_units(const CvgWriter *w, const char *column, CvgSlice *state, TupleTableS
 	PG_END_TRY();
 }
 
-/* column is NULL for all of them. */
+/*
+ * Give a locked row a state that comes after its own, its tombstones' and "over", and log the whole
+ * row.  "over" may be empty.  If "column" is not NULL and the row is alive, only that column counts
+ * as written.
+ */
 static void
 write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over,
 		   const char *column)
@@ -102,9 +121,9 @@ cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot
 	write_anew(w, restamp, slot, over, NULL);
 }
 
-/* A CvgLockedRowFn; arg is the state at the peer. */
+/* Write the row that cvg_row_lock() has locked again.  "arg" points to its state on a peer. */
 static void
-write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
+write_locked_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgRestamp *restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
 
@@ -112,19 +131,24 @@ write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 	cvg_restamp_end(restamp);
 }
 
+/*
+ * Lock the row with this key, and write it again as it is.  "over" is its state on a peer, or
+ * empty.  Returns false if there is no such row.
+ */
 bool
 cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 {
 	int			nest = cvg_rel_codec_enter(root);
 	bool		written;
 
-	/* as storage/table/relog.h has it: a stamp, then the lock */
+	/* get a timestamp before locking the row, as storage/table/relog.h requires */
 	(void) cvg_xactlog_stamp(cvg_db());
-	written = cvg_row_lock(root, key, write_row, &over);
+	written = cvg_row_lock(root, key, write_locked_row, &over);
 	cvg_codec_leave(nest);
 	return written;
 }
 
+/* The argument of write_column(). */
 typedef struct ColumnWriter
 {
 	CvgWriter	writer;
@@ -132,7 +156,10 @@ typedef struct ColumnWriter
 	const char *column;
 } ColumnWriter;
 
-/* A CvgRowFn. */
+/*
+ * Write one column of a row again, unless the row has no state.  "arg" is a ColumnWriter.  Always
+ * returns true, to continue the scan.
+ */
 static bool
 write_column(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -143,6 +170,10 @@ write_column(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/*
+ * Write one column of all rows of a table again as it is.  Does nothing if the column or the table
+ * is gone.  The caller's lock must keep writers out.
+ */
 void
 cvg_write_column_anew(Oid rootid, AttrNumber attnum)
 {

@@ -1,16 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * truncated_rows.c
- *	  The rows that this transaction has truncated, in case it puts them back (put_back.c).
+ *	  Remembering the rows that this transaction has truncated, in case it inserts them again.
  *
- * A tombstone has the values of its row, but not the state that the row had before, nor the place
- * of its delete among the transaction's changes.  These are kept here, in the order of the deletes'
- * stamps.  Rows without a key are also in a hash table of their values, which is built when it is
- * first needed.  All of that is in scratch arrays, so memory is bounded.
+ * put_back.c undoes the delete of such a row.  The row's *tombstone* has its values, but neither
+ * the state that the row had before, nor the position of its delete among the transaction's
+ * changes.  These are kept here, in the order of the deletes' timestamps.  All is in scratch
+ * arrays, which spill to temporary files, so memory is bounded.
  *
- * Savepoints.  Nothing is done when one is rolled back.  The rows of a TRUNCATE that was undone
- * stay here, but no tombstone has their stamps.  What happens to a row later is recorded with the
- * id of the subtransaction, and counts as long as that is part of the current transaction.
+ * Rows of keyless tables are also in a chained hash table of their values, which is built when it
+ * is first needed.  An insert *claims* such a row, which takes it out of the hash table, so that
+ * equal rows are put back one by one.
+ *
+ * Nothing is done when a savepoint is rolled back.  The rows of a TRUNCATE that was undone stay
+ * here, but no tombstone has their timestamps.  A claim or a put-back is recorded with the id of
+ * its subtransaction, and counts as long as that is part of the current transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,52 +30,61 @@
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 
-/* The scratch arrays, which share what a transaction may use for its tombstones. */
+/*
+ * The number of scratch arrays.  They share the memory that a transaction may use for tombstones.
+ */
 #define NARRAYS		4
 
-typedef struct Stored
+/* A truncated row, as it is kept in own.rows. */
+typedef struct StoredRow
 {
-	CvgStamp	stamp;
+	CvgStamp	stamp;			/* the timestamp of its delete */
 	int64		change;			/* the number of its delete in the transaction */
-	int64		state_at;		/* in "states" */
+	int64		state_at;		/* offset of its former state in own.states */
 	uint32		state_len;
-	TransactionId put_back_by;
+	TransactionId put_back_by;	/* the subtransaction that put it back, if any */
 
 	/* only for a row without a key */
-	bool		unclaimed;
-	uint64		hash;
-	int64		next;			/* in its bucket: 1 + number, or 0 */
-} Stored;
+	bool		unclaimed;		/* no insert has claimed it */
+	uint64		hash;			/* of its values */
+	int64		next;			/* next row of its bucket: 1 + its number, or 0 */
+} StoredRow;
 
-/* Rows are this far apart, so that an error cannot leave one half written. */
+/*
+ * The size of a row in its array.  Rows are aligned like this so that an error cannot leave one
+ * half written.
+ */
 #define STORED_SIZE		64
 
-StaticAssertDecl(sizeof(Stored) <= STORED_SIZE, "a truncated row fits its place");
+StaticAssertDecl(sizeof(StoredRow) <= STORED_SIZE, "a truncated row fits its place");
 
+/* The number of a keyless row, and the subtransaction that has claimed it. */
 typedef struct Claim
 {
 	int64		number;
 	TransactionId by;
 } Claim;
 
+/* The truncated rows of the current transaction. */
 static struct
 {
-	MemoryContext mcxt;			/* all is in there; child of TopTransactionContext */
+	MemoryContext mcxt;			/* holds everything; child of TopTransactionContext */
 	MemoryContextCallback forget;
-	HTAB	   *tables;
+	HTAB	   *tables;			/* OIDs of the truncated root tables */
 	CvgScratch *rows;			/* of Stored */
 	int64		nrows;
-	int64		nfinal;			/* the first so many cannot be put back any more */
-	int64		last_found;
+	int64		nfinal;			/* this many rows at the start cannot be put back */
+	int64		last_found;		/* the last result of cvg_truncated_find(), or -1 */
 	bool		any_put_back;
-	CvgScratch *states;
+	CvgScratch *states;			/* the former states, one after the other */
 	int64		state_bytes;
 
 	/* rows without a key */
 	int64		nkeyless;
 	CvgScratch *buckets;		/* of int64, like Stored.next */
 	int64		nbuckets;		/* 0: they have to be built */
-	int64		nlinked;		/* the first so many rows are in them, if they are unclaimed */
+	int64		nlinked;		/* this many rows at the start are in their buckets, if they are
+								 * unclaimed */
 	CvgScratch *claims;			/* of Claim, oldest first */
 	int64		nclaims;
 }			own;
@@ -79,27 +92,31 @@ static struct
 bool		cvg_rows_truncated = false;
 bool		cvg_old_states_offered = false;
 
+/* Reset the variables of this file.  Called when own.mcxt is deleted. */
 static void
-forget(void *arg)
+reset_state(void *arg)
 {
 	memset(&own, 0, sizeof(own));
 	cvg_rows_truncated = cvg_old_states_offered = false;
 }
 
+/* Return an empty scratch array. */
 static CvgScratch *
 new_array(void)
 {
 	return cvg_scratch_create(own.mcxt, cvg_waiting_memory() / NARRAYS);
 }
 
+/* Set up the arrays, for the first row that the transaction truncates. */
 static void
-begin(void)
+begin_tracking(void)
 {
+	Assert(!cvg_rows_truncated);
 	if (own.mcxt != NULL)
-		MemoryContextDelete(own.mcxt);	/* an error has interrupted this function */
+		MemoryContextDelete(own.mcxt);	/* an error has interrupted an earlier call */
 	own.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge truncated rows",
 									 ALLOCSET_SMALL_SIZES);
-	own.forget.func = forget;
+	own.forget.func = reset_state;
 	MemoryContextRegisterResetCallback(own.mcxt, &own.forget);
 	own.tables = CVG_HASH_CREATE("pg_converge truncated tables", Oid, Oid, own.mcxt);
 	own.rows = new_array();
@@ -110,23 +127,28 @@ begin(void)
 	cvg_rows_truncated = true;
 }
 
-static Stored
+/* Return the row with this number. */
+static StoredRow
 read_row(int64 number)
 {
-	Stored		stored;
+	StoredRow		stored;
 
+	Assert(number >= 0 && number < own.nrows);
 	cvg_scratch_read(own.rows, number * STORED_SIZE, &stored, sizeof(stored));
 	return stored;
 }
 
+/* Store the row with this number, which may be the next new one. */
 static void
-write_row(int64 number, const Stored *stored)
+write_row(int64 number, const StoredRow *stored)
 {
+	Assert(number >= 0 && number <= own.nrows);
 	cvg_scratch_write(own.rows, number * STORED_SIZE, stored, sizeof(*stored));
 }
 
+/* Return the public form of a stored row, with a palloc'ed copy of its state. */
 static CvgTruncatedRow
-describe_row(int64 number, const Stored *stored)
+describe_row(int64 number, const StoredRow *stored)
 {
 	void	   *state = palloc(stored->state_len);
 
@@ -138,10 +160,10 @@ describe_row(int64 number, const Stored *stored)
 void
 cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const uint64 *hash)
 {
-	Stored		stored;
+	StoredRow		stored;
 
 	if (!cvg_rows_truncated)
-		begin();
+		begin_tracking();
 	(void) hash_search(own.tables, &rootid, HASH_ENTER, NULL);
 	memset(&stored, 0, sizeof(stored));
 	stored.stamp = stamp;
@@ -169,10 +191,10 @@ cvg_truncated_find(CvgStamp stamp, CvgTruncatedRow *row)
 	int64		low = 0;
 	int64		high = own.nrows - 1;
 
-	/* rows mostly come back in the order in which they went */
+	/* binary search, but try the next row first: rows mostly come back in their old order */
 	for (int64 i = Min(own.last_found + 1, high); low <= high; i = low + (high - low) / 2)
 	{
-		Stored		stored = read_row(i);
+		StoredRow		stored = read_row(i);
 
 		if (stored.stamp == stamp)
 		{
@@ -191,7 +213,7 @@ cvg_truncated_find(CvgStamp stamp, CvgTruncatedRow *row)
 void
 cvg_truncated_cancel(const CvgTruncatedRow *row)
 {
-	Stored		stored = read_row(row->number);
+	StoredRow		stored = read_row(row->number);
 
 	stored.put_back_by = GetCurrentTransactionId();
 	write_row(row->number, &stored);
@@ -210,14 +232,17 @@ cvg_truncated_make_final(void)
  * ----------------------------------------------------------------
  */
 
+/* Return the byte offset in own.buckets of the bucket for a hash. */
 static int64
 bucket_offset(uint64 hash, int64 nbuckets)
 {
+	Assert(nbuckets > 0);
 	return (int64) (hash % nbuckets * sizeof(int64));
 }
 
+/* Put a row at the head of its bucket, and store it. */
 static void
-link_row(int64 number, Stored *stored, int64 nbuckets)
+link_row(int64 number, StoredRow *stored, int64 nbuckets)
 {
 	int64		bucket = bucket_offset(stored->hash, nbuckets);
 	int64		link = number + 1;
@@ -228,14 +253,15 @@ link_row(int64 number, Stored *stored, int64 nbuckets)
 }
 
 /*
- * Put the rows into their buckets that were truncated since the last call, and those whose claims
- * were rolled back.  If that fails, the next call builds the buckets anew.
+ * Bring the hash table up to date: add the rows that were truncated since the last call, and those
+ * whose claims were rolled back.  The table is rebuilt if it is too small.
  */
 static void
 update_buckets(void)
 {
 	int64		nbuckets = own.nbuckets;
 
+	/* if we fail from here on, the next call rebuilds the table */
 	own.nbuckets = 0;
 	if (nbuckets < own.nkeyless)
 	{
@@ -248,16 +274,18 @@ update_buckets(void)
 	}
 	for (; own.nlinked < own.nrows; own.nlinked++)
 	{
-		Stored		stored = read_row(own.nlinked);
+		StoredRow		stored = read_row(own.nlinked);
 
 		CHECK_FOR_INTERRUPTS();
 		if (stored.unclaimed)
 			link_row(own.nlinked, &stored, nbuckets);
 	}
+
+	/* claims that were rolled back are the last ones */
 	for (; own.nclaims > 0; own.nclaims--)
 	{
 		Claim		claim;
-		Stored		stored;
+		StoredRow		stored;
 
 		CHECK_FOR_INTERRUPTS();
 		cvg_scratch_read(own.claims, (own.nclaims - 1) * sizeof(Claim), &claim, sizeof(Claim));
@@ -272,27 +300,31 @@ update_buckets(void)
 	own.nbuckets = nbuckets;
 }
 
-/* Take a row out of its bucket, where it follows the row "previous", or is first if that is -1. */
+/*
+ * Record a claim on a row, and take the row out of its bucket.  There it follows the row
+ * "previous", or is first if that is -1.
+ */
 static void
-claim_row(int64 number, Stored *stored, int64 previous)
+claim_row(int64 number, StoredRow *stored, int64 previous)
 {
 	int64		nbuckets = own.nbuckets;
 	Claim		claim;
 
+	Assert(nbuckets > 0);
 	memset(&claim, 0, sizeof(claim));
 	claim.number = number;
 	claim.by = GetCurrentTransactionId();
 	cvg_scratch_write(own.claims, own.nclaims * sizeof(Claim), &claim, sizeof(Claim));
 	own.nclaims++;
-	own.nbuckets = 0;			/* in case of an error */
+	own.nbuckets = 0;			/* after an error the table is rebuilt */
 	stored->unclaimed = false;
 	write_row(number, stored);
 	if (previous < 0)
 		cvg_scratch_write(own.buckets, bucket_offset(stored->hash, nbuckets), &stored->next,
 						  sizeof(int64));
 	else
-		cvg_scratch_write(own.rows, previous * STORED_SIZE + offsetof(Stored, next), &stored->next,
-						  sizeof(int64));
+		cvg_scratch_write(own.rows, previous * STORED_SIZE + offsetof(StoredRow, next),
+						  &stored->next, sizeof(int64));
 	own.nbuckets = nbuckets;
 }
 
@@ -308,7 +340,7 @@ cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row)
 	cvg_scratch_read(own.buckets, bucket_offset(hash, own.nbuckets), &link, sizeof(int64));
 	while (link != 0)
 	{
-		Stored		stored = read_row(link - 1);
+		StoredRow		stored = read_row(link - 1);
 
 		CHECK_FOR_INTERRUPTS();
 		if (stored.hash == hash)
@@ -328,7 +360,10 @@ cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row)
  * ----------------------------------------------------------------
  */
 
-/* A CvgNextChangeFn: the delete of the next row that was put back, from the row *arg on. */
+/*
+ * Return the position among the transaction's changes of the next delete that was undone, or -1 if
+ * none is left.  "arg" points to the number of the row to start from, and is advanced.
+ */
 static int64
 next_cancelled(void *arg)
 {
@@ -336,7 +371,7 @@ next_cancelled(void *arg)
 
 	while (*number < own.nrows)
 	{
-		Stored		stored = read_row((*number)++);
+		StoredRow		stored = read_row((*number)++);
 
 		CHECK_FOR_INTERRUPTS();
 		if (TransactionIdIsCurrentTransactionId(stored.put_back_by))
@@ -345,7 +380,9 @@ next_cancelled(void *arg)
 	return -1;
 }
 
-/* Forget the truncated rows, and close their files. */
+/*
+ * Forget the truncated rows, and close their files.  Called before PREPARE TRANSACTION or a commit.
+ */
 void
 cvg_truncated_before_prepare(void)
 {
@@ -358,7 +395,10 @@ cvg_truncated_before_prepare(void)
 	MemoryContextDelete(own.mcxt);
 }
 
-/* Take the deletes of the rows that were put back out of the changes, and then forget all rows. */
+/*
+ * Before a commit, remove the deletes of the rows that were put back from the transaction's
+ * changes.  Then forget all truncated rows.
+ */
 void
 cvg_truncated_before_commit(void)
 {

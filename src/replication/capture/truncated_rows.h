@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * truncated_rows.h
- *	  The rows that this transaction has truncated, in case it puts them back (put_back.c).
+ *	  Remembering the rows that this transaction has truncated, in case it inserts them again.
+ *
+ * A truncated row that is inserted again unchanged is *put back* (put_back.c): it gets its former
+ * *state*, the metadata that says which writes it contains, and its delete is not replicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,44 +15,49 @@
 
 #include "core/base/base.h"
 
-/* Has this transaction truncated any row?  Most have not, and need to ask nothing else. */
+/* Has this transaction truncated any row?  Most have not, and need none of the functions here. */
 extern bool cvg_rows_truncated;
 
-/* Has it given a new row the state of a truncated one?  put_back.c sets this. */
+/* Has this transaction given a new row the state of a truncated one?  put_back.c sets this. */
 extern bool cvg_old_states_offered;
 
+/* A row that this transaction has truncated. */
 typedef struct CvgTruncatedRow
 {
-	int64		number;			/* in the order in which they were truncated */
-	CvgStamp	stamp;			/* of its delete */
-	CvgSlice	state;			/* before that; in the current memory context */
-	bool		is_final;		/* a command has been sent since */
+	int64		number;			/* counts the rows in the order of their deletes */
+	CvgStamp	stamp;			/* the timestamp of its delete */
+	CvgSlice	state;			/* its state before; in the current memory context */
+	bool		is_final;		/* it cannot be put back, since DDL was sent after it */
 } CvgTruncatedRow;
 
 /*
- * Remember a row whose delete is the latest change of the transaction.  "hash" is that of its
- * values if the table has no key, and otherwise NULL.
+ * Remember a row whose delete is the latest change of the transaction, with the timestamp of the
+ * delete and the row's state before it.  "hash" is that of its values if the table has no key, and
+ * otherwise NULL.
  */
 extern void cvg_truncated_add(Oid rootid, CvgStamp stamp, CvgSlice state, const uint64 *hash);
 
 /* Were rows of this table, or of one of its partitions, truncated? */
 extern bool cvg_truncated_has(Oid rootid);
 
-/* Find the row that was deleted with this stamp. */
+/* Find the row that was deleted with this timestamp.  Returns false if there is none. */
 extern bool cvg_truncated_find(CvgStamp stamp, CvgTruncatedRow *row);
 
 /*
- * Find a row without a key by the hash of its values.  Each is returned once, unless that is rolled
- * back.
+ * Find and reserve a row of a keyless table by the hash of its values.  Each row is returned only
+ * once, unless the subtransaction that got it is rolled back.  Returns false if none is left.
  */
 extern bool cvg_truncated_claim(uint64 hash, CvgTruncatedRow *row);
 
-/* The row is back: leave its delete out of the transaction's entry, unless this is rolled back. */
+/*
+ * Mark a row as put back, so that its delete is left out of the transaction's changes at the
+ * commit.  A rollback of the current subtransaction undoes this.
+ */
 extern void cvg_truncated_cancel(const CvgTruncatedRow *row);
 
 /*
- * A command is sent.  Other nodes must run it without the rows that are missing here, so their
- * deletes stand.
+ * Prevent the rows that are truncated so far from being put back.  Called when the transaction
+ * sends a DDL command: other nodes must run it without those rows, as we do.
  */
 extern void cvg_truncated_make_final(void);
 

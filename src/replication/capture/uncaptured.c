@@ -1,28 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * uncaptured.c
- *	  Writes to replicated tables that our triggers do not see.
+ *	  Detecting writes to replicated tables that our triggers do not capture.
  *
- * They stay on this node, and nothing in the rows tells them from others.  So
- * each statement is looked at when it begins: is it about to write to a table
- * whose capture trigger will not fire?
+ * Our triggers *capture* writes for the change log.  If they do not fire, the write stays on this
+ * node, and nothing in the rows shows that.  So our executor hook checks each statement when it
+ * begins, and our utility hook each COPY and TRUNCATE: does it write to a table whose capture
+ * trigger will not fire?
  *
- * While a change of another node is applied, that is a trigger of the user
- * which fires for such changes, and it is refused.  Captured, its writes would
- * come from every node: N rows where the application expects one, a counter that
- * counts N times, and, where the tables' triggers write to one another, changes
- * that travel for ever.  The node where the statement ran has fired its triggers,
- * and what they wrote is on its way.
+ * While a change of another node is applied, such a write comes from a user's trigger that fires
+ * for replicated changes, and we refuse it.  If we captured it, every node would make that write:
+ * there would be N rows where the application expects one, and a counter would count N times.
+ * Where two tables' triggers write to one another, changes would travel for ever.  The node where
+ * the statement ran has fired its triggers already, and what they wrote is on its way.
  *
- * All others are recorded in converge.local_writes, in the same transaction, and
- * converge.check() reports them until the table has been compared.  Where the
- * triggers are disabled the table is also noted in converge.uncaptured, and whoever
- * enables them is warned (schema/ddl/ddl.c).  Under session_replication_role =
- * replica nobody enables anything afterwards: the session is warned at once, one
- * time per table.
+ * All other uncaptured writes are recorded in converge.local_writes, in the same transaction, and
+ * converge.check() reports them until the table has been compared with a peer.  If the triggers are
+ * disabled, the table is also noted in converge.uncaptured, and whoever enables them is warned
+ * (schema/ddl/ddl.c).  Under session_replication_role = replica nobody enables anything afterwards,
+ * so the session is warned at once, one time per table.
  *
- * Not seen: rows that a subscription of the server writes, and statements that
- * name a partitioned table while the triggers of a partition only are disabled.
+ * We do not see the rows that a logical replication subscription writes, nor statements that name a
+ * partitioned table while only the triggers of a partition are disabled.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,6 +44,11 @@
 #include "utils/memutils.h"
 #include "utils/rel.h"
 
+/*
+ * Are our triggers on a table in their default form, in which they ignore the writes of
+ * subscriptions?  The form is marked by an argument of the BEFORE trigger
+ * (schema/replicate/own_triggers.c).
+ */
 bool
 cvg_excepts_subscriptions(const TriggerDesc *desc)
 {
@@ -53,15 +57,21 @@ cvg_excepts_subscriptions(const TriggerDesc *desc)
 	return stamp != NULL && stamp->tgnargs > 0;
 }
 
-/* We take that role ourselves for writes that are meant to stay here, and suspend the check. */
+/*
+ * Must our triggers ignore what this process writes to their table, given that
+ * session_replication_role is "replica"?  They must during apply, and for a process that acts as a
+ * replica if they are in their default form.  They also must where we have set that role ourselves
+ * for writes that are to stay local; we then suspend CVG_UNCAPTURED_CHECK.
+ */
 bool
 cvg_passes_over_replica(const TriggerDesc *desc)
 {
+	Assert(SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA);
 	return cvg_is_applying() || cvg_is_suspended(CVG_UNCAPTURED_CHECK) ||
 		(cvg_acts_as_replica() && cvg_excepts_subscriptions(desc));
 }
 
-/* Warn that session_replication_role keeps writes local, unless this session has been told. */
+/* Warn that session_replication_role keeps writes to a table local, once per session and table. */
 static void
 warn_once(Relation rel)
 {
@@ -83,7 +93,10 @@ warn_once(Relation rel)
 			 errhint("See converge.check().")));
 }
 
-/* Refuse or record a write to a relation that will not be captured. */
+/*
+ * Handle a write to a relation that will not be captured: refuse it during apply, and otherwise
+ * record it.  Does nothing if the table is not replicated, or the check is suspended.
+ */
 static void
 handle_write(Relation rel)
 {
@@ -107,7 +120,7 @@ handle_write(Relation rel)
 	else
 		cvg_uncaptured_note(info->rootid);
 
-	/* a subscription has a finding of its own, and every node may be subscribed */
+	/* converge.check() reports subscriptions separately, and every node may have the same one */
 	if (!cvg_is_subscriber())
 		cvg_local_write_record(info->rootid, as_replica);
 }
@@ -122,13 +135,13 @@ cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers)
 		handle_write(rel);
 }
 
-/* The check at the start of a statement misses a role that is set by one of its own triggers. */
 void
 cvg_uncaptured_row(Relation rel)
 {
 	static TransactionId last_xid = InvalidTransactionId;
 	static Oid	last_relid = InvalidOid;
 
+	/* handle only the first of consecutive rows of a table */
 	if (cvg_shared == NULL || cvg_is_subscriber() ||
 		(last_xid == GetCurrentTransactionId() && last_relid == RelationGetRelid(rel)))
 		return;
@@ -137,7 +150,10 @@ cvg_uncaptured_row(Relation rel)
 	handle_write(rel);
 }
 
-/* Returns the tables that a TRUNCATE has emptied, with partitions, children and CASCADE. */
+/*
+ * Return the OIDs of the tables that a TRUNCATE has emptied, including partitions, inheritance
+ * children and those reached by CASCADE.
+ */
 static List *
 truncated_tables(const TruncateStmt *stmt)
 {
@@ -157,7 +173,7 @@ truncated_tables(const TruncateStmt *stmt)
 	return tables;
 }
 
-/* Returns the tables that a command has written to without the executor. */
+/* Return the OIDs of the tables that a utility command has written to: by TRUNCATE or COPY FROM. */
 static List *
 written_tables(const Node *stmt)
 {
@@ -168,6 +184,9 @@ written_tables(const Node *stmt)
 	return NIL;
 }
 
+/*
+ * Our step in ProcessUtility(): run the command, and then check the tables that it has written to.
+ */
 void
 cvg_uncaptured_utility(CvgUtility *u)
 {

@@ -1,8 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * whole_tables.c
- *	  All rows of a table at once: replicate() and ATTACH PARTITION take
- *	  them over, capture_truncate() takes them away.
+ *	  Capturing all rows of a table at once.
+ *
+ * converge.replicate() and ATTACH PARTITION log every row of a table as an insert, through
+ * cvg_capture_table().  TRUNCATE logs every row as a delete, through the trigger function
+ * capture_truncate().
+ *
+ * The rows may have states already, from a dump or from the time before a partition was detached.
+ * Rows that were written since then have lost theirs (restored_tables.c).
+ *
+ * Terms:
+ * - capture: adding a local write to the transaction's entry in the change log.
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,18 +40,22 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/rel.h"
 
-typedef struct Existing
+/* The argument of capture_existing_row(). */
+typedef struct TableScanState
 {
 	CvgWriter	w;
 	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
 	bool		replaces;		/* see replaces_rows() */
-} Existing;
+} TableScanState;
 
 /*
- * Do rows that were written while the partition was detached count as deleted and inserted again?
- * They have lost their states.  Under delete_wins the row of the other nodes may be one that was
- * inserted anew, which beats every write that has not seen it, except a later one of its kind.  But
- * that would discard what others have added to merging columns meanwhile.
+ * Should the rows that were written while this partition was detached be logged as deleted and
+ * inserted again?
+ *
+ * Under the policy delete_wins, the other nodes may have a row with the same key that was inserted
+ * after a delete.  Such a row beats every write that has not seen it, except a later insert after a
+ * delete.  So we make our row one of those.  We do not if the table has CRDT columns or strategies,
+ * since that would discard what other nodes have added to them meanwhile.
  */
 static bool
 replaces_rows(Relation relation, const CvgRel *rel)
@@ -45,6 +65,7 @@ replaces_rows(Relation relation, const CvgRel *rel)
 		!(rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges && !rel->has_strategies;
 }
 
+/* Log a row as inserted after a delete of the row that has this state. */
 static void
 capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state)
 {
@@ -57,9 +78,12 @@ capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 }
 
 /*
- * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row
- * is written over it, as is one that has only now got its state.  Else another node has deleted the
- * row while there was no partition for it, and whoever looks at quarantined rows merges the two.
+ * If the key of a row of an attached partition has a tombstone, log the row and return true.
+ * Otherwise do nothing.
+ *
+ * A row that is newer than the tombstone, or has only now got its state, is written over the
+ * tombstone.  Otherwise another node has deleted the row while we had no partition for it.  We then
+ * quarantine the row, and the next check of quarantined rows merges it with the tombstone.
  */
 static bool
 capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
@@ -84,7 +108,7 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	return true;
 }
 
-/* A row that is new to all nodes, though it was written before this one replicated it. */
+/* Give a row without a state that of a new insert, store that outside the table, and return it. */
 static CvgSlice
 begin_state(CvgRel *rel, TupleTableSlot *slot)
 {
@@ -93,6 +117,7 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 	CvgKey		key;
 	CvgBuf		state = cvg_new_buf();
 
+	Assert(rel->state_attnum == 0);
 	cvg_check_state(cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id),
 										cvg_xactlog_stamp(db), false, &state),
 					rel);
@@ -103,17 +128,20 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 }
 
 /*
- * A row that is there already may have a state of another node, from a dump.  In the column
- * each has one by now; outside there is none for what was written since the dump.
+ * Log an existing row as inserted.  "arg" is the TableScanState.  Always returns true, to continue
+ * the scan.
+ *
+ * The row may have a state of another node, from a dump.  Where states are in a column, each row
+ * has one by now.  Where they are outside, rows that were written since the dump get theirs here.
  */
 static bool
-capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
+capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const Existing *existing = arg;
+	const TableScanState *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
 	if (state.len == 0 && cvg_command_is_foreign())
-		return true;			/* see preexisting_rows.c */
+		return true;			/* left for later: see preexisting_rows.c */
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
@@ -125,9 +153,13 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* What goes to others says nothing of how values were made, so what is here must not either. */
+/*
+ * Clear the flag that says how a value was made in the CRDT columns of a row.  Values that are sent
+ * to other nodes lack the flag, so ours must too.  "arg" is a CvgRestamp.  Always returns true, to
+ * continue the scan.
+ */
 static bool
-keep_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
+normalize_crdt_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	CvgReplaced replaced;
 
@@ -140,33 +172,42 @@ keep_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/*
+ * Log every row of a replicated plain table or leaf partition as an insert.  "attached" says that
+ * it was just attached as a partition, so that other nodes may have deleted its rows while it was
+ * detached.
+ */
 void
 cvg_capture_table(Relation relation, bool attached)
 {
 	CvgRel	   *rel = cvg_rel(relation);
-	Existing	existing = {{cvg_db(), relation, rel}};
+	TableScanState	existing = {{cvg_db(), relation, rel}};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)
 	{
 		CvgRestamp *restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 
-		(void) cvg_rel_each_row(rel, relation, keep_values, restamp);
+		(void) cvg_rel_each_row(rel, relation, normalize_crdt_values, restamp);
 		cvg_restamp_end(restamp);
 	}
 
-	/* takes part in the log, even if none of the rows needed a stamp */
+	/* register the transaction as a writer, even if no row needs a new timestamp */
 	(void) cvg_xactlog_stamp(cvg_db());
 	if (cvg_rows_stay_unlogged(rel))
 		return;
 	if (attached)
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 	existing.replaces = attached && replaces_rows(relation, rel);
-	(void) cvg_rel_each_row(rel, relation, capture_existing, &existing);
+	(void) cvg_rel_each_row(rel, relation, capture_existing_row, &existing);
 	if (attached)
 		cvg_restamp_end(existing.restamp);
 }
 
+/*
+ * Capture the delete of one truncated row.  "arg" is a CvgWriter.  Always returns true, to continue
+ * the scan.
+ */
 static bool
 capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -175,15 +216,16 @@ capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * TRUNCATE removes what is here, row by row as far as the log is concerned:
- * rows that others have written and we have not seen are none of its
- * business.  BEFORE STATEMENT, so the rows are still there; the server holds
- * an access exclusive lock, so no others come, except from a later trigger.
- * Those are refused until the table has its new file.  One whose file is new
- * already is emptied in place, at a moment that we cannot tell.
+ * BEFORE TRUNCATE trigger function: log a delete for each row of the table.
  *
- * DISABLE TRIGGER on a partitioned table reaches only the row triggers of its
- * partitions, so this one goes by them.
+ * Only the rows that are here are deleted; rows that other nodes have written and we have not seen
+ * survive.  The server holds an AccessExclusiveLock, so no further rows can appear, except through
+ * a later trigger.  cvg_capture() refuses such writes until the table has its new file.  It cannot
+ * do so for a table whose file is new already, since that is emptied in place, at a moment that we
+ * cannot tell.
+ *
+ * DISABLE TRIGGER on a partitioned table reaches only the row triggers of its partitions.  So this
+ * trigger does nothing if our row trigger is disabled.
  */
 CVG_FUNCTION(capture_truncate)
 {
@@ -194,6 +236,8 @@ CVG_FUNCTION(capture_truncate)
 
 	if (cvg_is_applying() || cvg_passes_over(relation->trigdesc))
 		return PointerGetDatum(NULL);
+
+	/* a table from a dump that is not replicated yet only loses its states */
 	if (rel == NULL)
 		cvg_states_clear(RelationGetRelid(relation));
 	else if (relation->rd_rel->relkind == RELKIND_RELATION &&
