@@ -3,6 +3,11 @@
  * apply_conflict.c
  *	  Recording a conflict, with both versions of the row as JSON.
  *
+ * apply_row.c calls this when a remote change has met a concurrent local version of its row, or
+ * could not be written because of a constraint.  The record appears in converge.conflicts.  A
+ * RowWork (apply_values.h) is one change while it is merged into its row, and its *target* is the
+ * table or leaf partition of that row.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -10,6 +15,10 @@
 #include "replication/apply/apply_values.h"
 #include "storage/table/rowjson.h"
 
+/*
+ * Record a conflict with the key, the local row and the remote values, and record what it has lost
+ * (apply_losses.c).  Call as the table's owner.
+ */
 static void
 log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 {
@@ -23,13 +32,16 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 							.type = type,
 							.decision = decision,
 							.local_state = w->at.found.state};
-	int			nest = cvg_codec_enter();	/* explain_conflict() looks for the key in this form */
+	int			nest = cvg_codec_enter();	/* explain_conflict() expects the key in this form */
 
+	Assert(w->target != NULL);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		int			att = rel->columns[rel->desc->keycols[i]].attnum - 1;
 
 		in_key[att] = true;
+
+		/* the key has no valid values on this node */
 		if (w->unreadable != NULL)
 			continue;
 		slot->tts_values[att] = w->key.values[i];
@@ -37,6 +49,11 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 		in_remote[att] = true;
 	}
 	cvg_values_put_input(rel, &w->inputs[w->ninputs - 1], slot, in_remote);
+
+	/*
+	 * The origin is that of the entry being applied.  But a row that only moves into the quarantine
+	 * (as_it_is), or comes with a resync, has no entry, so we take the writer from its state.
+	 */
 	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica :
 		w->ap->resyncing ? cvg_rowstate_last_dot(w->change->state).replica : w->ap->header.origin;
 	if (!w->as_it_is)
@@ -45,6 +62,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 		conflict.remote_row = cvg_conflict_row(w->target->rel, slot, in_remote);
 	conflict.key = cvg_conflict_row(w->target->rel, slot, in_key);
 
+	/* the local version is in the table, or else in a tombstone or the quarantine */
 	if (w->at.place == CVG_ROW_LIVE)
 	{
 		for (int i = 0; i < rel->desc->ncolumns; i++)
@@ -60,17 +78,19 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 	cvg_losses_of_conflict(w, &conflict);
 	cvg_codec_leave(nest);
 
+	/* the table's owner may not write to our log of conflicts */
 	cvg_owner_pause(w->ap);
 	cvg_conflict_log(&conflict);
 	cvg_owner_resume(w->ap);
 }
 
-/* Without a key only a live row says where it belongs, so for others we use the table's root. */
+/* Record the conflict of the change in *w, of the given type and with the given outcome. */
 void
 cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 {
 	CvgTarget  *target = w->target;
 
+	/* a deleted row of a keyless table has no partition, so use the columns of the root */
 	if (target == NULL)
 		w->target = cvg_store_nowhere(w->map->store, "the row is deleted");
 	log_conflict(w, type, decision);

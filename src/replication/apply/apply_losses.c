@@ -1,21 +1,37 @@
 /*-------------------------------------------------------------------------
  *
  * apply_losses.c
- *	  Has a conflict taken anything from a user?
+ *	  Deciding whether a conflict has cost a user data, and recording that as a *loss*.
  *
- * Most have not: the writes were to different columns or had the same value, the column has a
- * strategy, or it only tells when the row was last seen.  For the others we record a loss
- * (node/catalog/losses.h).  The dots of the two states say exactly which writes were concurrent;
- * whether a value matters is a guess (storage/table/column_roles.h).
+ * Most conflicts lose nothing: the writes were to different columns or had the same value, the
+ * column has a strategy, or it only tells when the row was last seen.  For the others we record a
+ * loss (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
+ * states say exactly which writes were concurrent.  Whether a value matters is a guess, from the
+ * *role* that its column seems to have (storage/table/column_roles.h).
  *
- * Some losses show only in two changes of one transaction together, so changes leave *traces*:
- *   - A row that both nodes have deleted is inserted again under a new identity.  This is how ORMs
- *     save a list, and if both nodes have done it, the old items are there twice.
- *   - Both nodes have written a number, and a row with that number is quarantined as a duplicate.
- *     Then the column gives out numbers.
- *   - A row is deleted and inserted again as it was.  The delete has lost nothing, then.
+ * apply_conflict.c calls cvg_losses_of_conflict() for each conflict.  Some losses show only in two
+ * changes of one transaction together.  So changes leave *traces*, and apply_row.c calls
+ * cvg_losses_note_change() for every change.  Traces reveal these cases:
  *
- * All of this runs as the owner of the table, in the memory context of the row.
+ * - A row that both nodes have deleted is inserted again under a new key.  This is how ORMs save a
+ *   list, and if both nodes have done it, the old items are there twice.
+ * - Both nodes have written a number, and a row of another table with that number is quarantined as
+ *   a duplicate.  Then the column is a counter that gives out numbers, such as invoice numbers.
+ * - A row is deleted and inserted again as it was.  Then the delete has lost nothing.
+ *
+ * All of this runs as the owner of the table, in the memory context of the row.  "Here" is the
+ * local version of a row, and "there" the one that arrives.  Columns are numbered as in the table's
+ * descriptor.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - row state: the metadata that says which writes a row contains.
+ * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
+ *   insert.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,83 +47,93 @@
 #include "utils/jsonb.h"
 #include "utils/lsyscache.h"
 
-/* Traces of each kind that one entry leaves at most. */
+/* One entry leaves at most this many traces of each kind. */
 #define MAX_TRACES	200
 
-/* A row that was deleted.  Its loss is recorded already if it has an id. */
-typedef struct Deleted
+/* The trace of a row that the entry has deleted. */
+typedef struct DeleteTrace
 {
-	CvgLoss		loss;
-	int64		id;
-	CvgRowTexts *row;
-} Deleted;
+	CvgLoss		loss;			/* relid is InvalidOid once an insert has matched */
+	int64		id;				/* of the recorded loss, which a matching insert retracts; if 0,
+								 * such an insert records the loss */
+	CvgRowTexts *row;			/* the values that the row had here */
+} DeleteTrace;
 
-/* A number that both nodes have written, or one in a unique index of a quarantined row. */
-typedef struct Number
+/*
+ * The trace of a number that both nodes have written, or that a quarantined row has in a unique
+ * index.
+ */
+typedef struct NumberTrace
 {
 	CvgLoss		loss;
 	int64		value;
-} Number;
+} NumberTrace;
 
-/* What the changes of one entry have done so far. */
+/* The traces that the changes of one entry have left so far. */
 typedef struct CvgTraces
 {
-	MemoryContext mcxt;
-	const CvgApplyOrigin *origin;
+	MemoryContext mcxt;			/* holds the lists; NULL until it is needed */
+	const CvgApplyOrigin *origin;	/* this and "seq" identify the entry */
 	int64		seq;
 	bool		has_inserted;
 	bool		has_updated;
 	bool		has_removed;	/* deleted or quarantined a row */
-	List	   *deleted;
-	List	   *drawn;			/* of Number, like the next one */
-	List	   *taken;
+	List	   *deleted;		/* of DeleteTrace */
+	List	   *drawn;			/* NumberTraces of numbers that both nodes have written */
+	List	   *taken;			/* NumberTraces of numbers in quarantined rows */
 } CvgTraces;
 
-/* One of the two versions of the row. */
-typedef struct Side
+/* One of the two versions of the row in a conflict. */
+typedef struct RowVersion
 {
-	CvgSlice	state;
-	Datum		row;			/* jsonb; of a change only the columns that it has written */
-} Side;
+	CvgSlice	state;			/* empty if the row has none */
+	Datum		row;			/* jsonb, or 0; for a change, only the columns that it has
+								 * written */
+} RowVersion;
 
-typedef struct Judging
+/* The conflict that is being examined. */
+typedef struct ConflictContext
 {
 	RowWork    *w;
-	CvgRel	   *rel;			/* of the target */
+	CvgRel	   *rel;			/* of the row's table or leaf partition */
 	Relation	relation;
-	Side		here;
-	Side		there;
+	RowVersion		here;
+	RowVersion		there;
 	CvgLoss		loss;			/* what all losses of the conflict have in common */
-} Judging;
+} ConflictContext;
 
 /* ----------------------------------------------------------------
  *		Columns and rows
  * ----------------------------------------------------------------
  */
 
-/* A column of one side. */
-typedef struct Value
+/* The value of one column in one version of the row. */
+typedef struct ColumnValue
 {
-	Datum		json;			/* 0 if that side does not have it */
-	CvgWritten	written;		/* only of a string or number; other values have an empty text */
-	CvgDot		dot;
-} Value;
+	Datum		json;			/* 0 if that version does not have the column */
+	CvgWritten	written;		/* as text, if it is a string or number; other values have an empty
+								 * text */
+	CvgDot		dot;			/* the write that has set it; zeroes if unknown */
+} ColumnValue;
 
+/* Return the pg_attribute row of a column. */
 static Form_pg_attribute
-attribute(const Judging *j, int column)
+attribute(const ConflictContext *j, int column)
 {
+	Assert(column >= 0 && column < j->rel->desc->ncolumns);
 	return TupleDescAttr(RelationGetDescr(j->relation), j->rel->columns[column].attnum - 1);
 }
 
-static Value
-value_of(const Judging *j, const Side *side, int column)
+/* Return the value that a column has in one version of the row. */
+static ColumnValue
+value_of(const ConflictContext *j, const RowVersion *side, int column)
 {
 	const char *name = NameStr(attribute(j, column)->attname);
 	int			unit = j->rel->columns[column].unit;
 	JsonbValue *found = side->row == (Datum) 0 ? NULL :
 		getKeyJsonValueFromContainer(&DatumGetJsonbP(side->row)->root, name, (int) strlen(name),
 									 NULL);
-	Value		value = {0};
+	ColumnValue		value = {0};
 
 	if (found == NULL)
 		return value;
@@ -125,34 +151,46 @@ value_of(const Judging *j, const Side *side, int column)
 	return value;
 }
 
-/* A row without a state was never sent, so nobody has seen it. */
+/*
+ * Does a version of the row include the write "dot"?  False if the dot is empty, as for a row
+ * without a state: that was never sent, so no other node has seen it.
+ */
 static bool
-has_seen(const Side *side, CvgDot dot)
+has_seen(const RowVersion *side, CvgDot dot)
 {
 	return dot.stamp != 0 && side->state.len > 0 &&
 		cvg_rowstate_latest(side->state, dot.replica) >= dot.stamp;
 }
 
+/* Return the dot of the insert in one version of the row, or zeroes if it has no state. */
 static CvgDot
-birth_of(const Side *side)
+birth_of(const RowVersion *side)
 {
 	return side->state.len > 0 ? cvg_rowstate_birth(side->state) : (CvgDot) {0};
 }
 
-/* Whoever has set a strategy, even "lww", has said what is to become of the column's conflicts. */
+/*
+ * Do conflicts in this column count as losses?  Not if it belongs to no unit, as key columns do.
+ * Nor if it has a strategy, even "lww": whoever set that has said what is to become of its
+ * conflicts.
+ */
 static bool
-is_watched(const Judging *j, int column)
+is_watched(const ConflictContext *j, int column)
 {
 	return j->rel->columns[column].unit >= 0 && j->rel->columns[column].strategy == NULL;
 }
 
+/* Return what a column seems to be used for. */
 static CvgColumnRole
-role_of(const Judging *j, int column)
+role_of(const ConflictContext *j, int column)
 {
 	return cvg_column_role(j->relation, j->rel->columns[column].attnum);
 }
 
-/* The row here, the one that arrives, or the second written over the first. */
+/*
+ * Return the values of a row as texts: those of the local version, those of the change, or with
+ * both flags the change written over the local version.
+ */
 static CvgRowTexts *
 texts_of(RowWork *w, bool here, bool there)
 {
@@ -161,6 +199,7 @@ texts_of(RowWork *w, bool here, bool there)
 	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
 	bool	   *include = palloc0(sizeof(bool) * desc->natts);
 
+	Assert(w->target != NULL);
 	if (here && w->at.place == CVG_ROW_LIVE)
 		cvg_texts_set_slot(row, w->target->found, NULL);
 	else if (here && w->local.map != NULL)
@@ -178,8 +217,11 @@ texts_of(RowWork *w, bool here, bool there)
  */
 
 /*
- * NULL in a copy or a resync, where rows do not come by transaction.  The traces are not in
- * ap->xact_mcxt, which lasts for only one change while that is applied in isolation.
+ * Return the traces of the current entry, and discard those of an earlier one.  Returns NULL in a
+ * join or a resync, where rows do not arrive by transaction.
+ *
+ * The traces are not in ap->xact_mcxt, which lasts for only one change while that is applied in a
+ * subtransaction.
  */
 static CvgTraces *
 traces_of(CvgApply *ap)
@@ -199,22 +241,25 @@ traces_of(CvgApply *ap)
 	return t;
 }
 
-/* Switch to the memory of the traces. */
+/* Switch to the memory context of the traces, and return the previous one. */
 static MemoryContext
 enter_traces(CvgApply *ap)
 {
+	Assert(ap->traces != NULL);
 	if (ap->traces->mcxt == NULL)
 		ap->traces->mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge traces",
 												 ALLOCSET_SMALL_SIZES);
 	return MemoryContextSwitchTo(ap->traces->mcxt);
 }
 
+/* Return a copy of a jsonb value, or 0 for 0. */
 static Datum
 copy_json(Datum json)
 {
 	return json != (Datum) 0 ? datumCopy(json, false, -1) : json;
 }
 
+/* Return a deep copy of a loss, without its "texts". */
 static CvgLoss
 copy_loss(CvgLoss loss)
 {
@@ -229,31 +274,39 @@ copy_loss(CvgLoss loss)
 	return loss;
 }
 
+/*
+ * Leave a trace of the deleted row, to be compared with the entry's later inserts.  "id" is that of
+ * the loss if it is recorded already, and otherwise 0.
+ */
 static void
-trace_delete(const Judging *j, const CvgLoss *loss, int64 id)
+trace_delete(const ConflictContext *j, const CvgLoss *loss, int64 id)
 {
 	CvgApply   *ap = j->w->ap;
 	CvgTraces  *t = traces_of(ap);
 	MemoryContext old;
-	Deleted    *deleted;
+	DeleteTrace    *deleted;
 
 	if (t == NULL || list_length(t->deleted) >= MAX_TRACES)
 		return;
 	old = enter_traces(ap);
-	deleted = palloc_object(Deleted);
-	*deleted = (Deleted) {copy_loss(*loss), id, texts_of(j->w, true, false)};
+	deleted = palloc_object(DeleteTrace);
+	*deleted = (DeleteTrace) {copy_loss(*loss), id, texts_of(j->w, true, false)};
 	t->deleted = lappend(t->deleted, deleted);
 	MemoryContextSwitchTo(old);
-	ap->bulk_off = true;		/* we have to see the inserts */
+	ap->bulk_off = true;		/* inserts in batches would bypass cvg_losses_note_change() */
 }
 
-/* Add a number to those that were drawn or taken, and record where the two lists meet. */
+/*
+ * Leave a trace of a number: one that both nodes have written (was_drawn), or one in a quarantined
+ * row.  If the other list has the same number from another table, record that the number was given
+ * out twice.  "value" may be NULL.
+ */
 static void
 trace_number(CvgApply *ap, const CvgLoss *loss, const char *value, bool was_drawn)
 {
 	CvgTraces  *t = traces_of(ap);
 	MemoryContext old;
-	Number	   *number;
+	NumberTrace	   *number;
 	List	  **list;
 
 	if (t == NULL || value == NULL)
@@ -262,13 +315,13 @@ trace_number(CvgApply *ap, const CvgLoss *loss, const char *value, bool was_draw
 	if (list_length(*list) >= MAX_TRACES)
 		return;
 	old = enter_traces(ap);
-	number = palloc_object(Number);
-	*number = (Number) {copy_loss(*loss), strtoi64(value, NULL, 10)};
+	number = palloc_object(NumberTrace);
+	*number = (NumberTrace) {copy_loss(*loss), strtoi64(value, NULL, 10)};
 	*list = lappend(*list, number);
 	MemoryContextSwitchTo(old);
-	foreach_ptr(Number, other, was_drawn ? t->taken : t->drawn)
+	foreach_ptr(NumberTrace, other, was_drawn ? t->taken : t->drawn)
 	{
-		const Number *taken = was_drawn ? other : number;
+		const NumberTrace *taken = was_drawn ? other : number;
 		CvgLoss		reused = was_drawn ? number->loss : other->loss;
 
 		if (other->value != number->value || other->loss.relid == loss->relid)
@@ -281,8 +334,12 @@ trace_number(CvgApply *ap, const CvgLoss *loss, const char *value, bool was_draw
 	}
 }
 
+/*
+ * Leave a trace of each integer that the row, which is being quarantined, has in a unique index.
+ * References to other rows are left out.
+ */
 static void
-trace_taken_numbers(const Judging *j)
+trace_taken_numbers(const ConflictContext *j)
 {
 	CvgTarget  *target = j->w->target;
 	Bitmapset  *unique = NULL;
@@ -297,7 +354,10 @@ trace_taken_numbers(const Judging *j)
 	}
 }
 
-/* Do two rows agree, but for bookkeeping, and perhaps the key?  Not if nothing else is known. */
+/*
+ * Do two rows have the same values in all columns that are known of "a", apart from bookkeeping
+ * columns?  Key columns count only if with_key.  False if no column agrees.
+ */
 static bool
 is_same_content(RowWork *w, const CvgRowTexts *a, const CvgRowTexts *b, bool with_key)
 {
@@ -317,13 +377,17 @@ is_same_content(RowWork *w, const CvgRowTexts *a, const CvgRowTexts *b, bool wit
 	return any;
 }
 
-/* Is the row that was just inserted one that the entry has deleted before? */
+/*
+ * Compare the row that was just inserted with the rows that the entry has deleted.  For the first
+ * that has the same content, retract the loss of its delete, or record that the row is now there
+ * twice.
+ */
 static void
-meet_deleted(RowWork *w, CvgTraces *t)
+match_deleted_rows(RowWork *w, CvgTraces *t)
 {
 	CvgRowTexts *row = NULL;
 
-	foreach_ptr(Deleted, deleted, t->deleted)
+	foreach_ptr(DeleteTrace, deleted, t->deleted)
 	{
 		if (deleted->loss.relid != w->rel->rootid)
 			continue;
@@ -340,6 +404,10 @@ meet_deleted(RowWork *w, CvgTraces *t)
 	}
 }
 
+/*
+ * Update the traces after a change was applied, whether or not it had a conflict.  "refused" says
+ * that the row was quarantined.
+ */
 void
 cvg_losses_note_change(RowWork *w, bool refused)
 {
@@ -348,12 +416,14 @@ cvg_losses_note_change(RowWork *w, bool refused)
 	if (t == NULL)
 		return;
 
-	/* a row with a duplicate number will come back, whereas another duplicate is one too many */
+	/*
+	 * a row with a duplicate number will be renumbered, whereas another duplicate will be removed
+	 */
 	t->has_removed |= w->at.is_delete || (refused && t->taken == NIL);
 	t->has_inserted |= w->at.is_insert;
 	t->has_updated |= !w->at.is_insert && !w->at.is_delete;
 	if (t->deleted != NIL && w->at.is_insert && w->target != NULL && !refused)
-		meet_deleted(w, t);
+		match_deleted_rows(w, t);
 }
 
 /* ----------------------------------------------------------------
@@ -361,9 +431,12 @@ cvg_losses_note_change(RowWork *w, bool refused)
  * ----------------------------------------------------------------
  */
 
-/* A count is taken to go up, unless its transaction has removed a row or only changed others. */
+/*
+ * Guess whether both nodes have increased a count.  We assume so if both values are positive,
+ * unless the entry has so far removed a row, or has updated rows and inserted none.
+ */
 static bool
-was_raised(const Judging *j, const Value *here, const Value *there)
+was_raised(const ConflictContext *j, const ColumnValue *here, const ColumnValue *there)
 {
 	const CvgTraces *t = traces_of(j->w->ap);
 
@@ -373,10 +446,12 @@ was_raised(const Judging *j, const Value *here, const Value *there)
 }
 
 /*
- * Is it a loss that both nodes have written the same number?  Not if both have set it up or reset.
+ * Is it a loss that both nodes have written this same number?  It is for a count, an amount or a
+ * next number, since two changes then count as one.  It is not if both have reset it to 0.  If both
+ * have inserted the row, only a count of 1 is a loss.
  */
 static bool
-counts_as_one(CvgColumnRole role, const char *value, bool inserted)
+same_number_is_loss(CvgColumnRole role, const char *value, bool inserted)
 {
 	if (value == NULL || strtod(value, NULL) == 0)
 		return false;
@@ -385,13 +460,18 @@ counts_as_one(CvgColumnRole role, const char *value, bool inserted)
 	return role == CVG_ROLE_TALLY || role == CVG_ROLE_AMOUNT || role == CVG_ROLE_NEXT_NUMBER;
 }
 
-/* What would be recorded about two values of a column. */
+/*
+ * Return a loss for two concurrent values of a column, with the lost and the kept value but no
+ * kind.  The merged state says which has won.
+ */
 static CvgLoss
-loss_of_value(const Judging *j, int column, const Value *here, const Value *there)
+loss_of_value(const ConflictContext *j, int column, const ColumnValue *here,
+			  const ColumnValue *there)
 {
 	uint32		unit = j->rel->units[j->rel->columns[column].unit];
 	CvgLoss		loss = j->loss;
 
+	Assert(j->rel->columns[column].unit >= 0);
 	loss.column = NameStr(attribute(j, column)->attname);
 	loss.was_here = cvg_dots_cmp(cvg_rowstate_unit_dot(j->w->state, unit), here->dot) != 0;
 	loss.stamp_here = here->dot.stamp;
@@ -402,14 +482,17 @@ loss_of_value(const Judging *j, int column, const Value *here, const Value *ther
 }
 
 /*
- * Returns whether a value was lost.  Of two inserts only numbers are recorded here, since the row
- * is as a whole.
+ * Record the loss, if any, from two writes to one column.  Returns true if an ordinary value was
+ * overwritten, as opposed to a count or number.
+ *
+ * "inserted" says that both nodes have inserted the row.  Then only counts and numbers are recorded
+ * here, and the caller records the row as a whole.
  */
 static bool
-judge_column(const Judging *j, int column, bool inserted)
+judge_column(const ConflictContext *j, int column, bool inserted)
 {
-	Value		there = value_of(j, &j->there, column);
-	Value		here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
+	ColumnValue		there = value_of(j, &j->there, column);
+	ColumnValue		here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
 	Oid			type = attribute(j, column)->atttypid;
 	CvgColumnRole role;
 	CvgLoss		loss;
@@ -421,7 +504,7 @@ judge_column(const Judging *j, int column, bool inserted)
 	loss = loss_of_value(j, column, &here, &there);
 	concurrent = !has_seen(&j->there, here.dot) && !has_seen(&j->here, there.dot);
 
-	/* under a strategy, the dot of the unit does not tell who has written it */
+	/* under a strategy, the dot of the unit does not tell whether the writes were concurrent */
 	if (cvg_type_is_integer(type) && role != CVG_ROLE_REFERENCE && role != CVG_ROLE_TALLY &&
 		(concurrent || !is_watched(j, column)))
 		trace_number(j->w->ap, &loss, there.written.value, true);
@@ -429,7 +512,7 @@ judge_column(const Judging *j, int column, bool inserted)
 		return false;
 	differ = !DatumGetBool(DirectFunctionCall2(jsonb_eq, here.json, there.json));
 	if (differ ? cvg_values_follow_clock(type, here.written, there.written) :
-		!counts_as_one(role, here.written.value, inserted))
+		!same_number_is_loss(role, here.written.value, inserted))
 		return false;
 
 	loss.kind = differ ? CVG_LOSS_OVERWRITTEN :
@@ -443,8 +526,12 @@ judge_column(const Judging *j, int column, bool inserted)
 	return differ && loss.strategy == NULL;
 }
 
+/*
+ * Record the losses of a conflict in which the row is alive in both versions: one for each column,
+ * or one for the whole row if both nodes have inserted it.
+ */
 static void
-judge_writes(const Judging *j)
+judge_writes(const ConflictContext *j)
 {
 	bool		inserted = j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
 		!has_seen(&j->here, birth_of(&j->there));
@@ -472,15 +559,18 @@ judge_writes(const Judging *j)
  * ----------------------------------------------------------------
  */
 
-/* Has the writer made the row or changed its data, without the deleter knowing? */
+/*
+ * Has the writer inserted the row or changed its data, without the deleter having seen that?
+ * Bookkeeping columns and timestamps of the write itself do not count.
+ */
 static bool
-has_unseen_data(const Judging *j, const Side *writer, const Side *deleter)
+has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVersion *deleter)
 {
 	if (!has_seen(deleter, birth_of(writer)))
 		return true;
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
-		Value		value = value_of(j, writer, i);
+		ColumnValue		value = value_of(j, writer, i);
 
 		if (j->rel->columns[i].unit >= 0 && value.json != (Datum) 0 &&
 			!has_seen(deleter, value.dot) && role_of(j, i) != CVG_ROLE_BOOKKEEPING &&
@@ -490,11 +580,15 @@ has_unseen_data(const Judging *j, const Side *writer, const Side *deleter)
 	return false;
 }
 
+/*
+ * Record the loss from a write and a concurrent delete: the delete if the row survives, and
+ * otherwise the written data.  written_here says which of the two is local.
+ */
 static void
-judge_write_and_delete(const Judging *j, bool written_here)
+judge_write_and_delete(const ConflictContext *j, bool written_here)
 {
-	const Side *writer = written_here ? &j->here : &j->there;
-	const Side *deleter = written_here ? &j->there : &j->here;
+	const RowVersion *writer = written_here ? &j->here : &j->there;
+	const RowVersion *deleter = written_here ? &j->there : &j->here;
 	CvgLoss		loss = j->loss;
 	int64		id;
 
@@ -519,9 +613,13 @@ judge_write_and_delete(const Judging *j, bool written_here)
 		trace_delete(j, &loss, id);
 }
 
-/* A key of several columns is a natural one, under which the same row cannot be there twice. */
+/*
+ * Leave a trace of a row that both nodes have deleted, in case both insert it again under new keys.
+ * Not for a key of several columns, which is a natural one, under which the same row cannot be
+ * there twice.
+ */
 static void
-judge_two_deletes(const Judging *j)
+judge_two_deletes(const ConflictContext *j)
 {
 	CvgLoss		loss = j->loss;
 
@@ -531,11 +629,15 @@ judge_two_deletes(const Judging *j)
 		trace_delete(j, &loss, 0);
 }
 
+/*
+ * Record what a conflict has lost, if anything.  Call after the two versions were merged in *w.
+ * Our own tables are ignored, and so are rows that were only moved or whose key cannot be read.
+ */
 void
 cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 {
 	CvgOnDelete policy = w->rel->desc->on_delete;
-	Judging		j = {
+	ConflictContext		j = {
 		w, w->target->info, w->target->rel,
 		{conflict->local_state, conflict->local_row},
 		{conflict->remote_state, conflict->remote_row},
@@ -553,7 +655,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	if (w->at.place == CVG_ROW_ABSENT || (j.here.state.len > 0 && w->order != CVG_CONCURRENT))
 		return;
 
-	/* a tombstone that is alive is of a row that somebody has discarded */
+	/* a tombstone whose state is alive belongs to a row that a user has discarded */
 	if (!alive_here && cvg_rowstate_alive(j.here.state, policy))
 		return;
 	alive_there = cvg_rowstate_alive(j.there.state, policy);

@@ -3,9 +3,14 @@
  * apply_strategies.c
  *	  Adopting the strategies in the descriptors that an entry names.
  *
- * That happens with the entry, and not when a descriptor arrives.  Descriptors travel ahead of all
- * entries of an answer, and the table or column that one describes may be made by those.  An entry
- * that has commands itself is looked at again after each of them.
+ * A *strategy* is a rule for merging concurrent values of a column, such as "counter".  It reaches
+ * other nodes in the *descriptor*, the table definition that an *entry* (a replicated transaction)
+ * refers to, and the newest setting wins.  apply_entry.c calls this file at the start of each
+ * entry.
+ *
+ * We adopt strategies with the entry, and not when a descriptor arrives.  Descriptors travel ahead
+ * of all entries in a peer's answer, and those entries may first have to create the table or
+ * column.  An entry that has DDL commands itself is checked again after each of them.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,7 +19,10 @@
 #include "replication/apply/apply_int.h"
 #include "storage/merge/strategies.h"
 
-/* Then this transaction has compared it already. */
+/*
+ * Has this transaction mapped the descriptor to a local table, and so compared its strategies
+ * already?
+ */
 static bool
 is_mapped(CvgApply *ap, const CvgDescriptor *desc)
 {
@@ -26,12 +34,17 @@ is_mapped(CvgApply *ap, const CvgDescriptor *desc)
 	return false;
 }
 
+/*
+ * Return how to match a descriptor's columns with ours.  If the entry has commands, a column of the
+ * same name is not enough, since they may have yet to alter or replace it.
+ */
 static CvgWhichColumns
 which_columns(CvgApply *ap)
 {
 	return ap->has_commands ? CVG_COLUMNS_ALIKE : CVG_COLUMNS_BY_NAME;
 }
 
+/* Does any descriptor of the current entry have a newer strategy than our table? */
 bool
 cvg_entry_has_new_strategies(CvgApply *ap)
 {
@@ -46,6 +59,10 @@ cvg_entry_has_new_strategies(CvgApply *ap)
 	return false;
 }
 
+/*
+ * Adopt the newer strategies in the descriptors of the current entry.  Apply must have no table
+ * open.
+ */
 void
 cvg_entry_adopt_strategies(CvgApply *ap)
 {

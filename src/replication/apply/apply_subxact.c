@@ -3,18 +3,30 @@
  * apply_subxact.c
  *	  Applying a change in a subtransaction, so that it can be quarantined if it fails.
  *
- * This is done for an entry that converge.quarantine_stuck() was called for, or whose merged values
- * are too large.  It is also done for every change of a table that has quarantined changes.  Such a
- * change joins them if it fails the way one of them does, so one call deals with one cause, however
- * many entries it affects.  Any other error stops the link as usual.  The rows of a resync are
- * treated like the changes of one entry.
+ * A change that fails usually stops replication from its peer.  A *quarantined change* is instead
+ * stored in converge.change_quarantine, and the manager retries it (retry_changes.c).
+ * node/catalog/change_quarantine.h says why it is safe to apply a change late.  apply_entry.c uses
+ * a subtransaction for each change in these cases:
  *
- * And it is done while a migration has to get past rows that are locked (CVG_APPLY_POSTPONE).
+ * - converge.quarantine_stuck() was called for the entry (CVG_APPLY_QUARANTINE), or its merged
+ *   values are too large (CVG_APPLY_QUARANTINE_LIMIT).
+ * - The table has quarantined changes.  A change joins them if it fails with the same SQLSTATE as
+ *   one of them, so one call deals with one cause, however many entries it affects.  Any other
+ *   error stops the link as usual.
+ * - A DDL migration has to get past changes whose rows are locked (CVG_APPLY_POSTPONE).
+ *
+ * The rows of a resync are treated like the changes of one entry.
  *
  * What a subtransaction opens belongs to it.  So the table is opened and closed for each change,
  * which is slow, but only as long as the table has quarantined changes.
  *
- * node/catalog/change_quarantine.h says why it is safe to apply a change late.
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
+ *   be removed.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,15 +41,19 @@
 #include "storage/table/relcache.h"
 #include "utils/snapmgr.h"
 
+/* While changes are postponed, the lock_timeout for each of them. */
 #define POSTPONE_AFTER	"20ms"
 
-typedef struct Attempt
+/* The argument of apply_and_close(). */
+typedef struct ChangeAttempt
 {
 	CvgApply   *ap;
-	CvgSlice	bytes;
-} Attempt;
+	CvgSlice	bytes;			/* ap->change in encoded form */
+} ChangeAttempt;
 
-/* Does the table have quarantined changes?  The answer is kept for the transaction. */
+/*
+ * Does the descriptor's table have quarantined changes?  The answer is cached for the transaction.
+ */
 static bool
 table_has_quarantined(CvgApply *ap, const CvgDescriptor *desc)
 {
@@ -60,6 +76,11 @@ table_has_quarantined(CvgApply *ap, const CvgDescriptor *desc)
 	return has;
 }
 
+/*
+ * Let the rows of the resync in this transaction be quarantined like the changes of an entry.
+ * "entry" is the last one that the resync stands for.  "horizons" has, for each origin, the
+ * timestamp up to which we had its writes before.  Both must last until the commit.
+ */
 void
 cvg_apply_resync_may_quarantine(const CvgEntryHeader *entry, CvgSlice horizons)
 {
@@ -69,6 +90,10 @@ cvg_apply_resync_may_quarantine(const CvgEntryHeader *entry, CvgSlice horizons)
 	ap->resync_horizons = horizons;
 }
 
+/*
+ * Is ap->change to be applied with cvg_apply_or_quarantine()?  DDL commands and the rows of a join
+ * never are.
+ */
 bool
 cvg_change_may_be_quarantined(CvgApply *ap)
 {
@@ -82,14 +107,17 @@ cvg_change_may_be_quarantined(CvgApply *ap)
 	return ordered ? cvg_change_quarantine_exists() : table_has_quarantined(ap, desc);
 }
 
+/* Apply ap->change and close its table, within the subtransaction.  "arg" is a ChangeAttempt. */
 static void
 apply_and_close(void *arg)
 {
-	Attempt    *attempt = arg;
+	ChangeAttempt    *attempt = arg;
 	CvgApply   *ap = attempt->ap;
 	int			nest = NewGUCNestLevel();
 
-	/* the rows of waiting sessions stay locked, also for the manager's retries */
+	Assert(ap->isolated && IsSubTransaction());
+
+	/* sessions that wait for a migration keep their rows locked, so do not wait long for those */
 	if (cvg_db_turn_unlocked(ap->db)->postpone_until != 0)
 		(void) set_config_option("lock_timeout", POSTPONE_AFTER, PGC_SUSET, PGC_S_SESSION,
 								 GUC_ACTION_SAVE, true, 0, false);
@@ -105,13 +133,14 @@ apply_and_close(void *arg)
 static ErrorData *
 attempt_change(CvgApply *ap, CvgSlice bytes)
 {
-	Attempt		attempt = {ap, bytes};
+	ChangeAttempt		attempt = {ap, bytes};
 	MemoryContext xact_mcxt = ap->xact_mcxt;
 	CvgSlice	origin = ap->header.origin;
 	CvgApplyCounts counts = ap->counts;
 	bool		invalid_allowed = cvg_invalid_allowed;
 	ErrorData  *error;
 
+	Assert(!ap->isolated);
 	ap->xact_mcxt = CurrentMemoryContext;
 	ap->isolated = true;
 	cvg_invalid_allowed = true;
@@ -134,15 +163,20 @@ attempt_change(CvgApply *ap, CvgSlice bytes)
 	return error;
 }
 
+/* Clear the flags of the last attempt, and make its writes visible to the next change. */
 static void
 end_attempt(CvgApply *ap)
 {
+	Assert(ActiveSnapshotSet());
 	ap->at_change = ap->merging = ap->fetching = false;
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 }
 
-/* Is the error about the moment or the server, and not about the change? */
+/*
+ * Is the error due to the moment or the server, as a deadlock or a full disk is, and not to the
+ * change?
+ */
 static bool
 is_transient(int sqlerrcode)
 {
@@ -150,7 +184,10 @@ is_transient(int sqlerrcode)
 		sqlerrcode != ERRCODE_DATA_CORRUPTED && sqlerrcode != ERRCODE_INDEX_CORRUPTED;
 }
 
-/* Is a migration to have all changes of the table of ap->change? */
+/*
+ * Has a migration stopped all writers of the table of ap->change?  It then has to see all changes
+ * of that table, so none may be postponed.
+ */
 static bool
 table_is_held(const CvgApply *ap)
 {
@@ -160,21 +197,29 @@ table_is_held(const CvgApply *ap)
 		CVG_HOLD_QUIET;
 }
 
+/*
+ * Is ap->change, which has failed with this SQLSTATE, to be quarantined?  "table" is the qualified
+ * name of its table.
+ */
 static bool
 should_quarantine(CvgApply *ap, const char *table, int sqlerrcode)
 {
+	/* an error while fetching the row is the fault of the connection or the peer */
 	if (ap->fetching)
 		return false;
 	if (ap->mode == CVG_APPLY_POSTPONE && sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 		return !table_is_held(ap);
 	if (ap->mode == CVG_APPLY_QUARANTINE)
 		return sqlerrcode == ap->stuck_on || !is_transient(sqlerrcode);
+
+	/* the change builds on a quarantined one, or its merged value is too large */
 	if (sqlerrcode == ERRCODE_BASE_QUARANTINED ||
 		(ap->merging && sqlerrcode == ERRCODE_PROGRAM_LIMIT_EXCEEDED))
 		return true;
 	return !is_transient(sqlerrcode) && cvg_change_quarantine_has(table, sqlerrcode);
 }
 
+/* Return the message of an error, with its detail if there is one. */
 static char *
 error_text(const ErrorData *error)
 {
@@ -182,7 +227,10 @@ error_text(const ErrorData *error)
 								   error->message;
 }
 
-/* Quarantine ap->change, or rethrow its error. */
+/*
+ * Store ap->change, which has failed with "error", as a quarantined change.  If it should not be
+ * quarantined, throw the error again.
+ */
 static void
 quarantine_change(CvgApply *ap, CvgSlice bytes, ErrorData *error)
 {
@@ -211,6 +259,10 @@ quarantine_change(CvgApply *ap, CvgSlice bytes, ErrorData *error)
 	ap->counts.quarantined++;
 }
 
+/*
+ * Apply ap->change, whose encoded form is "bytes", in a subtransaction.  If that fails, quarantine
+ * the change or throw the error again.
+ */
 void
 cvg_apply_or_quarantine(CvgApply *ap, CvgSlice bytes)
 {
@@ -230,7 +282,10 @@ cvg_apply_or_quarantine(CvgApply *ap, CvgSlice bytes)
 	MemoryContextDelete(mcxt);
 }
 
-/* Set up the state as it was when the change first came, in the current memory context. */
+/*
+ * Decode a quarantined change into ap->change, and set up *ap as it was when the change first
+ * arrived.  Allocates in the current memory context.
+ */
 static void
 restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 {
@@ -245,6 +300,8 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 	ap->stable.clock = change->stable;
 	ap->entry_maps = palloc0(sizeof(CvgMap *) * n);
 	ap->descs = palloc(sizeof(CvgDescriptor *) * n);
+
+	/* the change refers to its descriptor by an index into the entry's list */
 	for (int i = 0; i < n; i++)
 		ap->descs[i] = desc;
 	if (desc == NULL || cvg_change_decode(&reader, ap->descs, n, &ap->change, NULL) != CVG_OK)
@@ -252,10 +309,14 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("quarantined change " INT64_FORMAT " is damaged", change->id)));
 
-	/* they were ignored if the table was not replicated here */
+	/* the descriptor's strategies were ignored if the table was not replicated here then */
 	cvg_strategies_adopt(desc, CVG_COLUMNS_BY_NAME);
 }
 
+/*
+ * Retry a quarantined change.  If it succeeds, remove it and return true.  Otherwise record its new
+ * error, unless that is transient, and return false.
+ */
 bool
 cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change)
 {

@@ -3,10 +3,11 @@
  * index_order.c
  *	  Checking that a table's indexes still find its rows.
  *
- * The system's library decides how text is sorted, and an upgrade may change that.  A row that its
- * index no longer finds would look missing, and be inserted a second time.  The collation version
- * that the server records may not change, so each process checks for itself, once per table: it
- * reads the rows of some blocks and looks them up.
+ * The operating system's library decides how text is sorted, and an upgrade may change that.  A row
+ * that its index no longer finds would look missing to apply, and be inserted a second time.  The
+ * collation version that the server records may not change, so each applying process checks for
+ * itself, before its first change to a table (apply_map.c): it reads the rows of some blocks and
+ * looks them up.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,11 +22,14 @@
 #include "replication/apply/apply_int.h"
 #include "utils/snapmgr.h"
 
-#define BLOCKS			64		/* of a table; all if it has no more */
+#define BLOCKS			64		/* random blocks to check; all of a smaller table */
 
-/* Is it a unique index that sorts text by more than its bytes? */
+/*
+ * Is this a valid unique btree that sorts some column by a collation other than "C"?  Partial
+ * indexes and those with expressions do not count, since we cannot look rows up in them.
+ */
 static bool
-is_suspect(Relation index)
+depends_on_collation(Relation index)
 {
 	Form_pg_index form = index->rd_index;
 	bool		sorts = false;
@@ -44,9 +48,12 @@ is_suspect(Relation index)
 	return sorts;
 }
 
-/* Does an index scan find the row?  "found" is a slot to work with. */
+/*
+ * Does an index scan for the values of "row" find that row?  True if one of them is NULL.  "keys"
+ * has been initialized for the index, and "found" is a scratch slot.
+ */
 static bool
-finds(IndexScanDesc scan, ScanKey keys, TupleTableSlot *row, TupleTableSlot *found)
+index_finds_row(IndexScanDesc scan, ScanKey keys, TupleTableSlot *row, TupleTableSlot *found)
 {
 	Form_pg_index form = scan->indexRelation->rd_index;
 
@@ -67,6 +74,7 @@ finds(IndexScanDesc scan, ScanKey keys, TupleTableSlot *row, TupleTableSlot *fou
 	return false;
 }
 
+/* Raise an ERROR if the index does not find all rows in a sample of the table's blocks. */
 static void
 check_index(Relation rel, Relation index, Snapshot snapshot)
 {
@@ -77,6 +85,7 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 	TupleTableSlot *found = table_slot_create(rel, NULL);
 	ScanKeyData keys[INDEX_MAX_KEYS];
 
+	Assert(index->rd_index->indrelid == RelationGetRelid(rel));
 	cvg_key_scan_init(index, nkeys, keys);
 	for (BlockNumber i = 0; i < Min(nblocks, BLOCKS); i++)
 	{
@@ -91,7 +100,7 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 		while (table_scan_getnextslot_tidrange(scan, ForwardScanDirection, row))
 		{
 			CHECK_FOR_INTERRUPTS();
-			if (!finds(lookup, keys, row, found))
+			if (!index_finds_row(lookup, keys, row, found))
 				ereport(ERROR,
 						(errcode(ERRCODE_INDEX_CORRUPTED),
 						 errmsg("could not find rows of table \"%s\" through index \"%s\"",
@@ -108,7 +117,10 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 	ExecDropSingleTupleTableSlot(found);
 }
 
-/* As the owner, because comparing values may run the owner's functions. */
+/*
+ * Check the indexes of a plain table or leaf partition that depend on a collation.  This runs as
+ * the table's owner, because comparing values may call the owner's functions.
+ */
 static void
 check_relation(Relation rel)
 {
@@ -119,7 +131,7 @@ check_relation(Relation rel)
 	{
 		Relation	index = index_open(oid, AccessShareLock);
 
-		if (is_suspect(index))
+		if (depends_on_collation(index))
 			check_index(rel, index, snapshot);
 		index_close(index, AccessShareLock);
 	}
@@ -127,6 +139,10 @@ check_relation(Relation rel)
 	cvg_as_owner_end(&outer);
 }
 
+/*
+ * Raise an ERROR if an index of a table, or of one of its partitions, no longer finds its rows.  A
+ * table that has passed is not checked again by this process.
+ */
 void
 cvg_check_order(Oid rootid)
 {

@@ -3,6 +3,9 @@
  * repeated_inserts.c
  *	  Recognizing, in a resync, the rows of a migration that two nodes have both run.
  *
+ * repeated_inserts.h says why.  A resync adds each such migration as it gets to its commands, and
+ * apply_dispatch.c then asks about each row.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,7 +16,7 @@
 #include "replication/apply/repeated_inserts.h"
 #include "storage/log/xactlog.h"
 
-/* The rows of a table that one origin has inserted between two stamps. */
+/* The rows of a table that one replica id has inserted between two timestamps, both included. */
 typedef struct InsertRange
 {
 	Oid			relid;

@@ -3,10 +3,11 @@
  * repeated_inserts.h
  *	  Recognizing, in a resync, the rows of a migration that two nodes have both run.
  *
- * If two disconnected nodes run the same migration, the rows that it inserts may end up doubled
- * under different keys, and converge.check() has to say so.  In the change log, those rows are in
- * the entry of the migration.  A resync brings rows without their transactions, so it goes by the
- * migration's record, which says into which tables it has inserted, and between which stamps.
+ * If two disconnected nodes run the same *migration*, a transaction with DDL, the rows that it
+ * inserts may end up doubled under different keys, and converge.check() has to say so.  In the
+ * change log, those rows are in the migration's own transaction.  But a *resync* catches up by
+ * copying a peer's rows, without their transactions.  So it goes by the migration's *record*, the
+ * note that says into which tables it has inserted, and between which timestamps.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,13 +22,19 @@
 typedef struct CvgRepeatedInserts
 {
 	MemoryContext mcxt;			/* holds the list */
-	List	   *ranges;
+	List	   *ranges;			/* of InsertRange (repeated_inserts.c) */
 } CvgRepeatedInserts;
 
-/* Add the inserts (CvgInsertedRows) of a migration of that origin, after its commands have run. */
+/*
+ * Add the inserts of a migration that the replica id "origin" has run.  "inserted" is the list of
+ * CvgInsertedRows from its record.  Call after its commands have run, so that its tables exist.
+ */
 extern void cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *inserted);
 
-/* Did one of the migrations insert the row that has this state into this table? */
+/*
+ * Did one of the added migrations insert this row into the table?  The row's state says which
+ * replica id has inserted it, and when.
+ */
 extern bool cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice state);
 
 #endif							/* CVG_APPLY_REPEATED_INSERTS_H */

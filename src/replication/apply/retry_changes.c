@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * retry_changes.c
- *	  The manager retries quarantined changes.
+ *	  Retrying quarantined changes.
  *
- * A pass takes all changes in the order in which they came, in short transactions, for the manager
- * has other work.  Passes follow each other with a growing pause, or at once when
+ * A *quarantined change* is another node's write to one row that has failed here, and was stored in
+ * converge.change_quarantine (apply_subxact.c).  The *manager*, the worker that does the
+ * housekeeping for this database, retries them.
+ *
+ * A *pass* takes all changes in the order in which they arrived, in short transactions, since the
+ * manager has other work.  Passes follow each other with a growing pause, or at once when
  * converge.retry_quarantined() asks.  A change that still fails stays, with its latest error.
  *
  * A change is applied and removed in one transaction, so a crash neither loses nor repeats it.
@@ -26,22 +30,25 @@
 #define MIN_PAUSE_US		(2 * USECS_PER_SEC)
 #define MAX_PAUSE_US		(60 * USECS_PER_SEC)
 
-/* And it is at least this many times as long as the pass before it. */
+/* The pause is also at least this many times as long as the pass before it. */
 #define PAUSE_PER_WORK		10
 
 /* The current pass, or else the last one.  Times are by cvg_boot_clock(). */
 static struct
 {
 	bool		under_way;
-	uint64		request;		/* the latest one when it began */
-	int64		last_id;
-	bool		any_applied;
+	uint64		request;		/* the number of the latest request when it began */
+	int64		last_id;		/* the change that was tried last */
+	bool		any_applied;	/* has any change succeeded? */
 	int64		began_at;
 	int64		pause;
-	int64		next_at;
+	int64		next_at;		/* when the next pass is due */
 }			pass;
 
-/* Retry changes for a while, in one transaction.  Returns whether there are more. */
+/*
+ * Retry the next changes of the pass for BUDGET_US, in one transaction.  Returns whether there are
+ * more.
+ */
 static bool
 retry_some(void)
 {
@@ -51,6 +58,7 @@ retry_some(void)
 	MemoryContext mcxt;
 	bool		more;
 
+	Assert(pass.under_way);
 	cvg_apply_begin();
 	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_LOCAL, true, 0, false);
@@ -82,13 +90,14 @@ retry_some(void)
 	return more;
 }
 
-/* Plan the next pass, and wake the sessions that waited for this one. */
+/* End the pass, schedule the next one, and wake the sessions that have waited for this one. */
 static void
 end_pass(CvgDb *db)
 {
 	MemoryContext caller = CurrentMemoryContext;
 	int64		now = cvg_boot_clock();
 
+	/* changes that are gone no longer hold back the removal of tombstones */
 	cvg_sql_begin();
 	cvg_change_quarantine_lift_limits(db);
 	cvg_sql_end();
@@ -103,13 +112,14 @@ end_pass(CvgDb *db)
 	ConditionVariableBroadcast(&db->changed);
 }
 
-/* Begin a pass if one is asked for, or due. */
+/* Prepare a pass and return true, if one was requested or is due. */
 static bool
 begin_pass(CvgDb *db)
 {
 	CvgRetryRequests requests;
 	int64		now = cvg_boot_clock();
 
+	Assert(!pass.under_way);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	requests = *cvg_retry_requests(db);
 	LWLockRelease(&db->lock);
@@ -130,6 +140,10 @@ begin_pass(CvgDb *db)
 	return true;
 }
 
+/*
+ * Retry some quarantined changes, if a pass is under way or due.  The manager calls this in each
+ * iteration of its loop, outside a transaction.
+ */
 void
 cvg_retry_changes(CvgDb *db)
 {
@@ -138,7 +152,7 @@ cvg_retry_changes(CvgDb *db)
 	if (!pass.under_way)
 		return;
 	if (retry_some())
-		cvg_wake_manager(db);	/* the next turn is to come at once */
+		cvg_wake_manager(db);	/* have the manager call us again at once */
 	else
 		end_pass(db);
 }

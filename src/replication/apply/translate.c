@@ -1,25 +1,36 @@
 /*-------------------------------------------------------------------------
  *
  * translate.c
- *	  Translating changes from nodes that are migrated sooner or later than this one.
+ *	  Translating changes from nodes that have run DDL sooner or later than this one.
  *
- * An entry refers to the definition that its table had where and when it was
- * written.  If that is not the present one here, the columns are looked for in
- * the history of this node's table (core/schema/columns.h).  Then
- *	 - a column that was renamed since is followed,
- *	 - the values of one that was dropped since are passed over,
- *	 - values of a type that the column had are converted as ALTER TABLE has done it
- *	   (schema/history/alter_type_using.h),
- *	 - members of composite types and enums are found by their names (storage/table/typeform.h),
- *	 - an insert, or an update of whole units, gets what the rows here got for a column that was
- *	   added since, or would have got (schema/history/first_value.c),
- *	 - what the state says about a column's former unit is moved to its present unit.
- * What comes out is a change of the present definition; nothing after this
- * knows of another one.
+ * A change refers to the definition that its table had where and when it was written.  If that is
+ * not the present one here, apply_map.c makes a CvgTranslation, which looks for the columns in the
+ * history of our table (core/schema/columns.h).  Then:
  *
- * Whatever this table never had is ahead of this node: an error that names it,
- * and the stream waits for the migration.  Later entries wait too, of all
- * tables: whoever wrote them may have seen this one, and so may their readers.
+ * - A column that was renamed since is followed.
+ * - The values of a column that was dropped since are skipped.
+ * - Values of a type that the column had before are converted as ALTER TABLE has converted the rows
+ *   here (schema/history/alter_type_using.h).
+ * - Members of composite types and enums are found by their names (storage/table/typeform.h).
+ * - For a column that was added since, an insert gets a *fill*: the value that the rows here got,
+ *   or would have got (schema/history/first_value.c).  So does an update that writes the column's
+ *   unit.
+ * - What the row state says about a column's former unit is moved to its present unit.
+ *
+ * The result is a change of the present definition, so the rest of apply knows of no other.
+ *
+ * A column that our table never had means that the other node is ahead.  That is an error which
+ * names the column, and replication from that peer waits until the DDL has run here.  Later
+ * transactions wait too, for all tables: whoever wrote them may have seen this one, and so may
+ * their readers.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - image: all values of a row, encoded in a portable form.
+ * - history (*past* in names): a record for each name and type that each column has had, and since
+ *   when.
+ * - form: the name of a type, together with its members if it is a composite type or an enum.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,19 +47,21 @@
 #include "storage/table/typeform.h"
 #include "utils/lsyscache.h"
 
-/* In CvgTranslation.to: their column is dropped here, and another one has its name. */
+/*
+ * A value of CvgTranslation.to: their column is dropped here, and a different column has its name.
+ */
 #define FOREIGN		(-2)
 
-/* How values of a former type become values of the present one. */
+/* How to convert values of a former type to the present one. */
 typedef struct Retype
 {
-	CvgSlice	form;			/* the same type with other members; empty: another type, see the
-								 * rest */
-	CvgCodec	from;
-	ExprState  *cast;
+	CvgSlice	form;			/* if only the members of the type differ, their form; otherwise
+								 * empty, and the other fields apply */
+	CvgCodec	from;			/* decodes the former type */
+	ExprState  *cast;			/* converts the value in econtext->caseValue_datum */
 	ExprContext *econtext;
 	const char *settings;		/* of the session that converted the rows here, or NULL */
-	bool		nulls;			/* null may become something else */
+	bool		nulls;			/* the cast may turn NULL into something else */
 } Retype;
 
 /* ----------------------------------------------------------------
@@ -56,6 +69,7 @@ typedef struct Retype
  * ----------------------------------------------------------------
  */
 
+/* Are two columns of descriptors the same in all that matters for applying changes? */
 static bool
 same_column(const CvgColumn *a, const CvgColumn *b)
 {
@@ -77,7 +91,7 @@ same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 		return true;
 	for (int i = 0; same && i < theirs->ncolumns; i++)
 	{
-		/* as a rule it is at the same place */
+		/* the column usually has the same position */
 		same = same_column(&ours->columns[i], &theirs->columns[i]);
 		for (int j = 0; !same && j < ours->ncolumns; j++)
 			same = same_column(&ours->columns[j], &theirs->columns[i]);
@@ -85,7 +99,10 @@ same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 	return same;
 }
 
-/* Column of ours by its number in the table; -1 when it is dropped. */
+/*
+ * Return the index in our descriptor of the column with this attribute number, or -1 if it is
+ * dropped.
+ */
 static int
 present_column(const CvgRel *ours, AttrNumber attnum)
 {
@@ -126,8 +143,12 @@ cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
 			 errhint("Make the table definitions match.")));
 }
 
+/*
+ * Raise an ERROR about one of their columns that our table never had.  If its number is above 1,
+ * they have reused the name of an earlier column, and the message says so.
+ */
 pg_noinline static void
-raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
+raise_unknown_column(const CvgDescriptor *theirs, const CvgColumn *col)
 {
 	if (col->number > 1)
 		ereport(ERROR,
@@ -147,7 +168,7 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
  * ----------------------------------------------------------------
  */
 
-/* Did the column ever have this type? */
+/* Has the column with this attribute number ever had this type, according to the history? */
 static bool
 had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_name)
 {
@@ -160,8 +181,8 @@ had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_
 }
 
 /*
- * Convert by a cast if there is one, or else through text.  A value that is too long is an error,
- * and is not cut.
+ * Return an expression that converts "value" to a type: by a cast if there is one, or else through
+ * text.  A value that is too long for the typmod causes an error, and is not truncated.
  */
 static Node *
 convert_to(Node *value, Oid type, int32 typmod)
@@ -171,6 +192,8 @@ convert_to(Node *value, Oid type, int32 typmod)
 
 	if (cast != NULL)
 		return cast;
+
+	/* an explicit cast to the typmod would truncate, so apply the typmod in a second step */
 	cast = coerce_to_target_type(NULL, value, exprType(value), type, -1, COERCION_EXPLICIT,
 								 COERCE_EXPLICIT_CAST, -1);
 	if (cast == NULL)
@@ -179,7 +202,7 @@ convert_to(Node *value, Oid type, int32 typmod)
 								 COERCE_IMPLICIT_CAST, -1);
 }
 
-/* The next record of the same column, or NULL. */
+/* Return the record of the same column that follows "after" in the history, or NULL. */
 static const CvgPastColumn *
 next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
 {
@@ -195,9 +218,11 @@ next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
 }
 
 /*
- * Repeat the conversions that ALTER COLUMN TYPE has made here since "then".  Values go through each
- * type that the column has had: a boolean that becomes an integer and then a text is "0", and not
- * "false".  Returns NULL if that cannot be done.
+ * Build the conversion from their type, type_name, to our column.  It repeats what ALTER COLUMN
+ * TYPE has done here since the history record "then".  Returns NULL if that cannot be done.
+ *
+ * Values go through each type that the column has had: a boolean that becomes an integer and then a
+ * text is "0", and not "false".
  */
 static Retype *
 make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
@@ -209,7 +234,7 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
 	CaseTestExpr *value = makeNode(CaseTestExpr);
 	Node	   *cast = (Node *) value;
 	const CvgPastColumn *step;
-	bool		reached = false;	/* the type that the origin has */
+	bool		reached = false;	/* have we got to their type in the history? */
 
 	if (!OidIsValid(type))
 		return NULL;
@@ -224,6 +249,8 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
 
 		reached |= cvg_type_same(then->type_name, type_name);
 		retype->nulls |= step->derived != NULL;
+
+		/* "derived" is the USING expression of that step */
 		if (step->derived != NULL)
 			cast = cvg_using_apply(step, cast, &retype->settings);
 		else if (reached && OidIsValid(between))
@@ -239,14 +266,15 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
 	return retype;
 }
 
-/* A value of a former type, and what it becomes. */
+/* The argument of convert_value(). */
 typedef struct Conversion
 {
 	Retype	   *retype;
-	CvgCodec   *to;
-	CvgValue	value;
+	CvgCodec   *to;				/* encodes the present type */
+	CvgValue	value;			/* replaced by the result */
 } Conversion;
 
+/* Convert the encoded value in the Conversion "arg".  ERROR if it does not fit the present type. */
 static void
 convert_value(void *arg)
 {
@@ -257,6 +285,7 @@ convert_value(void *arg)
 	Datum		datum;
 	int			nest;
 
+	Assert(c->retype != NULL);
 	if (c->retype->form.len > 0)
 	{
 		c->value = cvg_form_translate(c->to->base, c->retype->form, c->value);
@@ -277,10 +306,12 @@ convert_value(void *arg)
 }
 
 /*
- * Convert a value to the type of one of our columns, if there is a Retype.  One that
- * cannot be converted goes on as text, and the column may take it, now or when
- * it has another type.  Characters stay as they came, so that a state which keeps
- * them has the same bytes as on other nodes.
+ * Return a value converted to the type of our column, or unchanged if "retype" is NULL.
+ *
+ * Where invalid values are allowed (cvg_invalid_allowed), one that cannot be converted is returned
+ * as text.  The column may accept that, now or when it has another type.  Between character types
+ * the value stays as it came, so that a row state which contains it has the same bytes as on other
+ * nodes.
  */
 static CvgValue
 convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
@@ -298,9 +329,9 @@ convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
 	return c.value;
 }
 
-/* Convert a value of their column i. */
+/* Return a value of their column i, converted to the type of our corresponding column. */
 static CvgValue
-convert(CvgTranslation *t, int i, CvgValue value)
+convert_their_value(CvgTranslation *t, int i, CvgValue value)
 {
 	return convert_for(t, t->to[i], t->retype[i], value);
 }
@@ -311,9 +342,9 @@ convert(CvgTranslation *t, int i, CvgValue value)
  */
 
 /*
- * A conversion that works for every value needs no history.  Nor does one between integers, which
- * keep their value or are too large.  So nobody has to wait until int has become bigint
- * everywhere.
+ * Can their type be converted to ours, although our column never had it?  It can by an implicit
+ * cast, which works for every value.  It also can between integers, which keep their value or are
+ * too large.  So nobody has to wait until int has become bigint everywhere.
  */
 static bool
 is_convertible(CvgSlice type_name, Oid type)
@@ -326,8 +357,9 @@ is_convertible(CvgSlice type_name, Oid type)
 }
 
 /*
- * Set t->retype[i] if values of their column i need converting.  False if that is impossible,
- * because this table never had the type, or not all of its members.
+ * Set t->retype[i] if values of their column i need converting.  "then" is the column's record in
+ * our history.  Returns false if that is impossible, because our column never had their type, or
+ * not all of its members.
  */
 static bool
 find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then,
@@ -340,6 +372,7 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	int			nsteps = cvg_past_steps(past, npast, then, steps);
 	bool		known;
 
+	Assert(t->to[i] >= 0 && then != NULL);
 	if (nsteps == 0 && cvg_type_same(here->type_name, there->type_name))
 		return true;
 	if (nsteps == 0 && cvg_form_is_other(column->codec.base, there->type_name, &known))
@@ -357,7 +390,10 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	return true;
 }
 
-/* strict: ERROR about what this table never had; otherwise it is passed over. */
+/*
+ * Match their columns with ours, and fill in t->to, t->retype, t->lacks and t->drops.  A column or
+ * type that our table never had is an ERROR if "strict", and is skipped otherwise.
+ */
 static void
 map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool strict,
 			const CvgPastColumn *past, int npast)
@@ -371,7 +407,7 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 		const CvgColumn *here;
 
 		if (then[i] == NULL && strict)
-			raise_ahead(t->theirs, there);
+			raise_unknown_column(t->theirs, there);
 		t->to[i] = then[i] != NULL ? present_column(t->ours, then[i]->attnum) : -1;
 		if (t->to[i] >= 0 && bms_is_member(t->ours->columns[t->to[i]].attnum, foreign))
 			t->to[i] = FOREIGN;
@@ -395,8 +431,8 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 }
 
 /*
- * Prepare the value for column i, which they lack: what the rows here got when it was added,
- * converted as theirs were since.  False if that is not known.
+ * Prepare the fill for our column i, which they lack: the value that the rows here got when it was
+ * added, converted as those rows were since.  Returns false if that value is not known.
  */
 static bool
 prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *past, int npast)
@@ -410,8 +446,8 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
 		return false;
 
 	/*
-	 * no record means null if the column was added; but 0.2.0 has no record of the default of a
-	 * domain either
+	 * No recorded value means NULL, if the column was added later than the table.  But 0.2.0 has
+	 * not recorded the default of a domain either.
 	 */
 	if (first->derived == NULL && first->fill.len == 0 &&
 		(first->since == cvg_past_began(past, npast) || column->crdt != NULL ||
@@ -420,7 +456,7 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
 	for (const CvgPastColumn *step = first; (step = next_record(past, npast, step)) != NULL;)
 		retyped |= step->derived != NULL || !cvg_slice_eq(step->type_name, first->type_name);
 
-	/* a value that merges cannot be converted, since it would get dots of this node */
+	/* a CRDT value cannot be converted, since it would get writes of this node */
 	if (column->crdt != NULL &&
 		!cvg_slice_eq(first->type_name, t->ours->desc->columns[i].type_name))
 		return false;
@@ -434,6 +470,9 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
 	return cvg_fill_prepare(&t->fills[i], t->ours, i, first, codec);
 }
 
+/*
+ * Prepare fills for our columns that they lack, where possible, and update t->filled and t->lacks.
+ */
 static void
 find_fills(CvgTranslation *t, CvgStore *store, const CvgPastColumn *past, int npast)
 {
@@ -446,6 +485,7 @@ find_fills(CvgTranslation *t, CvgStore *store, const CvgPastColumn *past, int np
 	}
 }
 
+/* Does the table have a unit with this id now? */
 static bool
 is_present_unit(const CvgRel *rel, uint32 unit)
 {
@@ -457,14 +497,17 @@ is_present_unit(const CvgRel *rel, uint32 unit)
 	return false;
 }
 
-/* Find the moves from the units of their columns to those of ours. */
+/*
+ * Fill t->moves with the distinct pairs of their unit and ours.  A unit of theirs is dropped if its
+ * column is gone and we have reused its id.  Sets t->nmoves to 0 if no unit changes.
+ */
 static void
 find_moves(CvgTranslation *t)
 {
 	bool		any = false;
 	int			j;
 
-	/* a column adds at most one, here or below */
+	/* each column adds at most one move, here or in find_cell_moves() */
 	t->moves = palloc(sizeof(CvgUnitMove) * t->theirs->ncolumns);
 	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
@@ -477,7 +520,7 @@ find_moves(CvgTranslation *t)
 		if (t->to[i] >= 0)
 			move.to = t->ours->desc->columns[t->to[i]].unit;
 		else if (!is_present_unit(t->ours, there->unit))
-			continue;			/* nobody asks for it */
+			continue;			/* the unit can stay, since nothing reads it */
 		for (j = 0; j < t->nmoves; j++)
 		{
 			if (t->moves[j].from == move.from && t->moves[j].to == move.to)
@@ -492,9 +535,9 @@ find_moves(CvgTranslation *t)
 		t->nmoves = 0;
 }
 
-/* Does a unit there have a column that is one of ours? */
+/* Does this unit of theirs have a column that corresponds to one of ours? */
 static bool
-is_ours(const CvgTranslation *t, uint32 unit)
+unit_has_our_column(const CvgTranslation *t, uint32 unit)
 {
 	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
@@ -505,8 +548,9 @@ is_ours(const CvgTranslation *t, uint32 unit)
 }
 
 /*
- * Values that merge are in the state itself: those of a foreign column must not get into
- * ours.  The dot of any other one does no harm.
+ * Append moves that drop the units of FOREIGN columns.  They are needed only for a row state with
+ * *cells*, the values that it keeps for columns with a merge strategy: those must not get into our
+ * column of the same name.  A mere record that the column was written does no harm.
  */
 static void
 find_cell_moves(CvgTranslation *t)
@@ -516,7 +560,7 @@ find_cell_moves(CvgTranslation *t)
 	{
 		CvgUnitMove move = {t->theirs->columns[i].unit, 0, 0};
 
-		if (t->to[i] == FOREIGN && move.from != 0 && !is_ours(t, move.from))
+		if (t->to[i] == FOREIGN && move.from != 0 && !unit_has_our_column(t, move.from))
 			t->moves[t->ncell_moves++] = move;
 	}
 }
@@ -572,7 +616,7 @@ cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 	return moved ? cvg_buf_slice(&out) : state;
 }
 
-/* Is column i in the same unit as one of these? */
+/* Is column i in the same unit as one of the n columns in "cols"? */
 static bool
 shares_unit(const CvgRel *rel, int i, const int *cols, int n)
 {
@@ -585,8 +629,9 @@ shares_unit(const CvgRel *rel, int i, const int *cols, int n)
 }
 
 /*
- * Translate columns and their values into two arrays with room for all of our columns.  Those that
- * were added here come with a whole row, and with their unit.  key is in our own types.
+ * Translate n columns and their values into to_cols and to_values, which have room for all of our
+ * columns, and return the new number.  Fills are added for a "whole" row, and otherwise for the
+ * units that are written.  They may depend on "state" and on "key", which is in our types.
  */
 static int
 translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, int n,
@@ -599,7 +644,7 @@ translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, i
 		if (t->to[cols[i]] < 0)
 			continue;
 		to_cols[result] = t->to[cols[i]];
-		to_values[result++] = convert(t, cols[i], values[i]);
+		to_values[result++] = convert_their_value(t, cols[i], values[i]);
 	}
 	for (int i = 0; state.len > 0 && i < t->ours->desc->ncolumns; i++)
 	{
@@ -612,7 +657,10 @@ translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, i
 	return result;
 }
 
-/* Keys name the same columns in the same order: apply_map.c. */
+/*
+ * Convert the key of a change to our types, into *out.  apply_map.c has checked that both keys have
+ * the same columns in the same order.
+ */
 static void
 translate_key(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 {
@@ -627,7 +675,7 @@ translate_key(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 		int			column = t->theirs->keycols[i];
 
 		same &= t->retype[column] == NULL;
-		out->keys[i] = convert(t, column, change->keys[i]);
+		out->keys[i] = convert_their_value(t, column, change->keys[i]);
 		cvg_put_value(&key, out->keys[i].kind, out->keys[i].bytes.data, out->keys[i].bytes.len);
 	}
 	if (!same)
@@ -648,7 +696,7 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 									  out->cols, out->values);
 }
 
-/* The key in a whole row, in our types; its columns are the same ones in the same order. */
+/* Return the encoded key of a row of their definition, converted to our types. */
 static CvgSlice
 image_key(CvgTranslation *t, const CvgImage *image)
 {
@@ -662,7 +710,7 @@ image_key(CvgTranslation *t, const CvgImage *image)
 
 			if (image->cols[j] != t->theirs->keycols[i])
 				continue;
-			value = convert(t, image->cols[j], image->values[j]);
+			value = convert_their_value(t, image->cols[j], image->values[j]);
 			cvg_put_value(&key, value.kind, value.bytes.data, value.bytes.len);
 		}
 	}

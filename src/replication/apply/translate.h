@@ -3,6 +3,10 @@
  * translate.h
  *	  Translating changes and rows from another definition of a table to the present one.
  *
+ * "Theirs" and "there" refer to the definition (*descriptor*) that a change was written with,
+ * "ours" and "here" to the table's present one.  Columns are numbered as in the two descriptors.
+ * translate.c defines the other terms.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_APPLY_TRANSLATE_H
@@ -13,40 +17,54 @@
 #include "replication/apply/rowstore.h"
 #include "schema/history/first_value.h"
 
+/* How to convert changes from one other definition of a table. */
 typedef struct CvgTranslation
 {
 	const CvgDescriptor *theirs;
-	CvgRel	   *ours;			/* of the root */
+	CvgRel	   *ours;			/* of the root table */
 	int		   *to;				/* column there -> column here; negative: dropped here */
-	bool		drops;			/* is there such a column? */
+	bool		drops;			/* is any of their columns dropped here? */
 	struct Retype **retype;		/* by column there; NULL: the type is the same */
-	bool	   *lacks;			/* by column here: nothing is known of it */
-	CvgFill    *fills;			/* by column here: what rows got when it was added, */
-	bool	   *filled;			/* if that is known */
-	struct Retype **fill_retype;	/* by our column: if that value is of a former type */
+	bool	   *lacks;			/* by column here: they do not send it, and we have no fill */
+	CvgFill    *fills;			/* by column here: the value that rows got when it was added */
+	bool	   *filled;			/* by column here: is there such a fill? */
+	struct Retype **fill_retype;	/* by column here: set if the fill has a former type */
 	int			nmoves;
-	CvgUnitMove *moves;
-	int			ncell_moves;	/* more of them, for states with values that merge */
+	CvgUnitMove *moves;			/* which of their units in a row state become which of ours */
+	int			ncell_moves;	/* number of moves, including those that are needed only for a state
+								 * that contains values */
 } CvgTranslation;
 
 /*
- * Work out how to read what was written with another definition; allocated in the current context.
- * NULL if it does not differ from ours, or the table has no recorded history.  A column that this
- * table never had is an ERROR if strict, and is passed over otherwise.  foreign: attribute numbers
- * of columns that are different columns there, whatever their names.  Call it as the table's owner.
+ * Work out how to convert what was written with the definition "theirs".  The result is allocated
+ * in the current context.  Returns NULL if that definition does not differ from ours, or the table
+ * has no recorded history.  Call as the table's owner.
+ *
+ * A column that our table never had is an ERROR if "strict", and is skipped otherwise.  "foreign"
+ * has the attribute numbers of our columns that are known to be different columns there, whatever
+ * their names.
  */
 extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);
 
-/* Translate a change into "out", which is reused; what that points to is in the current context. */
+/*
+ * Translate a change into *out.  What that points to is in the current context or in the original.
+ */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);
 
-/* Translate a row's state, or its image, to our own definition. */
+/* Return a row state with their units renamed to ours.  The result may be the argument itself. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);
+
+/*
+ * Translate all values of a row in place.  "state" is the row's state, from which the values of
+ * added columns may be derived.
+ */
 extern void cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image);
 
-/* Errors about a column of the origin's table; "what" is the property that differs. */
+/* Raise an ERROR: a column of the origin's table does not exist here. */
 pg_noreturn extern void cvg_raise_column_missing(const CvgDescriptor *theirs, const CvgColumn *col);
+
+/* Raise an ERROR: a column differs between the nodes in the property "what", such as "type". */
 pg_noreturn extern void cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
 												 const char *what, CvgSlice here, CvgSlice there);
 
