@@ -326,7 +326,7 @@ fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 	{
 		sent[range->index] = begin;
 		if (range->own)
-			cvg_request_removed(a->db, begin);
+			cvg_report_entries_removed(a->db, begin);
 		out->len = start;
 		a->messages.parts.n = 0;
 		a->more = false;

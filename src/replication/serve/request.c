@@ -43,7 +43,7 @@ cvg_request_floor(CvgDb *db, int32 origin)
 }
 
 void
-cvg_request_removed(CvgDb *db, int64 position)
+cvg_report_entries_removed(CvgDb *db, int64 position)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -94,7 +94,7 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 	int64		floor = cvg_request_floor(db, origin);
 
 	if (!cvg_floor_serves(floor, progress))
-		cvg_request_removed(db, progress);
+		cvg_report_entries_removed(db, progress);
 	if (progress == 0 || progress == floor ||
 		(progress == cvg_serving.verified_seq && db->origin == cvg_serving.verified_origin))
 		return;

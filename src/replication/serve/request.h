@@ -36,6 +36,6 @@ extern void cvg_request_sent(const CvgSent *sent);
 extern int64 cvg_request_floor(CvgDb *db, int32 origin);
 
 /* Raise an ERROR: the peer wants our entries after "position", but the log begins later. */
-pg_noreturn extern void cvg_request_removed(CvgDb *db, int64 position);
+pg_noreturn extern void cvg_report_entries_removed(CvgDb *db, int64 position);
 
 #endif							/* CVG_SERVE_REQUEST_H */
