@@ -1,7 +1,30 @@
 /*-------------------------------------------------------------------------
  *
  * capture_int.h
- *	  What the files of this folder share when a write is captured.
+ *	  Declarations that the files of this folder share to capture a local write.
+ *
+ * A write is handled in two steps.  Before the row is written it is *stamped*: it gets its new row
+ * state (stamp.c).  Afterwards it is *captured*: the change is added to the transaction's entry in
+ * the change log (capture.c).  Both happen in our row triggers, or in faster replacements for them.
+ *
+ * Where a function takes oldslot and newslot, oldslot is NULL for an insert.  A CvgReplaced
+ * collects new values for some columns of the row, which the caller has to store.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
+ *   insert.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - image: all values of a row, encoded in a portable form.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,10 +47,11 @@ typedef struct CvgWriter
 {
 	CvgDb	   *db;
 	Relation	relation;
-	CvgRel	   *rel;
-	bool		loading;		/* the statement has more rows to write (copy_from.c) */
+	CvgRel	   *rel;			/* what we know about "relation" */
+	bool		loading;		/* a COPY has more rows to write (copy_from.c) */
 } CvgWriter;
 
+/* Return the replica id under which this node writes. */
 static inline CvgSlice
 cvg_writer_id(const CvgWriter *w)
 {
@@ -44,130 +68,191 @@ cvg_is_own_state(const CvgWriter *w, CvgSlice state)
 /* --- write.c --- */
 
 /*
- * The table that a trigger was called for, or NULL if it is from a dump and the database is no
- * node, or if cvg_passes_over() is true.
+ * Check that a function was called as a trigger, and return its replicated table.  Returns NULL if
+ * our triggers are to ignore this process (cvg_passes_over()), or if the table comes from a dump
+ * and the database is not a node yet.  In a node, such a table is an ERROR.
  */
 extern CvgRel *cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function);
+
+/* Do two versions of a row differ in the key? */
 extern bool cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
-/* Report a row's state as damaged unless the status is CVG_OK. */
+/* Raise an ERROR about a damaged row state, unless the status is CVG_OK. */
 extern void cvg_check_state(CvgStatus status, CvgRel *rel);
 
-/* Merge two states, either of which may be empty. */
+/* Return the merge of two states, either of which may be empty. */
 extern CvgSlice cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b);
 
 /*
- * The state, with a fresh stamp, of a row that is updated, or inserted over the state and image of
- * a deleted one.  Columns that count may need other values than the row has (in "shown", its
- * current version): they are added to "replaced".
+ * Return the state for a row that is inserted now.  "old" and "image" are those of an earlier row
+ * of its key, such as a deleted one, or empty.  If a strategy gives a column another value than
+ * "slot" has, that is added to "replaced".
  */
 extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image,
 								 TupleTableSlot *slot, CvgReplaced *replaced);
+
+/*
+ * Return the state for a row with the state "old" that is updated now, from oldslot to newslot.
+ * "shown" is the row's current version.  If a strategy gives a column another value than that has,
+ * the value is added to "replaced".
+ */
 extern CvgSlice cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
 								 TupleTableSlot *newslot, TupleTableSlot *shown,
 								 CvgReplaced *replaced);
 
-/*
- * Replace values in memory only: in a slot that has nothing but values, or in a copy of any slot.
- */
+/* Put the replaced values into a virtual slot.  The table is not written. */
 extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
+
+/* Return a virtual copy of any slot, with the replaced values.  The table is not written. */
 extern TupleTableSlot *cvg_with_values(Relation relation, TupleTableSlot *slot,
 									   const CvgReplaced *replaced);
 
 /*
- * Update a row that this transaction has written; *slot becomes its new version.  An empty state
- * leaves one that is outside as it is.
+ * Update a row that this transaction has written, to give it another state or other values.  *slot
+ * becomes its new version.  If "state" is empty, a state outside the table stays as it is.
  */
 extern void cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced,
 							TupleTableSlot **slot);
 
+/* Add the insert of a row with this state to the transaction's changes. */
 extern void cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
 /*
- * "written" is the state after this write, which tells the units that it wrote, and "state" is what
- * the row has by now.  oldslot is NULL if the earlier values are not known.
+ * Add an update to the transaction's changes, with the values in "slot".  "old" is the state before
+ * this write, and "written" the state after it, which tells the units that it wrote.  "state" is
+ * sent with the change; it differs from "written" if the row was deleted since.  oldslot is NULL if
+ * the earlier values are not known.
  */
 extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
 							TupleTableSlot *slot, CvgSlice written, CvgSlice state);
 
-/* Tombstones that are forgotten do not count, and are deleted when they are found. */
+/*
+ * Does a tombstone that was found still count?  It does not once all members have seen the delete
+ * and may have removed theirs.  It is then deleted here too.
+ */
 extern bool cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave);
+
+/* Find the tombstone of a key.  Returns false if there is none that counts. */
 extern bool cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out);
 
-/* A quarantined row of this key, or any shelved row under its unreadable form (relkey.h). */
+/*
+ * Find a quarantined row of this key.  Also finds a quarantined row or tombstone that was stored
+ * while the key could not be read here (relkey.h).  Returns false if there is none.
+ */
 extern bool cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out);
 
-/* Make the tombstone of a row that had the state "old", and return its state. */
+/*
+ * Store the tombstone of a deleted row that had the state "old", and return the state after the
+ * delete.  Nothing is logged.
+ */
 extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old,
 						   const CvgKey *key);
 
-/* Like that, and log the delete.  Nothing is done for a row that had no state. */
+/*
+ * Store the tombstone of a deleted row that had the state "old", log the delete, and return the
+ * state after it.  Nothing is done if "old" is empty, since such a row was never replicated.
+ */
 extern CvgSlice cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
-/* Is there nothing to put into a row, and nothing to ask, before it is written? */
+/*
+ * Can rows of this table do without the step before they are written?  They can if its states are
+ * outside, and it has neither CRDT columns nor indexes that are kept unique across nodes.
+ */
 extern bool cvg_needs_no_stamp(Relation relation, const CvgRel *rel);
 
 /* --- put_back.c --- */
 
-/* Capture the delete of a row that is truncated. */
+/*
+ * Capture the delete of a row that is being truncated, and remember the row in case it is put back.
+ */
 extern void cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot);
 
 /*
- * Is a row that is about to be inserted one that was truncated?  Then it needs no values but those
- * that "replaced" is set to, and asks for no guarded ones.
+ * Is a row that is about to be inserted equal to one that this transaction has truncated?  If so,
+ * set "replaced" to give it its former state.  The caller must then neither stamp the row nor
+ * reserve its unique values.
  */
 extern bool cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced);
 
-/* If a row that has been inserted is one that was truncated, undo its delete and return true. */
+/*
+ * If a row that was inserted is equal to one that this transaction has truncated, undo that delete
+ * and return true.  The insert must then not be logged.
+ */
 extern bool cvg_put_back(const CvgWriter *w, TupleTableSlot *slot);
 
 /* --- standins.c --- */
 
 /*
- * The first member of the state of a function that stands in front of one of the executor's.  The
- * executor passes only its own node, so the state is found by the address of that.
+ * The header of the state of a *stand-in*, a function of ours that the executor calls in place of
+ * one of its own.  The executor passes only its node, so the state is found by the address of that.
  */
 typedef struct CvgStandIn
 {
 	dlist_node	link;
 	const void *node;
-	MemoryContextCallback forget;
+	MemoryContextCallback forget;	/* unlinks the state when the query ends */
 } CvgStandIn;
 
-/* A zeroed state of this size for a node of the executor; it lives as long as the query. */
+/*
+ * Allocate and register a zeroed state of this size for a node of the executor.  It begins with a
+ * CvgStandIn, and lives as long as the query.
+ */
 extern void *cvg_standin_make(EState *estate, const void *node, Size size);
+
+/* Return the state that was registered for a node.  ERROR if there is none. */
 extern void *cvg_standin_find(const void *node);
 
-/* Is ours of this name the only row trigger for an event, and does it fire? */
+/*
+ * Is our trigger of this name the only row trigger for this timing and event, and will it do its
+ * work in this session?  Then a stand-in can replace it.
+ */
 extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing,
 								int16 event);
 
 /* --- execwritten.c --- */
 
 /*
- * The executor has been started for an UPDATE or DELETE of this table, and no BEFORE ROW trigger
- * will fire.
+ * Capture the rows of an UPDATE or DELETE of this table without our AFTER ROW trigger, if the
+ * statement is simple enough.  Call after the executor has started, and only if no BEFORE ROW
+ * trigger will fire.
  */
 extern void cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri);
 
 /* --- execinserted.c --- */
 
+/*
+ * Stamp and capture the rows of an INSERT without our triggers, as far as the statement and the
+ * table allow.  Call after the executor has started, and only if ours is the only BEFORE ROW
+ * trigger.
+ */
 extern void cvg_watch_insert(ModifyTableState *mtstate, ResultRelInfo *rri, const CvgRel *rel);
 
-/* --- guarded.c: a row is about to be written, or has been; oldslot is NULL for an insert --- */
+/* --- guarded.c --- */
 
+/*
+ * Before a row is written, reserve its values in indexes that are kept unique across all nodes.
+ * This may be put off for all but the first row of a statement.
+ */
 extern void cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
+
+/*
+ * After a row is written, reserve those of its guarded values that are not reserved yet.  ERROR if
+ * that fails, or if a quarantined row has such a value.
+ */
 extern void cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
 /* --- uncaptured.c --- */
 
 /*
- * A statement is about to write to a relation with these triggers.  ERROR while a change of another
- * node is applied.
+ * Check whether our trigger will capture what a statement writes to a relation with these triggers.
+ * If not, record that, or raise an ERROR while a change of another node is applied.
  */
 extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 
-/* Our trigger has passed over a row: record that, unless it has been done for the statement. */
+/*
+ * Record that our trigger has ignored a row.  The check at the start of a statement misses this if
+ * one of the statement's own triggers sets session_replication_role.
+ */
 extern void cvg_uncaptured_row(Relation rel);
 
 /* --- late_events.c --- */
@@ -176,76 +261,107 @@ extern void cvg_uncaptured_row(Relation rel);
 extern bool cvg_is_replaced_here(TupleTableSlot *slot);
 
 /*
- * Follow *slot to the row's last version under its key.  Returns false if that was deleted or got
- * another key.
+ * Advance *slot to the last version of its row that has the same key, following this transaction's
+ * updates.  Returns false if that version was deleted or got another key.
  */
 extern bool cvg_find_current(const CvgWriter *w, TupleTableSlot **slot);
 
-/* Capture a write to such a row; "last" is that version.  oldslot is NULL for an insert. */
+/*
+ * Capture a write to a row that this transaction has deleted since.  "last" is the version at which
+ * cvg_find_current() has stopped.
+ */
 extern void cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 							  TupleTableSlot *last);
 
 /*
- * Capture a delete in a table with states in its rows, all of whose inserts are noted.  Returns a
- * row of the same key whose insert has to be captured once more, or NULL.
+ * Note that the insert of this row is being captured.  cvg_captured_delete() relies on being told
+ * of every insert.
  */
 extern void cvg_note_inserted(TupleTableSlot *slot);
+
+/*
+ * Capture a delete in a table that has its states in a column.  Returns a later row of the same key
+ * whose insert has to be captured once more, or NULL.
+ */
 extern TupleTableSlot *cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot);
 
 /*
- * Log one delete, over "state", for a row and for the later one of its key.  Returns the later one
- * if it is still there.
+ * Log one delete for a deleted row and for its "successor", a later row of the same key whose
+ * insert is logged already.  "state" covers both.  Returns the successor if it still exists, or
+ * NULL.
  */
 extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot,
 									 TupleTableSlot *successor, const CvgKey *key, CvgSlice state);
 
 /* --- rewrite_row.c --- */
 
-typedef struct CvgTaken
+/* What the tombstones of one key have contained. */
+typedef struct CvgTakenTombstones
 {
-	CvgSlice	state;			/* the join of their states; empty if there were none */
-	CvgSlice	image;			/* that of the last one */
-} CvgTaken;
+	CvgSlice	state;			/* the merge of their states; empty if there were none */
+	CvgSlice	image;			/* the image of the last one */
+} CvgTakenTombstones;
 
-/* Remove the tombstones of a key.  The result is in the current memory context. */
-extern CvgTaken cvg_take_tombstones(const CvgWriter *w, const CvgKey *key);
+/*
+ * Remove the tombstones of a key, and return what they contained.  In a keyless table the tombstone
+ * stays.  The result is in the current memory context.
+ */
+extern CvgTakenTombstones cvg_take_tombstones(const CvgWriter *w, const CvgKey *key);
 
-/* Write a locked row over its tombstones and over another state, which may be empty; and log it. */
+/*
+ * Write a locked row again with the values that it has, and log it.  Its new state comes after its
+ * tombstones, and after the state "over", which may be empty.
+ */
 extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 							   CvgSlice over);
 
-/* --- outside_states.c; oldslot is NULL for an insert --- */
+/* --- outside_states.c --- */
 
-/* Before a row is written, its columns that merge by their type get their values. */
+/*
+ * Before a row is written to a table with states outside, compute the values of its CRDT columns,
+ * and add them to "replaced".
+ */
 extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 							  CvgReplaced *replaced);
 
 /*
- * Capture a write and return the row's state.  *last is the row's current version, before and
- * after.
+ * Capture an insert or update in a table with states outside, and return the row's new state.
+ * *last is the row's current version, and is advanced if the row has to be written again.
  */
 extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot,
 									TupleTableSlot *newslot, TupleTableSlot **last);
 
-/* Like cvg_captured_delete(). */
+/*
+ * Capture a delete in a table with states outside.  Returns a later row of the same key whose
+ * insert has to be captured once more, or NULL.
+ */
 extern TupleTableSlot *cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
 
 /* --- restored_tables.c --- */
 
-/* A row of a table from a dump that is not replicated: before and after it is written. */
+/*
+ * Before a row is written to a restored or detached table, return it with NULL in its state column,
+ * if it has one.
+ */
 extern HeapTuple cvg_restored_stamp(Relation relation, HeapTuple tuple);
-extern void cvg_restored_written(TriggerData *trigdata);
-
-/* --- local_write.c --- */
 
 /*
- * Put a row that was just captured with this state ahead of quarantined rows that want its values.
+ * After a row is written to a restored or detached table, remove its state if that is outside the
+ * table.
+ */
+extern void cvg_restored_written(TriggerData *trigdata);
+
+/* --- replication/quarantine/local_write.c --- */
+
+/*
+ * Make a row that was just captured with this state win over the quarantined rows that want its
+ * unique values.  May update the row, and log that.
  */
 extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
 /*
- * Collect the ids of the units that have one of these attributes, in ascending order, and return
- * their number.
+ * Store in "units" the ids of the units that contain one of these attributes, in ascending order,
+ * and return their number.  The attributes are offset by FirstLowInvalidHeapAttributeNumber.
  */
 extern int	cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units);
 

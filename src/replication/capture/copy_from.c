@@ -1,23 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * copy_from.c
- *	  COPY FROM into a replicated table, many rows at once.
+ *	  COPY FROM into a replicated table, in batches.
  *
- * Where a BEFORE ROW trigger fires, as ours does, the server copies row by row, and
- * it queues every row for the AFTER ROW trigger, to fetch it again at the end.
- * That is twice the cost of the load itself.  So rows for the usual table are
- * put into it here: the server's functions read the input, insert and check, and
- * between them rows are stamped and captured as the triggers do it.
+ * Our BEFORE ROW trigger *stamps* each row: it gives the row its replication state.  Our AFTER ROW
+ * trigger *captures* the row for the change log.  With a BEFORE ROW trigger the server copies row
+ * by row, and it queues every row for the AFTER ROW trigger, to fetch it again at the end.  That is
+ * twice the cost of the load itself.  So for most tables our utility hook runs COPY FROM here.  The
+ * server's functions read the input, check and insert, and between them we stamp and capture the
+ * rows as the triggers would.
  *
- * The usual table is an ordinary one whose only triggers for inserts are ours and the
- * server's own checks (foreign keys, deferrable constraints).
- * All else is left to the server, with the triggers: whatever could see that rows come in numbers,
- * options that are not known here, and commands that it is going to refuse.  So is everything where
- * another library has a hook that is to be called after ours.
+ * We do this for an ordinary table whose only triggers for inserts are ours and the server's own
+ * checks (foreign keys, deferrable constraints).  All else is left to the server, with the
+ * triggers: anything that could notice that rows are inserted in batches, options that are not
+ * known here, and commands that the server is going to refuse.  So is every COPY if another library
+ * has a utility hook that is to be called after ours.
  *
- * Each batch is a command of its own, since a row that turns out to have a tombstone
- * is written once more (capture.c).  No user code runs that could see a part of the load:
- * volatile defaults are left to the server too.
+ * Each batch has a command id of its own, since a row whose key turns out to have been deleted
+ * before is written once more (capture.c).  No user code runs that could see a part of the load:
+ * tables with volatile defaults are left to the server too.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,6 +43,7 @@
 #include "replication/capture/capture.h"
 #include "rewrite/rewriteHandler.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/states.h"
@@ -51,31 +53,34 @@
 #include "utils/rel.h"
 #include "utils/rls.h"
 
+/* A batch is written when it has this many rows, or uses this much memory. */
 #define BATCH_ROWS		1000
 #define BATCH_BYTES		(512 * 1024)
 
+/* The state of one COPY FROM. */
 typedef struct Load
 {
 	Relation	rel;
-	TupleDesc	desc;			/* a copy: a thousand pins on the table's would make each further
-								 * one slow */
+	TupleDesc	desc;			/* a copy: a thousand pins on the table's descriptor would make each
+								 * further pin slow */
 	CvgRel	   *info;
 	CopyFromState input;
-	EState	   *estate;			/* its memory per tuple is that of a batch */
+	EState	   *estate;			/* its per-tuple memory is reset for each batch */
 	ResultRelInfo *rri;
 	BulkInsertState place;
-	MemoryContext row_mcxt;
-	int			n;
-	int			nslots;			/* made so far */
+	MemoryContext row_mcxt;		/* reset after each row is captured */
+	int			n;				/* rows in the current batch */
+	int			nslots;			/* slots created so far */
 	TupleTableSlot *slots[BATCH_ROWS];
-	uint64		lines[BATCH_ROWS];	/* for messages */
+	uint64		lines[BATCH_ROWS];	/* input line of each row, for error messages */
 } Load;
 
 /* ----------------------------------------------------------------
- *		Is it for us?
+ *		Can we run this COPY?
  * ----------------------------------------------------------------
  */
 
+/* Does a COPY have only options that affect nothing but the parsing of its input? */
 static bool
 options_are_known(List *options)
 {
@@ -96,16 +101,22 @@ options_are_known(List *options)
 	return true;
 }
 
-/* What the server checks of an inserted row when the statement ends, or later. */
+/*
+ * Is this one of the server's triggers that check a foreign key or a deferrable unique constraint
+ * for an inserted row?
+ */
 static bool
-is_check(const Trigger *trigger)
+is_constraint_trigger(const Trigger *trigger)
 {
 	return trigger->tgfoid == F_RI_FKEY_CHECK_INS || trigger->tgfoid == F_UNIQUE_KEY_RECHECK;
 }
 
-/* Ours fire, and no others that are the user's. */
+/*
+ * Will our two triggers do their work for an insert, and are all other triggers for inserts the
+ * server's checks?
+ */
 static bool
-triggers_are_usual(const TriggerDesc *desc)
+triggers_are_supported(const TriggerDesc *desc)
 {
 	int			ours = 0;
 
@@ -113,7 +124,7 @@ triggers_are_usual(const TriggerDesc *desc)
 	{
 		const Trigger *trigger = &desc->triggers[i];
 
-		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_check(trigger))
+		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_constraint_trigger(trigger))
 			continue;
 		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0 &&
 			strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
@@ -123,6 +134,7 @@ triggers_are_usual(const TriggerDesc *desc)
 	return ours == 2 && !cvg_passes_over(desc);
 }
 
+/* Are the defaults of all columns free of volatile functions, apart from nextval()? */
 static bool
 defaults_are_stable(Relation rel)
 {
@@ -139,20 +151,27 @@ defaults_are_stable(Relation rel)
 	return true;
 }
 
+/*
+ * Can we load this table?  It must be a replicated plain table, not a partition, without row
+ * security, users' insert triggers or volatile defaults.
+ */
 static bool
-is_usual(Relation rel)
+table_is_supported(Relation rel)
 {
 	if (rel->rd_rel->relkind != RELKIND_RELATION || rel->rd_rel->relispartition ||
-		!triggers_are_usual(rel->trigdesc))
+		!triggers_are_supported(rel->trigdesc))
 		return false;
 	return cvg_rel(rel) != NULL &&
 		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) != RLS_ENABLED &&
 		defaults_are_stable(rel);
 }
 
-/* As far as the statement itself tells. */
+/*
+ * Can we run this COPY, as far as the statement and the session tell?  Where it lacks a privilege
+ * or the transaction is read-only, we let the server raise the error.
+ */
 static bool
-may_be_for_us(const CopyStmt *copy)
+statement_is_supported(const CopyStmt *copy)
 {
 	return copy->is_from && copy->relation != NULL && copy->whereClause == NULL &&
 		!copy->is_program &&
@@ -167,8 +186,9 @@ may_be_for_us(const CopyStmt *copy)
  */
 
 /*
- * In our copy of the triggers, leave the server's checks.  The others stay in it, for what is
- * queued when a row is written once more is looked up here, too.
+ * In our copy of the table's triggers, disable the capture trigger, so that only the server's
+ * checks are queued.  The trigger is not removed: the events that are queued when a row is written
+ * once more are looked up in this copy, too.
  */
 static void
 keep_checks(TriggerDesc *desc)
@@ -180,11 +200,15 @@ keep_checks(TriggerDesc *desc)
 
 		if (strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0)
 			trigger->tgenabled = TRIGGER_DISABLED;
-		desc->trig_insert_after_row |= is_check(trigger) && TRIGGER_FOR_INSERT(trigger->tgtype);
+		desc->trig_insert_after_row |= is_constraint_trigger(trigger) &&
+			TRIGGER_FOR_INSERT(trigger->tgtype);
 	}
 }
 
-/* As COPY does it: what it has to say about privileges is said here. */
+/*
+ * Check the privilege to insert into the listed columns, with the errors that COPY raises.  Returns
+ * those columns, offset by FirstLowInvalidHeapAttributeNumber.
+ */
 static Bitmapset *
 check_privileges(ParseState *pstate, Relation rel, List *attlist)
 {
@@ -199,6 +223,7 @@ check_privileges(ParseState *pstate, Relation rel, List *attlist)
 	return columns;
 }
 
+/* Check privileges, open the input and the table's indexes, and return the state of the load. */
 static Load *
 begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 {
@@ -206,6 +231,7 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	ParseState *pstate = make_parsestate(NULL);
 	Bitmapset  *columns;
 
+	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
 	pstate->p_sourcetext = query_string;
 	columns = check_privileges(pstate, rel, copy->attlist);
 	load->rel = rel;
@@ -228,15 +254,20 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	return load;
 }
 
+/* Return an empty slot for the next row of the batch. */
 static TupleTableSlot *
 next_slot(Load *load)
 {
+	Assert(load->n < BATCH_ROWS);
 	if (load->n == load->nslots)
 		load->slots[load->nslots++] = MakeSingleTupleTableSlot(load->desc, &TTSOpsVirtual);
 	return ExecClearTuple(load->slots[load->n]);
 }
 
-/* Read, stamp and check the next row; false at the end. */
+/*
+ * Read, stamp and check the next row, and add it to the batch.  Returns false at the end of the
+ * input.
+ */
 static bool
 read_row(Load *load)
 {
@@ -261,6 +292,7 @@ read_row(Load *load)
 	return found;
 }
 
+/* Insert the index entries of a stored row, and queue the server's checks for it. */
 static void
 index_row(Load *load, TupleTableSlot *slot)
 {
@@ -273,7 +305,7 @@ index_row(Load *load, TupleTableSlot *slot)
 	list_free(recheck);
 }
 
-/* All rows are in: what they do not know of goes into them, and they into the log. */
+/* Capture the rows of the batch, which are all in the table and its indexes by now. */
 static void
 capture_rows(Load *load)
 {
@@ -291,13 +323,16 @@ capture_rows(Load *load)
 	cvg_codec_leave(nestlevel);
 }
 
+/* Insert and capture the rows of the batch, and empty it. */
 static void
 write_rows(Load *load)
 {
 	uint64		line = load->input->cur_lineno;
 	MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(load->estate));
 
-	/* what goes wrong now is not about the line that was read last */
+	Assert(load->n > 0);
+
+	/* errors from here on are not about the line that was read last */
 	load->input->line_buf_valid = false;
 	table_multi_insert(load->rel, load->slots, load->n, GetCurrentCommandId(true), 0, load->place);
 	for (int i = 0; i < load->n; i++)
@@ -315,6 +350,7 @@ write_rows(Load *load)
 	ResetPerTupleExprContext(load->estate);
 }
 
+/* Load the whole input, and return the number of rows. */
 static uint64
 load_all(Load *load)
 {
@@ -338,6 +374,7 @@ load_all(Load *load)
 	return rows;
 }
 
+/* Fire the queued checks, and free all that begin_load() has set up. */
 static void
 end_load(Load *load)
 {
@@ -353,20 +390,22 @@ end_load(Load *load)
 	pfree(load);
 }
 
-/* False: the server shall do it. */
+/*
+ * Run a statement if it is a COPY FROM that we support.  Returns false if the server has to run it.
+ */
 static bool
-load(Node *stmt, const char *query_string, QueryCompletion *qc)
+try_load(Node *stmt, const char *query_string, QueryCompletion *qc)
 {
 	const CopyStmt *copy = (const CopyStmt *) stmt;
 	Relation	rel;
 	bool		usual;
 
-	if (!IsA(stmt, CopyStmt) || !may_be_for_us(copy))
+	if (!IsA(stmt, CopyStmt) || !statement_is_supported(copy))
 		return false;
 	rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
 	if (rel == NULL)
 		return false;
-	usual = is_usual(rel);
+	usual = table_is_supported(rel);
 	if (usual)
 	{
 		Load	   *state = begin_load(copy, rel, query_string);
@@ -380,7 +419,10 @@ load(Node *stmt, const char *query_string, QueryCompletion *qc)
 	return usual;
 }
 
-/* Run COPY FROM ourselves where we can, and tell the row states when any COPY has ended. */
+/*
+ * Our step in ProcessUtility(): run COPY FROM here if we can, and otherwise pass the statement on.
+ * After any COPY, have the row states that are still in memory stored.
+ */
 void
 cvg_load_utility(CvgUtility *u)
 {
@@ -388,11 +430,13 @@ cvg_load_utility(CvgUtility *u)
 	const CopyStmt *copy = IsA(stmt, CopyStmt) ? (const CopyStmt *) stmt : NULL;
 	CommandId	command = GetCurrentCommandId(false);
 
-	if (!cvg_utility_is_last() || !load(stmt, u->text, u->completion))
+	if (!cvg_utility_is_last() || !try_load(stmt, u->text, u->completion))
 		cvg_utility_go_on(u);
 	if (copy == NULL)
 		return;
 	cvg_states_statement_ends(command);
+
+	/* a dump is being restored into converge.states itself */
 	if (copy->is_from && strcmp(copy->relation->relname, CVG_STATES_TABLE_NAME) == 0)
 		cvg_states_written_by_sql(RangeVarGetRelid(copy->relation, NoLock, true));
 }

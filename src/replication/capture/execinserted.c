@@ -3,26 +3,30 @@
  * execinserted.c
  *	  Capturing the rows of a plain INSERT without triggers.
  *
- * For an AFTER ROW trigger the server queues an event, fetches the row again, and looks up the
- * trigger's function; around a BEFORE ROW trigger it forms the row twice.  Where ours are the only
- * row triggers, we stand in front of a node of the plan instead, as execwritten.c does for UPDATE
- * and DELETE.  A row is captured:
+ * Our AFTER ROW trigger *captures* each row for the change log, and our BEFORE ROW trigger *stamps*
+ * it with its replication state.  For an AFTER ROW trigger the server queues an event, fetches the
+ * row again, and looks up the trigger's function; around a BEFORE ROW trigger it forms the row
+ * twice.  Where ours are the only row triggers, execstamp.c calls cvg_watch_insert() to avoid that.
+ * We then *stand in* for a node of the plan: the executor calls our function, which calls the
+ * node's own (standins.c).  execwritten.c does so for UPDATE and DELETE.
  *
- *  - without RETURNING, in front of the node that yields the rows.  When it is asked for the next
- *    one and the statement's count has gone up, the previous row has been inserted;
- *  - with RETURNING, in front of the INSERT itself, which returns after each row.  Its caller may
- *    stop after any of them.
+ * - Without RETURNING, we stand in for the node that yields the rows.  When it is asked for the
+ *   next row and the statement's row count has gone up, the previous row has been inserted, and we
+ *   capture it.
+ * - With RETURNING, we stand in for the ModifyTable node, which returns after each row.  Its caller
+ *   may stop after any of them.
  *
- * A table without a key has its states in a column.  Its rows get theirs in front of the node that
- * yields them.
+ * A table without a key has its states in a column.  Its rows are stamped by the stand-in for the
+ * node that yields them.
  *
  * The row is captured from the executor's own slot, which would not show a later version.  So no
- * user's code may write to the table between the insert and the capture.
+ * user code may write to the table between the insert and the capture.
  *
- * The trigger remains for everything else: ON CONFLICT, rows that are routed to partitions, WITH
- * queries that write, RETURNING with expressions, row security, views with a check, and tables with
- * other row triggers (those of foreign keys included), guarded indexes, values that merge, or a key
- * and the column for states.
+ * The triggers remain for everything else: ON CONFLICT, rows that are routed to partitions, WITH
+ * queries that write, RETURNING with expressions, row security, and views with a check option.
+ * They also remain for tables that have other row triggers (those of foreign keys included),
+ * indexes that are kept unique across nodes, CRDT columns, merge strategies, or both a key and the
+ * column for states.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,15 +39,15 @@
 #include "replication/capture/capture_int.h"
 #include "storage/table/guarded.h"
 
-/* A node that we stand in front of; lives as long as the query. */
+/* The state of a stand-in for one plan node.  It lives as long as the query. */
 typedef struct WatchedInsert
 {
 	CvgStandIn	standin;
 	ExecProcNodeMtd proceed;	/* the node's own function */
 	ModifyTableState *insert;
-	bool		captures;		/* false if that is done in front of another node */
-	uint64		captured;		/* rows */
-	TupleTableSlot *stamped;	/* for a row with its state; NULL if rows need none */
+	bool		captures;		/* false if the stand-in of another node does that */
+	uint64		captured;		/* the statement's row count at the last capture */
+	TupleTableSlot *stamped;	/* holds a row with its state; NULL if we do not stamp */
 } WatchedInsert;
 
 /* Capture the row that the statement has inserted since the last call, if there is one. */
@@ -71,13 +75,15 @@ capture_inserted(WatchedInsert *watched)
 	MemoryContextSwitchTo(old);
 }
 
-/* Return a row of the plan with its state, in our own slot. */
+/* Return a copy of a row of the plan, in our own slot, with its state filled in. */
 static TupleTableSlot *
 stamp_row(WatchedInsert *watched, TupleTableSlot *row)
 {
 	TupleTableSlot *stamped = ExecClearTuple(watched->stamped);
 	int			natts = stamped->tts_tupleDescriptor->natts;
 	MemoryContext old;
+
+	Assert(watched->stamped != NULL);
 
 	/* the planner gives an INSERT a value for each column of the table, in their order */
 	Assert(row->tts_tupleDescriptor->natts >= natts);
@@ -91,7 +97,7 @@ stamp_row(WatchedInsert *watched, TupleTableSlot *row)
 	return stamped;
 }
 
-/* Stands in for the node that yields the rows: capture the previous row, and return the next. */
+/* Stand in for the node that yields the rows: capture the previous row, and return the next. */
 static TupleTableSlot *
 capture_and_yield(PlanState *node)
 {
@@ -103,7 +109,7 @@ capture_and_yield(PlanState *node)
 	return watched->stamped == NULL || TupIsNull(row) ? row : stamp_row(watched, row);
 }
 
-/* Stands in for an INSERT with RETURNING: insert a row, capture it, and return its values. */
+/* Stand in for an INSERT with RETURNING: insert a row, capture it, and return its values. */
 static TupleTableSlot *
 insert_and_capture(PlanState *node)
 {
@@ -135,7 +141,7 @@ is_plain(const ModifyTableState *mtstate, const ResultRelInfo *rri)
 		rri->ri_WithCheckOptions == NIL && returns_only_columns(rri->ri_returningList);
 }
 
-/* Is it a table without a key whose rows need nothing but a state before they are inserted? */
+/* Is this a table without a key whose rows need nothing but a state before they are inserted? */
 static bool
 needs_only_state(Relation relation, const CvgRel *rel)
 {
@@ -143,7 +149,10 @@ needs_only_state(Relation relation, const CvgRel *rel)
 		!relation->rd_rel->relispartition && cvg_guards_of(relation) == NULL;
 }
 
-/* Put a function in front of a node of an INSERT. */
+/*
+ * Make the executor call "function" in place of a node of an INSERT, and return the stand-in's
+ * state.
+ */
 static WatchedInsert *
 stand_in(ModifyTableState *mtstate, PlanState *node, ExecProcNodeMtd function, bool captures)
 {
@@ -156,10 +165,6 @@ stand_in(ModifyTableState *mtstate, PlanState *node, ExecProcNodeMtd function, b
 	return watched;
 }
 
-/*
- * Take our triggers off an INSERT into a table, as far as the statement and the table allow.  The
- * executor has been started, and ours is the only BEFORE ROW trigger.
- */
 void
 cvg_watch_insert(ModifyTableState *mtstate, ResultRelInfo *rri, const CvgRel *rel)
 {
@@ -168,6 +173,8 @@ cvg_watch_insert(ModifyTableState *mtstate, ResultRelInfo *rri, const CvgRel *re
 	bool		returns = rri->ri_projectReturning != NULL;
 
 	Assert(mtstate->operation == CMD_INSERT && rri == mtstate->resultRelInfo);
+
+	/* ri_TrigDesc is this statement's own copy, so we can turn triggers off in it */
 	rri->ri_TrigDesc->trig_insert_before_row = stamps;
 
 	/* a column with a strategy may make the capture write the row a second time */

@@ -3,20 +3,23 @@
  * execwritten.c
  *	  Capturing the rows of a plain UPDATE or DELETE without triggers.
  *
- * For an AFTER ROW trigger the server fetches each row again and queues an event, which costs as
- * much as a DELETE itself.  Where ours is the only such trigger and the rows come straight from a
- * scan of the table, we stand in front of that scan instead.  When it is asked for the next row and
- * the statement's count has gone up, the row that it still holds has been written, and is captured
- * there and then.
+ * Our AFTER ROW trigger *captures* each written row for the change log.  For it the server queues
+ * an event and fetches the row again, which costs as much as a DELETE itself.  Where ours is the
+ * only such trigger and the rows come straight from a scan of the table, execstamp.c calls
+ * cvg_watch_scan() to avoid that.  We then *stand in* for the scan: the executor calls our
+ * function, which calls the scan's own (standins.c).  When it is asked for the next row and the
+ * statement's row count has gone up, the row that the scan still holds has been written, and we
+ * capture it.
  *
- * If somebody else updated the row meanwhile, the server has written over a later version (READ
- * COMMITTED).  An UPDATE has that one at hand.  For a DELETE the scanned one leads to it, as our
- * snapshot keeps all versions in between.
+ * If another transaction has updated the row meanwhile, the server has written over a later version
+ * (READ COMMITTED).  An UPDATE has that version in a slot.  For a DELETE we follow the chain from
+ * the scanned version, as our snapshot keeps all versions in between.
  *
  * The trigger remains for everything else: joins, partitions, RETURNING (whose caller may stop
- * after any row), WITH queries that write, tables with other row triggers, those of foreign keys
- * included, and updates under row security, through a view with a check, or of a table with guarded
- * indexes, which asks for many values at once.
+ * after any row), WITH queries that write, and tables with other row triggers, those of foreign
+ * keys included.  It also remains for updates under row security, through a view with a check
+ * option, or of a table with indexes that are kept unique across nodes, since the trigger reserves
+ * many values of those at once (guarded.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -33,20 +36,24 @@
 #include "utils/snapmgr.h"
 
 /*
- * Tombstones that are written together while the statement runs: enough to be packed, few enough to
- * stay in the CPU's cache.
+ * The number of tombstones (records of deleted rows) that are written together while the statement
+ * runs: enough to be packed, and few enough to stay in the CPU's cache.
  */
 #define WRITTEN_EARLY	(16 * CVG_PACK_ROWS)
 
-/* A scan that we stand in front of; lives as long as the query. */
+/* The state of the stand-in for a scan.  It lives as long as the query. */
 typedef struct WatchedScan
 {
 	CvgStandIn	standin;
 	ExecProcNodeMtd next_row;	/* the scan's own function */
-	ResultRelInfo *updated;		/* NULL: it is a DELETE */
-	uint64		captured;
+	ResultRelInfo *updated;		/* the table of an UPDATE; NULL for a DELETE */
+	uint64		captured;		/* the statement's row count at the last capture */
 } WatchedScan;
 
+/*
+ * Capture the delete of a scanned row.  If other transactions have updated the row since, follow
+ * its chain to the version that we have deleted.
+ */
 static void
 capture_deleted(Relation relation, TupleTableSlot *scanned)
 {
@@ -68,6 +75,7 @@ capture_deleted(Relation relation, TupleTableSlot *scanned)
 		ExecDropSingleTupleTableSlot(slot);
 }
 
+/* Stand in for the scan: capture the previous row if it was written, and return the next. */
 static TupleTableSlot *
 capture_and_go_on(PlanState *node)
 {
@@ -87,8 +95,8 @@ capture_and_go_on(PlanState *node)
 			capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
 
 		/*
-		 * ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free
-		 * their memory
+		 * Tombstones usually wait in memory to be sorted.  If they are in order already, write them
+		 * now.  In a subtransaction that would not free their memory.
 		 */
 		if (cvg_tombstones_in_order(WRITTEN_EARLY) && !IsSubTransaction())
 			cvg_tombstones_write();
@@ -119,19 +127,20 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 	WatchedScan *watched;
 	CvgRel	   *rel;
 
+	Assert(update || mtstate->operation == CMD_DELETE);
 	if (!is_plain(mtstate, scan) ||
 		!cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER,
 							 update ? TRIGGER_TYPE_UPDATE : TRIGGER_TYPE_DELETE) ||
 		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
 
-	/* without a state in the row, values that merge may have to be written a second time */
+	/* if states are outside the table, merged values may have to be written a second time */
 	if (update && rel->state_attnum == 0 && (rel->desc->merges || rel->has_strategies))
 		return;
 
 	/*
-	 * a row that goes to another partition counts, too; and the check of a view may write the row
-	 * again
+	 * a row that moves to another partition raises the row count too, and the check option of a
+	 * view may write the row again
 	 */
 	if (update &&
 		(mtstate->rootResultRelInfo != rri || rri->ri_WithCheckOptions != NIL ||

@@ -1,27 +1,41 @@
 /*-------------------------------------------------------------------------
  *
  * outside_states.c
- *	  Capture in tables whose row states are outside (storage/table/states.h).
+ *	  Capturing writes to tables whose row states are outside the table.
  *
- * There is no state to put into the row before it is written, so all is done after:
- * the row is ours then, and with it its entry.  Only columns that merge by their type
- * get their values before.  A local insert looks for a tombstone once its key is in the
- * index, as tombstone.c wants it.
+ * The states of such a table are in converge.states (storage/table/states.h), where a row has an
+ * *entry*.  There is no state to put into the row before it is written, so all is done afterwards,
+ * called from capture.c: we then have the row locked, and with it its entry.  Only CRDT columns get
+ * their values beforehand.  An insert looks for a tombstone once its key is in the index, as
+ * tombstone.c requires.
  *
- * Order.  AFTER ROW triggers of one statement fire when all of its rows are written, and
- * those of the user may write to a row whose own event is still to come.  So events of a
- * row do not come in the order of its versions, and the state speaks of what was captured
- * and not of the version at hand.  What keeps the two together at the end:
- *	 - a change is logged with the values that the row has by now.  So the last event in
- *	   which a column differs has its last value, whichever event that is;
- *	 - a row that has gone by now has an event of its own for that, and what the others
- *	   say of it goes into its tombstone (late_events.c);
- *	 - a deleted row that is there again stays.  If its values merge, it is deleted and inserted
- *	   once more (late_events.c).
+ * Order of events.  AFTER ROW triggers fire when all rows of a statement are written, and a user's
+ * trigger may write to a row before ours has fired for it.  So the *events* of a row do not reach
+ * us in the order of its versions, and its state describes what was captured, not the version at
+ * hand.  These rules make the two agree in the end:
  *
- * No entry.  A row without one is as old as the table's first state, or, if this
- * transaction wrote it, one whose insert was not captured yet or never will be: then it
- * begins to exist now.
+ * - A change is logged with the values that the row has by now.  So the last event in which a
+ *   column differs has its last value, whichever event that is.
+ * - A row that is deleted by now has an event of its own for that.  What its other events change
+ *   goes into its tombstone (late_events.c).
+ * - If the key of a deleted row exists again, the new row stays.  If it has CRDT columns, it is
+ *   logged as deleted and inserted once more (late_events.c).
+ *
+ * Rows without an entry.  Such a row has the table's default state, from when the table was first
+ * replicated.  But if this transaction has written it, its insert was not captured yet or never
+ * will be, and we treat it as new.
+ *
+ * The exported functions are described in capture_int.h.
+ *
+ * Terms:
+ * - capture: adding a local write to the transaction's entry in the change log.
+ * - row state: the metadata that says which writes a row contains.
+ * - image: all values of a row, encoded in a portable form.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,6 +48,7 @@
 #include "storage/table/lookup.h"
 #include "utils/snapmgr.h"
 
+/* Has this transaction created this version of a row? */
 static bool
 is_written_here(TupleTableSlot *slot)
 {
@@ -41,7 +56,9 @@ is_written_here(TupleTableSlot *slot)
 		HeapTupleHeaderGetXmin(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
 }
 
-/* Columns come out with other values: the row is written once more. */
+/*
+ * Update the row once more if any column has to get another value.  *slot becomes the new version.
+ */
 static void
 replace_values(const CvgWriter *w, CvgReplaced *replaced, TupleTableSlot **slot)
 {
@@ -49,9 +66,12 @@ replace_values(const CvgWriter *w, CvgReplaced *replaced, TupleTableSlot **slot)
 		cvg_write_again(w, cvg_slice(NULL, 0), replaced, slot);
 }
 
-/* Columns that merge by their type go on from those of a row that was there before. */
+/*
+ * Make the CRDT columns of an inserted row continue from those of an earlier row of its key, which
+ * has this image.
+ */
 static void
-take_values(const CvgWriter *w, CvgSlice image, TupleTableSlot **slot)
+inherit_crdt_values(const CvgWriter *w, CvgSlice image, TupleTableSlot **slot)
 {
 	CvgReplaced replaced;
 
@@ -62,9 +82,12 @@ take_values(const CvgWriter *w, CvgSlice image, TupleTableSlot **slot)
 	replace_values(w, &replaced, slot);
 }
 
-/* What merges by its type becomes such as rows have, where no trigger of ours has seen to it. */
+/*
+ * Clear the flag that says how a value was made in the CRDT columns of a row that our triggers have
+ * not seen before.  May write the row again.
+ */
 static void
-keep_values(const CvgWriter *w, TupleTableSlot **slot)
+normalize_crdt_values(const CvgWriter *w, TupleTableSlot **slot)
 {
 	CvgReplaced replaced;
 
@@ -75,10 +98,14 @@ keep_values(const CvgWriter *w, TupleTableSlot **slot)
 	replace_values(w, &replaced, slot);
 }
 
-/* Take the tombstone of a key away.  *seen: the row's values were made with it in view. */
+/*
+ * Remove the tombstone of a key, and return it in *grave.  Returns false if there is none.  Sets
+ * *seen if cvg_outside_stamp() has based the row's CRDT values on that tombstone already.
+ */
 static bool
 take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *seen)
 {
+	/* look again if another transaction has replaced the tombstone */
 	for (;;)
 	{
 		*seen = w->rel->desc->merges &&
@@ -91,7 +118,9 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 }
 
 /*
- * The state of a row whose key has no past, as most have not; or an empty one if it has an entry.
+ * Store and return the first state of a new row, without searching for an entry.  This is the fast
+ * path for a key that has never been used.  Returns an empty slice, with nothing stored, if the key
+ * may have an entry or the fast path does not apply.
  */
 static CvgSlice
 try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
@@ -106,12 +135,14 @@ try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
 }
 
 /*
- * A row begins to exist, over whatever there was of its key: a tombstone, a quarantined
- * row, which stays for those who quarantined it, or an entry whose row went without our
- * hearing of it.
+ * Capture a row as inserted, and return its state.  *slot is advanced if the row has to be written
+ * again.
+ *
+ * The state builds on whatever is known of the key: a tombstone, which is removed; a quarantined
+ * row, which is left for apply to merge; or an entry whose row was deleted without our noticing.
  */
 static CvgSlice
-row_begins(const CvgWriter *w, TupleTableSlot **slot)
+capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
 {
 	CvgStateEntry entry;
 	CvgShelved	other;
@@ -128,13 +159,13 @@ row_begins(const CvgWriter *w, TupleTableSlot **slot)
 		old = other.state;
 		image = other.image;
 		if (!seen)
-			take_values(w, image, slot);
+			inherit_crdt_values(w, image, slot);
 	}
 	if (cvg_find_quarantined(w, &key, &other))
 	{
 		old = cvg_join_states(w->rel, old, other.state);
 		image = other.image;
-		take_values(w, image, slot);
+		inherit_crdt_values(w, image, slot);
 	}
 	if (old.len == 0)
 		state = try_first_state(w, &key, *slot);
@@ -152,7 +183,11 @@ row_begins(const CvgWriter *w, TupleTableSlot **slot)
 	return state;
 }
 
-/* Nothing was captured of this row since it came to be. */
+/*
+ * Must an updated row be captured as inserted, because no insert of it was captured?  That is so if
+ * it has no state at all.  It is also so if it has no entry, and either this transaction has
+ * written its old version or its key has a tombstone.
+ */
 static bool
 is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const CvgStateEntry *entry)
 {
@@ -164,11 +199,13 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
 }
 
 /*
- * The key was inserted again.  Other nodes would merge the new row's values with those of the
- * deleted one.
+ * Capture the delete of a row whose key this transaction has inserted again since.  That needs no
+ * change unless the table has CRDT columns, where other nodes would merge the new row's values with
+ * the deleted one's.  Returns the new row if it has to be captured once more, or NULL.
  */
 static TupleTableSlot *
-deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgStateEntry *entry)
+capture_late_delete(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key,
+					CvgStateEntry *entry)
 {
 	CvgSlice	state = entry->exists ? entry->state : cvg_slice(NULL, 0);
 	TupleTableSlot *successor;
@@ -191,11 +228,14 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 	CvgShelved	grave;
 	CvgKey		key;
 
+	Assert(w->rel->state_attnum == 0);
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
+
+	/* has a later write to this key been captured already? */
 	if ((!entry.exists && cvg_find_tombstone(w, &key, &grave)) ||
 		(entry.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
-		return deleted_late(w, slot, &key, &entry);
+		return capture_late_delete(w, slot, &key, &entry);
 	if (entry.state.len == 0)
 		return NULL;
 	cvg_state_delete(w->rel, &key, &entry);
@@ -213,14 +253,15 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 	CvgSlice	old;
 	CvgSlice	state;
 
+	Assert(w->rel->state_attnum == 0);
 	if (oldslot == NULL)
-		return row_begins(w, last);
+		return capture_new_row(w, last);
 	cvg_key_of_row(w->rel, *last, cvg_slice(NULL, 0), &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
 	if (!entry.exists)
-		keep_values(w, last);
+		normalize_crdt_values(w, last);
 	if (is_new(w, oldslot, &key, &entry))
-		return row_begins(w, last);
+		return capture_new_row(w, last);
 	old = entry.state;
 	cvg_replaced_init(&replaced, w->rel);
 	state = cvg_write_update(w, old, oldslot, newslot, *last, &replaced);
@@ -239,6 +280,7 @@ cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	CvgShelved	grave;
 	CvgKey		key;
 
+	Assert(rel->state_attnum == 0);
 	if (!rel->desc->merges)
 		return;
 	if (oldslot != NULL)

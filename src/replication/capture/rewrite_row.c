@@ -40,10 +40,10 @@
 #include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
-CvgTaken
+CvgTakenTombstones
 cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
 {
-	CvgTaken	taken = {0};
+	CvgTakenTombstones taken = {0};
 	CvgShelved	grave;
 
 	while (cvg_find_tombstone(w, key, &grave))
@@ -90,7 +90,7 @@ write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSli
 {
 	CvgRel	   *rel = w->rel;
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgTaken	dead;
+	CvgTakenTombstones dead;
 	CvgReplaced replaced;
 	TupleTableSlot *written;
 	CvgKey		key;

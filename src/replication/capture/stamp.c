@@ -1,14 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * stamp.c
- *	  Before a row is written: it gets its new state.
+ *	  Giving a row its new state before it is written.
  *
- * The stamp of an UPDATE is drawn when the row is locked, which the server does before BEFORE ROW
- * triggers run, and that of a DELETE when the row is gone.  So the stamps of the writes to one row
- * ascend in the order in which they happen.  Most UPDATEs do without the trigger: see execstamp.c.
+ * This is the first of the two steps of a local write; capture.c has the second.  To *stamp* a row
+ * is to compute its new state, which has a timestamp for this write, and the values of its CRDT
+ * columns.  The BEFORE ROW trigger function stamp() does that.  Faster paths call cvg_stamp()
+ * instead: execstamp.c for most UPDATEs, execinserted.c and copy_from.c.
  *
- * An INSERT has no row to lock yet.  It builds on the tombstone that it finds here, and capture.c
- * looks again.
+ * An UPDATE gets its timestamp when the row is locked, which the server does before BEFORE ROW
+ * triggers run, and a DELETE when the row is gone.  So the timestamps of the writes to one row
+ * ascend in the order in which they happen.
+ *
+ * An INSERT has no row to lock yet.  Its state builds on the tombstone that it finds at this *first
+ * look*.  capture.c looks again, once the key is in the index.
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,21 +43,24 @@
 #include "utils/partcache.h"
 #include "utils/rel.h"
 
-/* Find the tombstone of the row's key.  The second look notices if it has gone since. */
+/*
+ * Compute the key of a row that is about to be inserted, and find its tombstone.  Returns false if
+ * there is none.  The second look notices if the tombstone has been replaced since.
+ */
 static bool
 first_look(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key, CvgShelved *grave)
 {
 	cvg_deleters_note_look(w->db, w->rel->rootid);
 	if (w->rel->desc->flags & CVG_DESC_KEYLESS)
-		return false;			/* its key is its birth, which is new */
+		return false;			/* a keyless row has a new birth, and so no tombstone */
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), key);
 	return cvg_tombstone_first_look(w->rel, key, grave) &&
 		(cvg_tombstone_counts(w, key, grave) || cvg_find_tombstone(w, key, grave));
 }
 
 /*
- * A new row goes on from the deleted one of its key, and so do its columns that merge by their
- * type.
+ * Return the state for a row that is about to be inserted, and add the values of its CRDT columns
+ * to "replaced".  Both continue from the deleted row of its key, if there is one.
  */
 static CvgSlice
 state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
@@ -58,11 +75,17 @@ state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 	if (w->rel->desc->merges)
 		cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);
 	state = cvg_write_insert(w, grave.state, grave.image, slot, replaced);
+
+	/* tell the second look which tombstone the row builds on */
 	if (found)
 		cvg_tombstone_remember(w->rel, &key, &grave, state);
 	return state;
 }
 
+/*
+ * Return the state for the new version of an updated row, and add the values of its CRDT columns to
+ * "replaced".
+ */
 static CvgSlice
 state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 				CvgReplaced *replaced)
@@ -72,13 +95,16 @@ state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *new
 	if (w->rel->desc->merges)
 		cvg_crdt_update_columns(w->rel, oldslot, newslot, old.len == 0, replaced);
 
-	/* a row that was written while our triggers were off begins to exist now */
+	/* a row that was written with our triggers disabled has no state, and counts as new */
 	if (old.len == 0)
 		return cvg_write_insert(w, old, cvg_slice(NULL, 0), newslot, replaced);
 	return cvg_write_update(w, old, oldslot, newslot, newslot, replaced);
 }
 
-/* The values that a row gets before it is written.  oldslot is NULL for an insert. */
+/*
+ * Set "replaced" to the values that a row must get before it is written: its state, if that is in a
+ * column, and its CRDT columns.  oldslot is NULL for an insert.
+ */
 static void
 stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 		  CvgReplaced *replaced)
@@ -86,6 +112,8 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 	CvgWriter	w = {cvg_db(), relation, rel};
 
 	cvg_replaced_init(replaced, rel);
+
+	/* a change of the key is a delete and an insert */
 	if (oldslot != NULL && cvg_key_changed(rel, oldslot, newslot))
 		oldslot = NULL;
 	if (rel->state_attnum == 0)
@@ -97,8 +125,10 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 }
 
 /*
- * The server refuses a row that does not belong in its partition, but with another message and
- * SQLSTATE if a trigger has changed it.  So we leave such a row alone.
+ * Does a row satisfy the partition constraint of this relation, if it has one?
+ *
+ * We leave a row alone that does not.  The server refuses it in any case, but with another message
+ * and SQLSTATE if a trigger has changed it.
  */
 static bool
 fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
@@ -120,7 +150,10 @@ fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
 	return ExecCheck(rel->partition_check, rel->partition_context);
 }
 
-/* Is it the insert of a row that this transaction has truncated?  Then "replaced" is set. */
+/*
+ * Is this the insert of a row that the transaction has truncated, with the same values
+ * (put_back.c)?  If so, "replaced" is set to give the row its former state.
+ */
 static inline bool
 is_put_back(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 			CvgReplaced *replaced)
@@ -130,6 +163,10 @@ is_put_back(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 		cvg_put_back_offer(&(CvgWriter) {cvg_db(), relation, cvg_rel(relation)}, newslot, replaced);
 }
 
+/*
+ * Stamp a new row version in place, as the trigger does.  newslot must be virtual; its new values
+ * are allocated in the current context.  oldslot is NULL for an insert.
+ */
 void
 cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
@@ -143,6 +180,10 @@ cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	cvg_set_values(newslot, &replaced);
 }
 
+/*
+ * BEFORE ROW trigger function: reserve the row's values in indexes that are unique across nodes,
+ * and return the row with its new state.  Does nothing for a delete, or during apply.
+ */
 CVG_FUNCTION(stamp)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
@@ -157,6 +198,8 @@ CVG_FUNCTION(stamp)
 	if (cvg_is_applying() || TRIGGER_FIRED_BY_DELETE(trigdata->tg_event) ||
 		cvg_passes_over(relation->trigdesc))
 		return PointerGetDatum(tuple);
+
+	/* the table comes from a dump, and is not replicated yet */
 	if (rel == NULL)
 		return PointerGetDatum(cvg_restored_stamp(relation, tuple));
 	if (!is_put_back(relation, oldslot, newslot, &replaced))

@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * standins.c
- *	  Functions that stand in front of the executor's, in place of a trigger.
+ *	  Functions that the executor calls in place of its own, to replace a trigger.
+ *
+ * Row triggers are slow, so execstamp.c, execinserted.c and execwritten.c replace a function
+ * pointer of the executor with a *stand-in*.  That does the trigger's work and calls the original
+ * function.  The executor passes a stand-in only its own node, so this file keeps a list that maps
+ * nodes to the stand-ins' states.  The exported functions are described in capture_int.h.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,8 +17,10 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 
+/* The states (CvgStandIn) of all running queries, the most recently used first. */
 static dlist_head standins = DLIST_STATIC_INIT(standins);
 
+/* Remove a state from the list.  Called when the memory of its query is freed. */
 static void
 forget_standin(void *arg)
 {
@@ -25,6 +32,7 @@ cvg_standin_make(EState *estate, const void *node, Size size)
 {
 	CvgStandIn *standin = MemoryContextAllocZero(estate->es_query_cxt, size);
 
+	Assert(size >= sizeof(CvgStandIn));
 	standin->node = node;
 	standin->forget.func = forget_standin;
 	standin->forget.arg = standin;
@@ -33,10 +41,6 @@ cvg_standin_make(EState *estate, const void *node, Size size)
 	return standin;
 }
 
-/*
- * There may be one for each partition, but rows come partition by partition: the one that is found
- * moves to the front.
- */
 void *
 cvg_standin_find(const void *node)
 {
@@ -48,6 +52,8 @@ cvg_standin_find(const void *node)
 
 		if (standin->node != node)
 			continue;
+
+		/* there may be a state for each partition, but rows come partition by partition */
 		dlist_move_head(&standins, iter.cur);
 		return standin;
 	}

@@ -1,8 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * write.c
- *	  The steps that all local writes share: the row's new state, its tombstone, and its change in
- *	  the log.
+ *	  The steps that all local writes share: computing the row's new state, storing its tombstone,
+ *	  and logging the change.
+ *
+ * stamp.c and capture.c call these functions for each row, and so do the files for special cases.
+ * The exported ones are described in capture_int.h.  To *log* a change is to add it to the
+ * transaction's entry in the change log (storage/log/xactlog.h).
+ *
+ * Terms:
+ * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
+ *   row, or *outside* the table, in converge.states.
+ * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
+ *   insert.
+ * - unit: columns that win or lose a conflict together; usually a single column.
+ * - image: all values of a row, encoded in a portable form.
+ * - tombstone (*grave* in names): the state and last values of a deleted row.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
+ *   and timestamp of their insert.
  *
  *-------------------------------------------------------------------------
  */
@@ -101,22 +119,28 @@ cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b)
 	return cvg_buf_slice(&both);
 }
 
+/* Return a new timestamp for a write of this transaction.  A callback of CvgStamper. */
 static CvgStamp
-draw_stamp(void *db)
+next_stamp(void *db)
 {
 	return cvg_xactlog_stamp(db);
 }
 
+/* Advance our clock past a timestamp that was found in a row.  A callback of CvgStamper. */
 static void
 observe_stamp(void *db, CvgStamp seen)
 {
 	cvg_stamp_observe(db, seen);
 }
 
+/*
+ * Return the state that results from a local write to a row with the state "old", which may be
+ * empty.
+ */
 static CvgSlice
 write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 {
-	CvgStamper	stamper = {cvg_writer_id(w), draw_stamp, observe_stamp, w->db};
+	CvgStamper	stamper = {cvg_writer_id(w), next_stamp, observe_stamp, w->db};
 	CvgBuf		state = cvg_new_buf();
 
 	cvg_check_state(cvg_rowstate_write(write, old, &stamper, &state), w->rel);
@@ -124,11 +148,12 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 }
 
 /*
- * Like write_state(), for a table whose columns have or had strategies, which say how the write is
- * recorded.
+ * Return the state after a local write to a table whose columns have or had strategies.  Those
+ * decide what the state records about the write, such as the increment of a counter.  Columns that
+ * must then show another value than they have in "shown" are added to "replaced".
  */
 static CvgSlice
-write_recorded(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice image,
+write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice image,
 			   TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *shown,
 			   CvgReplaced *replaced)
 {
@@ -155,19 +180,19 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlo
 	CvgLocalWrite write = {CVG_OP_INSERT};
 
 	/*
-	 * a delete that wins over writes it has not seen keeps them out of the next row of that key,
-	 * too
+	 * Under delete_wins, mark an insert that follows a delete.  The writes that lose against the
+	 * delete are then kept out of the new row, too.
 	 */
 	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
 		cvg_rowstate_ever_deleted(old) && cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
 	if (w->rel->has_strategies)
-		return write_recorded(w, &write, old, image, NULL, slot, slot, replaced);
+		return write_state_with_strategies(w, &write, old, image, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
 }
 
 /*
- * Collect the ids of the units that have a changed column, in ascending order, and return their
- * number.
+ * Store in "units" the ids of the units that have a changed column, in ascending order, and return
+ * their number.
  */
 static int
 changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uint32 *units)
@@ -199,11 +224,12 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
 	CvgLocalWrite write = {CVG_OP_UPDATE, false, units,
 						   changed_units(w->rel, oldslot, newslot, units)};
 
+	/* a rewrite (rewrite_row.c) also writes units whose values stay the same */
 	if (cvg_rewriting.mode != CVG_REWRITE_NONE)
 		write.nunits = cvg_strategy_add_kept(w->rel, old, units, write.nunits);
 	if (w->rel->has_strategies)
-		return write_recorded(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot, shown,
-							  replaced);
+		return write_state_with_strategies(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot,
+										   shown, replaced);
 	return write_state(w, &write, old);
 }
 
@@ -233,9 +259,9 @@ cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *repl
 }
 
 /*
- * The server skips the foreign key checks of a row version that has been replaced, so we run them
- * for its successor.  Checks that can be deferred, and those of a load, are only queued
- * (restamp.c).
+ * Run the immediate foreign key checks for a row that we have written a second time.  The server
+ * skips those of the first version, since it has been replaced.  Checks that can be deferred, and
+ * those of a COPY, are queued instead (restamp.c).
  */
 static void
 check_references(Relation relation, TupleTableSlot *slot)
@@ -284,8 +310,9 @@ cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, Tuple
  */
 
 /*
- * old is the row's state before the write, which deltas build on.  The key is taken from the slot
- * if it is NULL.
+ * Begin a change in the log with its operation, state and key, and return the buffer to which the
+ * caller appends the columns.  "old" is the row's state before the write, on which the deltas of
+ * CRDT columns build.  If "key" is NULL, the key is taken from the slot.
  */
 static CvgBuf *
 begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTableSlot *slot,
@@ -294,6 +321,7 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	CvgRel	   *rel = w->rel;
 	CvgBuf	   *out;
 
+	/* ERROR if a migration or a change of key has stopped the writers of this table */
 	if (unlikely(rel->has_holds) && !cvg_is_applying())
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
@@ -308,11 +336,12 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 }
 
 /*
- * Does a change carry this column?  An insert (take_unit is NULL) has all of them.  An update has
- * those of the units that it wrote, and those that merge and differ from oldslot's.
+ * Does a change carry column i?  An insert (take_unit is NULL) has all columns that are not
+ * generated.  An update has those of the units that it wrote, as take_unit says.  It has CRDT
+ * columns and those with the strategy jsonb_merge if they differ from oldslot's.
  */
 static bool
-takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
+change_has_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
 			 const bool *take_unit)
 {
 	CvgRelColumn *col = &rel->columns[i];
@@ -328,6 +357,10 @@ takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
 	return col->unit >= 0 ? take_unit[col->unit] : col->crdt != NULL;
 }
 
+/*
+ * Append the columns of a change to "out".  take_unit is NULL for an insert, and otherwise says
+ * which units were written.  An update has only the deltas of CRDT columns.
+ */
 static void
 put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *out,
 			const bool *take_unit)
@@ -337,7 +370,7 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		if (takes_column(rel, i, slot, oldslot, take_unit))
+		if (change_has_column(rel, i, slot, oldslot, take_unit))
 			taken[n++] = i;
 	}
 	cvg_change_columns(out, n);
@@ -417,12 +450,15 @@ cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 }
 
 /*
- * A row that this transaction has inserted may be deleted before its insert is captured.  The
- * tombstone that it was written over is then still there, and is merged into the new one.  So is
- * that of a truncated row whose state it was offered (put_back.c), which has the row's own values.
+ * Remove the earlier tombstones of a row that is being deleted, and merge them into *state and
+ * *slot.
+ *
+ * Usually there are none.  But a row that this transaction has inserted may be deleted before its
+ * insert is captured, and the tombstone that it was written over is then still there.  So is that
+ * of a truncated row whose state it was offered (put_back.c), which has the row's own values.
  */
 static void
-take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSlot **slot)
+absorb_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSlot **slot)
 {
 	CvgRel	   *rel = w->rel;
 	bool		offered = unlikely(cvg_old_states_offered) && cvg_truncated_has(rel->rootid);
@@ -460,10 +496,13 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	CvgSlice	state;
 	CvgBuf		image = cvg_new_buf();
 
-	/* what this delete has seen must not show in a row that is inserted without knowing of it */
+	/*
+	 * the merged values that this delete has seen must not show in a row that another node inserts
+	 * without knowing of the delete
+	 */
 	write.marked = (rel->has_strategies || rel->desc->merges) &&
 		cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
-	take_graves(w, key, &old, &slot);
+	absorb_tombstones(w, key, &old, &slot);
 	if (write.marked && rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);
 	state = write_state(w, &write, old);
