@@ -3,8 +3,9 @@
  * apply_close.c
  *	  Closing the tables that apply has open.
  *
- * That happens at the end of a transaction, and before anything that needs the tables for itself: a
- * command, or a change in a subtransaction.
+ * Apply keeps the tables open that it writes other nodes' changes to.  It has to close them before
+ * anything that needs the tables for itself: a DDL command, a change in a subtransaction, or the
+ * next phase of a resync.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,6 +13,11 @@
 
 #include "replication/apply/apply_int.h"
 
+/*
+ * Finish the pending work on all open tables, and close them.  That writes any batch of inserts,
+ * fires the queued triggers, and decides which quarantined rows are visible.  A table is opened
+ * again when a change needs it.
+ */
 void
 cvg_apply_close_tables(CvgApply *ap)
 {
@@ -21,6 +27,8 @@ cvg_apply_close_tables(CvgApply *ap)
 	cvg_owner_leave(ap);
 	cvg_quarantine_recheck(ap);
 	cvg_maps_close(ap);
+
+	/* cvg_quarantine_recheck() has overwritten the origin, and the entry's maps are gone */
 	ap->header.origin = origin;
 	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
 }

@@ -1,15 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * apply_context.c
- *	  The role that a change is applied as, and the error context.
+ *	  Switching to the role that a change is applied as, and describing errors during apply.
  *
  * Anything that may run users' code (input functions of domains, defaults, CHECKs, triggers) runs
  * as the table's owner, in a security-restricted operation whose settings are rolled back
  * afterwards.  Queued triggers are fired before we return to our own role.  A deferred trigger
  * cannot be fired there and is an error, because at commit it would run as superuser.
  *
- * If the table has such code, it gets the owner's settings (node/catalog/user_settings.c) for as
- * long as changes to that table follow each other.  Names that it does not find are explained here.
+ * If the table has such code, it gets the owner's settings, such as search_path
+ * (node/catalog/user_settings.c), for as long as changes to that table follow each other.  If the
+ * code then fails to find a name, our error context callback explains why.
+ *
+ * Terms:
+ * - apply: writing the changes of other nodes to our tables.  CvgApply is its state.
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
+ *   partition in it that takes a row (CvgTarget).
+ * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
  *
  *-------------------------------------------------------------------------
  */
@@ -28,7 +38,12 @@
 /* Errors show this many bytes of a key value. */
 #define KEY_TEXT_LEN	200
 
-static int	paused_nest = 0;	/* of our own settings, until cvg_owner_resume() */
+static int	paused_nest = 0;	/* GUC nest level of cvg_owner_pause() */
+
+/*
+ * What the error context names: the current change and its map, or NULL; and whether AFTER triggers
+ * are being fired.
+ */
 static const CvgChange *context_change = NULL;
 static CvgMap *context_map = NULL;
 static bool context_triggers = false;
@@ -38,7 +53,10 @@ static bool context_triggers = false;
  * ----------------------------------------------------------------
  */
 
-/* One key value for people, without calling any function of its type. */
+/*
+ * Append one encoded key value to a message.  Text and integers are readable, and other types are
+ * shown in hex.  No function of the type is called, since we are reporting an error.
+ */
 static void
 append_key_value(StringInfo out, const CvgValue *value, Oid type)
 {
@@ -59,6 +77,7 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 	}
 }
 
+/* Return the key of a change as text, for a message. */
 static char *
 key_text(const CvgChange *change, CvgRel *rel)
 {
@@ -75,6 +94,10 @@ key_text(const CvgChange *change, CvgRel *rel)
 	return out.data;
 }
 
+/*
+ * Error context callback of apply: name the entry, table and key that an error is about, and add a
+ * detail or hint for some known causes.  "arg" is the CvgApply.
+ */
 void
 cvg_apply_error_context(void *arg)
 {
@@ -82,7 +105,7 @@ cvg_apply_error_context(void *arg)
 	const CvgDescriptor *desc = context_map != NULL ? context_map->desc : NULL;
 	int			code = geterrcode();
 
-	/* is something missing that the command was meant to create? */
+	/* a command that has failed may have been meant to create what is missing */
 	if (cvg_command_failure() != NULL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN ||
 		 code == ERRCODE_INVALID_OBJECT_DEFINITION))
@@ -92,7 +115,7 @@ cvg_apply_error_context(void *arg)
 				"cannot run with the privileges of the table owner. "
 				"Make it not deferrable, or enable it for local changes only.");
 
-	/* this is the detail and not the hint, because stat_peers shows that */
+	/* this goes into the detail and not the hint, because converge.stat_peers shows the detail */
 	if (cvg_explain_user_path() != NULL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION ||
 		 code == ERRCODE_UNDEFINED_OBJECT))
@@ -124,6 +147,7 @@ cvg_apply_error_context(void *arg)
 					   psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
 }
 
+/* Return the qualified and quoted name of a descriptor's table, palloc'ed. */
 char *
 cvg_descriptor_table_name(const CvgDescriptor *desc)
 {
@@ -131,6 +155,10 @@ cvg_descriptor_table_name(const CvgDescriptor *desc)
 									  cvg_slice_string(desc->table));
 }
 
+/*
+ * Does this describe converge.commands or converge.notes?  Their rows are DDL commands and messages
+ * about them, which apply acts on as they arrive.
+ */
 bool
 cvg_descriptor_is_commands(const CvgDescriptor *desc)
 {
@@ -139,7 +167,10 @@ cvg_descriptor_is_commands(const CvgDescriptor *desc)
 		 cvg_slice_eq(desc->table, cvg_slice_cstring("notes")));
 }
 
-/* Queued triggers and batches of inserts belong to a table, but to no single change. */
+/*
+ * Fill *site with the table and the change that the current error is about, as far as they are
+ * known.  An error in queued triggers or in a batch of inserts has a table, but no single change.
+ */
 void
 cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site)
 {
@@ -171,6 +202,7 @@ cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site)
 	}
 }
 
+/* Set the change that the error context names, and its map.  With NULL it names only the entry. */
 void
 cvg_apply_context(const CvgChange *change, CvgMap *map)
 {
@@ -184,13 +216,15 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
  * ----------------------------------------------------------------
  */
 
+/* Put the settings into effect under which the code of a table runs, until cvg_owner_leave(). */
 static void
 pin_owner_settings(CvgApply *ap, CvgStore *store)
 {
 	Oid			schema = RelationGetNamespace(store->rel);
 	bool		has_money = false;
 
-	if (ap->fetch == NULL)		/* the manager */
+	Assert(ap->owner_of == store);
+	if (ap->fetch == NULL)		/* we are not a receiver, whose settings are known */
 	{
 		cvg_pin_user_settings(&ap->outer.nest, schema);
 		return;
@@ -200,6 +234,10 @@ pin_owner_settings(CvgApply *ap, CvgStore *store)
 	cvg_pin_receiver_settings(&ap->outer.nest, schema, has_money);
 }
 
+/*
+ * Switch to the owner of a table, in a security-restricted operation, and start to queue AFTER
+ * triggers.  Does nothing if we work on that table already; any other table is left first.
+ */
 void
 cvg_owner_enter(CvgApply *ap, CvgStore *store)
 {
@@ -213,6 +251,10 @@ cvg_owner_enter(CvgApply *ap, CvgStore *store)
 	AfterTriggerBeginQuery();
 }
 
+/*
+ * Fire the queued AFTER triggers, and return to our own role and settings.  Does nothing if we are
+ * not working as a table's owner.
+ */
 void
 cvg_owner_leave(CvgApply *ap)
 {
@@ -225,6 +267,9 @@ cvg_owner_leave(CvgApply *ap)
 	ap->owner_of = NULL;
 }
 
+/*
+ * Switch to our own role and settings until cvg_owner_resume(), without firing the queued triggers.
+ */
 void
 cvg_owner_pause(CvgApply *ap)
 {
@@ -232,9 +277,11 @@ cvg_owner_pause(CvgApply *ap)
 	paused_nest = cvg_codec_enter();
 }
 
+/* Switch back to the table's owner after cvg_owner_pause(). */
 void
 cvg_owner_resume(CvgApply *ap)
 {
+	Assert(ap->owner_of != NULL);
 	cvg_codec_leave(paused_nest);
 	SetUserIdAndSecContext(ap->owner_of->info->owner,
 						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE |

@@ -1,7 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * apply_dispatch.c
- *	  Which way a decoded change takes: as a command, in a batch, alone, or none.
+ *	  Choosing how a decoded change is applied: as a command, in a batch, alone, or not at all.
+ *
+ * apply_entry.c and apply_subxact.c call this for each change.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
+ * - batch: consecutive inserts that are written together (apply_bulk.c).
+ * - twin_entry: the change belongs to a DDL transaction that this node has also run by itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,13 +25,17 @@
 #include "schema/run/dropped_values.h"
 #include "utils/lsyscache.h"
 
-/* Translate the current change, which was written with another definition of its table. */
+/*
+ * Return the current change converted to our definition of its table (translate.c).  Values of
+ * columns that were dropped here are saved as losses first.  Switches to the table's owner.
+ */
 static const CvgChange *
 translate_change(CvgApply *ap, CvgMap *map)
 {
 	MemoryContext old;
 	int			nest;
 
+	Assert(map->translation != NULL);
 	cvg_bulk_flush(ap);
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(ap->row_mcxt);
@@ -34,12 +49,16 @@ translate_change(CvgApply *ap, CvgMap *map)
 	return &ap->translated;
 }
 
-/* The table of the current change is not replicated any more. */
+/*
+ * Skip the current change, whose table is not replicated any more.  If the table was dropped, its
+ * values are saved as a loss.
+ */
 static void
 pass_over_change(CvgApply *ap, CvgMap *map)
 {
 	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
 
+	Assert(OidIsValid(map->gone));
 	map->passed++;
 	if (cvg_log_conflicts && !ap->joining && !ap->twin_entry && get_rel_name(map->gone) == NULL)
 		cvg_keep_late_values(map->gone, map->theirs, &ap->change, NULL, ap->header.origin);
@@ -47,16 +66,23 @@ pass_over_change(CvgApply *ap, CvgMap *map)
 	MemoryContextReset(ap->row_mcxt);
 }
 
-/* In a resync: find out whether the current row comes from a migration that has run here too. */
+/*
+ * In a resync, set ap->twin_entry if the current row was inserted by a DDL transaction that has run
+ * here too.
+ */
 static void
 notice_repeated_insert(CvgApply *ap, CvgMap *map)
 {
 	ap->twin_entry = cvg_is_repeated_insert(ap->repeated_inserts, map->store->relid,
 											ap->change.state);
 	if (ap->twin_entry)
-		cvg_bulk_flush(ap);		/* it is applied alone, after the rows before it */
+		cvg_bulk_flush(ap);		/* the row is applied alone, after the rows before it */
 }
 
+/*
+ * Apply ap->change, which was decoded from "bytes".  On return the change may still wait in a
+ * batch, and its triggers may still be queued.
+ */
 void
 cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 {
@@ -66,7 +92,9 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	if (singly || ap->twin_entry)
 		cvg_bulk_flush(ap);		/* an earlier entry may have left its batch open */
 	if (*map == NULL && ap->owner_of != NULL && ap->owner_of->runs_code)
-		cvg_owner_leave(ap);	/* its settings are not meant for another table */
+		cvg_owner_leave(ap);	/* the last table's settings must not apply to mapping another */
+
+	/* an error in mapping the table is due to this change */
 	ap->at_change = true;
 	if (*map == NULL)
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);

@@ -1,15 +1,34 @@
 /*-------------------------------------------------------------------------
  *
  * apply_entry.c
- *	  Apply other origins' entries: the transaction and the entry.
+ *	  Applying other nodes' entries: the local transaction, and each entry in it.
  *
- * Atomicity.  All changes of an entry, its log row and its progress are in
- * one local transaction, which holds one or more entries.  An error leaves
- * nothing behind; a crash repeats whole transactions, and what is repeated
- * is recognized by progress or, for single changes, by the rows' own clocks.
+ * This file implements most of apply.h, which shows the order of the calls.  The receiver
+ * (replication/receive/intake.c) calls it for entries.  Joins and resyncs (group/copy) call it for
+ * the rows of a peer's snapshot.
  *
- * Concurrency.  See apply_progress.c for origins, apply_row.c for rows.  The
- * transaction is READ COMMITTED whatever the database's default is.
+ * Atomicity.  All changes of an entry, its row in our log and the progress of its origin are in one
+ * local transaction, which holds one or more entries.  An error leaves nothing behind.  After a
+ * crash whole transactions are repeated, and what was applied already is recognized by the progress
+ * or, for single changes, by the rows' own clocks.
+ *
+ * Concurrency.  See apply_progress.c for origins, and apply_row.c for rows.  The transaction is
+ * READ COMMITTED whatever the database's default is.
+ *
+ * Terms:
+ * - entry: one transaction in the change log.  A *change* is its write to one row.
+ * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
+ * - seal: the checksum in the last four bytes of an entry or a part.
+ * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
+ *   be removed.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - progress: for each origin, the last entry that is applied here.
+ * - admit: to accept an entry because it is the next of its origin, and all that it depends on is
+ *   here.
+ * - foresee: to read an entry's notes about DDL before any of its changes is applied, since they
+ *   decide how its commands are run.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,6 +64,10 @@
  * ----------------------------------------------------------------
  */
 
+/*
+ * Begin a transaction for applying, and reset the state of apply.  Its writes are not captured as
+ * local ones.
+ */
 void
 cvg_apply_begin(void)
 {
@@ -67,7 +90,10 @@ cvg_apply_begin(void)
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 }
 
-/* Everything the entry refers to by hash must be known by now. */
+/*
+ * Look up the descriptors that the current entry names, into ap->descs, and set ap->has_commands.
+ * ERROR if the peer has not sent one of them.
+ */
 static void
 look_up_descriptors(CvgApply *ap)
 {
@@ -89,8 +115,9 @@ look_up_descriptors(CvgApply *ap)
 }
 
 /*
- * The entry's own stamp is the largest in it, and admission has checked that one.  A row
- * stamped in the future would win for ever, and later writers would have to exceed its stamp.
+ * Raise an ERROR if the current change has a timestamp too far in the future.  Such a row would win
+ * for ever, and later writers would have to exceed its timestamp.  No change should be later than
+ * its entry, whose timestamp was checked when it was admitted.
  */
 static void
 check_stamps(CvgApply *ap)
@@ -106,6 +133,10 @@ check_stamps(CvgApply *ap)
 						   timestamptz_to_str(stamp))));
 }
 
+/*
+ * Decode the next change from the reader into ap->change, and apply it, unless the entry was
+ * applied before (ap->known).  "bytes" is that change in encoded form.
+ */
 static void
 apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 {
@@ -134,12 +165,16 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	cvg_read_sample_end(&sample);
 }
 
-/* Apply all complete changes in these bytes; returns how many bytes that was. */
+/*
+ * Apply all complete changes in these bytes, and return how many bytes they took.  The rest begins
+ * a change that continues in the next part.
+ */
 static size_t
 apply_changes(CvgApply *ap, CvgSlice bytes)
 {
 	CvgReader	reader = cvg_reader(bytes);
 
+	Assert(ActiveSnapshotSet());
 	while (!cvg_reader_at_end(&reader))
 	{
 		CvgSlice	left = cvg_reader_rest(reader);
@@ -155,6 +190,7 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 	return reader.pos;
 }
 
+/* Push the error context callback of apply.  The caller pops it. */
 static void
 begin_context(ErrorContextCallback *callback)
 {
@@ -164,7 +200,10 @@ begin_context(ErrorContextCallback *callback)
 	error_context_stack = callback;
 }
 
-/* The entry is applied: its progress counts within this transaction. */
+/*
+ * Check that the current entry was complete, and advance the progress of its origin within this
+ * transaction.
+ */
 static void
 finish_entry(CvgApply *ap)
 {
@@ -179,6 +218,7 @@ finish_entry(CvgApply *ap)
 	ap->incomplete = false;
 }
 
+/* Check the seal of an entry, and decode it into *body.  ERROR if it is invalid. */
 static void
 decode_body(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body)
 {
@@ -191,7 +231,10 @@ decode_body(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body)
 				 errdetail("The error is at byte %zu.", err.offset)));
 }
 
-/* Was this entry applied here?  Entries that have left the log were acknowledged by all. */
+/*
+ * Was the entry with this origin, seq and timestamp applied here?  One that was removed from our
+ * log counts, since all members had acknowledged it.  "arg" is the CvgDb.
+ */
 static bool
 has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 {
@@ -204,9 +247,12 @@ has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 	return cvg_log_find(slot.id, seq, &here) ? here == stamp : seq <= slot.floor;
 }
 
-/* Is it an entry of one of our former replica ids that we have moved to a later one? */
+/*
+ * Is this an entry that we wrote under a former replica id, and have since moved to a later one?
+ * Then its changes are here already.
+ */
 static bool
-came_back(CvgDb *db, const CvgEntryHeader *header)
+is_own_moved_entry(CvgDb *db, const CvgEntryHeader *header)
 {
 	int32		ids[CVG_MAX_ORIGINS];
 	CvgStamp	stamp;
@@ -218,7 +264,11 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 	return found;
 }
 
-/* An entry that brings new strategies has to be the first of its transaction. */
+/*
+ * Prepare to apply an admitted entry, and adopt any new merge strategies in its descriptors.
+ * Returns CVG_ADMIT, or CVG_BUSY if it has such strategies and is not the first entry of the
+ * transaction.
+ */
 static CvgVerdict
 begin_entry(CvgApply *ap)
 {
@@ -234,16 +284,23 @@ begin_entry(CvgApply *ap)
 	return CVG_ADMIT;
 }
 
+/*
+ * Add the current entry, whose encoded body is "bytes", to our log and apply its changes.  For an
+ * entry with parts, only prepare for cvg_apply_part().
+ */
 static void
 apply_admitted(CvgApply *ap, CvgSlice bytes)
 {
+	Assert(!ap->incomplete);
 	cvg_stamp_observe(ap->db, ap->header.stamp);
 	/* our clock may have been set back since the entry was admitted */
 	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
 	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
 	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
 				bytes);
-	ap->known = came_back(ap->db, &ap->header) ||
+
+	/* after a node has changed its replica id, an entry can arrive again under another number */
+	ap->known = is_own_moved_entry(ap->db, &ap->header) ||
 		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
 	ap->changes_done = 0;
 	ap->parts_done = 0;
@@ -255,6 +312,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	{
 		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
+		/* keep copies, since the parts arrive after our caller's bytes may be gone */
 		ap->header.origin = ap->origin->replica_id;
 		decode_body(&ap->header, cvg_slice_copy(bytes), &ap->body);
 		cvg_buf_init(&ap->rest);
@@ -273,6 +331,11 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	finish_entry(ap);
 }
 
+/*
+ * Apply an entry if it can be admitted.  CVG_ADMIT means that it was applied, or waits for its
+ * parts.  With any other verdict nothing was done, and *missing may name an entry that it depends
+ * on.
+ */
 CvgVerdict
 cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
 {
@@ -280,6 +343,7 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	ErrorContextCallback callback;
 	CvgVerdict	verdict;
 
+	Assert(IsTransactionState());
 	if (ap->incomplete)
 		protocol_error("peer did not send all parts of an entry");
 	cvg_worker_next_statement();
@@ -301,6 +365,10 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	return verdict;
 }
 
+/*
+ * Return the verdict that cvg_apply_entry() would have now, without applying the entry.  Call
+ * outside a transaction.  The verdict may differ later.
+ */
 CvgVerdict
 cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
 {
@@ -315,7 +383,10 @@ cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockE
 	return cvg_admission_look(&admission, header, decoded.deps, missing);
 }
 
-/* Call fn for the changes that a part completes. */
+/*
+ * Check the seal of a part, and pass its changes to fn, which returns how many bytes it has used.
+ * A change that continues in the next part is kept in ap->rest.
+ */
 static void
 read_part(CvgApply *ap, CvgSlice bytes, size_t (*fn) (CvgApply *ap, CvgSlice bytes))
 {
@@ -338,12 +409,16 @@ read_part(CvgApply *ap, CvgSlice bytes, size_t (*fn) (CvgApply *ap, CvgSlice byt
 	}
 }
 
+/*
+ * Must the parts of the current entry go through cvg_apply_foresee_part() before they are applied?
+ */
 bool
 cvg_apply_wants_foresight(void)
 {
 	return cvg_apply_state()->foreseeing;
 }
 
+/* Read the notes in one part of the current entry.  After the last part, rewind for applying. */
 void
 cvg_apply_foresee_part(int part, CvgSlice bytes)
 {
@@ -357,12 +432,17 @@ cvg_apply_foresee_part(int part, CvgSlice bytes)
 	ap->rest.len = 0;
 }
 
+/*
+ * Add the next part of the current entry to our log, and apply its changes.  The last part
+ * completes the entry.
+ */
 void
 cvg_apply_part(int part, CvgSlice bytes)
 {
 	CvgApply   *ap = cvg_apply_state();
 	ErrorContextCallback callback;
 
+	Assert(IsTransactionState());
 	begin_context(&callback);
 	if (!ap->incomplete || part != ap->parts_done + 1)
 		protocol_error("part %d of a peer's entry arrived out of order", part);
@@ -382,8 +462,11 @@ cvg_apply_part(int part, CvgSlice bytes)
  */
 
 /*
- * Rows of a snapshot have no origin.  Such a row is known here when all the writes in its
- * state are, not just the peer's latest.
+ * Apply rows of a peer's snapshot, which are encoded as inserts with one descriptor.  Returns the
+ * number of rows that the transaction has applied so far.
+ *
+ * Such rows have no origin.  A row counts as known here when all the writes in its state are, not
+ * just the peer's latest.
  */
 int64
 cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
@@ -392,6 +475,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	ErrorContextCallback callback;
 	uint64		hash = pg_hton64(descriptor);
 
+	Assert(IsTransactionState());
 	ap->header = (CvgEntryHeader) {0};
 	ap->body =
 		(CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash,.nchanges = PG_INT32_MAX};
@@ -403,13 +487,14 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
-	/* see group/copy/snapshot.c */
+	/* an empty message announces rows that are visible on the peer: see group/copy/snapshot.c */
 	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, inserts.len == 0);
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;
 }
 
+/* Raise an ERROR unless cvg_apply_rows() could match this descriptor with a table here. */
 void
 cvg_apply_check_table(uint64 descriptor)
 {
@@ -422,6 +507,7 @@ cvg_apply_check_table(uint64 descriptor)
 	PopActiveSnapshot();
 }
 
+/* In a resync, read rows of converge.notes before any command is applied. */
 void
 cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
 {
@@ -433,6 +519,10 @@ cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
 	(void) cvg_foresee_changes(ap, inserts);
 }
 
+/*
+ * Declare that the rows of this transaction are those of a resync, and are merged with ours.
+ * "repeated" collects the inserts of DDL transactions that both nodes have run; it may be NULL.
+ */
 void
 cvg_apply_resyncing(CvgRepeatedInserts *repeated)
 {
@@ -443,6 +533,10 @@ cvg_apply_resyncing(CvgRepeatedInserts *repeated)
 	cvg_progress_mark(ap, cvg_slice_cstring(ap->peer));
 }
 
+/*
+ * After cvg_apply_rows(), decide about quarantined rows and close all tables, as the commit would.
+ * With "commands", first do the work that DDL commands have put off.
+ */
 void
 cvg_apply_settle(bool commands)
 {
@@ -458,12 +552,17 @@ cvg_apply_settle(bool commands)
 	CommandCounterIncrement();
 }
 
+/* Return what the open transaction has applied so far. */
 CvgApplyCounts
 cvg_apply_counts(void)
 {
 	return cvg_apply_state()->counts;
 }
 
+/*
+ * Store an entry, or one of its parts, in our log without applying it.  "part" is 0 for the entry
+ * itself.
+ */
 void
 cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice bytes)
 {
@@ -473,23 +572,33 @@ cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice bytes)
 				   header->seq, part, header->prev_seq, header->stamp, 0, bytes);
 }
 
+/*
+ * Record that the copied rows include the entries of an origin up to "reached", and that our log of
+ * that origin begins after the seq "floor".
+ */
 void
 cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor)
 {
 	cvg_progress_take_over(cvg_apply_state(), origin, reached, floor);
 }
 
+/* Merge the stable clock of the peer whose rows we copy into ours. */
 void
 cvg_apply_stable(CvgSlice stable)
 {
 	cvg_progress_join_stable(cvg_apply_state(), stable, cvg_latest_stamp());
 }
 
+/*
+ * Finish all pending work, store the progress, and commit.  Returns what the transaction has
+ * applied.
+ */
 CvgApplyCounts
 cvg_apply_commit(void)
 {
 	CvgApply   *ap = cvg_apply_state();
 
+	Assert(IsTransactionState());
 	if (ap->incomplete)
 		protocol_error("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",
 					   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));

@@ -1,7 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * apply_state.c
- *	  The state of a process that applies, and when it gives way to local transactions.
+ *	  The state of a process that applies other nodes' changes, and when it gives way to local
+ *	  transactions.
+ *
+ * A process applies one local transaction at a time, which contains one or more *entries* (remote
+ * transactions).  Its state is one CvgApply (apply_int.h).  Usually the process is a *receiver*,
+ * the worker that fetches the changes of one peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,12 +22,17 @@
 
 static CvgApply apply;
 
+/* Return the state of apply in this process. */
 CvgApply *
 cvg_apply_state(void)
 {
 	return &apply;
 }
 
+/*
+ * Set how the following entries of this transaction treat changes that fail.  "sqlerrcode" is the
+ * error that replication was stuck on, which CVG_APPLY_QUARANTINE treats as permanent.
+ */
 void
 cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
 {
@@ -30,12 +40,19 @@ cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
 	apply.stuck_on = sqlerrcode;
 }
 
+/*
+ * Fill *site with the change that the current error is about.  Call in PG_CATCH, before the abort.
+ */
 void
 cvg_apply_error_site(CvgErrorSite *site)
 {
 	cvg_context_error_site(&apply, site);
 }
 
+/*
+ * Should the open transaction commit now?  True if it has run a DDL command, or if another process
+ * waits for it, say for a row that it has written.
+ */
 bool
 cvg_apply_is_awaited(void)
 {
@@ -51,10 +68,12 @@ cvg_apply_is_awaited(void)
 }
 
 /*
- * An entry is about to wait for a row of a local transaction.  If the entries before it are
- * complete and somebody waits for them, or soon may, it is better to commit them first, at the
- * cost of applying them again.  The waiter may be the very transaction that has the row: where
- * many write a few rows, waits in one direction soon meet waits in the other.
+ * Raise a serialization failure if it is better to commit the earlier entries of this transaction
+ * before waiting.  Called when an entry is about to wait for a row of a local transaction.
+ *
+ * That costs applying those entries again, so we do it if they are small, or if somebody waits for
+ * them.  The waiter may be the very transaction that has the row: where many write a few rows,
+ * waits in one direction soon meet waits in the other.
  */
 static void
 give_way(void)
@@ -67,10 +86,15 @@ give_way(void)
 				 errmsg("canceling apply due to conflict with a local transaction")));
 }
 
+/*
+ * Set up this process for applying, after it has connected to the database.  fetch() gets a whole
+ * row from the peer, and given_up() asks it about a table that is unknown here; both get "arg", and
+ * are NULL if there is no connection.  "peer" points to the peer's replica id.
+ */
 void
 cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
 {
-	/* the settings of cvg_codec_enter(), so that it has nothing to change; defaults are kept */
+	/* the values that cvg_codec_enter() needs, so that it has nothing to change for each row */
 	static const char *const settings[][2] = {
 		{"search_path", "pg_catalog, pg_temp"},
 		{"datestyle", "ISO"},

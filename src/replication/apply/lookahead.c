@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lookahead.c
- *	  The changes that have been received and are to be applied next.
+ *	  Reading the changes that have been received and are to be applied next.
  *
  * Those are the rest of the current entry, or of its current part, and the entries that follow it
  * in the peer's answer.  They are read to request pages from the disk (prefetch.c) and rows from
@@ -22,19 +22,25 @@
 static const CvgUnit *expected = NULL;
 static int	nexpected = 0;
 
-/* Where the previous list began and ended; only compared, since it may have been freed. */
+/*
+ * The addresses at which the previous list of units began and ended.  They are only compared, since
+ * the list may have been freed.
+ */
 static uintptr_t last_start = 0;
 static uintptr_t last_end = 0;
 
+/* The number of the current entry.  It counts units, including those that were skipped. */
 static uint64 entry_number = 0;
 
-/* Note the units that follow, and advance the entry number by as many as were consumed. */
 void
 cvg_lookahead_expect(const CvgUnit *units, int nunits)
 {
 	uintptr_t	start = (uintptr_t) units;
 	uintptr_t	end = (uintptr_t) (units + nunits);
 
+	Assert(nunits >= 0);
+
+	/* advance the entry number by the units that were consumed since the last call */
 	if (end == last_end && start > last_start)
 		entry_number += (start - last_start) / sizeof(CvgUnit);
 	else
@@ -51,7 +57,6 @@ cvg_lookahead_clear(void)
 	nexpected = 0;
 }
 
-/* Return whether the peer's answer goes on after the entry that is being applied. */
 bool
 cvg_lookahead_has_more(void)
 {
@@ -78,7 +83,6 @@ cvg_lookahead_current(void)
 	return ap->joining ? NULL : &ap->header;
 }
 
-/* Start with the unread changes of the current entry.  The result is palloc'ed. */
 CvgLookahead *
 cvg_lookahead_begin(void)
 {
@@ -94,7 +98,10 @@ cvg_lookahead_begin(void)
 	return ahead;
 }
 
-/* Continue with the changes of a unit, if it is an entry that is still to be applied. */
+/*
+ * Point the iterator at the changes of a unit.  It gets none unless the unit is an entry that is
+ * still to be applied, and whose descriptors we know.
+ */
 static void
 enter_unit(CvgLookahead *ahead, const CvgUnit *unit)
 {
@@ -116,7 +123,6 @@ enter_unit(CvgLookahead *ahead, const CvgUnit *unit)
 	ahead->unread = body.changes;
 }
 
-/* Decode the next change; false if there is none. */
 bool
 cvg_lookahead_next(CvgLookahead *ahead)
 {

@@ -1,7 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * lookahead.h
- *	  The changes that have been received and are to be applied next.
+ *	  Reading the changes that have been received and are to be applied next.
+ *
+ * An *entry* is a remote transaction, and a *change* its write to one row.  A peer's answer is a
+ * list of *units* (CvgUnit), each an entry or a table descriptor.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,32 +16,36 @@
 #include "core/stream/pass.h"
 
 /*
- * Call just before cvg_apply_entry() with the units that follow that entry.  They are not looked
- * at after it has returned.
+ * Register the units that follow the entry which is about to be applied.  Call just before
+ * cvg_apply_entry().  They are not read after that has returned.
  */
 extern void cvg_lookahead_expect(const CvgUnit *units, int nunits);
 
-/* For apply_entry.c: forget them. */
+/* Forget the registered units.  apply_entry.c calls this. */
 extern void cvg_lookahead_clear(void);
 
+/* Does the peer's answer go on after the entry that is being applied? */
 extern bool cvg_lookahead_has_more(void);
 
-/* A number for the entry that is being applied.  Later entries have larger ones. */
+/* Return a number for the entry that is being applied.  Later entries have larger ones. */
 extern uint64 cvg_lookahead_entry_number(void);
 
-/* The count of changes that this process has applied or tried to, the current one included. */
+/* Return how many changes this process has applied or tried to, including the current one. */
 extern uint64 cvg_lookahead_change_number(void);
 
-/* The entry that is being applied; NULL for the rows of a join or resync. */
+/*
+ * Return the header of the entry that is being applied, or NULL for the rows of a join or resync.
+ */
 extern const CvgEntryHeader *cvg_lookahead_current(void);
 
+/* An iterator over the coming changes. */
 typedef struct CvgLookahead
 {
 	/* the change that cvg_lookahead_next() has found */
 	CvgChange	change;
 	const CvgDescriptor *desc;
 	const CvgEntryHeader *header;
-	uint64		entry_number;
+	uint64		entry_number;	/* as cvg_lookahead_entry_number() will have it */
 
 	/* private */
 	CvgSlice	unread;
@@ -48,10 +55,15 @@ typedef struct CvgLookahead
 } CvgLookahead;
 
 /*
- * Iterate over the changes after the one that is being applied.  Call during apply, in a memory
- * context that is soon reset.  Takes no locks on user tables.
+ * Return a palloc'ed iterator over the changes after the one that is being applied.  Call during
+ * apply, in a memory context that is soon reset.
  */
 extern CvgLookahead *cvg_lookahead_begin(void);
+
+/*
+ * Decode the next change into *ahead.  Returns false if there is none.  Takes no locks on user
+ * tables.
+ */
 extern bool cvg_lookahead_next(CvgLookahead *ahead);
 
 #endif							/* CVG_APPLY_LOOKAHEAD_H */

@@ -1,21 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * prefetch.c
- *	  Read pages ahead of apply while it waits for the disk.
+ *	  Reading pages ahead of apply while it waits for the disk.
  *
- * The sessions of a peer read pages in parallel, and one process here applies what they wrote.  If
- * it reads one page at a time from a disk that takes a millisecond, it falls behind for good.  So
- * the pages of a batch of changes are requested together before the first of them is applied
- * (prefetch_pages.c).  That is only a hint to the operating system: apply does the same as without.
+ * The sessions of a peer read pages in parallel, but a single process here applies what they wrote.
+ * If it reads one page at a time from a disk that takes a millisecond, it falls behind for good.
+ * So apply_entry.c has the pages for a *batch* of changes requested together, before the first of
+ * them is applied (prefetch_pages.c).  That is only a hint to the operating system, and does not
+ * change what apply does.
  *
- * Looking up each row twice is wasted where pages come from the kernel's cache, so this is done
- * only while reads really wait.  Some of the changes that read pages are measured: time that has
- * passed and was not CPU time counts as waiting, if the process has given up the CPU by itself.  On
- * a busy machine it also loses the CPU to others, and that says nothing about the disk.  One slow
- * sample can be due to a lock, so it takes three in close succession.  Prefetching hides the waits,
- * so it stops after a while, and the next slow sample starts it again.
+ * Looking up each row twice is wasted where pages come from the kernel's cache, so we prefetch only
+ * while reads really wait.  To find out, we measure *samples* of the changes that read pages.  Time
+ * that has passed and was not CPU time counts as waiting, if the process has given up the CPU by
+ * itself.  On a busy machine it also loses the CPU to others, and that says nothing about the disk.
+ * One slow sample can be due to a lock, so it takes three in close succession to reach the *score*
+ * that starts prefetching.  Prefetching hides the waits, so it stops after a *stretch* of changes,
+ * and the next slow sample starts it again.
  *
- * Like the server's prefetching in recovery, it is off if maintenance_io_concurrency is 0.
+ * Like the server's prefetching in recovery, this is off if maintenance_io_concurrency is 0.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,7 +32,7 @@
 #include "replication/apply/prefetch.h"
 #include "replication/apply/prefetch_pages.h"
 
-/* Changes in a batch, and from the start of prefetching until it is tried without. */
+/* The number of changes in a batch, and in a stretch. */
 #define BATCH_CHANGES		128
 #define STRETCH_CHANGES		(128 * BATCH_CHANGES)
 
@@ -44,20 +46,23 @@
 #define SCORE_SLOW			32
 #define SCORE_TO_START		(SCORE_SLOW * 5 / 2)
 
+/* The state of prefetching in this process. */
 typedef struct Prefetcher
 {
 	int			score;
 	int			unsampled;		/* changes since the last sample */
-	int64		blocks;			/* that had been read by then */
+	int64		blocks;			/* blocks that had been read at the last sample */
 	int			stretch;		/* changes until prefetching stops; 0: it is off */
-	int			covered;		/* changes that are left of the batch */
-	uint64		last_entry;		/* the entry in which the batch ends */
+	int			covered;		/* changes that are left of the current batch */
+	uint64		last_entry;		/* number of the transaction in which the batch ends */
 	MemoryContext mcxt;			/* reset after each batch */
 } Prefetcher;
 
 static Prefetcher prefetcher;
 
-/* Microseconds that have passed without this process running, from an arbitrary start. */
+/*
+ * Return the microseconds that have passed without this process running, from an arbitrary start.
+ */
 static int64
 idle_time(void)
 {
@@ -77,7 +82,6 @@ count_sleeps(void)
 	return usage.ru_nvcsw;
 }
 
-/* Start to measure these changes, if it is their turn. */
 void
 cvg_read_sample_begin(CvgReadSample *sample, int changes)
 {
@@ -87,6 +91,8 @@ cvg_read_sample_begin(CvgReadSample *sample, int changes)
 	if (p->stretch > 0 || (p->unsampled += changes) < SAMPLE_EVERY)
 		return;
 	p->unsampled = 0;
+
+	/* nothing was read since the last sample, so save the system calls */
 	if (changes == 1 && p->blocks == pgBufferUsage.shared_blks_read)
 	{
 		p->score = Max(p->score - 1, 0);
@@ -96,7 +102,6 @@ cvg_read_sample_begin(CvgReadSample *sample, int changes)
 	*sample = (CvgReadSample) {changes, p->blocks, idle_time(), count_sleeps()};
 }
 
-/* Count the sample, and start prefetching if that was enough. */
 void
 cvg_read_sample_end(const CvgReadSample *sample)
 {
@@ -117,6 +122,8 @@ cvg_read_sample_end(const CvgReadSample *sample)
 		p->score = Max(p->score - 1, 0);
 	if (p->score < SCORE_TO_START)
 		return;
+
+	/* after the stretch, one slow sample is enough to start again */
 	p->score = SCORE_TO_START - 1;
 	if (maintenance_io_concurrency == 0)
 		return;
@@ -126,7 +133,6 @@ cvg_read_sample_end(const CvgReadSample *sample)
 		 STRETCH_CHANGES);
 }
 
-/* A batch ends early if some of its entries were not applied. */
 bool
 cvg_prefetch_is_due(void)
 {
@@ -135,10 +141,11 @@ cvg_prefetch_is_due(void)
 	if (likely(p->stretch == 0))
 		return false;
 	p->stretch--;
+
+	/* a batch ends early if some of its transactions were not applied */
 	return --p->covered <= 0 || cvg_lookahead_entry_number() > p->last_entry;
 }
 
-/* Prefetch for one batch, in a memory context of its own. */
 void
 cvg_prefetch(void)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * prefetch.h
- *	  Read pages ahead of apply while it waits for the disk.
+ *	  Reading pages ahead of apply while it waits for the disk.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,23 +10,34 @@
 
 #include "node/compat.h"
 
-/* Does the next change need cvg_prefetch() first?  Call once before each change. */
+/*
+ * Must cvg_prefetch() be called before the next change is applied?  Call exactly once before each
+ * change, since this counts them.
+ */
 extern bool cvg_prefetch_is_due(void);
 
-/* Request the pages of the next changes (lookahead.h).  Call between changes; leaves no locks. */
+/*
+ * Request the pages for a batch of the coming changes (lookahead.h).  Call between changes.  No
+ * locks are left.
+ */
 extern void cvg_prefetch(void);
 
-/* A measurement of how long some changes waited for reads. */
+/* The counters at the start of a measurement of how long some changes wait for reads. */
 typedef struct CvgReadSample
 {
-	int			changes;		/* 0: these are not measured */
-	int64		blocks;
-	int64		idle_us;
-	int64		sleeps;
+	int			changes;		/* how many are measured; 0: no measurement */
+	int64		blocks;			/* blocks read into shared buffers */
+	int64		idle_us;		/* time without the CPU */
+	int64		sleeps;			/* voluntary context switches */
 } CvgReadSample;
 
-/* Call these before and after applying some changes. */
+/* Call before applying this many changes.  Starts a measurement if one is due. */
 extern void cvg_read_sample_begin(CvgReadSample *sample, int changes);
+
+/*
+ * Call after applying the changes.  Ends the measurement, and turns prefetching on if reads are
+ * slow.
+ */
 extern void cvg_read_sample_end(const CvgReadSample *sample);
 
 #endif							/* CVG_APPLY_PREFETCH_H */

@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * prefetch_open.c
- *	  Open tables and read values for prefetching, without waits, errors or user code.
+ *	  Opening tables and decoding values for prefetching, without waits, errors or user code.
  *
- * Prefetching looks at changes that are not due yet, and may be working as the owner of another
- * table.  So it cannot use what apply uses: input functions raise errors and run the checks of
- * domains, and tuple routing waits for locks and evaluates expressions.  The functions here cover
- * built-in types and operator classes, and give up on everything else.
+ * Prefetching (prefetch.c) looks at changes that are not due yet, while the process may be working
+ * as the owner of another table.  So it cannot use what apply uses: input functions raise errors
+ * and run the checks of domains, and tuple routing waits for locks and evaluates expressions.  The
+ * functions here cover built-in types and operator classes, and give up on everything else.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,7 +42,11 @@ static List *opened = NIL;
  * ----------------------------------------------------------------
  */
 
-/* Find a relation of this batch, or try to lock and open it. */
+/*
+ * Return the batch's entry for a relation, and open the relation if this is the first call for it.
+ * Its "rel" is NULL if that would have to wait, or the relation is gone.  Sets *is_new if this call
+ * has opened it.
+ */
 static CvgPrefetchRel *
 open_relation(Oid relid, bool *is_new)
 {
@@ -68,8 +72,9 @@ open_relation(Oid relid, bool *is_new)
 }
 
 /*
- * What apply knows of a table.  One that it has open may have left the cache, as after ANALYZE,
- * and does not return there before the next transaction.
+ * Return our cached description of a replicated table, or NULL; we do not build one.  The tables
+ * that apply has open are searched too.  One of them may have left the cache, as after ANALYZE, and
+ * does not return there before the next transaction.
  */
 static CvgRel *
 find_info(Oid relid)
@@ -100,7 +105,10 @@ cvg_prefetch_open_table(Oid relid)
 	return table->rel != NULL ? table : NULL;
 }
 
-/* Is a support function the server's own?  Those of arrays, ranges and records call others. */
+/*
+ * Is a support function the server's own, and sure to call no user code?  Those of arrays, ranges
+ * and records call the functions of other types.
+ */
 static bool
 is_builtin(Oid function, Oid input_type)
 {
@@ -108,7 +116,10 @@ is_builtin(Oid function, Oid input_type)
 		(input_type == ANYENUMOID || get_typtype(input_type) == TYPTYPE_BASE);
 }
 
-/* Find the root of a btree, and make a search key for its leading plain, built-in columns. */
+/*
+ * Find the root of a btree, and set index->key to a search key for its leading plain columns.  The
+ * key stays NULL unless the index is valid and not empty, and has only built-in operator classes.
+ */
 static void
 prepare_index(CvgPrefetchRel *index)
 {
@@ -117,6 +128,7 @@ prepare_index(CvgPrefetchRel *index)
 	BTMetaPageData meta;
 	Buffer		buffer;
 
+	Assert(rel != NULL);
 	if (rel->rd_rel->relkind != RELKIND_INDEX || rel->rd_rel->relam != BTREE_AM_OID ||
 		!rel->rd_index->indisvalid)
 		return;
@@ -144,7 +156,6 @@ prepare_index(CvgPrefetchRel *index)
 	index->key->keysz = ncolumns;
 }
 
-/* The caller has opened the index's table. */
 CvgPrefetchRel *
 cvg_prefetch_open_index(Oid relid)
 {
@@ -156,7 +167,6 @@ cvg_prefetch_open_index(Oid relid)
 	return index->key != NULL ? index : NULL;
 }
 
-/* Open those indexes of a table that can be searched. */
 List *
 cvg_prefetch_indexes(CvgPrefetchRel *table)
 {
@@ -195,12 +205,13 @@ cvg_prefetch_forget_all(void)
  * ----------------------------------------------------------------
  */
 
-/* An unsigned integer of up to eight bytes in network byte order. */
+/* Return the unsigned integer in up to eight bytes of network byte order. */
 static uint64
 get_unsigned(const uint8 *bytes, size_t len)
 {
 	uint64		value = 0;
 
+	Assert(len <= sizeof(value));
 	for (size_t i = 0; i < len; i++)
 		value = value << 8 | bytes[i];
 	return value;
@@ -218,7 +229,10 @@ is_plain_text(CvgSlice bytes)
 	return pg_verify_mbstr(PG_UTF8, (const char *) bytes.data, (int) bytes.len, true);
 }
 
-/* Decode a finite numeric, after checking all that numeric_recv() would complain of. */
+/*
+ * Decode a finite numeric from its binary form.  Returns false for other values, and for all that
+ * numeric_recv() would complain of.
+ */
 static bool
 decode_numeric(CvgSlice bytes, Datum *result)
 {
@@ -239,7 +253,7 @@ decode_numeric(CvgSlice bytes, Datum *result)
 	return true;
 }
 
-/* Look up the label of an enum. */
+/* Look up the value of an enum that has this label.  Returns false if there is none. */
 static bool
 decode_label(Oid type, CvgSlice label, Datum *result)
 {
@@ -251,7 +265,6 @@ decode_label(Oid type, CvgSlice label, Datum *result)
 	return OidIsValid(DatumGetObjectId(*result));
 }
 
-/* The result is only compared and hashed, so ranges and type modifiers are not checked. */
 bool
 cvg_prefetch_decode(const CvgCodec *codec, CvgValue value, Datum *result)
 {
@@ -303,7 +316,11 @@ cvg_prefetch_decode(const CvgCodec *codec, CvgValue value, Datum *result)
  * ----------------------------------------------------------------
  */
 
-/* Pick the values of a table's partition key from the row's key; false if that is not possible. */
+/*
+ * Fill "values" with a table's partition key, taken from the values of a row's key.  Returns false
+ * if the partition key has an expression, a column outside the row's key, or a support function
+ * that is not built in.
+ */
 static bool
 get_partition_values(Relation rel, const CvgDescriptor *desc, const Datum *key, Datum *values)
 {
@@ -326,7 +343,7 @@ get_partition_values(Relation rel, const CvgDescriptor *desc, const Datum *key, 
 	return true;
 }
 
-/* The partition directly below a table that takes these values, or InvalidOid. */
+/* Return the partition directly below a table that accepts these values, or InvalidOid. */
 static Oid
 find_partition(Relation rel, Datum *values)
 {
@@ -337,6 +354,7 @@ find_partition(Relation rel, Datum *values)
 	bool		equal = false;
 	int			part;
 
+	Assert(rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE);
 	if (parts->nparts == 0)
 		return InvalidOid;
 	if (key->strategy == PARTITION_STRATEGY_HASH)
@@ -359,7 +377,6 @@ find_partition(Relation rel, Datum *values)
 	return part >= 0 ? parts->oids[part] : InvalidOid;
 }
 
-/* The result has its info, and is a heap. */
 CvgPrefetchRel *
 cvg_prefetch_route(CvgPrefetchRel *root, const Datum *key)
 {

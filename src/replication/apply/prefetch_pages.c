@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * prefetch_pages.c
- *	  Request the pages that some changes will need.
+ *	  Requesting the pages that a batch of coming changes will need.
  *
- * A change needs a chain of pages, each of which names the next: the levels of the key index, the
- * heap page, and then the levels of every index that gets a new entry.  A row state outside
- * the table has chains of its own.  A search follows its chain as far as the pages are in shared
- * buffers, requests the first one that is not, and joins a queue.  It continues when all others
- * have had their turn.  So a batch waits once for each link of the longest chain, and not once for
- * each page.  The last page of a chain is only requested.
+ * A change is another node's write to one row.  To apply it we need a chain of pages, each of which
+ * names the next: the levels of the key index, the heap page, and then the levels of every index
+ * that gets a new entry.  If the row's replication state is kept outside the table, that has chains
+ * of its own.  A *search* follows its chain as far as the pages are in shared buffers, requests the
+ * first page that is not, and joins a queue.  It continues when all other searches have had their
+ * turn.  So a batch waits once for each link of the longest chain, and not once for each page.  The
+ * last page of a chain is only requested.
  *
  * Concurrency.  Only one page is locked at a time, and its links may be outdated when they are
  * followed.  A page that was split or deleted meanwhile ends the search, or leads to a page that
@@ -32,7 +33,10 @@
 #include "utils/datum.h"
 #include "utils/snapmgr.h"
 
-/* Index entries of one key that are followed.  There are several until old versions are dead. */
+/*
+ * At most this many index entries of one key are followed.  A key has several until its old row
+ * versions are dead.
+ */
 #define MAX_VERSIONS	4
 
 /* What a change says about a column. */
@@ -51,19 +55,21 @@ typedef struct NewRow
 	Datum	   *values;
 } NewRow;
 
+/* A descent through one index, and possibly on to the heap. */
 typedef struct Search
 {
 	CvgPrefetchRel *index;
-	CvgPrefetchRel *table;		/* NULL if the search ends with the leaf */
-	NewRow	   *row;			/* of an update, whose search goes on after the heap page */
+	CvgPrefetchRel *table;		/* the index's table; NULL if the search ends with the leaf */
+	NewRow	   *row;			/* the new values of an update, whose search goes on after the heap
+								 * page; or NULL */
 	BTScanInsert key;
-	bool		or_next;		/* entries after the key will do, as for a pack of states */
+	bool		or_next;		/* the first entry at or after the key will do */
 	BlockNumber block;			/* the next page of the index ... */
 	uint32		level;			/* ... and its level */
 	ItemPointerData tid;		/* valid once the next page is the heap's */
 } Search;
 
-/* How the columns of a descriptor fit a table here. */
+/* How the columns of a descriptor, the table definition of a change, correspond to our table. */
 typedef struct Source
 {
 	const CvgDescriptor *desc;
@@ -71,10 +77,14 @@ typedef struct Source
 	int		   *local;			/* column there -> column here, or -1 */
 } Source;
 
+/* The Sources of this batch. */
 static List *sources = NIL;
 static List *queue = NIL;		/* searches whose next page has been requested */
 
-/* Start to read a page; returns true if it is in shared buffers already. */
+/*
+ * Start to read a page, without waiting.  Returns true if it is in shared buffers already.  A block
+ * beyond the end of the relation is ignored.
+ */
 static bool
 request_page(CvgPrefetchRel *rel, BlockNumber block)
 {
@@ -92,7 +102,10 @@ request_page(CvgPrefetchRel *rel, BlockNumber block)
  * ----------------------------------------------------------------
  */
 
-/* The first item of a locked page that is not less than the key, or the one past its last. */
+/*
+ * Return the first item of a locked btree page that is not less than the key, or the offset after
+ * its last item.
+ */
 static OffsetNumber
 find_item(const Search *search, Page page)
 {
@@ -111,7 +124,10 @@ find_item(const Search *search, Page page)
 	return low;
 }
 
-/* Collect the heap TIDs of the key from a locked leaf, and return their number. */
+/*
+ * Store the heap TIDs for the key from a locked leaf page in "tids", at most MAX_VERSIONS, and
+ * return their number.
+ */
 static int
 read_leaf(const Search *search, Page page, ItemPointerData *tids)
 {
@@ -133,7 +149,9 @@ read_leaf(const Search *search, Page page, ItemPointerData *tids)
 	return n;
 }
 
-/* Request the heap pages that a leaf names.  An update goes on to each of them. */
+/*
+ * Request the heap pages of n TIDs.  For an update, queue a search that continues at each of them.
+ */
 static void
 request_rows(const Search *search, const ItemPointerData *tids, int n)
 {
@@ -151,7 +169,11 @@ request_rows(const Search *search, const ItemPointerData *tids, int n)
 	}
 }
 
-/* Read the search's next page of the index.  Returns true if it leads to another one. */
+/*
+ * Read the search's next index page.  For an inner page, advance the search to the child and return
+ * true.  For a leaf, request the heap pages and return false.  Also returns false if the page is no
+ * longer what its parent said.
+ */
 static bool
 read_index_page(Search *search)
 {
@@ -182,7 +204,10 @@ read_index_page(Search *search)
 	return descends;
 }
 
-/* Descend as far as the pages are in shared buffers. */
+/*
+ * Advance a search as far as its pages are in shared buffers.  Request the first one that is not,
+ * and queue the search if it has to read that page.
+ */
 static void
 descend(Search *search)
 {
@@ -200,13 +225,17 @@ descend(Search *search)
 	} while (read_index_page(search));
 }
 
-/* A search from the root for the leading columns of an index.  nulls may be NULL. */
+/*
+ * Return a new search from the root, for values of the first n columns of an index.  "nulls" may be
+ * NULL.
+ */
 static Search *
 new_search(CvgPrefetchRel *index, const Datum *values, const bool *nulls, int n)
 {
 	Size		size = offsetof(BTScanInsertData, scankeys) + n * sizeof(ScanKeyData);
 	Search	   *search = palloc(sizeof(Search));
 
+	Assert(n > 0 && n <= INDEX_MAX_KEYS);
 	*search = (Search) {.index = index,.block = index->root,.level = index->root_level};
 	ItemPointerSetInvalid(&search->tid);
 	search->key = memcpy(palloc(size), index->key, size);
@@ -225,7 +254,10 @@ new_search(CvgPrefetchRel *index, const Datum *values, const bool *nulls, int n)
  * ----------------------------------------------------------------
  */
 
-/* Get a column of the new version: from the change, or else from the old one, which may be NULL. */
+/*
+ * Get a column of the new row version: from the change, or else from the old version "old", which
+ * is NULL for an insert.  Returns false if the value is unknown, or stored out of line.
+ */
 static bool
 get_new_value(const NewRow *row, HeapTuple old, TupleDesc desc, AttrNumber attnum,
 			  Datum *value, bool *isnull)
@@ -241,7 +273,10 @@ get_new_value(const NewRow *row, HeapTuple old, TupleDesc desc, AttrNumber attnu
 		!VARATT_IS_EXTERNAL(DatumGetPointer(*value));
 }
 
-/* Request the leaf of each index where the new version's entry belongs. */
+/*
+ * Start a search in each index of the table, for the leaf where the entry of the new row version
+ * belongs.  "old" is NULL for an insert.
+ */
 static void
 request_entries(CvgPrefetchRel *table, const NewRow *row, HeapTuple old)
 {
@@ -268,7 +303,7 @@ request_entries(CvgPrefetchRel *table, const NewRow *row, HeapTuple old)
 	}
 }
 
-/* Does the change give an indexed column another value? */
+/* May the change give an indexed column another value than it has in "old"? */
 static bool
 changes_indexed_column(const NewRow *row, HeapTuple old, TupleDesc desc)
 {
@@ -290,7 +325,10 @@ changes_indexed_column(const NewRow *row, HeapTuple old, TupleDesc desc)
 	return false;
 }
 
-/* Read the row that an update replaces.  Unless the update will be HOT, all indexes are written. */
+/*
+ * Read the row that an update will replace.  Unless the update is likely to be HOT, start the
+ * searches for its new index entries.
+ */
 static void
 read_row(Search *search)
 {
@@ -301,6 +339,7 @@ read_row(Search *search)
 	HeapTuple	old = NULL;
 	bool		has_room = false;
 
+	Assert(search->row != NULL);
 	LockBuffer(buffer, BUFFER_LOCK_SHARE);
 	if (heap_hot_search_buffer(&search->tid, rel, buffer, SnapshotSelf, &found, NULL, true))
 	{
@@ -319,7 +358,10 @@ read_row(Search *search)
  * ----------------------------------------------------------------
  */
 
-/* Match a descriptor with the table of its name.  Columns must agree in name and type. */
+/*
+ * Return the Source for a descriptor, and build it if this batch has none yet.  The table is found
+ * by its name, and columns must agree in name and type.
+ */
 static const Source *
 find_source(const CvgDescriptor *desc)
 {
@@ -353,7 +395,7 @@ find_source(const CvgDescriptor *desc)
 	return source;
 }
 
-/* Decode the key of a change; false if that is not possible. */
+/* Decode the key of a change into *key.  Returns false if that is not possible. */
 static bool
 decode_key(const CvgRel *info, const CvgChange *change, CvgKey *key)
 {
@@ -382,7 +424,7 @@ is_indexed(CvgPrefetchRel *table, AttrNumber attnum)
 	return false;
 }
 
-/* Decode the indexed columns that a change carries. */
+/* Return the values that a change carries for indexed columns. */
 static NewRow *
 decode_row(const Source *source, CvgPrefetchRel *table, const CvgChange *change)
 {
@@ -409,7 +451,10 @@ decode_row(const Source *source, CvgPrefetchRel *table, const CvgChange *change)
 	return row;
 }
 
-/* Request the pages where apply looks first (storage/table/rowhints.h). */
+/*
+ * Request the pages where shared memory says that a row or its state was last seen, since apply
+ * looks there first (storage/table/rowhints.h).
+ */
 static void
 request_hinted(CvgPrefetchRel *table, CvgHinted what, Oid relid, int64 keyhash)
 {
@@ -420,7 +465,10 @@ request_hinted(CvgPrefetchRel *table, CvgHinted what, Oid relid, int64 keyhash)
 		(void) request_page(table, ItemPointerGetBlockNumber(&places[i]));
 }
 
-/* Start a search in one of our tables.  Returns that table, or NULL. */
+/*
+ * Start a search for n values in an index of one of this extension's tables.  Returns that table,
+ * or NULL if it cannot be searched now.
+ */
 static CvgPrefetchRel *
 search_own_table(Oid relid, Oid indexid, const Datum *values, int n, bool or_next)
 {
@@ -437,7 +485,11 @@ search_own_table(Oid relid, Oid indexid, const Datum *values, int n, bool or_nex
 	return table;
 }
 
-/* Start the searches for a row's state: in converge.states, and in each layer of packs. */
+/*
+ * Start the searches for a row's state outside its table.  That is either in converge.states, or
+ * packed with others in one of the layers of converge.state_packs, which are indexed by ranges of
+ * key hashes.
+ */
 static void
 search_state(CvgRel *rel, int64 keyhash)
 {
@@ -473,7 +525,6 @@ search_row(CvgPrefetchRel *table, const CvgKey *key, int64 keyhash, NewRow *row)
 	descend(search);
 }
 
-/* Forget what an error has left of the previous batch. */
 void
 cvg_prefetch_batch_begin(void)
 {
@@ -481,7 +532,6 @@ cvg_prefetch_batch_begin(void)
 	cvg_prefetch_forget_all();
 }
 
-/* Start the searches of a change. */
 void
 cvg_prefetch_batch_add(const CvgDescriptor *desc, const CvgChange *change)
 {
@@ -507,10 +557,10 @@ cvg_prefetch_batch_add(const CvgDescriptor *desc, const CvgChange *change)
 		search_state(table->info, keyhash);
 }
 
-/* Continue the searches in the order in which their pages were requested, until all have ended. */
 void
 cvg_prefetch_batch_finish(void)
 {
+	/* take the searches in the order of their requests; the queue grows meanwhile */
 	for (int i = 0; i < list_length(queue); i++)
 	{
 		Search	   *search = list_nth(queue, i);
