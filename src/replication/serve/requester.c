@@ -5,7 +5,7 @@
  *
  * This is the default implementation of requester.h.  We only wait for the socket to become
  * readable, and leave the reading to the server.  Input that is already in the buffers of TLS is
- * therefore not noticed until the peer sends its next heartbeat.
+ * therefore not noticed until the next heartbeat.
  *
  *-------------------------------------------------------------------------
  */
