@@ -20,7 +20,7 @@
 #include "commands/trigger.h"
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
-#include "postmaster/bgworker.h"
+#include "node/backend/worker_xact.h"
 #include "replication/logicalworker.h"
 #include "replication/origin.h"
 
@@ -32,16 +32,9 @@ cvg_is_subscriber(void)
 	return replorigin_session_origin != InvalidRepOriginId || IsLogicalWorker();
 }
 
-/* Is this process one of pg_converge's background workers? */
-static bool
-is_own_worker(void)
-{
-	return MyBgworkerEntry != NULL && strcmp(MyBgworkerEntry->bgw_library_name, "pg_converge") == 0;
-}
-
 bool
 cvg_acts_as_replica(void)
 {
 	return SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
-		(!cvg_always_capture || cvg_is_applying() || cvg_is_subscriber() || is_own_worker());
+		(!cvg_always_capture || cvg_is_applying() || cvg_is_subscriber() || cvg_is_worker());
 }
