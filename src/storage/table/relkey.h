@@ -107,6 +107,13 @@ cvg_rel_key_text(CvgRel *rel, CvgSlice key)
 	return cvg_rel_key_is_unreadable(rel, key) ? key : cvg_rel_unreadable_key(rel, key);
 }
 
+/* Return ordinary key bytes for the key of a tombstone or quarantined row, in either form. */
+static inline CvgSlice
+cvg_rel_ordinary_key(const CvgRel *rel, CvgSlice stored)
+{
+	return cvg_rel_key_is_unreadable(rel, stored) ? cvg_rel_unreadable_key_values(stored) : stored;
+}
+
 /*
  * Try to decode ordinary key bytes, in a subtransaction.  Returns NULL, or why the key is
  * unreadable.

@@ -119,7 +119,7 @@ relog_shelf(CvgRel *root, CvgShelf shelf)
 
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
-		(void) log_shelved_row(root, row.key);
+		(void) log_shelved_row(root, cvg_rel_ordinary_key(root, row.key));
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(mcxt);
 	}

@@ -237,7 +237,8 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 	Datum		values[CVG_MAX_KEY_COLUMNS];
 	List	   *members = NIL;
 	int			nest = cvg_rel_codec_enter(rel);
-	bool		unreadable = cvg_rel_try_key(rel, key, values) != NULL;
+	bool		unreadable = cvg_rel_key_is_unreadable(rel, key) ||
+		cvg_rel_try_key(rel, key, values) != NULL;
 
 	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !unreadable; i++)

@@ -105,6 +105,8 @@ $a->sql("INSERT INTO o SELECT i, s, 1, 'a' FROM unnest('{1,2,5000000000}'::bigin
 quarantined_ok($b, join("\n", 'value column "id": value "5000000000" is out of range for type integer',
 	('value column "s": invalid input value for enum public.size: "l"') x 4), 'rows are quarantined for whose key there is no value');
 is($b->sql('SELECT id, s FROM o ORDER BY id'), "1|s\n2|s", 'the others are there');
+is($b->sql('SELECT count(*), count(key), count(detail) FROM converge.quarantined_rows'), '5|0|5', 'the view lists them, without keys');
+unlike(($b->try(q{SELECT converge.discard('o', '{"id": 7, "s": "m"}')}))[2], qr/damaged/, 'and they do not keep discard() from looking for another row');
 $a->sql("UPDATE o SET n = 2; DELETE FROM o WHERE id = 2; DELETE FROM o WHERE id = 1 AND s = 'l'; INSERT INTO o VALUES (1, 'l', 3, 'again');
 	UPDATE o SET n = 5000000000 WHERE id = 1 AND s = 's'; UPDATE op SET n = 2");
 quarantined_ok($b, join("\n", 'value column "id": value "5000000000" is out of range for type integer',
