@@ -27,6 +27,7 @@
 #include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
 #include "schema/ids/range.h"
+#include "storage/table/codec.h"
 #include "storage/table/user_tables.h"
 #include "utils/inval.h"
 
@@ -45,6 +46,7 @@ typedef struct IdColumns
 	uint64		version;		/* cvg_sequences_version; 0 after an invalidation */
 	bool		is_marks;		/* the table is converge.sequence_marks */
 	List	   *columns;		/* of IdColumn, in TopMemoryContext */
+	IdColumn	key;			/* its sequence is yet to be found by name; attnum 0: none */
 } IdColumns;
 
 /* The cache of IdColumns. */
@@ -93,11 +95,11 @@ sequence_by_name(Oid root, const char *column)
 
 /*
  * Return the sequence of a column of rel, or InvalidOid.  That is the sequence in its default, else
- * the one that it owns, else for a single-column primary key a guess by name.  root is the
- * replicated table that rel belongs to, and "owned" lists the sequences that root owns.
+ * the one that it owns.  A single-column primary key with neither is stored in entry->key.  root is
+ * the replicated table that rel belongs to, and "owned" lists the sequences that root owns.
  */
 static Oid
-sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
+sequence_of(IdColumns *entry, Relation rel, Oid root, Form_pg_attribute att, List *owned)
 {
 	Node	   *expr = att->attidentity ? NULL : build_column_default(rel, att->attnum);
 	int			key;
@@ -113,14 +115,30 @@ sequence_of(Relation rel, Oid root, Form_pg_attribute att, List *owned)
 	}
 	if (bms_get_singleton_member(RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY),
 								 &key) && key + FirstLowInvalidHeapAttributeNumber == att->attnum)
-		return sequence_by_name(root, NameStr(att->attname));
+		entry->key = (IdColumn) {att->attnum, getBaseType(att->atttypid)};
 	return InvalidOid;
 }
 
 /*
- * Fill the cache entry of a table or partition with its id columns.  Anybody can name any sequence
- * in a default, so a sequence counts only if the table owns it or the table's owner may set it.
+ * Add a column to a cache entry if it has a sequence.  Anybody can name any sequence in a default,
+ * so a sequence counts only if the table owns it or the table's owner may set it.
  */
+static void
+add_column(IdColumns *entry, Relation rel, IdColumn column, List *owned)
+{
+	MemoryContext caller;
+
+	if (get_rel_relkind(column.sequence) != RELKIND_SEQUENCE ||
+		(!list_member_oid(owned, column.sequence) &&
+		 pg_class_aclcheck(column.sequence, rel->rd_rel->relowner, ACL_UPDATE) != ACLCHECK_OK))
+		return;
+	caller = MemoryContextSwitchTo(TopMemoryContext);
+	entry->columns = lappend(entry->columns,
+							 memcpy(palloc_object(IdColumn), &column, sizeof(column)));
+	MemoryContextSwitchTo(caller);
+}
+
+/* Fill the cache entry of a table or partition with its id columns. */
 static void
 find_columns(IdColumns *entry, Relation rel, Oid root)
 {
@@ -128,29 +146,26 @@ find_columns(IdColumns *entry, Relation rel, Oid root)
 
 	list_free_deep(entry->columns);
 	entry->columns = NIL;
+	entry->key.attnum = InvalidAttrNumber;
 	entry->is_marks = cvg_is_marks_table(root);
 	cvg_foreach_column(att, rel)
 	{
 		IdColumn	column = {att->attnum, getBaseType(att->atttypid)};
-		MemoryContext caller;
 
 		if (att->attgenerated || !cvg_is_id_type(column.type))
 			continue;
-		column.sequence = sequence_of(rel, root, att, owned);
-		if (get_rel_relkind(column.sequence) != RELKIND_SEQUENCE ||
-			(!list_member_oid(owned, column.sequence) &&
-			 pg_class_aclcheck(column.sequence, rel->rd_rel->relowner, ACL_UPDATE) != ACLCHECK_OK))
-			continue;
-		caller = MemoryContextSwitchTo(TopMemoryContext);
-		entry->columns = lappend(entry->columns,
-								 memcpy(palloc_object(IdColumn), &column, sizeof(column)));
-		MemoryContextSwitchTo(caller);
+		column.sequence = sequence_of(entry, rel, root, att, owned);
+		add_column(entry, rel, column, owned);
 	}
 }
 
-/* Return the cached id columns of a table or partition.  root is its replicated table. */
+/*
+ * Return the cached id columns of a table or partition, for a write of "row" over "old" (or NULL).
+ * root is its replicated table.  Guessing a key's sequence by name takes several catalog searches,
+ * so it waits for the first write of a new key.
+ */
 static const IdColumns *
-columns_of(Relation rel, Oid root)
+columns_of(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
 	static IdColumns *entry = NULL;
 	Oid			relid = RelationGetRelid(rel);
@@ -170,6 +185,13 @@ columns_of(Relation rel, Oid root)
 	{
 		find_columns(entry, rel, root);
 		entry->version = version;
+	}
+	if (entry->key.attnum != InvalidAttrNumber &&
+		(old == NULL || !cvg_slot_same(old, row, entry->key.attnum)))
+	{
+		entry->key.sequence = sequence_by_name(root, get_attname(relid, entry->key.attnum, false));
+		add_column(entry, rel, entry->key, NIL);
+		entry->key.attnum = InvalidAttrNumber;
 	}
 	return entry;
 }
@@ -254,7 +276,7 @@ move_past_written_id(CvgSequence *seq, int64 id, int64 bound)
 void
 cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
-	foreach_ptr(IdColumn, column, columns_of(rel, root)->columns)
+	foreach_ptr(IdColumn, column, columns_of(rel, root, old, row)->columns)
 	{
 		int64		id;
 		CvgSequence *seq = sequence_of_new_id(column, old, row, &id);
@@ -269,7 +291,7 @@ cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 void
 cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row)
 {
-	const IdColumns *table = columns_of(rel, root);
+	const IdColumns *table = columns_of(rel, root, old, row);
 
 	if (table->is_marks && old == NULL)
 	{

@@ -24,6 +24,11 @@
  * the version found must have the key.  It is then the row that the index would have led to,
  * since two are never visible at once.  If there is none, we ask the index.
  *
+ * Long chains.  A row that is written all the time has a hundred versions before its page is
+ * pruned.  So each process remembers where it has last found a few rows within their chains, and
+ * goes on from there.  That is as safe as a hint, since the version found must be visible and have
+ * the key.
+ *
  * Concurrency.  A hint is one word, read and written atomically.
  *
  * Crash.  Shared memory starts again without hints.
@@ -36,6 +41,7 @@
 #include "node/catalog/meta.h"
 #include "node/shmem.h"
 #include "storage/table/rowhints.h"
+#include "utils/snapmgr.h"
 
 /* Keys of a run. */
 #define RUN_SHIFT		3
@@ -49,6 +55,17 @@
 #define HASH_BITS		(32 - OFFSET_BITS - RUN_SHIFT)
 
 StaticAssertDecl(MaxOffsetNumber < 1 << OFFSET_BITS, "line pointers fit");
+
+/* The version of a row that this process has last found, if that was not the first of its chain. */
+typedef struct Shortcut
+{
+	Oid			relid;
+	ItemPointerData root;
+	OffsetNumber offset;
+	TransactionId xmin;			/* tells it from later tuples at that offset */
+} Shortcut;
+
+static Shortcut shortcuts[256];
 
 /* The word for a key or for its run; *mark tells its hints from others in that word. */
 static pg_atomic_uint64 *
@@ -102,12 +119,56 @@ cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places
 	return n;
 }
 
+/* Search a chain from the version of a shortcut on.  The caller has locked the buffer. */
+static bool
+take_shortcut(const Shortcut *shortcut, Relation rel, Buffer buffer, Snapshot snapshot,
+			  HeapTuple tuple)
+{
+	Page		page = BufferGetPage(buffer);
+	ItemPointerData tid;
+	ItemId		item;
+
+	if (shortcut->offset > PageGetMaxOffsetNumber(page))
+		return false;
+	item = PageGetItemId(page, shortcut->offset);
+	if (!ItemIdIsNormal(item))
+		return false;
+	ItemPointerSet(&tid, ItemPointerGetBlockNumber(&shortcut->root), shortcut->offset);
+	*tuple = (HeapTupleData) {ItemIdGetLength(item), tid, shortcut->relid,
+							  (HeapTupleHeader) PageGetItem(page, item)};
+
+	/* a search that is not the first call begins with the next version */
+	return HeapTupleHeaderGetRawXmin(tuple->t_data) == shortcut->xmin &&
+		(HeapTupleSatisfiesVisibility(tuple, snapshot, buffer) ||
+		 heap_hot_search_buffer(&tid, rel, buffer, snapshot, tuple, NULL, false));
+}
+
+/* Find the version in a chain that the snapshot sees.  The caller has locked the buffer. */
+static bool
+search_chain(Relation rel, Buffer buffer, ItemPointerData root, Snapshot snapshot, HeapTuple tuple)
+{
+	Oid			relid = RelationGetRelid(rel);
+	Shortcut   *shortcut = &shortcuts[(murmurhash32(relid + ItemPointerGetBlockNumber(&root)) +
+									   ItemPointerGetOffsetNumber(&root)) % lengthof(shortcuts)];
+	ItemPointerData tid = root;
+
+	if (!(shortcut->relid == relid && ItemPointerEquals(&shortcut->root, &root) &&
+		  take_shortcut(shortcut, rel, buffer, snapshot, tuple)) &&
+		!heap_hot_search_buffer(&tid, rel, buffer, snapshot, tuple, NULL, true))
+		return false;
+	if (HeapTupleIsHeapOnly(tuple))
+		*shortcut = (Shortcut) {relid, root, ItemPointerGetOffsetNumber(&tuple->t_self),
+								HeapTupleHeaderGetRawXmin(tuple->t_data)};
+	return true;
+}
+
 Buffer
 cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room, HeapTuple tuple)
 {
 	Buffer		buffer;
 	bool		found;
 
+	Assert(!IsMVCCSnapshot(snapshot));
 	if (rel->rd_tableam != GetHeapamTableAmRoutine() ||
 		!cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
 		return InvalidBuffer;
@@ -116,7 +177,7 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 	if (found)
 	{
 		LockBuffer(buffer, BUFFER_LOCK_SHARE);
-		found = heap_hot_search_buffer(&place, rel, buffer, snapshot, tuple, NULL, true);
+		found = search_chain(rel, buffer, place, snapshot, tuple);
 		LockBuffer(buffer, BUFFER_LOCK_UNLOCK);
 	}
 	if (found)

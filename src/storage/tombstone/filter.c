@@ -30,6 +30,7 @@
 #include "storage/tombstone/storage.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/memutils.h"
+#include "utils/snapmgr.h"
 
 /*
  * Looks in vain before the first survey of a table, and how many tombstones can be read in the time
@@ -166,6 +167,16 @@ survey_allows(const CvgShelfKey *key)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Return the hash under which the shared filter has a key.  All unreadable keys of a table share
+ * one, so that the filter can say that there are none.
+ */
+static inline int64
+filter_hash(int64 keyhash)
+{
+	return keyhash >= CVG_ODD_KEYHASH && keyhash <= CVG_ODD_KEYHASH_END ? CVG_ODD_KEYHASH : keyhash;
+}
+
 void
 cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 {
@@ -173,15 +184,15 @@ cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 
 	if (survey != NULL && survey->bits != NULL)
 		(void) survey_key(&(CvgKeyedRow) {keyhash, relid}, survey);
-	cvg_key_filter_add(db, CVG_FILTER_TOMBSTONES, relid, keyhash);
+	cvg_key_filter_add(db, CVG_FILTER_TOMBSTONES, relid, filter_hash(keyhash));
 }
 
 /* Does the shared filter, or a survey of this transaction, say that the key has no tombstone? */
 static inline bool
 is_excluded(CvgDb *db, const CvgShelfKey *key)
 {
-	return cvg_key_filter_excludes(db, CVG_FILTER_TOMBSTONES, key->relid, key->keyhash) ||
-		!survey_allows(key);
+	return cvg_key_filter_excludes(db, CVG_FILTER_TOMBSTONES, key->relid,
+								   filter_hash(key->keyhash)) || !survey_allows(key);
 }
 
 /*
@@ -210,6 +221,34 @@ cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 		return true;
 	if (unlikely(cvg_check_caches))
 		check_excluded(db, *key);
+	return false;
+}
+
+/* For converge.check_caches: search for the tombstones of a table's unreadable keys. */
+static void
+check_no_unreadable(CvgDb *db, Oid relid)
+{
+	uint64		version = cvg_key_filter_version(db, CVG_FILTER_TOMBSTONES);
+	CvgShelfScan scan;
+	bool		found;
+
+	cvg_shelf_begin(&scan, CVG_TOMBSTONES, relid, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END,
+					SnapshotSelf);
+	found = cvg_shelf_next(&scan);
+	cvg_shelf_end(&scan);
+	if (found && cvg_key_filter_excludes(db, CVG_FILTER_TOMBSTONES, relid, CVG_ODD_KEYHASH) &&
+		version == cvg_key_filter_version(db, CVG_FILTER_TOMBSTONES))
+		cvg_report_wrong_cache("filter of tombstones", relid, "An unreadable key has a tombstone.");
+}
+
+/* May a table have a tombstone of an unreadable key?  Such a tombstone never waits in memory. */
+bool
+cvg_unreadable_grave_possible(CvgDb *db, Oid relid)
+{
+	if (!cvg_key_filter_excludes(db, CVG_FILTER_TOMBSTONES, relid, CVG_ODD_KEYHASH))
+		return true;
+	if (unlikely(cvg_check_caches))
+		check_no_unreadable(db, relid);
 	return false;
 }
 
@@ -262,7 +301,7 @@ add_key(const CvgKeyedRow *row, void *arg)
 {
 	BlockKeys  *keys = arg;
 
-	cvg_key_filter_add(keys->db, CVG_FILTER_TOMBSTONES, row->relid, row->keyhash);
+	cvg_key_filter_add(keys->db, CVG_FILTER_TOMBSTONES, row->relid, filter_hash(row->keyhash));
 	keys->count++;
 	return true;
 }

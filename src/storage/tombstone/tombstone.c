@@ -292,7 +292,8 @@ cvg_shelf_any_quarantined(Oid relid, uint64 *none)
 	if (quarantined == *none)
 		return false;
 	if ((!quarantine_is_empty(relid, quarantined) && cvg_shelf_maybe_quarantined(relid, NULL)) ||
-		cvg_shelf_has(CVG_TOMBSTONES, relid, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL))
+		(cvg_unreadable_grave_possible(cvg_db(), relid) &&
+		 cvg_shelf_has(CVG_TOMBSTONES, relid, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL)))
 		return true;
 	*none = quarantined;
 	return false;

@@ -98,6 +98,7 @@ extern bool cvg_grave_written(const CvgKeyedRow *row, void *arg);	/* a CvgKeyedR
  */
 extern bool cvg_grave_possible(CvgDb *db, const CvgShelfKey *key);
 extern void cvg_grave_missed(CvgDb *db, const CvgShelfKey *key);
+extern bool cvg_unreadable_grave_possible(CvgDb *db, Oid relid);
 
 /* For the manager: make the filter if there is none, or a better one is worth it. */
 extern void cvg_graves_learn(CvgDb *db);
