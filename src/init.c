@@ -20,6 +20,7 @@
 #include "node/guc.h"
 #include "node/peer/inbound.h"
 #include "node/shmem.h"
+#include "node/shmem/activity.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
@@ -58,7 +59,8 @@ extern PGDLLEXPORT void _PG_init(void);
 static CvgDbArea *const db_areas[] = {
 	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
-	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area
+	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area,
+	&cvg_activity_area
 };
 
 void

@@ -3,6 +3,8 @@
  */
 #include "sim.h"
 
+#include "core/log/horizon.h"
+
 /* It was told that all writes of id up to horizon are in entries up to seq. */
 void
 check_claim(int id, CvgStamp horizon, int64 seq, const char *who)
@@ -41,6 +43,19 @@ check_told_progress(Node *node, const ReportJob *job)
 	}
 }
 
+/* If the node crashed now, peers must not ignore its next reports, whatever its clock says then. */
+static void
+check_number_lasts(const Node *node, CvgStamp number)
+{
+	CvgStamp	stored = node->shm.first_number;
+
+	for (int i = 0; i < w.nids; i++)
+		stored = Max(stored, node->disk.stamp[i]);
+	if (number > cvg_resume_stamp(stored, node->disk.ceiling, 0))
+		fail(-1, "%s sends a report with the number " INT64_FORMAT ", which a crash would lose",
+			 node->name, number);
+}
+
 void
 check_note_report(Node *node, const ReportJob *job)
 {
@@ -49,6 +64,7 @@ check_note_report(Node *node, const ReportJob *job)
 	told->generation = job->generation;
 	told->id = job->id;
 	memcpy(told->progress, job->progress, sizeof(told->progress));
+	check_number_lasts(node, job->generation);
 }
 
 /*

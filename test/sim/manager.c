@@ -141,6 +141,7 @@ publish_load(Node *node)
 	shm->ceiling = db->ceiling;
 	stamp_observe(node, cvg_resume_stamp(highest_stamp(db, last_stamp), MUTANT(M_NO_CEILING) ? 0 : db->ceiling,
 										 node->saved_ceiling == db->ceiling ? node->saved_stamp : 0));
+	shm->first_number = shm->last_number = shm->hlc;
 	if (!MUTANT(M_SAVED_STAMP_KEPT))
 		node->saved_stamp = 0;
 	shm->deps_logged = shm->stable_logged = 0;

@@ -34,6 +34,29 @@ time_for_reports(Node *node)
 		cvg_time_for_reports(wall_clock(node), node->shm.ceiling);
 }
 
+/* Return the largest stamp that is on disk when the next report is sent. */
+CvgStamp
+stored_stamp(const Node *node)
+{
+	CvgStamp	stored = node->shm.ceiling;
+
+	for (int i = 0; i < w.nids; i++)
+		stored = Max(stored, node->shm.stamp[i]);
+	return stored;
+}
+
+/* Return a new number for a report or a question. */
+CvgStamp
+report_number(Node *node)
+{
+	Shm		   *shm = &node->shm;
+
+	shm->hlc = cvg_hlc_next(shm->hlc, time_for_reports(node));
+	shm->last_number = MUTANT(M_NUMBER_UNSTORED) ? shm->hlc :
+		cvg_next_report_number(shm->last_number, shm->hlc, stored_stamp(node));
+	return shm->last_number;
+}
+
 void
 stamp_observe(Node *node, CvgStamp seen)
 {
@@ -235,7 +258,7 @@ report_step(Node *node, ReportJob *job, int64 *delay)
 	{
 		case 0:
 			job->id = node->mem.self;
-			job->generation = node->shm.hlc = cvg_hlc_next(node->shm.hlc, time_for_reports(node));
+			job->generation = report_number(node);
 			own_echoes(node, job->generation, job->echoes);
 			job->obituaries = obituary_sum(node);
 			return false;

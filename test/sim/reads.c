@@ -81,7 +81,6 @@ pulls(const Member *m)
 void
 own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 {
-	CvgStamp	stored = node->shm.ceiling;
 	bool		wants = false;
 	int			i;
 
@@ -98,9 +97,7 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 		if (m->asks != 0)
 			echoes[i] = m->generation;
 	}
-	for (i = 0; i < w.nids; i++)
-		stored = Max(stored, node->shm.stamp[i]);
-	if (!wants || !cvg_stamp_lasts(generation, stored, wall_clock(node)))
+	if (!wants || !cvg_stamp_lasts(generation, stored_stamp(node), wall_clock(node)))
 		return;
 	echoes[node->index] = Max(node->shm.asked, CVG_ASKS_NOTHING);
 	cvg_marks_add(&node->shm.marks, generation, w.now, 100 * MS);
@@ -366,7 +363,8 @@ ask(Reader *r)
 	r->waits = true;
 	if (r->level == CVG_LEVEL_ONE)
 		return;
-	r->poll.stamp = stamp_draw(node);
+	(void) stamp_draw(node);
+	r->poll.stamp = report_number(node);
 	node->shm.asked = Max(node->shm.asked, r->poll.stamp);
 	r->poll.kick = ++node->shm.kick;
 	broadcast(node);

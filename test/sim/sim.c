@@ -43,6 +43,7 @@ static const struct
 	{"serve-before-flush", (1u << F_CRASH) | (1u << F_ASYNC) | (1u << F_SLOW_DISK), true},
 	{"no-ceiling", (1u << F_CRASH) | (1u << F_CLOCK_JUMP) | (1u << F_ASYNC), false},
 	{"ceiling-idle", ~0u, false},
+	{"number-unstored", ~0u, false},
 	{"saved-stamp-kept", (1u << F_CRASH) | (1u << F_CLOCK_JUMP), false},
 	{"no-deps", ~0u, false},
 	{"said-early", ~0u, false},
@@ -555,7 +556,7 @@ static void
 config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 {
 	config_from_seed(cfg, seed);
-	if (m != 0 && m != M_CEILING_IDLE)
+	if (m != 0 && m != M_CEILING_IDLE && m != M_NUMBER_UNSTORED)
 		cfg->idle_leads = 0;	/* horizons that move all the time show more of the others */
 	if (mutants[m].faults != ~0u)
 		cfg->faults = mutants[m].faults;

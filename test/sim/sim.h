@@ -94,6 +94,7 @@ typedef enum Mutant
 	M_SERVE_BEFORE_FLUSH,
 	M_NO_CEILING,				/* stamps after a crash start at the wall clock */
 	M_CEILING_IDLE,				/* an active node moves its ceiling as seldom as an idle one */
+	M_NUMBER_UNSTORED,			/* the number of a report is a stamp that a crash may lose */
 	M_SAVED_STAMP_KEPT,			/* the last stamp of one run counts for the next one, too */
 	M_NO_DEPS,
 	M_SAID_EARLY,				/* what an entry says counts as said before it has committed */
@@ -363,6 +364,8 @@ typedef struct Shm
 	uint64		told;
 	uint64		join_kick;
 	CvgStamp	asked;
+	CvgStamp	first_number;	/* where the numbers of reports have resumed */
+	CvgStamp	last_number;	/* of a report or a question */
 	CvgMarks	marks;
 	Spill	   *spills[OPEN_SPILLS];
 	uint64		spill_serial;
@@ -902,6 +905,8 @@ extern LogRow *log_find(Log *log, int64 seq);
 
 /* ---- shared memory: policy of the workers ---- */
 extern CvgStamp stamp_draw(Node *node);
+extern CvgStamp stored_stamp(const Node *node);
+extern CvgStamp report_number(Node *node);
 extern void stamp_observe(Node *node, CvgStamp seen);
 extern int64 own_watermark(Node *node, int64 *lsn);
 extern void own_horizon(Node *node, CvgStamp *own, int64 *last);

@@ -300,6 +300,8 @@ test_horizon(void)
 		  "before reports have used up the reserve");
 	CHECK(cvg_stamp_lasts(cvg_time_for_reports(1000000, 30) + 1, 30, 0),
 		  "the stamp of a report is not drawn again");
+	CHECK(cvg_next_report_number(20, 25, 30) == 25 && cvg_next_report_number(25, 1000000, 30) == 31 &&
+		  cvg_next_report_number(31, 1000001, 30) == 32, "reports are numbered from what is on disk");
 	CHECK(cvg_resume_stamp(5, 30, 12) == 12 && cvg_resume_stamp(15, 30, 12) == 15, "a stop leaves no lead");
 	CHECK(cvg_resume_stamp(5, 30, PG_INT64_MAX) == cvg_resume_stamp(5, 30, 0), "and never more than a crash");
 	CHECK(cvg_stamp_lasts(1030, 30, 0) && !cvg_stamp_lasts(cvg_resume_stamp(5, 30, 0) + 1, 30, 0) &&

@@ -11,10 +11,12 @@
  * The last own entry that a peer has confirmed is stored with the ceiling (incarnation.h), so a new
  * confirmation counts as activity too.
  *
- * An idle node still numbers its reports with stamps, and peers ignore a report whose number is not
- * higher than the last.  Those stamps therefore follow the wall clock only up to the ceiling, and
- * count on by one from there.  That keeps them below the stamps after a crash, even if the wall
- * clock is set back.
+ * A node numbers its reports with stamps, and peers ignore a report whose number is not higher than
+ * the last.  So the numbers must stay below the stamps after a crash, even if the wall clock is set
+ * back.  They follow the node's stamps only up to the largest one on disk, and count on by one from
+ * there.  That matters after an idle time, when the first stamp is far above the ceiling until the
+ * manager's next turn.  Reports also advance the node's clock only up to the ceiling, so that they
+ * do not look like activity.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,6 +40,17 @@ static inline CvgStamp
 cvg_time_for_reports(CvgStamp now, CvgStamp ceiling)
 {
 	return Min(now, ceiling);
+}
+
+/*
+ * Return the number of the next report, given that of the last one, a stamp that was just drawn,
+ * and the largest stamp on disk.  It is above all horizons that were reported, and not above
+ * "drawn".
+ */
+static inline CvgStamp
+cvg_next_report_number(CvgStamp last, CvgStamp drawn, CvgStamp stored)
+{
+	return Max(last + 1, Min(drawn, stored + 1));
 }
 
 /*

@@ -33,6 +33,7 @@
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
+#include "node/shmem/activity.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/stamps.h"
@@ -47,6 +48,9 @@
 /* A peer is asked once in so many heartbeats, or on demand, but no sooner than this gap. */
 #define IDLE_HEARTBEATS 60
 #define WANTED_GAP_MS	50
+
+/* While both servers are idle, facts are requested only this often, since clocks drift. */
+#define UNCHANGED_HEARTBEATS	(60 * IDLE_HEARTBEATS)
 
 /* A peer that has not asked us for entries for so many heartbeats may be unable to connect. */
 #define RELAY_HEARTBEATS 4
@@ -165,6 +169,7 @@ store_facts(const char *peer_name, const char *about)
 	cvg_sql_begin();
 	cvg_peer_facts_write(peer_name, about);
 	cvg_losses_follow_peer(about);
+	cvg_commit_is_routine(cvg_db());
 	cvg_sql_end();
 	error_context_stack = callback.previous;
 }
@@ -204,6 +209,47 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 	cvg_group_id_agree(about);
 }
 
+/* Set a time in a peer's slot.  Takes CvgDb.lock. */
+static void
+set_time(CvgDb *db, TimestampTz *field, TimestampTz value)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	*field = value;
+	LWLockRelease(&db->lock);
+}
+
+/*
+ * Exchange rosters with a peer, and request its facts.  Facts list all tables, and storing them
+ * takes a commit.  So that is left out while both servers are idle, unless a session wants them.
+ */
+static void
+ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, TimestampTz now,
+		   bool wanted)
+{
+	TimestampTz previous = peer->facts_at;
+	uint64		activity;
+
+	set_time(db, &peer->facts_at, now);
+	asked->has_roster = asked->has_roster ||
+		cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+	activity = asked->has_roster ? cvg_roster_exchange(conn, db) : 0;
+	if (!wanted && activity != 0 && activity == asked->activity &&
+		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))
+	{
+		/* a session that has wanted facts in the meantime is served next */
+		set_time(db, &peer->facts_at, previous);
+		asked->skipped_at = now;
+		return;
+	}
+	asked->activity = activity;
+	asked->skipped_at = 0;
+	asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+	if (asked->has_facts)
+		ask_facts(conn, db, pstrdup(peer->name));
+	set_time(db, &peer->facts_heard, now);
+	ConditionVariableBroadcast(&db->changed);
+}
+
 bool
 cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked)
 {
@@ -218,30 +264,16 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 {
 	MemoryContext old = MemoryContextSwitchTo(scratch);
 	TimestampTz now = GetCurrentTimestamp();
+	bool		wanted = cvg_figures(db)->facts_wanted_at > peer->facts_at;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	asked->looked_at = now;
 	ask_versions(conn, db, peer->name, asked);
 	ask_relay(conn, db, peer->name, asked);
-	if (cvg_has_passed(peer->facts_at, now, cvg_figures(db)->facts_wanted_at > peer->facts_at ?
-					   WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS))
-	{
-		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		peer->facts_at = now;
-		LWLockRelease(&db->lock);
-		asked->has_roster = asked->has_roster ||
-			cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
-		if (asked->has_roster)
-			cvg_roster_exchange(conn, db);
-		asked->has_facts = asked->has_facts ||
-			cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
-		if (asked->has_facts)
-			ask_facts(conn, db, pstrdup(peer->name));
-		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		peer->facts_heard = now;
-		LWLockRelease(&db->lock);
-		ConditionVariableBroadcast(&db->changed);
-	}
+	if (wanted ? cvg_has_passed(peer->facts_at, now, WANTED_GAP_MS) :
+		cvg_has_passed(Max(peer->facts_at, asked->skipped_at), now,
+					   cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS))
+		ask_status(conn, db, peer, asked, now, wanted);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(scratch);
 }

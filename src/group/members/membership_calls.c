@@ -41,6 +41,7 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "common/hashfn.h"
 #include "core/base/backoff.h"
 #include "group/members/membership_calls.h"
 #include "group/members/obituaries.h"
@@ -64,6 +65,7 @@
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/inbound.h"
+#include "node/shmem/activity.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
@@ -215,12 +217,14 @@ take_roster(CvgDb *db, const char *message)
 	cvg_members_mark_witnesses(db);
 }
 
-void
+uint64
 cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 	char	   *request = NULL;
 	char	   *answer;
+	char	   *theirs;
+	uint64		activity = 0;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_sql_begin();
@@ -229,12 +233,15 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db)
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
 	if (request == NULL)
-		return;
+		return 0;
 	answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
 	cvg_sql_begin();
 	take_roster(db, answer);
+	if ((theirs = cvg_json_get(answer, "activity")) != NULL)
+		activity = hash_combine64(cvg_hash_string(theirs), cvg_activity_version());
 	cvg_sql_end();
 	MemoryContextSwitchTo(mcxt);
+	return activity;
 }
 
 /* ----------------------------------------------------------------
@@ -707,7 +714,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 		learn_location(db, name, cvg_json_get(request, "location"));
 		take_roster(db, request);
 	}
-	return cvg_own_view(db);
+	return with_field(cvg_own_view(db), "activity",
+					  psprintf(UINT64_FORMAT, cvg_activity_version()));
 }
 
 /* converge.membership(): carry out one request, and return the answer. */

@@ -67,7 +67,11 @@ extern void cvg_check_admitted(CvgDb *db, const char *name);
 /* Return the request "gossip", with our roster, voters and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 
-/* Exchange rosters with a receiver's peer.  Call between two requests, outside a transaction. */
-extern void cvg_roster_exchange(CvgConn *conn, CvgDb *db);
+/*
+ * Exchange rosters with a receiver's peer.  Call between two requests, outside a transaction.
+ * Returns a number that stays the same while both servers are idle (node/shmem/activity.c), or 0 if
+ * the peer runs a release before 0.6.0.
+ */
+extern uint64 cvg_roster_exchange(CvgConn *conn, CvgDb *db);
 
 #endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

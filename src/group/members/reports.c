@@ -98,17 +98,6 @@ add_echo(Echoes *echoes, const char *node_name, CvgStamp value)
 	echoes->entries[echoes->n++].value = value;
 }
 
-/* The largest stamp that is known to be on disk when the next report is sent.  Under db->lock. */
-static CvgStamp
-stored_stamp(CvgDb *db)
-{
-	CvgStamp	stored = cvg_stamp_ceiling(db);
-
-	for (int i = 0; i < cvg_db_origins(db)->n; i++)
-		stored = Max(stored, cvg_db_origins(db)->slots[i].stamp);
-	return stored;
-}
-
 /* The echoes of our next report, whose generation was drawn at "at" or later.  Call before its clocks are read. */
 static void
 own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
@@ -126,7 +115,7 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 		if (m->asks != 0)
 			add_echo(echoes, m->node_name, m->generation);
 	}
-	wants = wants && cvg_stamp_lasts(generation, stored_stamp(db), GetCurrentTimestamp());
+	wants = wants && cvg_stamp_lasts(generation, cvg_stored_stamp(db), GetCurrentTimestamp());
 	if (wants)
 		add_echo(echoes, db->node_name, Max(cvg_db_asking(db)->latest, CVG_ASKS_NOTHING));
 	LWLockRelease(&db->lock);
@@ -488,7 +477,7 @@ own_report(CvgDb *db, CvgReport *report)
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
-	report->generation = cvg_stamp_draw_for_report(db);
+	report->generation = cvg_report_number(db);
 	own_echoes(db, report->generation, at, &echoes);
 	turn = cvg_turn_to_report(db);
 	LWLockAcquire(&db->lock, LW_SHARED);

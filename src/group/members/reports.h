@@ -144,6 +144,8 @@ typedef struct CvgAsked
 	bool		has_relay;
 	TimestampTz relay_at;
 	TimestampTz looked_at;		/* whether any question is due */
+	uint64		activity;		/* cvg_roster_exchange() before the last request for facts */
+	TimestampTz skipped_at;		/* when such a request was last left out as needless */
 } CvgAsked;
 
 /* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset.  Takes CvgDb.lock. */

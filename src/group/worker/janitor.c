@@ -58,6 +58,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/guc.h"
+#include "node/shmem/activity.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
@@ -171,6 +172,7 @@ advance_stable(CvgDb *db)
 	cvg_sql_begin();
 	cvg_sql("SET LOCAL synchronous_commit = off", "");
 	cvg_node_join_stable(stable);
+	cvg_commit_is_routine(db);
 	cvg_sql_end();
 	publish_stable(db, stable);
 	saved_version = version;

@@ -51,7 +51,7 @@ cvg_reported_voters_read(CvgDb *db)
 		return NULL;
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT * FROM converge.reported_voters"
 							" UNION ALL SELECT $1, $2, * FROM converge_internal.own_voters()) r",
-							"sl", db->node_name, cvg_stamp_draw(db));
+							"sl", db->node_name, cvg_stamp_now(db));
 }
 
 void

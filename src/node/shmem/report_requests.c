@@ -7,6 +7,8 @@
  */
 #include "node/compat.h"
 
+#include "core/log/ceiling.h"
+#include "node/shmem/origin_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stamps.h"
 
@@ -17,6 +19,31 @@
 #define LOUD_MS	1000
 
 CvgDbArea	cvg_asking_area = {"pg_converge report requests", sizeof(CvgAsking), sizeof(CvgAsking)};
+
+/* Return the largest stamp that is on disk when the next report is sent.  Under CvgDb.lock. */
+CvgStamp
+cvg_stored_stamp(CvgDb *db)
+{
+	CvgStamp	stored = cvg_stamp_ceiling(db);
+
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		stored = Max(stored, cvg_db_origins(db)->slots[i].stamp);
+	return stored;
+}
+
+/* Return a new number for a report or a question (core/log/ceiling.h).  Takes CvgDb.lock. */
+CvgStamp
+cvg_report_number(CvgDb *db)
+{
+	CvgStamp	number;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	number = cvg_next_report_number(cvg_db_asking(db)->last_number, cvg_stamp_draw_for_report(db),
+									cvg_stored_stamp(db));
+	cvg_db_asking(db)->last_number = number;
+	LWLockRelease(&db->lock);
+	return number;
+}
 
 uint64
 cvg_kick(CvgDb *db)
@@ -31,7 +58,9 @@ cvg_kick(CvgDb *db)
 uint64
 cvg_ask(CvgDb *db, CvgStamp *asked)
 {
-	*asked = cvg_stamp_draw(db);
+	/* older releases answer by our horizon, which has to pass the question soon */
+	(void) cvg_stamp_draw(db);
+	*asked = cvg_report_number(db);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_db_asking(db)->latest = Max(cvg_db_asking(db)->latest, *asked);
 	LWLockRelease(&db->lock);

@@ -23,6 +23,7 @@ typedef struct CvgAsking
 	CvgStamp	latest;			/* question of a session here; the rest is under lock, too */
 	int64		loud_until;		/* by cvg_boot_clock(): all are told of it, also if all pull from
 								 * here */
+	CvgStamp	last_number;	/* of a report or a question */
 	CvgMarks	marks;			/* of our reports */
 } CvgAsking;
 
@@ -55,6 +56,9 @@ cvg_kicks_bump(const CvgDb *db)
 {
 	pg_atomic_fetch_add_u64(&cvg_db_asking_unlocked(db)->kick, 1);
 }
+
+extern CvgStamp cvg_stored_stamp(CvgDb *db);
+extern CvgStamp cvg_report_number(CvgDb *db);
 
 /*
  * Answer all who pull from here at once.  Their next requests bring reports that are newer than

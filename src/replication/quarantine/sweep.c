@@ -8,7 +8,8 @@
  *
  * After DDL it first goes through the tombstones of unreadable keys (storage/table/relkey.c).  Such
  * a key may be the new name of a row that is here, if another node has renamed a label before this
- * one.
+ * one.  A transaction that began before the DDL may add such a tombstone later, so the periodic
+ * pass includes them too, unless the server has been idle since the last one.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +20,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/activity.h"
 #include "replication/apply/apply_int.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
@@ -36,7 +38,7 @@
 #define SWEEP_ROWS		1000
 #define SWEEP_BUDGET_MS	300
 
-/* How often it goes through all rows even if nothing was written. */
+/* How often it goes through all rows even if nothing was written: a CHECK may read the clock. */
 #define SWEEP_INTERVAL_MS	(10 * 60 * 1000)
 
 /* Where the manager is in the quarantined rows; a pass may take several calls. */
@@ -48,7 +50,8 @@ static struct
 	Oid			relid;
 	int64		keyhash;
 	int64		written;		/* watermark of own entries when it began */
-	TimestampTz began;			/* the last pass through both shelves */
+	TimestampTz began;			/* the last pass that was periodic, or through both shelves */
+	uint64		activity;		/* cvg_activity_version() before the last one through both */
 	bool		defined;		/* no definition has changed since it began */
 	bool		by_column;		/* all members go by the age of each claim (core/row/claims.h) */
 }			sweep;
@@ -147,14 +150,15 @@ begin_sweep(void)
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
 	bool		by_column = cvg_all_run(cvg_db(), CVG_RELEASE_CLAIMS, NULL);
-	bool		both = !sweep.defined || sweep.failed ||
-		cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
+	uint64		activity = cvg_activity_version();
+	bool		periodic = cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
+	bool		both = !sweep.defined || sweep.failed || (periodic && activity != sweep.activity);
 
 	if (sweep.began == 0)
 		cvg_watch_relcache(table_changed);
 	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
 		CacheRegisterSyscacheCallback(caches[i], object_changed, (Datum) 0);
-	if (!both && sweep.written == written && sweep.by_column == by_column)
+	if (!both && !periodic && sweep.written == written && sweep.by_column == by_column)
 		return false;
 	sweep.shelf = both ? CVG_TOMBSTONES : CVG_QUARANTINE;
 	sweep.defined = true;
@@ -162,7 +166,8 @@ begin_sweep(void)
 	sweep.failed = false;
 	sweep.relid = InvalidOid;
 	sweep.written = written;
-	sweep.began = both ? now : sweep.began;
+	sweep.began = both || periodic ? now : sweep.began;
+	sweep.activity = both ? activity : sweep.activity;
 	return true;
 }
 
@@ -175,7 +180,9 @@ cvg_quarantine_sweep(void)
 	if (!sweep.under_way)
 	{
 		cvg_worker_begin();	/* we hear of changed definitions */
+		PushActiveSnapshot(GetTransactionSnapshot());
 		sweep.under_way = begin_sweep();
+		PopActiveSnapshot();
 		cvg_worker_commit();
 	}
 	while (sweep.under_way && GetCurrentTimestamp() < enough)

@@ -64,12 +64,14 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/shmem/activity.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/own_past.h"
+#include "node/shmem/report_requests.h"
 #include "node/shmem/saved_stamps.h"
 #include "node/shmem/stamps.h"
 #include "storage/lmgr.h"
@@ -291,6 +293,7 @@ resume_stamps(CvgDb *db, const Loaded *l)
 		last += l->boot_id % START_SPREAD_US;
 	cvg_stamp_ceiling_set(db, ceiling);
 	cvg_stamp_observe(db, last);
+	cvg_db_asking(db)->last_number = cvg_last_stamp(db);
 }
 
 /* Returns whether the database is ready now, by us or by somebody else. */
@@ -552,6 +555,7 @@ cvg_identity_extend_ceiling(CvgDb *db)
 		return;
 	cvg_sql_begin();
 	cvg_node_write_ceiling(ceiling, confirmed);
+	cvg_commit_is_routine(db);
 	cvg_sql_end();
 	stored_confirmed_seq = confirmed;
 

@@ -27,7 +27,8 @@ sub idle
 {
 	my ($node) = @_;
 	my $since = $node->sql('SELECT now()');
-	return $node->wait_for("SELECT count(*) > 0 FROM converge.peer_facts WHERE heard_at > '$since'");
+	my $commits = 'pg_current_xact_id() IS NOT NULL';    # idle nodes do not ask
+	return $node->wait_for("SELECT count(*) > 0 FROM converge.peer_facts WHERE heard_at > '$since' AND $commits");
 }
 
 # by then the peers' sessions are set up, and have made each call once

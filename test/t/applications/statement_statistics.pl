@@ -17,8 +17,9 @@ $_->sql('SET converge.replicate_ddl = off; CREATE EXTENSION pg_stat_statements')
 # Long enough for all periodic work, of which the question for a peer's facts is the rarest.
 sub idle
 {
+	my $commits = 'pg_current_xact_id() IS NOT NULL';    # idle nodes do not ask
 	my $since = $a->sql('SELECT now()');
-	$_->wait_for("SELECT count(*) > 0 FROM converge.peer_facts WHERE heard_at > '$since'::timestamptz + '1 s'") for $a, $b;
+	$_->wait_for("SELECT count(*) > 0 FROM converge.peer_facts WHERE heard_at > '$since'::timestamptz + '1 s' AND $commits") for $a, $b;
 	return;
 }
 

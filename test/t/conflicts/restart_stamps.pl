@@ -46,4 +46,24 @@ my $stamp = $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK; SEL
 Clock::restart($one, -3600);
 is($one->sql("SELECT clock >= '$stamp' FROM converge.node_info()"), 't', 'a clock that is set back during a stop does not take stamps along');
 
+# --- reports after a crash ------------------------------------------------------------------------
+sub is_heard
+{
+	my $since = $other->sql('SELECT clock_timestamp()');
+	return $other->wait_for("SELECT reported_at > timestamptz '$since' + '0.2s' FROM converge.stat_get_members()");
+}
+
+# The lock keeps the ceiling where it is, so the stamp of the insert is in no table.
+Clock::restart($one, 0);
+my $holder = $one->server->background_psql($one->dbname);
+$holder->query_safe('BEGIN; SELECT FROM converge.node FOR UPDATE');
+$one->wait_for(q{SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' < now() - interval '1s' FROM converge.node})
+  or die "the ceiling moves\n";
+$one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK});
+is_heard() or die "no report\n";
+$one->kill9;
+$holder->{run}->kill_kill;
+Clock::restart($one, -3600);
+ok(is_heard(), 'reports count after a crash just after an idle time, although the clock is set back');
+
 done_testing();

@@ -5,9 +5,9 @@ use warnings;
 use Converge;
 use Test::More;
 
-# Once in 60 heartbeats peers ask for each other's status, which lists the tables.  Not in this test.
+# Once in 60 heartbeats, here three seconds, peers ask for each other's status.
 my $g = Converge->new_group(names => [qw(a b)], conf => <<'CONF');
-converge.heartbeat_interval = '8s'
+converge.heartbeat_interval = '50ms'
 converge.tombstone_retention = '1d'
 autovacuum = off
 CONF
@@ -33,7 +33,7 @@ sub looks
 
 my $reads = q{SELECT string_agg(relname || ' ' || seq_tup_read + coalesce(idx_scan, 0), ', ' ORDER BY relname)
 	FROM pg_stat_all_tables WHERE schemaname = 'converge' AND relname IN ('states', 'state_packs',
-		'tombstones', 'tombstone_packs', 'replicated', 'comparisons', 'loss_log', 'table_history')};
+		'tombstones', 'tombstone_packs', 'replicated', 'comparisons', 'loss_log', 'table_history', 'acknowledgments')};
 my $next_xid = 'SELECT pg_snapshot_xmax(pg_current_snapshot())';
 
 looks(4);
@@ -43,6 +43,9 @@ is($a->sql($reads), $read, 'no table that grows is read');
 cmp_ok($a->sql($next_xid) - $xid, '<=', 2, 'at most the ceiling and the stable clock are stored');
 
 # --- after the idle time --------------------------------------------------------------------------
+my $since = $b->sql('SELECT now() FROM pg_current_xact_id()');
+ok($a->wait_for("SELECT heard_at > '$since' FROM converge.peer_facts"),
+	'the status of the peer is stored again after it has committed, even if nothing is replicated');
 my $stamp = $a->sql('BEGIN; UPDATE t SET v = 1; SELECT clock FROM converge.node_info(); ROLLBACK');
 ok($a->wait_for("SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' >= '$stamp' FROM converge.node"),
 	'the ceiling passes the stamps of a transaction that has left no entry');

@@ -181,7 +181,8 @@ while ($done < $transactions / 4 || grep { $_->sql($segment) == $segment{ $_->na
 for my $node ($a, $b)
 {
 	my $now = $node->sql('SELECT clock_timestamp() FROM (SELECT count(*) FROM converge.check()) c');
-	$node->wait_for("SELECT heard_at > '$now' FROM converge.peer_facts");
+	# with a commit, since idle nodes do not ask
+	$node->wait_for("SELECT heard_at > '$now' FROM converge.peer_facts WHERE pg_current_xact_id() IS NOT NULL");
 }
 # caches that were emptied meanwhile are filled again
 work($done + 1, $done + 100);
