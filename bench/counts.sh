@@ -56,6 +56,7 @@ start_new()
 	bench_initdb "$1" "${ports[$1]}" "$2"
 	as_user tee -a "$CVG_WORK/$1/postgresql.conf" >/dev/null <<-CONF
 		full_page_writes = off
+		maintenance_io_concurrency = 0	# under valgrind, apply may take all reads for slow ones
 		converge.apply_batch_rows = 30
 		converge.compare_interval = 0
 		converge.connect_timeout = 600
