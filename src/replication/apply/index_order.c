@@ -20,6 +20,7 @@
 #include "catalog/pg_inherits.h"
 #include "common/pg_prng.h"
 #include "replication/apply/apply_int.h"
+#include "storage/lmgr.h"
 #include "utils/snapmgr.h"
 
 #define BLOCKS			64		/* random blocks to check; all of a smaller table */
@@ -151,6 +152,9 @@ cvg_check_order(Oid rootid)
 
 	if (list_member_oid(checked, rootid))
 		return;
+
+	/* find_all_inheritors() locks only the partitions */
+	LockRelationOid(rootid, AccessShareLock);
 	foreach_oid(oid, find_all_inheritors(rootid, AccessShareLock, NULL))
 	{
 		Relation	rel = table_open(oid, NoLock);
