@@ -127,10 +127,10 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,					/* follows commands that move a sequence */
 	cvg_keys_utility,					/* follows commands that change a key */
-	cvg_guard_utility,					/* refuses what would put the log out of order */
+	cvg_protect_utility,					/* refuses what would put the log out of order */
 	cvg_copy_utility,					/* leaves the column _converge out of COPY */
 	cvg_uncaptured_utility,				/* warns of writes that will not be replicated */
-	cvg_make_way_utility,				/* stops workers for DROP DATABASE and the like */
+	cvg_stop_workers_utility,				/* stops workers for DROP DATABASE and the like */
 	cvg_router_utility,					/* checks a COPY into a router or sharded table */
 	cvg_statement_utility,				/* waits for the read consistency level */
 	cvg_dump_utility,					/* handles our security labels in dumps */

@@ -148,7 +148,7 @@ typedef struct CvgQuestion
 	CvgQuestionState state;
 	bool		unattended;		/* nobody waits for the answer */
 	Oid			dboid;
-	int			wish;			/* CvgAskWish */
+	int			wish;			/* CvgAskKind */
 	bool		only_mine;
 	char		name[CVG_NAME_LEN];
 	int64		length;			/* microseconds */

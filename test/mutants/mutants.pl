@@ -364,7 +364,7 @@ my @mutants = (
 	[ 'forgotten-delete-undone', 'a row past the extension of which nobody knows is spread unasked', 'src/core/copy/difference.c',
 		'keep == CVG_KEEP_PROVEN || there->deleted ? 0', 'there->deleted ? 0', 'test_difference' ],
 	[ 'gone-row-returns', 'a row that all others have deleted and forgotten is said again', 'src/core/copy/difference.c',
-		"default:\n\t\t\treturn 0;", "default:\n\t\t\treturn CVG_MEND_SAY;", 'test_difference' ],
+		"default:\n\t\t\treturn 0;", "default:\n\t\t\treturn CVG_REPAIR_RELOG_HERE;", 'test_difference' ],
 	[ 'commit-not-awaited', 'COMMIT returns at once, whatever the level', 'src/storage/log/commit_wait.c',
 		'if (db != NULL && committed)', 'if (false)', 'consistency/write_levels SETUP=hand' ],
 	[ 'alone-at-first', 'a node that has just started takes itself for all', 'src/storage/log/attach.c',
@@ -421,7 +421,7 @@ my @mutants = (
 	[ 'join-old-report', 'a node that has joined goes by what members said before it asked', 'src/core/copy/newcomer.c',
 		'member->heard->kick >= kick && ', '', 'test_causality' ],
 	[ 'join-unknown-origin', 'a node that has joined does not wait for origins that it has never heard of', 'src/core/copy/newcomer.c',
-		'cvg_report_is_here(member, applied', 'cvg_report_is_here(&(CvgReported) {member->heard, 0, member->progress}, applied', 'test_causality' ],
+		'cvg_report_is_here(member, applied', 'cvg_report_is_here(&(CvgMemberReport) {member->heard, 0, member->progress}, applied', 'test_causality' ],
 
 	# --- the id of a group
 	[ 'stranger-adopted', 'a node that is no member is accepted with another group id', 'src/core/members/group_id.c',
@@ -562,7 +562,7 @@ my @mutants = (
 	[ 'rivals-overlooked', 'a step runs as if no node had migrated meanwhile', 'src/core/schema/record_index.c',
 		'i < keys.n && had < entry.value;', 'false;', 'migrations -s 1' ],
 	[ 'forgets-any-drop', 'the DROP of a table that no step has made is forgotten', 'src/core/schema/forget.c',
-		'(info->is_made || touch->element == CVG_BY_THE_WAY) &&', '', 'migrations -s 3' ],
+		'(info->is_made || touch->element == CVG_BY_DEPENDENCY) &&', '', 'migrations -s 3' ],
 	[ 'leftover-stays', 'a restored node keeps a table whose steps are forgotten', 'src/core/schema/forget.c',
 		'return cvg_thing_remains(known, touch, object);', 'return false;', 'migrations -s 6' ],
 

@@ -260,7 +260,7 @@ merge_answer(CvgSlice *known, CvgStamp until, bool first)
 			w.has[key].len = 0;
 		if (position == 0 || position > until ||
 			(row->where == CVG_ROW_LIVE &&
-			 cvg_copy_is_held(&w.basis, is_settled(row), row->state, progress)))
+			 cvg_copy_was_sent_ahead(&w.basis, is_settled(row), row->state, progress)))
 			continue;
 		sent += row->where == CVG_ROW_LIVE;
 		if (!first || cvg_resync_merges(row->state, w.stable))

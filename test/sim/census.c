@@ -68,7 +68,7 @@ static struct
 	uint64		sums[MAX_BUCKETS];
 	uint8		differs[MAX_BUCKETS];
 	uint64		hashes[NKEYS];
-	CvgListed	listed;
+	CvgListedHashes	listed;
 }			w;
 
 static Entry entries[MAX_ENTRIES];
@@ -259,7 +259,7 @@ request(const Node *node, const Node *peer)
 static void
 list_keys(const Node *peer)
 {
-	w.listed = (CvgListed) {w.hashes};
+	w.listed = (CvgListedHashes) {w.hashes};
 	for (int key = 0; key < NKEYS; key++)
 		cvg_tally_subtract(&w.tally, hash_of(peer, key, w.tally.born_until));
 	for (int key = 0; key < NKEYS; key++)

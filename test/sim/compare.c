@@ -56,10 +56,10 @@ look_at_row(Look *look, Node *node, int key)
 		(db->live[key].present || db->tomb[key].present);
 }
 
-static CvgSight
+static CvgRowView
 sight_of(const Look *look)
 {
-	CvgSight	sight = {.horizon = clock_bytes(look->horizon),.deleted = look->seen.found == 2,
+	CvgRowView	sight = {.horizon = clock_bytes(look->horizon),.deleted = look->seen.found == 2,
 	.stable = clock_bytes(look->seen.stable)};
 
 	if (look->seen.found != 0)
@@ -79,8 +79,8 @@ compare(void *arg)
 	Look	   *first = arg;
 	Look		second;
 	Node	   *node = &w.nodes[dice() % MAX_NODES];
-	CvgSight	a;
-	CvgSight	b;
+	CvgRowView	a;
+	CvgRowView	b;
 	CvgDifference difference;
 
 	if (node == first->node || !can_be_asked(node) || first->node->epoch != first->epoch ||
@@ -95,9 +95,9 @@ compare(void *arg)
 	b = sight_of(&second);
 	difference = cvg_row_difference(&a, &b);
 	COUNT(compared);
-	if (difference == CVG_DIFFERS_YET)
+	if (difference == CVG_ROWS_IN_FLIGHT)
 		COUNT(undecided);
-	else if (difference != CVG_DIFFERS_NOT)
+	else if (difference != CVG_ROWS_EQUAL)
 		fail(first->key, "%s and %s are said to differ in row %d (%d): %s / %s", first->node->name,
 			 node->name, first->key, (int) difference, show_row(first->key, &first->seen.row),
 			 show_row(first->key, &second.seen.row));
@@ -212,10 +212,10 @@ damage(Scene *s, Damage what, Copy *it)
 }
 
 /* As api/compare/differences.c; a peer does not tell of a tombstone beside a row. */
-static CvgSight
+static CvgRowView
 sight_of_copy(const Scene *s, const Copy *copy, bool here)
 {
-	CvgSight	sight = {.horizon = s->horizon,.stable = s->stable};
+	CvgRowView	sight = {.horizon = s->horizon,.stable = s->stable};
 	bool		buried = copy->grave.len > 0 && !cvg_rowstate_covered(copy->grave, s->stable);
 
 	sight.by_hand = copy->value != 0 && (copy->state.len == 0 || buried);
@@ -263,18 +263,18 @@ write_copy(Scene *s, Copy *copy, CvgSlice over)
 static void
 mend(Scene *s, Copy *here, Copy *there)
 {
-	CvgSight	a = sight_of_copy(s, here, true);
-	CvgSight	b = sight_of_copy(s, there, false);
+	CvgRowView	a = sight_of_copy(s, here, true);
+	CvgRowView	b = sight_of_copy(s, there, false);
 	CvgDifference difference = cvg_row_difference(&a, &b);
-	int			what = cvg_row_mend(difference, &a, &b, CVG_KEEP_PROVEN);
+	int			what = cvg_row_repair_actions(difference, &a, &b, CVG_KEEP_PROVEN);
 
-	if (what & CVG_MEND_SAY)
+	if (what & CVG_REPAIR_RELOG_HERE)
 		tell_all(s, here);
-	if (what & CVG_MEND_ASK)
+	if (what & CVG_REPAIR_RELOG_THERE)
 		tell_all(s, there);
-	if (what & CVG_MEND_WRITE)
+	if (what & CVG_REPAIR_WRITE)
 		write_copy(s, here, b.state);
-	if (what & CVG_MEND_REMOVE)
+	if (what & CVG_REPAIR_DELETE)
 		fail(-1, "a row is deleted without being asked");
 }
 

@@ -50,7 +50,7 @@ typedef struct Receiver
 	CvgPass		pass;
 	CvgUnit		unit;
 	CvgContention contention;
-	CvgLosses	losses;
+	CvgDeadlockSeries	losses;
 	int			done;
 	int64		came_at;		/* the entry at hand */
 	int64		began_at;		/* the attempt */

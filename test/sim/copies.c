@@ -271,7 +271,7 @@ reserve_stamps(CvgCopies *c)
 static bool
 ask(CvgCopies *c, int peer, CvgSlice *answers)
 {
-	static const CvgHoldsOps ops = {observe, await_writers, has_had_rows, digest};
+	static const CvgCopyAnswerOps ops = {observe, await_writers, has_had_rows, digest};
 	Node	   *node = (Node *) c;
 	Node	   *other = &nodes[node->peers[peer]];
 

@@ -35,7 +35,7 @@ hear(int n, int m)
 {
 	Node	   *node = &nodes[n];
 	bool		lists_us = m != replaced || (cvg_group_id_is_final(node->id) && below(2) == 0);
-	CvgGroupVerdict verdict = cvg_group_meet(node->id, nodes[m].id, !lists_us);
+	CvgGroupVerdict verdict = cvg_group_id_verdict(node->id, nodes[m].id, !lists_us);
 	const char *told[NODES - 1];
 
 	if ((verdict == CVG_GROUP_REFUSE) != (m == replaced))

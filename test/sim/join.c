@@ -173,7 +173,7 @@ covers_members(void *arg, uint64 kick)
 		const Member *m = &node->shm.members[i];
 
 		if (m->in_use && !is_witness(i) &&
-			!cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress},
+			!cvg_member_is_covered(&(CvgMemberReport) {&m->heard, m->flags, m->progress},
 								   is_connected(node, i), kick, applied, w.nids))
 			return false;
 	}

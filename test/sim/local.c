@@ -429,7 +429,7 @@ changes_quarantined(const Txn *owner, const Txn *t, int key)
 /* A row that is in. */
 typedef struct Inserted
 {
-	CvgInserted at;				/* first */
+	CvgLocalInsert at;				/* first */
 	Client	   *client;
 	Row			row;
 	CvgSlice	counter;		/* of what was found */
@@ -437,13 +437,13 @@ typedef struct Inserted
 } Inserted;
 
 static bool
-is_delete_possible(CvgInserted *i)
+is_delete_possible(CvgLocalInsert *i)
 {
 	return delete_possible(((Inserted *) i)->client->txn);
 }
 
 static bool
-find_second(CvgInserted *i, bool *known)
+find_second(CvgLocalInsert *i, bool *known)
 {
 	Inserted   *in = (Inserted *) i;
 	LockResult	lock;
@@ -463,7 +463,7 @@ find_second(CvgInserted *i, bool *known)
 }
 
 static bool
-take_second(CvgInserted *i)
+take_second(CvgLocalInsert *i)
 {
 	static const Row none;
 	const Client *c = ((Inserted *) i)->client;
@@ -478,7 +478,7 @@ take_second(CvgInserted *i)
 }
 
 static bool
-find_quarantined(CvgInserted *i)
+find_quarantined(CvgLocalInsert *i)
 {
 	Inserted   *in = (Inserted *) i;
 	Txn		   *t = in->client->txn;
@@ -497,13 +497,13 @@ find_quarantined(CvgInserted *i)
 }
 
 static bool
-is_there(CvgInserted *i)
+is_there(CvgLocalInsert *i)
 {
 	return true;
 }
 
 static void
-write_over(CvgInserted *i, CvgSlice old)
+write_over(CvgLocalInsert *i, CvgSlice old)
 {
 	Inserted   *in = (Inserted *) i;
 	Client	   *c = in->client;
@@ -523,7 +523,7 @@ write_over(CvgInserted *i, CvgSlice old)
 		COUNT(restamped);
 }
 
-static const CvgInsertedOps inserted_ops = {
+static const CvgLocalInsertOps inserted_ops = {
 	.delete_possible = is_delete_possible,
 	.find_tombstone = find_second,
 	.take_tombstone = take_second,

@@ -258,7 +258,7 @@ answer(Node *n, CvgSlice request)
 			let_go(n, atoi(req.name + 1), req.age);
 		say("%s lets go of lease %s up to " INT64_FORMAT " for %s", n->id, req.name + 1, req.age,
 			req.asker);
-		cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, &out);
+		cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_REPLICA_ID, &out);
 	}
 	else if (req.kind == CVG_VOTE_RIVAL)
 		values_answer(n, &req, &out);
@@ -269,8 +269,8 @@ answer(Node *n, CvgSlice request)
 		if (!cvg_vote_may_write(&store, &req))
 			store.put = put_unlocked;
 		word = cvg_vote(&self, &store, &req, &out);
-		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_LIFE)
-			begin_ask(n, LEASES + 2, CVG_ASK_MEND);
+		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_REPLICA_ID)
+			begin_ask(n, LEASES + 2, CVG_ASK_REFRESH_VOTERS);
 		n->disk = n->store;		/* flushed before the answer goes out */
 	}
 	return cvg_buf_slice(&out);
@@ -403,7 +403,7 @@ owes_release(const Node *n, int which)
 }
 
 void
-begin_ask(Node *n, int which, CvgAskWish wish)
+begin_ask(Node *n, int which, CvgAskKind wish)
 {
 	Asking	   *a = &n->asks[which];
 	CvgAsk	   *ask = &a->ask;
@@ -715,7 +715,7 @@ check_end(void)
 
 /* Ask while only these nodes, as bits, can be reached. */
 static void
-ask_some(Node *n, int which, CvgAskWish wish, int known, int reached)
+ask_some(Node *n, int which, CvgAskKind wish, int known, int reached)
 {
 	Asking	   *a = &n->asks[which];
 
@@ -792,7 +792,7 @@ ask_after(const char *what)
 	if (strcmp(what, "loses its votes") == 0)
 	{
 		n->disk.n = n->store.n = 0;
-		ask_some(n, LEASES + 2, CVG_ASK_MEND, 7, 6);
+		ask_some(n, LEASES + 2, CVG_ASK_REFRESH_VOTERS, 7, 6);
 	}
 	else if (strcmp(what, "is restored") == 0)
 	{

@@ -93,7 +93,7 @@ extern int	below(int n);
 extern void say(const char *format,...) pg_attribute_printf(1, 2);
 extern void fail(const char *format,...) pg_attribute_printf(1, 2);
 extern void post(const Message *m);
-extern void begin_ask(Node *n, int which, CvgAskWish wish);
+extern void begin_ask(Node *n, int which, CvgAskKind wish);
 extern CvgVoteStore store_of(Node *n);
 extern CvgVoterSelf self_of(Node *n);
 

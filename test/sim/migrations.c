@@ -358,7 +358,7 @@ touches_of(const Command *cmd, CvgTouch *touches)
 	for (int i = 0; i < INDEXES; i++)
 	{
 		if (cmd->along[i][0] != '\0')
-			touches[n++] = (CvgTouch) {CVG_DROPS, {cmd->along[i], ""}, "", CVG_BY_THE_WAY};
+			touches[n++] = (CvgTouch) {CVG_DROPS, {cmd->along[i], ""}, "", CVG_BY_DEPENDENCY};
 	}
 	return n;
 }
@@ -468,7 +468,7 @@ apply_step(Schema *s, Command cmd, const CvgStep *step, const CvgRuling *ruling)
 			drop_thing(s, ruling->fates[i].ousted[k]);
 		if (ruling->fates[i].loses)
 			drop_thing(s, ruling->fates[i].now);
-		skip |= ruling->fates[i].skip && step->touches[i].element != CVG_BY_THE_WAY;
+		skip |= ruling->fates[i].skip && step->touches[i].element != CVG_BY_DEPENDENCY;
 	}
 	if (skip)
 		return;

@@ -449,7 +449,7 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 		cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name), w.ids[node->mem.self].slice),
 		node->shm.hlc};
 
-		(void) cvg_heard_take(&m->heard, report, reply, &node->shm.marks, node->shm.seq[id]);
+		(void) cvg_heard_update(&m->heard, report, reply, &node->shm.marks, node->shm.seq[id]);
 	}
 	take_echoes(node, index, report);
 	check_reached(node);

@@ -265,8 +265,8 @@ is_answered(Reader *r)
 			voters[n++] =
 				(CvgVoter) {0,
 						   cvg_poll_counts(r->poll,
-										   &(CvgReported) {&m->heard, m->flags, m->progress}, here,
-										   w.nids)};
+										   &(CvgMemberReport) {&m->heard, m->flags, m->progress},
+										   here, w.nids)};
 	}
 	return n == w.cfg.nnodes && cvg_level_reached(r->level, voters, n) &&
 		cvg_clock_is_applied(r->needs, applied, node);

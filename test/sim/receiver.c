@@ -690,7 +690,7 @@ decode_stream(Receiver *r)
 		r->head = a->head;
 		r->body = a->body;
 		goes_on &= a->head.goes_on;
-		if (cvg_receive_takes(&r->loop, a->n - st->hello))
+		if (cvg_receive_accept(&r->loop, a->n - st->hello))
 			decode_units(r);
 		else
 			COUNT(stale_answers);

@@ -586,7 +586,7 @@ look_at_peer(Resyncer *rs, Node *peer)
 
 	progress_clock(peer, progress);
 	bounds = (CvgLogBounds) {clock_bytes(progress), clock_bytes(peer->shm.floor)};
-	return cvg_gap_look(&rs->gaps[peer->index], &bounds, w.ids[node->mem.self].slice, committed,
+	return cvg_gap_update(&rs->gaps[peer->index], &bounds, w.ids[node->mem.self].slice, committed,
 						node, w.now);
 }
 
@@ -596,13 +596,13 @@ is_final(Resyncer *rs, int peer)
 	Node	   *node = rs->proc.node;
 	const CvgLogGap *gap = &rs->gaps[peer];
 	int			id = id_by_name(cvg_slice_cstring(gap->origin));
-	CvgGapRival rivals[MAX_NODES];
+	CvgOtherLink rivals[MAX_NODES];
 	int			n = 0;
 
 	for (int i = 0; i < MAX_NODES; i++)
 	{
 		if (i != peer && w.peers[node->index][i])
-			rivals[n++] = (CvgGapRival) {is_linked(node, &w.nodes[i]) && takes_from(node, i),
+			rivals[n++] = (CvgOtherLink) {is_linked(node, &w.nodes[i]) && takes_from(node, i),
 										 rs->gaps[i].origin[0] != '\0',
 										node->shm.members[i].progress[id] > gap->here};
 	}

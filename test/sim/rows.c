@@ -216,7 +216,7 @@ state_apart(RowWork *rw)
 }
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
+find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
 {
 	RowWork    *rw = work_of(a);
 	Txn		   *t = rw->txn;
@@ -244,12 +244,12 @@ find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
 			*found = txn_quarantined(t, rw->key)->row;
 			break;
 	}
-	*out = (CvgFound) {found->state, found->version};
+	*out = (CvgFoundRow) {found->state, found->version};
 	return found->present;
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFound *row)
+take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
 {
 	static const Row none;
 	RowWork    *rw = work_of(a);
@@ -318,7 +318,7 @@ stable(CvgArrival *a)
 }
 
 static bool
-has_other_lives(CvgArrival *a)
+had_other_ids(CvgArrival *a)
 {
 	const Node *node = work_of(a)->txn->node;
 	int			i;
@@ -746,7 +746,7 @@ static const CvgArrivalOps ops = {
 	.buried_since = buried_since,
 	.buried_twice = buried_twice,
 	.stable = stable,
-	.has_other_lives = has_other_lives,
+	.had_other_ids = had_other_ids,
 	.applied = applied,
 };
 
@@ -775,7 +775,7 @@ static void
 clear_key(RowWork *rw)
 {
 	const Row  *tomb = txn_tomb(rw->txn, rw->key);
-	CvgFound	grave = {tomb->state, tomb->version};
+	CvgFoundRow	grave = {tomb->state, tomb->version};
 
 	if (w.cfg.seed % 2 == 0 && rw->at.is_insert && rw->inputs[0].carries == (1 << NCOLS) - 1 && tomb->present && tomb->version < 0 &&
 		cvg_insert_replaces(rw->at.change, grave.state, rw->at.policy) && take(&rw->at, CVG_ROW_TOMBSTONE, &grave))
@@ -886,7 +886,7 @@ bool
 row_settle(Txn *t, int key)
 {
 	RowWork    *rw = new_work(t, key, txn_quarantined(t, key)->row.state);
-	CvgFound	found;
+	CvgFoundRow	found;
 
 	return find(&rw->at, CVG_ROW_QUARANTINED, &found) && cvg_shelved_settle(&rw->at, CVG_ROW_QUARANTINED, &found);
 }

@@ -319,7 +319,7 @@ typedef struct Member
 	CvgStamp	horizon[MAX_IDS];
 	int64		received_at;
 	int64		pulled_at;		/* its latest request */
-	CvgHeard	heard;
+	CvgFreshness	heard;
 	CvgStamp	asks;
 	CvgStamp	echoes[MAX_NODES];	/* what it asks is its own */
 	uint64		told;

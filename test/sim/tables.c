@@ -222,7 +222,7 @@ apply(Node *node, int origin)
 	const Write *write = &nodes[origin].writes[node->applied[origin]];
 	const Table *meant = &node->tables[write->table];
 	CvgSlice	name = write->name;
-	int			number = cvg_name_number(&name);
+	int			number = cvg_split_numbered_name(&name);
 	CvgPastName like[RECORDS];
 	int			n = get_names(node, name, like);
 	int			present = find_table(node, name.data[0] - 'a');

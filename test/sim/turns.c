@@ -199,7 +199,7 @@ static void
 queue_up(Node *node)
 {
 	node->own.claims[node->own.nclaims - 1].ticket =
-		cvg_turn_draw(&node->own, node->migrator, 1 + (now + below(60)) / 20);
+		cvg_turn_new_ticket(&node->own, node->migrator, 1 + (now + below(60)) / 20);
 	begin_round(node, ASKING);
 }
 

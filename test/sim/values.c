@@ -351,7 +351,7 @@ values_answer(Node *n, const CvgVoteRequest *req, CvgBuf *out)
 
 	if (strcmp(req->voter, n->id) != 0)
 	{
-		cvg_vote_say(CVG_VOTE_OTHER_LIFE, out);
+		cvg_vote_say(CVG_VOTE_OTHER_REPLICA_ID, out);
 		return;
 	}
 	for (int i = 0; i < TXNS; i++)

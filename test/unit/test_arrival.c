@@ -8,8 +8,8 @@
 /* One key. */
 static struct
 {
-	CvgFound	rows[CVG_ROW_QUARANTINED + 1];	/* by place; version 0: none */
-	CvgFound	other_tombstone;
+	CvgFoundRow	rows[CVG_ROW_QUARANTINED + 1];	/* by place; version 0: none */
+	CvgFoundRow	other_tombstone;
 	uint64		version;
 	CvgSlice	taken;			/* the row last taken away */
 	CvgSlice	added;
@@ -46,7 +46,7 @@ both(CvgSlice a, CvgSlice b)
 static void
 put(CvgRowPlace place, CvgSlice state)
 {
-	key.rows[place] = (CvgFound) {state, ++key.version};
+	key.rows[place] = (CvgFoundRow) {state, ++key.version};
 }
 
 static void
@@ -60,19 +60,19 @@ let_rival_write(CvgArrival *a)
 /* ---- CvgArrivalOps ---- */
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
+find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
 {
 	*out = key.rows[place];
 	return out->version != 0;
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFound *row)
+take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
 {
 	if (key.rows[place].version != row->version)
 		return false;
 	key.taken = row->state;
-	key.rows[place] = place == CVG_ROW_TOMBSTONE ? key.other_tombstone : (CvgFound) {none};
+	key.rows[place] = place == CVG_ROW_TOMBSTONE ? key.other_tombstone : (CvgFoundRow) {none};
 	key.other_tombstone.version = 0;
 	return true;
 }
@@ -172,7 +172,7 @@ static const CvgArrivalOps ops = {
 	.insert = write_live,.update = write_live,.remove = remove_live,
 	.bury = bury,.quarantine = quarantine,.lock_quarantine = let_rival_write,
 	.buried_since = perhaps,.buried_twice = buried_twice,
-	.has_other_lives = perhaps,.stable = stable,
+	.had_other_ids = perhaps,.stable = stable,
 	.wake = wake,.wake_contest = note,.note_key = note_key,.note_delete = note,.applied = applied,
 };
 

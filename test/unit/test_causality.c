@@ -501,9 +501,9 @@ test_admit_locked(void)
 static void
 test_newcomer_waits(void)
 {
-	CvgHeard	heard = {.kick = 3};
+	CvgFreshness	heard = {.kick = 3};
 	int64		seqs[] = {7, 6};
-	CvgReported member = {&heard, 0, seqs};
+	CvgMemberReport member = {&heard, 0, seqs};
 
 	CHECK(cvg_member_is_covered(&member, true, 3, seqs, 1));
 	CHECK(!cvg_member_is_covered(&member, true, 3, seqs + 1, 1), "for an entry");

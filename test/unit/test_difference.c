@@ -39,10 +39,10 @@ written(CvgSlice old, const char *replica, CvgStamp stamp)
 	return cvg_buf_slice(buf);
 }
 
-static CvgSight
+static CvgRowView
 sight(const char *horizon, CvgSlice state, const char *stable)
 {
-	CvgSight	s = {.horizon = clock_of(horizon),.state = state,.stable = clock_of(stable)};
+	CvgRowView	s = {.horizon = clock_of(horizon),.state = state,.stable = clock_of(stable)};
 
 	return s;
 }
@@ -55,34 +55,34 @@ test_difference(void)
 	CvgSlice	later = written(first, "b", 20);
 	CvgSlice	other = written(first, "a", 30);
 	CvgBuf	   *buf = keep();
-	CvgSight	old = sight("{a:15,b:15}", first, "{a:1}");
-	CvgSight	new = sight("{a:25,b:25}", later, "{a:1}");
-	CvgSight	blind = sight("{a:25,b:25}", first, "{a:1}");
-	CvgSight	absent = sight("{a:25,b:25}", none, "{a:1}");
-	CvgSight	forgetful = sight("{a:25,b:25}", none, "{a:15,b:25}");
-	CvgSight	elsewhere = sight("{a:35,b:35}", other, "{a:1}");
-	CvgSight	dead = sight("{a:25,b:25}", none, "{a:1}");
+	CvgRowView	old = sight("{a:15,b:15}", first, "{a:1}");
+	CvgRowView	new = sight("{a:25,b:25}", later, "{a:1}");
+	CvgRowView	blind = sight("{a:25,b:25}", first, "{a:1}");
+	CvgRowView	absent = sight("{a:25,b:25}", none, "{a:1}");
+	CvgRowView	forgetful = sight("{a:25,b:25}", none, "{a:15,b:25}");
+	CvgRowView	elsewhere = sight("{a:35,b:35}", other, "{a:1}");
+	CvgRowView	dead = sight("{a:25,b:25}", none, "{a:1}");
 
-	CHECK(cvg_row_difference(&new, &new) == CVG_DIFFERS_NOT);
-	CHECK(cvg_row_difference(&old, &new) == CVG_DIFFERS_YET, "b:20 is on its way");
-	CHECK(cvg_row_difference(&new, &old) == CVG_DIFFERS_YET);
+	CHECK(cvg_row_difference(&new, &new) == CVG_ROWS_EQUAL);
+	CHECK(cvg_row_difference(&old, &new) == CVG_ROWS_IN_FLIGHT, "b:20 is on its way");
+	CHECK(cvg_row_difference(&new, &old) == CVG_ROWS_IN_FLIGHT);
 	CHECK(cvg_row_difference(&blind, &new) == CVG_LOST_FIRST, "b:20 was here");
 	CHECK(cvg_row_difference(&new, &blind) == CVG_LOST_SECOND);
 	CHECK(cvg_row_difference(&absent, &new) == CVG_LOST_FIRST, "no row, and nothing was forgotten");
-	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_DIFFERS_YET,
+	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_ROWS_IN_FLIGHT,
 		  "a:30 is on its way, whatever is lost there");
 	new.horizon = elsewhere.horizon;
 	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_LOST_BOTH);
 
 	/* a row that was forgotten: who has it must have been looked at last */
 	CHECK(cvg_row_difference(&forgetful, &new) == CVG_GONE);
-	CHECK(cvg_row_difference(&new, &forgetful) == CVG_DIFFERS_YET);
-	CHECK(cvg_row_difference(&forgetful, &absent) == CVG_DIFFERS_NOT);
+	CHECK(cvg_row_difference(&new, &forgetful) == CVG_ROWS_IN_FLIGHT);
+	CHECK(cvg_row_difference(&forgetful, &absent) == CVG_ROWS_EQUAL);
 
 	/* it may have come after the first look, and be stable by the second */
 	absent.horizon = clock_of("{a:5,b:5}");
 	new.stable = clock_of("{a:15,b:25}");
-	CHECK(cvg_row_difference(&absent, &new) == CVG_DIFFERS_YET);
+	CHECK(cvg_row_difference(&absent, &new) == CVG_ROWS_IN_FLIGHT);
 	absent.horizon = clock_of("{a:25,b:25}");
 
 	/* a tombstone that is stable at one side is none */
@@ -92,16 +92,17 @@ test_difference(void)
 	dead.deleted = true;
 	new.state = written(dead.state, "b", 30);
 	new.stable = clock_of("{a:35,b:35}");
-	CHECK(cvg_row_difference(&dead, &new) == CVG_DIFFERS_YET, "it was written over the tombstone");
+	CHECK(cvg_row_difference(&dead, &new) == CVG_ROWS_IN_FLIGHT,
+		  "it was written over the tombstone");
 	new.state = written(none, "b", 30);
-	CHECK(cvg_row_difference(&dead, &new) == CVG_DIFFERS_YET,
+	CHECK(cvg_row_difference(&dead, &new) == CVG_ROWS_IN_FLIGHT,
 		  "it was inserted after that was forgotten");
-	CHECK(cvg_row_difference(&new, &dead) == CVG_DIFFERS_YET,
+	CHECK(cvg_row_difference(&new, &dead) == CVG_ROWS_IN_FLIGHT,
 		  "it may have been deleted before the other one was");
 	new.state = first;
 	CHECK(cvg_row_difference(&dead, &new) == CVG_GONE, "it was deleted, and is still there");
 	CHECK(cvg_row_difference(&dead, &absent) == CVG_LOST_SECOND, "it lost the tombstone");
-	CHECK(cvg_row_difference(&dead, &forgetful) == CVG_DIFFERS_NOT);
+	CHECK(cvg_row_difference(&dead, &forgetful) == CVG_ROWS_EQUAL);
 }
 
 /* What is done about a row; the simulator has more of what comes of it. */
@@ -111,12 +112,12 @@ test_mend(void)
 	CvgSlice	none = {NULL, 0};
 	CvgSlice	first = written(none, "a", 10);
 	CvgBuf	   *buf = keep();
-	CvgSight	live = sight("{a:25}", first, "{a:1}");
-	CvgSight	absent = sight("{a:25}", none, "{a:1}");
-	CvgSight	dead = absent;
-	CvgSight	bare = absent;
-	CvgSight	back;
-	CvgSight	old = live;
+	CvgRowView	live = sight("{a:25}", first, "{a:1}");
+	CvgRowView	absent = sight("{a:25}", none, "{a:1}");
+	CvgRowView	dead = absent;
+	CvgRowView	bare = absent;
+	CvgRowView	back;
+	CvgRowView	old = live;
 
 	if (cvg_rowstate_delete(first, cvg_slice_cstring("a"), 12, buf) != CVG_OK)
 		abort();
@@ -127,40 +128,52 @@ test_mend(void)
 
 	CHECK(cvg_row_difference(&back, &dead) == CVG_LOST_SECOND &&
 		  cvg_row_difference(&absent, &bare) == CVG_LOST_FIRST);
-	CHECK(cvg_row_difference(&back, &live) == CVG_DIFFERS_NOT, "both have the row: values decide");
+	CHECK(cvg_row_difference(&back, &live) == CVG_ROWS_EQUAL, "both have the row: values decide");
 	live.state = written(none, "b", 30);
-	CHECK(cvg_row_difference(&bare, &live) == CVG_DIFFERS_YET, "b:30 is on its way");
+	CHECK(cvg_row_difference(&bare, &live) == CVG_ROWS_IN_FLIGHT, "b:30 is on its way");
 
 	/* nobody is asked */
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_PROVEN) == CVG_MEND_ASK);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_PROVEN) == CVG_MEND_SAY,
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_PROVEN) ==
+		  CVG_REPAIR_RELOG_THERE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_PROVEN) ==
+			  CVG_REPAIR_RELOG_HERE,
 		  "a delete was lost");
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0,
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0,
 		  "or the row was put back: an older release does not say");
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) == CVG_MEND_WRITE);
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_PROVEN) == 0);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_PROVEN) == 0, "nobody knows");
-	CHECK(cvg_row_mend(CVG_GONE, &live, &absent, CVG_KEEP_PROVEN) == 0);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) ==
+		  CVG_REPAIR_WRITE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_PROVEN) == 0);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_PROVEN) == 0,
+		  "nobody knows");
+	CHECK(cvg_row_repair_actions(CVG_GONE, &live, &absent, CVG_KEEP_PROVEN) == 0);
 
 	/* somebody asks for what is known: his own rows are sent, but not over a delete */
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_KNOWN) == CVG_MEND_WRITE);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &bare, &dead, CVG_KEEP_KNOWN) == 0);
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &bare, CVG_KEEP_KNOWN) == CVG_MEND_THERE);
-	CHECK(cvg_row_mend(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_KNOWN) == 0);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_KNOWN) ==
+		  CVG_REPAIR_WRITE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &bare, &dead, CVG_KEEP_KNOWN) == 0);
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &bare, CVG_KEEP_KNOWN) ==
+		  CVG_REPAIR_ON_PEER);
+	CHECK(cvg_row_repair_actions(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_KNOWN) == 0);
 
 	/* or for one side */
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_HERE) == CVG_MEND_SAY);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_THERE) == CVG_MEND_THERE,
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_HERE) ==
+		  CVG_REPAIR_RELOG_HERE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_THERE) ==
+			  CVG_REPAIR_ON_PEER,
 		  "the row comes back");
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_HERE) == CVG_MEND_THERE,
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_HERE) ==
+			  CVG_REPAIR_ON_PEER,
 		  "the row goes");
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_THERE) == CVG_MEND_ASK);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_HERE) == CVG_MEND_WRITE);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_THERE) == CVG_MEND_REMOVE);
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &live, &live, CVG_KEEP_HERE) == CVG_MEND_WRITE,
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_THERE) ==
+		  CVG_REPAIR_RELOG_THERE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_HERE) == CVG_REPAIR_WRITE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_THERE) ==
+		  CVG_REPAIR_DELETE);
+	CHECK(cvg_row_repair_actions(CVG_LOST_FIRST, &live, &live, CVG_KEEP_HERE) == CVG_REPAIR_WRITE,
 		  "over what was lost here");
-	CHECK(cvg_row_mend(CVG_GONE, &live, &absent, CVG_KEEP_THERE) == CVG_MEND_REMOVE);
-	CHECK(cvg_row_mend(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_THERE) == CVG_MEND_THERE);
+	CHECK(cvg_row_repair_actions(CVG_GONE, &live, &absent, CVG_KEEP_THERE) == CVG_REPAIR_DELETE);
+	CHECK(cvg_row_repair_actions(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_THERE) ==
+		  CVG_REPAIR_ON_PEER);
 }
 
 static void

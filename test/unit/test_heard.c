@@ -46,23 +46,23 @@ report_with(int64 seq, uint8 flags)
 static void
 test_age(void)
 {
-	CvgHeard	heard = {0};
+	CvgFreshness	heard = {0};
 	CvgReport	report = report_with(7, 0);
 
 	CHECK(cvg_heard_age(&heard, 7, 1000) == -1);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 500}, NULL, 5);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.sent_at = 500}, NULL, 5);
 	CHECK(cvg_heard_age(&heard, 6, 1000) == -1);
 	CHECK(cvg_heard_age(&heard, 7, 1000) == 500);
 	/* a later answer does not take the place of one that is not covered yet */
 	report = report_with(9, 0);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 800}, NULL, 6);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.sent_at = 800}, NULL, 6);
 	CHECK(cvg_heard_age(&heard, 7, 1000) == 500);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 900}, NULL, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.sent_at = 900}, NULL, 7);
 	CHECK(cvg_heard_age(&heard, 8, 1000) == 500);
 	CHECK(cvg_heard_age(&heard, 9, 1000) == 100);
 	/* who passes it on may not know its node's entries */
 	report = report_with(0, CVG_REPORT_PARTIAL);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 990}, NULL, 9);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.sent_at = 990}, NULL, 9);
 	CHECK(cvg_heard_age(&heard, 8, 1000) == 500);
 }
 
@@ -70,15 +70,15 @@ test_age(void)
 static void
 test_outdated_echo(void)
 {
-	CvgHeard	heard = {0};
+	CvgFreshness	heard = {0};
 	CvgReport	report = report_with(7, 0);
 
 	memset(&marks, 0, sizeof(marks));
 	cvg_marks_add(&marks, 50, 500, 100);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 80,.last = 50}, &marks, 7);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 80,.last = 90}, &marks, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 50}, &marks, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 80,.last = 90}, &marks, 7);
 	CHECK(!cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == -1);
-	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
+	(void) cvg_heard_update(&heard, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
 	CHECK(cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == 500);
 }
 
@@ -114,7 +114,7 @@ test_up_to(void)
 	char		id[CVG_MAX_REPLICA_ID + 1];
 	CvgClockEntry entries[2] = {{cvg_slice_cstring("a~1"), 5},
 								{cvg_echo_id(cvg_slice_cstring("a"), id), 8}};
-	CvgHeard	heard = {0};
+	CvgFreshness	heard = {0};
 	CvgBuf		clock;
 
 	cvg_buf_init(&clock);

@@ -25,11 +25,11 @@ static void
 test_gap(void)
 {
 	CvgLogBounds bounds = {clock_of("{b:5}"), clock_of("{b:5}")};
-	CvgGapRival away = {.connected = false};
+	CvgOtherLink away = {.connected = false};
 	CvgLogGap	gap = {{0}};
 
-	CHECK(!cvg_gap_look(&gap, &bounds, ID("a"), progress_of, &(int64) {5}, 100));
-	CHECK(cvg_gap_look(&gap, &bounds, ID("a"), progress_of, &(int64) {4}, 100), "of one entry");
+	CHECK(!cvg_gap_update(&gap, &bounds, ID("a"), progress_of, &(int64) {5}, 100));
+	CHECK(cvg_gap_update(&gap, &bounds, ID("a"), progress_of, &(int64) {4}, 100), "of one entry");
 	CHECK(!cvg_gap_is_final(&gap, &away, 1, 10, 110), "a peer that is away may have it");
 	CHECK(cvg_gap_is_final(&gap, &away, 1, 10, 100 + 10 * CVG_GAP_AWAIT_ABSENT), "or stay away");
 }

@@ -126,7 +126,7 @@ waiting(CvgAdaptive *a, int commits)
 	int			n = 0;
 
 	while (commits-- > 0)
-		n += cvg_adaptive_waits(a);
+		n += cvg_adaptive_next_waits(a);
 	return n;
 }
 

@@ -209,7 +209,7 @@ test_settle(void)
 	for (int i = 0; i < lengthof(settled); i++)
 		add_row(i / 5, cvg_slice(&(uint8) {unit_below(4)}, 1),
 				cvg_slice(&(uint8) {1 + i}, unit_below(3) > 0));
-	n = cvg_pack_rows_settle(memcpy(settled, rows, sizeof(settled)), nrows);
+	n = cvg_pack_rows_prune(memcpy(settled, rows, sizeof(settled)), nrows);
 	for (int i = 0; i < 2 * nrows / 5; i++)
 		CHECK(search(settled, n, i / 2, i % 2) == search(rows, nrows, i / 2, i % 2));
 	for (int i = 0; i < n; i++)

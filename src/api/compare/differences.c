@@ -402,7 +402,7 @@ look_up_here(CompareState *c, const HashedKey *hashed, int n, Size limit, Side *
 	side->beside = palloc0(sizeof(CvgFetchAnswer) * n);
 	for (; i < n && bytes <= limit; i++)
 	{
-		cvg_row_lookup_with(c->out->info, hashed[i].key, &side->rows[i], &side->beside[i]);
+		cvg_row_lookup_both(c->out->info, hashed[i].key, &side->rows[i], &side->beside[i]);
 		bytes += side->rows[i].image.len;
 	}
 	cvg_codec_leave(nest);
@@ -523,12 +523,12 @@ lookups_have_lasted(const CompareState *c, int ms)
  * Return what core/copy/difference.h needs to know of row i of a batch.  In a CvgFetchAnswer,
  * "found" is 1 for a row and 2 for a tombstone.
  */
-static CvgSight
+static CvgRowView
 sight_of(const Side *side, int i, bool vague)
 {
 	const CvgFetchAnswer *row = &side->rows[i];
 	bool		put_back = side->beside != NULL && side->beside[i].found != 0;
-	CvgSight	sight = {.horizon = side->horizon,.vague = vague,.stable = side->stable};
+	CvgRowView	sight = {.horizon = side->horizon,.vague = vague,.stable = side->stable};
 
 	sight.deleted = put_back || row->found == 2;
 	sight.by_hand = put_back || (row->found == 1 && row->state.len == 0);
@@ -547,7 +547,7 @@ decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, i
 	const CvgFetchAnswer *a = &here->rows[i];
 	const CvgFetchAnswer *b = &there->rows[i];
 	CvgDifferingRow row =
-		{key, CVG_DIFFERS_NOT, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
+		{key, CVG_ROWS_EQUAL, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
 
 	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) :
 								  cvg_row_difference(&row.there, &row.here);
@@ -555,16 +555,16 @@ decide_row(CompareState *c, CvgSlice key, const Side *here, const Side *there, i
 	/* the callback expects this node to be the first */
 	if (!here_first && (row.difference == CVG_LOST_FIRST || row.difference == CVG_LOST_SECOND))
 		row.difference = row.difference == CVG_LOST_FIRST ? CVG_LOST_SECOND : CVG_LOST_FIRST;
-	if (row.difference == CVG_DIFFERS_YET ||
-		(row.difference != CVG_DIFFERS_NOT && (here->unsettled || there->unsettled) &&
+	if (row.difference == CVG_ROWS_IN_FLIGHT ||
+		(row.difference != CVG_ROWS_EQUAL && (here->unsettled || there->unsettled) &&
 		 !lookups_have_lasted(c, TWO_PLACES_MS)))
 		return false;
 
 	/* equal clocks do not rule out a change that was made with our triggers disabled */
-	if (row.difference == CVG_DIFFERS_NOT && a->found == 1 && b->found == 1 &&
+	if (row.difference == CVG_ROWS_EQUAL && a->found == 1 && b->found == 1 &&
 		contents_differ(a, b))
 		row.difference = CVG_DIFFERS_CONTENT;
-	if (row.difference != CVG_DIFFERS_NOT)
+	if (row.difference != CVG_ROWS_EQUAL)
 		c->out->found(c->out, &row);
 	return true;
 }

@@ -22,8 +22,8 @@ typedef struct CvgDifferingRow
 {
 	CvgSlice	key;			/* encoded as in the change log */
 	CvgDifference difference;
-	CvgSight	here;			/* the row's clock here, and what this node had applied */
-	CvgSight	there;			/* the row's clock there, and what the peer had applied */
+	CvgRowView	here;			/* the row's clock here, and what this node had applied */
+	CvgRowView	there;			/* the row's clock there, and what the peer had applied */
 	const CvgFetchAnswer *row_here; /* the row or tombstone itself, as each node returned it */
 	const CvgFetchAnswer *row_there;
 } CvgDifferingRow;

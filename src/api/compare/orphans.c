@@ -267,7 +267,7 @@ cvg_has_orphans(const CvgOrphanKey *key)
 {
 	OrphanSearch search = {key};
 
-	cvg_attempt_obey(cvg_attempt(search_as_owner, &search));
+	cvg_rethrow_if_canceled(cvg_attempt(search_as_owner, &search));
 	return search.found;
 }
 

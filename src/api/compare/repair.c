@@ -56,7 +56,7 @@ typedef struct RowRepair
 } RowRepair;
 
 /* Can a call on this node carry out a RowRepair? */
-#define CAN_REPAIR(m)		((m)->what != 0 && (m)->what != CVG_MEND_THERE)
+#define CAN_REPAIR(m)		((m)->what != 0 && (m)->what != CVG_REPAIR_ON_PEER)
 
 /* The state of one call of an SQL function of this file. */
 typedef struct CompareCall
@@ -99,10 +99,10 @@ plan_repair(CvgComparison *c, const CvgDifferingRow *row)
 	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
 	RowRepair  *m = palloc_object(RowRepair);
 
-	*m = (RowRepair) {cvg_row_mend(row->difference, &row->here, &row->there, call->keep),
+	*m = (RowRepair) {cvg_row_repair_actions(row->difference, &row->here, &row->there, call->keep),
 	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
 	call->repairs = lappend(call->repairs, m);
-	if (call->writes && (m->what & CVG_MEND_ASK))
+	if (call->writes && (m->what & CVG_REPAIR_RELOG_THERE))
 		c->again = lappend(c->again, &m->key);
 	MemoryContextSwitchTo(old);
 }
@@ -165,14 +165,14 @@ repair_here(const CompareCall *call, CvgRel *info)
 
 	foreach_ptr(RowRepair, m, repairs)
 	{
-		if (m->what & CVG_MEND_SAY)
+		if (m->what & CVG_REPAIR_RELOG_HERE)
 			rows += cvg_relog_row(info, m->key);
 	}
 	foreach_ptr(RowRepair, m, repairs)
 	{
-		if (m->what & CVG_MEND_REMOVE)
+		if (m->what & CVG_REPAIR_DELETE)
 			rows += remove_row(info, m);
-		else if (m->what & CVG_MEND_WRITE)
+		else if (m->what & CVG_REPAIR_WRITE)
 			rows += cvg_write_anew(info, m->key, m->over);
 	}
 	return rows;
@@ -511,7 +511,7 @@ CVG_FUNCTION(row_on_nodes)
 
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();
-	cvg_row_lookup_with(c.info, key, &here, &beside);
+	cvg_row_lookup_both(c.info, key, &here, &beside);
 	cvg_codec_leave(nest);
 	save_row_version(&call.c, &here);
 	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);

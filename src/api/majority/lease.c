@@ -78,7 +78,7 @@ ask_about_lease(CvgDb *db, CvgQuestion *question, const char *name)
 	cvg_question(db, question);
 	if (question->result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();
-	if (question->result == CVG_ASK_OPEN_END)
+	if (question->result == CVG_ASK_UNDECIDED)
 		cvg_report_no_majority(question->problem);
 }
 

@@ -129,7 +129,7 @@ classify_candidates(TableSearch *search, CvgLooseReferences *result)
 	search->was_searched = false;
 
 	/* the rollback releases the table's lock; there could otherwise be thousands */
-	cvg_attempt_obey(cvg_attempt_undone(search_table, search));
+	cvg_rethrow_if_canceled(cvg_attempt_undone(search_table, search));
 	result->is_complete &= search->was_searched;
 	for (int i = 0; i < list_length(search->candidates); i++)
 	{

@@ -85,7 +85,7 @@ parse_reference(const char *text)
 	ParsedReference named = {text};
 
 	if (find_unquoted(text, '(') != NULL)
-		cvg_attempt_obey(cvg_attempt(parse_as_foreign_key, &named));
+		cvg_rethrow_if_canceled(cvg_attempt(parse_as_foreign_key, &named));
 	else if (find_unquoted(text, '.') != NULL)
 	{
 		List	   *parts = textToQualifiedNameList(cstring_to_text(text));

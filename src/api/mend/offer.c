@@ -53,7 +53,7 @@ cvg_try_offer(CvgOffer *offer, CvgOfferFn fn, void *arg)
 {
 	ErrorData  *error = cvg_attempt(run_call, &(OfferCall) {offer, fn, arg});
 
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL)
 		ereport(DEBUG1,
 				(errcode(error->sqlerrcode),

@@ -58,7 +58,7 @@ is_sql(char *text)
 {
 	ErrorData  *error = cvg_attempt(parse_sql, text);
 
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	return error == NULL;
 }
 

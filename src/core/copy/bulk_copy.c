@@ -38,7 +38,7 @@ cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file)
 }
 
 bool
-cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice state, CvgSlice progress)
+cvg_copy_was_sent_ahead(const CvgCopyBasis *basis, bool settled, CvgSlice state, CvgSlice progress)
 {
 	CvgBuf		clock;
 	bool		held = true;

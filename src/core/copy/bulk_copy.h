@@ -66,7 +66,7 @@ extern int64 cvg_copy_resumes_at(const CvgCopyPosition *position, uint64 file);
  * must have been sent ahead completely.  "state" is the row state, and "progress" is that of the
  * resync's snapshot.
  */
-extern bool cvg_copy_is_held(const CvgCopyBasis *basis, bool settled, CvgSlice state,
+extern bool cvg_copy_was_sent_ahead(const CvgCopyBasis *basis, bool settled, CvgSlice state,
 							 CvgSlice progress);
 
 /* ---- the node that joins ---- */

@@ -102,13 +102,13 @@ compare_hashes(const void *a, const void *b)
 }
 
 void
-cvg_listed_sort(CvgListed *listed)
+cvg_listed_sort(CvgListedHashes *listed)
 {
 	qsort(listed->hashes, listed->n, sizeof(uint64), compare_hashes);
 }
 
 bool
-cvg_tally_removes(const CvgTally *tally, const CvgListed *listed, uint64 hash, CvgSlice state,
+cvg_tally_removes(const CvgTally *tally, const CvgListedHashes *listed, uint64 hash, CvgSlice state,
 				  CvgSlice stable)
 {
 	return tally->differs.data[hash % tally->nbuckets] != 0 &&

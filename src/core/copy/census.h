@@ -78,20 +78,20 @@ extern void cvg_tally_subtract(CvgTally *tally, uint64 hash);
 extern bool cvg_tally_lists(const CvgTally *tally, uint64 hash);
 
 /* The hashes that the peer has listed, of all tables. */
-typedef struct CvgListed
+typedef struct CvgListedHashes
 {
 	uint64	   *hashes;
 	size_t		n;
-} CvgListed;
+} CvgListedHashes;
 
 /* Sort the listed hashes, for cvg_tally_removes(). */
-extern void cvg_listed_sort(CvgListed *listed);
+extern void cvg_listed_sort(CvgListedHashes *listed);
 
 /*
  * On the restored node: has the peer deleted the counted row with this hash and state?  "listed"
  * must be sorted, and "stable" is the stable clock of the peer's snapshot.
  */
-extern bool cvg_tally_removes(const CvgTally *tally, const CvgListed *listed, uint64 hash,
+extern bool cvg_tally_removes(const CvgTally *tally, const CvgListedHashes *listed, uint64 hash,
 							  CvgSlice state, CvgSlice stable);
 
 /*

@@ -10,7 +10,7 @@
 #include "core/copy/copies.h"
 
 CvgSlice
-cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated, CvgStamp stamp)
+cvg_copy_answer(const CvgCopyAnswerOps *ops, void *table, bool replicated, CvgStamp stamp)
 {
 	/* advance the clock even if the table is not replicated here yet: it may be soon */
 	ops->observe(table, stamp);

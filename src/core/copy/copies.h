@@ -32,7 +32,7 @@
 /* ---- the peer ---- */
 
 /* Access to a table, implemented by the server and by the simulator. */
-typedef struct CvgHoldsOps
+typedef struct CvgCopyAnswerOps
 {
 	/* Advance the node's clock, so that later writes get timestamps after "seen". */
 	void		(*observe) (void *table, CvgStamp seen);
@@ -45,13 +45,13 @@ typedef struct CvgHoldsOps
 
 	/* Return a digest of the values of the table's rows; never empty. */
 	CvgSlice	(*digest) (void *table);
-} CvgHoldsOps;
+} CvgCopyAnswerOps;
 
 /*
  * Return this node's answer about one table: a digest of its rows, or an empty slice if the table
  * is not replicated here or has never had rows.  "stamp" is the timestamp in the request.
  */
-extern CvgSlice cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated,
+extern CvgSlice cvg_copy_answer(const CvgCopyAnswerOps *ops, void *table, bool replicated,
 								CvgStamp stamp);
 
 /* ---- the node that calls replicate() ---- */

@@ -14,7 +14,7 @@
  * tombstone that either node's stable clock covers.
  */
 static bool
-is_absent(const CvgSight *sight, const CvgSight *other)
+is_absent(const CvgRowView *sight, const CvgRowView *other)
 {
 	return sight->state.len == 0 ||
 		(sight->deleted && (cvg_rowstate_covered(sight->state, sight->stable) ||
@@ -32,7 +32,7 @@ is_absent(const CvgSight *sight, const CvgSight *other)
  * tombstone must include the row.
  */
 static bool
-may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_last)
+may_be_forgotten(const CvgRowView *absent, const CvgRowView *other, bool row_was_last)
 {
 	CvgOrder	order;
 
@@ -72,28 +72,28 @@ missing_writes(CvgSlice horizon, CvgSlice state, CvgSlice other)
 
 /* Does the node have a live row, with or without a state? */
 static bool
-is_live(const CvgSight *sight)
+is_live(const CvgRowView *sight)
 {
 	return sight->by_hand || (sight->state.len > 0 && !sight->deleted);
 }
 
 /*
- * Compare two views, of which "it" has a row without a state.  Returns CVG_DIFFERS_YET if a write
- * of the other node may still be on its way there.  Otherwise returns lost_by_other, unless the
- * other node has a live row too.
+ * Compare two views, of which "it" has a row without a state.  Returns CVG_ROWS_IN_FLIGHT if a
+ * write of the other node may still be on its way there.  Otherwise returns lost_by_other, unless
+ * the other node has a live row too.
  */
 static CvgDifference
-difference_by_hand(const CvgSight *it, const CvgSight *other, CvgDifference lost_by_other)
+difference_by_hand(const CvgRowView *it, const CvgRowView *other, CvgDifference lost_by_other)
 {
 	Assert(it->by_hand);
 	if (!other->by_hand && !is_absent(other, it) &&
 		!cvg_rowstate_covered(other->state, it->horizon))
-		return CVG_DIFFERS_YET;
-	return is_live(other) ? CVG_DIFFERS_NOT : lost_by_other;
+		return CVG_ROWS_IN_FLIGHT;
+	return is_live(other) ? CVG_ROWS_EQUAL : lost_by_other;
 }
 
 CvgDifference
-cvg_row_difference(const CvgSight *first, const CvgSight *second)
+cvg_row_difference(const CvgRowView *first, const CvgRowView *second)
 {
 	bool		none_first = is_absent(first, second);
 	bool		none_second = is_absent(second, first);
@@ -107,20 +107,20 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 	if (second->by_hand)
 		return difference_by_hand(second, first, CVG_LOST_FIRST);
 	if (none_first && none_second)
-		return CVG_DIFFERS_NOT;
+		return CVG_ROWS_EQUAL;
 	if (none_first && may_be_forgotten(first, second, true))
 		return CVG_GONE;
 
 	/* the row was read first, so it may have been deleted on both nodes since */
 	if (none_second && may_be_forgotten(second, first, false))
-		return CVG_DIFFERS_YET;
+		return CVG_ROWS_IN_FLIGHT;
 	at_first = missing_writes(first->horizon, a, b);
 	at_second = missing_writes(second->horizon, b, a);
 	if (at_first == LACKS_YET || at_second == LACKS_YET)
-		return CVG_DIFFERS_YET;
+		return CVG_ROWS_IN_FLIGHT;
 	if (at_first == LACKS_FOR_GOOD)
 		return at_second == LACKS_FOR_GOOD ? CVG_LOST_BOTH : CVG_LOST_FIRST;
-	return at_second == LACKS_FOR_GOOD ? CVG_LOST_SECOND : CVG_DIFFERS_NOT;
+	return at_second == LACKS_FOR_GOOD ? CVG_LOST_SECOND : CVG_ROWS_EQUAL;
 }
 
 /*
@@ -128,7 +128,7 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
  * there are none.
  */
 static int
-repair_without_choice(CvgDifference difference, const CvgSight *here, const CvgSight *there,
+repair_without_choice(CvgDifference difference, const CvgRowView *here, const CvgRowView *there,
 					  CvgKeep keep)
 {
 	if (here->by_hand)
@@ -136,11 +136,11 @@ repair_without_choice(CvgDifference difference, const CvgSight *here, const CvgS
 		if (difference != CVG_LOST_SECOND)
 			return 0;
 		if (here->deleted)
-			return CVG_MEND_WRITE;
-		return keep == CVG_KEEP_PROVEN || there->deleted ? 0 : CVG_MEND_WRITE;
+			return CVG_REPAIR_WRITE;
+		return keep == CVG_KEEP_PROVEN || there->deleted ? 0 : CVG_REPAIR_WRITE;
 	}
 	if (there->by_hand)
-		return keep == CVG_KEEP_PROVEN || difference != CVG_LOST_FIRST ? 0 : CVG_MEND_THERE;
+		return keep == CVG_KEEP_PROVEN || difference != CVG_LOST_FIRST ? 0 : CVG_REPAIR_ON_PEER;
 
 	/* an older peer may have a tombstone beside its row without reporting it */
 	if (here->deleted && is_live(there) && there->vague)
@@ -148,21 +148,22 @@ repair_without_choice(CvgDifference difference, const CvgSight *here, const CvgS
 	switch (difference)
 	{
 		case CVG_LOST_FIRST:
-			return CVG_MEND_ASK;
+			return CVG_REPAIR_RELOG_THERE;
 		case CVG_LOST_SECOND:
-			return CVG_MEND_SAY;
+			return CVG_REPAIR_RELOG_HERE;
 		case CVG_LOST_BOTH:
-			return CVG_MEND_SAY | CVG_MEND_ASK;
+			return CVG_REPAIR_RELOG_HERE | CVG_REPAIR_RELOG_THERE;
 		default:
 			return 0;
 	}
 }
 
 int
-cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep)
+cvg_row_repair_actions(CvgDifference difference, const CvgRowView *here, const CvgRowView *there,
+					   CvgKeep keep)
 {
 	bool		is_here = keep == CVG_KEEP_HERE;
-	const CvgSight *kept = is_here ? here : there;
+	const CvgRowView *kept = is_here ? here : there;
 
 	if (keep == CVG_KEEP_PROVEN || keep == CVG_KEEP_KNOWN || (!is_live(here) && !is_live(there)))
 		return repair_without_choice(difference, here, there, keep);
@@ -170,8 +171,8 @@ cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *the
 	/* if the other side only lacks writes of the kept side, logging those again is enough */
 	if (!here->by_hand && !there->by_hand && kept->state.len > 0 &&
 		difference == (is_here ? CVG_LOST_SECOND : CVG_LOST_FIRST))
-		return is_here ? CVG_MEND_SAY : CVG_MEND_ASK;
+		return is_here ? CVG_REPAIR_RELOG_HERE : CVG_REPAIR_RELOG_THERE;
 	if (is_live(kept))
-		return is_here ? CVG_MEND_WRITE : CVG_MEND_THERE;
-	return is_here ? CVG_MEND_THERE : CVG_MEND_REMOVE;
+		return is_here ? CVG_REPAIR_WRITE : CVG_REPAIR_ON_PEER;
+	return is_here ? CVG_REPAIR_ON_PEER : CVG_REPAIR_DELETE;
 }

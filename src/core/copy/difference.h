@@ -35,7 +35,7 @@
 #include "core/row/rowstate.h"
 
 /* One node's view of a row. */
-typedef struct CvgSight
+typedef struct CvgRowView
 {
 	CvgSlice	horizon;		/* read before the row */
 	bool		deleted;		/* there is a tombstone, and "state" is its state */
@@ -43,13 +43,13 @@ typedef struct CvgSight
 	bool		vague;			/* the node's release reports no tombstone beside a row */
 	CvgSlice	state;			/* empty if there is neither a tombstone nor a row with a state */
 	CvgSlice	stable;			/* read after the row */
-} CvgSight;
+} CvgRowView;
 
 /* The result of comparing two views of a row. */
 typedef enum CvgDifference
 {
-	CVG_DIFFERS_NOT,			/* equal clocks: the rows are the same */
-	CVG_DIFFERS_YET,			/* a write may be on its way: compare again later */
+	CVG_ROWS_EQUAL,			/* equal clocks: the rows are the same */
+	CVG_ROWS_IN_FLIGHT,			/* a write may be on its way: compare again later */
 	CVG_LOST_FIRST,				/* a write that the second node has was lost at the first */
 	CVG_LOST_SECOND,			/* a write that the first node has was lost at the second */
 	CVG_LOST_BOTH,				/* each has lost something that the other has */
@@ -63,7 +63,7 @@ typedef enum CvgDifference
  * Compare two nodes' views of a row by their clocks.  The second must have been read after the
  * first.
  */
-extern CvgDifference cvg_row_difference(const CvgSight *first, const CvgSight *second);
+extern CvgDifference cvg_row_difference(const CvgRowView *first, const CvgRowView *second);
 
 /* Which version a repair keeps. */
 typedef enum CvgKeep
@@ -77,17 +77,17 @@ typedef enum CvgKeep
 } CvgKeep;
 
 /* The actions that repair a row in which we differ from a peer, as bits. */
-#define CVG_MEND_SAY		1	/* log our version again (storage/table/relog.h) */
-#define CVG_MEND_ASK		2	/* ask the peer to log its version again */
-#define CVG_MEND_WRITE		4	/* make a new write of our row, which wins over the peer's */
-#define CVG_MEND_REMOVE		8	/* delete our row */
-#define CVG_MEND_THERE		16	/* the write or delete has to be made on the peer */
+#define CVG_REPAIR_RELOG_HERE		1	/* log our version again (storage/table/relog.h) */
+#define CVG_REPAIR_RELOG_THERE		2	/* ask the peer to log its version again */
+#define CVG_REPAIR_WRITE		4	/* make a new write of our row, which wins over the peer's */
+#define CVG_REPAIR_DELETE		8	/* delete our row */
+#define CVG_REPAIR_ON_PEER		16	/* the write or delete has to be made on the peer */
 
 /*
  * Return the actions that repair a difference, as CVG_MEND_ bits; 0 if a person must decide.
  * "here" must have been the first argument of cvg_row_difference().
  */
-extern int	cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there,
-						 CvgKeep keep);
+extern int	cvg_row_repair_actions(CvgDifference difference, const CvgRowView *here,
+								   const CvgRowView *there, CvgKeep keep);
 
 #endif							/* CVG_CORE_COPY_DIFFERENCE_H */

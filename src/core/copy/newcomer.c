@@ -44,8 +44,8 @@ cvg_newcomer_log_after(int64 acknowledged, int64 floor, int64 seq)
 }
 
 bool
-cvg_member_is_covered(const CvgReported *member, bool in_touch, uint64 kick, const int64 *applied,
-					  int norigins)
+cvg_member_is_covered(const CvgMemberReport *member, bool in_touch, uint64 kick,
+					  const int64 *applied, int norigins)
 {
 	if (!in_touch || (member->flags & CVG_REPORT_FORGOTTEN) != 0)
 		return true;

@@ -73,7 +73,7 @@ extern int64 cvg_newcomer_log_after(int64 acknowledged, int64 floor, int64 seq);
  * progress "applied" must cover its report.  A member counts as covered, too, if it was removed or
  * has no link with us in either direction (in_touch).
  */
-extern bool cvg_member_is_covered(const CvgReported *member, bool in_touch, uint64 kick,
+extern bool cvg_member_is_covered(const CvgMemberReport *member, bool in_touch, uint64 kick,
 								  const int64 *applied, int norigins);
 
 /* The newcomer's access to its peers, implemented by the server and by the simulator. */

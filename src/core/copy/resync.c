@@ -17,7 +17,7 @@
  */
 
 bool
-cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
+cvg_gap_update(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 			 CvgProgressFn progress, void *arg, int64 now)
 {
 	CvgLogGap	next = {.since = now};
@@ -48,12 +48,12 @@ cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 }
 
 bool
-cvg_gap_is_final(const CvgLogGap *gap, const CvgGapRival *rivals, int nrivals,
+cvg_gap_is_final(const CvgLogGap *gap, const CvgOtherLink *rivals, int nrivals,
 				 int64 heartbeat, int64 now)
 {
 	int			heartbeats = 0;
 
-	for (const CvgGapRival *rival = rivals; rival < rivals + nrivals; rival++)
+	for (const CvgOtherLink *rival = rivals; rival < rivals + nrivals; rival++)
 	{
 		if (rival->has_gap)
 			continue;

@@ -71,16 +71,16 @@ typedef struct CvgLogGap
  * has advanced the origin in *gap, go on to the next origin that has a gap.  "self" is our replica
  * id, and progress() returns our progress.
  */
-extern bool cvg_gap_look(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
+extern bool cvg_gap_update(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 						 CvgProgressFn progress, void *arg, int64 now);
 
 /* The link to another peer, whose log might have the missing entries. */
-typedef struct CvgGapRival
+typedef struct CvgOtherLink
 {
 	bool		connected;
 	bool		has_gap;		/* it has found a gap too */
 	bool		has_more;		/* its peer may have applied the entry that we lack */
-} CvgGapRival;
+} CvgOtherLink;
 
 /* Heartbeats to wait for a peer that is not connected, and for one that should have the entry. */
 #define CVG_GAP_AWAIT_ABSENT	3
@@ -90,7 +90,7 @@ typedef struct CvgGapRival
  * Is it time for a resync, because the other links have had long enough to fill the gap?  Times are
  * in microseconds.
  */
-extern bool cvg_gap_is_final(const CvgLogGap *gap, const CvgGapRival *rivals, int nrivals,
+extern bool cvg_gap_is_final(const CvgLogGap *gap, const CvgOtherLink *rivals, int nrivals,
 							 int64 heartbeat, int64 now);
 
 /* ---- the node that sends ---- */

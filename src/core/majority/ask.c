@@ -48,7 +48,7 @@ begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 
 static void
 finish(CvgAsk *ask, CvgAskResult result)
 {
-	Assert(result != CVG_ASK_OPEN_END);
+	Assert(result != CVG_ASK_UNDECIDED);
 	ask->phase = CVG_ASK_DONE;
 	ask->turn++;
 	ask->result = result;
@@ -224,7 +224,7 @@ propose_voters(CvgAsk *ask, int64 now)
 	ask->nlisted = 0;
 	if (ask->promised.agreed.ballot.round > 0)
 		propose(ask, ask->promised.agreed.value, 0, CVG_ASK_CHANGED, now);
-	else if (ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_MEND)
+	else if (ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_REFRESH_VOTERS)
 	{
 		CvgBuf		value = cvg_new_buf();
 
@@ -409,14 +409,14 @@ want_same_nodes(CvgAsk *ask)
 static void
 start_attempt(CvgAsk *ask, int64 now)
 {
-	bool		changes = ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_MEND;
+	bool		changes = ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_REFRESH_VOTERS;
 
 	if (ask->wish == CVG_ASK_RIVAL)
 	{
 		begin_phase(ask, CVG_ASK_HEAR, &ask->wanted, now);
 		return;
 	}
-	if (ask->wish == CVG_ASK_MEND)
+	if (ask->wish == CVG_ASK_REFRESH_VOTERS)
 		want_same_nodes(ask);
 	memset(&ask->promised, 0, sizeof(ask->promised));
 	memset(&ask->held, 0, sizeof(ask->held));
@@ -429,7 +429,7 @@ start_attempt(CvgAsk *ask, int64 now)
 	/* repeated failures may mean that our voters were replaced, and are gone */
 	if (ask->failures % LOOK_EVERY == LOOK_EVERY - 1 && ask->phase == CVG_ASK_PAUSE)
 		begin_phase(ask, CVG_ASK_LOOK, &ask->members, now);
-	else if (ask->wish == CVG_ASK_LIST || (ask->wish == CVG_ASK_MEND && !ask->opened))
+	else if (ask->wish == CVG_ASK_LIST || (ask->wish == CVG_ASK_REFRESH_VOTERS && !ask->opened))
 		start_listing(ask, now);
 	else if (changes && !ask->about_set && ask->opened)
 		start_listing(ask, now);	/* being asked tells them that they are voters now */
@@ -498,7 +498,7 @@ check_answers(CvgAsk *ask, int64 now)
 		ask->rude = is_polite(ask) && ask->held.n > 0;
 		retry_later(ask, now);
 	}
-	else if ((ask->wish == CVG_ASK_LIST || ask->wish == CVG_ASK_MEND) &&
+	else if ((ask->wish == CVG_ASK_LIST || ask->wish == CVG_ASK_REFRESH_VOTERS) &&
 			 ask->electorate.number == 0)
 		finish(ask, CVG_ASK_NO_VOTERS);
 	else

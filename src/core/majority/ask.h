@@ -27,7 +27,7 @@
 #include "core/majority/vote.h"
 
 /* The kinds of question. */
-typedef enum CvgAskWish
+typedef enum CvgAskKind
 {
 	CVG_ASK_LEASE,				/* acquire or extend a lease */
 	CVG_ASK_END,				/* end a lease, whoever holds it */
@@ -36,8 +36,8 @@ typedef enum CvgAskWish
 	CVG_ASK_BID,				/* record bids */
 	CVG_ASK_RIVAL,				/* ask the one node in "wanted" about its bid */
 	CVG_ASK_GUARD,				/* make all members guard an index */
-	CVG_ASK_MEND				/* update the voters to their current replica ids */
-} CvgAskWish;
+	CVG_ASK_REFRESH_VOTERS				/* update the voters to their current replica ids */
+} CvgAskKind;
 
 /* The phases of a question.  Those before CVG_ASK_PAUSE send requests. */
 typedef enum CvgAskPhase
@@ -58,7 +58,7 @@ typedef enum CvgAskPhase
 /* The outcome of a question, with the fields of CvgAsk that have the details. */
 typedef enum CvgAskResult
 {
-	CVG_ASK_OPEN_END,			/* there is no result yet */
+	CVG_ASK_UNDECIDED,			/* there is no result yet */
 	CVG_ASK_TAKEN,				/* we hold the lease: lease.number, until */
 	CVG_ASK_HELD,				/* another node holds it: lease.holder */
 	CVG_ASK_ENDED,				/* the lease is ended; "lease" has its former state */
@@ -81,7 +81,7 @@ typedef struct CvgLatestValue
 typedef struct CvgAsk
 {
 	/* the question */
-	CvgAskWish	wish;
+	CvgAskKind	wish;
 	CvgElector	me;				/* this node */
 	char		name[CVG_MAX_VOTE_NAME + 1];	/* the lease's register, with its prefix */
 	int64		length;			/* of the lease */

@@ -450,7 +450,7 @@ switch_to_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVote
 	int64		asked = req->kind == CVG_VOTE_OPEN ? set_number(req->value) : req->set;
 
 	if (strcmp(req->voter, self->replica_id) != 0)
-		return CVG_VOTE_OTHER_LIFE;
+		return CVG_VOTE_OTHER_REPLICA_ID;
 	if (asked < number)
 		return CVG_VOTE_LATER;
 	if (asked == number)

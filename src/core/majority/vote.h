@@ -176,7 +176,7 @@ typedef enum CvgVoteWord
 	CVG_VOTE_CLOSED,			/* this set of voters has a successor */
 	CVG_VOTE_LATER,				/* the voter is in a later set, which is in agreed.value */
 	CVG_VOTE_BEHIND,			/* it does not vote in this set yet */
-	CVG_VOTE_OTHER_LIFE,		/* its replica id has changed */
+	CVG_VOTE_OTHER_REPLICA_ID,		/* its replica id has changed */
 	CVG_VOTE_WAITS				/* for bids only; see cvg_vote_say_bid() */
 } CvgVoteWord;
 
@@ -234,7 +234,7 @@ extern bool cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *
  * and return its verdict.
  *
  * Everything stored must be on disk before the answer is sent.  After BEHIND or OTHER_LIFE, the
- * caller should start a CVG_ASK_MEND question.
+ * caller should start a CVG_ASK_REFRESH_VOTERS question.
  */
 extern CvgVoteWord cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store,
 							const CvgVoteRequest *req, CvgBuf *out);

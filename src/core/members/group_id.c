@@ -25,7 +25,7 @@ cvg_group_id_is_final(const char *id)
 }
 
 CvgGroupVerdict
-cvg_group_meet(const char *ours, const char *theirs, bool stranger)
+cvg_group_id_verdict(const char *ours, const char *theirs, bool stranger)
 {
 	int			order = strncmp(theirs, ours, CVG_GROUP_ID_DIGITS);
 

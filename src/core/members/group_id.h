@@ -46,7 +46,7 @@ extern bool cvg_group_id_is_valid(const char *id);
 extern bool cvg_group_id_is_final(const char *id);
 
 /* Compare our group id with a peer's, and return what to do.  "theirs" may be any text. */
-extern CvgGroupVerdict cvg_group_meet(const char *ours, const char *theirs, bool stranger);
+extern CvgGroupVerdict cvg_group_id_verdict(const char *ours, const char *theirs, bool stranger);
 
 /*
  * May our proposal become final, because all n other members have it too?  told[i] is the id that a

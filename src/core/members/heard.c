@@ -30,13 +30,13 @@ cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id)
 }
 
 bool
-cvg_poll_answered(CvgPoll poll, const CvgHeard *heard)
+cvg_poll_answered(CvgPoll poll, const CvgFreshness *heard)
 {
 	return heard->kick >= poll.kick || heard->ours >= poll.stamp;
 }
 
 bool
-cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins)
+cvg_report_is_here(const CvgMemberReport *member, const int64 *applied, int norigins)
 {
 	/* a node that passed the report on has left out origins, so we cannot tell */
 	if ((member->flags & CVG_REPORT_PARTIAL) != 0)
@@ -50,7 +50,7 @@ cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins
 }
 
 bool
-cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied, int norigins)
+cvg_poll_counts(CvgPoll poll, const CvgMemberReport *member, const int64 *applied, int norigins)
 {
 	return cvg_poll_answered(poll, member->heard) && cvg_report_is_here(member, applied, norigins);
 }
@@ -117,7 +117,7 @@ cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
  * we would never catch up with a member that writes all the time.
  */
 static void
-note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
+note_answer(CvgFreshness *heard, const CvgReport *report, int64 sent_at, int64 here)
 {
 	/* a node that passed it on may have left out the member's own entries */
 	if ((report->flags & CVG_REPORT_PARTIAL) != 0)
@@ -135,8 +135,8 @@ note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
 }
 
 bool
-cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks,
-			   int64 here)
+cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
+				 const CvgMarks *marks, int64 here)
 {
 	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
 
@@ -156,7 +156,7 @@ cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const C
 }
 
 int64
-cvg_heard_age(const CvgHeard *heard, int64 here, int64 now)
+cvg_heard_age(const CvgFreshness *heard, int64 here, int64 now)
 {
 	int64		fresh = heard->fresh_at;
 

@@ -43,7 +43,7 @@
 #define CVG_ASKS_NOTHING	1
 
 /* How recent our knowledge of one member is.  Times are in microseconds; 0 means never. */
-typedef struct CvgHeard
+typedef struct CvgFreshness
 {
 	uint64		kick;			/* it has sent us a message after this kick */
 	CvgStamp	ours;			/* it has made a report after seeing this timestamp of ours */
@@ -51,7 +51,7 @@ typedef struct CvgHeard
 	int64		answered_at;	/* when we sent a message that it has answered */
 	int64		answered_seq;	/* the seq of its last transaction in that answer */
 	int64		fresh_at;		/* we have all that it had committed at this time */
-} CvgHeard;
+} CvgFreshness;
 
 /*
  * Return the id under which echoes for a node appear in a horizon clock.  The result points into
@@ -66,12 +66,12 @@ extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
 extern CvgStamp cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id);
 
 /* A member's latest report. */
-typedef struct CvgReported
+typedef struct CvgMemberReport
 {
-	const CvgHeard *heard;
+	const CvgFreshness *heard;
 	uint8		flags;			/* CVG_REPORT_... */
 	const int64 *progress;		/* the last seq that it has applied, by origin number */
-} CvgReported;
+} CvgMemberReport;
 
 /* A poll of all members: a kick for those that are linked with us, a timestamp for the others. */
 typedef struct CvgPoll
@@ -81,19 +81,19 @@ typedef struct CvgPoll
 } CvgPoll;
 
 /* Has a member answered the poll, either directly or by an echo? */
-extern bool cvg_poll_answered(CvgPoll poll, const CvgHeard *heard);
+extern bool cvg_poll_answered(CvgPoll poll, const CvgFreshness *heard);
 
 /*
  * Have we applied all transactions that the member had when it made its report?  "applied" is our
  * own progress, by origin number.
  */
-extern bool cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins);
+extern bool cvg_report_is_here(const CvgMemberReport *member, const int64 *applied, int norigins);
 
 /*
  * Does the member count toward the consistency level of a read?  It must have answered the poll,
  * and we must have applied all that it had.
  */
-extern bool cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied,
+extern bool cvg_poll_counts(CvgPoll poll, const CvgMemberReport *member, const int64 *applied,
 							int norigins);
 
 /*
@@ -166,7 +166,7 @@ typedef struct CvgReply
  * we have applied.  Returns true if the report may answer an open poll, so that waiters should
  * wake.
  */
-extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply,
+extern bool cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
 						   const CvgMarks *marks, int64 here);
 
 /*
@@ -174,6 +174,6 @@ extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply re
  * microseconds ago.  Returns -1 if no such time is known.  "here" is the seq of its last
  * transaction that we have applied.
  */
-extern int64 cvg_heard_age(const CvgHeard *heard, int64 here, int64 now);
+extern int64 cvg_heard_age(const CvgFreshness *heard, int64 here, int64 now);
 
 #endif							/* CVG_CORE_MEMBERS_HEARD_H */

@@ -114,7 +114,7 @@ cvg_level_possible(CvgLevel level, int nvoters)
 }
 
 bool
-cvg_adaptive_waits(CvgAdaptive *a)
+cvg_adaptive_next_waits(CvgAdaptive *a)
 {
 	if (a->one && ++a->unmeasured < MEASURE_ONE_IN)
 		return false;

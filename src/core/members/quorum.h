@@ -110,7 +110,7 @@ typedef struct CvgAdaptive
  * Should the next commit wait for a quorum?  Call once per commit: this counts toward the next
  * probe.
  */
-extern bool cvg_adaptive_waits(CvgAdaptive *a);
+extern bool cvg_adaptive_next_waits(CvgAdaptive *a);
 
 /* Record a wait of "us" microseconds, change the level if that is due, and return the change. */
 extern CvgAdaptiveChange cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now);

@@ -16,7 +16,7 @@
 void
 cvg_row_locate(CvgArrival *a)
 {
-	CvgFound	quarantined;
+	CvgFoundRow	quarantined;
 
 	a->place = CVG_ROW_ABSENT;
 	if (a->ops->find(a, CVG_ROW_LIVE, &a->found))
@@ -37,7 +37,7 @@ cvg_row_locate(CvgArrival *a)
 	else if (a->ops->find(a, CVG_ROW_QUARANTINED, &a->found))
 		a->place = CVG_ROW_QUARANTINED;
 	if (a->place == CVG_ROW_ABSENT)
-		a->found = (CvgFound) {{NULL, 0}};
+		a->found = (CvgFoundRow) {{NULL, 0}};
 }
 
 /*
@@ -48,7 +48,7 @@ cvg_row_locate(CvgArrival *a)
 static void
 take_quarantined(CvgArrival *a)
 {
-	CvgFound	quarantined;
+	CvgFoundRow	quarantined;
 
 	if ((a->place != CVG_ROW_LIVE && a->place != CVG_ROW_TOMBSTONE) || a->quarantined_taken ||
 		!a->ops->find(a, CVG_ROW_QUARANTINED, &quarantined) ||
@@ -73,7 +73,7 @@ lock_and_recheck(CvgArrival *a)
 	CvgRowPlace place = a->place;
 	uint64		version = a->found.version;
 	const void *table = a->table;
-	CvgFound	quarantined;
+	CvgFoundRow	quarantined;
 
 	a->ops->lock_quarantine(a);
 	cvg_row_locate(a);
@@ -126,7 +126,7 @@ static bool
 live_to_dead(CvgArrival *a)
 {
 	CvgWrite	result;
-	CvgFound	old;
+	CvgFoundRow	old;
 
 	Assert(a->place == CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
@@ -146,7 +146,7 @@ live_to_dead(CvgArrival *a)
 static bool
 take_tombstones(CvgArrival *a)
 {
-	CvgFound	grave;
+	CvgFoundRow	grave;
 	bool		found = false;
 
 	while (a->ops->find(a, CVG_ROW_TOMBSTONE, &grave))
@@ -178,7 +178,7 @@ take_found(CvgArrival *a)
 static bool
 store_tombstone(CvgArrival *a)
 {
-	CvgFound	live;
+	CvgFoundRow	live;
 
 	Assert(a->place != CVG_ROW_LIVE && !a->alive);
 	a->ops->note_delete(a);
@@ -321,7 +321,7 @@ try_change(CvgArrival *a)
 	cvg_row_locate(a);
 	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
-	if ((!a->dug_up && is_applied_already(a) && !a->ops->has_other_lives(a)) ||
+	if ((!a->dug_up && is_applied_already(a) && !a->ops->had_other_ids(a)) ||
 		is_forgotten_delete(a))
 		return true;
 	take_quarantined(a);
@@ -376,7 +376,7 @@ cvg_shelved_merge(CvgArrival *a, CvgRowPlace place)
 }
 
 bool
-cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved)
+cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *shelved)
 {
 	cvg_row_locate(a);
 	if (a->place != CVG_ROW_LIVE && a->place != CVG_ROW_TOMBSTONE)
@@ -389,7 +389,7 @@ cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved)
 bool
 cvg_row_displace(CvgArrival *a, uint64 version)
 {
-	CvgFound	twin;
+	CvgFoundRow	twin;
 	CvgWrite	result;
 
 	/* if another row of this key is quarantined, merge the two first */
@@ -411,7 +411,7 @@ cvg_row_displace(CvgArrival *a, uint64 version)
 bool
 cvg_row_release(CvgArrival *a)
 {
-	CvgFound	other;
+	CvgFoundRow	other;
 	CvgWrite	result;
 
 	if (!a->ops->find(a, CVG_ROW_QUARANTINED, &a->found))
@@ -442,7 +442,7 @@ cvg_row_release(CvgArrival *a)
  * include the tombstone yet, write the row again over it.
  */
 static void
-settle_tombstone(CvgInserted *i)
+settle_tombstone(CvgLocalInsert *i)
 {
 	bool		known = false;
 
@@ -461,7 +461,7 @@ settle_tombstone(CvgInserted *i)
 }
 
 CvgStatus
-cvg_inserted_settle(CvgInserted *i)
+cvg_inserted_settle(CvgLocalInsert *i)
 {
 	CvgStatus	status;
 	CvgBuf		both;

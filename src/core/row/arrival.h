@@ -91,11 +91,11 @@ typedef enum CvgWrite
 } CvgWrite;
 
 /* A row as it was found.  Every write to it changes the version. */
-typedef struct CvgFound
+typedef struct CvgFoundRow
 {
 	CvgSlice	state;
 	uint64		version;
-} CvgFound;
+} CvgFoundRow;
 
 typedef struct CvgArrival CvgArrival;
 
@@ -109,10 +109,10 @@ typedef struct CvgArrivalOps
 	 * Find the key's row in a place, waiting for whoever writes it; false if it is not there.  A
 	 * search for the live row sets a->table.
 	 */
-	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFound *out);
+	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFoundRow *out);
 
 	/* Remove a tombstone or quarantined row; false if it has changed since it was found. */
-	bool		(*take) (CvgArrival *a, CvgRowPlace place, const CvgFound *row);
+	bool		(*take) (CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row);
 
 	/* Add the row that was last found in this place to the inputs of the merge. */
 	void		(*add) (CvgArrival *a, CvgRowPlace place);
@@ -167,7 +167,7 @@ typedef struct CvgArrivalOps
 	CvgSlice	(*stable) (CvgArrival *a);
 
 	/* Has the node that made the change had other replica ids? */
-	bool		(*has_other_lives) (CvgArrival *a);
+	bool		(*had_other_ids) (CvgArrival *a);
 
 	/*
 	 * Report that the change was applied.  "refused" says that it has sent the row into quarantine.
@@ -193,7 +193,7 @@ struct CvgArrival
 
 	/* the row here */
 	CvgRowPlace place;
-	CvgFound	found;			/* unless it is absent */
+	CvgFoundRow	found;			/* unless it is absent */
 	const void *table;			/* where it is or would be; a partition may be attached meanwhile */
 	int			looks;			/* searches that were repeated because values were missing */
 	bool		quarantined_taken;	/* a row taken from the quarantine is among the inputs */
@@ -237,7 +237,7 @@ extern bool cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete pol
  * "shelved" was found in "place", and serves as the change.  It is a quarantined row to be merged
  * into the live row or tombstone, or a tombstone to be merged into the live row.
  */
-extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved);
+extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *shelved);
 
 /*
  * Merge a row that the caller has taken from the shelf "place" into whatever else exists under its
@@ -264,37 +264,37 @@ extern void cvg_row_locate(CvgArrival *a);
 
 /* ---- a local insert ---- */
 
-typedef struct CvgInserted CvgInserted;
+typedef struct CvgLocalInsert CvgLocalInsert;
 
 /* The storage as a local insert needs it, implemented by the server and by the simulator. */
-typedef struct CvgInsertedOps
+typedef struct CvgLocalInsertOps
 {
 	/* May a tombstone have been written since the insert looked for one? */
-	bool		(*delete_possible) (CvgInserted *i);
+	bool		(*delete_possible) (CvgLocalInsert *i);
 
 	/*
 	 * Set i->found to the state of the key's tombstone; false if there is none that still counts.
 	 * *known says whether it is the one that the insert saw.
 	 */
-	bool		(*find_tombstone) (CvgInserted *i, bool *known);
+	bool		(*find_tombstone) (CvgLocalInsert *i, bool *known);
 
 	/* Remove that tombstone; false if it has changed meanwhile. */
-	bool		(*take_tombstone) (CvgInserted *i);
+	bool		(*take_tombstone) (CvgLocalInsert *i);
 
 	/* Set i->found to the state of the key's quarantined row; false if there is none. */
-	bool		(*find_quarantined) (CvgInserted *i);
+	bool		(*find_quarantined) (CvgLocalInsert *i);
 
 	/* Is the row still there, as this transaction has inserted it or changed it since? */
-	bool		(*is_there) (CvgInserted *i);
+	bool		(*is_there) (CvgLocalInsert *i);
 
 	/* Write the row again, as a successor of the state "old" and the values found; set i->state. */
-	void		(*write_over) (CvgInserted *i, CvgSlice old);
-} CvgInsertedOps;
+	void		(*write_over) (CvgLocalInsert *i, CvgSlice old);
+} CvgLocalInsertOps;
 
 /* A row that a local transaction has just inserted. */
-struct CvgInserted
+struct CvgLocalInsert
 {
-	const CvgInsertedOps *ops;
+	const CvgLocalInsertOps *ops;
 	CvgSlice	state;			/* its row state */
 	CvgSlice	found;			/* the state of a tombstone or quarantined row of its key */
 };
@@ -307,6 +307,6 @@ struct CvgInserted
  * tombstone, and a quarantined row is in no index of the table.  The new row is written over both,
  * since it is what the user has now, and to other nodes they are all one row.
  */
-extern CvgStatus cvg_inserted_settle(CvgInserted *i);
+extern CvgStatus cvg_inserted_settle(CvgLocalInsert *i);
 
 #endif							/* CVG_CORE_ROW_ARRIVAL_H */

@@ -301,7 +301,7 @@ cvg_state_pack_write(const CvgPackRow *rows, int n, CvgBuf *out)
 }
 
 int
-cvg_pack_rows_settle(CvgPackRow *rows, int n)
+cvg_pack_rows_prune(CvgPackRow *rows, int n)
 {
 	int			kept = 0;
 

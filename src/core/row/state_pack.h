@@ -93,6 +93,6 @@ extern CvgPackRow cvg_state_pack_row(const CvgStatePack *pack, int i);
  * older rows with the same key, and deleted rows that hide nothing.  The array must be sorted by
  * hash, and for each hash from new to old.
  */
-extern int	cvg_pack_rows_settle(CvgPackRow *rows, int n);
+extern int	cvg_pack_rows_prune(CvgPackRow *rows, int n);
 
 #endif							/* CVG_CORE_ROW_STATE_PACK_H */

@@ -260,7 +260,7 @@ is_about_dropped_objects(Search *s, const CvgStep *step)
 
 	foreach_step_touch(touch, step)
 	{
-		if (touch->element != CVG_BY_THE_WAY)
+		if (touch->element != CVG_BY_DEPENDENCY)
 			weight = Max(weight, weight_of(touch));
 	}
 	foreach_step_touch(touch, step)
@@ -294,7 +294,7 @@ find_ends(Search *s)
 
 			info->is_needed |= !c->is_void;
 			if (c->is_void && touch->kind == CVG_DROPS && touch->part_id == 0 &&
-				(info->is_made || touch->element == CVG_BY_THE_WAY) &&
+				(info->is_made || touch->element == CVG_BY_DEPENDENCY) &&
 				(info->end == NULL || cvg_step_is_later(c->step, info->end)))
 				info->end = c->step;
 		}

@@ -480,7 +480,7 @@ number_touch(CvgKnown *known, CvgTouch *touch)
 	touch->object_id = look_up_id(known, hash_name(touch->thing.object, 0));
 	if (!is_whole(touch))
 		touch->part_id = look_up_id(known, hash_name(touch->thing.part, touch->object_id));
-	if (touch->element == CVG_BY_THE_WAY)
+	if (touch->element == CVG_BY_DEPENDENCY)
 		return 0;
 	sum = sum_series(known, touch->object_id,
 					 cvg_definition_series(touch->object_id, touch->part_id));

@@ -69,7 +69,7 @@ typedef enum CvgTouchKind
 
 /* Values of CvgTouch.element for a touch that is not due to one subcommand. */
 #define CVG_WHOLE_COMMAND	(-1)
-#define CVG_BY_THE_WAY		(-2)	/* dropped along with another thing; may differ by node */
+#define CVG_BY_DEPENDENCY		(-2)	/* dropped along with another thing; may differ by node */
 
 /* A thing, by its names.  No string is NULL. */
 typedef struct CvgThing

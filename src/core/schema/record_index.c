@@ -254,7 +254,7 @@ cvg_may_have_rivals(CvgRecordIndex *index, const CvgMigration *migration)
 		cvg_step_keys(step, add_related_keys, &keys);
 		for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 		{
-			if (touch->element == CVG_BY_THE_WAY)
+			if (touch->element == CVG_BY_DEPENDENCY)
 				continue;
 			add_base_keys(index, touch->object_id, 0, &keys);
 			if (touch->part_id != 0)

@@ -70,7 +70,7 @@ cvg_numbered_name(CvgSlice name, int number)
 }
 
 int
-cvg_name_number(CvgSlice *name)
+cvg_split_numbered_name(CvgSlice *name)
 {
 	const uint8 *end = name->len > 0 ? memchr(name->data, '\0', name->len) : NULL;
 	int			number = 0;

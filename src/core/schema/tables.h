@@ -52,7 +52,7 @@ extern const CvgPastName *cvg_past_name_find(const CvgPastName *names, int n, ui
 extern CvgSlice cvg_numbered_name(CvgSlice name, int number);
 
 /* Return the number in a result of cvg_numbered_name(), and cut *name down to the bare name. */
-extern int	cvg_name_number(CvgSlice *name);
+extern int	cvg_split_numbered_name(CvgSlice *name);
 
 /* Read a name from a message, with its number if it has one.  Errors go into the reader. */
 extern CvgSlice cvg_get_numbered_name(CvgReader *r);

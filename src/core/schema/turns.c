@@ -55,7 +55,7 @@ cvg_turn_last_migration(const CvgTurn *turn)
  */
 
 int64
-cvg_turn_draw(CvgTurn *own, CvgMigrator *migrator, CvgStamp now)
+cvg_turn_new_ticket(CvgTurn *own, CvgMigrator *migrator, CvgStamp now)
 {
 	Assert(migrator >= own->migrators && migrator < own->migrators + CVG_MAX_MIGRATORS);
 	return migrator->ticket = own->heard = Max(now, own->heard + 1);
@@ -70,7 +70,7 @@ cvg_turn_enter(CvgTurn *own, CvgStamp now, uint32 node)
 
 		if (migrator->id != 0)
 			continue;
-		ticket = (uint64) cvg_turn_draw(own, migrator, now);
+		ticket = (uint64) cvg_turn_new_ticket(own, migrator, now);
 		migrator->id = (int64) ((ticket << NODE_BITS | node % (1U << NODE_BITS)) & PG_INT64_MAX);
 		if (own->ticket == 0)
 			own->ticket = migrator->ticket;

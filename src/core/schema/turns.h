@@ -197,7 +197,7 @@ extern const CvgMigrator *cvg_turn_find(const CvgTurn *turn, int64 id);
 extern CvgMigrator *cvg_turn_enter(CvgTurn *own, CvgStamp now, uint32 node);
 
 /* Give the migrator a new ticket (step 1), and return the ticket.  "now" is a new timestamp. */
-extern int64 cvg_turn_draw(CvgTurn *own, CvgMigrator *migrator, CvgStamp now);
+extern int64 cvg_turn_new_ticket(CvgTurn *own, CvgMigrator *migrator, CvgStamp now);
 
 /* Grant all claims of the migrator. */
 extern void cvg_turn_grant(CvgTurn *own, CvgMigrator *migrator);

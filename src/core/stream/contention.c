@@ -47,8 +47,8 @@ cvg_contention_timed_out(CvgContention *c, const CvgUnit *entry)
 }
 
 void
-cvg_contention_deadlocked(CvgContention *c, CvgLosses *losses, const CvgUnit *entry, int64 now,
-						  int patience_ms)
+cvg_contention_deadlocked(CvgContention *c, CvgDeadlockSeries *losses, const CvgUnit *entry,
+						  int64 now, int patience_ms)
 {
 	int64		patience = patience_ms * INT64CONST(1000);
 	bool		large = entry->nparts > 0 || entry->nchanges > CVG_LARGE_ENTRY_ROWS;

@@ -43,11 +43,11 @@ typedef struct CvgContention
 } CvgContention;
 
 /* The current series of deadlocks that a receiver has lost, with any entries. */
-typedef struct CvgLosses
+typedef struct CvgDeadlockSeries
 {
 	int64		first_at;		/* time of the first deadlock */
 	int64		last_at;		/* time of the latest one; 0 if there was none */
-} CvgLosses;
+} CvgDeadlockSeries;
 
 /*
  * Return the failed attempts of an entry: c if it is about this entry, and otherwise an empty
@@ -66,8 +66,8 @@ extern void cvg_contention_timed_out(CvgContention *c, const CvgUnit *entry);
  * and give the entry priority if that is due.  A small entry gets it after a series of patience_ms.
  * What c says about any other entry is discarded.
  */
-extern void cvg_contention_deadlocked(CvgContention *c, CvgLosses *losses, const CvgUnit *entry,
-									  int64 now, int patience_ms);
+extern void cvg_contention_deadlocked(CvgContention *c, CvgDeadlockSeries *losses,
+									  const CvgUnit *entry, int64 now, int patience_ms);
 
 /* Return the lock timeout for a transaction with a single entry, which has worked for worked_ms. */
 extern int	cvg_contention_lock_timeout_ms(const CvgContention *c, const CvgPass *pass,

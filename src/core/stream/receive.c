@@ -29,7 +29,7 @@ cvg_receive_init(CvgReceive *r, bool failed)
 }
 
 bool
-cvg_receive_takes(CvgReceive *r, int64 request)
+cvg_receive_accept(CvgReceive *r, int64 request)
 {
 	r->stale = request < r->restarted;
 	return !r->stale;

@@ -98,7 +98,7 @@ extern void cvg_receive_init(CvgReceive *r, bool failed);
  * Are the entries and parts in a message of the stream usable?  "request" is the number of the
  * request that the message answers.  Also sets r->stale, to the opposite.
  */
-extern bool cvg_receive_takes(CvgReceive *r, int64 request);
+extern bool cvg_receive_accept(CvgReceive *r, int64 request);
 
 /*
  * Report that CVG_RECEIVE_HEAR is done, and the answer's units are in r->pass.  "more" and goes_on

@@ -80,7 +80,7 @@ static void
 begin_copying(CvgDb *db)
 {
 	bool		gone = true;
-	CvgCopying	copying;
+	CvgCopyingRow	copying;
 
 	/* a writer either sees that the join has begun, or is seen in its slot here */
 	pg_memory_barrier();
@@ -115,7 +115,7 @@ begin_copying(CvgDb *db)
 void
 cvg_join_discard_copy(const char *peer)
 {
-	CvgCopying	copying;
+	CvgCopyingRow	copying;
 	CvgResyncRow row;
 
 	Assert(IsTransactionState());
@@ -158,7 +158,7 @@ static void
 check_copy_phase(CvgDb *db)
 {
 	char		error[CVG_ERROR_LEN];
-	CvgJoining	joining;
+	CvgJoiningRow	joining;
 	bool		copied;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -330,7 +330,7 @@ cvg_error_is_transient(int sqlerrcode)
 			return true;
 		default:
 			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-				(cvg_invalid_error(sqlerrcode) && !cvg_invalid_allowed);
+				(cvg_error_blames_data(sqlerrcode) && !cvg_invalid_allowed);
 	}
 }
 

@@ -70,7 +70,7 @@ commit_step(CvgResync *rs)
  * own.  Returns false if there is no such copy.
  */
 static bool
-read_copy(CvgResync *rs, CvgCopying *copying)
+read_copy(CvgResync *rs, CvgCopyingRow *copying)
 {
 	bool		found;
 
@@ -116,7 +116,7 @@ cancel_copy(CvgResync *rs, const char *detail)
  * first copy stays recorded, and its tables keep their definitions.
  */
 static void
-undo_copy(CvgResync *rs, const CvgCopying *copying)
+undo_copy(CvgResync *rs, const CvgCopyingRow *copying)
 {
 	List	   *tables;
 
@@ -141,7 +141,7 @@ undo_copy(CvgResync *rs, const CvgCopying *copying)
  * table of the peer.
  */
 static void
-match_tables(CvgResync *rs, CvgCopying *copying)
+match_tables(CvgResync *rs, CvgCopyingRow *copying)
 {
 	Assert(copying->first && !copying->placed);
 	cvg_sql_begin();
@@ -166,7 +166,7 @@ match_tables(CvgResync *rs, CvgCopying *copying)
  * error, after which the join starts over.
  */
 static CvgJoinStart
-receive_rest(CvgResync *rs, const CvgCopying *copying)
+receive_rest(CvgResync *rs, const CvgCopyingRow *copying)
 {
 	CvgBuf		ahead = cvg_new_buf();
 	CvgJoinStart start;
@@ -219,7 +219,7 @@ count_loaded_rows(void)
  * step 1, and otherwise empty.  "invalid" is as for cvg_join_copy().
  */
 static void
-copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
+copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 {
 	CvgJoinStart start;
 
@@ -260,7 +260,7 @@ copy_parts(CvgResync *rs, CvgCopying *copying, CvgSlice beside, bool invalid)
 static void
 copy_rows(CvgResync *rs, bool invalid)
 {
-	CvgCopying	copying;
+	CvgCopyingRow	copying;
 	bool		found = read_copy(rs, &copying);
 	CvgSlice	beside = {0};
 	bool		updated;

@@ -60,18 +60,18 @@
 /* What has been read so far of the answer of converge.copy_start(). */
 typedef struct FirstSnapshot
 {
-	CvgTaking	t;
+	CvgJoinReader	t;
 	bool		again;			/* a first copy starts over, with the definitions that it has */
 	List	   *leaves;			/* CvgCopyLeaf */
 	bool		has_basis;		/* the 'B' message has arrived */
-	CvgCopying	copying;		/* to be recorded */
+	CvgCopyingRow	copying;		/* to be recorded */
 	bool		emptied;		/* our tables were emptied, so rows of schema converge apply */
 } FirstSnapshot;
 
 /* A position in the answer of converge.copy_start(), for next_message(). */
 typedef struct AnswerReader
 {
-	const CvgTaking *taking;
+	const CvgJoinReader *taking;
 	const char *path;			/* of the saved answer; NULL to read from the connection */
 	int64		size;			/* of the file */
 	int64		offset;			/* of the next message in the file */
@@ -88,7 +88,7 @@ typedef struct AnswerReader
  * timestamps.  Raises an error if those are too far in the future.
  */
 static void
-take_start(CvgTaking *t, CvgSlice message)
+take_start(CvgJoinReader *t, CvgSlice message)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	CvgSlice	copy = cvg_slice_copy(message);
@@ -109,7 +109,7 @@ take_start(CvgTaking *t, CvgSlice message)
 
 /* Store the descriptor in a 'D' message, and adopt the merge strategies of its columns. */
 static void
-take_descriptor(CvgTaking *t, CvgSlice message)
+take_descriptor(CvgJoinReader *t, CvgSlice message)
 {
 	CvgSlice	bytes = cvg_slice(message.data + 1, message.len - 1);
 	uint32		seal = 0;
@@ -120,7 +120,7 @@ take_descriptor(CvgTaking *t, CvgSlice message)
 }
 
 uint8
-cvg_taking_message(CvgTaking *t, CvgSlice message)
+cvg_reading_message(CvgJoinReader *t, CvgSlice message)
 {
 	uint8		letter = message.len > 0 ? message.data[0] : 0;
 	uint64		before = t->messages++;
@@ -153,7 +153,7 @@ split_rows(CvgSlice message, CvgSlice *rows)
 }
 
 void
-cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes)
+cvg_reading_apply_rows(CvgJoinReader *t, CvgSlice message, int64 bytes)
 {
 	CvgDb	   *db = t->rs->db;
 	CvgSlice	changes;
@@ -172,7 +172,7 @@ cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes)
 }
 
 bool
-cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table)
+cvg_reading_is_listed(const CvgJoinReader *t, CvgSlice message, CvgJoinTable *table)
 {
 	const CvgJoinTable *listed;
 
@@ -182,7 +182,7 @@ cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table)
 }
 
 void
-cvg_taking_report_altered(const CvgTaking *t, const CvgJoinTable *table)
+cvg_reading_report_altered(const CvgJoinReader *t, const CvgJoinTable *table)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
@@ -196,35 +196,35 @@ cvg_taking_report_altered(const CvgTaking *t, const CvgJoinTable *table)
  * ----------------------------------------------------------------
  */
 
-CvgTaking
-cvg_taking_begin(CvgResync *rs)
+CvgJoinReader
+cvg_reading_begin(CvgResync *rs)
 {
-	return (CvgTaking) {rs, AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
+	return (CvgJoinReader) {rs, AllocSetContextCreate(rs->mcxt, "pg_converge rows of a peer",
 												  ALLOCSET_DEFAULT_SIZES)};
 }
 
 void
-cvg_taking_set_tables(CvgTaking *t, CvgSlice list)
+cvg_reading_set_tables(CvgJoinReader *t, CvgSlice list)
 {
 	t->tables = cvg_join_decode_tables(list, t->rs->peer);
 	cvg_join_sort_tables(t->tables);
 }
 
 CvgSlice
-cvg_taking_prepare(CvgTaking *t)
+cvg_reading_prepare(CvgJoinReader *t)
 {
 	CvgResync  *rs = t->rs;
 	CvgSlice	list = cvg_join_list_tables(rs->conn, rs->peer);
 
 	Assert(!IsTransactionState());
 	cvg_join_prepare_tables(rs->peer, rs->replica_id, cvg_join_decode_tables(list, rs->peer));
-	cvg_taking_set_tables(t, list);
+	cvg_reading_set_tables(t, list);
 	t->beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	return list;
 }
 
 void
-cvg_taking_empty_tables(void)
+cvg_reading_empty_tables(void)
 {
 	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_JOIN_SETUP);
@@ -236,7 +236,7 @@ cvg_taking_empty_tables(void)
 
 /* Raise an error if we have applied entries of other nodes that the snapshot lacks. */
 static void
-check_progress(CvgTaking *t)
+check_progress(CvgJoinReader *t)
 {
 	cvg_vclock_foreach(entry, cvg_progress_clock(t->rs->db))
 	{
@@ -251,7 +251,7 @@ check_progress(CvgTaking *t)
 
 /* Take over the snapshot's stable clock, and its progress of all origins but our own. */
 static void
-take_progress(CvgTaking *t)
+take_progress(CvgJoinReader *t)
 {
 	check_progress(t);
 	cvg_vclock_foreach(entry, t->start.progress)
@@ -270,7 +270,7 @@ take_progress(CvgTaking *t)
  * that command a second time.
  */
 static void
-check_schema(CvgTaking *t)
+check_schema(CvgJoinReader *t)
 {
 	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
 
@@ -288,7 +288,7 @@ check_schema(CvgTaking *t)
  * Record that the commands among the rows have run, and store the answer of cvg_join_extras_ask().
  */
 static void
-take_extras(CvgTaking *t)
+take_extras(CvgJoinReader *t)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 
@@ -299,7 +299,7 @@ take_extras(CvgTaking *t)
 }
 
 void
-cvg_taking_commit(CvgTaking *t)
+cvg_reading_commit(CvgJoinReader *t)
 {
 	CvgTrusted	caller;
 
@@ -385,7 +385,7 @@ take_basis(FirstSnapshot *s, CvgSlice message)
 		return;
 	s->emptied = s->copying.first;
 	if (s->emptied)
-		cvg_taking_empty_tables();
+		cvg_reading_empty_tables();
 	foreach_ptr(CvgCopyLeaf, leaf, s->leaves)
 		cvg_apply_check_table(leaf->descriptor);
 }
@@ -409,11 +409,11 @@ take_message(FirstSnapshot *s, CvgSlice message)
 {
 	CvgJoinTable table;
 
-	switch (cvg_taking_message(&s->t, message))
+	switch (cvg_reading_message(&s->t, message))
 	{
 		case CVG_MESSAGE_TABLE:
-			if (!cvg_taking_is_listed(&s->t, message, &table) && !s->again)
-				cvg_taking_report_altered(&s->t, &table);
+			if (!cvg_reading_is_listed(&s->t, message, &table) && !s->again)
+				cvg_reading_report_altered(&s->t, &table);
 			break;
 		case CVG_MESSAGE_LEAF:
 			take_leaf(s, message);
@@ -423,7 +423,7 @@ take_message(FirstSnapshot *s, CvgSlice message)
 			break;
 		case CVG_MESSAGE_ROWS:
 			if (s->emptied && !has_users_rows(message))
-				cvg_taking_rows(&s->t, message, message.len);
+				cvg_reading_apply_rows(&s->t, message, message.len);
 			break;
 		case CVG_MESSAGE_ENTRIES:
 		case CVG_MESSAGE_PART:
@@ -452,7 +452,7 @@ ask_for_snapshot(CvgResync *rs)
  * from the connection if path is NULL.  t->mcxt is used for each message.
  */
 static AnswerReader
-begin_answer(const CvgTaking *t, const char *path)
+begin_answer(const CvgJoinReader *t, const char *path)
 {
 	return (AnswerReader) {t, path,.size = path != NULL ? cvg_temp_file_size(path) : 0};
 }
@@ -500,7 +500,7 @@ next_message(AnswerReader *reader, CvgSlice *message)
 
 /* Receive the whole answer into a temporary file, each message after its length. */
 static void
-save_answer(const CvgTaking *t, const char *path)
+save_answer(const CvgJoinReader *t, const char *path)
 {
 	AnswerReader reader = begin_answer(t, NULL);
 	int64		size = 0;
@@ -517,12 +517,12 @@ save_answer(const CvgTaking *t, const char *path)
 
 /*
  * Store the rows of schema converge in a saved answer, among them the commands, and commit.
- * Returns the tables that the answer lists, for cvg_taking_set_tables().  Switches to rs->mcxt.
+ * Returns the tables that the answer lists, for cvg_reading_set_tables().  Switches to rs->mcxt.
  */
 static CvgSlice
 take_commands(CvgResync *rs, const char *path)
 {
-	CvgTaking	t = cvg_taking_begin(rs);
+	CvgJoinReader	t = cvg_reading_begin(rs);
 	AnswerReader reader = begin_answer(&t, path);
 	CvgBuf		tables;
 	CvgSlice	message;
@@ -533,12 +533,12 @@ take_commands(CvgResync *rs, const char *path)
 	cvg_apply_begin();
 	while (next_message(&reader, &message))
 	{
-		uint8		letter = cvg_taking_message(&t, message);
+		uint8		letter = cvg_reading_message(&t, message);
 
 		if (letter == CVG_MESSAGE_TABLE)
 			cvg_put_slice(&tables, message);
 		else if (letter == CVG_MESSAGE_ROWS && !has_users_rows(message))
-			cvg_taking_rows(&t, message, 0);
+			cvg_reading_apply_rows(&t, message, 0);
 	}
 	if (!t.ended)
 		cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
@@ -553,13 +553,13 @@ take_commands(CvgResync *rs, const char *path)
 
 /*
  * Bring our schema to where it is in a saved answer, as if the dump had been made from that
- * snapshot, and replicate the tables that it lists.  This takes the place of cvg_taking_prepare().
+ * snapshot, and replicate the tables that it lists.  This takes the place of cvg_reading_prepare().
  */
 static void
-follow_snapshot(CvgTaking *t, const char *path)
+follow_snapshot(CvgJoinReader *t, const char *path)
 {
 	Assert(!IsTransactionState());
-	cvg_taking_set_tables(t, take_commands(t->rs, path));
+	cvg_reading_set_tables(t, take_commands(t->rs, path));
 
 	cvg_sql_begin();
 	CVG_SUSPEND(CVG_JOIN_SETUP);
@@ -661,14 +661,14 @@ take_answer_twice(FirstSnapshot *s)
 CvgSlice
 cvg_join_take_start(CvgResync *rs, bool again)
 {
-	FirstSnapshot s = {cvg_taking_begin(rs), again};
+	FirstSnapshot s = {cvg_reading_begin(rs), again};
 	bool		is_moving = !again && schema_is_moving(rs);
 
 	Assert(!IsTransactionOrTransactionBlock());
 	if (is_moving)
 		s.t.beside = cvg_join_extras_ask(rs->conn, CVG_JOIN_ANSWER_MS);
 	else if (!again)
-		(void) cvg_taking_prepare(&s.t);
+		(void) cvg_reading_prepare(&s.t);
 	ask_for_snapshot(rs);
 	if (is_moving)
 		take_answer_twice(&s);
@@ -685,7 +685,7 @@ cvg_join_take_start(CvgResync *rs, bool again)
 
 /* Apply all messages of one pass of the spool. */
 static void
-apply_pass(CvgTaking *t, CvgSpoolPass pass)
+apply_pass(CvgJoinReader *t, CvgSpoolPass pass)
 {
 	CvgSpoolCursor cursor = {t->rs->peer, pass};
 	CvgSlice	message;
@@ -707,7 +707,7 @@ apply_pass(CvgTaking *t, CvgSpoolPass pass)
 			/* a call without rows tells apply that the next rows are visible on the peer */
 			if (letter == CVG_MESSAGE_LIVE_ROWS)
 				(void) cvg_apply_rows(split_rows(message, &rows), cvg_slice(NULL, 0));
-			cvg_taking_rows(t, message, 0);
+			cvg_reading_apply_rows(t, message, 0);
 		}
 		MemoryContextSwitchTo(t->mcxt);
 		MemoryContextReset(t->mcxt);
@@ -717,13 +717,13 @@ apply_pass(CvgTaking *t, CvgSpoolPass pass)
 void
 cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
 {
-	CvgTaking	t = cvg_taking_begin(rs);
+	CvgJoinReader	t = cvg_reading_begin(rs);
 
 	Assert(!IsTransactionOrTransactionBlock());
 	t.beside = beside;
 	cvg_apply_begin();
 	take_start(&t, rs->row.start);
-	cvg_taking_empty_tables();
+	cvg_reading_empty_tables();
 	foreach_ptr(CvgCopiedTable, table, cvg_copied_tables(false))
 		cvg_join_take_first_state(cvg_join_leaf_here(&table->leaf), table->leaf.first_state);
 	apply_pass(&t, CVG_SPOOL_TABLES);
@@ -733,6 +733,6 @@ cvg_join_take_spool(CvgResync *rs, CvgSlice beside)
 	rs->row.stage = CVG_RESYNC_DONE;
 	rs->row.rows_merged = cvg_apply_counts().rows;
 	cvg_resync_write(&rs->row);
-	cvg_taking_commit(&t);
+	cvg_reading_commit(&t);
 	MemoryContextSwitchTo(rs->mcxt);
 }

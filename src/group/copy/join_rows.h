@@ -15,7 +15,7 @@
 #include "group/copy/resync.h"
 
 /* The state of reading one snapshot of a peer. */
-typedef struct CvgTaking
+typedef struct CvgJoinReader
 {
 	CvgResync  *rs;
 	MemoryContext mcxt;			/* to be reset after each message */
@@ -24,43 +24,44 @@ typedef struct CvgTaking
 	CvgJoinStart start;			/* from the first message */
 	uint64		messages;		/* how many were handled */
 	bool		ended;			/* the 'Z' message has arrived */
-} CvgTaking;
+} CvgJoinReader;
 
 /* ---- outside a transaction ---- */
 
 /* Return the initial state, with a new memory context under rs->mcxt. */
-extern CvgTaking cvg_taking_begin(CvgResync *rs);
+extern CvgJoinReader cvg_reading_begin(CvgResync *rs);
 
 /*
  * Ask the peer for its tables, replicate them here, and set t->tables and t->beside.  Returns the
  * encoded list of the tables.
  */
-extern CvgSlice cvg_taking_prepare(CvgTaking *t);
+extern CvgSlice cvg_reading_prepare(CvgJoinReader *t);
 
 /* Set t->tables from an encoded list, which must outlive them. */
-extern void cvg_taking_set_tables(CvgTaking *t, CvgSlice list);
+extern void cvg_reading_set_tables(CvgJoinReader *t, CvgSlice list);
 
 /* ---- after cvg_apply_begin() ---- */
 
 /* Remove all rows of the replicated tables, with their tombstones and quarantined rows. */
-extern void cvg_taking_empty_tables(void);
+extern void cvg_reading_empty_tables(void);
 
 /*
  * Count a message, and handle it if it is 'S' (start), 'D' (descriptor) or 'Z' (end).  Returns 0 in
  * that case, and otherwise the letter of the message, which the caller has to handle.
  */
-extern uint8 cvg_taking_message(CvgTaking *t, CvgSlice message);
+extern uint8 cvg_reading_message(CvgJoinReader *t, CvgSlice message);
 
 /* Decode a 'T' message into *table.  Is that table in t->tables, with the same history? */
-extern bool cvg_taking_is_listed(const CvgTaking *t, CvgSlice message, CvgJoinTable *table);
+extern bool cvg_reading_is_listed(const CvgJoinReader *t, CvgSlice message, CvgJoinTable *table);
 
-/* Raise the error for a table that fails cvg_taking_is_listed().  The copy is then retried. */
-pg_noreturn extern void cvg_taking_report_altered(const CvgTaking *t, const CvgJoinTable *table);
+/* Raise the error for a table that fails cvg_reading_is_listed().  The copy is then retried. */
+pg_noreturn extern void cvg_reading_report_altered(const CvgJoinReader *t,
+												   const CvgJoinTable *table);
 
 /* Apply a message with rows.  "bytes" are added to those that converge.stat_join shows. */
-extern void cvg_taking_rows(CvgTaking *t, CvgSlice message, int64 bytes);
+extern void cvg_reading_apply_rows(CvgJoinReader *t, CvgSlice message, int64 bytes);
 
 /* Take over the peer's progress, record that the rows are copied, and commit. */
-extern void cvg_taking_commit(CvgTaking *t);
+extern void cvg_reading_commit(CvgJoinReader *t);
 
 #endif							/* CVG_COPY_JOIN_ROWS_H */

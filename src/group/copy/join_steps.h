@@ -100,7 +100,7 @@ extern void cvg_join_take_spool(CvgResync *rs, CvgSlice beside);
  * Receive the settled rows that each table still lacks, and build its indexes.  Starts workers to
  * help if there is enough to do.
  */
-extern void cvg_load_tables(CvgResync *rs, const CvgCopying *copying);
+extern void cvg_load_tables(CvgResync *rs, const CvgCopyingRow *copying);
 
 /* Wait until the workers of cvg_load_tables() have exited. */
 extern void cvg_loaders_await(void);

@@ -111,11 +111,11 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 					   "$3, $4)", "ssss",
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
 	relid = cvg_replicated_oid(t->schema, t->table);
-	if (fresh && !cvg_history_told(relid, t->history))
+	if (fresh && !cvg_history_adopt_encoded(relid, t->history))
 		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
 
 	/* the second branch is for nodes whose tables and columns have no numbers yet */
-	if (cvg_history_counts())
+	if (cvg_history_uses_numbers())
 		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	else
 		cvg_readded_told(relid, peer, replica_id, t->readded);

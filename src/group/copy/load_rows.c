@@ -170,7 +170,7 @@ analyze(Oid relid)
 {
 	ErrorData  *error = cvg_attempt(run_analyze, &relid);
 
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL)
 		ereport(WARNING,
 				(errmsg("could not analyze table %s: %s", cvg_qualified_name(relid),

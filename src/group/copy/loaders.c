@@ -525,7 +525,7 @@ run_batch(Loader *l, MemoryContext mcxt)
 	MemoryContextSwitchTo(mcxt);
 	if (error == NULL)
 		release_batch(l);
-	else if (l->differs || (l->table != NULL && cvg_invalid_error(error->sqlerrcode) &&
+	else if (l->differs || (l->table != NULL && cvg_error_blames_data(error->sqlerrcode) &&
 							(!l->table->spooled || l->table->stage == CVG_TABLE_INDEXES)))
 		give_up_table(l, error);
 	else
@@ -586,7 +586,7 @@ load_round(Loader *l)
 
 /* Return the state of a new loader, and prepare converge.copy_tables() on its connection. */
 static Loader
-begin_loader(CvgDb *db, const char *peer, CvgConn *conn, const CvgCopying *copying)
+begin_loader(CvgDb *db, const char *peer, CvgConn *conn, const CvgCopyingRow *copying)
 {
 	Loader		l = {db, peer, conn, NULL, copying->basis};
 
@@ -635,7 +635,7 @@ void
 cvg_loader_main(Datum arg)
 {
 	CvgReceiverArg which;
-	CvgCopying	copying;
+	CvgCopyingRow	copying;
 	CvgResyncRow row;
 	CvgDb	   *db;
 	CvgConn    *conn;
@@ -699,7 +699,7 @@ cvg_loaders_await(void)
 }
 
 void
-cvg_load_tables(CvgResync *rs, const CvgCopying *copying)
+cvg_load_tables(CvgResync *rs, const CvgCopyingRow *copying)
 {
 	int64		bytes;
 	List	   *tables = unfinished_tables(&bytes);

@@ -173,7 +173,7 @@ cvg_tail_queue_all(CvgDb *db, Snapshot snapshot, const CvgJoinStart *start, CvgM
 	cvg_put_clock(&head, start->floor);
 	cvg_message_put(&tail.messages, &head);
 	error = cvg_attempt_undone(read_all, &tail);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL && tail.messages.bytes <= MAX_TAIL_BYTES)
 		*out = tail.messages;
 	else

@@ -334,7 +334,7 @@ was_sent_ahead(Answer *a, const CvgScannedRow *row)
 	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
 		!list_member_oid(a->whole, row->info->rootid) &&
 		bsearch(&row->info->relid, a->complete, a->ncomplete, sizeof(Oid), oid_cmp) != NULL &&
-		cvg_copy_is_held(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
+		cvg_copy_was_sent_ahead(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
 						 row->state, a->start.progress);
 }
 

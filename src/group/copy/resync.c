@@ -121,11 +121,11 @@ find_gap(CvgResync *rs, CvgResyncState *state, CvgLogBounds bounds, bool broken,
 	CvgLogGap		gap = state->gap;
 
 	*reason = CVG_RESYNC_GAP;
-	if (!cvg_gap_look(&gap, &bounds, self, cvg_intake_progress, rs->db, now) && broken)
+	if (!cvg_gap_update(&gap, &bounds, self, cvg_intake_progress, rs->db, now) && broken)
 	{
 		gap = state->gap;
 		bounds.floor = bounds.progress;
-		(void) cvg_gap_look(&gap, &bounds, self, cvg_intake_progress, rs->db, now);
+		(void) cvg_gap_update(&gap, &bounds, self, cvg_intake_progress, rs->db, now);
 		if (rs->prepared || (state->faults > 0 && !state->removed))
 			*reason = CVG_RESYNC_DAMAGE;
 	}
@@ -139,7 +139,7 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 {
 	CvgDb	   *db = rs->db;
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(gap->origin));
-	CvgGapRival rivals[CVG_MAX_PEERS];
+	CvgOtherLink rivals[CVG_MAX_PEERS];
 	int			n = 0;
 
 	Assert(LWLockHeldByMe(&db->lock));
@@ -151,7 +151,7 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 		if (!slot->in_use || slot == rs->slot)
 			continue;
 		member = cvg_member_slot(db, cvg_slice_cstring(slot->name));
-		rivals[n++] = (CvgGapRival) {
+		rivals[n++] = (CvgOtherLink) {
 			.connected = slot->state == CVG_PEER_STREAMING,
 			.has_gap = cvg_resync_state(db, slot)->gap.origin[0] != '\0',
 			.has_more = member != NULL &&

@@ -104,7 +104,7 @@ cvg_bystanders_find(const char *peer, MemoryContext mcxt)
 
 		if (message.data[0] == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK)
 			desc = cvg_descriptor_lookup(cvg_descriptor_hash(bytes));
-		if (desc == NULL || cvg_strategies_news(desc, CVG_COLUMNS_BY_NAME) ||
+		if (desc == NULL || cvg_strategies_newer(desc, CVG_COLUMNS_BY_NAME) ||
 			(rel = bystander_of(desc)) == NULL)
 			continue;
 		old = MemoryContextSwitchTo(mcxt);

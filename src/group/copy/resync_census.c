@@ -75,7 +75,7 @@ struct CvgCensus
 
 	/* the restored node */
 	bool		requesting;		/* the latest births are not known yet */
-	CvgListed	theirs;			/* the hashes that the peer has listed */
+	CvgListedHashes	theirs;			/* the hashes that the peer has listed */
 };
 
 CvgCensus *
@@ -413,7 +413,7 @@ cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer)
 	(void) cvg_get_u8(&r);
 	if (cvg_get_u8(&r) == KEYS_HASHES)
 	{
-		CvgListed  *theirs = &census->theirs;
+		CvgListedHashes  *theirs = &census->theirs;
 
 		theirs->hashes = repalloc_huge(theirs->hashes,
 									   pg_nextpower2_64(theirs->n * sizeof(uint64) + r.len));

@@ -445,7 +445,7 @@ fill_views(List *views)
 		{
 			ErrorData  *error = cvg_attempt(fill_view, view);
 
-			cvg_attempt_obey(error);
+			cvg_rethrow_if_canceled(error);
 			if (error == NULL)
 				continue;
 			if (cvg_command_may_retry(error))
@@ -456,7 +456,7 @@ fill_views(List *views)
 		views = failed;
 	}
 	foreach_ptr(PendingView, view, views)
-		cvg_command_note(view->command_id, view->error);
+		cvg_command_set_result(view->command_id, view->error);
 }
 
 /* ----------------------------------------------------------------

@@ -81,7 +81,7 @@ cvg_keep_late_rows(Oid partition, CvgSlice seen)
 	Assert(IsTransactionState());
 	cvg_foreach_leaf(leaf, cvg_table_tree(partition, NoLock), NoLock)
 	{
-		if (cvg_may_exceed(cvg_rel(leaf), seen))
+		if (cvg_may_exceed_clock(cvg_rel(leaf), seen))
 			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, keep_if_late, &seen);
 	}
 	CommandCounterIncrement();

@@ -23,7 +23,7 @@
 #include "node/guc.h"
 #include "replication/apply/apply.h"
 #include "schema/notes/note_kinds.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
 #include "utils/memutils.h"

@@ -205,7 +205,7 @@ run_transaction(Merge *m, CvgAttemptFn fn)
 			return;
 
 		/* a value that does not fit here sends its row to the quarantine at the next try */
-		if (cvg_invalid_error(error->sqlerrcode) && !cvg_invalid_allowed)
+		if (cvg_error_blames_data(error->sqlerrcode) && !cvg_invalid_allowed)
 		{
 			cvg_invalid_allowed = true;
 			continue;

@@ -122,7 +122,7 @@ list_tables(Copy *copy)
 		table.granularity = named[i].granularity;
 		if (named[i].key_index != NULL)
 			table.key_index = cvg_slice_cstring(named[i].key_index);
-		table.history = cvg_history_tell(named[i].relid);
+		table.history = cvg_history_encode(named[i].relid);
 		table.readded = cvg_readded_tell(named[i].relid);
 		queue_table(copy, &table);
 	}
@@ -294,7 +294,7 @@ begin_table(CvgRel *root, void *arg)
 	}
 	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(root->relid)));
 	table.table = cvg_slice_cstring(get_rel_name(root->relid));
-	table.history = cvg_history_tell(root->relid);
+	table.history = cvg_history_encode(root->relid);
 	queue_table(copy, &table);
 	cvg_message_put_described(&copy->ready, root, root->desc->hash);
 }

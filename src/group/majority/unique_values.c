@@ -173,7 +173,7 @@ ask_about(Reservation *t, Rival *rival)
 	if (!find_node(t->db, rival->bid.replica_id, question.voters[0]))
 	{
 		/* no member has that replica id, so the bid is over if the id is gone for good */
-		if (cvg_life_has_ended(t->db, rival->bid.replica_id, cvg_places_await_news(t->db)))
+		if (cvg_incarnation_has_ended(t->db, rival->bid.replica_id, cvg_places_await_news(t->db)))
 			rival->over_in = 0;
 		return;
 	}

@@ -192,7 +192,7 @@ drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 	Assert(req->kind == CVG_VOTE_DROP);
 	if (mine)
 		cvg_own_lease_drop(req->name + 1, req->age);
-	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, out);
+	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_REPLICA_ID, out);
 }
 
 /* Tell another node the state of one of our bids that is in its way. */
@@ -208,7 +208,7 @@ answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, Cvg
 	cvg_get_bid(&r, &asker);
 	if (strcmp(req->voter, self->replica_id) != 0 || !cvg_reader_ok(&r))
 	{
-		cvg_vote_say(CVG_VOTE_OTHER_LIFE, out);
+		cvg_vote_say(CVG_VOTE_OTHER_REPLICA_ID, out);
 		return;
 	}
 	word = cvg_places_answer(db, req->age, &asker, &last_seq);
@@ -241,7 +241,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	{
 		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
 
-		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_LIFE)
+		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_REPLICA_ID)
 			cvg_repair_voters(db);
 	}
 	return cvg_buf_slice(&out);

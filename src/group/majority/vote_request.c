@@ -193,7 +193,9 @@ void
 cvg_repair_voters(CvgDb *db)
 {
 	CvgAsker   *asker = cvg_asker(db);
-	CvgQuestion question = {.wish = CVG_ASK_MEND, .unattended = true, .patience = 2 * MEND_US};
+	CvgQuestion question = {.wish = CVG_ASK_REFRESH_VOTERS,
+							.unattended = true,
+							.patience = 2 * MEND_US};
 	int64		now = cvg_boot_clock();
 	bool		due;
 

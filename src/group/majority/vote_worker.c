@@ -86,7 +86,7 @@ answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 	CvgMajority *m = &cvg_shared->majority;
 
 	LWLockAcquire(&m->lock, LW_EXCLUSIVE);
-	question->result = ask != NULL ? ask->result : CVG_ASK_OPEN_END;
+	question->result = ask != NULL ? ask->result : CVG_ASK_UNDECIDED;
 	if (ask != NULL)
 	{
 		question->lease = ask->lease;
@@ -127,7 +127,7 @@ find_job(const char *name)
 
 /* Create a job without starting it.  Returns NULL if all slots are taken. */
 static Job *
-make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
+make_job(CvgDb *db, CvgAskKind wish, const char *name, int64 patience)
 {
 	Job		   *job = jobs;
 
@@ -227,7 +227,7 @@ take_up_question(CvgDb *db, CvgQuestion *question)
 		return;
 	if (job != NULL)
 		end_job(job);
-	job = make_job(db, (CvgAskWish) question->wish, name, question->patience);
+	job = make_job(db, (CvgAskKind) question->wish, name, question->patience);
 	if (job == NULL)
 		return;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);

@@ -184,7 +184,7 @@ cvg_membership_ask(const char *peer, const char *conninfo, const char *request, 
 
 	cvg_conn_close(call.conn);
 
-	/* not cvg_attempt_obey(): a peer that shuts down reports an error of the same class */
+	/* not cvg_rethrow_if_canceled(): a peer that shuts down reports an error of the same class */
 	if (failure != NULL && (error == NULL || failure->sqlerrcode == ERRCODE_QUERY_CANCELED))
 		ReThrowError(failure);
 	if (error != NULL)

@@ -61,7 +61,7 @@ next_id(const char *theirs, bool may_propose)
 	const char *stored = cvg_db_setting("converge.group_id");
 	const char *ours = stored != NULL ? stored : "";
 
-	if (cvg_group_meet(ours, theirs, false) == CVG_GROUP_ADOPT)
+	if (cvg_group_id_verdict(ours, theirs, false) == CVG_GROUP_ADOPT)
 		return theirs;
 	if (!may_propose || cvg_group_id_is_final(ours))
 		return NULL;
@@ -105,7 +105,7 @@ cvg_group_id_learn(const char *theirs)
 	MemoryContext mcxt = CurrentMemoryContext;
 
 	Assert(!IsTransactionOrTransactionBlock());
-	if (cvg_group_meet(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
+	if (cvg_group_id_verdict(cvg_group_id, theirs, false) != CVG_GROUP_ADOPT)
 		return;
 	cvg_sql_begin();
 	update_id(theirs, false);

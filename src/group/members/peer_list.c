@@ -247,7 +247,7 @@ item_covers(const char *item, const char *host, bool vouched)
 		return host_addresses(host, AI_NUMERICHOST) == NIL &&
 			pg_strcasecmp(host + extra, item) == 0;
 	if (strchr(item, '/') != NULL && host_addresses(host, AI_NUMERICHOST) != NIL)
-		cvg_attempt_obey(cvg_attempt(test_network, &test));
+		cvg_rethrow_if_canceled(cvg_attempt(test_network, &test));
 	return test.inside;
 }
 

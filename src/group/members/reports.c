@@ -305,14 +305,14 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		cvg_last_stamp(db)};
 
 		advance_horizon(db, report);
-		wake = cvg_heard_take(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));
+		wake = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));
 		own = cvg_own_slot(db);
 		has = own >= 0 ? slot->progress[own] : 0;
 	}
 	LWLockRelease(&db->lock);
 	if (turn != NULL)
 		pfree(turn);
-	cvg_reach_tell(db, has);
+	cvg_reach_wake(db, has);
 	if (turned)
 		cvg_turn_announce(db);
 	if (tell)
@@ -721,7 +721,7 @@ cvg_members_mark_witnesses(CvgDb *db)
 		cvg_members_version_bump(db);
 	LWLockRelease(&db->lock);
 	if (changed)
-		cvg_reach_tell(db, PG_INT64_MAX);
+		cvg_reach_wake(db, PG_INT64_MAX);
 }
 
 void
@@ -745,7 +745,7 @@ cvg_members_load(CvgDb *db)
 		cvg_members_version_bump(db);
 	}
 	LWLockRelease(&db->lock);
-	cvg_reach_tell(db, PG_INT64_MAX);	/* fewer may be enough now */
+	cvg_reach_wake(db, PG_INT64_MAX);	/* fewer may be enough now */
 }
 
 /* Fill in the rows that converge.members should have.  Returns a hash of all that is saved of members. */
@@ -857,7 +857,7 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
 
 		all = !m->in_use || m->witness ||
-			cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, cvg_db_origins(db)->n);
+			cvg_member_is_covered(&(CvgMemberReport) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, cvg_db_origins(db)->n);
 	}
 	LWLockRelease(&db->lock);
 	return all;

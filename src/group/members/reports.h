@@ -127,7 +127,7 @@ extern CvgSlice cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *
  * may come back as long as the log keeps something for it.  A removed member is gone when all know of it.
  * Only what members say after the kick counts, which the caller makes once it has seen the id.
  */
-extern bool cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick);
+extern bool cvg_incarnation_has_ended(CvgDb *db, const char *replica_id, uint64 kick);
 
 /* A CvgAskMembersFn: does nobody need a former replica id of this node? */
 extern bool cvg_members_let_take_back(const CvgFormerQuestion *question);

@@ -61,7 +61,7 @@ may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
  * after the kick count, which the caller makes once it has seen the id.
  */
 bool
-cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
+cvg_incarnation_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 {
 	CvgSlice	id = cvg_slice_cstring(replica_id);
 	int			nmembers;

@@ -164,7 +164,7 @@ take_table(const char *name, char *rows)
 	if (relid == NULL)
 		return "No extension on this node has that table.";
 	error = cvg_attempt(insert_rows, &(ExtensionTable) {atooid(relid), rows});
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	return error != NULL ? error->message : NULL;
 }
 

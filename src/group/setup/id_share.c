@@ -315,7 +315,7 @@ cvg_join_id_share(const char *args)
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
 	error = cvg_attempt(take_share_from_peers, NULL);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	cvg_step_commit();
 	if (error != NULL)
 		ereport(WARNING,

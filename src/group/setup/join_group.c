@@ -402,7 +402,7 @@ copy_schema(Newcomer *j, bool has_changed)
 		MemoryContextSwitchTo(dump_mcxt);
 		error = cvg_attempt(cvg_dump_schema, &dump);
 		MemoryContextSwitchTo(caller);
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		ask_description(j);
 		was_quiet = strcmp(version, cvg_json_get(j->group, "schema_version")) == 0;
 
@@ -447,7 +447,7 @@ become_node(Newcomer *j)
 	}
 	take_settings(j);
 	group_id = cvg_json_get(j->answer, "group_id");
-	if (group_id != NULL && cvg_group_meet(cvg_group_id, group_id, false) == CVG_GROUP_ADOPT)
+	if (group_id != NULL && cvg_group_id_verdict(cvg_group_id, group_id, false) == CVG_GROUP_ADOPT)
 		cvg_new_node_set("converge.group_id", group_id);
 	cvg_new_node_set("converge.node_name", j->node.name);
 	cvg_new_node_configure(&j->node);
@@ -626,7 +626,7 @@ refresh_views(const Newcomer *j)
 		{
 			ErrorData  *error = cvg_attempt(cvg_refresh_as_owner, row[0]);
 
-			cvg_attempt_obey(error);
+			cvg_rethrow_if_canceled(error);
 			if (error == NULL)
 				ereport(NOTICE, (errmsg("refreshed materialized view %s", row[0])));
 			else
@@ -696,7 +696,7 @@ become_voter(void)
 	for (int i = 0; i < VOTER_TRIES && (i == 0 || error != NULL); i++)
 	{
 		error = cvg_attempt(add_to_voters, NULL);
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 	}
 	if (error != NULL)
 		ereport(WARNING,

@@ -117,7 +117,7 @@ cvg_copy_properties(const CvgNewNode *node, const char *member, const char *grou
 		ErrorData  *error = cvg_attempt(run_command, row);
 
 		/* a command fails if this server does not know a setting or its value */
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		if (error != NULL)
 			ereport(WARNING, (errmsg("could not copy %s: %s", row[2], error->message)));
 	}

@@ -213,7 +213,7 @@ peer_answers(const char *peer, const char *conninfo, bool wait)
 {
 	ErrorData  *error = cvg_attempt(log_in, &(Login) {peer, conninfo});
 
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL)
 		return true;
 	if (wait && is_refused_login(error))

@@ -70,7 +70,7 @@ log_in(void *arg)
 char *
 cvg_login_problem(ErrorData *error)
 {
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	return psprintf("The error was: %s%s%s", error->message, error->detail != NULL ? ": " : ".",
 					error->detail != NULL ? error->detail : "");
 }

@@ -78,7 +78,7 @@ static TimestampTz retry_at = 0;
  * The pause grows with each attempt.
  */
 static void
-start_worker(CvgDb *db, const CvgPending *pending)
+start_worker(CvgDb *db, const CvgPendingCommand *pending)
 {
 	Assert(worker == NULL);
 	Assert(IsTransactionState());
@@ -153,7 +153,7 @@ cvg_command_runner_pid(void)
  * The one command that this process runs: its row of converge.pending_commands, and its text and
  * settings.  Both are allocated in TopMemoryContext.
  */
-static CvgPending job;
+static CvgPendingCommand job;
 static CvgCommand command;
 
 static bool is_first_transaction = false;	/* are we in the command's first transaction? */
@@ -350,7 +350,7 @@ run_concurrently(void *arg)
 	if (detach != NULL)
 		cvg_partition_removed_since(job.relid, job.seen);
 	cvg_pending_remove(job.id);
-	cvg_command_note(job.id, NULL);
+	cvg_command_set_result(job.id, NULL);
 	PopActiveSnapshot();
 	cvg_worker_commit();
 }
@@ -420,7 +420,7 @@ handle_error(const ErrorData *error)
 	else
 	{
 		cvg_pending_remove(job.id);
-		cvg_command_note(job.id, text);
+		cvg_command_set_result(job.id, text);
 	}
 	cvg_sql_end();
 }
@@ -443,7 +443,7 @@ cvg_command_runner_main(Datum arg)
 	pending = cvg_pending_all();
 	if (pending != NIL)
 	{
-		job = *(CvgPending *) linitial(pending);
+		job = *(CvgPendingCommand *) linitial(pending);
 		if (!cvg_command_find(job.id, &command))
 			cvg_pending_remove(job.id);
 	}

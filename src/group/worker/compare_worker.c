@@ -147,7 +147,7 @@ cvg_comparer_tend(CvgDb *db)
 	}
 	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
 		return;
-	if (cvg_read_repairs_wait(db))
+	if (cvg_read_repairs_pending(db))
 		start_worker(db);
 	else if (cvg_compare_interval_s > 0 &&
 			 cvg_has_passed(looked_at, now, Min(cvg_compare_interval_s, LOOK_MAX_S) * 1000) &&
@@ -181,7 +181,7 @@ compare_and_repair(void *arg)
 {
 	const TableJob  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
-	CvgCompared found;
+	CvgComparisonCounts found;
 	bool		more;
 
 	cvg_sql_begin();

@@ -184,7 +184,7 @@ oldest_unfinished(void)
 {
 	CvgStamp	oldest = cvg_oldest_failed_command();
 
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 		oldest = Min(oldest, cvg_command_stamp(pending->id));
 	return oldest;
 }

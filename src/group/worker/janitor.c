@@ -548,7 +548,7 @@ look_for_quarantine(CvgDb *db)
 static void
 drop_state_batch(void)
 {
-	cvg_states_drop_left(STATE_BATCH);
+	cvg_states_drop_leftovers(STATE_BATCH);
 }
 
 /* Delete the states that tables have left behind when they were dropped or changed. */
@@ -569,7 +569,7 @@ begin_to_count(CvgDb *db)
 	if (counts)
 		return;
 	cvg_worker_begin();
-	counts = cvg_history_counts();
+	counts = cvg_history_uses_numbers();
 	if (counts)
 	{
 		cvg_history_count_tables();

@@ -304,7 +304,7 @@ rest(Launcher *l)
 
 	do
 	{
-		cvg_smart_stop_look();
+		cvg_smart_stop_check();
 		MemoryContextReset(CurrentMemoryContext);
 		left = Max(cvg_left_ms(l->wake_at, GetCurrentTimestamp(), ROUND_MS), 10);
 	} while (!cvg_wait_latch(Min(left, STOP_LOOK_MS), CVG_WAIT_LAUNCHER_MAIN) &&

@@ -139,7 +139,7 @@ cvg_command_was_seen(const char *id)
 }
 
 void
-cvg_command_seen(const char *id)
+cvg_command_mark_seen(const char *id)
 {
 	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
 						   "s", id);
@@ -161,9 +161,9 @@ cvg_latest_grant(void)
 }
 
 void
-cvg_command_note(const char *id, const char *error)
+cvg_command_set_result(const char *id, const char *error)
 {
-	cvg_command_seen(id);
+	cvg_command_mark_seen(id);
 	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
 						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
 						   "SET done_at = excluded.done_at, error = excluded.error",

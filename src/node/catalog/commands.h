@@ -56,7 +56,7 @@ extern CvgStamp cvg_command_stamp(const char *id);
 extern bool cvg_command_was_seen(const char *id);
 
 /* Record that a command or note has been processed. */
-extern void cvg_command_seen(const char *id);
+extern void cvg_command_mark_seen(const char *id);
 
 /* Return the commands (CvgCommand *) whose text starts with prefix, which must start with "-- ". */
 extern List *cvg_commands_like(const char *prefix);
@@ -74,7 +74,7 @@ extern List *cvg_commands_after(CvgStamp stamp);
 extern const char *cvg_latest_grant(void);
 
 /* Record a command as processed, with its result.  "error" is NULL on success. */
-extern void cvg_command_note(const char *id, const char *error);
+extern void cvg_command_set_result(const char *id, const char *error);
 
 /* Is an error recorded as the result of this command? */
 extern bool cvg_command_has_failed(const char *id);

@@ -117,11 +117,11 @@ cvg_comparison_next(int interval_s, CvgDueTable *due)
 	return true;
 }
 
-CvgCompared
+CvgComparisonCounts
 cvg_comparison_make(Oid relid, const char *peer, bool repair)
 {
 	TimestampTz started_at = GetCurrentTimestamp();
-	CvgCompared found;
+	CvgComparisonCounts found;
 
 	forget_local_writes(relid);
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
@@ -135,7 +135,7 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 			"FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
 			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
 			"os", relid, peer);
-	found = (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
+	found = (CvgComparisonCounts) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, "
 			"differences = $3, seconds = $4 / 1e6, "
 			"compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "

@@ -46,18 +46,18 @@ typedef struct CvgDueTable
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
 /* The outcome of comparing a table. */
-typedef struct CvgCompared
+typedef struct CvgComparisonCounts
 {
 	int64		rows;			/* rows that differ */
 	int64		known;			/* how many of them can be repaired automatically */
-} CvgCompared;
+} CvgComparisonCounts;
 
 /*
  * Compare a table with a peer's copy, and record the findings and the outcome.  Repairs nothing.
  * "repair" says that the caller will: the table then stays due if there were more repairable
  * findings than could be recorded.
  */
-extern CvgCompared cvg_comparison_make(Oid relid, const char *peer, bool repair);
+extern CvgComparisonCounts cvg_comparison_make(Oid relid, const char *peer, bool repair);
 
 /* Record that comparing a table with a peer has failed.  The table is due again after a while. */
 extern void cvg_comparison_failed(Oid relid, const char *peer, const char *message);

@@ -34,7 +34,7 @@ cvg_copying_exists(void)
 }
 
 bool
-cvg_copying_read(CvgCopying *copying)
+cvg_copying_read(CvgCopyingRow *copying)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	bool		found = cvg_copying_exists() &&
@@ -45,7 +45,7 @@ cvg_copying_read(CvgCopying *copying)
 	{
 		CvgReader	r = cvg_reader(cvg_sql_bytes(0, 1));
 
-		*copying = (CvgCopying) {cvg_get_basis(&r), cvg_sql_bool(0, 2), cvg_sql_bool(0, 3)};
+		*copying = (CvgCopyingRow) {cvg_get_basis(&r), cvg_sql_bool(0, 2), cvg_sql_bool(0, 3)};
 		if (cvg_reader_finish(&r, NULL) != CVG_OK)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
@@ -56,7 +56,7 @@ cvg_copying_read(CvgCopying *copying)
 }
 
 void
-cvg_copying_write(const CvgCopying *copying)
+cvg_copying_write(const CvgCopyingRow *copying)
 {
 	CvgBuf		buf = cvg_new_buf();
 	CvgSlice	basis;

@@ -26,13 +26,13 @@
 #include "nodes/pg_list.h"
 
 /* The row of converge.copying. */
-typedef struct CvgCopying
+typedef struct CvgCopyingRow
 {
 	CvgCopyBasis basis;
 	bool		first;			/* our tables were empty, so rows go straight into them; otherwise
 								 * they replace ours at the end */
 	bool		placed;			/* each table of the peer has been matched with one here */
-} CvgCopying;
+} CvgCopyingRow;
 
 /* How far the copy of one table is.  The stages are stored by name. */
 typedef enum CvgTableStage
@@ -60,10 +60,10 @@ typedef struct CvgCopiedTable
 extern bool cvg_copying_exists(void);
 
 /* Read the row of converge.copying.  Returns false if no copy in parts is under way. */
-extern bool cvg_copying_read(CvgCopying *copying);
+extern bool cvg_copying_read(CvgCopyingRow *copying);
 
 /* Replace the row of converge.copying. */
-extern void cvg_copying_write(const CvgCopying *copying);
+extern void cvg_copying_write(const CvgCopyingRow *copying);
 
 /*
  * Record that the copy resumes now, so that the time left is estimated from the work that is done

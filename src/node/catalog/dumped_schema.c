@@ -89,9 +89,9 @@ cvg_schema_run_missed(bool run)
 		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
 		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
 
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		if (!run || error != NULL)
-			cvg_command_note(id, cause);
+			cvg_command_set_result(id, cause);
 
 		/* the commands that drop the loaded schema would miss what this one has created */
 		(void) cvg_trusted_sql("UPDATE converge.dumped_schema"

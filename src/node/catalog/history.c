@@ -133,7 +133,7 @@ cvg_history_complete_column(Oid rootid, const CvgPastColumn *column)
 }
 
 bool
-cvg_history_counts(void)
+cvg_history_uses_numbers(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
@@ -510,7 +510,7 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 					0);
 	if (noted)
 		return false;
-	now.number = cvg_history_counts() ? number_under(rootid, name->schema, name->table) : 0;
+	now.number = cvg_history_uses_numbers() ? number_under(rootid, name->schema, name->table) : 0;
 	cvg_history_add_name(rootid, &now);
 	return true;
 }
@@ -639,7 +639,7 @@ cvg_replicated_table(CvgSlice schema, CvgSlice table)
 }
 
 void
-cvg_history_passed(Oid rootid, int64 changes)
+cvg_history_count_skipped(Oid rootid, int64 changes)
 {
 	CvgRows		rows;
 
@@ -698,7 +698,7 @@ cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTa
 		relid = GetNewOidWithIndex(rel, ClassOidIndexId, Anum_pg_class_oid);
 		table_close(rel, AccessShareLock);
 	}
-	name.number = cvg_name_number(&name.table);
+	name.number = cvg_split_numbered_name(&name.table);
 	*past = (CvgPastTable) {.relid = relid,.gone = since};
 	cvg_history_add_name(relid, &name);
 }
@@ -725,7 +725,7 @@ adopt_gone(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 bool
 cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 {
-	int			number = cvg_name_number(&table);
+	int			number = cvg_split_numbered_name(&table);
 	Oid			present = cvg_replicated_oid(schema, table);
 	const CvgPastName *found;
 	CvgPastName *names;

@@ -50,7 +50,7 @@ extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
  * Does this node give numbers to tables and columns?  It does only once all members run a release
  * that can read them.
  */
-extern bool cvg_history_counts(void);
+extern bool cvg_history_uses_numbers(void);
 
 /*
  * Does this table, or one of its columns, have a number above 1?  Then it is described to other
@@ -195,7 +195,7 @@ extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp sinc
 								  CvgPastTable *past);
 
 /* Add to the count of skipped changes to a table that is gone. */
-extern void cvg_history_passed(Oid rootid, int64 changes);
+extern void cvg_history_count_skipped(Oid rootid, int64 changes);
 
 /* Return the gone tables for which changes have been skipped, as a list of CvgPastName *. */
 extern List *cvg_history_passed_tables(void);

@@ -106,7 +106,7 @@ cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
 }
 
 void
-cvg_key_holds_look(CvgDb *db)
+cvg_key_holds_refresh(CvgDb *db)
 {
 	bool		any = false;
 

@@ -36,7 +36,7 @@ extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
  * If all stored holds are over, set a flag in shared memory that spares statements the lookup.  The
  * manager calls this.  Does nothing while another transaction is writing to converge.key_holds.
  */
-extern void cvg_key_holds_look(CvgDb *db);
+extern void cvg_key_holds_refresh(CvgDb *db);
 
 /* Remove the hold of the given barrier from a table, and all its holds that are over. */
 extern void cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp);

@@ -199,7 +199,7 @@ cvg_own_numbers_write(CvgOwnNumbers own)
  */
 
 bool
-cvg_joining_read(CvgJoining *joining)
+cvg_joining_read(CvgJoiningRow *joining)
 {
 	if (!cvg_table_exists(CVG_T_JOINING) ||
 		cvg_sql("SELECT peer, state OPERATOR(pg_catalog.=) 'catching up', last_seq, replica_id "

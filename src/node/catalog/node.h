@@ -105,19 +105,19 @@ extern void cvg_own_numbers_write(CvgOwnNumbers own);
 extern void cvg_own_numbers_forget(void);
 
 /* A join that is under way (group/copy/join.c). */
-typedef struct CvgJoining
+typedef struct CvgJoiningRow
 {
 	const char *peer;			/* the node whose rows are copied */
 	bool		copied;			/* its rows are here, and the next two fields are set */
 	int64		last_seq;		/* the peer's last entry that the copy may contain */
 	const char *replica_id;		/* the peer's, at the time of the copy */
-} CvgJoining;
+} CvgJoiningRow;
 
 /*
  * Read the join that is under way, and return false if there is none.  Needs SPI, and the strings
  * live until SPI_finish().
  */
-extern bool cvg_joining_read(CvgJoining *joining);
+extern bool cvg_joining_read(CvgJoiningRow *joining);
 
 /* Record that a join from a peer has begun, in place of any earlier join.  Needs SPI. */
 extern void cvg_joining_begin(const char *peer);

@@ -29,7 +29,7 @@ List *
 cvg_pending_all(void)
 {
 	List	   *all = NIL;
-	CvgPending *last = NULL;
+	CvgPendingCommand *last = NULL;
 	CvgTrusted	caller;
 
 	if (!cvg_pending_exists())
@@ -50,8 +50,8 @@ cvg_pending_all(void)
 	{
 		if (last == NULL || strcmp(last->id, cvg_sql_text(i, 1)) != 0)
 		{
-			last = palloc_object(CvgPending);
-			*last = (CvgPending) {
+			last = palloc_object(CvgPendingCommand);
+			*last = (CvgPendingCommand) {
 				.id = cvg_sql_text(i, 1),
 				.relid = (Oid) cvg_sql_int64(i, 2),
 				.seen = cvg_sql_int64(i, 3),
@@ -71,7 +71,7 @@ cvg_pending_all(void)
 }
 
 void
-cvg_pending_add(const CvgPending *pending)
+cvg_pending_add(const CvgPendingCommand *pending)
 {
 	Datum		names = PointerGetDatum(strlist_to_textarray(pending->names));
 
@@ -84,7 +84,7 @@ cvg_pending_add(const CvgPending *pending)
 }
 
 void
-cvg_pending_update(const CvgPending *pending, const char *error)
+cvg_pending_update(const CvgPendingCommand *pending, const char *error)
 {
 	(void) cvg_trusted_sql("UPDATE converge.pending_commands"
 						   " SET concurrent = $2, new_index = $3, error = $4 WHERE id = $1", "sbos",

@@ -20,7 +20,7 @@
 #include "core/base/base.h"
 
 /* A pending command. */
-typedef struct CvgPending
+typedef struct CvgPendingCommand
 {
 	const char *id;
 	Oid			relid;			/* the table, if it was known when the command arrived */
@@ -31,24 +31,24 @@ typedef struct CvgPending
 	bool		detaches;		/* it detaches a partition of the table */
 	Oid			new_index;		/* the index that an attempt has created, if any */
 	bool		is_uncommitted; /* this transaction has queued it */
-} CvgPending;
+} CvgPendingCommand;
 
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_pending_exists(void);
 
 /*
- * Return all pending commands (CvgPending *), in the order of the queue.  Sees the latest committed
- * rows, whatever the isolation level.
+ * Return all pending commands (CvgPendingCommand *), in the order of the queue.  Sees the latest
+ * committed rows, whatever the isolation level.
  */
 extern List *cvg_pending_all(void);
 
 /* Add a command at the end of the queue, unless it is queued already. */
-extern void cvg_pending_add(const CvgPending *pending);
+extern void cvg_pending_add(const CvgPendingCommand *pending);
 
 /*
  * Store a command's fields "concurrent" and "new_index", and the error of its last attempt or NULL.
  */
-extern void cvg_pending_update(const CvgPending *pending, const char *error);
+extern void cvg_pending_update(const CvgPendingCommand *pending, const char *error);
 
 /* Remove a command from the queue. */
 extern void cvg_pending_remove(const char *id);

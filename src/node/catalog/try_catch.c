@@ -56,7 +56,7 @@ cvg_attempt(CvgAttemptFn fn, void *arg)
 }
 
 void
-cvg_attempt_obey(ErrorData *error)
+cvg_rethrow_if_canceled(ErrorData *error)
 {
 	if (error != NULL && ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
 		ReThrowError(error);

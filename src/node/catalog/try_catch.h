@@ -27,7 +27,7 @@ extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
  * Rethrow a caught error if it is a cancel or shutdown request, which must not be swallowed.
  * "error" may be NULL.
  */
-extern void cvg_attempt_obey(ErrorData *error);
+extern void cvg_rethrow_if_canceled(ErrorData *error);
 
 /*
  * Call fn(arg) like cvg_attempt(), but always roll back.  This only finds out whether fn would

@@ -25,8 +25,8 @@ cvg_may_be_stranger(const char *peer, const char *group_id)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgMemberSlot member;
 
-	if (cvg_group_meet(cvg_group_id, group_id, true) ==
-		cvg_group_meet(cvg_group_id, group_id, false))
+	if (cvg_group_id_verdict(cvg_group_id, group_id, true) ==
+		cvg_group_id_verdict(cvg_group_id, group_id, false))
 		return false;
 	return db != NULL && cvg_member_get(db, peer, &member) && !member.expected;
 }
@@ -40,7 +40,7 @@ cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 		AcceptInvalidationMessages();
 		cvg_db_settings_follow();
 	}
-	if (cvg_group_meet(cvg_group_id, group_id, stranger) == CVG_GROUP_REFUSE)
+	if (cvg_group_id_verdict(cvg_group_id, group_id, stranger) == CVG_GROUP_REFUSE)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("peer \"%s\" belongs to a different group", peer),

@@ -53,7 +53,7 @@ typedef struct CvgMemberSlot
 	pid_t		server_pid;		/* the backend that sends entries to the member; 0 if none */
 	bool		returning;		/* was forgotten and is back; see cvg_member_is_returning() */
 	uint64		obituaries;		/* sum of the hashes of the obituaries that the member knows */
-	CvgHeard	heard;			/* which of our questions the member has answered */
+	CvgFreshness	heard;			/* which of our questions the member has answered */
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0 if it wants no
 								 * echoes */
 	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* the reports of others that it has received, by slot;

@@ -45,7 +45,7 @@ cvg_waiters_startup(void)
 }
 
 CvgWaiterOrder
-cvg_waiter_waits(CvgDb *db, CvgWaiter waiter)
+cvg_waiter_publish(CvgDb *db, CvgWaiter waiter)
 {
 	CvgWaiter  *own = &slots[CVG_MY_SLOT()];
 	bool		begins = waiting_in == NULL;

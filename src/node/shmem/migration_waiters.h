@@ -56,7 +56,7 @@ typedef struct CvgWaiter
  * Publish that this session waits, or is still waiting, for what the first four fields of "waiter"
  * describe.  Returns the manager's order; each order is returned once.
  */
-extern CvgWaiterOrder cvg_waiter_waits(CvgDb *db, CvgWaiter waiter);
+extern CvgWaiterOrder cvg_waiter_publish(CvgDb *db, CvgWaiter waiter);
 
 /* Publish that this session no longer waits, if it did.  Never raises an error. */
 extern void cvg_waiter_end(void);

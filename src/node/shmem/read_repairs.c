@@ -60,7 +60,7 @@ cvg_read_repair_take(CvgDb *db, CvgReadRepair *out)
 }
 
 bool
-cvg_read_repairs_wait(const CvgDb *db)
+cvg_read_repairs_pending(const CvgDb *db)
 {
 	return ((ReadRepairs *) cvg_db_area(&cvg_read_repairs_area, db))->n > 0;
 }

@@ -43,6 +43,6 @@ extern void cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice
 extern bool cvg_read_repair_take(CvgDb *db, CvgReadRepair *out);
 
 /* Are any requests queued?  Takes no lock, so the answer may be out of date. */
-extern bool cvg_read_repairs_wait(const CvgDb *db);
+extern bool cvg_read_repairs_pending(const CvgDb *db);
 
 #endif							/* CVG_SHMEM_READ_REPAIRS_H */

@@ -30,7 +30,7 @@ CvgDbArea	cvg_turn_area = {"pg_converge turns", sizeof(CvgTurnState)};
  */
 
 void
-cvg_turn_is_wanted(CvgDb *db)
+cvg_turn_note_migrator(CvgDb *db)
 {
 	CvgTurnState *state = cvg_db_turn(db);
 
@@ -112,7 +112,7 @@ cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const Cv
 	if (turn == NULL)
 		return changed;
 	if (turn->ticket != 0)
-		cvg_turn_is_wanted(db);
+		cvg_turn_note_migrator(db);
 	state->own.is_whole |= turn->is_whole && turn->ticket != 0;
 	return cvg_turn_hear(&state->own, turn) || changed;
 }

@@ -91,11 +91,11 @@ typedef struct CvgPassedOver
 } CvgPassedOver;
 
 /* When something last happened to a table, an object or a command. */
-typedef struct CvgArrived
+typedef struct CvgArrivalTime
 {
 	uint64		key;			/* a table's OID, or a hash of an object's name or of a command */
 	TimestampTz at;
-} CvgArrived;
+} CvgArrivalTime;
 
 /* Where a member's turn is stored in CvgTurnState.turns. */
 typedef struct CvgTurnPlace
@@ -122,14 +122,14 @@ typedef struct CvgTurnState
 	CvgHold		holds[CVG_MAX_HOLDS];
 
 	/* tables that migrations have locked before their first command; see statement_claims.c */
-	CvgArrived	locked_early[CVG_MAX_LOCKED_EARLY];
+	CvgArrivalTime	locked_early[CVG_MAX_LOCKED_EARLY];
 
 	/* what recently applied migrations have touched; see schema/turns/stale_reads.c */
 	int			arriving;		/* transactions that are committing such a migration */
 	TimestampTz unknown_at;		/* when a migration arrived that may have touched anything */
-	CvgArrived	tool_tables[CVG_MAX_TOOL_TABLES];	/* writes to the version tables of migration
+	CvgArrivalTime	tool_tables[CVG_MAX_TOOL_TABLES];	/* writes to the version tables of migration
 													 * tools */
-	CvgArrived	arrived[CVG_MAX_ARRIVED];	/* changed objects, and commands that were run */
+	CvgArrivalTime	arrived[CVG_MAX_ARRIVED];	/* changed objects, and commands that were run */
 
 	/* the members' turns, still encoded (core/schema/turn_formats.h), and packed without gaps */
 	CvgTurnPlace places[CVG_MAX_MEMBERS];
@@ -175,7 +175,7 @@ cvg_db_turn_unlocked(const CvgDb *db)
  * Record that this node or another one has a migrator now, so that our reports include our turn for
  * a while.  The caller holds CvgDb.lock exclusively.
  */
-extern void cvg_turn_is_wanted(CvgDb *db);
+extern void cvg_turn_note_migrator(CvgDb *db);
 
 /*
  * Return our turn for the next report, encoded as a vector clock.  The result is empty if no node

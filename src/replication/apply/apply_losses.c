@@ -111,7 +111,7 @@ typedef struct ConflictContext
 typedef struct ColumnValue
 {
 	Datum		json;			/* 0 if that version does not have the column */
-	CvgWritten	written;		/* as text, if it is a string or number; other values have an empty
+	CvgTimedValue	written;		/* as text, if it is a string or number; other values have an empty
 								 * text */
 	CvgDot		dot;			/* the write that has set it; zeroes if unknown */
 } ColumnValue;
@@ -574,7 +574,7 @@ has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVer
 
 		if (j->rel->columns[i].unit >= 0 && value.json != (Datum) 0 &&
 			!has_seen(deleter, value.dot) && role_of(j, i) != CVG_ROLE_BOOKKEEPING &&
-			!cvg_values_follow_clock(attribute(j, i)->atttypid, value.written, (CvgWritten) {0}))
+			!cvg_values_follow_clock(attribute(j, i)->atttypid, value.written, (CvgTimedValue) {0}))
 			return true;
 	}
 	return false;

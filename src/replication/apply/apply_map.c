@@ -239,7 +239,7 @@ cvg_maps_close(CvgApply *ap)
 	for (; ap->maps != NULL; ap->maps = ap->maps->next)
 	{
 		if (ap->maps->passed > 0)
-			cvg_history_passed(ap->maps->gone, ap->maps->passed);
+			cvg_history_count_skipped(ap->maps->gone, ap->maps->passed);
 		if (ap->maps->passed > 0 && ap->maps->writer.len > 0)	/* they used a former key */
 			cvg_note_changes_skipped(ap->maps->gone, ap->maps->writer, ap->maps->theirs->hash);
 	}
@@ -292,7 +292,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	/* unreplicate() may commit while we wait for the lock */
 	rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
 	/* our descriptions have numbers once all members can read them */
-	if (rel == NULL || !cvg_history_counts() || rel->desc->number != desc->number)
+	if (rel == NULL || !cvg_history_uses_numbers() || rel->desc->number != desc->number)
 	{
 		bool		known = cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &past);
 

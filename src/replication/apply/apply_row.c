@@ -115,7 +115,7 @@ find_live(RowWork *w)
 }
 
 static bool
-find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
+find(CvgArrival *a, CvgRowPlace place, CvgFoundRow *out)
 {
 	RowWork    *w = work_of(a);
 
@@ -123,7 +123,7 @@ find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
 	{
 		if (!find_live(w))
 			return false;
-		*out = (CvgFound) {cvg_row_state(w->target), cvg_row_version(&w->target->found->tts_tid)};
+		*out = (CvgFoundRow) {cvg_row_state(w->target), cvg_row_version(&w->target->found->tts_tid)};
 		return true;
 	}
 	if (place == CVG_ROW_QUARANTINED && !cvg_quarantine_any(w->map->store))
@@ -132,12 +132,12 @@ find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
 		cvg_shelf_lock_quarantined(w->map->store->relid);
 	if (!find_shelved(w, place, &w->key))
 		return false;
-	*out = (CvgFound) {w->shelved[place].state, cvg_row_version(&w->shelved[place].tid)};
+	*out = (CvgFoundRow) {w->shelved[place].state, cvg_row_version(&w->shelved[place].tid)};
 	return true;
 }
 
 static bool
-take(CvgArrival *a, CvgRowPlace place, const CvgFound *row)
+take(CvgArrival *a, CvgRowPlace place, const CvgFoundRow *row)
 {
 	RowWork    *w = work_of(a);
 
@@ -176,7 +176,7 @@ merge(CvgArrival *a)
 }
 
 static bool
-has_other_lives(CvgArrival *a)
+had_other_ids(CvgArrival *a)
 {
 	CvgDb	   *db = work_of(a)->ap->db;
 	bool		found = false;
@@ -515,7 +515,7 @@ static const CvgArrivalOps ops = {
 	.buried_since = buried_since,
 	.buried_twice = buried_twice,
 	.stable = stable,
-	.has_other_lives = has_other_lives,
+	.had_other_ids = had_other_ids,
 	.applied = applied,
 };
 
@@ -593,7 +593,7 @@ bool
 cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
 	RowWork    *w = begin_shelved(ap, store, CVG_OP_UPDATE, row, row->key);
-	CvgFound	found = {row->state, cvg_row_version(&row->tid)};
+	CvgFoundRow	found = {row->state, cvg_row_version(&row->tid)};
 
 	return cvg_shelved_settle(&w->at, CVG_ROW_QUARANTINED, &found);
 }

@@ -53,7 +53,7 @@ cvg_entry_has_new_strategies(CvgApply *ap)
 		const CvgDescriptor *desc = ap->descs[i];
 
 		if (desc->has_strategies && !is_mapped(ap, desc) &&
-			cvg_strategies_news(desc, which_columns(ap)))
+			cvg_strategies_newer(desc, which_columns(ap)))
 			return true;
 	}
 	return false;

@@ -325,7 +325,7 @@ cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change)
 
 	restore_entry(ap, change);
 	error = attempt_change(ap, change->bytes);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	ap->stable.clock = stable;
 	ap->joining = ap->resyncing = false;
 	ap->peer = NULL;

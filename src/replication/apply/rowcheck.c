@@ -276,7 +276,7 @@ cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violation)
 	if (cvg_invalid_allowed && target->invalid == NULL && target->no_partition == NULL &&
 		(error = cvg_attempt_undone(try_row, &trial)) != NULL)
 	{
-		if (!cvg_invalid_error(error->sqlerrcode))
+		if (!cvg_error_blames_data(error->sqlerrcode))
 			ReThrowError(error);
 		*violation = (CvgViolation) {error->message, true, true, 0};
 		return false;

@@ -62,7 +62,7 @@ own_state(const CvgWriter *w, TupleTableSlot *slot)
 
 typedef struct Inserted
 {
-	CvgInserted at;				/* first */
+	CvgLocalInsert at;				/* first */
 	const CvgWriter *w;
 	TupleTableSlot **slot;
 	CvgKey		key;
@@ -70,7 +70,7 @@ typedef struct Inserted
 } Inserted;
 
 static bool
-delete_possible(CvgInserted *i)
+delete_possible(CvgLocalInsert *i)
 {
 	const CvgWriter *w = ((Inserted *) i)->w;
 
@@ -78,7 +78,7 @@ delete_possible(CvgInserted *i)
 }
 
 static bool
-find_tombstone(CvgInserted *i, bool *known)
+find_tombstone(CvgLocalInsert *i, bool *known)
 {
 	Inserted   *in = (Inserted *) i;
 
@@ -90,13 +90,13 @@ find_tombstone(CvgInserted *i, bool *known)
 }
 
 static bool
-take_tombstone(CvgInserted *i)
+take_tombstone(CvgLocalInsert *i)
 {
 	return cvg_shelf_delete(CVG_TOMBSTONES, &((Inserted *) i)->found.tid);
 }
 
 static bool
-find_quarantined(CvgInserted *i)
+find_quarantined(CvgLocalInsert *i)
 {
 	Inserted   *in = (Inserted *) i;
 
@@ -107,13 +107,13 @@ find_quarantined(CvgInserted *i)
 }
 
 static bool
-is_there(CvgInserted *i)
+is_there(CvgLocalInsert *i)
 {
 	return cvg_find_current(((Inserted *) i)->w, ((Inserted *) i)->slot);
 }
 
 static void
-write_over(CvgInserted *i, CvgSlice old)
+write_over(CvgLocalInsert *i, CvgSlice old)
 {
 	Inserted   *in = (Inserted *) i;
 	CvgReplaced replaced;
@@ -125,7 +125,7 @@ write_over(CvgInserted *i, CvgSlice old)
 	cvg_write_again(in->w, i->state, &replaced, in->slot);
 }
 
-static const CvgInsertedOps inserted_ops = {
+static const CvgLocalInsertOps inserted_ops = {
 	.delete_possible = delete_possible,
 	.find_tombstone = find_tombstone,
 	.take_tombstone = take_tombstone,
@@ -140,7 +140,7 @@ capture_insert(const CvgWriter *w, TupleTableSlot **slot)
 {
 	Inserted	in;				/* large: not cleared for each row */
 
-	in.at = (CvgInserted) {&inserted_ops, own_state(w, *slot)};
+	in.at = (CvgLocalInsert) {&inserted_ops, own_state(w, *slot)};
 	in.w = w;
 	in.slot = slot;
 

@@ -345,7 +345,7 @@ ask_table_status(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 }
 
 CvgStamp
-cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
+cvg_unreplicated_since(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
 {
 	CvgStamp	since = CVG_LIFE_UNKNOWN;
 	bool		replicated = false;

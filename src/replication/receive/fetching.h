@@ -32,6 +32,7 @@ extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer, const char *repli
  * block apply.  The other peers count only if they answer.  Otherwise one unreachable node would
  * hold up all tables of this one.
  */
-extern CvgStamp cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table);
+extern CvgStamp cvg_unreplicated_since(CvgDb *db, const char *peer, CvgSlice schema,
+									   CvgSlice table);
 
 #endif							/* CVG_RECEIVE_FETCHING_H */

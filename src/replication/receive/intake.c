@@ -449,7 +449,7 @@ why_failed(CvgIntake *it, int sqlerrcode)
 		return CVG_FAIL_ERROR;
 	if (cvg_apply_shared_batch_failed() && sqlerrcode != ERRCODE_QUERY_CANCELED)
 		return CVG_FAIL_CONFLICT;	/* the next attempt shows which entry is the cause */
-	if (cvg_invalid_error(sqlerrcode))
+	if (cvg_error_blames_data(sqlerrcode))
 		return CVG_FAIL_VALUE;
 	if (sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
 		sqlerrcode == ERRCODE_T_R_SERIALIZATION_FAILURE ||

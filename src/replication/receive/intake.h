@@ -38,7 +38,7 @@ typedef struct CvgIntake
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */
 	int64		began_at;		/* the open transaction, by cvg_boot_clock() */
 	CvgContention contention;	/* of the entry that was last tried alone */
-	CvgLosses	losses;
+	CvgDeadlockSeries	losses;
 	CvgStuckEntry stuck;		/* as of the start of the transaction; seq is 0 if there is none */
 } CvgIntake;
 

@@ -225,7 +225,7 @@ note_failure(Receiver *r, ErrorData *edata)
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	news = strcmp(r->slot->last_error, text) != 0 ||
 		r->slot->failures % LOG_EVERY == 0;
-	enter_failure(r, text, cvg_invalid_error(edata->sqlerrcode));
+	enter_failure(r, text, cvg_error_blames_data(edata->sqlerrcode));
 	r->slot->greeted = r->replica_id[0] != '\0';
 	LWLockRelease(&r->db->lock);
 	return news;
@@ -463,7 +463,7 @@ given_up(CvgSlice schema, CvgSlice table, void *arg)
 {
 	const Receiver *r = arg;
 
-	return cvg_given_up(r->db, r->name, schema, table);
+	return cvg_unreplicated_since(r->db, r->name, schema, table);
 }
 
 /* ----------------------------------------------------------------
@@ -584,7 +584,7 @@ receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 	for (; any; any = next_message(r, arrival))
 	{
 		CvgSlice	message = arrival->message;
-		bool		stale = r->loop.streams && !cvg_receive_takes(&r->loop, arrival->request.number);
+		bool		stale = r->loop.streams && !cvg_receive_accept(&r->loop, arrival->request.number);
 
 		if (message.len == 0)
 			cvg_report_bad_answer(r->name, NULL);

@@ -159,7 +159,7 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 		CvgFetchAnswer beside = {0};
 
 		CHECK_FOR_INTERRUPTS();
-		cvg_row_lookup_with(rel, req->keys[i], &row, &beside);
+		cvg_row_lookup_both(rel, req->keys[i], &row, &beside);
 
 		/* a row that was put back over its tombstone is covered by no clock */
 		if (beside.found != 0)

@@ -112,7 +112,7 @@ begin_response(FunctionCallInfo call, bool follows)
 	cvg_answer_begin(a, call, follows ? cvg_follow_decode : cvg_request_decode);
 	cvg_answer_restart();
 	cvg_serving.streaming = false;
-	cvg_request_take(a->db, &a->req, a->wants, cvg_serving.kick, cvg_serving.head_at);
+	cvg_request_record(a->db, &a->req, a->wants, cvg_serving.kick, cvg_serving.head_at);
 	rs->follows = follows;
 	rs->deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
 											   Min(a->req.wait_ms, MAX_WAIT_MS));

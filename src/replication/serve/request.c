@@ -144,7 +144,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 }
 
 void
-cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at)
+cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at)
 {
 	CvgServing *s = &cvg_serving;
 	CvgMemberSlot *slot;

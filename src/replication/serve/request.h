@@ -23,7 +23,7 @@ extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
  * head_at are our kick counter and the time at the end of the last answer that the peer had
  * received; its report is newer than both.
  */
-extern void cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
+extern void cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
 							 int64 head_at);
 
 /*

@@ -114,7 +114,7 @@ fetches_changes(const CvgDb *db, int pid)
 }
 
 void
-cvg_end_askers(Oid dboid)
+cvg_end_nonstreaming_peers(Oid dboid)
 {
 	CvgDb	   *db = cvg_db_find(dboid);
 
@@ -129,7 +129,7 @@ cvg_end_askers(Oid dboid)
 }
 
 void
-cvg_smart_stop_look(void)
+cvg_smart_stop_check(void)
 {
 	List	   *pids = NIL;
 

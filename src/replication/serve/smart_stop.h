@@ -17,12 +17,12 @@ extern void cvg_smart_stop_mark(void);
  * End the sessions of peers, if a smart shutdown is under way and no other clients are left.  The
  * launcher calls this every second.
  */
-extern void cvg_smart_stop_look(void);
+extern void cvg_smart_stop_check(void);
 
 /*
  * End the peers' sessions in a database that do not fetch changes, such as those that ask for
  * votes.  Called before the database is dropped or copied.
  */
-extern void cvg_end_askers(Oid dboid);
+extern void cvg_end_nonstreaming_peers(Oid dboid);
 
 #endif							/* CVG_SERVE_SMART_STOP_H */

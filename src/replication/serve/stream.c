@@ -424,7 +424,7 @@ begin_call(FunctionCallInfo fcinfo)
 		stream.entry.nparts = 0;
 	}
 	heard = cvg_flight_heard(&stream.flight);
-	cvg_request_take(a->db, &a->req, a->wants, heard->kick, heard->at);
+	cvg_request_record(a->db, &a->req, a->wants, heard->kick, heard->at);
 
 	/* parts have arrived, so monitoring must not report the link as stalled */
 	if (heard->part_bytes > part_bytes)

@@ -160,7 +160,8 @@ is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 
 	Assert(LWLockHeldByMe(&db->lock));
 	return w->poll.kick != 0 &&
-		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress},
+		cvg_poll_counts(w->poll,
+						&(CvgMemberReport) {&member->heard, member->flags, member->progress},
 						w->applied.seq, cvg_db_origins(db)->n);
 }
 

@@ -191,7 +191,7 @@ put_in_order(Oid relid, bool is_needed)
 						get_rel_name(relid)),
 				 errhint("A table with a primary key needs no such rewrite.")));
 	error = cvg_attempt(move_to_end, &relid);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_may_retry(error))
 		ReThrowError(error);
 	if (error != NULL)

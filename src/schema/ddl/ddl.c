@@ -155,7 +155,7 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
 	cvg_check_key_type(relid, cmd);
-	cvg_using_look(relid, cmd);
+	cvg_using_examine(relid, cmd);
 	ReleaseSysCache(type);
 }
 
@@ -400,7 +400,7 @@ CVG_FUNCTION(ddl_end)
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
 	cvg_first_values_give(cvg_number_new_keys(wanted));
-	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_counts() ? NIL : wanted)
+	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_uses_numbers() ? NIL : wanted)
 	{
 		if (column->added)
 			cvg_readded_added(column->relid, column->name);

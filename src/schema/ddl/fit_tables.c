@@ -95,7 +95,7 @@ replicate_eligible_table(Oid relid)
 		return;
 	}
 	error = cvg_attempt(replicate_with_rows, &(ObjectAddress) {RelationRelationId, relid});
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" is now replicated", get_rel_name(relid))));

@@ -488,7 +488,7 @@ CVG_FUNCTION(partition_start)
 
 	/* ignore an error other than a cancel: the command fails by itself if rows are in the way */
 	error = cvg_attempt(make_room, &m);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL && m.taken != NIL)
 	{
 		m.command = stmt;

@@ -120,7 +120,7 @@ check_statement(Node *stmt)
  * utility hook step.
  */
 void
-cvg_guard_utility(CvgUtility *u)
+cvg_protect_utility(CvgUtility *u)
 {
 	bool		synchronized = synchronize_seqscans;
 

@@ -486,7 +486,7 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);
 	error = cvg_attempt(replicate_new_table, &relid);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
 		ReThrowError(error);	/* the table's rows follow, so the command is tried again */
 	if (error != NULL)

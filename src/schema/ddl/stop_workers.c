@@ -117,7 +117,7 @@ stop_processes(Oid dboid)
 	/* wake the backends that wait for changes to send, so that they answer and exit */
 	cvg_kicks_bump(db);
 	cvg_tell_all(db);
-	cvg_end_askers(dboid);
+	cvg_end_nonstreaming_peers(dboid);
 	while ((db = cvg_db_find(dboid)) != NULL && cvg_db_has_processes(db) &&
 		   !cvg_has_come(deadline, GetCurrentTimestamp(), STOP_TIMEOUT_MS))
 		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
@@ -217,7 +217,7 @@ cvg_wake_workers_at_end(CvgXactEnd end)
  * they must be woken at commit.  A utility hook step.
  */
 void
-cvg_make_way_utility(CvgUtility *u)
+cvg_stop_workers_utility(CvgUtility *u)
 {
 	bool		can_check = cvg_shared != NULL && IsTransactionState();
 	Oid			empty = can_check ? database_to_empty(u->statement->utilityStmt) : InvalidOid;

@@ -307,7 +307,7 @@ examine_conversion(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 }
 
 void
-cvg_using_look(Oid relid, const AlterTableCmd *cmd)
+cvg_using_examine(Oid relid, const AlterTableCmd *cmd)
 {
 	Relation	rel = table_open(relid, NoLock);
 	AttrNumber	attnum = get_attnum(relid, cmd->name);

@@ -13,7 +13,7 @@
 #include "node/catalog/history.h"
 #include "nodes/parsenodes.h"
 
-/* Forget the conversions that cvg_using_look() has kept, whose command has ended or failed. */
+/* Forget the conversions that cvg_using_examine() has kept, whose command has ended or failed. */
 extern void cvg_using_forget(void);
 
 /*
@@ -23,7 +23,7 @@ extern void cvg_using_forget(void);
  * ERROR if there are other members, and values from nodes that still have the old type could not be
  * converted in the same way.
  */
-extern void cvg_using_look(Oid relid, const AlterTableCmd *cmd);
+extern void cvg_using_examine(Oid relid, const AlterTableCmd *cmd);
 
 /*
  * Return the text to store in the history for the current command's conversion of a column, or NULL

@@ -103,7 +103,7 @@ record_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* get_fill() may run a default */
 	int			nest = cvg_codec_enter();
-	bool		counts = cvg_history_counts();
+	bool		counts = cvg_history_uses_numbers();
 
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
@@ -175,7 +175,7 @@ record_dropped_columns(Relation root, CvgStamp since, const CvgPastColumn *past,
  */
 
 CvgSlice
-cvg_history_tell(Oid relid)
+cvg_history_encode(Oid relid)
 {
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(relid, &npast);
@@ -227,7 +227,7 @@ typedef struct History
 	CvgSlice   *latest;			/* for each record, the column's latest name */
 } History;
 
-/* Decode the output of cvg_history_tell().  Damaged bytes raise no error, but clear "ok". */
+/* Decode the output of cvg_history_encode().  Damaged bytes raise no error, but clear "ok". */
 static History
 decode_history(CvgSlice bytes)
 {
@@ -243,7 +243,7 @@ decode_history(CvgSlice bytes)
 		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.since = (CvgStamp) cvg_get_u64(&r);
 		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, CVG_MAX_TABLE_NUMBER) :
-									cvg_history_counts();
+									cvg_history_uses_numbers();
 		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
 		if (cvg_reader_ok(&r))
 			h.names[h.nnames++] = name;
@@ -417,7 +417,7 @@ cvg_dropped_arrived(const CvgNote *note)
 	root = table_open(relid, ShareRowExclusiveLock);
 	AtEOXact_GUC(true, nest);
 	if (avoid_retired_numbers(root))
-		cvg_dump_label_history(RelationRelationId, relid, cvg_history_tell(relid));
+		cvg_dump_label_history(RelationRelationId, relid, cvg_history_encode(relid));
 	table_close(root, NoLock);
 	return NULL;
 }
@@ -459,7 +459,7 @@ cvg_history_note(Relation root)
 	(void) cvg_history_columns(rel->rootid, &n);
 	if ((npast > 0 && (n > npast || renamed)) ||
 		(renamed && cvg_history_table_number(rel->rootid) > 1))
-		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_tell(rel->rootid));
+		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_encode(rel->rootid));
 
 	/* row states must not confuse a column with an earlier one of the same name */
 	cvg_states_follow(root, rel, name.since);
@@ -468,7 +468,7 @@ cvg_history_note(Relation root)
 }
 
 bool
-cvg_history_told(Oid relid, CvgSlice bytes)
+cvg_history_adopt_encoded(Oid relid, CvgSlice bytes)
 {
 	CvgSlice	label;
 	Relation	root;
@@ -510,7 +510,7 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 }
 
 bool
-cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
+cvg_history_adopt_longest(Oid relid, const CvgTableStory *heard, int nheard)
 {
 	CvgStamp	began = cvg_history_began(relid);
 	CvgTableStory *stories = palloc(sizeof(CvgTableStory) * Max(nheard, 1));
@@ -531,11 +531,11 @@ cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
 		if (longest == NULL || heard[i].history.len > longest->history.len)
 			longest = &heard[i];
 	}
-	if (longest != NULL && !cvg_history_told(relid, longest->history))
+	if (longest != NULL && !cvg_history_adopt_encoded(relid, longest->history))
 		return false;
-	for (int i = 0; i < n && cvg_history_counts(); i++)
+	for (int i = 0; i < n && cvg_history_uses_numbers(); i++)
 		cvg_history_take_numbers(relid, began, stories[i].history);
-	if (!cvg_history_counts())
+	if (!cvg_history_uses_numbers())
 		cvg_readded_hear(relid, began, stories, n);
 	return true;
 }

@@ -30,14 +30,14 @@ extern void cvg_history_note(Relation root);
 extern const char *cvg_dropped_arrived(const CvgNote *note);
 
 /* Return a table's history in encoded form, for a dump or for another node. */
-extern CvgSlice cvg_history_tell(Oid relid);
+extern CvgSlice cvg_history_encode(Oid relid);
 
 /*
  * Replace the history of a newly replicated table with the encoded history of the peer whose rows
  * it copies, unless a dump has brought a history.  Defaults are taken from our own table, never
  * from the peer.  Returns false if the bytes are damaged.
  */
-extern bool cvg_history_told(Oid relid, CvgSlice bytes);
+extern bool cvg_history_adopt_encoded(Oid relid, CvgSlice bytes);
 
 /*
  * Raise the numbers of our columns to those in a peer's encoded history, for the columns that the
@@ -51,6 +51,6 @@ extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
  * histories that the peers have sent, and their highest numbers.  Returns false if that history is
  * damaged.
  */
-extern bool cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard);
+extern bool cvg_history_adopt_longest(Oid relid, const CvgTableStory *heard, int nheard);
 
 #endif							/* CVG_PAST_HISTORY_H */

@@ -134,5 +134,5 @@ cvg_key_changes_caught_up(Oid relid)
 	List	   *missed = missed_changes(relid);
 
 	foreach_ptr(CvgNote, note, missed != NIL && has_key_of(relid, llast(missed)) ? missed : NIL)
-		cvg_command_note(note->id, NULL);
+		cvg_command_set_result(note->id, NULL);
 }

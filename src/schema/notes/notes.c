@@ -217,7 +217,7 @@ write_row(const CvgNote *note)
 		cvg_text_note_write(note);
 
 	/* a node does not act on its own note, should the note come back from a peer */
-	cvg_command_seen(note->id);
+	cvg_command_mark_seen(note->id);
 }
 
 void

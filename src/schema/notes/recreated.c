@@ -98,7 +98,7 @@ cvg_retire_table_numbers(Oid relid)
 	CvgPastName *names;
 	int			n;
 
-	if (!cvg_history_counts() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+	if (!cvg_history_uses_numbers() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
 		return;
 	n = cvg_history_names(relid, &names);
 	for (int i = 0; i < n; i++)
@@ -119,8 +119,9 @@ int
 cvg_first_unretired_number(Oid relid)
 {
 	CvgNote		pattern = cvg_note_about(CVG_NOTE_DROPPED, relid);
-	int64		retired = cvg_history_counts() ? highest_retired(cvg_highest_notes_like(&pattern)) :
-												 0;
+	int64		retired = cvg_history_uses_numbers() ?
+		highest_retired(cvg_highest_notes_like(&pattern)) :
+		0;
 
 	return retired < LAST_SHORT_NUMBER ||
 			(retired > PG_INT16_MAX && retired < CVG_MAX_TABLE_NUMBER) ?

@@ -118,7 +118,7 @@ cvg_partition_removed(Oid relid)
 	Oid			root = cvg_command_is_foreign() ? cvg_registered_root(relid) : InvalidOid;
 
 	if (OidIsValid(root))
-		cvg_command_leave(write_note, root);
+		cvg_command_defer(write_note, root);
 }
 
 /* Notice each partition that another node's command drops.  A step of the object access hook. */

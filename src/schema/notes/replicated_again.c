@@ -61,7 +61,7 @@ cvg_send_rows_again(Oid relid)
 
 	LockRelationOid(relid, ShareRowExclusiveLock);
 	AtEOXact_GUC(true, nest);
-	cvg_command_leave(cvg_relog_table, relid);
+	cvg_command_defer(cvg_relog_table, relid);
 }
 
 /* Return the replicated table, or partition of one, that has this name; or InvalidOid. */

@@ -112,7 +112,7 @@ cvg_find_obstacles(List *relids, const char *key_name)
 		TableCheck	check = {relid, key_name};
 		ErrorData  *error = cvg_attempt_undone(check_table, &check);
 
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		if (error != NULL)
 			obstacles = add_obstacle(obstacles, (CvgObstacle) {relid, true, error->sqlerrcode,
 									 error->message, error->detail, error->hint});

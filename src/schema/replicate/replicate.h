@@ -63,7 +63,7 @@ typedef struct CvgPeerKey
 extern CvgPeerKey cvg_ask_key(Oid relid);
 
 /* Append the answer to a peer's cvg_ask_key().  relid is InvalidOid if we lack the table. */
-extern void cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out);
+extern void cvg_put_key_answer(Oid relid, bool has_rows, CvgBuf *out);
 
 /*
  * Return the unique index to use as the key of a table without a primary key, in agreement with the
@@ -78,7 +78,7 @@ typedef struct CvgPasts CvgPasts;
 extern CvgPasts *cvg_past_ask(List *relids);
 
 /* Append the answer to a peer's cvg_past_ask().  relid is InvalidOid if we lack the table. */
-extern void cvg_past_tell(Oid relid, CvgBuf *out);
+extern void cvg_past_put_answer(Oid relid, CvgBuf *out);
 
 /* Adopt the peers' history of a table that has just been replicated.  pasts may be NULL. */
 extern void cvg_past_take(const CvgPasts *pasts, Oid relid);

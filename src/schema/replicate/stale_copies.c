@@ -79,7 +79,9 @@ table_digest(void *table)
  * ----------------------------------------------------------------
  */
 
-/* The next three functions are callbacks of CvgHoldsOps.  "table" points to the table's OID. */
+/*
+ * The next three functions are callbacks of CvgCopyAnswerOps.  "table" points to the table's OID.
+ */
 
 /*
  * Advance our clock past the timestamp in a request, so that our next writes are later than the
@@ -130,9 +132,9 @@ has_had_rows(void *table)
 static Oid
 answer_for_table(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
 {
-	static const CvgHoldsOps ops = {observe_stamp, await_writers, has_had_rows, table_digest};
+	static const CvgCopyAnswerOps ops = {observe_stamp, await_writers, has_had_rows, table_digest};
 	CvgSlice	name = table;
-	int			number = cvg_name_number(&name);
+	int			number = cvg_split_numbered_name(&name);
 	Oid			relid = cvg_replicated_oid(schema, name);
 	CvgPastTable past;
 
@@ -145,12 +147,12 @@ answer_for_table(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, 
 	if (OidIsValid(relid) && cvg_history_table_number(relid) < number)
 		relid = InvalidOid;
 	if (format == CVG_ASK_PAST)
-		cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
+		cvg_past_put_answer(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
 	else if (format == CVG_ASK_LIFE)	/* is it replicated, was it once, or never? */
 		cvg_put_varint(out, OidIsValid(cvg_history_oid(schema, table)) ? CVG_LIFE_REPLICATED :
 					   cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN);
 	else if (format == CVG_ASK_KEY)
-		cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(&relid), out);
+		cvg_put_key_answer(relid, OidIsValid(relid) && has_had_rows(&relid), out);
 	else
 		cvg_put_slice(out, cvg_copy_answer(&ops, &relid, OidIsValid(relid), stamp));
 	return relid;

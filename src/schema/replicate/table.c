@@ -89,7 +89,7 @@ static void
 capture_rows(List *tree, bool attached)
 {
 	if (cvg_command_is_foreign())
-		cvg_command_leave(capture_left_over, linitial_oid(tree));
+		cvg_command_defer(capture_left_over, linitial_oid(tree));
 	cvg_foreach_leaf(rel, tree, NoLock)
 	{
 		cvg_states_hash_again(cvg_rel(rel), true);

@@ -174,9 +174,9 @@ handle_note(CvgApply *ap, const CvgNote *note)
 		ap->twinned = false;
 	}
 	if (error != NULL || note->is_text)
-		cvg_command_note(note->id, error);
+		cvg_command_set_result(note->id, error);
 	else
-		cvg_command_seen(note->id);
+		cvg_command_mark_seen(note->id);
 }
 
 /* Run the command, or handle the note, that is stored under this id, unless it was seen before. */

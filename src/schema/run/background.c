@@ -110,7 +110,7 @@ belongs_in_background(Node *stmt)
  * names by which a later command could concern it.  The command's search path must be in effect.
  */
 static void
-find_relations(CvgPending *pending, Node *stmt)
+find_relations(CvgPendingCommand *pending, Node *stmt)
 {
 	RangeVar   *named;
 
@@ -194,7 +194,7 @@ affects_only_named_objects(Node *stmt)
 
 /* May a statement, with this text, depend on a pending command or interfere with it? */
 static bool
-may_depend_on(Node *stmt, const char *text, const CvgPending *pending)
+may_depend_on(Node *stmt, const char *text, const CvgPendingCommand *pending)
 {
 	if (!affects_only_named_objects(stmt))
 		return true;
@@ -207,10 +207,10 @@ may_depend_on(Node *stmt, const char *text, const CvgPending *pending)
 }
 
 /* Return the first pending command that a statement may depend on, or NULL. */
-static const CvgPending *
+static const CvgPendingCommand *
 first_dependency(Node *stmt, const char *text)
 {
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (may_depend_on(stmt, text, pending))
 			return pending;
@@ -220,7 +220,7 @@ first_dependency(Node *stmt, const char *text)
 
 /* Raise the ERROR that says that a pending command has not finished yet. */
 pg_noreturn static void
-report_pending(const CvgPending *pending)
+report_pending(const CvgPendingCommand *pending)
 {
 	CvgCommand	command = {.text = ""};
 
@@ -240,7 +240,7 @@ static void require_dependencies(Node *stmt, const char *text, const char *own_i
  * depends on.
  */
 static void
-require_finished(const CvgPending *pending)
+require_finished(const CvgPendingCommand *pending)
 {
 	CvgCommand	command;
 
@@ -258,7 +258,7 @@ require_finished(const CvgPending *pending)
 static void
 require_dependencies(Node *stmt, const char *text, const char *own_id)
 {
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (strcmp(pending->id, own_id) == 0)
 			return;
@@ -270,7 +270,7 @@ require_dependencies(Node *stmt, const char *text, const char *own_id)
 void
 cvg_background_check_table(Oid relid, bool routing)
 {
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (OidIsValid(pending->relid) && cvg_registered_root(pending->relid) == relid &&
 			(!routing || (pending->detaches && !cvg_is_detaching(pending->relid))))
@@ -293,7 +293,7 @@ may_be_in_the_way(void)
 static bool
 has_locked_any(void)
 {
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (cvg_trusted_sql("SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND relation = $1",
 							"o", pending->relid) > 0)
@@ -306,7 +306,7 @@ void
 cvg_background_await(Node *stmt, const char *text, bool is_top_level)
 {
 	TimestampTz began = GetCurrentTimestamp();
-	const CvgPending *pending;
+	const CvgPendingCommand *pending;
 	MemoryContext scratch;
 	MemoryContext caller;
 
@@ -354,7 +354,7 @@ typedef struct Arrival
 {
 	const CvgCommand *command;
 	Node	   *stmt;			/* the parsed command */
-	CvgPending	pending;		/* its row for the queue, if it belongs in the background */
+	CvgPendingCommand	pending;		/* its row for the queue, if it belongs in the background */
 } Arrival;
 
 /*
@@ -399,7 +399,7 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 		return false;
 	run_now = run;
 	error = cvg_attempt(read_command, &a);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL)
 		return false;			/* it fails again when it is run, and that is recorded */
 

@@ -387,7 +387,7 @@ try_name(const NamedObject *named, const char *name, List *created)
 {
 	ErrorData  *error = cvg_attempt(take_name, &(Renaming) {&named->address, name, created});
 
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL)
 		return;
 	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||

@@ -27,7 +27,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/turn_state.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"

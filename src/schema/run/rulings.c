@@ -30,7 +30,7 @@
 #include "access/xact.h"
 #include "node/catalog/commands.h"
 #include "schema/notes/indexed_records.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/rulings.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"

@@ -401,7 +401,7 @@ cvg_command_is_accepted(const CvgCommand *command)
 	ErrorData  *error = cvg_attempt(dry_run_command, &(DryRun) {command});
 
 	/* a cancel or a lock timeout says nothing about the command */
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL && cvg_command_may_retry(error))
 		ThrowErrorData(error);
 	return error == NULL;
@@ -459,7 +459,7 @@ cvg_command_new_table(void)
 }
 
 void
-cvg_command_leave(void (*work) (Oid relid), Oid relid)
+cvg_command_defer(void (*work) (Oid relid), Oid relid)
 {
 	MemoryContext old;
 	DeferredWork *item;
@@ -537,7 +537,7 @@ cvg_command_describe_error(const CvgCommand *command, const ErrorData *error)
 void
 cvg_command_record(const CvgCommand *command, const char *error)
 {
-	cvg_command_note(command->id, error);
+	cvg_command_set_result(command->id, error);
 	if (error == NULL)
 		return;
 	failure = MemoryContextStrdup(transaction_memory(), error);

@@ -128,7 +128,7 @@ extern CvgNewTable cvg_command_new_table(void);
  * Defer work(relid) until the rest of the running command's source transaction has been applied.  A
  * repeated request for the same work and table is ignored.
  */
-extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
+extern void cvg_command_defer(void (*work) (Oid relid), Oid relid);
 
 /* Return the number of deferred calls, for cvg_command_discard_deferred(). */
 extern int	cvg_command_deferred_count(void);

@@ -34,9 +34,9 @@
 #include "node/catalog/replicated.h"
 #include "nodes/makefuncs.h"
 #include "parser/parse_type.h"
+#include "schema/notes/object_names.h"
 #include "schema/notes/recreated.h"
 #include "schema/notes/replicated_again.h"
-#include "schema/notes/things.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
@@ -200,7 +200,7 @@ admit_type(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate,
 static bool
 is_skipped(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate)
 {
-	return touch->element != CVG_BY_THE_WAY &&
+	return touch->element != CVG_BY_DEPENDENCY &&
 		(fate->skip || (run->ruling->has_rivals && strcmp(touch->detail, CVG_NOTHING) == 0));
 }
 
@@ -280,7 +280,7 @@ is_first_touch(const StepRun *run, const CvgTouch *touch, bool of_part)
 {
 	foreach_fate(run, other, fate)
 	{
-		if (other->element != CVG_BY_THE_WAY && !is_skipped(run, other, fate) &&
+		if (other->element != CVG_BY_DEPENDENCY && !is_skipped(run, other, fate) &&
 			other->object_id == touch->object_id && (!of_part || other->part_id == touch->part_id))
 			return other == touch;
 	}

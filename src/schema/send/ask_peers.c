@@ -78,7 +78,7 @@ table_number(Oid relid)
 {
 	CvgPastName *names;
 
-	if (!cvg_history_counts())
+	if (!cvg_history_uses_numbers())
 		return 1;
 	if (cvg_history_names(relid, &names) > 0)
 		return cvg_history_table_number(relid);
@@ -118,7 +118,7 @@ cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice reques
 	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()",
 									  function, request, DIGEST_MS, error);
 
-	cvg_attempt_obey(*error);
+	cvg_rethrow_if_canceled(*error);
 	return answer;
 }
 
@@ -332,7 +332,7 @@ cvg_ask_key(Oid relid)
 
 /* Append this node's answer to cvg_ask_key().  relid is InvalidOid if the table is missing. */
 void
-cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
+cvg_put_key_answer(Oid relid, bool has_rows, CvgBuf *out)
 {
 	CvgRegistration reg;
 	const char *columns = "";
@@ -405,7 +405,7 @@ struct CvgPasts
 
 /* Append this node's answer to cvg_past_ask() for one table; relid may be InvalidOid. */
 void
-cvg_past_tell(Oid relid, CvgBuf *out)
+cvg_past_put_answer(Oid relid, CvgBuf *out)
 {
 	int			n = 0;
 	CvgPastColumn *past = OidIsValid(relid) ? cvg_history_columns(relid, &n) : NULL;
@@ -415,7 +415,7 @@ cvg_past_tell(Oid relid, CvgBuf *out)
 
 	for (int i = 1; i < n; i++)
 		changed |= past[i].since != past[0].since;
-	cvg_put_slice(out, changed ? cvg_history_tell(relid) : cvg_slice(NULL, 0));
+	cvg_put_slice(out, changed ? cvg_history_encode(relid) : cvg_slice(NULL, 0));
 	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
 }
 
@@ -501,7 +501,7 @@ cvg_past_take(const CvgPasts *pasts, Oid relid)
 	for (int i = 0; pasts != NULL && i < list_length(pasts->relids); i++)
 	{
 		if (list_nth_oid(pasts->relids, i) == relid &&
-			!cvg_history_hear(relid, pasts->stories[i], pasts->n))
+			!cvg_history_adopt_longest(relid, pasts->stories[i], pasts->n))
 			ereport(ERROR,
 					(errcode(ERRCODE_PROTOCOL_VIOLATION),
 					 errmsg("peer sent an invalid history of table \"%s\"",

@@ -43,7 +43,7 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/internal_schema.h"
 #include "nodes/makefuncs.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/run/rights.h"
 #include "schema/send/command_objects.h"
 #include "steps.h"

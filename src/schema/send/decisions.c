@@ -88,7 +88,7 @@ CVG_FUNCTION(run_ddl)
 				 errmsg("replicated command \"%s\" does not exist", id),
 				 errhint("See converge.commands for the known commands.")));
 	cvg_command_run(&command, CVG_ACCEPT_ALL);
-	cvg_command_note(id, NULL);
+	cvg_command_set_result(id, NULL);
 	PG_RETURN_VOID();
 }
 
@@ -129,7 +129,7 @@ CVG_FUNCTION(settle_migration)
 				 errmsg("replicated command \"%s\" does not conflict with another", id),
 				 errhint("To run it, use converge.run_ddl().")));
 	cvg_step_run(&command, arrived, CVG_ACCEPT_ALL);
-	cvg_command_note(id, NULL);
+	cvg_command_set_result(id, NULL);
 	PG_RETURN_VOID();
 }
 

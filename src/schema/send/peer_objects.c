@@ -145,7 +145,7 @@ find_object(CvgReader *request, Oid role)
 			return find_ability(i, role, name[1], name[2]);
 	}
 	error = cvg_attempt_undone(look_up_object, name);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error == NULL)
 		return STATUS_FOUND;
 	switch (error->sqlerrcode)
@@ -280,7 +280,7 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	if (!cvg_peer_is_silent(cvg_db(), peer->name))
 		bytes = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge DDL", "converge.has_objects",
 							 request, ANSWER_MS, &error);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	reader = cvg_reader(bytes);
 	strlcpy(answer->name, peer->name, sizeof(answer->name));
 	answer->asked_at = GetCurrentTimestamp();

@@ -102,7 +102,7 @@ cvg_send_as(Oid role, const char *text, List *created)
 	Assert(IsTransactionState());
 	*s = (SendRequest) {role, text, {CurrentMemoryContext, created}};
 	error = cvg_attempt(send_as_role, s);
-	cvg_attempt_obey(error);
+	cvg_rethrow_if_canceled(error);
 	if (error != NULL)
 		s->unsent = (CvgUnsent) {psprintf("It would fail as role \"%s\": %s.",
 										  GetUserNameFromId(role, false), error->message)};

@@ -25,8 +25,8 @@
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
 #include "replication/capture/truncated_rows.h"
+#include "schema/notes/object_names.h"
 #include "schema/notes/recreated.h"
-#include "schema/notes/things.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
 #include "schema/send/own_steps.h"
@@ -76,7 +76,7 @@ cvg_send_text_at(const char *text, Oid role, CvgNewTable new_table, TimestampTz 
 	cvg_command_write(&sent);
 
 	/* it counts as done on this node */
-	cvg_command_note(sent.id, NULL);
+	cvg_command_set_result(sent.id, NULL);
 	cvg_step_sent(sent.id, text);
 	return sent.id;
 }

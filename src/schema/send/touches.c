@@ -27,7 +27,7 @@
 #include "access/xact.h"
 #include "catalog/pg_depend.h"
 #include "catalog/pg_type.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/send/touches.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
@@ -41,14 +41,14 @@ add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, 
 {
 	CvgTouch   *touch;
 
-	foreach_ptr(CvgTouch, other, kind == CVG_USES || element == CVG_BY_THE_WAY ? touches : NIL)
+	foreach_ptr(CvgTouch, other, kind == CVG_USES || element == CVG_BY_DEPENDENCY ? touches : NIL)
 	{
 		if (element < 0 && cvg_things_equal(other->thing, thing))
 			return touches;
 	}
 	touch = palloc_object(CvgTouch);
 	*touch = (CvgTouch) {kind, thing, detail, element};
-	if (element != CVG_BY_THE_WAY && (kind == CVG_DROPS || kind == CVG_CONVERTS))
+	if (element != CVG_BY_DEPENDENCY && (kind == CVG_DROPS || kind == CVG_CONVERTS))
 		touch->number = cvg_thing_number(thing);
 	return lappend(touches, touch);
 }
@@ -410,6 +410,6 @@ cvg_touches_after(List *touches, Node *stmt, List *targets, const CvgEffects *ef
 	foreach_ptr(ObjectAddress, object, new_dependents(stmt, targets, effects->created))
 		touches = add_dependencies(touches, object, targets, effects->created);
 	foreach_ptr(CvgThing, gone, effects->gone)
-		touches = add_touch(touches, CVG_DROPS, *gone, "", CVG_BY_THE_WAY);
+		touches = add_touch(touches, CVG_DROPS, *gone, "", CVG_BY_DEPENDENCY);
 	return touches;
 }

@@ -163,7 +163,7 @@ hold_joins(CvgDb *db, CvgStamp stamp)
 			continue;
 		answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge key barrier",
 							  "converge.membership", cvg_slice_cstring(request), WAIT_MS, &error);
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		if (answer.len > 0 && cvg_trusted_sql("SELECT WHERE $1::jsonb ->> 'held' = $2", "ss",
 											  cvg_slice_string(answer), peer->name) > 0)
 			names = lappend(names, makeString(peer->name));

@@ -268,7 +268,7 @@ check_wait(CvgDb *db, const BlockingHold *blocking, TimestampTz began, bool nowa
 				 errmsg("canceling statement due to lock timeout"),
 				 errdetail("A migration of node \"%s\" holds table \"%s\".", blocking->node, name),
 				 errhint("See converge.migration_locks.")));
-	if (cvg_waiter_waits(db, blocking->waiter) == CVG_WAITER_FAILS)
+	if (cvg_waiter_publish(db, blocking->waiter) == CVG_WAITER_FAILS)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),
 				 errmsg("deadlock detected"),
@@ -429,7 +429,7 @@ find_analysis(Analysis *analysis)
 	for (int i = 0; i < lengthof(modes) && !analysis->fits; i++)
 	{
 		analysis->mode = modes[i];
-		cvg_attempt_obey(cvg_attempt_undone(try_analysis, analysis));
+		cvg_rethrow_if_canceled(cvg_attempt_undone(try_analysis, analysis));
 	}
 	return analysis->fits;
 }

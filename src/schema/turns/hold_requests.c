@@ -310,7 +310,7 @@ name_pending_command(const CvgHoldScene *scene, List *missing, CvgHoldAnswer *an
 	const CvgTurn *own = &((CvgNodeTurn *) linitial(scene->nodes))->turn;
 	List	   *pending_roots = NIL;
 
-	foreach_ptr(CvgPending, pending, cvg_pending_all())
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 		pending_roots = lappend_oid(pending_roots, cvg_held_in_place_of(pending->relid));
 	foreach_ptr(WantedRelation, wanted, missing)
 	{

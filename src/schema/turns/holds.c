@@ -205,7 +205,7 @@ look_after_holds(CvgDb *db, pid_t runner)
 	is_news = cvg_break_deadlocks(db, scene.nodes, scene.waiters);
 	is_news |= update_turn(&scene, own);
 	retry_postponed_changes(db);
-	cvg_key_holds_look(db);
+	cvg_key_holds_refresh(db);
 
 	/* tell the others now and then that this node is alive, while anything depends on that */
 	if (is_news || ((own->ticket != 0 || cvg_db_turn_unlocked(db)->nholds > 0) &&

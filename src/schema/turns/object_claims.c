@@ -23,7 +23,7 @@
 #include "nodes/makefuncs.h"
 #include "parser/parse_func.h"
 #include "parser/parse_type.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/send/command_objects.h"
 #include "schema/turns/claim_names.h"
 #include "schema/turns/object_claims.h"

@@ -111,7 +111,7 @@ is_outdated(TimestampTz read_at, TimestampTz arrived_at)
 static TimestampTz
 arrived_at(const CvgTurnState *state, uint64 key)
 {
-	for (const CvgArrived *a = state->arrived; a < state->arrived + CVG_MAX_ARRIVED; a++)
+	for (const CvgArrivalTime *a = state->arrived; a < state->arrived + CVG_MAX_ARRIVED; a++)
 	{
 		if (a->key == key)
 			return a->at;
@@ -280,11 +280,11 @@ cvg_stale_note_written(Oid relid)
  * caller holds CvgDb.lock exclusively.
  */
 static void
-list_arrival(CvgArrived *list, int size, CvgArrived arrival)
+list_arrival(CvgArrivalTime *list, int size, CvgArrivalTime arrival)
 {
-	CvgArrived *place = list;
+	CvgArrivalTime *place = list;
 
-	for (CvgArrived *a = place; a < list + size && place->key != arrival.key; a++)
+	for (CvgArrivalTime *a = place; a < list + size && place->key != arrival.key; a++)
 		place = a->key == arrival.key || a->at < place->at ? a : place;
 	*place = arrival;
 }
@@ -318,7 +318,7 @@ publish_arrivals(bool committed)
 	committing = false;
 	for (int i = 0; committed && i < narrivals; i++)
 	{
-		CvgArrived	arrival = {arrivals[i], GetCurrentTimestamp()};
+		CvgArrivalTime	arrival = {arrivals[i], GetCurrentTimestamp()};
 
 		if (arrival.key == 0)
 			state->unknown_at = arrival.at;

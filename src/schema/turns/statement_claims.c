@@ -35,7 +35,7 @@
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parsetree.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/background.h"
 #include "schema/run/run_command.h"
@@ -134,7 +134,7 @@ claim_own_lock(Oid relid, bool is_brief)
  * Return the shared slot that remembers a table's last failure after locking early.  Tables may
  * share a slot.  The caller holds CvgDb.lock.
  */
-static CvgArrived *
+static CvgArrivalTime *
 early_lock_slot(CvgDb *db, Oid rootid)
 {
 	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
@@ -153,12 +153,12 @@ is_second_try(CvgDb *db, List *locks)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
-		CvgArrived *failure = early_lock_slot(db, lock->relid);
+		CvgArrivalTime *failure = early_lock_slot(db, lock->relid);
 
 		if (failure->key != lock->relid)
 			continue;
 		found |= !cvg_has_passed(failure->at, GetCurrentTimestamp(), SECOND_TRY_MS);
-		*failure = (CvgArrived) {0};
+		*failure = (CvgArrivalTime) {0};
 	}
 	LWLockRelease(&db->lock);
 	return found;
@@ -178,7 +178,7 @@ await_claims(int options)
 	db = cvg_db();
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	foreach_oid(relid, locked_early)
-		*early_lock_slot(db, relid) = (CvgArrived) {relid, GetCurrentTimestamp()};
+		*early_lock_slot(db, relid) = (CvgArrivalTime) {relid, GetCurrentTimestamp()};
 	LWLockRelease(&db->lock);
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),

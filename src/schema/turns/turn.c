@@ -110,7 +110,7 @@ try_add_migrator(CvgDb *db)
 	Assert(mine.db == NULL);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(db)->own;
-	cvg_turn_is_wanted(db);
+	cvg_turn_note_migrator(db);
 	own->is_whole |= is_whole;
 	mine.migrator = cvg_turn_enter(own, now, node);
 
@@ -207,7 +207,7 @@ cvg_turn_at_end(CvgXactEnd end)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_turn_leave(&cvg_db_turn(db)->own, mine.migrator, end == CVG_COMMITTED && mine.has_entry ?
 				   cvg_committed_seq(db) : 0);
-	cvg_turn_is_wanted(db);
+	cvg_turn_note_migrator(db);
 	LWLockRelease(&db->lock);
 	memset(&mine, 0, sizeof(mine));
 	cvg_turn_announce(db);
@@ -342,7 +342,7 @@ publish_claims(void)
 
 	LWLockAcquire(&mine.db->lock, LW_EXCLUSIVE);
 	turn = &cvg_db_turn(mine.db)->own;
-	copy_claims(turn, cvg_turn_draw(turn, mine.migrator, now));
+	copy_claims(turn, cvg_turn_new_ticket(turn, mine.migrator, now));
 	LWLockRelease(&mine.db->lock);
 }
 

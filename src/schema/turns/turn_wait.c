@@ -412,7 +412,7 @@ publish_wait(Wait *w, const NodeWait *a)
 	migrator->awaited_node = node;
 	migrator->awaited_pid = a->obstacle.pid;
 	LWLockRelease(&w->db->lock);
-	return cvg_waiter_waits(w->db, (CvgWaiter) {a->obstacle.migrator, a->obstacle.ticket});
+	return cvg_waiter_publish(w->db, (CvgWaiter) {a->obstacle.migrator, a->obstacle.ticket});
 }
 
 /*

@@ -16,7 +16,7 @@
  * variables, which end the process when the postmaster dies.
  *
  * A member acknowledges our entries by requesting later ones.  The backend that serves the member
- * then sets the latches of the sessions whose entries are acknowledged (cvg_reach_tell()).  Each of
+ * then sets the latches of the sessions whose entries are acknowledged (cvg_reach_wake()).  Each of
  * these sessions checks for itself whether it has enough acknowledgements.
  *
  * commit_wait.h defines the terms that are used here.
@@ -270,7 +270,7 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 }
 
 void
-cvg_reach_tell(CvgDb *db, int64 progress)
+cvg_reach_wake(CvgDb *db, int64 progress)
 {
 	int			dbno = db - cvg_shared->db;
 
@@ -450,7 +450,7 @@ cvg_level_now(CvgDb *db, CvgLevel asked, bool commit)
 	if (asked != CVG_LEVEL_ADAPTIVE)
 		return asked;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	waits = cvg_adaptive_waits(adaptive_of(db));
+	waits = cvg_adaptive_next_waits(adaptive_of(db));
 	if (!waits && commit)
 		cvg_figures(db)->levels[asked].commits++;
 	else if (!waits)
@@ -473,7 +473,7 @@ await_members(CvgDb *db)
 		return;
 	start = GetCurrentTimestamp();
 
-	/* advertise the wait, so that cvg_reach_tell() wakes us and senders stop batching */
+	/* advertise the wait, so that cvg_reach_wake() wakes us and senders stop batching */
 	slot = cvg_my_inflight();
 	slot->wait_db = db - cvg_shared->db;
 	slot->wait_latch = MyLatch;

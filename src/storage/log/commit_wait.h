@@ -111,7 +111,7 @@ extern bool cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owner
 							   const CvgVoter *voters, const CvgMemberSlot **members, int nvoters);
 
 /* Wake the sessions that wait for a seq up to "progress", which another node has just reported. */
-extern void cvg_reach_tell(CvgDb *db, int64 progress);
+extern void cvg_reach_wake(CvgDb *db, int64 progress);
 
 /* Does a member have what the caller of cvg_voters() is waiting for?  Called under CvgDb.lock. */
 typedef bool (*CvgHasFn) (CvgDb *db, const CvgMemberSlot *member, const void *arg);

@@ -353,7 +353,7 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 }
 
 void
-cvg_past_divide(const CvgPast *past, int segment)
+cvg_past_hand_over(const CvgPast *past, int segment)
 {
 	CvgStamp	stamp;
 	int64		last = cvg_log_last_now(past->origin, &stamp);

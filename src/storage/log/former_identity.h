@@ -45,7 +45,7 @@ typedef struct CvgPast
  * and turn the former incarnation into an origin like any other node's.  Call this in the
  * transaction that creates the new incarnation.
  */
-extern void cvg_past_divide(const CvgPast *past, int segment);
+extern void cvg_past_hand_over(const CvgPast *past, int segment);
 
 /* What the members are asked before a former replica id is reused. */
 typedef struct CvgFormerQuestion

@@ -215,7 +215,7 @@ static void
 read_join(CvgJoin *join)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	CvgJoining	joining;
+	CvgJoiningRow	joining;
 
 	if (cvg_joining_read(&joining))
 	{
@@ -471,7 +471,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	past->later_id = pstrdup(next.replica_id);
 	if (have_node)
 	{
-		cvg_past_divide(past, l->node.log_segment);
+		cvg_past_hand_over(past, l->node.log_segment);
 		cvg_new_life_hook();
 	}
 

@@ -639,7 +639,7 @@ cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours, CvgWhichColumns
 }
 
 bool
-cvg_strategies_news(const CvgDescriptor *theirs, CvgWhichColumns which)
+cvg_strategies_newer(const CvgDescriptor *theirs, CvgWhichColumns which)
 {
 	Oid			relid = theirs->has_strategies ? described_table(theirs) : InvalidOid;
 
@@ -671,7 +671,7 @@ cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which)
 	Oid			relid;
 	List	   *tree;
 
-	if (!cvg_strategies_news(theirs, which) || !OidIsValid(relid = described_table(theirs)))
+	if (!cvg_strategies_newer(theirs, which) || !OidIsValid(relid = described_table(theirs)))
 		return;
 	LockRelationOid(relid, ShareRowExclusiveLock);
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);

@@ -75,7 +75,7 @@ typedef enum CvgWhichColumns
 extern void cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which);
 
 /* Would cvg_strategies_adopt() find any strategy to adopt? */
-extern bool cvg_strategies_news(const CvgDescriptor *theirs, CvgWhichColumns which);
+extern bool cvg_strategies_newer(const CvgDescriptor *theirs, CvgWhichColumns which);
 
 /*
  * Does the descriptor have a strategy that the table "ours" should adopt?  False if that is NULL.

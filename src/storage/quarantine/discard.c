@@ -207,12 +207,12 @@ CVG_FUNCTION(discard_after)
 }
 
 /*
- * Merge or discard the row in "arg", a CvgEndedRow, as its rule says.  Runs as the table's owner.
+ * Merge or discard the row in "arg", a CvgRuleMatch, as its rule says.  Runs as the table's owner.
  */
 static void
 end_row(void *arg)
 {
-	const CvgEndedRow *row = arg;
+	const CvgRuleMatch *row = arg;
 
 	if (row->columns != NULL)
 		(void) cvg_sql("SELECT converge.unite($1, $2::jsonb, $3::text[])", "oss", row->relid,
@@ -228,7 +228,7 @@ end_row(void *arg)
 CVG_FUNCTION(end_quarantined)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	CvgEndedRow *rows;
+	CvgRuleMatch *rows;
 	int			nrows = cvg_quarantine_rule_rows(&rows);
 	int			ended = 0;
 

@@ -169,18 +169,18 @@ extern void cvg_quarantine_rule_discard(Oid relid, const char *after);
 extern void cvg_quarantine_rules_forget(Oid relid);
 
 /* A quarantined row to which a rule applies. */
-typedef struct CvgEndedRow
+typedef struct CvgRuleMatch
 {
 	Oid			relid;
 	Oid			owner;			/* of the table */
 	char	   *key;			/* the row's key, as the text of a jsonb */
 	char	   *columns;		/* the argument for converge.unite(); NULL to discard the row */
-} CvgEndedRow;
+} CvgRuleMatch;
 
 /* Does any table have a rule? */
 extern bool cvg_quarantine_rules_any(void);
 
 /* Set *rows to a palloc'ed batch of rows to which a rule applies, and return their number. */
-extern int	cvg_quarantine_rule_rows(CvgEndedRow **rows);
+extern int	cvg_quarantine_rule_rows(CvgRuleMatch **rows);
 
 #endif							/* CVG_QUARANTINE_H */

@@ -158,7 +158,7 @@ number_ahead(const char *value, TimestampTz at)
 
 /* Return by how many seconds a value is ahead of the time of its write, or NaN if it is no time. */
 static double
-seconds_ahead(Oid type, CvgWritten written)
+seconds_ahead(Oid type, CvgTimedValue written)
 {
 	Datum		value;
 
@@ -181,7 +181,7 @@ seconds_ahead(Oid type, CvgWritten written)
 }
 
 bool
-cvg_values_follow_clock(Oid type, CvgWritten a, CvgWritten b)
+cvg_values_follow_clock(Oid type, CvgTimedValue a, CvgTimedValue b)
 {
 	double		a_ahead = seconds_ahead(getBaseType(type), a);
 	double		b_ahead = seconds_ahead(getBaseType(type), b);

@@ -38,17 +38,17 @@ extern CvgColumnRole cvg_column_role(Relation rel, AttrNumber attnum);
 extern bool cvg_type_is_integer(Oid type);
 
 /* A value that was written to a column. */
-typedef struct CvgWritten
+typedef struct CvgTimedValue
 {
 	const char *value;			/* as text; NULL for a null */
 	TimestampTz at;				/* when it was written */
-} CvgWritten;
+} CvgTimedValue;
 
 /*
  * Do two values of a column merely reflect the time of their writes?  They do if each is close to
  * that time, or if both are equally far from it, like the expiry of a session.  Numbers count if
  * they are Unix times.  If one value is null, the other alone decides.
  */
-extern bool cvg_values_follow_clock(Oid type, CvgWritten a, CvgWritten b);
+extern bool cvg_values_follow_clock(Oid type, CvgTimedValue a, CvgTimedValue b);
 
 #endif							/* CVG_TABLE_COLUMN_ROLES_H */

@@ -285,7 +285,7 @@ keep_parents_of_table(const ExpiringTable *table)
 	{
 		ErrorData  *error = cvg_attempt(keep_parents_of_key, &(OrphanSearch) {table, key});
 
-		cvg_attempt_obey(error);
+		cvg_rethrow_if_canceled(error);
 		if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 			ReThrowError(error);
 		if (error != NULL)

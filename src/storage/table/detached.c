@@ -67,7 +67,7 @@ look_at_state(Datum value, void *arg)
 }
 
 bool
-cvg_may_exceed(CvgRel *rel, CvgSlice clock)
+cvg_may_exceed_clock(CvgRel *rel, CvgSlice clock)
 {
 	UncoveredSearch		excess = {clock};
 
@@ -98,7 +98,7 @@ cvg_detached_tables(CvgSlice clock)
 		Relation	relation = try_relation_open(relid, AccessShareLock);
 		CvgRel	   *rel = relation != NULL && cvg_rel(relation) == NULL ?
 			cvg_rel_or_detached(relation) : NULL;
-		bool		wanted = rel != NULL && cvg_may_exceed(rel, clock);
+		bool		wanted = rel != NULL && cvg_may_exceed_clock(rel, clock);
 
 		if (relation != NULL)
 			relation_close(relation, wanted ? NoLock : AccessShareLock);

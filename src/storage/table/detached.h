@@ -34,7 +34,7 @@ extern CvgRel *cvg_rel_or_detached(Relation relation);
  * May a relation have a row with a write that the clock does not cover?  This does not read the
  * relation itself, so the answer is always true if the states are in a column of it.
  */
-extern bool cvg_may_exceed(CvgRel *rel, CvgSlice clock);
+extern bool cvg_may_exceed_clock(CvgRel *rel, CvgSlice clock);
 
 /*
  * Return the OIDs of the detached partitions that may have rows which the clock does not cover.

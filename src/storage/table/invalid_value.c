@@ -14,7 +14,7 @@
 bool		cvg_invalid_allowed = false;
 
 bool
-cvg_invalid_error(int sqlerrcode)
+cvg_error_blames_data(int sqlerrcode)
 {
 	int			category = ERRCODE_TO_CATEGORY(sqlerrcode);
 
@@ -41,7 +41,7 @@ cvg_invalid_attempt(CvgAttemptFn fn, void *arg)
 {
 	ErrorData  *error = cvg_attempt(fn, arg);
 
-	if (error != NULL && !cvg_invalid_error(error->sqlerrcode))
+	if (error != NULL && !cvg_error_blames_data(error->sqlerrcode))
 		ReThrowError(error);
 	return error;
 }

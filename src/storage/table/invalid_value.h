@@ -44,7 +44,7 @@ extern bool cvg_invalid_allowed;
  * Can a value or a row be the cause of this SQLSTATE?  All errors of merge functions arrive as
  * ERRCODE_EXTERNAL_ROUTINE_EXCEPTION.
  */
-extern bool cvg_invalid_error(int sqlerrcode);
+extern bool cvg_error_blames_data(int sqlerrcode);
 
 /*
  * Is this SQLSTATE about the server rather than the data, so that a retry may succeed?  Any other

@@ -88,7 +88,7 @@ append_value(StringInfo out, CvgSlice type_form, CvgValue value)
 		conversion.type = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(type),
 										  ObjectIdGetDatum(PG_CATALOG_NAMESPACE));
 	if (OidIsValid(conversion.type))
-		cvg_attempt_obey(cvg_attempt(convert_value, &conversion));
+		cvg_rethrow_if_canceled(cvg_attempt(convert_value, &conversion));
 	if (conversion.text != NULL)
 		appendStringInfoString(out, conversion.text);
 	else if (value.kind == CVG_VALUE_TEXT || conversion.type == TEXTOID ||

@@ -162,7 +162,7 @@ fetch_elsewhere(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnsw
 }
 
 void
-cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFetchAnswer *beside)
+cvg_row_lookup_both(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFetchAnswer *beside)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
@@ -204,7 +204,7 @@ cvg_row_lookup(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer)
 {
 	CvgFetchAnswer beside = {0};
 
-	cvg_row_lookup_with(root, bytes, answer, &beside);
+	cvg_row_lookup_both(root, bytes, answer, &beside);
 	if (beside.found != 0 && answer->state.len == 0)
 		*answer = beside;
 }

@@ -48,7 +48,7 @@ extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
  * triggers after its deletion.  The live row is then returned in *answer, and its tombstone in
  * *beside, which the caller has zeroed.  No clock covers such a row, though it may have a state.
  */
-extern void cvg_row_lookup_with(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer,
+extern void cvg_row_lookup_both(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer,
 								CvgFetchAnswer *beside);
 
 /* Receives a locked row, and the leaf that it is in. */

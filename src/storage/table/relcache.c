@@ -347,7 +347,7 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 	TupleDesc	tupdesc = RelationGetDescr(root);
 	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
 	bool		members = members_read_numbers();
-	bool		counts = (members && cvg_history_counts()) ||
+	bool		counts = (members && cvg_history_uses_numbers()) ||
 		cvg_history_has_numbers(RelationGetRelid(root));
 
 	/* "counts": use the format that numbers reused names and describes types by their members */

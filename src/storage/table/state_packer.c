@@ -267,7 +267,7 @@ rewrite_base_pack(Step *step, const CvgPackHead *base, IncomingState *incoming, 
 		rows[count++] = old[nold++];
 	if (base->nrows > 0)
 		cvg_pack_cursor_delete(step->packs, base);
-	cvg_pack_cursor_insert(step->packs, 0, rows, cvg_pack_rows_settle(rows, count));
+	cvg_pack_cursor_insert(step->packs, 0, rows, cvg_pack_rows_prune(rows, count));
 	CommandCounterIncrement();
 }
 

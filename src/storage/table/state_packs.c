@@ -492,7 +492,7 @@ cvg_state_packs_delete(Oid relid)
 }
 
 void
-cvg_state_packs_drop_left(int max)
+cvg_state_packs_drop_leftovers(int max)
 {
 	/* one statement, so that packs and pg_class are seen as of the same moment */
 	(void) cvg_sql("WITH RECURSIVE t AS (SELECT min(relid::oid) AS relid FROM converge.state_packs "

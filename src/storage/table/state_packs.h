@@ -156,7 +156,7 @@ extern void cvg_state_packs_delete(Oid relid);
 extern Oid	cvg_state_packs_next_relid(Oid after);
 
 /* Delete up to "max" packs of a relation that was dropped.  Needs SPI. */
-extern void cvg_state_packs_drop_left(int max);
+extern void cvg_state_packs_drop_leftovers(int max);
 
 /* Revoke SELECT on converge.state_packs from PUBLIC, since packs contain keys.  Needs SPI. */
 extern void cvg_state_packs_hide(void);

@@ -713,7 +713,7 @@ cvg_singles_any_new(Oid relid)
 	" WHERE d.relid::oid = " relid " AND d.keyhash = int8 '-9223372036854775808' AND d.key = ''))"
 
 void
-cvg_singles_drop_left(int max)
+cvg_singles_drop_leftovers(int max)
 {
 	/* a relation may start keeping its states here at any moment, so the DELETE checks again */
 	if (cvg_sql("WITH RECURSIVE t AS ((SELECT relid::oid FROM converge.states "

@@ -102,7 +102,7 @@ extern bool cvg_singles_any_new(Oid relid);
 extern void cvg_singles_hide(void);
 
 /* Delete up to "max" entries of one relation that is gone or has no default entry.  Needs SPI. */
-extern void cvg_singles_drop_left(int max);
+extern void cvg_singles_drop_leftovers(int max);
 
 /* Build the filter of keys without an entry (state_filter.c) when that is due.  For the manager. */
 extern void cvg_singles_tend_filter(CvgDb *db);

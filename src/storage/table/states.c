@@ -199,7 +199,7 @@ buffer_state(const CvgStateKey *key, CvgSlice state)
 		own.first_command = command;
 	if (!cvg_waiting_add(&waiting, key->relid, key->keyhash, key->bytes, state, image))
 	{
-		if (!cvg_waiting_can_go(&waiting))
+		if (!cvg_waiting_can_free(&waiting))
 			return false;
 		write_waiting();
 		return cvg_waiting_add(&waiting, key->relid, key->keyhash, key->bytes, state, image);
@@ -214,7 +214,7 @@ buffer_state(const CvgStateKey *key, CvgSlice state)
 static void
 write_waiting_if_sorted(void)
 {
-	if (cvg_waiting_in_order(&waiting, PACKED_AT_ONCE) && cvg_waiting_can_go(&waiting))
+	if (cvg_waiting_in_order(&waiting, PACKED_AT_ONCE) && cvg_waiting_can_free(&waiting))
 		write_waiting();
 }
 
@@ -227,7 +227,7 @@ cvg_states_expect_many(void)
 void
 cvg_states_statement_ends(CommandId command)
 {
-	if (cvg_waiting_any(&waiting) && own.first_command >= command && cvg_waiting_can_go(&waiting))
+	if (cvg_waiting_any(&waiting) && own.first_command >= command && cvg_waiting_can_free(&waiting))
 		write_waiting();
 }
 
@@ -827,12 +827,12 @@ cvg_states_hide(void)
 }
 
 void
-cvg_states_drop_left(int max)
+cvg_states_drop_leftovers(int max)
 {
 	if (cvg_singles_exist())
-		cvg_singles_drop_left(max);
+		cvg_singles_drop_leftovers(max);
 	if (cvg_state_packs_exist())
-		cvg_state_packs_drop_left(max / LEFT_PER_PACK);
+		cvg_state_packs_drop_leftovers(max / LEFT_PER_PACK);
 }
 
 /*

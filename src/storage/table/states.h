@@ -108,7 +108,7 @@ extern void cvg_states_hide(void);
  * Delete about "max" entries of tables that no longer keep their states outside.  For the manager,
  * inside cvg_sql_begin().
  */
-extern void cvg_states_drop_left(int max);
+extern void cvg_states_drop_leftovers(int max);
 
 /* ---- rows ---- */
 

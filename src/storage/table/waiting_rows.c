@@ -296,7 +296,7 @@ cvg_waiting_all(CvgWaiting *p, int *n)
 }
 
 bool
-cvg_waiting_can_go(const CvgWaiting *p)
+cvg_waiting_can_free(const CvgWaiting *p)
 {
 	SubTransactionId subid = GetCurrentSubTransactionId();
 
@@ -309,7 +309,7 @@ cvg_waiting_written(CvgWaiting *p)
 {
 	if (p->mcxt == NULL)
 		return;
-	if (cvg_waiting_can_go(p))
+	if (cvg_waiting_can_free(p))
 		MemoryContextDelete(p->mcxt);
 	else
 	{

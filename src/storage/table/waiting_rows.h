@@ -137,7 +137,7 @@ extern CvgKeyedRow **cvg_waiting_all(CvgWaiting *p, int *n);
  * Would writing the rows free their memory?  Not if a rollback to a savepoint could need some
  * again.
  */
-extern bool cvg_waiting_can_go(const CvgWaiting *p);
+extern bool cvg_waiting_can_free(const CvgWaiting *p);
 
 /* Empty the buffer, after the caller has written all rows of cvg_waiting_all() to their table. */
 extern void cvg_waiting_written(CvgWaiting *p);

@@ -6,7 +6,8 @@
  *
  * Since 0.3.0, replicated changes number the columns that share a name (core/schema/columns.h).
  * Once no node is updated from 0.2.0 any more, this file can go, along with
- * converge.former_columns, the checks of cvg_history_counts(), and the field "readded" in messages.
+ * converge.former_columns, the checks of cvg_history_uses_numbers(), and the field "readded" in
+ * messages.
  *
  * Changes of 0.2.0 identify a column only by name.  So to a node that has added a column again, a
  * write to the former column looks like a write to the new one.  Such a node therefore announces

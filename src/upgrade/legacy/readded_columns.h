@@ -57,7 +57,10 @@ extern void cvg_readded_told(Oid relid, const char *peer, const char *replica_id
  */
 extern bool cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told);
 
-/* What one peer says about a table that has just been replicated here; see cvg_history_hear(). */
+/*
+ * What one peer says about a table that has just been replicated here; see
+ * cvg_history_adopt_longest().
+ */
 typedef struct CvgTableStory
 {
 	const char *peer;

@@ -134,7 +134,7 @@ cvg_text_note_write(const CvgNote *note)
 	command.text = psprintf("%s%s%s", words[note->kind], middle,
 							quote_qualified_identifier(note->schema, note->table));
 	cvg_command_write(&command);
-	cvg_command_note(command.id, NULL);
+	cvg_command_set_result(command.id, NULL);
 }
 
 /* ----------------------------------------------------------------

@@ -9,7 +9,7 @@
  * The answer of converge.snapshot() is applied in one long transaction.  It contains the rows, the
  * peer's replication progress, the point up to which tombstones may be forgotten, and the tail of
  * its change log.  If the peer can resume after a lost connection, the answer goes through a file
- * (download.c).  A CvgTaking is the state of applying it, which newer kinds of joins use too.
+ * (download.c).  A CvgJoinReader is the state of applying it, which newer kinds of joins use too.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +34,7 @@
  * taken one.
  */
 static CvgDownload *
-begin_download(CvgTaking *t)
+begin_download(CvgJoinReader *t)
 {
 	CvgResync  *rs = t->rs;
 	CvgDownload *download = cvg_download_create(rs->db, rs->conn, rs->peer, rs->replica_id);
@@ -45,11 +45,11 @@ begin_download(CvgTaking *t)
 	{
 		CvgReader	r = cvg_reader(notes);
 
-		cvg_taking_set_tables(t, cvg_get_slice(&r, r.len));
+		cvg_reading_set_tables(t, cvg_get_slice(&r, r.len));
 		t->beside = cvg_get_slice(&r, r.len);
 		return download;
 	}
-	cvg_put_slice(&buf, cvg_taking_prepare(t));
+	cvg_put_slice(&buf, cvg_reading_prepare(t));
 	cvg_put_slice(&buf, t->beside);
 	if (download == NULL || cvg_download_start(download, cvg_buf_slice(&buf)))
 		return download;
@@ -66,19 +66,19 @@ begin_download(CvgTaking *t)
  * tables.  The download is discarded then, so that the next attempt starts over.
  */
 static void
-check_table(const CvgTaking *t, CvgSlice message)
+check_table(const CvgJoinReader *t, CvgSlice message)
 {
 	CvgJoinTable table;
 
-	if (cvg_taking_is_listed(t, message, &table))
+	if (cvg_reading_is_listed(t, message, &table))
 		return;
 	cvg_download_discard();
-	cvg_taking_report_altered(t, &table);
+	cvg_reading_report_altered(t, &table);
 }
 
 /* Apply all messages of the snapshot.  Without a download they come from the connection. */
 static void
-take_snapshot(CvgTaking *t, CvgDownload *download)
+take_snapshot(CvgJoinReader *t, CvgDownload *download)
 {
 	CvgResync  *rs = t->rs;
 	CvgTailWriter tail = {rs->db, rs->peer, &t->start};
@@ -89,12 +89,12 @@ take_snapshot(CvgTaking *t, CvgDownload *download)
 	while (download != NULL ? cvg_download_next(download, &message) :
 		   cvg_join_receive(rs->conn, rs->peer, &decompressor, &message))
 	{
-		uint8		letter = cvg_taking_message(t, message);
+		uint8		letter = cvg_reading_message(t, message);
 
 		if (letter == CVG_MESSAGE_TABLE)
 			check_table(t, message);
 		else if (letter == CVG_MESSAGE_ROWS)
-			cvg_taking_rows(t, message, download != NULL ? 0 : message.len);
+			cvg_reading_apply_rows(t, message, download != NULL ? 0 : message.len);
 		else if (letter == CVG_MESSAGE_ENTRIES || letter == CVG_MESSAGE_PART)
 			cvg_tail_write(&tail, message);
 		else if (letter != 0)
@@ -110,7 +110,7 @@ take_snapshot(CvgTaking *t, CvgDownload *download)
 void
 cvg_copy_whole(CvgResync *rs)
 {
-	CvgTaking	t = cvg_taking_begin(rs);
+	CvgJoinReader	t = cvg_reading_begin(rs);
 	CvgDownload *download = begin_download(&t);
 
 	Assert(!IsTransactionOrTransactionBlock());
@@ -118,9 +118,9 @@ cvg_copy_whole(CvgResync *rs)
 	if (download == NULL)
 		cvg_join_ask_snapshot(rs->conn, false, cvg_committed_seq(rs->db));
 	cvg_apply_begin();
-	cvg_taking_empty_tables();
+	cvg_reading_empty_tables();
 	take_snapshot(&t, download);
-	cvg_taking_commit(&t);
+	cvg_reading_commit(&t);
 	MemoryContextSwitchTo(rs->mcxt);
 	if (download != NULL)
 		cvg_download_end(download);

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * things.h
+ * object_names.h
  *	  The names by which records of migrations refer to schema objects and their parts.
  *
  * A CvgThing names a schema object, or a part of one, in two strings.  The object is named by its
@@ -11,8 +11,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_SCHEMA_NOTES_THINGS_H
-#define CVG_SCHEMA_NOTES_THINGS_H
+#ifndef CVG_SCHEMA_NOTES_OBJECT_NAMES_H
+#define CVG_SCHEMA_NOTES_OBJECT_NAMES_H
 
 #include "node/compat.h"
 
@@ -59,4 +59,4 @@ extern char *cvg_thing_drop_text(CvgThing thing, bool cascade);
  */
 extern List *cvg_thing_rename_texts(CvgThing from, CvgThing to);
 
-#endif							/* CVG_SCHEMA_NOTES_THINGS_H */
+#endif							/* CVG_SCHEMA_NOTES_OBJECT_NAMES_H */

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * things.c
+ * object_names.c
  *	  The names by which records of migrations refer to schema objects and their parts.
  *
  * A "migration" is a transaction with replicated DDL commands, and its "record" tells the other
@@ -29,7 +29,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
-#include "schema/notes/things.h"
+#include "schema/notes/object_names.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/varlena.h"
