@@ -111,8 +111,7 @@ typedef struct ConflictContext
 typedef struct ColumnValue
 {
 	Datum		json;			/* 0 if that version does not have the column */
-	CvgTimedValue	written;		/* as text, if it is a string or number; other values have an empty
-								 * text */
+	CvgTimedValue written;		/* as text; empty unless it is a string or number */
 	CvgDot		dot;			/* the write that has set it; zeroes if unknown */
 } ColumnValue;
 
