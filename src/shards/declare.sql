@@ -95,7 +95,8 @@ BEGIN
     PERFORM converge_internal.shard_require(map, s, false)
     FROM unnest(converge_internal.shard_numbers(map)) s WHERE s <> shard;
     IF shard = ANY (map.owners) THEN
-        RAISE object_in_use USING MESSAGE = format('shard "%s" has just got buckets', name);
+        RAISE object_in_use USING MESSAGE = format('shard "%s" was assigned new buckets while it '
+            || 'was being removed', name);
     END IF;
     map.names[shard] := NULL;
     map.conninfos[shard] := NULL;
@@ -129,7 +130,7 @@ EXCEPTION WHEN OTHERS OR query_canceled THEN
     RAISE;
 END $$;
 COMMENT ON FUNCTION converge.shard_table(regclass, name) IS
-    'declare the shard key of a table in all shards, each of which then takes only its own rows';
+    'declare the shard key of a table in all shards, each of which then accepts only its own rows';
 
 CREATE FUNCTION converge.unshard_table("table" regclass) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp

@@ -139,7 +139,8 @@ report_damaged(const char *table)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_DATA_CORRUPTED),
-			 errmsg("table \"%s.%s\" is not as pg_converge has made it", CVG_SHARD_SCHEMA, table)));
+			 errmsg("table \"%s.%s\" does not have the definition that pg_converge expects",
+					CVG_SHARD_SCHEMA, table)));
 }
 
 /*

@@ -52,7 +52,7 @@ DECLARE
 BEGIN
     IF state[1]::bool THEN
         RAISE object_not_in_prerequisite_state USING
-            MESSAGE = format('cannot move buckets while node "%s" has a quarantine', state[3]),
+            MESSAGE = format('cannot move buckets while node "%s" has quarantined data', state[3]),
             DETAIL = 'A quarantined row or change would be left behind.',
             HINT = 'See converge.check() on that node.';
     ELSIF state[2] <> expected THEN
@@ -118,7 +118,7 @@ BEGIN
                 THEN
                     RAISE lock_not_available USING
                         MESSAGE = format('a long transaction keeps table %s locked', name),
-                        HINT = 'End it, or raise converge.consistency_timeout.';
+                        HINT = 'End that transaction, or raise converge.consistency_timeout.';
                 END IF;
             END;
         END LOOP;
@@ -276,7 +276,8 @@ BEGIN
         RAISE invalid_table_definition USING
             MESSAGE = format('table %s differs between shards "%s" and "%s"', problem,
                 map.names[map.source], map.names[map.target]),
-            HINT = 'It must be sharded in both, with the same columns, types, and keys.';
+            HINT = 'The table must be sharded in both shards, with the same columns, types, and '
+                || 'keys.';
     END IF;
     -- every router must be able to reach the target
     SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
@@ -508,7 +509,7 @@ CREATE FUNCTION converge.rebalance_shards() RETURNS int4
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$ SELECT converge_internal.spread_buckets(array_agg(name)) FROM converge.shards $$;
 COMMENT ON FUNCTION converge.rebalance_shards() IS
-    'move buckets so that each shard has its share; returns their number';
+    'move buckets so that they are spread evenly over the shards; returns their number';
 
 REVOKE ALL ON FUNCTION converge.finish_move(), converge.move_buckets(int4[], text),
     converge.rebalance_shards() FROM PUBLIC;

@@ -213,7 +213,8 @@ BEGIN
     ELSIF absent IS NOT NULL THEN
         RAISE connection_failure USING
             MESSAGE = format('all nodes of shard "%s" must answer', map.names[shard]),
-            DETAIL = format('These are down, still joining, or not among its hosts: %s.', absent),
+            DETAIL = format('These nodes are down, still joining, or not among its hosts: %s.',
+                absent),
             HINT = 'Start them, name their hosts in converge.add_shard(), or remove them with '
                 || 'converge.forget_peer().';
     END IF;
@@ -292,7 +293,8 @@ BEGIN
         GROUP BY m.node HAVING count(*) > 1;
         IF FOUND THEN
             RAISE duplicate_object USING MESSAGE = format('two shards have a node "%s"', twice),
-                DETAIL = 'Values that merge record updates under the name of the node.';
+                DETAIL = 'Node names must be unique across shards, because CRDT values record each '
+                    || 'update under the name of its node.';
         END IF;
         BEGIN
             PERFORM converge_internal.shard_query(link, 'SELECT pg_advisory_lock(1668704115, 0)')
@@ -373,7 +375,8 @@ BEGIN
         AND (converge_internal.current_shard_map()).version < new_map.copied_version
     THEN
         RAISE object_not_in_prerequisite_state USING
-            MESSAGE = 'node does not have the rows of the buckets that it is given',
+            MESSAGE = 'node does not have the rows of the buckets that are being moved to its '
+                || 'shard',
             HINT = 'Call converge.finish_move().';
     END IF;
     new_map.stored_at := clock_timestamp();

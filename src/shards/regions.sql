@@ -51,7 +51,8 @@ CREATE VIEW converge.subscribed_copies AS
             OR r.srrelid IN (SELECT a.relid FROM pg_partition_ancestors(c.relid) a)
         LEFT JOIN pg_subscription s ON s.oid = r.srsubid;
 COMMENT ON VIEW converge.subscribed_copies IS
-    'tables and partitions of converge.make_subscribed_copy(), and their subscriptions here';
+    'tables and partitions of converge.make_subscribed_copy(), and their subscriptions on this '
+    'node';
 COMMENT ON COLUMN converge.subscribed_copies.state IS
     'streaming, loading (the first copy of the rows), stuck, disabled, or missing';
 COMMENT ON COLUMN converge.subscribed_copies.refuses_writes IS

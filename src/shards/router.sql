@@ -139,7 +139,7 @@ BEGIN
     END LOOP;
 END $$;
 COMMENT ON FUNCTION converge_internal.create_router_servers() IS
-    'internal: create or update the foreign servers; options that were set by hand stay';
+    'internal: create or update the foreign servers; options that were set manually are kept';
 
 -- A router that only lacks columns at its end is kept, and with it the views on it.  Defaults name
 -- their sequences as text, so that the router does not keep a migration from dropping the table.  A

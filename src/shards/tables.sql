@@ -134,7 +134,8 @@ BEGIN
             MESSAGE = format('table %s on node "%s" has rows that belong to another shard',
                 relation, node),
             HINT = 'Export and delete them, and insert them through the router later. If the table '
-                || 'is sharded already, call converge.unshard_table() for that time.';
+                || 'is sharded already, call converge.unshard_table() before you delete the rows, '
+                || 'and converge.shard_table() afterwards.';
     END IF;
 END $$;
 COMMENT ON FUNCTION converge_internal.check_sharded_table(regclass, name, int4[]) IS

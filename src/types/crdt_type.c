@@ -60,7 +60,7 @@ cvg_dots_after(CvgStamp after, int n)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
-				 errdetail("Updating a mergeable data type requires the identity and the clock of this node."),
+				 errdetail("Updating a value of a CRDT type requires the identity and the clock of this node."),
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
 	cvg_dot_source(after, n, &dot);
 	return dot;

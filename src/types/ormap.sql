@@ -64,7 +64,7 @@ COMMENT ON FUNCTION converge.reset(converge.ormap) IS
 CREATE FUNCTION converge.put(map converge.ormap, path text[], value anyelement) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_put' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.put(converge.ormap, text[], anyelement) IS
-	'merge a value of any mergeable type into this key';
+    'merge a value of any CRDT type into this key';
 
 CREATE FUNCTION converge.remove(map converge.ormap, path text[]) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_remove_path' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;

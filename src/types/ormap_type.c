@@ -430,7 +430,7 @@ type_ops(Oid type)
 	if (ops == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("type %s is not a mergeable data type",
+				 errmsg("type %s is not a CRDT type",
 						OidIsValid(type) ? format_type_be(type) : "unknown")));
 	return ops;
 }

@@ -189,7 +189,8 @@ report_neither(const CvgCrdtOps *ops, const char *text, const CvgError *as_state
 		cvg_report_invalid_value(type_name, text, as_plain->detail, escontext);
 	else
 		cvg_report_invalid_value(type_name, text,
-								 psprintf("The text is neither a state nor a value of type %s%s.",
+								 psprintf("The text is neither a CRDT state nor a value "
+										  "of type %s%s.",
 										  format_type_be(plain_type(ops)),
 										  cvg_is_extremum(ops->bottom) ? " or timestamptz" : ""),
 								 escontext);

@@ -132,7 +132,7 @@ CVG_FUNCTION(row_state_changed_at)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
 				 errmsg("timestamp out of range"),
-				 errdetail("The stamp of the latest write is %lld.",
+				 errdetail("The timestamp of the latest write is %lld.",
 						   (long long) dot.stamp)));
 	PG_RETURN_TIMESTAMPTZ(dot.stamp);
 }

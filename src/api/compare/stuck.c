@@ -112,7 +112,7 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 	if (!cvg_stuck_get(db, peer, entry))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("replication from peer \"%s\" is not stuck on an entry", name),
+				 errmsg("replication from peer \"%s\" is not stuck on a transaction", name),
 				 errhint("For connection errors, see last_error in converge.stat_peers.")));
 	if (!entry->site.movable)
 		ereport(ERROR,

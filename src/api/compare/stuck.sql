@@ -60,7 +60,8 @@ CREATE VIEW converge.stuck_entries AS
     FROM converge_internal.stat_get_stuck() s,
         LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by) b;
 COMMENT ON VIEW converge.stuck_entries IS
-    'one row per peer whose next entry cannot be applied, with the failing change and its error';
+    'one row per peer whose next transaction cannot be applied, with the failing change and its '
+    'error';
 COMMENT ON COLUMN converge.stuck_entries.key IS
     'key of the failing row; null if the row is unknown or the table has no key';
 COMMENT ON COLUMN converge.stuck_entries.command IS
@@ -70,7 +71,8 @@ GRANT SELECT ON converge.stuck_entries TO PUBLIC;
 CREATE FUNCTION converge.quarantine_stuck(peer text) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'quarantine_stuck';
 COMMENT ON FUNCTION converge.quarantine_stuck(text) IS
-    'apply the stuck entry of a peer and quarantine its failing changes; returns their number';
+    'apply the stuck transaction of a peer and quarantine its failing changes; returns their '
+    'number';
 
 CREATE FUNCTION converge.retry_quarantined() RETURNS int8
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'retry_quarantined';

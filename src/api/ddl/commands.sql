@@ -43,7 +43,8 @@ CREATE INDEX notes_table_idx ON converge.notes (
     (facts OPERATOR(pg_catalog.->>) 'table'), (facts OPERATOR(pg_catalog.->>) 'schema'), kind,
     (COALESCE(facts OPERATOR(pg_catalog.->) 'round', facts OPERATOR(pg_catalog.->) 'number', '0')))
     WHERE kind OPERATOR(pg_catalog.<>) 'migration';
-COMMENT ON TABLE converge.notes IS 'what nodes tell each other about their tables and migrations';
+COMMENT ON TABLE converge.notes IS
+    'replicated messages between the nodes about their tables and migrations';
 @replicated_table table=notes keys=1
 
 -- See src/core/schema/record_index.h.
@@ -129,7 +130,7 @@ CREATE TABLE converge.seen_until (
     stamp int8 NOT NULL
 );
 COMMENT ON TABLE converge.seen_until IS
-    'all commands of a replica id up to this stamp count as listed in converge.seen_commands';
+    'all commands of a replica id up to this timestamp count as listed in converge.seen_commands';
 GRANT SELECT ON converge.seen_until TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.seen_until', '');
 
@@ -166,7 +167,8 @@ COMMENT ON FUNCTION converge.run_ddl(text) IS
 CREATE FUNCTION converge.settle_migration(id text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'settle_migration';
 COMMENT ON FUNCTION converge.settle_migration(text) IS
-    'let this node settle a conflict between migrations of two nodes, as every node would';
+    'resolve a conflict between the migrations of two nodes on this node; all nodes reach the same '
+    'result';
 REVOKE ALL ON FUNCTION converge.settle_migration(text) FROM PUBLIC;
 
 REVOKE ALL ON FUNCTION converge.execute_ddl(text), converge.run_ddl(text) FROM PUBLIC;

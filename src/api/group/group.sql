@@ -43,12 +43,12 @@ COMMENT ON FUNCTION converge.leave_group() IS
 CREATE FUNCTION converge.add_peer(name text, conninfo text) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_peer';
 COMMENT ON FUNCTION converge.add_peer(text, text) IS
-    'add an entry to converge.peers of this node, or change its address';
+    'add a peer to converge.peers of this node, or change its address';
 
 CREATE FUNCTION converge.remove_peer(name text) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'remove_peer';
 COMMENT ON FUNCTION converge.remove_peer(text) IS
-    'remove an entry from converge.peers of this node; the peer stays a member';
+    'remove a peer from converge.peers of this node; it stays a member of the group';
 
 CREATE FUNCTION converge.set_owner(role name) RETURNS int4
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_owner';

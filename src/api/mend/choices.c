@@ -108,7 +108,7 @@ append_choices(StringInfo lines, List *choices, Oid relid)
 			appendStringInfo(lines, "\n%s\n%s", choice->meaning, choice->command);
 	}
 	if (has_more)
-		appendStringInfo(lines, "\nThis lists the choices for further rows:\n"
+		appendStringInfo(lines, "\nThis query lists the choices for the other rows:\n"
 						 "SELECT subject, choice, command FROM converge.choices(%s);",
 						 quote_literal_cstr(cvg_qualified_name(relid)));
 }

@@ -206,8 +206,8 @@ cvg_mend_check_visible(Oid relid)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("row-level security hides rows of table \"%s\" from the current user",
 						get_rel_name(relid)),
-				 errdetail("Hidden rows may refer to the row that is being mended, and would lose "
-						   "their parent."),
+				 errdetail("Hidden rows may refer to the row that is being repaired, and would "
+						   "lose their parent."),
 				 errhint("Call this function as a member of the owning role that has BYPASSRLS, or "
 						 "as the table's owner after ALTER TABLE ... NO FORCE ROW LEVEL "
 						 "SECURITY.")));

@@ -4,8 +4,8 @@ CREATE FUNCTION converge.choices("table" regclass)
     RETURNS TABLE (code text, subject text, choice text, meaning text, command text, proven bool)
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'choices';
 COMMENT ON FUNCTION converge.choices(regclass) IS
-    'list the ways to mend the quarantined rows, orphans and losses of a table, each with its '
-    'meaning and command; changes nothing';
+    'list the possible repairs for the quarantined rows, orphans and losses of a table, each with '
+    'its command and when to choose it; changes nothing';
 
 CREATE FUNCTION converge_internal.printed_choices("table" regclass, code text, subject text
     DEFAULT '',
@@ -45,5 +45,5 @@ CREATE FUNCTION converge.undo_unite("table" regclass, key jsonb, changes jsonb D
     RETURNS TABLE (relation regclass, action text, row_key jsonb, old_row jsonb, new_row jsonb)
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'undo_unite';
 COMMENT ON FUNCTION converge.undo_unite(regclass, jsonb, jsonb, text[]) IS
-    'bring back a united row with some values changed, and put back what converge.unite() has '
-    'changed; or put back only the listed columns';
+    'undo converge.unite(): insert the removed row with some values changed, and restore the '
+    'references to it; or restore only the references in the listed columns';

@@ -98,7 +98,8 @@ parse_reference(const char *text)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("\"%s\" does not have the form table.column", text),
 				 errhint("For several columns, write \"table (a, b)\", and add \"REFERENCES other "
-						 "(c, d)\" unless they refer to the key of the mended table.")));
+						 "(c, d)\" unless they refer to the key of the table that is being "
+						 "repaired.")));
 	return named;
 }
 

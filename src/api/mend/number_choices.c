@@ -122,10 +122,10 @@ offer_counter(CvgOffer *offer, const CvgTextRow *column)
 	updates = correcting_updates(RelationGetRelid(offer->relation), column[COLUMN_NAME], false);
 	offer_strategy(offer, column, "counter", updates,
 				   updates[0] != '\0' ?
-				   "If it is a count or an amount, let concurrent changes add up. The UPDATE "
-				   "assumes that each write added 1, so recount instead if you can:" :
-				   "If it is a count or an amount, correct its values yourself, and then let "
-				   "concurrent changes add up:");
+				   "If the column is a count or an amount, let concurrent changes add up. The "
+				   "UPDATE assumes that each write added 1, so recount instead if you can:" :
+				   "If the column is a count or an amount, correct its values yourself, and then "
+				   "let concurrent changes add up:");
 }
 
 /*
@@ -135,7 +135,7 @@ offer_counter(CvgOffer *offer, const CvgTextRow *column)
 static void
 offer_max(CvgOffer *offer, const CvgTextRow *column)
 {
-	const char *meaning = "If it gives out numbers or keeps a maximum, let the highest value win";
+	const char *meaning = "If the column issues numbers or is a maximum, let the highest value win";
 
 	if (column[COLUMN_STRATEGY] != NULL && strcmp(column[COLUMN_STRATEGY], "max") != 0)
 		return;
@@ -160,7 +160,8 @@ offer_for_column(CvgOffer *offer, void *arg)
 	if (!max_first)
 		offer_max(offer, column);
 	offer_strategy(offer, column, "lww", "",
-				   "If the later write should simply win, stop reporting its conflicts:");
+				   "If the later write should simply win, stop reporting conflicts in this "
+				   "column:");
 }
 
 /* Offer the choices for the finding number_lost: for each column, or only for offer->subject. */

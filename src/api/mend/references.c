@@ -327,9 +327,10 @@ check_none_quarantined(const Move *move)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("a quarantined row of table \"%s\" refers to the row of table \"%s\"",
 						get_rel_name(move->relid), get_rel_name(move->key->parent)),
-				 errdetail("It cannot be updated while it is quarantined."),
-				 errhint("First unite or discard that row, or bring it back with "
-						 "converge.restore() and the key of the parent that it is to have.")));
+				 errdetail("The referring row cannot be updated while it is quarantined."),
+				 errhint("Repair the referring row first, with converge.unite(), with "
+						 "converge.discard(), or with converge.restore() and the key of its new "
+						 "parent.")));
 }
 
 /* Does any row match a move?  This uses the latest snapshot, whatever the isolation level. */
@@ -358,8 +359,8 @@ check_move(const Move *move)
 				(errcode(ERRCODE_FOREIGN_KEY_VIOLATION),
 				 errmsg("rows of table \"%s\" cannot refer to the row that stays in table \"%s\"",
 						get_rel_name(move->relid), get_rel_name(move->key->parent)),
-				 errdetail("That row is null in a referenced column."),
-				 errhint("Give it a value first.")));
+				 errdetail("The row that stays has a null in a referenced column."),
+				 errhint("Set that column to a value first.")));
 }
 
 /* ERROR if rows still refer to the redirected row after the UPDATE. */
@@ -372,7 +373,7 @@ check_none_left(const Move *move)
 						 ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("could not update all rows of table \"%s\" that refer to the row",
 						get_rel_name(move->relid)),
-				 errdetail("A trigger has kept them from changing, or they were written "
+				 errdetail("A trigger has prevented the update, or the rows were written "
 						   "concurrently.")));
 }
 

@@ -120,14 +120,15 @@ check_found(Relation relation, const AbsentRow *found, Datum key)
 				(errcode(ERRCODE_NO_DATA_FOUND),
 				 errmsg("no quarantined or lost row of table \"%s\" matches %s",
 						RelationGetRelationName(relation), cvg_json_text(key)),
-				 errhint("See converge.quarantined_rows and converge.losses. A deleted row needs "
-						 "its whole key, and another node may still have it.")));
+				 errhint("See converge.quarantined_rows and converge.losses. To restore a deleted "
+						 "row, specify all its key columns. If this node no longer has its values, "
+						 "try another node.")));
 	if (found->is_one_of_several)
 		ereport(ERROR,
 				(errcode(ERRCODE_CARDINALITY_VIOLATION),
 				 errmsg("more than one quarantined or lost row of table \"%s\" matches %s",
 						RelationGetRelationName(relation), cvg_json_text(key)),
-				 errhint("Give the whole key.")));
+				 errhint("Specify all key columns.")));
 }
 
 /*

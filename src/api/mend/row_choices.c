@@ -91,12 +91,12 @@ loose_reference_notes(const CvgLooseReferences *loose)
 	const char *text = "";
 
 	if (loose->likely != NIL)
-		text = ". The listed columns have no foreign key, and are taken for references by their "
-			"names";
+		text = ". The columns in the argument \"columns\" have no foreign key, but their names "
+			   "suggest that they refer to this table";
 	if (loose->possible != NIL)
-		text = psprintf("%s. Such a key also occurs in %s. List a column under \"columns\" if it "
-						"refers to this table, or its rows are left behind", text,
-						join_with_commas(loose->possible));
+		text = psprintf("%s. The same key value also occurs in %s. If such a column refers to this "
+						"table, add it to the argument \"columns\", or else it keeps the old key",
+						text, join_with_commas(loose->possible));
 	if (!loose->is_complete)
 		text = psprintf("%s. Not all tables were searched for references without a foreign key",
 						text);
@@ -151,14 +151,15 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 	if (kept != NULL)
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "unite",
-			psprintf("If row %s is the same thing as row %s, keep only the latter, and make all "
-					 "references point to it%s:", c->key,
+			psprintf("If rows %s and %s describe the same thing, keep only the second, and make "
+					 "all references point to it%s:", c->key,
 					 cvg_json_text(cvg_row_jsonb(kept, cvg_identifying_columns(kept->relid))),
 					 loose_reference_notes(c->loose)),
 			psprintf("SELECT converge.unite(%s, %s%s);", offer->table, quote_literal_cstr(c->key),
 					 columns_argument(c->loose))
 		});
-	offer_other_values(offer, c, blockers, psprintf("If row %s is a thing of its own", c->key));
+	offer_other_values(offer, c, blockers,
+					   psprintf("If row %s describes something else and is needed too", c->key));
 }
 
 /* Offer to restore a row that a conflict has replaced or deleted.  arg is the Candidate. */
@@ -169,8 +170,8 @@ offer_for_lost_row(CvgOffer *offer, void *arg)
 	List	   *blockers = cvg_find_blockers(c->row, c->values->indexes);
 	const char *premise = c->was_deleted ?
 		psprintf("If row %s should not have been deleted", c->key) :
-		psprintf("If the two inserts of %s meant different things, and the lost one is needed",
-				 c->key);
+		psprintf("If the two inserts with key %s were meant as different rows, and the lost row is "
+				 "needed", c->key);
 
 	if (blockers == NIL)
 		cvg_offer(offer, (CvgChoice) {
@@ -233,8 +234,8 @@ cvg_offer_for_quarantined(CvgOffer *offer, void *arg)
 		cvg_try_offer(offer, offer_for_duplicate, c);
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "discard",
-			psprintf("If nobody needs row %s, remove it for good. It is not kept in "
-					 "converge.losses, and rows that refer to it lose their parent:", c->key),
+			psprintf("If nobody needs row %s, remove it permanently. No copy is kept in "
+					 "converge.losses, and rows that refer to it become orphans:", c->key),
 			psprintf("SELECT converge.discard(%s, %s);", offer->table, quote_literal_cstr(c->key))
 		});
 	}
@@ -310,7 +311,8 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 		cvg_try_offer(offer, offer_for_lost_row, c);
 	cvg_offer(offer, (CvgChoice) {
 		NULL, "acknowledge",
-		"If the table is right as it is now, list its losses and end this warning:",
+		"If the table is right as it is now, mark its losses as reviewed, which ends this warning. "
+		"The second argument is the id of the latest loss:",
 		psprintf("SELECT * FROM converge.acknowledge(%s, %s);", offer->table, last),
 		candidates == NIL && cvg_would_offer(offer, cvg_offer_for_numbers) == NIL
 	});
@@ -349,7 +351,7 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 			});
 		cvg_offer(offer, (CvgChoice) {
 			key->name, "delete",
-			"If the rows should have gone with their parents, delete them for good:",
+			"If the orphans should have been deleted with their parents, delete them permanently:",
 			psprintf("DELETE FROM %s c WHERE jsonb_build_object(%s) IN (%s);",
 					 cvg_own_rows(key->table), key->parent_key, missing)
 		});

@@ -57,16 +57,16 @@ find_loss(Relation relation, Datum key)
 	if (rows == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_NO_DATA_FOUND),
-				 errmsg("no united row of table \"%s\" matches %s",
+				 errmsg("no merged duplicate row of table \"%s\" matches %s",
 						RelationGetRelationName(relation), cvg_json_text(key)),
-				 errhint("Only the node that has united a row lists it in converge.losses, and "
-						 "can undo that.")));
+				 errhint("Call this function on the node that ran converge.unite(). Only that node "
+						 "has the removed row in converge.losses.")));
 	if (list_length(rows) > 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_CARDINALITY_VIOLATION),
-				 errmsg("more than one united row of table \"%s\" matches %s",
+				 errmsg("more than one merged duplicate row of table \"%s\" matches %s",
 						RelationGetRelationName(relation), cvg_json_text(key)),
-				 errhint("Give the whole key.")));
+				 errhint("Specify all key columns.")));
 	return pg_strtoint64(((CvgTextRow *) linitial(rows))[0]);
 }
 
@@ -96,12 +96,12 @@ read_changes(Relation relation, int64 loss_id)
 	if (changes == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("no changes are recorded for the united row of table \"%s\"",
+				 errmsg("no changes are recorded for the merged duplicate row of table \"%s\"",
 						RelationGetRelationName(relation)),
-				 errdetail("It was removed along with a row of another table, or by an earlier "
-						   "release."),
-				 errhint("Undo the uniting of that other row, or bring this one back with "
-						 "converge.restore().")));
+				 errdetail("The row was removed when a row of another table was merged, or by an "
+						   "earlier release."),
+				 errhint("Call converge.undo_unite() for the row of the other table, or bring this "
+						 "row back with converge.restore().")));
 	return changes;
 }
 
@@ -325,7 +325,7 @@ undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("cannot change key column \"%s\" while undoing",
 							get_attname(row->relid, i, false)),
-					 errdetail("The references that are put back have the old key.")));
+					 errdetail("The references that are restored contain the old key.")));
 	}
 	blockers = cvg_find_blockers(row, cvg_unique_indexes(row->relid));
 	if (cvg_is_superseded(row, blockers))
@@ -333,13 +333,13 @@ undo_discard(CvgMend *mend, const CvgMendChange *change, Jsonb *values)
 	if (blockers != NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNIQUE_VIOLATION),
-				 errmsg("united row still conflicts with another row of table \"%s\"",
+				 errmsg("restored row still conflicts with another row of table \"%s\"",
 						get_rel_name(row->relid)),
 				 errdetail("Both have %s.",
 						   cvg_json_text(cvg_row_jsonb(
 							   row, ((CvgBlocker *) linitial(blockers))->index->columns))),
-				 errhint("Give it another value in parameter \"changes\", or change the other row "
-						 "first.")));
+				 errhint("Give the restored row another value in parameter \"changes\", or change "
+						 "the other row first.")));
 	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, NULL, cvg_insert_row(row)});
 }
 
@@ -378,8 +378,8 @@ warn_of_skipped(const CvgMend *mend)
 		skipped += change->action == CVG_MEND_SKIP;
 	if (skipped > 0)
 		ereport(WARNING,
-				(errmsg_plural("%d row was changed after it was united, and is left as it is",
-							   "%d rows were changed after they were united, and are left as they "
+				(errmsg_plural("%d row was changed after converge.unite(), and is left as it is",
+							   "%d rows were changed after converge.unite(), and are left as they "
 							   "are", skipped, skipped),
 				 errhint("The result lists them with the action \"skip\".")));
 }

@@ -274,7 +274,9 @@ describe_verdict(const Verdict *v)
 			"If this lasts, see state and lag_entries in converge.stat_peers."
 		};
 	return (CvgSyncFinding) {
-		"in_sync", "ok", "converged", psprintf("all %d nodes are in sync", v->members + 1)
+		"in_sync", "ok", "converged",
+		v->members == 1 ? "both nodes are in sync" :
+		psprintf("all %d nodes are in sync", v->members + 1)
 	};
 }
 

@@ -23,7 +23,8 @@ CREATE TABLE converge.copying (
 ALTER TABLE converge.copying REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.copying IS 'has a row while a join copies a large database in parts';
 COMMENT ON COLUMN converge.copying.basis IS 'description of the first snapshot of the peer';
-COMMENT ON COLUMN converge.copying.first IS 'rows go straight into the tables, which were empty';
+COMMENT ON COLUMN converge.copying.first IS
+    'whether rows are loaded directly into the tables, because those were empty';
 
 CREATE TABLE converge.copy_positions (
     id int8 PRIMARY KEY,
@@ -44,11 +45,11 @@ CREATE TABLE converge.copy_positions (
     updated_at timestamptz
 );
 COMMENT ON TABLE converge.copy_positions IS
-    'how far a join has come with each table or partition of its peer';
+    'progress of a join for each table or partition of its peer';
 COMMENT ON COLUMN converge.copy_positions.id IS 'OID of the table on the peer';
 COMMENT ON COLUMN converge.copy_positions.stage IS 'rows, indexes, or done';
 COMMENT ON COLUMN converge.copy_positions.spooled IS
-    'its rows cannot be loaded in bulk, and are merged at the end';
+    'whether the table''s rows cannot be loaded in bulk, and are merged at the end';
 
 CREATE FUNCTION converge.join(peer text, wait boolean DEFAULT true) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'join';
@@ -97,7 +98,8 @@ COMMENT ON COLUMN converge.stat_join.state IS
 COMMENT ON COLUMN converge.stat_join.table_name IS 'table that was copied most recently';
 COMMENT ON COLUMN converge.stat_join.tables IS
     'tables and partitions with rows; null unless they are being copied';
-COMMENT ON COLUMN converge.stat_join.time_left IS 'estimate for their rows and indexes';
+COMMENT ON COLUMN converge.stat_join.time_left IS
+    'estimated time to copy the remaining rows and build the indexes';
 GRANT SELECT ON converge.stat_join, converge.copying, converge.copy_positions TO PUBLIC;
 
 CREATE FUNCTION converge.copy_start(request bytea) RETURNS SETOF bytea

@@ -152,7 +152,7 @@ id_of_departed(CvgDb *db, const char *name)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("node \"%s\" is not a known member of the group", name),
-				 errhint("See converge.hints for the known nodes.")));
+				 errhint("See the view converge.hints for the known nodes.")));
 	return replica_id;
 }
 

@@ -128,7 +128,8 @@ put_standby_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 		cvg_put_row(fcinfo, cvg_col_text("exchange_off"), cvg_col_text("fail"),
 					cvg_col_text("setting converge.exchange"),
 					cvg_col_text("replication would be turned off after a promotion"),
-					cvg_col_text("Unless this server is a test copy, set it to on and reload."),
+					cvg_col_text("Unless this server is a test copy, set converge.exchange to on "
+								 "and reload."),
 					cvg_col_text(NULL));
 	foreach_ptr(CvgPeerLogin, login, logins)
 	{
@@ -140,7 +141,7 @@ put_standby_findings(FunctionCallInfo fcinfo, CvgSyncFinding sync)
 					cvg_col_text(psprintf("this standby cannot log in to the peer, so it would "
 										  "receive no changes from it after a promotion. %s",
 										  sees_errors ? login->problem :
-										  "The cause is shown to pg_read_all_stats.")),
+										  "Only members of pg_read_all_stats can see the cause.")),
 					cvg_col_text("If the peer is running, copy the password file and certificates "
 								 "from the primary, and admit this host in pg_hba.conf of the "
 								 "peer. See docs/start/setup.md."),

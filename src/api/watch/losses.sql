@@ -9,8 +9,9 @@ CREATE FUNCTION converge.acknowledge(INOUT "table" regclass DEFAULT NULL, up_to 
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'acknowledge';
 COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
-    'list the losses that check() reports for a table, or for all that you own, and stop reporting '
-    'them on this node and its peers';
+    'list the losses of a table, or of all your tables, and mark them as reviewed on this node and '
+    'its peers, so that check() stops reporting them; "up_to" limits this to the losses up to that '
+    'id';
 
 -- The losses in which both the lost and the kept value are numbers.  The test of the size keeps us
 -- from detoasting large values.

@@ -11,5 +11,6 @@ COMMENT ON FUNCTION converge_internal.get_migration_locks() IS
 
 CREATE VIEW converge.migration_locks AS SELECT * FROM converge_internal.get_migration_locks();
 COMMENT ON VIEW converge.migration_locks IS
-    'the tables that migrations of all nodes hold or wait for, and who keeps them waiting';
+    'table locks that the migrations of all nodes hold or wait for, and the sessions that block '
+    'them';
 GRANT SELECT ON converge.migration_locks TO PUBLIC;

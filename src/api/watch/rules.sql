@@ -59,7 +59,7 @@ CREATE VIEW converge_internal.grouped_advice AS
         min(relid) FILTER (WHERE n = 1)::regclass AS "table",
         min(column_name) FILTER (WHERE n = 1) AS column_name,
         concat(min(full_finding) FILTER (WHERE n = 1),
-            '; also ' || string_agg(place, ', ' ORDER BY n)
+            '; the same applies to ' || string_agg(place, ', ' ORDER BY n)
                 FILTER (WHERE n > 1 AND (n <= 11 OR is_complete)),
             ' and ' || NULLIF(count(*) FILTER (WHERE n > 11 AND NOT is_complete), 0) || ' more')
             AS finding,

@@ -26,7 +26,7 @@ CREATE VIEW converge.stat_peers AS
     FROM converge.stat_get_peers() p
     LEFT JOIN converge.stat_get_links() l ON l.name OPERATOR(pg_catalog.=) p.name;
 COMMENT ON VIEW converge.stat_peers IS
-    'one row per entry of converge.peers, with its connection state, lag, and last error';
+    'one row per peer in converge.peers, with its connection state, lag, and last error';
 COMMENT ON COLUMN converge.stat_peers.state IS
     'off, connecting, streaming, paused, or failed';
 COMMENT ON COLUMN converge.stat_peers.apply_rate IS
@@ -40,7 +40,7 @@ COMMENT ON COLUMN converge.stat_peers.last_error IS
     'error that blocks replication, with its hint; null once apply succeeds again (see '
     'last_error_at); visible to pg_read_all_stats';
 COMMENT ON COLUMN converge.stat_peers.blocked_by IS
-    'sessions that hold a lock that the receiver is waiting for';
+    'sessions that hold a lock that the worker which applies the peer''s changes is waiting for';
 COMMENT ON COLUMN converge.stat_peers.clock_ahead IS
     'seconds by which the clock of the peer is ahead of the local clock; null if unknown';
 COMMENT ON COLUMN converge.stat_peers.errors IS
@@ -74,7 +74,7 @@ COMMENT ON FUNCTION converge.stat_get_hints() IS
 CREATE VIEW converge.hints AS
     SELECT * FROM converge.stat_get_hints();
 COMMENT ON VIEW converge.hints IS
-    'one row per known node, with the entries of this node that are retained for it';
+    'one row per known node, with its backlog: this node''s transactions that are retained for it';
 COMMENT ON COLUMN converge.hints.forgotten IS
     'whether the node was removed with forget_peer(), so that nothing is retained for it';
 COMMENT ON COLUMN converge.hints.kept_entries IS
@@ -84,8 +84,8 @@ COMMENT ON COLUMN converge.hints.oldest IS
 COMMENT ON COLUMN converge.hints.bytes IS
     'size of these transactions in the change log, excluding the changes of large ones';
 COMMENT ON COLUMN converge.hints.expires_at IS
-    'they are retained at least until this time, unless the log exceeds converge.max_log_size; '
-    'null if there are none';
+    'the backlog is retained at least until this time, unless the log exceeds '
+    'converge.max_log_size; null if there is no backlog';
 COMMENT ON COLUMN converge.hints.available IS
     'whether the node was in contact within the heartbeat interval plus five seconds';
 

@@ -25,18 +25,24 @@ CREATE TABLE converge.loss_log (
     dropped_table text
 );
 CREATE INDEX loss_log_at_idx ON converge.loss_log (at);
-COMMENT ON TABLE converge.loss_log IS 'what merges have lost; see the view converge.losses';
-COMMENT ON COLUMN converge.loss_log.written_at IS 'stamp of the lost write, or of a lost insert';
+COMMENT ON TABLE converge.loss_log IS
+    'values and rows that conflicts have overwritten or deleted; see the view converge.losses';
+COMMENT ON COLUMN converge.loss_log.written_at IS
+    'timestamp of the lost write, or of a lost insert';
 COMMENT ON COLUMN converge.loss_log.texts IS 'a lost row, as converge.restore() needs it';
-COMMENT ON COLUMN converge.loss_log.clock IS 'covers both writes';
-COMMENT ON COLUMN converge.loss_log.was_here IS 'the lost value was here when the other arrived';
+COMMENT ON COLUMN converge.loss_log.clock IS 'vector clock that covers both conflicting writes';
+COMMENT ON COLUMN converge.loss_log.was_here IS
+    'whether the lost value was the local one when the conflicting write arrived';
 COMMENT ON COLUMN converge.loss_log.stamp_here IS
-    'stamp of the value that was here; several writes of a peer can meet the same one';
-COMMENT ON COLUMN converge.loss_log.strategy IS 'what a number probably needs: max or counter';
-COMMENT ON COLUMN converge.loss_log.was_raised IS 'both nodes have probably added to a counter';
+    'timestamp of the local value; several writes of a peer can conflict with the same local value';
+COMMENT ON COLUMN converge.loss_log.strategy IS
+    'strategy that a numeric column probably needs: max or counter';
+COMMENT ON COLUMN converge.loss_log.was_raised IS
+    'whether both nodes have probably added to a counter';
 COMMENT ON COLUMN converge.loss_log.numbered_relid IS
     'table in which two rows got the reused number; 0 if it is not known';
-COMMENT ON COLUMN converge.loss_log.numbered_key IS 'key of one of those rows';
+COMMENT ON COLUMN converge.loss_log.numbered_key IS
+    'key of one of the rows that got the reused number';
 
 CREATE TABLE converge.united_changes (
     loss_id int8,
@@ -75,8 +81,8 @@ CREATE VIEW converge.losses WITH (security_barrier) AS
     WHERE (SELECT r.rolsuper FROM pg_roles r WHERE r.rolname = CURRENT_USER)
         OR pg_has_role(c.relowner, 'USAGE') AND NOT row_security_active(c.oid);
 COMMENT ON VIEW converge.losses IS
-    'what conflicts have probably lost in tables that you own, unless row-level security applies '
-    'to you';
+    'values and rows that conflicts have probably lost in tables that you own, unless row-level '
+    'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, miscounted, number_reused, replaced, deleted, revived, doubled, united, '
     'column_dropped, or table_dropped';

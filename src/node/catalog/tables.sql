@@ -25,8 +25,8 @@ CREATE TABLE converge.origins (
 );
 COMMENT ON TABLE converge.origins IS 'replica ids known to this node, by local number';
 COMMENT ON COLUMN converge.origins.moved_seq IS
-    'entries of a former replica id of this node up to this one continue under a later replica '
-    'id; 0 if none';
+    'for a former replica id of this node, the last of its change log entries that continue under '
+    'a later replica id; 0 if none';
 
 CREATE TABLE converge.progress (
     origin int4 PRIMARY KEY,
@@ -36,7 +36,7 @@ CREATE TABLE converge.progress (
     floor int8 NOT NULL,
     own_seq int8 NOT NULL
 ) WITH (fillfactor = 50);
-COMMENT ON TABLE converge.progress IS 'last applied entry of each origin';
+COMMENT ON TABLE converge.progress IS 'last applied change log entry of each origin';
 
 CREATE TABLE converge.descriptors (
     hash int8 NOT NULL,

@@ -6,5 +6,5 @@
 CREATE FUNCTION converge.fetch(request bytea) RETURNS bytea
 	AS 'MODULE_PATHNAME', 'converge_fetch' LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE;
 COMMENT ON FUNCTION converge.fetch(bytea) IS
-	'for peers: the whole state of one row';
+    'peer protocol: the values and the row state of one row';
 REVOKE ALL ON FUNCTION converge.fetch(bytea) FROM PUBLIC;

@@ -44,7 +44,8 @@ CREATE TABLE converge.sequence_marks (
     _converge converge.row_state,
     PRIMARY KEY (sequence, replica_id, stamp)
 );
-COMMENT ON TABLE converge.sequence_marks IS 'how far the sequences of all nodes have got';
+COMMENT ON TABLE converge.sequence_marks IS
+    'ranges of values that the sequences of each node have generated or reserved';
 @replicated_table table=sequence_marks keys=1,2,3
 
 CREATE TABLE converge.sequence_gaps (
@@ -55,7 +56,8 @@ CREATE TABLE converge.sequence_gaps (
 );
 CREATE INDEX sequence_gaps_sequence ON converge.sequence_gaps (sequence);
 COMMENT ON TABLE converge.sequence_gaps IS
-    'values that this node has skipped, and those that it had drawn when it went back';
+    'ranges of sequence values that this node has skipped, or had already generated when the '
+    'sequence was set back';
 
 CREATE FUNCTION converge_internal.shared_nextval(regclass) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shared_nextval';

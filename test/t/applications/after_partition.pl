@@ -223,7 +223,7 @@ sub test_jupyterhub
 	my $who = sub { my $user = $_[0]->(GET => '/user', undef, Authorization => "token $_[1]"); return ref $user ? $user->{name} : $user };
 	isnt($who->($hubs[0], $tokens[1]), 'cy', 'after the partition, one token of the doubled user is refused');
 
-	like(follow_check_ok($g, \&are_one_thing), qr/restart applications that keep such rows in memory/, 'check() says to restart the hubs');
+	like(follow_check_ok($g, \&are_one_thing), qr/restart applications that cache these rows/, 'check() says to restart the hubs');
 	stop_programs();
 	@hubs = $start->();
 	for my $i (0, 1)

@@ -39,7 +39,7 @@ sub flows
 	return ok($b->wait_for('SELECT max(id) FROM news', $news), $what);
 }
 
-$b->fails_ok($quarantine, '55000', qr/replication from peer "a" is not stuck on an entry/, 'nothing is stuck');
+$b->fails_ok($quarantine, '55000', qr/replication from peer "a" is not stuck on a transaction/, 'nothing is stuck');
 $b->fails_ok("SELECT converge.quarantine_stuck('z')", '42704', qr/peer "z" does not exist/, 'no such peer');
 is($b->sql($retry), '0', 'nothing to retry');
 

@@ -98,8 +98,8 @@ is($p->sql(q{SELECT "table", acknowledged FROM converge.losses WHERE kind = 'uni
 # --- undoing ---------------------------------------------------------------------------------------------
 $p->fails_ok("SELECT converge.undo_unite($_->[0])", $_->[1], $_->[2], "undo_unite() refuses $_->[0]")
   for [ "'account', '$cy'", '23505', qr/Both have \{"name": "cy"\}/ ], [ qq{'account', '$cy', '{"id": 99}'}, '22023', qr/key column "id"/ ],
-  [ q{'member', '{}'}, '55000', qr/along with a row of another table/ ], [ q{'account', '{"id": -1}'}, 'P0002', qr/no united row/ ];
-$q->fails_ok("SELECT converge.undo_unite('account', '$cy')", 'P0002', qr/Only the node that has united/, 'and a node that does not list the loss');
+  [ q{'member', '{}'}, '55000', qr/when a row of another table was merged/ ], [ q{'account', '{"id": -1}'}, 'P0002', qr/no merged duplicate row/ ];
+$q->fails_ok("SELECT converge.undo_unite('account', '$cy')", 'P0002', qr/on the node that ran converge\.unite/, 'and a node that does not list the loss');
 $g->node('a')->fails_ok("SET ROLE replicator; SELECT converge.$_", '42501', qr/must be owner/, "and other roles: $_")
   for "undo_unite('account', '$cy')", "preview_unite('account', '{}')", "preview_restore('account', '{}')", "choices('account')";
 is($p->sql("SELECT relation, action FROM converge.undo_unite('account', '$cy', columns => '{visit.who}')"), 'visit|update', 'a column that was named by mistake is put back alone');
@@ -113,7 +113,7 @@ $p->sql(offered('account', 'unite'));
 $p->sql(q{UPDATE note SET cc = NULL WHERE "from" = (SELECT id FROM account WHERE name = 'Bo')});
 my (undef, $skipped, $warning) = $p->try(q{SELECT relation FROM converge.undo_unite('account', '{}', '{"name": "Bob"}') WHERE action = 'skip'});
 is($skipped, 'note', 'a row that was changed since is left alone');
-like($warning, qr/WARNING:  1 row was changed after it was united/, 'with a warning');
+like($warning, qr/WARNING:  1 row was changed after converge\.unite\(\)/, 'with a warning');
 
 # --- two things --------------------------------------------------------------------------------------------
 apart(sign_up('Di', 'cook', 'guest', 2), sign_up('di', 'pilot', 'guest', 3));
@@ -216,7 +216,7 @@ is($p->sql(q{SELECT count(*) FROM converge.orphans('refund')}), '0', 'a parent i
 is(names_offered('payment'), 'restore delete', 'there are two choices');
 is(after(q{SELECT converge.restore('person', '{"id": 103}'), converge.restore('person', '{"handle": "h200"}')}, 'SELECT email FROM person WHERE id >= 100 ORDER BY 1'),
 	"mail103\nmail200", 'the owner takes a parent from its tombstone, by what the foreign key refers to');
-$p->fails_ok(q{SELECT converge.restore('person', '{"email": "mail300"}')}, 'P0002', qr/whole key/, 'but no row by other values');
+$p->fails_ok(q{SELECT converge.restore('person', '{"email": "mail300"}')}, 'P0002', qr/specify all its key columns/, 'but no row by other values');
 $_->set('converge.tombstone_retention', '0') for $g->nodes;
 Converge::wait_until('the tombstones are removed', sub { $g->node('a')->tombstones('person') == 0 });
 is($p->sql(q{SELECT key ->> 'id' FROM converge.losses WHERE "table" = 'person'::regclass AND kind = 'deleted' ORDER BY 1}), "100\n101\n102\n201",

@@ -167,7 +167,7 @@ $london->write_after($paris);
 $london->sql("UPDATE account SET mail = 'ann' WHERE id = 4");
 $east->resume;
 $east->wait_converged;
-refused_ok('55000', qr/has a quarantine/, 'a quarantined row is not left behind');
+refused_ok('55000', qr/has quarantined data/, 'a quarantined row is not left behind');
 $paris->sql('UPDATE account SET mail = NULL WHERE id = 5');
 $paris->wait_for('SELECT count(*) FROM account WHERE id = 4', '1');
 

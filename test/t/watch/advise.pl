@@ -68,7 +68,7 @@ for my $column (@columns)
 	$a->sql("UPDATE thing SET $_ WHERE $where") for map { s/\$/$name/gr } @how;
 }
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
-	CASE WHEN suggestion LIKE '%It is also assigned%' THEN 'set' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
+	CASE WHEN suggestion LIKE '%also assigns values to the column directly%' THEN 'set' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
 	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'type converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
 is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
@@ -187,7 +187,7 @@ CREATE TABLE keyless (v varchar);
 SQL
 my $table = '"Order lines"';
 is(join("\n", sort keys %{ advice($table) }), <<'LINES' =~ s/\n$//r, 'what is to be said of a table');
-customer_id: another node can del
+customer_id: one node can delete
 during: two nodes can write
 email: two nodes can write
 id: sequence generates t
@@ -198,13 +198,13 @@ is(join(', ', keys %{ advice('keyless') }), '', 'nothing once it has one');
 $a->sql('DROP TABLE keyless');
 my @all = split /\n/, $a->sql('SELECT "table", column_name, finding FROM converge.advise()');
 like($all[0], qr/^desk\.|^receipt|computed from max|next id/, 'all tables together: the worst first');
-like($all[-1], qr/another node can delete/, 'and what matters least at the end');
+like($all[-1], qr/one node can delete a parent row/, 'and what matters least at the end');
 
 $g->replicate('customer', $table);
 my @deciding = map { /(CREATE TRIGGER .*?;)/ ? $1 : () } values %{ advice($table) };
 is(scalar @deciding, 2, 'triggers that let one node decide');
 for my $node ($a, $b) { $node->sql($_) for @deciding }
-is(join(', ', keys %{ advice($table) }), 'customer_id: another node can del', 'what was followed is gone');
+is(join(', ', keys %{ advice($table) }), 'customer_id: one node can delete', 'what was followed is gone');
 $a->sql(qq{INSERT INTO $table (stock, email, during) VALUES (5, 'a', '[1,3)')});
 $b->wait_for(qq{SELECT count(*) FROM $table}, 1);
 $b->fails_ok(qq{INSERT INTO $table (email) VALUES ('b')}, '25006', qr/write is only allowed on node "a"/, 'the other node does not');

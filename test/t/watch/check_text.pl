@@ -50,6 +50,9 @@ $g->wait_converged;
 
 my ($worst) = $paris->sql('SELECT level, subject, finding FROM converge.check() LIMIT 1');
 like($worst, qr/^warn\|table /, 'afterwards the headline is about the tables');
+my $remedy = $paris->sql(q{SELECT what_to_do FROM converge.diagnostics WHERE code = 'data_lost'});
+like($remedy, qr/write it again with UPDATE/, 'an overwritten value comes with its remedy');
+unlike($remedy, qr/restore|undo_unite/, 'and not with functions that only bring back rows');
 like($paris->sql('SELECT converge.report()'), qr{<h1 class="warn">table public\.\w+: }, 'and so is that of the report');
 ok($paris->wait_for($rows, qr/warn durability_off, ok in_sync$/), 'the row "sync" is still there');
 is(too_wide(40, on_screen('SELECT converge.check_text(40)')), '', 'the text fits a narrow terminal');

@@ -156,7 +156,7 @@ followed_ok('a local table', 'ok in_sync, warn table_local');
 $g->converged_ok('its rows arrive', '"Coupon"');
 
 $_->sql("CREATE TABLE twice (id int PRIMARY KEY, name text); INSERT INTO twice VALUES (1, '" . $_->name . "')") for $p, $q;
-like($p->sql("SELECT what_to_do FROM converge.diagnostics WHERE code = 'table_local'"), qr/^Some may have rows on several nodes/,
+like($p->sql("SELECT what_to_do FROM converge.diagnostics WHERE code = 'table_local'"), qr/^Some of these tables may have rows on several nodes/,
 	'no command merges the rows of two nodes');
 $_->sql('DROP TABLE twice') for $p, $q;
 

@@ -47,10 +47,10 @@ WHERE NOT i.indisunique;
 SELECT 3 AS severity, j.relid,
     (SELECT string_agg(a.attname, ', ' ORDER BY a.attnum) FROM pg_attribute a
         WHERE a.attrelid = j.relid AND a.attnum = ANY (k.conkey)) AS column_name,
-    'another node can delete the parent of a new row' AS finding,
+    'one node can delete a parent row while another adds a child row' AS finding,
     NULL AS detail,
-    'converge.orphans() lists such rows. To prevent them, see "Rows without a parent" in '
-        || 'docs/operations/conflicts.md.' AS hint,
+    'The child row is then an orphan, which converge.orphans() lists. To prevent orphans, see '
+        || '"Rows without a parent" in docs/operations/conflicts.md.' AS hint,
     NULL AS command
 FROM converge_internal.judged_tables j
     JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0

@@ -4,7 +4,8 @@
 SELECT 1 AS severity, c.relid, c.name AS column_name,
     'key has no default, and may come from a table of next ids' AS finding,
     string_agg(DISTINCT n."table"::text, ', ') AS detail,
-    'If it does, keep that table local and give each node its own range.' AS hint,
+    'If the ids come from that table, do not replicate it, and give each node its own range of ids.'
+        AS hint,
     NULL AS command
 FROM converge_internal.judged_columns c
     JOIN converge_internal.judged_tables j ON j.relid = c.relid
@@ -24,9 +25,9 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     'sequence generates the same values on every node' AS finding,
     NULL AS detail,
     CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
-        THEN 'It is divided among the nodes when the table is replicated.'
+        THEN 'Once the table is replicated, each node generates different values.'
         ELSE 'Rows with equal keys are merged. converge.create_group() gives each node an id '
-            || 'share; for nodes that were set up manually, converge.check() prints the command.'
+            || 'share; for manually configured nodes, converge.check() prints the command.'
         END AS hint,
     NULL AS command
 FROM converge_internal.judged_columns c
@@ -38,7 +39,7 @@ WHERE (c.relid, c.attnum) IN (
 SELECT 1 AS severity, c.relid, c.name AS column_name,
     'sequence allocates blocks of ids, and the same ones on every node' AS finding,
     format('%s increments by %s', s.sequence::regclass, s.increment) AS detail,
-    'The blocks are divided among the nodes once they have id shares.' AS hint,
+    'The nodes allocate different blocks once they have id shares.' AS hint,
     NULL AS command
 FROM converge_internal.judged_columns c
     JOIN converge_internal.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
@@ -49,7 +50,8 @@ WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM conver
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'sequence that belongs to no column generates the same values on every node' AS finding,
     s.sequence::regclass AS detail,
-    'It is divided once the node has an id share, and a table of its schema is replicated.' AS hint,
+    'Each node generates different values once it has an id share, and a table in the sequence''s '
+        || 'schema is replicated.' AS hint,
     NULL AS command
 FROM converge_internal.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence
     AND NOT q.seqcycle

@@ -72,9 +72,10 @@ WHERE EXISTS (SELECT FROM pg_largeobject_metadata)
 
 -- code: statements_unknown
 SELECT 4 AS severity, NULL::oid AS relid, NULL AS column_name,
-    'statements of the application are unknown, so counters and lists may have been missed'
-        AS finding,
+    'the application''s queries are unknown, so this advice may miss columns used as counters or '
+        || 'lists' AS finding,
     NULL AS detail,
-    'Install the extension pg_stat_statements, and run this again after a day.' AS hint,
+    'Install the extension pg_stat_statements, let it record the queries for a day, and then ask '
+        || 'for advice again.' AS hint,
     NULL AS command
 WHERE NOT EXISTS (SELECT FROM converge_internal.seen_statements);

@@ -8,8 +8,10 @@
 -- code: needs_strategy
 SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     concat(CASE WHEN c.meaning = 'counter' AND '=' = ANY (c.how)
-            THEN 'It is also assigned directly; proceed only if no two nodes do that at once. ' END,
-        format('It probably needs the strategy "%s", but its meaning is not known. ', c.meaning),
+            THEN 'The application also assigns values to the column directly; make it a counter '
+                || 'only if no two nodes do that at the same time. ' END,
+        format('The column probably needs the strategy "%s", but that depends on what it is used '
+            || 'for. ', c.meaning),
         'See docs/applications/strategies.md, and choose with converge.set_strategy()',
         CASE WHEN NOT c.replicated THEN ' once the table is replicated' END, '.',
         COALESCE(c.updates, (
@@ -17,7 +19,7 @@ SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
                 o.premise, c."table", c.name, o.strategy), ''
                 ORDER BY o.strategy <> c.meaning, o.place)
             FROM (VALUES (1, 'counter', 'concurrent changes should add up'),
-                (2, 'max', 'it gives out numbers, or the highest value should win'),
+                (2, 'max', 'the column issues numbers, or the highest value should win'),
                 (3, 'min', 'the lowest value should win'),
                 (4, 'union', 'the elements that both nodes add should stay'),
                 (5, 'jsonb_merge', 'changes to different keys should both stay'),
@@ -43,14 +45,14 @@ FROM converge_internal.column_meanings c JOIN (VALUES
 SELECT c.severity, c.relid, c.name AS column_name,
     'column is counted down to a limit, and two nodes can both take the last unit' AS finding,
     c.detail,
-    concat('It is not known whether the limit must hold across nodes. The type converge.bcounter '
-            || 'ensures that: see docs/applications/types.md.',
+    concat('The type converge.bcounter enforces such a limit across all nodes: see '
+            || 'docs/applications/types.md.',
         CASE WHEN NOT c.has_dependents AND current_setting('converge.node_name', true) <> '' THEN
-            format(E'\nIf it must, change the type on every node:\nALTER TABLE %s '
+            format(E'\nIf the limit must hold, change the type on every node:\nALTER TABLE %s '
                     || '%sALTER COLUMN %3$s TYPE converge.bcounter USING %3$s::converge.bcounter;',
                 c."table", CASE WHEN c.value_default IS NOT NULL
                     THEN format('ALTER COLUMN %s DROP DEFAULT, ', c.quoted) END, c.quoted)
-            || E'\nIf only one node counts it down, leave it as it is.' END) AS hint,
+            || E'\nIf only one node decrements the column, leave it as it is.' END) AS hint,
     format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
 FROM converge_internal.column_meanings c
 WHERE c.meaning = 'bounded';

@@ -11,8 +11,8 @@ SELECT 0 AS severity, NULL::oid AS relid, NULL AS column_name,
         || CASE WHEN cardinality(t.names) > 5
             THEN format(' and %s more', cardinality(t.names) - 5) ELSE '' END AS detail,
     'Create an ordinary role on every server, give it the database and its objects with '
-        || 'converge.set_owner(), and migrate as that role. Or let all nodes run the commands of '
-        || 'superusers, with converge.accept_superuser_ddl.' AS hint,
+        || 'converge.set_owner(), and run migrations as that role. Or let all nodes run the '
+        || 'commands of superusers, with converge.accept_superuser_ddl.' AS hint,
     NULL AS command
 FROM (SELECT array_agg(j."table"::text ORDER BY j."table"::text) AS names
         FROM converge_internal.judged_tables j

@@ -7,10 +7,10 @@
 SELECT 4 AS severity, j.relid, NULL AS column_name,
     'table is updated so often that a column "_converge" would make its writes faster' AS finding,
     format('%s updates of about %s rows', s.updates, s.live) AS detail,
-    'Move its row states into the column, which locks and rewrites the table. The application '
-        || 'then gets the column from SELECT *, RETURNING * and OLD.*, needs a column list in '
-        || 'INSERT once another column is added, and has to make its schema tools ignore it. '
-        || 'See docs/operations/row_states.md.' AS hint,
+    'This command moves the replication metadata of the rows into that column, which locks and '
+        || 'rewrites the table. The application then gets the column from SELECT *, RETURNING * '
+        || 'and OLD.*, needs a column list in INSERT once another column is added, and has to make '
+        || 'its schema tools ignore the column. See docs/operations/row_states.md.' AS hint,
     format('SELECT converge.move_state(%L, ''column'');', j."table") AS command
 FROM converge_internal.judged_tables j,
     LATERAL (SELECT sum(pg_stat_get_tuples_updated(t.relid)) AS updates,

@@ -5,7 +5,7 @@
 SELECT 2 AS severity, t.relid, NULL AS column_name,
     'statement-level trigger never fires for replicated changes' AS finding,
     t.name AS detail,
-    'If it must, make it a row-level trigger.' AS hint,
+    'If the trigger must fire for replicated changes, make it a row-level trigger.' AS hint,
     NULL AS command
 FROM converge_internal.judged_triggers t
 WHERE t.is_replica AND NOT t.is_for_rows;
@@ -15,7 +15,8 @@ SELECT 2 AS severity, t.relid, NULL AS column_name,
     'trigger fires for replicated changes and writes to a replicated table, which stops replication'
         AS finding,
     t.name AS detail,
-    'Let it fire for local changes only, on every node. What it writes is replicated.' AS hint,
+    'On every node, let the trigger fire for local changes only. The rows that it writes are '
+        || 'replicated anyway.' AS hint,
     format('ALTER TABLE %s ENABLE TRIGGER %I;', t."table", t.name) AS command
 FROM converge_internal.judged_triggers t
 WHERE t.is_replica AND t.is_for_rows AND EXISTS (
@@ -29,7 +30,7 @@ WHERE t.is_replica AND t.is_for_rows AND EXISTS (
 SELECT 2 AS severity, t.relid, NULL AS column_name,
     'trigger notifies only the listeners of the node that is written to' AS finding,
     t.name AS detail,
-    'Let it fire for replicated changes too, on every node.' AS hint,
+    'On every node, let the trigger fire for replicated changes too.' AS hint,
     format('ALTER TABLE %s ENABLE ALWAYS TRIGGER %I;', t."table", t.name) AS command
 FROM converge_internal.judged_triggers t
 WHERE t.is_local AND t.is_for_rows AND t.code ~* '\mpg_notify\M|\mnotify\s'

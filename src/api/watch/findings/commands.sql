@@ -8,7 +8,7 @@ SELECT 'fail' AS level,
         THEN format('could not run replicated command %s of role "%s"', c.id, c.role)
         ELSE format('could not run replicated command "%s": %s', q.beginning, r.error)
         END AS finding,
-    'Correct the problem first. If you make the change manually instead, dismiss this with '
+    'Correct the problem first. If you make the change manually instead, dismiss this finding with '
         || format('DELETE FROM converge.command_results WHERE id = %L;', r.id) AS hint,
     format('SELECT converge.run_ddl(%L);', r.id) AS command
 FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
@@ -19,8 +19,9 @@ WHERE r.error NOT LIKE 'migration "%" conflicts with %';
 SELECT 'fail' AS level,
     'command' AS subject,
     e.error AS finding,
-    'Run this on each node that reports the conflict. A DROP then wins, and otherwise the later '
-        || 'command; values that are dropped are kept in converge.conflicts.' AS hint,
+    'Run this command on each node that reports the conflict. If one migration drops the object, '
+        || 'the DROP wins; otherwise the later migration wins. Dropped values are kept in '
+        || 'converge.conflicts.' AS hint,
     format('SELECT converge.settle_migration(%L);', split_part(e.error, '"', 2)) AS command
 FROM (SELECT CASE WHEN EXISTS (SELECT FROM converge_internal.quotable_commands q WHERE q.id = r.id)
             THEN r.error ELSE split_part(r.error, ': Node "', 1) END AS error
@@ -36,8 +37,8 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
         THEN format('replicated command %s of role "%s" has not finished yet', c.id, c.role)
         ELSE format('replicated command "%s" has not finished yet%s', q.beginning, ': ' || p.error)
         END AS finding,
-    'It runs in the background, and waits for older transactions; see pg_stat_activity. '
-        || 'Later commands about its table wait for it.' AS hint,
+    'The command runs in the background, and waits for older transactions; see pg_stat_activity. '
+        || 'Later commands on the same table wait until it has finished.' AS hint,
     NULL AS command
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
     LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id;
@@ -45,15 +46,15 @@ FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
 -- code: migration_rows_twice
 SELECT 'warn' AS level,
     format('table %s', l.relid::regclass) AS subject,
-    format('node "%s" has run the same migration, and its rows may double those of this node%s',
+    format('node "%s" has run the same migration, so the rows that it inserted may exist twice%s',
         split_part(l.origin, '~', 1),
         CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
             THEN ': ' || converge_internal.some_of(array_agg(coalesce(l.key,
                 l.remote_row)::text)) END)
         AS finding,
     'See converge.conflicts (conflict_type "inserted_twice"). Delete the surplus rows on one node, '
-        || format('then dismiss this with DELETE FROM converge.conflict_log WHERE relid = %s '
-            || 'AND conflict_type = %L;', l.relid, 'inserted_twice') AS hint,
+        || format('then dismiss this finding with DELETE FROM converge.conflict_log '
+            || 'WHERE relid = %s AND conflict_type = %L;', l.relid, 'inserted_twice') AS hint,
     NULL AS command
 FROM converge.conflict_log l JOIN pg_class c ON c.oid = l.relid
 WHERE l.conflict_type = 'inserted_twice'
@@ -85,8 +86,8 @@ SELECT 'warn' AS level,
             'sessions are'))
         AS finding,
     CASE WHEN l.state = 'committed'
-        THEN 'It has committed, and they go on when this node has applied it.'
-        ELSE format('Let it finish, or call pg_terminate_backend(%s) on node "%s".',
+        THEN 'The migration has committed. The writers continue when this node has applied it.'
+        ELSE format('Let the migration finish, or call pg_terminate_backend(%s) on node "%s".',
             coalesce(l.pid::text, 'pid'), l.node_name) END AS hint,
     NULL AS command
 FROM converge.migration_locks l

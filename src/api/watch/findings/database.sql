@@ -16,11 +16,12 @@ SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT 
             AS finding,
     CASE WHEN d.kind = 'locale' THEN 'Text can be sorted and converted differently. '
             || 'Replace one node with a database that has the locale of the others.'
-        WHEN d.there IS NULL THEN 'Call converge.check() on the peer, or undo it on this node.'
+        WHEN d.there IS NULL
+            THEN 'Call converge.check() on the peer, or restore the default on this node.'
         WHEN d.missing_role IS NOT NULL
             THEN format('Create role %I, and run %s', d.missing_role, d.command)
         WHEN d.is_secret THEN format('With the value that the peer has, run %s', d.command)
-        ELSE 'This adopts the value of the peer.' END AS hint,
+        ELSE 'This command adopts the value of the peer.' END AS hint,
     CASE WHEN d.missing_role IS NULL AND NOT d.is_secret THEN d.command END AS command
 FROM converge_internal.current_facts f,
     converge_internal.property_differences(f.about -> 'properties') d
@@ -34,7 +35,7 @@ SELECT CASE WHEN d.is_secret THEN 'ok' ELSE 'warn' END AS level,
     format('table %s', d.name) AS subject,
     format('rows of an extension differ on peer "%s": it has %s, and this node has %s',
         d.node_name, d.there, d.here) AS finding,
-    'They are not replicated. Make the same change on every node.' AS hint,
+    'These rows are not replicated. Make the same change on every node.' AS hint,
     NULL AS command
 FROM converge_internal.undumped_differences() d
 WHERE d.kind = 'table';

@@ -9,7 +9,8 @@ SELECT DISTINCT 'warn' AS level,
     format('table %s', u.relid::regclass) AS subject,
     format('function %s calls %I(), which is not in the search path of replicated changes',
         f.oid::regprocedure, called.proname) AS finding,
-    'Or schema-qualify the call, which is safer if other roles can create objects there.' AS hint,
+    'This command gives the calling function its own search path. If other roles can create '
+        || 'objects in that schema, it is safer to schema-qualify the call instead.' AS hint,
     format('ALTER FUNCTION %s SET search_path = %s, pg_temp;',
         (pg_identify_object(f.tableoid, f.oid, 0)).identity,
         called.pronamespace::regnamespace) AS command

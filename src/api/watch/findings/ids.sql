@@ -44,9 +44,9 @@ SELECT 'fail' AS level,
     format('%s can generate ids of another group: it has id share %s of %s, but the range is %s',
         CASE WHEN s.is_local THEN 'this node' ELSE 'peer' END, s.number, s.total, r.range)
         AS finding,
-    CASE WHEN s.is_local THEN 'Then look for ids that the other groups have too.'
-        ELSE format('Call converge.set_id_share_range(%L) on node "%s". It needs pg_converge '
-            || '0.6.0 or later.', r.range, s.node_name) END AS hint,
+    CASE WHEN s.is_local THEN 'After this command, look for ids that also exist in another group.'
+        ELSE format('Call converge.set_id_share_range(%L) on node "%s". That node needs '
+            || 'pg_converge 0.6.0 or later.', r.range, s.node_name) END AS hint,
     CASE WHEN s.is_local THEN format('SELECT converge.set_id_share_range(%L);', r.range) END
         AS command
 FROM converge_internal.id_shares s,
@@ -150,7 +150,7 @@ FROM converge_internal.current_facts f
 SELECT CASE WHEN s.percent >= 95 THEN 'fail' ELSE 'warn' END AS level,
     format('sequence %s', s.sequence) AS subject,
     format('%s%% of its ids are used', s.percent) AS finding,
-    'Widen it and its columns, which rewrites their tables. Without replicated DDL, do so on '
-        || 'every node.' AS hint,
+    'Change the sequence and its columns to a wider type, which rewrites their tables. If DDL is '
+        || 'not replicated, do so on every node.' AS hint,
     s.command
 FROM converge_internal.scarce_sequences() s;

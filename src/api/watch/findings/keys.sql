@@ -5,7 +5,7 @@
 SELECT 'warn' AS level,
     format('table %s', t."table") AS subject,
     'table has a primary key, but is still replicated without a key' AS finding,
-    'Run this on one node, when all nodes have the primary key and are in sync.' AS hint,
+    'Run this command on one node, when all nodes have the primary key and are in sync.' AS hint,
     format('SELECT converge.change_key(%L);', converge_internal.qualified(t."table")) AS command
 FROM converge.tables t
 WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
@@ -15,7 +15,7 @@ WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
 -- code: key_changing
 SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
     format('table %s', h.relid::regclass) AS subject,
-    format('writers wait while node "%s" is changing its key', n.node_name) AS finding,
+    format('writers wait while node "%s" is changing the table''s key', n.node_name) AS finding,
     CASE n.state WHEN 'unreachable'
         THEN 'Start that node, or call converge.forget_peer() if it is permanently lost.'
         ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,

@@ -21,8 +21,8 @@ SELECT 'warn' AS level,
     format('node %s', h.node_name) AS subject,
     format('changes retained for the node can be removed after %s',
         date_trunc('second', h.expires_at)) AS finding,
-    'Reconnect it before then, remove it with converge.forget_peer() if it is permanently gone, '
-        || 'or increase converge.max_hint_age.' AS hint,
+    'Reconnect the node before then, remove it with converge.forget_peer() if it is permanently '
+        || 'gone, or increase converge.max_hint_age.' AS hint,
     NULL AS command
 FROM converge.hints h
 WHERE NOT h.available AND h.kept_entries > 0

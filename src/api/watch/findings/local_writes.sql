@@ -8,9 +8,10 @@ SELECT 'warn' AS level,
         date_trunc('second', min(w.since)),
         string_agg(DISTINCT CASE WHEN w.as_replica THEN 'session_replication_role = replica'
             ELSE 'disabled triggers' END, ' and ')) AS finding,
-    format('This lists the rows that differ. Call converge.repair(%L, %L, keep) with ''here'' or '
-        || '''there'', follow its notices, and repeat it. Decide before the daily comparison, '
-        || 'which brings deleted rows back.', converge_internal.qualified(w.relid), p.name)
+    format('This query lists the rows that differ. Call converge.repair(%L, %L, keep), where keep '
+        || 'is ''here'' for this node''s version or ''there'' for the peer''s. Follow the notices '
+        || 'of that call, and then repeat it. Do so before the daily automatic comparison, which '
+        || 'would insert the deleted rows again.', converge_internal.qualified(w.relid), p.name)
         || CASE WHEN current_setting('converge.always_capture', true) = 'on' THEN ''
             ELSE ' To replicate such writes, set converge.always_capture.' END AS hint,
     format('SELECT * FROM converge.compare(%L, %L);', converge_internal.qualified(w.relid), p.name)
@@ -27,7 +28,8 @@ SELECT 'warn' AS level,
     'setting converge.always_capture' AS subject,
     format('writes with session_replication_role = replica are not replicated for %s',
         converge_internal.some_of(array_agg(r.name ORDER BY r.name))) AS finding,
-    'The triggers were made by an earlier release. Each call briefly locks out writers.' AS hint,
+    'The replication triggers of these tables were created by an earlier release. Each call '
+        || 'briefly blocks writes to its table.' AS hint,
     string_agg(format('SELECT converge.upgrade_triggers(%L);', r.name), ' ' ORDER BY r.name)
         AS command
 FROM converge_internal.replicated_names r

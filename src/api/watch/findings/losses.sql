@@ -2,9 +2,9 @@
 -- command that changes data is printed only if it is proven right; otherwise the hint lists choices
 -- (api/mend/offer.h).  ../check.sql lists the columns of these queries.
 
--- One row for each table.  l counts its unacknowledged losses by kind, k has the words for each
--- kind, and p has its proven command and its other choices.  OFFSET 0 has p computed once for each
--- table.
+-- One row for each table.  l counts its unacknowledged losses by kind, k has the description and
+-- the remedy of each kind, and p has the table's proven command and its other choices.  OFFSET 0
+-- has p computed once for each table.
 -- code: data_lost
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
@@ -12,16 +12,19 @@ SELECT 'warn' AS level,
             converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
             ' (' || converge_internal.some_of(l.columns) || ')'), ', ' ORDER BY l.kind)) AS finding,
     CASE WHEN p.proven ~ '^SELECT converge.restore'
-            THEN 'Sequences of two nodes have generated the same keys. This brings back the '
-                || 'replaced rows under new ones.'
+            THEN 'The sequences of two nodes have generated the same keys. This command inserts '
+                || 'the replaced rows again, with new keys.'
         WHEN p.proven IS NOT NULL OR max(l.dropped) IS NOT NULL
-            THEN 'This lists the losses, and ends the warning. They stay in converge.losses, from '
-                || 'where converge.restore() and converge.undo_unite() bring back rows.'
-        ELSE 'This shows the losses. It is not known which of the writes were meant to stay.'
-            || COALESCE(' Decide about the table''s numbers first, if any are reported, and then '
-                    || 'choose:' || p.lines,
-                ' The table''s owner can bring back a row with converge.restore(), or end the '
-                    || 'warning with converge.acknowledge().') END AS hint,
+            THEN concat_ws(' ', 'This command lists the losses and marks them as reviewed, which '
+                    || 'ends the warning. Its second argument is the id of the latest loss, so any '
+                    || 'newer loss will still be reported. The losses remain in converge.losses.',
+                string_agg(DISTINCT k.remedy, ' '))
+        ELSE concat_ws(' ', 'This query shows what was lost, and what was kept in its place.',
+            string_agg(DISTINCT k.remedy, ' '),
+            COALESCE('If this table also has a finding about a number that may be wrong, resolve '
+                    || 'that finding first. Then choose:' || p.lines,
+                'The table''s owner can end this warning with converge.acknowledge().'))
+        END AS hint,
     COALESCE(p.proven, format(CASE WHEN max(l.dropped) IS NOT NULL
             THEN 'SELECT * FROM converge.acknowledge(%L, %s);'
             ELSE 'SELECT kind, key, column_name, lost, kept FROM converge.losses '
@@ -31,16 +34,28 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             array_agg(DISTINCT quote_ident(column_name)) FILTER (WHERE column_name IS NOT NULL)
                 AS columns, string_agg(DISTINCT dropped_table, ', ') AS dropped
         FROM converge.loss_log WHERE NOT acknowledged GROUP BY relid, kind) l
-    LEFT JOIN (VALUES ('overwritten', 'with an overwritten value'),
-        ('miscounted', 'with two changes that count as one'),
-        ('number_reused', 'from which two nodes drew the same number'),
-        ('replaced', 'replaced by another insert of the same key'),
-        ('deleted', 'deleted while being written'),
-        ('revived', 'brought back after a delete'),
-        ('doubled', 'deleted on two nodes and inserted again, perhaps twice'),
-        ('united', 'removed by converge.unite()'),
-        ('column_dropped', 'with a value for a dropped column'),
-        ('table_dropped', 'written while the table was dropped')) k (kind, text) USING (kind)
+    LEFT JOIN (VALUES
+        ('overwritten', 'with an overwritten value',
+            'To get an overwritten value back, write it again with UPDATE.'),
+        ('miscounted', 'with two changes that count as one',
+            'Correct a wrong count with UPDATE.'),
+        ('number_reused', 'from which two nodes took the same number',
+            'If two rows now have the same number, give one of them a new number.'),
+        ('replaced', 'replaced by another insert of the same key',
+            'converge.restore() inserts a lost row again.'),
+        ('deleted', 'deleted while being written',
+            'converge.restore() inserts a lost row again.'),
+        ('revived', 'brought back after a delete',
+            'If a row should have stayed deleted, delete it again.'),
+        ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
+            'If a row now exists twice, delete one copy.'),
+        ('united', 'removed by converge.unite()',
+            'converge.undo_unite() separates rows that were merged by mistake.'),
+        ('column_dropped', 'with a value for a dropped column',
+            'If you need data of a dropped column or table, copy it from converge.losses.'),
+        ('table_dropped', 'written while the table was dropped',
+            'If you need data of a dropped column or table, copy it from converge.losses.')
+        ) k (kind, text, remedy) USING (kind)
     JOIN (SELECT t.relid, c.proven, c.lines
         FROM (SELECT DISTINCT relid FROM converge.loss_log WHERE NOT acknowledged) t,
             converge_internal.printed_choices(t.relid, 'data_lost') c OFFSET 0) p USING (relid)
@@ -51,10 +66,12 @@ GROUP BY l.relid, p.proven, p.lines;
 SELECT 'warn' AS level,
     format('table %s', n.relid::regclass) AS subject,
     format('column %I was changed on two nodes, and may now be wrong', n.column_name) AS finding,
-    'This shows the values. It is not known what the number means.'
+    'This query shows the lost and the kept values. The right repair depends on what the column is '
+        || 'used for.'
         || COALESCE(' Choose:' || p.lines,
-            ' The table''s owner can correct it, and choose with converge.set_strategy() whether '
-                || 'concurrent changes add up, or the highest or the later one wins.') AS hint,
+            ' The table''s owner can correct the values, and choose with converge.set_strategy() '
+                || 'whether concurrent changes add up, the highest value wins, or the later write '
+                || 'wins.') AS hint,
     format('SELECT key, lost, kept FROM converge.losses WHERE "table" = %L::regclass '
         || 'AND column_name = %L AND NOT acknowledged;', converge_internal.qualified(n.relid),
         n.column_name) AS command

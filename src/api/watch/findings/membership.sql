@@ -5,7 +5,7 @@
 SELECT 'fail' AS level,
     format('node %s', current_setting('converge.node_name')) AS subject,
     'converge.create_group() has not finished, so no node can join' AS finding,
-    'If it has failed or was canceled, call it again.' AS hint,
+    'If the call has failed or was canceled, call it again.' AS hint,
     NULL AS command
 FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase
 WHERE d.datname = current_database() AND s.setrole = 0
@@ -62,7 +62,7 @@ SELECT 'warn' AS level,
     NULL AS command
 FROM (SELECT 'setting converge.topology' AS subject, 'the setting' AS user_of_name,
             split_part(place, '=', 1) AS name,
-            'The node that was meant may be counted in the wrong datacenter.' AS effect
+            'If the name is misspelled, a node may be counted in the wrong datacenter.' AS effect
         FROM converge_internal.group_settings() s, string_to_table(s.value, ', ') place
         WHERE s.name = 'converge.topology'
         UNION ALL

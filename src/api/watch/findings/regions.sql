@@ -17,7 +17,7 @@ HAVING count(*) > 0;
 SELECT 'fail' AS level,
     format('subscription %s', c.subscription) AS subject,
     'subscription is disabled, so the copies of shared tables fall behind' AS finding,
-    'If an error has disabled it, see the server log first.' AS hint,
+    'If an error has disabled the subscription, see the server log first.' AS hint,
     format('ALTER SUBSCRIPTION %I ENABLE;', c.subscription) AS command
 FROM converge.subscribed_copies c
 WHERE c.state = 'disabled'
@@ -28,8 +28,8 @@ SELECT 'fail' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription does not apply the changes of %s',
         converge_internal.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
-    'See the server log for its error, or pg_locks for what it waits for. If its publisher or its '
-        || 'slot is lost, load the copies again; see "Regions" in '
+    'See the server log for an error, or pg_locks for a lock that the subscription waits for. If '
+        || 'the publisher or the replication slot is lost, load the copies again; see "Regions" in '
         || 'docs/applications/regions.md.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
@@ -41,7 +41,7 @@ SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     format('subscription has not yet copied the rows of %s',
         converge_internal.some_of(array_agg(c."table"::text ORDER BY c."table"::text))) AS finding,
-    'Keep clients away from this node until it has.' AS hint,
+    'Keep clients away from this node until the rows are copied.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
 WHERE c.state = 'loading'
@@ -63,8 +63,8 @@ SELECT 'warn' AS level,
     format('subscription %s', c.subscription) AS subject,
     'this node was restored or promoted, so its copies of shared tables may lack changes'
         AS finding,
-    'Load them again; see "Regions" in docs/applications/regions.md. '
-        || 'This finding ends after a week.' AS hint,
+    'Load the copies again; see "Regions" in docs/applications/regions.md. This finding ends after '
+        || 'a week.' AS hint,
     NULL AS command
 FROM converge.subscribed_copies c
 WHERE c.may_be_stale

@@ -5,12 +5,14 @@
 SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
     converge_internal.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
-    'This shows them. A row returns by itself once it violates no constraint. Whether a duplicate '
-        || 'is the same thing as the row in its way is not known. converge.unite() merges the two, '
-        || 'converge.restore() brings it back with other values, and converge.discard() removes it.'
-        || COALESCE(' converge.preview_unite() and preview_restore() show what would change. '
-            || 'Afterwards, restart applications that keep such rows in memory. Choose:'
-            || p.lines, '') AS hint,
+    'This query lists the quarantined rows. Each violates a constraint, and returns to the table '
+        || 'automatically once it no longer does.'
+        || COALESCE(' converge.preview_unite() and preview_restore() show what a repair would '
+                || 'change. After a repair, restart applications that cache these rows. Choose:'
+                || p.lines,
+            ' The table''s owner can merge a row with its duplicate using converge.unite(), '
+                || 'insert it with other values using converge.restore(), or remove it using '
+                || 'converge.discard().') AS hint,
     format('SELECT key, "row", reason, detail FROM converge.quarantined_rows '
         || 'WHERE "table" = %L::regclass;', converge_internal.qualified(q.relid)) AS command
 FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
@@ -21,8 +23,8 @@ SELECT 'fail' AS level,
     format('table %s', d.relid::regclass) AS subject,
     format('%s from peer "%s"', converge_internal.counted(count(*), 'row differs', 'rows differ'),
         d.peer) AS finding,
-    'If rows remain, converge.compare() shows both versions, '
-        || 'and the parameter "keep" chooses one.' AS hint,
+    'If rows still differ after this command, look at both versions with converge.compare(), and '
+        || 'choose one with the parameter "keep" of converge.repair().' AS hint,
     format('SELECT converge.repair(%L, %L);', converge_internal.qualified(d.relid), d.peer)
         AS command
 FROM converge.found_differences d
@@ -33,10 +35,11 @@ SELECT 'warn' AS level,
     format('table %s', o."table") AS subject,
     format('rows violate foreign key "%s": their parent is not in table %s',
         o.foreign_key, o.parent) AS finding,
-    'This lists them. If a parent is quarantined, decide about that row. If it is missing, it is '
-        || 'not known whether its delete or the rows that refer to it should stand.'
-        || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring it back with '
-            || 'converge.restore(), or delete the rows.') AS hint,
+    'This query lists the orphans, and says whether each parent row is quarantined or missing. '
+        || 'Repair a quarantined parent like any other quarantined row. A missing parent has '
+        || 'usually been deleted on one node while another node added a child row.'
+        || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring the parent back with '
+            || 'converge.restore(), or delete the orphans.') AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
 FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
     converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
@@ -49,7 +52,7 @@ SELECT 'fail' AS level,
         q.seq, q.origin, q.operation,
         CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN concat_ws(': ', q.key, q.error)
             ELSE '<insufficient privilege>' END) AS finding,
-    'Correct the problem first; see converge.quarantined_changes. They are also retried '
+    'Correct the problem first; see converge.quarantined_changes. The changes are also retried '
         || 'automatically.' AS hint,
     'SELECT converge.retry_quarantined();' AS command
 FROM (SELECT min(id) AS id, count(*) AS changes FROM converge.change_quarantine

@@ -5,7 +5,7 @@
 SELECT 'fail' AS level,
     'setting converge.exchange' AS subject,
     'replication is turned off for all databases of this server' AS finding,
-    'Unless this server is a test copy, set it to on and reload.' AS hint,
+    'Unless this server is a test copy, set converge.exchange to on and reload.' AS hint,
     NULL AS command
 WHERE current_setting('converge.exchange', true) = 'off';
 
@@ -13,7 +13,7 @@ WHERE current_setting('converge.exchange', true) = 'off';
 SELECT 'warn' AS level,
     'setting converge.ready' AS subject,
     'load balancers are told to send clients to other nodes' AS finding,
-    'Turn it on after the maintenance.' AS hint,
+    'Run this command when the maintenance is done.' AS hint,
     format(CASE WHEN s.source = 'database' THEN 'ALTER DATABASE %I RESET converge.ready;'
             ELSE 'ALTER DATABASE %I SET converge.ready = on;' END,
         current_database()) AS command
@@ -34,7 +34,7 @@ SELECT 'fail' AS level,
     'setting session_replication_role' AS subject,
     CASE WHEN r.rolname IS NULL THEN 'writes of all new sessions are not replicated'
         ELSE format('writes of role "%s" are not replicated', r.rolname) END AS finding,
-    'Set it only in the sessions that need it.' AS hint,
+    'Set session_replication_role only in the sessions that need it.' AS hint,
     format('ALTER ROLE %s%s RESET session_replication_role;',
         COALESCE(quote_ident(r.rolname), 'ALL'),
         ' IN DATABASE ' || quote_ident(d.datname)) AS command
@@ -49,9 +49,10 @@ WHERE (s.setdatabase = 0 OR d.datname = current_database())
 -- code: worker_slots_exhausted
 SELECT 'warn' AS level,
     'setting max_worker_processes' AS subject,
-    format('%s of %s background worker slots are in use, so a receiver cannot be restarted',
+    format('%s of %s background worker slots are in use, so a replication worker cannot be '
+        || 'restarted',
         w.used, current_setting('max_worker_processes')) AS finding,
-    'Increase it and restart the server.' AS hint,
+    'Increase max_worker_processes and restart the server.' AS hint,
     NULL AS command
 FROM (SELECT count(*) AS used FROM pg_stat_activity a
     WHERE a.backend_type NOT IN ('client backend', 'autovacuum launcher', 'autovacuum worker',
@@ -69,8 +70,10 @@ SELECT 'warn' AS level,
         CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
         converge_internal.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name)))
             AS finding,
-    CASE WHEN t.value -> 1 = 'true' THEN 'The peer uses the default. Set it there as well.'
-        ELSE 'This adopts the value of the peer. All nodes should use the same value.' END AS hint,
+    CASE WHEN t.value -> 1 = 'true'
+        THEN 'The peer uses the default. Set the same value on the peer.'
+        ELSE 'This command adopts the value of the peer. All nodes should use the same value.'
+        END AS hint,
     CASE WHEN t.value -> 1 = 'false' THEN format('ALTER DATABASE %I SET %s = %L;',
         current_database(), s.name, t.value ->> 0) END AS command
 FROM converge_internal.current_facts f

@@ -10,7 +10,8 @@ SELECT CASE WHEN r.is_running THEN 'ok'
         'buckets'), m.names[m.target], CASE WHEN r.is_running THEN 'is running'
         WHEN m.step IN ('paused', 'released') THEN 'was interrupted, and their writers are refused'
         ELSE 'is not finished, so some of their rows are in both shards' END) AS finding,
-    CASE WHEN NOT r.is_running THEN 'All nodes of both shards should be up for this.' END AS hint,
+    CASE WHEN NOT r.is_running
+        THEN 'Run this command when all nodes of both shards are up.' END AS hint,
     CASE WHEN NOT r.is_running THEN 'SELECT converge.finish_move();' END AS command
 FROM converge_internal.current_shard_map() m,
     LATERAL (SELECT EXISTS (SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.database
@@ -23,7 +24,7 @@ SELECT 'fail' AS level,
     format('table %s', s."table") AS subject,
     'triggers of a sharded table are disabled, so rows can be written to the wrong shard'
         AS finding,
-    'This also looks for such rows.' AS hint,
+    'This command enables the triggers, and looks for rows that are in the wrong shard.' AS hint,
     format('SELECT converge.shard_table(%L, %L);', converge_internal.qualified(s."table"),
         s.shard_key)
         AS command
@@ -37,7 +38,8 @@ SELECT 'warn' AS level,
     format('shard %s', s.name) AS subject,
     'group has more nodes than the shard has hosts' AS finding,
     format('Call converge.add_shard(%L, ...) with the hosts of all nodes. ', s.name)
-        || 'Until then, routers do not use the others, and no bucket can leave the shard.' AS hint,
+        || 'Until then, routers do not use the other nodes, and no bucket can leave the shard.'
+        AS hint,
     NULL AS command
 FROM converge.shards s
 WHERE s.is_local
@@ -49,7 +51,7 @@ SELECT 'warn' AS level,
     'router' AS subject,
     format('this node has no router for %s', converge_internal.some_of(
         array_agg(converge_internal.qualified(r."table") ORDER BY r.schema, r.relname))) AS finding,
-    'It needs extension "postgres_fdw".' AS hint,
+    'The router needs extension "postgres_fdw".' AS hint,
     'SELECT converge.create_router();' AS command
 FROM converge_internal.routers r
 WHERE r.router IS NULL
@@ -58,7 +60,7 @@ HAVING count(*) > 0;
 -- code: router_outdated
 SELECT 'warn' AS level,
     'router' AS subject,
-    format('columns, shards, or hosts have changed since %s was made', converge_internal.some_of(
+    format('columns, shards, or hosts have changed since %s was created', converge_internal.some_of(
         array_agg(converge_internal.qualified(r.router) ORDER BY r.schema, r.relname))) AS finding,
     NULL AS hint,
     'SELECT converge.create_router();' AS command

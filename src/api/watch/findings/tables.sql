@@ -5,7 +5,8 @@
 SELECT 'fail' AS level,
     format('table %s', t."table") AS subject,
     'replication triggers are disabled, so local writes are not replicated' AS finding,
-    'Then call converge.repair() to send the rows that were written in the meantime.' AS hint,
+    'After this command, call converge.repair() to send the rows that were written in the meantime.'
+        AS hint,
     format('ALTER TABLE %s ENABLE TRIGGER %I, ENABLE TRIGGER %I, ENABLE TRIGGER %I;',
         converge_internal.qualified(t."table"),
         '~~converge_stamp', '!converge_capture', '~~converge_truncate') AS command
@@ -17,7 +18,7 @@ SELECT 'warn' AS level,
     COALESCE('table ' || s."table"::text, 'subscription ' || s.subscription) AS subject,
     format('rows written by subscription "%s" are not replicated', s.subscription) AS finding,
     CASE WHEN s."table" IS NULL THEN 'Call converge.capture_subscriptions() for its tables, unless'
-        ELSE 'Skip this if' END || ' every node has such a subscription.' AS hint,
+        ELSE 'Skip this command if' END || ' every node has such a subscription.' AS hint,
     'SELECT converge.capture_subscriptions('
         || quote_literal(converge_internal.qualified(s."table")) || ');' AS command
 FROM converge.subscribed_tables s
@@ -67,10 +68,11 @@ SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_sch
     format('%s not replicated: %s', converge_internal.counted(count(*), 'table is', 'tables are'),
         converge_internal.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
-            THEN 'Some cannot be replicated; see converge.advise(). ' END,
-        CASE WHEN bool_or(l.is_filled_twice) THEN 'Some may have rows on several nodes, and rows '
-            || 'with equal keys would be merged: move them to one node first. ' END,
-        'Replicate them on every node, or list them under "exclude" of '
+            THEN 'Some of these tables cannot be replicated; see converge.advise(). ' END,
+        CASE WHEN bool_or(l.is_filled_twice) THEN 'Some of these tables may have rows on several '
+            || 'nodes, and rows with equal keys would be merged: move the rows to one node '
+            || 'first. ' END,
+        'Replicate the tables on every node, or list them under "exclude" of '
             || 'converge.replicate_schema() with future => true.') AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
         FILTER (WHERE l.can_be_replicated AND NOT l.is_filled_twice) AS command
