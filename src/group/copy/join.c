@@ -28,6 +28,11 @@
  * - progress: for each origin, the last change log entry that a node has applied.
  * - first copy: a join into empty tables, whose rows can be loaded in bulk.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - origin: a replica id as the author of entries.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - sequence offset: node k of n generates the ids k, k + n, k + 2n, ... (CvgOwnNumbers).
  *
  *-------------------------------------------------------------------------
  */
@@ -54,7 +59,9 @@
 #include "upgrade/legacy/download.h"
 #include "utils/timestamp.h"
 
-/* This long after we have greeted the peer, all members are assumed to have heard of this node. */
+/*
+ * This long after our handshake with the peer, all members are assumed to have heard of this node.
+ */
 #define HEARD_MS		1000
 
 /*
@@ -131,7 +138,8 @@ cvg_join_discard_copy(const char *peer)
 }
 
 /*
- * Record that the join has ended, and allow writes again.  error is NULL if the join has succeeded.
+ * Record that the join has ended, remove the download from a peer of 0.4.0, and allow writes again.
+ * error is NULL if the join has succeeded.
  *
  * Only a failed join drops the spool.  After a successful copy the receiver drops what is left, and
  * may already be using the spool for a resync.
@@ -341,7 +349,7 @@ cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 
-	/* a node that has just learned of a lost past tries again with its next replica id */
+	/* if a peer has entries that we have lost (claimed_seq), we try again under a new replica id */
 	if (cvg_join_state(db) == CVG_JOIN_COPYING && cvg_db_past(db)->claimed_seq == 0)
 	{
 		if (cvg_db_join(db)->keeps_rows)

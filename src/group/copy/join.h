@@ -42,8 +42,9 @@ extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);
 
 /*
  * May an error in copying a peer's rows go away on a retry?  That is true of a lost connection, a
- * lock conflict, a lack of resources and a shutdown, and of an invalid value that the next try will
- * quarantine.
+ * lock conflict, a lack of resources and a shutdown, and of a value that its column cannot have
+ * here, unless cvg_invalid_allowed is set: the next try sets it, and quarantines such rows outside
+ * their tables.
  */
 extern bool cvg_error_is_transient(int sqlerrcode);
 

@@ -27,6 +27,10 @@
  * - first copy: a join into empty tables, whose rows can be loaded in bulk.
  * - tail of the log: the change log entries that some member still lacks.
  * - progress: for each origin, the last change log entry that a node has applied.
+ * - origin: a replica id as the author of entries.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - command: a replicated DDL statement, which travels as a row of converge.commands.
+ * - manager: the background worker of a database that starts the receivers.
  *
  *-------------------------------------------------------------------------
  */
@@ -138,7 +142,7 @@ undo_copy(CvgResync *rs, const CvgCopyingRow *copying)
 
 /*
  * Do step 2: run the commands that the dumped schema lacks, and choose the local relation for each
- * table of the peer.
+ * table of the peer.  CVG_JOIN_SETUP lets the commands write, although the node is joining.
  */
 static void
 match_tables(CvgResync *rs, CvgCopyingRow *copying)
@@ -215,8 +219,9 @@ count_loaded_rows(void)
 }
 
 /*
- * Do steps 2 to 5.  "beside" is the answer of cvg_join_extras_ask() if this process has got it in
- * step 1, and otherwise empty.  "invalid" is as for cvg_join_copy().
+ * Do steps 2 to 5.  "beside" is what a joining node needs besides replicated rows: the answer of
+ * cvg_join_extras_ask() if this process has got it in step 1, and otherwise empty.  "invalid" is as
+ * for cvg_join_copy().
  */
 static void
 copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
@@ -224,6 +229,8 @@ copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 	CvgJoinStart start;
 
 	cvg_invalid_allowed = false;
+
+	/* "placed" says that step 2 is done */
 	if (copying->first && !copying->placed)
 		match_tables(rs, copying);
 	cvg_load_tables(rs, copying);

@@ -24,6 +24,12 @@
  * - command: a replicated DDL statement, which travels as a row of converge.commands.
  * - progress: for each origin, the last change log entry that a node has applied.
  * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - origin: a replica id as the author of entries.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
+ * - tail of the log: the change log entries that some member still lacks.
  *
  *-------------------------------------------------------------------------
  */
@@ -107,7 +113,10 @@ take_start(CvgJoinReader *t, CvgSlice message)
 	cvg_stamp_observe(t->rs->db, t->start.latest);
 }
 
-/* Store the descriptor in a 'D' message, and adopt the merge strategies of its columns. */
+/*
+ * Check the checksum ("seal") of the descriptor in a 'D' message, store it, and adopt the merge
+ * strategies of its columns.
+ */
 static void
 take_descriptor(CvgJoinReader *t, CvgSlice message)
 {
@@ -266,12 +275,14 @@ take_progress(CvgJoinReader *t)
 }
 
 /*
- * Raise an error if our schema includes a command that the snapshot lacks.  The log would bring
- * that command a second time.
+ * Raise an error if our schema includes a command that the snapshot lacks, as when the peer was
+ * restored from a backup after we dumped its schema.  The log would bring that command a second
+ * time.
  */
 static void
 check_schema(CvgJoinReader *t)
 {
+	/* older SQL objects, which lack converge.roster, have no record of the dump either */
 	const char *id = cvg_roster_exists() ? cvg_schema_surplus_command() : NULL;
 
 	if (id == NULL)
@@ -377,6 +388,8 @@ take_basis(FirstSnapshot *s, CvgSlice message)
 	/* the snapshot must contain all that we have reported, since the peer may discard that */
 	check_progress(&s->t);
 	known = cvg_new_buf();
+
+	/* add the writes that are visible here to those that need not be sent again */
 	if (cvg_vclock_join(basis->known, cvg_visible_clock(db), &known) != CVG_OK)
 		cvg_report_stable_too_large();
 	basis->known = cvg_buf_slice(&known);

@@ -5,6 +5,10 @@
  *
  * They are exported for upgrade/legacy/whole_copy.c.  core/log/wire.h describes the messages.
  *
+ * A message begins with a letter for its type.  'S' describes the snapshot, 'T' has the name, key
+ * and history (earlier names and columns) of a table, 'D' a descriptor, 'R' rows, and 'Z' ends the
+ * answer.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_COPY_JOIN_ROWS_H
@@ -20,7 +24,7 @@ typedef struct CvgJoinReader
 	CvgResync  *rs;
 	MemoryContext mcxt;			/* to be reset after each message */
 	List	   *tables;			/* CvgJoinTable: the peer's tables, sorted by name */
-	CvgSlice	beside;			/* the answer of cvg_join_extras_ask() */
+	CvgSlice	beside;			/* the peer's data besides replicated rows (join_extras.c) */
 	CvgJoinStart start;			/* from the first message */
 	uint64		messages;		/* how many were handled */
 	bool		ended;			/* the 'Z' message has arrived */

@@ -6,6 +6,10 @@
  * A function that takes a CvgResync is called outside a transaction, in the memory context
  * rs->mcxt, and switches back to that context.
  *
+ * The *receiver* is the background worker that pulls changes from one peer.  A *first copy* is a
+ * join into empty tables.  A row version is *settled* if it is older than all transactions that ran
+ * at the first snapshot.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_COPY_JOIN_STEPS_H
@@ -91,7 +95,10 @@ extern void cvg_join_take_first_state(Oid relid, CvgSlice state);
  */
 extern CvgSlice cvg_join_take_start(CvgResync *rs, bool again);
 
-/* Replace all rows with those of the complete spool.  "beside" is from cvg_join_extras_ask(). */
+/*
+ * Replace all rows with those of the complete spool.  "beside" is the answer of
+ * cvg_join_extras_ask(): what a joining node needs besides replicated rows.
+ */
 extern void cvg_join_take_spool(CvgResync *rs, CvgSlice beside);
 
 /* ---- loaders.c ---- */
@@ -131,8 +138,8 @@ extern void cvg_load_undo(CvgCopiedTable *table);
 extern CvgLoad *cvg_load_begin(Oid relid, const CvgDescriptor *theirs);
 
 /*
- * Insert the rows of an 'R' message, and return their number.  Raises an error if one is invalid
- * here.
+ * Insert the encoded rows of one message from the peer, and return their number.  Raises an error
+ * if one is invalid here.
  */
 extern int64 cvg_load_rows(CvgLoad *load, CvgSlice changes);
 
@@ -140,8 +147,8 @@ extern int64 cvg_load_rows(CvgLoad *load, CvgSlice changes);
 extern void cvg_load_end(CvgLoad *load);
 
 /*
- * Do the next step for a table that has all its rows: pack its spooled row states, or else build
- * one invalid index, or else analyze it and set its stage to done.
+ * Do the next step for a table that has all its rows: store the row states that wait in the spool
+ * (load_states.c), or else build one invalid index, or else analyze it and set its stage to done.
  */
 extern void cvg_load_finish_step(CvgCopiedTable *table);
 

@@ -9,6 +9,16 @@
  *
  * The *history* of a table records its earlier names and columns (schema/history/history.c).
  *
+ * Terms:
+ * - receiver: the background worker that pulls changes from one peer.
+ * - registration: the record that a table is replicated, with its key and options.
+ * - granularity, on_delete: the options of a table that decide conflicts: column by column or for
+ *   whole rows, and between a delete and an update.
+ * - row state: the metadata that records which writes a row contains.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
+ * - shelf: a table for rows that are not in their own: converge.tombstones or converge.quarantine.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -114,7 +124,10 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	if (fresh && !cvg_history_adopt_encoded(relid, t->history))
 		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
 
-	/* the second branch is for nodes whose tables and columns have no numbers yet */
+	/*
+	 * Numbers tell apart the tables and columns that have had the same name.  A group with members
+	 * of 0.2.0 has no numbers, only a list of the columns that were dropped and added again.
+	 */
 	if (cvg_history_uses_numbers())
 		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	else
@@ -140,6 +153,8 @@ check_unlisted(const char *peer, Oid relid)
 
 /*
  * Replicate the peer's tables in one transaction.  Returns whether any was not replicated before.
+ * The caller suspends the refusal of writes (CVG_JOIN_SETUP), and the automatic choice of a key
+ * (CVG_KEY_CHOICE), so that a table without a key on the peer gets none here.
  */
 static bool
 prepare_tables(const char *peer, const char *replica_id, List *tables)
@@ -373,6 +388,8 @@ cvg_join_empty_tables(void)
 		cvg_states_clear(relid);
 	}
 	cvg_shelves_truncate();
+
+	/* the records of why rows were quarantined */
 	cvg_reasons_clear();
 	cvg_trusted_end(&caller);
 }

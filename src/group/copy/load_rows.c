@@ -18,6 +18,9 @@
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - descriptor: the definition of a table, which messages refer to by its hash.
  * - row state: the metadata that records which writes a row contains.
+ * - first state: the row state that a table assumes for its rows without a stored one.
+ * - unit: columns of a row that win or lose a conflict together; usually one column.
+ * - dot: the replica id and timestamp that identify one write to a row.
  *
  *-------------------------------------------------------------------------
  */
@@ -197,6 +200,8 @@ cvg_load_finish_step(CvgCopiedTable *table)
 	Assert(table->stage == CVG_TABLE_INDEXES);
 	if (rel != NULL)
 		table_close(rel, NoLock);
+
+	/* storing the row states that wait in the spool, if any, is a step by itself */
 	if (rel != NULL && cvg_loaded_states_pack(table->relid))
 		return;
 	if (invalid != NIL)
@@ -435,6 +440,8 @@ add_row(CvgLoad *load, CvgReader *r)
 			slot->tts_values[att] = cvg_codec_get(&info->columns[at].codec, change->values[i],
 												  &slot->tts_isnull[att]);
 	}
+
+	/* the row state goes into a column of the table or, if there is none, is stored outside */
 	if (info->state_attnum != 0)
 		cvg_rel_set_state(info, slot, cvg_varlena_copy(change->state));
 	check_row(&load->target, slot);
@@ -476,6 +483,8 @@ cvg_load_rows(CvgLoad *load, CvgSlice changes)
 	int64		rows;
 
 	PushActiveSnapshot(GetTransactionSnapshot());
+
+	/* the peer shows these rows, so skip constraints that are NOT VALID or run users' code */
 	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, true);
 	for (rows = 0; !cvg_reader_at_end(&r); rows++)
 	{

@@ -4,11 +4,11 @@
  *	  The row states of a table that a first copy fills in bulk (load_rows.c).
  *
  * A row state records which writes a row contains.  A table without a column for it stores the
- * states in *packs*, each of which has the states for a range of key hashes
- * (core/row/state_pack.h).  The packs of one *layer* do not overlap.  Packs are sorted by the hash
- * of the key, and rows arrive in the order of the peer's table, some thousands to a transaction.
- * While the hashes of each transaction lie above those of all earlier ones, as with a serial key,
- * its states are packed at once.
+ * states in *packs*: rows of converge.state_packs, each of which has up to 256 states for a range
+ * of key hashes (core/row/state_pack.h).  The packs of one *layer* do not overlap.  Packs are
+ * sorted by the hash of the key, and rows arrive in the order of the peer's table, some thousands
+ * to a transaction.  While the hashes of each transaction lie above those of all earlier ones, as
+ * with a serial key, its states are packed at once.
  *
  * With any other key, each transaction would cover the whole range of hashes, and merging it into
  * the earlier packs would rewrite all of them.  So from the first transaction that overlaps, states
@@ -21,6 +21,10 @@
  *
  * This is safe in a crash: spooled states commit with their rows, and are deleted by the
  * transaction that packs them.
+ *
+ * Terms:
+ * - first copy: a join into empty tables, whose rows can be loaded in bulk.
+ * - spool: the table converge.resync_spool, in which data waits during a join.
  *
  *-------------------------------------------------------------------------
  */
@@ -292,7 +296,7 @@ cvg_loaded_states_pack(Oid relid)
 	if (!cvg_spool_has_states(relid))
 		return false;
 
-	/* this keeps out all other writers of its packs, including the packer */
+	/* this keeps out all other writers of its packs, including storage/table/state_packer.c */
 	LockRelationOid(relid, ShareLock);
 	cvg_lift_temp_file_limit(&nest);
 	packs = cvg_pack_cursor_open(relid, NULL, RowExclusiveLock);

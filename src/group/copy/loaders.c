@@ -16,12 +16,18 @@
  * A table that cannot be loaded in bulk is *spooled*.  Only the receiver writes rows to the spool;
  * the row states that wait there belong to load_states.c.
  *
+ * The peer's messages begin with a letter: 'D' has a descriptor, 'H' begins a table, 'R' has rows,
+ * and 'M' is a mark.
+ *
  * Terms:
  * - receiver: the background worker that pulls changes from one peer.
  * - mark: a message with the position in a table from which a copy can be resumed.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - descriptor: the definition of a table, which messages refer to by its hash.
  * - basis: the description of the first snapshot of a join.
+ * - manager: the background worker of a database that starts the receivers.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */
@@ -603,7 +609,7 @@ begin_loader(CvgDb *db, const char *peer, CvgConn *conn, const CvgCopyingRow *co
  * ----------------------------------------------------------------
  */
 
-/* Return this node's argument for converge.hello(). */
+/* Return this node's argument for converge.hello(), the handshake with a peer. */
 static CvgSlice
 greeting(void *db)
 {
@@ -612,7 +618,7 @@ greeting(void *db)
 
 /*
  * Connect a worker to the peer.  Returns NULL if the peer's replica id has changed since the copy
- * began.
+ * began: the peer may have been restored, so that the basis no longer holds.
  */
 static CvgConn *
 connect_to_peer(CvgDb *db, const CvgResyncRow *row)

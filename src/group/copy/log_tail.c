@@ -16,6 +16,7 @@
  * - progress: for each origin, the last change log entry that a node has applied.
  * - floor: for each origin, the seq after which the log has all entries.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
  *
  *-------------------------------------------------------------------------
  */

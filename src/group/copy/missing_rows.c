@@ -22,6 +22,14 @@
  * - horizon: a timestamp up to which all writes of a node are in committed entries.
  * - descriptor: the definition of a table, which messages refer to by its hash.
  * - tail of the log: the change log entries that some member still lacks.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - origin: a replica id as the author of entries.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
+ * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
+ * - stable clock: the timestamps up to which a node may have removed tombstones.
  *
  *-------------------------------------------------------------------------
  */
@@ -69,8 +77,9 @@
 #define WORKING_MS		1000
 
 /*
- * How often to try for an exact snapshot.  After that its rows may be a few own entries ahead of
- * its progress, like a row that is fetched; those entries follow at once.
+ * How often to try for an *exact* snapshot: one that shows none of our entries without all earlier
+ * ones, and without the entries of others that they depend on.  After that its rows may be a few
+ * own entries ahead of its progress.  The peer gets those entries from the log right afterwards.
  */
 #define SNAPSHOT_TRIES	2000
 
@@ -241,6 +250,8 @@ queue_start(Answer *a)
 	cvg_snapshot_describe(a->db, a->snapshot, until, &a->start);
 	if (cvg_vclock_join(a->start.horizon, a->horizon, &horizon) == CVG_OK)
 		a->start.horizon = cvg_buf_slice(&horizon);
+
+	/* an empty WAL message gives a position after all that has committed */
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
 	cvg_join_start_encode(&a->start, &buf);
 	cvg_message_put(&a->ready, &buf);
@@ -338,7 +349,10 @@ was_sent_ahead(Answer *a, const CvgScannedRow *row)
 						 row->state, a->start.progress);
 }
 
-/* Return the type of the message in which a row is sent.  Only 'R' is known before 0.5.0. */
+/*
+ * Return the type of the message in which a row is sent: 'L' if it is visible here, 'A' if it is in
+ * a detached partition, and otherwise 'R'.  Only 'R' is known before 0.5.0.
+ */
 static int
 letter_of(const Answer *a, const CvgScannedRow *row)
 {
@@ -365,6 +379,8 @@ sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
 	CvgBuf		item;
 
 	Assert(CurrentResourceOwner == a->reading);
+
+	/* the peer needs no row whose writes it has, and no tombstone that our stable clock covers */
 	if (position == 0 || (dead && !discarded && !cvg_newcomer_needs(&a->start, row->state, policy)))
 		return;
 	cvg_message_put_described(&a->ready, row->info, row->descriptor);
@@ -556,9 +572,13 @@ begin_answer(Answer *a, CvgSlice request)
 	CurrentResourceOwner = a->reading = ResourceOwnerCreate(outer, "pg_converge missing rows");
 	nest = cvg_limit_lock_waits();
 	cvg_row_scan_lock(cvg_registered_tables());
+
+	/* partitions that have left a replicated table may have writes that the peer lacks */
 	detached = a->req.detached ? cvg_detached_tables(a->req.known) : NIL;
 	AtEOXact_GUC(true, nest);
 	queue_start(a);
+
+	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(a->db);
 	if (a->wants_tail)
 		cvg_tail_queue_all(a->db, a->snapshot, &a->start, &a->last);

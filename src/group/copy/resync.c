@@ -20,6 +20,10 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - gap: the change log entries that this node lacks, and that a resync replaces.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - floor: for each origin, the seq after which the log has all entries.
+ * - heartbeat: converge.heartbeat_interval, after which an idle peer sends a sign of life.
  *
  *-------------------------------------------------------------------------
  */
@@ -96,7 +100,10 @@ ask_bounds(CvgResync *rs, CvgSlice theirs)
 	return bounds;
 }
 
-/* Has the peer sent entries that do not follow those we have, or kept some back for a long time? */
+/*
+ * Has the peer sent entries that do not follow those we have, or kept some back for so long that
+ * the administrator was told (lack->said)?
+ */
 static bool
 withholds_entries(const CvgLack *lack, const CvgBlocks *blocks)
 {
@@ -460,7 +467,7 @@ cvg_resync_failed(CvgResync *rs, const ErrorData *error)
 	CvgResyncState *state;
 
 	if (rs->db == NULL)
-		return;					/* the peer has not been greeted */
+		return;					/* the receiver has not got through its handshake */
 	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
 	state = cvg_resync_state(rs->db, slot);
 	state->suspect = true;

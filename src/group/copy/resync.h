@@ -18,7 +18,7 @@
 
 /*
  * A receiver's state for resyncs and joins; one per process.  The receiver sets the first five
- * fields once it has greeted its peer.
+ * fields after its handshake with the peer.
  */
 typedef struct CvgResync
 {

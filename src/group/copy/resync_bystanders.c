@@ -16,6 +16,8 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - number of a table: tells apart the tables that have had the same name.
+ * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
  *
  *-------------------------------------------------------------------------
  */
@@ -104,6 +106,8 @@ cvg_bystanders_find(const char *peer, MemoryContext mcxt)
 
 		if (message.data[0] == CVG_MESSAGE_DESCRIPTOR && cvg_unseal(&bytes, &seal, NULL) == CVG_OK)
 			desc = cvg_descriptor_lookup(cvg_descriptor_hash(bytes));
+
+		/* a table with a new merge strategy waits: that is adopted only after the commands */
 		if (desc == NULL || cvg_strategies_newer(desc, CVG_COLUMNS_BY_NAME) ||
 			(rel = bystander_of(desc)) == NULL)
 			continue;

@@ -16,6 +16,11 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - stable clock: the timestamps up to which a node may have removed tombstones.
  * - row state: the metadata that records which writes a row contains.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - tally: the sums of one table's buckets (CvgTally).
+ * - live row: one that is in its table, and is neither deleted nor quarantined outside of it.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,7 +68,7 @@ typedef struct CensusTable
 struct CvgCensus
 {
 	CvgSlice	replica_id;		/* of the restored node */
-	HTAB	   *tables;			/* Table, by OID */
+	HTAB	   *tables;			/* CensusTable, by OID */
 	List	   *listed;			/* CensusTable *, in the order of the request */
 	CvgBuf		scratch;
 
@@ -110,8 +115,8 @@ key_form(const CvgDescriptor *desc)
 }
 
 /*
- * Return the Table in which a row is counted.  Returns NULL if its table is not in the census, if
- * it is a tombstone, or if it was inserted too late to count.
+ * Return the CensusTable in which a row is counted.  Returns NULL if its table is not in the
+ * census, if it is a tombstone, or if it was inserted too late to count.
  */
 static CensusTable *
 counted_in(CvgCensus *census, const CvgScannedRow *row)

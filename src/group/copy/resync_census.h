@@ -43,8 +43,9 @@ extern void cvg_census_take(CvgCensus *census, CvgSlice message, const char *pee
 extern void cvg_census_limit_to_commands(CvgCensus *census);
 
 /*
- * Pass 'R' messages to fn that delete the rows which the peer does not have.  Their tombstones are
- * covered by "stable", the peer's stable clock, so they count as absent from the start.
+ * Pass messages of changes (type 'R') to fn that delete the rows which the peer does not have.
+ * Their tombstones are covered by "stable", the peer's stable clock, so they count as absent from
+ * the start.
  */
 extern void cvg_census_remove(CvgCensus *census, CvgSlice stable, CvgCensusFn fn, void *arg);
 

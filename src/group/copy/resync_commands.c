@@ -21,6 +21,11 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - spool: the table converge.resync_spool, in which received messages wait to be merged.
  * - row state: the metadata that records which writes a row contains.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
+ * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
+ * - key: the columns by which all nodes identify a row, and under which its tombstone is kept.
+ * - note: a message about tables or migrations, which travels as a row of converge.notes.
  *
  *-------------------------------------------------------------------------
  */
@@ -380,7 +385,7 @@ refresh_view(CvgUtility *u, RefreshMatViewStmt *stmt)
 		fill_later(relid);
 }
 
-/* Refresh a View with the settings of its command, but under its present name and owner. */
+/* Refresh a PendingView with the settings of its command, but under its present name and owner. */
 static void
 fill_view(void *arg)
 {
@@ -403,7 +408,7 @@ static const char order_query[] =
 "       AND d.refclassid = 'pg_class'::regclass)"
 " SELECT top::int8 FROM reads GROUP BY top ORDER BY count(*), array_position($1, top)";
 
-/* Return a list of View, sorted so that each comes after those that it reads. */
+/* Return a list of PendingView, sorted so that each comes after those that it reads. */
 static List *
 views_in_order(List *views)
 {
@@ -430,8 +435,8 @@ views_in_order(List *views)
 }
 
 /*
- * Refresh a list of View, and record the error of each that fails with its command.  Functions can
- * hide what a view reads, so failed views are tried again as long as any succeeds.
+ * Refresh a list of PendingView, and record the error of each that fails with its command.
+ * Functions can hide what a view reads, so failed views are tried again as long as any succeeds.
  */
 static void
 fill_views(List *views)
@@ -585,6 +590,7 @@ cvg_resync_utility(CvgUtility *u)
 {
 	Node	   *stmt;
 
+	/* DDL tracking is suspended for the statements with which we maintain our own tables */
 	if (current == NULL || cvg_is_suspended(CVG_DDL_TRACKING) ||
 		u->context == PROCESS_UTILITY_SUBCOMMAND)
 	{
@@ -665,6 +671,8 @@ cvg_replay_finish(CvgReplay *replay)
 	Assert(!cvg_replay_may_roll_back(replay));
 	if (replay->detached == NIL && replay->views == NIL)
 		return;
+
+	/* do what commands have put off, decide about quarantined rows, and close the tables */
 	cvg_apply_settle(true);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	foreach_ptr(DetachedPartition, detached, replay->detached)

@@ -21,6 +21,11 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - row state: the metadata that records which writes a row contains.
  * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
+ * - shelf: a table for rows that are not in their own: converge.tombstones or converge.quarantine.
+ * - registration: the record that makes a table count as replicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,7 +68,7 @@ keep_if_late(CvgRel *rel, TupleTableSlot *slot, void *seen)
 	cvg_quarantine_absent(rel, slot, &key, state, "partition",
 						  "written while another node removed its partition");
 
-	/* that has removed the row's state, which the row needs if it stays in a detached table */
+	/* that has removed a state that is kept outside the table; a detached row still needs it */
 	if (rel->state_attnum == 0)
 	{
 		CvgStateEntry entry;
@@ -186,6 +191,7 @@ cvg_detached_open(uint64 descriptor, const char *peer, List **opened)
 void
 cvg_detached_close(List **opened)
 {
+	/* apply has to decide about quarantined rows, and close the tables, first */
 	if (*opened != NIL)
 		cvg_apply_settle(false);
 	foreach_oid(relid, *opened)

@@ -11,6 +11,8 @@
  * Terms:
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - command: a replicated DDL statement, which travels as a row of converge.commands.
+ * - migration: a transaction that sends commands.  Its *record* is a row of converge.notes with one
+ *   *step* for each command, which says what objects (CvgThing) the command touches.
  *
  *-------------------------------------------------------------------------
  */
@@ -62,9 +64,9 @@ leftover_error_context(void *object)
 }
 
 /*
- * Drop an object that the command with this id has created, as the role of that command.  Rows that
- * were written to it since the restore are recorded as lost.  Only warns if converge.accept_ddl
- * forbids the command.
+ * Drop an object that the command with this id has created, as the role of that command.  Rows with
+ * writes that the peer has not seen are saved in converge.losses.  Only warns if
+ * converge.accept_ddl forbids the command.
  */
 static void
 drop_leftover(CvgReplay *replay, const char *id, CvgThing object)
@@ -86,6 +88,8 @@ drop_leftover(CvgReplay *replay, const char *id, CvgThing object)
 	}
 	error_context_stack = &callback;
 	PushActiveSnapshot(GetTransactionSnapshot());
+
+	/* act as a migration that has seen the writes of the peer's snapshot, and not waited for us */
 	dropper.absent = list_make1(makeString(replay->db->node_name));
 	cvg_keep_dropped_values(object, &dropper);
 	cvg_replay_command(replay, id, &(CvgSpoolCursor) {0});

@@ -27,6 +27,13 @@
  * - progress: for each origin, the last change log entry that a node has applied.
  * - stable clock: the timestamps up to which a node may have removed tombstones.
  * - census: a comparison of keys that finds rows whose tombstones the peer has removed.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - quarantine: where a replicated row waits, outside its table, if it violates a constraint here.
+ * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
+ * - note: a message about tables or migrations, which travels as a row of converge.notes.
  *
  *-------------------------------------------------------------------------
  */
@@ -137,7 +144,7 @@ apply_message(Merge *m, CvgSlice message)
 	if (letter == CVG_MESSAGE_DETACHED && !cvg_detached_open(descriptor, m->rs->peer, &m->detached))
 		return cvg_apply_counts().rows;
 
-	/* a constraint that is NOT VALID does not concern rows that are visible at the peer */
+	/* a call without rows says that the peer shows the next ones: skip NOT VALID constraints */
 	if (letter != CVG_MESSAGE_ROWS)
 		(void) cvg_apply_rows(descriptor, cvg_slice(NULL, 0));
 	return cvg_apply_rows(descriptor, cvg_reader_rest(r));
@@ -268,8 +275,8 @@ is_replicated_again(const char *id)
 }
 
 /*
- * Show all spooled commands and notes to apply in advance.  The record of a migration follows its
- * commands, but is needed to run them.
+ * Show all spooled commands and notes to apply in advance.  The record of a migration, the note
+ * that says what its commands touch, follows those commands, but is needed to run them.
  */
 static void
 foresee_migrations(Merge *m)
@@ -363,6 +370,7 @@ check_unapplied(Merge *m, CvgReader *r)
 /*
  * Adopt the merge strategies in the spooled descriptors, for which no table may be open.  If
  * "last", no command is left to run, and the tables that the peer has skipped are checked too.
+ * Until then, only a column with the peer's definition adopts a strategy (CVG_COLUMNS_ALIKE).
  */
 static void
 prepare_tables(Merge *m, bool last)
@@ -413,8 +421,8 @@ prepare_merge(void *arg)
  */
 
 /*
- * Let failing rows be quarantined, if that was ordered or their table has such changes already.
- * Call when the origins are locked.
+ * Let changes that fail with an error be set aside, if a user has ordered that or their table has
+ * such changes already.  Call when the origins are locked.
  */
 static void
 allow_quarantine(Merge *m)
@@ -481,7 +489,8 @@ reopen_spool(CvgResync *rs)
 
 /*
  * Take over the progress of the origins of which the snapshot has more than we do, and set m->entry
- * to the latest of those entries.  For a join, also store the tail of the log.
+ * to the latest of those entries.  For a join (rs->sent_ahead is set), also store the tail of the
+ * log: the entries that some member still lacks.
  */
 static void
 take_progress(Merge *m)

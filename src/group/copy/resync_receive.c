@@ -19,6 +19,13 @@
  * - stable clock: the timestamps up to which a node may have removed tombstones.
  * - tail of the log: the change log entries that some member still lacks.
  * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - progress: for each origin, the last change log entry that a node has applied.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - command: a replicated DDL statement, which travels as a row of converge.commands.
+ * - pass: the messages of one kind in the spool, which are read together (CvgSpoolPass).
  *
  *-------------------------------------------------------------------------
  */
@@ -133,6 +140,8 @@ take_start(Transfer *t, CvgSlice message)
 	MemoryContextSwitchTo(old);
 	cvg_check_message(cvg_join_start_decode(t->row->start, &t->start, NULL), rs->peer,
 					  "start of its rows");
+
+	/* does the peer have entries of ours that we have lost, as after a restore? */
 	if (cvg_note_claim(rs->db, t->start.progress, &claimed))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),

@@ -10,6 +10,8 @@
  * - horizon: a timestamp up to which all writes of a node are in committed entries.
  * - basis: the description of the first snapshot of a join.
  * - settled: a row version that is older than all transactions that ran at the basis.
+ * - clock: a timestamp for each replica id.  It *covers* the writes up to those timestamps.
+ * - entry: one transaction in the change log.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,7 +33,11 @@ cvg_send_begin_call(const char *function)
 	CvgDb	   *db = cvg_db();
 
 	cvg_check_peer(function);
+
+	/* mark this session as one that serves a peer */
 	cvg_smart_stop_mark();
+
+	/* the peer must have made its handshake, converge.hello(), in this session */
 	cvg_check_greeted(function);
 	cvg_check_serving(db, true);
 	return db;

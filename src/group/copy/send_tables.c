@@ -7,11 +7,15 @@
  * rules and the messages.  Only the tables of the request are locked, and nothing is kept from one
  * call to the next, so the peer can go on after any mark, whatever has happened here meanwhile.
  *
+ * Each message begins with a letter: 'H' begins a table, 'R' has rows, 'M' is a mark, and 'Z' ends
+ * the answer.
+ *
  * Terms:
  * - basis: the description of the first snapshot of a join.
  * - settled: a row version that is older than all transactions that ran at the basis.
  * - mark: a message with the position in a table from which a copy can be resumed.
  * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - row state: the metadata that records which writes a row contains.
  *
  *-------------------------------------------------------------------------
  */

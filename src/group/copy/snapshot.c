@@ -24,6 +24,14 @@
  * - stable clock: the timestamps up to which a node may have removed tombstones.
  * - tail of the log: the change log entries that some member still lacks.
  * - descriptor: the definition of a table, which messages refer to by its hash.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - tombstone: what a node keeps of a deleted row, so that a late write does not bring it back.
+ * - merge strategy: a column's rule for combining concurrent writes, for example as a counter.
+ * - history: a node's list of the names and columns that a table has had.
+ * - clock: a timestamp, or a seq, for each origin.
  *
  *-------------------------------------------------------------------------
  */
@@ -123,6 +131,8 @@ list_tables(Copy *copy)
 		if (named[i].key_index != NULL)
 			table.key_index = cvg_slice_cstring(named[i].key_index);
 		table.history = cvg_history_encode(named[i].relid);
+
+		/* for groups with members of 0.2.0: the columns that were dropped and added again */
 		table.readded = cvg_readded_tell(named[i].relid);
 		queue_table(copy, &table);
 	}
@@ -337,6 +347,7 @@ queue_rows(Copy *copy)
 
 	while (buf.len < MESSAGE_BYTES && (row = cvg_row_scan_next(copy->rows)) != NULL)
 	{
+		/* skip a tombstone that the stable clock covers, or that of a discarded quarantined row */
 		if (row->place == CVG_ROW_TOMBSTONE &&
 			!cvg_newcomer_needs(&copy->start, row->state, row->info->desc->on_delete))
 			continue;
@@ -393,6 +404,8 @@ queue_leaf(Copy *copy, Oid relid)
 	leaf.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	leaf.name = cvg_slice_cstring(get_rel_name(relid));
 	leaf.descriptor = info->desc->hash;
+
+	/* the row state that is assumed for rows without a stored one */
 	leaf.first_state = cvg_rel_move_units(info, info->first_state, info->moves, info->nlive);
 	buf = cvg_message_begin(CVG_MESSAGE_LEAF);
 	cvg_put_leaf(&buf, &leaf);
@@ -488,7 +501,7 @@ take_snapshot(void *arg)
 	((Copy *) arg)->snapshot = RegisterSnapshot(GetLatestSnapshot());
 }
 
-/* Flush the WAL, so that a crash cannot lose what the snapshot shows. */
+/* Flush the WAL up to a new, empty message, so that a crash cannot lose what the snapshot shows. */
 static void
 flush_all(void *arg)
 {
@@ -526,6 +539,8 @@ queue_start(Copy *copy, int64 last_seq)
 	cvg_row_scan_lock(cvg_registered_tables());
 	horizon = cvg_send_horizon(copy->db);
 	cvg_handover_begin(&ops, copy, &copy->start);
+
+	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(copy->db);
 	cvg_join_start_encode(&copy->start, &buf);
 	cvg_message_put(&copy->ready, &buf);

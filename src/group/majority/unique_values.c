@@ -11,6 +11,10 @@
  * We wait for a rival by watching its node's horizon, which comes with every report.  Other
  * transactions on that node can hold the horizon back, so we also ask the node directly.
  *
+ * Two simultaneous bids may each find the other as a rival.  The younger one then *yields* when it
+ * is asked: it lets the older one go *ahead*, and waits for it.  Once it has seen all its rivals, a
+ * transaction *holds* its places, and yields no more.
+ *
  * Terms:
  * - guarded index: a unique index that is enforced across all nodes.
  * - place: the hash of a guarded index and one of its values.
@@ -19,6 +23,10 @@
  * - voter: one of the nodes whose majority grants leases and records bids.
  * - horizon: a timestamp up to which all writes of a node are in committed entries.
  * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - origin: a replica id as the author of entries.
+ * - report: what a member says about itself, such as its progress; nodes relay reports.
+ * - bidder: a transaction that bids.  Its slot in shared memory lets other processes answer for it.
  *
  *-------------------------------------------------------------------------
  */
@@ -181,6 +189,8 @@ ask_about(Reservation *t, Rival *rival)
 	cvg_question(t->db, &question);
 	if (question.result != CVG_ASK_HEARD)
 		return;
+
+	/* the rival has ended; or it waits for us; or each holds what the other wants */
 	if (question.word == CVG_VOTE_YES)
 		rival->over_in = question.last_seq;
 	else if (question.word == CVG_VOTE_WAITS)

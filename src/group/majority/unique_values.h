@@ -29,7 +29,7 @@ extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in);
 
 /*
  * Wait up to a second for the latest writes of the reachable nodes.  Returns the number of the
- * cvg_kick() that asked for them.
+ * cvg_kick(), the request for new reports, that asked for them.
  */
 extern uint64 cvg_places_await_news(CvgDb *db);
 

@@ -4,9 +4,10 @@
  *	  This node as a voter: converge.vote().
  *
  * The asker of another node calls converge.vote(), and our own asker calls cvg_vote_here().
- * core/majority/vote.h decides on the requests that concern a voter's durable state.  Three kinds
- * go to any member, and are answered here: to drop a lease, to say whether a bid has ended, and to
- * begin guarding an index.  The manager also has old bids deleted here.
+ * core/majority/vote.h decides on the requests that concern a voter's durable state: its Paxos
+ * promises and accepted values for leases, and the bids that it has recorded.  Three kinds go to
+ * any member, and are answered here: to drop a lease, to say whether a bid has ended, and to begin
+ * guarding an index.  The manager also has old bids deleted here.
  *
  * Terms:
  * - voter: one of the nodes whose majority grants leases and records bids.
@@ -16,6 +17,12 @@
  * - place: the hash of a guarded index and one of its values.
  * - bid: a transaction's request for a place, which the voters record.
  * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - rival: another transaction's bid for the same place.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - origin: a replica id as the author of entries.
+ * - witness: a node that votes, but has no copy of the data.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - report: what a member says about itself, such as which entries it has applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -183,6 +190,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 
 /*
  * Answer a request to stop holding a lease.  It is ignored if it is for another of our replica ids.
+ * req->name is the lease's name after a prefix byte, and req->age carries the lease's number.
  */
 static void
 drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
@@ -195,7 +203,10 @@ drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_REPLICA_ID, out);
 }
 
-/* Tell another node the state of one of our bids that is in its way. */
+/*
+ * Tell another node the state of one of our bids that is in its way.  req->age carries the
+ * timestamp of that bid, and req->list the bid of the node that asks.
+ */
 static void
 answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 {
@@ -225,6 +236,8 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 
 	Assert(IsTransactionState());
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
+
+	/* refuse a second server that runs under the name of a member */
 	cvg_duplicate_check_vote(db, cvg_slice_cstring(req.asker));
 	/* three kinds of requests do not concern the durable state of a voter */
 	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD &&
@@ -241,6 +254,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	{
 		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
 
+		/* we do not vote in the asker's set of voters yet, or it has a former replica id of ours */
 		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_REPLICA_ID)
 			cvg_repair_voters(db);
 	}

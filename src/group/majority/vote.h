@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * vote.h
- *	  This node as a voter.
+ *	  This node as a voter, one of the nodes whose majority grants leases and unique values.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,11 +22,14 @@ extern bool cvg_is_voter(const char *node_name);
  */
 extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 
-/* Encode the request to guard an index. */
+/* Encode the request to guard an index, that is, to enforce its uniqueness across all nodes. */
 extern void cvg_guard_put(const char *table, const char *index, const char *definition,
 						  CvgBuf *out);
 
-/* Forget old bids.  The manager calls this periodically, outside a transaction. */
+/*
+ * Delete old bids, the requests of transactions for values of guarded indexes.  The manager, the
+ * worker that does the housekeeping, calls this periodically, outside a transaction.
+ */
 extern void cvg_bids_tend(CvgDb *db);
 
 #endif							/* CVG_MAJORITY_VOTE_H */

@@ -23,6 +23,11 @@
  * - place: the hash of a guarded index and one of its values.
  * - bid: a transaction's request for a place, which the voters record.
  * - rival: another transaction's bid for the same place.
+ * - guarded index: a unique index that is enforced across all nodes.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - bidder: a transaction that bids, with its slot in shared memory (unique_values.c).
+ * - electorate: a numbered set of voters.  Until one is known, all members are asked.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
@@ -213,7 +218,7 @@ take_up_question(CvgDb *db, CvgQuestion *question)
 	char		name[CVG_MAX_VOTE_NAME + 1];
 	Job		   *job;
 
-	/* jobs with the same name run one at a time */
+	/* jobs with the same name run one at a time; a lease's job has its name after a prefix byte */
 	if (question->name[0] != '\0')
 		snprintf(name, sizeof(name), "%c%s", CVG_VOTE_LEASE, question->name);
 	else if (question->wish == CVG_ASK_RIVAL)
@@ -249,7 +254,7 @@ take_up_question(CvgDb *db, CvgQuestion *question)
 	give_details(job, question);
 	if (find_voters(&job->ask->members, question, &job->ask->wanted))
 	{
-		/* a later incarnation of that node would not know the bid */
+		/* under a later replica id, that node would not know the bid */
 		if (question->wish == CVG_ASK_RIVAL)
 			strlcpy(job->ask->wanted.electors[0].replica_id, question->rival.replica_id,
 					CVG_NAME_LEN);
@@ -431,7 +436,11 @@ give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 	}
 }
 
-/* Answer all bidders of a job: with their rivals if it is done, or else with the problem. */
+/*
+ * Answer all bidders of a job: with their rivals if it is done, or else with the problem.  Voters
+ * delete old bids, and name the transactions (ask->forgotten) that a bidder must have applied in
+ * their place.  If this node lacks some of those, it is "behind", and the bidders have to wait.
+ */
 static void
 answer_bidders(CvgDb *db, Job *job, const char *problem)
 {

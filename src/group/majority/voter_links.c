@@ -11,6 +11,11 @@
  * How long an answer may take follows from how long the last one took, or was waited for in vain.
  * So a voter with a slow network link or a slow disk is slow, but not lost.
  *
+ * Terms:
+ * - voter: one of the nodes whose majority grants leases and globally unique values.
+ * - question: what is wanted from the voters, with the state of the protocol (CvgAsk).  Its
+ *   *targets* are the nodes that it asks.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -170,6 +175,7 @@ connect_link(void *arg)
 	Assert(link->state == LINK_CLOSED || link->state == LINK_CONNECTING);
 	if (link->state == LINK_CLOSED)
 	{
+		/* with converge.exchange off, this node connects to no peer */
 		char	   *conninfo = cvg_exchange ? cvg_peer_conninfo(link->node_name, true) : NULL;
 
 		if (conninfo == NULL)

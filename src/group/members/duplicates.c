@@ -12,6 +12,13 @@
  * Two servers with the same replica id, such as clones of a virtual machine, are told apart by
  * their boot ids (replication/serve/serve.c).
  *
+ * Terms:
+ * - replica id: the name that marks a node's writes.  It is the node's name, with a suffix once the
+ *   node has been restored, promoted or copied.
+ * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
+ * - link: the connection of our receiver, the worker that pulls a peer's changes.
+ * - manager: the background worker of a database that starts the receivers.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -66,7 +73,10 @@ name_of(CvgDb *db, const CvgMemberSlot *member)
 	return name;
 }
 
-/* Update *use from the member and peer slots: is the member connected to us, and are we to it? */
+/*
+ * Update *use from the member and peer slots: is the member connected to us ("served"), and are we
+ * to it ("dialed"), so that our receiver may apply what it sends?
+ */
 static void
 read_connections(CvgDb *db, const CvgMemberSlot *member, int64 now, CvgNameUse *use)
 {
@@ -171,7 +181,7 @@ cvg_duplicate_check_greeting(CvgDb *db, CvgSlice node_name, CvgSlice replica_id)
 	if (!refuse_client(db, node_name, replica_id, true, &refusal))
 		return;
 
-	/* a backend in a long poll notices that its client is gone only when it answers */
+	/* a backend that waits for changes sees its client gone only when it answers, so make it */
 	if (!refusal.duplicate)
 		(void) cvg_kick(db);
 	while (!refusal.duplicate && cvg_boot_clock() < deadline)

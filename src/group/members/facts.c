@@ -14,6 +14,14 @@
  * An error ends the link like any other.  So the time of a request for facts is first noted in
  * shared memory: the next receiver gets on with the changes, and asks again when that is due.
  *
+ * Terms:
+ * - heartbeat: converge.heartbeat_interval, after which an idle peer sends a sign of life.
+ * - entry: one transaction in the change log.
+ * - roster: the table converge.roster, with the state and sequence offset of each node.
+ * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
+ *   somebody acknowledges it.
+ * - group id: the setting that keeps nodes of different groups apart (own_group.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -113,7 +121,10 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	cvg_versions_absorb(db, runs, n);
 }
 
-/* Ask a peer that does not pull from us whether it wants us to dial it (node/peer/inbound.c). */
+/*
+ * Ask a peer that does not pull from us whether it cannot connect, as when we are behind NAT, and
+ * wants us to open its connections for it (node/peer/inbound.c).
+ */
 static void
 ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
@@ -157,8 +168,8 @@ facts_error_context(void *arg)
 }
 
 /*
- * Store a peer's facts in converge.peer_facts, and follow the losses that it has acknowledged.
- * Uses its own transaction.
+ * Store a peer's facts in converge.peer_facts, and take over its acknowledgments of losses.  Uses
+ * its own transaction.
  */
 static void
 store_facts(const char *peer_name, const char *about)
@@ -169,6 +180,8 @@ store_facts(const char *peer_name, const char *about)
 	cvg_sql_begin();
 	cvg_peer_facts_write(peer_name, about);
 	cvg_losses_follow_peer(about);
+
+	/* this commit must not count as activity, or no server would ever seem idle */
 	cvg_commit_is_routine(cvg_db());
 	cvg_sql_end();
 	error_context_stack = callback.previous;
@@ -204,6 +217,8 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
 	about = cvg_slice_string(facts.about);
+
+	/* not if either node is a witness, which votes but has no data */
 	if (cvg_shares_data_with(peer_name))
 		store_facts(peer_name, about);
 	cvg_group_id_agree(about);
@@ -232,6 +247,8 @@ ask_status(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, Timesta
 	set_time(db, &peer->facts_at, now);
 	asked->has_roster = asked->has_roster ||
 		cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+
+	/* a number that stays the same while both servers are idle; 0 if unknown */
 	activity = asked->has_roster ? cvg_roster_exchange(conn, db) : 0;
 	if (!wanted && activity != 0 && activity == asked->activity &&
 		!cvg_has_passed(previous, now, cvg_heartbeat_interval_ms * (int64) UNCHANGED_HEARTBEATS))

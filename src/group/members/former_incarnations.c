@@ -8,7 +8,8 @@
  * may be the same node, restored or promoted, whose former self is gone for good.  Or it may be a
  * copy that somebody started for an experiment while the original is down for an hour.  Nobody can
  * tell which.  So the log keeps for the former self what it would have kept without the copy,
- * within converge.max_hint_age and converge.max_log_size.  If it returns, it is the member again.
+ * within its limits of age and size, converge.max_hint_age and converge.max_log_size.  If it
+ * returns, it is the member again.
  *
  * Only the log is kept.  The stable clock advances without the former self;
  * converge.tombstone_retention protects nodes that return from the past.
@@ -21,6 +22,9 @@
  * - origin: a replica id as the author of entries.
  * - progress: for each origin, the last change log entry that a node has applied.
  * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - replica id: the name that marks a node's writes.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - manager: the background worker that does the housekeeping for this database.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,6 +40,7 @@
 #include "node/shmem/stamps.h"
 #include "utils/timestamp.h"
 
+/* Return a vector clock with values[i] for the origin in slot i; empty if it cannot be built. */
 CvgSlice
 cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *values)
 {
@@ -96,6 +101,10 @@ make_former(CvgDb *db, const char *replica_id, const char *node_name, TimestampT
 	return slot;
 }
 
+/*
+ * Remember the replica id and progress in a member's slot as a former incarnation, because the
+ * member now appears under the id "later".  If that id was a former one, it is so no longer.
+ */
 void
 cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 {
@@ -105,7 +114,10 @@ cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (slot != NULL)
 		memset(slot, 0, sizeof(CvgFormerSlot));
-	/* until a member is reported, its slot has the node's name in place of a replica id */
+	/*
+	 * until a member's first report (generation > 0), its slot has the node's name in place of a
+	 * replica id
+	 */
 	if (cvg_slice_eq(former, later) ||
 		(member->generation <= 0 && cvg_origin_slot_by_name(db, former) == NULL))
 		return;
@@ -113,6 +125,10 @@ cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 	memcpy(slot->progress, member->progress, sizeof(slot->progress));
 }
 
+/*
+ * Return the seq up to which all former incarnations have the entries of the origin in this slot,
+ * or PG_INT64_MAX if none needs them.  Takes CvgDb.lock.
+ */
 int64
 cvg_formers_acknowledged(CvgDb *db, int origin)
 {
@@ -173,6 +189,8 @@ void
 cvg_formers_save(CvgDb *db)
 {
 	static uint64 saved = 0;
+
+	/* the wall clock without forward jumps that are still in doubt */
 	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
 	CvgFormerRow rows[CVG_MAX_FORMERS];
 	uint64		now = 1;

@@ -27,6 +27,9 @@
  * Each node is the authority on its own row of the roster, and gives that row a new timestamp
  * whenever it sends it.
  *
+ * "Changing a key" means giving a replicated table other columns by which its rows are identified.
+ * No node may write to the table meanwhile, so a joining node must not begin to accept writes.
+ *
  * Terms:
  * - roster: the table converge.roster, with the state and sequence offset of each node.
  * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
@@ -34,6 +37,14 @@
  * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  * - forgotten: said of a member that was removed from the group.
  * - witness: a node that votes, but has no copy of the data.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - voter: one of the nodes whose majority grants leases and globally unique values.
+ * - quarantined change: a replicated change that has failed with an error and was set aside, so
+ *   that replication could go on.
+ * - facts: the JSON in which a node describes its tables, settings and peers (facts.c).
+ * - obituary: the record that a member was removed.
+ * - expected member: a configured peer that has never answered.
  *
  *-------------------------------------------------------------------------
  */
@@ -352,6 +363,8 @@ cvg_own_view(CvgDb *db)
 		escape_json(&locations, peer->name);
 		appendStringInfoChar(&locations, ':');
 		escape_json(&locations, location != NULL ? location : "");
+
+		/* the peer has answered the handshake at our last attempt to connect */
 		if (link.greeted)
 			appendStringInfo(&links, "%s\"%s\"", links.len > 0 ? "," : "", peer->name);
 	}

@@ -16,6 +16,12 @@
  * Terms:
  * - report: what a member says about itself, such as its progress; nodes relay reports.
  * - stable clock: the timestamps up to which a node may have removed tombstones.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - entry: one transaction in the change log.
+ * - clocks of a report: for each replica id, how far the member has got with its entries.
+ * - generation: the timestamp of a report, which orders the reports about one member.
+ * - sum: a checksum of the obituaries that a node knows, which is part of its report.
+ * - echoes: for each other member, the latest report of it that a member has received.
  *
  *-------------------------------------------------------------------------
  */
@@ -97,6 +103,7 @@ vacate_slot(CvgDb *db)
 	{
 		const CvgPeerSlot *link = cvg_peer_slot(db, slots[i].node_name);
 
+		/* skip members that were not removed, and those with a connection in either direction */
 		if (cvg_member_votes(&slots[i]) || slots[i].server_pid != 0 ||
 			(link != NULL && link->admitted))
 			continue;
@@ -123,7 +130,7 @@ occupy_slot(CvgDb *db, CvgMemberSlot *slot, CvgSlice node_name)
 	slot->in_use = true;
 	slot->expected = obituary == NULL;
 	cvg_id_copy(slot->node_name, node_name);
-	/* a guess, which is right for the first incarnation of a node */
+	/* a guess: a node's first replica id is its name */
 	cvg_id_copy(slot->replica_id, node_name);
 	if (obituary != NULL)
 	{

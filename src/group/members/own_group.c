@@ -12,6 +12,10 @@
  * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
  * They do not wait for that lock; the next facts bring another chance.
  *
+ * Terms:
+ * - receiver: the background worker that pulls changes from one peer.
+ * - witness: a node that votes, but has no copy of the data.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -95,6 +99,8 @@ update_id(const char *theirs, bool may_propose)
 	id = cvg_db_setting("converge.group_id");
 	if (id != NULL)
 		SetConfigOption("converge.group_id", id, PGC_SUSET, PGC_S_DATABASE);
+
+	/* shared memory has to know whether the id is final */
 	if (db != NULL)
 		cvg_versions_note_id(db);
 }

@@ -12,6 +12,9 @@
  * *location* is the part of a connection string that names the server and the database, without the
  * login.
  *
+ * converge.peers lists the nodes that this node connects to, as name=connection string.
+ * converge.accept_peers lists the hosts that may be added to it at the request of another node.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

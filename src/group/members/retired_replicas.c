@@ -16,6 +16,14 @@
  * - progress: for each origin, the last change log entry that a node has applied.
  * - report: what a member says about itself, such as its progress; nodes relay reports.
  * - kick: a numbered request that members send a new report at once (cvg_kick()).
+ * - replica id: the name that marks a node's writes.  An *incarnation* is a node's time under one.
+ * - origin: a replica id as the author of entries.
+ * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - greeting: the call of converge.hello() with which a node introduces itself to a peer.
+ * - partial report: one from which a relaying node has left out origins that it does not know.
+ * - forgotten member: one that was removed.  It is *settled* once all other members know that, and
+ *   this node has all that they have from it.
+ * - manager: the background worker of a database that starts the receivers.
  *
  *-------------------------------------------------------------------------
  */
@@ -68,6 +76,7 @@ cvg_incarnation_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 	CvgMember  *members;
 	CvgSlice	progress;
 
+	/* a member may come back under a former id, and we need all that the reports have named */
 	if (cvg_is_former_id(db, replica_id) || !cvg_covers_members(db, kick) ||
 		may_be_new(db, id, kick))
 		return false;

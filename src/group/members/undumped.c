@@ -3,15 +3,16 @@
  * undumped.c
  *	  What a full dump has, and a dump of the schema by the peers' role lacks.
  *
- * join_group() copies the schema with pg_dump, as the role of the peers.  It then sends the
- * membership request "undumped" to the member (setup/schema_dump.c), and this file has both sides.
+ * join_group() copies the schema with pg_dump, as the role that peers log in as, which can read no
+ * table.  It then sends the membership request "undumped" to the member (setup/schema_dump.c), and
+ * this file has both sides.
  *
  * Extensions mark tables whose rows belong in a dump: projections in PostGIS, partition sets in
  * pg_partman.  These are not replicated, but a new node gets their rows once.  Values travel as
  * text and by column name, because it may have another version of the extension.
  *
  * Secrets and jobs stay with the member, which only names them.  The views in undumped.sql decide
- * what is sent.  Afterwards, check() compares digests.
+ * what is sent.  Afterwards, converge.check() compares digests of these tables between the nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -131,8 +132,8 @@ typedef struct ExtensionTable
 } ExtensionTable;
 
 /*
- * Insert the rows of a Table, as its owner.  Tables come in any order, so foreign keys are not
- * checked.
+ * Insert the rows of an ExtensionTable, as its owner.  Tables come in any order, so foreign keys
+ * are not checked.
  */
 static void
 insert_rows(void *arg)

@@ -8,7 +8,11 @@
  * of consistency counts it.  They link to it as to any peer, which brings it their reports.  It
  * passes none of those on, since it keeps only part of their clocks.
  *
- * Its own receivers only greet their peers, ask for facts, and keep the connection alive.
+ * Its own receivers only make the handshake with their peers, ask them to describe themselves
+ * (facts.c), and keep the connection alive.
+ *
+ * Its use is to give a group with two sites a third vote, for the majorities that grant leases and
+ * globally unique values.
  *
  * Terms:
  * - entry: one transaction in the change log; its seq is its number in the log of its origin.
@@ -16,6 +20,9 @@
  * - report: what a member says about itself, such as its progress; nodes relay reports.
  * - receiver: the background worker that pulls changes from one peer.
  * - horizon: a timestamp up to which all writes of a node are in committed entries.
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - clock: a timestamp, or a seq, for each origin.
+ * - heartbeat: converge.heartbeat_interval, the time between two signs of life.
  *
  *-------------------------------------------------------------------------
  */

@@ -23,6 +23,9 @@
  * - row state: the metadata that records which writes a row contains.
  * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
  * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - identity: the node's name and the replica id that marks its writes.
+ * - resync: catching up by merging a peer's rows, when no log has the missing transactions.
+ * - unlogged rows: here, existing rows that are left out of the change log.  This is not about WAL.
  *
  *-------------------------------------------------------------------------
  */
@@ -256,6 +259,7 @@ check_range(CvgNewNode *node, int id_shares)
 static void
 check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 {
+	/* unlisted: not in converge.roster, so manually configured or no node at all */
 	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_has_members())
 		cvg_obstacle(node, "This database is or was node \"%s\" of a group.",
 					 cvg_node_name);
@@ -426,6 +430,8 @@ replicate_part(List *tables)
 			unlogged = lappend_oid(unlogged, table->relid);
 	}
 	cvg_report_obstacles(relids, NULL, CVG_STATES_OUTSIDE);
+
+	/* the earlier names and columns that peers, if there are any, know of these tables */
 	pasts = cvg_past_ask(relids);
 	cvg_leave_rows_unlogged(unlogged);
 	foreach_oid(relid, relids)
@@ -600,7 +606,10 @@ take_name(void)
 	}
 }
 
-/* Make the node one that others can join.  Returns the names of the schemas. */
+/*
+ * Make the node one that others can join, and store the defaults of a group, such as keeping row
+ * states outside their tables.  Returns the names of the schemas.
+ */
 static char *
 open_group(const char *args, bool all_schemas)
 {

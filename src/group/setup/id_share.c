@@ -11,6 +11,8 @@
  * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
  * - contact: another node that this node can send membership requests to (CvgContact).
  * - roster: the table converge.roster, with the state and sequence offset of each node.
+ * - gossip: the membership request in which two nodes exchange their rosters.
+ * - holder: what is known of one node's share (CvgShareHolder).
  *
  *-------------------------------------------------------------------------
  */
@@ -192,6 +194,8 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 		if (number == 0)
 			break;
 		*survey = read_answers(db, contacts);
+
+		/* safe: all members have answered, or the one that must grant this number to anybody */
 		if (granted && survey->n > 0 &&
 			cvg_share_is_safe(survey->holders, survey->n, usable, number))
 			return number;
@@ -407,6 +411,8 @@ CVG_FUNCTION(set_id_share_range)
 		number = share_in_range(db, own, range);
 	}
 	cvg_share_range_store(range);
+
+	/* have the new range and share recorded in converge.sequence_marks */
 	cvg_mark_range();
 	if (number != own.number)
 		(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", number, own.total);

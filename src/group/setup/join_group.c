@@ -27,6 +27,10 @@
  * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
  * - witness: a node that votes, but has no copy of the data.
  * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
+ * - receiver: the background worker that pulls changes from one peer.
+ * - gossip: the membership request in which two nodes exchange what they know of the members.
+ * - voter: one of the nodes whose majority grants leases and globally unique values.
+ * - unlisted: the state of a database that is manually configured, or no node at all.
  *
  *-------------------------------------------------------------------------
  */
@@ -67,9 +71,7 @@
 #define LINKS_MS		30000	/* for the first answers of all peers */
 #define VOTER_TRIES		3
 
-/*
- * While migrations change the member's schema: how often we try to dump it, and to copy the rows.
- */
+/* While migrations change the member's schema: how often to try the dump, and the copy of rows. */
 #define QUIET_DUMP_TRIES	2	/* in the hope that nothing changes meanwhile */
 #define DUMP_TRIES			20
 #define SCHEMA_TRIES		5
@@ -412,7 +414,7 @@ copy_schema(Newcomer *j, bool has_changed)
 		if (error != NULL || (!was_quiet && !dump.lists_commands))
 			continue;
 
-		/* an empty version records the schema as moving */
+		/* an empty version records that the schema keeps changing */
 		load_dump(j, dump.script, !dump.lists_commands ? j->group :
 				  cvg_trusted_text("SELECT jsonb_build_object('schema_version', '',"
 								   " 'commands', $1::jsonb)", "s", dump.commands));
@@ -538,7 +540,8 @@ start_copy(Newcomer *j, bool has_failed)
 
 /*
  * Can a migration be the reason why the copy has failed?  That is so if the member's schema has
- * changed, or if its snapshot lacked a command of our dump, which it may have got back by now.
+ * changed, or if its snapshot lacked a DDL command of our dump.  A member loses commands when it is
+ * restored from a backup, and may have got them back from its peers by now.
  */
 static bool
 schema_has_changed(Newcomer *j)
@@ -645,7 +648,8 @@ refresh_views(const Newcomer *j)
 
 /*
  * Advance the sequences and record the node as active, so that it accepts writes.  First wait while
- * another node is changing a key and has asked us to hold back.
+ * another node has asked us to hold back, because it is changing the key that identifies the rows
+ * of a table: no node may write under the old key meanwhile.
  */
 static void
 become_active(const Newcomer *j)
@@ -725,7 +729,7 @@ links_are_tried(CvgDb *db, List *contacts)
 
 /*
  * Wait up to LINKS_MS until our receivers have tried each contact.  A node accepts our gossip only
- * after we have greeted it.
+ * after their handshake with it.
  */
 static void
 await_links(const Newcomer *j, List *contacts)
@@ -735,9 +739,7 @@ await_links(const Newcomer *j, List *contacts)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 }
 
-/*
- * Send our state and address to the members, and warn of each that will not connect to this node.
- */
+/* Send our state and address to the members, and warn of each that will not connect to us. */
 static void
 tell_members(Newcomer *j, List *contacts)
 {
@@ -765,9 +767,7 @@ tell_members(Newcomer *j, List *contacts)
 	}
 }
 
-/*
- * Warn of what will not work on the new node: properties that were not copied, DDL, and unique ids.
- */
+/* Warn of what will not work here: properties that were not copied, DDL, and unique ids. */
 static void
 warn_of_limits(const Newcomer *j)
 {

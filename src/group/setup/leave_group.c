@@ -17,6 +17,12 @@
  * - origin: a replica id as the author of entries.
  * - receiver: the background worker that pulls changes from one peer.
  * - contact: another node that this node can send membership requests to (CvgContact).
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - manager: the background worker of a database that starts the receivers.
+ * - gossip: the periodic exchange of what nodes know about the members.
+ * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
+ *   somebody acknowledges it.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */
@@ -142,6 +148,8 @@ await_copies(CvgDb *db, int64 limit_ms)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	initStringInfo(&lagging);
+
+	/* have the members say at once how far they are */
 	(void) cvg_kick(db);
 	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
 	{
@@ -174,7 +182,7 @@ hand_over(CvgDb *db, List *contacts)
 	{
 		(void) await_copies(db, PG_INT64_MAX);
 
-		/* our last changes may be quarantined by now, or another node may be leaving, too */
+		/* a member may have set our last changes aside after an error, or be leaving, too */
 		cvg_step_begin();
 		cvg_check_may_leave(db, contacts);
 		cvg_step_commit();

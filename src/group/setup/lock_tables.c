@@ -8,7 +8,7 @@
  * once, so that we give way before a transaction of the application would be aborted.  Then we give
  * up all locks, wait for the transactions that were in the way, and start again with their table.
  * If that keeps failing, we wait longer, so that the call ends even beside long transactions that
- * overlap.
+ * overlap.  setup.h describes the exported functions.
  *
  *-------------------------------------------------------------------------
  */

@@ -11,7 +11,12 @@
  * Terms:
  * - contact: another node that this node can send membership requests to (CvgContact).
  * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - voter: one of the nodes whose majority grants leases and records bids.
+ * - voter: one of the nodes whose majority grants leases and globally unique values.
+ * - witness: a node that votes, but has no copy of the data.
+ * - quarantined change: a replicated change that has failed with an error and was set aside, so
+ *   that replication could go on.
+ * - link: a node's connection to a peer, over which it gets changes, including those of third
+ *   nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -97,7 +102,7 @@ reach_members(CvgDb *db, List *contacts)
 }
 
 /*
- * Raise an error if a member has quarantined changes.  Its progress covers those, but their rows
+ * Raise an error if a member has quarantined changes.  It counts those as applied, but their rows
  * may exist only here.
  */
 static void

@@ -7,6 +7,12 @@
  * *obstacle*, and all obstacles are reported in one error.  setup.h describes the exported
  * functions.
  *
+ * Terms:
+ * - converge.accept_peers: the hosts that other nodes may have added to our list of peers.
+ * - converge.exchange: the setting that lets this node replicate with its peers at all.
+ * - inbound address: "inbound user=...", for a node that accepts no connections, and connects to
+ *   its peers instead.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -96,6 +102,8 @@ cvg_address_problem(const char *conninfo)
 
 	if (conninfo == NULL || conninfo[strspn(conninfo, " \t\r\n")] == '\0')
 		return "is empty.";
+
+	/* a character that only looks like a space or a quote, as after pasting from a document */
 	lookalike = cvg_find_lookalike(conninfo, &offset);
 	if (lookalike != NULL)
 		return psprintf("has %s at byte %zu.", lookalike, offset + 1);

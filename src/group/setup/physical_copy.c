@@ -25,6 +25,11 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - report: what a member says about itself, such as its progress; nodes relay reports.
  * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
+ * - identity: a node's name and replica id.
+ * - entry: one transaction in the change log; its seq is its number in the log of its origin.
+ * - partial report: one from which a relaying node has left out origins that it does not know.
+ * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  *
  *-------------------------------------------------------------------------
  */
@@ -54,8 +59,8 @@
 #define RENAME_MS	60000		/* for the manager to take the new name */
 
 /*
- * Was this database's first identity that of another node?  The first origin of a copy is the
- * original's.
+ * Was this database's first identity that of another node?  Origins are numbered as a database
+ * meets them, so origin 1 of a copy is the original's.
  */
 static bool
 began_under_other_name(void)
@@ -81,6 +86,8 @@ cvg_joins_as_copy(const char *name)
 		return false;
 	if (state == CVG_NODE_JOINING)
 		return strcmp(cvg_node_name, name) == 0 && began_under_other_name();
+
+	/* an unlisted node is one that was configured manually */
 	return strcmp(cvg_node_name, name) != 0 &&
 		(state == CVG_NODE_ACTIVE || (state == CVG_NODE_UNLISTED && cvg_has_members()));
 }

@@ -196,6 +196,7 @@ relay_messages(Run *run, FunctionCallInfo fcinfo, bool *done)
 			return error;
 		if (result == SHM_MQ_WOULD_BLOCK)
 		{
+			/* the snapshot of our statement must hold back nothing while we wait */
 			cvg_snapshot_give_back(fcinfo);
 			if (!cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC))
 				check_deadlock(run);
@@ -230,6 +231,8 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("must be superuser to call converge.%s()", run.function)));
 	PreventCommandDuringRecovery(psprintf("converge.%s()", run.function));
+
+	/* join() may run in a block; it starts a worker only if its transaction has written nothing */
 	if (task != CVG_TASK_ID_SHARE && in_transaction_block())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
@@ -243,6 +246,8 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 	PG_END_ENSURE_ERROR_CLEANUP(cancel_worker, PointerGetDatum(&run));
 	dsm_detach(run.segment);
 	(void) WaitForBackgroundWorkerShutdown(run.worker);
+
+	/* see what the worker has committed: rows, catalogs and settings of the database */
 	cvg_snapshot_renew(fcinfo);
 	AcceptInvalidationMessages();
 	cvg_db_settings_follow();

@@ -15,6 +15,12 @@
  * Then we export a snapshot there, list the replicated commands that it includes, and have pg_dump
  * use it.  The joining node later runs the commands that are not in that list.
  *
+ * Terms:
+ * - peers' role: the role as which other nodes log in to a member.
+ * - replicated command: a DDL statement that all nodes run, which travels as a row of
+ *   converge.commands.
+ * - migration: a transaction that changes the schema.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,13 +3,15 @@
  * sessions.c
  *	  What forming a group means for ordinary sessions: our steps in the hooks (src/steps.c).
  *
- * - They pick up the settings that create_group() and its like have stored
- *   (node/catalog/db_settings.c).
+ * - They pick up, without reconnecting, the settings of the database that create_group() and its
+ *   like have stored (node/catalog/db_settings.c).
  * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
  *   writes.  We refuse them here.
- * - The role of the peers may lock any table in ACCESS SHARE mode.  That is all that pg_dump needs
- *   for the schema, and it does not let the role read anything.
- * - A session that restores the schema of a node without its data is noticed (schema_dump.c).
+ * - The role as which peers log in may lock any table in ACCESS SHARE mode.  That is all that
+ *   pg_dump needs for the schema, and it does not let the role read anything.
+ * - A session that restores the schema of a node without its data is noticed, because that schema
+ *   may already include replicated DDL commands that are still to arrive
+ *   (node/catalog/dumped_schema.c).
  *
  *-------------------------------------------------------------------------
  */

@@ -4,6 +4,10 @@
  *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager
  *	  and a receiver do the work (group/copy/join.c).
  *
+ * A join replaces the replicated rows of this node with those of a peer.  It has three phases:
+ * *fencing* waits for writers and receivers to end, *copying* gets the rows, and *catching up*
+ * applies what the other members have written meanwhile.
+ *
  * Terms:
  * - manager: the background worker of a database that starts the receivers.
  * - receiver: the background worker that pulls changes from one peer.
@@ -114,7 +118,7 @@ await_state(CvgDb *db, CvgJoinState state, FunctionCallInfo fcinfo)
 	CvgJoin		now;
 
 	if (cvg_join_get(db).faults > 0)
-		cvg_join_keep_rows(db); /* their cause may be gone */
+		cvg_join_keep_rows(db); /* resets the faults, whose cause may be gone */
 	ConditionVariablePrepareToSleep(&db->changed);
 	while ((now = cvg_join_get(db)).state != CVG_JOIN_NONE && now.state != state)
 	{
@@ -241,6 +245,8 @@ CVG_FUNCTION(join)
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("cannot join in a transaction that has modified replicated tables")));
+
+	/* a witness, which only votes, and a node that has left get the error for a write */
 	if (cvg_own_state() == CVG_NODE_WITNESS || cvg_own_state() == CVG_NODE_LEFT)
 		cvg_check_takes_writes(db);
 	conninfo = cvg_peer_conninfo(peer, false);

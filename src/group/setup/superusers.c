@@ -3,10 +3,10 @@
  * superusers.c
  *	  Databases in which a superuser owns the application's objects.
  *
- * There, only a superuser can migrate, and other nodes do not run such commands without their
- * consent (schema/run/rights.c).  create_group() and join_group() point that out, and set_owner()
- * is the way that needs no consent: REASSIGN OWNED refuses the bootstrap superuser, and is for all
- * databases.
+ * There, only a superuser can change the schema, and other nodes do not run such replicated
+ * commands without their consent, converge.accept_superuser_ddl (schema/run/rights.c).
+ * create_group() and join_group() point that out, and set_owner() is the way that needs no consent:
+ * REASSIGN OWNED refuses the bootstrap superuser, and is for all databases.
  *
  *-------------------------------------------------------------------------
  */

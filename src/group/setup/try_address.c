@@ -8,6 +8,11 @@
  * may still be right: its node is not up yet, or only other hosts can use it.  So that is a
  * warning, unless the address would replace one that works.
  *
+ * Terms:
+ * - inbound address: "inbound user=...", for a node that accepts no connections, and connects to
+ *   its peers instead, as that role.
+ * - link: this node's connection for replicating from a peer.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -157,7 +162,7 @@ cvg_try_peer_address(const char *name, const char *conninfo)
 	int			level = WARNING;
 
 	if (!cvg_exchange)
-		return;					/* this may be a copy, which the peers must not hear from */
+		return;					/* converge.exchange is off, as on a copy of a node */
 	if (cvg_conninfo_inbound_role(conninfo, role))
 		problem = inbound_problem(role);
 	else

@@ -115,8 +115,8 @@ cvg_command_runner_tend(CvgDb *db)
 	}
 
 	/*
-	 * Whoever adds a pending command also increments the count of orders to the manager.  So an
-	 * idle node need not read the table.
+	 * Whoever adds a pending command also increments a counter in shared memory, that of the orders
+	 * to the manager.  So an idle node need not read the table.
 	 */
 	if (worker != NULL || (!any && orders == orders_seen))
 		return;
@@ -285,8 +285,8 @@ adopt_settings(void)
 }
 
 /*
- * Run a Statement, with the restrictions of cvg_define_for_owner() unless the current role is a
- * superuser.
+ * Run a Statement.  Unless the current role is a superuser, cvg_define_for_owner() sees to it that
+ * the functions which the server evaluates meanwhile run as that role.
  */
 static void
 run_for_current_role(void *statement)
@@ -299,13 +299,16 @@ run_for_current_role(void *statement)
 
 /*
  * Run another node's command, which commits as it goes, as the given role.  The command is not sent
- * to other nodes again.  Returns in an open transaction, as the session's role.
+ * to other nodes again, and the objects that it creates get the names that they have on the node
+ * that issued it.  Returns in an open transaction, as the session's role.
  */
 static void
 run_as(Oid role, Statement *s)
 {
 	Assert(IsTransactionState());
 	is_first_transaction = true;
+
+	/* what the command writes stays out of the change log, since every node runs it */
 	cvg_suspend_in_transaction(CVG_CAPTURE, true);
 	SetUserIdAndSecContext(role, SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
 	(void) cvg_set_transaction_time(cvg_command_time(&command, s->stmt));

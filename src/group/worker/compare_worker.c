@@ -7,12 +7,19 @@
  * else a random one.  A new table waits a whole interval.  Where the row clocks show which node has
  * the correct version, the rows are checked again and repaired in batches; the other differences
  * stay in converge.differences.  The worker also does *read repair*: it compares a sample of the
- * rows that converge.store_get() has read, which sessions put into a queue in shared memory.
+ * rows that converge.store_get(), the lookup of our key-value stores, has read, which sessions put
+ * into a queue in shared memory.
  *
  * The manager, the background worker that does the housekeeping for this database, starts this
  * worker when there is work, and the worker exits when none is left.  After each table it sleeps
  * nineteen times as long as it and the peer have worked, and it yields to DDL that waits for the
  * table.
+ *
+ * Terms:
+ * - row clock: the vector clock of a row: for each node, the timestamp of its latest write to the
+ *   row.  If one version's clock includes all writes of the other, that version is the correct one.
+ * - witness: a node that votes, but has no copy of the data.
+ * - join: the initial copy of a peer's rows to this node.
  *
  *-------------------------------------------------------------------------
  */
@@ -78,6 +85,7 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
 		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
 
+		/* an older release does not ignore a resent delete that it has already forgotten */
 		if (!peer->in_use || peer->state != CVG_PEER_STREAMING ||
 			member == NULL || member->witness || member->release < CVG_RELEASE_AGAIN)
 			continue;

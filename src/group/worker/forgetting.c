@@ -31,6 +31,10 @@
  *   command.
  * - void step: a step of which nothing is left, such as the creation of a table that was dropped.
  * - history: a node's list of the names and columns that a table has had.
+ * - origin: a node, under one replica id, as the author of writes.
+ * - converge.max_hint_age: how long a node keeps transactions for a member that is away.
+ * - number of a table: tells apart the tables that have had the same name.
+ * - pending command: one that waits to be run in the background.
  *
  *-------------------------------------------------------------------------
  */
@@ -412,13 +416,15 @@ trim_results(CvgDb *db, CvgStamp until)
 
 /*
  * May this node run a round?  It must be an active member that is neither joining nor leaving, and
- * have no changes that wait for a retry.  All members must run a release that knows the protocol.
+ * have no replicated changes that were set aside after an error.  All members must run a release
+ * that knows the protocol.
  */
 static bool
 takes_part(CvgDb *db)
 {
 	CvgNodeState state = cvg_own_state();
 
+	/* an unlisted node is a member that was configured manually */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) && !cvg_standing(db)->leaving &&
 		cvg_join_state(db) == CVG_JOIN_NONE && cvg_all_run(db, CVG_RELEASE_FORGETTING, NULL) &&
 		!cvg_change_quarantine_any(db);
