@@ -13,6 +13,8 @@
  * - origin: a replica id as the author of transactions; within a node it has a small number.
  * - member: another node of the group.  Its *report* says how far it has applied each log.
  * - CvgDb: the shared memory of one database.
+ * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
+ * - peer: a member that is connected to this node directly, and requests entries from it.
  *
  *-------------------------------------------------------------------------
  */

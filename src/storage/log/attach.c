@@ -90,6 +90,8 @@ wait_until_ready(CvgDb *db)
 		db = cvg_db_acquire(MyDatabaseId);
 		left = cvg_left_ms(deadline, GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
 	}
+
+	/* the node needs a new replica id, but a database can store only so many */
 	if (!cvg_db_is_current(db) && cvg_db_past_unlocked(db)->out_of_ids)
 		cvg_report_out_of_ids();
 	if (!cvg_db_is_current(db))
@@ -112,6 +114,8 @@ cvg_db(void)
 				 errmsg("converge.node_name is not set"),
 				 errhint("Make this database a node with converge.create_group() or "
 						 "converge.join_group().")));
+
+	/* pg_dump --create copies the setting, and the copy must not pose as that node */
 	if (cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -183,6 +183,8 @@ cvg_batch_open(CvgBatchReader *reader, Relation rel, HeapTuple tuple)
 	reader->entry.seq = cvg_log_number(rel, tuple, CVG_LOG_SEQ);
 	reader->entry.prev_seq = cvg_log_number(rel, tuple, CVG_LOG_PREV_SEQ);
 	reader->entry.stamp = cvg_log_number(rel, tuple, CVG_LOG_STAMP);
+
+	/* a positive "spill" is the number under which the parts are stored, with a negative seq */
 	reader->entry.spill_key = spill != 0 ? -spill : reader->entry.seq;
 }
 

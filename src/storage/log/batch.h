@@ -15,6 +15,9 @@
  * - batch: several entries of one origin that share a row of the log.
  * - part: a section of a large ("spilled") entry, stored in a row of its own.
  * - sealed: ending in a checksum.
+ * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
+ * - apply: the code that writes the changes of other nodes to the tables here.
+ * - segment: one of the eight sections of the log, which are filled in turn.
  *
  *-------------------------------------------------------------------------
  */

@@ -169,6 +169,7 @@ cvg_reach_check(CvgDb *db)
 	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
 	int			nvoters;
 
+	/* cvg_write_level is converge.write_consistency; this node alone satisfies "any" and "one" */
 	if (likely(cvg_write_level <= CVG_LEVEL_ONE))
 		return;
 
@@ -473,7 +474,10 @@ await_members(CvgDb *db)
 		return;
 	start = GetCurrentTimestamp();
 
-	/* advertise the wait, so that cvg_reach_wake() wakes us and senders stop batching */
+	/*
+	 * advertise the wait in this backend's shared slot, so that cvg_reach_wake() wakes us and
+	 * senders stop batching
+	 */
 	slot = cvg_my_inflight();
 	slot->wait_db = db - cvg_shared->db;
 	slot->wait_latch = MyLatch;

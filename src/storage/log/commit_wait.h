@@ -10,13 +10,17 @@
  * Terms:
  * - level: a consistency level such as "one", "quorum" or "all" (core/members/quorum.h).
  *   "adaptive" means "quorum" while that works, and "one" otherwise.
- * - voter: this node, or a member that counts for a level.
+ * - voter: this node, or a member that counts for a level: one that was not removed, and is no
+ *   *witness*, a node without data.
  * - put: a write to a key-value store (api/replicate/store.c).  Its level counts only the *owners*
- *   of its key, which are chosen by a ring of consistent hashing.
+ *   of its key, a few nodes chosen by consistent hashing, so that reads know whom to ask.
  * - entry: one committed transaction in the change log.
  * - seq: the number of a transaction in the change log of the node that wrote it.
  * - origin: a replica id as the author of transactions; within a node it has a small number.
  * - member: another node of the group.  Its *report* says how far it has applied each log.
+ * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
+ * - sender: a backend that sends our entries to another node.
+ * - CvgDb: the shared memory of one database.
  *
  *-------------------------------------------------------------------------
  */
@@ -117,10 +121,10 @@ extern void cvg_reach_wake(CvgDb *db, int64 progress);
 typedef bool (*CvgHasFn) (CvgDb *db, const CvgMemberSlot *member, const void *arg);
 
 /*
- * Fill in voters[] with this node, followed by all members that were not removed, and return their
- * number, which is at most CVG_MAX_MEMBERS + 1.  The flag "has" is true for this node; for a member
- * it is the result of has(), or false if that is NULL.  If "members" is given, members[i] is set to
- * the slot of voters[i], or NULL for this node.  The caller holds CvgDb.lock.
+ * Fill in voters[] with this node, followed by all members that count, and return their number,
+ * which is at most CVG_MAX_MEMBERS + 1.  The flag "has" is true for this node; for a member it is
+ * the result of has(), or false if that is NULL.  If "members" is given, members[i] is set to the
+ * slot of voters[i], or NULL for this node.  The caller holds CvgDb.lock.
  */
 extern int	cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 					   const CvgMemberSlot **members);

@@ -108,6 +108,11 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 		if (o->id == node->origin ||
 			!cvg_is_incarnation(id_of(o), cvg_slice_cstring(cvg_node_name)))
 			continue;
+
+		/*
+		 * known_until is its latest timestamp in an entry, in its horizon, or in the stable clock,
+		 * up to which tombstones are removed
+		 */
 		question.former = (CvgFormerSelf) {
 			.replica_id = id_of(o),
 			.seq = Max(o->seq, o->floor),
@@ -175,6 +180,10 @@ move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 	CvgEntryHeader header = cvg_log_header(row, past->replica_id);
 	CvgBuf		body = cvg_new_buf();
 
+	/*
+	 * re-encode the body with a new checksum.  It names its former seq, so that a peer that has
+	 * applied it skips it; unless we have lost entries, and the seq means another one there
+	 */
 	if (cvg_sealed_body_move(&header, row->body, cvg_slice_cstring(past->later_id),
 							 past->claimed_seq == 0, kept, &body) != CVG_OK)
 		ereport(ERROR,
@@ -349,6 +358,8 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 	table_close(rel, NoLock);
 	UnregisterSnapshot(before);
 	MemoryContextDelete(one);
+
+	/* record up to which seq entries have moved; if we have lost some, that is any seq */
 	cvg_origin_note_moved(past->origin, cvg_past_brought(last, past->claimed_seq != 0));
 }
 

@@ -4,12 +4,14 @@
  *	  Finding the nodes that own a key of a key-value store.
  *
  * A write to a store (api/replicate/store.c) waits only for a few nodes, the *owners* of its key.
- * They are chosen by consistent hashing, on a *ring* of all nodes (core/members/ring.h).
- * commit_wait.h declares the functions.
+ * All nodes still keep all rows, but a read then knows which few to ask.  Owners are chosen by
+ * consistent hashing, on a *ring* of the nodes (core/members/ring.h), so that all nodes choose the
+ * same ones, and a new node changes the owners of only some keys.  commit_wait.h declares the
+ * functions.
  *
- * The ring is built from this node, from all other nodes (*members*) that were not removed,
- * reachable or not, and from the datacenters and racks in converge.topology.  A backend caches the
- * ring until the members or that setting change.
+ * The ring is built from this node, from all other nodes (*members*) that store data and were not
+ * removed, reachable or not, and from the datacenters and racks in converge.topology.  A backend
+ * caches the ring until the members or that setting change.
  *
  *-------------------------------------------------------------------------
  */
@@ -57,6 +59,7 @@ add_node(int i, const char *name, int member)
 	}
 }
 
+/* Return the ring of the currently known nodes.  It is valid until the next call. */
 const CvgRing *
 cvg_ring(CvgDb *db)
 {
@@ -86,6 +89,10 @@ cvg_ring(CvgDb *db)
 	return &known->ring;
 }
 
+/*
+ * Fill in *owners with up to "copies" owners of a key, in order of preference.  Each is an index in
+ * the shared table of members, or CVG_SELF for this node.
+ */
 void
 cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners)
 {

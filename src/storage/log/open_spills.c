@@ -82,6 +82,8 @@ cvg_open_spill_publish(CvgDb *db, const char *path, int64 nparts)
 		slot->spill.nparts = nparts;
 	}
 	LWLockRelease(&db->lock);
+
+	/* wake the backends that send our changes to other nodes */
 	ConditionVariableBroadcast(&db->news);
 }
 

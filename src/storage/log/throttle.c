@@ -17,6 +17,8 @@
  * - seq: the number of a transaction in the change log of the node that wrote it.
  * - origin: a replica id as the author of transactions; within a node it has a small number.
  * - lag: roughly, the age of the oldest of our transactions that a member has not applied.
+ * - replica id: the name under which a node writes; a restored or promoted node gets a new one.
+ * - progress: for each origin, the last seq that a member has applied.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,6 +62,7 @@ static int64 owed_us = 0;		/* pauses add up until they are worth a sleep */
 static CvgLagRoute
 route_of(const CvgMemberSlot *member)
 {
+	/* server_pid is our backend that serves the member; pulled_at is its last direct request */
 	if (!cvg_reported_lately(member->received_at))
 		return CVG_LAG_UNREACHABLE;
 	if (member->server_pid != 0)
@@ -90,7 +93,7 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 		memset(control->paces, 0, sizeof(control->paces));
 	}
 
-	/* find the last seq that all members have; older samples are no longer needed */
+	/* find the last seq that all members with data have; older samples are no longer needed */
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		if (cvg_member_counts(&cvg_db_members(db)->slots[i]))

@@ -264,7 +264,7 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 		Datum		result;
 
 		if (view->values[i].len == 0)
-			continue;			/* not known: the peer had forgotten it */
+			continue;			/* the state has this write, but not its value */
 		theirs = get_version(rel, view->values[i], keys);
 		if (mine != NULL)
 		{

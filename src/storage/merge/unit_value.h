@@ -15,6 +15,10 @@
  * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
  * - cell: the values of one unit in a row state, each with the write that it came from.
  * - leaf: a value in a JSON document that is merged as a whole, with its path.
+ * - codec: converts a column's values to and from the bytes that are sent between nodes.
+ * - CvgRel: a backend's cached data on a replicated table.  The columns of unit u are its members[]
+ *   from first_member[u] up to first_member[u + 1].
+ * - kind: whether an encoded value is null, text, or in the binary send format.
  *
  *-------------------------------------------------------------------------
  */

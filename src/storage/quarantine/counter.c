@@ -41,24 +41,28 @@ counter_of(CvgDb *db)
 	return cvg_db_area(&cvg_quarantine_area, db);
 }
 
+/* Change the version.  Call this after inserting a quarantined row, and before the commit. */
 void
 cvg_quarantine_version_bump(CvgDb *db)
 {
 	pg_atomic_fetch_add_u64(&counter_of(db)->added, 1);
 }
 
+/* Return the current version, which is never 0. */
 uint64
 cvg_quarantine_version(CvgDb *db)
 {
 	return pg_atomic_read_u64(&counter_of(db)->added);
 }
 
+/* Has the manager found no quarantined rows with this version? */
 bool
 cvg_quarantine_was_empty(CvgDb *db, uint64 version)
 {
 	return version == pg_atomic_read_u64(&counter_of(db)->none_at);
 }
 
+/* Record that the manager has found no quarantined rows after it read this version. */
 void
 cvg_quarantine_found_empty(CvgDb *db, uint64 version)
 {

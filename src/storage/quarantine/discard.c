@@ -12,11 +12,15 @@
  * Some tables get quarantined rows routinely.  A table that applications fill on demand, such as a
  * list of tags, often gets two rows for one thing; and late rows for a partition that was dropped
  * for its age would wait for ever.  The owner can set a rule for such a table, and the manager then
- * calls converge.unite() or converge.discard() as the owner.
+ * calls converge.unite(), which merges a duplicate with the visible row, or converge.discard() as
+ * the owner.
  *
  * Terms:
  * - image: all values of a row, in bytes that every node can read.
  * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
+ * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */
@@ -81,6 +85,8 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 
 	/* the timestamp is not used, but a transaction must take one before it logs a change */
 	(void) cvg_xactlog_stamp(db);
+
+	/* tell inserts, which may have cached that there is none, that a tombstone is coming */
 	cvg_deleters_join(db, rel->rootid);
 	cvg_quarantined_forget(quarantined);
 	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);
@@ -89,6 +95,8 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	change = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, CVG_OP_DELETE, row->state);
 	if (!(rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_put_bytes(change, row->key.data, row->key.len);
+
+	/* with CRDT columns, a delete says how far back this node's previous write to the row is */
 	if (rel->desc->merges)
 		cvg_change_back(change, latest, latest);
 	cvg_change_columns(change, 0);
@@ -136,6 +144,8 @@ cvg_quarantined_rows_lock(Relation relation, Datum key)
 	CvgRel	   *rel = cvg_check_replicated(relation);
 
 	cvg_check_owner_of_all_rows(RelationGetRelid(relation));
+
+	/* all nodes must run release 0.3.0 or later */
 	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
 	cvg_shelf_lock_quarantined(rel->rootid);
 	return cvg_quarantined_rows(relation, key, INT_MAX);

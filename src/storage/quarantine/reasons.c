@@ -17,7 +17,12 @@
  * core/row/claims.h explains why no reason is missed.
  *
  * converge.quarantine_rules says for which tables the manager merges or discards quarantined rows
- * by itself (discard.c).  quarantine.h declares the functions, and defines the terms.
+ * by itself (discard.c).  quarantine.h declares and describes the functions.
+ *
+ * Terms:
+ * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
+ *   instead of its table.  It *wants* the values that it would have in the table's indexes.
+ * - manager: our background worker that does the housekeeping of one database.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,12 +60,14 @@ begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE
 	cvg_rows_scan(rows, CVG_T_REASONS, dirty, keyhash != NULL ? 2 : 1, keys, lockmode);
 }
 
+/* Does converge.reasons exist yet? */
 bool
 cvg_reasons_exist(void)
 {
 	return cvg_table_exists(CVG_T_REASONS);
 }
 
+/* Call fn with the key hash of each quarantined row that may want the value with this hash. */
 void
 cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg)
 {
@@ -73,6 +80,7 @@ cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg)
 	cvg_rows_end(&rows);
 }
 
+/* Record that a quarantined row wants a value.  Returns false if that was already recorded. */
 bool
 cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined)
 {
@@ -91,6 +99,7 @@ cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined)
 	return !there;
 }
 
+/* Delete a table's reasons whose rows are no longer quarantined. */
 void
 cvg_reasons_purge(Oid relid)
 {
@@ -147,6 +156,7 @@ drop_empty(Oid relid)
 				   "WHERE relid = $1 AND unite IS NULL AND discard_after IS NULL", "o", relid);
 }
 
+/* Set the rule to merge duplicate rows with converge.unite() and these columns; NULL removes it. */
 void
 cvg_quarantine_rule_unite(Oid relid, const char *columns)
 {
@@ -156,6 +166,7 @@ cvg_quarantine_rule_unite(Oid relid, const char *columns)
 	drop_empty(relid);
 }
 
+/* Set the rule to discard rows that have been quarantined for this interval; NULL removes it. */
 void
 cvg_quarantine_rule_discard(Oid relid, const char *after)
 {
@@ -179,6 +190,7 @@ cvg_quarantine_rules_any(void)
 	return cvg_rows_any(CVG_T_QUARANTINE_RULES, InvalidOid);
 }
 
+/* Set *rows to a batch of quarantined rows to which a rule applies, and return their number. */
 int
 cvg_quarantine_rule_rows(CvgRuleMatch **rows)
 {

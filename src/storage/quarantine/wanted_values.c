@@ -18,6 +18,7 @@
 #include "storage/quarantine/quarantine.h"
 #include "utils/typcache.h"
 
+/* Return the columns that decide whether, and under which value, a row is in an index. */
 Bitmapset *
 cvg_index_attrs(const IndexInfo *info)
 {
@@ -35,6 +36,7 @@ cvg_index_attrs(const IndexInfo *info)
 	return attrs;
 }
 
+/* Compute a row's values in an index.  Returns false if the row cannot conflict there. */
 bool
 cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *values, bool *nulls)
 {
@@ -54,6 +56,7 @@ cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *
 	return true;
 }
 
+/* Return a hash of such values, which is equal for any two rows that exclude each other. */
 int64
 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, const bool *nulls)
 {
@@ -82,6 +85,7 @@ cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, cons
 	return (int64) hash;
 }
 
+/* Do two rows with the index values a[] and b[] exclude each other? */
 bool
 cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a, const bool *anull,
 					const Datum *b, const bool *bnull)

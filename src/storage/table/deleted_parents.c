@@ -235,7 +235,7 @@ find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
 
 /*
  * Record a deleted row as a loss, unless it is on record already.  It is acknowledged from the
- * start, because converge.check() reports the orphans instead.
+ * start, so that nobody has to act on it, because converge.check() reports the orphans instead.
  */
 static void
 record_parent(Relation relation, const CvgShelved *tombstone)
@@ -303,7 +303,11 @@ cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring)
 
 	Assert(IsTransactionState());
 
-	/* the manager must wait for no migration, since migrations wait for its reports */
+	/*
+	 * the manager must wait for no migration (a transaction with DDL), since migrations wait for
+	 * the reports that it sends.  So limit waits for locks, and ignore holds, by which a migration
+	 * on any node makes statements on its tables wait.
+	 */
 	cvg_pin_setting(&nest, expiring->tables == NIL, "lock_timeout", LOCK_TIMEOUT);
 	CVG_SUSPEND(CVG_HOLDS);
 	{

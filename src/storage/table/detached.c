@@ -38,6 +38,8 @@ cvg_rel_or_detached(Relation relation)
 	CvgRel	   *rel = cvg_rel(relation);
 
 	triggers = rel == NULL ? relation->trigdesc : NULL;
+
+	/* cvg_rel_restored() builds a CvgRel although the table is not replicated */
 	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
 	{
 		if (strcmp(triggers->triggers[i].tgname, CVG_TRIGGER_DELETED) == 0 &&

@@ -16,6 +16,8 @@
  * - unit: columns that win or lose a conflict together; usually one.  Row states name a unit by an
  *   id that is derived from the column's name.
  * - move: the rule that what row states say of one unit id now applies to another.
+ * - history: a CvgPastColumn for each name and type that a column has had, with its start time.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */
@@ -65,6 +67,7 @@ map_earlier_columns(const CvgRel *rel, const CvgDescriptor *earlier)
 	followed.rootid = rel->rootid;
 }
 
+/* Return an image's value for a present column, or NULL if it has none of the present type. */
 const CvgValue *
 cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 {
@@ -138,6 +141,7 @@ has_move(const CvgUnitMove *moves, int n, uint32 from, const uint32 *to)
 	return false;
 }
 
+/* Is this the unit id of a column, or one that the column had under an earlier name? */
 bool
 cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit)
 {
@@ -153,6 +157,10 @@ by_before(const void *a, const void *b)
 	return (((const CvgUnitMove *) a)->before != 0) - (((const CvgUnitMove *) b)->before != 0);
 }
 
+/*
+ * Return the moves from former unit ids to the present ones, or NULL, and set *n.  A move to unit 0
+ * drops what a state says of the unit.  If "before" is set, only writes before that time move.
+ */
 CvgUnitMove *
 cvg_history_moves(const CvgRel *rel, const CvgPastColumn *past, int npast, int *n)
 {

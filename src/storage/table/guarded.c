@@ -151,6 +151,8 @@ cvg_guarded_check(Oid indexid, char **table_name)
 	if (rel == NULL || rel->rootid != RelationGetRelid(table))
 		cvg_report_not_replicated(RelationGetRelationName(table),
 								  "Call converge.replicate() on every node.");
+
+	/* a delete must beat a concurrent update, and columns must not be merged as a whole row */
 	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS ||
 		rel->desc->granularity != CVG_GRANULARITY_COLUMN)
 		ereport(ERROR,
@@ -369,6 +371,8 @@ cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTable
 	Relation	index;
 
 	Assert(guarded >= guards->indexes && guarded < guards->indexes + guards->n);
+
+	/* compute the row's values in the index, as is done for quarantined rows */
 	if (!cvg_wanted_values(guarded->info, slot, guards->estate, values, nulls))
 		return false;
 	index = index_open(guarded->index, AccessShareLock);

@@ -17,6 +17,12 @@
  * The tuple slot has NULL in place of an invalid value.  The quarantined copy of the row has the
  * value as it arrived.
  *
+ * Terms:
+ * - apply: the code that writes the changes of other nodes to the tables here.
+ * - merge function: a user's function that combines concurrent values of a column or row.
+ * - codec: converts a column's values to and from the bytes that are sent between nodes.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_TABLE_INVALID_VALUE_H

@@ -68,6 +68,10 @@ cvg_check_key_names(Relation relation, Jsonb *key)
 	const CvgRel *rel = cvg_rel(relation);
 
 	cvg_check_column_names(relation, key);
+
+	/*
+	 * no CvgRel means not replicated; rel->desc lists the columns, and keypos is 0 outside the key
+	 */
 	if (rel == NULL || rel->desc->nkeys == 0)
 		return;
 	foreach_ptr(char, name, names_of_key(key))

@@ -72,9 +72,10 @@ convert_value(void *arg)
 }
 
 /*
- * Append the text of a value, whose type is given as in a descriptor.  Only built-in types are
- * decoded, so that no user's code runs.  Other values, and those that cannot be decoded, are shown
- * as they are if they are text, and otherwise in hex.
+ * Append the text of a value, whose type is given as in a descriptor: a name, perhaps followed by a
+ * domain's base type or other details, which we strip.  Only built-in types are decoded, so that no
+ * user's code runs.  Other values, and those that cannot be decoded, are shown as they are if they
+ * are text, and otherwise in hex.
  */
 static void
 append_value(StringInfo out, CvgSlice type_form, CvgValue value)

@@ -188,7 +188,7 @@ cvg_row_lookup_both(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	{
 		bool		shelved = !unreadable && fetch_elsewhere(root, &key, snapshot, answer);
 
-		/* the row may have arrived while this node could not read its key */
+		/* the row may have arrived while its key was unreadable, and is then stored by its text */
 		if (unreadable || (!shelved && !(root->desc->flags & CVG_DESC_KEYLESS)))
 		{
 			key.bytes = cvg_rel_unreadable_key(root, bytes);

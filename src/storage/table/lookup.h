@@ -3,9 +3,9 @@
  * lookup.h
  *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
- * This serves peers that fetch a row, the functions that compare and repair tables, and capture.
- * The table, the tombstones and the quarantined rows are searched with one snapshot, so a row that
- * moves between them is found exactly once.
+ * This serves other nodes that ask for a whole row, the functions that compare and repair tables,
+ * and the code that captures local writes.  The table, the tombstones and the quarantined rows are
+ * searched with one snapshot, so a row that moves between them is found exactly once.
  *
  * Keys in bytes are encoded as in a change.  In a table without a key, they are the row's birth.
  *
@@ -19,6 +19,11 @@
  * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
  * - unreadable key: a key from another node that is no valid value of its type here.
  * - leaf: a plain table, or a partition that stores rows.
+ * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
+ * - cvg_rel_codec_enter(): fixes settings such as DateStyle, so that values have the same text on
+ *   all nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,16 +42,17 @@
  * Look up a row, and fill in *answer, which the caller has zeroed.  Its field "found" becomes 1 for
  * a live or quarantined row, 2 for a tombstone, and stays 0 otherwise; "stable" is not set.
  *
- * A tombstone that is due for removal counts as absent.  A live row without a state was written
- * while triggers were off, and is returned only if there is nothing else.  Call this inside
- * cvg_rel_codec_enter().
+ * A tombstone that is due for removal, because no concurrent write can still arrive, counts as
+ * absent.  A live row without a state was written while triggers were off, and is returned only if
+ * there is nothing else.  Call this inside cvg_rel_codec_enter().
  */
 extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
 
 /*
  * Look up a row like cvg_row_lookup(), and also detect a live row that was put back without
  * triggers after its deletion.  The live row is then returned in *answer, and its tombstone in
- * *beside, which the caller has zeroed.  No clock covers such a row, though it may have a state.
+ * *beside, which the caller has zeroed.  No logged write accounts for such a row, though it may
+ * have a state.
  */
 extern void cvg_row_lookup_both(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer,
 								CvgFetchAnswer *beside);

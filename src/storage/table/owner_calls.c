@@ -191,6 +191,10 @@ cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg)
 	CvgAsOwner	outer;
 	char	   *owner;
 
+	/*
+	 * needed only while a worker runs as a superuser with our own restricted search_path, and if
+	 * the table has expressions or triggers with code of users
+	 */
 	if (MyBackendType != B_BG_WORKER || object_owner != NULL || !superuser() ||
 		!cvg_path_is_pinned() || !cvg_table_runs_code(relid))
 	{

@@ -3,8 +3,8 @@
  * owner_calls.h
  *	  Running DDL on users' objects as a superuser, without running their code as one.
  *
- * Our workers call these functions when they load the schema of another node, or alter a user's
- * table.
+ * Our workers call these functions when they load a dump of another node's schema, as on joining a
+ * group, or alter a user's table.
  *
  *-------------------------------------------------------------------------
  */

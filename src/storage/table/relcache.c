@@ -380,6 +380,8 @@ build_descriptor(Relation root, const CvgRegistration *reg, const CvgPastColumn 
 			col->unit = cvg_past_unit(past, npast, i + 1, col->name);
 		desc->ncolumns++;
 	}
+
+	/* a table without a key has an index of ours on the births of its rows instead */
 	if (cvg_is_birth_index(reg->key_index))
 		desc->flags |= CVG_DESC_KEYLESS;
 	else
@@ -466,6 +468,8 @@ map_columns(CvgRel *rel, Relation relation)
 		rel->has_strategies |= col->strategy != NULL;
 		rel->has_text |= col->codec.text;
 	}
+
+	/* states may be in our own tables; first_state is that of the rows that have none there */
 	if (cvg_states_outside(rel->relid, &rel->first_state))
 		rel->state_attnum = 0;
 	else if (rel->state_attnum == 0)
@@ -531,6 +535,8 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	set_units(rel);
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);
+
+	/* may other nodes still write to a column that was dropped here? */
 	rel->has_former = cvg_former_any(rootid);
 
 	/* is another node changing the table's key, or running other DDL that writers must wait for? */

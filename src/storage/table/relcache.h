@@ -15,6 +15,13 @@
  * - row state: the metadata that records which writes a row contains.
  * - birth: the replica id and timestamp of the insert that created a row.
  * - registration: the record that converge.replicate() has made for a root.
+ * - codec: converts a column's values to and from the bytes that are sent between nodes.
+ * - CRDT: one of our data types, such as a counter, whose concurrent values merge by themselves.
+ * - granularity: whether each column is a unit, or all columns of a row form one.
+ * - history: the names that a table and its columns have had, kept across ALTER TABLE.
+ * - move: the rule that what row states say of a renamed or dropped column's unit id now applies to
+ *   another unit, or to none.
+ * - member (of the group): another node.  The members of a unit are its columns.
  *
  *-------------------------------------------------------------------------
  */

@@ -8,12 +8,13 @@
  * merged and quarantined like any other (invalid_value.h).
  *
  * An unreadable key has no value here at all: a number that is too large, say, or a label that an
- * enum does not have yet.  A row of the table can have it only in a former form
- * (replication/quarantine/sweep.c).  Tombstones and quarantined rows store such a key as a NULL,
- * which no other key contains, followed by the text of its values.  That text does not depend on
- * the type.  So code that has a valid key can check whether something arrived for that key while it
- * was unreadable, without knowing when that changed.  The hashes of unreadable keys are in a small
- * range, so that one index scan finds them all.  relkey.h defines the terms that are used here.
+ * enum does not have yet.  A row that arrives with such a key is quarantined, and checked again
+ * later (replication/quarantine/sweep.c).  Tombstones and quarantined rows store such a key as a
+ * NULL, which no other key contains, followed by the text of its values.  That text does not depend
+ * on the type.  So code that has a valid key can check whether something arrived for that key while
+ * it was unreadable, without knowing when that changed.  The hashes of unreadable keys are in a
+ * small range, so that one index scan finds them all.  relkey.h defines the terms that are used
+ * here.
  *
  *-------------------------------------------------------------------------
  */
@@ -273,6 +274,8 @@ names_missing_object(CvgRel *rel, int i, CvgValue value)
 
 	if (codec->text && codec->typbyval)
 		return cvg_invalid_attempt(read_value, &reading) != NULL;
+
+	/* is it a label that its enum no longer has? */
 	return cvg_codec_is_lost(codec, value);
 }
 

@@ -17,6 +17,10 @@
  * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  * - unreadable key: a key from another node that is no valid value of its type here, such as a
  *   number that is too large.  It is stored in a form of its own (relkey.c).
+ * - codec: converts a column's values to and from the bytes that are sent between nodes.
+ * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
+ *   nodes; cvg_codec_leave() restores them.
+ * - rel->desc: the definition of the table; CVG_DESC_KEYLESS marks one without a key.
  *
  *-------------------------------------------------------------------------
  */

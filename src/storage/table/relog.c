@@ -83,7 +83,7 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 	int			nest = cvg_rel_codec_enter(root);
 	bool		said = false;
 
-	/* this must come before the row is locked; see relog.h */
+	/* take a timestamp, which holds our horizon back, before the row is locked; see relog.h */
 	(void) cvg_xactlog_stamp(cvg_db());
 	if (!cvg_row_lock(root, key, log_live_row, &said))
 		said = log_shelved_row(root, key);

@@ -5,16 +5,17 @@
  *
  * This serves the repair of tables, and tables whose key or replication has changed.
  *
- * A row is logged as an insert with its present row state, which records no new write.  On a node
- * that already has all of that state, the insert does nothing.  The transaction depends on
- * everything that is applied here, so it cannot arrive too early.  Two rules keep this safe, and
- * the simulator has a mutation for each (test/sim/relog.c):
+ * A row is put into the change log, which other nodes read and apply, as an insert with its present
+ * row state, which records no new write.  On a node that already has all of that state, the insert
+ * does nothing.  The transaction depends on everything that is applied here, so it cannot arrive
+ * too early.  Two rules keep this safe, and the simulator has a mutation for each
+ * (test/sim/relog.c):
  *
  * - We take a timestamp first, which holds our horizon back, then lock the row, and then read it.
  *   Otherwise the row could be deleted meanwhile, all nodes could remove its tombstone, and the row
  *   would come back.
  * - A node that has already removed a tombstone skips it when it is logged again.  Older releases
- *   do not, so tombstones are logged only once all nodes run CVG_RELEASE_AGAIN.
+ *   do not, so tombstones are logged only once all nodes run release 0.2.0 (CVG_RELEASE_AGAIN).
  *
  * Terms:
  * - row state: the metadata that records which writes a row contains.
@@ -24,6 +25,10 @@
  * - image: all values of a row, in bytes that every node can read.
  * - horizon: the timestamp up to which this node has told others that all its writes are logged.
  *   Nodes remove tombstones only when all horizons have passed them.
+ * - descriptor: the definition of a table, as changes and images refer to it by its hash.
+ * - shelf: converge.tombstones or converge.quarantine, our tables for deleted and quarantined rows.
+ * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
+ *   nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

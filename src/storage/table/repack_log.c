@@ -5,9 +5,9 @@
  *
  * pg_repack copies a table, and has a trigger log what is written meanwhile.  The trigger is ENABLE
  * ALWAYS, so it fires for the changes of other nodes.  But we fire no triggers when we complete a
- * CRDT value that a statement has written, update a row's replication metadata, or remove a row in
- * the course of a DDL command.  The copy would lack these writes, so we call the trigger's function
- * for them.
+ * CRDT value (one of our self-merging types, such as a counter) that a statement has written,
+ * update a row's replication metadata, or remove a row in the course of a DDL command.  The copy
+ * would lack these writes, so we call the trigger's function for them.
  *
  * pg_repack replays its log in order.  Our AFTER trigger fires before pg_repack's, which then logs
  * the version that the statement wrote, not the one that we have put in its place.  So ours is

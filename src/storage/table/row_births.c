@@ -4,15 +4,21 @@
  *	  Giving each row of a table that loses its key a distinct birth.
  *
  * Without a key, a row is identified by its birth.  But the rows that a table had when it was
- * replicated may all share one (states.c).  Every node drops the key by itself, and all must give a
- * row the same new birth.  So the timestamp of a shared birth is moved back by a hash of the row's
- * key, which depends on neither the order of the rows nor the node.  The few births that collide
- * after that are moved again, in further rounds, until all are distinct.
+ * replicated may all share one, because they were given a common state (states.c).  Every node
+ * drops the key by itself, and all must give a row the same new birth.  So the timestamp of a
+ * shared birth is moved back by a hash of the row's key, which depends on neither the order of the
+ * rows nor the node.  The few births that collide after that are moved again, in further rounds,
+ * until all are distinct.
  *
  * Each round reads the table and sorts its births within maintenance_work_mem.  A table whose
  * births are distinct already is read once, and none of its rows changes.
  *
  * The caller holds AccessExclusiveLock on the table and its partitions, and the key is still there.
+ *
+ * Terms:
+ * - state column: the column _converge, for the row state.  Only a table with a key can keep its
+ *   states outside instead, in tables of ours.
+ * - restamping: storing a new state in a row, without changing its values (restamp.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -68,6 +74,8 @@ separate_birth(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice ke
 		if (!bsearch(&birth, births->shared[round], births->nshared[round], sizeof(birth),
 					 compare_stamps))
 			continue;
+
+		/* hash the key's text, which does not depend on the types that its columns have here */
 		text = cvg_rel_key_text(rel, key);
 		cvg_buf_init(&moved);
 		if (cvg_rowstate_shift_birth(state, XXH64(text.data, text.len, round), &moved) != CVG_OK)

@@ -37,7 +37,7 @@ extern CvgRowTexts *cvg_texts_copy(const CvgRowTexts *row);
 
 /*
  * Set a column, given by name, to a value of this type.  Does nothing for a column that does not
- * exist, a generated column, or our state column.
+ * exist, a generated column, or our column _converge, which has replication metadata.
  */
 extern void cvg_texts_set(CvgRowTexts *row, const char *column, Oid type, Datum value, bool isnull);
 

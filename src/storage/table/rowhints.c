@@ -3,14 +3,16 @@
  * rowhints.c
  *	  Remembering where rows, and their entries in converge.states, were last seen.
  *
- * Apply looks up the row of each change, and each write to a row whose state is kept
- * outside looks up its entry.  The index search costs more than everything else: it
- * touches a dozen cold places in memory and, in a table larger than memory, reads a page.
+ * Apply looks up the row of each change.  If a table has no column for its replication metadata,
+ * each write also looks up the row's *entry*, which is its row of converge.states.  The index
+ * search costs more than everything else: it touches a dozen cold places in memory and, in a table
+ * larger than memory, reads a page.
  *
- * Runs.  Rows are mostly inserted in key order, so neighbouring keys follow one another on a
- * page, as do their entries.  One hint therefore serves a run of keys, which is enough for
- * millions of rows.  Where the pattern breaks, as at the end of a page or when several
- * sessions insert, a key also gets a hint of its own.
+ * Runs.  Rows are mostly inserted in key order, so neighbouring keys follow one another on a page,
+ * as do their entries.  A key that is a number is its own hash, so one hint can serve a *run* of
+ * eight consecutive hashes.  The shared array cvg_row_hints is then enough for millions of rows.
+ * Where the pattern breaks, as at the end of a page or when several sessions insert, a key also
+ * gets a hint of its own.
  *
  * A hint says only which line pointer the index had for the key.  Without our being told,
  *	 - the row may have moved to another page, so that its chain ends with a dead version;
@@ -25,9 +27,9 @@
  * since two are never visible at once.  If there is none, we ask the index.
  *
  * Long chains.  A row that is written all the time has a hundred versions before its page is
- * pruned.  So each process remembers where it has last found a few rows within their chains, and
- * goes on from there.  That is as safe as a hint, since the version found must be visible and have
- * the key.
+ * pruned.  So each process remembers where it has last found a few rows within their HOT chains (a
+ * *shortcut*), and goes on from there.  That is as safe as a hint, since the version found must be
+ * visible and have the key.
  *
  * Concurrency.  A hint is one word, read and written atomically.
  *
@@ -67,7 +69,10 @@ typedef struct Shortcut
 
 static Shortcut shortcuts[256];
 
-/* The word for a key or for its run; *mark tells its hints from others in that word. */
+/*
+ * Return the shared word that holds the hint for a key or, without of_key, for its run.  *mark is
+ * set to the bits that tell its hint from those of other keys that share the word.
+ */
 static pg_atomic_uint64 *
 word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
 {
@@ -80,13 +85,17 @@ word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
 	return &cvg_row_hints[(uint32) hash % CVG_ROW_HINTS];
 }
 
+/* Return a key's position in its run. */
 static int
 nth_of_run(int64 keyhash)
 {
 	return (uint64) keyhash % RUN_KEYS;
 }
 
-/* Where a hint puts a key; false if it is about other keys. */
+/*
+ * Set *place to the TID that a hint predicts for a key, assuming that the keys of a run have
+ * consecutive line pointers.  Returns false if the hint is empty or about other keys.
+ */
 static bool
 read_hint(uint64 hint, uint32 mark, int64 keyhash, ItemPointerData *place)
 {
@@ -119,7 +128,10 @@ cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places
 	return n;
 }
 
-/* Search a chain from the version of a shortcut on.  The caller has locked the buffer. */
+/*
+ * Set *tuple to the visible version at or after a shortcut's place in its chain.  Returns false if
+ * there is none, or the shortcut is outdated.  The caller has locked the buffer.
+ */
 static bool
 take_shortcut(const Shortcut *shortcut, Relation rel, Buffer buffer, Snapshot snapshot,
 			  HeapTuple tuple)
@@ -143,7 +155,10 @@ take_shortcut(const Shortcut *shortcut, Relation rel, Buffer buffer, Snapshot sn
 		 heap_hot_search_buffer(&tid, rel, buffer, snapshot, tuple, NULL, false));
 }
 
-/* Find the version in a chain that the snapshot sees.  The caller has locked the buffer. */
+/*
+ * Set *tuple to the version that the snapshot sees in the HOT chain at "root", and remember it as a
+ * shortcut.  Returns false if there is none.  The caller has locked the buffer.
+ */
 static bool
 search_chain(Relation rel, Buffer buffer, ItemPointerData root, Snapshot snapshot, HeapTuple tuple)
 {
@@ -173,6 +188,8 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 		!cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
 		return InvalidBuffer;
 	buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&place));
+
+	/* false on PostgreSQL 19 if the page needs pruning, which only an index scan can do there */
 	found = cvg_prune_page(rel, buffer, room);
 	if (found)
 	{
@@ -187,8 +204,8 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 }
 
 /*
- * A run's hint follows its first key.  If another of its keys has moved, that key gets its own
- * hint.
+ * Remember the TID of a key.  A run's hint follows its first key.  If another of its keys has
+ * moved, that key gets its own hint.
  */
 void
 cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place)

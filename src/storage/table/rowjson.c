@@ -7,6 +7,9 @@
  * of Const nodes in which names and values alternate.  rowjson.h defines the terms that are used
  * here.
  *
+ * cvg_invalid_attempt() calls a function in a subtransaction.  It returns NULL on success, returns
+ * an error that a value can have caused, and rethrows any other.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -258,6 +261,8 @@ cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 		if (include[i])
 			args = add_column(args, rel, i + 1, slot->tts_values[i], slot->tts_isnull[i]);
 	}
+
+	/* subtransactions are slow, so catch errors only if the caller expects invalid values */
 	return cvg_invalid_allowed ? build_carefully(args) : build_object(args);
 }
 

@@ -193,6 +193,8 @@ read_live(CvgRowScan *scan)
 		return false;
 	}
 	MemoryContextSwitchTo(scan->row_mcxt);
+
+	/* cvg_rel_move_units() adapts a state to columns that were renamed or dropped since */
 	if (scan->all_first)
 		row->state = cvg_rel_move_units(row->info, row->info->first_state, row->info->moves,
 										row->info->nlive);
@@ -351,6 +353,8 @@ cvg_row_scan_put_delete(CvgRowScan *scan, CvgSlice state, CvgStamp back, CvgBuf 
 	CvgSlice	key = cvg_row_scan_key(scan);
 
 	cvg_put_bytes(out, key.data, key.len);
+
+	/* only tables with CRDT columns, whose types merge concurrent values, have this field */
 	if (cvg_row_scan_descriptor(scan)->merges)
 		cvg_put_varint(out, (uint64) back);
 	cvg_change_columns(out, 0);

@@ -17,6 +17,11 @@
  * - descriptor: the definition of a table, as changes and images refer to it by its hash.
  * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
  * - root: the top of a partition tree, or a plain table itself.
+ * - default state: where row states are kept outside the table, that of the rows without their own.
+ * - detached partition: a former partition, which may have rows that another node still lacks.
+ * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
+ *   nodes; cvg_codec_leave() restores them.
+ * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,9 +50,9 @@ typedef struct CvgScannedRow
 typedef void (*CvgTableFn) (CvgRel *root, void *arg);
 
 /*
- * Lock tables (OIDs of roots) and their partitions for reading, with cvg_lock_together().  Do that
- * before taking the snapshot: a command that rewrites a table, or moves its states, would hide the
- * rows from it.
+ * Lock tables (OIDs of roots) and their partitions for reading, without waiting for one while
+ * holding another.  Do that before taking the snapshot: a command that rewrites a table, or moves
+ * its states, would hide the rows from it.
  */
 extern void cvg_row_scan_lock(List *tables);
 

@@ -10,8 +10,9 @@
  * table is covered:
  *
  *  - state_singles.c adds the key whenever it makes an index entry: for an insert, for an update
- *    that is not HOT, and for a new hash.  That serves local writes, apply, joins, resyncs and
- *    changes of keys alike.  A HOT update stays in its block, where a build finds it;
+ *    that is not HOT, and for a new hash.  That serves local writes, apply, rows copied from
+ *    another node, and a table that gets another key alike.  A HOT update stays in its block, where
+ *    a build finds it;
  *  - a statement that writes to the table, as in the restore of a dump, has the filter built again
  *    (cvg_states_written_by_sql());
  *  - WAL replay ends before the first build.  A build reads the rows of prepared transactions, too.

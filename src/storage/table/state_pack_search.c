@@ -110,7 +110,10 @@ cvg_state_packs_forget(bool aborted)
 	layers_epoch += aborted;
 }
 
-/* Return the moment of a search that begins now. */
+/*
+ * Return the moment of a search that begins now.  cvg_state_changes() counts writes to the packs;
+ * cvg_packer_version() changes when the packer begins to write, and when it commits.
+ */
 static Moment
 moment_of(Oid relid, Snapshot snapshot, bool others)
 {
@@ -364,6 +367,8 @@ window_at(PackSearch *s, View *view, CvgPackLayers *layers, int layer, int64 key
 		return list_nth(kept, i);
 	view->turns += w->known && keyhash < w->from && view->turns < TURNS_BEFORE_KEEPING;
 	move_window(s, view, layers, layer, keyhash);
+
+	/* cvg_waiting_memory() is the limit for such caches, derived from maintenance_work_mem */
 	if (w->body != NULL && view->turns == TURNS_BEFORE_KEEPING && kept_bytes < cvg_waiting_memory())
 		return keep_window(view, layer, i);
 	return w;

@@ -251,6 +251,8 @@ rewrite_base_pack(Step *step, const CvgPackHead *base, IncomingState *incoming, 
 	int			count = 0;
 
 	Assert(n > 0 && !TransactionIdIsValid(base->writer));
+
+	/* tell concurrent searches, which must start over if this transaction commits meanwhile */
 	cvg_packer_begins(step->relid);
 
 	/* merge by hash; incoming states come before old ones of the same hash, as they are newer */
@@ -267,6 +269,8 @@ rewrite_base_pack(Step *step, const CvgPackHead *base, IncomingState *incoming, 
 		rows[count++] = old[nold++];
 	if (base->nrows > 0)
 		cvg_pack_cursor_delete(step->packs, base);
+
+	/* pruning drops the older states of each key, and marks of deleted rows that hide nothing */
 	cvg_pack_cursor_insert(step->packs, 0, rows, cvg_pack_rows_prune(rows, count));
 	CommandCounterIncrement();
 }

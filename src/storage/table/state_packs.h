@@ -14,6 +14,7 @@
  * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
  * - single state: a row state that has a row of converge.states to itself.
  * - packer: the background task that moves row states into the lowest layer of packs.
+ * - place: the last hash and the TID of a pack in the lowest layer, which backends cache.
  *
  *-------------------------------------------------------------------------
  */

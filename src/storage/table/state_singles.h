@@ -13,6 +13,12 @@
  * - default entry: the entry with the empty key.  It has the state of all rows without another.
  * - pack: a row of converge.state_packs, with the row states of many keys in a range of hashes.
  * - manager: our background worker that does the housekeeping of one database.
+ * - mark: an entry with an empty state.  With "deleted" it hides the packed state of a deleted row;
+ *   otherwise its row is live, but has no state.
+ * - watch: a shared counter, read by cvg_state_changes(), that grows when an entry of the relation
+ *   is added to the index.
+ * - hint: the TID at which an entry was last seen; it may be wrong.
+ * - converge.check_caches: a setting for tests, which compares cached answers with the tables.
  *
  *-------------------------------------------------------------------------
  */

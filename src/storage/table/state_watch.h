@@ -66,8 +66,9 @@ cvg_packer_xid(uint64 version)
 
 /*
  * Take the lock that keeps other writers of a relation's packs out.  Returns false if it is busy
- * and "wait" is not set.  A writer holds it while it chooses a layer of packs and inserts there,
- * and the packer until it commits.  The holder must wait for no transaction.
+ * and "wait" is not set.  A writer holds it while it chooses a layer (packs whose ranges of keys do
+ * not overlap) and inserts there, and the packer until it commits.  The holder must wait for no
+ * transaction.
  */
 extern bool cvg_state_packs_lock(Oid relid, bool wait);
 

@@ -16,6 +16,11 @@
  * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
  * - CvgRel: what a backend has cached about a replicated table or one of its partitions.
  * - manager: our background worker that does the housekeeping of one database.
+ * - single: a state that has a row of converge.states to itself.
+ * - layer: packs of one table whose ranges do not overlap.  Higher layers have newer states.
+ * - filter: a bitmap in shared memory that says which keys have no row in converge.states.
+ * - cvg_codec_enter(): fixes settings such as DateStyle, so that values have the same text on all
+ *   nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

@@ -46,6 +46,7 @@ replace_files(Relation rel)
 	pgstat_count_truncate(rel);
 }
 
+/* Give new files to a table in which no row is visible any more.  Fires no triggers. */
 void
 cvg_shed_deleted_rows(Relation rel)
 {
@@ -73,6 +74,10 @@ log_logically(Relation rel)
 	(void) XLogInsert(RM_HEAP_ID, XLOG_HEAP_TRUNCATE);
 }
 
+/*
+ * Do a TRUNCATE ONLY as the owner, whatever foreign keys refer to the table.  The caller fills the
+ * table again in this transaction.
+ */
 void
 cvg_truncate(Oid relid)
 {

@@ -594,7 +594,8 @@ cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
  *
  * A form lists only the labels that were reused.  A label that was merely renamed is recognized
  * when it is read, however deep it is in arrays, rows and ranges.  What is malformed is left to the
- * input function.  ----------------------------------------------------------------
+ * input function.
+ * ----------------------------------------------------------------
  */
 
 /*

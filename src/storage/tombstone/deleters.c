@@ -5,7 +5,7 @@
  *
  * A *tombstone* records a deleted row, and every insert has to look for one of its key, often
  * twice.  These counters in shared memory tell a transaction whether anybody can have written a
- * tombstone since it last looked.  tombstone.h declares and describes the functions.
+ * tombstone since it last looked.  tombstone.h declares the functions.
  *
  * A transaction is counted from before its first tombstone until its end is visible.  The low 32
  * bits of a counter are the transactions that are running, the high 32 bits those that have ended.
@@ -72,6 +72,7 @@ read_counter(CvgDb *db, int i)
 	return count;
 }
 
+/* Count this transaction, which is about to write a tombstone of the table, as running. */
 void
 cvg_deleters_join(CvgDb *db, Oid relid)
 {
@@ -84,6 +85,10 @@ cvg_deleters_join(CvgDb *db, Oid relid)
 	own.joined |= UINT64CONST(1) << i;
 }
 
+/*
+ * Return 0 while another transaction is writing tombstones of the table.  Otherwise return a number
+ * that stays the same until one does.
+ */
 uint64
 cvg_deleters_calm(CvgDb *db, Oid relid)
 {
@@ -94,12 +99,14 @@ cvg_deleters_calm(CvgDb *db, Oid relid)
 	return (uint32) others == 0 ? others + 1 : 0;
 }
 
+/* Is it certain that no other transaction has written a tombstone since "calm" was returned? */
 bool
 cvg_deleters_still_calm(CvgDb *db, Oid relid, uint64 calm)
 {
 	return calm != 0 && calm == cvg_deleters_calm(db, relid);
 }
 
+/* Remember the table's counter before this transaction first searches for one of its tombstones. */
 void
 cvg_deleters_note_look(CvgDb *db, Oid relid)
 {

@@ -1,22 +1,34 @@
 /*-------------------------------------------------------------------------
  *
  * filter.c
- *	  Which keys have no tombstone, without a look at the table.
+ *	  Knowing which keys have no tombstone, without searching for one.
  *
- * Every insert has to know whether its key was deleted.  Most were not, and a filter in shared
- * memory (storage/table/key_filter.c) spares those the search of the index.
+ * Every insert has to know whether its key was deleted, and so has a tombstone.  Most were not, and
+ * a *filter*, a bitmap of hashes in shared memory (storage/table/key_filter.c), spares those the
+ * search of the index.  tombstone.c asks here before it searches.
  *
  * Order.  Whoever writes a tombstone adds it to the filter when the row is in, and before it looks
- * for a live row.  So what storage/tombstone/storage.c and capture.c say of two who write to one
- * key stays true.
+ * for a live row.  An insert looks for a tombstone again after it has stored its row.  So of two
+ * concurrent writers of a key, at least one still sees the other (storage.c).
  *
  * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come
- * back.  A transaction that has looked in vain very often therefore reads the table's tombstones
- * into a larger filter of its own.  It gives up when that costs more than its looks have, and tries
- * again after twice as many.  New keys mostly lie above the old ones, so the first survey leaves
- * out what is below all keys so far.  A survey holds while no other transaction deletes
- * (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
- * rewrites a table's tombstones has a lock that keeps its writers out.
+ * back.  A transaction with many *looks in vain*, searches that find nothing, therefore reads the
+ * table's tombstones into a larger bitmap of its own, a *survey*.  It gives up when that costs more
+ * than its looks have, and tries again after twice as many.  New keys mostly lie above the old
+ * ones, so the first survey leaves out what is below all keys so far.  A survey holds while no
+ * other transaction deletes (deleters.c) and no subtransaction is rolled back, which may bring
+ * tombstones back.  Whoever rewrites a table's tombstones has a lock that keeps its writers out.
+ *
+ * Terms:
+ * - tombstone, or grave: the record of a deleted row, kept for concurrent writes.  It is a *single*
+ *   row of converge.tombstones, or one of many in a *pack* (packs.h).
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - unreadable key: a key from another node that is no valid value of its type here.  Its hash is
+ *   between CVG_ODD_KEYHASH and CVG_ODD_KEYHASH_END.
+ * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
+ *   stays the same until one does.  CvgShelfKey.calm is taken before each search.
+ * - manager: our background worker that does the housekeeping of one database.
+ * - converge.check_caches: a setting for tests, which compares cached answers with the tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,17 +55,19 @@
 #define SURVEY_BITS_EACH	16
 #define SURVEY_MAX_BITS		(1 << 28)
 
+/* This transaction's looks in vain for one table, and its survey once there is one. */
 typedef struct Survey
 {
 	Oid			relid;
 	uint64		calm;			/* cvg_deleters_calm() before the first of these looks */
 	int64		first;			/* the lowest hash of these looks, or with bits the lowest that they
 								 * speak of */
-	uint64		vain;
+	uint64		vain;			/* number of looks in vain */
 	uint32		nbits;
 	uint32	   *bits;			/* NULL until the table has been read to its end */
 } Survey;
 
+/* The surveys of the current transaction. */
 static struct
 {
 	MemoryContext mcxt;			/* child of TopTransactionContext; NULL if there are no surveys */
@@ -61,6 +75,7 @@ static struct
 	List	   *tables;
 }			surveys;
 
+/* Return the mask for a bit within its word of a bitmap. */
 static uint32
 mask_of(uint32 bit)
 {
@@ -72,12 +87,14 @@ mask_of(uint32 bit)
  * ----------------------------------------------------------------
  */
 
+/* Reset "surveys" when its memory context is deleted. */
 static void
 forget_surveys(void *arg)
 {
 	memset(&surveys, 0, sizeof(surveys));
 }
 
+/* Drop all surveys when a subtransaction is rolled back, since that may bring tombstones back. */
 void
 cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
@@ -85,6 +102,7 @@ cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId 
 		MemoryContextDelete(surveys.mcxt);
 }
 
+/* Return this transaction's Survey of a table, or NULL. */
 static Survey *
 survey_of(Oid relid)
 {
@@ -96,6 +114,7 @@ survey_of(Oid relid)
 	return NULL;
 }
 
+/* Create and return a Survey for a table, without bits. */
 static Survey *
 begin_survey(Oid relid)
 {
@@ -118,6 +137,7 @@ begin_survey(Oid relid)
 	return survey;
 }
 
+/* Set the bit of a tombstone in the Survey at "arg".  The result is ignored. */
 static bool
 survey_key(const CvgKeyedRow *row, void *arg)
 {
@@ -128,7 +148,7 @@ survey_key(const CvgKeyedRow *row, void *arg)
 	return true;
 }
 
-/* Replace the table's filter by a larger one, unless there are too many tombstones to read. */
+/* Read the table's tombstones into a new, larger bitmap.  Changes nothing if there are too many. */
 static void
 make_survey(Survey *survey)
 {
@@ -149,6 +169,7 @@ make_survey(Survey *survey)
 	*survey = made;
 }
 
+/* May the key have a tombstone, as far as this transaction's survey knows? */
 static bool
 survey_allows(const CvgShelfKey *key)
 {
@@ -177,6 +198,9 @@ filter_hash(int64 keyhash)
 	return keyhash >= CVG_ODD_KEYHASH && keyhash <= CVG_ODD_KEYHASH_END ? CVG_ODD_KEYHASH : keyhash;
 }
 
+/*
+ * Add a tombstone that has just been stored to the shared filter, and to this transaction's survey.
+ */
 void
 cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 {
@@ -214,6 +238,7 @@ check_excluded(CvgDb *db, CvgShelfKey key)
 										key.keyhash));
 }
 
+/* May the key have a stored tombstone, committed or not?  If not, the caller need not search. */
 bool
 cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 {
@@ -241,7 +266,10 @@ check_no_unreadable(CvgDb *db, Oid relid)
 		cvg_report_wrong_cache("filter of tombstones", relid, "An unreadable key has a tombstone.");
 }
 
-/* May a table have a tombstone of an unreadable key?  Such a tombstone never waits in memory. */
+/*
+ * May a table have a tombstone of an unreadable key?  The filter covers all of those, since they
+ * are stored at once and never buffered until the commit.
+ */
 bool
 cvg_unreadable_grave_possible(CvgDb *db, Oid relid)
 {
@@ -252,6 +280,10 @@ cvg_unreadable_grave_possible(CvgDb *db, Oid relid)
 	return false;
 }
 
+/*
+ * Count a search that the filter did not spare, and that has found nothing.  Makes a survey after
+ * enough of them, and starts counting again if another transaction has written tombstones.
+ */
 void
 cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 {
@@ -277,6 +309,7 @@ cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 		make_survey(survey);
 }
 
+/* Call cvg_grave_note() for a tombstone that storage.c has written.  The result is ignored. */
 bool
 cvg_grave_written(const CvgKeyedRow *row, void *arg)
 {
@@ -289,13 +322,14 @@ cvg_grave_written(const CvgKeyedRow *row, void *arg)
  * ----------------------------------------------------------------
  */
 
+/* The argument of add_key(). */
 typedef struct BlockKeys
 {
 	CvgDb	   *db;
 	int64		count;
 } BlockKeys;
 
-/* Add a tombstone to the filter, and count it.  A CvgKeyedRowFn. */
+/* Add a tombstone to the filter, and count it in the BlockKeys at "arg". */
 static bool
 add_key(const CvgKeyedRow *row, void *arg)
 {
@@ -306,14 +340,14 @@ add_key(const CvgKeyedRow *row, void *arg)
 	return true;
 }
 
-/* Open the table of packs first, and then that of single tombstones.  A CvgFilterOpenFn. */
+/* Open a table for a build of the filter: 0 is that of packs, and 1 that of single tombstones. */
 static Relation
 open_table(int table)
 {
 	return cvg_tombstones_open(table == 0);
 }
 
-/* Add the tombstones in a block of either table to the filter.  A CvgFilterBlockFn. */
+/* Add the tombstones in a block of either table to the filter, and return their number. */
 static int64
 add_block(CvgDb *db, Relation rel, BlockNumber block, BufferAccessStrategy strategy)
 {
@@ -323,6 +357,9 @@ add_block(CvgDb *db, Relation rel, BlockNumber block, BufferAccessStrategy strat
 	return keys.count;
 }
 
+/*
+ * Build the shared filter if there is none, or it has caused many looks in vain.  For the manager.
+ */
 void
 cvg_graves_learn(CvgDb *db)
 {

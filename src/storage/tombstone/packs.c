@@ -111,7 +111,7 @@ typedef struct Gap
 /* What the current transaction knows of packs. */
 static struct
 {
-	HTAB	   *packs;			/* of Known; all of this is in TopTransactionContext */
+	HTAB	   *packs;			/* of KnownPack; all of this is in TopTransactionContext */
 	List	   *numbered;		/* the same, by number */
 	List	   *undo;
 	MemoryContextCallback forget;
@@ -533,6 +533,8 @@ take_in_hand(const Pack *pack, uint64 calm)
 		*known = (KnownPack) {*name, list_length(own.numbered)};
 		own.numbered = lappend(own.numbered, known);
 	}
+
+	/* cvg_waiting_memory() is the limit for such caches, derived from maintenance_work_mem */
 	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING &&
 		own.kept_bytes < cvg_waiting_memory() && list_length(own.kept[name->layer]) < MAX_KEPT)
 	{

@@ -22,7 +22,8 @@
  * unrelated keys.  Instead, before its commit it inserts a *row of bits*, which says which
  * tombstones of that pack it has taken.  That is no lock, and two transactions may take the same
  * tombstone.  Nor is there a lock for a key that has no tombstone, and the same checks make both
- * cases safe (core/row/arrival.h); the simulator has such tombstones, too.
+ * cases safe: each writer of a key stores its row or tombstone first, and then looks for that of
+ * another (core/row/arrival.h).
  *
  * Searches use SnapshotSelf, because an MVCC snapshot would make serializable transactions fail
  * over unrelated keys.  In the index the rows of bits come before their pack, so a pack that is
@@ -38,6 +39,17 @@
  * also keeps copies of the packs that it has had to read several times, as memory allows.
  *
  * Crash.  Packs and bits are ordinary rows of the transaction that deletes or inserts.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - image: all values of a row, in bytes that every node can read.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - calm: 0 while another transaction is writing tombstones of a table; otherwise a number that
+ *   stays the same until one does (deleters.c).
+ * - CvgKeyedRow: a tombstone in memory, with its table, hash, key, row state and image.
+ * - CvgShared.packers: a counter in shared memory.  Its low 32 bits are the transactions that are
+ *   committing packs, and its high 32 bits those that have ended.
+ * - sweep: the background pass that drops packs whose tombstones are no longer needed.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,11 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * storage.c
- *	  The two shelves: converge.tombstones and converge.quarantine.
+ *	  Storing and finding deleted and quarantined rows, which are not in their own table.
  *
- * A shelf has no unique index, and its rows are never updated in place, only
- * deleted and inserted.  What keeps one row per key is the order in which
- * writers of a key act:
+ * storage.h defines the terms, and describes the exported functions.  A shelf has no unique index,
+ * and writers of a key never update its row, but delete it and insert another.  What keeps one row
+ * per key is the order in which writers of a key act:
  *
  *	  a local insert puts its row into the key index, then looks for a
  *	  tombstone;
@@ -31,6 +31,9 @@
  *
  * A row that was found is known by its tid, which VACUUM FULL and CLUSTER change.  So whoever is
  * given a tid keeps the lock on the shelf until the end of the transaction.
+ *
+ * Scans go through cvg_lockless_snapshot() to avoid predicate locks, which would make serializable
+ * transactions fail over unrelated keys.
  *
  * Crash: shelf rows are ordinary rows of the transaction that moves the row.
  *
@@ -76,6 +79,7 @@ static const CvgTable tables[] = {
 	[CVG_QUARANTINE] = CVG_T_QUARANTINE
 };
 
+/* Open and lock a shelf's table. */
 static Relation
 open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 {
@@ -88,17 +92,19 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
  */
 
 /*
- * They have no row, so their tid has one of these offsets, which no page has, and a number for the
- * block.
+ * Waiting and packed tombstones have no row, so their tids are made up, with offsets that no page
+ * has.  The block number is the index in the buffer, or the number of the pack.
  */
 #define WAITING_OFFSET		(SpecTokenOffsetNumber - 2)
 #define PACKED_OFFSET		(WAITING_OFFSET - CVG_PACK_ROWS)
 
 /*
- * Fewer are written one by one, unless they follow a pack: a table has only so much room for packs.
+ * Fewer tombstones than this are written singly, unless they follow a pack, because a table has
+ * room for only a few packs in each range of hashes.
  */
 #define WORTH_PACKING		1000
 
+/* Limits of one bulk insert of single tombstones. */
 #define WRITTEN_AT_ONCE		500
 #define WRITTEN_BYTES		(1024 * 1024)
 
@@ -108,6 +114,7 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 static CvgKeyedRowFn tell_written;
 static CvgWaiting waiting;
 
+/* Copy a waiting or packed tombstone to *out, with a tid made of "number" and "offset". */
 static void
 get_buried(const CvgKeyedRow *row, BlockNumber number, OffsetNumber offset, CvgShelved *out)
 {
@@ -121,6 +128,7 @@ get_buried(const CvgKeyedRow *row, BlockNumber number, OffsetNumber offset, CvgS
 	ItemPointerSet(&out->tid, number, offset);
 }
 
+/* Copy a packed tombstone to *out. */
 static void
 get_packed(const CvgPacked *packed, CvgShelved *out)
 {
@@ -167,6 +175,7 @@ cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain)
 	return true;
 }
 
+/* Build a tuple for converge.tombstones. */
 static HeapTuple
 form_row(Relation rel, const CvgKeyedRow *row)
 {
@@ -182,8 +191,8 @@ form_row(Relation rel, const CvgKeyedRow *row)
 }
 
 /*
- * Write a pack if these rows begin with one, and all that come before it; returns how many that
- * were.
+ * Write the first of these sorted tombstones, and return how many.  With "packing", it stops after
+ * one pack; those before it that could not be packed are written singly.
  */
 static int
 write_some(Relation rel, CvgKeyedRow **rows, int n, bool packing)
@@ -251,7 +260,7 @@ cvg_shelves_before_commit(void)
 	cvg_packs_commit();
 }
 
-/* Follow a subtransaction with the waiting tombstones, and with those taken from packs. */
+/* Update the waiting tombstones, and the record of taken packed ones, as a subtransaction ends. */
 void
 cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent)
 {
@@ -271,7 +280,7 @@ cvg_shelves_init(CvgKeyedRowFn written)
  * ----------------------------------------------------------------
  */
 
-/* What is looked for. */
+/* A search for one key in a shelf's index. */
 typedef struct ShelfProbe
 {
 	Relation	rel;
@@ -281,6 +290,7 @@ typedef struct ShelfProbe
 	const CvgShelfKey *key;
 } ShelfProbe;
 
+/* The outcome of one index scan for a key. */
 typedef enum ProbeResult
 {
 	PROBE_NONE,					/* no index entry of this hash at all */
@@ -289,7 +299,7 @@ typedef enum ProbeResult
 	PROBE_FOUND
 } ProbeResult;
 
-/* Does the slot hold our key?  Then fill *out. */
+/* Does the probe's slot hold a row with the wanted key?  If so, copy it to *out. */
 static bool
 shelf_take(ShelfProbe *probe, CvgShelved *out)
 {
@@ -312,8 +322,8 @@ shelf_take(ShelfProbe *probe, CvgShelved *out)
 }
 
 /*
- * One scan.  With a dirty snapshot, *wait is the transaction to wait for on
- * PROBE_WAIT.
+ * Scan the index once for the key, and copy its row to *out if there is one.  With a dirty snapshot
+ * the result may be PROBE_WAIT, and *wait is then the transaction to wait for.
  */
 static ProbeResult
 shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
@@ -351,7 +361,10 @@ shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
 	return result;
 }
 
-/* The answer about finished transactions and our own; see the file header. */
+/*
+ * Find the key's row as of now, after waiting for any transaction that is inserting or deleting it.
+ * Returns whether there is one.  The head of this file says why a second scan may be needed.
+ */
 static bool
 shelf_look(ShelfProbe *probe, CvgShelved *out)
 {
@@ -421,7 +434,7 @@ cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out)
 
 	if (!cvg_tombstone_is_row(tid))
 	{
-		/* that it is still there says nothing of a packed one: another may have come beside it */
+		/* a packed one may have been replaced although its pack is unchanged, so search again */
 		return ((cvg_tombstone_at_hand(key, out, &found) && found) ||
 				cvg_shelf_search(CVG_TOMBSTONES, key, NULL, out)) &&
 			ItemPointerEquals(tid, &out->tid);
@@ -490,6 +503,7 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
  * ----------------------------------------------------------------
  */
 
+/* Return the table of a shelf's tuple, and set *keyhash to the hash of its key. */
 static Oid
 get_place(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
 {
@@ -499,6 +513,7 @@ get_place(HeapTuple tuple, TupleDesc desc, int64 *keyhash)
 	return DatumGetObjectId(heap_getattr(tuple, SHELF_RELID, desc, &isnull));
 }
 
+/* Copy a shelf's tuple to *out. */
 static void
 get_row(HeapTuple tuple, TupleDesc desc, CvgShelved *out)
 {
@@ -715,7 +730,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 			continue;
 		cvg_rows_set(&rows, SHELF_IMAGE, cvg_varlena_copy(cvg_buf_slice(&image)));
 
-		/* it may have moved to a page that the filter is not going to read */
+		/* the row may have moved to a page that a running build of the filter will not read */
 		place.relid = get_place(rows.tuple, desc, &place.keyhash);
 		if (shelf == CVG_TOMBSTONES)
 			(void) tell_written(&place, NULL);
@@ -745,6 +760,7 @@ cvg_tombstones_open(bool packs)
 	return packs ? cvg_packs_open() : open_shelf(CVG_TOMBSTONES, AccessShareLock);
 }
 
+/* The callback of cvg_tombstones_read_block(), and which of the two tables is being read. */
 typedef struct BlockReader
 {
 	bool		packs;
@@ -752,6 +768,7 @@ typedef struct BlockReader
 	void	   *arg;
 } BlockReader;
 
+/* Pass the tombstone in a tuple, or all in a pack, to a BlockReader.  Never stops the scan. */
 static bool
 read_buried(HeapTuple tuple, TupleDesc desc, void *arg)
 {

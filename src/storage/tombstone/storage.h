@@ -1,14 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * storage.h
- *	  Rows that are not in their table: converge.tombstones, those that were deleted
- *	  and that somebody may still write to, and converge.quarantine.
+ *	  Storing and finding deleted and quarantined rows, which are not in their own table.
  *
- * Both are tables (relid oid, keyhash int8, key bytea, state row_state, image bytea)
- * with an index (relid, keyhash); relid is the root's.  Who knows the key of a row
- * uses storage/tombstone/tombstone.h.  The tombstones of large transactions are first in memory
- * (storage/table/waiting_rows.h) and then in packs (packs.h); the functions here find them in all
- * three places.
+ * Both kinds are on a *shelf*: converge.tombstones or converge.quarantine.  A shelf has the columns
+ * (relid, keyhash, key, state, image) and an index on (relid, keyhash); for a partition, relid is
+ * that of its root.  Code that has the decoded key of a row calls tombstone.h instead.
+ *
+ * A tombstone is in one of three places.  It *waits* in the memory of the deleting transaction
+ * (storage/table/waiting_rows.h), or is a *single* row of converge.tombstones, or is in a *pack*, a
+ * row of converge.tombstone_packs with up to 64 tombstones of a large transaction (packs.h).  Using
+ * up a waiting or packed one is *taking* it.
+ *
+ * Terms:
+ * - row state: the metadata that records which writes a row contains.
+ * - tombstone: the key, row state and values of a deleted row, kept for concurrent writes.
+ * - quarantined row: a row that violates a constraint here, and is kept in converge.quarantine
+ *   instead of its table.
+ * - image: all values of a row, in bytes that every node can read.
+ * - hash: the 64-bit hash of a row's key (relkey.h).  A key that is a number is its own hash.
+ * - apply: the code that writes the changes of other nodes to the tables here.
+ * - CvgShelfKey: the table and hash of a wanted key, with a callback that compares stored keys.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,15 +36,17 @@
 #include "utils/relcache.h"
 #include "utils/snapshot.h"
 
+/* The two tables for rows that are not in their own table. */
 typedef enum CvgShelf
 {
 	CVG_TOMBSTONES,
 	CVG_QUARANTINE
 } CvgShelf;
 
+/* A row that was found on a shelf. */
 typedef struct CvgShelved
 {
-	ItemPointerData tid;		/* of the shelf row, or what stands for it */
+	ItemPointerData tid;		/* of the shelf row, or a made-up one if waiting or packed */
 	CvgSlice	key;
 	CvgSlice	state;
 	CvgSlice	image;			/* may be empty: row contents unknown */
@@ -41,57 +55,65 @@ typedef struct CvgShelved
 /* ---- one key ---- */
 
 /*
- * Find the row of a key; copies into the current context.  snapshot NULL: the
- * answer about finished transactions and our own; waits for the one that is just
- * inserting or deleting the row of this key.
+ * Find the row of a key, copy it to *out, and return whether there is one.  Without a snapshot,
+ * this sees what is committed now or written by this transaction, and waits for a transaction that
+ * is inserting or deleting that row.  Tombstones that wait in memory are not found; see
+ * cvg_tombstone_at_hand().
  */
 extern bool cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot,
 							 CvgShelved *out);
 
-/* Is its tombstone still where it was found? */
+/* Is the tombstone of a key still at the tid where it was found?  If so, copy it to *out. */
 extern bool cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out);
 
 /*
- * Insert a row; the caller makes it visible to itself.  reason and detail only for
- * the quarantine, NULL for tombstones.
+ * Insert a row into a shelf; the caller increments the command counter.  "reason" and "detail" say
+ * why a row is quarantined, and are NULL for tombstones.
  */
 extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key, CvgSlice state,
 						  CvgSlice image, const char *reason, const char *detail);
 
 /*
- * Find a tombstone without a search: one that waits to be written, or one in a pack that was read
- * before.  That one may have been replaced since, unless *certain.
+ * Find a key's tombstone in this transaction's memory: one that waits, or one in a pack that was
+ * read before.  Returns false if none is there.  Unless *certain is set, another transaction may
+ * have replaced it since.
  */
 extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);
 
-/* Keep a tombstone in memory until the commit.  False if there is no room. */
+/*
+ * Keep a tombstone in memory, to be written before the commit.  Returns false if there is no room.
+ */
 extern bool cvg_tombstone_put_off(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state,
 								  CvgSlice image);
 
-/* Are at least n in memory, which came in the order of their hashes? */
+/* Have at least n tombstones been put into memory, all in the order of their tables and hashes? */
 extern bool cvg_tombstones_in_order(int n);
 
-/* Is it one of this transaction that has not been written yet? */
+/* Does the tid stand for a tombstone that waits in this transaction's memory? */
 extern bool cvg_tombstone_waits(ItemPointer tid);
 
-/* Is it a row of converge.tombstones?  Only deleting one of those takes a lock. */
+/* Is the tid that of a real row, not of a waiting or packed tombstone?  Only rows can be locked. */
 extern bool cvg_tombstone_is_row(ItemPointer tid);
 
-/* Write the tombstones that wait now, and not just before the commit. */
+/* Write the waiting tombstones to their tables now, and make them visible to this transaction. */
 extern void cvg_tombstones_write(void);
 
-/* written hears of each tombstone once it is in a table. */
+/*
+ * Register the function that learns of tombstones once they are in a table; it adds them to the
+ * filter (filter.c).  It is not called for those of cvg_shelf_put().
+ */
 extern void cvg_shelves_init(CvgKeyedRowFn written);
 
 /*
- * Delete a row that was found; waits for others.  False when another
- * transaction (or this one) has deleted it since: look again.  A packed tombstone is no lock,
- * and several transactions may delete it.
+ * Delete a row that was found, waiting for others if necessary.  Returns false if this or another
+ * transaction has deleted it since; the caller then searches again.  A packed tombstone is not
+ * locked, so several transactions may succeed in deleting it.
  */
 extern bool cvg_shelf_delete(CvgShelf shelf, ItemPointer tid);
 
 /* ---- many ---- */
 
+/* A scan of a shelf.  It returns the single rows and then the packed ones, but none that wait. */
 typedef struct CvgShelfScan
 {
 	Relation	rel;
@@ -104,21 +126,29 @@ typedef struct CvgShelfScan
 	bool		gave_tid;		/* the lock is kept after the scan */
 } CvgShelfScan;
 
-/* All rows; or those of a table whose keys have these hashes, first to last. */
+/* Begin a scan of the rows of all tables on a shelf. */
 extern void cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapshot);
+
+/* Begin a scan of one table's rows whose keys have hashes from "first" to "last". */
 extern void cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 last,
 							Snapshot snapshot);
+
+/* Advance to the next row.  Returns false at the end. */
 extern bool cvg_shelf_next(CvgShelfScan *s);
+
+/* End a scan.  The lock on the shelf is kept if cvg_shelf_row() has returned a real tid. */
 extern void cvg_shelf_end(CvgShelfScan *s);
 
-/*
- * Of the row at hand: its table, and the hash of its key; the rest, copied into the current
- * context.
- */
+/* Return the table of the scan's current row, and set *keyhash to the hash of its key. */
 extern Oid	cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash);
+
+/* Copy the scan's current row to *out, in the current memory context. */
 extern void cvg_shelf_row(CvgShelfScan *s, CvgShelved *out);
 
-/* Is there one of these?  snapshot NULL: those of transactions in progress included. */
+/*
+ * Does the shelf have a row of this table with a hash from "first" to "last"?  Waiting tombstones
+ * count and, without a snapshot, so do the rows of transactions in progress.
+ */
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
 
 /*
@@ -127,34 +157,42 @@ extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Sn
  */
 extern bool cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgKeyedRowFn fn, void *arg);
 
-/* Are there no tombstones at all?  False says nothing. */
+/* Is it certain that the database has no tombstones?  Only looks whether their files are empty. */
 extern bool cvg_tombstones_none(void);
 
-/* Is there any row, one that is not committed yet or not gone for good included? */
+/* Does the shelf's own table have any row, counting those being inserted or deleted right now? */
 extern bool cvg_shelf_any(CvgShelf shelf);
 
-/* The next table, after one, that has rows there; InvalidOid: none. */
+/* Return the next larger OID of a table that has single rows on the shelf, or InvalidOid. */
 extern Oid	cvg_shelf_next_table(CvgShelf shelf, Oid after);
 
-/*
- * Offer each row of a table to fn, which may put another image in its place.  The
- * caller's lock on the table keeps all others out.
- */
+/* Writes a new image for a row into "image" and returns true, or returns false to keep the old. */
 typedef bool (*CvgImageFn) (const CvgShelved *row, CvgBuf *image, void *arg);
+
+/*
+ * Call fn for each of a table's rows on a shelf, and store the new images.  Packed tombstones
+ * become single ones.  The caller's lock on the table keeps all others out.
+ */
 extern void cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg);
 
-/* Delete what there is of a table that is not replicated any more. */
+/* Delete the tombstones and quarantined rows of a table that is no longer replicated. */
 extern void cvg_shelves_forget(Oid relid);
 
 /* ---- by page: to learn of all tombstones in pieces (storage/tombstone/filter.c) ---- */
 
-/* The table of single tombstones, or that of packs, for which it may be NULL. */
+/*
+ * Open the table of single tombstones, or that of packs, with AccessShareLock.  Returns NULL if
+ * ALTER EXTENSION UPDATE has not created the latter yet.
+ */
 extern Relation cvg_tombstones_open(bool packs);
+
+/* Pass the table and hash of each tombstone in one block to fn, including uncommitted ones. */
 extern void cvg_tombstones_read_block(Relation rel, BlockNumber block,
 									  BufferAccessStrategy strategy, CvgKeyedRowFn fn, void *arg);
 
 /* ---- with SPI connected, as the superuser ---- */
 
+/* A row of converge.tombstones, without its key and image. */
 typedef struct CvgTombstone
 {
 	ItemPointerData tid;
@@ -163,17 +201,25 @@ typedef struct CvgTombstone
 	CvgSlice	state;
 } CvgTombstone;
 
-/* Some tombstones, in the order of tables and hashes, after one; they live as long as SPI. */
+/*
+ * Return up to "max" single tombstones that follow (relid, keyhash) in the index, and set *n to
+ * their number.  They are freed by SPI_finish().
+ */
 extern CvgTombstone *cvg_tombstones_after(Oid relid, int64 keyhash, int max, uint64 *n);
 
-/* Make both empty, and forget the quarantined changes with them. */
+/*
+ * Empty both shelves and the packs, as a node does when it joins a group.  Also deletes the changes
+ * of other nodes that were set aside because applying them failed.
+ */
 extern void cvg_shelves_truncate(void);
 
-/* The OIDs of the tables that this locks exclusively. */
+/* Return the OIDs of the tables that cvg_shelves_truncate() locks exclusively. */
 extern List *cvg_shelves_tables(void);
 
-/* Quarantined rows of a table, as a json array; is one of them of this key, a json object? */
+/* Return a table's quarantined rows as the text of a JSON array. */
 extern char *cvg_quarantine_shown(Oid relid);
+
+/* Does a table have a quarantined row whose key contains the JSON object "key"? */
 extern bool cvg_quarantine_shows_key(Oid relid, const char *key);
 
 #endif							/* CVG_TOMBSTONE_STORAGE_H */
