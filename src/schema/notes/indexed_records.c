@@ -5,15 +5,16 @@
  *
  * A "migration" is a transaction with replicated DDL commands.  Its "record" is a row of
  * converge.notes that says which objects the commands touch (record.c).  A record is identified by
- * its "origin", the replica id of the node that ran the migration, and by a timestamp.  The index,
- * in converge.record_keys, lists each record under "keys": hashes of what its commands touch.  It
- * is used to compare a new migration with earlier ones (schema/send/own_steps.c,
- * schema/run/rulings.c), and to delete old records (group/worker/forgetting.c).
+ * its "origin", the replica id (roughly, the name) of the node that ran the migration, and by a
+ * timestamp.  The index, in converge.record_keys, lists each record under "keys": hashes of what
+ * its commands touch.  It is used to compare a new migration with earlier ones
+ * (schema/send/own_steps.c, schema/run/rulings.c), and to delete old records
+ * (group/worker/forgetting.c).
  *
- * Records are stored in many ways: by a commit here, from the change log, by a resync or a join, or
- * by an earlier release.  So nobody indexes a record when it is stored.  Whoever needs the index
- * first adds the missing records.  These are the latest of each origin, since an origin's records
- * are stored in the order of their timestamps.
+ * Records are stored in many ways: by a commit here, from the change log, by copying a peer's rows
+ * (a resync or a join), or by an earlier release.  So nobody indexes a record when it is stored.
+ * Whoever needs the index first adds the missing records.  These are the latest of each origin,
+ * since an origin's records are stored in the order of their timestamps.
  *
  *-------------------------------------------------------------------------
  */
@@ -74,7 +75,7 @@ index_batch(CvgSlice origin, CvgStamp last)
 	CvgStamp	indexed = 0;
 	List	   *records;
 
-	/* find the origin's latest record that is indexed */
+	/* find the origin's latest indexed record; all are listed under the key CVG_EVERY_RECORD */
 	cvg_record_keys_scan(&(CvgRecordRange) {CVG_EVERY_RECORD, origin, 0, PG_INT64_MAX, true},
 						 take_first_stamp, &indexed);
 	if (indexed >= last)
@@ -96,8 +97,8 @@ index_batch(CvgSlice origin, CvgStamp last)
 }
 
 /*
- * Index one batch for each origin in "latest", a clock with the timestamp of each origin's latest
- * record.  Returns whether more may remain.
+ * Index one batch for each origin in "latest", a vector clock with the timestamp of each origin's
+ * latest record.  Returns whether more may remain.
  */
 static bool
 index_next_batches(CvgSlice latest)

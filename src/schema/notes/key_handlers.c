@@ -4,19 +4,25 @@
  *	  Acting on other nodes' notes about the key of a table (key_notes.h).
  *
  * A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).  The
- * receiver calls these handlers, through note_handlers.c, in the transaction that applies the note.
+ * receiver, the worker that applies a peer's changes, calls these handlers, through
+ * note_handlers.c, in the transaction that applies the note.
  *
- * The "key" is the unique index by which replication identifies a table's rows.  All nodes change
- * it at the same point of their change logs, behind a "key barrier" (core/schema/key_barrier.h).
- * If london changes a key, paris sees these notes:
+ * The "key" is the unique index by which replication identifies a table's rows.  Changes name their
+ * rows by it, so all nodes change it at the same point of their change logs, behind a "key barrier"
+ * (core/schema/key_barrier.h).  If london changes a key, paris sees these notes:
  *
  * - request: paris stores a "hold", which makes its writers of the table wait, and sends an answer.
  * - release: paris removes the hold.  This note is in london's changing transaction.
  * - change: in that same transaction, paris switches to the new key.
  *
  * The notes are obeyed whatever converge.accept_ddl says, since all nodes must identify rows alike.
- * They carry no SQL: a node only makes an existing index the key, or adds the column _converge, and
- * does so as the table's owner.
+ * They carry no SQL: a node only makes an existing index the key, or adds our metadata column
+ * _converge, which identifies rows without a key, and does so as the table's owner.
+ *
+ * Terms:
+ * - quarantined row: a received row that violates a constraint here, and is kept outside its table.
+ * - quarantined change: a received change that could not be applied, and was set aside.
+ * - member: a node of the group; a peer is a node that this node connects to directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -109,6 +115,7 @@ is_member(const char *node)
 static CvgKeyAnswer
 hold_table(const CvgNote *request, Oid relid, char **keys)
 {
+	/* ERROR, to be retried, while a queued command such as CREATE INDEX concerns the table */
 	cvg_background_check_table(relid, false);
 	*keys = possible_keys(relid);
 	if (request->key_request.if_ready && **keys == '\0')
@@ -116,6 +123,8 @@ hold_table(const CvgNote *request, Oid relid, char **keys)
 
 	/* wait for the current writers, so that the answer follows their changes in the log */
 	lock_tree(relid, ShareLock);
+
+	/* quarantined rows and changes are stored under the old key */
 	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL) ||
 		cvg_change_quarantine_concerns(relid))
 		return CVG_KEY_QUARANTINED;
@@ -168,6 +177,8 @@ cvg_key_release_arrived(const CvgNote *note)
 						get_rel_name(relid)),
 				 errhint("Correct the errors in converge.quarantined_changes.")));
 	cvg_key_hold_remove(relid, cvg_command_author(note->id), note->key_release.barrier);
+
+	/* "complete": all members had stopped writing, so this transaction may change the key */
 	if (note->key_release.complete)
 		cvg_key_barrier_completed(relid, note->key_release.barrier);
 	return NULL;

@@ -7,10 +7,11 @@
  * It is sent by inserting a row into the replicated table converge.notes, and stays there to be
  * looked up later.  This file converts between such rows and the struct CvgNote.
  *
- * A row has an id, the name of the kind, and the note's fields as a JSON object, such as {"schema":
- * "public", "table": "item", "number": 2}.  Empty fields are left out, and readers ignore the
- * fields that they do not know.  While a member runs a release without converge.notes, notes are
- * sent in the older form of upgrade/legacy/text_notes.c.
+ * A row has an id (the writing node's replica id, which is roughly its name, and a timestamp), the
+ * name of the kind, and the note's fields as a JSON object, such as {"schema": "public", "table":
+ * "item", "number": 2}.  Empty fields are left out, and readers ignore the fields that they do not
+ * know.  While a member runs a release without converge.notes, notes are sent in the older form of
+ * upgrade/legacy/text_notes.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -209,6 +210,7 @@ write_row(const CvgNote *note)
 {
 	Assert(note->id != NULL);
 
+	/* the note that ends a migration comes with its JSON ready, and has no older form */
 	if (note->kind == CVG_NOTE_MIGRATION)
 		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
 	else if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
@@ -231,12 +233,12 @@ cvg_note_write(CvgNote *note)
 
 	note->id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 
-	/* receivers run as replicas, whose writes are not captured */
+	/* workers that apply peers' changes run as replicas, whose writes are not replicated */
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
 								 GUC_ACTION_SAVE, true, 0, false);
 
-	/* allow the write on a node that is joining, and capture it even during apply */
+	/* suspend the ban on writes of a joining node; resume logging writes, which is off in apply */
 	CVG_SCOPE(CVG_WRITE_FENCE, CVG_CAPTURE);
 	{
 		write_row(note);

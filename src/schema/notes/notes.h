@@ -36,9 +36,10 @@ extern List *cvg_notes_about(Oid relid, CvgNoteKind kind);
 extern List *cvg_notes_like(const CvgNote *pattern);
 
 /*
- * Return a subset of cvg_notes_like() that includes the note with the highest round or, for kinds
- * without rounds, the highest number.  The pattern must have only a kind and a table's name.  This
- * stays cheap for a name that has been reused many times.
+ * Return a subset of cvg_notes_like() that includes the note with the highest round (a count of how
+ * often a table of that name was re-created) or, for kinds without rounds, the highest number.  The
+ * pattern must have only a kind and a table's name.  This stays cheap for a name that has been
+ * reused many times.
  */
 extern List *cvg_highest_notes_like(const CvgNote *pattern);
 

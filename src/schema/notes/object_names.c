@@ -204,6 +204,8 @@ cvg_thing_number(CvgThing thing)
 		return cvg_history_table_number(relid);
 	if (get_attnum(relid, column) <= 0)
 		return 0;
+
+	/* the table's history lists its former columns, whose numbers this one cannot have */
 	past = cvg_history_columns(relid, &npast);
 	return cvg_past_next_number(past, npast, get_attnum(relid, column), cvg_slice_cstring(column),
 								false);

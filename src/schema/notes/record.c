@@ -13,13 +13,18 @@
  * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
  *
  * The JSON object has the members "steps", each with its "touches" and "names"; "base" and "seen",
- * which map replica ids to timestamps; "absent", "inserted" and "supersedes".  These are the fields
- * of CvgRecord and CvgMigration.
+ * two vector clocks that say which migrations and which writes its node had; "absent", "inserted"
+ * and "supersedes".  These are the fields of CvgRecord and CvgMigration.  A vector clock maps each
+ * replica id, the name that marks a node's writes, to a timestamp.
  *
  * It also has "keys", an array of strings by which the index on converge.notes finds the record.  A
  * key is the id of one of its commands, or "c" and a hash for something that it changes, or "u" and
  * a hash for something that it only uses.  Two records are "related" if one changes what the other
  * changes or uses.
+ *
+ * A step's "digest" is a hash of its text.  Its "identity" is equal for "twins": steps that two
+ * nodes have each run, with the same text on the same definitions.  "supersedes" says how
+ * identities were computed: it is false while a member runs 0.5.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -250,7 +255,7 @@ get_step(JsonbContainer *facts, CvgStep *step)
 	{
 		char		kind = cvg_facts_string(touch, "kind")[0];
 
-		/* treat a kind of a later release as a mere use */
+		/* we know sets, converts, renames, makes and drops; any other kind counts as a mere use */
 		if (kind == '\0' || strchr("scrmd", kind) == NULL)
 			kind = CVG_USES;
 		step->touches[step->ntouches++] = (CvgTouch) {

@@ -33,7 +33,7 @@ typedef struct CvgRecord
 	CvgSlice	seen;			/* a clock of the writes that its node had when it began */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
 	List	  **names;			/* for each step, a list of CvgChosenName */
-	List	   *inserted;		/* of CvgInsertedRows: by these a resync recognizes its rows */
+	List	   *inserted;		/* CvgInsertedRows *: what it has inserted into which tables */
 } CvgRecord;
 
 /* Send a record, as a note of this transaction.  Its id, origin and timestamp are not used. */

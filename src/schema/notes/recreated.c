@@ -9,6 +9,8 @@
  * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
  * - A "descriptor" is the definition of a table that each change comes with.
  * - A table's "number", in its descriptor, counts the tables of its name (core/schema/tables.h).
+ * - The "history" is this node's list of the names and numbers that its tables have had.
+ * - A "replica id" marks a node's writes: its name, with "~" and a suffix after a restore.
  *
  * A replicated DROP "retires" the table's number with a note.  The next table of that name gets a
  * higher number, so changes that were concurrent with the DROP are skipped on every node.  Notes
@@ -53,8 +55,8 @@
 #define LAST_SHORT_NUMBER	30000
 
 /*
- * The cache is emptied at this size.  A receiver that runs for months would otherwise remember
- * every table that a recurring job has created.
+ * The cache is emptied at this size.  A worker that applies changes for months would otherwise
+ * remember every table that a recurring job has created.
  */
 #define MAX_RECREATIONS		10000
 
@@ -108,6 +110,8 @@ cvg_retire_table_numbers(Oid relid)
 		int64		retired = highest_retired(cvg_highest_notes_like(&note));
 
 		note.number = abs(names[i].number);
+
+		/* see LAST_SHORT_NUMBER; CVG_RELEASE_FORGETTING is 0.6.0 */
 		if (Max(retired, note.number) >= LAST_SHORT_NUMBER &&
 			cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL) && retired <= PG_INT16_MAX)
 			note.number = Max(note.number, PG_INT16_MAX + 1);
@@ -135,6 +139,10 @@ cvg_repeat_retirement(Oid relid)
 	CvgNote		note = cvg_note_about(CVG_NOTE_DROPPED, relid);
 	List	   *notes;
 
+	/*
+	 * Do this only for a command of a user of this node, and only if all members run a release that
+	 * deletes old notes.
+	 */
 	if (cvg_command_is_foreign() || cvg_acts_as_replica() ||
 		cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) ||
 		!cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL))
@@ -257,6 +265,8 @@ precedes_recreation(Oid relid, CvgStamp stamp)
 {
 	if (recreation_entry(relid)->has_namesake)
 		return stamp < find_recreation(relid)->dropped;
+
+	/* with converge.check_caches, a setting for developers, verify that shortcut */
 	if (unlikely(cvg_check_caches) && stamp < find_recreation(relid)->dropped)
 		cvg_report_wrong_cache("history of table names", relid,
 							   "A note says that the table has replaced another one.");

@@ -6,7 +6,8 @@
  * A node that has skipped changes to a table cannot get them from the change logs again.  Instead
  * it sends a "note", a message in the form of a replicated row (note_kinds.h).  Each node that
  * applies the note writes all its rows of the table to its change log again, with their unchanged
- * row states (storage/table/relog.h).  Merging these rows makes the nodes equal.
+ * row states, the metadata that says which writes a row contains (storage/table/relog.h).  Merging
+ * these rows makes the nodes equal.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,6 +31,7 @@ cvg_note_replicated_again(Oid relid)
 	Oid			root = cvg_registered_root(relid);
 	CvgNote		note = cvg_note_about(CVG_NOTE_REPLICATED_AGAIN, relid);
 
+	/* with session_replication_role = replica, nothing that we write reaches other nodes */
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) ||
 		cvg_acts_as_replica())
 		return false;

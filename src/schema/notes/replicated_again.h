@@ -25,8 +25,9 @@ extern bool cvg_note_replicated_again(Oid relid);
 
 /*
  * Ask all other nodes to send their rows of a table again, because we have skipped changes that
- * used a former key.  This node asks only once for each writer (a replica id) and descriptor (the
- * hash of the table's definition in those changes).
+ * identify their rows by a former key of the table.  This node asks only once for each writer (a
+ * replica id, which marks a node's writes) and descriptor (the hash of the table's definition in
+ * those changes).
  */
 extern void cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor);
 

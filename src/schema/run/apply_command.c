@@ -7,17 +7,21 @@
  * converge.notes.  We store the row and act on it at once, because later changes of the same
  * transaction may need what the command creates.
  *
- * The command, its row, its result and the replication progress commit in one local transaction,
- * which applies no other entry.  So the command runs exactly once, even after a crash, and keeps
- * its locks no longer than its own entry needs.  Its lock timeout is short, because users queue
- * behind it; after a timeout the whole transaction is retried.  If the command fails for a lasting
- * reason, the error is recorded and the rest of the entry is applied.
+ * The command, its row, its result and the progress (how far we have applied each node's log)
+ * commit in one local transaction, which applies no other entry.  So the command runs exactly once,
+ * even after a crash, and keeps its locks no longer than its own entry needs.  Its lock timeout is
+ * short, because users queue behind it; after a timeout the whole transaction is retried.  If the
+ * command fails for a lasting reason, the error is recorded and the rest of the entry is applied.
  *
  * A command may alter tables that this transaction has open.  They are closed first, and opened
  * again when the next change needs them.
  *
  * A node that was created from a dump or copy already has the effects of the commands that
  * converge.seen_commands lists.  Those are skipped: running them again might drop newer objects.
+ *
+ * CvgApply is the state of the applying transaction.  We set these of its flags: "alone" (it has
+ * applied a command or note, and takes no further entry), "twinned" (the last command was a twin),
+ * and "twin_entry" (the entry contains a twin, so its rows may have been written here too).
  *
  * Terms:
  * - command: a DDL statement that is replicated, as a row of the table converge.commands.
@@ -27,6 +31,8 @@
  * - entry: one transaction in a node's change log.
  * - twin: a step that this node has already run itself, with the same text and definitions.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - descriptor: the definition of a table, as replicated changes refer to it.
+ * - facts: the fields of a note, as JSON.
  *
  *-------------------------------------------------------------------------
  */
@@ -123,6 +129,8 @@ void
 cvg_entry_foreseen(CvgApply *ap)
 {
 	ap->foreseeing = false;
+
+	/* write the inserts that earlier entries have batched */
 	cvg_bulk_flush(ap);
 	ap->twin_entry = cvg_accept_ddl != CVG_ACCEPT_OFF && cvg_foreseen_has_twin();
 }
@@ -158,8 +166,8 @@ announce_migration(CvgApply *ap, const char *id)
 /*
  * Call the handler of a received note, and mark the note as seen or as failed.
  *
- * A change of key that follows a twin is ignored: our own run of the command has given the table
- * that key, or a later one.
+ * A note that changes a table's key, the index that identifies its rows for replication, is ignored
+ * if it follows a twin: our own run of the command has given the table that key, or a later one.
  */
 static void
 handle_note(CvgApply *ap, const CvgNote *note)
@@ -196,6 +204,7 @@ handle_command_or_note(CvgApply *ap, const char *id)
 		handle_note(ap, &note);
 	else if (is_command)
 	{
+		/* ERROR until we have joined, if the dump that our schema came from may include it */
 		cvg_check_runs_command(id);
 		ap->twinned = !cvg_background_take(&command, cvg_command_run_pending, ap->resyncing) &&
 			!cvg_command_arrived(&command);
@@ -259,6 +268,8 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	handle_command_or_note(ap, id);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
+
+	/* take over newer rules for merging columns from the entry's descriptors */
 	cvg_entry_adopt_strategies(ap);
 	MemoryContextSwitchTo(old);
 	ap->alone = true;

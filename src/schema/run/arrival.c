@@ -12,6 +12,9 @@
  * A command that converge.accept_ddl does not allow is no such failure: the issuing node has been
  * told, and somebody may still approve the command here with converge.run_ddl().
  *
+ * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
+ * NULL.
+ *
  * Terms:
  * - command: a DDL statement that is replicated, as a row of the table converge.commands.
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
@@ -19,6 +22,8 @@
  * - twin: a step that this node has already run itself, with the same text and definitions.
  * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - deferred work: what a command has asked to be done after the rest of its transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -153,8 +158,9 @@ try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgR
 }
 
 /*
- * Run one step of a migration, unless the migration has failed before or the step has an unsettled
- * conflict.  Returns NULL on success, or else the error text to record.
+ * Run one step of a migration, unless the migration has failed before or the step has a conflict
+ * that nobody has settled with converge.settle_migration().  Returns NULL on success, or else the
+ * error text to record.
  */
 static const char *
 run_step(const CvgCommand *command, const CvgArrivedStep *arrived)

@@ -24,6 +24,8 @@
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - manager: the background worker that does the housekeeping for this database.
+ * - step: one command of a migration, which is a transaction that sends DDL to the other nodes.
+ * - ruling: the decision on a received step: skip it as a twin, run it, or report a conflict.
  *
  *-------------------------------------------------------------------------
  */
@@ -395,6 +397,8 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 
 	Assert(IsTransactionState());
 	Assert(run != NULL);
+
+	/* the queue's table is missing before ALTER EXTENSION UPDATE */
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF || !cvg_pending_exists())
 		return false;
 	run_now = run;
@@ -412,6 +416,8 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 	}
 	a.pending.concurrent = !only_validates(a.stmt);
 	a.pending.detaches = cvg_concurrent_detach(a.stmt) != NULL;
+
+	/* up to this timestamp all nodes have our writes; after a DETACH, later ones are sent again */
 	a.pending.seen = cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id));
 	cvg_pending_add(&a.pending);
 

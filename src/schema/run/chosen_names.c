@@ -23,9 +23,14 @@
  * The issuing node collects the names in schema/send/send_command.c.  The others adopt them in
  * run_command.c and group/worker/command_runner.c.
  *
+ * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
+ * NULL.
+ *
  * Terms:
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - common object: one that is known to exist on all nodes (converge.common_objects).
  *
  *-------------------------------------------------------------------------
  */
@@ -239,7 +244,7 @@ describe(const ObjectAddress *address, List *created)
 	if (text == NULL || isAnyTempNamespace(named->schema))
 		return NULL;
 
-	/* the hash must not depend on the encoding of the database */
+	/* the hash must not depend on settings, which we have pinned, or on the encoding */
 	text = pg_server_to_any(text, strlen(text), PG_UTF8);
 	named->definition = XXH64(text, strlen(text), 0);
 	return named;
@@ -496,6 +501,7 @@ cvg_names_object_access(ObjectAccessType access, Oid classid, Oid objid, int sub
 	MemoryContext old;
 	ObjectAddress *address;
 
+	/* CVG_DDL_TRACKING is suspended for the commands with which we maintain tables ourselves */
 	if (collected == NULL || access != OAT_POST_CREATE || subid != 0 ||
 		cvg_is_suspended(CVG_DDL_TRACKING))
 		return;

@@ -51,8 +51,9 @@ static const char *const new_table_settings[] = {
 };
 
 /*
- * The last two elements are the issuer's time, as a TimestampTz, and converge.legacy_literals.
- * Nodes before 0.6.0 send neither.
+ * The last two elements are the issuer's time, as a TimestampTz, and converge.legacy_literals,
+ * which gives two literals of our own data types the meaning that they had before 0.6.0.  Nodes
+ * before 0.6.0 send neither.
  */
 #define TIME_SETTING	"now="
 #define TIME_PLACE		(lengthof(setting_names) + 1)
@@ -328,7 +329,10 @@ cvg_command_enter(const CvgCommand *command)
 	set_option("session_replication_role", "origin");
 	set_option("lock_timeout", LOCK_TIMEOUT);
 
-	/* the settings of a dump imply legacy literals; quoting the empty path avoids that match */
+	/*
+	 * A session with an empty search path and no check of function bodies is taken for pg_dump's
+	 * script, which gets legacy literals.  Quoting the empty path avoids that match.
+	 */
 	set_option(LITERALS_NAME, legacy ? "on" : "off");
 	if (!legacy && cvg_has_dump_settings())
 		set_option("search_path", "\"\"");

@@ -13,7 +13,12 @@
  * - record: the note that ends a migration, and lists what each of its steps affects.
  * - row state: the metadata that records which write has set each column of a row.
  * - dot: the replica id and timestamp that identify one write.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - hold: an item in shared memory that makes statements on a table wait for a migration.
+ * - replica id: the name that marks the writes of a node; a restored node gets a new one.
+ * - unit: columns of a row that win or lose a conflict together, and so share one dot.
+ * - descriptor: the definition of a table, as replicated changes refer to it.
+ * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
+ * - CRDT column: one whose type merges concurrent values, so that no single write wins.
  *
  *-------------------------------------------------------------------------
  */
@@ -70,7 +75,8 @@ typedef struct DropScan
 
 /*
  * Was a write unknown to the dropping migration?  That is so if it is later than the migration, or
- * if the migration went on without the writer's node and had not received the write.
+ * if the migration went on without the writer's node ("absent") and had not received the write
+ * ("seen").
  *
  * The first case covers nodes that the migration did wait for: such a node resumes writing if it
  * restarts or loses its link.
@@ -274,7 +280,10 @@ cvg_keep_late_values(Oid relid, const CvgDescriptor *desc, const CvgChange *chan
 	for (int i = 0; i < change->ncolumns && change->op != CVG_OP_DELETE; i++)
 		any |= is_lost(desc, change, to, i);
 
-	/* a value that cannot be read here, as in another encoding, must not stop replication */
+	/*
+	 * A value that cannot be read here, as in another encoding, must not stop replication.  Its
+	 * error is caught only while cvg_invalid_allowed is set, as in the retry after such an error.
+	 */
 	if (any && cvg_invalid_allowed)
 		(void) cvg_invalid_attempt(keep_change, &late);
 	else if (any)

@@ -22,6 +22,9 @@
  * - quarantine: converge.quarantine, where rows wait that violate a constraint on this node.
  * - row state: the metadata that records which write has set each column of a row.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - seen: the record's vector clock; for each node, up to when the issuer had its writes.
+ * - shelf: one of our tables for rows that are not in their own table; here, the quarantine.
+ * - image: all values of a row, in the form in which the quarantine stores them.
  *
  *-------------------------------------------------------------------------
  */
@@ -111,6 +114,7 @@ move_rows(CvgApply *ap, Oid rootid, const CvgSlice *seen)
 	RowMover	m = {ap, cvg_store_open(rootid), seen};
 	CvgApplyCounts counts = ap->counts;
 
+	/* tell the apply code that rows only pass through the quarantine */
 	ap->sifting = true;
 	cvg_owner_enter(ap, m.store);
 	cvg_foreach_leaf(leaf, tree, NoLock)
@@ -150,6 +154,8 @@ give_reason(CvgApply *ap, CvgStore *store, CvgShelved *row)
 
 	if (!cvg_row_from_image(ap, store, row->key, row->state, row->image, &target))
 		return;
+
+	/* compute the generated columns; if that works, look for a violated constraint */
 	if (cvg_row_complete(target, true, &violation))
 		(void) cvg_row_violates(target, false, &violation);
 	cvg_key_of_bytes(store->info, row->key, &key);
@@ -201,6 +207,8 @@ bring_back(CvgApply *ap, List *tables)
 
 	foreach_oid(rootid, tables)
 		cvg_store_open(rootid)->recheck_all = true;
+
+	/* a value that its column cannot take now keeps its row quarantined, and is no ERROR */
 	cvg_invalid_allowed = true;
 	PG_TRY();
 	{

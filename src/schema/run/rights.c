@@ -172,6 +172,7 @@ cvg_role_can_give(Oid role, const ObjectAddress *object, Oid new_owner)
 Oid
 cvg_command_new_owner(Node *stmt)
 {
+	/* only a replicated table, or a partition of one, has a "registered root" */
 	if (!IsA(stmt, AlterTableStmt) || !OidIsValid(command_table(stmt)) ||
 		!OidIsValid(cvg_registered_root(command_table(stmt))))
 		return InvalidOid;
@@ -225,6 +226,8 @@ is_replicated(Oid table)
 
 	if (rel == NULL)
 		return false;
+
+	/* cvg_rel() is NULL unless the table is replicated */
 	result = cvg_rel(rel) != NULL &&
 		RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
 	relation_close(rel, AccessShareLock);

@@ -22,6 +22,8 @@
  * - twin: a step that this node has already run itself, with the same text and definitions.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
+ * - index: converge.record_keys, which lists the stored records by what they touch.
  *
  *-------------------------------------------------------------------------
  */
@@ -123,6 +125,8 @@ report_conflict(CvgArrivedStep *arrived)
 	detail = psprintf("Node \"%s\" has run \"%s\", and node \"%s\" has run \"%s\".",
 					  cvg_command_author(step->command), step->text,
 					  cvg_command_author(rival->command), rival->text);
+
+	/* replication also waits if the step does more than use a table or column */
 	for (int i = 0; i < step->ntouches; i++)
 		waits |= step->touches[i].kind != CVG_USES && cvg_thing_has_values(step->touches[i].thing);
 	if (waits)

@@ -11,6 +11,9 @@
  * This file also explains failures, and keeps the work that a command defers until the rest of its
  * source transaction has been applied.
  *
+ * cvg_attempt() calls a function (a CvgAttemptFn) in a subtransaction, and returns its error or
+ * NULL.
+ *
  * Terms:
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - record: the note that ends a migration, and lists what each of its steps affects.
@@ -120,8 +123,8 @@ execute_text(const char *text)
 }
 
 /*
- * Execute a command without sending it to other nodes.  "changed" says that the parse tree was
- * edited, and so has to be run in place of the text.
+ * Execute a command without sending it, or the DDL nested in it, to other nodes.  "changed" says
+ * that the parse tree was edited, and so has to be run in place of the text.
  */
 static void
 execute_command(const char *text, RawStmt *raw, bool changed)
@@ -350,6 +353,7 @@ cvg_command_run_recorded(const CvgCommand *command, const CvgRecord *record, int
 	{
 		bool		changed = skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME;
 
+		/* afterwards, generated names such as those of indexes are made equal to the issuer's */
 		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
 						   &(ParsedCommand) {command, raw, changed});
 	}
@@ -449,6 +453,7 @@ transaction_memory(void)
 bool
 cvg_command_is_foreign(void)
 {
+	/* we are applying another node's transaction, and are inside execute_command() */
 	return cvg_is_applying() && cvg_is_suspended(CVG_DDL_SENDING);
 }
 

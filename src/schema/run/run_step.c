@@ -24,6 +24,11 @@
  * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
  * - fate: what the ruling says about one touch, such as to skip it (CvgTouchFate).
  * - oust: to drop the loser of two things that concurrent steps have given one name.
+ * - ruling: the decision on a received step, which says how to adapt it to its rivals.
+ * - record: the note that ends a migration, and lists what each of its steps affects.
+ * - history: a table's former names and column definitions (schema/history/history.c).
+ * - element: the index of the subcommand that causes a touch; or else CVG_WHOLE_COMMAND, or
+ *   CVG_BY_DEPENDENCY for what is dropped along with another thing.
  *
  *-------------------------------------------------------------------------
  */
@@ -178,7 +183,10 @@ admit_type(const StepRun *run, const CvgTouch *touch, const CvgTouchFate *fate,
 	if (!OidIsValid(relid))
 		return;
 
-	/* the conversion has given the column its next number on the issuing node */
+	/*
+	 * A conversion (USING that is more than a cast) has given the column its next number on the
+	 * issuing node.
+	 */
 	if (touch->kind == CVG_CONVERTS && !fate->converted)
 		cvg_history_raise_number(relid, column, cvg_thing_number(fate->now) + 1);
 	if (OidIsValid(type))
@@ -335,6 +343,8 @@ oust(const StepRun *run, CvgThing thing)
 
 	cvg_keep_dropped_values(thing, NULL);
 	run_text(run, cvg_thing_drop_text(thing, true));
+
+	/* no later table of that name may get its number, so that its rows in transit are skipped */
 	if (OidIsValid(table))
 		cvg_retire_table_numbers(table);
 }
@@ -368,6 +378,10 @@ prepare_step(const StepRun *run)
 
 	foreach_fate(run, touch, fate)
 	{
+		/*
+		 * The "ousted" lose their name to the thing.  If it "loses", it is ousted itself.  If it
+		 * "yields", another thing keeps the name that the step would give.
+		 */
 		for (int i = 0; i < fate->nousted; i++)
 			oust(run, fate->ousted[i]);
 		if (fate->loses)

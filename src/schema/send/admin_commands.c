@@ -100,6 +100,7 @@ shared_objects(List *objects, const char **why)
 
 	foreach_ptr(ObjectAddress, object, objects)
 	{
+		/* temporary objects, roles and the like are never replicated, and need no NOTICE */
 		if (cvg_object_is_private(object))
 			continue;
 		if (is_managed_on_each_node(object))
@@ -109,7 +110,7 @@ shared_objects(List *objects, const char **why)
 			asked = lappend(asked, object);
 	}
 
-	/* usually all nodes have all of them, which takes only one request to find out */
+	/* usually the peers confirm all of them in one request, and leave none in doubt */
 	if (cvg_objects_in_doubt(asked, true) == NIL)
 		return asked;
 	foreach_ptr(ObjectAddress, object, asked)
@@ -421,7 +422,7 @@ send_new_owner(Node *stmt, const char *text)
 /*
  * ERROR if DROP OWNED or REASSIGN OWNED for these roles would change an object that other nodes
  * have.  Otherwise return why it stays local.  "kinds" are the values of pg_shdepend.deptype that
- * the statement acts on.
+ * the statement acts on: o for ownership, a for privileges, r for policies.
  */
 static const char *
 check_owned(List *roles, const char *kinds)

@@ -10,10 +10,17 @@
  *
  * We ask before the tables are locked, because a peer may be asking us the same.
  *
+ * Despite its name, converge.holds() has nothing to do with the holds of migrations: it says what a
+ * node has of some tables.  converge.facts() returns a description of the node as JSON.
+ *
  * Terms:
  * - history: a table's former names and column definitions (schema/history/history.c).
  * - entry: one transaction in a node's change log.
  * - table number: counts the tables that have had a name, to tell a table from a dropped one.
+ * - key: the unique index by which replication identifies a table's rows on all nodes.
+ * - birth index: our index on the identity that each row gets at its insert; it stands in for the
+ *   key of a table without one.
+ * - report: what a node regularly tells the others about itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -56,6 +63,7 @@ cvg_peers_to_ask(void)
 	List	   *result = NIL;
 	int			n;
 
+	/* converge.exchange is off, or this database has its node name from a dump of another */
 	if (!cvg_exchange || cvg_name_is_dumped())
 		return NIL;				/* these peers must not hear from us */
 	if (cvg_command_is_foreign())
@@ -78,10 +86,13 @@ table_number(Oid relid)
 {
 	CvgPastName *names;
 
+	/* tables have numbers only once all members run a release that can read them */
 	if (!cvg_history_uses_numbers())
 		return 1;
 	if (cvg_history_names(relid, &names) > 0)
 		return cvg_history_table_number(relid);
+
+	/* a replicated DROP "retires" a number, so that no later table of that name gets it */
 	return Max(cvg_history_table_number(relid), cvg_first_unretired_number(relid));
 }
 
@@ -179,6 +190,7 @@ last_connection_failed(const char *peer)
 {
 	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
 
+	/* "greeted": the peer answered the handshake */
 	return slot.failures > 0 && !slot.greeted;
 }
 
@@ -360,7 +372,7 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 	Oid			index = cvg_unique_key(rel, peers->columns);
 	char		laggard[CVG_NAME_LEN] = "";
 
-	/* a table from a dump has our index on row identities if it was replicated without a key */
+	/* a table from a dump has our birth index if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
 	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
@@ -387,8 +399,8 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
  * A node that does not join, but reads the change logs from their start, gets entries for
  * definitions that its table never had: a column had another name then, or was dropped and its name
  * reused.  So it asks the peers for their history of the table (schema/history/history.c), and for
- * who has which columns (upgrade/legacy/readded_columns.c).  If no peer answers, a new node
- * cannot tell whether it is the first, and says so.
+ * which nodes still have a former column of a reused name (upgrade/legacy/readded_columns.c).  If
+ * no peer answers, a new node cannot tell whether it is the first, and says so.
  *
  * The answer has these two parts for each table.  They are empty if the table is missing or has
  * never changed.

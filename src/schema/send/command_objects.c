@@ -15,6 +15,11 @@
  * role, or what was created with converge.replicate_ddl off.  Once all peers have such an object,
  * it is common too, except that roles and extensions never are.
  *
+ * Terms:
+ * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
+ * - doubt: an object that is not known to be on all nodes, as a CvgSought.  That says whether any
+ *   peer has it (found), and names one that lacks it (missing_on) or cannot tell (unknown_on).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -129,6 +134,7 @@ cvg_effects_object_access(ObjectAccessType access, Oid classid, Oid objid, int s
 	MemoryContext old;
 	List	  **list;
 
+	/* CVG_DDL_TRACKING is suspended for the commands with which we maintain tables ourselves */
 	if (recording == NULL || cvg_is_suspended(CVG_DDL_TRACKING))
 		return;
 	if (access == OAT_DROP && (classid == RelationRelationId || classid == ProcedureRelationId) &&
@@ -663,6 +669,11 @@ cvg_objects_in_doubt(List *objects, bool may_write)
 			cvg_common_object_exists(entry->address.classId, entry->address.objectId) ||
 			getObjectIdentity(&entry->address, true) == NULL)
 			continue;
+
+		/*
+		 * Peers are asked only if converge.common_objects exists, which it may not before ALTER
+		 * EXTENSION UPDATE.
+		 */
 		if (cvg_object_is_temporary(&entry->address))
 			doubts = lappend(doubts, entry);
 		else if (cvg_common_objects_known())

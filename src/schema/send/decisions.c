@@ -12,11 +12,18 @@
  * Whether a particular command of a kind that is sent can run on the other nodes is decided in
  * send_command.c.
  *
+ * cvg_is_suspended() tells in which context a statement runs.  CVG_DDL_TRACKING is suspended for
+ * the commands with which each node maintains its own tables.  While CVG_DDL_OPT_IN is suspended,
+ * DDL is sent even if converge.replicate_ddl is off.
+ *
  * Terms:
  * - command: a DDL statement that is replicated, as a row of the table converge.commands.
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - entry: one transaction in a node's change log.
  * - rival: a concurrent step: one that this node has run and the issuing node did not have.
+ * - foreign command: one that was received from another node.
+ * - barred command: one that the other nodes could only run as a superuser, which is not allowed.
+ * - admin command: a superuser's GRANT or the like, which is sent in an ordinary role's name.
  *
  *-------------------------------------------------------------------------
  */
@@ -69,6 +76,8 @@ CVG_FUNCTION(execute_ddl)
 		ereport(NOTICE,
 				(errmsg("ignoring CONCURRENTLY in a replicated command"),
 				 errdetail("On this node, the command runs inside a transaction.")));
+
+	/* wait for conflicting migrations, and stop the users of its tables on all nodes */
 	cvg_migration_prepare(raw->stmt, command, true);
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
@@ -119,6 +128,8 @@ CVG_FUNCTION(settle_migration)
 				 errhint("See converge.check() for the conflicts, and the call for each.")));
 	cvg_records_lock();			/* so that the entry waits for our commit */
 	cvg_command_settle(id);
+
+	/* have the links that have failed retry at once */
 	cvg_stuck_retry_now(cvg_db());
 	if (!cvg_command_has_failed(id) || !cvg_command_find(id, &command))
 		PG_RETURN_VOID();

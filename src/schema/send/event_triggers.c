@@ -15,6 +15,14 @@
  * needs_fmgr_hook and fmgr_hook (steps.c).  A scope (node/backend/scope.h) around the call controls
  * whether the trigger's own DDL is sent.
  *
+ * Terms:
+ * - issued command: one that a user of this node runs, and that may be sent to the others.
+ * - scope: a stretch of code in which some of our behaviors are suspended, or resumed.
+ *   cvg_scope_begin() takes these two sets, in this order.
+ * - CVG_DDL_TRACKING: our reacting to DDL; suspended for our own maintenance of tables.
+ * - CVG_DDL_SENDING: the sending of DDL; suspended inside a replicated command.
+ * - CVG_DDL_OPT_IN: the need for converge.replicate_ddl; if suspended, DDL is always sent.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -110,6 +118,7 @@ begin_call(FmgrInfo *flinfo, bool always)
 	TriggerCall *trigger_call;
 	bool		issued = !is_unissued();
 
+	/* a command that has created something is sent now, ahead of what the trigger writes */
 	if (issued)
 		cvg_command_before_trigger();
 	else if (!always)

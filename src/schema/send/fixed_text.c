@@ -246,7 +246,7 @@ end_of_bound(TextEdits *e, const PartitionBoundSpec *bound, int start)
 	elog(ERROR, "could not find the end of a partition bound");
 }
 
-/* Returns the computed values of one list of a bound, as SQL. */
+/* Return the computed values of one list of a bound as SQL, whatever the session's settings. */
 static char *
 datums_text(List *datums)
 {

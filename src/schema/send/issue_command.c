@@ -8,6 +8,10 @@
  * send_command.c: examine the command, perhaps send it, run it while recording the objects that it
  * creates, alters and drops (its "effects"), and then send it, keep it local or refuse it.
  *
+ * A CvgOutgoing has an "id" once the command is sent, an "objection" if some node will not run it
+ * all the same, and "why_local" if it stays on this node.  To "share" its effects is to record that
+ * the objects which it has created are on all nodes.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -24,7 +28,10 @@
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 
-/* Replicate the command's new tables where that is called for, as our event trigger would. */
+/*
+ * Replicate the command's new tables if their schemas ask for that, as our event trigger would.  A
+ * table that already has our metadata column, _converge, is left alone.
+ */
 static void
 follow_new_tables(const CvgOutgoing *c)
 {
@@ -80,7 +87,10 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 
 	Assert((u == NULL) != (raw == NULL));
 
-	/* if the command changes a table's key, other nodes must stop writing before it is sent */
+	/*
+	 * If the command changes a table's key, the index by which replication identifies its rows,
+	 * other nodes must stop writing before it is sent.
+	 */
 	if (cvg_outgoing_examine(c))
 		cvg_keys_foresee(c->stmt);
 	cvg_outgoing_begin(c);
@@ -112,7 +122,8 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 
 /*
  * Call run_and_send().  While some node runs a release before 0.6.0, a command that is to be sent
- * reads the literals of CRDTs as that node will (types/crdt_io.c), so that all get the same values.
+ * reads the literals of our own data types (CRDTs) as that node will (types/crdt_io.c), so that all
+ * get the same values.
  */
 static void
 run(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)

@@ -301,6 +301,8 @@ drop_local_index(const WatchedIndex *item, bool if_rebuilt)
 
 	/* this waits for a session that is still building the index */
 	LockRelationOid(table, if_rebuilt ? AccessShareLock : AccessExclusiveLock);
+
+	/* a "common" index is one that all nodes have */
 	if (get_rel_relkind(index) != RELKIND_INDEX || get_rel_relispartition(index) ||
 		(if_rebuilt ? !has_changed(index, BECOMES_VALID) : get_index_isvalid(index)) ||
 		cvg_common_object_exists(RelationRelationId, index))
@@ -345,6 +347,7 @@ cvg_maintenance_utility(CvgUtility *u)
 	List	   *outer = watched;
 	List	   *volatile indexes = NIL;
 
+	/* another node's command, other than the DDL with which we maintain its tables */
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && cvg_command_is_foreign() &&
 		!cvg_is_suspended(CVG_DDL_TRACKING))
 	{

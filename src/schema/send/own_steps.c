@@ -8,18 +8,21 @@
  * (core/schema/migrations.h).
  *
  * The steps are "numbered" only at the commit, under the lock on the records: each gets an
- * identity, which depends on the earlier steps that concern the same objects.  Another node's
- * migration that is applied here meanwhile either touches other objects, or waits for our locks.
+ * identity, a hash that depends on its text and on the earlier steps that concern the same objects.
+ * A node that has run a step of the same identity skips this one.  Another node's migration that is
+ * applied here meanwhile either touches other objects, or waits for our locks.
  *
- * A transaction that counts as a migration (schema/turns/turn.h) but only writes rows gets a
- * record, too.  A migration tool may store its version that way, and the tools on other nodes have
- * to learn that what they have read is outdated (schema/turns/stale_reads.c).
+ * A transaction that counts as a migration ("has the turn", schema/turns/turn.h) but only writes
+ * rows gets a record, too.  A migration tool may store its version that way, and the tools on other
+ * nodes have to learn that what they have read is outdated (schema/turns/stale_reads.c).
  *
  * Terms:
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - note: a message about a table or a migration, replicated as a row of converge.notes.
  * - record: the note that ends a migration, and lists what each of its steps affects.
  * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
+ * - absent: the nodes that the migration has gone on without.
+ * - seen, base: for each node, up to when we had its writes, and its records.
  *
  *-------------------------------------------------------------------------
  */
@@ -164,6 +167,8 @@ write_record(void)
 	cvg_records_lock();
 	index = cvg_record_index();
 	migration->base = index != NULL ? index->latest : cvg_latest_record_stamps();
+
+	/* identities are computed in the newer way once all members run 0.6.0 */
 	migration->supersedes = cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL);
 	known = index != NULL ? cvg_known_by_index(index) :
 		cvg_records_known(cvg_records_related(&record));
@@ -172,7 +177,7 @@ write_record(void)
 	cvg_record_write(&record);
 }
 
-/* Write the record of the migration, if this transaction is one. */
+/* Write the record if this transaction is a migration that sends anything, and all can read it. */
 void
 cvg_migration_before_commit(void)
 {

@@ -21,6 +21,10 @@
  * which objects all peers have, so that a long migration does not connect for each command.  A
  * refusal is never remembered.
  *
+ * Terms:
+ * - member: a node of the group; a peer is a node that this node connects to directly.
+ * - slice: a string of bytes, preceded by its length.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -98,8 +102,8 @@ static const struct
  */
 
 /*
- * ERROR unless an object exists.  arg points to its type, names and arguments, as three strings.  A
- * CvgAttemptFn.
+ * ERROR unless an object exists; run in a subtransaction that is always rolled back.  arg points to
+ * its type, names and arguments, as three strings.  A CvgAttemptFn.
  */
 static void
 look_up_object(void *arg)
@@ -373,6 +377,7 @@ find_indirect_member(void)
 
 	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
 	{
+		/* only members that have data count; a witness just votes */
 		bool		indirect = cvg_member_counts(m);
 
 		foreach_ptr(CvgPeerSpec, peer, peers)

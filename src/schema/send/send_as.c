@@ -48,9 +48,12 @@ find_obstacle(Node *stmt, List *targets, const CvgEffects *effects)
 	List	   *needs = list_concat(cvg_statement_sources(stmt), targets);
 	CvgUnsent	unsent = {0};
 
+	/* other nodes would have to run it as a superuser, and that is not allowed */
 	if (cvg_command_is_barred(stmt))
 		return (CvgUnsent) {CVG_NO_CONSENT, cvg_superuser_hint()};
 	needs = list_concat(needs, cvg_effects_needs(effects, NIL));
+
+	/* ask the peers about the objects that it needs; only one that is certainly missing counts */
 	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(needs, true))
 	{
 		if (cvg_is_lacking(doubt))
@@ -63,8 +66,9 @@ find_obstacle(Node *stmt, List *targets, const CvgEffects *effects)
 }
 
 /*
- * A CvgAttemptFn: examine the command as its role, and send it if all nodes will run it.  Raises an
- * error if the role may not even look up the objects that the command names.
+ * In a subtransaction (cvg_attempt()), examine the command as its role, and send it if all nodes
+ * will run it.  Raises an error if the role may not even look up the objects that the command
+ * names.
  */
 static void
 send_as_role(void *arg)
@@ -88,6 +92,8 @@ send_as_role(void *arg)
 		/* send it, and list what it affects in the record of this transaction (own_steps.c) */
 		cvg_step_touched(cvg_send_text(s->text, s->role, CVG_NEW_TABLE_UNSAID),
 						 cvg_touches_after(touches, stmt, targets, &s->effects));
+
+		/* record that its new objects are on all nodes */
 		cvg_effects_share(&s->effects, stmt);
 	}
 	SetUserIdAndSecContext(user, security);

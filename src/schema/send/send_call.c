@@ -11,6 +11,13 @@
  * commands.  For a table that was created on each node separately, the user calls replicate() on
  * each node, which compares the rows that the table has there.
  *
+ * Terms:
+ * - common object: one that is known to exist on all nodes (converge.common_objects).
+ * - replica id: the name that marks the writes of a node; with a timestamp, it makes a command's
+ *   id.
+ * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - touch: one effect of a command on an object, by which concurrent commands are compared.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -42,6 +49,11 @@
 bool
 cvg_sends_commands(void)
 {
+	/*
+	 * A caller may suspend the need for the setting (OPT_IN).  We do not send our own maintenance
+	 * of tables (TRACKING), or DDL nested in a replicated command (SENDING).  A database whose node
+	 * name came with a dump takes no part in replication.
+	 */
 	return (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)) && IsTransactionState() &&
 		!XactReadOnly && !cvg_is_applying() && !cvg_is_suspended(CVG_DDL_TRACKING) &&
 		!cvg_is_suspended(CVG_DDL_SENDING) && !creating_extension && cvg_node_name[0] != '\0' &&
@@ -124,6 +136,7 @@ named_argument(const char *name, const char *value)
 void
 cvg_announce_new_table(Oid relid)
 {
+	/* a table of this name was dropped here, and this one is not that table restored from a dump */
 	if (cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
 						  cvg_slice_cstring(get_rel_name(relid))) && !cvg_is_restored(relid))
 		cvg_note_if_recreated(relid);
@@ -170,6 +183,7 @@ cvg_send_schema_call(Oid schema)
 	CvgSchemaNote note = cvg_schema_note(schema);
 	const char *names = "";
 
+	/* this "note" is just the schema's row in converge.replicated_schemas */
 	if (!note.found)
 		return;
 	foreach_ptr(char, name, note.exclude)

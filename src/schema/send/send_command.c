@@ -28,6 +28,9 @@
  * - consent: converge.accept_superuser_ddl, which lets replicated commands run as a superuser.
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
+ * - key: the unique index by which replication identifies a table's rows on all nodes.
+ * - private object: one that replicated DDL never covers, such as a temporary table or a role.
+ * - doubt: an object that is not known to be on all nodes, with the peers' answers (CvgSought).
  *
  *-------------------------------------------------------------------------
  */
@@ -518,6 +521,8 @@ static void
 share_effects(const CvgOutgoing *c)
 {
 	cvg_effects_share(&c->effects, c->stmt);
+
+	/* changes in transit for a dropped table must not be applied to a later table of its name */
 	foreach_ptr(ObjectAddress, object, c->effects.dropped)
 	{
 		if (object->classId == RelationRelationId)
@@ -532,9 +537,13 @@ cvg_outgoing_finish(CvgOutgoing *c)
 
 	Assert(IsTransactionState());
 	cvg_outgoing_decide(c);
+
+	/* this counter grows when we create, alter or drop a replicated table */
 	changes_table = cvg_history_changes() != c->definitions;
 	if ((changes_table || c->gives_table) && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
+
+	/* claim on all nodes what else it has touched, and describe the step for the other nodes */
 	if (c->id != NULL)
 	{
 		c->touches = cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects);

@@ -13,12 +13,17 @@
  * generated: two unnamed constraints are no conflict.  A command that we know nothing about just
  * "uses" what it has changed.
  *
+ * A touch uses a thing, sets a property of it, converts its values (computes them anew), renames
+ * it, makes it or drops it.  Its "detail" is the property or the new name; CVG_NOTHING marks a DROP
+ * COLUMN IF EXISTS that has found no column.
+ *
  * Terms:
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
  * - record: the note that ends a migration, and lists what each of its steps affects.
  * - thing: a schema object, or a part of one such as a column, identified by name (CvgThing).
  * - touch: one effect of a step on an object or a part of one, such as using or dropping it.
- * - element: the index of the subcommand, or of the object in a DROP, that causes a touch.
+ * - element: the index of the subcommand, or of the object in a DROP, that causes a touch; or
+ *   CVG_WHOLE_COMMAND, or CVG_BY_DEPENDENCY for an implicit drop.  Both are negative.
  *
  *-------------------------------------------------------------------------
  */
@@ -48,6 +53,8 @@ add_touch(List *touches, CvgTouchKind kind, CvgThing thing, const char *detail, 
 	}
 	touch = palloc_object(CvgTouch);
 	*touch = (CvgTouch) {kind, thing, detail, element};
+
+	/* the number tells a replicated table or column from earlier ones of its name */
 	if (element != CVG_BY_DEPENDENCY && (kind == CVG_DROPS || kind == CVG_CONVERTS))
 		touch->number = cvg_thing_number(thing);
 	return lappend(touches, touch);

@@ -4,7 +4,9 @@
  *	  Stopping all other nodes from writing to a table, so that its key can change.
  *
  * This is the side of the transaction that changes the key or the options of a replicated table
- * (schema/replicate/change_key.c, table_options.c).  core/schema/key_barrier.h has the protocol:
+ * (schema/replicate/change_key.c, table_options.c).  The key is the unique index by which
+ * replicated changes name their rows, so no change that uses the old key may be in transit when it
+ * is exchanged.  core/schema/key_barrier.h has the protocol:
  *
  *  1. We send a request through the change log.  It has to commit while our transaction goes on,
  *     so a background worker writes it.
@@ -21,8 +23,11 @@
  * Terms:
  * - member: a node of the group; a peer is a node that this node connects to directly.
  * - migration: a transaction that sends commands to the other nodes; each is one of its steps.
- * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - hold: an item in shared memory that makes statements on a table wait for a migration.
  * - note: a message about a table or a migration, replicated as a row of converge.notes.
+ * - report: what a member regularly tells the others about itself; it shows that it is alive.
+ * - link: our connection to a peer; it is "greeted" if the peer answered the last handshake.
+ * - quarantined: said of a received row or change that could not be applied, and is kept aside.
  *
  *-------------------------------------------------------------------------
  */
@@ -206,6 +211,8 @@ collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
 		heard_at = cvg_db_members(db)->slots[i].received_at;
 		strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
 		LWLockRelease(&db->lock);
+
+		/* a member counts if it has data; a witness just votes */
 		if (!counts || is_among(joining, name))
 			continue;
 		foreach_ptr(CvgKeyReply, answer, arrived)
@@ -418,6 +425,8 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	b.failure = failure != NULL ? pstrdup(failure) : NULL;
 	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.joining, &in_touch) : NIL;
 	b.complete = failure == NULL;
+
+	/* it is complete only if every member replicates the table and has stopped its writers */
 	foreach_ptr(CvgKeyReply, reply, b.replies)
 		b.complete &= cvg_key_answer_allows(reply->answer, true);
 	b.forget.func = forget_barriers;

@@ -23,6 +23,10 @@
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
  * - manager: the background worker that does the housekeeping for this database.
  * - receiver: the background worker that applies the changes which one peer sends.
+ * - answer: what a node says in its turn about the holds that a migrator has asked for.
+ * - ticket: the number that orders conflicting claims; the lower ticket goes first.
+ * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
+ * - quarantined change: a received change that could not be applied, and was set aside.
  *
  *-------------------------------------------------------------------------
  */
@@ -158,7 +162,8 @@ collect_turns(List *nodes, int *n)
 /*
  * Unblock a receiver that waits for a session which in turn waits for a migration.  If the receiver
  * waits for a row, receivers are told to postpone such changes.  If it waits for another lock, the
- * session is failed, provided that its hold is one that admits readers.
+ * session is failed, provided that its hold is one that admits readers: the session may then have
+ * got a lock that a single server would have refused it.
  */
 static void
 unblock_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)

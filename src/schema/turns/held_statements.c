@@ -22,7 +22,8 @@
  * Terms:
  * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - hold: an item in shared memory that makes statements on a table wait for a migrator.
- * - key barrier: a durable stop of a table's writers on all nodes, while its key changes.
+ * - key barrier: a durable stop of a table's writers on all nodes, while its key changes.  The key
+ *   is the unique index by which replication identifies the table's rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -76,7 +77,8 @@ static List *admitted = NIL;
 
 /*
  * Are there holds that this process has to respect?  "writes" includes those of key barriers.  Our
- * own workers are exempt, since they do the work that a migration waits for.
+ * own workers are exempt, since they do the work that a migration waits for.  So is
+ * converge.check(), which suspends CVG_HOLDS in order to report them.
  */
 static bool
 obeys_holds(bool writes)
@@ -87,8 +89,8 @@ obeys_holds(bool writes)
 }
 
 /*
- * Is the relation a replicated table of a user?  Our own tables are never held: receivers and
- * commits write to them, and no migration changes them.
+ * Is the relation a replicated table of a user?  Our own tables are never held: commits and the
+ * workers that apply peers' changes write to them, and no migration changes them.
  */
 static bool
 is_replicated(Oid relid)
@@ -98,7 +100,7 @@ is_replicated(Oid relid)
 }
 
 /*
- * Does another migrator's hold keep us from locking a relation in this mode?  If so, *barred
+ * Does another migrator's hold keep us from locking a relation in this mode?  If so, *blocking
  * describes the hold.  For a partition, pass its root.
  */
 static bool
@@ -114,6 +116,8 @@ is_held(Oid relid, LOCKMODE mode, BlockingHold *blocking)
 	/* migrators of nodes that were disconnected may hold one table; neither may stop the other */
 	if (blocking->stage == CVG_NOT_HELD || cvg_turn_holds(relid))
 		return false;
+
+	/* a hold of a 0.5.0 migration ("whole") only guesses its lock mode, and admits readers */
 	blocking->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
 	if (hold.member != CVG_THIS_NODE)
 		cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
@@ -123,7 +127,7 @@ is_held(Oid relid, LOCKMODE mode, BlockingHold *blocking)
 }
 
 /*
- * Does a hold, of a migrator or of a key barrier, keep us from taking this lock?  If so, *barred
+ * Does a hold, of a migrator or of a key barrier, keep us from taking this lock?  If so, *blocking
  * describes the hold.  The relation may be a partition.
  */
 static bool
@@ -201,7 +205,7 @@ try_to_admit(const CvgRelationLock *lock, BlockingHold *blocking)
 }
 
 /*
- * Does a hold keep us from one of these locks (CvgRelationLock *)?  If so, *barred describes it.
+ * Does a hold keep us from one of these locks (CvgRelationLock *)?  If so, *blocking describes it.
  * Pass may_get_in only if the statement has none of the locks yet; we then try to be admitted.
  */
 static bool
@@ -268,6 +272,8 @@ check_wait(CvgDb *db, const BlockingHold *blocking, TimestampTz began, bool nowa
 				 errmsg("canceling statement due to lock timeout"),
 				 errdetail("A migration of node \"%s\" holds table \"%s\".", blocking->node, name),
 				 errhint("See converge.migration_locks.")));
+
+	/* the verdict comes from the background worker that looks for deadlocks (deadlocks.c) */
 	if (cvg_waiter_publish(db, blocking->waiter) == CVG_WAITER_FAILS)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),

@@ -19,6 +19,10 @@
  * ready again when they have ended, and no other transaction has been in the way for longer than an
  * attempt lasts.
  *
+ * Our answer to the migrator is BEHIND (we lack earlier entries of its node), UNABLE (these cannot
+ * be applied here, or there is no room for holds), BUSY (a long transaction is in the way), READY
+ * (for an attempt), DRAINING (the attempt waits for lockers) or HELD.
+ *
  * Terms:
  * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
@@ -26,8 +30,10 @@
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
  * - ticket: the number that orders conflicting claims; the lower ticket goes first.
  * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
- * - entry: one transaction in a node's change log.
+ * - entry: one transaction in a node's change log; its seq is its number there.
  * - manager: the background worker that does the housekeeping for this database.
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - waiter: a session that waits for a hold on the table "relid", or without one for its claims.
  *
  *-------------------------------------------------------------------------
  */
@@ -211,7 +217,7 @@ tree_of(const Request *request, WantedRelation *wanted)
 
 /*
  * Return the stage of the request's hold on a wanted relation; CVG_NOT_HELD if there is none, or if
- * it only waits for its migration to be applied.
+ * it only waits for its migration to be applied (its "needed" is then the seq of that entry).
  */
 static CvgHoldStage
 stage_of(const CvgTurnState *state, const Request *request, const WantedRelation *wanted)
@@ -323,8 +329,8 @@ name_pending_command(const CvgHoldScene *scene, List *missing, CvgHoldAnswer *an
 }
 
 /*
- * Has a received change of one of these relations been postponed (deadlocks.c)?  It has to be
- * applied before the migration.
+ * Has a received change of one of these relations been set aside ("quarantined") because its row
+ * was locked (deadlocks.c)?  It has to be applied before the migration.
  */
 static bool
 has_postponed_changes(CvgDb *db, List *missing)
@@ -562,6 +568,11 @@ consider_attempt(const CvgHoldScene *scene, Request *request, const CvgNodeTurn 
 		request->has_failed = true;
 		return CVG_HOLD_BUSY;
 	}
+
+	/*
+	 * If the migrator is making an attempt (attempt_ms), we try once for each question.  Otherwise
+	 * it has gone on without this node, and we retry from time to time.
+	 */
 	if (due == NIL || (cvg_turn_find(&node->turn, request->migrator)->attempt_ms != 0 ?
 					   request->has_failed : GetCurrentTimestamp() < request->retry_at))
 		return CVG_HOLD_READY;

@@ -20,6 +20,12 @@
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
  * - manager: the background worker that does the housekeeping for this database.
  * - member: a node of the group; a peer is a node that this node connects to directly.
+ * - answer: what a node says in its turn about the holds that a migrator has asked for.
+ * - entry: one transaction in a node's change log; its seq is its number there.
+ * - postponed change: a received change that was set aside because a waiting session has locked its
+ *   row (deadlocks.c).
+ * - key hold: a stop of a table's writers that is stored in converge.key_holds, while the index
+ *   that identifies its rows is exchanged.
  *
  *-------------------------------------------------------------------------
  */
@@ -142,13 +148,15 @@ update_turn(const CvgHoldScene *scene, const CvgTurn *copy)
 	{
 		if (!cvg_node_is_heard(node) || node->slot == CVG_THIS_NODE)
 			continue;
+
+		/* "has" is the seq of our last entry that the node has applied */
 		everywhere = Min(everywhere, node->has);
 		is_whole |= node->turn.is_whole && node->turn.ticket != 0;
 	}
 	LWLockAcquire(&scene->db->lock, LW_EXCLUSIVE);
 	own = &cvg_db_turn(scene->db)->own;
 
-	/* keep the old rule while a migrator of this node runs under it */
+	/* keep the old rule while a migrator of this node runs under it, and so has a ticket */
 	is_whole |= own->is_whole && own->ticket != 0;
 	changed = own->is_whole != is_whole || own->nanswers != copy->nanswers ||
 		memcmp(own->answers, copy->answers, size) != 0;
@@ -177,7 +185,10 @@ retry_postponed_changes(CvgDb *db)
 	LWLockRelease(&db->lock);
 }
 
-/* Are there any holds, waiters, migrators or postponed changes to look after?  Takes no lock. */
+/*
+ * Are there any holds, waiters, migrators or postponed changes to look after?  wanted_at is when
+ * any node last had a migrator.  Takes no lock.
+ */
 static bool
 has_work(CvgDb *db)
 {

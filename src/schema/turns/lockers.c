@@ -49,8 +49,9 @@ gives_way(pid_t pid)
 }
 
 /*
- * Return the process ids of the receivers and of this process.  They are exempt from holds, since
- * they must go on applying changes until they reach the migration.
+ * Return the process ids of the receivers and of this process, our housekeeping worker (the
+ * manager).  They are exempt from holds, since they must go on applying changes until they reach
+ * the migration.
  */
 static List *
 receiver_pids(CvgDb *db)

@@ -24,6 +24,11 @@
  * Terms:
  * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
+ * - claim kind: USES conflicts only with EXCLUSIVE, CHANGES also with itself, EXCLUSIVE with all.
+ * - digest: a hash of a command's text, which is the same on all nodes.
+ * - step, touch: one command of a migration; one effect that it has on an object.
+ * - tool's table: the table in which a known migration tool, such as Flyway, records its versions.
+ * - CvgTurnState: the shared memory about migrations, of which we use the lists of arrivals.
  *
  *-------------------------------------------------------------------------
  */

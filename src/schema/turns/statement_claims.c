@@ -23,6 +23,9 @@
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - brief hold: a hold that only clears the way for the command's lock, and may end early.
+ * - turn: a node's list of migrators and claims; cvg_has_turn() says that we are a migration.
+ * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
+ * - touch: one effect of a command on an object, such as using or dropping it.
  *
  *-------------------------------------------------------------------------
  */
@@ -165,8 +168,9 @@ is_second_try(CvgDb *db, List *locks)
 }
 
 /*
- * Wait for the new claims, if need be; options are CVG_AWAIT_ flags.  If a table that was locked
- * early blocks the other nodes' writes, remember that for the second try, and raise an ERROR.
+ * Wait for the new claims, if need be; options are CVG_AWAIT_ flags, such as CVG_AWAIT_MIGRATIONS
+ * to wait briefly for unrelated migrations too.  If a table that was locked early blocks the other
+ * nodes' writes, remember that for the second try, and raise an ERROR.
  */
 static void
 await_claims(int options)
@@ -294,6 +298,8 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 		await_claims(CVG_AWAIT_MIGRATIONS);
 		AcceptInvalidationMessages();
 	} while (claim_for_command(stmt, &claims));
+
+	/* ERROR if a migration that has arrived makes what this session has read outdated */
 	if (!is_refresh)
 		cvg_stale_check(nested ? CVG_DECIDED_NOW : CVG_DECIDED_BEFORE, digest, claims);
 	cvg_background_await(stmt, text, false);	/* for what has arrived meanwhile */
@@ -310,6 +316,8 @@ cvg_migration_touched(List *touches)
 
 		(void) cvg_turn_claim(claim.name, claim.kind);
 	}
+
+	/* do not wait for these claims; they are verified before the commit */
 	cvg_turn_presume();
 	foreach_ptr(CvgTouch, touch, touches)
 		claim_own_lock(cvg_thing_table(touch->thing), is_own_transaction);
@@ -368,6 +376,8 @@ cvg_statement_claims_analyzed(ParseState *pstate, Query *query)
 		return;
 	filled = query->commandType == CMD_INSERT ? rt_fetch(query->resultRelation, query->rtable) :
 												NULL;
+
+	/* skip the target of an INSERT, and tables that are new (they have no claim name) */
 	foreach_ptr(RangeTblEntry, entry, cvg_query_relations((Node *) query))
 	{
 		Oid			rootid = entry->relid >= FirstNormalObjectId ?

@@ -8,6 +8,9 @@
  * (held_statements.c).  And a migration asks all nodes for its holds before it locks anything
  * (statement_claims.c).  So this file mirrors the server's choice of locks, without keeping any.
  *
+ * A lock "guards rows" if the command reads the rows or changes what they mean.  The other nodes'
+ * writers then have to stay stopped until the command has been applied there.
+ *
  * Terms:
  * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - hold: an item in shared memory that makes statements on a table wait for a migrator.
@@ -330,7 +333,7 @@ reinterprets_rows(const AlterTableCmd *cmd)
 		case AT_AttachPartition:
 		case AT_DetachPartition:
 		case AT_DropColumn:
-		case AT_DropConstraint: /* it may be the key */
+		case AT_DropConstraint: /* it may be the key of replication */
 		case AT_SetNotNull:
 			return true;
 		default:

@@ -23,6 +23,12 @@
  * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
  * - member: a node of the group; a peer is a node that this node connects to directly.
+ * - answer: what a node says in its turn about the holds that a migrator has asked for.
+ * - entry: one transaction in a node's change log; its seq is its number there.
+ * - name: the hash of an object's name in a claim.  CVG_ALL_TABLES stands for all replicated
+ *   tables.
+ * - key barrier: a durable stop of a table's writers on all nodes, while the unique index that
+ *   identifies its rows for replication (its key) is exchanged.
  *
  *-------------------------------------------------------------------------
  */
@@ -127,7 +133,7 @@ try_add_migrator(CvgDb *db)
 
 /*
  * Give this transaction a migrator, unless it has one; waits if the node has too many.  Returns
- * false if a member runs a release without claims.
+ * false if a member runs a release before 0.5.0, which has no turns.
  */
 static bool
 ensure_migrator(void)
@@ -158,6 +164,8 @@ cvg_turn_begin(void)
 {
 	if (mine.is_migration)
 		return false;
+
+	/* converge.ddl_consistency asks for more nodes than this one, which takes turns to enforce */
 	if (cvg_ddl_level != CVG_LEVEL_ONE)
 		cvg_require_release(cvg_db(), CVG_RELEASE_MIGRATIONS,
 							"cannot enforce converge.ddl_consistency");
@@ -224,6 +232,8 @@ covers(const CvgTurnClaim *a, const CvgTurnClaim *b)
 {
 	if (a->name == CVG_ALL_TABLES)
 		return b->lock_mode != NoLock;
+
+	/* the kinds are ordered by strength: USES, CHANGES, EXCLUSIVE */
 	return a->name == b->name && a->kind >= b->kind &&
 		(b->lock_mode == NoLock || (a->lock_mode >= b->lock_mode && a->is_brief <= b->is_brief));
 }

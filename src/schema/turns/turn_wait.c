@@ -15,6 +15,12 @@
  * after a while: the migration goes on without it.  That is noted in shared memory, so that no
  * session waits for the member again until it has caught up.
  *
+ * What we wait for from a node is a CvgTurnWait: its ANSWER to our ticket; an OTHER migrator there
+ * that goes first; a conflicting MIGRATION of it, or the ARRIVAL of its other entries, to be
+ * applied here; its BACKLOG of our entries; or the LOCKERS of its tables in an attempt, on which it
+ * gives up with BUSY.  HOPELESS means that it cannot put holds, and CLEAR that we need nothing
+ * more.
+ *
  * Terms:
  * - migrator: a transaction, on any node, that runs replicated DDL (a migration).
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
@@ -22,9 +28,13 @@
  * - hold: an item in shared memory that makes statements on a table wait for a migrator.
  * - turn: a node's migrators, claims and answers, as its status reports list them (CvgTurn).
  * - whole turn: a turn under the rule of release 0.5.0: one node migrates at a time.
- * - entry: one transaction in a node's change log.
+ * - entry: one transaction in a node's change log; its seq is its number there.  Of a member,
+ *   "applied" is its last seq that we have applied, and "has" our last seq that it has applied.
  * - member: a node of the group; a peer is a node that this node connects to directly.
  * - manager: the background worker that does the housekeeping for this database.
+ * - report: what a member regularly tells the others about itself; a later one has a higher
+ *   "generation".
+ * - link: our connection to a peer; it is "greeted" if the peer answered the last handshake.
  *
  *-------------------------------------------------------------------------
  */
@@ -87,7 +97,7 @@ typedef struct NodeWait
 	CvgTurnWait	what;			/* what we are waiting for, or CVG_TURN_CLEAR */
 	CvgTurnObstacle obstacle;
 	TimestampTz	since;			/* when "what" last changed */
-	int64		needed;			/* see cvg_rows_wait() */
+	int64		needed;			/* its seq that has to be applied here, once known */
 	int			lag_ms;			/* how long it has kept this round waiting, other than for locks */
 	int			wasted_ms;		/* the sum of that for the rounds that failed because of it */
 	const char *why_absent;		/* set once it is passed over, such as "is not reachable" */
