@@ -15,7 +15,13 @@
  *
  * The file begins with u32 length | u64 id of the transfer | identity | notes.  The identity names
  * both nodes, this start of our server, and the last transaction in our change log; a file with
- * another identity is not used.  The notes are the caller's.
+ * another identity is not used.  The "notes" are bytes that the caller wants back when it resumes.
+ *
+ * Terms:
+ * - snapshot: the messages in which the peer sends all its rows, as of one moment.
+ * - replica id: the name that marks the writes of a node; a restored node gets a new one.
+ * - frame: a compressed message.
+ * - link: our connection to the peer.
  *
  *-------------------------------------------------------------------------
  */

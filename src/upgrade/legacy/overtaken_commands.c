@@ -40,6 +40,8 @@ column_named(Oid relid, const char *name)
 
 	if (attnum != InvalidAttrNumber)
 		return attnum;
+
+	/* the table's history has an item for each name that a column has had, and since when */
 	past = cvg_history_columns(relid, &npast);
 	for (int i = 0; i < npast; i++)
 	{
@@ -132,7 +134,10 @@ has_key(List *keys, char *property)
 	return property != NULL && list_member(keys, makeString(property));
 }
 
-/* Return the keys of all that is set by commands that have run here and are later than this one. */
+/*
+ * Return the keys of all that is set by commands that have run here and are later than this one.
+ * Each is parsed under the settings that it was issued with, such as its search path.
+ */
 static List *
 later_keys(const CvgCommand *command)
 {
@@ -165,7 +170,7 @@ follow_name(Oid relid, char **name)
 }
 
 /*
- * Remove the subcommands of an ALTER TABLE whose keys are in "sets", and update the column names in
+ * Remove the subcommands of an ALTER TABLE whose keys are in "keys", and update the column names in
  * the other competing ones.  Returns how much has changed.
  */
 static CvgEdited

@@ -15,6 +15,12 @@
  *   text:      -- dropped on all nodes: public.item
  *   settings:  schema=public, table=item, number=2
  *
+ * The kinds are: the four notes with which all nodes stop writing to a table (a "key barrier") and
+ * change the index that identifies its rows; a request to send a table's rows again; and the news
+ * that a table was re-created or dropped, a partition removed, or a column added under a former
+ * column's name.  schema/notes/note_kinds.h explains their fields, which are only copied here.  A
+ * table's "number" tells it from earlier tables of its name.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

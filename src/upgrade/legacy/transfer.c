@@ -14,6 +14,11 @@
  * that it stays only to own the file and its slot in shared memory, both of which go when it exits.
  * It exits when the node begins to read the change log, asks for another transfer, or stops asking.
  *
+ * cvg_serving describes the node that this process serves, as that node has introduced itself in
+ * the handshake, converge.hello().  Its "replica id" is the name that marks its writes.  last_seq
+ * is the number of the last transaction in its change log, which we must have before we take the
+ * snapshot.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -201,6 +206,8 @@ take_slot(Writer *w)
 		return false;
 	before_shmem_exit(writer_exit, (Datum) 0);
 	strlcpy(cvg_serving.replica_id, w->arg.replica_id, CVG_NAME_LEN);
+
+	/* converge.snapshot() requires the handshake, which the calling backend has seen */
 	cvg_serving.greeted = true;
 	return true;
 }
@@ -448,8 +455,12 @@ begin_reading(CvgSlice request)
 
 	r->db = cvg_db();
 	cvg_check_peer("transfer");
+
+	/* a smart shutdown must not wait for this session */
 	cvg_smart_stop_mark();
 	cvg_check_request(cvg_transfer_request_decode(request, &r->req), "request for a transfer");
+
+	/* ERROR without a handshake, or if this database serves nobody now */
 	cvg_check_greeted("transfer");
 	cvg_check_serving(r->db, true);
 	r->offset = r->req.offset;
@@ -530,6 +541,8 @@ next_row(Reader *r)
 			return read_row(r, &t);
 		if (cvg_boot_clock() >= idle_until)
 			return NULL;
+
+		/* send the rows so far to the node before we sleep */
 		cvg_requester->flush();
 		(void) cvg_wait_latch(1000, CVG_WAIT_TRANSFER);
 	}
@@ -554,6 +567,8 @@ CVG_FUNCTION(transfer)
 	}
 	funcctx = SRF_PERCALL_SETUP();
 	r = funcctx->user_fctx;
+
+	/* we may wait for long, so do not hold back vacuum with the statement's snapshot */
 	cvg_snapshot_give_back(fcinfo);
 	row = r->ended ? NULL : next_row(r);
 	if (row == NULL)

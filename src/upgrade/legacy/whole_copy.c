@@ -6,10 +6,13 @@
  * group/copy/join_copy.c uses this file when this node joins a group through a peer of 0.2.0 to
  * 0.4.0, or while either node has SQL objects of that age.
  *
- * The answer of converge.snapshot() is applied in one long transaction.  It contains the rows, the
- * peer's replication progress, the point up to which tombstones may be forgotten, and the tail of
- * its change log.  If the peer can resume after a lost connection, the answer goes through a file
- * (download.c).  A CvgJoinReader is the state of applying it, which newer kinds of joins use too.
+ * The answer of converge.snapshot() is applied in one long transaction.  It contains the rows, how
+ * far the peer has applied each node's changes, the point up to which tombstones (the records of
+ * deleted rows) may be forgotten, and the tail of its change log, which has the transactions that
+ * some member still lacks.  If the peer can resume after a lost connection, the answer goes through
+ * a file (download.c).  A CvgJoinReader is the state of applying it, which newer kinds of joins use
+ * too.  Its field "beside" is the peer's answer about what we need besides rows, such as the
+ * schemas whose new tables are replicated.  A CvgResync has the connection to the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -91,6 +94,10 @@ take_snapshot(CvgJoinReader *t, CvgDownload *download)
 	{
 		uint8		letter = cvg_reading_message(t, message);
 
+		/*
+		 * A message announces a table, or has rows of it, or has transactions of the log (entries)
+		 * or a part of a large one.  The letter is 0 for the other kinds, which have been handled.
+		 */
 		if (letter == CVG_MESSAGE_TABLE)
 			check_table(t, message);
 		else if (letter == CVG_MESSAGE_ROWS)
@@ -115,6 +122,8 @@ cvg_copy_whole(CvgResync *rs)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_join_set_counts(rs->db, 0, download != NULL ? cvg_join_get(rs->db).bytes : 0);
+
+	/* the peer first waits until it has all that this node has logged */
 	if (download == NULL)
 		cvg_join_ask_snapshot(rs->conn, false, cvg_committed_seq(rs->db));
 	cvg_apply_begin();
