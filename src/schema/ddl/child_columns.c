@@ -3,10 +3,11 @@
  * child_columns.c
  *	  Keeping the columns of an inheritance child in the order of its parent's.
  *
- * A replicated table without a key stores its replication metadata in our column _converge.  An
- * inheritance child inherits no key, so it often has that column where its parent does not.  A
- * column that is added to the parent then comes after _converge in the child, and the child no
- * longer accepts a row of the parent by position.  But that is how triggers route rows to a child:
+ * A replicated table without a key stores its replication metadata in our column _converge.  The
+ * "birth index" on that column identifies its rows, in place of a key.  An inheritance child
+ * inherits no key, so it often has that column where its parent does not.  A column that is added
+ * to the parent then comes after _converge in the child, and the child no longer accepts a row of
+ * the parent by position.  But that is how triggers route rows to a child:
  * INSERT INTO child VALUES (NEW.*).
  *
  * The server has no hook before it matches values to columns, so after ADD COLUMN our event trigger
@@ -39,7 +40,7 @@ typedef struct SavedTable
 	Oid			relid;
 	bool		is_keyless;		/* its index on _converge has to be built again */
 	char	   *comment;		/* on the column */
-	List	   *publications;	/* the result of cvg_leave_publications() */
+	List	   *publications;	/* those that it has left meanwhile */
 } SavedTable;
 
 /* Is the table replicated without a key of its own? */
@@ -106,6 +107,8 @@ drop_dependents(Oid relid)
 	member->relid = relid;
 	member->is_keyless = is_keyless(relid);
 	member->comment = GetComment(relid, RelationRelationId, get_attnum(relid, CVG_STATE_COLUMN));
+
+	/* a replicated table leaves the publications that hide the column by a column list */
 	if (cvg_registration_find(relid, NULL))
 		member->publications = cvg_leave_publications(relid);
 	if (member->is_keyless)

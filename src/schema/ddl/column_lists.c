@@ -188,6 +188,8 @@ check_insert(const Query *query, List *targets, const char *source)
 	/* a value that the server has converted from another type was meant for another column */
 	converted = IsA(entry->expr, CoerceViaIO) &&
 		((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
+
+	/* the last test makes sure that the column is ours, by its type */
 	if ((grown || converted) &&
 		!is_meant_as_state(query, entry->expr,
 						   list_length(targets) == list_length(columns) ? NULL : source) &&

@@ -11,6 +11,10 @@
  * The node that issues the command decides.  It calls converge.replicate(), and that call is sent
  * to the other nodes right after the command.
  *
+ * A command is "issued" if it runs on this node under converge.replicate_ddl or by execute_ddl(),
+ * and "sent" once it is certain that the other nodes will run it too.  A table's "key" is the
+ * unique index by which replication identifies its rows.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -52,6 +56,8 @@ check_empty_on_peers(const ObjectAddress *table)
 	const char *node;
 
 	table_close(rel, NoLock);
+
+	/* "missing_on" names a peer that does not have the table, or has rows in it */
 	node = has_key ? NULL : cvg_peers_can(CVG_CAN_FIND_EMPTY, table)->missing_on;
 	if (node != NULL)
 		ereport(ERROR,
@@ -86,6 +92,7 @@ replicate_eligible_table(Oid relid)
 {
 	ErrorData  *error;
 
+	/* cvg_sends_commands(): will our call of converge.replicate() be sent as well? */
 	if (cvg_command_is_issued() ? !cvg_command_is_sent() || !cvg_sends_commands() :
 		!cvg_command_is_for_all_nodes())
 	{
@@ -115,6 +122,10 @@ cvg_fit_tables_utility(CvgUtility *u)
 	Oid			relid = InvalidOid;
 	bool		was_ineligible;
 
+	/*
+	 * Skip our own maintenance commands (CVG_DDL_TRACKING), and those of another node
+	 * (CVG_DDL_SENDING without being issued), since that node decides.
+	 */
 	if (name != NULL && u->context != PROCESS_UTILITY_SUBCOMMAND && !creating_extension &&
 		!cvg_is_suspended(CVG_DDL_TRACKING) &&
 		(!cvg_is_suspended(CVG_DDL_SENDING) || cvg_command_is_issued()) &&

@@ -14,6 +14,8 @@
  * - A "key barrier" stops all nodes from writing to the table, so that they can change its key at
  *   the same point (core/schema/key_barrier.h).
  * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
+ * - A table's "registration" is the record that it is replicated, with its key and options.
+ * - The "best" index is the primary key if that is fit, or else another unique index that is.
  *
  * Before a command that removes the key, the table gives its key up, because its row states can be
  * read only while the key exists.  After a command, the table takes a key
@@ -271,6 +273,7 @@ read_keys(AffectedTable *target, CvgRegistration *reg, Oid *best)
 bool
 cvg_session_restores_dump(void)
 {
+	/* CVG_DDL_SENDING is suspended inside a replicated command */
 	return cvg_has_dump_settings() && !cvg_is_suspended(CVG_DDL_SENDING);
 }
 
@@ -309,6 +312,7 @@ find_targets(Node *stmt)
 	List	   *roots = NIL;
 	List	   *targets = NIL;
 
+	/* CVG_DDL_TRACKING is suspended for the commands that we run ourselves */
 	if (!(IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) ||
 		cvg_is_suspended(CVG_DDL_TRACKING) || creating_extension || XactReadOnly ||
 		!cvg_extension_exists())
@@ -380,7 +384,10 @@ take_new_key(const AffectedTable *target)
 		return;
 	}
 
-	/* an index on the same columns identifies rows as before, so other nodes need not know */
+	/*
+	 * An index on the same columns identifies rows as before, so it is switched on this node alone.
+	 * Any other needs all nodes, and "objection" says why they cannot change it now.
+	 */
 	if (strcmp(cvg_key_names(index), cvg_present_key(target->relid)) == 0)
 		cvg_switch_key(target->relid, index, false);
 	else

@@ -12,6 +12,9 @@
  *   It is stored in the column _converge, or "outside" the table, in converge.states.
  * - To "capture" a write is to give the row a new state, and log it for the other nodes.
  * - A "quarantined" row is kept in converge.quarantine because it does not fit into its table.
+ * - A table's "key" is the unique index by which replication identifies its rows.
+ * - The "registered root" of a relation is the replicated table that it is, or is a partition of.
+ *   cvg_rel() returns our cache entry for such a relation, and NULL for any other.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,7 +62,7 @@
  * ----------------------------------------------------------------
  */
 
-#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before our stamp trigger */
+#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before a row gets its state */
 
 /* Return the partition that a subcommand attaches or detaches; otherwise InvalidOid. */
 Oid
@@ -116,6 +119,8 @@ update_detached_triggers(AlterTableStmt *stmt)
 		{
 			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
 			cvg_drop_trigger(relid, CVG_TRIGGER_DELETED);
+
+			/* has the second trigger recorded a delete? */
 			if (cvg_uncaptured_forget(relid))
 				ereport(WARNING,
 						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -220,10 +225,13 @@ cvg_partition_attached(Oid partition)
 
 	/*
 	 * Rows that were written while detached get new states, which do not include the writes of
-	 * other nodes.  So ask those nodes to log their rows again.
+	 * other nodes.  So ask those nodes to log their rows again.  A "new" row is one without a
+	 * state, and a "foreign" command is another node's.
 	 */
 	if (was_detached(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
 		(void) cvg_note_replicated_again(partition);
+
+	/* create our triggers, give the rows states, and log them */
 	cvg_adopt_partition(partition);
 }
 
@@ -350,6 +358,8 @@ without_capture(void (*work) (NewPartition *m), NewPartition *m)
 	SetUserIdAndSecContext(user, security | SECURITY_NOFORCE_RLS);
 	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_SAVE, true, 0, false);
+
+	/* neither warn of these writes, nor refuse them while the node is joining or leaving */
 	CVG_SUSPEND(CVG_UNCAPTURED_CHECK | CVG_WRITE_FENCE);
 	{
 		SPI_connect();
@@ -617,8 +627,9 @@ put_back(NewPartition *m)
 
 /*
  * Move the state of a row that was put back from its old leaf to its new leaf, for a table whose
- * states are outside.  These are found by leaf and key, and without an entry the row would have the
- * default state of its new leaf.  Always returns true, to keep the row.
+ * states are outside.  These are found by leaf and key, and without an entry in converge.states the
+ * row would have its new leaf's default state, which all rows without an entry share.  Always
+ * returns true, to keep the row.
  */
 static bool
 move_state(NewPartition *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)

@@ -187,7 +187,7 @@ is_repack_command(Node *stmt)
 
 /*
  * ERROR if pg_repack wants its trigger on a table that is written without firing triggers: one of
- * our own tables, or any table while the node is joining or leaving.
+ * our own tables, or any table while the node is joining or leaving its group.
  */
 static void
 check_trigger(const CreateTrigStmt *stmt)
@@ -223,7 +223,10 @@ cvg_repack_utility(CvgUtility *u)
 		return;
 	}
 
-	/* a join may find the trigger in the schema of a member that is being repacked: skip it */
+	/*
+	 * Our worker copies a member's schema when this node joins a group.  If that member is being
+	 * repacked, the schema has the trigger: skip it.
+	 */
 	if (sets_up_trigger(stmt) && cvg_is_worker())
 		return;
 	if (IsA(stmt, CreateTrigStmt))

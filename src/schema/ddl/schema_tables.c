@@ -14,6 +14,12 @@
  * table and schema to this file.  A table that cannot be replicated is still created, with a
  * WARNING.  A new schema is added to the list if converge.new_schemas says so.
  *
+ * - A command is "sent" if the other nodes will run it too.  There it is "foreign".
+ *   cvg_sends_commands() says whether this session replicates its DDL at all.  CVG_DDL_SENDING is
+ *   suspended inside a replicated command, whose nested commands run on every node anyway.
+ * - A "row state" is the replication metadata of a row, which may be in its column _converge.
+ * - A "local" table is one whose rows are not replicated.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -311,6 +317,8 @@ CVG_FUNCTION(replicate_schema)
 	/* run all checks, and ask the peers, before any table is locked for good */
 	check_lock_space(schema, tables);
 	cvg_report_obstacles(tables, NULL, cvg_default_state);
+
+	/* refuse outdated copies of a peer's tables; get the tables' former names and columns */
 	cvg_refuse_copies(tables);
 	pasts = cvg_past_ask(tables);
 	foreach_oid(relid, tables)
@@ -324,6 +332,8 @@ CVG_FUNCTION(replicate_schema)
 		if (callback.arg == NULL)
 			continue;			/* dropped meanwhile */
 		error_context_stack = &callback;
+
+		/* send the same call to the other nodes, if they all have the table */
 		cvg_announce_replicate(relid, NULL, NULL, NULL, NULL);
 		if (cvg_replicate_table(relid, pasts, false))
 			done = lappend_oid(done, relid);
@@ -377,6 +387,7 @@ cvg_schema_made(Oid schema)
 	Oid			owner = GetSysCacheOid1(NAMESPACEOID, Anum_pg_namespace_nspowner,
 										ObjectIdGetDatum(schema));
 
+	/* a database that has got its node name from the dump of another is no node */
 	if (creating_extension || !new_schemas_are("replicated") || cvg_node_name[0] == '\0' ||
 		cvg_name_is_dumped())
 		return;
@@ -414,6 +425,7 @@ warn_of_schema(Oid relid)
 static void
 replicate_new_table(void *arg)
 {
+	/* tell the other nodes if it replaces a dropped table of the same name */
 	cvg_announce_new_table(*(Oid *) arg);
 	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))
 		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
@@ -467,6 +479,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 				(errmsg("rows of unlogged table \"%s\" are not replicated", get_rel_name(relid))));
 	wanted = note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
 		!report_if_left_out(relid, note.exclude, &peers);
+
+	/* this returns "wanted" or, in another node's command, that node's choice */
 	if (!cvg_command_made_table(relid, wanted))
 	{
 		if (!note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)))

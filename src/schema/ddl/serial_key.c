@@ -4,11 +4,15 @@
  *	  Numbering the rows of a table that gets a serial or identity column as its primary key.
  *
  * The server numbers existing rows in their physical order, which differs between nodes.  But
- * adding a primary key happens behind a "key barrier" (core/schema/key_barrier.h), where all nodes
- * have the same rows, and their new sequences generate the same set of numbers.  So after the
- * command (ddl.c), each node assigns these numbers again, in an order on which all nodes agree:
- * that of the rows' births and former keys.  A row's "birth" is the timestamp and replica id of its
- * insert, which is recorded in its replication metadata, the "row state".
+ * adding a primary key happens behind a "key barrier" (core/schema/key_barrier.h), which stops the
+ * writers of all nodes.  There all nodes have the same rows, and their new sequences generate the
+ * same set of numbers.  So after the command (ddl.c), each node assigns these numbers again, in an
+ * order on which all nodes agree: that of the rows' births and former keys.  A row's "birth" is the
+ * timestamp and author of its insert, which is recorded in its replication metadata, the "row
+ * state".
+ *
+ * To "restamp" a row is to store a new state or new values for it, without firing triggers or
+ * logging a change.
  *
  *-------------------------------------------------------------------------
  */
@@ -152,6 +156,8 @@ number_rows(Oid relid, AttrNumber attnum)
 		write_numbers(relation, &n);
 	ExecDropSingleTupleTableSlot(n.slot);
 	tuplesort_end(n.sort);
+
+	/* restore temp_file_limit */
 	cvg_codec_leave(nest);
 	table_close(relation, NoLock);
 	if (n.rows > 1)
@@ -190,6 +196,7 @@ cvg_number_new_keys(List *columns)
 	{
 		AttrNumber	attnum = get_attnum(column->relid, column->name);
 
+		/* there must be a barrier, and the command be another node's, or sent to all others */
 		if (column->added && cvg_key_barrier_stamp(column->relid) != 0 &&
 			(cvg_command_is_foreign() || cvg_command_is_sent() || !cvg_has_other_nodes()) &&
 			is_serial_key(column->relid, attnum))

@@ -4,9 +4,9 @@
  *	  Commands for which our processes must leave a database, or after which they must be woken.
  *
  * Our processes are the "launcher", one for the server, which starts a "manager" in each database
- * that takes part; the "receivers" that a manager starts, one for each peer; and the backends that
- * send changes to peers.  src/steps.c calls this file from the utility hook, and at the end of a
- * transaction.
+ * that takes part; the "receivers" that a manager starts, one for each peer, which apply that
+ * peer's changes; and the backends that send changes to peers.  src/steps.c calls this file from
+ * the utility hook, and at the end of a transaction.
  *
  * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a
  * database without sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after
@@ -117,6 +117,8 @@ stop_processes(Oid dboid)
 	/* wake the backends that wait for changes to send, so that they answer and exit */
 	cvg_kicks_bump(db);
 	cvg_tell_all(db);
+
+	/* end the peers' other sessions, such as those that ask for votes */
 	cvg_end_nonstreaming_peers(dboid);
 	while ((db = cvg_db_find(dboid)) != NULL && cvg_db_has_processes(db) &&
 		   !cvg_has_come(deadline, GetCurrentTimestamp(), STOP_TIMEOUT_MS))
@@ -204,6 +206,7 @@ cvg_wake_workers_at_end(CvgXactEnd end)
 		cvg_wake_launcher();
 		if (OidIsValid(wake_database) && db != NULL)
 		{
+			/* let the manager know that settings have changed */
 			cvg_orders_give(db);
 			cvg_wake_manager(db);
 		}

@@ -10,8 +10,9 @@
  * query those views, so this gives nobody a new right.
  *
  * Tools such as pg_partman copy all indexes of one table to another.  A replicated table without a
- * key has our "birth index", on converge.birth(_converge).  If the other table lacks the column
- * _converge, we skip the CREATE INDEX instead of letting it fail.
+ * key has our "birth index", on converge.birth(_converge), which identifies a row by the time and
+ * node of its insert.  If the other table lacks the column _converge, we skip the CREATE INDEX
+ * instead of letting it fail.
  *
  *-------------------------------------------------------------------------
  */
@@ -174,5 +175,7 @@ cvg_tools_utility(CvgUtility *u)
 		GetConfigOption(RESTRICT_VIEWS_SETTING, true, false) != NULL)
 		cvg_pin_setting(&nest, false, RESTRICT_VIEWS_SETTING, "");
 	cvg_utility_go_on(u);
+
+	/* restore that setting */
 	cvg_codec_leave(nest);
 }

@@ -9,9 +9,12 @@
  * replication/apply/translate.c repeats it on incoming values.
  *
  * A single cast need not be stored, unless it depends on settings such as the time zone.  Any other
- * conversion is stored in converge.column_history.derived as five lines of text: the old type, the
- * session's values of the three settings below, and the USING expression, in which $1 stands for
- * the old value.
+ * conversion is stored in converge.column_history.derived as five lines of text: the old type (its
+ * "form", a name that is alike on all nodes), the session's values of the three settings below, and
+ * the USING expression, in which $1 stands for the old value.
+ *
+ * cvg_codec_enter() pins the settings that affect the text of values, such as DateStyle, so that it
+ * is the same on all nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,6 +3,9 @@
  * alter_type_using.h
  *	  Recording how ALTER COLUMN TYPE has converted a column, and repeating that conversion.
  *
+ * The "history" of a table records the former names and types of its columns; a CvgPastColumn is
+ * one such record.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_ALTER_TYPE_USING_H

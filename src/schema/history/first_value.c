@@ -8,9 +8,16 @@
  * would differ between nodes.  The apply code calls this file for rows from a node without the
  * column.
  *
- * - A "dot" is a replica id and a timestamp, which together identify a write.
+ * - A "dot" is a "replica id", which names the writing node, and a timestamp, which together
+ *   identify a write.
  * - A "row state" records the writes that a row contains.  Its "birth" is the dot of the row's
  *   insert, which is the same on all nodes.
+ * - A "CRDT" is a type whose values merge, such as a counter or a set, and contain dots.  Its
+ *   "plain reading" is the value without them, such as 5.  A flag in a value says whether it was
+ *   "made" from a plain reading (cvg_crdt_is_made()).
+ * - A "bounded counter" is a CRDT that cannot pass a limit.  Its "rights" are the amounts that each
+ *   node may still use up.
+ * - The "history" of a table records the former names and types of its columns (history.c).
  *
  * There are two cases.
  *
@@ -31,6 +38,9 @@
  * When a row arrives from a node without the column, its value is computed in the same way, and
  * that node will compute the same value when it adds the column.  That is why the computation uses
  * the name and the type that the column had when it was added.
+ *
+ * cvg_codec_enter() pins the settings that affect the text of values, such as DateStyle, so that it
+ * is the same on all nodes; cvg_codec_leave() restores them.
  *
  *-------------------------------------------------------------------------
  */
@@ -462,7 +472,7 @@ set_missing(Relation relation, AttrNumber attnum, Datum value)
  *
  * If the server has not rewritten the table, all rows share the column's attmissingval.  That value
  * can stay if it is a literal or the type's empty value.  For the empty value, this function
- * updates attmissingval to the form in which rows store it.
+ * updates attmissingval to the form in which rows store it, which lacks the flag "made".
  */
 static bool
 needs_rewrite(Relation relation, const CvgRelColumn *col)
@@ -478,6 +488,8 @@ needs_rewrite(Relation relation, const CvgRelColumn *col)
 	value = isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(datum);
 	if (value.len == 0 || !cvg_crdt_is_made(value))
 		return false;
+
+	/* "bottom" is the empty value */
 	if (!cvg_crdt_eq(value, col->crdt->bottom))
 		return true;
 	set_missing(relation, col->attnum, cvg_crdt_datum(cvg_crdt_kept(value), &isnull));

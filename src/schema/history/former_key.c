@@ -3,18 +3,20 @@
  * former_key.c
  *	  Recognizing changes that identify their rows by a key which the table no longer has.
  *
- * Each incoming change comes with a "descriptor": the definition that its table had on the writing
- * node.  The apply code (replication/apply/apply_map.c) asks this file about each new descriptor.
+ * A table's "key" is the unique index by which replication identifies its rows.  Each incoming
+ * change comes with a "descriptor": the definition that its table had on the writing node.  The
+ * apply code (replication/apply/apply_map.c) asks this file about each new descriptor.
  *
- * Among the members, the key barrier (core/schema/key_barrier.h) ensures that no change under the
- * old key follows a change of the key.  But such changes can still come from a node that was
- * restored from a backup or set up later, and a new node finds them when it reads the change log
- * from its start.  They cannot be translated to the new key.  They are skipped, and all nodes are
- * asked to send their rows again (schema/notes/replicated_again.h), which they do under the present
- * key.
+ * Among the members, the key barrier (core/schema/key_barrier.h) stops all writers while a key is
+ * replaced, so that no change under the old key follows a change of the key.  But such changes can
+ * still come from a node that was restored from a backup or set up later, and a new node finds them
+ * when it reads the change log from its start.  They cannot be translated to the new key.  They are
+ * skipped, and all nodes are asked to send their rows again (schema/notes/replicated_again.h),
+ * which they do under the present key.
  *
- * Changes that were written under a former granularity or on_delete option are treated in the same
- * way (schema/replicate/table_options.c).
+ * Changes that were written under a former granularity (whether conflicts are resolved by column or
+ * by row) or on_delete option (whether a delete or a concurrent update wins) are treated in the
+ * same way (schema/replicate/table_options.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -62,6 +64,8 @@ has_former_options(const CvgRel *rel, const CvgDescriptor *theirs)
 
 	if (theirs->granularity == rel->desc->granularity && theirs->on_delete == rel->desc->on_delete)
 		return false;
+
+	/* each such call has left a "note": a message in a replicated table */
 	notes = cvg_notes_about(rel->rootid, CVG_NOTE_OPTIONS);
 	last = notes != NIL ? llast(notes) : NULL;
 	return last != NULL && last->options.granularity == rel->desc->granularity &&

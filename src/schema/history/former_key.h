@@ -19,8 +19,9 @@
 extern bool cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs);
 
 /*
- * If set, this is called before a locked table loses its tombstones because its key or its options
- * change.  A resync sets it while it runs commands (group/copy/resync_commands.c).
+ * If set, this is called before a locked table loses its tombstones, its records of deleted rows,
+ * because its key or its options change.  A resync, which catches up by merging a peer's rows, sets
+ * it while it runs commands (group/copy/resync_commands.c).
  */
 extern void (*cvg_tombstones_end_hook) (Oid rootid);
 

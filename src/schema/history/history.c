@@ -10,10 +10,15 @@
  * reuses, and a table by its OID; both are local to this node.
  *
  * - The "number" of a table or column counts those that have had its name: the first is 1, the next
- *   2.  It is the same on all nodes (core/schema/tables.h, columns.h).  When all nodes drop a
- *   table, its number is "retired" (schema/notes/recreated.c).
+ *   2.  It is the same on all nodes (core/schema/tables.h, columns.h).  Numbers are used only once
+ *   all members can read them (cvg_history_uses_numbers()).  When all nodes drop a table, its
+ *   number is "retired" (schema/notes/recreated.c).
  * - A "unit" is a set of columns that win or lose a conflict together, usually one column.  Its id
  *   is derived from the column's name and number.
+ * - A "note" is a message between nodes, sent as a replicated row.  (In cvg_history_note() the word
+ *   is a verb.)
+ * - A "CRDT" column has one of our types whose values merge, such as a counter.
+ * - A "story" (CvgTableStory) is what one peer has told us of a table's history.
  *
  * Whoever changes a table's definition calls cvg_history_note() under that command's lock.  The
  * first record is written by replicate(), or by the update from a release without a history.
@@ -83,7 +88,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	}
 	if (isnull)
 		return cvg_slice(NULL, 0);
-	if (column->crdt != NULL)	/* with the flags that its send function leaves out */
+	if (column->crdt != NULL)	/* with its flags, which its send function omits */
 	{
 		CvgSlice	bytes = cvg_datum_slice(value);
 
@@ -448,6 +453,7 @@ cvg_history_note(Relation root)
 	renamed = cvg_history_note_name(rel->rootid, &name);
 	if (renamed && avoid_retired_numbers(root))
 	{
+		/* send the note that retired the number again, if other nodes may soon delete it */
 		cvg_repeat_retirement(rel->rootid);
 		rel = cvg_rel(root);
 	}
@@ -461,7 +467,7 @@ cvg_history_note(Relation root)
 		(renamed && cvg_history_table_number(rel->rootid) > 1))
 		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_encode(rel->rootid));
 
-	/* row states must not confuse a column with an earlier one of the same name */
+	/* the rows' metadata must not confuse a column with an earlier one of the same name */
 	cvg_states_follow(root, rel, name.since);
 	/* our cache entry (storage/table/relcache.c) also depends on the history */
 	CacheInvalidateRelcache(root);
@@ -535,6 +541,8 @@ cvg_history_adopt_longest(Oid relid, const CvgTableStory *heard, int nheard)
 		return false;
 	for (int i = 0; i < n && cvg_history_uses_numbers(); i++)
 		cvg_history_take_numbers(relid, began, stories[i].history);
+
+	/* without numbers, learn in the older way which columns were dropped and added again */
 	if (!cvg_history_uses_numbers())
 		cvg_readded_hear(relid, began, stories, n);
 	return true;

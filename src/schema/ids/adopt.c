@@ -10,11 +10,18 @@
  *
  * - The "step" is the increment that the user has declared.  A step of 1 is replaced with the
  *   number of offsets.  With a larger step, each value stands for a "block" of ids, and the
- *   increment stays.
+ *   increment stays.  The "anchor" says where the blocks begin.
  * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
- *   negated, so that all count up.
+ *   negated, so that all count up.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
+ *   above.
  * - "Marks" are replicated rows that say how far sequences have got on all nodes (marks.c).
  * - A "leap" skips values that may have been generated without our knowledge (leaps.c).
+ * - seq->share describes this node's values: "step" is the declared increment, "stride" the
+ *   distance between two of them, and "low" and "high" the limits of the sequence.
+ * - A "replica id" marks a node's writes.  It is the node's name until a restore or failover.
+ * - The "roster" is the replicated list of the group's nodes.  A node is "unlisted" if it is not in
+ *   it.
+ * - Several groups keep their ids distinct by each having a "range" of offsets.
  *
  * A node with an offset shares the sequences behind columns of replicated tables, and the sequences
  * of no column unless their schema has only local tables.  We look for them after CREATE and ALTER
@@ -291,6 +298,8 @@ share_sequence(const Adoption *a, const FoundSequence *found, CvgSharing was)
 	down = form.seqincrement < 0;
 	now.step = cvg_upward(down, step);
 	now.anchor = cvg_id_anchor(cvg_upward(down, form.seqstart), step);
+
+	/* "undivided": it was used before it was shared, and the other nodes must be told */
 	now.undivided = was.undivided || (a->updating && magnitude(form.seqincrement) != a->own.total);
 	if (step == 1 && magnitude(form.seqincrement) != a->own.total)
 		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY %d",

@@ -6,7 +6,8 @@
  * After a restore or failover, a sequence "leaps" over the values that may have been used
  * (leaps.c).  A bigint sequence may feed a column that holds far less, and the leap must leave room
  * there.  So leaps.c asks cvg_narrowest_limit(), which leaps.h describes.  Values "count up" here:
- * those of a descending sequence are negated.
+ * those of a descending sequence are negated (cvg_upward()).  CVG_ID_EXHAUSTED, the largest bigint,
+ * stands for no limit.
  *
  * A column is limited by its type, by the checks of its domains and its table, by the last range
  * partition, and by the digits that its default leaves for the number.  The columns that refer to

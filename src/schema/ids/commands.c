@@ -3,16 +3,21 @@
  * commands.c
  *	  Commands that restart, rename or drop a shared sequence.
  *
- * From a "shared" sequence, each node generates only the values of its own sequence offset, so that
- * no value occurs twice in the group.  This file keeps that true across DDL.  src/steps.c calls it
- * from the utility hook and the object access hook.  See core/schema/id_values.h for the rules.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset (2 of 16
+ * has 2, 18, 34, ...), so that no value occurs twice in the group.  This file keeps that true
+ * across DDL.  src/steps.c calls it from the utility hook and the object access hook.  See
+ * core/schema/id_values.h for the rules.
  *
  * - Values "count up": those of a descending sequence are negated (cvg_upward()).
  * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
  *   that makes all nodes continue at a value.
  * - "Gaps" are the values that this node has skipped (gaps.c).
  * - If the node's values are as close together as the user has declared (stride == step), there is
- *   only one offset, and nothing has to be done.
+ *   only one offset, and nothing has to be done.  "phase" is their remainder modulo the stride.
+ * - After a restore or failover, sequences "leap" over values that may have been used (leaps.c).  A
+ *   change is "replayed" if this node may have applied it before that event too.
+ * - cvg_sequence_move() only moves forward, to a value of this node; with CVG_ID_NO_BOUND, to the
+ *   nearest.  cvg_sequence_follow() does the same, but leaps if the change is replayed.
  *
  * Only a restart at the declared start repeats values, and even then the sequence continues after
  * the rows that exist.  RESTART WITH a later value moves the sequence forward, or back to values
@@ -224,6 +229,8 @@ cvg_ids_utility(CvgUtility *u)
 		truncate_and_restart(u);
 	else
 		cvg_utility_go_on(u);
+
+	/* the code may have called the server's own setval(), which ignores our offset */
 	if (runs_code)
 		cvg_unrouted_realign();
 }

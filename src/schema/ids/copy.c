@@ -3,9 +3,10 @@
  * copy.c
  *	  COPY FROM that takes values from shared sequences.
  *
- * From a "shared" sequence, each node generates only the values of its own sequence offset.  That
- * is enforced by "rerouting": the planner hook replaces nextval() with our function (reroute.c).
- * But COPY evaluates defaults without the planner, so this step of the utility hook handles it.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset (2 of 16
+ * has 2, 18, 34, ...).  That is enforced by "rerouting": the planner hook replaces nextval() with
+ * our function (reroute.c).  But COPY evaluates defaults without the planner, so this step of the
+ * utility hook handles it.
  *
  * Usually the sequence's increment alone keeps the server within the node's offset.  Then the
  * server runs the COPY, and we only leave a "mark" afterwards: a replicated row that says how far
@@ -58,7 +59,11 @@ find_sequences(Node *node, void *arg)
 		return expression_tree_walker(node, find_sequences, arg);
 	defaults->sequences = lappend(defaults->sequences, seq);
 
-	/* the last case is a sequence that has gone back, and has used values ahead of it */
+	/*
+	 * may_be_reset: it is unlogged, and a crash may have reset it.  The stride is the distance
+	 * between two values of this node.  The last case is a sequence that has gone back to values
+	 * that it had skipped, and has used values ahead of it.
+	 */
 	defaults->reroute |= seq->cycles || seq->caches || seq->may_be_reset ||
 		seq->increment != seq->share.stride ||
 		cvg_id_next_drawn(cvg_gaps_read(seq), cvg_sequence_next(seq, NULL)) != CVG_ID_EXHAUSTED;
@@ -162,7 +167,8 @@ copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
 }
 
 /*
- * Set or clear the flag that keeps rows.c from taking the ids of these sequences for imported ids.
+ * Set or clear the flag that keeps rows.c from taking the ids of these sequences for ids that the
+ * application has chosen, and moving the sequences past them.
  */
 static void
 set_copying(List *sequences, bool copying)
@@ -178,7 +184,7 @@ copy_and_mark(CvgUtility *u, List *sequences)
 	int64	   *firsts = palloc_array(int64, list_length(sequences));
 	int			i;
 
-	(void) cvg_db();			/* after a restore, wait until the sequences have leapt */
+	(void) cvg_db();			/* after a restore, wait until used values are skipped */
 	for (i = 0; i < list_length(sequences); i++)
 		firsts[i] = cvg_sequence_next(list_nth(sequences, i), NULL);
 	set_copying(sequences, true);
@@ -196,6 +202,8 @@ copy_and_mark(CvgUtility *u, List *sequences)
 		CvgSequence *seq = list_nth(sequences, i);
 
 		cvg_forget_setval(seq->relid);
+
+		/* no mark is needed if no value was taken, or an earlier mark has "covered" them */
 		cvg_mark_position(seq, firsts[i], Max(seq->covered, firsts[i] - seq->share.step));
 	}
 }

@@ -3,13 +3,15 @@
  * gaps.c
  *	  The values of a sequence that this node has skipped: converge.sequence_gaps.
  *
- * A node skips values of a shared sequence after a restore or failover (leaps.c), and for setval().
- * If that has wasted too many, the user can take the sequence back (way_back.c), but only to values
- * of which the node has recorded that it skipped them.  This file owns that local table.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset, such as
+ * 2 of 16: 2, 18, 34 and so on.  A node skips some of its values after a restore or failover
+ * (leaps.c), and for setval().  If that has wasted too many, the user can take the sequence back
+ * (way_back.c), but only to values of which the node has recorded that it skipped them.  This file
+ * owns that local table.
  *
- * Each row is a "stretch", a range of values (CvgIdStretch in core/schema/id_values.h).  It is
- * either a "gap" of skipped values, or of the kind CVG_IDS_DRAWN: values that were generated, and
- * that the sequence must pass over when it gets there again after going back.
+ * Each row is a "stretch", the values from "first" to "until", negated if the sequence descends.
+ * It is either a "gap" of skipped values, or of the kind CVG_IDS_DRAWN: values that were generated,
+ * and that the sequence must pass over when it gets there again after going back.
  *
  * Moving a sequence survives a rollback and the record of the gap does not, which errs on the safe
  * side.  So does the lack of the table before ALTER EXTENSION UPDATE.  Sequences with CYCLE and

@@ -4,22 +4,27 @@
  *	  Skipping the values that an earlier incarnation of this node may have generated.
  *
  * From a shared sequence, each node generates only the values of its own sequence offset ("share"
- * in names).  A node that is restored from a backup, or replaced by its standby, has lost the
- * latest positions of its sequences, and would repeat values.  It gets a new replica id then, and
- * so begins a new "incarnation".  core/schema/id_values.h says when and how far its sequences must
- * skip.  This file finds what that depends on, and moves them.
+ * in names; 2 of 16 has 2, 18, 34, ...).  A node that is restored from a backup, or replaced by its
+ * standby, has lost the latest positions of its sequences, and would repeat values.  It gets a new
+ * "replica id" then, the name that marks its writes, and so begins a new "incarnation".
+ * core/schema/id_values.h says when and how far its sequences must skip.  This file finds what that
+ * depends on, and moves them.
  *
  * - A "leap" skips one to two "margins" after the last value that is known to have been used.  The
  *   margin grows with the sequence's busiest recent day, and with how long the earlier incarnation
  *   was not heard of.  The narrowest column that takes the values limits the leap.
  * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
- *   negated, so that all count up.
+ *   negated, so that all count up.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
+ *   above.
  * - "Marks" are replicated rows (marks.c).  A "run" is a mark of values that an incarnation has
  *   generated or reserved, a "day" counts its ids of one day, and a "floor" makes all nodes
  *   continue at a value.
  * - An "import" is an id that the application has chosen, in a row or with setval().
  * - A change is "replayed" if it is older than this incarnation, so that the earlier one may have
  *   applied it too, and then generated values after it.
+ * - A "stretch" is a range of values that gaps.c records, as skipped by a leap (CVG_IDS_LEAPT) or
+ *   on request (CVG_IDS_SET), or as used (CVG_IDS_DRAWN).  A sequence may go back only to skipped
+ *   values.
  *
  * A new incarnation leaps when it begins, and again whenever a mark or a replayed import arrives
  * that shows a later value.
@@ -182,6 +187,8 @@ leap_all_sequences(void)
 	if (cvg_own_state() == CVG_NODE_JOINING || cvg_own_numbers().total < 2 ||
 		!cvg_node_read(NULL, &former))
 		return;
+
+	/* the "ceiling", a timestamp that the node keeps moving on disk, tells when it last ran */
 	foreach_ptr(CvgSequence, seq, cvg_sequences())
 		leap_after_silence(seq, cvg_sequence_next(seq, NULL),
 						   GetCurrentTimestamp() - former.stamp_ceiling);
@@ -312,6 +319,7 @@ is_of_earlier_incarnation(const CvgIdMark *mark)
 static int
 margin_after_mark(const CvgSequence *seq, const CvgIdMark *mark, List *marks)
 {
+	/* its "horizon" is the time up to which all its writes are applied here */
 	CvgOriginSlot origin = cvg_origin_get_by_name(cvg_db(), cvg_slice_cstring(mark->replica_id));
 	CvgStamp	heard = Max(Max(mark->stamp, 0), Max(origin.stamp, origin.horizon));
 

@@ -3,9 +3,12 @@
  * mark_table.c
  *	  Reading and writing the rows of converge.sequence_marks.
  *
- * From a shared sequence, each node generates only the values of its own sequence offset.  A "mark"
- * is a row of this replicated table, by which a node tells the others how far it has got in such a
- * sequence.  marks.c decides which marks a transaction writes, and explains their kinds.
+ * From a "shared" sequence, each node generates only the values of its own sequence offset, such as
+ * 2 of 16: 2, 18, 34 and so on.  A "mark" is a row of this replicated table, by which a node tells
+ * the others how far it has got in such a sequence.  marks.c decides which marks a transaction
+ * writes, and explains their kinds.  A node that was restored from a backup learns from its marks
+ * which values it must skip.  It has a new "replica id" then, the name that marks its writes;
+ * cvg_is_incarnation() tells whether a replica id belongs to a node.
  *
  * Marks are written just before the application's transaction commits, and must not disturb it.  So
  * they are read and deleted without SQL: the transaction's snapshot does not matter, and a mark

@@ -4,11 +4,11 @@
  *	  Telling the other nodes how far the sequences of this node have got.
  *
  * From a shared sequence, each node generates only the values of its own sequence offset ("share"
- * in names).  A node that is restored from a backup, or replaced by its standby, gets a new replica
- * id, and begins a new "incarnation".  It must skip the values that it had generated before
- * (leaps.c), and learns of them from its "marks": rows of the replicated table
- * converge.sequence_marks (mark_table.c).  Values of a descending sequence are negated here, so
- * that all count up.
+ * in names; 2 of 16 has 2, 18, 34, ...).  A node that is restored from a backup, or replaced by its
+ * standby, gets a new "replica id", the name that marks its writes, and begins a new "incarnation".
+ * It must skip the values that it had generated before (leaps.c), and learns of them from its
+ * "marks": rows of the replicated table converge.sequence_marks (mark_table.c).  Values of a
+ * descending sequence are negated here, so that all count up.
  *
  * - A "run" is a mark of the kind "reserved".  It covers consecutive values that one incarnation
  *   has generated, and some more, so that most transactions need no mark.  It replaces the previous
@@ -17,14 +17,18 @@
  *   incarnation have grown today.  The busiest day determines the "margin": how many ids are
  *   skipped.
  * - A "floor" makes all nodes continue at a value, as after setval().
+ * - A "bound" is the lowest value that may still be generated.  CVG_ID_NO_BOUND is below all
+ *   values, and CVG_ID_EXHAUSTED above.
+ * - seq->share describes this node's values: "step" is the declared increment, "stride" the
+ *   distance between two of them, and "low" and "high" the limits of the sequence.
  *
  * While a node runs 0.5.0, which ignores "reserved" and "day", runs are marked as "drawn" and days
  * are not counted.
  *
  * The other files of this folder request marks, which are kept in memory and written just before
  * the transaction commits.  So whoever has a row has a mark that covers its id, whether from the
- * change log, a join or a resync; and an idle node writes nothing.  Marks are inserted and deleted
- * but never updated, so transactions do not wait for each other.
+ * change log or by copying a peer's rows; and an idle node writes nothing.  Marks are inserted and
+ * deleted but never updated, so transactions do not wait for each other.
  *
  * Generating values and moving a sequence survive a rollback.  So the requests do too, until the
  * session next commits a replicated write.
@@ -580,8 +584,8 @@ plan_ddl(CvgMarkChanges *changes, const PendingMark *p)
 }
 
 /*
- * Are there other members?  If the manager has not read them yet, assume so: an extra mark is
- * harmless.
+ * Are there other members?  If the manager, our main worker in this database, has not read them
+ * yet, assume so: an extra mark is harmless.
  */
 static bool
 has_other_members(CvgDb *db)
@@ -593,6 +597,10 @@ has_other_members(CvgDb *db)
 	if (!cvg_members_known_soon(db))
 		return true;
 	LWLockAcquire(&db->lock, LW_SHARED);
+
+	/*
+	 * witnesses, which store no data, do not count; nor do "expected" peers, which never answered
+	 */
 	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
 		found = cvg_member_counts(&cvg_db_members(db)->slots[i]) &&
 			!cvg_db_members(db)->slots[i].expected;
@@ -610,6 +618,7 @@ may_write(CvgDb *db)
 	CvgNodeState state = cvg_own_state();
 	char		laggard[CVG_NAME_LEN];
 
+	/* an "unlisted" node is one that was configured by hand */
 	return (state == CVG_NODE_ACTIVE || state == CVG_NODE_UNLISTED) &&
 		cvg_join_state(db) == CVG_JOIN_NONE && !cvg_standing(db)->leaving &&
 		cvg_known_nodes_run(db, CVG_RELEASE_MARKS, laggard);
@@ -632,6 +641,7 @@ write_pending(void)
 
 	Assert(IsTransactionState());
 
+	/* not for another node's changes, nor if session_replication_role keeps our writes local */
 	if (cvg_is_applying() || XactReadOnly || cvg_acts_as_replica() ||
 		!cvg_sharing_is_recorded() || cvg_own_numbers().number == 0)
 		return;

@@ -4,15 +4,18 @@
  *	  Our nextval(), setval() and currval(), for sequences that may be shared.
  *
  * From a "shared" sequence, each node generates only the values of its own sequence offset, called
- * "share" in names.  reroute.c makes queries call the functions here instead of the server's.  For
- * a sequence that is not shared, they call the server's.  See core/schema/id_values.h for the
- * rules.
+ * "share" in names (2 of 16 has 2, 18, 34, ...).  reroute.c makes queries call the functions here
+ * instead of the server's.  For a sequence that is not shared, they call the server's.  See
+ * core/schema/id_values.h for the rules.
  *
  * - A "bound" is the lowest value that may still be generated.  Values of a descending sequence are
  *   negated, so that all count up.
  * - "Marks" are replicated rows that say how far sequences have got (marks.c).  A "floor" is a mark
  *   that makes all nodes continue at a value.
  * - After a restore or failover, sequences "leap" over values that may have been used (leaps.c).
+ * - seq->share describes this node's values: "step" is the declared increment, "stride" the
+ *   distance between two of them, and "low" and "high" the limits of the sequence.
+ * - A "rewind" takes a sequence back to values that this node has skipped (way_back.c).
  *
  * The server still generates each value, with its locks, cache and privileges.  A value that does
  * not belong to this node's offset is thrown away, and the sequence is moved on to one that does.
@@ -113,6 +116,8 @@ generate_value(Oid relid, bool check_privileges)
 	CvgSequence *seq = sequence_to_write(relid);
 
 	cvg_forget_setval(relid);
+
+	/* a crash may have reset an unlogged sequence */
 	if (seq != NULL && unlikely(seq->may_be_reset))
 		cvg_sequence_recover_unlogged(seq);
 	for (;;)
@@ -136,6 +141,8 @@ generate_value(Oid relid, bool check_privileges)
 			seq->reached = cvg_id_next(&seq->share, value + 1);
 			if (seq->caches)
 				cvg_sequence_note_drawn(seq, value);
+
+			/* ask for a mark, unless an earlier one has reserved this value */
 			if (unlikely(value > seq->covered) && !seq->cycles)
 				cvg_mark_drawn(seq, (CvgIdRun) {value, value});
 			return result;
@@ -207,6 +214,8 @@ set_position(CvgSequence *seq, int64 value, bool called)
 		cvg_restart_with(seq, value + called);
 		return;
 	}
+
+	/* move forward, and record the values between as skipped */
 	cvg_sequence_follow(seq, CVG_ID_NO_BOUND, bound);
 	cvg_mark_floor(seq, next, bound);
 }

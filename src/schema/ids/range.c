@@ -3,9 +3,9 @@
  * range.c
  *	  Returning to the group's range of sequence offsets after a restore.
  *
- * Each node generates the ids of its own sequence offset (id_share in SQL), such as 2 of 16.
- * Several groups of nodes can keep their ids distinct if each group is given a range of offsets,
- * with converge.set_id_share_range().
+ * Each node generates the ids of its own sequence offset (id_share in SQL, "share" in names), such
+ * as 2 of 16: 2, 18, 34 and so on.  Several groups of nodes can keep their ids distinct if each
+ * group is given a range of offsets, with converge.set_id_share_range().
  *
  * The range and the offset of a node are stored locally.  A backup or a standby that is older than
  * that call has the former ones, which may belong to another group by now.  So the call leaves a

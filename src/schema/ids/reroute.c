@@ -3,10 +3,11 @@
  * reroute.c
  *	  Making queries call our nextval(), setval() and currval() instead of the server's.
  *
- * Each node must generate only the values of its own sequence offset, which our functions in
- * nextval.c ensure.  The server has no hook for sequences, so the calls are replaced, or
- * "rerouted", when a query is planned (src/steps.c).  Defaults, views and dumps stay as the user
- * wrote them.  calls.h describes the functions that other files call.
+ * Each node must generate only the values of its own sequence offset (2 of 16 has 2, 18, 34, ...),
+ * so that ids never collide.  Our functions in nextval.c ensure that.  They exist only once ALTER
+ * EXTENSION UPDATE has made cvg_sharing_is_recorded() true.  The server has no hook for sequences,
+ * so the calls are replaced, or "rerouted", when a query is planned (src/steps.c).  Defaults, views
+ * and dumps stay as the user wrote them.  calls.h describes the functions that other files call.
  *
  * The planner inlines SQL functions after our hook has run, so those that might contain such a call
  * are kept from being inlined; their queries are then planned, and rerouted, by themselves.  For
@@ -92,6 +93,8 @@ identity_call(NextValueExpr *next)
 
 	if (function == F_NEXTVAL)
 		return (Expr *) next;
+
+	/* the format CVG_IDENTITY_CALL tells our function to check no privilege */
 	call = makeFuncExpr(function, INT8OID,
 						list_make1(makeConst(REGCLASSOID, -1, InvalidOid, sizeof(Oid),
 											 ObjectIdGetDatum(next->seqid), false, true)),

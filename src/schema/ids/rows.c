@@ -8,11 +8,12 @@
  * remote writes report each row to this file; ids.h describes the two functions.
  *
  * From a "shared" sequence, each node generates only the values of its own sequence offset ("share"
- * in names).  So each node only needs to move past the arriving ids of its own offset, and the ids
- * that other nodes generate leave its sequence alone.  But if an id is far ahead of the sequence on
- * the node where it is written, that node writes a "floor": a replicated row that takes all nodes
- * there (marks.c).  Ids outside the group's range of offsets belong to another group, and move
- * nothing.  Ids "count up" here: those of a descending sequence are negated.
+ * in names; 2 of 16 has 2, 18, 34, ...).  So each node only needs to move past the arriving ids of
+ * its own offset, and the ids that other nodes generate leave its sequence alone.  But if an id is
+ * far ahead of the sequence on the node where it is written, that node writes a "floor": a
+ * replicated row that takes all nodes there (marks.c).  Ids outside the group's range of offsets,
+ * its "window", belong to another group, and move nothing.  Ids "count up" here: those of a
+ * descending sequence are negated.
  *
  * Every session needs the columns of each table that it writes to, so they are found without the
  * view converge_internal.drawn_sequences, which reads whole catalogs.
@@ -44,7 +45,7 @@ typedef struct IdColumns
 {
 	Oid			relid;			/* hash key */
 	uint64		version;		/* cvg_sequences_version; 0 after an invalidation */
-	bool		is_marks;		/* the table is converge.sequence_marks */
+	bool		is_marks;		/* it is converge.sequence_marks, which has the floors */
 	List	   *columns;		/* of IdColumn, in TopMemoryContext */
 	IdColumn	key;			/* its sequence is yet to be found by name; attnum 0: none */
 } IdColumns;
@@ -263,6 +264,8 @@ move_past_written_id(CvgSequence *seq, int64 id, int64 bound)
 
 	if (id > cvg_id_plausible(&seq->share, next))
 		return;
+
+	/* if the id may be in a session's CACHE, have that dropped; then move the sequence */
 	cvg_sequence_note_row(seq, id);
 	if (bound > next)
 		(void) cvg_sequence_pass(seq, bound);
@@ -293,6 +296,7 @@ cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 {
 	const IdColumns *table = columns_of(rel, root, old, row);
 
+	/* a new "mark" is a floor, or tells a restored node which ids and offset it had */
 	if (table->is_marks && old == NULL)
 	{
 		cvg_mark_arrived(row);

@@ -16,6 +16,11 @@
  * setting, the sequence may pass the new value.  So we compare and write under the lock of its
  * page, and write the WAL record that the server would write.
  *
+ * In a CvgIdShare, "stride" is the distance between two values of this node; cvg_id_next() returns
+ * the first of them at or after a bound.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
+ * above.  "Marks" are replicated rows that say how far sequences have got (marks.c), and a "leap"
+ * skips values after a restore or failover (leaps.c).
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -225,6 +230,8 @@ cvg_sequence(Oid relid)
 		if (!found)
 			*seq = (CvgSequence) {relid};
 	}
+
+	/* cvg_meta_version changes when one of our own tables is invalidated */
 	while (unlikely(seq->version != cvg_sequences_version + cvg_meta_version))
 	{
 		uint64		version = cvg_sequences_version + cvg_meta_version;

@@ -21,7 +21,8 @@
 /*
  * converge.next_id(): return an increasing bigint that no other call on any node returns.  Its
  * upper bits are a timestamp in microseconds that this node never hands out twice.  The lowest
- * CVG_ID_SHARE_BITS are the node's sequence offset, which no other node has.  ERROR if it has none.
+ * CVG_ID_SHARE_BITS are the node's sequence offset (its "id share"), a small number that no other
+ * node has.  ERROR if it has none.
  */
 CVG_FUNCTION(next_id)
 {

@@ -3,10 +3,11 @@
  * unrouted.c
  *	  Making up for calls of the server's own setval().
  *
- * From a shared sequence, each node must generate only the values of its own sequence offset.  So
- * calls of setval() are normally rerouted to our function (reroute.c), which keeps to that offset.
- * They are not until ALTER EXTENSION UPDATE has created that function, and never if they come
- * through the fast-path interface.  Such a call may leave a sequence at a value of another node.
+ * From a shared sequence, each node must generate only the values of its own sequence offset (2 of
+ * 16 has 2, 18, 34, ...), so that ids never collide.  So calls of setval() are normally rerouted to
+ * our function (reroute.c), which keeps to that offset.  They are not until ALTER EXTENSION UPDATE
+ * has created that function, and never if they come through the fast-path interface.  Such a call
+ * may leave a sequence at a value of another node.
  *
  * The object access hook (commands.c) tells us that there was a call, but not for which sequence.
  * So after the statement, all shared sequences are moved on to a value of this node.  calls.h
@@ -38,11 +39,14 @@ cvg_unrouted_note_call(Oid function)
 void
 cvg_unrouted_realign(void)
 {
+	/* CVG_DDL_TRACKING is suspended while we run a command of our own */
 	if (likely(!setval_may_have_run) || cvg_is_suspended(CVG_DDL_TRACKING))
 		return;
 	setval_may_have_run = false;
 	if (XactReadOnly || IsInParallelMode() || !cvg_extension_exists())
 		return;
+
+	/* without a bound, a sequence moves only if its next value is not one of ours */
 	foreach_ptr(CvgSequence, seq, cvg_sequences())
 		cvg_sequence_move(seq, CVG_ID_NO_BOUND);
 }

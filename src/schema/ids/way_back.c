@@ -3,17 +3,25 @@
  * way_back.c
  *	  Whether setval() or RESTART WITH may take a sequence back.
  *
- * From a shared sequence, each node generates only the values of its own sequence offset, and
- * normally never goes back.  But it skips many values after a restore or failover, when it begins a
- * new "incarnation" under a new replica id (leaps.c), or after a mistaken setval().  The user may
- * want those values back.  nextval.c and commands.c ask this file; leaps.h describes the functions.
- * Values "count up" here: those of a descending sequence are negated.
+ * From a shared sequence, each node generates only the values of its own sequence offset
+ * (seq->share; 2 of 16 has 2, 18, 34, ...), and normally never goes back.  But it skips many values
+ * after a restore or failover, when it begins a new "incarnation" under a new replica id (leaps.c),
+ * or after a mistaken setval().  The user may want those values back.  nextval.c and commands.c ask
+ * this file; leaps.h describes the functions.  Values "count up" here: those of a descending
+ * sequence are negated.
  *
  * Each node decides for its own offset.  It goes back only to values that it has recorded as
  * skipped (the "stretches" of gaps.c), never before the id of an existing row, and only when no
  * member has more to tell about an earlier incarnation.  Nobody knows which values were lost with
  * that incarnation, so the sequence's owner takes that risk by asking.  Frameworks call setval()
  * with the largest id of a table as a matter of routine; that is not taken for such a request.
+ *
+ * - A "bound" is the lowest value that may still be generated.
+ * - A "replica id" marks the writes of one incarnation.  As the author of transactions it is an
+ *   "origin", which numbers them by "seq".  A node's "progress" is the last seq that it has applied
+ *   of each origin.
+ * - A "report" is what a member says about itself, such as its progress.  Its "generation" is its
+ *   timestamp.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,6 +71,10 @@ member_that_may_know_more(void)
 
 	cvg_await_members(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
+
+	/*
+	 * witnesses, which store no data, do not count; nor do "expected" peers, which never answered
+	 */
 	cvg_foreach_member(m, db)
 	{
 		if (cvg_member_counts(m) && !m->expected &&
@@ -128,10 +140,13 @@ cvg_rewind_target(CvgSequence *seq, int64 next, int64 bound, bool by_setval)
 	int64		after_rows;
 	int64		to;
 
+	/* "replayed": the earlier incarnation may have applied this command, and gone on from there */
 	if (cvg_id_next(&seq->share, bound) >= next || cvg_change_is_replayed())
 		return next;
 	stretches = cvg_gaps_read(seq);
 	to = cvg_id_first_skipped(&seq->share, stretches, bound);
+
+	/* the bound must be among the skipped values, or shortly before those of a leap */
 	if (to >= next || !cvg_id_names_skipped(&seq->share, stretches, bound))
 	{
 		report_not_moved(seq, "That value may have been generated.",

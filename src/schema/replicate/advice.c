@@ -9,6 +9,10 @@
  * those views with data from other extensions, which a view cannot name because they may be
  * missing.
  *
+ * A "finding" is one problem that a check reports.  _converge is the column in which a table may
+ * keep the replication metadata of its rows.  Between cvg_trusted_begin() and cvg_trusted_end(),
+ * SQL runs as the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

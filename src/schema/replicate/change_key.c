@@ -9,9 +9,12 @@
  *
  * - A "row state" is the replication metadata of a row.  It is stored in the column _converge, or
  *   "outside" the table, where it is found by the key.
- * - A row's "birth" is the replica id and timestamp of its insert, which is part of its state.
+ * - A row's "birth" is the author and timestamp of its insert, which is part of its state.
  * - A "tombstone" is the row state of a deleted row, which is kept to decide about concurrent
  *   writes.
+ * - A "quarantined" row is kept outside its table because it violates a constraint here.
+ *   Tombstones and quarantined rows are stored in two tables of ours, the "shelves".
+ * - A "column group" is a set of columns that win or lose a conflict together.
  *
  * There are two steps: a table gives up its key, and a table without a key takes one.  A change
  * from one key to another does both, so a migration can run any commands in between, and even
@@ -79,6 +82,8 @@ set_key(Oid relid, Oid index)
 		cvg_check_column_ids(rel, index);
 		cvg_groups_update(rel, index);
 	}
+
+	/* forget why rows were quarantined */
 	cvg_reasons_forget(relid);
 	cvg_invalidate_tree(relid);
 	cvg_history_note(rel);
@@ -145,6 +150,7 @@ take_key(Oid relid, List *tree, Oid index)
 	cvg_invalidate_tree(relid);
 }
 
+/* Does this node have quarantined rows of the table? */
 static bool
 has_quarantined_rows(Oid relid)
 {
@@ -223,6 +229,7 @@ cvg_table_is_private(Oid relid)
 void
 cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 {
+	/* "missed" changes are those that the others made before the table was replicated here */
 	if (!cvg_table_is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
 		!cvg_key_changes_were_missed(relid))
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
@@ -274,6 +281,12 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 	}
 	if (cvg_key_changes_were_missed(relid))
 		return "The other nodes have changed the key differently.";
+
+	/*
+	 * The second argument lets members go on writing that have no index which could be the key; the
+	 * third allows a longer wait.  cvg_key_objection() then says whether all have stopped, have an
+	 * index on these columns (unless NULL), and replicate the table (if that is required).
+	 */
 	cvg_raise_key_barrier(relid, OidIsValid(index) && !is_sent, is_sent);
 	LockRelationOid(relid, AccessExclusiveLock);
 	objection = cvg_key_objection(relid, OidIsValid(index) && !is_sent ? columns : NULL,
@@ -283,6 +296,8 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 	if (objection != NULL)
 		return objection;
 	cvg_switch_key(relid, index, named);
+
+	/* make the other nodes do the same */
 	cvg_key_note_change(relid, columns, named);
 	return NULL;
 }

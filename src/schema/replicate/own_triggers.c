@@ -18,8 +18,9 @@
  * 	capture_subscriptions()     ALWAYS    none                     everything
  * 	made before release 0.6.0   ordinary  none                     nothing
  *
- * The argument marks the default form, because the other two are in existing databases and dumps.
- * ALTER EXTENSION UPDATE leaves the old form alone, since it would have to lock every table.
+ * The argument marks the default form (cvg_excepts_subscriptions() tests for it), because the other
+ * two are in existing databases and dumps.  ALTER EXTENSION UPDATE leaves the old form alone, since
+ * it would have to lock every table.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,6 +51,7 @@
 char
 cvg_default_firing(void)
 {
+	/* that table exists once the SQL objects are those of 0.6.0 */
 	return cvg_local_writes_exist() ? TRIGGER_FIRES_ALWAYS : TRIGGER_FIRES_ON_ORIGIN;
 }
 
@@ -252,6 +254,8 @@ is_exempt(Relation rel, const AlterTableCmd *cmd)
 {
 	if (RelationGetNamespace(rel) == get_namespace_oid(CVG_SCHEMA, false))
 		return false;
+
+	/* they do in another node's command, and for USER if this session replicates its DDL */
 	return cvg_always_capture || cvg_command_is_foreign() ||
 		(cmd->subtype == AT_DisableTrigUser && cvg_sends_commands());
 }

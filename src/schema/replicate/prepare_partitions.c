@@ -12,6 +12,10 @@
  * triggers do nothing on a table that is not replicated and has no row states, the replication
  * metadata of its rows.  So it does no harm that only some partitions have the triggers.
  *
+ * A "tree" is a list of the OIDs of a table and of its partitions, its "members".
+ * cvg_default_trigger() and cvg_default_firing() say how each of our triggers is to be defined and
+ * enabled.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -58,9 +62,13 @@ cvg_can_prepare(List *tree)
 		return false;
 	can = root->rd_rel->relkind == RELKIND_PARTITIONED_TABLE && !root->rd_rel->relispartition &&
 		has_plain_primary_key(root) && !cvg_has_state_column(RelationGetRelid(root));
+
+	/* no column may have a CRDT type, whose values would have to be read while nobody writes */
 	cvg_foreach_column(att, root)
 		can &= cvg_crdt_of_type(att->atttypid) == NULL;
 	relation_close(root, AccessShareLock);
+
+	/* nor may there be row states in converge.states */
 	foreach_oid(member, tree)
 		can = can && !cvg_states_outside(member, NULL);
 	return can;

@@ -3,13 +3,15 @@
  * publications.c
  *	  Migrating a table that is published without the column _converge.
  *
- * A replicated table may have our column _converge, which a subscriber of PostgreSQL's logical
- * replication does not want.  converge.publish() hides it with a column list, but the server lets
- * no listed column be dropped or change its type.  So such a table leaves its publications before
- * the command, and returns after it, in the same transaction and under the same lock.  Subscribers
- * miss none of the user's writes.  The callers are in schema/ddl and change_key.c.
+ * A replicated table may have our column _converge, with its rows' replication metadata, which a
+ * subscriber of PostgreSQL's logical replication does not want.  converge.publish() hides it with a
+ * column list, but the server lets no listed column be dropped or change its type.  So such a table
+ * leaves its publications before the command, and returns after it, in the same transaction and
+ * under the same lock.  Subscribers miss none of the user's writes.  The callers are in schema/ddl
+ * and change_key.c.
  *
- * The same is done while the table's key changes, when _converge can come or go and rows are
+ * The same is done while the table's key changes, the unique index by which replication identifies
+ * rows.  A table without a key needs _converge, so the column can come or go then, and rows are
  * rewritten for it.  A publication whose list hides other columns too, or that has a row filter, is
  * the user's own, and is left alone.
  *

@@ -18,6 +18,17 @@
  * CVG_ASK_ROWS_NOW then a byte that says whether one of the tables has a column with a merge
  * strategy.
  *
+ * - Our "clock" gives writes their timestamps ("stamps"), of which the later wins a conflict.  Rows
+ *   that are logged get stamps that were reserved before the peers were asked, so that whatever a
+ *   peer writes after its answer wins over them.
+ * - A "tombstone" is what a node keeps of a deleted row: its state, and an "image" of its values.
+ * - A "descriptor" is the definition of a table, as it is sent with rows.
+ * - A table's "number" counts the tables that have had its name.
+ * - A "report" is what a member regularly says about itself.
+ * - A "merge strategy" is a rule for combining concurrent writes to a column, such as a sum.
+ * - To "restamp" a row is to store a new state or new values for it, without firing triggers or
+ *   logging a change.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -85,7 +96,8 @@ table_digest(void *table)
 
 /*
  * Advance our clock past the timestamp in a request, so that our next writes are later than the
- * asker's rows.  It need not pass cvg_latest_stamp(): later changes are held back here anyway.
+ * asker's rows.  It need not pass cvg_latest_stamp(), the latest that we accept from other nodes
+ * now: later changes are held back here anyway.
  */
 static void
 observe_stamp(void *table, CvgStamp seen)
@@ -146,6 +158,8 @@ answer_for_table(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, 
 	 */
 	if (OidIsValid(relid) && cvg_history_table_number(relid) < number)
 		relid = InvalidOid;
+
+	/* the questions: its former names and columns; whether it is replicated; its key; its rows */
 	if (format == CVG_ASK_PAST)
 		cvg_past_put_answer(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
 	else if (format == CVG_ASK_LIFE)	/* is it replicated, was it once, or never? */
@@ -276,8 +290,8 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 }
 
 /*
- * Return the number of other members.  With a name, count only that member, and only if we have had
- * a report from it.
+ * Return the number of other members that store data.  With a name, count only that member, and
+ * only if we have had a report from it.
  */
 static int
 count_members(const char *name)
@@ -396,6 +410,7 @@ cvg_refuse_copies(List *relids)
 const char *
 cvg_copied_from(Oid relid, CvgOnDelete policy)
 {
+	/* is the comparison of this transaction? */
 	if (comparison_stamp == 0 || !cvg_xactlog_is_own(comparison_stamp))
 		return NULL;
 	for (int i = 0; i < comparison->copies.ntables; i++)
@@ -500,6 +515,8 @@ delete_row(RowAdoption *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice sta
 	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
 	UnregisterSnapshot(snapshot);
 	cvg_repack_log(a->relation, slot, NULL);
+
+	/* a state that is not in the column _converge has to be deleted separately */
 	if (a->rel->state_attnum == 0)
 	{
 		cvg_state_find(a->rel, key, NULL, &entry);
@@ -507,6 +524,8 @@ delete_row(RowAdoption *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice sta
 	}
 	if (state.len == 0)
 		return;
+
+	/* let other sessions know that the table may have a new tombstone */
 	cvg_deleters_join(cvg_db(), a->rel->rootid);
 	cvg_descriptor_store(a->rel->desc_bytes);
 	cvg_rel_put_image(a->rel, slot, NULL, &image);

@@ -16,6 +16,10 @@
  * The functions that change a table run DDL as the current user, who must own the table and its
  * children.  Their caller holds AccessExclusiveLock on the table.
  *
+ * A table's "key" is the unique index by which replication identifies its rows.  States outside are
+ * found by it, so a table without a key needs the column.  To "restamp" a row is to store a new
+ * state or new values for it, without firing triggers or logging a change.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

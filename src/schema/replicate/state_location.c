@@ -3,8 +3,8 @@
  * state_location.c
  *	  Where a table keeps the states of its rows, in a column or outside; move_state() and state().
  *
- * A "row state" is the replication metadata of a row: the replica ids and timestamps of the writes
- * that it contains.  A table stores its states in the column _converge, or "outside", in
+ * A "row state" is the replication metadata of a row: the authors ("replica ids") and timestamps of
+ * the writes that it contains.  A table stores its states in the column _converge, or "outside", in
  * converge.states, where they are found by the row's key.  Each node decides this for itself:
  * states travel with changes, wherever they are kept.  A row that exists when its table is
  * replicated gets a "first state", as if this node inserted it then.  This file does that for
@@ -15,6 +15,13 @@
  * rows without a state get a first state.  Our clock moves past the timestamps in them.  But states
  * further in the future than converge.max_clock_skew are refused, since the owner of a table could
  * otherwise use up the clock of all nodes.
+ *
+ * - Our "clock" gives this node's writes their timestamps ("stamps"), and never goes back.
+ * - A "tree" is a list of the OIDs of a table and of its partitions.
+ * - A "foreign" command is a DDL command of another node that is being run here.
+ * - A CvgRel is our cache entry for a table; its state_attnum is 0 if the states are outside.
+ * - To "restamp" a row is to store a new state or new values for it, without firing triggers or
+ *   logging a change.
  *
  *-------------------------------------------------------------------------
  */
@@ -156,6 +163,8 @@ cvg_keep_outside(List *tree, bool has_writers)
 		if (rel->rd_rel->relkind == RELKIND_RELATION && !cvg_command_is_foreign() &&
 			(has_writers || RelationGetNumberOfBlocks(rel) > 0))
 			cvg_put_first_state(&state);
+
+		/* this state stands for every row that has none of its own in converge.states */
 		cvg_states_begin(RelationGetRelid(rel), cvg_buf_slice(&state));
 	}
 }
@@ -269,6 +278,7 @@ CVG_FUNCTION(initial_state)
 {
 	CvgBuf		buf;
 
+	/* that is suspended only while we run a command of our own */
 	if (!cvg_is_suspended(CVG_DDL_TRACKING))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -489,6 +499,8 @@ CVG_FUNCTION(move_state)
 						get_rel_name(relid))));
 		PG_RETURN_VOID();
 	}
+
+	/* a "birth index" is on the column, and stands in for the key of a table that has none */
 	if (to == CVG_STATES_IN_COLUMN)
 		cvg_move_states_in(relid, tree);
 	else if (cvg_is_birth_index(reg.key_index))

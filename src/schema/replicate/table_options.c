@@ -25,6 +25,11 @@
  *
  * A table that becomes local needs no barrier: each node keeps what it has, and skips late changes.
  *
+ * Other terms: a "quarantined" row is kept outside its table because it violates a constraint here.
+ * Tombstones and quarantined rows are stored in two tables of ours, the "shelves".  A "merge
+ * strategy" is a rule for combining concurrent writes to a column; "lww", the default, lets the
+ * later one win.  A table is "private" if this transaction has created it for this node alone.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -117,6 +122,8 @@ switch_options(Oid relid, CvgGranularity granularity, CvgOnDelete on_delete)
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);
 	cvg_registration_set_options(relid, granularity, on_delete);
+
+	/* column groups are the columns that win or lose a conflict together */
 	if (granularity == CVG_GRANULARITY_COLUMN)
 	{
 		cvg_check_column_ids(rel, reg.key_index);
@@ -206,6 +213,8 @@ rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	if (state.len == 0)
 		return true;
+
+	/* "cells" are the values that a strategy keeps in the state */
 	if (new_granularity && cvg_rowstate_has_cells(state))
 		refuse_options(rel->rootid,
 					   "Its rows have counts, concurrent values or paths that a "
@@ -215,6 +224,8 @@ rewrite_row_if_needed(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		refuse_options(rel->rootid,
 					   "It has no key, and a row that has survived a concurrent delete.",
 					   "Add a primary key first.");
+
+	/* a row was updated if its latest write is not its insert */
 	if (!is_alive ||
 		(new_granularity && cvg_rowstate_last_dot(state).stamp != cvg_rowstate_born_at(state)))
 	{
