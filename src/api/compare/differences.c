@@ -16,8 +16,19 @@
  * (core/copy/difference.h).  Rows that cannot be decided yet are looked up again for some seconds.
  *
  * If the key of a quarantined row is used again, the key exists both in the table and in the
- * quarantine until the next sweep of quarantined rows.  So in a table with quarantined rows, a
- * difference counts only if it lasts for TWO_PLACES_MS.
+ * quarantine until a background worker next looks at the quarantined rows, and merges the two.  So
+ * in a table with quarantined rows, a difference counts only if it lasts for TWO_PLACES_MS.
+ *
+ * - A *row state* is the replication metadata of a row.  It includes the row's *clock*: for each
+ *   writing node, the timestamp of its latest write to the row.
+ * - A *tombstone* is what a node keeps of a deleted row.  The *stable clock* is the clock up to
+ *   which tombstones can be forgotten.
+ * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
+ *   constraint on this node.
+ * - A CvgFetchAnswer is one node's version of a row: its state, its *image* (all values, in
+ *   portable bytes), and the *descriptor* (the table's definition) by which to read that.
+ * - A row is *beside* its tombstone if somebody has put it back with our triggers disabled.  Such a
+ *   row, like one without a state, was written *by hand*.
  *
  *-------------------------------------------------------------------------
  */
@@ -742,6 +753,7 @@ cvg_compare(void *comparison)
 	CompareState c = {.out = out,.db = cvg_db(),.suspects = {CurrentMemoryContext}};
 	CvgMemberSlot member;
 
+	/* while this node joins its group, old deletes may still be on their way here */
 	cvg_joining_refuse_compare(c.db);
 	out->rel = cvg_open_to_compare(out->relid);
 	out->info = cvg_rel(out->rel);

@@ -112,8 +112,9 @@ begin_as_owner(Oid relid)
  */
 
 /*
- * Return an SQL expression of type jsonb for the key of a table's row "c": the replication key, or
- * else the primary key.  Its value is null if the table has neither.
+ * Return an SQL expression of type jsonb for the key of a table's row "c": the unique index by
+ * which replication identifies rows, or else the primary key.  Its value is null if the table has
+ * neither.
  */
 static const char *
 row_key_sql(Oid relid)

@@ -12,6 +12,16 @@
  *
  * The automatic comparison of the background worker uses the same code, through compare_rows().
  *
+ * - A *row state* is the replication metadata of a row.  It includes the row's *clock*: for each
+ *   writing node, the timestamp of its latest write to the row.
+ * - A *tombstone* is what a node keeps of a deleted row.  In a CvgFetchAnswer, one node's version
+ *   of a row, "found" is 1 for a row and 2 for a tombstone.
+ * - CVG_KEEP_PROVEN repairs only what is proven: by clocks, or by a tombstone "beside" a row that
+ *   somebody has put back with our triggers disabled.  CVG_KEEP_KNOWN also keeps a row without a
+ *   state if the other node has nothing.  With CVG_KEEP_HERE or CVG_KEEP_THERE, the user chooses.
+ * - To *relog* a row is to log it again with the state that it has.  cvg_write_anew() instead makes
+ *   a new write, which wins over the peer's version.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -49,7 +59,7 @@
 /* A row that differs, and what is done about it. */
 typedef struct RowRepair
 {
-	int			what;			/* CVG_MEND_*; 0 if the user has to choose */
+	int			what;			/* CVG_REPAIR_* bits; 0 if the user has to choose */
 	CvgSlice	key;
 	CvgSlice	over;			/* its row state on the peer, or empty */
 	bool		by_hand;		/* written here with triggers disabled, so it has no clock */
@@ -289,6 +299,8 @@ difference_names(CvgDifference difference)
 {
 	if (difference == CVG_LOST_BOTH)
 		return list_make2("lost_here", "lost_there");
+
+	/* gone: one node has the row, and the other has deleted and forgotten it, or never got it */
 	if (difference == CVG_GONE || difference == CVG_DIFFERS_CONTENT)
 		return list_make1(difference == CVG_GONE ? "gone" : "content");
 	return list_make1(difference == CVG_LOST_SECOND ? "lost_there" : "lost_here");
@@ -371,8 +383,9 @@ CVG_FUNCTION(compare_rows)
 
 /*
  * How long row_on_nodes() waits for changes in transit; after that it shows the versions as they
- * are.  Without a node's horizon nothing proves that a row was lost, and a node learns its horizon
- * within one heartbeat.
+ * are.  Without a node's horizon, the clock up to which it has applied all writes, nothing proves
+ * that a row was lost.  A node learns its horizon within one heartbeat, the message of an idle
+ * peer.
  */
 #define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
 

@@ -3,11 +3,12 @@
  * stuck.c
  *	  converge.stuck_entries, converge.quarantine_stuck() and converge.retry_quarantined().
  *
- * An *entry* is one transaction in the change log.  It is *stuck* if the receiver, the background
- * worker that applies a peer's entries, keeps failing on it.  quarantine_stuck() has the receiver
- * apply the entry without its failing row changes, which are set aside in
- * converge.change_quarantine.  The manager, the database's housekeeping worker, retries those
- * changes.
+ * An *entry* is one transaction in the change log.  It is identified by its *origin*, the name (or
+ * *replica id*) under which its node wrote it, and its *seq*, its number there.  It is *stuck* if
+ * the receiver, the background worker that applies a peer's entries, keeps failing on it.
+ * quarantine_stuck() has the receiver apply the entry without its failing row changes, which are
+ * set aside in converge.change_quarantine.  The manager, the database's housekeeping worker,
+ * retries those changes.
  *
  * Only these workers can do the work, so both functions leave a request in shared memory and wait
  * for the result.  Neither is undone by a rollback.
@@ -114,6 +115,8 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("replication from peer \"%s\" is not stuck on a transaction", name),
 				 errhint("For connection errors, see last_error in converge.stat_peers.")));
+
+	/* "site" is where apply has failed; "movable" says that setting changes aside would help */
 	if (!entry->site.movable)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -138,6 +141,8 @@ CVG_FUNCTION(quarantine_stuck)
 	int64		errors = cvg_peer_get_at(db, peer).errors;
 
 	check_nothing_written("converge.quarantine_stuck()");
+
+	/* repeat the request until the entry is applied here */
 	while (cvg_intake_progress(cvg_slice_cstring(entry.origin), db) < entry.seq)
 	{
 		CvgPeerSlot slot = cvg_peer_get_at(db, peer);

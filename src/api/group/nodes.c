@@ -8,6 +8,10 @@
  * globally unique values, and a *witness* is a member without data.  group.sql declares these
  * functions.
  *
+ * Each member regularly sends a *report* about itself, which is kept in its slot in shared memory.
+ * A *forgotten* member has been removed from the group.  converge.roster is the replicated list of
+ * the nodes and their states.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -152,12 +156,18 @@ read_members(CvgDb *db, NodeRow *rows)
 		const CvgOriginSlot *origin;
 		NodeRow    *row = &rows[n];
 
+		/* skip unused slots and forgotten members, and "expected" peers, which never answered */
 		if (!cvg_member_votes(m) || m->expected)
 			continue;
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 		strlcpy(row->name, m->node_name, CVG_NAME_LEN);
 		row->reachable = cvg_reported_lately(m->received_at);
 		row->release = m->release_at != 0 ? Max(m->release, CVG_RELEASE(0, 1, 0)) : -1;
+
+		/*
+		 * The lag is unknown if either node is a witness, and 0 if we have applied the member's
+		 * last transaction (seqs number them).  Otherwise take an upper bound, the "staleness".
+		 */
 		if (m->witness || cvg_standing(db)->witness)
 			row->lag_us = -1;
 		else if (row->reachable && (origin != NULL ? origin->seq : 0) >= m->last_seq)

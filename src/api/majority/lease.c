@@ -7,7 +7,8 @@
  * the *voters*, a chosen set of nodes, grants it.  Each function here fills in a CvgQuestion and
  * passes it to cvg_question() (group/majority/vote_request.h), which waits for the result.  The
  * leases that this node holds are also in shared memory, where they can be checked without a round
- * trip.
+ * trip.  Such a CvgTenure has the lease's number, and its end by cvg_boot_clock(), a clock that
+ * cannot be set.  An *electorate* is a set of voters.
  *
  *-------------------------------------------------------------------------
  */
@@ -106,6 +107,8 @@ CVG_FUNCTION(lease)
 	/* renewing is not worth a round trip while more than half of the duration is left */
 	if (held.until - cvg_boot_clock() > question.length / 2)
 		PG_RETURN_BOOL(true);
+
+	/* make sure of a slot in shared memory; the result CVG_ASK_TAKEN means that we got the lease */
 	cvg_own_lease_reserve(name);
 	do
 	{
@@ -184,6 +187,7 @@ CVG_FUNCTION(leases)
 		Interval	left = {0};
 		CvgLease	lease;
 
+		/* "age" is how long ago a voter accepted the value; the name has a one-byte prefix */
 		if (cvg_lease_decode(item->agreed.value, &lease) != CVG_OK ||
 			cvg_lease_is_free(&lease, item->agreed.age, ""))
 			continue;

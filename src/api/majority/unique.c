@@ -6,8 +6,8 @@
  *
  * An ordinary unique index sees only the rows of its own node, so two nodes can insert the same
  * value at the same time.  For a *guarded* index, a transaction must first get the value from a
- * majority of the voters.  Such indexes are listed in the replicated table converge.guards.  This
- * file only turns that on and off; group/majority/ has the voting.
+ * majority of the *voters*, a chosen set of nodes.  Such indexes are listed in the replicated table
+ * converge.guards.  This file only turns that on and off; group/majority/ has the voting.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,7 +55,10 @@ CVG_FUNCTION(unique_everywhere)
 	db = cvg_db();
 	cvg_check_owner(relid);
 	definition = cvg_guarded_check(index, &table);
-	/* the existing rows must already be unique */
+	/*
+	 * The existing rows must already be unique.  A quarantined row is one that is kept outside the
+	 * table because it violates a constraint.
+	 */
 	if (cvg_shelf_any_quarantined(relid, &none))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -69,6 +72,8 @@ CVG_FUNCTION(unique_everywhere)
 				 errmsg("definition of index \"%s\" is too long", get_rel_name(index))));
 	memcpy(question.index, encoded.data, encoded.len);
 	question.index_len = encoded.len;
+
+	/* put the request to the other nodes, and wait for the result */
 	cvg_question(db, &question);
 	if (question.result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();

@@ -23,8 +23,10 @@
 #include "utils/builtins.h"
 
 /*
- * The findings that have choices, in the order in which they are best decided: acknowledging the
- * losses comes last.
+ * The findings that have choices, in the order in which they are best decided: a number that two
+ * nodes have changed concurrently; rows that are kept outside their table because they violate a
+ * constraint; rows without a parent; and last the *losses*, values or rows that conflicts have
+ * overwritten, whose warning the user may acknowledge.
  */
 static const struct
 {
@@ -58,6 +60,8 @@ collect_choices(Relation relation, const char *code, const char *subject)
 	Assert(CheckRelationLockedByMe(relation, AccessShareLock, true));
 	cvg_pin_user_path(&outer.nest, RelationGetNamespace(relation));
 	cvg_pin_input_formats(&outer.nest);
+
+	/* the second argument skips the setting: only check() must not wait for locks */
 	cvg_pin_setting(&outer.nest, !offer.is_brief, "lock_timeout", "10ms");
 	cvg_pin_setting(&outer.nest, false, "jit", "off");
 	for (int i = 0; i < lengthof(findings); i++)

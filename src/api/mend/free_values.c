@@ -12,6 +12,12 @@
  * such as the last invoice number of a customer.  That row has to be raised past the suggested
  * number, or the application would generate the number again and fail.
  *
+ * A *quarantined* row is a replicated row that is kept outside its table, because it violates a
+ * constraint on this node.  A *lost* row is one that a conflict has replaced or deleted.  A
+ * CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
+ * *known*.  cvg_catalog_rows() runs a query as a superuser, and returns each row as an array of
+ * strings.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -76,10 +82,11 @@ enum
 /*
  * Selects the sources of a number in table $1; $2 describes the row, as JSON.
  *
- * Apply has usually seen a transaction write the same number to both rows (is_seen), so such a
- * source holds the last number that was used.  If it has not, as in a resync, we take the sources
- * that have counted about as far, and whose key is among the values of the row (is_likely).  These
- * may hold the next number instead, so they are raised by one more.
+ * The code that applies other nodes' changes has usually seen a transaction write the same number
+ * to both rows (is_seen), so such a source holds the last number that was used.  If it has not, as
+ * when rows were copied from a peer without their transactions, we take the sources that have
+ * counted about as far, and whose key is among the values of the row (is_likely).  These may hold
+ * the next number instead, so they are raised by one more.
  */
 static const char sources_query[] =
 "WITH fit AS (SELECT s.*, s.numbered_relid = $1 AND a -> 'keys' @> jsonb_build_array(numbered_key)"

@@ -3,13 +3,16 @@
  * loose_references.c
  *	  Looking for loose references: columns that may refer to a table without a foreign key.
  *
- * Many applications declare no foreign keys, and converge.unite() and converge.restore() update
- * such references only if the caller lists their columns.  row_choices.c calls this search to
- * suggest the list.
+ * Many applications declare no foreign keys, and converge.unite() and converge.restore(), which
+ * merge a duplicate row into another or insert it again with another key, update such references
+ * only if the caller lists their columns.  row_choices.c calls this search to suggest the list.
  *
  * A *candidate* is a column whose type could hold the key.  If it contains a row's key, it may
  * refer to that row, or have the same number by chance.  We cannot tell which, so the result is
  * only shown to the user, and the columns whose names suggest a reference are listed separately.
+ *
+ * cvg_catalog_rows() runs a query as a superuser, and returns each row as an array of strings.  The
+ * views judged_tables and judged_columns describe the tables that are or could be replicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -105,6 +108,8 @@ search_table(void *arg)
 	if (pages > 0)
 	{
 		SPI_connect();
+
+		/* only a replicated table records when each row was written */
 		(void) cvg_sql(psprintf("SELECT %s FROM %s c WHERE (%s) AND %s", results,
 								cvg_own_rows(relid), any,
 								!cvg_registration_find(relid, NULL) ? "true" :

@@ -3,9 +3,10 @@
  * named_keys.c
  *	  Parsing the parameter "columns" of unite(), restore_with_references() and undo_unite().
  *
- * It lists references that have no foreign key; named_keys.h shows their forms.  The forms with
- * parentheses are those of a foreign key in SQL.  We let the server parse them as part of an ALTER
- * TABLE, which is never run.
+ * These functions resolve a conflict about a row, and update the rows that refer to it.  The
+ * parameter lists references that have no foreign key; named_keys.h shows their forms.  The forms
+ * with parentheses are those of a foreign key in SQL.  We let the server parse them as part of an
+ * ALTER TABLE, which is never run.
  *
  *-------------------------------------------------------------------------
  */
@@ -147,6 +148,7 @@ make_key(const ParsedReference *named, Oid child, Oid parent, Oid id)
 	CvgForeignKey *key = palloc_object(CvgForeignKey);
 	List	   *referred = referred_columns(named, cvg_root_table(parent));
 
+	/* first the roots of the two partition trees, then the relations as they were named */
 	*key = (CvgForeignKey) {id, cvg_root_table(child), cvg_root_table(parent), child, parent};
 	for (int i = 0; i < list_length(referred); i++)
 	{

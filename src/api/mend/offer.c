@@ -3,8 +3,9 @@
  * offer.c
  *	  Collecting the choices that check() offers for the conflicts of a table.
  *
- * offer.h explains what a choice is.  choices.c starts the collection, and row_choices.c and
- * number_choices.c add to it.
+ * A *choice* is one way to resolve a conflict: a command, and a sentence that says when it is
+ * right.  A *finding* is one kind of problem that check() reports.  choices.c starts the
+ * collection, and row_choices.c and number_choices.c add to it.
  *
  *-------------------------------------------------------------------------
  */

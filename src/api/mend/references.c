@@ -3,7 +3,9 @@
  * references.c
  *	  Making the rows that refer to one row refer to another.
  *
- * converge.unite() and converge.restore() call cvg_redirect() for this.
+ * converge.unite() and converge.restore() call cvg_redirect() for this, when they merge a duplicate
+ * row into another, or insert a row again with another key.  A *mend* is one call of theirs, and
+ * lists its changes in *steps*, one for each statement.
  *
  * A *move* is the change of all rows that refer by one foreign key.  A referring column can be part
  * of a key that others refer to, so we follow foreign keys as far as values change.  All tables are
@@ -17,6 +19,14 @@
  * No reference may be left behind.  So we refuse the work if a referring row could be out of reach:
  * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
  * changing by a trigger.
+ *
+ * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
+ *   constraint on this node.
+ * - A *loss* is the record of a value or row that a conflict has probably taken from a user.
+ *   converge.check() reports it until somebody *acknowledges* it.
+ * - A CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
+ *   *known*.
+ * - A *local* table is one that is not replicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -314,6 +324,8 @@ check_none_quarantined(const Move *move)
 	if (!cvg_shelf_maybe_quarantined(move->relid, NULL))
 		return;
 	caller = cvg_trusted_begin();
+
+	/* the quarantined rows of the table, as a JSON array */
 	rows = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(move->relid));
 	cvg_trusted_end(&caller);
 	foreach_ptr(CvgKeyPair, pair, move->key->pairs)

@@ -16,6 +16,14 @@
  * Two inserts of one key are proven to be different things only if the sequences of both nodes have
  * generated that key.  Otherwise both nodes may have been told to write the same row.
  *
+ * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
+ *   constraint on this node.
+ * - A *loss* is the record of a value or row that a conflict has probably taken from a user.
+ *   converge.check() reports it until somebody *acknowledges* it.  A *lost* row is one that a
+ *   conflict has replaced or deleted.
+ * - An *orphan* is a row whose foreign key refers to a parent that does not exist.
+ * - A *finding* is one kind of problem that check() reports.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -146,6 +154,7 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 	List	   *blockers = cvg_find_blockers(c->row, c->values->indexes);
 	CvgRowTexts *kept = cvg_sole_blocker(blockers);
 
+	/* a blocker with the row's own key is a newer version of it, and the two will be merged */
 	if (blockers == NIL || cvg_is_superseded(c->row, blockers))
 		return;
 	if (kept != NULL)

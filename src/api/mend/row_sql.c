@@ -4,7 +4,9 @@
  *	  Building and running SQL about a row that is not in its table, or not yet with these values.
  *
  * row_sql.h describes the functions.  The queries write COALESCE(w.*) to get a whole row as one
- * value: a bare "w" could be the name of a column.
+ * value: a bare "w" could be the name of a column.  cvg_own_rows() returns a table's name for FROM,
+ * with ONLY unless it is partitioned.  The *replication key* is the unique index by which
+ * replication identifies rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -167,8 +169,8 @@ cvg_result_row(Oid relid, const SPITupleTable *result, uint64 row, int column)
 
 /*
  * Selects a row for each term (key column or expression) of each unique index of table $1: the
- * index, the term's position, and the texts for CvgUniqueIndex.terms and .predicate.  The index by
- * which we find the rows of a table without a key is left out.
+ * index, the term's position, and the texts for CvgUniqueIndex.terms and .predicate.  The index on
+ * converge.birth(), by which we find the rows of a table without a key, is left out.
  */
 static const char terms_query[] =
 "SELECT i.indexrelid, place, format('((%1$s)%2$s OPERATOR(%3$s.%4$s) %5$s'"

@@ -15,6 +15,15 @@
  *
  * A row that no longer has the values that unite() gave it is left alone, and listed as skipped.
  *
+ * - A *quarantined* row is a replicated row that is kept outside its table, because it violates a
+ *   constraint on this node.
+ * - A *mend* is one call of this function, with the list of its changes.  Its *named keys* are the
+ *   references that the caller has listed in the parameter "columns".
+ * - A *blocker* of a row is a visible row with the same value in a unique index.  It *supersedes*
+ *   the row if it has the row's own key.
+ * - A CvgRowTexts is a row as the text of each value, by attribute number; not all values need be
+ *   *known*.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -85,6 +94,8 @@ read_changes(Relation relation, int64 loss_id)
 
 		if (get_rel_name(stored->relid) == NULL)
 			continue;
+
+		/* removed_as is the loss that records a removed row, and 0 for an updated row */
 		*change = (CvgMendChange) {
 			stored->removed_as == loss_id ? CVG_MEND_DISCARD :
 			stored->removed_as != 0 ? CVG_MEND_DELETE : CVG_MEND_UPDATE,

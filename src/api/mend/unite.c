@@ -9,6 +9,11 @@
  * (references.c), and the quarantined row is discarded.  Its values stay on record as a *loss*
  * (converge.losses), and all other changes are stored with that record, for undo_unite.c.
  *
+ * A *mend* is one call of unite(), with the list of its changes; those of one statement have the
+ * same *step* number.  The *blockers* of a row are the visible rows with the same value in a unique
+ * index.  A CvgRowTexts is a row as the text of each value, by attribute number; not all values
+ * need be *known*.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -119,6 +124,8 @@ unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	int64		references = 0;
 
 	cvg_check_key_names(relation, PG_GETARG_JSONB_P(1));
+
+	/* the references without a foreign key that the caller has listed */
 	mend->named_keys = cvg_named_keys(RelationGetRelid(relation), PG_GETARG_ARRAYTYPE_P(2));
 
 	/* all are discarded first, since one of them may refer to another */

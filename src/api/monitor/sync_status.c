@@ -19,6 +19,15 @@
  * with patience also waits for facts from after the peers have applied those commits, so that the
  * facts include any table that came with them.
  *
+ * - A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
+ *   author of transactions it is an *origin*, which numbers them by *seq*.
+ * - A *witness* is a member that stores no data; cvg_member_counts() is true of the other current
+ *   members.  cvg_standing() describes this node.
+ * - A *receiver* is the background worker that applies a peer's changes.  It is *streaming* while
+ *   its *link*, its connection to the peer, is up.  In the other direction, a member's server_pid
+ *   is the backend that sends it our changes.
+ * - A *heartbeat* is the message of a peer that has no changes to send.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -119,6 +128,8 @@ classify_members(CvgDb *db, const SyncQuestion *q, Verdict *v)
 		v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
 		v->here += gap.here;
 		v->there += gap.there;
+
+		/* took_at: when it last applied more of ours; gave_at: when we last did so of its own */
 		if (!cvg_reported_lately(m->received_at))
 			cvg_names_add(&v->unreachable, m->node_name);
 		else if ((gap.there > 0 &&
@@ -175,6 +186,8 @@ refresh_facts(CvgDb *db, int timeout_ms)
 
 	Assert(!LWLockHeldByMe(&db->lock));
 	cvg_figures(db)->facts_wanted_at = since;
+
+	/* have the peers answer at once, which frees the receivers for this work */
 	(void) cvg_ask_loudly(db);
 	ConditionVariablePrepareToSleep(&db->changed);
 	while (!have_facts(db, since) &&
@@ -296,6 +309,8 @@ check_sync(int64 patience_us, Verdict *v)
 			psprintf("this server is a standby of node \"%s\"", cvg_node_name),
 			"Call converge.check() on the primary. A standby has no links until it is promoted."
 		};
+
+	/* the node name has come from another database, with pg_dump --create */
 	if (cvg_name_is_dumped())
 		return (CvgSyncFinding) {
 			"node_name_copied", "fail", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
@@ -400,6 +415,8 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
+
+	/* cvg_ready and cvg_exchange are the settings converge.ready and converge.exchange */
 	if (db == NULL || !db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange ||
 		!cvg_writes_reach_group(db))
 		PG_RETURN_BOOL(false);

@@ -18,8 +18,9 @@
 #include "utils/acl.h"
 
 /*
- * converge.duplicate_nodes(): list each refused server, with its replica id and that of the
- * accepted server.  Its host is shown only to members of pg_read_all_stats.
+ * converge.duplicate_nodes(): list each refused server, with its replica id (the name that marks
+ * its writes) and that of the accepted server.  Its host is shown only to members of
+ * pg_read_all_stats.
  */
 CVG_FUNCTION(duplicate_nodes)
 {

@@ -113,6 +113,8 @@ CVG_FUNCTION(resync)
 		bool		is_new = number == 0;
 
 		outcome = make_or_poll_request(db, peer, &number, error);
+
+		/* the manager is the worker that starts the receivers */
 		if (is_new)
 			cvg_wake_manager(db);
 		if (outcome != PENDING || (!wait && number != 0))

@@ -13,6 +13,16 @@
  * answers, within two heartbeats.  We are done when each node has sent a report after the kick that
  * covers our commits, and we have applied the transactions that the report announces.
  *
+ * - A *link* is our connection to a peer, over which we *pull* its changes.  A member's server_pid
+ *   is the backend that serves its pulls here.  A *heartbeat* is the answer when there are no
+ *   changes.
+ * - A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
+ *   author of transactions it is an *origin*, which numbers them by *seq*.  A node's *progress* is
+ *   the last seq that it has applied of each origin.
+ * - A *witness* is a member that stores no data.
+ * - The *manager* is our main worker in this database.  An *order* tells it that a commit has
+ *   changed our settings or peers.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -44,8 +54,9 @@ typedef enum Contact
 } Contact;
 
 /*
- * Return whether our link to a peer is up; "peer" may be NULL.  A link that failed after the
- * greeting counts as up: the peer is there, we lack some of its changes, and we will retry.
+ * Return whether our link to a peer is up; "peer" may be NULL.  A link that failed after the peer
+ * had answered our handshake ("greeted") counts as up: the peer is there, we lack some of its
+ * changes, and we will retry.
  */
 static Contact
 link_contact(const CvgPeerSlot *peer)

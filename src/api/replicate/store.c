@@ -4,12 +4,17 @@
  *	  Key-value stores: store_put(), store_get(), and which nodes own a key.
  *
  * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain
- * statements with the caller's privileges.  The type mvreg merges a value that is written back, so
- * concurrent values that the writer has not seen are kept.
+ * statements with the caller's privileges.  The type mvreg, a multi-value *register*, merges a
+ * value that is written back, so concurrent values that the writer has not seen are kept.  The
+ * *context* of a put is the register as the writer has read it.
  *
  * All nodes keep all rows.  A key's *owners* (storage/log/commit_wait.h) are the nodes that count
- * toward the consistency *level* of a put or a get, such as "quorum".  They are chosen by a hash
- * ring.  Their number, called *copies*, is in converge.placement, an ordinary replicated table.
+ * toward the consistency *level* of a put or a get, such as "quorum".  A level says how many of
+ * them a commit or a read waits for.  They are chosen by a hash ring, so that all nodes compute the
+ * same owners, and a new member changes those of only its part of the keys.  Their number, called
+ * *copies*, is in converge.placement, an ordinary replicated table.
+ *
+ * A *read repair* compares the row of a key with another owner's in the background.
  *
  *-------------------------------------------------------------------------
  */
@@ -267,6 +272,8 @@ CVG_FUNCTION(store_put)
 		level = CVG_LEVEL_ANY;
 	if (level != CVG_LEVEL_ANY)
 		find_owners(db, PG_GETARG_CVG_SLICE(1), store->copies, level, &owners);
+
+	/* have the commit wait for this level, for the row changes between these two counts */
 	cvg_reach_put(db, level, &owners, changes, cvg_xactlog_changes());
 	fcinfo->isnull = value == (Datum) 0;
 	return value;
@@ -339,6 +346,8 @@ CVG_FUNCTION(store_get)
 	SPI_connect();
 	store = get_store(PG_GETARG_OID(0));
 	value = execute(store->get, &key, NULL);
+
+	/* this turns the level "adaptive" into "quorum" or "one" */
 	wants.level = cvg_level_now(db, level, false);
 
 	/* if all nodes are owners, this one is too */
@@ -433,6 +442,7 @@ CVG_FUNCTION(set_copies)
 void
 cvg_stores_follow(void)
 {
+	/* not in another node's command, nor if session_replication_role keeps our writes local */
 	if (cvg_is_applying() || cvg_acts_as_replica() ||
 		!cvg_placement_any())
 		return;

@@ -7,15 +7,15 @@
  * is the finding that says whether the nodes are in sync (monitor/sync_status.c).  Many findings
  * use *facts*: what the peers say about their tables and settings.
  *
- * The receivers store the facts in converge.peer_facts while we wait, so the snapshot of the
- * calling statement cannot see them.  The findings are therefore read with a new snapshot, also in
- * a REPEATABLE READ transaction.
+ * The receivers, the workers that apply the peers' changes, store the facts in converge.peer_facts
+ * while we wait, so the snapshot of the calling statement cannot see them.  The findings are
+ * therefore read with a new snapshot, also in a REPEATABLE READ transaction.
  *
  * The rows are sorted by how serious they are, so that the first one can serve as the headline.
  * The row "sync" is always among them, but comes first only if nothing is worse.
  *
- * A standby has neither links nor the shared memory that findings read.  It only tests whether it
- * could log in to its peers after a promotion.
+ * A standby has neither connections to peers nor the shared memory that findings read.  It only
+ * tests whether it could log in to its peers after a promotion.
  *
  *-------------------------------------------------------------------------
  */
@@ -168,7 +168,10 @@ CVG_FUNCTION(diagnose)
 	}
 	asked_at = start;
 
-	/* check() must answer while a migration holds tables, so do not wait for holds */
+	/*
+	 * A *hold* makes statements on a table wait for the DDL of any node.  check() must answer
+	 * meanwhile, so suspend that waiting.
+	 */
 	outer = cvg_scope_begin(CVG_HOLDS, 0);
 	PG_TRY();
 	{

@@ -8,6 +8,12 @@
  * and seen.  The *staleness* of a member's data is an upper bound of the time by which this node
  * lags behind it.  consistency.sql declares the functions.
  *
+ * A *replica id* is the name that marks a node's writes; a restored node gets a new one.  As the
+ * author of transactions it is an *origin*, which numbers them by *seq*.  A node's *progress* is
+ * the last seq that it has applied of each origin.  A token's *vector clocks* have a seq for each
+ * replica id.  cvg_member_counts() is true of the current members that store data.  The level
+ * "adaptive" switches between "quorum" and "one".
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -40,6 +46,8 @@ CVG_FUNCTION(last_write)
 	if (cvg_last_write.origin == 0)
 		PG_RETURN_NULL();
 	LWLockAcquire(&db->lock, LW_SHARED);
+
+	/* here a "voter" is a node that counts toward a level; members[i] is NULL for this node */
 	n = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
 	for (int i = 0; i < n; i++)
 		cvg_names_add(voters[i].has ? &acknowledged : &missing,

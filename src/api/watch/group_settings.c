@@ -59,7 +59,10 @@ canonical_bool(const char *name, char *value)
 	return pstrdup(parse_bool(value, &on) && on ? "on" : "off");
 }
 
-/* Return a range of sequence offsets (converge.id_share_range) in its standard spelling. */
+/*
+ * Return converge.id_share_range in its standard spelling.  It is the range of sequence offsets
+ * that keeps the ids of this group apart from those of other groups.
+ */
 static char *
 canonical_share_range(const char *name, char *value)
 {

@@ -6,8 +6,9 @@
  * A *migrator* is a transaction that runs replicated DDL.  It takes a *claim*, a lock that counts
  * across nodes, on the name of each object that it changes; the name is a 32-bit hash.  A claim
  * with a lock mode is also a *hold*: it makes statements on that table wait, on all nodes.  Each
- * node describes its migrators and claims in its *turn*, which is part of its reports
- * (core/schema/turns.h).  This file lists the turns that are in shared memory.
+ * node describes its migrators and claims in its *turn*, which is part of the *reports* that it
+ * regularly sends about itself (core/schema/turns.h).  A claim's *ticket* is its place in the
+ * queue.  This file lists the turns that are in shared memory.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,6 +59,8 @@ put_claim(Listing *listing, const CvgNodeTurn *node, const CvgTurnClaim *claim)
 		if (cvg_claim_name(NULL, other->name) == migrator->awaited_node)
 			awaited_node = other->name;
 	}
+
+	/* CVG_ALL_TABLES is the claim of a migrator that has no room left to name its tables */
 	foreach_ptr(CvgWaiter, waiter, listing->waiters)
 		nwaiting += waiter->migrator == migrator->id && OidIsValid(waiter->relid) &&
 			(waiter->relid == relid || claim->name == CVG_ALL_TABLES);
@@ -81,7 +84,8 @@ put_claim(Listing *listing, const CvgNodeTurn *node, const CvgTurnClaim *claim)
  * Does a claim get a result row?  A granted claim does if it is a hold that is still in effect
  * here, unless the hold is brief and ends by itself.  Of the claims that are not granted, a
  * migrator gets one row, for a claim that it waits for; has_waiting_row says that it has that row
- * already.
+ * already.  "committed" is the migrator's position in its node's change log, or 0 while it runs;
+ * "applied" is how far we have applied that log.
  */
 static bool
 is_listed(const CvgNodeTurn *node, const CvgTurnClaim *claim, bool has_waiting_row)
@@ -109,7 +113,10 @@ CVG_FUNCTION(get_migration_locks)
 	{
 		bool		has_waiting_row[CVG_MAX_MIGRATORS] = {false};
 
-		/* two passes: first the claims with a hold, which say more, and then the others */
+		/*
+		 * Two passes: first the claims with a hold, which say more, and then the others.  The
+		 * claims of a node that has not reported recently do not count.
+		 */
 		for (int i = 0; i < 2 * node->turn.nclaims && cvg_node_is_heard(node); i++)
 		{
 			const CvgTurnClaim *claim = &node->turn.claims[i % node->turn.nclaims];

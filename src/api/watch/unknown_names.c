@@ -3,7 +3,8 @@
  * unknown_names.c
  *	  Warning or raising an error when the user gives a name that matches nothing.
  *
- * converge.topology and converge.only_at() take the names of nodes.  A node may join later, so an
+ * The setting converge.topology, which says where each node is, and the trigger converge.only_at(),
+ * which allows writes on one node only, take the names of nodes.  A node may join later, so an
  * unknown name is accepted with a WARNING.  converge.check() goes on reporting it as
  * node_name_unknown, and also covers names from a configuration file, and nodes that have been
  * removed since.
@@ -73,6 +74,7 @@ is_known_node(CvgDb *db, const char *name)
 {
 	CvgMemberSlot member;
 
+	/* cvg_member_votes() is false for a member that has been removed from the group */
 	if (cvg_member_get(db, name, &member))
 		return cvg_member_votes(&member);
 	return strcmp(name, cvg_node_name) == 0 || cvg_peer_find(db, name) >= 0;
@@ -85,6 +87,7 @@ is_known_node(CvgDb *db, const char *name)
 void
 cvg_unknown_names_utility(CvgUtility *u)
 {
+	/* CVG_DDL_TRACKING is suspended while we run a command of our own */
 	bool		is_users = MyBackendType == B_BACKEND && !cvg_is_suspended(CVG_DDL_TRACKING);
 	List	   *names = is_users ? nodes_in_statement(u->statement->utilityStmt) : NIL;
 	CvgDb	   *db = names != NIL ? cvg_db_find(MyDatabaseId) : NULL;
