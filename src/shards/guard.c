@@ -198,7 +198,10 @@ CVG_FUNCTION(guard_shard)
 	return PointerGetDatum(NULL);
 }
 
-/* Return the key that identifies a row, as a jsonb object with the text of each key column. */
+/*
+ * Return the key by which replication identifies a row (not its shard key), as a jsonb object with
+ * the text of each key column.
+ */
 static Datum
 row_identity(const CvgRel *info, TupleTableSlot *row)
 {
@@ -250,7 +253,7 @@ record_change(Relation rel, TupleTableSlot *row)
 
 /*
  * converge.record_shard_change(): a trigger that records which rows of the moving buckets have
- * changed, by a local write or by apply.
+ * changed, by a local write or by applying another node's.
  *
  * A move enables this trigger after it has stored its map, and needs a lock on the table for that.
  * So the map that a transaction reads on its first call here is new enough until it ends.

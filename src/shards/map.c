@@ -99,7 +99,9 @@ CVG_FUNCTION(bucket_of)
 
 /*
  * converge_internal.ring_owner(key, names): return the name that owns a key on a hash ring of these
- * names, or null if there are none.  Null and overlong names are skipped.
+ * names, or null if there are none.  Null and overlong names are skipped.  This only proposes a
+ * shard for a bucket, and the map decides.  On a ring, a name that comes or goes changes the owners
+ * of only its part of the keys.
  */
 CVG_FUNCTION(ring_owner)
 {
@@ -236,6 +238,11 @@ cvg_shard_map_read(Snapshot snapshot, CvgShardMap *map)
 				 errmsg("this node has no shard map"),
 				 errhint("Declare its group with converge.add_shard().")));
 	step = TextDatumGetCString(map_field(stored, "step"));
+
+	/*
+	 * "step" is how far a move has got.  In "paused", writers of the moving buckets are refused.
+	 * In "released", the target shard owns them, but takes no writes yet.
+	 */
 	*map = (CvgShardMap) {
 		.this_shard = DatumGetInt32(map_field(stored, "this_shard")),
 		.names = map_field(stored, "names"),

@@ -5,7 +5,8 @@
  *
  * A *shard* is a group of nodes, and a *bucket* is the hash of a row's shard key, modulo 256.  A
  * *move* gives some buckets to another shard, and *pauses* their writers for its last step.  Each
- * change of the map is stored as a new version.  README.md in this folder explains the steps.
+ * change of the map is stored as a new version.  A *router* is a partitioned table that sends
+ * statements to the shards that own their rows (router.c).
  *
  *-------------------------------------------------------------------------
  */

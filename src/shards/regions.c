@@ -66,8 +66,9 @@ set_trigger(Oid relid, bool for_rows, bool wanted)
 }
 
 /*
- * converge.make_subscribed_copy(): make a table local on all nodes and refuse writes to it, or
- * allow them again.  The commands run as the table's owner, since a superuser's would stay local.
+ * converge.make_subscribed_copy(): stop replicating a table on all nodes and refuse writes to it,
+ * or allow them again.  The commands run as the table's owner, since a superuser's DDL would not be
+ * sent to the other nodes.
  */
 CVG_FUNCTION(make_subscribed_copy)
 {

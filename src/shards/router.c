@@ -4,7 +4,8 @@
  *	  Sending statements to the shards that own their rows.
  *
  * A *shard* is a group of nodes.  A row's shard key is hashed to a *bucket*, and the *shard map*
- * says which shard owns each bucket (map.h).  A *move* gives buckets to another shard.
+ * says which shard owns each bucket (map.h).  A *move* gives buckets to another shard, and *pauses*
+ * their writers for its last step.
  *
  * A *router* is a table that is partitioned by hash, with a postgres_fdw partition for each shard
  * (router.sql).  Its hash function returns the number of the shard that owns a key, so the server
@@ -334,9 +335,10 @@ cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel)
  */
 
 /*
- * Raise an error if the session asks for a consistency level or guarantee; the write level counts
- * only if the statement writes.  A shard cannot provide these through postgres_fdw, which takes its
- * snapshot there before it sends anything of ours, and drops the warning for a missed level.
+ * Raise an error if the session asks for a consistency level or guarantee, that is, to wait for
+ * other nodes of a group; the write level counts only if the statement writes.  A shard cannot
+ * provide these through postgres_fdw, which takes its snapshot there before it sends anything of
+ * ours, and drops the warning for a missed level.
  */
 static void
 check_levels(bool writes)
