@@ -3,9 +3,10 @@
  * cache_check.h
  *	  The developer setting converge.check_caches.
  *
- * Our key filters and caches save reads of the extension's tables, and a wrong answer from one of
- * them can lose data without any sign.  While the setting is on, each filter or cache also reads
- * the tables, and reports a difference with cvg_report_wrong_cache().
+ * Our caches, and our key filters (which know that one of our tables has no row for a key), save
+ * reads of the extension's tables, and a wrong answer from one of them can lose data without any
+ * sign.  While the setting is on, each filter or cache also reads the tables, and reports a
+ * difference with cvg_report_wrong_cache().
  *
  *-------------------------------------------------------------------------
  */

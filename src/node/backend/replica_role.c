@@ -35,6 +35,9 @@ cvg_is_subscriber(void)
 bool
 cvg_acts_as_replica(void)
 {
+	/*
+	 * our own workers, and any process that applies other nodes' changes, are replication software
+	 */
 	return SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA &&
 		(!cvg_always_capture || cvg_is_applying() || cvg_is_subscriber() || cvg_is_worker());
 }

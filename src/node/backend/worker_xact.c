@@ -76,7 +76,10 @@ cvg_worker_begin(void)
 		pgstat_report_activity(STATE_RUNNING, MyBgworkerEntry->bgw_name);
 	StartTransactionCommand();
 
-	/* the defaults are pinned, but users' code may have SET them in an earlier transaction */
+	/*
+	 * the worker has overridden the defaults at its start, but users' code may have SET them in an
+	 * earlier transaction
+	 */
 	XactIsoLevel = XACT_READ_COMMITTED;
 	XactReadOnly = false;
 }

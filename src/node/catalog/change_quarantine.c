@@ -5,6 +5,10 @@
  *
  * See change_quarantine.h for the terms and for what each exported function does.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_trusted_text() returns the first value, or NULL.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -81,6 +85,7 @@ cvg_change_quarantine_concerns(Oid rootid)
 	{
 		const CvgDescriptor *desc = cvg_descriptor_lookup((uint64) cvg_sql_int64(i, 1));
 
+		/* find the table that has, or once had, the name in the descriptor */
 		found = desc != NULL &&
 			cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number)) == rootid;
 	}

@@ -9,15 +9,16 @@
  * as it arrived, so that a retry does exactly what the receiver would have done.
  *
  * Applying a change late is safe because it carries the whole row state.  A later change that
- * builds on it finds that its base is missing, and fetches the row from the peer.  The danger is a
- * tombstone (the record of a delete) that is removed meanwhile, which would let a deleted row come
- * back.  So while changes are in this table:
+ * carries only a difference from it finds the earlier value missing, and asks the peer for the
+ * whole row.  The danger is a tombstone (the record of a delete) that is removed meanwhile, which
+ * would let a deleted row come back.  So while changes are in this table:
  *
  * - The horizon that this node reports for their origin stays below them (the "limit",
  *   horizon_limit in CvgOriginSlot), so that no other node removes a tombstone that covers one of
  *   them.
  * - This node removes no tombstones, and a retry uses the stable clock of the first attempt.
- * - This node serves no snapshot, since that would claim entries whose changes its rows lack.
+ * - This node serves no snapshot (a copy of its rows for another node), since that would claim
+ *   entries whose changes its rows lack.
  *
  * A row of a resync is quarantined in the same way.  It may contain writes of any origin, so it
  * limits the horizons of all other nodes to what they were before the resync.
@@ -35,6 +36,12 @@
  * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
  * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
  * - resync: catching up by merging a peer's rows, when its log no longer has the missing entries.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - seq: the number of an entry in the log of its origin.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - manager: the background worker that supervises one database.
+ * - descriptor: the encoded definition of a table, to which changes refer by its hash.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,6 +5,10 @@
  *
  * The exported functions are described in commands.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_trusted_text() returns the first value, or NULL.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -130,6 +134,7 @@ cvg_command_stamp(const char *id)
 bool
 cvg_command_was_seen(const char *id)
 {
+	/* that table is missing before ALTER EXTENSION UPDATE */
 	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "seen_until")))
 		return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
 	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1"
@@ -174,6 +179,7 @@ List *
 cvg_command_errors(void)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
+	/* the view ddl_commands is converge.commands without the notes */
 	uint64		n = cvg_sql("SELECT error FROM converge.command_results WHERE error IS NOT NULL"
 							" AND id IN (SELECT id FROM converge_internal.ddl_commands) "
 							"ORDER BY done_at",

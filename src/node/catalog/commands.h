@@ -4,16 +4,18 @@
  *	  Access to the tables of replicated DDL commands.
  *
  * A "command" is a DDL statement that is sent to all nodes, as a row of the replicated table
- * converge.commands.  Its id is "REPLICA_ID:TIMESTAMP", of the node that has issued it.  A "note"
- * is a message about tables or migrations, with an id of the same form (notes.h).  Older releases
- * send notes as commands whose text begins with "-- ".
+ * converge.commands.  Its id is "REPLICA_ID:TIMESTAMP", of the node that has issued it.  A replica
+ * id is the name of a node, to which "~" and a suffix are added after a restore or a promotion.  A
+ * "note" is a message about tables or migrations, with an id of the same form (notes.h).  Older
+ * releases send notes as commands whose text begins with "-- ".
  *
  * Each node also has these tables to itself:
  *
  * - seen_commands: the ids of the commands and notes that it has processed.
  * - seen_until: for each replica id, a timestamp that replaces the older rows of seen_commands.
  * - command_results: when each command ran here, and its error if it failed.
- * - settled_commands: conflicting commands whose resolution a user has accepted.
+ * - settled_commands: commands that conflict with a concurrent one of another node, and whose
+ *   resolution a user has accepted.
  * - common_objects: objects that all nodes are known to have.
  *
  * The code in src/schema calls these functions.  Those that access a table need a transaction, and

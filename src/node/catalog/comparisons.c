@@ -5,6 +5,15 @@
  *
  * The exported functions are described in comparisons.h.
  *
+ * compare_rows(table, peer, keys, mend) returns the rows that differ, among all rows if keys is
+ * NULL, and repairs them if mend is true.  Its column "mended" says whether a row can be repaired,
+ * even if mend is false.
+ *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_foreach_row() scans one of our tables without SPI: the rows about the
+ * given relation, or all for InvalidOid.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -3,9 +3,10 @@
  * comparisons.h
  *	  The tables behind the automatic comparison of replicated tables with peers.
  *
- * At intervals, group/worker/compare_worker.c compares each replicated table with a peer's copy,
- * and may repair the rows that differ.  converge_internal.compare_rows() does the comparing, and
- * this file keeps the books:
+ * At intervals, group/worker/compare_worker.c compares each replicated table with the copy of a
+ * peer, a node that we connect to.  It may repair a row that differs, if the row's vector clocks on
+ * the two nodes decide which version is right.  converge_internal.compare_rows() does the
+ * comparing, and this file keeps the books:
  *
  * - converge.comparisons: for each table, when it was last compared, and the outcome.
  * - converge.found_differences: the rows that differed, called findings.

@@ -5,6 +5,10 @@
  *
  * See copy_positions.h for the terms and for what each exported function does.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_trusted_text() returns the first value, or NULL.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

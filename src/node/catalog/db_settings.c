@@ -9,8 +9,9 @@
  * pg_db_role_setting.  It is transactional, and arrives no later than a lock on a table that the
  * same transaction has changed.
  *
- * A manually configured database has no converge.accept_peers.  Its sessions follow only
- * converge.peers and converge.group_id.
+ * converge.create_group() and its relatives store converge.accept_peers, so that setting tells a
+ * database which they manage from one that was configured manually, which has none.  The sessions
+ * of the latter follow only converge.peers, the nodes to connect to, and converge.group_id.
  *
  *-------------------------------------------------------------------------
  */

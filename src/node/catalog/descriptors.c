@@ -8,8 +8,12 @@
  * transactions may both insert the same descriptor: the index is not unique, and a duplicate is
  * harmless.
  *
- * The descriptors of dropped tables are deleted after longer than the log has to be kept.  A peer
- * that asks for such an old entry is told that the log is damaged, and catches up by copying rows.
+ * The descriptors of dropped tables are deleted after longer than the log has to be kept.  Another
+ * node that asks for such an old entry is told that the log is damaged, and catches up by copying
+ * rows.
+ *
+ * cvg_foreach_row() scans one of our tables without SPI: the rows about the given relation, or all
+ * for InvalidOid.
  *
  *-------------------------------------------------------------------------
  */
@@ -133,7 +137,10 @@ find_descriptor(uint64 hash)
 									  TopMemoryContext);
 	}
 
-	/* the extension was recreated, or rows may have been deleted */
+	/*
+	 * The extension was recreated, or rows may have been deleted: cvg_meta_version grows when one
+	 * of our tables gets a relcache invalidation, as from cvg_descriptors_delete().
+	 */
 	if (table != descriptors_table || meta_version != cvg_meta_version)
 		generation++;
 	descriptors_table = table;

@@ -8,9 +8,10 @@
  * table, and which follows a rename.  converge.replicate() reads the labels if the table has no
  * strategies.
  *
- * Peers' change logs may hold transactions that are older than the dump, and that use columns and
- * names which the dump no longer has.  A table's label records its former columns and names
- * (schema/history/history.c), and a type's label its former members (storage/table/typeform.c).
+ * The change logs of other nodes, which a restored node goes on to apply, may hold transactions
+ * that are older than the dump, and that use columns and names which the dump no longer has.  A
+ * table's label records its former columns and names (schema/history/history.c), and a type's label
+ * its former members (storage/table/typeform.c).
  *
  * The labels cannot be restored without the extension, so they are dropped with it.
  *
@@ -92,6 +93,7 @@ check_label(const ObjectAddress *object, const char *label)
 
 	if (creating_extension || (object->classId == TypeRelationId && valid))
 		return;
+	/* cvg_registered_root() is valid for a replicated table and for its partitions */
 	if (object->classId != RelationRelationId || !valid ||
 		(cvg_extension_exists() && OidIsValid(cvg_registered_root(object->objectId))))
 		ereport(ERROR,
@@ -142,6 +144,7 @@ cvg_dump_utility(CvgUtility *u)
 		register_label_provider(PROVIDER, check_label);
 		registered = true;
 	}
+	/* run the statement */
 	cvg_utility_go_on(u);
 	if (!may_drop_us)
 		return;

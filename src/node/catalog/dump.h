@@ -16,7 +16,10 @@
 
 #include "core/base/buf.h"
 
-/* Label a column with its strategy, the replica id of the node that set it, and when it did. */
+/*
+ * Label a column with its strategy, the replica id (the name in writes) of the node that set it,
+ * and when it did.
+ */
 extern void cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,
 						   CvgStamp set_at);
 

@@ -8,7 +8,8 @@
  * changes before that snapshot, we drop what we have loaded and load it again.  Commands that slip
  * in just before the snapshot are run right after it, and newer ones wait until then
  * (converge_internal.held_commands).  A snapshot can also lack commands of the dump, if the member
- * has been restored in between.  That snapshot is refused, and we load the schema again.
+ * has been restored from an older backup in between.  That snapshot is refused, and we load the
+ * schema again.
  *
  * If the member's schema keeps changing, reloading would never end.  The schema is then recorded as
  * "moving", by an empty version, and the snapshot's commands run before anything else is done with
@@ -16,6 +17,10 @@
  *
  * Of a dump that a user restores we know only the time.  Older commands may be part of it, so they
  * wait for converge.join(), which skips them.
+ *
+ * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
+ * argument has a letter for the type of each parameter.  cvg_trusted_text() returns the first
+ * value, or NULL.
  *
  *-------------------------------------------------------------------------
  */
@@ -83,6 +88,7 @@ cvg_schema_run_missed(bool run)
 {
 	char	   *id;
 
+	/* the view lists the commands that dumped_schema.commands lacks, the oldest first */
 	while ((id = cvg_trusted_text("SELECT id FROM converge_internal.missed_commands LIMIT 1",
 								  "")) != NULL)
 	{

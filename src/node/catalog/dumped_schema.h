@@ -4,9 +4,9 @@
  *	  converge.dumped_schema: which replicated DDL commands the schema of a joining node includes.
  *
  * A node that joins a group first loads a dump of a member's schema, and later copies that member's
- * rows, beginning with the "first snapshot".  Replicated DDL commands are rows too (commands.h),
- * and must run here exactly if the dump does not include their effects.  dumped_schema.c has the
- * rules.
+ * rows, beginning with the "first snapshot".  Replicated DDL commands are rows too, of the table
+ * converge.commands, and must run here exactly if the dump does not include their effects.
+ * dumped_schema.c has the rules.
  *
  * All functions need a transaction.  An argument "group" is the JSON of the member's
  * converge_internal.group_description, which has a version of its schema and the ids of its
@@ -45,7 +45,8 @@ extern bool cvg_schema_is_moving(void);
 
 /*
  * Run the copied commands that the loaded schema lacks.  A command that fails is recorded as
- * failed, and so are all of them, without being run, if "run" is false.
+ * failed, and so are all of them, without being run, if "run" is false because converge.accept_ddl
+ * refuses the DDL of other nodes.
  */
 extern void cvg_schema_run_missed(bool run);
 
@@ -55,7 +56,10 @@ extern void cvg_schema_run_missed(bool run);
  */
 extern void cvg_schema_catch_up(bool run);
 
-/* Record the time at which a user restores a dump of only the schema into a fresh database. */
+/*
+ * Record the time at which a user restores a dump of only the schema into a fresh database: one
+ * that has no replicated table, and has run no replicated DDL.
+ */
 extern void cvg_schema_note_restore(void);
 
 #endif							/* CVG_CATALOG_DUMPED_SCHEMA_H */

@@ -11,6 +11,11 @@
  * restored from a dump reads gone_tables instead, which has only names, since its peers' logs may
  * still hold changes to those tables.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_trusted_text() returns the first value, or NULL.  cvg_foreach_row()
+ * scans one of our tables without SPI: the rows about the given relation, or all for InvalidOid.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -137,6 +142,7 @@ cvg_history_uses_numbers(void)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
+	/* cvg_all_run(): do all nodes of the group run that release, or a later one? */
 	return db != NULL && cvg_history_has_columns() && cvg_all_run(db, CVG_RELEASE_NUMBERS, NULL);
 }
 
@@ -170,6 +176,7 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 	const CvgPastColumn *last = cvg_past_last(past, npast, get_attnum(rootid, column));
 	CvgPastColumn numbered;
 
+	/* cvg_past_next_number() returns the number that the column has under this name */
 	if (last == NULL ||
 		number <= cvg_past_next_number(past, npast, last->attnum, cvg_slice_cstring(column), false))
 		return;
@@ -221,6 +228,7 @@ cvg_history_renumber_column(Oid rootid, const char *column)
 							   &(CvgPastColumn) {.attnum = dropped.attnum,
 												.since = dropped.since + 1});
 		record->number++;
+		/* the id of a unit is derived from the name and the number */
 		record->unit = cvg_unit_id(cvg_numbered_name(name, record->number));
 		cvg_history_add_column(rootid, record);
 	}
@@ -321,7 +329,7 @@ cvg_formers(Oid rootid)
  * ----------------------------------------------------------------
  */
 
-/* Columns of converge.table_history. */
+/* Columns of converge.table_history.  "passed" counts the skipped changes to a gone table. */
 enum
 {
 	TABLE_RELID = 1,
@@ -735,6 +743,7 @@ cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 	if (OidIsValid(present) && cvg_history_table_number(present) == number)
 		return true;
 	n = read_name_records(schema, table, ALL_RECORDS, &names);
+	/* among several, this prefers "present", then a replicated table, then the latest */
 	found = cvg_past_name_find(names, n, present, number);
 	if (found == NULL)
 		return !OidIsValid(present) && adopt_gone(schema, table, past);

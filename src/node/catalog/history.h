@@ -6,7 +6,8 @@
  * A change can arrive from a node that has not yet run a DDL command that this node has.  It then
  * uses a name or a type that its table or column no longer has here, or its table is gone.  So each
  * node records what its replicated tables and their columns were called and looked like, and when.
- * schema/history/history.c decides what to record, and apply translates changes by it.
+ * schema/history/history.c decides what to record, and the code that applies other nodes' changes
+ * translates them by it.
  *
  * All functions that access tables need a transaction, and allocate in the current memory context.
  * "rootid" is the OID of a replicated table, never of a partition.
@@ -14,8 +15,17 @@
  * Terms:
  * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
  * - number: tells apart tables, or columns of one table, that have had the same name.  The first is
- *   1 (core/schema/tables.h, columns.h).
+ *   1.  A stored 0 means that the record is from before numbers were used, and a negative number of
+ *   a table was computed for such a record later.
  * - gone: said of a table that was dropped, or is no longer replicated.  Changes to it are skipped.
+ * - record of a column (CvgPastColumn): its name, type and number since some timestamp.  An empty
+ *   name says that it was dropped then.
+ * - record of a name (CvgPastName): a name that a table has had, since when, and since when the
+ *   table is gone, or 0.
+ * - unit: the id by which the metadata of a row refers to a column, or to columns that win or lose
+ *   a conflict together.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
  *
  *-------------------------------------------------------------------------
  */
@@ -169,9 +179,10 @@ typedef struct CvgPastTable
 } CvgPastTable;
 
 /*
- * Find the table that another node means by a name, which may include a number
- * (cvg_numbered_name()).  The table may have been renamed, or be gone.  Returns false if there is
- * none.  May add a record for a table that was dropped before this database was dumped.
+ * Find the table that another node means by a name, which may include a number (cvg_numbered_name()
+ * appends any but 1, after a zero byte).  The table may have been renamed, or be gone.  Returns
+ * false if there is none.  May add a record for a table that was dropped before this database was
+ * dumped.
  */
 extern bool cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past);
 

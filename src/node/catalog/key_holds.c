@@ -5,6 +5,9 @@
  *
  * The exported functions are described in key_holds.h.
  *
+ * cvg_foreach_row() scans one of our tables without SPI: the rows about the given relation, or all
+ * for InvalidOid.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -84,6 +87,7 @@ is_over(const char *node, CvgStamp stamp)
 	CvgStamp	horizon;
 	bool		is_member;
 
+	/* just after a start, this waits a little for the manager to load the members */
 	if (db == NULL || !cvg_members_known_soon(db))
 		return false;
 	horizon = cvg_horizon_of_node(db, node, &is_member);
@@ -161,6 +165,7 @@ cvg_key_holder(Oid rootid, bool *any)
 		if (is_over(holder, since))
 			continue;
 		*any = true;
+		/* any hold stops us, unless our own completed barrier is earlier and so goes first */
 		if (cvg_key_hold_binds(since, cvg_key_barrier_stamp(rootid)))
 			found = holder;
 	}

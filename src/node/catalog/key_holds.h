@@ -3,15 +3,24 @@
  * key_holds.h
  *	  converge.key_holds: tables that accept no writes because another node is changing their key.
  *
- * No write under the old key may be concurrent with a change of the key.  So the node that changes
- * it first raises a "barrier", identified by a timestamp: it asks every member to store a "hold" on
- * the table, which stops writers there.  A hold is removed by the transaction that changes the key.
- * If that never comes, the hold is "over" once this node has all of the other node's writes up to
- * the barrier's timestamp, or once that node is no longer a member.  core/schema/key_barrier.h has
- * the protocol.
+ * The "key" of a replicated table is the unique index, usually the primary key, that identifies its
+ * rows between nodes.  An update or delete names its row by the key alone, and cannot be translated
+ * to another key.  So no write under the old key may be concurrent with a change of the key.  The
+ * node that changes it first raises a "barrier", identified by a timestamp: it asks every member to
+ * store a "hold" on the table, which stops writers there.  A hold is removed by the transaction
+ * that changes the key.  If that never comes, the hold is "over" once this node has all of the
+ * other node's writes up to the barrier's timestamp, or once that node is no longer a member.
+ * core/schema/key_barrier.h has the protocol.
  *
  * All functions need a transaction, and allocate in the current memory context.  "rootid" is the
  * OID of a replicated table, not of a partition.
+ *
+ * Terms:
+ * - member: another node of the group, whether or not this node connects to it.
+ * - manager: the background worker that supervises one database.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - horizon of a replica id: a timestamp up to which this node has all its writes.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +32,10 @@
 #include "core/schema/key_barrier.h"
 #include "node/shmem.h"
 
-/* A rootid for a hold that stops no table, but keeps converge.join_group() from finishing. */
+/*
+ * A rootid for a hold that stops no table, but keeps converge.join_group() from finishing.  A node
+ * that is still joining has written nothing, so it holds its join instead.
+ */
 #define CVG_HOLD_ON_JOIN	InvalidOid
 
 /*

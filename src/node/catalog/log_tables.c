@@ -5,6 +5,9 @@
  *
  * See log_tables.h for the terms and for what each exported function does.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -15,6 +15,10 @@
  * - part: a section of a large entry, in a row of its own.  Parts are numbered from 1.
  * - spill: the number under which our own large transaction stores its parts, as seq = -spill,
  *   because they are written before its seq is known.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - body: the encoded changes of an entry or a part.
+ * - stamp (CvgStamp): a timestamp of a node's hybrid logical clock, in microseconds.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,6 +5,10 @@
  *
  * The exported functions are described in losses.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -206,7 +210,10 @@ cvg_losses_are_open(void)
 uint64
 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 {
-	/* read the node's clock first, so that the query sees all losses among the writes it covers */
+	/*
+	 * Read first the vector clock of the writes that are visible here, so that the query sees all
+	 * losses among them.  It is published for a subject of which no loss stays open.
+	 */
 	Datum		visible = cvg_varlena_copy(cvg_visible_clock(db));
 	Oid			output;
 	bool		is_varlena;

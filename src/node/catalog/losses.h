@@ -3,9 +3,10 @@
  * losses.h
  *	  Recording the values and rows that conflicts have probably cost users.
  *
- * A "loss" is a value or row that the resolution of a conflict has probably taken from a user.
- * Most conflicts lose nothing, and they push older ones out of converge.conflict_log.  So a loss
- * gets a record in converge.loss_log, which stays until somebody acknowledges it.
+ * Writes of two nodes to one row "conflict" if neither node had the other's write when it made its
+ * own.  A "loss" is a value or row that the resolution of a conflict has probably taken from a
+ * user.  Most conflicts lose nothing, and they push older ones out of converge.conflict_log.  So a
+ * loss gets a record in converge.loss_log, which stays until somebody acknowledges it.
  *
  * Each node that resolves a conflict records the loss in its own way.  So that one call of
  * converge.acknowledge() is enough, a node publishes a vector clock for each column, and for each
@@ -16,6 +17,16 @@
  *
  * converge.unite() merges duplicate rows.  What it has changed is kept in converge.united_changes,
  * so that converge.undo_unite() can undo it.
+ *
+ * Terms:
+ * - vector clock: for each replica id (the name under which a node writes), the timestamp of its
+ *   latest write that is covered.
+ * - row state: the timestamps of the writes that a row contains, by which two versions of the row
+ *   are merged.
+ * - peer: a node that this node connects to, listed in converge.peers.
+ * - strategy: the rule by which concurrent writes to a column are merged; without one the later
+ *   write wins.
+ * - orphan: a row whose parent, by a foreign key, another node has deleted concurrently.
  *
  *-------------------------------------------------------------------------
  */
@@ -115,9 +126,9 @@ extern bool cvg_losses_are_open(void);
 extern uint64 cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last);
 
 /*
- * Acknowledge the records that a peer's acknowledgments cover; "facts" is the JSON from its
- * converge.facts().  Locked records are skipped, since the caller applies the peer's changes and
- * must not wait for a user.
+ * Acknowledge the records that a peer's acknowledgments cover; "facts" is the JSON in which the
+ * peer describes itself (converge.facts()).  Locked records are skipped, since the caller applies
+ * the peer's changes and must not wait for a user.
  */
 extern void cvg_losses_follow_peer(const char *facts);
 

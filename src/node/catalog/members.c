@@ -5,6 +5,10 @@
  *
  * The exported functions are described in members.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -36,6 +40,7 @@ cvg_member_rows_lock(void)
 {
 	/* a stronger lock on the table would wait for VACUUM and ANALYZE */
 	(void) cvg_trusted_sql("LOCK converge.members IN ROW EXCLUSIVE MODE", "");
+	/* so writers are serialized by a heavyweight lock of our own; "true" waits for it */
 	(void) cvg_lock(CVG_LOCK_MEMBERS, 0, true);
 }
 
@@ -176,7 +181,10 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 	if (!cvg_table_exists(CVG_T_PEER_FACTS))
 		return;
 
-	/* "settled" hashes the definitions of both nodes; settled_since is when either last changed */
+	/*
+	 * "settled" hashes the table definitions of both nodes; settled_since is when either last
+	 * changed
+	 */
 	if (knows_definitions())
 		(void)
 			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "

@@ -5,6 +5,10 @@
  *
  * See node.h for the terms and for what each exported function does.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -80,6 +84,7 @@ cvg_node_join_stable(CvgSlice clock)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("table \"converge.node\" is empty")));
 	cvg_varlena_begin(&joined);
+	/* take the larger timestamp for each replica id */
 	if (cvg_vclock_join(cvg_datum_slice(cvg_rows_get(&row, NODE_STABLE)), clock, &joined) != CVG_OK)
 		cvg_report_stable_too_large();
 	cvg_rows_set(&row, NODE_STABLE, cvg_varlena_finish(&joined));
@@ -133,7 +138,11 @@ cvg_node_table(void)
  * ----------------------------------------------------------------
  */
 
-static uint64 numbers_version = 0;	/* cvg_meta_version when the offset was cached */
+/*
+ * cvg_meta_version when the offset was cached.  That counter grows when one of our tables gets a
+ * relcache invalidation.
+ */
+static uint64 numbers_version = 0;
 
 /* Columns of converge.own_numbers. */
 enum

@@ -4,7 +4,8 @@
  *	  The tables that describe this node: converge.node, own_numbers and joining.
  *
  * - node has one row, with the node's identity and durable state (storage/log/identity.c).
- * - own_numbers has its sequence offset, which keeps its ids apart from those of other nodes.
+ * - own_numbers has its sequence offset, which keeps its ids apart from those of other nodes.  With
+ *   offset 2 of 16, its sequences generate 2, 18, 34 and so on.
  * - joining has the progress of its join, the initial copy of a peer's rows.
  *
  * All functions that access a table need a transaction.  Those that say "Needs SPI" must be called
@@ -18,6 +19,11 @@
  * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
  * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
  *   above it, so reported horizons stay true.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
+ * - tombstone: what a node remembers of a deleted row, so that an older write that arrives late
+ *   does not bring the row back.
+ * - peer: a node that this node connects to, listed in converge.peers.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,6 +5,9 @@
  *
  * The exported functions are described in notes.h.
  *
+ * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
+ * argument has a letter for the type of each parameter.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -97,7 +100,10 @@ cvg_note_row_find(const char *id)
 List *
 cvg_note_rows(const char *kind, const char *patterns)
 {
-	/* IS NOT DISTINCT FROM keeps the planner from choosing the index on the kind */
+	/*
+	 * [{}] matches all notes.  For other patterns, IS NOT DISTINCT FROM keeps the planner from
+	 * choosing the index on the kind.
+	 */
 	return find_rows(strcmp(patterns, "[{}]") == 0 ? "converge.notes WHERE kind = $1" :
 					 "converge.notes WHERE kind IS NOT DISTINCT FROM $1 AND "
 					 "facts @> ANY (ARRAY(SELECT jsonb_array_elements($2::jsonb)))",

@@ -12,6 +12,18 @@
  * context.  Readers see the latest committed rows, whatever the isolation level, and see no rows
  * before ALTER EXTENSION UPDATE has created the table.  Lists of notes contain CvgNoteRow pointers.
  *
+ * Terms:
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - vector clock: a timestamp for each replica id, in encoded form.
+ * - number (a fact): tells apart tables that have had the same name.
+ * - round (a fact of 'recreated'): counts how often a dropped table was replaced with a new one of
+ *   its name.
+ * - kinds: 'dropped' says that all nodes drop a table, 'recreated' that a node has replaced one,
+ *   and 'partition_removed' that a node has run another's command that removes a partition.
+ *   'options' sets the options of a table, and the 'key_' kinds coordinate a change of the index
+ *   that identifies its rows.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_NOTES_H

@@ -9,6 +9,9 @@
  * processes cannot find such a slot by name: they wait for the lock, and then find the slot
  * committed or gone.  So any number that another process uses has a committed row.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -161,7 +164,12 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		id = next_number(db);
 		*slot = (CvgOriginSlot) {.id = id,.uncommitted = MyProcPid};
 		memcpy(slot->replica_id, replica_id.data, replica_id.len);
-		/* the slot may have been used by an insert that was rolled back */
+		/*
+		 * The slot may have been used by an insert that was rolled back.  So clear its element in
+		 * all arrays that are indexed like the slots: our stable clock (up to when deletes may be
+		 * forgotten), and what other nodes have reported under their present and former replica
+		 * ids.
+		 */
 		cvg_db_origins(db)->stable[cvg_db_origins(db)->n] = 0;
 		for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		{
@@ -174,6 +182,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		new_origins_db = db;
 	}
 	n = cvg_db_origins(db)->n;
+	/* while the node is not ready, the id that found no slot is its own */
 	cvg_db_past(db)->out_of_ids = id == 0 && !db->ready;
 	LWLockRelease(&db->lock);
 	if (id == 0)

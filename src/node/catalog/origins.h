@@ -19,6 +19,7 @@
  *   promoted, takes a new one, and so begins a new incarnation.
  * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
  * - floor: the seq up to which an origin's entries are no longer in our log.
+ * - progress: for each origin, the seq of the last entry that is applied here.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,7 +59,7 @@ extern int32 cvg_origin_renumber(CvgDb *db, int32 id);
 
 /*
  * Record that the entries of one of our former replica ids, up to seq, were reissued under a later
- * one.  Needs SPI.
+ * one.  A restored node does that with entries that no peer is known to have.  Needs SPI.
  */
 extern void cvg_origin_note_moved(int32 id, int64 seq);
 
@@ -74,9 +75,10 @@ typedef struct CvgProgressRow
 extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
 /*
- * Record how far an origin is applied.  *reached is merged with the stored values by
- * cvg_reached_publish(), and set to the result.  The floor is raised to "floor"; pass 0 unless
- * entries have been applied without being logged.  The row stays locked until the transaction ends.
+ * Record how far an origin is applied.  The seq and timestamp of *reached replace the stored ones,
+ * its other fields only raise theirs, and *reached is set to the result.  The floor is raised to
+ * "floor"; pass 0 unless entries have been applied without being logged, as when a peer's rows were
+ * copied instead.  The row stays locked until the transaction ends.
  */
 extern void cvg_progress_put(int32 origin, CvgReached *reached, int64 floor);
 

@@ -17,9 +17,9 @@
  *   remove the timer from bookkeeping, and from the calls of peers (other nodes), which spend their
  *   time waiting for changes.
  *
- * A peer polls with the same call at each heartbeat.  The audit log gets the first such call of a
- * session, and then one an hour.  Calls that change something, or ask for particular rows, are
- * always audited.
+ * A peer polls for changes with the same call at each heartbeat, by default every second.  The
+ * audit log gets the first such call of a session, and then one an hour.  Calls that change
+ * something, or ask for particular rows, are always audited.
  *
  * All this happens between the hooks of those libraries and the server, or before those hooks look
  * at the statement, so the order of shared_preload_libraries does not matter.
@@ -75,6 +75,7 @@ int
 cvg_spi_execute(const char *text, int nargs, Oid *types, Datum *values, const char *nulls,
 				bool read_only, long count)
 {
+	/* before ALTER EXTENSION UPDATE, this rewrites converge_internal.x to converge.x */
 	OwnStatement statement = {cvg_locate_internal_names(text)};
 	OwnStatement *outer = running;
 	volatile int result = 0;
@@ -291,7 +292,7 @@ cvg_own_statements_executor_start(CvgExecution *e)
 
 	if (is_own(e->query->sourceText))
 		running->is_bookkeeping = bookkeeping;
-	cvg_executor_go_on(e);
+	cvg_executor_go_on(e);		/* the later hooks, and the executor */
 	resume_audit(nest);
 }
 

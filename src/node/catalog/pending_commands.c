@@ -3,7 +3,11 @@
  * pending_commands.c
  *	  converge.pending_commands: the replicated DDL commands that wait to be run in the background.
  *
- * The exported functions are described in pending_commands.h.
+ * The exported functions are described in pending_commands.h.  The column "place" orders the queue.
+ *
+ * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
+ * argument has a letter for the type of each parameter.  cvg_trusted_text() returns the first
+ * value, or NULL.
  *
  *-------------------------------------------------------------------------
  */

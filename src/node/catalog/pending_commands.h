@@ -5,10 +5,14 @@
  *
  * Commands from other nodes that are meant to take long, such as CREATE INDEX CONCURRENTLY, are
  * queued here when they arrive (schema/run/background.c), and a background worker runs them in
- * order.  The id of a pending command is that of its row in converge.commands (commands.h).
+ * order.  The id of a pending command is that of its row in converge.commands, the replicated table
+ * by which DDL commands reach all nodes.
  *
  * All functions need a transaction, and allocate in the current memory context.  The table is
  * missing before ALTER EXTENSION UPDATE; cvg_pending_all() then treats it as empty.
+ *
+ * Terms:
+ * - stable clock: for each node, a timestamp up to which all nodes have its writes.
  *
  *-------------------------------------------------------------------------
  */

@@ -5,6 +5,9 @@
  *
  * The exported functions are described in record_keys.h.
  *
+ * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
+ * argument has a letter for the type of each parameter.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

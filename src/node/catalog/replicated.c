@@ -9,6 +9,11 @@
  *
  * The exported functions are described in replicated.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_foreach_row() scans one of our tables without SPI: the rows about the
+ * given relation, or all for InvalidOid.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -38,7 +43,7 @@
  * with a new OID, and before v17 no event tells an extension.  So we also record the key's
  * attribute numbers, and if the recorded index is no longer valid, readers use the valid index on
  * those columns.  The swap sends a relcache invalidation, so everyone looks again before the old
- * index stops being maintained.  The manager updates the record later (janitor.c).
+ * index stops being maintained.  A background worker updates the record later (janitor.c).
  * ----------------------------------------------------------------
  */
 

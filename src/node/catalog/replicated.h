@@ -12,9 +12,12 @@
  * - uncaptured: tables that were written to while our triggers were disabled.
  * - replicated_schemas: schemas whose future tables are replicated.
  * - placement: how many nodes own each key of a "store", a table that is used as a key-value store.
+ *   All nodes keep all rows nevertheless.
  *
- * A table without a key identifies its rows by their "birth", the replica id and timestamp of their
- * insert.  Its key index is the "birth index", on the expression converge.birth(_converge).
+ * The "key index" of a table identifies its rows between nodes; usually it is the primary key.  A
+ * table without a key identifies its rows by their "birth": which node has inserted them, and when.
+ * That is part of the "row state", the metadata in our column _converge.  Its key index is the
+ * "birth index", on the expression converge.birth(_converge).
  *
  * All functions need a transaction.  Those that say "Needs SPI" must be called as the superuser,
  * with SPI connected, and their results live until SPI_finish().
@@ -177,8 +180,8 @@ extern void cvg_strategies_delete(Oid relid, const char *column);
 extern void cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row);
 
 /*
- * Record that a replicated table was written to while its triggers were disabled, so that other
- * nodes have not received the write (replication/capture/uncaptured.c).
+ * Record that a replicated table was written to while our triggers on it were disabled, so that
+ * other nodes have not received the write (replication/capture/uncaptured.c).
  */
 extern void cvg_uncaptured_note(Oid root);
 

@@ -3,15 +3,15 @@
  * reported_voters.h
  *	  converge.reported_voters: which nodes are the voters, as far as each node knows.
  *
- * The "voters" are the nodes whose majority grants leases and guards unique values (core/majority).
- * Each keeps its votes in converge.votes, among them its vote on the set of voters.  This table is
- * only for the view converge.nodes.
+ * The "voters" are the nodes whose majority grants leases and keeps values unique across all nodes
+ * (core/majority).  Each keeps its votes in converge.votes, among them its vote on the set of
+ * voters.  This table is only for the view converge.nodes.
  *
  * A change of voters takes a majority, and the other nodes are not told.  So a node's own votes may
  * name an outdated set of voters, or none.  Each node therefore reports the latest set in its own
- * votes along with the roster (roster.h), nodes pass these reports on, and the view shows the most
- * recent set.  A node is the authority on its own report, so emptying converge.votes makes all
- * nodes forget a set.
+ * votes along with the roster (the list of nodes and their states), nodes pass these reports on,
+ * and the view shows the most recent set.  A node is the authority on its own report, so emptying
+ * converge.votes makes all nodes forget a set.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +35,10 @@ extern int64 cvg_own_voters(CvgElectorate *voters);
  */
 extern char *cvg_reported_voters_read(CvgDb *db);
 
-/* Store those reports in a peer's JSON array that are newer than ours.  "reports" may be NULL. */
+/*
+ * Store those reports in another node's JSON array that are newer than ours.  "reports" may be
+ * NULL.
+ */
 extern void cvg_reported_voters_merge(CvgDb *db, const char *reports);
 
 #endif							/* CVG_CATALOG_REPORTED_VOTERS_H */

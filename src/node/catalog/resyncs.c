@@ -5,6 +5,10 @@
  *
  * The exported functions are described in resyncs.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

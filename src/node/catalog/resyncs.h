@@ -11,6 +11,17 @@
  * Only the worker that receives from a peer writes that peer's rows (group/copy).  All functions
  * that access a table need a transaction.
  *
+ * Terms:
+ * - peer: a node that this node connects to, listed in converge.peers.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - vector clock: for each replica id (the name under which a node writes), the timestamp of its
+ *   latest write that is covered.
+ * - row state: the timestamps of the writes that a row contains, by which two versions of the row
+ *   are merged.
+ * - census: comparing hashes of keys with the peer.  It finds rows that a restored node still has,
+ *   although the others have deleted them and kept no trace of that.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CATALOG_RESYNCS_H
@@ -82,7 +93,10 @@ extern const char *cvg_resync_reason_name(CvgResyncReason reason);
 
 /*
  * The passes of a spool.  Their numbers are stored.  The letters are the types of the messages
- * (core/copy/resync.h).
+ * (core/copy/resync.h): 'S' starts an answer.  'R' has rows, 'L' rows that are visible at the peer,
+ * and 'A' rows of a detached partition.  'D' defines a table, 'U' names one whose changes the peer
+ * has skipped, and 'H' one that it promises to send whole.  'K' answers the census.  'E' has
+ * transactions of the peer's change log, 'P' a part of a large one, and 'F' says where they begin.
  */
 typedef enum CvgSpoolPass
 {

@@ -5,6 +5,10 @@
  *
  * See roster.h for the terms and for what each exported function does.
  *
+ * cvg_trusted_sql() runs a statement as the superuser, and returns its row count; its second
+ * argument has a letter for the type of each parameter.  cvg_trusted_text() returns the first
+ * value, or NULL.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -46,6 +50,7 @@ enum
 void
 cvg_roster_lock(void)
 {
+	/* a heavyweight lock of our own; object 0 is for converge.members */
 	(void) cvg_lock(CVG_LOCK_MEMBERS, 1, true);
 }
 
@@ -96,6 +101,7 @@ cvg_own_state(void)
 
 	if (cvg_node_name[0] == '\0')
 		return CVG_NODE_UNLISTED;
+	/* cvg_meta_version grows when one of our tables gets a relcache invalidation */
 	if (likely(state_version == version))
 		return state;
 	if (!cvg_extension_exists())
@@ -189,6 +195,7 @@ cvg_writes_reach_group(CvgDb *db)
 	own = cvg_own_slot(db);
 	cvg_foreach_member(m, db)
 	{
+		/* skip witnesses, removed members, and those that have been silent for a while */
 		if (!cvg_member_counts(m) || !cvg_reported_lately(m->received_at))
 			continue;
 		any_up = true;
@@ -221,6 +228,7 @@ cvg_check_runs_command(const char *id)
 char *
 cvg_roster_read(CvgDb *db)
 {
+	/* the view roster_now adds the present status of this node, which has no timestamp */
 	return cvg_trusted_text("SELECT jsonb_agg(r) FROM (SELECT node_name, state, witness, voter,"
 							" number, total, coalesce(stamp, $1) AS stamp"
 							" FROM converge_internal.roster_now) r", "l", cvg_stamp_now(db));

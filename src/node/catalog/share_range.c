@@ -38,6 +38,7 @@ cvg_share_range_to_text(CvgShareRange range)
 CvgShareRange
 cvg_share_range(void)
 {
+	/* the value that ALTER DATABASE has stored, or NULL */
 	const char *text = cvg_db_setting(CVG_SHARE_RANGE_SETTING);
 	const char *in_session = GetConfigOption(CVG_SHARE_RANGE_SETTING, true, false);
 

@@ -40,8 +40,9 @@
 #include "utils/varlena.h"
 
 /*
- * The settings that we take from the owner: those that cvg_codec_enter() pins, and others that
- * change the results of built-in functions.  search_path must be the first.
+ * The settings that we take from the owner: those that we otherwise fix ("pin") so that values have
+ * the same text on all nodes, and others that change the results of built-in functions.
+ * search_path must be the first.
  */
 static const char *const setting_names[] = {
 	"search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output",
@@ -381,6 +382,12 @@ cvg_pin_user_settings(int *nestlevel, Oid schema)
 	list_free(settings);
 }
 
+/*
+ * Set the current user's settings like cvg_pin_user_settings(), in a receiver, the worker that
+ * applies another node's changes.  That always starts from the same settings, so which of them
+ * differ is worked out once in a transaction.  Setting lc_monetary is slow, and is left out unless
+ * "monetary" is true.
+ */
 void
 cvg_pin_receiver_settings(int *nestlevel, Oid schema, bool monetary)
 {

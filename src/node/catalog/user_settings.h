@@ -7,10 +7,10 @@
  * the table's owner.  These functions give that code the settings that a new session of the owner
  * would have; user_settings.c explains why.
  *
- * They set values for the current user, so become the owner first.  As with cvg_pin_setting(), the
- * values last until the GUC nest level *nestlevel is closed, and that level is opened if *nestlevel
- * is 0.  "schema" is that of the table, type or function at hand, and is searched after the schemas
- * of the user's own path.
+ * They set values for the current user, so become the owner first.  To "pin" a setting is to
+ * override it for a while.  The values last until the GUC nest level *nestlevel is closed, and that
+ * level is opened if *nestlevel is 0.  "schema" is that of the table, type or function at hand, and
+ * is searched after the schemas of the user's own path.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +26,8 @@ extern void cvg_pin_user_settings(int *nestlevel, Oid schema);
 
 /*
  * Set only the user's search path, for code whose result must not depend on the node.  This
- * replaces only our own pinned path, and does nothing if a user's path is in effect already.
+ * replaces only our own pinned path, which has no schema of users, and does nothing if a user's
+ * path is in effect already.
  */
 extern void cvg_pin_user_path(int *nestlevel, Oid schema);
 

@@ -18,6 +18,14 @@
  * run it too.  Otherwise each join, and each peer that is not up yet, would take the whole group
  * back to the formats and rules of 0.1.0.
  *
+ * In a member's slot in shared memory, release_at is when it has stated its release, or 0.
+ * cvg_member_votes() is true of any member that is not forgotten, and cvg_member_counts() also
+ * leaves out witnesses.  "expected" marks a configured peer that has never answered.
+ *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -301,6 +309,7 @@ cvg_versions_known(CvgDb *db)
 void
 cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 {
+	/* a timestamp beyond this is too far ahead of our clock to be believed */
 	CvgStamp	latest = cvg_latest_stamp();
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);

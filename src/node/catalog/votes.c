@@ -5,6 +5,11 @@
  *
  * The exported functions are described in votes.h.
  *
+ * cvg_sql() runs a statement through SPI, and returns its row count; its second argument has a
+ * letter for the type of each parameter.  The cvg_trusted_*() functions first connect SPI and
+ * become the superuser.  cvg_foreach_row() scans one of our tables without SPI: the rows about the
+ * given relation, or all for InvalidOid.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -60,6 +65,7 @@ clear_votes(void *arg)
 static int
 list_lease_names(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
 {
+	/* the name of a vote on a lease begins with this character */
 	char		letter[] = {CVG_VOTE_LEASE, '\0'};
 	uint64		n = cvg_sql("SELECT name FROM converge.votes "
 							"WHERE pg_catalog.starts_with(name, $1)", "s", letter);

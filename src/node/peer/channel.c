@@ -5,7 +5,10 @@
  *
  * We exchange packets (core/stream/relay.h) with the relay, the backend of the peer's connection,
  * through two queues in shared memory.  A message consists of one or more packets, and the first
- * byte of a packet, its "letter", gives its type.
+ * byte of a packet, its "letter", gives its type.  We send TAKEN, so that the peer opens another
+ * idle connection, and it answers OPEN, with its encoding and functions.  Each CALL is then
+ * answered, in order, by any number of ROWs and an END, or by an ERROR.  PIECE says that the
+ * message continues in the next packet.
  *
  * Sending never waits: what does not fit into the queue is kept, and is sent while we wait for
  * rows.  So full queues in both directions cause no deadlock.
@@ -247,6 +250,7 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 	dsm_handle	handle;
 	uint8		letter = 0;
 
+	/* take the peer's idle connection; if there is none, gone_at is when the last one went */
 	if (c->segment == NULL && db != NULL && cvg_inbound_take(db, c->name, &handle, &gone_at))
 		attach(c, handle);
 	if (c->segment != NULL)

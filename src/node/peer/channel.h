@@ -3,10 +3,10 @@
  * channel.h
  *	  Calling a peer over a connection that this peer has opened to us.
  *
- * An "inbound" peer can connect to us, but we cannot connect to it, for example because it is
- * behind NAT (see inbound.c).  It keeps an idle connection open, whose backend here, the "relay",
- * only passes packets on.  A channel takes that connection, and calls the peer's functions through
- * it.
+ * A peer is another node that this one replicates with.  An "inbound" peer can connect to us, but
+ * we cannot connect to it, for example because it is behind NAT (see inbound.c).  It keeps an idle
+ * connection open, whose backend here, the "relay", only passes packets on.  A channel takes that
+ * connection, and calls the peer's functions through it.
  *
  * Only conn.c uses this file, to make an inbound peer look like any other.  Every failure is an
  * ERROR.

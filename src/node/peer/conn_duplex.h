@@ -3,9 +3,10 @@
  * conn_duplex.h
  *	  A client connection to a peer's converge.relay(), on which both sides send packets.
  *
- * This is the connection that a node opens to a peer which cannot connect to it (see inbound.c).
- * It is in COPY BOTH mode: the peer sends calls, and this node's worker
- * (replication/serve/sender.c) sends their results.  core/stream/relay.h describes the packets.
+ * This is the connection that a node opens to a peer, another node, which cannot connect to it, as
+ * when this node is behind NAT and so is an "inbound" peer there (see inbound.c).  It is in COPY
+ * BOTH mode: the peer sends calls, and this node's worker (replication/serve/sender.c) sends their
+ * results.  core/stream/relay.h describes the packets.
  *
  * Every failure is an ERROR.  The connection is closed only when the process exits.
  *

@@ -40,8 +40,8 @@
 
 /*
  * Settings for our session at the peer, so that nothing that is set for the database or role there
- * changes our role, cuts a long poll short, or affects what our functions see.  The first four have
- * no effect inside a transaction, so a pooled session leaves them out.
+ * changes our role, cuts short a call that waits for changes, or affects what our functions see.
+ * The first four have no effect inside a transaction, so a pooled session leaves them out.
  */
 static const struct
 {
@@ -564,7 +564,7 @@ continue_connection(CvgConnector *c)
 		const char *function = c->function == NULL ? "NULL" :
 			psprintf("pg_catalog.to_regprocedure('%s(pg_catalog.bytea)')", c->function);
 
-		/* remember twice the time that connecting took, in milliseconds */
+		/* remember twice the time that connecting took, in ms, as the least timeout next time */
 		c->session.route.needs_ms = (int) Min((cvg_boot_clock() - c->since) / 500, c->timeout_ms);
 		send_query(c, STEP_PROBE,
 				   psprintf("SELECT pg_catalog.pg_backend_pid(),"

@@ -9,9 +9,15 @@
  *
  * Terms:
  * - peer: another node that this node connects to.
- * - route (route.h): the address of a peer that worked last, shared by all processes.
+ * - route (route.h): the address of a peer that worked last, shared by all processes.  If it has
+ *   "hung" since, it is tried last instead of first.
  * - pooled: the connection goes through a pooler such as PgBouncer, so settings and prepared
  *   statements do not last from one transaction to the next.
+ * - group id: the setting converge.group_id, which keeps nodes of different groups from replicating
+ *   with each other.
+ * - stranger: a peer that has the name of a node of our group, but does not list this node in
+ *   converge.peers, as when it was set up anew.  A node that has no final group id yet cannot tell
+ *   by the ids, and has to ask.
  *
  *-------------------------------------------------------------------------
  */

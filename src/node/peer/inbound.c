@@ -112,7 +112,10 @@ cvg_inbound_offer(CvgDb *db, const char *peer, dsm_handle segment)
 	p->relay_pid = MyProcPid;
 	p->segment = segment;
 
-	/* a receiver that has failed for lack of a connection can be restarted at once */
+	/*
+	 * a receiver that has failed for lack of a connection can be restarted at once; "back" tells
+	 * the manager so
+	 */
 	if (slot != NULL)
 		slot->back = true;
 	LWLockRelease(&db->lock);

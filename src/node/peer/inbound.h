@@ -8,7 +8,7 @@
  *
  * Terms:
  * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - receiver: the background worker that fetches changes from one peer and applies them.
  * - to dial: to open a connection on which the other node then calls us.
  * - sender: the worker that dials, and answers those calls.
  * - relay: the backend of such a connection, on the node that is dialed.  It passes packets between

@@ -119,6 +119,7 @@ cvg_part_store_add(CvgPartStore *store, int slot, const CvgPiece *pieces, int n)
 			begin_slot(store, slot);
 			cvg_buf_reset(&buf);
 		}
+		/* advance the header, unless the piece does not continue where the slot ends */
 		if (!cvg_held_add(&f->head.held, piece))
 			break;
 

@@ -25,16 +25,21 @@ cvg_may_be_stranger(const char *peer, const char *group_id)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgMemberSlot member;
 
+	/* the verdict is to keep our id, adopt theirs or refuse; does "stranger" change it? */
 	if (cvg_group_id_verdict(cvg_group_id, group_id, true) ==
 		cvg_group_id_verdict(cvg_group_id, group_id, false))
 		return false;
+	/* an "expected" member is only a configured peer that has never answered */
 	return db != NULL && cvg_member_get(db, peer, &member) && !member.expected;
 }
 
 void
 cvg_check_same_group(const char *peer, const char *group_id, bool stranger)
 {
-	/* since our statement began, this node may have connected to the peer and adopted its id */
+	/*
+	 * since our statement began, this node may have connected to the peer and adopted its id; so
+	 * load the settings of the database again
+	 */
 	if (stranger && IsTransactionState())
 	{
 		AcceptInvalidationMessages();

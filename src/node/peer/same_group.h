@@ -4,8 +4,10 @@
  *	  Refusing connections to the nodes of another group.  core/members/group_id.h has the rules.
  *
  * Each group of nodes has an id, converge.group_id, and no node connects to a node that has
- * another.  A node that has no final id yet adopts that of a peer, unless the peer is a "stranger":
- * it has the name of a member, but does not list this node in converge.peers.
+ * another.  A group from before 0.5.0 has to agree on an id while it runs; until then its ids are
+ * not "final".  A node that has no final id yet adopts that of a peer, unless the peer is a
+ * "stranger": it has the name of a member (a node of our group), but does not list this node in
+ * converge.peers.
  *
  * connect.c calls these functions while it sets up a session.  Neither needs a transaction.
  *

@@ -4,8 +4,8 @@
  *	  Connections to a peer that are opened for one purpose, and closed even after an error.
  *
  * The two exported functions are declared and described in conn.h.  cvg_conn_use() runs a callback
- * on a new connection.  cvg_ask_peer() calls one function on the peer, and returns an error instead
- * of raising it.
+ * on a new connection.  cvg_ask_peer() calls one function on the peer, another node, and returns an
+ * error instead of raising it.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,6 +55,7 @@ connect_and_ask(void *arg)
 
 	call->conn = cvg_conn_start(call->name, call->conninfo, call->application_name,
 								 call->function);
+	/* wait until we are connected; false if the peer lacks the function */
 	if (cvg_conn_await_start(call->conn))
 		call->answer = cvg_conn_call(call->conn, call->function, call->request,
 									  call->answer_ms);

@@ -4,8 +4,9 @@
  *	  Whether anything has happened on this server that periodic work has to look at.
  *
  * The server counts the transactions that end with a transaction id, in all databases.  An idle
- * node has a few of its own, such as the one that moves the ceiling of its stamps.  These routine
- * commits are counted here and subtracted, so the transactions of users pay nothing.
+ * node has a few of its own, such as the one that moves its "ceiling", a bound on its timestamps
+ * that it keeps on disk.  These routine commits are counted here and subtracted, so the
+ * transactions of users pay nothing.
  *
  * A routine commit is counted just before it ends.  A version that is read in between is one too
  * low, which can hide one other commit from that reading, but not from the next.
@@ -20,7 +21,10 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-/* The number of routine commits.  It outlasts a change of the database in its slot. */
+/*
+ * For each database slot (CvgDb), the number of routine commits.  The third field keeps it from
+ * being zeroed when another database takes the slot, which would change the version.
+ */
 CvgDbArea	cvg_activity_area = {
 	"pg_converge routine commits", sizeof(pg_atomic_uint64), sizeof(pg_atomic_uint64)
 };
@@ -33,6 +37,7 @@ CvgDbArea	cvg_activity_area = {
 uint64
 cvg_activity_version(void)
 {
+	/* the clock since boot cannot be set, so this changes when the system clock is */
 	int64		clock_offset = (GetCurrentTimestamp() - cvg_boot_clock()) / USECS_PER_SEC;
 	uint64		commits;
 
@@ -45,7 +50,10 @@ cvg_activity_version(void)
 	return hash_combine64(hash_combine64(clock_offset, PgReloadTime), commits);
 }
 
-/* Keep the current transaction from changing the version.  Call this just before its commit. */
+/*
+ * Keep the current transaction from changing cvg_activity_version().  Call this just before its
+ * commit.
+ */
 void
 cvg_commit_is_routine(CvgDb *db)
 {

@@ -15,6 +15,8 @@
  * - replica id: the name under which a node writes.  A node that is restored from a backup, or
  *   promoted, takes a new one, and so begins a new incarnation.
  * - kick: a numbered request to all linked members for a fresh report of their progress.
+ * - member: another node of the group, whether or not this node connects to it.
+ * - seq: the number of an entry among those of its replica id.
  *
  *-------------------------------------------------------------------------
  */
@@ -102,7 +104,8 @@ extern void cvg_join_keep_rows(CvgDb *db);
 
 /*
  * Record that the copy is about to fail because the peer's snapshot lacks a DDL command that our
- * schema includes.  Takes CvgDb.lock.
+ * schema includes.  That happens if the peer was restored from a backup after we had loaded a dump
+ * of its schema.  Takes CvgDb.lock.
  */
 extern void cvg_join_note_schema_ahead(CvgDb *db);
 

@@ -84,6 +84,7 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
+		/* db->origin is this node, whose own progress is not kept in its slot */
 		int64		here = cvg_db_origins(db)->slots[i].id == db->origin ?
 			cvg_committed_seq(db) :
 			cvg_db_origins(db)->slots[i].seq;
@@ -135,7 +136,7 @@ member_of(CvgDb *db, CvgSlice origin)
 	return NULL;
 }
 
-/* Return the measured offset of a member's clock from ours. */
+/* Return the measured offset of a member's clock from ours; unknown while its clock_at is 0. */
 static CvgClockOf
 clock_of(const CvgMemberSlot *m)
 {
@@ -213,6 +214,6 @@ cvg_peer_is_silent(CvgDb *db, const char *name)
 	if (!link.in_use || link.paused || cvg_reported_lately(heard_at))
 		return false;
 
-	/* its reports have stopped, or it has never reported and connecting to it fails */
+	/* its reports have stopped, or it has never reported and does not answer our handshake */
 	return heard_at != 0 || (link.failures > 0 && !link.greeted);
 }

@@ -24,6 +24,12 @@
  * - member: another node of the group, whether or not this node connects to it.
  * - report: what a member says about itself, such as its progress.  Nodes relay each other's
  *   reports.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - witness: a member that votes, but has no data.  cvg_member_counts() is false for witnesses, and
+ *   for members that were removed.
  *
  *-------------------------------------------------------------------------
  */

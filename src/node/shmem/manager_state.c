@@ -33,6 +33,7 @@ reset_manager(void *state)
 	((ManagerState *) state)->reset_at = cvg_boot_clock();
 }
 
+/* When a database takes or releases its CvgDb, the fields from "pid" on are zeroed. */
 CvgDbArea	cvg_manager_area = {
 	"pg_converge managers", sizeof(ManagerState), offsetof(ManagerState, pid), reset_manager
 };
@@ -199,6 +200,7 @@ cvg_db_has_processes(CvgDb *db)
 	bool		found;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
+	/* the manager and the vote worker; then receivers; then backends that serve members */
 	found = cvg_manager_pid(db) != 0 || cvg_asker(db)->pid != 0;
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		found |= cvg_db_peers(db)->slots[i].pid != 0;

@@ -10,7 +10,8 @@
  *
  * Terms:
  * - manager: the background worker that supervises one database, and starts its receivers.
- * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - receiver: the background worker that fetches changes from one peer (a node that we connect to)
+ *   and applies them.
  * - member: another node of the group, whether or not this node connects to it.
  *
  *-------------------------------------------------------------------------
@@ -96,7 +97,8 @@ extern void cvg_orders_set_followed(CvgDb *db, uint32 orders);
 
 /*
  * Does any of our processes run in the database: the manager, a receiver, a backend that serves a
- * peer, or the vote worker?  Unlike the functions above, this one takes CvgDb.lock.
+ * peer, or the vote worker, which asks other nodes for majority decisions?  Unlike the functions
+ * above, this one takes CvgDb.lock.
  */
 extern bool cvg_db_has_processes(CvgDb *db);
 

@@ -18,6 +18,7 @@ reset_members(void *state)
 	pg_atomic_fetch_add_u64(&((CvgMemberTable *) state)->version, 1);
 }
 
+/* When a database takes or releases its CvgDb, all but the version is zeroed. */
 CvgDbArea	cvg_members_area = {
 	"pg_converge members", sizeof(CvgMemberTable), offsetof(CvgMemberTable, standing), reset_members
 };

@@ -21,6 +21,9 @@
  *   is kept of such a member.
  * - question, echo: a node can ask whether the members have received a certain report of its own.
  *   They answer by echoing that report's generation in their reports (core/members/heard.h).
+ * - entry: one transaction in the change log.
+ * - peer: a node that this node connects to, listed in converge.peers.
+ * - voter: a node that takes part in majority decisions.
  *
  *-------------------------------------------------------------------------
  */

@@ -60,6 +60,7 @@ cvg_waiter_publish(CvgDb *db, CvgWaiter waiter)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	order = begins ? CVG_WAITER_STAYS : own->order;
 	*own = waiter;
+	/* count the waiters of each database, so that cvg_waiters() need not scan if there are none */
 	cvg_db_turn(db)->nwaiters += begins;
 	waiting_in = db;
 	LWLockRelease(&db->lock);

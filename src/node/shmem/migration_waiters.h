@@ -16,6 +16,7 @@
  * - claim: a migrator's lock on the name of an object, which counts on all reachable nodes.
  *   Conflicting claims are granted in the order of their tickets.
  * - hold: an item in shared memory that makes statements on a table wait for a migrator.
+ * - ticket: the number that gives a claim its place in the queue.
  *
  *-------------------------------------------------------------------------
  */

@@ -89,6 +89,7 @@ cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 		int64		seq;
 		CvgStamp	first = cvg_inflight_read(db, slot, &seq);
 
+		/* a writer whose seq is given as 0 keeps the horizon below its first timestamp */
 		if (first != 0 && slot != skipped)
 			cvg_horizon_add(own, first, by == CVG_UNSEEN_WRITERS ? 0 : seq);
 	}
@@ -97,7 +98,8 @@ cvg_horizon_inflight(CvgDb *db, CvgHeldBack by, CvgHorizon *own)
 
 /*
  * Return a horizon with "own" for this node, and the copied horizons for all other origins.  An
- * origin with quarantined changes stays at its horizon_limit.  Overwrites o->values.
+ * origin whose changes have failed here and wait for a retry stays at its horizon_limit.
+ * Overwrites o->values.
  */
 static CvgSlice
 make_horizon(CvgDb *db, OriginsCopy *o, CvgStamp own)
@@ -129,11 +131,12 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 
 	/*
 	 * The hybrid logical clock does not move without writes.  Advance it, so that the horizon of an
-	 * idle node advances too.
+	 * idle node advances too: to the wall clock, but not beyond the ceiling.
 	 */
 	cvg_stamp_observe(db, cvg_time_for_reports(cvg_believed_time(db), ceiling));
 
 	cvg_horizon_inflight(db, CVG_ALL_WRITERS, &own);
+	/* the last seq taken if a running transaction has one, and otherwise the last committed */
 	if (own_last_seq != NULL)
 		*own_last_seq = cvg_horizon_last_seq(&own, cvg_last_seq(db), cvg_committed_seq(db));
 	cvg_horizon_cap(&own, ceiling);

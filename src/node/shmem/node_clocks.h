@@ -29,6 +29,13 @@
  * - stable clock (S): for each origin, the timestamp up to which tombstones can be removed.
  * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
  *   above it, so reported horizons stay true.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - tombstone: what a node remembers of a deleted row, so that an older write that arrives late
+ *   does not bring the row back.
+ * - report: what a member says about itself, such as which entries it has applied.  Nodes relay
+ *   each other's reports.
+ * - member with data: another node of the group, unless it was removed or only votes.
  *
  *-------------------------------------------------------------------------
  */
@@ -72,8 +79,9 @@ extern CvgSlice cvg_horizon_clock(CvgDb *db, int64 *own_last_seq);
 extern CvgSlice cvg_stable_clock(CvgDb *db);
 
 /*
- * Return the elements of the stable clock that have grown since cvg_stable_version() was "said".
- * An entry carries only these; see cvg_is_unsaid().  Takes CvgDb.lock.
+ * Return the elements of the stable clock that have grown since its version counter,
+ * cvg_stable_version(), was "said"; all of them if that is 0.  An entry carries only these, since
+ * earlier entries have carried the rest.  Takes CvgDb.lock.
  */
 extern CvgSlice cvg_stable_news(CvgDb *db, uint64 said);
 
@@ -86,7 +94,8 @@ extern CvgSlice cvg_visible_clock(CvgDb *db);
 
 /*
  * Return, for each former replica id of this node, the seq up to which its entries were moved to a
- * later replica id (core/log/incarnation.h).  Takes CvgDb.lock.
+ * later replica id.  A restored node reissues under its new id the entries that no peer is known to
+ * have (core/log/incarnation.h).  Takes CvgDb.lock.
  */
 extern CvgSlice cvg_past_clock(CvgDb *db);
 

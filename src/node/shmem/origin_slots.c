@@ -13,8 +13,9 @@
 #include "node/shmem/origin_slots.h"
 
 /*
- * Initialize the versions of an origin table that has just been zeroed.  They start above the
- * logged versions in CvgEndedCommits, so that our first entry carries the whole clocks.
+ * Initialize the versions of an origin table that has just been zeroed.  An entry carries only the
+ * dependencies and elements of the stable clock that have changed since the versions that were last
+ * logged.  Those start at 0 and these at 1, so our first entry carries both whole.
  */
 static void
 reset_origins(void *state)
@@ -128,6 +129,7 @@ cvg_origins_moved_to(CvgDb *db, CvgSlice replica_id, int64 seq, int32 *ids)
 	{
 		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 
+		/* our present id, or another former one, from which it may have moved on */
 		if (slot != former && (slot->id == db->origin || slot->moved_seq > 0))
 			ids[n++] = slot->id;
 	}

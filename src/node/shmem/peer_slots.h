@@ -14,6 +14,9 @@
  * - entry: one transaction in the change log.
  * - witness: a member that votes, but has no data.
  * - facts: a peer's description of its tables and settings, which we compare with ours.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - resync: catching up by merging a peer's rows, when no change log has the missing entries.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,6 +3,8 @@
  * report_requests.c
  *	  How sessions get fresh reports from the other nodes.
  *
+ * See report_requests.h for the terms and for what each exported function does.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -13,14 +15,14 @@
 #include "node/shmem/stamps.h"
 
 /*
- * After a loud question our reports ask everybody for echoes for this long; by then each link has
- * carried one.
+ * After cvg_ask_loudly(), our reports ask all members for echoes for this long; by then each
+ * connection has carried one.
  */
 #define LOUD_MS	1000
 
+/* The third field keeps the state from being zeroed when another database takes this CvgDb. */
 CvgDbArea	cvg_asking_area = {"pg_converge report requests", sizeof(CvgAsking), sizeof(CvgAsking)};
 
-/* Return the largest stamp that is on disk when the next report is sent.  Under CvgDb.lock. */
 CvgStamp
 cvg_stored_stamp(CvgDb *db)
 {
@@ -31,7 +33,6 @@ cvg_stored_stamp(CvgDb *db)
 	return stored;
 }
 
-/* Return a new number for a report or a question (core/log/ceiling.h).  Takes CvgDb.lock. */
 CvgStamp
 cvg_report_number(CvgDb *db)
 {
@@ -50,6 +51,7 @@ cvg_kick(CvgDb *db)
 {
 	uint64		kick = pg_atomic_add_fetch_u64(&cvg_db_asking_unlocked(db)->kick, 1);
 
+	/* wake the backends that serve members, whether they wait for entries or pause */
 	ConditionVariableBroadcast(&db->news);
 	ConditionVariableBroadcast(&db->hurry);
 	return kick;
@@ -58,7 +60,10 @@ cvg_kick(CvgDb *db)
 uint64
 cvg_ask(CvgDb *db, CvgStamp *asked)
 {
-	/* older releases answer by our horizon, which has to pass the question soon */
+	/*
+	 * Older releases have no echoes, and answer by our horizon, which has to pass the question
+	 * soon.  Generating a timestamp causes the ceiling to be moved ahead, which allows that.
+	 */
 	(void) cvg_stamp_draw(db);
 	*asked = cvg_report_number(db);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);

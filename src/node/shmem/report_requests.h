@@ -3,7 +3,25 @@
  * report_requests.h
  *	  How sessions get fresh reports from the other nodes.
  *
- * Covered by CvgDb.lock, which cvg_ask() and cvg_ask_loudly() take.
+ * Members send reports at intervals.  A session that needs to know how far they are now, as for a
+ * read with a consistency level, asks for new ones.  The state is in shared memory, and covered by
+ * CvgDb.lock, except for the atomic counters.  core/members/heard.h evaluates the answers.
+ *
+ * Terms:
+ * - member: another node of the group, whether or not this node connects to it.
+ * - entry: one transaction in the change log.
+ * - report: what a member says about itself, such as which entries it has applied.  Nodes relay
+ *   each other's reports.
+ * - to pull: to request entries from a node.  A request carries a report.  The node keeps it
+ *   waiting while it has nothing to send.
+ * - kick: makes this node answer all waiting requests at once, so that the members which pull from
+ *   it send their next requests, with new reports.  Kicks are numbered.
+ * - question, echo: members that do not pull from here are asked by a question, a timestamp in our
+ *   reports.  They answer by repeating ("echoing") the number of our last report in theirs.
+ * - origin: a replica id as the author of entries.  Each node gives it a small local number.
+ * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
+ * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
+ *   above it.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,21 +33,21 @@
 #include "core/members/heard.h"
 #include "node/shmem.h"
 
-/* What sessions here ask all other nodes: core/members/heard.h. */
+/* What the sessions of one database have asked of the members. */
 typedef struct CvgAsking
 {
-	pg_atomic_uint64 kick;
-	pg_atomic_uint64 told;		/* bumped when all are to hear what somebody asks */
-	CvgStamp	latest;			/* question of a session here; the rest is under lock, too */
-	int64		loud_until;		/* by cvg_boot_clock(): all are told of it, also if all pull from
-								 * here */
-	CvgStamp	last_number;	/* of a report or a question */
-	CvgMarks	marks;			/* of our reports */
+	pg_atomic_uint64 kick;		/* number of the latest kick */
+	pg_atomic_uint64 told;		/* advanced when reports must be passed on to all members at once */
+	CvgStamp	latest;			/* the latest question of a session here */
+	int64		loud_until;		/* by cvg_boot_clock(): until then our reports ask for echoes, even
+								 * if all members pull from here */
+	CvgStamp	last_number;	/* the latest result of cvg_report_number() */
+	CvgMarks	marks;			/* when our recent reports were made, to tell the age of an echo */
 } CvgAsking;
 
 extern CvgDbArea cvg_asking_area;
 
-/* The caller holds CvgDb.lock. */
+/* Return the CvgAsking of a database.  The caller holds CvgDb.lock. */
 static inline CvgAsking *
 cvg_db_asking(const CvgDb *db)
 {
@@ -37,44 +55,58 @@ cvg_db_asking(const CvgDb *db)
 	return cvg_db_area(&cvg_asking_area, db);
 }
 
-/* For the atomic counters. */
+/* Return the CvgAsking without the lock.  Use it only for the atomic counters. */
 static inline CvgAsking *
 cvg_db_asking_unlocked(const CvgDb *db)
 {
 	return cvg_db_area(&cvg_asking_area, db);
 }
 
-/* Changes to make long polls answer at once; needs no lock.  See cvg_kick(). */
+/* Return the number of the latest kick.  Needs no lock. */
 static inline uint64
 cvg_kicks(const CvgDb *db)
 {
 	return pg_atomic_read_u64(&cvg_db_asking_unlocked(db)->kick);
 }
 
+/* Count a kick like cvg_kick(), but leave it to the caller to wake the serving backends. */
 static inline void
 cvg_kicks_bump(const CvgDb *db)
 {
 	pg_atomic_fetch_add_u64(&cvg_db_asking_unlocked(db)->kick, 1);
 }
 
+/*
+ * Return the largest timestamp that is on disk when the next report is sent: the ceiling, or that
+ * of an applied entry.  The caller holds CvgDb.lock.
+ */
 extern CvgStamp cvg_stored_stamp(CvgDb *db);
+
+/*
+ * Return a new number for a report or a question, above all earlier ones.  Members ignore a report
+ * whose number is not above the last, so numbers must not go back after a crash.  They follow our
+ * timestamps only up to the largest one on disk, and count on by one from there.  Takes CvgDb.lock.
+ */
 extern CvgStamp cvg_report_number(CvgDb *db);
 
 /*
- * Answer all who pull from here at once.  Their next requests bring reports that are newer than
- * the number returned.  Never an error.
+ * Kick: have the waiting requests of all members that pull from here answered at once.  Returns the
+ * number of the kick; their next requests bring reports that are newer than it.  Never raises an
+ * error.
  */
 extern uint64 cvg_kick(CvgDb *db);
 
 /*
- * Like cvg_kick(), but also asks, through other nodes, those that do not pull from here.  A report
- * counts as an answer if its node has heard a stamp of ours no older than *asked.
+ * Kick, and also put a question to the members that do not pull from here.  Returns the number of
+ * the kick, and sets *asked to the question.  A report counts as an answer if its node has heard a
+ * timestamp of ours no older than *asked.  Takes CvgDb.lock.
  */
 extern uint64 cvg_ask(CvgDb *db, CvgStamp *asked);
 
 /*
- * Like cvg_ask(), but the peers we pull from also answer at once, which frees our receivers for
- * other work.
+ * Ask like cvg_ask(), but have all members echo the question, even if they pull from here.  Then
+ * the nodes that we pull from also answer at once, which frees our receivers (the workers that wait
+ * for their entries) for other work.  Returns the number of the kick.  Takes CvgDb.lock.
  */
 extern uint64 cvg_ask_loudly(CvgDb *db);
 

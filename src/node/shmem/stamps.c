@@ -116,7 +116,7 @@ cvg_wall_clock_check(CvgDb *db)
 	CvgWallClock before;
 	CvgWallClock after;
 
-	/* the latest timestamp in any member's report can confirm a jump */
+	/* the latest timestamp ("generation") of any report of a member with data can confirm a jump */
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
@@ -150,6 +150,7 @@ advance_clock(CvgDb *db, TimestampTz now, int n)
 
 	for (;;)
 	{
+		/* "now", unless the clock has reached that already; then one more than "last" */
 		CvgStamp	next = cvg_hlc_next((CvgStamp) last, now);
 
 		if (pg_atomic_compare_exchange_u64(&stamps_of(db)->hlc, &last,
@@ -182,6 +183,7 @@ cvg_stamps_were_drawn(CvgDb *db)
 CvgStamp
 cvg_stamp_draw_for_report(CvgDb *db)
 {
+	/* take the wall clock only up to the ceiling, so that reports do not look like activity */
 	return advance_clock(db, cvg_time_for_reports(cvg_believed_time(db), cvg_stamp_ceiling(db)), 1);
 }
 
@@ -217,6 +219,7 @@ cvg_stamp_observe(CvgDb *db, CvgStamp seen)
 {
 	uint64		last = pg_atomic_read_u64(&stamps_of(db)->hlc);
 
+	/* retry for as long as the clock is behind "seen" */
 	while (cvg_hlc_observe((CvgStamp) last, seen) != (CvgStamp) last)
 	{
 		if (pg_atomic_compare_exchange_u64(&stamps_of(db)->hlc, &last, (uint64) seen))

@@ -17,6 +17,10 @@
  * - horizon: for each origin, a timestamp up to which a node has all writes of that origin.
  * - ceiling: a timestamp on disk that no reported horizon exceeds.  After a crash the clock resumes
  *   above it, so reported horizons stay true.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - origin: a replica id as the author of writes.
+ * - member: another node of the group, whether or not this node connects to it.
  *
  *-------------------------------------------------------------------------
  */

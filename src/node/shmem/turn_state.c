@@ -113,7 +113,9 @@ cvg_turn_absorb(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock, const Cv
 		return changed;
 	if (turn->ticket != 0)
 		cvg_turn_note_migrator(db);
+	/* if the member migrates under the rule of 0.5.0, we have to follow that rule too */
 	state->own.is_whole |= turn->is_whole && turn->ticket != 0;
+	/* true if the turn has a higher ticket than any that we knew of, which we must report */
 	return cvg_turn_hear(&state->own, turn) || changed;
 }
 
@@ -199,6 +201,7 @@ cvg_node_is_heard(const CvgNodeTurn *node)
 void
 cvg_turn_announce(CvgDb *db)
 {
+	/* this counter makes the backends that serve members pass reports on at once */
 	pg_atomic_fetch_add_u64(&cvg_db_asking_unlocked(db)->told, 1);
 	ConditionVariableBroadcast(&db->news);
 	ConditionVariableBroadcast(&db->hurry);
@@ -235,8 +238,13 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 
 		if (!link.in_use)
 			continue;
+		/* the receiver of this link is running a resync */
 		if (link.pid != 0 && link.resync.pid == link.pid)
 			return false;
+		/*
+		 * "stuck": applying an entry keeps failing.  "greeted": the peer has answered the
+		 * handshake.
+		 */
 		if (!cvg_stuck_get(db, i, &stuck) || waits_for_locks(&stuck))
 			linked |= !link.paused && (link.failures == 0 || link.greeted);
 		else if (strcmp(stuck.origin, member->replica_id) == 0)

@@ -19,6 +19,18 @@
  * - entry: one transaction in the change log.
  * - manager: the background worker that supervises one database, and starts its receivers.
  * - whole turn: a turn under the rule of release 0.5.0, which has one lock for all objects.
+ * - ticket: the number that gives a claim its place in the queue.  A turn has the ticket 0 if its
+ *   node has no running migrator.
+ * - replica id: the name under which a node writes.  A node that is restored from a backup, or
+ *   promoted, takes a new one.
+ * - origin: a replica id as the author of entries, which it numbers by their seq.
+ * - peer: a node that this node connects to, listed in converge.peers.  The link is that
+ *   connection.
+ * - receiver: the background worker that fetches entries from one peer and applies them.
+ * - resync: catching up by merging a peer's rows, when no change log has the missing entries.
+ * - member with data: one that was not removed, and is not a witness, which only votes.
+ * - converge.key_holds: stored holds, which stop the writers of a table while another node changes
+ *   the key that identifies its rows.
  *
  *-------------------------------------------------------------------------
  */
