@@ -5,7 +5,14 @@
  *
  * Apply keeps the tables open that it writes other nodes' changes to.  It has to close them before
  * anything that needs the tables for itself: a DDL command, a change in a subtransaction, or the
- * next phase of a resync.
+ * next phase of a resync, in which a node catches up by merging a peer's rows.
+ *
+ * Terms:
+ * - entry: the remote transaction that is being applied.  Its *origin* names the node that wrote
+ *   it.
+ * - map: how the columns of a table on that node correspond to ours.  It refers to the open table.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,7 +31,7 @@ cvg_apply_close_tables(CvgApply *ap)
 	CvgSlice	origin = ap->header.origin;
 
 	cvg_bulk_close(ap);
-	cvg_owner_leave(ap);
+	cvg_owner_leave(ap);		/* fires the triggers, and ends our work as the table's owner */
 	cvg_quarantine_recheck(ap);
 	cvg_maps_close(ap);
 

@@ -8,6 +8,19 @@
  * RowWork (apply_values.h) is one change while it is merged into its row, and its *target* is the
  * table or leaf partition of that row.
  *
+ * Terms:
+ * - entry: the remote transaction that is being applied.  Its *origin* is the replica id, or name,
+ *   of the node that wrote it.
+ * - row state: the metadata that says which writes a row contains.  A write is identified by a
+ *   *dot*: a replica id and a timestamp.
+ * - input: a version of the row that goes into the merge.  The last input is the change itself.
+ * - tombstone: what is kept of a deleted row, so that a late write does not bring it back.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - loss: a value or row that a conflict has probably taken from a user.  It stays on record until
+ *   somebody acknowledges it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -52,7 +65,8 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 
 	/*
 	 * The origin is that of the entry being applied.  But a row that only moves into the quarantine
-	 * (as_it_is), or comes with a resync, has no entry, so we take the writer from its state.
+	 * (as_it_is), or comes with a resync, has no entry, so we take the writer from its state: the
+	 * last writer of its unique columns in the first case, and of any column in the second.
 	 */
 	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica :
 		w->ap->resyncing ? cvg_rowstate_last_dot(w->change->state).replica : w->ap->header.origin;

@@ -20,6 +20,9 @@
  * - store, target: a replicated table that apply has open (CvgStore), and the plain table or leaf
  *   partition in it that takes a row (CvgTarget).
  * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
+ * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
+ * - joining: we apply rows that are copied from a peer's snapshot, and not entries.
+ * - receiver: the background worker that fetches and applies the changes of one peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -193,6 +196,8 @@ cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site)
 	if (desc == NULL)
 		return;
 	strlcpy(site->table, cvg_descriptor_table_name(desc), sizeof(site->table));
+
+	/* could the change be stored for a retry?  Not if it is DDL, or asking the peer has failed */
 	site->movable = !ap->fetching && !cvg_descriptor_is_commands(desc);
 	site->merging = ap->merging;
 	if (change != NULL)
@@ -269,6 +274,7 @@ cvg_owner_leave(CvgApply *ap)
 
 /*
  * Switch to our own role and settings until cvg_owner_resume(), without firing the queued triggers.
+ * cvg_codec_enter() sets the fixed search_path, DateStyle and so on that we work under.
  */
 void
 cvg_owner_pause(CvgApply *ap)

@@ -12,7 +12,13 @@
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - map: how the columns of a descriptor correspond to those of our table (CvgMap).
  * - batch: consecutive inserts that are written together (apply_bulk.c).
- * - twin_entry: the change belongs to a DDL transaction that this node has also run by itself.
+ * - twin_entry: the change belongs to a DDL transaction that this node has also run by itself, as
+ *   when the same migration was deployed to two disconnected nodes.
+ * - loss: a value that a user has probably lost.  It stays on record in converge.losses until
+ *   somebody acknowledges it.
+ * - joining: we apply rows of a peer's snapshot, for a new node or a resync, and not entries.
+ * - owner: changes are applied as the table's owner, with AFTER triggers queued until
+ *   cvg_owner_leave().
  *
  *-------------------------------------------------------------------------
  */
@@ -81,7 +87,8 @@ notice_repeated_insert(CvgApply *ap, CvgMap *map)
 
 /*
  * Apply ap->change, which was decoded from "bytes".  On return the change may still wait in a
- * batch, and its triggers may still be queued.
+ * batch, and its triggers may still be queued.  That is not so if changes are applied "singly", in
+ * order to tell which of them fails, or because each has a subtransaction (ap->isolated).
  */
 void
 cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
@@ -101,6 +108,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	ap->at_change = singly;
 	if (ap->repeated_inserts != NULL && !OidIsValid((*map)->gone))
 		notice_repeated_insert(ap, *map);
+
+	/* a new node only stores the commands that it copies; otherwise they are run */
 	if (OidIsValid((*map)->gone))
 		pass_over_change(ap, *map);
 	else if ((*map)->translation != NULL)

@@ -3,14 +3,14 @@
  * apply_entry.c
  *	  Applying other nodes' entries: the local transaction, and each entry in it.
  *
- * This file implements most of apply.h, which shows the order of the calls.  The receiver
- * (replication/receive/intake.c) calls it for entries.  Joins and resyncs (group/copy) call it for
- * the rows of a peer's snapshot.
+ * This file implements most of apply.h, which shows the order of the calls.  The receiver, the
+ * worker that fetches a peer's changes (replication/receive/intake.c), calls it for entries.  Joins
+ * and resyncs (group/copy) call it for the rows of a peer's snapshot.
  *
  * Atomicity.  All changes of an entry, its row in our log and the progress of its origin are in one
  * local transaction, which holds one or more entries.  An error leaves nothing behind.  After a
  * crash whole transactions are repeated, and what was applied already is recognized by the progress
- * or, for single changes, by the rows' own clocks.
+ * or, for single changes, by the vector clock that each row has.
  *
  * Concurrency.  See apply_progress.c for origins, and apply_row.c for rows.  The transaction is
  * READ COMMITTED whatever the database's default is.
@@ -21,14 +21,20 @@
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
  * - seal: the checksum in the last four bytes of an entry or a part.
  * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
- *   be removed.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
+ *   records of deleted rows, can be removed.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - progress: for each origin, the last entry that is applied here.
  * - admit: to accept an entry because it is the next of its origin, and all that it depends on is
  *   here.
  * - foresee: to read an entry's notes about DDL before any of its changes is applied, since they
- *   decide how its commands are run.
+ *   decide how its commands are run.  *Commands* (DDL statements) and *notes* travel as rows of
+ *   converge.commands and converge.notes.
+ * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
+ *   restored, promoted or copied.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.  A quarantined *change* has failed with an error, and is stored for a retry.
  *
  *-------------------------------------------------------------------------
  */
@@ -157,6 +163,8 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	if (ap->known)
 		return;
 	ap->unread = cvg_reader_rest(*reader);
+
+	/* measure waits for the disk, which turn prefetching on */
 	cvg_read_sample_begin(&sample, 1);
 	if (cvg_change_may_be_quarantined(ap))
 		cvg_apply_or_quarantine(ap, bytes);
@@ -249,7 +257,8 @@ has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 
 /*
  * Is this an entry that we wrote under a former replica id, and have since moved to a later one?
- * Then its changes are here already.
+ * Then its changes are here already.  A restored or promoted node moves the entries that no peer is
+ * known to have, since its log may have gaps before them (core/log/incarnation.h).
  */
 static bool
 is_own_moved_entry(CvgDb *db, const CvgEntryHeader *header)
@@ -267,7 +276,7 @@ is_own_moved_entry(CvgDb *db, const CvgEntryHeader *header)
 /*
  * Prepare to apply an admitted entry, and adopt any new merge strategies in its descriptors.
  * Returns CVG_ADMIT, or CVG_BUSY if it has such strategies and is not the first entry of the
- * transaction.
+ * transaction: adopting them needs all tables closed.
  */
 static CvgVerdict
 begin_entry(CvgApply *ap)
@@ -487,7 +496,12 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
-	/* an empty message announces rows that are visible on the peer: see group/copy/snapshot.c */
+
+	/*
+	 * An empty message announces that the rows of the next one are in the peer's table, and not in
+	 * its quarantine.  They must get into ours too, so for them we waive the constraints that are
+	 * NOT VALID or run users' code.
+	 */
 	cvg_suspend_in_transaction(CVG_UNPROVEN_CONSTRAINTS, inserts.len == 0);
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
@@ -530,6 +544,8 @@ cvg_apply_resyncing(CvgRepeatedInserts *repeated)
 
 	ap->resyncing = true;
 	ap->repeated_inserts = repeated;
+
+	/* with converge.mark_origins, let logical decoding attribute the rows to the peer */
 	cvg_progress_mark(ap, cvg_slice_cstring(ap->peer));
 }
 

@@ -7,7 +7,9 @@
  * column has a strategy, or it only tells when the row was last seen.  For the others we record a
  * loss (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
  * states say exactly which writes were concurrent.  Whether a value matters is a guess, from the
- * *role* that its column seems to have (storage/table/column_roles.h).
+ * *role* that its column seems to have (storage/table/column_roles.h): BOOKKEEPING, such as
+ * updated_at; a REFERENCE to another row; a NEXT_NUMBER to give out; a TALLY, which counts things;
+ * or an AMOUNT, such as a balance.
  *
  * apply_conflict.c calls cvg_losses_of_conflict() for each conflict.  Some losses show only in two
  * changes of one transaction together.  So changes leave *traces*, and apply_row.c calls
@@ -26,12 +28,17 @@
  * Terms:
  * - entry: one transaction in the change log.  A *change* is its write to one row.
  * - row state: the metadata that says which writes a row contains.
- * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
- *   insert.
+ * - dot: a replica id (the writing node's name) and a timestamp, which identify one write.  A row's
+ *   *birth* is the dot of its insert.
  * - unit: columns that win or lose a conflict together; usually a single column.
  * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
  * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
  *   table.
+ * - tombstone: the state and last values of a deleted row.
+ * - join, resync: copying a peer's rows, to a new node or to one that is too far behind for the
+ *   logs.
+ * - RowWork: one change while it is merged into its row.  w->state is the merged row state, and
+ *   w->at says where the row was found and what the change does.
  *
  *-------------------------------------------------------------------------
  */
@@ -510,10 +517,13 @@ judge_column(const ConflictContext *j, int column, bool inserted)
 	if (!is_watched(j, column) || !concurrent)
 		return false;
 	differ = !DatumGetBool(DirectFunctionCall2(jsonb_eq, here.json, there.json));
+
+	/* different values are no loss if they merely tell the time of their writes */
 	if (differ ? cvg_values_follow_clock(type, here.written, there.written) :
 		!same_number_is_loss(role, here.written.value, inserted))
 		return false;
 
+	/* loss.strategy is the strategy that would have avoided the loss */
 	loss.kind = differ ? CVG_LOSS_OVERWRITTEN :
 		role == CVG_ROLE_NEXT_NUMBER ? CVG_LOSS_NUMBER_REUSED : CVG_LOSS_MISCOUNTED;
 	loss.strategy = role == CVG_ROLE_NEXT_NUMBER ? "max" :
@@ -649,6 +659,8 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	if (w->as_it_is || w->unreadable != NULL || !cvg_losses_exist() ||
 		strcmp(get_namespace_name(RelationGetNamespace(j.relation)), CVG_SCHEMA) == 0)
 		return;
+
+	/* the row was quarantined because another row is in its way, and not for a CHECK */
 	if (conflict->decision == CVG_CD_SET_ASIDE && !w->violation.check)
 		trace_taken_numbers(&j);
 	if (w->at.place == CVG_ROW_ABSENT || (j.here.state.len > 0 && w->order != CVG_CONCURRENT))

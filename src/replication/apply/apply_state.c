@@ -30,8 +30,9 @@ cvg_apply_state(void)
 }
 
 /*
- * Set how the following entries of this transaction treat changes that fail.  "sqlerrcode" is the
- * error that replication was stuck on, which CVG_APPLY_QUARANTINE treats as permanent.
+ * Set how the following entries of this transaction treat changes that fail: raise the error, or
+ * *quarantine* the change, which stores it for a later retry.  "sqlerrcode" is the error that
+ * replication was stuck on, which CVG_APPLY_QUARANTINE treats as permanent.
  */
 void
 cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
@@ -41,7 +42,8 @@ cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
 }
 
 /*
- * Fill *site with the change that the current error is about.  Call in PG_CATCH, before the abort.
+ * Fill *site with the change (the write to one row) that the current error is about.  Call in
+ * PG_CATCH, before the abort.
  */
 void
 cvg_apply_error_site(CvgErrorSite *site)
@@ -89,12 +91,16 @@ give_way(void)
 /*
  * Set up this process for applying, after it has connected to the database.  fetch() gets a whole
  * row from the peer, and given_up() asks it about a table that is unknown here; both get "arg", and
- * are NULL if there is no connection.  "peer" points to the peer's replica id.
+ * are NULL if there is no connection.  "peer" points to the peer's replica id, the name that marks
+ * its writes.
  */
 void
 cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
 {
-	/* the values that cvg_codec_enter() needs, so that it has nothing to change for each row */
+	/*
+	 * Values are converted to and from text under these settings on all nodes.  Setting them once
+	 * saves cvg_codec_enter() from changing them for each row.
+	 */
 	static const char *const settings[][2] = {
 		{"search_path", "pg_catalog, pg_temp"},
 		{"datestyle", "ISO"},

@@ -21,7 +21,7 @@
 
 /*
  * Has this transaction mapped the descriptor to a local table, and so compared its strategies
- * already?
+ * already?  Only *strict* maps count, which are those for applying changes.
  */
 static bool
 is_mapped(CvgApply *ap, const CvgDescriptor *desc)
@@ -36,7 +36,8 @@ is_mapped(CvgApply *ap, const CvgDescriptor *desc)
 
 /*
  * Return how to match a descriptor's columns with ours.  If the entry has commands, a column of the
- * same name is not enough, since they may have yet to alter or replace it.
+ * same name is not enough, and ours must have, or have had, the same definition: the commands may
+ * have yet to alter or replace it.
  */
 static CvgWhichColumns
 which_columns(CvgApply *ap)

@@ -12,8 +12,9 @@
  *   values are too large (CVG_APPLY_QUARANTINE_LIMIT).
  * - The table has quarantined changes.  A change joins them if it fails with the same SQLSTATE as
  *   one of them, so one call deals with one cause, however many entries it affects.  Any other
- *   error stops the link as usual.
- * - A DDL migration has to get past changes whose rows are locked (CVG_APPLY_POSTPONE).
+ *   error stops replication as usual.
+ * - A DDL migration has to get past changes whose rows are locked (CVG_APPLY_POSTPONE).  The
+ *   sessions that have those rows wait for the migration, so waiting for them would be a deadlock.
  *
  * The rows of a resync are treated like the changes of one entry.
  *
@@ -24,9 +25,14 @@
  * - entry: one transaction in the change log.  A *change* is its write to one row.
  * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
- *   be removed.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
+ *   records of deleted rows, can be removed.  A retry uses the clock of the first attempt.
  * - manager: the background worker that does the housekeeping for this database.
+ * - origin: the replica id, or name, of the node that wrote an entry.
+ * - horizon: the timestamp up to which we have all writes of an origin.  The one that we report
+ *   stays below a quarantined change, so that no node removes a tombstone that the change needs.
+ * - joining: we apply rows of a peer's snapshot, for a new node (a *join*) or a resync.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
  *
  *-------------------------------------------------------------------------
  */
@@ -104,6 +110,8 @@ cvg_change_may_be_quarantined(CvgApply *ap)
 	if ((!ordered && !ap->any_quarantined) || (ap->joining && ap->resync_entry == NULL) ||
 		cvg_descriptor_is_commands(desc))
 		return false;
+
+	/* if the mode asks for it, we only need our table, which ALTER EXTENSION UPDATE creates */
 	return ordered ? cvg_change_quarantine_exists() : table_has_quarantined(ap, desc);
 }
 
@@ -143,6 +151,8 @@ attempt_change(CvgApply *ap, CvgSlice bytes)
 	Assert(!ap->isolated);
 	ap->xact_mcxt = CurrentMemoryContext;
 	ap->isolated = true;
+
+	/* a value that its column cannot have is to quarantine the row, and not to fail the change */
 	cvg_invalid_allowed = true;
 	error = cvg_attempt(apply_and_close, &attempt);
 	cvg_invalid_allowed = invalid_allowed;
@@ -180,13 +190,15 @@ end_attempt(CvgApply *ap)
 static bool
 is_transient(int sqlerrcode)
 {
+	/* cvg_invalid_is_not(): no value in a row can have caused the error */
 	return cvg_invalid_is_not(sqlerrcode) &&
 		sqlerrcode != ERRCODE_DATA_CORRUPTED && sqlerrcode != ERRCODE_INDEX_CORRUPTED;
 }
 
 /*
  * Has a migration stopped all writers of the table of ap->change?  It then has to see all changes
- * of that table, so none may be postponed.
+ * of that table, so none may be postponed.  CVG_HOLD_QUIET is the stage at which the last writers
+ * have ended.
  */
 static bool
 table_is_held(const CvgApply *ap)

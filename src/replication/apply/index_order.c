@@ -4,10 +4,10 @@
  *	  Checking that a table's indexes still find its rows.
  *
  * The operating system's library decides how text is sorted, and an upgrade may change that.  A row
- * that its index no longer finds would look missing to apply, and be inserted a second time.  The
- * collation version that the server records may not change, so each applying process checks for
- * itself, before its first change to a table (apply_map.c): it reads the rows of some blocks and
- * looks them up.
+ * that its index no longer finds would look missing when we apply another node's change to it, and
+ * be inserted a second time.  The collation version that the server records may not change, so each
+ * applying process checks for itself, before its first change to a table (apply_map.c): it reads
+ * the rows of some blocks and looks them up.
  *
  *-------------------------------------------------------------------------
  */

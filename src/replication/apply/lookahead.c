@@ -7,8 +7,8 @@
  * in the peer's answer.  They are read to request pages from the disk (prefetch.c) and rows from
  * the peer (replication/receive/fetching.c) before apply has to wait for them.
  *
- * This is a forecast: an entry may have to wait, or another receiver may apply it first.  What
- * cannot be decoded is skipped, and apply reports it when it gets there.
+ * This is a forecast: an entry may have to wait, or the worker for another peer may get it too and
+ * apply it first.  What cannot be decoded is skipped, and apply reports it when it gets there.
  *
  *-------------------------------------------------------------------------
  */
@@ -108,6 +108,8 @@ enter_unit(CvgLookahead *ahead, const CvgUnit *unit)
 	CvgBody		body;
 
 	ahead->unread = cvg_slice(NULL, 0);
+
+	/* CVG_UNIT_NEW: not applied yet.  Decoding also verifies the checksum. */
 	if (unit->is_descriptor || unit->state != CVG_UNIT_NEW ||
 		cvg_sealed_body_decode(&unit->header, unit->bytes, &body, NULL) != CVG_OK)
 		return;

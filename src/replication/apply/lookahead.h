@@ -4,7 +4,9 @@
  *	  Reading the changes that have been received and are to be applied next.
  *
  * An *entry* is a remote transaction, and a *change* its write to one row.  A peer's answer is a
- * list of *units* (CvgUnit), each an entry or a table descriptor.
+ * list of *units* (CvgUnit), each an entry or a *descriptor*, the definition of a table that
+ * changes refer to.  A large entry comes in *parts*.  To *apply* an entry is to write its changes
+ * to our tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +36,8 @@ extern uint64 cvg_lookahead_entry_number(void);
 extern uint64 cvg_lookahead_change_number(void);
 
 /*
- * Return the header of the entry that is being applied, or NULL for the rows of a join or resync.
+ * Return the header of the entry that is being applied, or NULL while we copy a peer's rows, as a
+ * new node or to catch up.
  */
 extern const CvgEntryHeader *cvg_lookahead_current(void);
 

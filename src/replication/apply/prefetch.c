@@ -3,11 +3,11 @@
  * prefetch.c
  *	  Reading pages ahead of apply while it waits for the disk.
  *
- * The sessions of a peer read pages in parallel, but a single process here applies what they wrote.
- * If it reads one page at a time from a disk that takes a millisecond, it falls behind for good.
- * So apply_entry.c has the pages for a *batch* of changes requested together, before the first of
- * them is applied (prefetch_pages.c).  That is only a hint to the operating system, and does not
- * change what apply does.
+ * The sessions of a peer read pages in parallel, but a single process here *applies* what they
+ * wrote, one *change* (a write to one row) after the other.  If it reads one page at a time from a
+ * disk that takes a millisecond, it falls behind for good.  So apply_entry.c has the pages for a
+ * *batch* of changes requested together, before the first of them is applied (prefetch_pages.c).
+ * That is only a hint to the operating system, and does not change what apply does.
  *
  * Looking up each row twice is wasted where pages come from the kernel's cache, so we prefetch only
  * while reads really wait.  To find out, we measure *samples* of the changes that read pages.  Time
@@ -142,7 +142,7 @@ cvg_prefetch_is_due(void)
 		return false;
 	p->stretch--;
 
-	/* a batch ends early if some of its transactions were not applied */
+	/* a batch ends early if some of its transactions were skipped, so that apply is past it */
 	return --p->covered <= 0 || cvg_lookahead_entry_number() > p->last_entry;
 }
 

@@ -3,10 +3,11 @@
  * prefetch_open.c
  *	  Opening tables and decoding values for prefetching, without waits, errors or user code.
  *
- * Prefetching (prefetch.c) looks at changes that are not due yet, while the process may be working
- * as the owner of another table.  So it cannot use what apply uses: input functions raise errors
- * and run the checks of domains, and tuple routing waits for locks and evaluates expressions.  The
- * functions here cover built-in types and operator classes, and give up on everything else.
+ * Prefetching (prefetch.c) looks at other nodes' changes before it is their turn to be *applied*,
+ * or written to our tables.  The process may then be working as the owner of another table.  So
+ * prefetching cannot use what apply uses: input functions raise errors and run the checks of
+ * domains, and tuple routing waits for locks and evaluates expressions.  The functions here cover
+ * built-in types and operator classes, and give up on everything else.
  *
  *-------------------------------------------------------------------------
  */
@@ -73,8 +74,8 @@ open_relation(Oid relid, bool *is_new)
 
 /*
  * Return our cached description of a replicated table, or NULL; we do not build one.  The tables
- * that apply has open are searched too.  One of them may have left the cache, as after ANALYZE, and
- * does not return there before the next transaction.
+ * that apply has open (*stores*) and their partitions (*targets*) are searched too.  One of them
+ * may have left the cache, as after ANALYZE, and does not return there before the next transaction.
  */
 static CvgRel *
 find_info(Oid relid)
@@ -270,6 +271,7 @@ cvg_prefetch_decode(const CvgCodec *codec, CvgValue value, Datum *result)
 {
 	CvgSlice	bytes = value.bytes;
 
+	/* BINARY is the type's send format; the text form would need its input function */
 	if (value.kind != CVG_VALUE_BINARY || bytes.len > BLCKSZ)
 		return false;
 	if (codec->typtype == TYPTYPE_ENUM)
@@ -389,6 +391,8 @@ cvg_prefetch_route(CvgPrefetchRel *root, const Datum *key)
 			return NULL;
 		table = cvg_prefetch_open_table(find_partition(table->rel, values));
 	}
+
+	/* the partition must have the root's definition, since callers use the root's column numbers */
 	if (table == NULL || table->info == NULL || table->info->desc->hash != root->info->desc->hash)
 		return NULL;
 	return table->rel->rd_tableam == GetHeapamTableAmRoutine() ? table : NULL;

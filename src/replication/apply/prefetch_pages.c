@@ -5,11 +5,11 @@
  *
  * A change is another node's write to one row.  To apply it we need a chain of pages, each of which
  * names the next: the levels of the key index, the heap page, and then the levels of every index
- * that gets a new entry.  If the row's replication state is kept outside the table, that has chains
- * of its own.  A *search* follows its chain as far as the pages are in shared buffers, requests the
- * first page that is not, and joins a queue.  It continues when all other searches have had their
- * turn.  So a batch waits once for each link of the longest chain, and not once for each page.  The
- * last page of a chain is only requested.
+ * that gets a new entry.  If the row's *state*, the metadata that says which writes it contains, is
+ * kept outside the table, that has chains of its own.  A *search* follows its chain as far as the
+ * pages are in shared buffers, requests the first page that is not, and joins a queue.  It
+ * continues when all other searches have had their turn.  So a batch waits once for each link of
+ * the longest chain, and not once for each page.  The last page of a chain is only requested.
  *
  * Concurrency.  Only one page is locked at a time, and its links may be outdated when they are
  * followed.  A page that was split or deleted meanwhile ends the search, or leads to a page that
@@ -486,9 +486,9 @@ search_own_table(Oid relid, Oid indexid, const Datum *values, int n, bool or_nex
 }
 
 /*
- * Start the searches for a row's state outside its table.  That is either in converge.states, or
- * packed with others in one of the layers of converge.state_packs, which are indexed by ranges of
- * key hashes.
+ * Start the searches for a row's state outside its table.  That either has a row of converge.states
+ * to itself (a *single*), or shares a row of converge.state_packs (a *pack*) with up to 255 others.
+ * The packs of one *layer* have disjoint ranges of key hashes, and are indexed by where those end.
  */
 static void
 search_state(CvgRel *rel, int64 keyhash)
@@ -521,6 +521,8 @@ search_row(CvgPrefetchRel *table, const CvgKey *key, int64 keyhash, NewRow *row)
 	request_hinted(table, CVG_HINTED_ROW, table->relid, keyhash);
 	search = new_search(index, key->values, NULL, index->key->keysz);
 	search->table = table;
+
+	/* if the key has the only index, an update needs no further pages */
 	search->row = list_length(cvg_prefetch_indexes(table)) > 1 ? row : NULL;
 	descend(search);
 }
@@ -553,6 +555,8 @@ cvg_prefetch_batch_add(const CvgDescriptor *desc, const CvgChange *change)
 	if (change->op != CVG_OP_INSERT)
 		search_row(table, &key, keyhash,
 				   change->op == CVG_OP_UPDATE ? decode_row(source, table, change) : NULL);
+
+	/* the table has no column for its row states */
 	if (table->info->state_attnum == 0)
 		search_state(table->info, keyhash);
 }

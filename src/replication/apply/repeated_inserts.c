@@ -16,7 +16,10 @@
 #include "replication/apply/repeated_inserts.h"
 #include "storage/log/xactlog.h"
 
-/* The rows of a table that one replica id has inserted between two timestamps, both included. */
+/*
+ * The rows of a table that one node, named by its replica id, has inserted between two timestamps,
+ * both included.
+ */
 typedef struct InsertRange
 {
 	Oid			relid;
@@ -30,6 +33,7 @@ cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *in
 {
 	foreach_ptr(CvgInsertedRows, rows, inserted)
 	{
+		/* the table may have been renamed since; the number tells tables of one name apart */
 		Oid			relid = cvg_history_oid(cvg_slice_cstring(rows->schema),
 											cvg_numbered_name(cvg_slice_cstring(rows->table),
 															  rows->number));
@@ -51,6 +55,8 @@ cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice s
 
 		if (range->relid != relid)
 			continue;
+
+		/* the replica id and timestamp of the row's insert */
 		birth = cvg_rowstate_birth(state);
 		if (cvg_slice_eq(birth.replica, range->origin) && birth.stamp >= range->first &&
 			birth.stamp <= range->last)

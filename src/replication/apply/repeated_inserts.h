@@ -27,13 +27,13 @@ typedef struct CvgRepeatedInserts
 
 /*
  * Add the inserts of a migration that the replica id "origin" has run.  "inserted" is the list of
- * CvgInsertedRows from its record.  Call after its commands have run, so that its tables exist.
+ * CvgInsertedRows from its record.  Call after its DDL commands have run, so that its tables exist.
  */
 extern void cvg_repeated_inserts_add(CvgRepeatedInserts *repeated, CvgSlice origin, List *inserted);
 
 /*
- * Did one of the added migrations insert this row into the table?  The row's state says which
- * replica id has inserted it, and when.
+ * Did one of the added migrations insert this row into the table?  The row's state, its replication
+ * metadata, says which replica id has inserted it, and when.
  */
 extern bool cvg_is_repeated_insert(const CvgRepeatedInserts *repeated, Oid relid, CvgSlice state);
 

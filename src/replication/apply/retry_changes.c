@@ -65,6 +65,8 @@ retry_some(void)
 	(void) set_config_option("lock_timeout", RETRY_LOCK_TIMEOUT, PGC_SUSET, PGC_S_SESSION,
 							 GUC_ACTION_LOCAL, true, 0, false);
 	mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge retry", ALLOCSET_DEFAULT_SIZES);
+
+	/* our table is missing until ALTER EXTENSION UPDATE */
 	more = cvg_change_quarantine_exists();
 	while (more && cvg_boot_clock() < enough)
 	{
@@ -75,7 +77,7 @@ retry_some(void)
 		MemoryContextReset(mcxt);
 		MemoryContextSwitchTo(mcxt);
 		PushActiveSnapshot(GetTransactionSnapshot());
-		nest = cvg_codec_enter();	/* the settings of a receiver */
+		nest = cvg_codec_enter();	/* DateStyle and so on, as at the first attempt */
 		more = cvg_change_quarantine_next(pass.last_id, &change);
 		if (more)
 		{
@@ -97,7 +99,10 @@ end_pass(CvgDb *db)
 	MemoryContext caller = CurrentMemoryContext;
 	int64		now = cvg_boot_clock();
 
-	/* changes that are gone no longer hold back the removal of tombstones */
+	/*
+	 * A quarantined change keeps all nodes from removing the tombstones (records of deleted rows)
+	 * that it may need.  Lift those limits for the changes that are gone.
+	 */
 	cvg_sql_begin();
 	cvg_change_quarantine_lift_limits(db);
 	cvg_sql_end();
@@ -123,6 +128,8 @@ begin_pass(CvgDb *db)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	requests = *cvg_retry_requests(db);
 	LWLockRelease(&db->lock);
+
+	/* no call of converge.retry_quarantined() is outstanding, so go by the time */
 	if (requests.asked == requests.done)
 	{
 		if (!cvg_change_quarantine_any(db))

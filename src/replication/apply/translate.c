@@ -3,9 +3,9 @@
  * translate.c
  *	  Translating changes from nodes that have run DDL sooner or later than this one.
  *
- * A change refers to the definition that its table had where and when it was written.  If that is
- * not the present one here, apply_map.c makes a CvgTranslation, which looks for the columns in the
- * history of our table (core/schema/columns.h).  Then:
+ * A change, another node's write to one row, refers to the definition that its table had where and
+ * when it was written.  If that is not the present one here, apply_map.c makes a CvgTranslation,
+ * which looks for the columns in the history of our table (core/schema/columns.h).  Then:
  *
  * - A column that was renamed since is followed.
  * - The values of a column that was dropped since are skipped.
@@ -29,8 +29,11 @@
  * - unit: columns that win or lose a conflict together; usually a single column.
  * - image: all values of a row, encoded in a portable form.
  * - history (*past* in names): a record for each name and type that each column has had, and since
- *   when.
+ *   when.  A name that is used again for another column gets the next *number*.
  * - form: the name of a type, together with its members if it is a composite type or an enum.
+ * - CRDT: a data type that merges concurrent values (CVG_COL_MERGED).
+ * - invalid value: one that a column cannot have here.  While cvg_invalid_allowed is set, its row
+ *   is kept outside the table, instead of raising an error.
  *
  *-------------------------------------------------------------------------
  */
@@ -373,8 +376,12 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	bool		known;
 
 	Assert(t->to[i] >= 0 && then != NULL);
+
+	/* nsteps: how often ALTER TABLE has recomputed the column's values here since "then" */
 	if (nsteps == 0 && cvg_type_same(here->type_name, there->type_name))
 		return true;
+
+	/* the same enum or composite type, but with other members */
 	if (nsteps == 0 && cvg_form_is_other(column->codec.base, there->type_name, &known))
 	{
 		t->retype[i] = palloc0(sizeof(Retype));
@@ -549,8 +556,9 @@ unit_has_our_column(const CvgTranslation *t, uint32 unit)
 
 /*
  * Append moves that drop the units of FOREIGN columns.  They are needed only for a row state with
- * *cells*, the values that it keeps for columns with a merge strategy: those must not get into our
- * column of the same name.  A mere record that the column was written does no harm.
+ * *cells*, the values that it keeps for columns with a merge strategy (a rule such as "counter"):
+ * those must not get into our column of the same name.  A mere record that the column was written
+ * does no harm.
  */
 static void
 find_cell_moves(CvgTranslation *t)
@@ -688,6 +696,8 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 	out->op = change->op;
 	out->descriptor = change->descriptor;
 	out->state = cvg_translate_state(t, change->state);
+
+	/* "back" identifies the version that the deltas of CRDT columns build on */
 	out->has_back = change->has_back;
 	out->back = change->back;
 	translate_key(t, change, out);

@@ -5,11 +5,12 @@
  *
  * Examples are UPDATE t SET n = s.n FROM s, and ON CONFLICT DO UPDATE SET n = excluded.n.
  *
- * A CRDT value carries the history of its updates.  When one is assigned to a column, we have to
- * know whether it was derived from the column's own value, as in n = n + 1, or is to replace it
- * (see "Assignment" in core/crdt/crdt.h).  The history usually shows that, but not always: one row
- * can have begun as a copy of the other, some types record too little, and an empty value has no
- * history.
+ * A CRDT is a data type of ours, such as a counter, whose concurrent updates on different nodes are
+ * merged.  To that end a value carries the history of its updates.  When one is assigned to a
+ * column, we have to know whether it was derived from the column's own value, as in n = n + 1, or
+ * is to replace it (see "Assignment" in core/crdt/crdt.h).  The history usually shows that, but not
+ * always: one row can have begun as a copy of the other, some types record too little, and an empty
+ * value has no history.
  *
  * The statement does show it.  So our planner hook wraps an expression that is just a column of
  * another row in a call of converge.copied().  That function marks the value as *plain*: only what
@@ -244,7 +245,10 @@ CVG_FUNCTION(copied)
 Query *
 cvg_copied_values_planner(Query *parse)
 {
-	/* a query may be planned again, but an expression that is wrapped is not wrapped twice */
+	/*
+	 * Nothing is marked while we apply other nodes' changes.  A query may be planned again, but an
+	 * expression that is wrapped is not wrapped twice.
+	 */
 	if (parse->commandType != CMD_UTILITY && !cvg_is_applying() &&
 		(parse->commandType != CMD_SELECT || parse->hasModifyingCTE))
 		examine_query(parse);

@@ -3,12 +3,12 @@
  * copy_from.c
  *	  COPY FROM into a replicated table, in batches.
  *
- * Our BEFORE ROW trigger *stamps* each row: it gives the row its replication state.  Our AFTER ROW
- * trigger *captures* the row for the change log.  With a BEFORE ROW trigger the server copies row
- * by row, and it queues every row for the AFTER ROW trigger, to fetch it again at the end.  That is
- * twice the cost of the load itself.  So for most tables our utility hook runs COPY FROM here.  The
- * server's functions read the input, check and insert, and between them we stamp and capture the
- * rows as the triggers would.
+ * Our BEFORE ROW trigger *stamps* each row: it gives the row its *row state*, the metadata that
+ * says which writes it contains.  Our AFTER ROW trigger *captures* the row for the change log.
+ * With a BEFORE ROW trigger the server copies row by row, and it queues every row for the AFTER ROW
+ * trigger, to fetch it again at the end.  That is twice the cost of the load itself.  So for most
+ * tables our utility hook runs COPY FROM here.  The server's functions read the input, check and
+ * insert, and between them we stamp and capture the rows as the triggers would.
  *
  * We do this for an ordinary table whose only triggers for inserts are ours and the server's own
  * checks (foreign keys, deferrable constraints).  All else is left to the server, with the
@@ -17,8 +17,8 @@
  * has a utility hook that is to be called after ours.
  *
  * Each batch has a command id of its own, since a row whose key turns out to have been deleted
- * before is written once more (capture.c).  No user code runs that could see a part of the load:
- * tables with volatile defaults are left to the server too.
+ * before is written once more, to continue from the deleted row's state (capture.c).  No user code
+ * runs that could see a part of the load: tables with volatile defaults are left to the server too.
  *
  *-------------------------------------------------------------------------
  */
@@ -131,6 +131,8 @@ triggers_are_supported(const TriggerDesc *desc)
 			return false;
 		ours += cvg_trigger_fires(trigger) ? 1 : 0;
 	}
+
+	/* cvg_passes_over(): ours fire, but ignore this process, as under session_replication_role */
 	return ours == 2 && !cvg_passes_over(desc);
 }
 
@@ -250,6 +252,8 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row",
 										   ALLOCSET_DEFAULT_SIZES);
 	AfterTriggerBeginQuery();
+
+	/* if row states are kept outside the table, buffer them, to store many in one row */
 	cvg_states_expect_many();
 	return load;
 }
@@ -436,7 +440,9 @@ cvg_load_utility(CvgUtility *u)
 		return;
 	cvg_states_statement_ends(command);
 
-	/* a dump is being restored into converge.states itself */
+	/*
+	 * a dump is being restored into converge.states itself, so the filter of its keys is outdated
+	 */
 	if (copy->is_from && strcmp(copy->relation->relname, CVG_STATES_TABLE_NAME) == 0)
 		cvg_states_written_by_sql(RangeVarGetRelid(copy->relation, NoLock, true));
 }

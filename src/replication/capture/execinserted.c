@@ -4,11 +4,12 @@
  *	  Capturing the rows of a plain INSERT without triggers.
  *
  * Our AFTER ROW trigger *captures* each row for the change log, and our BEFORE ROW trigger *stamps*
- * it with its replication state.  For an AFTER ROW trigger the server queues an event, fetches the
- * row again, and looks up the trigger's function; around a BEFORE ROW trigger it forms the row
- * twice.  Where ours are the only row triggers, execstamp.c calls cvg_watch_insert() to avoid that.
- * We then *stand in* for a node of the plan: the executor calls our function, which calls the
- * node's own (standins.c).  execwritten.c does so for UPDATE and DELETE.
+ * it with its *state*, the metadata that says which writes the row contains.  For an AFTER ROW
+ * trigger the server queues an event, fetches the row again, and looks up the trigger's function;
+ * around a BEFORE ROW trigger it forms the row twice.  Where ours are the only row triggers,
+ * execstamp.c calls cvg_watch_insert() to avoid that.  We then *stand in* for a node of the plan:
+ * the executor calls our function, which calls the node's own (standins.c).  execwritten.c does so
+ * for UPDATE and DELETE.
  *
  * - Without RETURNING, we stand in for the node that yields the rows.  When it is asked for the
  *   next row and the statement's row count has gone up, the previous row has been inserted, and we
@@ -16,8 +17,8 @@
  * - With RETURNING, we stand in for the ModifyTable node, which returns after each row.  Its caller
  *   may stop after any of them.
  *
- * A table without a key has its states in a column.  Its rows are stamped by the stand-in for the
- * node that yields them.
+ * Where states are kept outside the table, rows usually need no stamp.  But a table without a key
+ * has its states in a column.  Its rows are stamped by the stand-in for the node that yields them.
  *
  * The row is captured from the executor's own slot, which would not show a later version.  So no
  * user code may write to the table between the insert and the capture.
@@ -27,6 +28,13 @@
  * They also remain for tables that have other row triggers (those of foreign keys included),
  * indexes that are kept unique across nodes, CRDT columns, merge strategies, or both a key and the
  * column for states.
+ *
+ * Terms:
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - guards: the table's indexes that are kept unique across nodes.  A write has to reserve its
+ *   values in them beforehand.
  *
  *-------------------------------------------------------------------------
  */
@@ -165,6 +173,10 @@ stand_in(ModifyTableState *mtstate, PlanState *node, ExecProcNodeMtd function, b
 	return watched;
 }
 
+/*
+ * Install stand-ins for our triggers in a started INSERT, as far as the statement and the table
+ * allow.  The caller has checked that ours is the only BEFORE ROW trigger.
+ */
 void
 cvg_watch_insert(ModifyTableState *mtstate, ResultRelInfo *rri, const CvgRel *rel)
 {

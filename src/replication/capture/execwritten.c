@@ -37,7 +37,7 @@
 
 /*
  * The number of tombstones (records of deleted rows) that are written together while the statement
- * runs: enough to be packed, and few enough to stay in the CPU's cache.
+ * runs: enough to be stored many to a row, and few enough to stay in the CPU's cache.
  */
 #define WRITTEN_EARLY	(16 * CVG_PACK_ROWS)
 
@@ -59,6 +59,7 @@ capture_deleted(Relation relation, TupleTableSlot *scanned)
 {
 	TupleTableSlot *slot = scanned;
 
+	/* until we reach the version that this transaction has deleted */
 	while (!cvg_is_replaced_here(slot))
 	{
 		ItemPointerData tid = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data->t_ctid;
@@ -95,8 +96,8 @@ capture_and_go_on(PlanState *node)
 			capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
 
 		/*
-		 * Tombstones usually wait in memory to be sorted.  If they are in order already, write them
-		 * now.  In a subtransaction that would not free their memory.
+		 * Tombstones usually wait in memory to be sorted by the hashes of their keys.  If they are
+		 * in order already, write them now.  In a subtransaction that would not free their memory.
 		 */
 		if (cvg_tombstones_in_order(WRITTEN_EARLY) && !IsSubTransaction())
 			cvg_tombstones_write();
@@ -119,6 +120,10 @@ is_plain(ModifyTableState *mtstate, PlanState *scan)
 		TTS_IS_BUFFERTUPLE(((ScanState *) scan)->ss_ScanTupleSlot);
 }
 
+/*
+ * Install a stand-in for the scan of a started UPDATE or DELETE, and turn our AFTER ROW trigger
+ * off, if the statement is simple enough.  No BEFORE ROW trigger may fire.
+ */
 void
 cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 {
@@ -134,7 +139,10 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
 
-	/* if states are outside the table, merged values may have to be written a second time */
+	/*
+	 * If the rows' replication metadata is outside the table, the capture may write a row a second
+	 * time, for columns that merge concurrent values by their type or by a strategy.
+	 */
 	if (update && rel->state_attnum == 0 && (rel->desc->merges || rel->has_strategies))
 		return;
 

@@ -5,14 +5,15 @@
  *
  * A *guarded* index is a unique index that is kept unique across all nodes.  Before a transaction
  * may use a value in one, it has to *ask* a majority of the nodes for it
- * (group/majority/unique_values.c).  A *place* is the hash that stands for such a value.  stamp.c
- * calls this file before a row is written, and capture.c afterwards, before the row is *captured*
- * for the change log.
+ * (group/majority/unique_values.c).  A *place* is the hash that stands for such a value, and a
+ * *bid* the request for it.  stamp.c calls this file before a row is written, and capture.c
+ * afterwards, before the row is *captured* for the change log.
  *
  * The first row of a statement asks before it is written.  Then none of our rows is in the way of a
  * remote row that has to arrive first, and the index behaves as it would on a single server.  The
- * places of further rows are only *noted*.  We ask for them together, when CVG_MAX_BIDS have
- * gathered or the first of the rows is captured.  So COPY asks once for a batch.
+ * places of further rows are only *noted*.  We ask for them together, when CVG_MAX_BIDS, the most
+ * that one request takes, have gathered or the first of the rows is captured.  So COPY asks once
+ * for a batch.
  *
  * We do not ask for a value that the local index has already, since the server will refuse the row,
  * or ON CONFLICT will find the existing one.  But that row may have been deleted on another node a
@@ -81,9 +82,13 @@ note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 	holder[0] = '\0';
 	if (state.len == 0)
 		return;					/* the row was written with triggers disabled */
+
+	/* find the last write to the index's columns in the row's state, its replication metadata */
 	rank = cvg_claim_rank(state, units, cvg_units_of(rel, guarded->attrs, units));
 
-	/* the node's name is its replica id up to any "~" */
+	/*
+	 * rank.dot names the writer by its replica id: the node's name, perhaps with "~" and a suffix
+	 */
 	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len),
 			CVG_NAME_LEN);
 	holder[strcspn(holder, "~")] = '\0';
@@ -123,6 +128,7 @@ cvg_guarded_executor_run(CvgExecution *e)
 	const Plan *plan = e->query->plannedstmt->planTree;
 	bool		outer = on_conflict;
 
+	/* cvg_guards_none: no index in the database is guarded */
 	if (likely(cvg_guards_none) || e->query->operation == CMD_SELECT)
 	{
 		cvg_executor_go_on(e);
@@ -222,7 +228,7 @@ attrs_changed(const CvgGuarded *guarded, TupleTableSlot *oldslot, TupleTableSlot
 /*
  * Does a write need a place in this guarded index?  If so, set *place.  oldslot is NULL for an
  * insert.  Sets *kept if the old version had the same value; a place is then needed only if the
- * row's key changes.
+ * row's key changes, which is normally the primary key and identifies the row on all nodes.
  */
 static bool
 takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
@@ -301,7 +307,8 @@ value_is_in_use(Relation relation, const CvgGuards *guards, const CvgGuarded *gu
 }
 
 /*
- * Does a quarantined row of the table have this place in the guarded index?  Reads all such rows.
+ * Does a quarantined row of the table have this place in the guarded index?  Reads all such rows,
+ * as a JSON array.
  */
 static bool
 is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, uint64 place)
@@ -381,6 +388,10 @@ note_holders(Relation relation, const CvgGuards *guards, TupleTableSlot *slot)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Before a row is written, note the places that it needs, and ask for them if it is the first such
+ * row of the command.  oldslot is NULL for an insert.
+ */
 void
 cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
@@ -407,11 +418,16 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 	{
 		asked_in = now;
 		ask_for_noted();
-		note_holders(relation, guards, newslot);	/* also without competing requests: a row may
-													 * have arrived before the answer */
+
+		/* another node's row with the value may have arrived while we waited for the answer */
+		note_holders(relation, guards, newslot);
 	}
 }
 
+/*
+ * After a row is written, ask for those of its places that we do not hold yet.  ERROR if that
+ * fails, or if a quarantined row has one of them.
+ */
 void
 cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {

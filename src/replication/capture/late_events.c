@@ -19,7 +19,7 @@
  * tombstone, and is in the log already.  So we log one delete that covers both rows.  The new row,
  * its *successor*, is then logged as inserted once more, if it is still there.
  *
- * The exported functions are described in capture_int.h.
+ * capture_int.h has more on the exported functions.
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
@@ -30,6 +30,8 @@
  *   one.
  * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
  *   and timestamp of their insert.
+ * - entomb, bury: to store the tombstone of a row; to do that and log its delete.
+ * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,12 +62,17 @@ version_is_current(HeapTupleHeader header)
 		!TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetUpdateXid(header));
 }
 
+/* Has this transaction updated or deleted this version of a row? */
 bool
 cvg_is_replaced_here(TupleTableSlot *slot)
 {
 	return !version_is_current(header_of(slot));
 }
 
+/*
+ * Advance *slot to the last version of its row that has the same key, following this transaction's
+ * updates.  Returns false if that version was deleted or got another key.
+ */
 bool
 cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 {
@@ -110,6 +117,10 @@ find_own_tombstone(CvgRel *rel, const CvgKey *key, TupleTableSlot *slot, CvgShel
 	return cvg_slice_eq(cvg_buf_slice(&image), grave->image);
 }
 
+/*
+ * Capture a write to a row that this transaction has deleted since: add it to the tombstone's
+ * state, and log it.  oldslot is NULL for an insert, and "last" is the row's last version.
+ */
 void
 cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 				  TupleTableSlot *last)
@@ -145,6 +156,7 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 static TransactionId inserting_xid = InvalidTransactionId;
 static CommandId inserting_command;
 
+/* Note the command that has inserted this row.  Called for each insert that is captured. */
 void
 cvg_note_inserted(TupleTableSlot *slot)
 {
@@ -204,6 +216,10 @@ merge_crdt_columns(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *
 	return cvg_with_values(w->relation, later, &replaced);
 }
 
+/*
+ * Log one delete for the deleted row in "slot" and its successor; "state" covers both.  Returns the
+ * successor if it still exists, or NULL.
+ */
 TupleTableSlot *
 cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor,
 			  const CvgKey *key, CvgSlice state)
@@ -213,6 +229,10 @@ cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successo
 	return cvg_is_replaced_here(successor) ? NULL : successor;
 }
 
+/*
+ * Capture a delete in a table that has its states in a column.  Returns a successor whose insert
+ * has to be captured once more, or NULL.
+ */
 TupleTableSlot *
 cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot)
 {

@@ -7,7 +7,7 @@
  * *entry*.  There is no state to put into the row before it is written, so all is done afterwards,
  * called from capture.c: we then have the row locked, and with it its entry.  Only CRDT columns get
  * their values beforehand.  An insert looks for a tombstone once its key is in the index, as
- * tombstone.c requires.
+ * tombstone.c requires: by then a concurrent delete of that key has committed.
  *
  * Order of events.  AFTER ROW triggers fire when all rows of a statement are written, and a user's
  * trigger may write to a row before ours has fired for it.  So the *events* of a row do not reach
@@ -25,10 +25,10 @@
  * replicated.  But if this transaction has written it, its insert was not captured yet or never
  * will be, and we treat it as new.
  *
- * The exported functions are described in capture_int.h.
+ * capture_int.h has more on the exported functions.
  *
  * Terms:
- * - capture: adding a local write to the transaction's entry in the change log.
+ * - capture: recording a local write in the change log, from which other nodes get it.
  * - row state: the metadata that says which writes a row contains.
  * - image: all values of a row, encoded in a portable form.
  * - tombstone (*grave* in names): the state and last values of a deleted row.
@@ -36,6 +36,8 @@
  *   table.
  * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
  *   one.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
  *
  *-------------------------------------------------------------------------
  */
@@ -83,8 +85,9 @@ inherit_crdt_values(const CvgWriter *w, CvgSlice image, TupleTableSlot **slot)
 }
 
 /*
- * Clear the flag that says how a value was made in the CRDT columns of a row that our triggers have
- * not seen before.  May write the row again.
+ * Clear the flags in the CRDT values of a row that our triggers have not seen before.  The flags
+ * say that a value stems from a literal.  That matters only when it is assigned, and stored values
+ * must not have them.  May write the row again.
  */
 static void
 normalize_crdt_values(const CvgWriter *w, TupleTableSlot **slot)
@@ -128,6 +131,7 @@ try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
 	CvgSlice	none = {NULL, 0};
 	CvgSlice	state;
 
+	/* a transaction that has written many states buffers them, and then a search costs little */
 	if (w->rel->has_strategies || !cvg_states_few())
 		return none;
 	state = cvg_write_insert(w, none, none, slot, NULL);
@@ -139,7 +143,8 @@ try_first_state(const CvgWriter *w, const CvgKey *key, TupleTableSlot *slot)
  * again.
  *
  * The state builds on whatever is known of the key: a tombstone, which is removed; a quarantined
- * row, which is left for apply to merge; or an entry whose row was deleted without our noticing.
+ * row, which stays, and is merged with this row in the background; or an entry whose row was
+ * deleted without our noticing.
  */
 static CvgSlice
 capture_new_row(const CvgWriter *w, TupleTableSlot **slot)
@@ -221,6 +226,10 @@ capture_late_delete(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key,
 	return cvg_bury_both(w, slot, successor, key, state);
 }
 
+/*
+ * Capture a delete.  Returns a later row of the same key whose insert has to be captured once more,
+ * or NULL.
+ */
 TupleTableSlot *
 cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 {
@@ -243,6 +252,10 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 	return NULL;
 }
 
+/*
+ * Capture an insert (oldslot is NULL) or update, and return the row's new state.  *last is the
+ * row's current version, and is advanced if the row has to be written again.
+ */
 CvgSlice
 cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 					TupleTableSlot **last)
@@ -271,6 +284,10 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 	return state;
 }
 
+/*
+ * Before a row is written, add the values of its CRDT columns to "replaced".  Those of an insert
+ * continue from the tombstone of its key, which is remembered for take_tombstone().
+ */
 void
 cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 				  CvgReplaced *replaced)

@@ -24,6 +24,7 @@
  *   row, or *outside* the table, in converge.states.
  * - command: a replicated DDL statement, sent as a row of the replicated table converge.commands.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
+ * - restamp: to store another state or other values in an existing row (CvgRestamp).
  *
  *-------------------------------------------------------------------------
  */
@@ -87,6 +88,8 @@ give_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		return true;
 	l->any = true;
 	cvg_replaced_init(&replaced, rel);
+
+	/* values of CRDT types may have flags that replicated rows must not have; clear them */
 	cvg_crdt_keep_columns(rel, slot, &replaced);
 	cvg_restamp_row(l->restamp, slot, l->state, &replaced);
 	return true;

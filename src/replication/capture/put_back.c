@@ -18,16 +18,19 @@
  *
  * In a keyless table, any truncated row with the same values will do, and each is offered once.
  *
- * The exported functions are described in capture_int.h.
+ * capture_int.h has more on the exported functions.
  *
  * Terms:
- * - capture: adding a local write to the transaction's entry in the change log.
+ * - capture: adding a local write to the transaction's *entry*, its record in the change log.
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
  *   row, or *outside* the table, in converge.states.
  * - tombstone (*grave* in names): the state and last values of a deleted row.
  * - image: all values of a row, encoded in a portable form.
  * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
+ *   (the writing node's name) and timestamp of their insert.
+ * - CRDT column: a column whose type merges concurrent values.
+ * - final: said of a truncated row that cannot be put back, because the transaction has sent DDL
+ *   since, which other nodes must run without the row.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,6 +49,7 @@ typedef struct Match
 	CvgTruncatedRow row;		/* its state before the TRUNCATE */
 } Match;
 
+/* Does the table have no key? */
 static bool
 is_keyless(const CvgRel *rel)
 {
@@ -71,6 +75,7 @@ hash_of_values(CvgRel *rel, TupleTableSlot *slot)
 	return XXH3_64bits(image.data, image.len);
 }
 
+/* Capture the delete of a row that is being truncated, and remember its former state. */
 void
 cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 {
@@ -81,6 +86,8 @@ cvg_bury_truncated(const CvgWriter *w, TupleTableSlot *slot)
 	/* a row without a state was never replicated */
 	if (old.len == 0)
 		return;
+
+	/* store the tombstone and log the delete; its timestamp identifies the row from now on */
 	stamp = cvg_rowstate_latest(cvg_bury(w, slot, old), cvg_writer_id(w));
 	hash = is_keyless(w->rel) ? hash_of_values(w->rel, slot) : 0;
 	cvg_truncated_add(w->rel->rootid, stamp, old, is_keyless(w->rel) ? &hash : NULL);
@@ -118,6 +125,10 @@ find_keyless_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
 	return false;
 }
 
+/*
+ * Is a row that is about to be inserted equal to a truncated one?  If so, set "replaced", the
+ * values that the caller stores in the row, to give it the former state.
+ */
 bool
 cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 {
@@ -126,6 +137,7 @@ cvg_put_back_offer(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replac
 	int			nestlevel;
 	bool		found;
 
+	/* no offer is needed if nothing is done to the table's rows before they are written */
 	if (!cvg_truncated_has(rel->rootid) || cvg_needs_no_stamp(w->relation, rel))
 		return false;
 	nestlevel = cvg_rel_codec_enter(rel);
@@ -163,6 +175,10 @@ find_inserted_match(const CvgWriter *w, TupleTableSlot *slot, Match *match)
 		cvg_rowstate_born_at(state) == cvg_rowstate_born_at(match->row.state);
 }
 
+/*
+ * If an inserted row is equal to a truncated one, undo that delete and return true.  The insert
+ * must then not be logged.
+ */
 bool
 cvg_put_back(const CvgWriter *w, TupleTableSlot *slot)
 {

@@ -8,15 +8,15 @@
  * converge.replicate() or ATTACH PARTITION later gives it a new one.  All other rows keep theirs.
  *
  * A state in the row's column is set to NULL before the row is written.  Where states are outside
- * the table, the row gets an empty *entry* in converge.states, and the entry of a deleted row is
- * removed.  This is done after the write, when we have the row locked, and depends only on whether
- * the key exists by then.  So the order in which triggers fire for several writes to a row does not
- * matter.
+ * the table, the row gets an empty *entry* in converge.states, since without one it would have the
+ * table's default state.  The entry of a deleted row is removed.  This is done after the write,
+ * when we have the row locked, and depends only on whether the key exists by then.  So the order in
+ * which triggers fire for several writes to a row does not matter.
  *
  * Entries are found by the primary key, unless the arguments of our trigger name the columns of
  * another key.  If that key does not exist, all rows of the table lose their states.
  *
- * cvg_restored_stamp() and cvg_restored_written() are described in capture_int.h.
+ * Our row triggers call cvg_restored_stamp() before a write, and cvg_restored_written() after it.
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
@@ -64,7 +64,8 @@ cvg_key_arguments(Oid relid)
 
 /*
  * Return a CvgRel with which the states of a restored or detached table can be found, or NULL if
- * its key is not known.
+ * its key is not known.  A CvgRel is our cached description of a table.  The key is named by the
+ * trigger that only detached partitions have, or else by our capture trigger.
  */
 CvgRel *
 cvg_restored_rel(Relation relation)
@@ -77,6 +78,7 @@ cvg_restored_rel(Relation relation)
 								cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
 }
 
+/* Return a row that is about to be written with NULL in its state column, if it has one. */
 HeapTuple
 cvg_restored_stamp(Relation relation, HeapTuple tuple)
 {
@@ -108,6 +110,7 @@ remove_state(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 		cvg_state_write(rel, &key, &entry, cvg_slice(NULL, 0));
 }
 
+/* After a row is written, remove its state if that is outside the table. */
 void
 cvg_restored_written(TriggerData *trigdata)
 {
@@ -124,6 +127,8 @@ cvg_restored_written(TriggerData *trigdata)
 		return;
 	}
 	nest = cvg_codec_enter();
+
+	/* key hashes from a dump may be wrong here, where enum labels have other OIDs */
 	cvg_states_hash_again(rel, false);
 	remove_state(relation, rel, trigdata->tg_trigslot);
 	if (TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) &&
@@ -143,6 +148,10 @@ CVG_FUNCTION(written_detached)
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
 		cvg_report_not_trigger("written_detached");
+
+	/*
+	 * ignore writes that stay local because of session_replication_role, as our other triggers do
+	 */
 	if (cvg_acts_as_replica() || cvg_passes_over(NULL))
 		PG_RETURN_POINTER(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ? trigdata->tg_newtuple :
 						  trigdata->tg_trigtuple);

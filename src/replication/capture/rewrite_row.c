@@ -12,7 +12,7 @@
  *
  * A row of a keyless table whose birth was deleted becomes a new row, with a new birth.
  *
- * cvg_take_tombstones() and cvg_write_row_anew() are described in capture_int.h.
+ * capture_int.h has more on cvg_take_tombstones() and cvg_write_row_anew().
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
@@ -20,7 +20,12 @@
  * - unit: columns that win or lose a conflict together; usually a single column.
  * - tombstone (*grave* in names): the state and last values of a deleted row.
  * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
+ *   (the writing node's name) and timestamp of their insert.
+ * - image: all values of a row, encoded in a portable form.
+ * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
+ *   one.
+ * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
+ * - restamp: to store another state or other values in an existing row (CvgRestamp).
  *
  *-------------------------------------------------------------------------
  */
@@ -40,6 +45,7 @@
 #include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
+/* Remove the tombstones of a key, and return the merge of their states and the last image. */
 CvgTakenTombstones
 cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
 {
@@ -67,6 +73,7 @@ write_units(const CvgWriter *w, const char *column, CvgSlice *state, TupleTableS
 {
 	CvgRewriting outer = cvg_rewriting;
 
+	/* this variable makes cvg_write_update() count unchanged units as written */
 	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, w->rel->rootid, column};
 	PG_TRY();
 	{
@@ -115,6 +122,7 @@ write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSli
 	cvg_log_inserted(w, written, state);
 }
 
+/* Write a locked row again with the values that it has, and log it; see write_anew(). */
 void
 cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
 {

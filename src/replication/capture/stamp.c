@@ -13,7 +13,8 @@
  * ascend in the order in which they happen.
  *
  * An INSERT has no row to lock yet.  Its state builds on the tombstone that it finds at this *first
- * look*.  capture.c looks again, once the key is in the index.
+ * look*.  A concurrent delete may write one after that, so capture.c takes a *second look* once the
+ * key is in the index.
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
@@ -22,7 +23,10 @@
  * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
  *   one.
  * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
- *   and timestamp of their insert.
+ *   (the writing node's name) and timestamp of their insert.
+ * - image: all values of a row, encoded in a portable form.
+ * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
+ * - apply: writing the changes of other nodes to our tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,10 +54,13 @@
 static bool
 first_look(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key, CvgShelved *grave)
 {
+	/* so that we can tell later whether anybody has deleted from the table since */
 	cvg_deleters_note_look(w->db, w->rel->rootid);
 	if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 		return false;			/* a keyless row has a new birth, and so no tombstone */
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), key);
+
+	/* a tombstone does not count once all nodes may have removed theirs; look for another then */
 	return cvg_tombstone_first_look(w->rel, key, grave) &&
 		(cvg_tombstone_counts(w, key, grave) || cvg_find_tombstone(w, key, grave));
 }
@@ -113,9 +120,11 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 
 	cvg_replaced_init(replaced, rel);
 
-	/* a change of the key is a delete and an insert */
+	/* all nodes identify a row by its key, so a change of the key is a delete and an insert */
 	if (oldslot != NULL && cvg_key_changed(rel, oldslot, newslot))
 		oldslot = NULL;
+
+	/* state_attnum is 0 if the states are outside the table */
 	if (rel->state_attnum == 0)
 		cvg_outside_stamp(&w, oldslot, newslot, replaced);
 	else
@@ -164,8 +173,9 @@ is_put_back(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 }
 
 /*
- * Stamp a new row version in place, as the trigger does.  newslot must be virtual; its new values
- * are allocated in the current context.  oldslot is NULL for an insert.
+ * Stamp a new row version in place, and reserve its values in indexes that are unique across nodes,
+ * as the trigger does.  newslot must be virtual; its new values are allocated in the current
+ * context.  oldslot is NULL for an insert.
  */
 void
 cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
@@ -182,7 +192,8 @@ cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 
 /*
  * BEFORE ROW trigger function: reserve the row's values in indexes that are unique across nodes,
- * and return the row with its new state.  Does nothing for a delete, or during apply.
+ * and return the row with its new state.  Does nothing for a delete, during apply, or if
+ * session_replication_role keeps the write local (cvg_passes_over()).
  */
 CVG_FUNCTION(stamp)
 {

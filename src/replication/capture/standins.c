@@ -3,10 +3,11 @@
  * standins.c
  *	  Functions that the executor calls in place of its own, to replace a trigger.
  *
- * Row triggers are slow, so execstamp.c, execinserted.c and execwritten.c replace a function
- * pointer of the executor with a *stand-in*.  That does the trigger's work and calls the original
- * function.  The executor passes a stand-in only its own node, so this file keeps a list that maps
- * nodes to the stand-ins' states.  The exported functions are described in capture_int.h.
+ * Our row triggers record each write for replication.  Triggers are slow, so execstamp.c,
+ * execinserted.c and execwritten.c replace a function pointer of the executor with a *stand-in*.
+ * That does the trigger's work and calls the original function.  The executor passes a stand-in
+ * only its own node, so this file keeps a list that maps nodes to the stand-ins' states.
+ * capture_int.h has more on the exported functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,6 +28,10 @@ forget_standin(void *arg)
 	dlist_delete(&((CvgStandIn *) arg)->link);
 }
 
+/*
+ * Allocate and register a zeroed state for an executor node.  It begins with a CvgStandIn, and
+ * lives as long as the query.
+ */
 void *
 cvg_standin_make(EState *estate, const void *node, Size size)
 {
@@ -41,6 +46,7 @@ cvg_standin_make(EState *estate, const void *node, Size size)
 	return standin;
 }
 
+/* Return the state that was registered for a node.  ERROR if there is none. */
 void *
 cvg_standin_find(const void *node)
 {
@@ -61,6 +67,11 @@ cvg_standin_find(const void *node)
 	return NULL;
 }
 
+/*
+ * Is our trigger of this name the only row trigger for this timing and event, and will it do its
+ * work?  Under session_replication_role = replica it may fire and yet ignore the rows
+ * (cvg_passes_over()).
+ */
 bool
 cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event)
 {

@@ -3,10 +3,11 @@
  * truncated_rows.c
  *	  Remembering the rows that this transaction has truncated, in case it inserts them again.
  *
- * put_back.c undoes the delete of such a row.  The row's *tombstone* has its values, but neither
- * the state that the row had before, nor the position of its delete among the transaction's
- * changes.  These are kept here, in the order of the deletes' timestamps.  All is in scratch
- * arrays, which spill to temporary files, so memory is bounded.
+ * put_back.c undoes the delete of such a row.  The row's *tombstone*, which is kept of every
+ * deleted row, has its values, but neither the state that the row had before, nor the position of
+ * its delete among the transaction's *changes*, the writes that it will send to other nodes.  These
+ * are kept here, in the order of the deletes' timestamps.  All is in scratch arrays, which spill to
+ * temporary files, so memory is bounded.
  *
  * Rows of keyless tables are also in a chained hash table of their values, which is built when it
  * is first needed.  An insert *claims* such a row, which takes it out of the hash table, so that
@@ -71,7 +72,7 @@ static struct
 	MemoryContext mcxt;			/* holds everything; child of TopTransactionContext */
 	MemoryContextCallback forget;
 	HTAB	   *tables;			/* OIDs of the truncated root tables */
-	CvgScratch *rows;			/* of Stored */
+	CvgScratch *rows;			/* of StoredRow */
 	int64		nrows;
 	int64		nfinal;			/* this many rows at the start cannot be put back */
 	int64		last_found;		/* the last result of cvg_truncated_find(), or -1 */
@@ -81,7 +82,7 @@ static struct
 
 	/* rows without a key */
 	int64		nkeyless;
-	CvgScratch *buckets;		/* of int64, like Stored.next */
+	CvgScratch *buckets;		/* of int64, like StoredRow.next */
 	int64		nbuckets;		/* 0: they have to be built */
 	int64		nlinked;		/* this many rows at the start are in their buckets, if they are
 								 * unclaimed */
@@ -218,6 +219,8 @@ cvg_truncated_cancel(const CvgTruncatedRow *row)
 	stored.put_back_by = GetCurrentTransactionId();
 	write_row(row->number, &stored);
 	own.any_put_back = true;
+
+	/* a large transaction is sent ahead of its commit; stop that, since its changes will differ */
 	cvg_xactlog_hold_back();
 }
 

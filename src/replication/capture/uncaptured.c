@@ -59,9 +59,11 @@ cvg_excepts_subscriptions(const TriggerDesc *desc)
 
 /*
  * Must our triggers ignore what this process writes to their table, given that
- * session_replication_role is "replica"?  They must during apply, and for a process that acts as a
- * replica if they are in their default form.  They also must where we have set that role ourselves
- * for writes that are to stay local; we then suspend CVG_UNCAPTURED_CHECK.
+ * session_replication_role is "replica"?  They must while we apply other nodes' changes, and, if
+ * they are in their default form, for a process that acts as a replica: a subscription, one of our
+ * workers, or any session without converge.always_capture.  They also must where we have set that
+ * role ourselves for writes that are to stay local; we then suspend CVG_UNCAPTURED_CHECK, which
+ * turns the check of this file off.
  */
 bool
 cvg_passes_over_replica(const TriggerDesc *desc)
@@ -125,6 +127,10 @@ handle_write(Relation rel)
 		cvg_local_write_record(info->rootid, as_replica);
 }
 
+/*
+ * Check whether our trigger will capture what a statement writes to a relation with these triggers,
+ * and if not, record or refuse the write.
+ */
 void
 cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers)
 {
@@ -135,6 +141,10 @@ cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers)
 		handle_write(rel);
 }
 
+/*
+ * Record or refuse the write of a row that our trigger has ignored.  The check at the start of the
+ * statement misses it if one of the statement's triggers sets session_replication_role.
+ */
 void
 cvg_uncaptured_row(Relation rel)
 {

@@ -11,7 +11,7 @@
  * Rows that were written since then have lost theirs (restored_tables.c).
  *
  * Terms:
- * - capture: adding a local write to the transaction's entry in the change log.
+ * - capture: recording a local write in the change log, from which other nodes get it.
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
  *   row, or *outside* the table, in converge.states.
  * - tombstone (*grave* in names): the state and last values of a deleted row.
@@ -19,6 +19,9 @@
  *   one.
  * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
  *   table.
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - restamp: to store another state or other values in an existing row (CvgRestamp).
+ * - delete_wins: a table's policy by which a delete beats concurrent updates.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,6 +63,7 @@ typedef struct TableScanState
 static bool
 replaces_rows(Relation relation, const CvgRel *rel)
 {
+	/* only a partition that was detached has this trigger */
 	return cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DELETED) != NULL &&
 		rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
 		!(rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges && !rel->has_strategies;
@@ -94,6 +98,8 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	CvgKey		key;
 
 	cvg_key_of_row(rel, slot, state, &key);
+
+	/* a tombstone is forgotten, and counts as absent, once all nodes may have removed theirs */
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
@@ -140,8 +146,9 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	const TableScanState *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
+	/* under another node's DDL, that node's rows come first; preexisting_rows.c logs the rest */
 	if (state.len == 0 && cvg_command_is_foreign())
-		return true;			/* left for later: see preexisting_rows.c */
+		return true;
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
@@ -154,9 +161,9 @@ capture_existing_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Clear the flag that says how a value was made in the CRDT columns of a row.  Values that are sent
- * to other nodes lack the flag, so ours must too.  "arg" is a CvgRestamp.  Always returns true, to
- * continue the scan.
+ * Clear the flags in the CRDT values of a row.  They say that a value stems from a literal, which
+ * matters only when it is assigned.  Values that are sent to other nodes lack them, so ours must
+ * too.  "arg" is a CvgRestamp.  Always returns true, to continue the scan.
  */
 static bool
 normalize_crdt_values(CvgRel *rel, TupleTableSlot *slot, void *arg)
@@ -194,6 +201,8 @@ cvg_capture_table(Relation relation, bool attached)
 
 	/* register the transaction as a writer, even if no row needs a new timestamp */
 	(void) cvg_xactlog_stamp(cvg_db());
+
+	/* the first node of a group logs nothing, since later nodes copy its rows */
 	if (cvg_rows_stay_unlogged(rel))
 		return;
 	if (attached)
@@ -247,6 +256,8 @@ CVG_FUNCTION(capture_truncate)
 								&(CvgWriter) {cvg_db(), relation, rel});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
+
+		/* record the present file, so that cvg_capture() can refuse writes to it */
 		rel->truncated_file = CVG_FILE_NUMBER(relation);
 		rel->truncated_by = relation->rd_createSubid == GetCurrentSubTransactionId() ||
 				CVG_NEW_FILE_SUBID(relation) == GetCurrentSubTransactionId() ?

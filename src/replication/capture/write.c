@@ -5,22 +5,29 @@
  *	  and logging the change.
  *
  * stamp.c and capture.c call these functions for each row, and so do the files for special cases.
- * The exported ones are described in capture_int.h.  To *log* a change is to add it to the
- * transaction's entry in the change log (storage/log/xactlog.h).
+ * capture_int.h has more on the exported ones.  To *log* a change is to add it to the transaction's
+ * record in the change log, from which other nodes get it (storage/log/xactlog.h).
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.  It is stored in a column of the
  *   row, or *outside* the table, in converge.states.
- * - dot: a replica id and a timestamp, which identify one write.  A row's *birth* is the dot of its
- *   insert.
+ * - dot: a replica id (the writing node's name) and a timestamp, which identify one write.  A row's
+ *   *birth* is the dot of its insert.
  * - unit: columns that win or lose a conflict together; usually a single column.
  * - image: all values of a row, encoded in a portable form.
  * - tombstone (*grave* in names): the state and last values of a deleted row.
  * - CRDT column: a column whose type merges concurrent values.  desc->merges says that a table has
  *   one.
- * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".
+ * - strategy: a rule for merging concurrent values of an ordinary column, such as "counter".  What
+ *   it needs for that is kept in *cells* of the row state.
  * - keyless table: a table without a key.  Its rows are identified by their *birth*, the replica id
  *   and timestamp of their insert.
+ * - CvgReplaced: new values for some columns of a row, which have yet to be stored in it.
+ * - delete_wins: a table's policy by which a delete beats concurrent updates.
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - cvg_all_run(): do all nodes run at least this release?  Until then we write nothing that older
+ *   ones cannot read.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,6 +59,11 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
+/*
+ * Check that a function was called as a trigger, and return its replicated table.  Returns NULL if
+ * our triggers are to ignore this process, or if the table comes from a dump and the database is
+ * not a node yet.
+ */
 CvgRel *
 cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 {
@@ -72,6 +84,11 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	return rel;
 }
 
+/*
+ * Is there nothing to do before a row of this table is written?  That is so if its states are
+ * outside, and it has neither CRDT columns nor guards, the indexes that are kept unique across
+ * nodes.
+ */
 bool
 cvg_needs_no_stamp(Relation relation, const CvgRel *rel)
 {
@@ -79,6 +96,7 @@ cvg_needs_no_stamp(Relation relation, const CvgRel *rel)
 		cvg_guards_of(relation) == NULL;
 }
 
+/* Do two versions of a row differ in the key, by which all nodes identify the row? */
 bool
 cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
@@ -95,6 +113,7 @@ cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot)
  * ----------------------------------------------------------------
  */
 
+/* Raise an ERROR about a damaged row state, unless the status is CVG_OK. */
 void
 cvg_check_state(CvgStatus status, CvgRel *rel)
 {
@@ -107,6 +126,7 @@ cvg_check_state(CvgStatus status, CvgRel *rel)
 					cvg_status_message(status))));
 }
 
+/* Return the merge of two states, either of which may be empty. */
 CvgSlice
 cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b)
 {
@@ -173,6 +193,10 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	return state;
 }
 
+/*
+ * Return the state for a row that is inserted now.  "old" and "image" are those of an earlier row
+ * of its key, or empty.
+ */
 CvgSlice
 cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
 				 CvgReplaced *replaced)
@@ -216,6 +240,10 @@ changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uin
 	return n;
 }
 
+/*
+ * Return the state for a row with the state "old" that is updated now, from oldslot to newslot.
+ * "shown" is its current version.
+ */
 CvgSlice
 cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *newslot,
 				 TupleTableSlot *shown, CvgReplaced *replaced)
@@ -238,6 +266,7 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
  * ----------------------------------------------------------------
  */
 
+/* Put the replaced values into a virtual slot. */
 void
 cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced)
 {
@@ -248,6 +277,7 @@ cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced)
 	}
 }
 
+/* Return a virtual copy of a slot, with the replaced values. */
 TupleTableSlot *
 cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced)
 {
@@ -293,6 +323,10 @@ check_references(Relation relation, TupleTableSlot *slot)
 		ExecDropSingleTupleTableSlot(row);
 }
 
+/*
+ * Update a row that this transaction has written, to give it another state or other values.  *slot
+ * becomes its new version.
+ */
 void
 cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, TupleTableSlot **slot)
 {
@@ -321,7 +355,9 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	CvgRel	   *rel = w->rel;
 	CvgBuf	   *out;
 
-	/* ERROR if a migration or a change of key has stopped the writers of this table */
+	/*
+	 * ERROR if replicated DDL, such as a change of the table's primary key, has stopped its writers
+	 */
 	if (unlikely(rel->has_holds) && !cvg_is_applying())
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
@@ -329,6 +365,8 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 		cvg_rel_put_key(rel, slot, out);
 	else
 		cvg_put_bytes(out, key->bytes.data, key->bytes.len);
+
+	/* say which of our writes to the row came before, so that peers notice if they lack it */
 	if (rel->desc->merges && op != CVG_OP_INSERT)
 		cvg_change_back(out, cvg_rowstate_latest(state, cvg_writer_id(w)),
 						cvg_rowstate_latest(old, cvg_writer_id(w)));
@@ -391,6 +429,7 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 	}
 }
 
+/* Log the insert of a row with this state. */
 void
 cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
@@ -399,6 +438,10 @@ cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 	cvg_xactlog_end();
 }
 
+/*
+ * Log an update from the state "old" to "written", with the values in "slot".  The change carries
+ * "state", which differs from "written" if the row was deleted since.
+ */
 void
 cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *slot,
 				CvgSlice written, CvgSlice state)
@@ -416,6 +459,10 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
  * ----------------------------------------------------------------
  */
 
+/*
+ * Does a tombstone still count?  One that is waiting in the memory of this transaction does.  One
+ * that all nodes may have removed (*forgotten*) does not, and is deleted here too.
+ */
 bool
 cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave)
 {
@@ -426,6 +473,7 @@ cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave)
 	return false;
 }
 
+/* Find the tombstone of a key.  Returns false if there is none that counts. */
 bool
 cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 {
@@ -433,6 +481,10 @@ cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 		cvg_tombstone_counts(w, key, out);
 }
 
+/*
+ * Find a quarantined row of this key.  Also finds a quarantined row or tombstone that was stored
+ * while the key was *unreadable*: no valid value here, like an enum label that we lacked.
+ */
 bool
 cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 {
@@ -465,6 +517,10 @@ absorb_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleT
 	CvgShelved	grave;
 	CvgReplaced replaced;
 
+	/*
+	 * Apart from such an offer, a row has an earlier tombstone only if this transaction has
+	 * inserted it, and either over a deleted row or while somebody has deleted from the table.
+	 */
 	if (!offered &&
 		((rel->desc->flags & CVG_DESC_KEYLESS) ||
 		 !cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
@@ -488,6 +544,10 @@ absorb_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleT
 	}
 }
 
+/*
+ * Store the tombstone of a deleted row that had the state "old", and return the state after the
+ * delete.  Nothing is logged.
+ */
 CvgSlice
 cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key)
 {
@@ -506,12 +566,18 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	if (write.marked && rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);
 	state = write_state(w, &write, old);
+
+	/* tell concurrent inserts that they have to look for tombstones again */
 	cvg_deleters_join(w->db, rel->rootid);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_tombstone_insert(rel, key, state, cvg_buf_slice(&image), cvg_xactlog_changes());
 	return state;
 }
 
+/*
+ * Store the tombstone of a deleted row, log the delete, and return the state after it.  A row
+ * without a state was never replicated, and is ignored.
+ */
 CvgSlice
 cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
 {

@@ -12,7 +12,7 @@
  *   *rank*, is that of the last write to the constraint's columns, and the older claim wins.
  * - row state: the metadata that says which writes a row contains.
  * - unit: columns that win or lose a conflict together; usually a single column.
- * - target: the table or leaf partition of a row, as apply has opened it.
+ * - target: the table or leaf partition of a row, as it is open for applying other nodes' changes.
  * - rival: a unique index or exclusion constraint of the target, other than its key.
  *
  *-------------------------------------------------------------------------
@@ -62,6 +62,10 @@ cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state)
 	return cvg_claim_rank(state, units, n);
 }
 
+/*
+ * Must the ages of a row's claims be compared for each constraint separately?  That is so if the
+ * constraints depend on different units, and all nodes run a release that compares them that way.
+ */
 bool
 cvg_claims_differ_in_age(CvgDb *db, const CvgTarget *target)
 {

@@ -25,6 +25,17 @@
  * - constraint: here a unique index or exclusion constraint other than the key, one of
  *   target->rivals.
  * - a quarantined row *wants* the values that it would have in the constraints.
+ * - apply: writing the changes of other nodes to our tables.  A target has the scratch slots
+ *   "fresh" and "other".
+ * - row state: the metadata that says which writes a row contains.  cvg_rel_present_state() adapts
+ *   a stored one to the present columns.
+ * - reason: a row of converge.reasons, which says that a quarantined row wants a value.  That table
+ *   is missing until ALTER EXTENSION UPDATE.
+ * - by_column: claims are compared for each constraint separately, since the constraints depend on
+ *   different columns.  Otherwise a row has one claim for all.
+ * - unreadable key: a key from another node that is no valid value here, such as an enum label that
+ *   does not exist yet.  To *settle* a key is to move its row if the key has become readable or
+ *   unreadable since it was stored.
  *
  *-------------------------------------------------------------------------
  */
@@ -500,6 +511,7 @@ look_at_noted(Contest *c)
 	int64		last = PG_INT64_MIN;
 	int			n;
 
+	/* recheck_all: every quarantined row of the table counts as noted */
 	if (store->recheck_all)
 		(void) cvg_quarantine_note_rows(store, CVG_QUARANTINE, INT_MAX, &last);
 	store->recheck_all = false;

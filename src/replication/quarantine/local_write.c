@@ -10,9 +10,9 @@
  * by DELETE and INSERT.
  *
  * So capture.c calls cvg_overtake() for each written row, which puts the row *ahead* of those that
- * wait (core/row/claims.h).  That is recorded in the row's state, and replicated as an update that
- * writes no column.  Nothing is written to the rows that wait, since other nodes may be deleting
- * them.
+ * wait (core/row/claims.h).  A rank has a number, "ahead", that counts before its age.  The new
+ * number is recorded in the row's state, and replicated as an update that writes no column.
+ * Nothing is written to the rows that wait, since other nodes may be deleting them.
  *
  * This is cheap for most writes: most tables have no quarantined rows, and few such rows want the
  * value that is written.
@@ -26,6 +26,8 @@
  *   row, or *outside* the table, in converge.states.
  * - unit: columns that win or lose a conflict together; usually a single column.
  * - image: all values of a row, encoded in a portable form.
+ * - reason: a row of converge.reasons, which says that a quarantined row wants the value with some
+ *   hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,6 +60,10 @@ typedef struct TakenValue
 	int			ahead;			/* the CvgRank.ahead that it needs to come first */
 } TakenValue;
 
+/*
+ * Store in "units" the ids of the units that contain one of these attributes, in ascending order,
+ * and return their number.
+ */
 int
 cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 {
@@ -187,12 +193,17 @@ go_ahead(const CvgWriter *w, const TakenValue *taken, TupleTableSlot **slot, Cvg
 	cvg_log_updated(w, old, *slot, *slot, *state, *state);
 }
 
+/*
+ * Put a row that was just written, and has this state, ahead of the quarantined rows that want its
+ * unique values.  May update the row, and log that.
+ */
 void
 cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgRel	   *rel = w->rel;
 	TakenValue		taken;			/* large: not cleared for each row */
 
+	/* this needs converge.reasons, and a release on all nodes that knows about going ahead */
 	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) || !cvg_reasons_exist() ||
 		!cvg_all_run(w->db, CVG_RELEASE_CLAIMS, NULL))
 		return;

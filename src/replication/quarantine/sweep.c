@@ -1,15 +1,31 @@
 /*-------------------------------------------------------------------------
  *
  * sweep.c
- *	  The manager looks again at quarantined rows.
+ *	  Checking in the background whether quarantined rows can return to their tables.
  *
- * Local writes do not look for the rows that they set free, and DDL may change what is allowed.
- * So the manager goes through all quarantined rows after either has happened, and now and then.
+ * A local write may free a unique value that a quarantined row wants, and does not look for such
+ * rows.  DDL may drop or change a constraint.  So the manager makes a *pass* over all quarantined
+ * rows after either has happened, and every ten minutes.  This file only lists the rows, in a
+ * transaction of apply.  Before that commits, contest.c decides which of them belong in their
+ * table.
  *
- * After DDL it first goes through the tombstones of unreadable keys (storage/table/relkey.c).  Such
- * a key may be the new name of a row that is here, if another node has renamed a label before this
- * one.  A transaction that began before the DDL may add such a tombstone later, so the periodic
- * pass includes them too, unless the server has been idle since the last one.
+ * After DDL a pass first goes through the tombstones of unreadable keys (storage/table/relkey.c).
+ * Such a key may be the new name of a row that is here, if another node has renamed an enum label
+ * before this node has.  A transaction that began before the DDL may add such a tombstone later, so
+ * the periodic pass includes them too, unless the server has been idle since the last one.
+ *
+ * Terms:
+ * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
+ *   table.
+ * - manager: the background worker that does the housekeeping for this database.
+ * - apply: writing the changes of other nodes to our tables.
+ * - tombstone: what is kept of a deleted row.
+ * - shelf: converge.tombstones or converge.quarantine.  Their rows are ordered by table and by a
+ *   hash of the key.
+ * - unreadable key: a key from another node that is no valid value here.  The hashes of such keys
+ *   are between CVG_ODD_KEYHASH and CVG_ODD_KEYHASH_END.
+ * - reason: a row of converge.reasons, which says that a quarantined row wants a unique value.
+ *   That table is missing until ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,25 +54,30 @@
 #define SWEEP_ROWS		1000
 #define SWEEP_BUDGET_MS	300
 
-/* How often it goes through all rows even if nothing was written: a CHECK may read the clock. */
+/* The interval of passes even if nothing was written: a CHECK may read the clock. */
 #define SWEEP_INTERVAL_MS	(10 * 60 * 1000)
 
-/* Where the manager is in the quarantined rows; a pass may take several calls. */
+/* The current pass, or else the last one.  A pass may take several calls. */
 static struct
 {
 	bool		under_way;
-	bool		failed;			/* a table was passed over */
-	CvgShelf	shelf;
-	Oid			relid;
-	int64		keyhash;
-	int64		written;		/* watermark of own entries when it began */
-	TimestampTz began;			/* the last pass that was periodic, or through both shelves */
-	uint64		activity;		/* cvg_activity_version() before the last one through both */
-	bool		defined;		/* no definition has changed since it began */
-	bool		by_column;		/* all members go by the age of each claim (core/row/claims.h) */
+	bool		failed;			/* a table was skipped after an error */
+	CvgShelf	shelf;			/* the shelf, ... */
+	Oid			relid;			/* ... the table ... */
+	int64		keyhash;		/* ... and the key hash that the pass has reached */
+	int64		written;		/* how far this node's own change log went when the pass began */
+	TimestampTz began;			/* start of the last pass that was periodic, or over both shelves */
+	uint64		activity;		/* cvg_activity_version() before the last pass over both shelves; it
+								 * stays the same while the server is idle */
+	bool		defined;		/* no definition has changed since the pass began */
+	bool		by_column;		/* all nodes ran a release with the present rule for which row keeps
+								 * a unique value (core/row/claims.h) */
 }			sweep;
 
-/* A constraint may have gone, or come. */
+/*
+ * Ask for a new pass if a user's table has changed, since its constraints may have.  This is a
+ * relcache callback.
+ */
 static void
 table_changed(Datum arg, Oid relid)
 {
@@ -65,18 +86,23 @@ table_changed(Datum arg, Oid relid)
 }
 
 /*
- * A domain, the labels of an enum, a function, or what a value of a reg* type names may have
- * changed.
+ * The syscaches of objects that decide whether a value is valid: domains, enum labels, functions,
+ * and what a value of a reg* type names.
  */
 static const int caches[] = {TYPEOID, ENUMOID, PROCOID, AUTHOID, NAMESPACEOID, TSCONFIGOID};
 
+/* Ask for a new pass, because an object in one of "caches" has changed.  A syscache callback. */
 static void
 object_changed(Datum arg, int cacheid, uint32 hash)
 {
 	sweep.defined = false;
 }
 
-/* The next table, after one, that has rows to look at, or reasons; InvalidOid: none. */
+/*
+ * Return the table with the next larger OID that has work on the current shelf, or InvalidOid.
+ * Work means tombstones of unreadable keys, or else quarantined rows or reasons.  Runs a
+ * transaction of its own.
+ */
 static Oid
 next_table(Oid after)
 {
@@ -95,10 +121,11 @@ next_table(Oid after)
 }
 
 /*
- * Look at the next rows of a table, in a transaction of its own; false when the table is done.  An
- * error, say in a user's trigger, must not end the manager: it is logged, and the table is tried
- * again in the next pass.  So is a table whose lock we cannot get soon, because the manager has
- * other work.
+ * Check the next SWEEP_ROWS rows of a table on the current shelf, in a transaction of its own, and
+ * return whether there are more.  After the last, delete the reasons of rows that are no longer
+ * quarantined.  An error, say in a user's trigger, must not end the manager: it is logged, and the
+ * table is tried again in the next pass.  So is a table whose lock we cannot get soon, because the
+ * manager has other work.
  */
 static bool
 sweep_table(Oid relid)
@@ -106,6 +133,7 @@ sweep_table(Oid relid)
 	MemoryContext mcxt = CurrentMemoryContext;
 	volatile bool more = false;
 
+	/* a value that its column cannot have keeps its row quarantined, and is no error */
 	cvg_invalid_allowed = true;
 	PG_TRY();
 	{
@@ -143,7 +171,11 @@ sweep_table(Oid relid)
 	return more;
 }
 
-/* Begin a pass, if anything was written here since the last one began. */
+/*
+ * Prepare a pass and return true, if one is due.  The pass covers both shelves after DDL or an
+ * error, and periodically unless the server is idle.  It covers only quarantined rows after local
+ * writes, in the other periodic passes, and when the rule for unique values changes.
+ */
 static bool
 begin_sweep(void)
 {
@@ -154,6 +186,7 @@ begin_sweep(void)
 	bool		periodic = cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 	bool		both = !sweep.defined || sweep.failed || (periodic && activity != sweep.activity);
 
+	/* register the callbacks at the first call */
 	if (sweep.began == 0)
 		cvg_watch_relcache(table_changed);
 	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
@@ -171,6 +204,10 @@ begin_sweep(void)
 	return true;
 }
 
+/*
+ * Begin a pass if one is due, and continue the current pass for about SWEEP_BUDGET_MS.  The manager
+ * calls this regularly, outside a transaction.
+ */
 void
 cvg_quarantine_sweep(void)
 {
@@ -179,7 +216,7 @@ cvg_quarantine_sweep(void)
 
 	if (!sweep.under_way)
 	{
-		cvg_worker_begin();	/* we hear of changed definitions */
+		cvg_worker_begin();	/* this also runs the invalidation callbacks */
 		PushActiveSnapshot(GetTransactionSnapshot());
 		sweep.under_way = begin_sweep();
 		PopActiveSnapshot();

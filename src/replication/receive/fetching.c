@@ -4,16 +4,16 @@
  *	  The questions that apply asks peers: for a whole row, and whether a table is still replicated
  *	  anywhere.
  *
- * This runs in the *receiver*, the worker that applies a peer's changes (receiver.c).  A change may
- * contain only some columns of a row.  If the version that it builds on is missing here, apply
- * fetches the whole row, over a second connection.
+ * This runs in the *receiver*, the worker that applies a peer's changes (receiver.c).  To *apply* a
+ * change is to write it to our table.  A change may contain only some columns of a row.  If the
+ * version that it builds on is missing here, apply fetches the whole row, over a second connection.
  *
  * The peer returns its current row, which may be newer than the entries (transactions) that we have
  * applied.  Meanwhile the peer may have dropped a column and added another under the same name
  * (upgrade/legacy/readded_columns.h).  We must neither take a value of the old column for one of
- * the new, nor skip a value of the new column, since the row's clock covers it.  So for a table
- * that has lost a column here (has_former), we ask for the peer's columns before and after the
- * fetch, and fetch again if they have changed in between.
+ * the new, nor skip a value of the new column, since the row's vector clock would claim that we
+ * have it.  So for a table that has lost a column here (has_former), we ask for the peer's columns
+ * before and after the fetch, and fetch again if they have changed in between.
  *
  * Rows of other tables are fetched in *batches*: along with the row that is needed, we ask for
  * those of the coming changes (core/stream/fetch_ahead.h).  The requests are calls in a pipeline,
@@ -143,6 +143,11 @@ add_coming_rows(void)
 			break;
 		if (ahead->change.op == CVG_OP_INSERT)
 			continue;
+
+		/*
+		 * "desc" is the table's definition on the writing node; its number tells apart tables of
+		 * one name
+		 */
 		if (ahead->desc != desc)
 		{
 			desc = ahead->desc;
@@ -261,8 +266,9 @@ fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 }
 
 /*
- * Ask the peer about the columns of the table that "req" names, and record the answer.  Returns
- * true if it shows that the peer has replaced a column, and we did not know.
+ * Ask the peer about the history (CVG_ASK_PAST) and columns of the table that "req" names, and
+ * record the answer.  Returns true if it shows that the peer has replaced a column, and we did not
+ * know.
  */
 static bool
 learn_peer_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
@@ -299,6 +305,7 @@ cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const Cvg
 	CvgSlice	replica = cvg_slice_cstring(replica_id);
 	CvgSlice	answer;
 
+	/* batches need an entry to look ahead from, and a pipeline, which a pooler does not allow */
 	if (rel != NULL && !rel->has_former && cvg_lookahead_current() != NULL &&
 		cvg_conn_can_queue(conn))
 		return fetch_in_batch(conn, peer, req);
@@ -353,6 +360,7 @@ cvg_unreplicated_since(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice ta
 	int			nspecs = cvg_peers_now(&specs);
 	CvgBuf		question = cvg_new_buf();
 
+	/* the question: is the table replicated, and if not, since when?  CVG_LIFE_UNKNOWN is 0. */
 	cvg_put_u8(&question, CVG_ASK_LIFE);
 	cvg_put_slice(&question, schema);
 	cvg_put_slice(&question, table);

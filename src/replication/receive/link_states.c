@@ -8,6 +8,11 @@
  * receiver (receiver.c) looks at the other links, and core/stream/links.h decides whose changes it
  * asks for.
  *
+ * Terms:
+ * - peer slot: the state of one link in shared memory.
+ * - member: any node of the group, whether or not we have a link to it.
+ * - replica id: the name that marks the writes of a node, and by which a receiver asks for them.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -8,10 +8,11 @@
  * it reads is only a hint: a wrong one costs a needless deadlock check, or one more attempt.
  *
  * The victim of a deadlock is the process that runs the check, and a backend does that once for
- * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c).  A
- * receiver with priority does not check.  It asks the other processes to check again, as the
- * startup process of a standby does, because the cycle may have closed after their only check.
- * They then fail with the ordinary "deadlock detected", and only if there is one.
+ * each wait.  A receiver without priority checks all the time (node/peer/worker_main.c), so that it
+ * is the victim and not the application.  A receiver with priority does not check.  It asks the
+ * other processes to check again, as the startup process of a standby does, because the cycle may
+ * have closed after their only check.  They then fail with the ordinary "deadlock detected", and
+ * only if there is one.
  *
  * While a local migration waits for the lock on a relation, the receiver checks as if it had no
  * priority, and asks nobody, so that the migration is not made the victim.  A migration that waits
@@ -21,6 +22,9 @@
  * - receiver: the background worker that fetches and applies the changes of one peer.
  * - priority: the right to win deadlocks, which a remote transaction gets after it has lost some.
  * - migration: a transaction that runs replicated DDL.
+ * - postpone: to store a change whose row is locked for a later retry, and go on.  That breaks a
+ *   deadlock in which the holder of the row waits for a migration.
+ * - peer slot: a receiver's state in shared memory.
  *
  *-------------------------------------------------------------------------
  */
@@ -104,6 +108,7 @@ migration_waits_for_table(void)
 {
 	const CvgTurn *own = &cvg_db_turn_unlocked(watch.db)->own;
 
+	/* "own" lists the backends that run migrations here; its ticket is 0 if there are none */
 	for (int i = 0; i < MaxBackends && own->ticket != 0; i++)
 	{
 		const PGPROC *proc = &ProcGlobal->allProcs[i];

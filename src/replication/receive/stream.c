@@ -20,6 +20,8 @@ cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, in
 
 	req->compress = cvg_compression;
 	req->heard = s->heard;
+
+	/* adapt the window to how much we have consumed since the last request */
 	cvg_window_request(&s->window, s->taken, cvg_pull_size_kb * INT64CONST(1024), sent->at, req);
 	s->taken = 0;
 	cvg_stream_encode(req, &buf);

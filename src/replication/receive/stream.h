@@ -5,9 +5,9 @@
  *
  * The *receiver* (receiver.c) is the worker that fetches a peer's changes.  It sends each *request*
  * as a call of converge.stream() in libpq's pipeline mode.  The peer returns *answers* until the
- * next call arrives.  An answer consists of messages, one per row, and ends with a *head*.  Each
- * request acknowledges the answers so far, and says how many bytes may be in flight
- * (core/stream/flight.h).
+ * next call arrives.  An answer consists of messages, one per row, and ends with a *head*, a
+ * message with the peer's status.  Each request acknowledges the answers so far, and says how many
+ * bytes may be in flight, the *window* (core/stream/flight.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -20,11 +20,14 @@
 #include "core/stream/flight.h"
 #include "node/peer/conn.h"
 
-/* When a request was sent.  The answers to it are newer than all of these values. */
+/*
+ * When a request was sent.  The answers to it are newer than all of these values.  A *kick* is a
+ * local session's call for fresh status from all peers; this tells which kicks an answer satisfies.
+ */
 typedef struct CvgSentRequest
 {
-	int64		number;			/* see CvgReceive.requests */
-	uint64		kick;			/* cvg_kicks() before the request was built */
+	int64		number;			/* counts the requests (CvgReceive.requests) */
+	uint64		kick;			/* the count of kicks before the request was built */
 	int64		at;				/* the time, by cvg_boot_clock() */
 } CvgSentRequest;
 

@@ -14,8 +14,8 @@
  * take from us.
  *
  * Each entry that is sent names its predecessor, prev_seq.  That is not stored for our own entries,
- * including those of our former replica ids.  We use the entry that was sent before, or else the
- * peer's position, which request.c has found in our history.
+ * including those of the replica ids that we had before a restore or promotion.  We use the entry
+ * that was sent before, or else the peer's position, which request.c has found in our history.
  *
  * Entries of several origins are sent in the order of their timestamps, so causes come before their
  * effects.  Sent origin by origin, an entry could depend on one that comes only with a later
@@ -43,6 +43,12 @@
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
  * - kick: a local request to answer all peers at once, so that they reply with new reports.
  * - hole: one of our seqs that has no entry, because its transaction has aborted.
+ * - replica id: the name that marks the writes of a node.  Each origin has a *slot* in shared
+ *   memory.
+ * - progress: for each origin, the last entry that a node has applied.  A peer's *position* also
+ *   counts what it has only received.
+ * - report: a member's status, such as its progress.  Nodes pass on each other's reports.
+ * - descriptor: the definition of a table, which entries name by its hash.
  *
  *-------------------------------------------------------------------------
  */
@@ -208,6 +214,7 @@ find_ranges(CvgAnswer *a, int64 watermark)
 		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 		int64		position;
 
+		/* skip an origin whose own registration has not committed yet */
 		if (slot->uncommitted != 0 || !is_wanted(a, i))
 			continue;
 		position = position_of(a, i, cvg_slice_cstring(slot->replica_id));
@@ -369,6 +376,10 @@ cvg_answer_is_urgent(CvgAnswer *a, bool have)
 {
 	CvgDb	   *db = a->db;
 
+	/*
+	 * There was a kick; or a call for reports, or a reply to one, has to be passed on to this peer
+	 * (an *echo*); or a commit waits for other nodes.
+	 */
 	return cvg_kicks(db) != cvg_serving.kick ||
 		cvg_echoes_told(db, &cvg_db_members_unlocked(db)->slots[cvg_serving.member]) !=
 		cvg_serving.passed.told ||

@@ -18,10 +18,11 @@
  *
  * Terms:
  * - row state: the metadata that says which writes a row contains.
- * - stable clock: the vector clock up to which all members have all writes, so that tombstones can
- *   be removed.
+ * - stable clock: the vector clock up to which all members have all writes, so that tombstones, the
+ *   records of deleted rows, can be removed.
  * - quarantined row: a replicated row that violates a constraint here, and is kept outside its
  *   table.
+ * - descriptor: a table's definition, which the peer needs to decode a row.
  *
  *-------------------------------------------------------------------------
  */
@@ -161,7 +162,11 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 		CHECK_FOR_INTERRUPTS();
 		cvg_row_lookup_both(rel, req->keys[i], &row, &beside);
 
-		/* a row that was put back over its tombstone is covered by no clock */
+		/*
+		 * "beside" is set if a live row also has a tombstone: it was deleted, and inserted again
+		 * with our triggers off.  Other nodes never got that insert, so we send the row without a
+		 * state.
+		 */
 		if (beside.found != 0)
 			row.state = cvg_slice(NULL, 0);
 		MemoryContextSwitchTo(old);
@@ -179,8 +184,9 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 }
 
 /*
- * Answer a request for the total of a table, or for the sums of the leaves in some groups.  A
- * request for the total begins a comparison, so it always scans the table.
+ * Answer a request for the total of a table, or for the sums of the leaves in some groups, each of
+ * which has CVG_SUM_SPREAD leaves.  A request for the total begins a comparison, so it always scans
+ * the table.
  */
 static void
 send_sums(Answer *answer, Relation rel, const CvgSumsRequest *req)
@@ -216,6 +222,8 @@ decode_request(FunctionCallInfo fcinfo, const char *function, CvgSumsRequest *re
 	CvgError	err;
 
 	cvg_check_peer(function);
+
+	/* a smart shutdown is not to wait for this session */
 	cvg_smart_stop_mark();
 	cvg_check_serving(cvg_db(), true);
 	if (cvg_sums_request_decode(PG_GETARG_CVG_SLICE(0), req, &err) != CVG_OK)
@@ -257,6 +265,8 @@ CVG_FUNCTION(digests)
 	Relation	rel;
 
 	decode_request(fcinfo, "digests", &req);
+
+	/* a node that is still joining may have rows that all others have deleted */
 	cvg_joining_refuse_compare(cvg_db());
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	cvg_varlena_begin(&answer.buf);

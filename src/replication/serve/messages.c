@@ -12,6 +12,8 @@
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
  * - seal: the checksum in the last four bytes of an entry or a part.
  * - descriptor: a table's definition on the node that wrote a change.  Changes name it by its hash.
+ * - origin: the replica id, or name, of the node that wrote an entry.  The *seq* numbers the
+ *   entries of an origin.
  *
  *-------------------------------------------------------------------------
  */
@@ -152,6 +154,8 @@ cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 	cvg_entry_header_encode(header, &buf);
 	cvg_put_varint(&buf, (uint64) part);
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
+
+	/* the bytes are the contents of a palloc'ed bytea */
 	pfree((char *) bytes.data - VARHDRSZ);
 	cvg_message_put(m, &buf);
 }
@@ -177,7 +181,10 @@ cvg_message_take(CvgMessages *m)
 	return message;
 }
 
-/* Return a compressed frame with a message, or the message itself if it cannot be compressed. */
+/*
+ * Return the compressed form of a message, which is called a frame, or the message itself if it
+ * cannot be compressed.
+ */
 bytea *
 cvg_message_compress(CvgCompressor *compressor, bytea *message)
 {

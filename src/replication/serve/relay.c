@@ -5,7 +5,8 @@
  *
  * An *inbound peer* is a node that we cannot connect to, as behind NAT (node/peer/inbound.c).  It
  * connects to us instead (sender.c) and calls this procedure.  The procedure *offers* two queues in
- * shared memory, and a local process that wants to call the peer takes them.
+ * shared memory, and a local process that wants to call the peer, such as the worker that fetches
+ * its changes, takes them.
  *
  * The procedure puts the connection into COPY BOTH mode, and passes packets between the connection
  * and the queues without looking at them.  It waits for both directions at once, and holds at most
@@ -211,6 +212,8 @@ heartbeat(Relay *r)
 	r->abandoned = abandoned;
 	if (!pq_is_send_pending())
 		pq_putmessage_noblock(COPY_DATA, &(char) {CVG_PACKET_HEARTBEAT}, 1);
+
+	/* the role must still be allowed to connect as a peer */
 	cvg_check_peer("relay");
 	SPI_commit();
 	cvg_smart_stop_mark();
@@ -252,6 +255,8 @@ CVG_FUNCTION(relay)
 
 	*r = (Relay) {cvg_db()};
 	cvg_check_peer("relay");
+
+	/* a smart shutdown is not to wait for this session */
 	cvg_smart_stop_mark();
 	cvg_get_version(&request, CVG_RELAY_VERSION);
 	peer = cvg_get_replica_id(&request);
@@ -284,7 +289,8 @@ CVG_FUNCTION(relay)
 
 /*
  * converge.wants_relay(): tell the calling peer whether it is configured as inbound here, and so
- * has to keep a spare connection open.  Returns a version byte and a boolean byte.
+ * has to keep a spare connection open for our processes to take.  Returns a version byte and a
+ * boolean byte.
  */
 CVG_FUNCTION(wants_relay)
 {
@@ -296,6 +302,8 @@ CVG_FUNCTION(wants_relay)
 	cvg_check_peer("wants_relay");
 	cvg_get_version(&request, CVG_RELAY_VERSION);
 	cvg_check_request(cvg_reader_finish(&request, NULL), "question about a relay");
+
+	/* the peer must have called converge.hello(), which has set cvg_serving.node_name */
 	cvg_check_greeted("wants_relay");
 	answer[1] = cvg_inbound_role(db, cvg_serving.node_name, role);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice(answer, sizeof(answer))));

@@ -8,7 +8,8 @@
  *
  * The last entry that the peer has of ours must be in our history.  Otherwise this node was
  * restored to an older state, and has reused seqs.  We look that entry up and compare its timestamp
- * with the request's *anchor*, unless we have just sent the entry on this connection.
+ * with the request's *anchor*, the timestamp that the peer has for it, unless we have just sent the
+ * entry on this connection.
  *
  * Terms:
  * - entry: one transaction in the change log.  A *change* is its write to one row.
@@ -17,6 +18,11 @@
  * - report: a member's status, such as which entries it has applied.  Nodes pass on each other's
  *   reports.
  * - kick: a local request to answer all peers at once, so that they reply with new reports.
+ * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
+ *   restored, promoted or copied.
+ * - progress: for each origin, the last entry that the peer has applied.
+ * - cvg_serving: what this backend remembers about its peer, mostly from the handshake,
+ *   converge.hello().
  *
  *-------------------------------------------------------------------------
  */
@@ -128,6 +134,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 	CvgServing *s = &cvg_serving;
 	int64		progress = cvg_vclock_get(req->progress, cvg_slice_cstring(db->replica_id));
 
+	/* the requester must have made the handshake, since its server last started (boot_id) */
 	cvg_check_greeted("pull");
 	if (!cvg_slice_eq(req->replica_id, cvg_slice_cstring(s->replica_id)) ||
 		req->boot_id != s->boot_id || req->nreports < 1 ||
@@ -135,10 +142,16 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("requesting node does not match the handshake of this connection")));
+
+	/* ERROR if another server has the peer's name */
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
 	cvg_transfer_cancel(db, s->node_name);	/* the peer is not copying rows any more */
+
+	/* ERROR if the peer was removed from the group */
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
 					 s->past, NULL);
+
+	/* ERROR if the peer has entries of ours that we have lost */
 	cvg_check_claim(db, req->progress);
 	verify_history(db, req, progress);
 }
@@ -151,6 +164,8 @@ cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, 
 	int			served = 0;
 
 	Assert(!LWLockHeldByMe(&db->lock));
+
+	/* for commits that wait for other nodes; this comes first, since the reports wake them */
 	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
 
 	/* the first report is the peer's own; it passes the others on */

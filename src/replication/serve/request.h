@@ -19,9 +19,9 @@ extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
 /*
  * Record in shared memory what a checked request acknowledges and reports.
  *
- * "wants" has the origins that the peer takes from us, as in CvgMemberTable.wants.  "kick" and
- * head_at are our kick counter and the time at the end of the last answer that the peer had
- * received; its report is newer than both.
+ * "wants" has a bit for each origin whose entries the peer takes from us.  "kick" and head_at are
+ * our kick counter and the time at the end of the last answer that the peer had received; its
+ * report is newer than both.
  */
 extern void cvg_request_record(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
 							 int64 head_at);

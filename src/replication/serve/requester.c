@@ -5,7 +5,8 @@
  *
  * This is the default implementation of requester.h.  We only wait for the socket to become
  * readable, and leave the reading to the server.  Input that is already in the buffers of TLS is
- * therefore not noticed until the next heartbeat.
+ * therefore not noticed until the next heartbeat, the empty answer that an idle stream sends at
+ * intervals.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,9 +3,10 @@
  * requester.h
  *	  The caller of converge.stream(), as the function sees it.
  *
- * converge.stream() returns rows until the next call arrives.  Its caller, the *requester*, is
- * usually the session's client.  In a sender (sender.c) it is at the other end of a connection that
- * this node has opened.  This interface hides the difference.
+ * converge.stream() sends our change log to another node, and returns rows until the next call
+ * arrives.  Its caller, the *requester*, is usually the session's client.  In a *sender*, our
+ * worker for a node that cannot connect to us (sender.c), it is at the other end of a connection
+ * that this node has opened.  This interface hides the difference.
  *
  * The client uses libpq's pipeline mode, and sends nothing after such a call before the next one
  * (cvg_conn_queue_open()).  So any input is the sign to return.

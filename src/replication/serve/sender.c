@@ -17,6 +17,10 @@
  * connection string names, and only if that role may connect as a peer here, too.  So this node's
  * administrator has to agree, just as for a peer that connects.
  *
+ * The *protocol* consists of the SQL functions that nodes call on each other, such as
+ * converge.stream().  One sender for each such peer is kept as a *spare*: connected, and not yet
+ * taken.  When the peer takes that connection, another sender is started.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -108,6 +112,7 @@ receive_call(Sender *s)
 	{
 		uint8		letter = cvg_packet_add(&s->incoming, packet);
 
+		/* a PIECE is continued in the next packet; the last one has the type of the message */
 		if (letter == CVG_PACKET_CALL)
 			s->has_call = true;
 		else if (letter == CVG_PACKET_TAKEN && !s->taken)
@@ -123,7 +128,10 @@ receive_call(Sender *s)
 	return s->has_call;
 }
 
-/* Do nothing, as CvgRequester.flush: a sender does not buffer rows. */
+/*
+ * Do nothing: a sender does not buffer rows.  converge.stream() calls this and wait_for_call(),
+ * through cvg_requester, where a backend would use its client.
+ */
 static void
 flush_rows(void)
 {

@@ -4,15 +4,16 @@
  *	  Keeping a smart shutdown of the server from waiting for peers.
  *
  * A smart shutdown accepts no new clients, and waits until the others have disconnected.  To the
- * server, a peer's session is a client that never disconnects.  So we end these sessions, but last,
- * so that whatever other clients still commit reaches the peers.  The peers reconnect when the
- * server is back, as after any shutdown.
+ * server, the session of a *peer*, another node that replicates from us, is a client that never
+ * disconnects.  So we end these sessions, but last, so that whatever other clients still commit
+ * reaches the peers.  The peers reconnect when the server is back, as after any shutdown.
  *
  * Only the postmaster knows of a smart shutdown.  It notes that in postmaster.pid for pg_ctl, and
  * the *launcher*, our background worker for the whole server, polls that file.
  *
- * A session is *marked* as a peer's in shared memory, from its first call of the peer protocol
- * until it ends a transaction without such a call: a pooler may have given it to another client.
+ * A session is *marked* as a peer's in its slot of shared memory (cvg_my_inflight()), from its
+ * first call of a function that is meant for peers until it ends a transaction without such a call:
+ * a pooler may have given it to another client.
  *
  *-------------------------------------------------------------------------
  */
@@ -98,8 +99,8 @@ serves_peer(int pid)
 }
 
 /*
- * Does a member fetch change log entries through the session with this process id?  Such sessions
- * end by themselves when the database stops serving.
+ * Does another node fetch changes through the session with this process id?  Such sessions end by
+ * themselves when the database stops serving.
  */
 static bool
 fetches_changes(const CvgDb *db, int pid)

@@ -20,8 +20,8 @@ extern void cvg_smart_stop_mark(void);
 extern void cvg_smart_stop_check(void);
 
 /*
- * End the peers' sessions in a database that do not fetch changes, such as those that ask for
- * votes.  Called before the database is dropped or copied.
+ * End the peers' sessions in a database that do not fetch changes, such as those that ask for our
+ * vote on a globally unique value.  Called before the database is dropped or copied.
  */
 extern void cvg_end_nonstreaming_peers(Oid dboid);
 

@@ -6,20 +6,25 @@
  * This runs in the backend that a peer's receiver has connected to.  The peer calls the function
  * again and again without waiting for results (libpq's pipeline mode).  Each call brings one
  * *request*, which acknowledges what has arrived, and returns *answers* until the next call has
- * arrived.  An answer is some messages, one per row, and ends with a *head*.  The position of the
- * stream is kept in the session, so the next call continues at once.  Being ordinary statements,
- * the calls keep no transaction open for long.
+ * arrived.  An answer is some messages, one per row, and ends with a *head*, a message with our
+ * status.  The position of the stream is kept in the session, so the next call continues at once.
+ * Being ordinary statements, the calls keep no transaction open for long.
  *
  * core/stream/flight.h decides how much may be sent (the *window*), and answer.c which entries.
- * The parts of a large entry are sent before it, into one of the receiver's *slots*
- * (core/log/parts.h).  When there is nothing else to do, we also send the parts of transactions
- * that are still running.
+ * The parts of a large entry are sent before it, into one of the receiver's *slots*, files in which
+ * it keeps them until the entry comes (core/log/parts.h).  When there is nothing else to do, we
+ * also send the parts of transactions that are still running.
  *
  * Terms:
  * - entry: one transaction in the change log.  A *change* is its write to one row.
  * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
  * - part: a section of a large (*spilled*) entry, which is stored and sent separately.
  * - receiver: the background worker that fetches and applies the changes of one peer.
+ * - flight: the answers that were sent and are not acknowledged yet.  A *mark* records the end of
+ *   one.
+ * - held: how much of its parts a slot has, as far as we know.
+ * - kick: a local request to answer all peers at once, so that they reply with their status.
+ * - open spill: the parts that a running transaction has written so far.
  *
  *-------------------------------------------------------------------------
  */
@@ -68,8 +73,8 @@ typedef struct Transfer
 } Transfer;
 
 /*
- * The stream of this session.  It is zeroed after converge.hello(), and after a call that has
- * failed.
+ * The stream of this session.  It is zeroed after the handshake, converge.hello(), and after a call
+ * that has failed.
  */
 static struct
 {
@@ -295,6 +300,8 @@ end_answer(StreamCall *c, bool full)
 	bool		ask;
 
 	stream.more = full || cvg_answer_has_more(a);
+
+	/* a request is also needed if this node has changed its replica id since the last one */
 	ask = stream.more || a->db->origin != a->own_origin || cvg_answer_is_urgent(a, true);
 	cvg_answer_put_head(a, stream.more,
 						cvg_flight_answered(&stream.flight, mark, ask, cvg_serving.gap_us));
@@ -314,6 +321,8 @@ begin_answer(StreamCall *c)
 	bool		room = cvg_flight_has_room(f);
 
 	Assert(!c->answering);
+
+	/* without room in the window only an empty answer may go out, and even those are limited */
 	if (!cvg_flight_may_answer(f))
 		return false;
 	c->answering = room && (cvg_answer_look(a) || (cvg_flight_is_idle(f) && send_running(c)));
@@ -321,6 +330,8 @@ begin_answer(StreamCall *c)
 		return true;
 	if (cvg_flight_is_idle(f))
 		drop_kept_part();		/* its transaction may have rolled back */
+
+	/* an empty answer at the deadline is the heartbeat */
 	if (!cvg_answer_is_urgent(a, f->since != 0) && cvg_boot_clock() < f->deadline)
 		return false;
 	end_answer(c, !room);
@@ -416,6 +427,8 @@ begin_call(FunctionCallInfo fcinfo)
 
 	/* this stays false if the call fails */
 	cvg_serving.streaming = false;
+
+	/* start again after what the peer has applied; it says which parts it still has */
 	if (a->req.restart)
 	{
 		cvg_answer_restart();

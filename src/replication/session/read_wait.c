@@ -6,11 +6,11 @@
  * statement.c calls this before a statement begins, for converge.read_consistency,
  * converge.session_guarantees and converge.max_staleness.
  *
- * To reach a consistency level we *poll* the other nodes with cvg_ask(): all peers that fetch
- * changes from us are answered at once, and their next request begins with a newer report.  So any
- * number of sessions share one round trip, and none needs a connection or message of its own.
- * Members that do not fetch from us get the poll from others, who pass the answers on
- * (core/members/heard.h).
+ * A consistency *level*, such as "quorum", says how many nodes' changes a statement must see.  To
+ * reach it we *poll* the other nodes with cvg_ask(): all peers that fetch changes from us are
+ * answered at once, and their next request begins with a newer report.  So any number of sessions
+ * share one round trip, and none needs a connection or message of its own.  Members that do not
+ * fetch from us get the poll from others, who pass the answers on (core/members/heard.h).
  *
  * A member counts as *seen* when it has answered, and we have applied all entries that it had, of
  * every origin.  A commit that has reached enough nodes is then visible to all who poll enough
@@ -27,6 +27,12 @@
  *   reports.
  * - receiver: the background worker that fetches and applies the changes of one peer.
  * - staleness: the age of our copy of a member's data.
+ * - member: another node of the group.  One that stores no data (a witness) does not *count*.
+ * - replica id: the name that marks the writes of a node.  A node gets a new one when it is
+ *   restored, promoted or copied.
+ * - apply: writing the changes of other nodes to our tables.
+ * - progress: for each origin, the last entry that a node has applied.
+ * - kick: the number of a poll; 0 if there is none.
  *
  *-------------------------------------------------------------------------
  */
@@ -86,10 +92,10 @@ typedef struct Wait
  * Fill *applied from shared memory.  With "fixed", the other origins keep the values that
  * read_fixed() has stored.
  *
- * All our own entries count as applied, and so do those that were moved from a former replica id to
- * our current one.  Others may know of more if this machine was restored to an older state and has
- * not noticed yet.  An entry gets its seq before any other node learns of it, so commit_lock is not
- * needed.
+ * All our own entries count as applied, and so do those that we wrote under a former replica id and
+ * have logged again under the current one.  Others may know of more if this machine was restored to
+ * an older state and has not noticed yet.  An entry gets its seq before any other node learns of
+ * it, so commit_lock is not needed.
  */
 static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
@@ -224,7 +230,7 @@ is_fresh(const Wait *w)
 
 /*
  * Is the level reached by this node alone?  Even the level "one" needs a poll if only the owners of
- * a key count.
+ * a key count: the nodes to which a key-value store assigns it, which need not include this one.
  */
 static bool
 needs_no_poll(const CvgWants *wants)
@@ -471,6 +477,8 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 	TimestampTz deadline;
 
 	Assert(!LWLockHeldByMe(&db->lock));
+
+	/* just after a start the members are not loaded yet, and this node would seem to be alone */
 	if (!needs_no_poll(wants) || wants->max_staleness_ms >= 0)
 		cvg_await_members(db);
 	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);

@@ -64,7 +64,7 @@ extern bool cvg_apply_waits_for_us(CvgDb *db);
 
 /*
  * Call cvg_wants_await(), and count the wait in the statistics of the level "asked".  That differs
- * from wants->level if the session has asked for "adaptive".
+ * from wants->level if the session has asked for "adaptive", which stands for "quorum" or "one".
  */
 extern void cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed);
 

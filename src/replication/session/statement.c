@@ -3,10 +3,12 @@
  * statement.c
  *	  Making statements wait for the session's consistency settings.
  *
- * The settings are converge.read_consistency (the *level*), converge.session_guarantees and
- * converge.max_staleness.  This file decides which statements wait, and replaces their snapshots
- * afterwards; read_wait.c does the waiting.  It is called from our executor and utility hooks
- * (steps.c).
+ * Other nodes' changes arrive asynchronously, and three settings make a statement wait for them.
+ * converge.read_consistency (the *level*) says how many nodes' changes it must see; "one" is this
+ * node alone.  converge.session_guarantees, such as read-your-writes, go by a *token*, which says
+ * what the session has written or seen on any node (token.c).  converge.max_staleness limits the
+ * lag.  This file decides which statements wait, and replaces their snapshots afterwards;
+ * read_wait.c does the waiting.  It is called from our executor and utility hooks (steps.c).
  *
  * We wait when the executor starts, because only that place sees prepared statements, cursors,
  * EXPLAIN ANALYZE, COPY of a query and the statements of functions.  The statement has its snapshot
@@ -233,6 +235,10 @@ renew_active_snapshot(void)
 	GetActiveSnapshot()->speculativeToken = FRESH;
 }
 
+/*
+ * Does the transaction use a single snapshot, and has it waited already for this level and the
+ * session's other settings?
+ */
 bool
 cvg_transaction_has_waited(CvgLevel level)
 {
@@ -290,6 +296,10 @@ node_to_wait_on(bool concerned)
 	return cvg_db();
 }
 
+/*
+ * Wait until this node has all that "wants" describes, and count the wait in the statistics of the
+ * level "asked".  "fixed" is a snapshot that cannot be renewed, or InvalidSnapshot.
+ */
 void
 cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed)
 {
@@ -316,10 +326,12 @@ cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed
 static void
 await_settings(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 {
+	/* wants.clock has the transactions that the session's guarantees demand */
 	CvgWants	wants = {CVG_LEVEL_ONE, cvg_session_needs(reads, writes), -1};
 
 	if (reads)
 	{
+		/* this turns the level "adaptive" into "quorum" or "one" */
 		wants.level = cvg_level_now(db, cvg_read_level, false);
 		wants.max_staleness_ms = cvg_max_staleness_ms;
 	}
@@ -328,6 +340,8 @@ await_settings(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 	if (reads)
 		begun = (TransactionWait) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees,
 						cvg_max_staleness_ms, cvg_tokens_set};
+
+	/* have the token reported to the client */
 	cvg_token_use();
 }
 

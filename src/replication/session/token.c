@@ -4,9 +4,9 @@
  *	  converge.session_token: what this session has written and may have seen, on any node.
  *
  * For converge.session_guarantees, such as read-your-writes, a client carries a *token* from node
- * to node.  The token consists of two vector clocks: "wrote" covers the session's own transactions,
- * and "seen" those that it may have read.  Before a statement, statement.c waits until this node
- * has the entries that the guarantees need.
+ * to node.  The token consists of two vector clocks, each with a seq for every origin: "wrote"
+ * covers the session's own transactions, and "seen" those that it may have read.  Before a
+ * statement, statement.c waits until this node has the entries that the guarantees need.
  *
  * The clocks are kept here, and pass in and out through the setting.  SET replaces them, even with
  * nothing, as a pooler's RESET ALL does.  SHOW, and the report to the client after each
@@ -24,6 +24,10 @@
  * Terms:
  * - entry: one transaction in the change log.  A *change* is its write to one row.
  * - origin: the replica id that wrote an entry.  The *seq* numbers the entries of an origin.
+ * - replica id: the name that marks the writes of a node.
+ * - progress: for each origin, the last entry that is applied here.  It is *published* in shared
+ *   memory after the commit, and is "pending" there from just before.
+ * - in-flight slot: where a backend shows the xid and seq of its writing transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -280,6 +284,7 @@ cvg_token_at_end(CvgXactEnd end)
 	using = false;
 }
 
+/* Note that the transaction reads or writes, so that the token is reported when it ends. */
 void
 cvg_token_use(void)
 {
@@ -289,6 +294,10 @@ cvg_token_use(void)
 	using = moved = true;
 }
 
+/*
+ * Return the clock of the entries that the session's guarantees demand for a statement that reads,
+ * writes, or both.  The result is valid until the next call.
+ */
 CvgSlice
 cvg_session_needs(bool reads, bool writes)
 {
