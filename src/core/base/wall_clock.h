@@ -7,10 +7,11 @@
  * functions under its lock.
  *
  * The timestamps of a node (CvgStamp) never go back.  One reading of a clock that is a year ahead
- * would put all later writes of the node a year into the future, and peers would not apply them.
- * So the wall clock is compared with the time since boot, which cannot be set.  If it jumps by more
- * than peers would accept, it is *doubted*: timestamps continue from where they were, and advance
- * with the time since boot.  Otherwise it is *believed*, and timestamps follow it.
+ * would put all later writes of the node a year into the future, and peers would not apply them:
+ * they hold back a transaction that is too far ahead of their own clock.  So the wall clock is
+ * compared with the time since boot, which cannot be set.  If it jumps by more than peers would
+ * accept, it is *doubted*: timestamps continue from where they were, and advance with the time
+ * since boot.  Otherwise it is *believed*, and timestamps follow it.
  *
  * The jump may be a correction.  It is believed as soon as the timestamps of a peer have reached
  * the new time too.  It is also believed when it has lasted CVG_CLOCK_DOUBT_US, counted from the
@@ -19,9 +20,9 @@
  *
  * After a server start there is only the last timestamp to compare with, and a jump mostly means
  * that the server was down.  It is believed as soon as any peer's wall clock agrees, or if there is
- * no peer.  Until then the new time is not used in reports to peers, since their horizon would
- * promise that this node makes no more writes with earlier timestamps.  Writes do use it, because a
- * backdated write loses conflicts, unless the jump exceeds CVG_CLOCK_DOWNTIME_US.
+ * no peer.  Until then the new time is not used in the status reports to peers, since a report
+ * promises that this node makes no more writes with earlier timestamps.  Writes do use it, because
+ * a backdated write loses conflicts, unless the jump exceeds CVG_CLOCK_DOWNTIME_US.
  *
  * All times are in microseconds.
  *

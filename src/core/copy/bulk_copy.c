@@ -44,9 +44,9 @@ cvg_copy_was_sent_ahead(const CvgCopyBasis *basis, bool settled, CvgSlice state,
 	bool		held = true;
 
 	/*
-	 * The row version and its state must both be old.  A row that comes back from quarantine has a
-	 * new version and an old state, and a state that is kept outside of the table can change
-	 * without its row.
+	 * The row version and its state must both be old.  A row that was kept out of its table for
+	 * violating a constraint comes back with a new version and an old state, and a state that is
+	 * kept outside of the table can change without its row.
 	 */
 	if (!settled || cvg_rowstate_covered(state, basis->known))
 		return settled;
@@ -69,11 +69,14 @@ cvg_copy_was_sent_ahead(const CvgCopyBasis *basis, bool settled, CvgSlice state,
 bool
 cvg_copy_is_first(const CvgCopyBasis *basis, CvgSlice self, CvgSlice progress, CvgSlice stable)
 {
+	/* we must have applied no other node's transaction */
 	cvg_vclock_foreach(entry, progress)
 	{
 		if (entry.value > 0 && !cvg_slice_eq(entry.id, self))
 			return false;
 	}
+
+	/* our stable clock may name only ourselves, and only if the peer has no transaction of ours */
 	cvg_vclock_foreach(entry, stable)
 	{
 		if (!cvg_slice_eq(entry.id, self) || cvg_vclock_get(basis->progress, self) > 0)

@@ -9,9 +9,16 @@
  * - *Progress* is a vector clock with the last applied transaction (seq) of each replica id.
  * - A node's *stable clock* covers the writes that all members have.  It removes the tombstones
  *   that this clock covers.
+ * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
+ *   new one.
+ * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
+ *   with the timestamp of each replica id's latest write.
+ * - A *tombstone* is what a node remembers of a deleted row, so that a late write does not bring
+ *   the row back.
  *
- * A join is a resync from an empty clock.  That would sort the whole database, so most rows are
- * *sent ahead*, in the order of their pages, and the resync leaves those out.
+ * A join, by which a new node gets the rows of a group, is a resync from an empty clock.  That
+ * would sort the whole database, so most rows are *sent ahead*, in the order of their pages, and
+ * the resync leaves those out.
  *
  * The *basis* describes the first snapshot.  A row version is *settled* if its transaction is older
  * than all that were running then.  Only settled versions are sent ahead, by whichever snapshot.
@@ -80,8 +87,9 @@ extern bool cvg_copy_is_first(const CvgCopyBasis *basis, CvgSlice self, CvgSlice
 							  CvgSlice stable);
 
 /*
- * Must the copy start over, because a resync from the snapshot "start" could not correct the rows
- * that were sent ahead?  "self" is our replica id.
+ * Must the copy start over, because a resync could not correct the rows that were sent ahead?
+ * "start" has the progress and stable clock of the peer's snapshot for that resync.  "self" is our
+ * replica id.
  */
 extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
 								 const CvgJoinStart *start);
@@ -92,7 +100,8 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  * Each request begins with u8 version, and any message may be a frame (core/base/compress.h).
  *
  * converge.copy_start().  Request: varint last_seq | u8 compress.  The answer is that of
- * converge.snapshot() (wire.h), with these after 'S':
+ * converge.snapshot() (wire.h): 'S' for its clocks, 'D' for the definition of a table, 'R' for
+ * rows, and 'Z' at the end.  These come after 'S':
  *	 'L' leaf	 CvgCopyLeaf, for each table or partition that may have rows
  *	 'B' basis	 u8 1 | CvgCopyBasis.  Only rows of schema converge follow.  For a small database
  *				 0.5.0 sends 0, and all that snapshot() does

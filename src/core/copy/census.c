@@ -133,6 +133,8 @@ cvg_census_tombstone(CvgSlice state, CvgSlice stable, CvgBuf *out)
 		if (entry.value > last.stamp)
 			deleter = entry.id;
 	}
+
+	/* append the state after a delete by that replica id, at that timestamp */
 	return cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE}, state, deleter, last.stamp + 1,
 								 out);
 }

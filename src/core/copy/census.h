@@ -7,17 +7,27 @@
  * every member has applied the delete.  Then the delete is *forgotten*.  A node that is later
  * restored from an older backup has the row again, and no tombstone exists to delete it.
  *
- * So such a node takes a *census* as part of its resync (resync.h).  It adds up the rows of each
- * table in buckets, by a hash of the key and the *birth* (the replica id and timestamp of the row's
- * insert), and sends the sums with its request.  The peer does the same with its snapshot, and
- * lists the hashes that it has in the buckets that differ.  A row that is not listed, and that the
- * peer's stable clock covers, has been deleted there.  Rows that were born after all of ours, or
- * here since the restore, are not counted.
+ * So such a node takes a *census* as part of its *resync*, in which it catches up by merging a
+ * peer's rows.  It adds up the rows of each table in buckets, by a hash of the key and the *birth*
+ * (the replica id and timestamp of the row's insert), and sends the sums with its request.  The
+ * peer does the same with its snapshot, and lists the hashes that it has in the buckets that
+ * differ.  A row that is not listed, and that the peer's stable clock covers, has been deleted
+ * there.  Rows that were born after all of ours, or here since the restore, are not counted.
  *
  * The answer says nothing about a row that another link has brought since we counted.  If that may
  * be a forgotten row, the census is taken again.
  *
  * group/copy/resync_census.h has the scans and the messages.
+ *
+ * Terms:
+ *
+ * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
+ *   new one.
+ * - An *origin* is a replica id as the author of transactions, and a *seq* is the number of a
+ *   transaction in its origin's log.
+ * - *Progress* has the last applied seq of each origin.
+ * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
+ *   with the timestamp of each replica id's latest write.
  *
  *-------------------------------------------------------------------------
  */

@@ -64,7 +64,11 @@ cvg_copy_fate(CvgCopies *c, int table, CvgOnDelete policy)
 	/* log the rows if no peer has them, or if an older release could not send their states */
 	if (copy->peer < 0 || c->stamp == 0)
 		return CVG_COPY_LOG;
+
+	/* logging the copy is harmless unless one of the three cases in copies.h applies */
 	if (c->all_asked && !c->strategies && policy != CVG_ON_DELETE_UPDATE_WINS)
 		return CVG_COPY_LOG;
+
+	/* the table was not locked when we asked, so compare once more */
 	return cvg_slice_eq(c->ops->digest(c, table), copy->digest) ? CVG_COPY_ADOPT : CVG_COPY_CHANGED;
 }

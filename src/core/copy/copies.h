@@ -17,10 +17,11 @@
  * answers only when the transactions that were writing to the table have ended.
  *
  * That is not enough if a member was not asked, for its writes may still be on their way.  Nor is
- * it enough with update_wins, where any write that a delete has not seen brings the row back, or
- * with merge strategies, where a counter would add the copy to what it has counted.  Then the copy
- * is not written to the change log at all: its rows are *adopted*, with the row states that they
- * have at the peer.
+ * it enough with the delete policy update_wins, where any write that a delete has not seen brings
+ * the row back, or with *merge strategies*, the rules that merge a column as a counter or the like,
+ * where a counter would add the copy to what it has counted.  Then the copy is not written to the
+ * change log at all: its rows are *adopted*, with the row states (the metadata that records which
+ * writes a row contains) that they have at the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,7 +41,7 @@ typedef struct CvgCopyAnswerOps
 	/* Wait until the transactions that are writing to the table have ended. */
 	void		(*await_writers) (void *table);
 
-	/* Does the table have rows or tombstones? */
+	/* Does the table have rows, or tombstones of deleted ones? */
 	bool		(*has_had_rows) (void *table);
 
 	/* Return a digest of the values of the table's rows; never empty. */

@@ -124,8 +124,10 @@ cvg_row_difference(const CvgRowView *first, const CvgRowView *second)
 }
 
 /*
- * Return the repair actions (CVG_MEND_ bits) that need no choice between the two versions; 0 if
- * there are none.
+ * Return the repair actions (CVG_REPAIR_ bits) that need no choice between the two versions; 0 if
+ * there are none.  "here" is the first view and "there" the second.  A row without a state, of
+ * which the other node has nothing, is kept with CVG_KEEP_KNOWN.  With CVG_KEEP_PROVEN it is left
+ * alone, since no clock proves that it belongs there.
  */
 static int
 repair_without_choice(CvgDifference difference, const CvgRowView *here, const CvgRowView *there,
@@ -135,6 +137,8 @@ repair_without_choice(CvgDifference difference, const CvgRowView *here, const Cv
 	{
 		if (difference != CVG_LOST_SECOND)
 			return 0;
+
+		/* a row beside its tombstone: somebody has put it back */
 		if (here->deleted)
 			return CVG_REPAIR_WRITE;
 		return keep == CVG_KEEP_PROVEN || there->deleted ? 0 : CVG_REPAIR_WRITE;

@@ -10,6 +10,10 @@
  * - A node's *horizon* is a vector clock up to which it has applied every write.
  * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
  *   removed, and their deletes are then *forgotten*.
+ * - A *tombstone* is what a node remembers of a deleted row, so that a late write does not bring
+ *   the row back.
+ * - To *relog* a row is to write it to the change log again with its present state, which is no new
+ *   write.
  *
  * Each node reports its horizon, and then what it has of the row.  If one node lacks a write that
  * its horizon does not cover, the write is still on its way.  If the horizon covers it, the write
@@ -20,8 +24,8 @@
  * was either deleted and forgotten, or lost; no clock can tell which.  Even that holds
  * only if the row was read last, since a row read before its delete proves nothing.
  *
- * A row that was written bypassing the extension has no state.  A row can also exist beside its
- * tombstone, which none of our writes causes: somebody has put the row back.
+ * A row that was written bypassing the extension, *by hand*, has no state.  A row can also exist
+ * beside its tombstone, which none of our writes causes: somebody has put the row back.
  *
  * Two rules govern repairs: a live row is somebody's write, however it was made, and no repair
  * undoes a delete.  So a row beside its tombstone is sent to the other nodes, a tombstone that one
@@ -84,7 +88,7 @@ typedef enum CvgKeep
 #define CVG_REPAIR_ON_PEER		16	/* the write or delete has to be made on the peer */
 
 /*
- * Return the actions that repair a difference, as CVG_MEND_ bits; 0 if a person must decide.
+ * Return the actions that repair a difference, as CVG_REPAIR_ bits; 0 if a person must decide.
  * "here" must have been the first argument of cvg_row_difference().
  */
 extern int	cvg_row_repair_actions(CvgDifference difference, const CvgRowView *here,

@@ -29,9 +29,10 @@ bool
 cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone, CvgOnDelete policy)
 {
 	/*
-	 * The newcomer can do without a tombstone only if the stable clock that it gets covers it.  The
-	 * tombstone of a quarantined row that was discarded is not sent either: its state says that the
-	 * row is alive, so the row would come back.
+	 * The newcomer can do without a tombstone only if the stable clock that it gets covers it.  A
+	 * row that was kept out of its table for violating a constraint, and then discarded, has a
+	 * tombstone too.  That is not sent either: its state says that the row is alive, so the row
+	 * would come back.
 	 */
 	return !cvg_rowstate_covered(tombstone, start->stable) &&
 		!cvg_rowstate_alive(tombstone, policy);
@@ -47,6 +48,7 @@ bool
 cvg_member_is_covered(const CvgMemberReport *member, bool in_touch, uint64 kick,
 					  const int64 *applied, int norigins)
 {
+	/* CVG_REPORT_FORGOTTEN says that the member was removed from the group */
 	if (!in_touch || (member->flags & CVG_REPORT_FORGOTTEN) != 0)
 		return true;
 

@@ -28,6 +28,7 @@ cvg_gap_update(CvgLogGap *gap, const CvgLogBounds *peer, CvgSlice self,
 		int64		here = cvg_slice_eq(entry.id, self) ? entry.value : progress(entry.id, arg);
 		int			order = cvg_slice_cmp(entry.id, cvg_slice_cstring(gap->origin));
 
+		/* no gap if we have all that the peer has, or its log still has our next entry */
 		if (here >= entry.value || cvg_floor_serves(cvg_vclock_get(peer->floor, entry.id), here))
 			continue;
 

@@ -11,6 +11,15 @@
  * - A *horizon* has a timestamp for each origin, up to which a node has all its writes.
  * - A node's *stable clock* covers the writes that all members have.  Tombstones that it covers are
  *   removed, and their deletes are then *forgotten*.
+ * - A *replica id* marks the writes of a node.  A node that is restored, promoted or copied gets a
+ *   new one.
+ * - A *row state* is the metadata that records which writes a row contains.  It has a vector clock
+ *   with the timestamp of each replica id's latest write.
+ * - A *tombstone* is what a node remembers of a deleted row.  A *quarantined* row violates a
+ *   constraint, and waits outside of its table.
+ * - A *link* is the connection to a peer.  An idle peer sends a *heartbeat* at a fixed interval.
+ * - A CvgJoinStart describes a snapshot of the peer, by its progress, horizon and stable clock.
+ * - A *dependency* of an entry is an entry of another origin that must be applied before it.
  *
  * If no log has the entries that a node lacks, their effects are still in the rows of a peer.  Row
  * states can be merged, so in a *resync* the node applies the peer's rows, tombstones and
@@ -118,10 +127,10 @@ typedef struct CvgResyncSource
  * Take a snapshot, and set *until to the seq up to which it has all our own entries.  The caller
  * must flush before it sends anything.
  *
- * Returns false if the snapshot is not exact, and the caller should try again.  That is so if it
- * shows one of our entries without an earlier one.  It is also so if one of our entries may name a
- * dependency that the snapshot does not show, since later entries would not name that dependency
- * again.
+ * Returns false if the snapshot is not *exact*, that is, its rows may not be those of its progress,
+ * and the caller should try again.  That is so if it shows one of our entries without an earlier
+ * one.  It is also so if one of our entries may name a dependency that the snapshot does not show,
+ * since later entries would not name that dependency again.
  */
 extern bool cvg_resync_snapshot(const CvgResyncSource *source, void *arg, int64 *until);
 
@@ -169,8 +178,8 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
 
 /*
  * converge.missing_rows().  Request: u8 version | clock known | the census, if any
- * (resync_census.h).  The answer has 'S', 'D', 'R' and 'Z' as for converge.snapshot() (wire.h),
- * and:
+ * (resync_census.h).  The answer has 'S' (the CvgJoinStart), 'D' (the definition of a table), 'R'
+ * (rows) and 'Z' (the end) as for converge.snapshot() (wire.h), and:
  *	 'W' working	 varint rows found so far
  *	 'C' checkpoint	 u64 position: all rows up to it have been sent
  *	 'U' unapplied	 slice schema | slice table: the peer has skipped changes to that table
@@ -178,7 +187,8 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
  *
  * A request to 0.5.0 or later goes on with: u8 detached | clock whole_known | (slice schema | slice
- * table)*.  For these tables that clock takes the place of "known".  Its answer also has:
+ * table)*.  For these tables that clock takes the place of "known".  They are sent *whole*, because
+ * after a DDL command their rows cannot be matched with the earlier ones.  Its answer also has:
  *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
  *	 'L' live rows	 as 'R', with rows that are visible at the peer
  *	 'A' detached	 as 'R', with rows of a partition that was detached, under its own name

@@ -139,6 +139,8 @@ cvg_sums_get_row(CvgReader *r, CvgSlice *descriptor, CvgFetchAnswer *row)
 	row->state = cvg_get_slice(r, CVG_MAX_BODY);
 	row->image = cvg_get_slice(r, CVG_MAX_BODY);
 	row->descriptor = cvg_get_slice(r, CVG_MAX_BODY);
+
+	/* "found" is 0 for an absent row, 1 for a live one, and 2 for the tombstone of a deleted one */
 	if (row->found > 2 ||
 		(row->state.len > 0 && cvg_rowstate_validate(row->state, NULL) != CVG_OK))
 		cvg_reader_fail(r, CVG_E_MALFORMED);

@@ -229,6 +229,7 @@ pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 	{
 		CvgDocumentPen *pen = &writer->pens->pens[i];
 
+		/* a write is extended only up to a length, and only for a time after it began */
 		if (pen->stamp == last.stamp && pen->used == last.offset + 1 &&
 			pen->used + len <= CVG_DOCUMENT_TYPED_CHARS &&
 			writer->dot.stamp - pen->stamp <= CVG_DOCUMENT_TYPED_TIME &&

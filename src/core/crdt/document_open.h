@@ -24,6 +24,13 @@
  *	  document_open.c		edits and reads
  *	  document_save.c		back to bytes
  *
+ * Terms:
+ *
+ * - A *dot* is a replica id (the mark of a node's writes) and a timestamp, which identify one
+ *   write.
+ * - A *span* (CvgDocSpan) is a run of the base's characters that are consecutive in the text and in
+ *   their write, and are all deleted or all not.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_CRDT_DOCUMENT_OPEN_H
@@ -114,8 +121,10 @@ extern bool cvg_doc_is_used_up(const CvgOpenDoc *o);
  * identifies the new write.  With "pens", which may be NULL, the session's previous write may be
  * extended instead.
  *
- * This and the other edits leave *v as it was unless they return CVG_OK.  Their failures are those
- * in document.h, except that a value that has become too large is only detected when it is saved.
+ * This and the other edits leave *v as it was unless they return CVG_OK.  They fail with
+ * CVG_E_SYNTAX for invalid UTF-8, CVG_E_OVERFLOW for a position out of range, CVG_E_LIMIT for too
+ * long a text, and CVG_E_BAD_ID or CVG_E_FORBIDDEN for a dot that is invalid or not the latest.  A
+ * value that has become too large is only detected when it is saved.
  */
 extern CvgStatus cvg_doc_insert(CvgOpenDoc *o, CvgDocVersion *v, CvgDot dot,
 								CvgDocumentPens *pens, int64 position, CvgSlice text);

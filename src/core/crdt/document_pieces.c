@@ -3,10 +3,12 @@
  * document_pieces.c
  *	  Collaborative text: the pieces of an open document, in a balanced tree.
  *
- * document_open.h defines the base and pieces, and describes the exported functions.  A *span*
- * (document_state.h) is a run of consecutive characters of the base that are all deleted or all
- * not.  A character's *number* counts all characters before it, and its *position* only those that
- * are not deleted.
+ * document_open.h describes the exported functions.  A document is a text CRDT, in which deleted
+ * characters keep their place.  The *base* is the document as it was opened.  A *piece* is a range
+ * of the characters of its *source*: the base, or an insertion made since.  The pieces in order are
+ * the text.  A *span* (document_state.h) is a run of consecutive characters of the base that are
+ * all deleted or all not.  A character's *number* counts all characters before it, and its
+ * *position* only those that are not deleted.
  *
  * The tree is an AVL tree in which the heights of two siblings differ by two at most.  Nodes are
  * never changed, so every operation returns a new root.  Everything is built on one function,
@@ -243,7 +245,10 @@ cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool aft
 		CvgDocPiece a = cvg_piece(o, pieces->source, pieces->from, cut, pieces->dead);
 		CvgDocPiece b = cvg_piece(o, pieces->source, cut, pieces->to, pieces->dead);
 
-		/* within an insertion each character hangs on the one before */
+		/*
+		 * In the CRDT's own tree, each character of an insertion is the right child of the one
+		 * before; for the base, the reader of has_right looks that up in the document.
+		 */
 		a.has_right = cut < pieces->to ? a.source != CVG_DOC_BASE : pieces->has_right;
 		b.has_right = pieces->has_right;
 		*left = cut == pieces->from ? pieces->left :

@@ -42,6 +42,15 @@
  *
  * Shapiro et al. 2011, 3.1.3; resets after Almeida and Baquero 2019.
  *
+ * Terms:
+ *
+ * - A *replica* is a node, under the id that marks its writes.  A *dot* is that id and a stamp, and
+ *   identifies one update; a CvgDotSupply generates new dots.
+ * - The *body* of a value follows its header, whose second byte is the type.  A *delta* is a value
+ *   with only what is new, and "bottom" is the value without updates.
+ * - A CvgCount is one update, a CvgPart one replica's part, and a CvgRecent an iterator over the
+ *   recent updates of a part.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/counter.h"
@@ -215,8 +224,8 @@ part_value(const CvgPart *part)
 
 /*
  * Make room for one more recent update, by moving the oldest ones into the base if there are
- * CVG_CRDT_RECENT or more.  Appends the resulting base and reset, and advances part->recent past
- * the updates that were moved.
+ * CVG_CRDT_RECENT (32) or more.  Appends the resulting base and reset, and advances part->recent
+ * past the updates that were moved.
  *
  * The base must gain exactly the value of those updates.  It does unless the value was copied and
  * both copies were updated (crdt.h).  In that case, an update that the latest reset did not see may

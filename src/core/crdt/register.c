@@ -11,6 +11,10 @@
  * was written, its *payload*.  An lwwreg has one item at most.  The other three types, called
  * "dotted" here, have a set of *dead* dots, of writes that were replaced, and a list of live items.
  *
+ * A *replica id* marks the writes of a node.  The *body* of a value follows its header, whose
+ * second byte is the type.  A *delta* has only what is new in a value, and "bottom" is the value
+ * without writes.  cvg_causal_items() skips the dead dots of a body, to reach its items.
+ *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/register.h"
@@ -48,8 +52,9 @@ cvg_dots_put(CvgBuf *out, CvgPayload kind, const CvgDotted *item)
 }
 
 /*
- * Append the item for a dot that both sides of a merge have.  Snapshots are merged.  Other payloads
- * differ only in damaged values, and the larger is taken.
+ * Append the item for a dot that both sides of a merge have.  Snapshots, the CRDT values that a map
+ * stores under its dots, are merged.  Other payloads differ only in damaged values, and the larger
+ * is taken.
  */
 static void
 put_joined(CvgBuf *out, CvgPayload kind, const CvgDotted *a, const CvgDotted *b)
@@ -381,6 +386,8 @@ cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
 	if (!lww)
 		dotted_reset(cvg_crdt_body(reg), out);
 	cvg_dotted_put(out, &new);
+
+	/* this fails if the value has become too large */
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 

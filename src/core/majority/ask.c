@@ -259,6 +259,8 @@ take_lease(CvgAsk *ask, int64 now)
 			propose(ask, agreed->value, agreed->age, CVG_ASK_HELD, now);
 		return;
 	}
+
+	/* a renewal keeps the number of the lease; a new holder gets a higher one */
 	next.number = renews ? ask->mine.number :
 		Max(Max(ask->lease.number, ask->mine.number) + 1, ask->stamp);
 	propose_lease(ask, &next, CVG_ASK_TAKEN, now);
@@ -535,7 +537,14 @@ record_answer(CvgAsk *ask, int target, const CvgVoteAnswer *a)
 {
 	ask->seen_round = Max(ask->seen_round, a->promised.round);
 	ask->word = a->word;
+
+	/* a rival's node uses this field for the transaction number by which its bid had ended */
 	ask->last_seq = a->agreed.age;
+
+	/*
+	 * Besides yes, a voter may say that another node holds the lease (HELD), that its set has
+	 * chosen a successor (CLOSED), or that it does not vote in our set yet (BEHIND).
+	 */
 	switch (a->word)
 	{
 		case CVG_VOTE_YES:
@@ -615,7 +624,11 @@ cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out)
 	strlcpy(req.asker, ask->me.replica_id, sizeof(req.asker));
 	strlcpy(req.name, ask->about_set ? CVG_VOTE_SUCCESSOR : ask->name, sizeof(req.name));
 	req.ballot = ask->ballot;
+
+	/* in a listing, "polite" means that the bids are left out */
 	req.polite = is_polite(ask) || ask->phase == CVG_ASK_LOOK || ask->wish == CVG_ASK_LIST;
+
+	/* age, value and list mean something different in each kind of request (CvgVoteKind) */
 	if (ask->phase == CVG_ASK_AGREE)
 	{
 		req.age = ask->proposal.age;

@@ -3,8 +3,7 @@
  * ask.h
  *	  The state machine that puts one question to a majority of the voters.
  *
- * This is the proposer's side of Paxos, and vote.h is the acceptor's.  That file explains sets of
- * voters, registers and ballots.  lease.h and bids.h explain what is asked for.  The callers are
+ * This is the proposer's side of Paxos, and vote.h is the acceptor's.  The callers are
  * group/majority/vote_worker.c and listing.c.
  *
  * A *question* goes through *phases*.  In each, the caller sends a request to every node in
@@ -18,6 +17,21 @@
  * attempt with a higher ballot.
  *
  * Times are microseconds since boot.
+ *
+ * Terms:
+ *
+ * - The *voters* are the nodes whose majority decides.  Sets of voters (CvgElectorate) are
+ *   numbered, and each chooses its successor, which is then *opened*: it is handed the old set's
+ *   state.  Set 0 is all members, and must be unanimous.
+ * - A voter is known by its *replica id*, which a node changes when it is restored or promoted.
+ * - A *register* is one value that Paxos decides: a lease, or the next set of voters.  A *ballot*
+ *   identifies an attempt to change it.  A value's *age* is how long ago a voter accepted it.
+ * - A *lease* is a named lock that one node holds for a limited time.
+ * - To *guard* an index is to keep it unique across all nodes.  A *bid* is a transaction's request
+ *   for a value of such an index, and a *rival* is another one's bid for that value.  Voters only
+ *   record bids and return their rivals.
+ * - A voter *forgets* bids that have ended, and returns a vector clock of the transactions that the
+ *   bidder must have applied in their place.
  *
  *-------------------------------------------------------------------------
  */

@@ -52,6 +52,8 @@ cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker
 
 	if (bidder == NULL)
 		return CVG_BID_OVER;
+
+	/* is the asker's bid the older one?  Replica ids break a tie. */
 	older = cvg_dot_cmp(asker->stamp, cvg_slice_cstring(asker->replica_id),
 						bidder->stamp, cvg_slice_cstring(replica_id)) < 0;
 

@@ -3,9 +3,9 @@
  * bids.h
  *	  Bidding for the values of guarded unique indexes.
  *
- * A *guarded* index is kept unique across all nodes, with the help of the voters (vote.h).  A value
- * of such an index is a *place*, and a transaction's request for it is a *bid*.  The server's side
- * is in group/majority/unique_values.c.
+ * A *guarded* index is kept unique across all nodes, with the help of the *voters*, the nodes that
+ * take part in majority decisions.  A value of such an index is a *place*, and a transaction's
+ * request for it is a *bid*.  The server's side is in group/majority/unique_values.c.
  *
  * Voters decide nothing about places: they record each bid and return the other bids for that
  * place, the *rivals*.  A transaction proceeds once a majority has recorded its bid and each rival
@@ -25,6 +25,9 @@
  *
  * A voter forgets the bids that it has seen itself.  Later bidders must then have applied every
  * transaction that the voter had (vote.h).
+ *
+ * A *replica id* marks the writes of a node, and is retired when the node is restored or promoted.
+ * A *seq* is the number of a transaction in that replica's log.
  *
  *-------------------------------------------------------------------------
  */

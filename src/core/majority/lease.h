@@ -4,7 +4,8 @@
  *	  A lease as the voters store it, and as its holder sees it.
  *
  * A *lease* is a named lock that one node of the group holds for a limited time.  A majority of the
- * voters grants it (vote.h, ask.h).
+ * *voters*, the nodes that take part in such decisions, grants it by Paxos (vote.h, ask.h).  The
+ * holder is known by its *replica id*, which changes when a node is restored or promoted.
  *
  * The holder counts that time from before it asked.  The next node that wants the lease counts from
  * when a voter accepted, and waits 1% longer to allow for clock drift.  Both use the time since

@@ -85,6 +85,7 @@ cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 	facts->clocks = facts->nclocks > 0 ? palloc0(sizeof(CvgClockOf) * facts->nclocks) : NULL;
 	for (int i = 0; i < facts->nclocks; i++)
 	{
+		/* a node name has the same syntax as a replica id */
 		facts->clocks[i].node_name = cvg_get_replica_id(&r);
 		facts->clocks[i].ahead = get_time(&r);
 		facts->clocks[i].error = (int64) cvg_get_varint_max(&r, MAX_APART);

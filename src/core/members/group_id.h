@@ -3,16 +3,17 @@
  * group_id.h
  *	  Deciding whether two nodes belong to the same group.
  *
- * A name and an address do not show that: a first node that is set up again has both.  So
- * create_group() generates a group id, joining nodes adopt it, and no node connects to one that has
- * another id.  node/peer/same_group.c checks connections, and group/members/own_group.c maintains
- * the node's own id.
+ * A *group* is the nodes that replicate with one another, its *members*.  A name and an address do
+ * not show who belongs to it: a first node that is set up again has both.  So create_group()
+ * generates a group id, joining nodes adopt it, and no node connects to one that has another id.
+ * node/peer/same_group.c checks connections, and group/members/own_group.c maintains the node's own
+ * id.
  *
  * A group from before 0.5.0 has to agree on an id while it runs.  A node that has none *proposes*
  * one, and the smallest proposal spreads.  It becomes *final* on a node that has seen it on all
- * members.  A node's proposals only get smaller, so two cannot both become final.  Manually
- * configured nodes propose nothing, because their groups may be connected to each other at any
- * time.
+ * members.  A node's proposals only get smaller, so two cannot both become final.  Nodes whose
+ * peers were configured by hand propose nothing, because their groups may be connected to each
+ * other at any time.
  *
  * A node without a final id adopts that of a peer, unless the peer is a *stranger*: it has a
  * member's name, but does not list this node as a peer.  test/sim/group_id.c has a model of this.

@@ -13,6 +13,11 @@
  * - A *poll*, or question, asks all members for a report that is newer than the poll itself.
  * - A *kick* increments a counter on this node, and makes it answer its peers' pending requests at
  *   once.
+ * - A *replica id* marks the writes of a node, and is called an *origin* as the author of
+ *   transactions.  A *seq* is the number of a transaction in its origin's log, and *progress* has
+ *   the last applied seq of each origin.
+ * - A member *pulls* from us if it has a *link* to us, a connection over which it requests
+ *   transactions.
  *
  * A member that has a link with us answers a kick with its next message.  The others answer by
  * *echoes*: a node's reports contain, for each node that wants echoes, the timestamp of the last
@@ -22,7 +27,8 @@
  * Echoes are entries in the horizon clock of a report, under "~" and the node's name; no replica id
  * begins with "~".  An older release takes them for unknown origins and leaves them out.  That
  * node's horizon for our replica id serves as an echo too, but it does not advance while we have
- * quarantined rows or have never written.
+ * quarantined rows (which violate a constraint, and wait outside of their table) or have never
+ * written.
  *
  * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Marks*
  * record when a timestamp was generated.  All times are by a monotonic clock.

@@ -184,8 +184,9 @@ cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now)
 #define SPACES	" \t\r\n"
 
 /*
- * Read a name into "name", and skip the quotes and spaces around it.  Errors go into the scanner.
- * The text ends with a NUL, so *s->p may always be read.
+ * Read a name into "name", and skip the quotes and spaces around it.  It must be valid as a replica
+ * id, as the names of nodes are.  Errors go into the scanner.  The text ends with a NUL, so *s->p
+ * may always be read.
  */
 static void
 scan_name(CvgScanner *s, char *name)

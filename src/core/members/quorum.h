@@ -53,14 +53,15 @@ typedef struct CvgVoter
 extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters);
 
 /*
- * Does a member count as having our transaction "seq"?  "reported" is the last of our seqs that it
- * has reported as applied.
+ * Does a member count as having our transaction with the number "seq"?  "reported" is the last of
+ * our seqs that it has reported as applied.
  *
  * That number alone is not enough.  After this machine was restored from a snapshot, it may stand
  * for transactions that this node has lost, and whose seqs it has used again.  So some peer must
  * have acknowledged this transaction, or a later one, with the commit timestamp that it has here:
  * "verified" is the highest such seq.  And no member counts once such a loss is known, which is
- * when "claimed" is not 0 (core/log/incarnation.h).
+ * when "claimed" is not 0: that is the first seq under which a peer has a transaction of ours that
+ * we lack.
  *
  * A member with lost transactions can still be counted beside one that has the new ones, until it
  * requests transactions from this node.
@@ -71,8 +72,8 @@ extern bool cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int6
 extern bool cvg_level_possible(CvgLevel level, int nvoters);
 
 /*
- * Is the level reached if only the owners of a key (ring.h) are voters?  This node need not be one
- * of them.
+ * Is the level reached if only the owners of a key, the nodes that hashing assigns to it in a
+ * key-value store (ring.h), are voters?  This node need not be one of them.
  *
  * "datacenter" is this node's, for local_quorum.  If no owner is in it, more than half of all
  * owners are needed.  Level "any" is always reached, because this node has the write.

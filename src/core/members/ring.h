@@ -8,8 +8,10 @@
  * preferred.  Nodes that know the same members and locations compute the same ring, and a new
  * member changes the owners of only its part of the keys.
  *
- * All nodes keep all rows.  For key-value stores, the owners are the nodes that must confirm a
- * write and are asked in a read (storage/log/key_owners.c).  shards/map.c uses the ring too.
+ * The ring does not place data: all nodes keep all rows.  It lets every node name the same few
+ * nodes for a key, without asking anybody.  For key-value stores, the owners are the nodes that
+ * must confirm a write and are asked in a read (storage/log/key_owners.c).  So reads and writes of
+ * a key meet on the same nodes.  shards/map.c uses the ring too, to choose one of a list of names.
  *
  *-------------------------------------------------------------------------
  */

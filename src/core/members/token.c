@@ -72,6 +72,7 @@ cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlic
 	int			wants_seen = (reads ? CVG_MONOTONIC_READS : 0) |
 		(writes ? CVG_WRITES_FOLLOW_READS : 0);
 
+	/* the join of two clocks has the larger seq for each replica id */
 	return cvg_vclock_join((guarantees & wants_wrote) != 0 ? wrote : cvg_slice(NULL, 0),
 						   (guarantees & wants_seen) != 0 ? seen : cvg_slice(NULL, 0), out);
 }

@@ -7,9 +7,10 @@
  * (replication/session/token.c).
  *
  * An example is "1;{a:5};{a:5,b:9}": the version, the clock "wrote", and the clock "seen".  Both
- * are vector clocks in the text form of vclock.h.  For each replica id they have a *seq*, the
- * number of a transaction in that replica's change log.  A node that has applied both clocks has
- * everything that the session can know of, whichever nodes the session has used.
+ * are vector clocks in the text form of vclock.h.  For each replica id, or *origin*, which marks
+ * the writes of a node, they have a *seq*, the number of a transaction in that replica's change
+ * log.  A node that has applied both clocks has everything that the session can know of, whichever
+ * nodes the session has used.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,8 +48,8 @@ extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSli
 								 CvgSlice seen, CvgBuf *out);
 
 /*
- * Return the last seq of an origin that a session may have seen.  Rows become visible before the
- * progress is published, so the seq that is being committed ("pending") counts too.
+ * Return the last seq of an origin that a session may have seen.  Rows become visible before their
+ * seq is published as applied, so the seq that is being committed ("pending") counts too.
  */
 static inline int64
 cvg_token_seen(int64 published, int64 pending)
@@ -56,7 +57,10 @@ cvg_token_seen(int64 published, int64 pending)
 	return Max(published, pending);
 }
 
-/* Have all transactions up to the seqs in this clock been applied, according to progress()? */
+/*
+ * Have all transactions up to the seqs in this clock been applied?  progress() returns the last seq
+ * of an origin that is applied here.
+ */
 extern bool cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg);
 
 #endif							/* CVG_CORE_MEMBERS_TOKEN_H */

@@ -5,11 +5,11 @@
  *
  * group/setup/may_leave.c collects the links of all nodes, and calls this before a node leaves.
  *
- * A *link* is the connection over which a node pulls changes from a peer.  Nodes relay changes, so
- * a node gets those of every node that a chain of links leads to.  A link counts only if it works,
- * since an entry of converge.peers may have a wrong address or a refused login.  A link to a node
- * that is down cannot work, and counts if it is configured; that node is assumed to have a link
- * back.
+ * A *link* is the connection over which a node pulls changes from a peer.  Nodes relay changes,
+ * except for a *witness*, which only votes and stores no data.  So a node gets those of every node
+ * that a chain of links leads to.  A link counts only if it works, since an entry of converge.peers
+ * may have a wrong address or a refused login.  A link to a node that is down cannot work, and
+ * counts if it is configured; that node is assumed to have a link back.
  *
  *-------------------------------------------------------------------------
  */

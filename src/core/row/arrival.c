@@ -321,6 +321,12 @@ try_change(CvgArrival *a)
 	cvg_row_locate(a);
 	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
+
+	/*
+	 * Skip a change that the row includes.  It is merged all the same if we have just inserted the
+	 * row ourselves and then found a tombstone, or if its node has had other replica ids; merging a
+	 * change twice is harmless.
+	 */
 	if ((!a->dug_up && is_applied_already(a) && !a->ops->had_other_ids(a)) ||
 		is_forgotten_delete(a))
 		return true;
@@ -331,8 +337,9 @@ try_change(CvgArrival *a)
 		/*
 		 * The table and the shelves are searched separately, as are a row and a state that is kept
 		 * outside.  A row that a local transaction moves in between is missed, and values only seem
-		 * to be missing.  A fetched row would be ahead of the log, and local writes would travel
-		 * without their dependencies, so search again first.
+		 * to be missing.  A fetched row may contain writes whose transactions we have not applied.
+		 * Local writes would build on those without naming them as dependencies, so search again
+		 * first.
 		 */
 		if ((a->place != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS)
 			return false;
@@ -352,6 +359,7 @@ try_change(CvgArrival *a)
 bool
 cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy)
 {
+	/* cvg_rowstate_knows(): does the first state contain everything that the second does? */
 	return !cvg_slice_eq(insert, grave) && cvg_rowstate_knows(insert, grave) &&
 		cvg_rowstate_alive(insert, policy);
 }

@@ -13,6 +13,13 @@
  *   quarantine and the tombstones are the two *shelves*.
  * - The *stable clock* covers the writes that all members have.  A tombstone that it covers is
  *   *forgotten*, even if it is still stored.
+ * - A *tombstone* is what a node remembers of a deleted row.  A table's *policy* (CvgOnDelete) says
+ *   whether a delete or a concurrent write wins, and so whether a state counts as alive.
+ * - A *change* is one row's write in a peer's transaction, and its *origin* is the replica id (the
+ *   mark of a node's writes) in whose log that is.  It may have only some columns.  If neither side
+ *   has the others, the whole row is *fetched* from the peer.
+ * - A row is *logged again* for nodes that have lost it: as an insert with its present state, even
+ *   if it is a tombstone.
  *
  * A row is in one of four places: live in its table, among the tombstones, in quarantine, or
  * absent.  A change is applied by merging its state into the row's, wherever that is.  The merge
@@ -64,10 +71,10 @@ cvg_fold_whole(bool known, bool other_known, CvgOrder order)
 }
 
 /*
- * Decide how to combine our value of a CRDT column with a delta, which can be merged only into a
- * value that has its base.  "here" is our row state and "change" that of the change; "order"
- * compares their clocks.  "origin" and "back" are from the change, and identify the base
- * (cvg_rowstate_has_base()).
+ * Decide how to combine our value of a CRDT column with a delta, which has only what is new.  It
+ * can be merged only into a value that has its *base*, the value that it was computed from.  "here"
+ * is our row state and "change" that of the change; "order" compares their clocks.  "origin" and
+ * "back" are from the change, and identify the base (cvg_rowstate_has_base()).
  */
 static inline CvgFolding
 cvg_fold_delta(CvgSlice here, CvgSlice change, CvgSlice origin, CvgStamp back, CvgOrder order)

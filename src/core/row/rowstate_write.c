@@ -12,6 +12,16 @@
  *   or each replica's total of a counter (*shares*), or the times at which the paths of a JSON
  *   document were written (*marks*).  A share's *floor* is the amount that a reset has taken back.
  * - A write is *over* if it belongs to an earlier row of the same key (cvg_row_is_over()).
+ * - A *row state* is the metadata that records which writes a row contains; a deleted row's is kept
+ *   in its *tombstone*.  A *merge strategy* is a rule for merging a column, such as a counter.
+ * - For each replica, the clock *vc* has its latest write, *w* its latest insert or update, *d* its
+ *   latest delete, *o* its latest write that a delete has observed, and *e* its latest delete that
+ *   an insert has observed.
+ * - In a share, "start" and "last" are the timestamps of the first and last contribution, and "fc"
+ *   is the timestamp up to which the floor reaches.
+ * - A document's cell has "whole", the dot of its latest write as a whole, and "by_path" if its
+ *   insert was recorded by paths.  *Derived* marks are not stored: they follow from the document,
+ *   and have the unit's dot.
  *
  * In the functions below, "parts" is the state that is being changed, "seen" is the state before
  * the write, and "old" is the bytes of that.
@@ -112,7 +122,7 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 
 		/*
 		 * Keep the floor of a share without contributions.  An empty floor would replace one that
-		 * others still have from before this node forgot the row.
+		 * others still have from before this node removed the row's tombstone.
 		 */
 		if (share->last == 0 || rep == NULL)
 			continue;
@@ -289,7 +299,10 @@ drop_over_writes(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
 	}
 	if (n > 0 && n < cell.npairs)
 	{
-		/* a single value is in the row, or is nothing to count on, as in place_values() */
+		/*
+		 * A single value with the unit's own dot is not stored in the cell, unless it is the base
+		 * of counts: it is in the row.  place_values() does the same in a merge.
+		 */
 		cell.npairs = n == 1 && (cell.nshares == 0 || cell.pairs[0].value.len == 0) &&
 			cvg_dots_cmp(cell.pairs[0].dot, cvg_row_unit_dot(seen, unit)) == 0 ? 0 : n;
 	}
@@ -315,6 +328,8 @@ delete_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 		parts->replicas[i].o = parts->replicas[i].vc;
 	parts->replicas[dot.replica].d = dot.stamp;
 	parts->deleted = true;
+
+	/* a marked delete ends the row: a concurrent insert inherits nothing that the delete saw */
 	if (write->marked)
 	{
 		parts->ends = true;
@@ -370,6 +385,7 @@ cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *s
 	CvgStamp	stamp = stamper->draw(stamper->arg);
 	CvgStatus	status;
 
+	/* a fast path with the same result, for a row that only this replica has written */
 	if (write->op != CVG_OP_UPDATE && !write->marked && write->ncells == 0 &&
 		cvg_row_write_sole(write->op == CVG_OP_INSERT, old, stamper->replica, stamp, out))
 		return CVG_OK;

@@ -91,6 +91,8 @@ is_repeatable(const CvgStep *step)
 	{
 		if (touch->kind == CVG_USES)
 			continue;
+
+		/* CVG_PROPERTY_ALL is what CREATE OR REPLACE sets: the whole definition */
 		if (touch->kind != CVG_SETS || (strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 &&
 										strcmp(touch->detail, CVG_PROPERTY_COMMENT) != 0))
 			return false;
@@ -111,6 +113,7 @@ is_repeatable(const CvgStep *step)
 static void
 add_record(Search *s, const CvgMigration *record)
 {
+	/* cvg_known_add_all() returns false for a record that is known, and then the loop is skipped */
 	for (int i = cvg_known_add_all(s->known, record) ? 0 : record->nsteps; i < record->nsteps; i++)
 	{
 		const CvgStep *step = &record->steps[i];
@@ -177,6 +180,10 @@ read_dropped_objects(Search *s, const CvgStep *step)
 		if (!read_drop(s, touch->object_id))
 			continue;
 		any_dropped = true;
+
+		/*
+		 * The records that change the object, those that use it, and those that give the same name.
+		 */
 		read_key(s, cvg_index_key(touch->object_id, true));
 		read_key(s, cvg_index_key(touch->object_id, false));
 		if (cvg_name_series(touch) != 0)
@@ -222,6 +229,8 @@ is_between_repetitions(Search *s, const CvgStep *step)
 		if (other == step || !is_repetition(step, other))
 			continue;
 		has_earlier |= cvg_step_is_later(step, other);
+
+		/* a migration supersedes nothing if a member ran a release that counts every step */
 		has_later |= cvg_step_is_later(other, step) && other->migration->supersedes;
 	}
 	return has_earlier && has_later;
@@ -347,7 +356,10 @@ cvg_find_void_steps(CvgRecordIndex *index, const CvgMigration *const *records, i
 	}
 	keep_needed_steps(s);
 
-	/* steps whose name was in conflict stay, and may make more steps stay */
+	/*
+	 * Steps stay if a concurrent one has given their name to another thing, and may make more steps
+	 * stay.
+	 */
 	for (Candidate *c = s->candidates; c < s->candidates + s->n; c++)
 		c->is_void = c->is_void && !cvg_step_has_namesake(s->known, c->step);
 	keep_needed_steps(s);

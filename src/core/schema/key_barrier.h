@@ -3,8 +3,10 @@
  * key_barrier.h
  *	  The barrier that lets all nodes change the key of a table at the same point.
  *
- * An update or delete names its row by the key alone, so it cannot be translated to another key.
- * Hence no write under the old key may be concurrent with the change.
+ * A table's *key* is the columns by which all nodes identify a row, usually its primary key, and a
+ * DDL command may replace it.  A replicated update or delete names its row by the key alone, so it
+ * cannot be translated to another key.  Hence no write under the old key may be concurrent with the
+ * change.
  *
  * Below, an *entry* is a transaction in the change log.  A node's *horizon* is a timestamp up to
  * which all its transactions have ended; other nodes learn it along with those entries.
@@ -25,6 +27,9 @@
  * All else travels in the change log, so members need not be peers, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
  * model of this, and schema/turns/barrier.c the server's side.
+ *
+ * A *quarantined* row violates a constraint on its node, and waits outside of its table, under the
+ * old key.
  *
  *-------------------------------------------------------------------------
  */

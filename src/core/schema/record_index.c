@@ -196,6 +196,8 @@ fetch_end(CvgKnown *known, uint64 series, void *arg)
 	}
 	if (latest == NULL)
 		return;
+
+	/* a record supersedes nothing if a member ran a release that counts every step */
 	seen = latest->supersedes ? latest->base : cvg_slice(NULL, 0);
 	do
 	{

@@ -4,7 +4,8 @@
  *	  Finding which table of this node another node means by a name.
  *
  * A table may have been renamed or dropped between a write on one node and its arrival on another.
- * So every node records the names that its tables have had (node/catalog/history.c).
+ * The write names it as it was called then, in a *descriptor* of the table.  So every node
+ * records the names that its tables have had (node/catalog/history.c).
  *
  * Tables that have had the same name are told apart by a *number*, as columns are (columns.h).  The
  * first is 1.  A table that gets the name while an earlier one still exists under a new name is 2.

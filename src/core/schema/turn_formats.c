@@ -100,6 +100,8 @@ put_whole_tables(const CvgTurn *turn, Entries *entries)
 		if (!cvg_claim_needs_hold(turn, claim) || claim->is_brief ||
 			claim->lock_mode < STOPS_WRITERS)
 			continue;
+
+		/* a name is a hash, or CVG_ALL_TABLES if the migrator had no room to name its tables */
 		if (claim->name == CVG_ALL_TABLES || entries->n - first == WHOLE_TABLES)
 			all = true;
 		else
@@ -127,7 +129,7 @@ put_whole(const CvgTurn *turn, Entries *entries)
 
 	/*
 	 * The format has room for one answer, since only one other node can have the turn.  States that
-	 * 0.5.0 does not know are replaced.
+	 * 0.5.0 does not know are replaced by ones that make its migrator wait.
 	 */
 	for (const CvgHoldAnswer *answer = turn->answers; answer < turn->answers + turn->nanswers;
 		 answer++)

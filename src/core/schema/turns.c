@@ -164,6 +164,8 @@ claims_conflict(const CvgTurnClaim *a, const CvgTurnClaim *b)
 {
 	if (a->name == CVG_ALL_TABLES || b->name == CVG_ALL_TABLES)
 		return a->lock_mode != 0 && b->lock_mode != 0;
+
+	/* by their values, these kinds conflict: CHANGES with CHANGES, and EXCLUSIVE with any */
 	return a->name == b->name && a->kind + b->kind >= CVG_CLAIM_EXCLUSIVE;
 }
 

@@ -34,13 +34,17 @@
  * Each migrator also says which other one it waits for, so every node can find cycles.
  *
  * A member that does not respond or cannot keep up is passed over.  Its migrations and rows are
- * then concurrent with ours, and migrations.h says what becomes of them.  A change of keys cannot
- * allow that, so it adds a barrier that is stored and has no time limit (key_barrier.h).
+ * then concurrent with ours, and migrations.h says what becomes of them.  A change of the key by
+ * which nodes identify a table's rows cannot allow that, so it adds a barrier that is stored and
+ * has no time limit (key_barrier.h).
  *
  * Release 0.5.0 has one turn for all objects, which the sessions of a node share.  While a member
  * is known to run it, all nodes go by that rule, and their CvgTurn is "whole".
  *
  * test/sim/turns.c has a model of this; schema/turns/turn.c and holds.c are the server's side.
+ *
+ * A *seq* is the number of an entry in its node's log.  A *report* is what a member says about
+ * itself.  A *locker* is a transaction that has a table locked.
  *
  *-------------------------------------------------------------------------
  */

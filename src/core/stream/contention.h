@@ -22,6 +22,14 @@
  *
  * Unless a name ends in "_ms", times are microseconds of a monotonic clock.
  *
+ * Terms:
+ *
+ * - An entry is identified by its *origin*, the replica id of the node that wrote it, and its
+ *   *seq*, its number there.  A CvgUnit is an entry as it was received.
+ * - An entry is *large* if it has many rows, or is so big that it is sent in parts (nparts).
+ * - A CvgPass is the state of applying some entries.  Its "large" says that the open transaction is
+ *   for an entry in parts, and it has a lock timeout of its own, which we may raise.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_STREAM_CONTENTION_H

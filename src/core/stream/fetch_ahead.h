@@ -3,15 +3,18 @@
  * fetch_ahead.h
  *	  Prefetching rows from a peer: how many, and which transactions may use them.
  *
- * A change may contain only some columns, or a delta.  If the row that it builds on is missing
- * here, apply has to fetch the whole row from the peer, which takes a round trip.  Such changes
- * tend to come in numbers, after a restore or when updates are concurrent with a large delete.  So
- * while they do, replication/receive/fetching.c fetches the rows of the next changes along with the
- * one that is needed.
+ * A peer's change to a row may contain only some columns, or a delta: what is new in a CRDT value.
+ * If the row that it builds on is missing here, apply has to fetch the whole row from the peer,
+ * which takes a round trip.  Such changes tend to come in numbers, after a restore or when updates
+ * are concurrent with a large delete.  So while they do, replication/receive/fetching.c fetches the
+ * rows of the next changes along with the one that is needed.
  *
  * A fetched row must include the change that it is used for.  That is certain for the entries
  * (remote transactions) that had been received when the row was fetched, since a peer sends only
  * what it has applied.
+ *
+ * An entry is identified by its *origin*, the replica id of the node that wrote it, and its *seq*,
+ * its number there.
  *
  *-------------------------------------------------------------------------
  */

@@ -83,6 +83,7 @@ cvg_flight_is_idle(const CvgFlight *f)
 bool
 cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap)
 {
+	/* cvg_follow() lets a series go on for a limited time, and sets its start and next deadline */
 	bool		goes_on = answer.bytes > 0 && !ask &&
 		cvg_follow(&f->since, f->sent_at, answer.at, gap, &f->deadline);
 

@@ -3,10 +3,11 @@
  * flight.h
  *	  Flow control of a stream: how much may be sent, and when to ask for an acknowledgement.
  *
- * In a stream, the sender (replication/serve/stream.c) sends *answers* with change log entries, and
- * the receiver (replication/receive/stream.c) sends *requests*.  The sender does not stop for
- * requests.  They travel at the same time as its answers, and each says how many answers have
- * arrived, and how many bytes may be in flight: the *window*.
+ * In a stream, the sender (replication/serve/stream.c) sends *answers* with *entries*, the
+ * transactions in its change log.  The receiver, the worker that applies them on another node
+ * (replication/receive/stream.c), sends *requests*.  The sender does not stop for requests.  They
+ * travel at the same time as its answers, and each says how many answers have arrived, and how many
+ * bytes may be in flight: the *window*.
  *
  * An answer that ends with the message 'H' asks for a request, and one that ends with 'G' does not
  * (wire.h).  Every series of 'G' answers soon ends with an 'H' answer, an empty one if need be
@@ -18,6 +19,14 @@
  * stream restarts.
  *
  * Bytes are counted before compression.  Times are microseconds of a monotonic clock.
+ *
+ * Terms:
+ *
+ * - A very large entry is sent in *parts*.
+ * - An answer may end with *reports*, in which members say how far they are; so even an empty one
+ *   is of use.
+ * - A *kick* increments a counter on the sender, when somebody there needs fresh word from its
+ *   peers.
  *
  *-------------------------------------------------------------------------
  */

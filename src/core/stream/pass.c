@@ -104,7 +104,7 @@ plan_transaction(CvgPass *p)
 
 /*
  * Finish the answer without its remaining entries, and count a drop for each blocked origin that
- * has some.
+ * has some.  links.c tells a first drop from a repeated one, so the count ends at 2.
  */
 static void
 drop_rest(CvgPass *p)
@@ -159,6 +159,8 @@ await_or_drop(CvgPass *p, int64 now)
 		p->patience_ms = patience_ms(p);
 	}
 	p->wait_ms = p->patience_ms - (now - p->waiting_since) / 1000;
+
+	/* waiting helps only an origin that lacks a dependency */
 	if (cvg_blocks_awaiting(&p->blocks) == 0 || p->wait_ms <= 0)
 		drop_rest(p);
 	else
@@ -217,6 +219,8 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 
 		kind = cvg_blocks_add(&p->blocks, &u->header, verdict, missing, &rules);
 	}
+
+	/* CVG_BLOCK_END: the peer cannot even bring its own entries */
 	if (kind == CVG_BLOCK_END)
 		p->step = CVG_PASS_END;
 	else if (p->step == CVG_PASS_LOOK)

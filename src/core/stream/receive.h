@@ -45,6 +45,18 @@
  * Errors.  A failure that the pass does not retry ends the exchange.  The next one starts afresh,
  * with one entry per transaction, after a pause that grows with consecutive failures.
  *
+ * Terms:
+ *
+ * - To *greet* is to exchange identities with the peer, at the start of a connection.
+ * - *Progress* has, for each node that writes, its last entry that is applied here.  A *report* is
+ *   what a member says about itself, such as its progress.
+ * - The *heartbeat* is the interval at which a peer answers even if it has nothing new.
+ * - A *pass* applies the *units* of one answer: its entries, and the table definitions that they
+ *   refer to.  A very large entry comes in *parts*.  The *head* (CvgHead) is the message that ends
+ *   an answer.
+ * - A *link* is the connection to one peer.  Peers relay entries, so several links may bring the
+ *   same one.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_STREAM_RECEIVE_H
