@@ -10,6 +10,9 @@
  * A GIN key is the bytes of an element or map key.  A long one is cut short and ends in a hash of
  * the whole, so that any value can be indexed; rows found by such a key are rechecked.
  *
+ * A CvgSlice is a pointer and a length.  The second byte of a CRDT value is its type.  A map
+ * remembers the keys that were removed; the others are *visible*.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"

@@ -6,7 +6,8 @@
  * CVG_CRDT_TYPE() in crdt_type.h defines each type's SQL functions as calls of these.  A *state* is
  * a CRDT value with its history, such as "8 {london 5@7 3@9}".  Its *plain value* is what it means
  * to an application, here 8, and belongs to the *plain type*, here bigint.  A value that was read
- * from a plain one is flagged as plain (core/crdt/crdt.h).
+ * from a plain one is flagged as plain, which says that its history is made up: only its content
+ * counts when it is compared or assigned.
  *
  * Input is either a state, in the form that output gives it, or a value of the plain type
  * (plain_input.c).  Whatever is a valid state is taken for one, and all else is plain.
@@ -18,6 +19,16 @@
  *
  * We print those states as "[] seen {}" and with quotes, which all releases read.  Only values that
  * travel between nodes keep the legacy form, because nodes compare them byte by byte.
+ *
+ * Terms:
+ *
+ * - A CvgCrdtOps describes one CRDT type, and its "bottom" is the value without updates.  The
+ *   second byte of a value is its type.
+ * - The registers lwwreg and mvreg hold JSON *payloads*, each with the *dot* of its write: a node's
+ *   replica id and a timestamp.
+ * - A gset is a set that only grows, an ormap a map of CRDTs, a cart a map of quantities, and a
+ *   document a text that several people edit.  An *extremum* is a maxreg or minreg.
+ * - *Core* is src/core, the code that needs no server.
  *
  *-------------------------------------------------------------------------
  */
@@ -96,6 +107,8 @@ accept_value(CvgSlice value, bool from_text)
 		cvg_map_rewrite_registers(value, canonize_register, &from_text, &buf);
 	else
 		cvg_print_slice(&buf, value);
+
+	/* rewriting the payloads may have made the value too large, which raises an error */
 	return cvg_crdt_result(cvg_crdt_finish(CVG_OK, VARHDRSZ, &buf), value, &buf);
 }
 
@@ -162,6 +175,9 @@ is_gset_with_null_word(CvgSlice value)
 bool
 cvg_reads_legacy_literals(void)
 {
+	/*
+	 * By the setting, within our own code that asks for it, or in what looks like a pg_dump script.
+	 */
 	return cvg_legacy_literals || cvg_is_suspended(CVG_PLAIN_LITERALS) || cvg_has_dump_settings();
 }
 
@@ -279,6 +295,7 @@ text_form(CvgSlice value)
 {
 	CvgBuf		buf = cvg_new_buf();
 
+	/* this is suspended while values are printed for other nodes */
 	if (cvg_is_suspended(CVG_UNAMBIGUOUS_OUTPUT))
 		cvg_crdt_print(value, &buf);
 	else

@@ -53,11 +53,13 @@ plain_type(const CvgCrdtOps *ops)
 static CvgStatus
 build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgBuf *out)
 {
+	/* we update the empty value; each update needs a dot, a replica id with a new timestamp */
 	CvgDotSupply dots = cvg_dot_supply(0);
 
 	switch (type)
 	{
 		case INT8OID:
+			/* of the counters, only a pncounter can be negative */
 			if (DatumGetInt64(plain) < 0 && ops->tag != CVG_CRDT_PNCOUNTER)
 				return CVG_E_MALFORMED;
 			return cvg_counter_change(ops->bottom, DatumGetInt64(plain), &dots, out);

@@ -56,6 +56,7 @@ crdt_to_json(Datum value)
 	CvgSlice	state = cvg_datum_slice(value);
 	CvgBuf		json = cvg_new_varlena();
 
+	/* an extremum, a maxreg or minreg, holds a number or a time */
 	if (cvg_is_extremum(state) && cvg_extremum_get(state).kind == CVG_EXTREMUM_TIME)
 		return call_to_json(TimestampTzGetDatum(cvg_extremum_get(state).time), TIMESTAMPTZOID);
 	cvg_crdt_print_plain(state, &json);
@@ -127,6 +128,8 @@ value_to_json(Datum value, Oid type)
 	check_stack_depth();
 	CHECK_FOR_INTERRUPTS();
 	type = getBaseType(type);
+
+	/* is it one of our CRDT types? */
 	if (cvg_crdt_type_ops(type) != NULL)
 		return crdt_to_json(value);
 	if (type_is_array(type) || type == RECORDARRAYOID)

@@ -15,6 +15,13 @@
  * Sorting and btree need a total order.  It goes by readings and then by states, so that its
  * equality is that of states.
  *
+ * States are only partly ordered: cvg_crdt_compare() returns CVG_BEFORE if the second has all
+ * updates of the first, and more.  The second byte of a value is its type.
+ *
+ * CVG_PREDICATE defines an SQL function that returns a boolean.  From a comparator, CVG_EQUALITY
+ * defines those for = and <> with a built-in type on either side, CVG_ORDERING those for <, <=, >
+ * and >=, and CVG_SORT_FUNCTIONS those of a btree operator class.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -184,7 +191,7 @@ CVG_FUNCTION(value_eq_support)
 
 /*
  * Planner support for the equality of row states: always replace the call by OPERATOR(converge.=),
- * since row states are never plain.
+ * since row states, the metadata in the column _converge, are never plain.
  */
 CVG_FUNCTION(row_state_eq_support)
 {
