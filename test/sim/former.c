@@ -1,6 +1,6 @@
 /*
  * former.c: a node that needs another replica id takes one back that it had
- * before, if nobody needs that any more: worker/former_self.c.
+ * before, if nobody needs that any more: src/storage/log/former_identity.c.
  *
  * The server does so with ids that have been away for longer than a backup may be old, or
  * a member may be away.  Here that is no time at all, and so no older copy of a disk is
