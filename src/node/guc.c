@@ -135,7 +135,7 @@ check_id_share_range(char **newval, void **extra, GucSource source)
 
 	if (*newval == NULL || cvg_share_range_parse(*newval, &range))
 		return true;
-	GUC_check_errdetail("Give the first and the last id share, from 1 to %d, as in \"9-16\".",
+	GUC_check_errdetail("Give the first and the last sequence offset, from 1 to %d, as in \"9-16\".",
 						CVG_MAX_ID_SHARES);
 	return false;
 }
@@ -572,7 +572,7 @@ cvg_guc_init(void)
 							"At the default, the margin follows the use of each sequence, up to that number. Any other value applies to all sequences.",
 							&cvg_id_margin, cvg_id_margin, 100, INT_MAX, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomBoolVariable("converge.legacy_literals",
-							 "Reads literals of the types that merge as releases before 0.6.0 do.",
+							 "Reads literals of the CRDT types as releases before 0.6.0 do.",
 							 "[] is then an mvreg without a value, and an unquoted NULL in a gset "
 							 "is that word.",
 							 &cvg_legacy_literals, false, PGC_USERSET, 0, NULL, NULL, NULL);
@@ -592,9 +592,9 @@ cvg_guc_init(void)
 							   "This is set automatically. Nodes of different groups do not connect.",
 							   &cvg_group_id, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, check_group_id, NULL, NULL);
 	DefineCustomStringVariable("converge.id_share_range",
-							   "Sets the id shares that the nodes of this group may use.",
+							   "Sets the sequence offsets that the nodes of this group may use.",
 							   "Groups with separate ranges generate different ids. An empty "
-							   "string allows all shares.",
+							   "string allows all offsets.",
 							   &id_share_range_text, "", PGC_SUSET, 0, check_id_share_range,
 							   NULL, NULL);
 	DefineCustomStringVariable("converge.node_database",

@@ -32,8 +32,8 @@ BEGIN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = format('shards "%s" and "%s" can generate the same ids', pair.one,
                 pair.other),
-            HINT = 'All groups need the same number of id shares, and ranges of them that do not '
-                || 'overlap; see converge.set_id_share_range().';
+            HINT = 'All groups need the same number of sequence offsets, and ranges of them '
+                || 'that do not overlap; see converge.set_id_share_range().';
     END IF;
 END $$;
 COMMENT ON FUNCTION converge_internal.check_shards_agree(converge.shard_map) IS

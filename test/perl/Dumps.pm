@@ -24,7 +24,7 @@ sub run_client
 sub dump_of { my ($node, @options) = @_; return run_client($node, 'pg_dump', @options, $node->dbname) }
 
 # The lines of a full dump, each after the name of its object.  Left out is what belongs to one node:
-# the database's name, our own settings and tables, and the values of sequences that have id shares.
+# the database's name, our own settings and tables, and the values of sequences that have sequence offsets.
 sub _lines
 {
 	my ($node) = @_;

@@ -84,7 +84,7 @@ sub _rows
 }
 
 # The lines of an entry of a dump, without what is ours.  Nodes draw different values of a sequence,
-# and show an increment of 1 as the number of id shares.
+# and show an increment of 1 as the number of sequence offsets.
 sub _lines
 {
 	my ($heading, @lines) = @_;

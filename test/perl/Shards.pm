@@ -1,4 +1,4 @@
-# Several groups for the tests of shards, each with its own range of id shares.
+# Several groups for the tests of shards, each with its own range of sequence offsets.
 #
 #   my $shards = Shards->new([ east => qw(paris london) ], [ west => qw(boston denver) ]);
 #   $shards->migrate('CREATE TABLE t (id int PRIMARY KEY)');
@@ -14,7 +14,7 @@ use Test::More;
 sub new
 {
 	my ($class, @groups) = @_;
-	plan skip_all => 'does not apply: shards need groups with id shares' if Converge::by_hand();
+	plan skip_all => 'does not apply: shards need groups with sequence offsets' if Converge::by_hand();
 	my $self = bless { names => [], groups => {} }, $class;
 	$self->add_group(@$_) for @groups;
 	return $self;

@@ -1,5 +1,6 @@
 /*
- * id_shares.c: nodes join at the same time, through different members, and each takes an id share.
+ * id_shares.c: nodes join at the same time, through different members, and each takes a sequence
+ * offset.
  *
  * The model has what core/members/id_shares.h relies on: rosters that spread slowly, members that
  * grant a number once, and messages that fail.  Newcomers become members and deal numbers
@@ -173,11 +174,12 @@ become_member(int n)
 	Node	   *node = &nodes[n];
 
 	if (node->wanted < range.first || node->wanted > range.last)
-		fail("node %d has id share %d, outside of %d-%d", n, node->wanted, range.first, range.last);
+		fail("node %d has sequence offset %d, outside of %d-%d", n, node->wanted, range.first,
+			 range.last);
 	for (int m = 0; m < NODES; m++)
 	{
 		if (nodes[m].state == MEMBER && nodes[m].view.rows[m].number == node->wanted)
-			fail("nodes %d and %d both have id share %d of %d", m, n, node->wanted, total);
+			fail("nodes %d and %d both have sequence offset %d of %d", m, n, node->wanted, total);
 		if (!node->contacts[m])
 			continue;
 		take_reports(n, &node->answers[m]);
@@ -324,5 +326,5 @@ run_history(void)
 	for (int i = 0; i < NODES && outside > 0; i++)
 		outside = join_rest();
 	if (outside > 0 && total > NODES)
-		fail("%d nodes get no id share, though all members answer", outside);
+		fail("%d nodes get no sequence offset, though all members answer", outside);
 }

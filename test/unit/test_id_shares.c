@@ -1,5 +1,5 @@
 /*
- * Which id share a joining node takes: core/members/id_shares.h.
+ * Which sequence offset a joining node takes: core/members/id_shares.h.
  *
  * Newcomers reserve numbers one message at a time, interleaved at random, and each reaches only
  * some members.  No two may end with the same number.  Without the rule, two must.

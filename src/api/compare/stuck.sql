@@ -77,5 +77,5 @@ COMMENT ON FUNCTION converge.quarantine_stuck(text) IS
 CREATE FUNCTION converge.retry_quarantined() RETURNS int8
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'retry_quarantined';
 COMMENT ON FUNCTION converge.retry_quarantined() IS
-    'retry all quarantined changes now; returns the number that are still quarantined';
+    'retry all changes that are set aside now; returns the number that still fail';
 REVOKE ALL ON FUNCTION converge.quarantine_stuck(text), converge.retry_quarantined() FROM PUBLIC;

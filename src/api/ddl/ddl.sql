@@ -53,7 +53,7 @@ CREATE EVENT TRIGGER converge_ddl_sequences ON ddl_command_end
     WHEN TAG IN ('CREATE SEQUENCE')
     EXECUTE FUNCTION converge.ddl_end();
 COMMENT ON EVENT TRIGGER converge_ddl_sequences IS
-    'applies the id share of this node to new sequences';
+    'applies the sequence offset of this node to new sequences';
 ALTER EVENT TRIGGER converge_ddl_sequences ENABLE ALWAYS;
 
 CREATE FUNCTION converge_internal.pglogical_tables(OUT subscription text, OUT relid oid) RETURNS SETOF record

@@ -15,7 +15,8 @@ CREATE TABLE converge.roster (
 );
 COMMENT ON TABLE converge.roster IS
     'status that each node has reported; see the view converge.nodes';
-COMMENT ON COLUMN converge.roster.number IS 'id share of the node, or the one reserved for it';
+COMMENT ON COLUMN converge.roster.number IS
+    'sequence offset of the node, or the one reserved for it';
 COMMENT ON COLUMN converge.roster.stamp IS
     'time of the report by the clock of the node; 0 if there is none';
 COMMENT ON COLUMN converge.roster.was_listed IS

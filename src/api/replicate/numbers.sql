@@ -1,6 +1,6 @@
 -- Generating ids that are unique across nodes, and finding the sequences behind columns.
 --
--- Each node has a sequence offset ("id share" in SQL): with offset 3 of 16, its sequences generate
+-- Each node has a sequence offset (id_share in SQL): with offset 3 of 16, its sequences generate
 -- 3, 19, 35, and so on.  tools/assess.sh also runs the views of this file, so the limits in the
 -- head of watch/rules.sql apply to them.
 
@@ -12,7 +12,8 @@ CREATE TABLE converge.own_numbers (
     number int4 NOT NULL,
     total int4 NOT NULL
 );
-COMMENT ON TABLE converge.own_numbers IS 'id share of this node; see converge.own_sequences()';
+COMMENT ON TABLE converge.own_numbers IS
+    'sequence offset of this node; see converge.own_sequences()';
 
 -- The source code that gives a column its values: its default, or what a trigger before INSERT
 -- assigns to it, and the functions that these call.
@@ -153,12 +154,12 @@ CREATE FUNCTION converge.id_share_range(OUT first_share int4, OUT last_share int
     RETURNS record
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'id_share_range';
 COMMENT ON FUNCTION converge.id_share_range() IS
-    'the id shares that this group may use (null if it has no range), and the number of all shares';
+    'the range of sequence offsets of this group (null if none), and the number of all offsets';
 
 CREATE FUNCTION converge.set_id_share_range(range text) RETURNS int4
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_id_share_range';
 COMMENT ON FUNCTION converge.set_id_share_range(text) IS
-    'limit this node of an existing group to a range of id shares; returns its share in that range';
+    'limit this node of an existing group to a range of sequence offsets; returns its new offset';
 REVOKE ALL ON FUNCTION converge.set_id_share_range(text) FROM PUBLIC;
 
 CREATE FUNCTION converge.next_id() RETURNS int8

@@ -1,4 +1,4 @@
--- The sequence offsets of the nodes ("id shares" in SQL), for the findings in findings/ids.sql.
+-- The sequence offsets of the nodes (id_share in SQL), for the findings in findings/ids.sql.
 -- With offset 3 of 16 ("number" and "total"), the sequences of a node generate 3, 19, 35, and so
 -- on.
 
@@ -24,7 +24,8 @@ CREATE VIEW converge_internal.id_shares AS
         s.number IS NOT NULL AND s.total = max(s.total) OVER ()
             AND count(*) OVER (PARTITION BY s.number, s.total) = 1 AS is_valid
     FROM shares s;
-COMMENT ON VIEW converge_internal.id_shares IS 'internal: the id shares of this node and its peers';
+COMMENT ON VIEW converge_internal.id_shares IS
+    'internal: the sequence offsets of this node and its peers';
 
 -- Nodes that need an offset take the free numbers in the order of their names, so their commands
 -- agree even if all are printed before any is run.  There is no command while the offset of a
@@ -49,7 +50,7 @@ CREATE VIEW converge_internal.free_id_share AS
         WHERE NOT m.is_local AND NOT m.witness AND m.id_share IS NULL
             AND m.node_name NOT IN (SELECT c.node_name FROM converge_internal.current_facts c));
 COMMENT ON VIEW converge_internal.free_id_share IS
-    'internal: the command that gives this node a valid id share, if it needs one';
+    'internal: the command that gives this node a valid sequence offset, if it needs one';
 
 -- "is_undivided" says that other nodes can generate the same values.  A sequence whose increment is
 -- not 1 is taken to be divided manually, unless this node has no offset and others do: then the

@@ -15,8 +15,8 @@
  * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
- * reserve   Keep this id share for me (core/members/id_shares.h).  It must be in the member's range
- *           of id shares, unless I am "moving" to a new range.
+ * reserve   Keep this sequence offset for me (core/members/id_shares.h).  It must be in the
+ *           member's range of offsets, unless I am "moving" to a new range.
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
  *           asks for facts, so members that were down during a join catch up.
  * forget    I am leaving, and you have all my transactions.
@@ -32,7 +32,7 @@
  *
  * Terms:
  * - roster: the table converge.roster, with the state and sequence offset of each node.
- * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - location: the part of a connection string that names the server and the database.
  * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  * - forgotten: said of a member that was removed from the group.
@@ -336,8 +336,8 @@ replica_ids_object(CvgDb *db)
 }
 
 /*
- * Return the range of id shares that we report and enforce.  A witness has none, because its range
- * is not kept up to date.
+ * Return the range of sequence offsets that we report and enforce.  A witness has none, because its
+ * range is not kept up to date.
  */
 static CvgShareRange
 enforced_range(void)
@@ -534,7 +534,8 @@ admit(CvgDb *db, const char *name, const char *request)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("node \"%s\" needs pg_converge 0.6.0 or later to join this group", name),
-				 errdetail("The group is limited to id shares %s, which older releases ignore.",
+				 errdetail("The group is limited to sequence offsets %s, "
+						   "which older releases ignore.",
 						   cvg_share_range_to_text(enforced_range()))));
 	if (listed == NULL && is_true(request, "inbound"))
 		report_inbound_unlisted(db, name);
@@ -615,7 +616,8 @@ with_field(const char *object, const char *key, const char *json)
 }
 
 /*
- * Carry out "reserve": try to give an id share to the caller, and return the answer with "granted".
+ * Carry out "reserve": try to give a sequence offset to the caller, and return the answer with
+ * "granted".
  */
 static char *
 reserve(CvgDb *db, const char *name, const char *request)
@@ -635,7 +637,7 @@ reserve(CvgDb *db, const char *name, const char *request)
  * Carry out "forward": send a request to the next node of its route, and return the answer.
  *
  * The next node sees our role and address, which it may trust further than the caller's.  So gossip
- * is replaced by our own, and the caller can only reserve an id share, as it can here.
+ * is replaced by our own, and the caller can only reserve a sequence offset, as it can here.
  */
 static char *
 forward(CvgDb *db, const char *request)

@@ -1,14 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * id_share.c
- *	  Getting an id share that no other node has, for a join or in a new range of shares.
+ *	  Getting a sequence offset that no other node has, for a join or in a new range of shares.
  *
  * join_group() and join() reserve a number at every member that they can reach, with the membership
  * request "reserve".  converge.set_id_share_range() limits a group to a range of the numbers, and
  * moves this node into that range.  core/members/id_shares.h has the rules.
  *
  * Terms:
- * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - contact: another node that this node can send membership requests to (CvgContact).
  * - roster: the table converge.roster, with the state and sequence offset of each node.
  * - gossip: the membership request in which two nodes exchange their rosters.
@@ -58,11 +58,14 @@ typedef struct Survey
 {
 	int			n;
 	CvgShareHolder *holders;	/* n elements: who has which number */
-	int			total;			/* the number of id shares; 0 if no node has one */
+	int			total;			/* the number of sequence offsets; 0 if no node has one */
 	List	   *absent;			/* names of members that have not answered */
 } Survey;
 
-/* Return what the latest answers of the contacts say about the other nodes and their id shares. */
+/*
+ * Return what the latest answers of the contacts say about the other nodes and their sequence
+ * offsets.
+ */
 static Survey
 read_answers(CvgDb *db, List *contacts)
 {
@@ -106,7 +109,7 @@ absent_names(const Survey *survey)
 	return names.data;
 }
 
-/* Raise the error that explains why no id share could be reserved. */
+/* Raise the error that explains why no sequence offset could be reserved. */
 pg_noreturn static void
 report_no_share(const Survey *survey, CvgShareRange range)
 {
@@ -118,22 +121,22 @@ report_no_share(const Survey *survey, CvgShareRange range)
 	if (survey->absent == NIL && range.first != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
-				 errmsg("all id shares in the group's range %s are in use",
+				 errmsg("all sequence offsets in the group's range %s are in use",
 						cvg_share_range_to_text(range)),
 				 errhint("Remove a node, or widen the range with converge.set_id_share_range() on "
 						 "every member. Then try again.")));
 	if (survey->absent == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
-				 errmsg("all %d id shares of the group are in use", survey->total),
+				 errmsg("all %d sequence offsets of the group are in use", survey->total),
 				 errhint("Remove a node, or stop all writes and call converge.own_sequences() on "
 						 "every node with its number and a larger total.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("could not determine a free id share"),
+			 errmsg("could not determine a free sequence offset"),
 			 errdetail("These nodes did not answer: %s.", absent_names(survey)),
 			 errhint("Start them, or remove them with converge.forget_peer(). "
-					 "If no node has joined through them since, pass a free share, "
+					 "If no node has joined through them since, pass a free offset, "
 					 "such as id_share => %d.",
 					 Min(highest + 1, usable.last))));
 }
@@ -180,7 +183,7 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 	if (wanted != 0 && !reserve_everywhere(db, contacts, wanted, total))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
-				 errmsg("id share %d is already in use", wanted),
+				 errmsg("sequence offset %d is already in use", wanted),
 				 errhint("See converge.nodes on a member.")));
 	if (wanted != 0)
 		return wanted;
@@ -215,9 +218,9 @@ is_joining(const CvgContact *contact)
 }
 
 /*
- * Store the range of id shares that the members have reported, and raise an error if they disagree.
- * A dump may have brought an old range or none, and the member that we join through may not have
- * the range yet.
+ * Store the range of sequence offsets that the members have reported, and raise an error if they
+ * disagree.  A dump may have brought an old range or none, and the member that we join through may
+ * not have the range yet.
  */
 static void
 take_range(List *contacts)
@@ -235,7 +238,8 @@ take_range(List *contacts)
 		if (told_by != NULL && !cvg_share_range_equals(told, agreed))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("nodes \"%s\" and \"%s\" have different ranges of id shares", told_by,
+					 errmsg("nodes \"%s\" and \"%s\" have different ranges of sequence offsets",
+							told_by,
 							contact->name),
 					 errhint("Call converge.set_id_share_range() with the same range on every "
 							 "member. Then try again.")));
@@ -258,7 +262,7 @@ member_has_answered(List *contacts)
 	return false;
 }
 
-/* Raise the error for a join in which no member could be asked for an id share. */
+/* Raise the error for a join in which no member could be asked for a sequence offset. */
 pg_noreturn static void
 report_no_answer(List *contacts)
 {
@@ -266,7 +270,7 @@ report_no_answer(List *contacts)
 
 	ereport(ERROR,
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-			 errmsg("could not request an id share from any member"),
+			 errmsg("could not request a sequence offset from any member"),
 			 first == NULL ? 0 : errdetail("The first error was: %s%s%s", first->message,
 										   first->detail != NULL ? ": " : ".",
 										   first->detail != NULL ? first->detail : "")));
@@ -301,10 +305,10 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 			cvg_roster_merge(db, cvg_json_get(contact->answer, "roster"));
 	}
 	(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", number, total);
-	ereport(NOTICE, (errmsg("this node has id share %d of %d", number, total)));
+	ereport(NOTICE, (errmsg("this node has sequence offset %d of %d", number, total)));
 }
 
-/* Reserve an id share at the nodes in converge.peers.  The argument is not used. */
+/* Reserve a sequence offset at the nodes in converge.peers.  The argument is not used. */
 static void
 take_share_from_peers(void *arg)
 {
@@ -323,8 +327,8 @@ cvg_join_id_share(const char *args)
 	cvg_step_commit();
 	if (error != NULL)
 		ereport(WARNING,
-				(errmsg("this node has no id share, so its sequences can generate the same ids as "
-						"other nodes"),
+				(errmsg("this node has no sequence offset, "
+						"so its sequences can generate the same ids as other nodes"),
 				 errdetail_internal("%s%s%s", error->message, error->detail != NULL ? ": " : ".",
 									error->detail != NULL ? error->detail : ""),
 				 errhint("Call converge.own_sequences() with a free number before writing on this "
@@ -332,7 +336,7 @@ cvg_join_id_share(const char *args)
 }
 
 /* ----------------------------------------------------------------
- *		A range of id shares for an existing group
+ *		A range of sequence offsets for an existing group
  * ----------------------------------------------------------------
  */
 
@@ -345,7 +349,7 @@ check_range_fits(const Survey *survey, CvgShareRange range)
 	if (survey->absent != NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot set a range of id shares unless all members answer"),
+				 errmsg("cannot set a range of sequence offsets unless all members answer"),
 				 errdetail("These nodes did not answer: %s.", absent_names(survey)),
 				 errhint("Start them, or remove them with converge.forget_peer().")));
 	for (const CvgShareHolder *h = survey->holders; h < survey->holders + survey->n; h++)
@@ -353,11 +357,13 @@ check_range_fits(const Survey *survey, CvgShareRange range)
 	if (nodes > range.last - range.first + 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
-				 errmsg("range %s has too few id shares for the %d nodes of the group",
+				 errmsg("range %s has too few sequence offsets for the %d nodes of the group",
 						cvg_share_range_to_text(range), nodes)));
 }
 
-/* Ask all members about a new range.  Returns this node's id share in it, which is reserved. */
+/*
+ * Ask all members about a new range.  Returns this node's sequence offset in it, which is reserved.
+ */
 static int
 share_in_range(CvgDb *db, CvgOwnNumbers own, CvgShareRange range)
 {
@@ -381,12 +387,14 @@ share_in_range(CvgDb *db, CvgOwnNumbers own, CvgShareRange range)
 	if (!reserve_everywhere(db, contacts, number, own.total))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("id share %d is reserved for another node", number),
+				 errmsg("sequence offset %d is reserved for another node", number),
 				 errhint("Wait until no node is joining, and try again.")));
 	return number;
 }
 
-/* converge.set_id_share_range(): store a range on this node, and move its id share into it. */
+/*
+ * converge.set_id_share_range(): store a range on this node, and move its sequence offset into it.
+ */
 CVG_FUNCTION(set_id_share_range)
 {
 	CvgShareRange range = cvg_share_range_from_text(PG_ARGISNULL(0) ? NULL :
@@ -402,12 +410,12 @@ CVG_FUNCTION(set_id_share_range)
 		if (range.last > own.total)
 			ereport(ERROR,
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-					 own.total == 0 ? errmsg("this node has no id share") :
-					 errmsg("range %s goes beyond the %d id shares of this node",
+					 own.total == 0 ? errmsg("this node has no sequence offset") :
+					 errmsg("range %s goes beyond the %d sequence offsets of this node",
 							cvg_share_range_to_text(range), own.total),
 					 errhint("Call converge.own_sequences() on every node first, with a total of "
 							 "at least %d.", range.last)));
-		cvg_require_release(db, CVG_RELEASE_SHARE_RANGES, "cannot set a range of id shares");
+		cvg_require_release(db, CVG_RELEASE_SHARE_RANGES, "cannot set a range of sequence offsets");
 		number = share_in_range(db, own, range);
 	}
 	cvg_share_range_store(range);
@@ -419,7 +427,7 @@ CVG_FUNCTION(set_id_share_range)
 	PG_RETURN_INT32(number);
 }
 
-/* converge.id_share_range(): the range of the group, and the number of id shares. */
+/* converge.id_share_range(): the range of the group, and the number of sequence offsets. */
 CVG_FUNCTION(id_share_range)
 {
 	CvgShareRange range = cvg_share_range();

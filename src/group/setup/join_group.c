@@ -10,7 +10,7 @@
  *    of the database, on which the schema and the code in it may rely.
  * 2. In one transaction: load the schema, name the node, take the group's settings, and record the
  *    node as joining.  From then on it takes no writes, also after a restart.
- * 3. Have the member add us to its peers, and reserve an id share.
+ * 3. Have the member add us to its peers, and reserve a sequence offset.
  * 4. Copy the rows, as join() does.  The join is started before we have peers, since their logs may
  *    hold commands that the schema includes already.  node/catalog/dumped_schema.c deals with
  *    migrations meanwhile.
@@ -24,7 +24,7 @@
  * - description: the member's row of converge_internal.group_description, as JSON.
  * - obstacle: a reason to refuse the call.  All are collected, and reported in one error.
  * - contact: another node that this node can send membership requests to (CvgContact).
- * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - witness: a node that votes, but has no copy of the data.
  * - inbound peer: a peer that we cannot connect to, and that connects to us instead.
  * - receiver: the background worker that pulls changes from one peer.
@@ -194,7 +194,7 @@ check_lock_space(Newcomer *j)
 	cvg_check_lock_space(&j->node, locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0);
 }
 
-/* Note an obstacle if this database has a range of id shares that is not the group's. */
+/* Note an obstacle if this database has a range of sequence offsets that is not the group's. */
 static void
 check_range(Newcomer *j)
 {
@@ -788,7 +788,7 @@ warn_of_limits(const Newcomer *j)
 						 quote_identifier(get_database_name(MyDatabaseId)))));
 	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
 		ereport(WARNING,
-				(errmsg("group has no id shares, so its nodes can generate the same ids"),
+				(errmsg("group has no sequence offsets, so its nodes can generate the same ids"),
 				 errhint("Call converge.own_sequences() on every node, "
 						 "each with its own number.")));
 }

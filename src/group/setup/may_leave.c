@@ -113,7 +113,7 @@ check_all_applied(CvgDb *db, List *reached)
 		if (cvg_argument_is_true(contact->answer, "quarantined") && !cvg_standing(db)->witness)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("node \"%s\" cannot leave while node \"%s\" has quarantined changes",
+					 errmsg("node \"%s\" cannot leave while node \"%s\" has changes set aside",
 							db->node_name, contact->name),
 					 errhint("On that node, correct the errors in converge.quarantined_changes, "
 							 "and call converge.retry_quarantined().")));

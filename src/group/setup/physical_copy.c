@@ -24,7 +24,7 @@
  * - progress: for each origin, the last change log entry that a node has applied.
  * - resync: catching up by merging a peer's rows, when no log has the missing entries.
  * - report: what a member says about itself, such as its progress; nodes relay reports.
- * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  * - replica id: the name that marks a node's writes.  A restore or failover gives it a new one.
  * - identity: a node's name and replica id.
  * - entry: one transaction in the change log; its seq is its number in the log of its origin.

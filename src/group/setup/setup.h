@@ -8,8 +8,8 @@
  * cvg_step_commit(), and allocates in TopMemoryContext.
  *
  * "args" is a JSON object with the arguments of the SQL function as text.  An *obstacle* is a
- * reason to refuse the call; all are collected, and reported in one error.  An *id share* is a
- * node's sequence offset.
+ * reason to refuse the call; all are collected, and reported in one error.  An *sequence offset* is
+ * a node's sequence offset.
  *
  *-------------------------------------------------------------------------
  */
@@ -71,7 +71,8 @@ extern void cvg_join_group(const char *args);
 extern void cvg_leave_group(const char *args);
 
 /*
- * Reserve an id share for converge.join().  A failure is only a warning: join() works without one.
+ * Reserve a sequence offset for converge.join().  A failure is only a warning: join() works without
+ * one.
  */
 extern void cvg_join_id_share(const char *args);
 
@@ -223,8 +224,8 @@ extern void cvg_check_may_leave(CvgDb *db, List *contacts);
 /* ---- id_share.c ---- */
 
 /*
- * Reserve an id share at the contacts and give it to this node's sequences, unless the node has one
- * or the group uses none.  wanted is a number that the user has chosen, or 0.
+ * Reserve a sequence offset at the contacts and give it to this node's sequences, unless the node
+ * has one or the group uses none.  wanted is a number that the user has chosen, or 0.
  */
 extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 
@@ -242,7 +243,8 @@ extern bool cvg_joins_as_copy(const char *name);
 extern void cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer);
 
 /*
- * Drop the peers and the id share of the original.  Call in the transaction that changes the name.
+ * Drop the peers and the sequence offset of the original.  Call in the transaction that changes the
+ * name.
  */
 extern void cvg_copy_leave_original(void);
 

@@ -11,7 +11,7 @@
  * Terms:
  * - manager: the background worker of a database that starts the receivers.
  * - receiver: the background worker that pulls changes from one peer.
- * - id share: the sequence offset of a node.  Node k of n generates k, k + n, k + 2n, ...
+ * - sequence offset, or id share: with offset k of n, a node generates k, k + n, k + 2n, ...
  *
  *-------------------------------------------------------------------------
  */
@@ -251,7 +251,7 @@ CVG_FUNCTION(join)
 		cvg_check_takes_writes(db);
 	conninfo = cvg_peer_conninfo(peer, false);
 
-	/* a dump brings the sequences of the peer, with its id share */
+	/* a dump brings the sequences of the peer, with its sequence offset */
 	if (cvg_exchange && peer_answers(peer, conninfo, PG_GETARG_BOOL(1)) && cvg_roster_exists() &&
 		cvg_own_numbers().number == 0 && !TransactionIdIsValid(GetTopTransactionIdIfAny()))
 		cvg_group_run(fcinfo, CVG_TASK_ID_SHARE);

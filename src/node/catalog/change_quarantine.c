@@ -245,7 +245,7 @@ cvg_change_quarantine_check_empty(CvgDb *db)
 	if (cvg_change_quarantine_any(db))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot take a snapshot of node \"%s\" while it has quarantined changes",
+				 errmsg("cannot take a snapshot of node \"%s\" while it has changes set aside",
 						db->node_name),
 				 errhint("Use another peer, or correct the errors that "
 						 "converge.quarantined_changes shows on that node.")));

@@ -91,7 +91,7 @@ extern TimestampTz cvg_node_since(void);
 /* Return the OID of converge.node.  If that changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 
-/* The sequence offset of this node (schema/ids/adopt.c), called its id share in SQL. */
+/* The sequence offset of this node (schema/ids/adopt.c), called its sequence offset in SQL. */
 typedef struct CvgOwnNumbers
 {
 	int32		number;			/* this node's offset, from 1; 0 if none is assigned */

@@ -99,7 +99,7 @@ cvg_report_out_of_ids(void)
 	ereport(ERROR,
 			(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 			 errmsg("too many replica ids are known to this node"),
-			 errdetail("The limit is %d, and each incarnation of each node uses one.",
+			 errdetail("The limit is %d, and each node uses one more after a restore or promotion.",
 					   CVG_MAX_ORIGINS),
 			 errhint("Start the nodes that are down, or rebuild the group; "
 					 "see \"Replica ids\" in docs/operations/monitoring.md.")));

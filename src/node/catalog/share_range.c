@@ -23,8 +23,9 @@ cvg_share_range_from_text(const char *text)
 	if (!cvg_share_range_parse(text != NULL ? text : "", &range))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("invalid range of id shares: \"%s\"", text),
-				 errhint("Give the first and the last id share, from 1 to %d, as in \"9-16\".",
+				 errmsg("invalid range of sequence offsets: \"%s\"", text),
+				 errhint("Give the first and the last sequence offset, from 1 to %d, "
+						 "as in \"9-16\".",
 						 CVG_MAX_ID_SHARES)));
 	return range;
 }

@@ -3,7 +3,7 @@
  * share_range.h
  *	  The setting converge.id_share_range: the sequence offsets that this node's group may use.
  *
- * Each node has a sequence offset, called its id share in SQL, which keeps the ids that it
+ * Each node has a sequence offset, called its id_share in SQL, which keeps the ids that it
  * generates apart from those of other nodes: with offset 2 of 16, its sequences generate 2, 18, 34
  * and so on.  Groups with disjoint ranges of offsets generate disjoint ids.  A CvgShareRange whose
  * "first" is 0 means that no range is set.

@@ -319,7 +319,8 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 	if (desc == NULL || cvg_change_decode(&reader, ap->descs, n, &ap->change, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("quarantined change " INT64_FORMAT " is damaged", change->id)));
+				 errmsg("change " INT64_FORMAT " in converge.change_quarantine is damaged",
+						change->id)));
 
 	/* the descriptor's strategies were ignored if the table was not replicated here then */
 	cvg_strategies_adopt(desc, CVG_COLUMNS_BY_NAME);

@@ -230,7 +230,7 @@ CVG_FUNCTION(copied)
 	if (ops == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("argument of converge.copied() must have a mergeable type")));
+				 errmsg("argument of converge.copied() must have a CRDT type")));
 	if (ops->tag == CVG_CRDT_GSET)
 		PG_RETURN_DATUM(PG_GETARG_DATUM(0));
 	cvg_varlena_begin(&buf);

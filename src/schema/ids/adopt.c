@@ -741,8 +741,8 @@ warn_if_taken(int number)
 
 	if (holder != NULL)
 		ereport(WARNING,
-				(errmsg("node \"%s\" already uses id share %d", holder, number),
-				 errhint("See converge.check() for a command that uses a free share.")));
+				(errmsg("node \"%s\" already uses sequence offset %d", holder, number),
+				 errhint("See converge.check() for a command that uses a free offset.")));
 }
 
 /*
@@ -758,14 +758,14 @@ check_range(CvgOwnNumbers own, CvgOwnNumbers former)
 	if (!cvg_share_range_has(range, own.number) || own.total < range.last)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("id share %d of %d does not fit the group's range %s", own.number,
+				 errmsg("sequence offset %d of %d does not fit the group's range %s", own.number,
 						own.total, cvg_share_range_to_text(range)),
 				 errhint("To change or remove the range, call converge.set_id_share_range().")));
 	if (range.first != 0 && cvg_share_range_has(range, former.number) &&
 		own.total % former.total != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("cannot change the number of id shares from %d to %d", former.total,
+				 errmsg("cannot change the number of sequence offsets from %d to %d", former.total,
 						own.total),
 				 errdetail("This node would generate ids of groups outside of its range %s.",
 						   cvg_share_range_to_text(range)),
@@ -785,7 +785,7 @@ CVG_FUNCTION(own_sequences)
 		a.own.number < 1 || a.own.number > a.own.total)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("invalid id share %d of %d", a.own.number, a.own.total),
+				 errmsg("invalid sequence offset %d of %d", a.own.number, a.own.total),
 				 errhint("The first number must be between 1 and the second. "
 						 "The second must be the same on all nodes, "
 						 "no less than the number of nodes there will ever be, and at most %d.",

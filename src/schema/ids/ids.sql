@@ -9,7 +9,7 @@ CREATE TABLE converge.shared_sequences (
     undivided bool NOT NULL
 );
 COMMENT ON TABLE converge.shared_sequences IS
-    'sequences that generate only values of the id share of this node, with their declared steps';
+    'sequences that generate only the values of this node''s offset, with their declared steps';
 
 CREATE VIEW converge_internal.sequence_blocks AS
     SELECT s.sequence, format('%I.%I', n.nspname, c.relname) COLLATE "default" AS name,

@@ -151,7 +151,7 @@ generate_value(Oid relid, bool check_privileges)
 			ereport(ERROR,
 					(errcode(ERRCODE_SEQUENCE_GENERATOR_LIMIT_EXCEEDED),
 					 errmsg("sequence \"%s\" has no values for this node", get_rel_name(relid)),
-					 errhint("Give it at least %d values, one for each id share.",
+					 errhint("Give it at least %d values, one for each sequence offset.",
 							 cvg_own_numbers().total)));
 		CHECK_FOR_INTERRUPTS();
 

@@ -69,7 +69,7 @@ cvg_range_mark_arrived(TupleTableSlot *row)
 	{
 		cvg_ids_resume_share(mark->share);
 		ereport(LOG,
-				(errmsg("pg_converge: this node has returned to id share %d", mark->share),
+				(errmsg("pg_converge: this node has returned to sequence offset %d", mark->share),
 				 errdetail("It was restored to a state from before it got the range %s.",
 						   cvg_share_range_to_text(range))));
 	}

@@ -31,7 +31,7 @@ CVG_FUNCTION(next_id)
 	if (own.number == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this node has no id share"),
+				 errmsg("this node has no sequence offset"),
 				 errhint(CVG_SHARE_HINT)));
 	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS |
 					own.number);

@@ -173,7 +173,7 @@ cvg_key_release_arrived(const CvgNote *note)
 	if (note->key_release.complete && cvg_change_quarantine_concerns(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot change the key of table \"%s\" while it has quarantined changes",
+				 errmsg("cannot change the key of table \"%s\" while it has changes set aside",
 						get_rel_name(relid)),
 				 errhint("Correct the errors in converge.quarantined_changes.")));
 	cvg_key_hold_remove(relid, cvg_command_author(note->id), note->key_release.barrier);

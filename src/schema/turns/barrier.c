@@ -495,7 +495,7 @@ describe_reply(const CvgKeyReply *reply)
 		case CVG_KEY_HELD:
 			return psprintf("Node \"%s\" does not have such an index yet.", reply->node);
 		case CVG_KEY_QUARANTINED:
-			return psprintf("Node \"%s\" has quarantined rows or changes of the table.",
+			return psprintf("Node \"%s\" has quarantined rows of the table, or changes set aside.",
 							reply->node);
 		default:
 			return psprintf("Node \"%s\" did not answer in time.", reply->node);
@@ -522,7 +522,7 @@ cvg_key_objection(Oid relid, const char *columns, bool needs_table)
 	if (holder != NULL)
 		return psprintf("Node \"%s\" is also changing the key of the table.", holder);
 	if (cvg_change_quarantine_concerns(relid))
-		return "This node has quarantined changes of the table.";
+		return "This node has changes set aside for the table.";
 	if (barrier->is_new && columns != NULL && cvg_has_other_nodes())
 		return "The other nodes do not have such an index yet.";
 	foreach_ptr(CvgKeyReply, reply, barrier->replies)

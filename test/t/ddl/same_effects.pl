@@ -50,7 +50,7 @@ on_both_is(q{SELECT pg_get_serial_sequence('cart', 'id'), string_agg(conname, ' 
 	'public.cart_id_seq1|cart_n_check1 cart_n_check1 cart_pkey1 size_check1', "the other node takes the names of the command's node");
 on_both_is(q{SELECT typname <> '_cart' FROM pg_type WHERE typelem = 'cart'::regtype}, 't', 'also that of an array type');
 $_->sql('INSERT INTO cart (n) VALUES (1)') for $first, $second;
-on_both_is('SELECT count(DISTINCT id) FROM cart', '2', 'and its sequence has an id share');
+on_both_is('SELECT count(DISTINCT id) FROM cart', '2', 'and its sequence has a sequence offset');
 
 $other_admin->sql("$here CREATE INDEX ON cart (n) WHERE n = 0");
 $first->sql('CREATE INDEX ON cart (n)');

@@ -19,7 +19,7 @@ $office->sql($admit);
 $branch->try(sprintf "SELECT converge.join_group('branch', 'inbound user=courier', '%s user=courier', ddl => true)",
 	$office->conninfo);
 $g->count_in('branch');
-is($branch->sql($share), '4', 'a branch gets its id share from members that it cannot call');
+is($branch->sql($share), '4', 'a branch gets its sequence offset from members that it cannot call');
 is($branch->sql('SELECT name FROM converge.stat_peers'), 'office', 'and has no link that cannot work');
 ok($branch->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0'), 'check() finds no failure');
 

@@ -70,7 +70,7 @@ $paris->fails_ok("SET ROLE reader; BEGIN; LOCK sale IN ACCESS SHARE MODE", '4250
 # --- the second node -------------------------------------------------------------------------------
 my $london = $g->database('london');
 $err = $g->join('london', 'paris', 'ddl => true');
-like($err, qr/copying the schema.*id share 2 of 16.*copied \d+ rows.*refreshed.*has joined the group/s, 'a node joins, and says what it does');
+like($err, qr/copying the schema.*sequence offset 2 of 16.*copied \d+ rows.*refreshed.*has joined the group/s, 'a node joins, and says what it does');
 unlike($err, qr/WARNING/, 'without a warning');
 is($london->sql('SELECT (SELECT n FROM people), (SELECT n FROM outer_count), motto()'), '51|51|a; b',
 	'it has the schema, and its materialized views are refreshed in order');

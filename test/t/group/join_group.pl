@@ -101,8 +101,8 @@ $g->count_out('e');
 # --- a member is down ------------------------------------------------------------------------------------
 $g->take_down('c');
 my $f = $g->database('f');
-$f->fails_ok($g->join_call('f', 'a'), '55000', qr/could not determine a free id share.*did not answer: "c".*id_share => 6/s,
-	'no id share is taken that a member which is down could give away');
+$f->fails_ok($g->join_call('f', 'a'), '55000', qr/could not determine a free sequence offset.*did not answer: "c".*id_share => 6/s,
+	'no sequence offset is taken that a member which is down could give away');
 $g->bring_up('c');
 $g->take_down('b');
 like($g->join('f', 'a', 'ddl => true'), qr/could not reach node "b".*has joined/s, 'a node joins while a member is down');
@@ -110,7 +110,7 @@ $f->sql("INSERT INTO t (v) VALUES ('f')");
 $g->bring_up('b');
 ok($b->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'f'", 'streaming'), 'which connects to it when it returns');
 $g->converged_ok('and has its rows', 't');
-is($b->sql('SELECT count(*), count(DISTINCT id_share) FROM converge.nodes'), '4|4', 'each has its own id share');
+is($b->sql('SELECT count(*), count(DISTINCT id_share) FROM converge.nodes'), '4|4', 'each has its own sequence offset');
 
 # --- a node loses its database, and joins under its old name -----------------------------------------------
 $server->safe_psql('postgres', 'DROP DATABASE f WITH (FORCE)');

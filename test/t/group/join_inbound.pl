@@ -33,7 +33,7 @@ is($branch->sql("SELECT to_regclass('t')"), '', 'and nothing has changed');
 $branch->sql($join);
 $g->count_in('branch');
 is($branch->sql("SET converge.write_consistency = 'all'; INSERT INTO t (v) VALUES ('b') RETURNING id % 16"),
-	'2', 'the branch has an id share');
+	'2', 'the branch has a sequence offset');
 $office->sql("INSERT INTO t (v) VALUES ('o')");
 $g->converged_ok('changes travel both ways', 't');
 is($office->sql('SELECT count(*) FROM t'), '3', 'all rows are there');

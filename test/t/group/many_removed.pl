@@ -21,7 +21,7 @@ my $removed = 'SELECT count(*) FROM converge.hints WHERE forgotten';
 $first->sql("INSERT INTO converge.members SELECT 'gone' || i, 'gone' || i, true FROM generate_series(1, 200) i");
 ok($first->wait_for($removed, '201'), 'the group remembers all that were removed');
 
-like($g->join('heir', 'first', 'ddl => true'), qr/id share 2 of 2.*has joined/s, 'another node joins, with the share of one of them');
+like($g->join('heir', 'first', 'ddl => true'), qr/sequence offset 2 of 2.*has joined/s, 'another node joins, with the share of one of them');
 ok($heir->wait_for('SELECT count(*) FROM converge.members WHERE forgotten', '201'), 'and learns of them all');
 $gone->fails_ok($g->join_call('gone200', $_), '42710', qr/node that was removed/, "their names stay spent on $_") for qw(first heir);
 $g->bring_up('lost');

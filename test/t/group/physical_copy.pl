@@ -62,7 +62,7 @@ is($london->sql(join_call($london, $paris) . ";\nSELECT count(*), sum(n), count(
 	"\n99|99|0|london", 'a base backup joins, and has what was written since when the call returns');
 is($london->sql('SELECT (SELECT count(*) FROM converge.stat_join) + (SELECT count(*) FROM converge.stat_resync)'), 0, 'no rows were copied');
 count_in($london);
-is(insert($london) % 16, 2, 'it has an id share of its own');
+is(insert($london) % 16, 2, 'it has a sequence offset of its own');
 like(($london->try(join_call($london, $paris)))[2], qr/has already joined/, 'the call can be repeated');
 
 $paris->fails_ok(join_call($paris, $london, 'rome'), '55000', qr/is or was node "paris"/, 'the original is no copy');

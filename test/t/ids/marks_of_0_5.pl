@@ -1,5 +1,5 @@
 # A node fails over with the marks of sequences that 0.5.0 wrote, before, while and after the group
-# is updated.  And no node of 0.5.0 gets into a group that has a range of id shares.
+# is updated.  And no node of 0.5.0 gets into a group that has a range of sequence offsets.
 use strict;
 use warnings;
 use File::Path qw(rmtree);
@@ -112,11 +112,11 @@ is(work(500), '', 'a backup of 0.5.0 in an updated group');
 sync();
 is($paris->sql(q{SELECT finding FROM converge.diagnostics WHERE code ~ 'reused'}), '', 'check() has no complaint');
 
-# --- a range of id shares ---
+# --- a range of sequence offsets ---
 $london->sql('ALTER EXTENSION pg_converge UPDATE');
 $_->wait_for(q{SELECT converge.all_run('0.6.0')}) for $g->nodes;
 $_->sql(q{SELECT converge.set_id_share_range('9-16')}) for $g->nodes;
-$rome->fails_ok($g->join_call('rome', 'paris'), '0A000', qr/needs pg_converge 0.6.0 or later.*limited to id shares 9-16/s,
+$rome->fails_ok($g->join_call('rome', 'paris'), '0A000', qr/needs pg_converge 0.6.0 or later.*limited to sequence offsets 9-16/s,
 	'a node of 0.5.0 cannot join a group with a range');
 
 done_testing();

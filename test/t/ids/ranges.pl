@@ -1,4 +1,4 @@
-# Groups with separate ranges of id shares generate different ids, whatever happens to their nodes.
+# Groups with separate ranges of sequence offsets generate different ids, whatever happens to their nodes.
 use strict;
 use warnings;
 use File::Path qw(rmtree);
@@ -50,9 +50,9 @@ sub fail_over
 $_->sql($schema) for $paris, $boston;
 $paris->fails_ok(q{ALTER DATABASE paris SET converge.id_share_range = '16-9'}, '22023', qr/as in "9-16"/, 'a range must be valid');
 $paris->set('converge.id_share_range', '9-20');
-$paris->fails_ok($g->create_call('paris'), '55000', qr/range 9-20 .* goes beyond the 16 id shares/, 'and within the shares');
+$paris->fails_ok($g->create_call('paris'), '55000', qr/range 9-20 .* goes beyond the 16 sequence offsets/, 'and within the shares');
 $paris->set('converge.id_share_range', ' 9 to 10 ');
-like($g->create('paris', 'ddl => true'), qr/the group uses id shares 9-10 of 16/, 'create_group() names the range');
+like($g->create('paris', 'ddl => true'), qr/the group uses sequence offsets 9-10 of 16/, 'create_group() names the range');
 $boston->sql(q{SET converge.id_share_range = '1..8'; } . $g->create_call('boston', 'ddl => true'));
 $g->join('london', 'paris', 'ddl => true');
 is($london->sql("$share; SET ROLE shop; SELECT * FROM converge.id_share_range(); SELECT converge.next_id() % 4096"),
@@ -65,7 +65,7 @@ $g->join('denver', 'boston', 'ddl => true');
 is(work($paris, $london, $boston, $denver), '', 'two groups generate different ids');
 
 # --- a full range ---
-$rome->fails_ok($g->join_call('rome', 'london', 'ddl => true'), '53400', qr/all id shares in the group's range 9-10 are in use/,
+$rome->fails_ok($g->join_call('rome', 'london', 'ddl => true'), '53400', qr/all sequence offsets in the group's range 9-10 are in use/,
 	'a full range refuses a join');
 $rome->fails_ok($g->join_call('rome', 'london', 'ddl => true, id_share => 3'), '22023', qr/between 9 and 10/, 'also with a chosen share');
 is($_->sql(q{SELECT converge.set_id_share_range('9-14')}), $_->sql($share), 'a wider range leaves the share') for $paris, $london;
@@ -88,7 +88,7 @@ sync($paris, $london);
 is($london->sql(q{SELECT nextval('orders_id_seq'), nextval('down')}), '160026|-160010', 'imported ids of the range still do');
 
 # --- own_sequences() ---
-$paris->fails_ok('SELECT converge.own_sequences(1, 16)', '22023', qr/id share 1 of 16 does not fit the group's range 9-14/, 'no share outside');
+$paris->fails_ok('SELECT converge.own_sequences(1, 16)', '22023', qr/sequence offset 1 of 16 does not fit the group's range 9-14/, 'no share outside');
 $paris->fails_ok('SELECT converge.own_sequences(9, 20)', '22023', qr/multiple of 16/, 'no total that would reach into other ranges');
 $denver->sql('SELECT converge.own_sequences(2, 32)');
 $boston->sql('SELECT converge.own_sequences(1, 32)');
@@ -103,9 +103,9 @@ is(work($london) . $london->sql($share), '10', 'a failover stays in the range');
 sync($paris, $london, $rome);
 
 # --- an existing group moves to another range ---
-$paris->fails_ok(q{SELECT converge.set_id_share_range('15-16')}, '53400', qr/too few id shares for the 3 nodes/, 'a range must hold all nodes');
-$paris->fails_ok(q{SELECT converge.set_id_share_range('17-24')}, '22023', qr/goes beyond the 16 id shares/, 'and be within the shares');
-$paris->fails_ok(q{SELECT converge.set_id_share_range('many')}, '22023', qr/invalid range of id shares/, 'and be valid');
+$paris->fails_ok(q{SELECT converge.set_id_share_range('15-16')}, '53400', qr/too few sequence offsets for the 3 nodes/, 'a range must hold all nodes');
+$paris->fails_ok(q{SELECT converge.set_id_share_range('17-24')}, '22023', qr/goes beyond the 16 sequence offsets/, 'and be within the shares');
+$paris->fails_ok(q{SELECT converge.set_id_share_range('many')}, '22023', qr/invalid range of sequence offsets/, 'and be valid');
 $paris->fails_ok(q{SET ROLE shop; SELECT converge.set_id_share_range('')}, '42501', qr/permission denied/, 'only superusers set it');
 is($paris->sql(q{SELECT converge.set_id_share_range('12-16')}), '14', 'the free shares go by the order of names');
 is($paris->sql($findings), 'id_share_outside_range|peer london|', 'check() names the node that is still outside');

@@ -1,4 +1,4 @@
-# Sequences of every kind keep to the id share of their node, however they are called, set or altered.
+# Sequences of every kind keep to the sequence offset of their node, however they are called, set or altered.
 use strict;
 use warnings;
 use Group;

@@ -62,7 +62,7 @@ is($b->sql("SELECT count(*), (SELECT count(*) FROM fired), (SELECT count(*) FROM
 flows('and the link goes on');
 is($b->sql($retry), '1', 'a retry that fails keeps it');
 my $finding = "SELECT finding FROM converge.findings WHERE subject = 'table public.purchase'";
-like($b->sql($finding), qr/^1 replicated change is quarantined, .*INSERT \(id\)=\(47\): division by zero/, 'check() does not forget it');
+like($b->sql($finding), qr/^1 replicated change is set aside, .*INSERT \(id\)=\(47\): division by zero/, 'check() does not forget it');
 unlike($b->sql("SET ROLE plain; $finding"), qr/\(47\)|division/, 'and shows no contents to others');
 
 $a->sql('INSERT INTO purchase VALUES (101, 0), (102, 1)');
@@ -153,7 +153,7 @@ my $newcomer = Converge->new_group(names => ['c'], by_hand => 1, topology => 'no
 my $c = $newcomer->node('c');
 $c->sql("$table; CREATE TABLE purchase (id int PRIMARY KEY, quantity int, note text, price int); CREATE TABLE news (id int PRIMARY KEY)");
 $c->set('converge.peers', 'b=' . $b->conninfo);
-$c->fails_ok("SELECT converge.join('b')", '55000', qr/while it has quarantined changes/, 'such a node gives no snapshot');
+$c->fails_ok("SELECT converge.join('b')", '55000', qr/while it has changes set aside/, 'such a node gives no snapshot');
 $b->sql('DROP TRIGGER never ON purchase');
 is($b->sql($retry), '0', 'and retried');
 $g->converged_ok('equal in the end', 'purchase', 'news');

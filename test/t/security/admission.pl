@@ -35,7 +35,7 @@ for my $accepted ('', '.example.com, 10.0.0.0/8')
 ok($lisbon->wait_for('SELECT last_error FROM converge.stat_peers', $refusal), 'its link is refused');
 is($lisbon->sql('SELECT count(*) FROM pay'), '0', 'it gets no rows');
 is($paris->sql($members), 'paris', 'it is no member');
-is($paris->sql('SELECT count(*) FROM converge.roster'), '1', 'and has no id share');
+is($paris->sql('SELECT count(*) FROM converge.roster'), '1', 'and has no sequence offset');
 
 $paris->sql(sprintf "SELECT converge.add_peer('lisbon', '%s')", $g->address('lisbon'));
 $lisbon->sql("SELECT converge.grant_peer('replicator')");

@@ -211,7 +211,7 @@ my %owned = map { $_ => 1 } split /\n/, $paris->sql($owners);
 my ($oslo) = $shards->add_group(north => 'oslo')->nodes;
 my $add = "SELECT converge.add_shard('north', '" . $oslo->conninfo . "')";
 $oslo->sql("SELECT converge.set_id_share_range('8-12')");
-$paris->fails_ok($add, '55000', qr/"north" and "west" can generate the same ids/, 'ranges of id shares must not overlap');
+$paris->fails_ok($add, '55000', qr/"north" and "west" can generate the same ids/, 'ranges of sequence offsets must not overlap');
 $oslo->sql("SELECT converge.set_id_share_range('9-12')");
 $oslo->as_owner->sql('CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL, mail text, product_id int, extra int);
 	CREATE TABLE entry (amount int NOT NULL, account_id int NOT NULL, id bigint PRIMARY KEY)');

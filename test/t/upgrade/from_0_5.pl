@@ -187,7 +187,7 @@ sub visit_ok
 	$c->runs_ok(sprintf("SELECT converge.join_group('$name', '%s user=replicator', '%s user=replicator', ddl => true)", $c->conninfo, $member->conninfo),
 		$what);
 	is($c->content(@migrated), $member->content(@migrated), 'it has the tables of all migrations');
-	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), 3 + $visitors++, 'and an id share of its own');
+	is($c->as_owner->sql('INSERT INTO ticket DEFAULT VALUES RETURNING id % 16'), 3 + $visitors++, 'and a sequence offset of its own');
 	$c->runs_ok('SELECT converge.leave_group()', 'it leaves');
 	$c->server->stop;
 	return;

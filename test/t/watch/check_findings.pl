@@ -1,7 +1,7 @@
 # Each finding of converge.check() is made once, and is gone when its advice was followed.
 #
 # The nodes are configured by hand, because many findings are about mistakes that create_group()
-# prevents: no id shares, a table that one node replicates, a link in one direction, refused DDL.
+# prevents: no sequence offsets, a table that one node replicates, a link in one direction, refused DDL.
 use strict;
 use warnings;
 use Converge;

@@ -223,9 +223,9 @@ sub judge_unite
 	return;
 }
 
-subtest 'a group with id shares' => sub {
+subtest 'a group with sequence offsets' => sub {
 	my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
-	plan skip_all => 'does not apply: the nodes have no id shares' if $g->{by_hand};
+	plan skip_all => 'does not apply: the nodes have no sequence offsets' if $g->{by_hand};
 	my @families = map { new_family($_) } 1 .. $FAMILIES;
 	write_apart($g, @families);
 	unlike(judge_printed($g, @families), qr/converge\.(unite|restore|discard|set_strategy)|UPDATE|DELETE/, 'nothing is proven');

@@ -145,7 +145,7 @@ followed_ok('collisions', qr/^warn data_lost, fail ids_collided, warn ids_not_di
 is($q->sql('SELECT name FROM person ORDER BY 1'), "Ann\nBob", 'the row that was overwritten is back');
 
 $q->sql('SELECT converge.own_sequences(3, 16)');
-like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses id share 1/, 'a share that is taken');
+like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses sequence offset 1/, 'a share that is taken');
 like($p->sql($codes), qr/fail id_shares_overlap/, 'check() sees it at once');
 followed_ok('equal shares', qr/fail id_shares_overlap/);
 

@@ -93,7 +93,7 @@ for my $statistics (qw(stat_compare stat_conflicts))
 	like($seen{monitor}{$statistics}, qr/ann_names.*bob_names|bob_names.*ann_names/s, 'pg_monitor sees all');
 }
 is(showing($seen{monitor}, qr/secret/), 'diagnostics findings report', 'pg_monitor sees no rows or commands, but for errors in findings');
-like($seen{visitor}{findings}, qr/1 replicated change is quarantined/, 'findings count what a role does not see');
+like($seen{visitor}{findings}, qr/1 replicated change is set aside/, 'findings count what a role does not see');
 
 # --- ways around the views ---
 my $raw = $two->sql("SELECT format('%s, %L', relid, image) FROM converge.quarantine WHERE relid = 'ann_names'::regclass");

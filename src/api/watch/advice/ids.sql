@@ -26,8 +26,9 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     NULL AS detail,
     CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
         THEN 'Once the table is replicated, each node generates different values.'
-        ELSE 'Rows with equal keys are merged. converge.create_group() gives each node an id '
-            || 'share; for manually configured nodes, converge.check() prints the command.'
+        ELSE 'Rows with equal keys are merged. converge.create_group() gives each node a '
+            || 'sequence offset; for manually configured nodes, converge.check() prints the '
+            || 'command.'
         END AS hint,
     NULL AS command
 FROM converge_internal.judged_columns c
@@ -39,7 +40,7 @@ WHERE (c.relid, c.attnum) IN (
 SELECT 1 AS severity, c.relid, c.name AS column_name,
     'sequence allocates blocks of ids, and the same ones on every node' AS finding,
     format('%s increments by %s', s.sequence::regclass, s.increment) AS detail,
-    'The nodes allocate different blocks once they have id shares.' AS hint,
+    'The nodes allocate different blocks once they have sequence offsets.' AS hint,
     NULL AS command
 FROM converge_internal.judged_columns c
     JOIN converge_internal.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
@@ -50,8 +51,8 @@ WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM conver
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'sequence that belongs to no column generates the same values on every node' AS finding,
     s.sequence::regclass AS detail,
-    'Each node generates different values once it has an id share, and a table in the sequence''s '
-        || 'schema is replicated.' AS hint,
+    'Each node generates different values once it has a sequence offset, and a table in the '
+        || 'sequence''s schema is replicated.' AS hint,
     NULL AS command
 FROM converge_internal.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence
     AND NOT q.seqcycle

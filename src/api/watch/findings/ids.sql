@@ -7,7 +7,7 @@ SELECT 'warn' AS level,
     'sequences' AS subject,
     format('other nodes can generate the same ids for %s',
         converge_internal.some_of(array_agg(DISTINCT c.name))) AS finding,
-    'Give each node its own id share with converge.own_sequences().' AS hint,
+    'Give each node its own sequence offset with converge.own_sequences().' AS hint,
     (SELECT f.command FROM converge_internal.free_id_share f) AS command
 FROM converge_internal.sequence_columns c
 WHERE c.is_undivided
@@ -16,7 +16,7 @@ HAVING count(*) > 0;
 -- code: peer_ids_not_divided
 SELECT 'warn' AS level,
     format('peer %s', o.node_name) AS subject,
-    'peer has no id share, so its sequences can overlap with those of this node' AS finding,
+    'peer has no sequence offset, so its sequences can overlap with those of this node' AS finding,
     format('Run converge.check() on node "%s" for the command.', o.node_name) AS hint,
     NULL AS command
 FROM converge_internal.id_shares o, converge.own_numbers s JOIN converge.node n USING (node_name)
@@ -26,11 +26,11 @@ WHERE NOT o.is_local AND o.number IS NULL
 -- code: id_shares_overlap
 SELECT 'fail' AS level,
     format('peer %s', o.node_name) AS subject,
-    format('sequences overlap with those of the peer: it has id share %s of %s, '
+    format('sequences overlap with those of the peer: it has sequence offset %s of %s, '
         || 'and this node has %s of %s', o.number, o.total, s.number, s.total) AS finding,
     CASE WHEN s.is_valid THEN format('Run converge.check() on node "%s" for the command.',
             o.node_name)
-        ELSE 'Give each node its own id share with converge.own_sequences().' END AS hint,
+        ELSE 'Give each node its own sequence offset with converge.own_sequences().' END AS hint,
     (SELECT f.command FROM converge_internal.free_id_share f) AS command
 FROM converge_internal.id_shares s JOIN converge_internal.id_shares o ON o.number = s.number
     OR o.total <> s.total
@@ -41,7 +41,8 @@ WHERE s.is_local AND NOT o.is_local;
 -- code: id_share_outside_range
 SELECT 'fail' AS level,
     CASE WHEN s.is_local THEN 'sequences' ELSE format('peer %s', s.node_name) END AS subject,
-    format('%s can generate ids of another group: it has id share %s of %s, but the range is %s',
+    format('%s can generate ids of another group: it has sequence offset %s of %s, but the '
+            || 'range is %s',
         CASE WHEN s.is_local THEN 'this node' ELSE 'peer' END, s.number, s.total, r.range)
         AS finding,
     CASE WHEN s.is_local THEN 'After this command, look for ids that also exist in another group.'
@@ -65,8 +66,8 @@ SELECT 'fail' AS level,
         converge_internal.counted(count(DISTINCT l.key), 'row was overwritten',
             'rows were overwritten'))
         AS finding,
-    'Give each node its own id share. Then bring back the lost rows with converge.restore(); see '
-        || 'converge.losses.' AS hint,
+    'Give each node its own sequence offset. Then bring back the lost rows with '
+        || 'converge.restore(); see converge.losses.' AS hint,
     (SELECT f.command FROM converge_internal.free_id_share f) AS command
 FROM converge.conflict_log l
 WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remote_row

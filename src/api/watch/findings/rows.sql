@@ -47,7 +47,7 @@ FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
 -- code: changes_quarantined
 SELECT 'fail' AS level,
     format('table %s', q.table_name) AS subject,
-    format('%s quarantined, the first from entry %s of %s: %s %s',
+    format('%s set aside, the first from entry %s of %s: %s %s',
         converge_internal.counted(n.changes, 'replicated change is', 'replicated changes are'),
         q.seq, q.origin, q.operation,
         CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN concat_ws(': ', q.key, q.error)
