@@ -77,7 +77,6 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 	CvgDb	   *db = cvg_db();
 	CvgRel	   *rel = cvg_rel(quarantined->relation);
 	const CvgShelved *row = &quarantined->shelved;
-	CvgStamp	latest = cvg_rowstate_latest(row->state, cvg_slice_cstring(db->replica_id));
 	CvgBuf	   *change;
 	CvgKey		key;
 
@@ -98,7 +97,7 @@ cvg_discard(const CvgQuarantinedRow *quarantined)
 
 	/* with CRDT columns, a delete says how far back this node's previous write to the row is */
 	if (rel->desc->merges)
-		cvg_change_back(change, latest, latest);
+		cvg_change_back(change, 1, 0);	/* it builds on no earlier write */
 	cvg_change_columns(change, 0);
 	cvg_xactlog_end();
 }
