@@ -119,6 +119,15 @@ $g->converged_ok('as they are on the other node', 'o', 'op');
 is($a->sql('SELECT id, s, n, c FROM o ORDER BY id, s'), "1|s|5000000000|a\n1|l|3|again\n2|l|4|over the deleted one\n5000000000|s|2|a\n5000000000|l|4|over it",
 	'with what was written meanwhile');
 
+# --- discarding a row that has a CRDT column ---------------------------------------------
+$g->all('CREATE TABLE counted (id int PRIMARY KEY, hits converge.pncounter)');
+$g->replicate('counted');
+$b->sql('ALTER TABLE counted ADD CHECK (id > 0)');
+$a->sql('INSERT INTO counted VALUES (0, 5), (1, 5)');
+$b->wait_for(q{SELECT count(*) FROM converge.quarantined_rows WHERE "table" = 'counted'::regclass}, '1');
+$b->sql(q{SELECT converge.discard('counted', '{"id": 0}')});
+ok($a->wait_for('SELECT id FROM counted', '1'), 'the discarded row is deleted on the other node');
+
 # --- names of things that only the other node has ---------------------------------------
 $g->all('CREATE TABLE audit (id int PRIMARY KEY, rel regclass, types regtype[], fn regprocedure); CREATE TABLE settings (rel regclass PRIMARY KEY, n int)');
 $g->replicate('audit', 'settings');

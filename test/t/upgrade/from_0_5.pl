@@ -231,8 +231,8 @@ for my $node ($g->nodes)
 		is($a->sql("SELECT converge.all_run('$version')"), 'f', 'new formats wait for the other node');
 		if (!$by_hand)
 		{
-			my $differing = q{SELECT 'differing: ' || count(*) FROM converge.peer_facts f, converge_internal.defined_otherwise(f.about -> 'definitions')};
-			ok($_->wait_for("SELECT FROM converge.check() LIMIT 1; $differing", qr/^differing: 0$/m), 'the definitions are equal, says ' . $_->name)
+			my $differing = q{SELECT 'differing: ' || count(*) FROM converge.peer_facts f, defined_otherwise(f.about -> 'definitions')};
+			ok($_->wait_for("SET search_path = converge, converge_internal; SELECT FROM converge.check() LIMIT 1; $differing", qr/^differing: 0$/m), 'the definitions are equal, says ' . $_->name)
 			  for $release eq '0.5.0' ? $g->nodes : ();
 			visit_ok('c', $b, "a new node joins through one of $release");
 			visit_ok('old', $a, "one of $release joins through an updated one", install_path => Release::copy($built));
