@@ -8,7 +8,7 @@ use warnings;
 use FindBin;
 use lib $FindBin::Bin;
 use Getopt::Long;
-use List::Util qw(max);
+use List::Util qw(max min);
 use Machine;
 use Pair;
 use POSIX ();
@@ -27,6 +27,7 @@ my $samples = 12;    # of the sizes, during the updates
 my $rate    = 500;   # transactions a second on each node
 my $mb      = 1e6;
 my $step    = max(1, int($minutes * 60 / $samples));    # seconds between two samples
+my $segment = max(1, min(64, int(64 * $minutes / 60)));    # MB; the log fills in the same part of any run
 my $results = Results->new(options => '', page => \&page);
 
 sub fresh_databases
@@ -214,6 +215,11 @@ sub updates
 	fresh_databases();
 	Pair::Converge::set_up_nodes('a', 'b');
 	q1($_, "ALTER DATABASE shop SET converge.tombstone_retention = '${step}s'") for 'a', 'b';
+	for my $server ('a', 'b')
+	{
+		q1($server, "ALTER SYSTEM SET converge.log_segment_size = '${segment}MB'");
+		q1($server, 'SELECT pg_reload_conf()');
+	}
 	as_app('a', 'CREATE TABLE accounts (id int PRIMARY KEY, balance int, note text);
 		CREATE TABLE jobs (id bigserial PRIMARY KEY, note text)');
 	as_app('a', 'INSERT INTO accounts SELECT i, 0, md5(i::text) FROM generate_series(1, 100000) i');
@@ -272,7 +278,8 @@ lowest and the highest in parentheses if they differ.
 PAGE
 	set_section(1, "--rows 0 --minutes $minutes", <<"PAGE", $updates);
 Each of two nodes does $rate rounds a second: it updates one of 100,000 rows, inserts a row with a new key, and deletes it.
-Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day. Sizes are those of the first node, in one run.
+Autovacuum has its defaults. `converge.tombstone_retention` is $step s instead of a day, and `converge.log_segment_size` is $segment MB
+(the default is 64). Sizes are those of the first node, in one run.
 PAGE
 	return join '', "# Results of `make bench-large`\n\nWritten by `make bench-large BENCH=--results`; do not edit.\n",
 	  map { "\n## $_\n\n" . $section{$_} =~ s/\n*\z/\n/r } grep { $section{$_} } @titles;
