@@ -57,7 +57,7 @@ CVG_FUNCTION(unique_everywhere)
 	definition = cvg_guarded_check(index, &table);
 	/*
 	 * The existing rows must already be unique.  A quarantined row is one that is kept outside the
-	 * table because it violates a constraint.
+	 * table because it violates a constraint.  "none" is a cache for repeated calls, unused here.
 	 */
 	if (cvg_shelf_any_quarantined(relid, &none))
 		ereport(ERROR,
@@ -168,7 +168,10 @@ CVG_FUNCTION(only_at)
 						"name as its argument")));
 	node = trigdata->tg_trigger->tgargs[0];
 
-	/* a restored copy that is not a node has no name, and may write */
+	/*
+	 * A restored copy that is not a node may write.  It has no node name, or only the one that
+	 * pg_dump --create has brought along from the original.
+	 */
 	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 &&
 		!writes_no_new_value(trigdata) && !cvg_name_is_dumped())
 		ereport(ERROR,

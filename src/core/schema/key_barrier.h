@@ -22,9 +22,9 @@
  *    when that node's horizon has passed the timestamp.
  *
  * A member that is joining may be unable to read the log for hours.  It has written nothing, so it
- * is asked directly to put the hold on its join instead, which cannot end before the hold does.
+ * is asked directly, and instead promises not to finish its join before the hold has ended.
  *
- * All else travels in the change log, so members need not be peers, and a crash loses nothing.
+ * All else travels in the change log, so members need no direct link, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
  * model of this, and schema/turns/barrier.c the server's side.
  *
@@ -44,14 +44,14 @@ typedef enum CvgKeyAnswer
 	CVG_KEY_SILENT = 0,			/* none has arrived */
 	CVG_KEY_HELD = 1,			/* it has stored a hold */
 	CVG_KEY_NO_TABLE = 2,		/* it did not replicate the table when the request was made */
-	CVG_KEY_NO_INDEX = 3,		/* it has no index that could be the key, and need not hold */
+	CVG_KEY_NO_INDEX = 3,		/* refused: it has no index that could be the key */
 	CVG_KEY_QUARANTINED = 4		/* it has quarantined rows, which could not be moved */
 } CvgKeyAnswer;
 
 /*
- * Does a member's answer allow the key to change?  needs_table says that rows are involved.  If
- * none are, a member that has yet to create the table can make up for the change in its own
- * migration.
+ * Does a member's answer allow the key to change?  needs_table says that every member must have
+ * the table, which is so if the table has rows or the command is replicated.  Otherwise a member
+ * may still lack the table: somebody will run the same DDL there, which creates it with this key.
  */
 extern bool cvg_key_answer_allows(CvgKeyAnswer answer, bool needs_table);
 

@@ -602,7 +602,10 @@ forget_member(CvgDb *db, const char *name, const char *request)
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, replica_id, true});
 
-	/* the manager reads the row when the list changes, or else within a few seconds */
+	/*
+	 * The manager, our housekeeping worker, reads that row of converge.members when the list of
+	 * peers changes, or else within a few seconds.
+	 */
 	if (cvg_db_setting("converge.peers") != NULL && cvg_peer_list_find(name) != NULL)
 		cvg_peer_list_set(name, NULL);
 }
@@ -661,8 +664,8 @@ forward(CvgDb *db, const char *request)
 
 /*
  * Carry out "hold": keep this node from finishing its join while the caller changes a key.  The
- * answer has "held" if that was done.  It is not done for an unknown caller, whose hold would count
- * as ended.
+ * answer has "held" if that was done.  It is not done for an unknown caller, because the holds of a
+ * node that is no member count as ended.
  */
 static char *
 hold_join(CvgDb *db, const char *name, const char *request)

@@ -59,8 +59,8 @@ extern char *cvg_own_view(CvgDb *db);
 
 /*
  * Raise an error unless this node serves a caller of that name: a member, or one that it may admit.
- * The name is the caller's word, so this keeps nodes out of the group, but not the peers' role away
- * from the rows.
+ * The caller states its own name.  So this keeps strange nodes out of the group, but does not hide
+ * rows from somebody who can log in with the database role of the peers.
  */
 extern void cvg_check_admitted(CvgDb *db, const char *name);
 

@@ -8,6 +8,10 @@
  * members have it (core/members/group_id.h).  Receivers call this file when they connect, and when
  * they get the *facts* in which a peer describes itself (facts.c).
  *
+ * A node without a final id adopts a peer's id if that is final, or is a smaller proposal than its
+ * own.  So of rival proposals the smallest spreads.  Only a node that has finished joining (is
+ * CVG_NODE_ACTIVE) proposes.
+ *
  * The id is a setting of the database, so a connection can ask for it without another round trip,
  * and whatever the version of the SQL objects.  Receivers change it under the lock on the settings.
  * They do not wait for that lock; the next facts bring another chance.

@@ -15,6 +15,9 @@
  *   negated, so that all count up.  CVG_ID_NO_BOUND is below all values, and CVG_ID_EXHAUSTED
  *   above.
  * - "Marks" are replicated rows that say how far sequences have got on all nodes (marks.c).
+ *   Other marks record a node's range of offsets, or that it has joined.
+ * - To "follow" is to keep up with a change: to share the sequences of a new table, or to move a
+ *   sequence forward to a bound or to the marks.
  * - A "leap" skips values that may have been generated without our knowledge (leaps.c).
  * - seq->share describes this node's values: "step" is the declared increment, "stride" the
  *   distance between two of them, and "low" and "high" the limits of the sequence.
