@@ -125,7 +125,7 @@ typedef struct Table
 static struct
 {
 	CvgNewNode	node;
-	CvgShareRange range;		/* the id shares that the group may use */
+	CvgShareRange range;		/* the sequence offsets that the group may use */
 	bool		in_parts;		/* the database is too large for one transaction */
 	int			parts_done;
 }			founding;
@@ -236,7 +236,10 @@ check_tables(CvgNewNode *node, const char *args)
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
 }
 
-/* Add an obstacle unless the node can have an id share in the range.  It keeps one that it has. */
+/*
+ * Add an obstacle unless the node can have a sequence offset in the range.  It keeps one that it
+ * has.
+ */
 static void
 check_range(CvgNewNode *node, int id_shares)
 {
@@ -245,13 +248,14 @@ check_range(CvgNewNode *node, int id_shares)
 
 	if (own.number == 0 && founding.range.last > id_shares)
 		cvg_obstacle(node,
-					 "The range %s in converge.id_share_range goes beyond the %d id shares. Pass a "
-					 "larger \"id_shares\", the same for all groups.", range, id_shares);
+					 "The range %s in converge.id_share_range goes beyond the %d sequence offsets. "
+					 "Pass a larger \"id_shares\", the same for all groups.", range, id_shares);
 	else if (own.number != 0 &&
 			 (!cvg_share_range_has(founding.range, own.number) || founding.range.last > own.total))
 		cvg_obstacle(node,
-					 "This database has id share %d of %d, which does not fit the range %s in "
-					 "converge.id_share_range. Call converge.own_sequences() first.",
+					 "This database has sequence offset %d of %d, "
+					 "which does not fit the range %s in converge.id_share_range. "
+					 "Call converge.own_sequences() first.",
 					 own.number, own.total, range);
 }
 
@@ -642,15 +646,18 @@ report_group(const char *schemas, bool all_schemas)
 		cvg_warn_of_superusers(NULL);
 	if (founding.range.first != 0)
 		ereport(NOTICE,
-				(errmsg("the group uses id shares %s of %d",
+				(errmsg("the group uses sequence offsets %s of %d",
 						cvg_share_range_to_text(founding.range), cvg_own_numbers().total)));
 	ereport(NOTICE,
 			(errmsg_plural("created a group with node \"%s\" and %d replicated table",
-						   "created a group with node \"%s\" and %d replicated tables",
-						   ntables, node->name, ntables),
+						   "created a group with node \"%s\" and %d replicated tables", ntables,
+						   node->name, ntables),
 			 schemas[0] != '\0' ?
-			 errdetail(all_schemas ? "New tables are replicated in new schemas, and in these: %s." :
-					   "New tables are replicated in these schemas: %s.", schemas) : 0,
+				 errdetail(all_schemas ? "New tables are replicated in all new schemas, and in "
+										 "these existing ones: %s." :
+										 "New tables are replicated in these schemas: %s.",
+						   schemas) :
+				 0,
 			 errhint("Add nodes with converge.join_group(). Run SELECT * "
 					 "FROM converge.advise() to see which writes can conflict.")));
 }
