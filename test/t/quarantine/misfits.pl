@@ -125,8 +125,9 @@ $g->replicate('counted');
 $b->sql('ALTER TABLE counted ADD CHECK (id > 0)');
 $a->sql('INSERT INTO counted VALUES (0, 5), (1, 5)');
 $b->wait_for(q{SELECT count(*) FROM converge.quarantined_rows WHERE "table" = 'counted'::regclass}, '1');
-$b->sql(q{SELECT converge.discard('counted', '{"id": 0}')});
-ok($a->wait_for('SELECT id FROM counted', '1'), 'the discarded row is deleted on the other node');
+is($b->sql(q{SELECT converge.discard('counted', '{"id": 0}')}), '1', 'a row with a CRDT column is discarded');
+$b->sql('INSERT INTO counted VALUES (2, 5)');
+ok($a->wait_for('SELECT array_agg(id ORDER BY id) FROM counted', '{0,1,2}'), 'the other node goes on applying, and keeps the row that is visible there');
 
 # --- names of things that only the other node has ---------------------------------------
 $g->all('CREATE TABLE audit (id int PRIMARY KEY, rel regclass, types regtype[], fn regprocedure); CREATE TABLE settings (rel regclass PRIMARY KEY, n int)');
