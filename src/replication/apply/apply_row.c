@@ -627,7 +627,7 @@ bool
 cvg_row_settle_key(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
 	bool		was_unreadable = cvg_rel_key_is_unreadable(store->info, row->key);
-	CvgSlice	key = was_unreadable ? cvg_rel_unreadable_key_values(row->key) : row->key;
+	CvgSlice	key = cvg_rel_ordinary_key(store->info, row->key);
 	Datum		keys[CVG_MAX_KEY_COLUMNS];
 
 	if (store->info->desc->nkeys == 0)

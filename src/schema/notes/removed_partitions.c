@@ -200,7 +200,7 @@ collect_from_quarantine(LateRows *late, Oid root)
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
 		if (is_late(late, row.state))
-			add_key(late, cvg_rel_ordinary_key(cvg_rel_by_oid(root), row.key));
+			add_key(late, row.key);
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);

@@ -85,6 +85,7 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 
 	/* take a timestamp, which holds our horizon back, before the row is locked; see relog.h */
 	(void) cvg_xactlog_stamp(cvg_db());
+	key = cvg_rel_ordinary_key(root, key);
 	if (!cvg_row_lock(root, key, log_live_row, &said))
 		said = log_shelved_row(root, key);
 	cvg_codec_leave(nest);

@@ -41,7 +41,8 @@
 
 /*
  * Log the row of a key, whether live, quarantined or deleted.  Returns false if there is no such
- * row, or it has no state because it was written while triggers were off.
+ * row, or it has no state because it was written while triggers were off.  The key may be in either
+ * of the forms in which tombstones and quarantined rows store it (relkey.h).
  */
 extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 
