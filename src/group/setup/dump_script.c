@@ -12,6 +12,7 @@
  */
 #include "node/compat.h"
 
+#include "catalog/namespace.h"
 #include "commands/defrem.h"
 #include "commands/tablespace.h"
 #include "group/setup/dump_script.h"
@@ -206,8 +207,7 @@ is_for_missing_role(const GrantStmt *stmt)
 		schema = strVal(linitial(((ObjectWithArgs *) object)->objname));
 	else if (IsA(object, RangeVar))
 		schema = ((RangeVar *) object)->schemaname;
-	return schema != NULL &&
-		(strcmp(schema, CVG_SCHEMA) == 0 || strcmp(schema, CVG_INTERNAL_SCHEMA) == 0) &&
+	return schema != NULL && cvg_is_own_schema(get_namespace_oid(schema, true)) &&
 		grantee->roletype == ROLESPEC_CSTRING && !OidIsValid(get_role_oid(grantee->rolename, true));
 }
 

@@ -20,13 +20,24 @@
 #include "parser/scanner.h"
 #include "utils/lsyscache.h"
 
-/* Is this schema a member of our extension? */
+/*
+ * Is this schema a member of our extension?  A member stays one until it is dropped, so the last
+ * one found is remembered.  That spares our statements a search of pg_depend.
+ */
 static bool
 is_member(Oid schema)
 {
-	Oid			extension = getExtensionOfObject(NamespaceRelationId, schema);
+	static Oid	known_member = InvalidOid;
+	Oid			extension;
 
-	return OidIsValid(extension) && extension == get_extension_oid("pg_converge", true);
+	Assert(OidIsValid(schema));
+	if (schema == known_member)
+		return true;
+	extension = getExtensionOfObject(NamespaceRelationId, schema);
+	if (!OidIsValid(extension) || extension != get_extension_oid("pg_converge", true))
+		return false;
+	known_member = schema;
+	return true;
 }
 
 /* Does this database have the extension's schema converge_internal? */

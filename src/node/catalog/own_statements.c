@@ -150,11 +150,12 @@ is_bookkeeping(const QueryDesc *query)
 		return false;
 	foreach_node(RangeTblEntry, entry, plan->rtable)
 	{
-		Oid			schema = OidIsValid(entry->relid) ? get_rel_namespace(entry->relid) :
-														InvalidOid;
+		Oid			schema;
 
-		if (OidIsValid(entry->relid) && schema != PG_CATALOG_NAMESPACE &&
-			!cvg_is_own_schema(schema))
+		if (!OidIsValid(entry->relid))
+			continue;
+		schema = get_rel_namespace(entry->relid);
+		if (schema != PG_CATALOG_NAMESPACE && !cvg_is_own_schema(schema))
 			return false;
 	}
 	return true;

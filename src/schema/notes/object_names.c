@@ -83,8 +83,7 @@ main_object(const ObjectAddress *address)
 static bool
 is_users_schema(const char *name)
 {
-	return skip_prefix("pg_", name) == NULL && strcmp(name, CVG_SCHEMA) != 0 &&
-		strcmp(name, CVG_INTERNAL_SCHEMA) != 0;
+	return skip_prefix("pg_", name) == NULL && !cvg_is_own_schema(get_namespace_oid(name, true));
 }
 
 /*
