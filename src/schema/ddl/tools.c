@@ -125,6 +125,7 @@ redirect_lock(CvgUtility *u, LockStmt *stmt)
 		return;
 	stmt = copy_statement(u);
 	name = linitial_node(RangeVar, stmt->relations);
+	name->schemaname = pstrdup(cvg_internal_schema());
 	name->relname = view_of(name->relname);
 }
 

@@ -134,8 +134,8 @@ cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice reques
 }
 
 /*
- * Return the peers' converge.own_facts, as a JSON array.  For a peer that cannot be asked, a NOTICE
- * says what stays unknown; "unknown" completes that message.
+ * Return the peers' converge_internal.own_facts, as a JSON array.  For a peer that cannot be asked,
+ * a NOTICE says what stays unknown; "unknown" completes that message.
  */
 char *
 cvg_ask_about_peers(const char *unknown)
