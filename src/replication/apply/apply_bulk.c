@@ -325,7 +325,7 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		MemoryContextReset(bulk.mcxt);	/* it may hold a tombstone with a large row */
 
 	/* a change that goes another way must find the rows before it */
-	if (!taken || bulk.n >= MAX_ROWS || bulk.bytes >= MAX_BYTES)
+	if (!taken || bulk.n >= MAX_ROWS || bulk.bytes >= MAX_BYTES || cvg_read_probe_is_due(bulk.n))
 		cvg_bulk_flush(ap);
 	return taken;
 }

@@ -17,6 +17,10 @@
  * that starts prefetching.  Prefetching hides the waits, so it stops after a *stretch* of changes,
  * and the next slow sample starts it again.
  *
+ * Inserts are written a thousand at a time, and can only be measured together.  So that a slow disk
+ * is not noticed only after all of them, the first such sample of a process, and the first after
+ * each stretch, is a short one: the *probe*.
+ *
  * Like the server's prefetching in recovery, this is off if maintenance_io_concurrency is 0.
  *
  *-------------------------------------------------------------------------
@@ -39,6 +43,9 @@
 /* One change in this many is measured, if pages have been read since the last one. */
 #define SAMPLE_EVERY		8
 
+/* The number of inserts in a probe.  If they all wait, they reach SCORE_TO_START. */
+#define PROBE_CHANGES		(4 * SAMPLE_EVERY)
+
 /* A read from the kernel's cache takes a few microseconds, and one from a local SSD a hundred. */
 #define SLOW_READ_US		50
 
@@ -52,6 +59,7 @@ typedef struct Prefetcher
 	int			score;
 	int			unsampled;		/* changes since the last sample */
 	int64		blocks;			/* blocks that had been read at the last sample */
+	bool		probed;			/* no probe is due before the next stretch has ended */
 	int			stretch;		/* changes until prefetching stops; 0: it is off */
 	int			covered;		/* changes that are left of the current batch */
 	uint64		last_entry;		/* number of the transaction in which the batch ends */
@@ -80,6 +88,12 @@ count_sleeps(void)
 
 	(void) getrusage(RUSAGE_SELF, &usage);
 	return usage.ru_nvcsw;
+}
+
+bool
+cvg_read_probe_is_due(int changes)
+{
+	return !prefetcher.probed && prefetcher.stretch == 0 && changes >= PROBE_CHANGES;
 }
 
 void
@@ -112,6 +126,8 @@ cvg_read_sample_end(const CvgReadSample *sample)
 	if (sample->changes == 0)
 		return;
 
+	p->probed |= sample->changes >= PROBE_CHANGES;
+
 	/* a batch of inserts counts like the samples that it would have given one by one */
 	reads = Min(pgBufferUsage.shared_blks_read - sample->blocks, sample->changes);
 	if (reads > 0 && idle_time() - sample->idle_us >= SLOW_READ_US * reads)
@@ -129,6 +145,7 @@ cvg_read_sample_end(const CvgReadSample *sample)
 		return;
 	p->stretch = STRETCH_CHANGES;
 	p->covered = 0;
+	p->probed = false;
 	elog(DEBUG1, "apply is waiting for reads, and prefetches pages for the next %d changes",
 		 STRETCH_CHANGES);
 }

@@ -31,6 +31,9 @@ typedef struct CvgReadSample
 	int64		sleeps;			/* voluntary context switches */
 } CvgReadSample;
 
+/* Should this many collected inserts be written now, to find out early whether reads are slow? */
+extern bool cvg_read_probe_is_due(int changes);
+
 /* Call before applying this many changes.  Starts a measurement if one is due. */
 extern void cvg_read_sample_begin(CvgReadSample *sample, int changes);
 
