@@ -96,6 +96,7 @@ $g->converged_ok('which overlap', 'u');
 my $standby = PostgreSQL::Test::Cluster->new('standby');
 $a->server->backup('layers');
 $standby->init_from_backup($a->server, 'layers', has_streaming => 1);
+$standby->append_conf('postgresql.conf', 'max_standby_streaming_delay = -1');
 $standby->start;
 $a->sql("INSERT INTO t VALUES ($_, 0, 0)") for 13001 .. 13010;
 $a->sql(q{INSERT INTO e SELECT k, i, 0 FROM unnest(enum_range(NULL::kind)) k, generate_series(1, 200) i;

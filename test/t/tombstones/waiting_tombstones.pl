@@ -77,6 +77,7 @@ $g->converged_ok('after that loop', 't');
 # --- what reads or changes all of them, in the transaction that deletes ----------------------------
 $a->sql("BEGIN; DELETE FROM t WHERE id > 20000; SELECT converge.unreplicate('t'); COMMIT");
 is($a->tombstones('t'), 0, 'none is left of a table that is not replicated any more');
+$b->wait_synced;
 $a->sql("SELECT converge.replicate('t')");
 $g->converged_ok('replicated again');
 $a->sql('BEGIN; DELETE FROM t; DROP TABLE t; COMMIT');
