@@ -33,7 +33,7 @@ $holding->fails_ok(q{SET lock_timeout = '8s'; INSERT INTO orders VALUES (1)}, '5
 	'the table stays held while its migration is being applied');
 $blocker->query_safe('COMMIT');
 $g->resume;
-$holding->runs_ok(q{INSERT INTO orders VALUES (1, 'migrated')}, 'and is free afterwards');
+$holding->runs_ok(q{INSERT INTO orders VALUES (1); UPDATE orders SET note = 'migrated'}, 'and is free afterwards');
 $g->wait_converged;
 
 # --- a lock on b blocks an entry of a that comes before the migration ---------------------------------
