@@ -123,7 +123,8 @@ $caller->query('SELECT 1');
 like($caller->{stderr}, qr/\A(?!.*WARNING).*has joined the group/s, 'the node joins');
 $caller->quit;
 finishes_ok($node, 'with all rows and their states');
-my $entries = "SELECT count(*) FROM converge.states WHERE relid = 'big'::regclass";
+my $entries = "SELECT count(*) + (SELECT coalesce(sum(states), 0) FROM converge.state_packs WHERE relid = 'big'::regclass)
+	FROM converge.states WHERE relid = 'big'::regclass";
 is($node->sql($entries), $first->sql($entries), 'and no entry for a row that has none on the member');
 is($node->sql("SELECT count(DISTINCT tablename) FROM pg_stats WHERE schemaname = 'public' AND tablename ~ '^[a-z]+\$'"), 5, 'all tables are analyzed');
 is($node->sql("SET enable_seqscan = off; SELECT id FROM big WHERE shout(code) = upper(md5('7'))"), 7, 'an index finds a row that violates a later constraint');

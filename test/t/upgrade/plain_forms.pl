@@ -43,7 +43,7 @@ for my $case ([ $old, $new ], [ $old, $new, '--inserts' ], [ $new, $new ], [ $ne
 	my $what = join ' ', 'a dump of the', $from->name, 'node', @options, 'on the', $to->name, 'one';
 	system_or_bail('pg_dump', '-t', 't', '-t', 'texts', '--no-security-labels', '--no-owner', '-f', $dump, @options, $from->connstr);
 	$to->sql($_) for 'DROP DATABASE IF EXISTS loaded WITH (FORCE)', 'CREATE DATABASE loaded TEMPLATE template0';
-	$to->server->safe_psql('loaded', "CREATE EXTENSION pg_converge;\n" . slurp_file($dump) =~ s/^CREATE (CONSTRAINT )?TRIGGER .*//mgr);
+	$to->server->safe_psql('loaded', "CREATE EXTENSION pg_converge;\n" . slurp_file($dump) =~ s/^(CREATE|ALTER) .*TRIGGER .*//mgr);
 	is($to->server->safe_psql('loaded', $read), $rows, "$what has the same values");
 	is($to->server->safe_psql('loaded', 'SELECT top FROM texts'), '2026-03-01T00:00:00Z', 'and may cast a text to a maxreg in an index or generated column');
 }
