@@ -16,6 +16,10 @@
  * only, and fail a session once.  A command that depends on nothing just runs after the other
  * migration, and migrations of unrelated objects do not matter.
  *
+ * A write to a tool's table fails only if that same table has changed.  The write may record a step
+ * that is committed already, and without the record the tool could neither go on nor start again.
+ * So it must not fail merely because the tool of another node has tried the tool's lock table.
+ *
  * Sessions report their reads and check them through statement_claims.c.  Transactions that apply
  * migrations publish them in shared memory, through schema/run/apply_command.c.  All times are
  * those of this server.  A read counts from the start of its statement and an arrival from after
@@ -134,27 +138,34 @@ rival_arrived_at(const CvgTurnState *state, const CvgTurnClaim *claim)
 		Max(at, arrived_at(state, KEY_OF(CVG_CLAIM_CHANGES, claim->name)));
 }
 
-/* Return the name of a tool's table that has changed since the session read it, or NULL. */
+/* If a read is of a tool's table that has changed since, return a sentence about that, or NULL. */
+static const char *
+describe_outdated_read(const CvgTurnState *state, const TableRead *read)
+{
+	TimestampTz at = state->unknown_at;
+
+	for (int i = 0; i < CVG_MAX_TOOL_TABLES; i++)
+		at = state->tool_tables[i].key == read->relid ? Max(at, state->tool_tables[i].at) : at;
+	if (!is_outdated(read->at, at) || !cvg_is_migration_table(read->relid))
+		return NULL;
+	return psprintf("It has changed table \"%s\" since this session last read it.",
+					get_rel_name(read->relid));
+}
+
+/* Return a sentence about any tool's table that has changed since the session read it, or NULL. */
 static const char *
 find_outdated_table(const CvgTurnState *state)
 {
 	HASH_SEQ_STATUS status;
-	const char *name = NULL;
+	const char *why = NULL;
 	const TableRead *read;
 
 	if (reads == NULL)
 		return NULL;
 	hash_seq_init(&status, reads);
 	while ((read = hash_seq_search(&status)) != NULL)
-	{
-		TimestampTz at = state->unknown_at;
-
-		for (int i = 0; i < CVG_MAX_TOOL_TABLES; i++)
-			at = state->tool_tables[i].key == read->relid ? Max(at, state->tool_tables[i].at) : at;
-		if (is_outdated(read->at, at) && cvg_is_migration_table(read->relid))
-			name = get_rel_name(read->relid);
-	}
-	return name;
+		why = why != NULL ? why : describe_outdated_read(state, read);
+	return why;
 }
 
 /*
@@ -164,11 +175,11 @@ find_outdated_table(const CvgTurnState *state)
 static const char *
 find_outdated_read(const CvgTurnState *state, TimestampTz since, uint64 command, List *claims)
 {
-	const char *table = find_outdated_table(state);
+	const char *why = find_outdated_table(state);
 	TimestampTz read_at = since != 0 ? since : last_read_at != 0 ? last_read_at : MyStartTimestamp;
 
-	if (table != NULL)
-		return psprintf("It has changed table \"%s\" since this session last read it.", table);
+	if (why != NULL)
+		return why;
 	if (command != 0 &&
 		is_outdated(last_read_at != 0 ? Min(read_at, last_read_at) : read_at,
 					arrived_at(state, command)))
@@ -223,6 +234,18 @@ cvg_stale_check(CvgDecided decided, uint64 command, List *claims)
 	TimestampTz statement = GetCurrentStatementStartTimestamp();
 	TimestampTz since = queried_at != 0 || decided == CVG_DECIDED_BEFORE ? queried_at : statement;
 	const char *why = find_outdated_read(state, since, command, claims);
+
+	pfree(state);
+	if (why != NULL)
+		report_stale(why);
+}
+
+void
+cvg_stale_check_table(Oid relid)
+{
+	CvgTurnState *state = copy_arrivals(cvg_db());
+	const TableRead *read = reads != NULL ? hash_search(reads, &relid, HASH_FIND, NULL) : NULL;
+	const char *why = read != NULL ? describe_outdated_read(state, read) : NULL;
 
 	pfree(state);
 	if (why != NULL)

@@ -32,6 +32,12 @@ typedef enum CvgDecided
 extern void cvg_stale_check(CvgDecided decided, uint64 command, List *claims);
 
 /*
+ * Raise a serialization failure if another node has written to this table of a migration tool since
+ * the session last read it.  Call when a statement that writes to the table has got its claim.
+ */
+extern void cvg_stale_check_table(Oid relid);
+
+/*
  * Raise a serialization failure if a migration that conflicts with a claim has arrived since we
  * began to act on that claim without waiting for it.
  */

@@ -437,7 +437,7 @@ cvg_statement_claims_executor_start(CvgExecution *e)
 											  get_rel_name(relid)), CVG_CLAIM_CHANGES))
 			{
 				await_claims(CVG_AWAIT_MIGRATIONS);
-				cvg_stale_check(CVG_DECIDED_NOW, 0, NIL);
+				cvg_stale_check_table(relid);
 			}
 		}
 	}

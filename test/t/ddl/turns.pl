@@ -44,6 +44,16 @@ $second->query('CREATE TABLE IF NOT EXISTS later (n int)');
 like($second->{stderr} . last_state($second), qr/40001/, 'a step that was decided on too early fails');
 $second->query('CREATE TABLE IF NOT EXISTS later (n int)');
 is($three->sql(q{SELECT to_regclass('later')}), 'later', 'once');
+
+# --- a tool that records a committed step, while that of another node tries the lock table ------------
+$g->migrate('CREATE TABLE databasechangelog (id int PRIMARY KEY); CREATE TABLE databasechangeloglock (locked bool PRIMARY KEY)');
+$second->{stderr} = '';
+$second->query('SELECT FROM databasechangelog, databasechangeloglock');
+$one->sql('INSERT INTO databasechangeloglock VALUES (false)');
+$second->query('INSERT INTO databasechangelog VALUES (1)');
+is($three->sql('SELECT count(*) FROM databasechangelog'), '1', 'the step is recorded');
+$second->query('UPDATE databasechangeloglock SET locked = true');
+like($second->{stderr}, qr/changed table "databasechangeloglock"/, 'only a write to the table that has changed fails');
 $second->quit;
 
 # --- the migration has the rows that were written before it -------------------------------------------
