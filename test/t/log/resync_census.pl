@@ -41,10 +41,13 @@ $holder->query_safe('BEGIN; LOCK t');
 $node->resume('a');
 ok($peer->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE query ~ 'missing_rows' AND wait_event_type = 'Lock'"),
 	'the restored node has counted its rows');
+# The peer waits only two seconds for the lock, so from here on the receiver is held up instead.
+my $receiver = $node->freeze($node->worker_pids('receiver'));
+$holder->quit;
 $node->resume('c');
 ok($node->wait_for('SELECT count(*) FROM t', 3), 'when the other link brings that row');
 $node->pause('c');
-$holder->quit;
+$node->thaw($receiver);
 ok($node->wait_for(resync_of('a', 'state'), 'done'), 'the resync ends');
 is($node->sql('SELECT id FROM t'), 1, 'without either deleted row');
 ok($server->log_contains('has to compare keys again'), 'after a second census');
