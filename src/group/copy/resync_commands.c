@@ -118,7 +118,7 @@ seen_by_peer(void)
 static bool
 copy_whole(Oid relid)
 {
-	(void) cvg_table_tree(relid, AccessExclusiveLock);
+	(void) cvg_lock_table_tree(relid, AccessExclusiveLock);
 	return cvg_whole_replace(&current->whole, relid, seen_by_peer(), current->position.number,
 							 current->mcxt);
 }
@@ -259,7 +259,7 @@ remove_partitions(CvgUtility *u, List *partitions)
 			continue;
 		roots = list_append_unique_oid(roots, root);
 		LockRelationOid(get_partition_parent(partition, true), AccessExclusiveLock);
-		foreach_oid(member, cvg_table_tree(partition, AccessExclusiveLock))
+		foreach_oid(member, cvg_lock_table_tree(partition, AccessExclusiveLock))
 		{
 			if (get_rel_relkind(member) == RELKIND_RELATION)
 				current->detached =

@@ -37,6 +37,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply.h"
+#include "storage/lmgr.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/table/detached.h"
 #include "storage/table/relrow.h"
@@ -86,6 +87,7 @@ cvg_keep_late_rows(Oid partition, CvgSlice seen)
 	Assert(IsTransactionState());
 	cvg_foreach_leaf(leaf, cvg_table_tree(partition, NoLock), NoLock)
 	{
+		Assert(CheckRelationLockedByMe(leaf, AccessExclusiveLock, false));
 		if (cvg_may_exceed_clock(cvg_rel(leaf), seen))
 			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, keep_if_late, &seen);
 	}

@@ -30,6 +30,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "optimizer/optimizer.h"
+#include "storage/lmgr.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -272,6 +273,13 @@ cvg_table_tree(Oid relid, LOCKMODE lockmode)
 {
 	return is_partitioned(relid) ? find_all_inheritors(relid, lockmode, NULL) :
 								   list_make1_oid(relid);
+}
+
+List *
+cvg_lock_table_tree(Oid relid, LOCKMODE lockmode)
+{
+	LockRelationOid(relid, lockmode);
+	return cvg_table_tree(relid, lockmode);
 }
 
 List *

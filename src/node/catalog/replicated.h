@@ -85,10 +85,14 @@ cvg_registered_root(Oid relid)
 }
 
 /*
- * Return the OIDs of a table and then of its partitions at any depth, which are locked in the given
- * mode.  Inheritance children are left out: each is replicated as a table of its own.
+ * Return the OIDs of a table and then of its partitions at any depth.  Only the partitions are
+ * locked in the given mode, not the table itself.  Inheritance children are left out: each is
+ * replicated as a table of its own.
  */
 extern List *cvg_table_tree(Oid relid, LOCKMODE lockmode);
+
+/* Like cvg_table_tree(), but lock the table itself too. */
+extern List *cvg_lock_table_tree(Oid relid, LOCKMODE lockmode);
 
 /*
  * Return the OIDs of a table and of its inheritance children at any depth, without partitions.

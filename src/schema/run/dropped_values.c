@@ -54,8 +54,7 @@ cvg_lock_for_migration(Oid relid)
 	List	   *tree;
 
 	Assert(IsTransactionState());
-	LockRelationOid(relid, AccessExclusiveLock);
-	tree = cvg_table_tree(relid, AccessExclusiveLock);
+	tree = cvg_lock_table_tree(relid, AccessExclusiveLock);
 	AtEOXact_GUC(true, nest);
 	return tree;
 }

@@ -673,8 +673,7 @@ cvg_strategies_adopt(const CvgDescriptor *theirs, CvgWhichColumns which)
 
 	if (!cvg_strategies_newer(theirs, which) || !OidIsValid(relid = described_table(theirs)))
 		return;
-	LockRelationOid(relid, ShareRowExclusiveLock);
-	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
+	tree = cvg_lock_table_tree(relid, ShareRowExclusiveLock);
 	rel = cvg_rel_by_oid(relid);
 	if (!cvg_strategies_differ(theirs, rel, which))
 		return;
