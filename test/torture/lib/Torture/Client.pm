@@ -181,12 +181,14 @@ sub forgotten
 
 # --- statements on rows -----------------------------------------------------------
 
-# The state before a write, with the row locked.
+# The state before a write, with the row locked.  A statement that has waited for the lock would
+# report the state from before its wait, so the state is read by another one.
 sub before
 {
 	my ($self, $table, $key) = @_;
-	my $r = $self->ask("SELECT converge.describe(converge.state(x)) FROM $table x WHERE k = $key FOR UPDATE") or return;
-	return $r->{results}[0][0] ? $r->{results}[0][0][0] : undef;
+	my $r = $self->ask("SELECT k FROM $table WHERE k = $key FOR UPDATE;
+		SELECT converge.describe(converge.state(x)) FROM $table x WHERE k = $key") or return;
+	return $r->{results}[0][0] && $r->{results}[1][0] ? $r->{results}[1][0][0] : undef;
 }
 
 sub do_update
@@ -404,7 +406,9 @@ sub op_registers
 sub unique_rows
 {
 	my ($self, $which) = @_;
-	my $r = $self->ask("SELECT id, converge.describe(converge.state(x)) FROM uq x $which FOR UPDATE") or return;
+	my $r = $self->ask("SELECT id FROM uq x $which FOR UPDATE") or return;
+	my $ids = join ',', map { $_->[0] } @{ $r->{results}[0] };
+	$r = $self->ask("SELECT id, converge.describe(converge.state(x)) FROM uq x WHERE id = ANY ('{$ids}')") or return;
 	return @{ $r->{results}[0] };
 }
 
