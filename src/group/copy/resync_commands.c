@@ -362,6 +362,10 @@ create_view(CvgUtility *u, CreateTableAsStmt *stmt)
 
 	stmt->into->skipData = true;
 	cvg_utility_go_on(u);
+
+	/* SPI, which has the original statement, expects the command tag of one that fills the view */
+	if (u->completion != NULL)
+		SetQueryCompletion(u->completion, CMDTAG_SELECT, 0);
 	CommandCounterIncrement();
 	if (!existed)
 		fill_later(RangeVarGetRelid(stmt->into->rel, NoLock, false));
