@@ -89,7 +89,10 @@ SET search_path = pg_catalog;
 SET enable_nestloop = off;
 SET jit = off;
 WITH member AS (SELECT classid, objid FROM pg_depend d JOIN pg_extension e ON refobjid = e.oid
-	WHERE refclassid = 'pg_extension'::regclass AND deptype = 'e' AND extname = 'pg_converge'),
+	WHERE refclassid = 'pg_extension'::regclass AND deptype = 'e' AND extname = 'pg_converge'
+	-- since PostgreSQL 17, the row types of our internal views are members too
+	EXCEPT SELECT t.tableoid, unnest(ARRAY[t.oid, typarray]) FROM pg_type t JOIN pg_class c ON c.oid = typrelid
+	WHERE relkind = 'v' AND obj_description(c.oid, 'pg_class') ~ '^internal'),
 promise AS MATERIALIZED (
 	SELECT tableoid, oid, unnest(ARRAY['returns ' || pg_get_function_result(oid), 'strict: ' || proisstrict,
 		CASE WHEN provolatile = 'i' THEN 'immutable' END, CASE WHEN provolatile <> 'v' THEN 'stable' END]) what
