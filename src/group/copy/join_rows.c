@@ -581,6 +581,9 @@ follow_snapshot(CvgJoinReader *t, const char *path)
 
 		/* CREATE TABLE replicates its table, but calls such as make_local() are not commands */
 		cvg_join_unreplicate_unlike(t->tables);
+
+		/* the commands have altered tables that record no history yet */
+		cvg_join_forget_outdated_histories(t->tables);
 	}
 	CVG_END_SCOPE();
 	cvg_sql_end();

@@ -68,6 +68,13 @@ extern void cvg_join_prepare_late_tables(CvgResync *rs);
 extern void cvg_join_unreplicate_unlike(List *tables);
 
 /*
+ * Discard the history that the dump has brought for a table that is not replicated yet, if the
+ * peer's list has another.  Call when our schema is that of the list, which then supplies the
+ * history.  Needs a transaction.
+ */
+extern void cvg_join_forget_outdated_histories(List *tables);
+
+/*
  * Return the OIDs of the users' replicated tables that have pages, or have a partition with pages.
  */
 extern List *cvg_join_filled_tables(void);

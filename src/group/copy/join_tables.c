@@ -28,6 +28,7 @@
 #include "group/copy/join.h"
 #include "group/copy/join_steps.h"
 #include "node/backend/scope.h"
+#include "node/catalog/dump.h"
 #include "node/catalog/history.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
@@ -326,6 +327,23 @@ cvg_join_unreplicate_unlike(List *tables)
 		if (strcmp(named[i].schema, CVG_SCHEMA) != 0 && !is_listed_alike(&named[i], tables) &&
 			!cvg_has_rows(named[i].relid, "true"))
 			cvg_unreplicate(named[i].relid, false);
+	}
+}
+
+void
+cvg_join_forget_outdated_histories(List *tables)
+{
+	Assert(IsTransactionState());
+	foreach_ptr(CvgJoinTable, t, tables)
+	{
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+											   cvg_slice_string(t->table));
+		CvgSlice	dumped;
+
+		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL) &&
+			cvg_dump_read_history(RelationRelationId, relid, &dumped) &&
+			!cvg_slice_eq(dumped, t->history))
+			cvg_dump_forget_history(RelationRelationId, relid);
 	}
 }
 

@@ -183,6 +183,14 @@ cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes)
 	SetSecurityLabel(&address, PROVIDER, psprintf(HISTORY "%s", hex));
 }
 
+void
+cvg_dump_forget_history(Oid catalog, Oid object)
+{
+	ObjectAddress address = {catalog, object, 0};
+
+	SetSecurityLabel(&address, PROVIDER, NULL);
+}
+
 bool
 cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes)
 {

@@ -30,6 +30,9 @@ extern bool cvg_dump_read_label(Oid relid, AttrNumber attnum, CvgSlice *strategy
 /* Label a table or type with its encoded history.  "catalog" is the OID of pg_class or pg_type. */
 extern void cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes);
 
+/* Remove what cvg_dump_label_history() has stored. */
+extern void cvg_dump_forget_history(Oid catalog, Oid object);
+
 /*
  * Read what cvg_dump_label_history() has stored.  Returns false if the object has no valid label.
  */

@@ -47,6 +47,7 @@ ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is n
 
 # The member's schema is never the same before and after a dump.
 $first->sql('SET ROLE shop; CREATE TABLE job_ends (id int PRIMARY KEY)');
+$first->sql(q{SET ROLE shop; CREATE TABLE item (id int PRIMARY KEY); ALTER TABLE item ADD spare text; INSERT INTO item VALUES (1, 'old')});
 my $job = start('first', <<'SQL');
 SET ROLE shop;
 DO $$ DECLARE n int = 100; BEGIN
@@ -70,10 +71,9 @@ DO $$ DECLARE n int = 100; BEGIN
 	END LOOP;
 END $$
 SQL
-my $busy = $g->database('busy', 'OWNER shop');
-like(start('busy', $g->join_call('busy', 'first', 'ddl => true'))->(), qr/\A(?!.*WARNING).*has joined the group/s,
-	'a node joins while a job runs DDL all the time');
-$g->count_in('busy');
+my $busy = join_beside('busy', 'converge.joining',
+	q{ALTER TABLE item RENAME spare TO former; ALTER TABLE item ADD spare text; UPDATE item SET spare = 'new'});
+is($busy->sql('TABLE item'), '1|old|new', 'beside a job that runs DDL all the time, it follows a column name that is used again');
 is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'and leaves no temporary file');
 
 # The call that lists the commands must not end the transaction whose snapshot pg_dump uses.
