@@ -72,7 +72,9 @@ of_major_version()
 	# conda-forge's programs were compiled for a prefix of 255 characters, and that length is built into
 	# how they find their files.  With any shorter one they cannot be copied.  So they are told that
 	# they live in /usr, spelled at that length, which also gives them the machine's time zones.
-	cvg_conda "$dir" --relocate-prefix "/usr$(printf '/.%.0s' {1..125})/" "postgresql=$1"
+	cvg_conda "$dir" --relocate-prefix "/usr$(printf '/.%.0s' {1..125})/" "postgresql=$1" || return 1
+	# Its openssl cannot find its configuration there, and would hide the machine's from the tests.
+	rm -f "$dir/bin/openssl"
 }
 
 # unpack_packages DIR PACKAGE...
