@@ -34,17 +34,6 @@ time_for_reports(Node *node)
 		cvg_time_for_reports(wall_clock(node), node->shm.ceiling);
 }
 
-/* Return the largest stamp that is on disk when the next report is sent. */
-CvgStamp
-stored_stamp(const Node *node)
-{
-	CvgStamp	stored = node->shm.ceiling;
-
-	for (int i = 0; i < w.nids; i++)
-		stored = Max(stored, node->shm.stamp[i]);
-	return stored;
-}
-
 /* Return a new number for a report or a question. */
 CvgStamp
 report_number(Node *node)
@@ -53,7 +42,7 @@ report_number(Node *node)
 
 	shm->hlc = cvg_hlc_next(shm->hlc, time_for_reports(node));
 	shm->last_number = MUTANT(M_NUMBER_UNSTORED) ? shm->hlc :
-		cvg_next_report_number(shm->last_number, shm->hlc, stored_stamp(node));
+		cvg_next_report_number(shm->last_number, shm->hlc, shm->ceiling);
 	return shm->last_number;
 }
 

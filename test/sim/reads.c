@@ -97,7 +97,7 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 		if (m->asks != 0)
 			echoes[i] = m->generation;
 	}
-	if (!wants || !cvg_stamp_lasts(generation, stored_stamp(node), wall_clock(node)))
+	if (!wants || !cvg_stamp_lasts(generation, node->shm.ceiling, wall_clock(node)))
 		return;
 	echoes[node->index] = Max(node->shm.asked, CVG_ASKS_NOTHING);
 	cvg_marks_add(&node->shm.marks, generation, w.now, 100 * MS);

@@ -905,7 +905,6 @@ extern LogRow *log_find(Log *log, int64 seq);
 
 /* ---- shared memory: policy of the workers ---- */
 extern CvgStamp stamp_draw(Node *node);
-extern CvgStamp stored_stamp(const Node *node);
 extern CvgStamp report_number(Node *node);
 extern void stamp_observe(Node *node, CvgStamp seen);
 extern int64 own_watermark(Node *node, int64 *lsn);

@@ -17,10 +17,11 @@
  * A node numbers its *reports*, which tell the others how far it is, with stamps, and peers ignore
  * a report whose number is not higher than the last.  So the numbers must stay below the stamps
  * after a crash, even if the wall clock is set back.  They follow the node's stamps only up to the
- * largest one on disk, and count on by one from there.  That matters after an idle time, when the
- * first stamp is far above the ceiling until the manager, the worker that stores the ceiling, runs
- * again.  Reports also advance the node's clock only up to the ceiling, so that they do not look
- * like activity.
+ * ceiling, and count on by one from there.  That matters after an idle time, when the first stamp
+ * is far above the ceiling until the manager, the worker that stores the ceiling, runs again.  No
+ * other stamp on disk would do: a resync may replace that of an origin's last entry with 0, for
+ * "unknown".  Reports also advance the node's clock only up to the ceiling, so that they do not
+ * look like activity.
  *
  *-------------------------------------------------------------------------
  */
@@ -48,13 +49,12 @@ cvg_time_for_reports(CvgStamp now, CvgStamp ceiling)
 
 /*
  * Return the number of the next report, given that of the last one, a stamp that was just drawn,
- * and the largest stamp on disk.  It is above all horizons that were reported, and not above
- * "drawn".
+ * and the ceiling.  It is above all horizons that were reported, and not above "drawn".
  */
 static inline CvgStamp
-cvg_next_report_number(CvgStamp last, CvgStamp drawn, CvgStamp stored)
+cvg_next_report_number(CvgStamp last, CvgStamp drawn, CvgStamp ceiling)
 {
-	return Max(last + 1, Min(drawn, stored + 1));
+	return Max(last + 1, Min(drawn, ceiling + 1));
 }
 
 /*

@@ -115,7 +115,7 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 		if (m->asks != 0)
 			add_echo(echoes, m->node_name, m->generation);
 	}
-	wants = wants && cvg_stamp_lasts(generation, cvg_stored_stamp(db), GetCurrentTimestamp());
+	wants = wants && cvg_stamp_lasts(generation, cvg_stamp_ceiling(db), GetCurrentTimestamp());
 	if (wants)
 		add_echo(echoes, db->node_name, Max(cvg_db_asking(db)->latest, CVG_ASKS_NOTHING));
 	LWLockRelease(&db->lock);

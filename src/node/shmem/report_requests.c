@@ -10,7 +10,6 @@
 #include "node/compat.h"
 
 #include "core/log/ceiling.h"
-#include "node/shmem/origin_slots.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stamps.h"
 
@@ -24,23 +23,13 @@
 CvgDbArea	cvg_asking_area = {"pg_converge report requests", sizeof(CvgAsking), sizeof(CvgAsking)};
 
 CvgStamp
-cvg_stored_stamp(CvgDb *db)
-{
-	CvgStamp	stored = cvg_stamp_ceiling(db);
-
-	for (int i = 0; i < cvg_db_origins(db)->n; i++)
-		stored = Max(stored, cvg_db_origins(db)->slots[i].stamp);
-	return stored;
-}
-
-CvgStamp
 cvg_report_number(CvgDb *db)
 {
 	CvgStamp	number;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	number = cvg_next_report_number(cvg_db_asking(db)->last_number, cvg_stamp_draw_for_report(db),
-									cvg_stored_stamp(db));
+									cvg_stamp_ceiling(db));
 	cvg_db_asking(db)->last_number = number;
 	LWLockRelease(&db->lock);
 	return number;

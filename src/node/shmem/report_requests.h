@@ -77,15 +77,9 @@ cvg_kicks_bump(const CvgDb *db)
 }
 
 /*
- * Return the largest timestamp that is on disk when the next report is sent: the ceiling, or that
- * of an applied entry.  The caller holds CvgDb.lock.
- */
-extern CvgStamp cvg_stored_stamp(CvgDb *db);
-
-/*
  * Return a new number for a report or a question, above all earlier ones.  Members ignore a report
  * whose number is not above the last, so numbers must not go back after a crash.  They follow our
- * timestamps only up to the largest one on disk, and count on by one from there.  Takes CvgDb.lock.
+ * timestamps only up to the ceiling on disk, and count on by one from there.  Takes CvgDb.lock.
  */
 extern CvgStamp cvg_report_number(CvgDb *db);
 
