@@ -43,6 +43,10 @@ $g->converged_ok('the nodes agree', 't');
 is($one->sql('SELECT id, v FROM t ORDER BY id'), "fast|later\nimmediate|later\npostmaster|later\nprocess|later", 'on the later writes');
 
 my $stamp = $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK; SELECT clock FROM converge.node_info()});
+
+# A stamp that is in no table lasts only once the ceiling covers it, which takes a moment on an idle node.
+$one->wait_for("SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' >= '$stamp' FROM converge.node")
+  or die "the ceiling does not move\n";
 Clock::restart($one, -3600);
 is($one->sql("SELECT clock >= '$stamp' FROM converge.node_info()"), 't', 'a clock that is set back during a stop does not take stamps along');
 
