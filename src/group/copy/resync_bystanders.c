@@ -66,7 +66,7 @@ is_locked(Oid relid)
 {
 	bool		locked = false;
 
-	cvg_foreach_relation(member, cvg_table_tree(relid, AccessShareLock), NoLock)
+	cvg_foreach_relation(member, cvg_lock_table_tree(relid, AccessShareLock), NoLock)
 		locked |= CheckRelationLockedByMe(member, ShareUpdateExclusiveLock, true);
 	return locked;
 }

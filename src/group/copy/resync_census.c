@@ -214,7 +214,7 @@ count_buckets(Oid root)
 {
 	uint64		blocks = 1;
 
-	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
+	foreach_oid(relid, cvg_lock_table_tree(root, AccessShareLock))
 	{
 		Relation	rel = table_open(relid, NoLock);
 

@@ -238,7 +238,7 @@ cvg_partition_removed_arrived(const CvgNote *note)
 		return NULL;
 	/* the rows that other nodes log again for this note must not reach the old partition here */
 	cvg_background_check_table(root, true);
-	tree = cvg_table_tree(root, AccessShareLock);
+	tree = cvg_lock_table_tree(root, AccessShareLock);
 	if (cvg_rel_by_oid(root) == NULL)
 		return NULL;
 

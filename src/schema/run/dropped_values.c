@@ -34,7 +34,6 @@
 #include "node/shmem/turn_state.h"
 #include "schema/notes/object_names.h"
 #include "schema/run/dropped_values.h"
-#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relcache.h"

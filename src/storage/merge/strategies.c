@@ -37,7 +37,6 @@
 #include "node/catalog/try_catch.h"
 #include "node/shmem/stamps.h"
 #include "parser/parse_func.h"
-#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"

@@ -132,7 +132,7 @@ relog_shelf(CvgRel *root, CvgShelf shelf)
 void
 cvg_relog_table(Oid rootid)
 {
-	List	   *tree = cvg_table_tree(rootid, AccessShareLock);
+	List	   *tree = cvg_lock_table_tree(rootid, AccessShareLock);
 	int			nest = cvg_codec_enter();
 	bool		said;
 
