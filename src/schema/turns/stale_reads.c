@@ -138,7 +138,7 @@ rival_arrived_at(const CvgTurnState *state, const CvgTurnClaim *claim)
 		Max(at, arrived_at(state, KEY_OF(CVG_CLAIM_CHANGES, claim->name)));
 }
 
-/* If a read is of a tool's table that has changed since, return a sentence about that, or NULL. */
+/* If a read is of a tool's table that has changed since, return the error's detail, or NULL. */
 static const char *
 describe_outdated_read(const CvgTurnState *state, const TableRead *read)
 {
@@ -152,7 +152,7 @@ describe_outdated_read(const CvgTurnState *state, const TableRead *read)
 					get_rel_name(read->relid));
 }
 
-/* Return a sentence about any tool's table that has changed since the session read it, or NULL. */
+/* Return the error's detail for a tool's table that changed after the session read it, or NULL. */
 static const char *
 find_outdated_table(const CvgTurnState *state)
 {
@@ -164,7 +164,10 @@ find_outdated_table(const CvgTurnState *state)
 		return NULL;
 	hash_seq_init(&status, reads);
 	while ((read = hash_seq_search(&status)) != NULL)
-		why = why != NULL ? why : describe_outdated_read(state, read);
+	{
+		if (why == NULL)
+			why = describe_outdated_read(state, read);
+	}
 	return why;
 }
 

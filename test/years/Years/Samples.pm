@@ -21,7 +21,8 @@ my $INTERVAL = 0.25;
 # pg_partition_root() would lock the relation, which pg_inherits does not.
 my $PREPARE = <<'SQL';
 PREPARE processes AS
-SELECT pid, application_name, backend_type, extract(epoch FROM xact_start), coalesce(wait_event_type, ''), coalesce(wait_event, ''),
+SELECT pid, application_name, coalesce(backend_type, ''), extract(epoch FROM xact_start),
+	coalesce(wait_event_type, ''), coalesce(wait_event, ''),
 	CASE WHEN wait_event_type = 'Lock' THEN array_to_string(pg_blocking_pids(pid), ' ') ELSE '' END
 FROM pg_stat_activity WHERE datname = current_database();
 PREPARE locks AS

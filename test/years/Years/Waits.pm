@@ -43,7 +43,7 @@ sub is_in_touch
 
 sub is_calm { my ($self) = @_; return $self->{at} > $self->{disturbed_at} + $NOTICE_SECONDS }
 sub processes { my ($self, $node) = @_; return values %{ ($self->{samples}{ $node->{name} } // return)->{processes} } }
-sub is_autovacuum { my ($process) = @_; return 'autovacuum worker' eq ($process->{type} // '') }
+sub is_autovacuum { my ($process) = @_; return $process->{type} eq 'autovacuum worker' }
 sub is_obstacle { my ($process) = @_; return $process->{client} =~ /^obstacle / || is_autovacuum($process) }
 sub is_waiting { my ($process) = @_; return $process->{wait_type} =~ /^(Lock|Extension)$/ }
 sub is_asleep { my ($process) = @_; return $process->{wait_type} =~ /^(Activity|Client|Extension|Timeout)$/ }
