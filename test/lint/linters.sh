@@ -61,12 +61,36 @@ to_check()
 	} 2>/dev/null | grep -xFf <(say "$files") | awk '!seen[$0]++ && ++n <= 80'
 }
 
+# tidy CHECKS INCLUDEDIR SERVER-INCLUDEDIR FILE...: run clang-tidy on those files that it has not
+# passed before.  As in a compiler cache, a pass in build/tidy/ is named after all that went into it:
+# the program, the checks, and the text of the file and of every header that it includes.
+tidy()
+{
+	local flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""') rc=0 file text key found
+
+	set -o pipefail
+	for file in "${@:4}"; do
+		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
+		key=$({ clang-tidy --version && echo "$1 $text"; } | sha1sum)
+		key=build/tidy/${key%% *}
+		[ -n "${ANEW:-}" ] || [ ! -e "$key" ] || continue
+		if found=$(clang-tidy --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
+			[ -z "$text" ] || touch "$key"
+		else
+			echo "${found:-clang-tidy has failed on $file}"
+			rc=1
+		fi
+	done
+	return $rc
+}
+
 # What the server's own headers and macros make of the code is what counts.
 if pc=$(cvg_find_pg_config); then
-	check clang-tidy "$(to_check '^src/.*\.c$')" clang-tidy --quiet --extra-arg=-Isrc \
-		--extra-arg=-I"$("$pc" --includedir)" --extra-arg=-I"$("$pc" --includedir-server)" \
-		--extra-arg=-D_GNU_SOURCE --extra-arg='-DCVG_VERSION=""' \
-		--checks='-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable'
+	mkdir -p build/tidy
+	export -f tidy
+	check clang-tidy "$(to_check '^src/.*\.c$')" bash -c 'tidy "$@"' tidy \
+		'-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable' \
+		"$("$pc" --includedir)" "$("$pc" --includedir-server)"
 else
 	say "# skipped: clang-tidy needs the server's headers"
 fi
