@@ -656,7 +656,9 @@ CVG_FUNCTION(partition_end)
 	Node	   *stmt = user_command(fcinfo);
 	NewPartition *m = pending_partition;
 
-	if (stmt != NULL && IsA(stmt, AlterTableStmt))
+	if (stmt == NULL)
+		PG_RETURN_NULL();
+	if (IsA(stmt, AlterTableStmt))
 		update_detached_triggers((AlterTableStmt *) stmt);
 	if (m == NULL || stmt != m->command)
 		PG_RETURN_NULL();

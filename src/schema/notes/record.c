@@ -94,8 +94,10 @@ static void
 put_string_array(StringInfo json, StringSet *keys, const char *before, const char *after)
 {
 	if (keys->n > 0)
+	{
 		qsort(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
-	keys->n = (int) qunique(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
+		keys->n = (int) qunique(keys->texts, keys->n, sizeof(char *), pg_qsort_strcmp);
+	}
 	appendStringInfoChar(json, '[');
 	for (int i = 0; i < keys->n; i++)
 	{
