@@ -48,6 +48,7 @@ ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is n
 # The member's schema is never the same before and after a dump.
 $first->sql('SET ROLE shop; CREATE TABLE job_ends (id int PRIMARY KEY)');
 $first->sql(q{SET ROLE shop; CREATE TABLE item (id int PRIMARY KEY); ALTER TABLE item ADD spare text; INSERT INTO item VALUES (1, 'old')});
+$first->sql(q{SET ROLE shop; CREATE TYPE mood AS ENUM ('sad', 'ok'); ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'});
 my $job = start('first', <<'SQL');
 SET ROLE shop;
 DO $$ DECLARE n int = 100; BEGIN
@@ -72,8 +73,11 @@ DO $$ DECLARE n int = 100; BEGIN
 END $$
 SQL
 my $busy = join_beside('busy', 'converge.joining',
-	q{ALTER TABLE item RENAME spare TO former; ALTER TABLE item ADD spare text; UPDATE item SET spare = 'new'});
+	q{ALTER TABLE item RENAME spare TO former; ALTER TABLE item ADD spare text; UPDATE item SET spare = 'new';}
+	  . q{ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TYPE mood ADD VALUE 'ok'});
 is($busy->sql('TABLE item'), '1|old|new', 'beside a job that runs DDL all the time, it follows a column name that is used again');
+my $formers = q{SELECT label FROM pg_seclabels WHERE objtype = 'type' AND objname = 'mood'};
+is($busy->sql($formers), $first->sql($formers) || 'a label', 'and knows the former labels of an enum');
 is($busy->sql(q{SELECT count(*) FROM pg_ls_tmpdir() WHERE name ~ 'first_snapshot'}), '0', 'and leaves no temporary file');
 
 # The call that lists the commands must not end the transaction whose snapshot pg_dump uses.
