@@ -64,13 +64,14 @@ $g->converged_ok('a queue is worked off', 'queue');
 ok($_->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 'queue'::regclass", '0'), 'what was deleted there is forgotten on ' . $_->name) for $a, $b;
 
 # Only a race leaves a tombstone beside a quarantined row of its key.  They are matched by the hash
-# of the key, so one that is given that hash stands in for it.
+# of the key, so one that is given that hash stands in for it.  It must be a new one, which cannot
+# be dropped meanwhile, and the row must be the latest, which no round can still bring back.
 $g->pause;
 $a->sql('INSERT INTO u VALUES (3000, 3000), (3001, 3001)');
 $a->sql("DELETE FROM u WHERE id = $_") for 3000, 3001;
 my $twin = $a->sql(<<'SQL');
-UPDATE converge.tombstones SET keyhash = (SELECT min(keyhash) FROM converge.quarantine)
-	WHERE ctid = (SELECT min(ctid) FROM converge.tombstones t WHERE keyhash NOT IN (SELECT keyhash FROM converge.quarantine))
+UPDATE converge.tombstones SET keyhash = (SELECT keyhash FROM converge.quarantine ORDER BY converge.changed_at(state) DESC LIMIT 1)
+	WHERE ctid = (SELECT ctid FROM converge.tombstones WHERE relid = 'u'::regclass ORDER BY converge.changed_at(state) DESC LIMIT 1)
 	RETURNING key
 SQL
 $g->resume;
