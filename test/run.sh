@@ -136,7 +136,8 @@ run_lint()
 	local rc=0
 
 	perl "$CVG_ROOT/test/lint/lint.pl" || rc=1
-	bash "$CVG_ROOT/test/lint/linters.sh" || rc=1
+	# not the private copy, whose path would keep the cache of clang-tidy from being used
+	PG_CONFIG=$pc bash "$CVG_ROOT/test/lint/linters.sh" || rc=1
 	return $rc
 }
 

@@ -70,8 +70,7 @@ tidy()
 
 	set -o pipefail
 	for file in "${@:4}"; do
-		# -P omits the paths of headers: each run has the server's in another folder
-		text=$(cc -E -P -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
+		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
 		key=$({ clang-tidy --version && echo "$1 $text"; } | sha1sum)
 		key=build/tidy/${key%% *}
 		[ -n "${ANEW:-}" ] || [ ! -e "$key" ] || continue
