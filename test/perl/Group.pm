@@ -66,6 +66,31 @@ sub _add
 	return $err;
 }
 
+# Start a call on a node, and return the function that waits for its messages.
+sub start_call
+{
+	my ($self, $name, $call) = @_;
+	my $caller = $self->{server}->background_psql($name, on_error_stop => 0);
+	$caller->query_until(qr/started/, "\\echo started\n$call;\n");
+	return sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
+}
+
+# Like join(), but stop the join at its first write to a table, and call a function meanwhile.
+# Its argument is the session that holds the lock on that table.
+sub join_stopped_at
+{
+	my ($self, $table, $meanwhile, $name, @more) = @_;
+	my $holder = $self->{server}->background_psql($name);
+	$holder->query_safe("BEGIN; LOCK $table IN SHARE MODE");
+	my $finish = $self->start_call($name, $self->join_call($name, @more));
+	$self->node($name)->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted")
+	  or die "the join of $name does not write to $table\n";
+	$meanwhile->($holder);
+	$holder->quit;
+	$self->count_in($name) if !grep { $_ eq $name } $self->names;
+	return $finish->();
+}
+
 # Which nodes converged_ok() compares.
 sub count_in  { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
 sub count_out { my ($self, $name) = @_; $self->{names} = [ grep { $_ ne $name } $self->names ]; return }

@@ -9,28 +9,13 @@ my $first = $g->database('first', 'OWNER shop');
 $first->sql('SET ROLE shop; CREATE TABLE part (id int PRIMARY KEY) PARTITION BY LIST (id)');
 $g->create('first', 'ddl => true');
 
-# Start a call, and return the function that waits for its messages.
-sub start
-{
-	my ($name, $call) = @_;
-	my $caller = $g->server->background_psql($name, on_error_stop => 0);
-	$caller->query_until(qr/started/, "\\echo started\n$call;\n");
-	return sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
-}
-
 # Join, and migrate while the join waits for a lock on this table.
 sub join_beside
 {
 	my ($name, $table, $migration) = @_;
 	my $node = $g->database($name, 'OWNER shop');
-	my $holder = $g->server->background_psql($name);
-	$holder->query_safe("BEGIN; LOCK $table IN SHARE MODE");
-	my $finish = start($name, $g->join_call($name, 'first', 'ddl => true'));
-	ok($node->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted"), "$name is joining");
-	$first->sql("SET ROLE shop; $migration");
-	$holder->quit;
-	$g->count_in($name);
-	like($finish->(), qr/\A(?!.*WARNING).*has joined the group/s, 'the join ends without a warning');
+	like($g->join_stopped_at($table, sub { $first->sql("SET ROLE shop; $migration") }, $name, 'first', 'ddl => true'),
+		qr/\A(?!.*WARNING).*has joined the group/s, "$name joins without a warning");
 	return $node;
 }
 
@@ -49,7 +34,7 @@ ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is n
 $first->sql('SET ROLE shop; CREATE TABLE job_ends (id int PRIMARY KEY)');
 $first->sql(q{SET ROLE shop; CREATE TABLE item (id int PRIMARY KEY); ALTER TABLE item ADD spare text; INSERT INTO item VALUES (1, 'old')});
 $first->sql(q{SET ROLE shop; CREATE TYPE mood AS ENUM ('sad', 'ok'); ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'});
-my $job = start('first', <<'SQL');
+my $job = $g->start_call('first', <<'SQL');
 SET ROLE shop;
 DO $$ DECLARE n int = 100; BEGIN
 	WHILE NOT EXISTS (SELECT FROM job_ends) LOOP
@@ -89,7 +74,7 @@ SKIP:
 	push @pooled, $g->database('pooled', 'OWNER shop');
 	my $call = sprintf "SELECT converge.join_group('pooled', '%s', '%s', ddl => true)", $g->address('pooled'),
 	  "$through dbname=pool user=replicator";
-	like(start('pooled', $call)->(), qr/has joined the group/, 'so does a node that reaches the member through a pooler');
+	like($g->start_call('pooled', $call)->(), qr/has joined the group/, 'so does a node that reaches the member through a pooler');
 	$g->count_in('pooled');
 	$pooled[0]->sql(sprintf "SELECT converge.add_peer('first', '%s')", $g->address('first'));
 	$pooler->signal('TERM');
@@ -104,7 +89,7 @@ is($busy->sql($objects), $first->sql($objects), 'and the same objects, replicate
 
 $_->pause('early') for $first, $during, $busy, @pooled;
 $early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
-my $finish = start('early', 'SELECT converge.leave_group()');
+my $finish = $g->start_call('early', 'SELECT converge.leave_group()');
 ok($early->wait_for('SELECT state FROM converge.nodes WHERE is_local', 'leaving'), 'a node waits to leave');
 $first->sql('SET ROLE shop; CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)');
 ok($early->wait_for('SELECT id FROM late', '1'), 'and gets a new table meanwhile');
