@@ -28,7 +28,8 @@
  * A table that no other node can have written to needs no barrier.  It changes its key on this node
  * alone, and its rows are logged again (schema/history/former_key.c).  That is so if this
  * transaction has created it for this node only, or if the other nodes made the change before it
- * was replicated here.
+ * was replicated here.  A joining node also acts alone when it runs the commands that its dumped
+ * schema lacks, but logs nothing: the rows that it is about to copy have the new key already.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,10 +39,12 @@
 #include "access/xact.h"
 #include "catalog/pg_class.h"
 #include "commands/tablecmds.h"
+#include "node/backend/scope.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
+#include "node/shmem/join_state.h"
 #include "schema/history/former_key.h"
 #include "schema/history/history.h"
 #include "schema/notes/key_notes.h"
@@ -221,6 +224,14 @@ cvg_table_is_private(Oid relid)
 	return cvg_table_is_new(relid) && !cvg_common_object_exists(RelationRelationId, relid);
 }
 
+/* Is a join running the commands between its dump of the schema and its first snapshot? */
+static bool
+is_preparing_join(void)
+{
+	/* users' sessions never have this fence suspended during the copy */
+	return cvg_is_suspended(CVG_WRITE_FENCE) && cvg_join_state(cvg_db()) == CVG_JOIN_COPYING;
+}
+
 /*
  * Raise the key barrier for a coming change of a table's key, if it needs one.  Call this before
  * the table is locked, if possible.  "drops" says that the table will give its key up, and is_sent
@@ -230,8 +241,8 @@ void
 cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
 {
 	/* "missed" changes are those that the others made before the table was replicated here */
-	if (!cvg_table_is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
-		!cvg_key_changes_were_missed(relid))
+	if (!is_preparing_join() && !cvg_table_is_private(relid) &&
+		cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) && !cvg_key_changes_were_missed(relid))
 		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
 }
 
@@ -268,6 +279,11 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 	const char *objection;
 	char		laggard[CVG_NAME_LEN] = "";
 
+	if (is_preparing_join())
+	{
+		cvg_switch_key(relid, index, named);
+		return NULL;
+	}
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
 		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
 
