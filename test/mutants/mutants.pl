@@ -327,6 +327,8 @@ my @mutants = (
 		'if (unheard(entry.id, entry.value, arg))', 'if (false)', 'test_members' ],
 	[ 'stranger-ignored', 'the stable clock moves on while there are entries of nobody known', 'src/core/members/membership.c',
 		'if (has_stranger(progress, node_name, members, nmembers))', 'if (false)', 'test_members' ],
+	[ 'stable-when-new', 'a node without transactions gets a stable clock', 'src/core/members/membership.c',
+		'if (cvg_vclock_count(progress) == 0)', 'if (false)', 'test_members' ],
 
 	# --- quarantined rows
 	[ 'last-claim-stays', 'of rows that exclude each other the last one is visible', 'src/core/row/claims.c',

@@ -164,6 +164,14 @@ test_advance(void)
 	CHECK(cvg_members_advance(clock_of("{a:7}"), clock_of("{a:40,b:40}"), a, m, 2, clock_of("{a~1:2,a:5,b:3,d:4,d~1:1}"),
 							  1000, &grew, &out) == CVG_OK);
 	CHECK(grew, "other lives of members, and our own");
+	cvg_buf_reset(&out);
+	CHECK(cvg_members_advance(clock_of("{}"), clock_of("{a:40}"), a, m, 0, clock_of("{}"), 1000,
+							  &grew, &out) == CVG_OK);
+	CHECK(!grew, "a node without transactions gets no stable clock");
+	cvg_buf_reset(&out);
+	CHECK(cvg_members_advance(clock_of("{}"), clock_of("{a:40}"), a, m, 0, clock_of("{a:1}"), 1000,
+							  &grew, &out) == CVG_OK);
+	CHECK(grew, "but gets one with its first, even alone");
 	cvg_buf_free(&out);
 }
 

@@ -287,6 +287,14 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 
 	if (has_stranger(progress, node_name, members, nmembers))
 		own_horizon = cvg_slice(NULL, 0);
+
+	/*
+	 * A node that has neither written nor applied anything needs no stable clock.  If it is to
+	 * replace a lost node of the same name, it must not get one: that clock would cover the lost
+	 * node's writes, and rule out a first copy of the rows (core/copy/bulk_copy.h).
+	 */
+	if (cvg_vclock_count(progress) == 0)
+		own_horizon = cvg_slice(NULL, 0);
 	for (int i = 0; i < nmembers; i++)
 	{
 		reports[i] = members[i].report;

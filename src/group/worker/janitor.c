@@ -165,14 +165,6 @@ advance_stable(CvgDb *db)
 						Min(cvg_tombstone_retention_s / STABLE_STEPS, STABLE_INTERVAL_MAX_S) * 1000))
 		return;
 	advanced_at = now;
-
-	/*
-	 * A node that has neither written nor applied anything needs no stable clock.  If it is to
-	 * replace a lost node of the same name, it must not get one: that clock would cover the lost
-	 * node's writes, and rule out a first copy of the rows (core/copy/bulk_copy.h).
-	 */
-	if (cvg_vclock_count(cvg_progress_clock(db)) == 0)
-		return;
 	limit = cvg_believed_time(db) - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
 	/* applied entries may also have advanced it */
 	if (!cvg_members_stable(db, limit, &stable) && version == saved_version)
