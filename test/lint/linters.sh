@@ -66,12 +66,13 @@ to_check()
 # the program, the checks, and the text of the file and of every header that it includes.
 tidy()
 {
-	local flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""') rc=0 file text key found
+	local flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""') rc=0 version file text key found
 
 	set -o pipefail
+	version=$(clang-tidy --version) || return 1
 	for file in "${@:4}"; do
 		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
-		key=$({ clang-tidy --version && echo "$1 $text"; } | sha1sum)
+		key=$(printf '%s\n' "$version" "$1 $text" | sha1sum)
 		key=build/tidy/${key%% *}
 		[ -n "${ANEW:-}" ] || [ ! -e "$key" ] || continue
 		if found=$(clang-tidy --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
@@ -87,6 +88,7 @@ tidy()
 # What the server's own headers and macros make of the code is what counts.
 if pc=$(cvg_find_pg_config); then
 	mkdir -p build/tidy
+	find build/tidy -type f -mtime +30 -delete
 	export -f tidy
 	check clang-tidy "$(to_check '^src/.*\.c$')" bash -c 'tidy "$@"' tidy \
 		'-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable' \
