@@ -9,6 +9,7 @@ use Test::More;
 my $g = Converge->new_group(conf => "restart_after_crash = on\n");
 my ($one, $other) = $g->nodes;
 my $file = $one->server->data_dir . '/pg_stat/pg_converge.stamps';
+my $ceiling_time = q{timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us'};
 $g->all('CREATE TABLE t (id text PRIMARY KEY, v text)');
 $g->replicate('t');
 $one->pause('b');
@@ -27,7 +28,7 @@ for my $how (sort keys %restart)
 ok(!-e $file, 'saved stamps serve one start');
 
 # The postmaster has no chance to save anything.
-my $ceiling = $one->sql(q{SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling / 1000 * interval '1ms' FROM converge.node});
+my $ceiling = $one->sql("SELECT date_trunc('milliseconds', $ceiling_time) FROM converge.node");
 $one->kill9;
 my $bound = $other->sql(q{SELECT clock_timestamp() + interval '2.2s'});
 append_to_file($file, "\1\0\0\0" . 'torn' x 200);
@@ -45,7 +46,7 @@ is($one->sql('SELECT id, v FROM t ORDER BY id'), "fast|later\nimmediate|later\np
 my $stamp = $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK; SELECT clock FROM converge.node_info()});
 
 # A stamp that is in no table lasts only once the ceiling covers it, which takes a moment on an idle node.
-$one->wait_for("SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' >= '$stamp' FROM converge.node")
+$one->wait_for("SELECT $ceiling_time >= '$stamp' FROM converge.node")
   or die "the ceiling does not move\n";
 Clock::restart($one, -3600);
 is($one->sql("SELECT clock >= '$stamp' FROM converge.node_info()"), 't', 'a clock that is set back during a stop does not take stamps along');
@@ -61,7 +62,7 @@ sub is_heard
 Clock::restart($one, 0);
 my $holder = $one->server->background_psql($one->dbname);
 $holder->query_safe('BEGIN; SELECT FROM converge.node FOR UPDATE');
-$one->wait_for(q{SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling * interval '1us' < now() - interval '1s' FROM converge.node})
+$one->wait_for("SELECT $ceiling_time < now() - interval '1s' FROM converge.node")
   or die "the ceiling moves\n";
 $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK});
 is_heard() or die "no report\n";
