@@ -10,6 +10,7 @@
  *
  * pg_dump locks one table after the other, so it can deadlock with a migration on the member.  It
  * therefore gives up on a lock before the server would abort either of them, and we start it again.
+ * The member extends that to the locks on views (sessions.c).
  *
  * A member whose jobs run DDL all the time may never have the same schema before and after a dump.
  * Then we export a snapshot there, list the replicated commands that it includes, and have pg_dump
@@ -106,7 +107,8 @@ dump_command(const char *conninfo, const char *snapshot, const char *error_file)
 				 errhint("Install the client programs of this server's version. "
 						 CVG_LOAD_BY_HAND_HINT)));
 	initStringInfo(&command);
-	appendStringInfo(&command, "PGCONNECT_TIMEOUT=%d exec", cvg_connect_timeout_s);
+	appendStringInfo(&command, "PGCONNECT_TIMEOUT=%d PGAPPNAME='" CVG_DUMP_APPLICATION "' exec",
+					 cvg_connect_timeout_s);
 	append_word(&command, program);
 
 	/* even with --schema-only it would read the sequences that extensions have marked for dumps */
@@ -209,7 +211,7 @@ cvg_dump_schema(void *arg)
 	for (int tries = 1;; tries++)
 	{
 		if (dump->lists_commands)
-			cvg_conn_use(dump->peer, dump->conninfo, "pg_converge schema", try_dump_in_snapshot,
+			cvg_conn_use(dump->peer, dump->conninfo, CVG_DUMP_APPLICATION, try_dump_in_snapshot,
 						 dump);
 		else
 			dump->script = try_dump(dump->peer, dump->conninfo, NULL);

@@ -8,7 +8,8 @@
  * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
  *   writes.  We refuse them here.
  * - The role as which peers log in may lock any table in ACCESS SHARE mode.  That is all that
- *   pg_dump needs for the schema, and it does not let the role read anything.
+ *   pg_dump needs for the schema, and it does not let the role read anything.  Views are locked
+ *   along with the first table.
  * - A session that restores the schema of a node without its data is noticed, because that schema
  *   may already include replicated DDL commands that are still to arrive
  *   (node/catalog/dumped_schema.c).
@@ -17,6 +18,8 @@
  */
 #include "node/compat.h"
 
+#include "access/heapam.h"
+#include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
 #include "catalog/pg_authid.h"
@@ -28,7 +31,9 @@
 #include "node/catalog/roster.h"
 #include "replication/capture/capture.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "utils/builtins.h"
+#include "utils/guc.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
@@ -122,6 +127,52 @@ lock_for_peer(CvgUtility *u)
 }
 
 /*
+ * Is a statement the first LOCK TABLE in the transaction of a joining node's pg_dump?  If that logs
+ * in as a superuser, only its application name tells it from other sessions.
+ */
+static bool
+begins_locks_of_dump(Node *stmt)
+{
+	static TimestampTz last_transaction = 0;
+
+	if (!IsA(stmt, LockStmt) || ((LockStmt *) stmt)->mode != AccessShareLock ||
+		last_transaction == GetCurrentTransactionStartTimestamp() ||
+		!(superuser() ? strcmp(application_name, CVG_DUMP_APPLICATION) == 0 : is_peer_role()))
+		return false;
+	last_transaction = GetCurrentTransactionStartTimestamp();
+	return true;
+}
+
+/*
+ * Lock the users' views, materialized views and foreign tables in ACCESS SHARE mode.
+ *
+ * pg_dump limits its waits only while it locks tables.  It would wait for these relations later,
+ * when it reads their definitions, and could then deadlock with a migration that wants a table.
+ */
+static void
+lock_other_dumped_relations(void)
+{
+	Relation	catalog = table_open(RelationRelationId, AccessShareLock);
+	TableScanDesc scan = table_beginscan_catalog(catalog, 0, NULL);
+	List	   *relids = NIL;
+	HeapTuple	tuple;
+
+	while ((tuple = heap_getnext(scan, ForwardScanDirection)) != NULL)
+	{
+		Form_pg_class form = (Form_pg_class) GETSTRUCT(tuple);
+
+		if (form->oid >= FirstNormalObjectId && form->relpersistence != RELPERSISTENCE_TEMP &&
+			(form->relkind == RELKIND_VIEW || form->relkind == RELKIND_MATVIEW ||
+			 form->relkind == RELKIND_FOREIGN_TABLE))
+			relids = lappend_oid(relids, form->oid);
+	}
+	table_endscan(scan);
+	table_close(catalog, AccessShareLock);
+	foreach_oid(relid, relids)
+		LockRelationOid(relid, AccessShareLock);
+}
+
+/*
  * Does this statement show that the session is restoring a node's schema without its data?  Only a
  * dump has a statement that creates our trigger, and a full dump has filled our tables before.
  * Call for every utility statement, so that such a COPY is noticed.
@@ -158,6 +209,8 @@ cvg_group_utility(CvgUtility *u)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
+	if (begins_locks_of_dump(stmt))
+		lock_other_dumped_relations();
 	if (is_lock_for_peer(stmt))
 		lock_for_peer(u);
 	else

@@ -23,6 +23,9 @@
 #include "node/shmem.h"
 #include "storage/lockdefs.h"
 
+/* The application name under which a joining node dumps the schema of a member. */
+#define CVG_DUMP_APPLICATION	"pg_converge schema"
+
 /* ---- runner.c ---- */
 
 /* The calls that the worker can carry out. */

@@ -42,6 +42,25 @@ $migration->query_safe('ALTER TABLE a ADD note text; COMMIT');
 joined_ok('second', $caller);
 is($second->sql('SELECT id, note IS NULL FROM a'), '1|t', 'and with the migration');
 
+# pg_dump itself does not limit its wait for a view.  The member does, for either kind of role.
+my %role = (as_peer => 'replicator', as_superuser => $first->sql('SELECT current_user'));
+$first->sql('SET ROLE shop; CREATE VIEW v AS SELECT 0 AS n');
+for my $name (sort keys %role)
+{
+	my $node = $g->database($name, 'OWNER shop');
+	$migration->query_safe('BEGIN; CREATE OR REPLACE VIEW v AS SELECT 1 AS n');
+	my $call = $g->join_call($name, 'first', 'ddl => true') =~ s/dbname=first user=\K\w+/$role{$name}/r;
+	my $finish = $g->start_call($name, $call);
+	my $dump = q{SELECT pid FROM pg_locks WHERE relation = 'v'::regclass AND NOT granted};
+	my $pid;
+	Converge::wait_until('the dump waits for the view', sub { $pid = $first->sql($dump) });
+	ok($first->wait_for("SELECT NOT EXISTS (SELECT FROM pg_locks WHERE pid = $pid)"), "the dump of $name gives up on a view");
+	$migration->query_safe('LOCK a; COMMIT');
+	like($finish->(), qr/has joined the group/, 'and the node joins after the migration');
+	is($node->sql('TABLE v'), '1', 'with the view');
+	$g->count_in($name);
+}
+
 # --- while the rows are copied -------------------------------------------------------------------
 # The new node is kept between the schema and the rows until the table is locked.
 my $third = $g->database('third', 'OWNER shop');
