@@ -66,12 +66,14 @@ sub _add
 	return $err;
 }
 
-# Start a call on a node, and return the function that waits for its messages.
+# Start a call on a node, and return the function that waits for its messages.  With a pattern,
+# first wait until the messages so far match it.
 sub start_call
 {
-	my ($self, $name, $call) = @_;
+	my ($self, $name, $call, $pattern) = @_;
 	my $caller = $self->{server}->background_psql($name, on_error_stop => 0);
 	$caller->query_until(qr/started/, "\\echo started\n$call;\n");
+	Converge::wait_until("$name says $pattern", sub { $caller->{run}->pump_nb; $caller->{stderr} =~ $pattern }) if $pattern;
 	return sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
 }
 

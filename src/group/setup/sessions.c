@@ -27,6 +27,7 @@
 #include "group/setup/setup.h"
 #include "node/catalog/db_settings.h"
 #include "node/catalog/dumped_schema.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/roster.h"
 #include "replication/capture/capture.h"
@@ -94,12 +95,18 @@ is_peer_role(void)
 	return OidIsValid(hello) && cvg_function_aclcheck(hello, GetUserId()) == ACLCHECK_OK;
 }
 
-/* Is a statement, which may be NULL, a LOCK TABLE such as pg_dump runs for a joining node? */
+/* Is a statement, which may be NULL, a LOCK TABLE in the mode that pg_dump uses? */
+static bool
+is_share_lock(Node *stmt)
+{
+	return stmt != NULL && IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock;
+}
+
+/* Is a statement, which may be NULL, such a LOCK TABLE that a role of peers runs? */
 static bool
 is_lock_for_peer(Node *stmt)
 {
-	return stmt != NULL && IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock &&
-		is_peer_role();
+	return is_share_lock(stmt) && is_peer_role();
 }
 
 /*
@@ -127,24 +134,18 @@ lock_for_peer(CvgUtility *u)
 }
 
 /*
- * Is a statement the first LOCK TABLE in the transaction of a joining node's pg_dump?  If that logs
- * in as a superuser, only its application name tells it from other sessions.
+ * Is this session the pg_dump of a joining node?  If that logs in as a superuser, only its
+ * application name tells it from other sessions.
  */
 static bool
-begins_locks_of_dump(Node *stmt)
+is_dump_for_join(void)
 {
-	static TimestampTz last_transaction = 0;
-
-	if (!IsA(stmt, LockStmt) || ((LockStmt *) stmt)->mode != AccessShareLock ||
-		last_transaction == GetCurrentTransactionStartTimestamp() ||
-		!(superuser() ? strcmp(application_name, CVG_DUMP_APPLICATION) == 0 : is_peer_role()))
-		return false;
-	last_transaction = GetCurrentTransactionStartTimestamp();
-	return true;
+	return superuser() ? strcmp(application_name, CVG_DUMP_APPLICATION) == 0 : is_peer_role();
 }
 
 /*
- * Lock the users' views, materialized views and foreign tables in ACCESS SHARE mode.
+ * Lock the users' views, materialized views and foreign tables in ACCESS SHARE mode, unless this
+ * transaction has done so already.
  *
  * pg_dump limits its waits only while it locks tables.  It would wait for these relations later,
  * when it reads their definitions, and could then deadlock with a migration that wants a table.
@@ -152,18 +153,25 @@ begins_locks_of_dump(Node *stmt)
 static void
 lock_other_dumped_relations(void)
 {
-	Relation	catalog = table_open(RelationRelationId, AccessShareLock);
-	TableScanDesc scan = table_beginscan_catalog(catalog, 0, NULL);
+	static TimestampTz last_transaction = 0;
+	Relation	catalog;
+	TableScanDesc scan;
 	List	   *relids = NIL;
 	HeapTuple	tuple;
 
+	if (last_transaction == GetCurrentTransactionStartTimestamp())
+		return;
+	last_transaction = GetCurrentTransactionStartTimestamp();
+
+	catalog = table_open(RelationRelationId, AccessShareLock);
+	scan = table_beginscan_catalog(catalog, 0, NULL);
 	while ((tuple = heap_getnext(scan, ForwardScanDirection)) != NULL)
 	{
 		Form_pg_class form = (Form_pg_class) GETSTRUCT(tuple);
 
 		if (form->oid >= FirstNormalObjectId && form->relpersistence != RELPERSISTENCE_TEMP &&
 			(form->relkind == RELKIND_VIEW || form->relkind == RELKIND_MATVIEW ||
-			 form->relkind == RELKIND_FOREIGN_TABLE))
+			 form->relkind == RELKIND_FOREIGN_TABLE) && !cvg_is_own_schema(form->relnamespace))
 			relids = lappend_oid(relids, form->oid);
 	}
 	table_endscan(scan);
@@ -209,7 +217,7 @@ cvg_group_utility(CvgUtility *u)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
-	if (begins_locks_of_dump(stmt))
+	if (is_share_lock(stmt) && is_dump_for_join())
 		lock_other_dumped_relations();
 	if (is_lock_for_peer(stmt))
 		lock_for_peer(u);

@@ -13,33 +13,23 @@ $g->create('first', 'ddl => true');
 my $migration = $g->server->background_psql('first');
 my $waiter = q{FROM pg_locks WHERE relation = 'b'::regclass AND NOT granted};
 
-sub start_join
-{
-	my ($name) = @_;
-	my $caller = $g->server->background_psql($name, on_error_stop => 0);
-	$caller->query_until(qr/started/, "\\echo started\n" . $g->join_call($name, 'first', 'ddl => true') . ";\n");
-	return $caller;
-}
+sub start_join { my ($name, $pattern) = @_; return $g->start_call($name, $g->join_call($name, 'first', 'ddl => true'), $pattern) }
 
 sub joined_ok
 {
-	my ($name, $caller) = @_;
-	$caller->query('SELECT 1');
-	like($caller->{stderr}, qr/has joined the group/, "then $name joins");
+	my ($name, $finish) = @_;
+	like($finish->(), qr/has joined the group/, "then $name joins");
 	$g->count_in($name);
-	$g->converged_ok('with all rows', 'a', 'b');
-	return $caller->quit;
+	return $g->converged_ok('with all rows', 'a', 'b');
 }
 
 # --- while the schema is dumped ------------------------------------------------------------------
 my $second = $g->database('second', 'OWNER shop');
 $migration->query_safe('SET ROLE shop; BEGIN; ALTER TABLE b ADD note text');
-my $caller = start_join('second');
-Converge::wait_until('the join says that it waits',
-	sub { $caller->{run}->pump_nb; $caller->{stderr} =~ /waiting for a transaction on node "first"/ });
+my $joining = start_join('second', qr/waiting for a transaction on node "first"/);
 $first->wait_for("SELECT count(*) $waiter", '1');
 $migration->query_safe('ALTER TABLE a ADD note text; COMMIT');
-joined_ok('second', $caller);
+joined_ok('second', $joining);
 is($second->sql('SELECT id, note IS NULL FROM a'), '1|t', 'and with the migration');
 
 # pg_dump itself does not limit its wait for a view.  The member does, for either kind of role.
@@ -66,7 +56,7 @@ for my $name (sort keys %role)
 my $third = $g->database('third', 'OWNER shop');
 my $gate = $g->server->background_psql('third');
 $gate->query_safe('BEGIN; LOCK converge.joining IN SHARE MODE');
-$caller = start_join('third');
+$joining = start_join('third');
 $third->wait_for(q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.joining'::regclass AND NOT granted});
 $migration->query_safe('BEGIN; LOCK b');
 $gate->quit;
@@ -74,8 +64,17 @@ $first->wait_for("SELECT count(*) FROM (SELECT pid $waiter) w JOIN pg_stat_activ
 is($first->sql("SELECT count(*) FROM pg_locks WHERE relation = 'a'::regclass AND pid IN (SELECT pid $waiter)"), '0',
 	'while the copy waits for one table, it does not hold the other');
 $migration->query_safe('LOCK a; COMMIT');
-joined_ok('third', $caller);
+joined_ok('third', $joining);
 $migration->quit;
+
+# --- what the dump's first LOCK TABLE takes along --------------------------------------------------
+$first->sql(q{SET converge.replicate_ddl = off; CREATE MATERIALIZED VIEW m AS SELECT 1 AS n;
+	CREATE FOREIGN DATA WRAPPER w; CREATE SERVER s FOREIGN DATA WRAPPER w; CREATE FOREIGN TABLE f (n int) SERVER s});
+my $locked = q{BEGIN; LOCK a IN ACCESS SHARE MODE;
+	SELECT string_agg(relname, ' ' ORDER BY relname) FROM pg_locks JOIN pg_class c ON c.oid = relation
+	WHERE pid = pg_backend_pid() AND c.oid >= 16384 AND (relkind IN ('v', 'm', 'f') OR relname IN ('a', 'b')); COMMIT};
+is($first->sql("SET ROLE replicator; $locked"), 'a f m v', "a peer locks the users' views of either kind, and foreign tables");
+is($first->sql("SET ROLE shop; $locked"), 'a', 'other sessions lock only what they name');
 
 unlike(slurp_file($g->server->logfile), qr/deadlock detected/, 'nobody was aborted for a deadlock');
 
