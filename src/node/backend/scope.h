@@ -95,11 +95,18 @@ typedef enum CvgSuspendable
 	 * unambiguous form.  Suspended for values that travel between nodes, whose bytes must be the
 	 * same in all releases.
 	 */
-	CVG_UNAMBIGUOUS_OUTPUT = 1 << 11
+	CVG_UNAMBIGUOUS_OUTPUT = 1 << 11,
+
+	/*
+	 * A table's key is changed together with the other nodes.  If suspended, a node that is still
+	 * copying its rows changes the key alone, because the others have made that change already.
+	 */
+	CVG_KEY_AGREEMENT = 1 << 12
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */
-#define CVG_JOIN_SETUP	(CVG_WRITE_FENCE | CVG_UNCAPTURED_CHECK | CVG_REPLICATE_FOLLOW_UP)
+#define CVG_JOIN_SETUP \
+	(CVG_WRITE_FENCE | CVG_UNCAPTURED_CHECK | CVG_REPLICATE_FOLLOW_UP | CVG_KEY_AGREEMENT)
 
 /* What the open scopes have suspended and resumed, as sets of CvgSuspendable. */
 typedef struct CvgScope

@@ -228,8 +228,7 @@ cvg_table_is_private(Oid relid)
 static bool
 is_preparing_join(void)
 {
-	/* users' sessions never have this fence suspended during the copy */
-	return cvg_is_suspended(CVG_WRITE_FENCE) && cvg_join_state(cvg_db()) == CVG_JOIN_COPYING;
+	return cvg_is_suspended(CVG_KEY_AGREEMENT) && cvg_join_state(cvg_db()) == CVG_JOIN_COPYING;
 }
 
 /*
