@@ -326,9 +326,9 @@ my @mutants = (
 	[ 'heir-of-others', 'who comes back after having been forgotten may bring what another forgotten one wrote', 'src/core/members/membership.c',
 		'if (unheard(entry.id, entry.value, arg))', 'if (false)', 'test_members' ],
 	[ 'stranger-ignored', 'the stable clock moves on while there are entries of nobody known', 'src/core/members/membership.c',
-		'if (has_stranger(progress, node_name, members, nmembers))', 'if (false)', 'test_members' ],
+		'|| has_stranger(progress, node_name, members, nmembers)', '', 'test_members' ],
 	[ 'stable-when-new', 'a node without transactions gets a stable clock', 'src/core/members/membership.c',
-		'if (cvg_vclock_count(progress) == 0)', 'if (false)', 'test_members' ],
+		'cvg_vclock_count(progress) == 0 || has_stranger', 'has_stranger', 'test_members' ],
 
 	# --- quarantined rows
 	[ 'last-claim-stays', 'of rows that exclude each other the last one is visible', 'src/core/row/claims.c',

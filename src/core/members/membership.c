@@ -285,15 +285,12 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 	CvgReport  *reports = palloc(sizeof(CvgReport) * Max(nmembers, 1));
 	CvgStatus	status;
 
-	if (has_stranger(progress, node_name, members, nmembers))
-		own_horizon = cvg_slice(NULL, 0);
-
 	/*
 	 * A node that has neither written nor applied anything needs no stable clock.  If it is to
 	 * replace a lost node of the same name, it must not get one: that clock would cover the lost
 	 * node's writes, and rule out a first copy of the rows (core/copy/bulk_copy.h).
 	 */
-	if (cvg_vclock_count(progress) == 0)
+	if (cvg_vclock_count(progress) == 0 || has_stranger(progress, node_name, members, nmembers))
 		own_horizon = cvg_slice(NULL, 0);
 	for (int i = 0; i < nmembers; i++)
 	{

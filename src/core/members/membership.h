@@ -161,7 +161,8 @@ extern CvgStatus cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon, c
 
 /*
  * cvg_stable_advance() over the members that count.  S stands still while we have entries of a node that is
- * neither we (node_name) nor a member, since a crash may have lost our record of it.
+ * neither we (node_name) nor a member, since a crash may have lost our record of it.  It also stands
+ * still while we have no entries at all.
  */
 extern CvgStatus cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_name,
 									 const CvgMember *members, int nmembers,
