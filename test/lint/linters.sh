@@ -74,8 +74,9 @@ tidy()
 		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
 		key=$(printf '%s\n' "$version" "$1 $text" | sha1sum)
 		key=build/tidy/${key%% *}
-		[ -n "${ANEW:-}" ] || [ ! -e "$key" ] || continue
-		if found=$(clang-tidy --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
+		if [ -z "${ANEW:-}" ] && [ -e "$key" ]; then
+			touch "$key"	# passes that have not been used for a month are deleted
+		elif found=$(clang-tidy --quiet --checks="$1" "$file" -- "${flags[@]}") && [ -z "$found" ]; then
 			[ -z "$text" ] || touch "$key"
 		else
 			echo "${found:-clang-tidy has failed on $file}"
