@@ -58,15 +58,18 @@ sub value
 	return defined $series ? $metrics->{$series} : undef;
 }
 
-# Waits until the exporter says what the condition wants.
+# Waits until the exporter says what the condition wants, twice in a row.  It runs its queries one
+# after the other, so some values of the first such answer may be from before the change.
 sub scrape_until
 {
 	my ($what, $condition) = @_;
 	my $deadline = time + $Converge::timeout;
+	my $in_a_row = 0;
 	while (time < $deadline)
 	{
 		my $metrics = scrape();
-		return $metrics if $condition->(sub { value($metrics, @_) });
+		$in_a_row = $condition->(sub { value($metrics, @_) }) ? $in_a_row + 1 : 0;
+		return $metrics if $in_a_row == 2;
 		select undef, undef, undef, 0.1;
 	}
 	die "the exporter does not say: $what\n" . join '', map { "$_\n" } explain(scrape()), $output;
