@@ -36,6 +36,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
 #include "node/catalog/versions.h"
+#include "node/guc.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
 #include "node/shmem/latency_stats.h"
@@ -44,6 +45,7 @@
 #include "schema/run/rights.h"
 #include "schema/send/peer_objects.h"
 #include "storage/log/attach.h"
+#include "storage/log/identity.h"
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
@@ -176,7 +178,13 @@ role_status(Oid role)
 	return cvg_accepts_superusers() ? ROLE_ACCEPTED_SUPERUSER : ROLE_SUPERUSER;
 }
 
-/* converge.has_objects(request): answer a peer's request, in the format described above. */
+/*
+ * converge.has_objects(request): answer a peer's request, in the format described above.
+ *
+ * A database that is not a node returns no bytes, which counts as no answer.  It may be about to
+ * join in place of a lost node, and has yet to get the settings and the schema that we would
+ * report.
+ */
 CVG_FUNCTION(has_objects)
 {
 	CvgReader	request = cvg_reader(PG_GETARG_CVG_SLICE(0));
@@ -185,6 +193,8 @@ CVG_FUNCTION(has_objects)
 	int			nest;
 
 	cvg_check_peer("has_objects");
+	if (cvg_node_name[0] == '\0' || cvg_name_is_dumped())
+		PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice(NULL, 0)));
 	nest = cvg_limit_lock_waits();
 	cvg_reader_fail_if(&request, cvg_get_u8(&request) != REQUEST_VERSION, CVG_E_VERSION);
 	role = get_role_oid(cvg_slice_string(cvg_get_slice(&request, NAMEDATALEN - 1)), true);
