@@ -31,7 +31,8 @@ sub idle
 	return $node->wait_for("SELECT count(*) > 0 FROM converge.peer_facts WHERE heard_at > '$since' AND $commits");
 }
 
-# by then the peers' sessions are set up, and have made each call once
+# By then the peers' sessions are set up, and have made each call once, except wants_relay().  That
+# is called whenever a peer is some heartbeats late, so its first call can come at any time.
 idle($_) for $a, $b;
 
 # The audit's lines of a node, as "process: text", for what happens during a piece of work.
@@ -52,7 +53,12 @@ for my $node ($a, $b)
 	my $name = $libraries{ $node->name };
 
 	my @lines = not_ours(audited($node, sub { $other->sql('DELETE FROM t'); idle($_) for $other, $node }));
-	is_deeply([ grep { !/SELECT converge\.membership\(\$1\)/ } @lines ], [], "$name: of housekeeping and polling, only the exchange of members is audited");
+	is_deeply([ grep { !/SELECT converge\.membership\(\$1\)|converge\.wants_relay\(/ } @lines ], [],
+		"$name: of housekeeping and polling, only the exchange of members is audited");
+	my %times;
+	my @repeated = grep { $times{$_}++ }
+	  map { /\[(\d+)\] .*AUDIT: SESSION,\d+,\d+,(.*converge\.wants_relay\(.*)/ ? "$1: $2" : () } split /\n/, slurp_file($node->server->logfile);
+	is_deeply(\@repeated, [], "$name: and at most a session's first call of wants_relay()");
 
 	@lines = audited($node, sub { $node->as_owner->sql("INSERT INTO t VALUES (3); COPY t (id) FROM STDIN;\n4\n\\.\nDELETE FROM t") });
 	is(join(' ', map { /SESSION,\d+,\d+,WRITE,(\w+)/ } @lines), 'INSERT COPY DELETE', "$name: a user's writes are audited");
