@@ -95,14 +95,14 @@ is_peer_role(void)
 	return OidIsValid(hello) && cvg_function_aclcheck(hello, GetUserId()) == ACLCHECK_OK;
 }
 
-/* Is a statement, which may be NULL, a LOCK TABLE in the mode that pg_dump uses? */
+/* Is a statement, which may be NULL, a LOCK TABLE ... IN ACCESS SHARE MODE, as pg_dump runs? */
 static bool
 is_share_lock(Node *stmt)
 {
 	return stmt != NULL && IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock;
 }
 
-/* Is a statement, which may be NULL, such a LOCK TABLE that a role of peers runs? */
+/* Is a statement, which may be NULL, a peer's LOCK TABLE ... IN ACCESS SHARE MODE? */
 static bool
 is_lock_for_peer(Node *stmt)
 {
