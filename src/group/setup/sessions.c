@@ -102,13 +102,6 @@ is_share_lock(Node *stmt)
 	return stmt != NULL && IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode == AccessShareLock;
 }
 
-/* Is a statement, which may be NULL, a peer's LOCK TABLE ... IN ACCESS SHARE MODE? */
-static bool
-is_lock_for_peer(Node *stmt)
-{
-	return is_share_lock(stmt) && is_peer_role();
-}
-
 /*
  * Keep the locks of a peer's pg_dump out of pg_stat_statements, where each table would take an
  * entry.
@@ -116,7 +109,7 @@ is_lock_for_peer(Node *stmt)
 void
 cvg_group_analyzed(ParseState *pstate, Query *query)
 {
-	if (is_lock_for_peer(query->utilityStmt))
+	if (is_share_lock(query->utilityStmt) && is_peer_role())
 		query->queryId = 0;
 }
 
@@ -134,13 +127,13 @@ lock_for_peer(CvgUtility *u)
 }
 
 /*
- * Is this session the pg_dump of a joining node?  If that logs in as a superuser, only its
- * application name tells it from other sessions.
+ * Is this session the pg_dump of a joining node that logs in as a superuser?  Only its application
+ * name tells it from a superuser's other sessions.
  */
 static bool
-is_dump_for_join(void)
+is_superuser_dump_for_join(void)
 {
-	return superuser() ? strcmp(application_name, CVG_DUMP_APPLICATION) == 0 : is_peer_role();
+	return superuser() && strcmp(application_name, CVG_DUMP_APPLICATION) == 0;
 }
 
 /*
@@ -212,14 +205,16 @@ cvg_group_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		restoring = restores_schema_alone(u);
+	bool		for_peer;
 
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
-	if (is_share_lock(stmt) && is_dump_for_join())
+	for_peer = is_share_lock(stmt) && is_peer_role();
+	if (for_peer || (is_share_lock(stmt) && is_superuser_dump_for_join()))
 		lock_other_dumped_relations();
-	if (is_lock_for_peer(stmt))
+	if (for_peer)
 		lock_for_peer(u);
 	else
 		cvg_utility_go_on(u);
