@@ -289,6 +289,9 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 	 * A node that has neither written nor applied anything needs no stable clock.  If it is to
 	 * replace a lost node of the same name, it must not get one: that clock would cover the lost
 	 * node's writes, and rule out a first copy of the rows (core/copy/bulk_copy.h).
+	 *
+	 * Entries of a node that is not a member may mean that a crash has lost our record of it.  Its
+	 * report is then missing, and the clock must wait for it.
 	 */
 	if (cvg_vclock_count(progress) == 0 || has_stranger(progress, node_name, members, nmembers))
 		own_horizon = cvg_slice(NULL, 0);
