@@ -172,8 +172,7 @@ CVG_FUNCTION(only_at)
 	 * A restored copy that is not a node may write.  It has no node name, or only the one that
 	 * pg_dump --create has brought along from the original.
 	 */
-	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 &&
-		!writes_no_new_value(trigdata) && !cvg_name_is_dumped())
+	if (strcmp(node, cvg_node_name) != 0 && cvg_has_own_name() && !writes_no_new_value(trigdata))
 		ereport(ERROR,
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
 				 errmsg("write is only allowed on node \"%s\"", node),

@@ -303,7 +303,7 @@ check_sync(int64 patience_us, Verdict *v)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgSyncFinding words;
 
-	if (RecoveryInProgress() && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
+	if (RecoveryInProgress() && cvg_has_own_name())
 		return (CvgSyncFinding) {
 			"standby", "ok", "stalled",
 			psprintf("this server is a standby of node \"%s\"", cvg_node_name),

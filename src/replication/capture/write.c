@@ -75,8 +75,7 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	if (cvg_passes_over(trigdata->tg_relation->trigdesc))
 		return NULL;
 	rel = cvg_rel(trigdata->tg_relation);
-	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped() &&
-		!cvg_group_is_unfinished())
+	if (rel == NULL && cvg_has_own_name() && !cvg_group_is_unfinished())
 		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
 								  "It was restored from a dump. "
 								  "Call converge.replicate(), "

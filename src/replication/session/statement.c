@@ -280,8 +280,7 @@ node_to_wait_on(bool concerned)
 	CvgDb	   *db;
 
 	if (waited_stmt_level > 0 || IsInParallelMode() || InNoForceRLSOperation() ||
-		cvg_shared == NULL || cvg_node_name == NULL || cvg_node_name[0] == '\0' ||
-		cvg_name_is_dumped())
+		cvg_shared == NULL || !cvg_has_own_name())
 		return NULL;
 	db = cvg_db_find(MyDatabaseId);
 	if (!concerned)

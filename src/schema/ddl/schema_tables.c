@@ -388,8 +388,7 @@ cvg_schema_made(Oid schema)
 										ObjectIdGetDatum(schema));
 
 	/* a database that has got its node name from the dump of another is no node */
-	if (creating_extension || !new_schemas_are("replicated") || cvg_node_name[0] == '\0' ||
-		cvg_name_is_dumped())
+	if (creating_extension || !new_schemas_are("replicated") || !cvg_has_own_name())
 		return;
 
 	/* a superuser may also create it on each node, for a role whose commands are sent */

@@ -193,7 +193,7 @@ CVG_FUNCTION(has_objects)
 	int			nest;
 
 	cvg_check_peer("has_objects");
-	if (cvg_node_name[0] == '\0' || cvg_name_is_dumped())
+	if (!cvg_has_own_name())
 		PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice(NULL, 0)));
 	nest = cvg_limit_lock_waits();
 	cvg_reader_fail_if(&request, cvg_get_u8(&request) != REQUEST_VERSION, CVG_E_VERSION);

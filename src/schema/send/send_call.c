@@ -56,8 +56,8 @@ cvg_sends_commands(void)
 	 */
 	return (cvg_replicate_ddl || cvg_is_suspended(CVG_DDL_OPT_IN)) && IsTransactionState() &&
 		!XactReadOnly && !cvg_is_applying() && !cvg_is_suspended(CVG_DDL_TRACKING) &&
-		!cvg_is_suspended(CVG_DDL_SENDING) && !creating_extension && cvg_node_name[0] != '\0' &&
-		cvg_extension_exists() && !cvg_name_is_dumped();
+		!cvg_is_suspended(CVG_DDL_SENDING) && !creating_extension && cvg_has_own_name() &&
+		cvg_extension_exists();
 }
 
 const char *

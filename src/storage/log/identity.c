@@ -615,6 +615,12 @@ cvg_name_is_dumped(void)
 		cvg_extension_exists() && !cvg_node_read(NULL, NULL);
 }
 
+bool
+cvg_has_own_name(void)
+{
+	return cvg_node_name[0] != '\0' && !cvg_name_is_dumped();
+}
+
 const char *
 cvg_name_dumped_detail(void)
 {

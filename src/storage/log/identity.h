@@ -44,6 +44,9 @@ extern bool cvg_name_is_dumped(void);
 extern const char *cvg_name_dumped_detail(void);
 extern const char *cvg_name_dumped_hint(void);
 
+/* Does this database have a node name that did not come from a dump?  Needs a transaction. */
+extern bool cvg_has_own_name(void);
+
 /* Manager: record that the node name belongs to this database.  Returns false if it must be retried. */
 extern bool cvg_name_note(void);
 
