@@ -245,12 +245,22 @@ cvg_conn_poll_start(CvgConn *conn, bool *has_function)
 }
 
 bool
-cvg_conn_await_start(CvgConn *conn)
+cvg_conn_await_start(CvgConn *conn, int limit_ms)
 {
+	TimestampTz began = GetCurrentTimestamp();
 	bool		has_function;
 
 	while (!cvg_conn_poll_start(conn, &has_function))
-		cvg_conns_wait(&conn, 1, INT_MAX, CVG_WAIT_CONNECT);
+	{
+		long		waited_ms = TimestampDifferenceMilliseconds(began, GetCurrentTimestamp());
+
+		if (waited_ms > limit_ms)
+			ereport(ERROR,
+					(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+					 errmsg("could not connect to peer \"%s\"", conn->name),
+					 errdetail("The peer did not answer within %d ms.", limit_ms)));
+		cvg_conns_wait(&conn, 1, limit_ms - waited_ms, CVG_WAIT_CONNECT);
+	}
 	return has_function;
 }
 
@@ -262,7 +272,7 @@ cvg_conn_open(const char *name, const char *conninfo,
 
 	PG_TRY();
 	{
-		(void) cvg_conn_await_start(conn);
+		(void) cvg_conn_await_start(conn, INT_MAX);
 	}
 	PG_CATCH();
 	{

@@ -39,6 +39,12 @@ extern void cvg_conn_use(const char *name, const char *conninfo, const char *app
 extern CvgSlice cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
 							 CvgSlice request, int answer_ms, ErrorData **error);
 
+/* Call a function on a peer as cvg_ask_peer() does, but give up connecting after connect_ms. */
+extern CvgSlice cvg_ask_peer_within(const char *name, const char *conninfo,
+									const char *application_name, const char *function,
+									CvgSlice request, int connect_ms, int answer_ms,
+									ErrorData **error);
+
 /* The peer's converge.group_id when we connected; "" if it had none, or is inbound. */
 extern const char *cvg_conn_group_id(CvgConn *conn);
 
@@ -114,8 +120,8 @@ extern CvgConn *cvg_conn_start(const char *name, const char *conninfo, const cha
 /* Is the connection established?  If so, *has_function says whether the peer has the function. */
 extern bool cvg_conn_poll_start(CvgConn *conn, bool *has_function);
 
-/* Wait until it is established, and return whether the peer has the function. */
-extern bool cvg_conn_await_start(CvgConn *conn);
+/* Wait until it is established; returns whether the peer has the function.  ERROR after limit_ms. */
+extern bool cvg_conn_await_start(CvgConn *conn, int limit_ms);
 
 /* Start a call.  The name of the function must stay valid until it is complete. */
 extern void cvg_conn_start_call(CvgConn *conn, const char *function, CvgSlice arg);

@@ -39,6 +39,7 @@ typedef struct PeerCall
 	const char *application_name;
 	const char *function;
 	CvgSlice	request;		/* the function's argument */
+	int			connect_ms;		/* limit on connecting, over all of the peer's addresses */
 	int			answer_ms;		/* timeout of the call */
 	CvgConn    *conn;			/* NULL until connecting starts; the caller closes it */
 	CvgSlice	answer;			/* stays empty if the peer lacks the function */
@@ -56,7 +57,7 @@ connect_and_ask(void *arg)
 	call->conn = cvg_conn_start(call->name, call->conninfo, call->application_name,
 								 call->function);
 	/* wait until we are connected; false if the peer lacks the function */
-	if (cvg_conn_await_start(call->conn))
+	if (cvg_conn_await_start(call->conn, call->connect_ms))
 		call->answer = cvg_conn_call(call->conn, call->function, call->request,
 									  call->answer_ms);
 }
@@ -65,7 +66,16 @@ CvgSlice
 cvg_ask_peer(const char *name, const char *conninfo, const char *application_name,
 			 const char *function, CvgSlice request, int answer_ms, ErrorData **error)
 {
-	PeerCall	call = {name, conninfo, application_name, function, request, answer_ms};
+	return cvg_ask_peer_within(name, conninfo, application_name, function, request, INT_MAX,
+							   answer_ms, error);
+}
+
+CvgSlice
+cvg_ask_peer_within(const char *name, const char *conninfo, const char *application_name,
+					const char *function, CvgSlice request, int connect_ms, int answer_ms,
+					ErrorData **error)
+{
+	PeerCall	call = {name, conninfo, application_name, function, request, connect_ms, answer_ms};
 
 	*error = cvg_attempt(connect_and_ask, &call);
 	cvg_conn_close(call.conn);

@@ -52,6 +52,16 @@
  */
 #define CVG_TURN_SILENCE_MS		5000
 
+/* A migration's wait for the network or a backlog may exceed lock_timeout by this much. */
+#define CVG_TURN_GRACE_MS		2000
+
+/* Return how many milliseconds such a wait may last; INT_MAX if no lock_timeout is set. */
+static inline int
+cvg_network_timeout_ms(void)
+{
+	return LockTimeout > 0 ? (int) Min((int64) LockTimeout + CVG_TURN_GRACE_MS, INT_MAX) : INT_MAX;
+}
+
 /*
  * An attempt to establish holds waits for the transactions that have locked the tables.  The first
  * attempt lasts this long, and each later one twice as long, up to a limit.

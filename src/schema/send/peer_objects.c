@@ -41,6 +41,7 @@
 #include "node/shmem.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/turn_state.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
 #include "schema/send/peer_objects.h"
@@ -281,6 +282,7 @@ make_request(List *sought)
 /*
  * Send a request to a peer, unless it has recently failed to answer, and update *answer.  Returns a
  * reader at the statuses of the objects; reading from it fails if there is no answer.
+ * Connecting may take as long as lock_timeout allows, and at least as long as an answer.
  */
 static CvgReader
 ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
@@ -292,8 +294,9 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	if (is_recent(answer, peer) && !answer->answered)
 		return cvg_reader(bytes);
 	if (!cvg_peer_is_silent(cvg_db(), peer->name))
-		bytes = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge DDL", "converge.has_objects",
-							 request, ANSWER_MS, &error);
+		bytes = cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge DDL",
+									"converge.has_objects", request,
+									Max(ANSWER_MS, cvg_network_timeout_ms()), ANSWER_MS, &error);
 	cvg_rethrow_if_canceled(error);
 	reader = cvg_reader(bytes);
 	strlcpy(answer->name, peer->name, sizeof(answer->name));

@@ -140,6 +140,18 @@ send_request(const Barrier *barrier)
 	return RegisterDynamicBackgroundWorker(&worker, NULL);
 }
 
+/* ERROR if our wait for a node, since "began", has lasted longer than lock_timeout allows. */
+static void
+check_lock_timeout(TimestampTz began, const char *node)
+{
+	if (LockTimeout > 0 && cvg_has_passed(began, GetCurrentTimestamp(), cvg_network_timeout_ms()))
+		ereport(ERROR,
+				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+				 errmsg("canceling statement due to lock timeout"),
+				 errdetail("The change of the table's key or options was waiting for node \"%s\".",
+						   node)));
+}
+
 /* Is the member still joining?  It has no writers then, and may be too busy to report. */
 static bool
 is_joining(const char *name)
@@ -150,25 +162,30 @@ is_joining(const char *name)
 
 /*
  * Ask the peers that are joining not to finish their joins before the barrier with this stamp has
- * ended.  Returns the names (String) of those that agree.
+ * ended.  Returns the names (String) of those that agree.  ERROR at lock_timeout.
  */
 static List *
 hold_joins(CvgDb *db, CvgStamp stamp)
 {
 	char	   *request = psprintf("{\"action\": \"hold\", \"name\": \"%s\", \"stamp\": "
 								   INT64_FORMAT "}", db->node_name, stamp);
+	int			timeout_ms = cvg_network_timeout_ms();
 	List	   *names = NIL;
 
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
+		TimestampTz began = GetCurrentTimestamp();
 		ErrorData  *error;
 		CvgSlice	answer;
 
 		if (!is_joining(peer->name))
 			continue;
-		answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge key barrier",
-							  "converge.membership", cvg_slice_cstring(request), WAIT_MS, &error);
+		answer = cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge key barrier",
+									 "converge.membership", cvg_slice_cstring(request), timeout_ms,
+									 Min(WAIT_MS, timeout_ms), &error);
 		cvg_rethrow_if_canceled(error);
+		if (error != NULL)
+			check_lock_timeout(began, peer->name);
 		if (answer.len > 0 && cvg_trusted_sql("SELECT WHERE $1::jsonb ->> 'held' = $2", "ss",
 											  cvg_slice_string(answer), peer->name) > 0)
 			names = lappend(names, makeString(peer->name));
@@ -295,14 +312,16 @@ is_sure_to_fail(CvgDb *db)
 }
 
 /*
- * Sleep before the next poll, for a tenth of the time waited so far but at most MAX_POLL_MS.
- * Returns false instead if the wait has exceeded both limit_ms and converge.consistency_timeout.
+ * Sleep before the next poll of a node, for a tenth of the time waited so far but at most
+ * MAX_POLL_MS.  Returns false instead if the wait has exceeded both limit_ms and
+ * converge.consistency_timeout.  ERROR at lock_timeout.
  */
 static bool
-keep_waiting(TimestampTz began, int limit_ms)
+keep_waiting(const char *node, TimestampTz began, int limit_ms)
 {
 	TimestampTz now = GetCurrentTimestamp();
 
+	check_lock_timeout(began, node);
 	if (cvg_has_passed(began, now, Max(limit_ms, cvg_consistency_timeout_ms)))
 		return false;
 	(void) cvg_wait_latch(Min(Max((now - began) / 10000, 2), MAX_POLL_MS), CVG_WAIT_SYNC);
@@ -334,7 +353,7 @@ await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scr
 			unblocked_at = GetCurrentTimestamp();
 		else if (cvg_has_passed(unblocked_at, GetCurrentTimestamp(), BLOCKED_MS))
 			return "Changes from other nodes are waiting for a lock that this transaction holds.";
-	} while (keep_waiting(began, patient && in_touch ? BUSY_WAIT_MS : WAIT_MS));
+	} while (keep_waiting(silent, began, patient && in_touch ? BUSY_WAIT_MS : WAIT_MS));
 	unanswered = barrier->stamp;
 	return psprintf("Node \"%s\" did not answer in time.", silent);
 }
@@ -445,9 +464,10 @@ static void
 await_other_barriers(Oid relid)
 {
 	TimestampTz began = GetCurrentTimestamp();
+	const char *holder;
 	bool		any;
 
-	while (cvg_key_holder(relid, &any) != NULL && keep_waiting(began, WAIT_MS))
+	while ((holder = cvg_key_holder(relid, &any)) != NULL && keep_waiting(holder, began, WAIT_MS))
 		;
 }
 

@@ -77,9 +77,6 @@
 /* What an attempt allows for the network round trip, besides twice the members' lag. */
 #define ROUND_TRIP_MS	1000
 
-/* Waiting for the network or a backlog may exceed lock_timeout by this much. */
-#define GRACE_MS		2000
-
 /* For so long after an attempt has succeeded, the members are taken to be ready for the next. */
 #define STILL_READY_MS	5000
 
@@ -397,7 +394,7 @@ check_timeout(Wait *w, const NodeWait *a)
 		w->locked_out_at = now;
 	if ((nowait || limit > 0) &&
 		(is_about_locks(a->what) ? cvg_has_passed(w->locked_out_at, now, limit) :
-		 cvg_has_passed(w->began, now, limit + GRACE_MS)))
+		 cvg_has_passed(w->began, now, limit + CVG_TURN_GRACE_MS)))
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 nowait ? errmsg("could not obtain lock on all nodes") :

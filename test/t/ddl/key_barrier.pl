@@ -95,6 +95,14 @@ like($session->{stderr}, qr/cannot change the key.*waiting for a lock that this 
 $session->quit;
 writes_ok($b, 'crash', 'the refusal ends the hold');
 
+$session = $b->server->background_psql($b->dbname);
+$session->query_safe('BEGIN; LOCK converge.key_holds IN SHARE MODE');
+$a->fails_ok("SET lock_timeout = '3s'; SET converge.consistency_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s';
+	ALTER TABLE crash DROP CONSTRAINT crash_pkey", '55P03', qr/key or options was waiting for node "b"/, 'lock_timeout limits the wait for an answer');
+$session->quit;
+$g->wait_converged;
+writes_ok($b, 'crash', 'the late hold ends, too');
+
 new_table('away');
 $b->server->stop;
 $a->fails_ok('ALTER TABLE crash DROP CONSTRAINT crash_pkey', '55000', qr/cannot change the key.*Node "b"/s, 'a node that is down');
