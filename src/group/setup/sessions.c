@@ -205,14 +205,15 @@ cvg_group_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		restoring = restores_schema_alone(u);
+	bool		share_lock = is_share_lock(stmt);
 	bool		for_peer;
 
 	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
-	for_peer = is_share_lock(stmt) && is_peer_role();
-	if (for_peer || (is_share_lock(stmt) && is_superuser_dump_for_join()))
+	for_peer = share_lock && is_peer_role();
+	if (for_peer || (share_lock && is_superuser_dump_for_join()))
 		lock_other_dumped_relations();
 	if (for_peer)
 		lock_for_peer(u);

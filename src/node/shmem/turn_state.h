@@ -55,7 +55,10 @@
 /* A migration's wait for the network or a backlog may exceed lock_timeout by this much. */
 #define CVG_TURN_GRACE_MS		2000
 
-/* Return how many milliseconds such a wait may last; INT_MAX if no lock_timeout is set. */
+/*
+ * Return how many milliseconds a migration may wait for the network or for another node's backlog.
+ * Returns INT_MAX if no lock_timeout is set.
+ */
 static inline int
 cvg_network_timeout_ms(void)
 {

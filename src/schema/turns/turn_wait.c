@@ -388,13 +388,14 @@ check_timeout(Wait *w, const NodeWait *a)
 {
 	TimestampTz now = GetCurrentTimestamp();
 	bool		nowait = (w->await->options & CVG_AWAIT_NOWAIT) != 0;
-	int64		limit = nowait ? 0 : LockTimeout;
+	int			lock_ms = nowait ? 0 : LockTimeout;
+	int			network_ms = nowait ? CVG_TURN_GRACE_MS : cvg_network_timeout_ms();
 
 	if (is_about_locks(a->what) && w->locked_out_at == 0)
 		w->locked_out_at = now;
-	if ((nowait || limit > 0) &&
-		(is_about_locks(a->what) ? cvg_has_passed(w->locked_out_at, now, limit) :
-		 cvg_has_passed(w->began, now, limit + CVG_TURN_GRACE_MS)))
+	if ((nowait || LockTimeout > 0) &&
+		(is_about_locks(a->what) ? cvg_has_passed(w->locked_out_at, now, lock_ms) :
+		 cvg_has_passed(w->began, now, network_ms)))
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 nowait ? errmsg("could not obtain lock on all nodes") :
