@@ -132,6 +132,15 @@ $session = $a->server->background_psql($a->dbname, on_error_stop => 0);
 $session->query_safe('SET client_min_messages = warning; BEGIN; ALTER TABLE crash DROP CONSTRAINT crash_pkey');
 $a->server->stop('immediate');
 eval { $session->quit };
+
+# until that node counts as unreachable, the change gives up at an earlier step
+my $error;
+Converge::wait_until('a change of options gets to the hold', sub {
+	(undef, undef, $error) = $b->try("$impatient SET converge.consistency_timeout = '1h'; SET statement_timeout = '${Converge::timeout}s';
+		SELECT converge.set_table_options('crash', on_delete => 'delete_wins')");
+	return $error !~ /The migration was waiting/;
+});
+like($error, qr/due to lock timeout.*key or options was waiting for node "a"/s, 'lock_timeout limits the wait for its hold');
 $b->set('converge.peers', '');
 ok($b->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE application_name = 'a' OR backend_type LIKE 'pg_converge receiver%'}, '0'),
 	'it is no peer any more');
