@@ -8,8 +8,10 @@ use warnings;
 use File::Temp ();
 use FindBin;
 use lib "$FindBin::Bin/lib";
+use Socket qw(AF_UNIX SOCK_STREAM);
 use Torture::Check;
 use Torture::History;
+use Torture::Wire;
 
 my ($passed, $failed) = (0, 0);
 sub ok
@@ -48,6 +50,13 @@ if (@read)
 	is_read($_, shift @read) for ([ good => qr/^10 operations$/ ], [ 'good-told' => qr/^20 operations$/ ], [ 'causal-thin-air' => qr/^nobody wrote nobody to reg1$/ ]);
 }
 else { print "# skipped: histories in EDN are read back where Clojure is installed\n" }
+
+# The server is killed after it has asked for the rows of a COPY.
+socketpair my $client, my $server, AF_UNIX, SOCK_STREAM, 0 or die "socketpair: $!\n";
+my $wire = bless { sock => $client, in => '', timeout => 60, copy => "1\n" }, 'Torture::Wire';
+syswrite $server, pack 'aNCn', 'G', 7, 0, 0;
+close $server;
+ok($wire->_answer->{status} eq 'lost', 'a client survives the loss of its server during COPY');
 
 ok($named{$_}, "some history breaks \"$_\"") for @Torture::Check::ORDER;
 print "$passed passed, $failed failed\n";

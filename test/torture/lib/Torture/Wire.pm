@@ -27,7 +27,6 @@ sub connect
 {
 	my ($class, %opt) = @_;
 	my $self = bless { timeout => 20, in => '', %opt }, $class;
-	local $SIG{PIPE} = 'IGNORE';
 	$self->{sock} = IO::Socket::UNIX->new(
 		Type => SOCK_STREAM,
 		Peer => "$self->{dir}/.s.PGSQL.$self->{port}") or return undef;
@@ -52,7 +51,6 @@ sub query
 sub start
 {
 	my ($self, $sql) = @_;
-	local $SIG{PIPE} = 'IGNORE';
 	$self->_send('Q' . pack('N', 5 + length $sql) . "$sql\0");
 	return $self;
 }
@@ -90,6 +88,7 @@ sub close
 sub _send
 {
 	my ($self, $bytes) = @_;
+	local $SIG{PIPE} = 'IGNORE';
 	while (length $bytes)
 	{
 		my $n = $self->{sock} ? syswrite $self->{sock}, $bytes : undef;
