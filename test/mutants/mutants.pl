@@ -371,6 +371,8 @@ my @mutants = (
 		'if (db != NULL && committed)', 'if (false)', 'consistency/write_levels SETUP=hand' ],
 	[ 'alone-at-first', 'a node that has just started takes itself for all', 'src/storage/log/attach.c',
 		'if (likely(cvg_members_are_read(db)))', 'if (true)', 'consistency/write_levels SETUP=hand' ],
+	[ 'old-horizon-answers', 'a horizon above the ceiling answers the questions that come after it', 'src/core/members/heard.c',
+		'Max(poll.stamp, poll.drawn)', 'poll.stamp', 'test_heard' ],
 	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/core/members/heard.c',
 		'return heard->kick >= poll.kick ||', 'return true ||', 'test_heard' ],
 	[ 'snapshot-kept', 'a statement that has waited goes on with its snapshot from before', 'src/replication/session/statement.c',

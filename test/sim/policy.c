@@ -436,7 +436,7 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 	{
 		CvgReply	reply = {kick, sent_at,
 		cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name), w.ids[node->mem.self].slice),
-		node->shm.hlc};
+		node->shm.hlc, cvg_echo_for(report->horizon, cvg_slice_cstring(node->name))};
 
 		(void) cvg_heard_update(&m->heard, report, reply, &node->shm.marks, node->shm.seq[id]);
 	}

@@ -363,7 +363,7 @@ ask(Reader *r)
 	r->waits = true;
 	if (r->level == CVG_LEVEL_ONE)
 		return;
-	(void) stamp_draw(node);
+	r->poll.drawn = stamp_draw(node);
 	r->poll.stamp = report_number(node);
 	node->shm.asked = Max(node->shm.asked, r->poll.stamp);
 	r->poll.kick = ++node->shm.kick;

@@ -82,6 +82,30 @@ test_outdated_echo(void)
 	CHECK(cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == 500);
 }
 
+/* Our timestamps are above the ceiling, and so is a member's horizon from before a poll. */
+static void
+test_horizon_above_ceiling(void)
+{
+	CvgFreshness by_echo = {0};
+	CvgFreshness by_horizon;
+	CvgReport	report = report_with(7, 0);
+	CvgPoll		poll = {.kick = 1,.stamp = 50,.drawn = 90};
+	CvgReply	reply = {.heard = 80,.last = 90,.echo = 49};
+
+	memset(&marks, 0, sizeof(marks));
+	cvg_marks_add(&marks, 49, 500, 100);
+	cvg_marks_add(&marks, 50, 900, 100);
+	(void) cvg_heard_update(&by_echo, &report, reply, &marks, 7);
+	CHECK(!cvg_poll_answered(poll, &by_echo), "an old horizon is no answer");
+	CHECK(cvg_heard_age(&by_echo, 7, 1000) == 500, "and does not make data look fresh");
+	by_horizon = by_echo;
+	(void) cvg_heard_update(&by_horizon, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
+	CHECK(cvg_poll_answered(poll, &by_horizon));
+	reply.echo = 50;
+	CHECK(cvg_heard_update(&by_echo, &report, reply, &marks, 7), "an echo wakes who waits");
+	CHECK(cvg_poll_answered(poll, &by_echo) && cvg_heard_age(&by_echo, 7, 1000) == 100);
+}
+
 static bool
 tells(CvgNews news, bool all, uint64 members)
 {
@@ -135,6 +159,7 @@ main(void)
 	test_marks();
 	test_age();
 	test_outdated_echo();
+	test_horizon_above_ceiling();
 	test_news();
 	test_up_to();
 	return unit_done();

@@ -21,18 +21,24 @@ cvg_echo_id(CvgSlice node_name, char *buffer)
 }
 
 CvgStamp
-cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id)
+cvg_echo_for(CvgSlice horizon, CvgSlice node_name)
 {
 	char		id[CVG_MAX_REPLICA_ID + 1];
 
-	return Max(cvg_vclock_get(horizon, cvg_echo_id(node_name, id)),
-			   cvg_vclock_get(horizon, replica_id));
+	return cvg_vclock_get(horizon, cvg_echo_id(node_name, id));
+}
+
+CvgStamp
+cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id)
+{
+	return Max(cvg_echo_for(horizon, node_name), cvg_vclock_get(horizon, replica_id));
 }
 
 bool
 cvg_poll_answered(CvgPoll poll, const CvgFreshness *heard)
 {
-	return heard->kick >= poll.kick || heard->ours >= poll.stamp;
+	return heard->kick >= poll.kick || heard->echoed >= poll.stamp ||
+		heard->ours >= Max(poll.stamp, poll.drawn);
 }
 
 bool
@@ -138,17 +144,26 @@ bool
 cvg_heard_update(CvgFreshness *heard, const CvgReport *report, CvgReply reply,
 				 const CvgMarks *marks, int64 here)
 {
-	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
+	bool		news = reply.kick > heard->kick || reply.heard > heard->ours ||
+		reply.echo > heard->echoed;
 
 	heard->kick = Max(heard->kick, reply.kick);
 
 	/* an echo of a timestamp that we have not generated yet is from before a crash */
 	if (reply.heard > reply.last)
 		heard->outdated = reply.heard;
+	if (reply.echo > Max(heard->echoed, heard->outdated))
+	{
+		heard->echoed = reply.echo;
+		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.echo));
+	}
 	if (reply.heard > Max(heard->ours, heard->outdated))
 	{
 		heard->ours = reply.heard;
-		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));
+
+		/* a horizon above the ceiling would match later marks, so an echo is preferred */
+		if (reply.echo == 0)
+			reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));
 	}
 	if (reply.sent_at != 0)
 		note_answer(heard, report, reply.sent_at, here);

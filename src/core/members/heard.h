@@ -30,6 +30,11 @@
  * quarantined rows (which violate a constraint, and wait outside of their table) or have never
  * written.
  *
+ * The two are compared with different values.  Reports and polls are numbered with timestamps only
+ * up to the *ceiling* that is stored on disk (core/log/ceiling.h), while the horizons in our
+ * transactions can be above it.  So a horizon answers a poll only if it has also reached a
+ * timestamp that was generated for that poll.
+ *
  * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Marks*
  * record when a timestamp was generated.  All times are by a monotonic clock.
  *
@@ -53,6 +58,7 @@ typedef struct CvgFreshness
 {
 	uint64		kick;			/* it has sent us a message after this kick */
 	CvgStamp	ours;			/* it has made a report after seeing this timestamp of ours */
+	CvgStamp	echoed;			/* the same, counting only echoes and not its horizon */
 	CvgStamp	outdated;		/* its echoes up to this one are from before our restart */
 	int64		answered_at;	/* when we sent a message that it has answered */
 	int64		answered_seq;	/* the seq of its last transaction in that answer */
@@ -64,6 +70,9 @@ typedef struct CvgFreshness
  * the buffer, which must have room for a replica id and a NUL.
  */
 extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
+
+/* Return the echo for a node in the horizon clock of a member's report, or 0 if there is none. */
+extern CvgStamp cvg_echo_for(CvgSlice horizon, CvgSlice node_name);
 
 /*
  * Return the latest of our timestamps that a member had seen, given the horizon clock of its
@@ -83,7 +92,8 @@ typedef struct CvgMemberReport
 typedef struct CvgPoll
 {
 	uint64		kick;
-	CvgStamp	stamp;
+	CvgStamp	stamp;			/* above the numbers of all our earlier reports */
+	CvgStamp	drawn;			/* above all our earlier timestamps, and so all earlier horizons */
 } CvgPoll;
 
 /* Has a member answered the poll, either directly or by an echo? */
@@ -165,6 +175,7 @@ typedef struct CvgReply
 	int64		sent_at;		/* it answers what we sent at this time; 0 if it was passed on */
 	CvgStamp	heard;			/* the result of cvg_heard_up_to() */
 	CvgStamp	last;			/* our last timestamp */
+	CvgStamp	echo;			/* the result of cvg_echo_for() */
 } CvgReply;
 
 /*

@@ -302,7 +302,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	{
 		CvgReply	reply = {fresh_kick, sent_at,
 		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id)),
-		cvg_last_stamp(db)};
+		cvg_last_stamp(db), cvg_echo_for(report->horizon, cvg_slice_cstring(db->node_name))};
 
 		advance_horizon(db, report);
 		wake = cvg_heard_update(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));

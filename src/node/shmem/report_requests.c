@@ -46,28 +46,29 @@ cvg_kick(CvgDb *db)
 	return kick;
 }
 
-uint64
-cvg_ask(CvgDb *db, CvgStamp *asked)
+CvgPoll
+cvg_ask(CvgDb *db)
 {
+	CvgPoll		poll;
+
 	/*
 	 * Older releases have no echoes, and answer by our horizon, which has to pass the question
 	 * soon.  Generating a timestamp causes the ceiling to be moved ahead, which allows that.
 	 */
-	(void) cvg_stamp_draw(db);
-	*asked = cvg_report_number(db);
+	poll.drawn = cvg_stamp_draw(db);
+	poll.stamp = cvg_report_number(db);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_db_asking(db)->latest = Max(cvg_db_asking(db)->latest, *asked);
+	cvg_db_asking(db)->latest = Max(cvg_db_asking(db)->latest, poll.stamp);
 	LWLockRelease(&db->lock);
-	return cvg_kick(db);
+	poll.kick = cvg_kick(db);
+	return poll;
 }
 
 uint64
 cvg_ask_loudly(CvgDb *db)
 {
-	CvgStamp	asked;
-
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_db_asking(db)->loud_until = cvg_boot_clock() + LOUD_MS * INT64CONST(1000);
 	LWLockRelease(&db->lock);
-	return cvg_ask(db, &asked);
+	return cvg_ask(db).kick;
 }

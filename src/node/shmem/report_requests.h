@@ -91,11 +91,10 @@ extern CvgStamp cvg_report_number(CvgDb *db);
 extern uint64 cvg_kick(CvgDb *db);
 
 /*
- * Kick, and also put a question to the members that do not pull from here.  Returns the number of
- * the kick, and sets *asked to the question.  A report counts as an answer if its node has heard a
- * timestamp of ours no older than *asked.  Takes CvgDb.lock.
+ * Kick, and also put a question to the members that do not pull from here.  Returns the poll, by
+ * which cvg_poll_answered() tells whether a member has answered.  Takes CvgDb.lock.
  */
-extern uint64 cvg_ask(CvgDb *db, CvgStamp *asked);
+extern CvgPoll cvg_ask(CvgDb *db);
 
 /*
  * Ask like cvg_ask(), but have all members echo the question, even if they pull from here.  Then

@@ -488,7 +488,7 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 		read_fixed(w, fixed);
 	(void) check_conditions(w);
 	if (judge_staleness(w) || !needs_no_poll(wants))
-		w->poll.kick = cvg_ask(db, &w->poll.stamp);
+		w->poll = cvg_ask(db);
 	else
 		w->wants.max_staleness_ms = -1;
 	ConditionVariablePrepareToSleep(&db->changed);
