@@ -157,14 +157,12 @@ take_echoes(Node *node, int index, const CvgReport *report)
 {
 	Member	   *m = &node->shm.members[index];
 	CvgStamp	now[MAX_NODES];
-	char		id[CVG_MAX_REPLICA_ID + 1];
 	int			i;
 
 	if (is_old(node) || report->generation != m->generation)
 		return;
 	for (i = 0; i < MAX_NODES; i++)
-		now[i] = cvg_vclock_get(report->horizon,
-								cvg_echo_id(cvg_slice_cstring(w.nodes[i].name), id));
+		now[i] = cvg_echo_for(report->horizon, cvg_slice_cstring(w.nodes[i].name));
 	tell(node, now, index);
 	memcpy(m->echoes, now, sizeof(now));
 	m->asks = now[index];

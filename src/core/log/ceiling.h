@@ -49,7 +49,8 @@ cvg_time_for_reports(CvgStamp now, CvgStamp ceiling)
 
 /*
  * Return the number of the next report, given that of the last one, a stamp that was just drawn,
- * and the ceiling.  It is above all horizons that were reported, and not above "drawn".
+ * and the ceiling.  It is above the horizons in our earlier reports, and not above "drawn".  The
+ * horizons in our log entries are not limited by the ceiling, and so can be higher.
  */
 static inline CvgStamp
 cvg_next_report_number(CvgStamp last, CvgStamp drawn, CvgStamp ceiling)

@@ -30,10 +30,10 @@
  * quarantined rows (which violate a constraint, and wait outside of their table) or have never
  * written.
  *
- * The two are compared with different values.  Reports and polls are numbered with timestamps only
- * up to the *ceiling* that is stored on disk (core/log/ceiling.h), while the horizons in our
- * transactions can be above it.  So a horizon answers a poll only if it has also reached a
- * timestamp that was generated for that poll.
+ * An echo answers a poll when it has reached the poll's number.  A horizon must also have reached a
+ * timestamp that was generated for that poll.  The reason is that reports and polls are numbered
+ * with timestamps only up to the *ceiling* that is stored on disk (core/log/ceiling.h), while the
+ * horizons in our transactions can be above it.
  *
  * The clocks of other nodes can push our timestamps ahead, so they do not measure time.  *Marks*
  * record when a timestamp was generated.  All times are by a monotonic clock.
