@@ -8,17 +8,16 @@ OBJS  = $(SRCS:.c=.o)
 
 # The install script is made of the parts beside their C files; what the types
 # have in common is written once, in templates.
-# In sql/ are those of released versions, which stay as they are.
 include make/sql_parts.mk
 SQL_TEMPLATES = src/types/templates
 INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql
 
-# What leads from one release to the next one is made from their install scripts,
-# and src/upgrade/scripts/ has what no comparison can know.
-UPDATES = 0.1.0--0.2.0 0.2.0--0.3.0 0.3.0--0.4.0 0.4.0--0.5.0 0.5.0--0.6.0
-UPDATE_SQL = $(UPDATES:%=$(EXTENSION)--%.sql)
+# The scripts of released versions never change.  The update from the last of them is made from the
+# two install scripts, and src/upgrade/scripts/ has what no comparison can know.
+LAST_RELEASE = 0.6.0
+UPDATE_SQL = $(EXTENSION)--$(LAST_RELEASE)--$(EXTVERSION).sql
 
-DATA = $(wildcard sql/$(EXTENSION)--*.sql)
+DATA = $(wildcard sql/released/*.sql)
 DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
 EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build tmp_check_regress \
 	$(wildcard src/*/*.gcno src/*/*/*.gcno src/*/*.gcda src/*/*/*.gcda) dist
@@ -34,7 +33,7 @@ PG_CFLAGS = -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
 SHLIB_LINK = -lpq -lxxhash -lzstd $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)
 
-REGRESS = $(patsubst sql/%.sql,%,$(sort $(filter-out sql/$(EXTENSION)--%,$(wildcard sql/*.sql))))
+REGRESS = $(patsubst sql/%.sql,%,$(sort $(wildcard sql/*.sql)))
 REGRESS_OPTS = --encoding=UTF8 --temp-instance=./tmp_check_regress --temp-config=test/test.conf
 ISOLATION = $(patsubst test/specs/%.spec,%,$(sort $(wildcard test/specs/*.spec)))
 ISOLATION_OPTS = --inputdir=test --load-extension=pg_converge --temp-instance=./tmp_check_iso --temp-config=test/isolation.conf
@@ -57,12 +56,9 @@ endif
 $(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/watch/*/*.sql) make/sql_parts.mk $(EXTENSION).control
 	awk -v templates=$(SQL_TEMPLATES) -f $(SQL_TEMPLATES)/expand.awk $(SQL_PARTS) > $@ || { rm -f $@; exit 1; }
 
-# An update from OLD to NEW is made of NEW's steps by hand, and the install scripts of both.
-install_script = $(if $(filter $(EXTVERSION),$(1)),,sql/)$(EXTENSION)--$(1).sql
-update_sources = src/upgrade/scripts/$(word 2,$(1)).sql $(foreach release,$(1),$(call install_script,$(release)))
-$(foreach update,$(UPDATES),$(eval $(EXTENSION)--$(update).sql: $(call update_sources,$(subst --, ,$(update)))))
-$(UPDATE_SQL): src/upgrade/scripts/update.awk
-	awk -f src/upgrade/scripts/update.awk $(filter %.sql,$^) > $@ || { rm -f $@; exit 1; }
+$(UPDATE_SQL): src/upgrade/scripts/update.awk src/upgrade/scripts/$(EXTVERSION).sql \
+		sql/released/$(EXTENSION)--$(LAST_RELEASE).sql $(INSTALL_SQL)
+	awk -f $^ > $@ || { rm -f $@; exit 1; }
 
 # The compiler notes beside each object which headers it has read.  (The server's "autodepend" goes
 # by base names, and some of ours are used in two folders.)

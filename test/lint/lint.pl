@@ -338,7 +338,7 @@ check('test/lint/released.txt lists files that exist', grep { !-e } sort keys %r
 check('no line of a new file is wider than 100 columns (make format)', @wide);
 
 # --- leftovers ----------------------------------------------------------
-my @all = grep { !m{^test/lint/} }
+my @all = grep { !m{^(test/lint|sql/released)/} }
   files(qr/\.([chs]|sql|pl|pm|spec|sh|py|md|mk)$|^Makefile$|run$/,
 	qw(src sql test tools make bench docs .ci Makefile README.md CHANGELOG.md));
 my (@todo, @outside, @sleeps, @blank, @bare);
@@ -406,7 +406,7 @@ check('messages avoid the words that the style guide advises against', @wording)
 # A function or an operator of somebody else's can be a better match for an
 # unqualified name than the one meant, and is called by whoever reads a view.
 my @unqualified;
-for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.*\.sql$/, 'sql'))
+for my $path (files(qr/\.sql$/, 'src'))
 {
 	# these are parts of views in files that pin the search_path
 	next if $path =~ m{^src/api/watch/(findings|advice)/};
@@ -438,6 +438,10 @@ check('META.json has the version of the control file',
 	($meta // '') eq $extversion ? () : 'META.json: ' . ($meta // 'none') . ", control file: $extversion");
 check('CHANGELOG.md starts with the version of the control file',
 	($changelog // '') eq $extversion ? () : 'CHANGELOG.md: ' . ($changelog // 'none') . ", control file: $extversion");
+
+# Users have these scripts, so the commit that adds one is the last to touch it.
+check('the scripts in sql/released/ do not change',
+	-e '.git' ? split ' ', `git log --format= --name-only --diff-filter=MD -- sql/released` : ());
 
 # --- documentation ------------------------------------------------------
 my $readme = slurp('README.md') . join '', map { slurp($_) } files(qr/\.md$/, 'docs');

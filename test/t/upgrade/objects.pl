@@ -68,7 +68,7 @@ sub objects
 
 my @new = objects('new', 'CREATE EXTENSION pg_converge');
 cmp_ok(scalar(@new), '>', 500, 'a new database has all objects');
-my @releases = qw(0.1.0 0.2.0 0.3.0 0.4.0 0.5.0);
+my @releases = qw(0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0);
 for my $old (@releases)
 {
 	my @updated = objects('updated_' . $old =~ tr/.//dr,
@@ -130,16 +130,17 @@ is($server->safe_psql('new', q{SELECT string_agg(name, ' ') FROM (
 		WHERE relnamespace = 'converge'::regnamespace AND relkind = 'v') o (name, comment)
 	WHERE comment ~ '^internal'}), 'has_objects', 'of the internal views and functions, converge has only the one that peers call');
 
-$server->safe_psql('released', q{GRANT CREATE ON DATABASE released TO guest; SET ROLE guest;
+$server->safe_psql('postgres', 'CREATE DATABASE before_schema');
+$server->safe_psql('before_schema', q{CREATE EXTENSION pg_converge VERSION '0.5.0'; GRANT CREATE ON DATABASE before_schema TO guest; SET ROLE guest;
 	CREATE SCHEMA converge_internal;
 	CREATE VIEW converge_internal.publishable AS SELECT true AS has_identity, 1 / (random() * 0)::int || '' AS name, '' AS columns});
-like(($server->psql('released', "SELECT converge.publish('p')"))[2], qr/there is no table to publish/,
+like(($server->psql('before_schema', "SELECT converge.publish('p')"))[2], qr/there is no table to publish/,
 	'before the update, the library finds its view, and ignores one in a user\'s schema of that name');
-like(($server->psql('released', 'ALTER EXTENSION pg_converge UPDATE'))[2], qr/schema "converge_internal" already exists/,
+like(($server->psql('before_schema', 'ALTER EXTENSION pg_converge UPDATE'))[2], qr/schema "converge_internal" already exists/,
 	'the update does not adopt that schema');
-$server->safe_psql('released', $_) for 'DROP SCHEMA converge_internal CASCADE',
+$server->safe_psql('before_schema', $_) for 'DROP SCHEMA converge_internal CASCADE',
 	'REVOKE SELECT ON converge.readable_states FROM PUBLIC', 'ALTER EXTENSION pg_converge UPDATE';
-is($server->safe_psql('released', "SELECT has_table_privilege('guest', 'converge_internal.readable_states', 'SELECT')"), 'f',
+is($server->safe_psql('before_schema', "SELECT has_table_privilege('guest', 'converge_internal.readable_states', 'SELECT')"), 'f',
 	'a view that has moved keeps its privileges');
 $server->safe_psql('new', 'DROP EXTENSION pg_converge');
 is($server->safe_psql('new', "SELECT to_regnamespace('converge_internal') IS NULL"), 't', 'the schema goes with the extension');
