@@ -51,7 +51,7 @@ FILENAME == ARGV[1] {
 		old[text]
 		old[name(text)]
 	}
-	else if (!(text in old) || text ~ /^SET LOCAL /)
+	else if (!(text in old) || text ~ /^SET LOCAL |converge_script\./)
 	{
 		if (!begun++)
 			put_part("begin")
