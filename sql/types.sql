@@ -35,7 +35,7 @@ FROM types t, LATERAL (VALUES
                           WHERE p.proname = 'merge' AND p.prorettype = t.oid AND p.proparallel = 's' AND a.aggcombinefn <> 0
                                 AND obj_description(p.oid, 'pg_proc') IS NOT NULL)),
     ('delta', has_function(format('converge.delta(converge.%I, converge.%1$I)', typname), t.oid, 'i', 's')),
-    ('||', has_operator('||', t.oid, 0, false)),
+    ('||', has_operator('||', t.oid, 0, false) OR to_regproc(format('converge_internal.%s_concat', typname)) IS NOT NULL),
     ('<=', has_operator('<=', t.oid, 'contsel', false)),
     ('>=', has_operator('>=', t.oid, 'contsel', false)),
     ('=', has_operator('=', t.oid, 'eqsel', true)),

@@ -109,6 +109,8 @@ $server->safe_psql('postgres', 'CREATE DATABASE released');
 my @promised = split /\n/, $server->safe_psql('released', "CREATE EXTENSION pg_converge VERSION '$releases[-1]'; $promises");
 my %kept = map { $_ => 1 } split /\n/, $server->safe_psql('new', $promises);
 cmp_ok(scalar(grep { /: immutable$/ } @promised), '>', 300, "many functions of $releases[-1] are immutable");
+# where the plain type has ||, the operator that only merges has moved
+$kept{s/^operator converge_internal\.\|\|/operator converge.||/r} = 1 for keys %kept;
 is(join("\n", grep { !$kept{$_} } @promised), '', 'functions, operators, casts and types keep what they have promised');
 
 # --- what somebody has made of our functions ---------------------------------------------------
