@@ -52,7 +52,7 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 --
 -- Updates
 --
-SELECT bcounter() + 1;
+SELECT value(bcounter() + 2 - 1) AS without_a_node;
 SELECT current_database() AS db \gset
 ALTER DATABASE :"db" SET converge.node_name = 'london';
 \c :db

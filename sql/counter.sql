@@ -80,10 +80,10 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 SELECT count(*) FROM contributions(NULL::pncounter);
 
 --
--- An update needs a node with a name
+-- Updates, at first without a node
 --
-SELECT pncounter() + 1;
-SELECT 1::bigint::gcounter;
+SELECT replica LIKE '~local.%' AS is_local, amount FROM contributions(pncounter() + 1);
+SELECT value(1::bigint::gcounter);
 SELECT current_database() AS db \gset
 ALTER DATABASE :"db" SET converge.node_name = 'london';
 \c :db

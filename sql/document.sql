@@ -48,8 +48,8 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 --
 SELECT delete('document "Hello" {a@5 start "Hello"}'::document, 2, 3), insert(document(), 1, ''),
        edit('document "Hello" {a@5 start "Hello"}'::document, '');
-SELECT insert(document(), 1, 'x');
-SELECT 'plain'::document;
+SELECT value(insert(document(), 1, 'x'));
+SELECT value('plain'::document);
 SELECT current_database() AS db \gset
 ALTER DATABASE :"db" SET converge.node_name = 'london';
 \c :db

@@ -54,8 +54,8 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 --
 -- Updates
 --
-SELECT enable(ewflag());
-SELECT true::dwflag;
+SELECT value(enable(ewflag()));
+SELECT value(true::dwflag);
 SELECT current_database() AS db \gset
 ALTER DATABASE :"db" SET converge.node_name = 'london';
 \c :db

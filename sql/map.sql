@@ -69,12 +69,12 @@ SELECT bool_and(n IS NULL) FROM (VALUES
     ((NULL::ormap -> 'a')::text), ((ormap() ? NULL)::text), (put(ormap(), '{a}', NULL::cart)::text), (quantity(cart(), NULL)::text)) v(n);
 
 --
--- Updates need a node
+-- Updates, at first without a node
 --
-SELECT set_path(ormap(), '{a}', '1');
-SELECT add(cart(), 'apple');
-SELECT '{"a": 1}'::jsonb::ormap;
-SELECT '{"a": 1}'::cart;
+SELECT value(set_path(ormap(), '{a}', '1'));
+SELECT value(add(cart(), 'apple'));
+SELECT value('{"a": 1}'::jsonb::ormap);
+SELECT value('{"a": 1}'::cart);
 SELECT remove('{"a": lwwreg [a@5 1 at a@5]}'::ormap, '{a}'), '{"a": lwwreg [a@5 1 at a@5]}'::ormap - 'a', remove('{"a": 1 {a 1@5} at [a@5]}'::cart, 'a');
 SELECT current_database() AS db \gset
 ALTER DATABASE :"db" SET converge.node_name = 'london';

@@ -99,8 +99,8 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 --
 -- Updates
 --
-SELECT set(lwwreg(), '1');
-SELECT set(mvreg(), '1');
+SELECT value(set(lwwreg(), '1'));
+SELECT value(set(mvreg(), '1'));
 -- the largest and the smallest need no dot
 SELECT set(set(maxreg(), 5), 3.50), set(set(minreg(), 5), 3.50), set(maxreg(), '2024-01-01'::timestamptz),
        5::maxreg, 5::bigint::minreg, 5.5::maxreg, '2024-01-01'::timestamptz::minreg;

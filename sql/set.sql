@@ -112,8 +112,8 @@ SELECT bool_and(n IS NULL) FROM (VALUES
 --
 SELECT gset() + 'b' + 'a' + 'b' + ARRAY['d', 'c', 'd'], ARRAY['b', 'a', 'b']::gset, gset(ARRAY[['x', 'y'], ['z', 'x']]),
        twopset() + 'a' - 'a' + 'a' - 'b' + ARRAY['c', 'd'] - ARRAY['d', 'e'], gset() + '{}'::text[];
-SELECT orset() + 'a';
-SELECT '{a}'::rwset;
+SELECT value(orset() + 'a');
+SELECT value('{a}'::rwset);
 -- to remove needs no dot where adding wins
 SELECT '{a x@1, b x@2 y@3}'::orset - 'b' - 'c', '{a x@1, b x@2, c y@1}'::orset - ARRAY['a', 'b'], reset('{a x@1, b x@2 y@3}'::orset),
        reset('{a x@1} removed {b x@2 y@3 -}'::rwset);

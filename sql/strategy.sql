@@ -38,7 +38,7 @@ SELECT * FROM failure($$SELECT converge.set_strategy('st', 'lo', 'min')$$);
 SELECT * FROM failure($$SELECT converge.set_strategy('st', 'n', 'function:nobody')$$);
 SELECT * FROM failure($$SELECT converge.set_strategy('st', 'n', 'function:volatile_fn')$$);
 SELECT * FROM failure($$SELECT converge.set_strategy('st', 'nothing', 'lww')$$);
-SELECT * FROM failure($$SELECT converge.set_strategy('plain', 'n', 'lww')$$);
+SELECT * FROM failure($$SELECT converge.set_strategy('pg_tables', 'tablename', 'lww')$$);
 SELECT * FROM failure($$SELECT converge.set_strategy('st', 'max')$$);
 SELECT * FROM failure($$SELECT converge.reset('st', 'n')$$);
 SELECT * FROM failure($$SELECT converge.reset('plain', 'n')$$);

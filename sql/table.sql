@@ -335,7 +335,7 @@ SELECT t FROM registered() WHERE t::text ~ 'many';
 -- Strategies
 --
 CREATE TABLE s (id int PRIMARY KEY, n int, twice int GENERATED ALWAYS AS (n * 2) STORED);
-SELECT * FROM refused($$SELECT converge.set_strategy('s', 'n', 'lww')$$);
+SELECT converge.set_strategy('s', 'n', ' LWW ');
 SELECT converge.replicate('s');
 SELECT converge.set_strategy('s', 'n', 'lww');
 SELECT * FROM refused($$SELECT converge.set_strategy('s', 'n', 'counter')$$);

@@ -4,9 +4,9 @@
  *	  Loading of the library.
  *
  * Everything that works in the background needs shared_preload_libraries.  If the library is loaded
- * later, it offers only its types and checks its settings; whatever needs more raises an error
- * (cvg_require_preload).  That is also so while pg_upgrade runs the server: the catalogs are
- * incomplete, and nothing of ours acts (cvg_extension_exists() returns false).
+ * later, it offers its types, records strategies and checks its settings; whatever needs more
+ * raises an error (cvg_require_preload).  That is also so while pg_upgrade runs the server: the
+ * catalogs are incomplete, and nothing of ours acts (cvg_extension_exists() returns false).
  *
  *-------------------------------------------------------------------------
  */

@@ -115,6 +115,7 @@ static const CvgSubxactStep subxact[] = {
 
 /* Around a utility statement.  The first step sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
+	cvg_literals_utility,				/* gives literals in definitions fixed dots */
 	cvg_group_utility,					/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
 	cvg_unknown_names_utility,			/* warns of node names that match no node */
@@ -247,7 +248,7 @@ static const CvgShmemStep shmem_startup[] = {
 };
 
 /* The utility steps when only the data types are needed. */
-static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
+static const CvgUtilityStep types_only_steps[] = {cvg_literals_utility, cvg_dump_utility, NULL};
 
 void
 cvg_steps_install(bool preloaded)

@@ -111,6 +111,7 @@ extern void cvg_stop_workers_utility(CvgUtility *u);
 extern void cvg_router_utility(CvgUtility *u);
 extern void cvg_statement_utility(CvgUtility *u);
 extern void cvg_dump_utility(CvgUtility *u);
+extern void cvg_literals_utility(CvgUtility *u);
 extern void cvg_ids_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
 

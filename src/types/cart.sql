@@ -125,3 +125,5 @@ COMMENT ON OPERATOR FAMILY converge.cart_gin_ops USING gin IS
 -- Further casts
 
 @cast_from_text_of type=cart p=json
+
+@concat type=cart plain=jsonb

@@ -44,6 +44,7 @@
 #include "node/catalog/sql.h"
 #include "node/guc.h"
 #include "types/crdt_type.h"
+#include "types/local_dots.h"
 #include "types/plain_input.h"
 
 /* --- states from outside ------------------------------------------------- */
@@ -251,7 +252,7 @@ is_marked_plain(CvgSlice state, const char *text)
  * input raises an error, or is saved in escontext, and then the result is 0.
  */
 Datum
-cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext)
+cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, CvgDotSupply *dots, Node *escontext)
 {
 	CvgBuf		buf = cvg_new_buf();
 	CvgError	err = {CVG_OK, 0};
@@ -261,7 +262,7 @@ cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext)
 		cvg_require_utf8();
 	if (cvg_crdt_parse(ops, cvg_slice_cstring(text), &buf, &err) != CVG_OK ||
 		means_plain(cvg_buf_slice(&buf), text))
-		result = cvg_plain_from_text(ops, text, &err, escontext);
+		result = cvg_plain_from_text(ops, text, &err, dots, escontext);
 	else
 	{
 		if (is_marked_plain(cvg_buf_slice(&buf), text))
@@ -280,7 +281,12 @@ Datum
 cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {
 	char	   *text = PG_GETARG_CSTRING(0);
-	Datum		result = cvg_crdt_from_text(ops, text, fcinfo->context);
+
+	/* the parser, unlike the executor, passes no expression */
+	bool		is_literal = fcinfo->flinfo == NULL || fcinfo->flinfo->fn_expr == NULL;
+	CvgDotSupply dots = is_literal && cvg_is_defining() ?
+		cvg_fixed_dots(cvg_slice_cstring(text)) : cvg_dot_supply(0);
+	Datum		result = cvg_crdt_from_text(ops, text, &dots, fcinfo->context);
 
 	if (result != (Datum) 0 && cvg_is_extremum(ops->bottom) &&
 		!cvg_check_immutable_input(fcinfo, cvg_datum_slice(result), text))

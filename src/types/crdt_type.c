@@ -24,6 +24,7 @@
 
 #include "node/backend/errors.h"
 #include "types/crdt_type.h"
+#include "types/local_dots.h"
 
 const CvgCrdtOps *
 cvg_crdt_type_ops(Oid type)
@@ -49,21 +50,16 @@ cvg_crdt_type_name(CvgSlice value)
 
 /* --- dots ---------------------------------------------------------------- */
 
-void		(*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot) = NULL;
+bool		(*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot) = NULL;
 
 CvgDot
 cvg_dots_after(CvgStamp after, int n)
 {
 	CvgDot		dot;
 
-	if (cvg_dot_source == NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
-				 errdetail("Updating a value of a CRDT type requires the identity and the clock of this node."),
-				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
-	cvg_dot_source(after, n, &dot);
-	return dot;
+	if (cvg_dot_source != NULL && cvg_dot_source(after, n, &dot))
+		return dot;
+	return cvg_local_dots(after, n);
 }
 
 static CvgDot

@@ -35,11 +35,12 @@ extern const char *cvg_crdt_type_name(CvgSlice value);
 
 /*
  * The types know neither the node's identity nor its clock, so dots come from
- * this hook, which is NULL unless the library is preloaded.  It returns the
- * first of n new dots with consecutive stamps later than "after", or raises an
- * error.  The replica id lives as long as the backend.
+ * this hook, which is NULL unless the library is preloaded.  It sets the first
+ * of n new dots with consecutive stamps later than "after", or returns false
+ * if the database is no node (local_dots.c).  The replica id lives as long as
+ * the backend.
  */
-extern void (*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot);
+extern bool (*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot);
 
 /* Dots for any number of updates, later than "after". */
 extern CvgDotSupply cvg_dot_supply(CvgStamp after);
@@ -111,6 +112,9 @@ extern Datum cvg_srf_texts(FunctionCallInfo fcinfo, CvgSetIter it);
 /* The visible keys of a map, or the articles in a cart; contains.c. */
 extern CvgSetIter cvg_map_keys(CvgSlice map);
 
+/* The elements of a set as a text[]; set_type.c. */
+extern Datum cvg_set_array(CvgSlice set);
+
 /* The texts in an array, sorted and distinct; contains.c.  has_null may be NULL. */
 extern CvgSetIter cvg_array_elements(ArrayType *array, bool *has_null);
 
@@ -120,10 +124,10 @@ extern Datum cvg_map_assign_jsonb(CvgSlice old, Jsonb *json);
 extern void cvg_check_map_key(CvgSlice key);
 
 /*
- * Read a text form or a plain value; crdt_io.c.  Returns 0 if the text is neither, and the error
- * has been saved in escontext.
+ * Read a text form, or a plain value, which gets these dots; crdt_io.c.  Returns 0 if the text is
+ * neither, and the error has been saved in escontext.
  */
-extern Datum cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, Node *escontext);
+extern Datum cvg_crdt_from_text(const CvgCrdtOps *ops, char *text, CvgDotSupply *dots, Node *escontext);
 
 /* Do [] for an mvreg and an unquoted NULL in a gset mean what they meant before 0.6.0?  crdt_io.c */
 extern bool cvg_reads_legacy_literals(void);

@@ -62,3 +62,5 @@ COMMENT ON CAST (text AS converge.document) IS
 -- Further casts
 
 @cast_from_text_of type=document p=varchar
+
+@concat type=document plain=text

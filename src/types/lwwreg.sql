@@ -11,3 +11,5 @@ COMMENT ON TYPE converge.lwwreg IS
 -- Comparison with plain values
 
 @equal_to_plain comparison=comparison type=lwwreg c=crdt plain=jsonb p=jsonb how=", compared by value"
+
+@concat type=lwwreg plain=jsonb

@@ -11,3 +11,5 @@ COMMENT ON TYPE converge.mvreg IS
 -- Comparison with plain values
 
 @equal_to_plain comparison=comparison type=mvreg c=crdt plain=jsonb p=jsonb how=", compared by value"
+
+@concat type=mvreg plain=jsonb

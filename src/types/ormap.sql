@@ -240,3 +240,5 @@ COMMENT ON OPERATOR FAMILY converge.ormap_gin_ops USING gin IS
 -- Further casts
 
 @cast_from_text_of type=ormap p=json
+
+@concat type=ormap plain=jsonb

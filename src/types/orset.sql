@@ -9,3 +9,5 @@ COMMENT ON TYPE converge.orset IS
 @set type=orset
 @set_with_removal type=orset
 @observed_set type=orset
+
+@concat type=orset plain=text[]

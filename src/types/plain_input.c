@@ -51,23 +51,20 @@ plain_type(const CvgCrdtOps *ops)
  * Returns CVG_E_MALFORMED if the CRDT type cannot hold that content.
  */
 static CvgStatus
-build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgBuf *out)
+build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgDotSupply *dots, CvgBuf *out)
 {
-	/* we update the empty value; each update needs a dot, a replica id with a new timestamp */
-	CvgDotSupply dots = cvg_dot_supply(0);
-
 	switch (type)
 	{
 		case INT8OID:
 			/* of the counters, only a pncounter can be negative */
 			if (DatumGetInt64(plain) < 0 && ops->tag != CVG_CRDT_PNCOUNTER)
 				return CVG_E_MALFORMED;
-			return cvg_counter_change(ops->bottom, DatumGetInt64(plain), &dots, out);
+			return cvg_counter_change(ops->bottom, DatumGetInt64(plain), dots, out);
 		case TEXTARRAYOID:
 			if (array_contains_nulls(DatumGetArrayTypeP(plain)))
 				return CVG_E_MALFORMED;
 			return cvg_set_change_to(ops->bottom,
-									 cvg_array_elements(DatumGetArrayTypeP(plain), NULL), &dots,
+									 cvg_array_elements(DatumGetArrayTypeP(plain), NULL), dots,
 									 out);
 		case NUMERICOID:
 			plain = DirectFunctionCall1(numeric_out, plain);
@@ -77,12 +74,12 @@ build_value(const CvgCrdtOps *ops, Oid type, Datum plain, CvgBuf *out)
 			return cvg_extremum_see_time(ops->bottom, DatumGetTimestampTz(plain), out);
 		case BOOLOID:
 			return cvg_crdt_from_json(
-				ops, cvg_slice_cstring(DatumGetBool(plain) ? "true" : "false"), &dots, out);
+				ops, cvg_slice_cstring(DatumGetBool(plain) ? "true" : "false"), dots, out);
 		case TEXTOID:
-			return cvg_document_new(cvg_datum_slice(plain), &dots, out);
+			return cvg_document_new(cvg_datum_slice(plain), dots, out);
 		default:
 			Assert(type == JSONBOID);
-			return cvg_crdt_from_json(ops, cvg_jsonb_text(DatumGetJsonbP(plain)), &dots, out);
+			return cvg_crdt_from_json(ops, cvg_jsonb_text(DatumGetJsonbP(plain)), dots, out);
 	}
 }
 
@@ -105,10 +102,11 @@ describe_restriction(const CvgCrdtOps *ops)
  * for the error message, or NULL if the input was binary.
  */
 static Datum
-convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *escontext)
+convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, CvgDotSupply *dots,
+		Node *escontext)
 {
 	CvgBuf		buf = cvg_new_varlena();
-	CvgError	err = {build_value(ops, type, plain, &buf), 0};
+	CvgError	err = {build_value(ops, type, plain, dots, &buf), 0};
 
 	if (err.status == CVG_OK)
 		return cvg_crdt_plain(cvg_varlena_finish(&buf));
@@ -118,6 +116,12 @@ convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, Node *es
 	else
 		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), text, escontext);
 	return (Datum) 0;
+}
+
+Datum
+cvg_plain_value(const CvgCrdtOps *ops, Datum plain, CvgDotSupply *dots)
+{
+	return convert(ops, plain_type(ops), plain, NULL, dots, NULL);
 }
 
 /* --- text ---------------------------------------------------------------- */
@@ -199,7 +203,8 @@ report_neither(const CvgCrdtOps *ops, const char *text, const CvgError *as_state
 }
 
 Datum
-cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state, Node *escontext)
+cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state,
+					CvgDotSupply *dots, Node *escontext)
 {
 	Oid			type = plain_type(ops);
 	ErrorData  *error;
@@ -216,7 +221,7 @@ cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state,
 		error = cvg_try_input(type, text, &plain);
 	}
 	if (error == NULL)
-		return convert(ops, type, plain, text, escontext);
+		return convert(ops, type, plain, text, dots, escontext);
 	report_neither(ops, text, as_state, error, escontext);
 	return (Datum) 0;
 }
@@ -370,9 +375,11 @@ cvg_plain_from_binary(const CvgCrdtOps *ops, StringInfo message, const CvgError 
 												  message->len - message->cursor));
 	Oid			function;
 	Oid			ioparam;
+	CvgDotSupply dots = cvg_dot_supply(0);
 
 	if (!OidIsValid(type))
 		cvg_report_input_error(as_state, cvg_crdt_type_name(ops->bottom), NULL, NULL);
 	getTypeBinaryInputInfo(type, &function, &ioparam);
-	return convert(ops, type, OidReceiveFunctionCall(function, message, ioparam, -1), NULL, NULL);
+	return convert(ops, type, OidReceiveFunctionCall(function, message, ioparam, -1), NULL, &dots,
+				   NULL);
 }

@@ -36,7 +36,10 @@
  * is returned.
  */
 extern Datum cvg_plain_from_text(const CvgCrdtOps *ops, char *text, const CvgError *as_state,
-								 Node *escontext);
+								 CvgDotSupply *dots, Node *escontext);
+
+/* Return a datum of the plain type as a new CRDT value, flagged as plain, or raise an error. */
+extern Datum cvg_plain_value(const CvgCrdtOps *ops, Datum plain, CvgDotSupply *dots);
 
 /*
  * Read the rest of a message as the plain type's receive function does, and return a new CRDT value

@@ -32,6 +32,7 @@
 #include "nodes/nodeFuncs.h"
 #include "nodes/pathnodes.h"
 #include "nodes/supportnodes.h"
+#include "parser/parse_func.h"
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -190,8 +191,29 @@ CVG_FUNCTION(value_eq_support)
 }
 
 /*
- * Planner support for the equality of row states: always replace the call by OPERATOR(converge.=),
- * since row states, the metadata in the column _converge, are never plain.
+ * Planner support for || (concat.c): replace the call by converge.merge(), if neither argument can
+ * be plain.  A table that is not replicated stores plain values as they are.
+ */
+CVG_FUNCTION(concat_support)
+{
+	SupportRequestSimplify *request = (SupportRequestSimplify *) PG_GETARG_POINTER(0);
+	FuncExpr   *call;
+	Oid			types[2];
+
+	if (!IsA(request, SupportRequestSimplify) ||
+		!is_state(request->root, linitial(request->fcall->args)) ||
+		!is_state(request->root, lsecond(request->fcall->args)))
+		PG_RETURN_POINTER(NULL);
+	call = (FuncExpr *) copyObjectImpl(request->fcall);
+	types[0] = types[1] = call->funcresulttype;
+	call->funcid = LookupFuncName(list_make2(makeString("converge"), makeString("merge")), 2, types,
+								  false);
+	PG_RETURN_POINTER(call);
+}
+
+/*
+ * Planner support for the equality of row states and of vector clocks: always replace the call by
+ * OPERATOR(converge.=), since they are never plain.
  */
 CVG_FUNCTION(row_state_eq_support)
 {
@@ -235,7 +257,7 @@ static int
 compare_extremum(FunctionCallInfo fcinfo, CvgSlice reg, Datum given)
 {
 	char	   *str = TextDatumGetCString(given);
-	CvgSlice	other = cvg_datum_slice(cvg_crdt_from_text(cvg_crdt_ops_of(reg), str, NULL));
+	CvgSlice	other = cvg_datum_slice(cvg_crdt_from_text(cvg_crdt_ops_of(reg), str, NULL, NULL));
 	CvgExtremum e = cvg_extremum_get(reg);
 	Datum		time;
 

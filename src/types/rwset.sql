@@ -9,3 +9,5 @@ COMMENT ON TYPE converge.rwset IS
 @set type=rwset
 @set_with_removal type=rwset
 @observed_set type=rwset
+
+@concat type=rwset plain=text[]

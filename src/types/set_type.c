@@ -64,9 +64,9 @@ FROM_ARRAY(twopset);
 FROM_ARRAY(orset);
 FROM_ARRAY(rwset);
 
-CVG_FUNCTION(set_value)
+Datum
+cvg_set_array(CvgSlice set)
 {
-	CvgSlice	set = PG_GETARG_CVG_SLICE(0);
 	CvgSetIter	it = cvg_set_iter(set);
 	Datum	   *values = cvg_array_alloc(cvg_set_cardinality(set), sizeof(Datum));
 	CvgSlice	element;
@@ -78,5 +78,6 @@ CVG_FUNCTION(set_value)
 										  TYPALIGN_INT));
 }
 
+CVG_EXPRESSION(set_value, cvg_set_array(PG_GETARG_CVG_SLICE(0)));
 CVG_EXPRESSION(set_elements, cvg_srf_texts(fcinfo, cvg_set_iter(PG_GETARG_CVG_SLICE(0))));
 CVG_EXPRESSION(set_cardinality, Int32GetDatum(cvg_set_cardinality(PG_GETARG_CVG_SLICE(0))));

@@ -29,3 +29,10 @@ CREATE FUNCTION converge_internal.extremum_text_support(internal) RETURNS intern
 	AS 'MODULE_PATHNAME', 'extremum_text_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge_internal.extremum_text_support(internal) IS
 	'support for the planner: a time in a text may depend on the settings of the session';
+
+-- The operator || of the types whose plain type has one
+
+CREATE FUNCTION converge_internal.concat_support(internal) RETURNS internal
+	AS 'MODULE_PATHNAME', 'concat_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge_internal.concat_support(internal) IS
+	'support for the planner: two columns are merged, whatever they were made from';

@@ -160,3 +160,20 @@ CREATE CAST (jsonb AS converge.vclock)
 	WITH FUNCTION converge.vclock_from_jsonb(jsonb) AS ASSIGNMENT;
 COMMENT ON CAST (jsonb AS converge.vclock) IS
 	'from an object whose values are integers';
+
+-- Operators for any search_path
+
+@same_value type=vclock c=vclock support=row_state_eq
+@clock_operator op=< commutator=> function=vclock_lt
+@clock_operator op=<= commutator=>= function=vclock_le
+@clock_operator op=> commutator=< function=vclock_gt
+@clock_operator op=>= commutator=<= function=vclock_ge
+@clock_operator op=# commutator=# function=vclock_concurrent
+
+CREATE OPERATOR pg_catalog.|| (
+	FUNCTION = converge.merge,
+	LEFTARG = converge.vclock,
+	RIGHTARG = converge.vclock
+);
+COMMENT ON OPERATOR pg_catalog.|| (converge.vclock, converge.vclock) IS
+	'as OPERATOR(converge.||)';

@@ -56,6 +56,17 @@ COMMENT ON EVENT TRIGGER converge_ddl_sequences IS
     'applies the sequence offset of this node to new sequences';
 ALTER EVENT TRIGGER converge_ddl_sequences ENABLE ALWAYS;
 
+CREATE FUNCTION converge_internal.label_start() RETURNS event_trigger
+    LANGUAGE C AS 'MODULE_PATHNAME', 'label_start';
+COMMENT ON FUNCTION converge_internal.label_start() IS 'event trigger';
+
+CREATE EVENT TRIGGER converge_ddl_label ON ddl_command_start
+    WHEN TAG IN ('SECURITY LABEL')
+    EXECUTE FUNCTION converge_internal.label_start();
+COMMENT ON EVENT TRIGGER converge_ddl_label IS
+    'accepts the labels in a dump where the library is not preloaded';
+ALTER EVENT TRIGGER converge_ddl_label ENABLE ALWAYS;
+
 CREATE FUNCTION converge_internal.pglogical_tables(OUT subscription text, OUT relid oid) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'pglogical_tables';
 COMMENT ON FUNCTION converge_internal.pglogical_tables() IS

@@ -11,21 +11,61 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
+#include "node/catalog/dump.h"
 #include "node/catalog/own_statements.h"
+#include "node/catalog/replicated.h"
+#include "storage/log/identity.h"
 #include "storage/merge/merge_function.h"
 #include "storage/merge/strategies.h"
 #include "storage/merge/strategy.h"
+#include "storage/table/crdt_column.h"
 #include "storage/table/key_names.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/user_tables.h"
+#include "types/crdt_type.h"
 #include "utils/builtins.h"
 
 /* ----------------------------------------------------------------
  *		set_strategy()
  * ----------------------------------------------------------------
  */
+
+#define FUNCTION_PREFIX	"function:"
+
+/* A strategy as the user has typed it, without spaces around it, and with its name in lower case. */
+static char *
+strategy_arg(FunctionCallInfo fcinfo, int n)
+{
+	char	   *strategy = TextDatumGetCString(DirectFunctionCall2(btrim, PG_GETARG_DATUM(n),
+																   CStringGetTextDatum(" \t\r\n")));
+
+	/* the name of a function, after the colon, follows the rules of SQL */
+	for (char *c = strategy; *c != '\0' && *c != ':'; c++)
+		*c = (char) pg_ascii_tolower((unsigned char) *c);
+	return strategy;
+}
+
+/*
+ * The columns of a table's key, as a set of attribute numbers.  A table that is not replicated yet is going to
+ * have its primary key.  ERROR if the relation cannot have strategies.
+ */
+static Bitmapset *
+key_columns(Relation rel)
+{
+	Oid			relid = RelationGetRelid(rel);
+	CvgRegistration reg;
+
+	if (cvg_registration_find(relid, &reg))
+		return cvg_index_columns(reg.key_index);
+	if (rel->rd_rel->relispartition ||
+		(rel->rd_rel->relkind != RELKIND_RELATION && rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE))
+		cvg_check_registered(relid, &reg);
+	(void) RelationGetIndexList(rel);	/* sets rd_pkindex */
+	return OidIsValid(rel->rd_pkindex) ? cvg_index_columns(rel->rd_pkindex) : NULL;
+}
 
 /*
  * The strategy in the form in which it is stored, or an ERROR.  Columns that move together cannot be folded
@@ -35,28 +75,29 @@ static const char *
 check_strategy(Relation rel, const char *column, const char *strategy)
 {
 	CvgRel	   *info = cvg_rel(rel);
+	Oid			type = get_atttype(RelationGetRelid(rel), get_attnum(RelationGetRelid(rel), column));
 	CvgStrategy *s;
-	int			at = cvg_descriptor_column(info->desc, cvg_slice_cstring(column));
 	Oid			function = InvalidOid;
 
-	Assert(at >= 0);
-	if (info->columns[at].crdt != NULL)
+	if (cvg_crdt_of_type(type) != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot set a strategy for column \"%s\" of table \"%s\" because it is "
 						"merged by its type %s", column,
-						RelationGetRelationName(rel),
-						format_type_be(info->columns[at].codec.type)),
+						RelationGetRelationName(rel), format_type_be(type)),
 				 errhint("Strategies apply only to columns of ordinary types.")));
-	s = cvg_strategy_parse(strategy, info->columns[at].codec.type, column);
+	s = cvg_strategy_parse(strategy, type, column);
 	if (s->kind == CVG_STRATEGY_FUNCTION)
-		function = cvg_merge_function(info, s->function, info->columns[at].codec.type);
+		function = info != NULL ? cvg_merge_function(info, s->function, type) :
+			cvg_future_merge_function(rel, s->function, type);
 	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)	/* only for storage; users cannot name it */
 	{
-		(void) cvg_row_function(info, s->function);
+		if (info != NULL)
+			(void) cvg_row_function(info, s->function);
 		cvg_strategy_unknown(strategy);
 	}
-	if (!cvg_strategy_fits_unit(info, at, s->kind))
+	if (info != NULL &&
+		!cvg_strategy_fits_unit(info, cvg_descriptor_column(info->desc, cvg_slice_cstring(column)), s->kind))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("column \"%s\" of table \"%s\" cannot have strategy \"%s\" because it is "
@@ -65,30 +106,65 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 				 errdetail("The table is replicated by row, or the columns share a check "
 						   "constraint, a foreign key, or the partition key."),
 				 errhint("Available strategies: lww, siblings.")));
-	return OidIsValid(function) ? psprintf("function:%s", cvg_function_name(function)) : strategy;
+	return OidIsValid(function) ? psprintf(FUNCTION_PREFIX "%s", cvg_function_name(function)) : strategy;
+}
+
+/*
+ * Set the strategy of some columns.  A table that is not replicated only gets the labels that a dump would give it
+ * (node/catalog/dump.c), where replicate() finds them.
+ */
+static void
+set_or_record(Relation rel, List *columns, const char *strategy)
+{
+	Oid			relid = RelationGetRelid(rel);
+	CvgStrategyRow *rows;
+	CvgDot		dot;
+
+	if (cvg_rel(rel) != NULL)
+	{
+		cvg_strategy_set(rel, columns, strategy);
+		return;
+	}
+
+	/* the strategies of a table that was replicated once would hide the labels */
+	for (int i = cvg_column_strategies(relid, &rows) - 1; i >= 0; i--)
+	{
+		if (!TupleDescAttr(RelationGetDescr(rel), rows[i].attnum - 1)->attisdropped)
+			cvg_dump_label(relid, rows[i].attnum, rows[i].strategy, rows[i].set_by, rows[i].set_at);
+	}
+	cvg_strategies_delete(relid, NULL);
+	CommandCounterIncrement();
+	dot = cvg_dots_after(0, 1);
+	foreach_ptr(char, column, columns)
+		cvg_dump_label(relid, get_attnum(relid, column), cvg_slice_cstring(strategy), dot.replica, dot.stamp);
+	CommandCounterIncrement();
+	if (cvg_has_own_name())
+		ereport(NOTICE,
+				(errmsg("table \"%s\" is not replicated, so the strategy is only recorded",
+						RelationGetRelationName(rel)),
+				 errhint("It takes effect when you call converge.replicate().")));
 }
 
 CVG_FUNCTION(set_strategy)
 {
 	Oid			relid = PG_GETARG_OID(0);
 	char	   *column = NameStr(*PG_GETARG_NAME(1));
-	const char *strategy = text_to_cstring(PG_GETARG_TEXT_PP(2));
+	const char *strategy = strategy_arg(fcinfo, 2);
 	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
 	AttrNumber	attnum = get_attnum(relid, column);
-	CvgRegistration reg;
+	Bitmapset  *key = key_columns(rel);
 
-	cvg_check_registered(relid, &reg);
 	if (attnum == InvalidAttrNumber)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%s\" of table \"%s\" does not exist", column, get_rel_name(relid))));
 	if (attnum < 0 || strcmp(column, CVG_STATE_COLUMN) == 0 ||
-		bms_is_member(attnum, cvg_index_columns(reg.key_index)) || get_attgenerated(relid, attnum) != '\0')
+		bms_is_member(attnum, key) || get_attgenerated(relid, attnum) != '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("column \"%s\" of table \"%s\" cannot have a strategy", column, get_rel_name(relid)),
 				 errdetail("Key columns, generated columns, and \"%s\" are not merged.", CVG_STATE_COLUMN)));
-	cvg_strategy_set(rel, list_make1(column), check_strategy(rel, column, strategy));
+	set_or_record(rel, list_make1(column), check_strategy(rel, column, strategy));
 	relation_close(rel, NoLock);
 	PG_RETURN_VOID();
 }
@@ -96,31 +172,32 @@ CVG_FUNCTION(set_strategy)
 /* Set the strategy of every column that can have one. */
 CVG_FUNCTION(set_table_strategy)
 {
-	static const char prefix[] = "function:";
-	Oid			relid = PG_GETARG_OID(0);
-	const char *strategy = text_to_cstring(PG_GETARG_TEXT_PP(1));
-	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
+	const char *strategy = strategy_arg(fcinfo, 1);
+	Relation	rel = cvg_open_own_table(PG_GETARG_OID(0), ShareRowExclusiveLock);
+	Bitmapset  *key = key_columns(rel);
 	List	   *columns = NIL;
-	Bitmapset  *key;
-	CvgRegistration reg;
 
-	cvg_check_registered(relid, &reg);
 	/* a function takes whole rows here, and each column stores that */
-	if (strncmp(strategy, prefix, strlen(prefix)) == 0)
-		strategy = psprintf("row_%s%s", prefix, cvg_function_name(cvg_row_function(cvg_rel(rel), strategy + strlen(prefix))));
+	if (strncmp(strategy, FUNCTION_PREFIX, strlen(FUNCTION_PREFIX)) == 0)
+	{
+		const char *name = strategy + strlen(FUNCTION_PREFIX);
+		Oid			function = cvg_rel(rel) != NULL ? cvg_row_function(cvg_rel(rel), name) :
+			cvg_future_merge_function(rel, name, rel->rd_rel->reltype);
+
+		strategy = psprintf("row_" FUNCTION_PREFIX "%s", cvg_function_name(function));
+	}
 	else if (strcmp(strategy, "siblings") != 0 && strcmp(strategy, "lww") != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("strategy \"%s\" cannot be used for a whole table", strategy),
 				 errhint("Available strategies: siblings, lww, function:schema.name.")));
-	key = cvg_index_columns(reg.key_index);
 	cvg_foreach_column(att, rel)
 	{
 		if (cvg_is_unit_column(att, key))
 			columns = lappend(columns, pstrdup(NameStr(att->attname)));
 	}
 	if (columns != NIL)
-		cvg_strategy_set(rel, columns, strategy);
+		set_or_record(rel, columns, strategy);
 	relation_close(rel, NoLock);
 	PG_RETURN_VOID();
 }

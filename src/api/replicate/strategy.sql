@@ -47,10 +47,22 @@ CREATE VIEW converge.strategies AS
         pg_catalog.regexp_replace(s.strategy, '^row_', '') AS strategy, s.replica AS set_by,
         pg_catalog.timestamptz '2000-01-01 00:00:00+00' OPERATOR(pg_catalog.+)
             (s.stamp OPERATOR(pg_catalog.*) pg_catalog.interval '1 microsecond') AS set_at
-    FROM converge.column_strategies s;
+    FROM (SELECT relid, attname, strategy, replica, stamp FROM converge.column_strategies
+        -- a table that has not been replicated has its strategies in labels
+        UNION ALL
+        SELECT a.attrelid, a.attname, part[3] COLLATE pg_catalog."default",
+            part[2] COLLATE pg_catalog."default", part[1]::pg_catalog.int8
+        FROM pg_catalog.pg_seclabel l
+        JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) l.objoid
+            AND a.attnum OPERATOR(pg_catalog.=) l.objsubid
+        CROSS JOIN pg_catalog.regexp_match(l.label, '^(\S+) (\S+) (.*)$') AS part
+        WHERE l.provider OPERATOR(pg_catalog.=) 'pg_converge' AND NOT EXISTS (
+            SELECT FROM converge.replicated r WHERE r.relid OPERATOR(pg_catalog.=) l.objoid
+            UNION ALL SELECT FROM converge.column_strategies c
+            WHERE c.relid OPERATOR(pg_catalog.=) l.objoid)) s;
 COMMENT ON VIEW converge.strategies IS
     'merge strategies of columns, as set by set_strategy() on any node';
-COMMENT ON COLUMN converge.strategies."table" IS 'replicated table';
+COMMENT ON COLUMN converge.strategies."table" IS 'table of the column';
 COMMENT ON COLUMN converge.strategies.column_name IS 'name of the column';
 COMMENT ON COLUMN converge.strategies.strategy IS 'merge strategy of the column';
 COMMENT ON COLUMN converge.strategies.set_by IS 'replica id of the node that set the strategy';

@@ -385,6 +385,12 @@ cvg_bcounter_rights(CvgSlice counter, int *n)
 	return l.rights;
 }
 
+static bool
+is_node(CvgSlice replica)
+{
+	return replica.len == 0 || replica.data[0] != '~';
+}
+
 CvgRights
 cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica)
 {
@@ -398,6 +404,8 @@ cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica)
 			found = rights[i];
 	}
 	pfree(rights);
+	if (!is_node(replica))
+		found.usable = Max(cvg_counter_sum(cvg_crdt_body(counter)) - cvg_bcounter_bound(counter), 0);
 	return found;
 }
 
@@ -450,6 +458,46 @@ cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf
 	if (n <= 0 || cvg_slice_eq(dot.replica, to) || cvg_bcounter_rights_of(counter, dot.replica).usable < n)
 		return CVG_E_FORBIDDEN;
 	return update(counter, dot, HANDED, n, to, out);
+}
+
+/* Append the counter after a replica has handed on n rights, by an update that is made up for it. */
+static CvgStatus
+hand_on_for(CvgSlice counter, CvgSlice giver, CvgSlice to, int128 n, CvgBuf *out)
+{
+	return update(counter, (CvgDot) {giver, cvg_crdt_latest(counter) + 1}, HANDED, cvg_clamp_int64(n), to, out);
+}
+
+/*
+ * Those that hold rights first pay the debts of the others.  If two nodes adopt copies of one
+ * counter, a merge keeps one of the two gifts, or both and a debt, so the rights count once.
+ */
+CvgStatus
+cvg_bcounter_adopt(CvgSlice counter, CvgSlice node, CvgBuf *out)
+{
+	for (;;)
+	{
+		int			n;
+		CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+		CvgRights  *holder = NULL;
+		CvgRights  *debtor = NULL;
+		CvgBuf		next = cvg_new_buf();
+		CvgStatus	status;
+
+		for (int i = 0; i < n; i++)
+		{
+			if (!is_node(rights[i].replica) && rights[i].held != 0)
+				*(rights[i].held > 0 ? &holder : &debtor) = &rights[i];
+		}
+		if (holder == NULL)
+			break;
+		status = debtor == NULL ? hand_on_for(counter, holder->replica, node, holder->held, &next) :
+			hand_on_for(counter, holder->replica, debtor->replica, Min(holder->held, -debtor->held), &next);
+		if (status != CVG_OK)
+			return status;
+		counter = cvg_buf_slice(&next);
+	}
+	cvg_print_slice(out, counter);
+	return CVG_OK;
 }
 
 /* What must be added to old for it to read as new; false on overflow. */

@@ -19,6 +19,10 @@
  * takes them anyway, and owes them.  Once the others know, they can use that
  * much less.
  *
+ * A replica whose id begins with "~" is no node (types/local_dots.c).  Nobody
+ * writes beside it, so it may use all rights, and owes those that it lacks.
+ * The node that first replicates the value takes what such replicas hold.
+ *
  * Copying a value duplicates its rights.  Merging the copies counts all that
  * was taken from both (crdt.h), so the value may end up below the bound.
  * Rights are then negative, and nothing can be taken until that is made good.
@@ -67,6 +71,9 @@ extern CvgRights cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica);
  * cvg_counter_add() would, and with CVG_E_FORBIDDEN if "to" is the giver.
  */
 extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out);
+
+/* Append the counter with all rights of replicas that are no nodes handed to "node". */
+extern CvgStatus cvg_bcounter_adopt(CvgSlice counter, CvgSlice node, CvgBuf *out);
 
 /*
  * The counter of a row that is inserted again: reads as new does, even if others

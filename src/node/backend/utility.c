@@ -9,10 +9,16 @@
  */
 #include "node/compat.h"
 
+#include "access/xact.h"
+#include "tcop/pquery.h"
+
 #include "node/backend/utility.h"
 
 static const CvgUtilityStep *first_step = NULL;
 static ProcessUtility_hook_type next_hook = NULL;
+
+/* The start of the client's statement that has loaded the library; 0 if it was preloaded. */
+static TimestampTz loaded_in = 0;
 
 void
 cvg_utility_go_on(CvgUtility *u)
@@ -38,6 +44,15 @@ cvg_utility_is_last(void)
 	return next_hook == NULL;
 }
 
+const Node *
+cvg_utility_unseen(void)
+{
+	if (ActivePortal == NULL || ActivePortal->stmts == NIL ||
+		GetCurrentStatementStartTimestamp() != loaded_in)
+		return NULL;
+	return linitial_node(PlannedStmt, ActivePortal->stmts)->utilityStmt;
+}
+
 /* Start a utility statement on its way through the steps.  This is our ProcessUtility_hook. */
 static void
 process_utility(PlannedStmt *statement, const char *text, bool read_only_tree,
@@ -55,6 +70,7 @@ cvg_utility_init(const CvgUtilityStep *steps)
 {
 	Assert(first_step == NULL);
 	first_step = steps;
+	loaded_in = GetCurrentStatementStartTimestamp();
 	next_hook = ProcessUtility_hook;
 	ProcessUtility_hook = process_utility;
 }

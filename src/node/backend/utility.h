@@ -43,6 +43,12 @@ extern void cvg_utility_go_on(CvgUtility *u);
 /* Does our hook call the server directly, with no other extension's hook in between? */
 extern bool cvg_utility_is_last(void);
 
+/*
+ * Return the client's utility statement if it may have begun before the library was loaded, so that
+ * no step has seen it.  Otherwise return NULL.
+ */
+extern const Node *cvg_utility_unseen(void);
+
 /* Install the hook, with a list of steps that ends with NULL.  Call once, from _PG_init(). */
 extern void cvg_utility_init(const CvgUtilityStep *steps);
 

@@ -26,6 +26,7 @@
 #include "catalog/objectaddress.h"
 #include "catalog/pg_seclabel.h"
 #include "catalog/pg_type.h"
+#include "commands/event_trigger.h"
 #include "commands/extension.h"
 #include "commands/seclabel.h"
 #include "node/backend/errors.h"
@@ -124,26 +125,47 @@ forget_labels(void)
 }
 
 /*
- * Register our label provider when a SECURITY LABEL command names it, and delete our labels after a
- * command that has dropped the extension.  This is a step of our ProcessUtility hook (src/steps.c).
+ * Register our label provider if this is a SECURITY LABEL command that names it.
  *
  * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other
  * providers' way, we register only when a command names us, as dumps do.
  */
+static void
+register_provider(const Node *stmt)
+{
+	static bool registered = false;
+	const char *provider = IsA(stmt, SecLabelStmt) ? ((const SecLabelStmt *) stmt)->provider : NULL;
+
+	if (registered || provider == NULL || strcmp(provider, PROVIDER) != 0)
+		return;
+	register_label_provider(PROVIDER, check_label);
+	registered = true;
+}
+
+/*
+ * The event trigger at the start of SECURITY LABEL.  Where the library is not preloaded, that may
+ * be the first command of a session of pg_restore, which our hook has not seen.
+ */
+CVG_FUNCTION(label_start)
+{
+	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
+		elog(ERROR, "not fired by the event trigger manager");
+	register_provider(((EventTriggerData *) fcinfo->context)->parsetree);
+	PG_RETURN_NULL();
+}
+
+/*
+ * Accept our labels, and delete them after a command that has dropped the extension.  This is a
+ * step of our ProcessUtility hook (src/steps.c).
+ */
 void
 cvg_dump_utility(CvgUtility *u)
 {
-	static bool registered = false;
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) &&
 		IsTransactionState() && cvg_extension_exists();
 
-	if (IsA(stmt, SecLabelStmt) && ((SecLabelStmt *) stmt)->provider != NULL &&
-		strcmp(((SecLabelStmt *) stmt)->provider, PROVIDER) == 0 && !registered)
-	{
-		register_label_provider(PROVIDER, check_label);
-		registered = true;
-	}
+	register_provider(stmt);
 	/* run the statement */
 	cvg_utility_go_on(u);
 	if (!may_drop_us)

@@ -41,6 +41,9 @@ report_no_manager(const char *lack)
 			 errmsg("pg_converge has not started in this database yet"),
 			 errdetail("The manager process has not %s within %d seconds.", lack,
 					   ATTACH_TIMEOUT_MS / 1000),
+			 strcmp(GetConfigOptionResetString("converge.node_name"), cvg_node_name) != 0 ?
+			 errhint("Set converge.node_name in postgresql.conf or with ALTER DATABASE, "
+					 "and not for a session.") :
 			 errhint("Check the server log for messages from \"pg_converge manager\". "
 					 "You might need to increase max_worker_processes.")));
 }

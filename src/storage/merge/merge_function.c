@@ -31,10 +31,10 @@
  * nodes have other paths, so for such a name we also try the table's schema and public.
  */
 static Oid
-find_function(CvgRel *rel, const char *name, int nargs, const Oid *args)
+find_function(Oid table, const char *name, int nargs, const Oid *args)
 {
 	List	   *names = cvg_name_list(name);
-	char	   *schemas[] = {get_namespace_name(get_rel_namespace(rel->rootid)), "public"};
+	char	   *schemas[] = {get_namespace_name(get_rel_namespace(table)), "public"};
 	Oid			oid = LookupFuncName(names, nargs, args, true);
 
 	for (int i = 0; i < lengthof(schemas) && !OidIsValid(oid) && list_length(names) == 1; i++)
@@ -55,7 +55,8 @@ cvg_function_name(Oid function)
  * and more_args are for the messages.
  */
 static Oid
-check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char *more_args)
+check_function(Oid table, Oid owner, Oid function, Oid type, const char *name,
+			   const char *more_args)
 {
 	if (!OidIsValid(function) || get_func_rettype(function) != type ||
 		get_func_prokind(function) != PROKIND_FUNCTION || get_func_retset(function))
@@ -66,12 +67,12 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 						format_type_be(type)),
 				 errhint("Create it on every node first.")));
 	/* it is called without the executor, which would check this */
-	if (cvg_function_aclcheck(function, rel->owner) != ACLCHECK_OK)
+	if (cvg_function_aclcheck(function, owner) != ACLCHECK_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied for function %s", name),
 				 errdetail("The owner of table \"%s\" must have EXECUTE privilege on it.",
-						   get_rel_name(rel->rootid))));
+						   get_rel_name(table))));
 	if (func_volatile(function) != PROVOLATILE_IMMUTABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_FUNCTION_DEFINITION),
@@ -83,12 +84,12 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 
 /* Return the OID of the function with this name that takes two rows and a jsonb, or InvalidOid. */
 static Oid
-find_row_function(CvgRel *rel, const char *name)
+find_row_function(Oid table, const char *name)
 {
-	Oid			type = get_rel_type_id(rel->rootid);
+	Oid			type = get_rel_type_id(table);
 	Oid			args[3] = {type, type, JSONBOID};
 
-	return find_function(rel, name, 3, args);
+	return find_function(table, name, 3, args);
 }
 
 Oid
@@ -103,18 +104,18 @@ cvg_row_function(CvgRel *rel, const char *name)
 				 errdetail("Concurrent versions of a whole row are kept only for tables that are "
 						   "replicated by row."),
 				 errhint("Call converge.set_table_options() with granularity => 'row'.")));
-	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name,
-						  ", jsonb");
+	return check_function(rel->rootid, rel->owner, find_row_function(rel->rootid, name),
+						  get_rel_type_id(rel->rootid), name, ", jsonb");
 }
 
 Oid
 cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 {
 	Oid			args[2] = {type, type};
-	Oid			oid = find_function(rel, name, 2, args);
+	Oid			oid = find_function(rel->rootid, name, 2, args);
 	bool		by_row = rel->desc->granularity == CVG_GRANULARITY_ROW;
 
-	if (!OidIsValid(oid) && OidIsValid(find_row_function(rel, name)))
+	if (!OidIsValid(oid) && OidIsValid(find_row_function(rel->rootid, name)))
 	{
 		const char *table = get_rel_name(rel->rootid);
 
@@ -128,7 +129,19 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 				 errhint("Call converge.set_table_options() with granularity => 'row', and use "
 						 "converge.set_strategy('%s', 'function:%s').", table, name)));
 	}
-	return check_function(rel, oid, type, name, "");
+	return check_function(rel->rootid, rel->owner, oid, type, name, "");
+}
+
+Oid
+cvg_future_merge_function(Relation table, const char *name, Oid type)
+{
+	Oid			relid = RelationGetRelid(table);
+	Oid			owner = table->rd_rel->relowner;
+	Oid			args[2] = {type, type};
+
+	if (type == table->rd_rel->reltype)
+		return check_function(relid, owner, find_row_function(relid, name), type, name, ", jsonb");
+	return check_function(relid, owner, find_function(relid, name, 2, args), type, name, "");
 }
 
 int

@@ -40,6 +40,12 @@
 extern Oid	cvg_merge_function(CvgRel *rel, const char *name, Oid type);
 
 /*
+ * Look up a merge function for a table that is not replicated yet, with the same checks.  "type" is
+ * that of a column, or the table's row type for a function that merges whole rows.
+ */
+extern Oid	cvg_future_merge_function(Relation table, const char *name, Oid type);
+
+/*
  * Return the OID of the function name(t, t, jsonb) that returns t, the table's row type.  Raises an
  * ERROR as cvg_merge_function() does, and if the table is replicated by column.
  */

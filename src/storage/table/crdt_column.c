@@ -34,17 +34,20 @@
 #include "access/detoast.h"
 #include "access/toast_compression.h"
 #include "access/xact.h"
+#include "access/xlog.h"
 #include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/shmem.h"
 #include "node/shmem/stamps.h"
 #include "storage/log/attach.h"
+#include "storage/log/identity.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/crdt_column.h"
 #include "types/crdt_type.h"
+#include "types/local_dots.h"
 #include "utils/lsyscache.h"
-#include "utils/timestamp.h"
 
 /* An edit of a large value that has yet to be captured; of several in a statement, the first. */
 static struct
@@ -220,6 +223,20 @@ cvg_crdt_kept(CvgCrdtValue value)
 	return cvg_buf_slice(&buf);
 }
 
+/* A value as a row stores it at first: this node takes the rights that no node holds. */
+static CvgCrdtValue
+adopted(CvgCrdtValue value)
+{
+	CvgBuf		buf;
+
+	value = cvg_crdt_kept(value);
+	if (value.len == 0 || value.data[1] != CVG_CRDT_BCOUNTER || cvg_is_applying())
+		return value;
+	cvg_buf_init(&buf);
+	cvg_crdt_check_status(cvg_bcounter_adopt(value, cvg_slice_cstring(cvg_db()->replica_id), &buf), value);
+	return cvg_buf_slice(&buf);
+}
+
 /* Does the new value contain all of the old one? */
 static bool
 is_successor(CvgCrdtValue old, CvgCrdtValue new)
@@ -239,7 +256,7 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	CvgBuf		buf;
 
 	if (old.len == 0 && (new.len == 0 || !cvg_crdt_is_plain(new)))
-		return cvg_crdt_kept(new);
+		return adopted(new);
 	if (!anew && old.len > 0 && new.len > 0 && cvg_is_extremum(old))
 		new = cvg_extremum_assigned(old, new);
 	if (!anew && (cvg_slice_eq(old, new) || is_successor(old, new)))
@@ -482,7 +499,7 @@ cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out)
 		if (col->crdt == NULL)
 			continue;
 		value = cvg_crdt_slot_value(col, slot);
-		replace(out, col, value, cvg_crdt_kept(value));
+		replace(out, col, value, adopted(value));
 	}
 }
 
@@ -494,29 +511,24 @@ cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out)
  * ----------------------------------------------------------------
  */
 
-static void
+static bool
 draw_dots(CvgStamp after, int n, CvgDot *dot)
 {
-	CvgDb	   *db = cvg_db();
+	CvgDb	   *db;
 
+	if (RecoveryInProgress() || !cvg_has_own_name())
+		return false;
+	db = cvg_db();
 	dot->replica = cvg_slice_cstring(db->replica_id);
 	dot->stamp = cvg_xactlog_stamps(db, n);
 	if (dot->stamp > after)
-		return;
+		return true;
 
-	/*
-	 * The value has a stamp ahead of our clock, so it did not come by replication.  Follow it, but no further
-	 * than we would a peer: a literal must not drag the node into the future.
-	 */
-	if (after > cvg_latest_stamp())
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot update a value that has a timestamp in the future"),
-				 errdetail("It was last updated at %s, which is more than converge.max_clock_skew ahead of this node's clock.",
-						   timestamptz_to_str(after)),
-				 errhint("Check the clocks of the nodes.")));
+	/* the value has a stamp ahead of our clock, so it did not come by replication */
+	cvg_check_not_in_future(after);
 	cvg_stamp_observe(db, after);
 	dot->stamp = cvg_xactlog_stamps(db, n);
+	return true;
 }
 
 void
