@@ -40,9 +40,10 @@ settings_text(const CvgCommand *command)
 void
 cvg_command_write(const CvgCommand *command)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.commands (id, command, role, settings, issued_at) "
-						   "VALUES ($1, $2, $3, $4::text[], clock_timestamp())", "ssss",
-						   command->id, command->text, command->role, settings_text(command));
+	(void) cvg_trusted_indexed_sql("INSERT INTO converge.commands (id, command, role, settings, "
+								   "issued_at) VALUES ($1, $2, $3, $4::text[], clock_timestamp())",
+								   "ssss", command->id, command->text, command->role,
+								   settings_text(command));
 }
 
 /*
@@ -137,17 +138,19 @@ cvg_command_was_seen(const char *id)
 	/* that table is missing before ALTER EXTENSION UPDATE */
 	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "seen_until")))
 		return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
-	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1"
-						   " UNION ALL SELECT FROM converge.seen_until"
-						   " WHERE origin = split_part($1, ':', 1) AND stamp >= $2 AND $2 > 0",
-						   "sl", id, cvg_command_stamp(id)) > 0;
+	return cvg_trusted_indexed_sql("SELECT FROM converge.seen_commands WHERE id = $1"
+								   " UNION ALL SELECT FROM converge.seen_until"
+								   " WHERE origin = split_part($1, ':', 1) AND stamp >= $2 "
+								   "AND $2 > 0",
+								   "sl", id, cvg_command_stamp(id)) > 0;
 }
 
 void
 cvg_command_mark_seen(const char *id)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
-						   "s", id);
+	(void) cvg_trusted_indexed_sql("INSERT INTO converge.seen_commands "
+								   "VALUES ($1) ON CONFLICT DO NOTHING",
+								   "s", id);
 }
 
 const char *
@@ -169,10 +172,10 @@ void
 cvg_command_set_result(const char *id, const char *error)
 {
 	cvg_command_mark_seen(id);
-	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
-						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
-						   "SET done_at = excluded.done_at, error = excluded.error",
-						   "ss", id, error);
+	(void) cvg_trusted_indexed_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
+								   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
+								   "SET done_at = excluded.done_at, error = excluded.error",
+								   "ss", id, error);
 }
 
 List *
@@ -287,8 +290,9 @@ bool
 cvg_common_object_exists(Oid classid, Oid objid)
 {
 	return cvg_common_objects_known() &&
-		cvg_trusted_sql("SELECT FROM converge.common_objects WHERE objid = $2 AND classid = $1",
-						"oo", classid, objid) > 0;
+		cvg_trusted_indexed_sql("SELECT FROM converge.common_objects "
+								"WHERE objid = $2 AND classid = $1",
+								"oo", classid, objid) > 0;
 }
 
 /*
@@ -308,7 +312,7 @@ objects_sql(const char *query, List *objects, bool flag)
 		classes = lappend_oid(classes, object->classId);
 		oids = lappend_oid(oids, object->objectId);
 	}
-	(void) cvg_trusted_sql(query, "OOb", classes, oids, flag);
+	(void) cvg_trusted_indexed_sql(query, "OOb", classes, oids, flag);
 }
 
 void

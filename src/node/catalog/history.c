@@ -359,8 +359,9 @@ gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 bool
 cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
-	return gone_sql("SELECT true FROM converge.gone_tables WHERE " GONE_NAME, schema, table, 0) !=
-		NULL;
+	return cvg_table_exists(CVG_T_GONE_TABLES) &&
+		cvg_trusted_indexed_sql("SELECT FROM converge.gone_tables WHERE " GONE_NAME, "ss",
+								cvg_slice_string(schema), cvg_slice_string(table)) > 0;
 }
 
 CvgStamp
@@ -514,8 +515,9 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 		noted |= has_name(&rows, name->schema, name->table);
 	}
 	CommandCounterIncrement();
-	(void) gone_sql("DELETE FROM converge.gone_tables WHERE " GONE_NAME, name->schema, name->table,
-					0);
+	if (cvg_gone_was_here(name->schema, name->table))
+		(void) gone_sql("DELETE FROM converge.gone_tables WHERE " GONE_NAME, name->schema,
+						name->table, 0);
 	if (noted)
 		return false;
 	now.number = cvg_history_uses_numbers() ? number_under(rootid, name->schema, name->table) : 0;

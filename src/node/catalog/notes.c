@@ -48,17 +48,20 @@ table_exists(void)
 void
 cvg_note_row_add(const char *id, const char *kind, const char *facts)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.notes (id, kind, facts) "
-						   "VALUES ($1, $2, $3::jsonb)", "sss", id, kind, facts);
+	(void) cvg_trusted_indexed_sql("INSERT INTO converge.notes (id, kind, facts) "
+								   "VALUES ($1, $2, $3::jsonb)", "sss", id, kind, facts);
 }
 
 /*
  * Return the notes that "SELECT id, kind, facts FROM source" finds.  "source" may refer to the two
- * texts as $1 and $2.
+ * texts as $1 and $2.  "keep" says that one plan suits all their values, and is worth keeping.
  */
 static List *
-find_rows(const char *source, const char *first, const char *second)
+read_rows(bool keep, const char *source, const char *first, const char *second)
 {
+	char	   *query = psprintf("SELECT id, kind, facts FROM %s", source);
+	Oid			types[] = {TEXTOID, TEXTOID};
+	Datum		values[] = {CStringGetTextDatum(first), CStringGetTextDatum(second)};
 	List	   *rows = NIL;
 	CvgTrusted	caller;
 
@@ -67,10 +70,8 @@ find_rows(const char *source, const char *first, const char *second)
 	caller = cvg_trusted_begin_indexed();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (cvg_spi_execute(psprintf("SELECT id, kind, facts FROM %s", source),
-							  2, (Oid[]) {TEXTOID, TEXTOID},
-							  (Datum[]) {CStringGetTextDatum(first), CStringGetTextDatum(second)},
-							  NULL, true, 0) != SPI_OK_SELECT)
+	if ((keep ? cvg_spi_execute_indexed(query, 2, types, values, NULL, true) :
+		 cvg_spi_execute(query, 2, types, values, NULL, true, 0)) != SPI_OK_SELECT)
 		elog(ERROR, "could not read converge.notes");
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < SPI_processed; i++)
@@ -89,10 +90,24 @@ find_rows(const char *source, const char *first, const char *second)
 	return rows;
 }
 
+/* Call read_rows() for a query that is planned for its values. */
+static List *
+find_rows(const char *source, const char *first, const char *second)
+{
+	return read_rows(false, source, first, second);
+}
+
+/* Call read_rows() for a query that each command runs, and whose plan is kept. */
+static List *
+find_often(const char *source, const char *first, const char *second)
+{
+	return read_rows(true, source, first, second);
+}
+
 CvgNoteRow *
 cvg_note_row_find(const char *id)
 {
-	List	   *rows = find_rows("converge.notes WHERE id = $1", id, "");
+	List	   *rows = find_often("converge.notes WHERE id = $1", id, "");
 
 	return rows != NIL ? linitial(rows) : NULL;
 }
@@ -122,7 +137,7 @@ cvg_latest_record_stamps(void)
 {
 	/* a loose index scan: step from one replica id to the next, and read the last record of each */
 	List	   *rows =
-		find_rows("(WITH RECURSIVE origins (origin) AS ("
+		find_often("(WITH RECURSIVE origins (origin) AS ("
 				  "    SELECT min(" ORIGIN ") FROM converge.notes WHERE " IS_RECORD
 				  "    UNION ALL SELECT (SELECT min(" ORIGIN ") FROM converge.notes"
 				  "      WHERE " IS_RECORD " AND " ORIGIN " > origin)"
@@ -143,7 +158,7 @@ List *
 cvg_record_rows_of(const char *origin, CvgStamp after, int limit)
 {
 	/* the row comparison keeps the planner from the index on timestamps, which mixes all origins */
-	return find_rows(psprintf("(SELECT * FROM converge.notes WHERE " IS_RECORD
+	return find_often(psprintf("(SELECT * FROM converge.notes WHERE " IS_RECORD
 							  "   AND (" ORIGIN ", " STAMP ") > ($1, " PADDED("$2") ")"
 							  "   AND " ORIGIN " <= $1 ORDER BY " ORIGIN ", " STAMP " LIMIT %d) n",
 							  limit), origin, psprintf(INT64_FORMAT, after));

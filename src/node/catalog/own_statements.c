@@ -34,6 +34,7 @@
 
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
+#include "common/hashfn.h"
 #include "core/base/backoff.h"
 #include "miscadmin.h"
 #include "node/backend/worker_xact.h"
@@ -42,7 +43,9 @@
 #include "node/catalog/own_statements.h"
 #include "nodes/nodeFuncs.h"
 #include "steps.h"
+#include "utils/hsearch.h"
 #include "utils/lsyscache.h"
+#include "utils/memutils.h"
 #include "utils/timestamp.h"
 
 /* A peer's polling is audited once in this time. */
@@ -114,6 +117,70 @@ cvg_spi_prepare(const char *text, int nargs, Oid *types, int options)
 	}
 	PG_END_TRY();
 	return plan;
+}
+
+/* The plan that is kept for a statement of cvg_spi_execute_indexed(). */
+typedef struct KeptPlan
+{
+	uint64		hash;			/* of the text; the key */
+	SPIPlanPtr	plan;			/* NULL until it has been prepared */
+} KeptPlan;
+
+/* Return the kept plan of a statement, preparing it at its first use. */
+static SPIPlanPtr
+kept_plan(const char *text, int nargs, Oid *types)
+{
+	static HTAB *plans = NULL;
+	uint64		hash = hash_bytes_extended((const unsigned char *) text, (int) strlen(text), 0);
+	KeptPlan   *kept;
+	bool		found;
+
+	if (plans == NULL)
+		plans = CVG_HASH_CREATE("pg_converge plans", uint64, KeptPlan, TopMemoryContext);
+	kept = hash_search(plans, &hash, HASH_ENTER, &found);
+	if (!found)
+		kept->plan = NULL;
+	if (kept->plan == NULL)
+	{
+		SPIPlanPtr	plan = cvg_spi_prepare(text, nargs, types, CURSOR_OPT_GENERIC_PLAN);
+
+		if (plan == NULL || SPI_keepplan(plan) != 0)
+			elog(ERROR, "could not prepare \"%s\"", text);
+		kept->plan = plan;
+	}
+	return kept->plan;
+}
+
+int
+cvg_spi_execute_indexed(const char *text, int nargs, Oid *types, Datum *values, const char *nulls,
+						bool read_only)
+{
+	static const char *const not_wanted[] = {
+		"enable_seqscan", "enable_hashjoin", "enable_mergejoin", "enable_material", "jit"
+	};
+	SPIPlanPtr	plan = kept_plan(cvg_locate_internal_names(text), nargs, types);
+	const CachedPlanSource *source = linitial(SPI_plan_get_plan_sources(plan));
+	OwnStatement statement = {source->query_string};
+	OwnStatement *outer = running;
+	int			nest = NewGUCNestLevel();
+	volatile int result = 0;
+
+	/* the server makes the plan again when it is outdated, which may be in any call */
+	for (int i = 0; i < lengthof(not_wanted); i++)
+		(void) set_config_option(not_wanted[i], "off", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_SAVE,
+								 true, 0, false);
+	running = &statement;
+	PG_TRY();
+	{
+		result = SPI_execute_plan(plan, values, nulls, read_only, 0);
+	}
+	PG_FINALLY();
+	{
+		running = outer;
+	}
+	PG_END_TRY();
+	AtEOXact_GUC(true, nest);
+	return result;
 }
 
 /* ----------------------------------------------------------------

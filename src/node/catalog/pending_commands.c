@@ -41,10 +41,10 @@ cvg_pending_all(void)
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (cvg_spi_execute("SELECT id, relid, seen, concurrent, new_index, p.xmin::text::int8, name,"
-					"   detaches"
-					" FROM converge.pending_commands p LEFT JOIN unnest(names) name ON true"
-					" ORDER BY place, id", 0, NULL, NULL, NULL, true, 0) != SPI_OK_SELECT)
+	if (cvg_spi_execute_indexed("SELECT id, relid, seen, concurrent, new_index,"
+								" p.xmin::text::int8, name, detaches FROM converge.pending_commands"
+								" p LEFT JOIN unnest(names) name ON true ORDER BY place, id",
+								0, NULL, NULL, NULL, true) != SPI_OK_SELECT)
 		elog(ERROR, "could not read converge.pending_commands");
 	PopActiveSnapshot();
 	MemoryContextSwitchTo(caller.mcxt);

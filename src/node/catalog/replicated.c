@@ -573,8 +573,8 @@ cvg_schema_note(Oid schema)
 	if (!cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
 		return note;
 	caller = cvg_trusted_begin();
-	n = cvg_sql("SELECT e FROM converge.replicated_schemas s"
-				" LEFT JOIN unnest(s.exclude) e ON true WHERE s.schema = $1", "o", schema);
+	n = cvg_indexed_sql("SELECT e FROM converge.replicated_schemas s"
+						" LEFT JOIN unnest(s.exclude) e ON true WHERE s.schema = $1", "o", schema);
 	note.found = n > 0;
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)

@@ -189,7 +189,7 @@ get_arg(char type, va_list *ap, Datum *value, char *null)
 }
 
 static uint64
-run(const char *query, const char *types, va_list *ap)
+run(const char *query, bool indexed, const char *types, va_list *ap)
 {
 	Oid			oids[MAX_ARGS];
 	Datum		values[MAX_ARGS];
@@ -205,7 +205,8 @@ run(const char *query, const char *types, va_list *ap)
 	/* in a parallel query SPI must not begin a new command, and then takes no snapshot either */
 	if (parallel)
 		PushActiveSnapshot(cvg_latest_snapshot());
-	rc = cvg_spi_execute(query, nargs, oids, values, nulls, parallel, 0);
+	rc = indexed ? cvg_spi_execute_indexed(query, nargs, oids, values, nulls, parallel) :
+		cvg_spi_execute(query, nargs, oids, values, nulls, parallel, 0);
 	if (parallel)
 		PopActiveSnapshot();
 	if (rc < 0)
@@ -220,7 +221,19 @@ cvg_sql(const char *query, const char *types,...)
 	uint64		n;
 
 	va_start(ap, types);
-	n = run(query, types, &ap);
+	n = run(query, false, types, &ap);
+	va_end(ap);
+	return n;
+}
+
+uint64
+cvg_indexed_sql(const char *query, const char *types,...)
+{
+	va_list		ap;
+	uint64		n;
+
+	va_start(ap, types);
+	n = run(query, true, types, &ap);
 	va_end(ap);
 	return n;
 }
@@ -268,7 +281,21 @@ cvg_trusted_sql(const char *query, const char *types,...)
 	uint64		n;
 
 	va_start(ap, types);
-	n = run(query, types, &ap);
+	n = run(query, false, types, &ap);
+	va_end(ap);
+	cvg_trusted_end(&caller);
+	return n;
+}
+
+uint64
+cvg_trusted_indexed_sql(const char *query, const char *types,...)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	va_list		ap;
+	uint64		n;
+
+	va_start(ap, types);
+	n = run(query, true, types, &ap);
 	va_end(ap);
 	cvg_trusted_end(&caller);
 	return n;
@@ -282,7 +309,7 @@ cvg_trusted_text(const char *query, const char *types,...)
 	va_list		ap;
 
 	va_start(ap, types);
-	if (run(query, types, &ap) > 0 && SPI_tuptable != NULL)
+	if (run(query, false, types, &ap) > 0 && SPI_tuptable != NULL)
 		text = cvg_sql_text(0, 1);
 	va_end(ap);
 	if (text != NULL)

@@ -53,6 +53,9 @@ extern void cvg_sql_end(void);
  */
 extern uint64 cvg_sql(const char *query, const char *types,...);
 
+/* Like cvg_sql(), for a statement that suits cvg_spi_execute_indexed(), which keeps its plan. */
+extern uint64 cvg_indexed_sql(const char *query, const char *types,...);
+
 /*
  * Between these calls we run as the superuser, with a safe search_path and SPI connected.  An error also
  * restores the previous state.  Allocate results in mcxt, the caller's context.
@@ -77,6 +80,7 @@ extern CvgTrusted cvg_trusted_begin_indexed(void);
 
 /* Run one statement that way.  They return the row count, or the first column of the first row (NULL if there is none). */
 extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
+extern uint64 cvg_trusted_indexed_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);
 
 /* A value of the latest result.  Rows count from 0, columns from 1; SQL NULL gives 0 or NULL. */

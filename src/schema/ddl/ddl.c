@@ -40,6 +40,7 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/replicate/dependents.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/send_command.h"
@@ -119,7 +120,7 @@ verify_relation(Oid relid)
 			cvg_strategies_check_units(rel);
 		}
 		cvg_history_note(rel);
-		cvg_ids_follow(list_make1_oid(relid));
+		cvg_ids_follow_table(relid);
 	}
 	table_close(rel, NoLock);
 }
@@ -237,18 +238,14 @@ triggers_enabled(Oid relid)
 	table_close(rel, NoLock);
 }
 
-/*
- * Record the current definitions of all replicated tables (schema/history/history.h).  A user's
- * command does not change ours, and their first record would look as if it had.
- */
+/* Record the current definitions of the replicated tables among these (history/history.h). */
 static void
-note_all_definitions(bool with_ours)
+note_definitions_of(List *relids)
 {
-	Oid			skipped = with_ours ? InvalidOid : get_namespace_oid(CVG_SCHEMA, false);
-
-	foreach_oid(relid, cvg_registered_tables())
+	foreach_oid(relid, relids)
 	{
-		Relation	rel = get_rel_namespace(relid) == skipped ? NULL : try_relation_open(relid, AccessShareLock);
+		Relation	rel = cvg_registration_find(relid, NULL) ?
+			try_relation_open(relid, AccessShareLock) : NULL;
 
 		if (rel == NULL)
 			continue;
@@ -263,7 +260,7 @@ note_all_definitions(bool with_ours)
 /* For the update from 0.1.0, which recorded no definitions. */
 CVG_FUNCTION(note_definitions)
 {
-	note_all_definitions(true);
+	note_definitions_of(cvg_registered_tables());
 	PG_RETURN_VOID();
 }
 
@@ -291,10 +288,10 @@ examine_relation(Oid relid, const EventTriggerData *event)
 	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
 
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
-		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt) &&
+		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt),
 								cvg_command_may_be_sent());
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
-		note_all_definitions(false);
+		note_definitions_of(cvg_relations_built_on(RelationRelationId, relid));
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
 		return;					/* our update script */
 	else if (OidIsValid(root))
@@ -379,10 +376,14 @@ CVG_FUNCTION(ddl_end)
 	cvg_labels_note(stmt);
 	SPI_connect();
 	/* a trigger is part of its table; a new schema has to come before its tables */
-	n = cvg_sql("SELECT CASE WHEN t.oid IS NULL THEN c.classid ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
-				"COALESCE(t.tgrelid, c.objid) FROM pg_catalog.pg_event_trigger_ddl_commands() WITH ORDINALITY c "
-				"LEFT JOIN pg_catalog.pg_trigger t ON c.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
-				"AND t.oid OPERATOR(pg_catalog.=) c.objid ORDER BY c.ordinality", "");
+	n = cvg_indexed_sql("SELECT CASE WHEN t.oid IS NULL THEN c.classid "
+						"ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
+						"COALESCE(t.tgrelid, c.objid) "
+						"FROM pg_catalog.pg_event_trigger_ddl_commands() WITH ORDINALITY c "
+						"LEFT JOIN LATERAL (SELECT oid, tgrelid FROM pg_catalog.pg_trigger "
+						"WHERE oid OPERATOR(pg_catalog.=) c.objid AND c.classid "
+						"OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
+						"LIMIT 1) t ON true ORDER BY c.ordinality", "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		Oid			classid = (Oid) cvg_sql_int64(i, 1);
@@ -391,8 +392,9 @@ CVG_FUNCTION(ddl_end)
 			examine_with_children((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
 		else if (classid == NamespaceRelationId && IsA(stmt, CreateSchemaStmt))
 			cvg_schema_made((Oid) cvg_sql_int64(i, 2));
-		else if (classid == NamespaceRelationId || classid == TypeRelationId)
-			note_all_definitions(false);
+		else if (classid == TypeRelationId ||
+				 (classid == NamespaceRelationId && IsA(stmt, RenameStmt)))
+			note_definitions_of(cvg_relations_built_on(classid, (Oid) cvg_sql_int64(i, 2)));
 	}
 	SPI_finish();
 	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
@@ -439,8 +441,9 @@ CVG_FUNCTION(ddl_drop)
 	if (event_command(fcinfo, "ddl_drop") == NULL)
 		PG_RETURN_NULL();
 	SPI_connect();
-	n = cvg_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
-				"FROM pg_catalog.pg_event_trigger_dropped_objects() WHERE NOT is_temporary", "");
+	n = cvg_indexed_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
+						"FROM pg_catalog.pg_event_trigger_dropped_objects() "
+						"WHERE NOT is_temporary", "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		Oid			classid = (Oid) cvg_sql_int64(i, 1);

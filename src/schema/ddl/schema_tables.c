@@ -24,12 +24,10 @@
  */
 #include "node/compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/twophase.h"
 #include "catalog/dependency.h"
 #include "catalog/namespace.h"
-#include "catalog/pg_depend.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
 #include "commands/dbcommands.h"
@@ -43,6 +41,7 @@
 #include "node/catalog/try_catch.h"
 #include "parser/scansup.h"
 #include "schema/ddl/ddl.h"
+#include "schema/replicate/dependents.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
@@ -51,7 +50,6 @@
 #include "utils/acl.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/syscache.h"
 
 /* ----------------------------------------------------------------
@@ -169,26 +167,13 @@ can_be_replicated(Form_pg_class form)
 static List *
 schema_relations(Oid schema)
 {
-	Relation	rel = table_open(DependRelationId, AccessShareLock);
 	List	   *relids = NIL;
-	ScanKeyData keys[2];
-	SysScanDesc scan;
-	HeapTuple	tuple;
 
-	ScanKeyInit(&keys[0], Anum_pg_depend_refclassid, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(NamespaceRelationId));
-	ScanKeyInit(&keys[1], Anum_pg_depend_refobjid, BTEqualStrategyNumber, F_OIDEQ,
-				ObjectIdGetDatum(schema));
-	scan = systable_beginscan(rel, DependReferenceIndexId, true, NULL, 2, keys);
-	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	foreach_ptr(ObjectAddress, object, cvg_dependents(NamespaceRelationId, schema, 0))
 	{
-		Form_pg_depend form = (Form_pg_depend) GETSTRUCT(tuple);
-
-		if (form->classid == RelationRelationId && get_rel_namespace(form->objid) == schema)
-			relids = lappend_oid(relids, form->objid);
+		if (object->classId == RelationRelationId && get_rel_namespace(object->objectId) == schema)
+			relids = lappend_oid(relids, object->objectId);
 	}
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
 	return relids;
 }
 
@@ -427,7 +412,7 @@ replicate_new_table(void *arg)
 	/* tell the other nodes if it replaces a dropped table of the same name */
 	cvg_announce_new_table(*(Oid *) arg);
 	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))
-		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
+		cvg_replicate_finish_new(*(Oid *) arg);
 }
 
 /* Is a dump bringing back a table that was replicated, on this node alone? */

@@ -38,9 +38,9 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "catalog/dependency.h"
 #include "core/members/id_shares.h"
 #include "node/backend/scope.h"
-#include "node/catalog/internal_schema.h"
 #include "node/catalog/node.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/share_range.h"
@@ -54,8 +54,10 @@
 #include "schema/ids/ids.h"
 #include "schema/ids/leaps.h"
 #include "schema/ids/marks.h"
+#include "schema/ids/uses.h"
 #include "schema/replicate/replicate.h"
 #include "schema/send/peer_objects.h"
+#include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
@@ -73,28 +75,6 @@
  *		Finding the sequences
  * ----------------------------------------------------------------
  */
-
-/*
- * Lists the sequences to share, with the columns of the tables $1 that use them, and also the
- * sequences of no column.  $2 is the only sequence to consider, or 0.  $3 lists sequences that are
- * shared already.  A sequence whose increment is $4, the number of offsets, counts as shared too,
- * since it has come from another node.
- */
-static const char uses_query[] =
-"SELECT sequence::int8, relid::int8, attnum::int8, certain"
-"  FROM (SELECT sequence, relid, attnum, certain FROM converge_internal.drawn_sequences"
-"         WHERE relid = ANY ($1)"
-"        UNION ALL SELECT sequence, NULL, NULL, false FROM converge_internal.loose_sequences"
-"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))"
-"            OR schema NOT IN (SELECT relnamespace FROM pg_class WHERE relkind IN ('r', 'p'))"
-"            OR $4 > 1 AND increment IN ($4, -$4)"
-"        UNION ALL SELECT unnest($3), NULL, NULL, false) x"
-" WHERE $2 IN (0::oid, sequence) ORDER BY sequence";
-
-/* Stands in for uses_query while the views are those of 0.2.0, which know only columns. */
-static const char uses_query_0_2[] =
-"SELECT sequence::int8, relid::int8, attnum::int8, true FROM converge_internal.drawn_sequences"
-" WHERE relid = ANY ($1) AND $2 IN (0::oid, sequence) ORDER BY sequence";
 
 /* A column that takes its values from a sequence. */
 typedef struct UsingColumn
@@ -122,6 +102,7 @@ typedef struct Adoption
 	Oid			only;			/* consider only this sequence; InvalidOid for all */
 	CvgOwnNumbers own;			/* the offset that the node is to have */
 	CvgOwnNumbers former;		/* the offset that it had before */
+	bool		by_definition;	/* consider only what the definitions of the tables show */
 	bool		all;			/* look at every shared sequence, and at its marks */
 	bool		unused;			/* the sequences are new on all nodes */
 	bool		updating;		/* ALTER EXTENSION UPDATE from a release that kept no list */
@@ -133,42 +114,39 @@ typedef struct Adoption
 
 /*
  * Return the sequences (FoundSequence *) that an adoption concerns, in the order of their OIDs.
- * The query may read whole catalogs, so call this once for all tables and never once for each.
+ * Without a->by_definition this reads whole catalogs, so call it once for all tables.
  */
 static List *
 find_sequences(const Adoption *a)
 {
-	CvgTrusted	caller = cvg_trusted_begin();
-	bool		updated = cvg_internal_view_exists("loose_sequences");
-	uint64		n = cvg_sql(updated ? uses_query : uses_query_0_2, "OoOi", a->tables, a->only,
-							a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL, a->own.total);
+	List	   *uses = a->by_definition ?
+		cvg_uses_of_tables(a->tables, a->only) :
+		cvg_uses_in_database(a->tables, a->only,
+							 a->all || OidIsValid(a->only) ? cvg_sharing_list() : NIL,
+							 a->own.total);
 	List	   *result = NIL;
 	FoundSequence *found = NULL;
 
-	MemoryContextSwitchTo(caller.mcxt);
-	for (uint64 i = 0; i < n; i++)
+	foreach_ptr(CvgSequenceUse, use, uses)
 	{
-		Oid			relid = (Oid) cvg_sql_int64(i, 2);
-		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
-		char	   *name = get_attname(relid, attnum, true);
+		char	   *name = get_attname(use->relid, use->attnum, true);
 		UsingColumn *column;
 
-		if (found == NULL || found->relid != (Oid) cvg_sql_int64(i, 1))
+		if (found == NULL || found->relid != use->sequence)
 		{
 			found = palloc0_object(FoundSequence);
-			found->relid = (Oid) cvg_sql_int64(i, 1);
+			found->relid = use->sequence;
 			result = lappend(result, found);
 		}
 		if (name == NULL)
 			continue;
 		column = palloc_object(UsingColumn);
-		*column = (UsingColumn) {relid, quote_identifier(name),
-			cvg_is_id_type(getBaseType(get_atttype(relid, attnum)))};
+		*column = (UsingColumn) {use->relid, quote_identifier(name),
+			cvg_is_id_type(getBaseType(get_atttype(use->relid, use->attnum)))};
 		found->columns = lappend(found->columns, column);
-		found->certain |= cvg_sql_bool(i, 4);
+		found->certain |= use->certain;
 		found->counted |= column->counts;
 	}
-	cvg_trusted_end(&caller);
 	return result;
 }
 
@@ -399,32 +377,43 @@ read_peer_positions(const Adoption *a)
 	}
 }
 
+/* Is a table known to have no rows? */
+static bool
+is_empty(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		empty = rel->rd_rel->relkind == RELKIND_RELATION &&
+		RelationGetNumberOfBlocks(rel) == 0;
+
+	table_close(rel, AccessShareLock);
+	return empty;
+}
+
 /*
- * Can we afford to look up the last id in a column now?  In create_group() all writers would wait
- * while a large table without an index, or many tables, are read.  If we skip that, the sequence is
- * as far ahead of the rows as it was without a group.
+ * Is it cheap to look up the last id in a column?  It is not if a large table without an index, or
+ * many tables, have to be read.  Needs SPI.
  */
 static bool
-may_be_read(const FoundSequence *found, const UsingColumn *column)
+is_cheap_to_read(const FoundSequence *found, const UsingColumn *column)
 {
-	if (!is_founding())
-		return true;
 	return list_length(found->columns) <= FEW_TABLES &&
 		list_length(cvg_table_tree(column->relid, NoLock)) <= FEW_TABLES &&
-		cvg_sql("SELECT WHERE (SELECT sum(pg_relation_size(relid)) FROM (SELECT $1 UNION"
-				"     SELECT relid FROM pg_partition_tree($1)) p (relid)) <= $3"
-				" OR EXISTS (SELECT FROM pg_index i, pg_attribute a WHERE i.indrelid = $1"
-				"   AND a.attrelid = $1 AND a.attnum = i.indkey[0] AND quote_ident(a.attname) = $2"
-				"   AND i.indisvalid AND i.indpred IS NULL"
-				"   AND pg_index_column_has_property(i.indexrelid, 1, 'orderable'))",
-				"osi", column->relid, column->name, SMALL_TABLE_BYTES) > 0;
+		cvg_indexed_sql("SELECT WHERE (SELECT sum(pg_relation_size(relid)) FROM (SELECT $1 UNION"
+						"     SELECT relid FROM pg_partition_tree($1)) p (relid)) <= $3"
+						" OR EXISTS (SELECT FROM pg_index i, pg_attribute a WHERE i.indrelid = $1"
+						"   AND a.attrelid = $1 AND a.attnum = i.indkey[0]"
+						"   AND quote_ident(a.attname) = $2 AND i.indisvalid AND i.indpred IS NULL"
+						"   AND pg_index_column_has_property(i.indexrelid, 1, 'orderable'))",
+						"osi", column->relid, column->name, SMALL_TABLE_BYTES) > 0;
 }
 
 /*
  * Return the bound after the ids in all columns of a sequence, and after its position on the peers.
+ * If writers are waiting ("in_haste"), columns that take long to read are skipped.  The sequence is
+ * then as far ahead of those rows as it would be without a group.
  */
 static int64
-bound_after_use(CvgSequence *seq, const FoundSequence *found)
+bound_after_use(CvgSequence *seq, const FoundSequence *found, bool in_haste)
 {
 	int64		bound = found->has_peer_value ?
 		cvg_id_after_value(&seq->share, cvg_upward(seq->descends, found->peer_value)) :
@@ -432,7 +421,8 @@ bound_after_use(CvgSequence *seq, const FoundSequence *found)
 
 	foreach_ptr(UsingColumn, column, found->columns)
 	{
-		int64		after = column->counts && may_be_read(found, column) ?
+		int64		after = column->counts && !is_empty(column->relid) &&
+			(!in_haste || is_cheap_to_read(found, column)) ?
 			bound_after_column(seq, column) : CVG_ID_NO_BOUND;
 
 		bound = Max(bound, after);
@@ -477,7 +467,9 @@ adopt_sequence(Adoption *a, const FoundSequence *found)
 		restore_start(seq);
 
 	/* in a sequence that cycles, the largest id is not the latest */
-	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND : bound_after_use(seq, found);
+	bound = seq->cycles && !is_new && !a->all ? CVG_ID_NO_BOUND :
+		bound_after_use(seq, found,
+						is_founding() || (a->by_definition && !is_new && !OidIsValid(a->only)));
 	cvg_sequence_move(seq, bound);
 
 	/* if we have applied this command before a restore, we may have used the sequence then */
@@ -550,7 +542,8 @@ adopt(Adoption *a)
 		a->peers = cvg_ask_about_peers("for the ids it has generated");
 		a->found = find_sequences(a);	/* asking may have taken long */
 	}
-	cvg_run_trusted(adopt_found, a);
+	if (a->found != NIL || !a->by_definition)
+		cvg_run_trusted(adopt_found, a);
 }
 
 /* ----------------------------------------------------------------
@@ -558,25 +551,15 @@ adopt(Adoption *a)
  * ----------------------------------------------------------------
  */
 
-/*
- * Returns a row if there may be something to do for the tables $1, or for the sequence $2: a
- * sequence is not shared as it is defined, or a table has rows that its sequence could be behind.
- */
-static const char precheck_query[] =
-"SELECT FROM converge_internal.unshared_sequences WHERE $2 IN (0::oid, sequence)"
-" UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
-"    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
-"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
-
-/*
- * May adopt() have anything to do for these tables, or for this sequence?  This is much cheaper
- * than find_sequences(), which would otherwise run for each statement that creates a large schema.
- */
+/* Is any sequence not shared as it is defined, or has one of these tables (OIDs) any rows? */
 static bool
-may_need_adoption(List *tables, Oid sequence)
+may_need_adoption(List *tables)
 {
 	return !cvg_sharing_is_recorded() ||
-		cvg_trusted_sql(precheck_query, "Oo", tables, sequence) > 0;
+		cvg_trusted_sql("SELECT FROM converge_internal.unshared_sequences UNION ALL"
+						" SELECT FROM pg_class c WHERE c.oid = ANY ($1)"
+						"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1",
+						"O", tables) > 0;
 }
 
 void
@@ -584,15 +567,70 @@ cvg_ids_follow(List *tables)
 {
 	Adoption	a = {tables,.own = cvg_own_numbers()};
 
-	if (a.own.number != 0 && may_need_adoption(tables, InvalidOid))
+	if (a.own.number != 0 && may_need_adoption(tables))
 		adopt(&a);
 }
 
 void
-cvg_ids_follow_sequence(Oid sequence, bool unused)
+cvg_ids_follow_table(Oid relid)
 {
-	if (cvg_own_numbers().number != 0 && may_need_adoption(NIL, sequence))
-		adopt(&(Adoption) {cvg_registered_tables(), sequence, cvg_own_numbers(),.unused = unused});
+	Adoption	a = {list_make1_oid(relid),.own = cvg_own_numbers()};
+
+	if (a.own.number == 0)
+		return;
+
+	/* the first replicated table of a schema brings the sequences of no column with it */
+	if (cvg_sharing_is_recorded())
+	{
+		CvgSchemaContents schema = cvg_schema_around(relid);
+
+		a.by_definition = schema.has_replicated_table || !schema.has_free_sequence;
+	}
+	adopt(&a);
+}
+
+/* Is this a sequence of no column that is to be shared, given that it was just created? */
+static bool
+is_shared_for_its_schema(Oid sequence)
+{
+	CvgSchemaContents schema = cvg_schema_around(sequence);
+
+	return (schema.has_replicated_table || !schema.has_local_table) &&
+		!OidIsValid(getExtensionOfObject(RelationRelationId, sequence));
+}
+
+void
+cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent)
+{
+	/* no other node can have used a new sequence whose command is yet to get there */
+	Adoption	a = {NIL, sequence, cvg_own_numbers(),.unused = is_new && is_sent};
+	List	   *users;
+
+	if (a.own.number == 0 || get_rel_persistence(sequence) == RELPERSISTENCE_TEMP)
+		return;
+	users = cvg_tables_of_sequence(sequence);
+	foreach_oid(relid, users)
+	{
+		if (cvg_registration_find(relid, NULL))
+			a.tables = lappend_oid(a.tables, relid);
+	}
+
+	/* only the code of triggers and functions can tell who uses the others */
+	a.by_definition = cvg_sharing_is_recorded() &&
+		(users != NIL || (is_new && is_shared_for_its_schema(sequence)));
+	if (a.by_definition)
+	{
+		/* one that only local tables use is left alone */
+		if (users == NIL || a.tables != NIL || cvg_sharing_read(sequence).step != 0)
+			adopt(&a);
+	}
+	else if (!cvg_sharing_is_recorded() ||
+			 cvg_trusted_indexed_sql("SELECT FROM converge_internal.unshared_sequences"
+									 " WHERE sequence = $1", "o", sequence) > 0)
+	{
+		a.tables = cvg_registered_tables();
+		adopt(&a);
+	}
 }
 
 void
@@ -641,7 +679,7 @@ cvg_ids_after_rows(CvgSequence *seq)
 	List	   *found = find_sequences(&(Adoption) {cvg_registered_tables(), seq->relid,
 													cvg_own_numbers()});
 
-	return found != NIL ? bound_after_use(seq, linitial(found)) : CVG_ID_NO_BOUND;
+	return found != NIL ? bound_after_use(seq, linitial(found), false) : CVG_ID_NO_BOUND;
 }
 
 /*

@@ -33,16 +33,19 @@
 extern void cvg_ids_init(void);
 
 /*
- * Share the sequences of these new or changed tables (OIDs), and move them past the tables' rows.
- * Does nothing unless this node has a sequence offset.
+ * Share the sequences of these newly replicated tables (OIDs), and move them past the tables' rows.
+ * Does nothing unless this node has a sequence offset.  This reads whole catalogs.
  */
 extern void cvg_ids_follow(List *tables);
 
+/* Do the same for a replicated table that a command has created or changed, by its definition. */
+extern void cvg_ids_follow_table(Oid relid);
+
 /*
- * Share a new or changed sequence, if this node has a sequence offset and the sequence qualifies.
- * "unused" says that no other node can have used it yet, so that the peers are not asked.
+ * Share a sequence that a command has created (is_new) or changed, if this node has a sequence
+ * offset and the sequence qualifies.  is_sent says that the other nodes will run the command too.
  */
-extern void cvg_ids_follow_sequence(Oid sequence, bool unused);
+extern void cvg_ids_follow_sequence(Oid sequence, bool is_new, bool is_sent);
 
 /*
  * For create_group(): share all sequences.  Unless the node has a sequence offset, it takes the

@@ -19,6 +19,7 @@
 
 #include "catalog/dependency.h"
 #include "catalog/pg_class.h"
+#include "catalog/pg_type.h"
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
@@ -27,6 +28,8 @@
 #include "nodes/value.h"
 #include "parser/parse_func.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/value_code.h"
+#include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
 /*
@@ -40,6 +43,28 @@ static char *
 as_sentence(const char *finding)
 {
 	return psprintf("%c%s.", pg_ascii_toupper(finding[0]), finding + 1);
+}
+
+/*
+ * This has to pass whatever the rules of api/watch/advice/unsafe_columns.sql find by definitions.
+ */
+bool
+cvg_may_need_advice(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		may = cvg_values_come_from_code(rel);
+
+	cvg_foreach_column(att, rel)
+	{
+		Oid			type = getBaseType(att->atttypid);
+
+		may |= type == OIDOID ||
+			((type == INT4OID || type == INT8OID || type == NUMERICOID) &&
+			 (pg_strncasecmp(NameStr(att->attname), "next", 4) == 0 ||
+			  pg_strncasecmp(NameStr(att->attname), "seq", 3) == 0));
+	}
+	table_close(rel, AccessShareLock);
+	return may;
 }
 
 void
@@ -89,6 +114,8 @@ cvg_advise_tables(List *tables)
 		if (cvg_has_state_column(relid))
 			with_column = lappend_oid(with_column, relid);
 	}
+	if (with_column == NIL)
+		return;
 	SPI_connect();
 	n = cvg_sql("SELECT k.*, t::pg_catalog.int8 FROM pg_catalog.unnest($1) t, "
 				"converge.table_risks(t) k ORDER BY t", "O", with_column);

@@ -118,6 +118,9 @@ extern void cvg_replicate_prepared(List *tree);
  */
 extern void cvg_replicate_finish(List *tables);
 
+/* Do the same for a table that was just created, by its own definition alone. */
+extern void cvg_replicate_finish_new(Oid relid);
+
 /*
  * Start replicating a new partition of a replicated table, and its sub-partitions: create their
  * triggers, give their rows states, and log those rows.
@@ -320,6 +323,9 @@ extern void cvg_check_column_ids(Relation root, Oid key_index);
  * reach the other nodes.
  */
 extern void cvg_advise_rows(List *tables);
+
+/* Does a table's own definition have anything that cvg_advise_rows() may warn of? */
+extern bool cvg_may_need_advice(Oid relid);
 
 /*
  * Warn of each trigger, function and view that the column _converge of these tables (OIDs) breaks.

@@ -271,6 +271,19 @@ cvg_replicate_finish(List *tables)
 	cvg_advise_tables(tables);
 }
 
+void
+cvg_replicate_finish_new(Oid relid)
+{
+	if (cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
+		return;
+	cvg_ids_follow_table(relid);
+	if (cvg_command_is_foreign())
+		return;					/* its issuer has had the advice */
+	if (cvg_may_need_advice(relid))
+		cvg_advise_rows(list_make1_oid(relid));
+	cvg_ids_advise(list_make1_oid(relid));
+}
+
 /* Another node will send rows, and without a key we could not tell which of them are here already. */
 static void
 check_empty(List *tree)
