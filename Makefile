@@ -19,7 +19,7 @@ UPDATE_SQL = $(EXTENSION)--$(LAST_RELEASE)--$(EXTVERSION).sql
 
 DATA = $(wildcard sql/released/*.sql)
 DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
-EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build tmp_check_regress \
+EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build tmp_check tmp_check_regress \
 	$(wildcard src/*/*.gcno src/*/*/*.gcno src/*/*.gcda src/*/*/*.gcda) dist
 
 PG_CONFIG ?= pg_config
@@ -33,13 +33,11 @@ PG_CFLAGS = -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
 SHLIB_LINK = -lpq -lxxhash -lzstd $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)
 
+# "make installcheck" runs these two on temporary servers.  "make test" has the other tests too.
 REGRESS = $(patsubst sql/%.sql,%,$(sort $(wildcard sql/*.sql)))
 REGRESS_OPTS = --encoding=UTF8 --temp-instance=./tmp_check_regress --temp-config=test/test.conf
 ISOLATION = $(patsubst test/specs/%.spec,%,$(sort $(wildcard test/specs/*.spec)))
 ISOLATION_OPTS = --inputdir=test --load-extension=pg_converge --temp-instance=./tmp_check_iso --temp-config=test/isolation.conf
-TAP_TESTS = 1
-PROVE_TESTS = $(sort $(wildcard test/t/*/*.pl))
-PROVE_FLAGS = -I test/perl
 
 # The server could inline functions into queries that it compiles; ours are too large for that,
 # and to make the bitcode takes as long as all the rest.
@@ -48,6 +46,9 @@ override with_llvm = no
 PGXS := $(shell $(PG_CONFIG) --pgxs 2>/dev/null)
 ifneq ($(wildcard $(PGXS)),)
 include $(PGXS)
+ifeq ($(shell id -u),0)
+installcheck: private SHELL = test/unprivileged.sh
+endif
 else
 all install installcheck clean:
 	@echo "The server's development files are missing: run tools/setup.sh, or set PG_CONFIG." >&2; exit 1

@@ -3,6 +3,7 @@
 # makes the archive for PGXN, and what is in that makes the Debian package and the RPM.
 # The Debian package is installed with apt and removed again; the RPM is installed below
 # the work folder.  Two nodes run on each, and the files besides the extension are checked.
+# Last, the clone is built, installed and checked with the commands of the README.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 . "$(dirname "$0")/count.sh"
@@ -29,10 +30,14 @@ CVG_WORK=$(mktemp -d "${TMPDIR:-/tmp}/pg_converge_package.XXXXXX")
 cvg_work_begin
 log=$CVG_WORK/log
 apt() { apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=300 "$@" >>"$log" 2>&1; }
+# How well the library is optimized makes no difference here.
+quick=(CVG_CFLAGS='-O0 -g0 -fno-lto -U_FORTIFY_SOURCE' PG_CONFIG="/usr/lib/postgresql/$server/bin/pg_config")
+from_source() { env "${quick[@]}" make -C "$clone" "$@" >>"$log" 2>&1; }
 end()
 {
 	local rc=$?
 
+	[ ! -e "$library" ] || [ ! -e "${clone:-}/pg_converge.so" ] || from_source uninstall
 	[ ! -e "$library" ] || apt purge "$package" || tail "$log" >&2
 	(exit $rc)
 	cvg_work_end
@@ -150,9 +155,7 @@ ok "$(ls "$(meta provides pg_converge docfile)")" README.md 'it has the docfile'
 
 # --- the packages, from a tree in which somebody has used the example
 echo secret | tee examples/compose/.env >examples/compose/users
-# How well the library is optimized makes no difference here.
-env -u CVG_WORK CVG_CFLAGS='-O0 -g0 -fno-lto -U_FORTIFY_SOURCE' PG_CONFIG="/usr/lib/postgresql/$server/bin/pg_config" \
-	make --no-print-directory deb rpm
+env -u CVG_WORK "${quick[@]}" make --no-print-directory deb rpm
 cd "$CVG_WORK"
 
 # --- the Debian package
@@ -177,6 +180,13 @@ cvg_private_install "$CVG_BIN/pg_config"
 ln -s "$pginstdir/lib/pg_converge.so" "$("$PG_CONFIG" --pkglibdir)/"
 ln -s "$pginstdir"/share/extension/* "$("$PG_CONFIG" --sharedir)/extension/"
 check_package rpm "$root/usr/share/doc/pg_converge_$server" "$pginstdir/bin"
+
+# --- make && sudo make install && make installcheck
+chown -R "$CVG_USER:" "$clone"
+user_makes() { as_user env "${quick[@]}" make -C "$clone" "$@" >>"$log" 2>&1; }
+ok "$(user_makes -j "$(nproc)" && from_source install && user_makes installcheck || tail "$log")" '' \
+	'make, make install and make installcheck pass'
+ok "$(from_source installcheck || tail "$log")" '' 'make installcheck passes for root too'
 
 say "$passed passed, $failed failed"
 [ $failed -eq 0 ]
