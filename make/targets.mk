@@ -25,8 +25,7 @@ format:
 	@perl tools/format.pl $(FILES)
 
 lint:
-	@perl test/lint/lint.pl
-	@bash test/lint/linters.sh
+	@bash test/run.sh lint linters
 
 unitcheck:
 	@TIER=long bash test/run.sh unit

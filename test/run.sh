@@ -3,7 +3,7 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 hand fuzz package torture assertions servers mutants
+#                                 linters hand fuzz package torture assertions servers mutants
 #   named only: build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
@@ -15,8 +15,7 @@
 #
 # SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
-# REWRITE=1 has manual/tutorial write the real output of its commands into docs/start/tutorial.md.
-# SHARE=n adds so many long files, chosen by the commit or by SHARE_OF=id; all of "make test" has 3.
+# REWRITE=1 has manual/tour and manual/tutorial write the real output of their commands into the page.
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
 # behind (test/perl/Pace.pm).
 # MINUTES=n is how long torture lasts, or each target of fuzz; SEED=n what torture
@@ -34,10 +33,9 @@ case $TIER in
 		levels=${*:-lint unit sim tap regress isolation worlds years}
 		: "${BUILD:=quick}" "${ROWS:=100000}" "${BIG_VALUE_MB:=5}"
 		export ROWS BIG_VALUE_MB
-		[ -n "$*${TESTS:-}" ] || : "${SHARE:=3}"
 		;;
 	long)
-		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
+		levels=${*:-lint linters unit sim fuzz regress isolation tap hand worlds years package torture assertions servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -133,12 +131,14 @@ run_build()
 
 run_lint()
 {
-	local rc=0
+	perl "$CVG_ROOT/test/lint/lint.pl"
+}
 
-	perl "$CVG_ROOT/test/lint/lint.pl" || rc=1
+run_linters()
+{
+	"$CVG_ROOT/tools/setup.sh" --lint
 	# not the private copy, whose path would keep the cache of clang-tidy from being used
-	PG_CONFIG=$pc bash "$CVG_ROOT/test/lint/linters.sh" || rc=1
-	return $rc
+	PG_CONFIG=$pc bash "$CVG_ROOT/test/lint/linters.sh"
 }
 
 run_unit()
@@ -198,24 +198,6 @@ run_regress()
 	no_crash_in "$CVG_SRC/$2" && return $rc
 }
 
-# The long TAP files whose turn it is, but for those whose packages cannot be installed.
-share_of_long()
-{
-	local commit chosen file packages
-
-	commit=${SHARE_OF:-$(git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" rev-parse HEAD 2>/dev/null || echo none)}
-	commit=${commit:0:8}
-	chosen=$(perl test/choose.pl share "$SHARE" "$commit") || return 1
-	while read -r file packages; do
-		if [ -z "$packages" ] || "$CVG_ROOT/tools/setup.sh" --packages "$packages" </dev/null >&2; then
-			say "# tap: from the long tier (SHARE_OF=$commit): $file" | tee -a "$CVG_WORK/remarks" >&2
-			say "$file"
-		else
-			say "# tap: $file misses its turn for lack of $packages" >>"$CVG_WORK/remarks"
-		fi
-	done <<<"$chosen"
-}
-
 # install_release RELEASE: give an earlier release an installation of its own, for test/perl/Release.pm.
 # Releases fail assertions that can no longer be mended, so their server is one without any.  It is
 # of the same minor release: an older one may not understand the catalogs that a newer one has written.
@@ -238,9 +220,6 @@ run_tap()
 	cd "$CVG_SRC"
 	# shellcheck disable=SC2086
 	files=$(set -f; perl test/choose.pl "$TIER" ${TESTS:-}) || return 1
-	if [ "${SHARE:-0}" != 0 ]; then
-		files=$({ share_of_long && say "$files"; } | awk '!seen[$0]++') || return 1
-	fi
 	for file in $files; do
 		passed_earlier "$file" || left+=("$file")
 	done
@@ -254,7 +233,7 @@ run_tap()
 		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" "${left[@]}" |
 		record_passes || return 1
 	# the tests have run on a copy of the tree
-	[ -z "${REWRITE:-}" ] || cp docs/start/tutorial.md "$CVG_ROOT/docs/start/"
+	[ -z "${REWRITE:-}" ] || cp docs/start/{tour,tutorial}.md "$CVG_ROOT/docs/start/"
 }
 
 run_isolation()
@@ -373,7 +352,7 @@ run_level()
 {
 	case $1 in
 		build) level build run_build ;;
-		lint | unit | sim | fuzz | laws | isolation | worlds | torture) level "$1" as_one_test "$1" "run_$1" ;;
+		lint | linters | unit | sim | fuzz | laws | isolation | worlds | torture) level "$1" as_one_test "$1" "run_$1" ;;
 		regress) level regress as_one_test regress run_regress regresscheck log/postmaster.log ;;
 		package | containers) level "$1" as_one_test "$1" bash "$CVG_ROOT/test/$1.sh" ;;
 		tap | hand | years | assertions) level "$1" "run_$1" ;;
@@ -390,7 +369,7 @@ for l in $levels; do
 	case $TIER.$l in
 		*.build) build=1 ;;
 		*.regress | *.isolation | *.tap | *.hand | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
-		short.lint | short.unit | short.sim) beside+=" $l" ;;
+		short.lint | short.linters | short.unit | short.sim) beside+=" $l" ;;
 		*) in_turn+=" $l" ;;
 	esac
 done

@@ -4,6 +4,7 @@
 #   --tap             what a TAP file needs
 #   --short-tests     what "make test" needs
 #   --test            what "make test-long" needs
+#   --lint            what "make lint" needs
 #   --coverage        what "make coverage" needs
 #   --deb             what "make deb" needs
 #   --rpm             what "make rpm" needs
@@ -18,13 +19,14 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--rpm] [--server-build] [--peer NAME] [--packages LIST]"
-want_test= want_short= want_long= want_coverage= want_deb= want_rpm= want_server= want_peer= want_packages=
+usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--lint] [--coverage] [--deb] [--rpm] [--server-build] [--peer NAME] [--packages LIST]"
+want_test= want_short= want_long= want_lint= want_coverage= want_deb= want_rpm= want_server= want_peer= want_packages=
 while [ $# -gt 0 ]; do
 	case $1 in
 		--tap) want_test=1 ;;
 		--short-tests) want_test=1 want_short=1 ;;
 		--test) want_test=1 want_short=1 want_long=1 ;;
+		--lint) want_lint=1 ;;
 		--coverage) want_test=1 want_short=1 want_long=1 want_coverage=1 ;;
 		--deb) want_deb=1 ;;
 		--rpm) want_rpm=1 ;;
@@ -123,12 +125,14 @@ optional_packages()
 {
 	local c v
 
+	if [ -n "$want_lint$want_long" ]; then
+		command -v npm >/dev/null || echo npm
+		command -v clang-tidy >/dev/null || echo clang-tidy
+		command -v perlcritic >/dev/null || echo libperl-critic-perl
+		command -v shellcheck >/dev/null || echo shellcheck
+	fi
 	[ -n "$want_short" ] || return 0
-	command -v npm >/dev/null || echo npm
 	command -v clang-format >/dev/null || echo clang-format
-	command -v clang-tidy >/dev/null || echo clang-tidy
-	command -v perlcritic >/dev/null || echo libperl-critic-perl
-	command -v shellcheck >/dev/null || echo shellcheck
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
 	[ -n "$want_long" ] || return 0
 	packaging

@@ -1,4 +1,4 @@
-# "make test" on each version of PostgreSQL, and each night the long tier with new seeds.
+# "make test" on each version of PostgreSQL, "make lint", and each night the long tier with new seeds.
 name: test
 
 on:
@@ -47,6 +47,19 @@ jobs:
           path: logs.tar.gz
           retention-days: 14
 
+  lint:
+    name: make lint
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: .github/install.sh 15
+      - run: .github/micromamba.sh
+      - run: make lint
+
   # A job may take six hours, so each level has its own.
   long:
     name: make test-long LEVELS=${{ matrix.level }}
@@ -56,7 +69,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        level: [lint, unit, sim, fuzz, regress, isolation, tap, hand, worlds, years, package, torture, assertions, servers, mutants]
+        level: [unit, sim, fuzz, regress, isolation, tap, hand, worlds, years, package, torture, assertions, servers, mutants]
     env:
       LEVEL: ${{ matrix.level }}
     steps:
@@ -65,11 +78,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: .github/install.sh ${{ matrix.level == 'servers' && '15 16 17 18' || '15' }}
-      - name: Install micromamba, for actionlint and the applications from conda-forge
-        if: matrix.level == 'lint' || matrix.level == 'tap'
-        run: |
-          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
-          sudo ln -s "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/
+      - name: Install micromamba, for the applications from conda-forge
+        if: matrix.level == 'tap'
+        run: .github/micromamba.sh
       # Levels count upwards from the seed, so those of two runs are far apart.
       - name: Choose the seed
         env:

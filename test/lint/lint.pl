@@ -498,6 +498,10 @@ check('pages that messages and comments name exist', @unwritten);
 
 # --- mutants ------------------------------------------------------------
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
-check('the tests that notice mutants run in "make test", at least in turns', split /\n/, `perl test/mutants/mutants.pl unseen`);
+
+# --- tiers --------------------------------------------------------------
+my %has_short = map { m{^test/t/(\w+)/} ? ($1 => 1) : () } `perl test/choose.pl short`;
+check('each folder of test/t/ has a file that "make test" runs',
+	grep { !$has_short{s{.*/}{}r} } glob 'test/t/*');
 
 finish();

@@ -39,38 +39,18 @@ check()
 	fi
 }
 
-# clang-tidy takes half a second for a file, and its analyzer several.  So the short tier does without
-# the analyzer, and has the slow linters look only at the files that were changed last.
-analyzer='clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,'
-[ "${TIER:-long}" = long ] || analyzer=
-
-# to_check PATTERN: those of the newer files; in the short tier, the 80 that were changed last
-to_check()
-{
-	local files
-
-	files=$(newer "$1")
-	if [ "${TIER:-long}" = long ]; then
-		say "$files"
-		return
-	fi
-	{
-		git ls-files --modified --others --exclude-standard || true
-		git log -n 200 --format= --name-only || true
-		say "$files"
-	} 2>/dev/null | grep -xFf <(say "$files") | awk '!seen[$0]++ && ++n <= 80'
-}
-
 # tidy CHECKS INCLUDEDIR SERVER-INCLUDEDIR FILE...: run clang-tidy on those files that it has not
 # passed before.  As in a compiler cache, a pass in build/tidy/ is named after all that went into it:
 # the program, the checks, and the text of the file and of every header that it includes.
 tidy()
 {
-	local flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""') rc=0 version file text key found
+	local flags rc=0 version file text key found
 
 	set -o pipefail
 	version=$(clang-tidy --version) || return 1
 	for file in "${@:4}"; do
+		flags=(-Isrc -I"$2" -I"$3" -D_GNU_SOURCE -DCVG_VERSION='""')
+		[[ $file = src/* ]] || flags+=(-DFRONTEND)
 		text=$(cc -E -fdirectives-only "${flags[@]}" "$file" | sha1sum) || text=''
 		key=$(printf '%s\n' "$version" "$1 $text" | sha1sum)
 		key=build/tidy/${key%% *}
@@ -91,22 +71,20 @@ if pc=$(cvg_find_pg_config); then
 	mkdir -p build/tidy
 	find build/tidy -type f -mtime +30 -delete
 	export -f tidy
-	check clang-tidy "$(to_check '^src/.*\.c$')" bash -c 'tidy "$@"' tidy \
-		'-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable' \
+	check clang-tidy "$(newer '\.c$')" bash -c 'tidy "$@"' tidy \
+		'-*,clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable' \
 		"$("$pc" --includedir)" "$("$pc" --includedir-server)"
 else
 	say "# skipped: clang-tidy needs the server's headers"
 fi
-check perlcritic "$(to_check '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose '%f:%l: %m (%p)\n' \
+check perlcritic "$(newer '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose '%f:%l: %m (%p)\n' \
 	--include ProhibitUnusedVariables --include ProhibitUnreachableCode \
 	--include ProhibitConditionalDeclarations --exclude ProhibitSleepViaSelect
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning
 
-# Debian has no actionlint, and the short tier does without conda-forge.
-if [ "${TIER:-long}" = long ]; then
-	command -v actionlint >/dev/null || ! cvg_conda "$PWD/build/actionlint" actionlint || PATH=$PATH:$PWD/build/actionlint/bin
-	check actionlint "$(newer '^\.github/workflows/')" actionlint -oneline
-fi
+# Debian has no actionlint.
+command -v actionlint >/dev/null || ! cvg_conda "$PWD/build/actionlint" actionlint || PATH=$PATH:$PWD/build/actionlint/bin
+check actionlint "$(newer '^\.github/workflows/')" actionlint -oneline
 
 # eslint and tsc are npm's, in the versions of js/package-lock.json.  The script of a
 # page is checked as a file of its own that has it on the same lines.

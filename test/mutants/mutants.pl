@@ -3,7 +3,6 @@
 #
 #   mutants.pl list [NAME...]     name, kind of test and test; the quickest kinds first
 #   mutants.pl check              what is out of date: texts, tests, the page
-#   mutants.pl unseen             those outside of core whose TAP files never run in "make test"
 #   mutants.pl pin NAME TEST      enter another test below
 #   mutants.pl page               write RESULTS.md
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
@@ -800,10 +799,6 @@ my %commands = (
 			print "$_->[0] $kind $_->[-1]\n" for grep { kind($_) eq $kind } @chosen;
 		}
 	},
-	unseen => sub {
-		my %no_turn = map { $_ => 1 } slurp("$root/test/tiers") =~ /^long\s+(\S+)\s+only$/mg;
-		print "$_->[0]: $_->[-1]\n" for grep { $_->[2] !~ m{^src/core/} && $no_turn{ $_->[-1] =~ s/ .*//r } } @mutants;
-	},
 	pin => sub {
 		my ($m, $test) = (named($_[0]), $_[1]);
 		kind([ $m->[0], $test ]);
@@ -822,5 +817,5 @@ my %commands = (
 		unlink "$path.orig";
 	});
 my $command = $commands{ shift // '' }
-  or die "usage: mutants.pl list [NAME...] | check | unseen | pin NAME TEST | page | apply NAME TREE | revert NAME TREE\n";
+  or die "usage: mutants.pl list [NAME...] | check | pin NAME TEST | page | apply NAME TREE | revert NAME TREE\n";
 $command->(@ARGV);
