@@ -93,6 +93,19 @@ sub join_stopped_at
 	return $finish->();
 }
 
+# Each node adds a column to a table and runs a statement on it, after "SET ...", and all end equal.
+sub works_ok
+{
+	my ($self, $what, $set, $table, $write) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	for my $node ($self->nodes)
+	{
+		my $column = 'added_' . ++$self->{added};
+		$node->sql("$set; ALTER TABLE $table ADD $column int; $write");
+	}
+	return $self->converged_ok("$what, all nodes write and migrate", $table);
+}
+
 # Which nodes converged_ok() compares.
 sub count_in  { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
 sub count_out { my ($self, $name) = @_; $self->{names} = [ grep { $_ ne $name } $self->names ]; return }

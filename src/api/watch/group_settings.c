@@ -185,6 +185,7 @@ static const struct
 	{"converge.max_clock_skew", canonical_duration, true, true},
 	{"converge.new_schemas", lower_case, true, true},
 	{"converge.notify_channels", canonical_channels, true, true},
+	{"converge.replicate_ddl", canonical_bool, true, false},
 	{"converge.tombstone_retention", canonical_duration, true, true},
 	{"converge.topology", canonical_topology, true, true},
 };

@@ -167,6 +167,17 @@ needs_schema(const Newcomer *j)
 }
 
 /*
+ * Has an earlier call begun to join with a schema that the user had loaded, and has the user
+ * dropped that schema since?
+ */
+static bool
+schema_was_dropped(const Newcomer *j)
+{
+	return cvg_own_state() == CVG_NODE_JOINING && !j->is_copy && cvg_schema_drop_script() == NULL &&
+		needs_schema(j);
+}
+
+/*
  * Add an obstacle for each of the group's tables that has rows here.  The tables stay locked, so
  * that they are still empty when writes begin to be refused.
  */
@@ -231,7 +242,7 @@ check_requirements(Newcomer *j)
 		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
 	if (j->is_copy)
 		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
-	if (j->witness || j->is_copy || cvg_own_state() == CVG_NODE_JOINING)
+	if (j->witness || j->is_copy || (cvg_own_state() == CVG_NODE_JOINING && !schema_was_dropped(j)))
 		return;
 	check_range(j);
 	check_lock_space(j);
@@ -428,6 +439,19 @@ copy_schema(Newcomer *j, bool has_changed)
 			 errhint("Call converge.join_group() again after the migration has finished.")));
 }
 
+/* After a failure, let the user correct the schema that they have loaded, on this node alone. */
+static void
+keep_ddl_local(void)
+{
+	cvg_step_begin();
+	if (cvg_own_state() == CVG_NODE_JOINING && cvg_schema_drop_script() == NULL)
+	{
+		cvg_db_setting_store("converge.replicate_ddl", "off");
+		cvg_db_settings_announce();
+	}
+	cvg_step_commit();
+}
+
 /* Do step 2: load the schema, store the name and settings, and record the node's state. */
 static void
 become_node(Newcomer *j)
@@ -438,7 +462,7 @@ become_node(Newcomer *j)
 	cvg_step_begin();
 	if (cvg_own_state() != CVG_NODE_JOINING && j->is_copy)
 		cvg_copy_leave_original();
-	else if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
+	else if (cvg_own_state() != CVG_NODE_JOINING ? !j->witness : schema_was_dropped(j))
 	{
 		check_tables_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
@@ -782,10 +806,8 @@ warn_of_limits(const Newcomer *j)
 				(errmsg("node \"%s\" replicates DDL, but this node does not accept it",
 						j->member),
 				 errdetail("Replication to this node stops at each migration until the migration "
-						   "is run on this node."),
-				 errhint("Pass ddl => true, or run ALTER DATABASE %s "
-						 "SET converge.accept_ddl = 'all';",
-						 quote_identifier(get_database_name(MyDatabaseId)))));
+						   "is run on this node, and migrations of this node stay here."),
+				 errhint("Call converge.join_group() again, with ddl => true.")));
 	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
 		ereport(WARNING,
 				(errmsg("group has no sequence offsets, so its nodes can generate the same ids"),
@@ -826,6 +848,25 @@ finish(Newcomer *j)
 			 errmsg("node \"%s\" has joined the group", j->node.name)));
 }
 
+/* Handle a call on a node that has joined.  It can still give the consent to DDL that it forgot. */
+static void
+join_again(const Newcomer *j)
+{
+	bool		consents = j->node.ddl && !j->witness &&
+		cvg_trusted_sql("SELECT FROM converge_internal.group_settings() WHERE is_default"
+						" AND name IN ('converge.accept_ddl', 'converge.replicate_ddl')", "") > 0;
+
+	if (!consents)
+	{
+		ereport(NOTICE, (errmsg("node \"%s\" has already joined, skipping", j->node.name)));
+		return;
+	}
+	cvg_new_node_replicate_ddl();
+	cvg_db_settings_announce();
+	ereport(NOTICE,
+			(errmsg("node \"%s\" has already joined, and now replicates DDL", j->node.name)));
+}
+
 void
 cvg_join_group(const char *args)
 {
@@ -849,12 +890,11 @@ cvg_join_group(const char *args)
 	is_new = check_all(&j);
 	if (is_new)
 		(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", j.node.role);
+	else
+		join_again(&j);
 	cvg_step_commit();
 	if (!is_new)
-	{
-		ereport(NOTICE, (errmsg("node \"%s\" has already joined, skipping", j.node.name)));
 		return;
-	}
 	cvg_step_begin();
 	ask_admission(&j, true);
 	if (!j.witness && !j.is_copy && cvg_own_state() != CVG_NODE_JOINING)
@@ -882,7 +922,9 @@ cvg_join_group(const char *args)
 	}
 	else if (!j.witness)
 	{
+		cvg_step_on_failure(j.node.ddl ? keep_ddl_local : NULL);
 		copy_rows(&j, contacts);
+		cvg_step_on_failure(NULL);
 		cvg_step_begin();
 		refresh_views(&j);
 		cvg_step_commit();

@@ -193,15 +193,19 @@ cvg_new_node_set(const char *name, const char *value)
 }
 
 void
+cvg_new_node_replicate_ddl(void)
+{
+	cvg_db_setting_store("converge.accept_ddl", "all");
+	cvg_db_setting_store("converge.replicate_ddl", "on");
+}
+
+void
 cvg_new_node_configure(const CvgNewNode *node)
 {
 	cvg_new_node_set("converge.accept_peers", node->accept_peers);
 	cvg_peer_list_set(node->name, node->conninfo);
 	if (node->ddl)
-	{
-		cvg_db_setting_store("converge.accept_ddl", "all");
-		cvg_db_setting_store("converge.replicate_ddl", "on");
-	}
+		cvg_new_node_replicate_ddl();
 	cvg_db_settings_announce();
 }
 

@@ -115,6 +115,9 @@ extern void cvg_new_node_set(const char *name, const char *value);
  */
 extern void cvg_new_node_configure(const CvgNewNode *node);
 
+/* Store the settings that ddl => true stands for. */
+extern void cvg_new_node_replicate_ddl(void);
+
 /* Does this database know other nodes? */
 extern bool cvg_has_members(void);
 

@@ -151,6 +151,14 @@ cvg_group_is_unfinished(void)
 	return nmembers == 0;
 }
 
+bool
+cvg_takes_writes(CvgDb *db)
+{
+	CvgNodeState state = cvg_own_state();
+
+	return (state == CVG_NODE_UNLISTED || state == CVG_NODE_ACTIVE) && !cvg_standing(db)->leaving;
+}
+
 void
 cvg_check_takes_writes(CvgDb *db)
 {
@@ -183,13 +191,12 @@ cvg_check_takes_writes(CvgDb *db)
 bool
 cvg_writes_reach_group(CvgDb *db)
 {
-	CvgNodeState state = cvg_own_state();
 	int64		last_seq = cvg_committed_seq(db);
 	bool		any_up = false;
 	bool		fetched = false;
 	int			own;
 
-	if ((state != CVG_NODE_UNLISTED && state != CVG_NODE_ACTIVE) || cvg_standing(db)->leaving)
+	if (!cvg_takes_writes(db))
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	own = cvg_own_slot(db);

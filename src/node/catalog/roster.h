@@ -60,6 +60,9 @@ extern CvgNodeState cvg_own_state_lock(void);
 /* Record the state of this node, which has or is about to get this name. */
 extern void cvg_own_state_write(const char *name, CvgNodeState state);
 
+/* Is this node neither joining nor leaving, has not left, and is no witness? */
+extern bool cvg_takes_writes(CvgDb *db);
+
 /* Raise an ERROR if this node is joining, leaving, has left, or is a witness.  db may be NULL. */
 extern void cvg_check_takes_writes(CvgDb *db);
 

@@ -205,6 +205,12 @@ cvg_xactlog_stamps(CvgDb *db, int n)
 }
 
 bool
+cvg_xactlog_has_begun(void)
+{
+	return xl.db != NULL;
+}
+
+bool
 cvg_xactlog_is_own(CvgStamp stamp)
 {
 	return xl.db != NULL && stamp >= xl.first_stamp && stamp <= xl.last_stamp;

@@ -30,6 +30,9 @@ cvg_xactlog_stamp(CvgDb *db)
 /* Was this stamp drawn by this transaction?  (Not exact: in its range.) */
 extern bool cvg_xactlog_is_own(CvgStamp stamp);
 
+/* Has this transaction drawn a stamp?  It may then write, even if the node begins to refuse writes. */
+extern bool cvg_xactlog_has_begun(void);
+
 /*
  * Append a change of the table that a descriptor describes, given by its hash
  * and bytes: begin returns the buffer to write into (as cvg_change_start() left

@@ -39,7 +39,9 @@
 #include "core/crdt/bcounter.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/catalog/roster.h"
 #include "node/shmem.h"
+#include "node/shmem/join_state.h"
 #include "node/shmem/stamps.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
@@ -519,6 +521,11 @@ draw_dots(CvgStamp after, int n, CvgDot *dot)
 	if (RecoveryInProgress() || !cvg_has_own_name())
 		return false;
 	db = cvg_db();
+
+	/* a node that refuses writes still reads, and may compute */
+	if (!cvg_is_applying() && !cvg_is_suspended(CVG_WRITE_FENCE) && !cvg_xactlog_has_begun() &&
+		(cvg_join_state(db) != CVG_JOIN_NONE || !cvg_takes_writes(db)))
+		return false;
 	dot->replica = cvg_slice_cstring(db->replica_id);
 	dot->stamp = cvg_xactlog_stamps(db, n);
 	if (dot->stamp > after)

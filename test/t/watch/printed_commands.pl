@@ -1,5 +1,6 @@
 # Every command that check(), advise() and tools/assess.sh print runs as printed, and has an effect.
-# So does the first choice of each piece of advice, whose lines are comments.
+# So does the first choice of each piece of advice, whose lines are comments.  After the commands of
+# check(), each node still writes and migrates; group/followed_advice.pl has more of that.
 use strict;
 use warnings;
 use Choices;
@@ -94,6 +95,7 @@ $g->create('z');
 $g->count_out('z');
 cmp_ok(paste($z, 'advise() on a node', lines($z, "SELECT suggestion FROM converge.advise() WHERE finding !~ 'no key'")),
 	'>=', 10, 'it prints commands');
+paste($z, 'advise() in detail', lines($z, "SELECT suggestion FROM converge.advice_details('unique_constraint')"));
 unlike($z->sql('SELECT finding FROM converge.advise()'), qr/unique value|exclude each|maximum|appended|next id,/, 'what was followed is gone');
 $z->sql(q{CREATE TABLE "It's".login (id int PRIMARY KEY, name text UNIQUE); SELECT converge.unreplicate('"It''s".login')});
 $z->sql(q{SELECT converge.replicate('"It''s".login', on_delete => 'delete_wins'); SELECT converge.set_voters('{z}')});
@@ -107,9 +109,10 @@ for my $node ($p, $q)
 {
 	my $other = $node == $p ? 'q' : 'p';
 	$node->set('converge.node_name', $node->name);
+	$node->set('converge.accept_ddl', 'all');
 	$node->wait_ready;
 	$node->sql("SELECT converge.grant_peer('replicator'); SELECT converge.add_peer('$other', '" . $g->address($other) . "')");
-	$node->sql(q{SET ROLE shop; CREATE TABLE person (id serial PRIMARY KEY, name text);
+	$node->sql(q{SET ROLE shop; CREATE TABLE visit (id uuid PRIMARY KEY); CREATE TABLE person (id serial PRIMARY KEY, name text);
 		CREATE TABLE "Account's" (id int PRIMARY KEY, email text UNIQUE)});
 	like(($node->try("SELECT converge.replicate_schema('public')"))[2], qr/WARNING:  column id .* sequence/, 'a serial key is warned of');
 	$g->count_in($node->name);
@@ -128,6 +131,7 @@ sub followed_ok
 		$node->wait_synced if $found =~ /data_lost/;
 	}
 	ok($_->wait_for($codes, 'ok in_sync'), "$what: gone on " . $_->name) for $p, $q;
+	$g->works_ok($what, 'SET converge.replicate_ddl = on; SET ROLE shop', 'visit', 'INSERT INTO visit (id) VALUES (gen_random_uuid())');
 }
 
 ok($p->wait_for($codes, 'warn ids_not_divided, ok in_sync'), 'ids can overlap');

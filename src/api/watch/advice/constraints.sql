@@ -1,15 +1,18 @@
 -- Advice on constraints and locks, which each node enforces only for itself.  ../rules.sql lists
 -- the columns of these queries.
 
+-- The trigger only_at() stops writes on other nodes, so it is a choice, and never the command.
 -- converge.unique_everywhere() is suggested only where it can be used: for one column of a simple
 -- type, in a table where deleted rows stay deleted, in a group with voters.
 -- code: unique_constraint
 SELECT 2 AS severity, i.relid, i.names AS column_name,
     'two nodes can write the same unique value, and the later row is quarantined' AS finding,
     CASE WHEN i.has_expression THEN i.name END AS detail,
-    'To prevent this, restrict writes to one node with a converge.only_at() trigger on every '
-        || 'node, or use converge.unique_everywhere(), which needs voters and on_delete => '
-        || '''delete_wins''. Generated values can come from converge.next_id() instead.' AS hint,
+    concat('To prevent this, restrict writes to one node with a converge.only_at() trigger on '
+        || 'every node, or use converge.unique_everywhere(), which needs voters and on_delete => '
+        || '''delete_wins''. Generated values can come from converge.next_id() instead.',
+        E'\nIf all other nodes should refuse to write such a value, also in an INSERT:\n'
+            || i.only_at) AS hint,
     CASE WHEN i.on_delete = 'delete_wins' AND i.granularity = 'column' AND i.indnkeyatts = 1
             AND EXISTS (SELECT FROM converge.nodes n WHERE n.voter)
             AND EXISTS (SELECT FROM pg_attribute a
@@ -18,7 +21,7 @@ SELECT 2 AS severity, i.relid, i.names AS column_name,
                 WHERE a.attrelid = i.indexrelid AND o.collisdeterministic IS NOT FALSE
                     AND t.typname IN ('text', 'varchar', 'int2', 'int4', 'int8', 'uuid', 'date'))
         THEN format('SELECT converge.unique_everywhere(%L);', i.indexrelid::regclass)
-        ELSE i.only_at END AS command
+        END AS command
 FROM converge_internal.local_constraints i
 WHERE i.indisunique
     -- skip generated values, which no two nodes share; but a uuid that is one of several columns
@@ -37,9 +40,11 @@ WHERE i.indisunique
 SELECT 2 AS severity, i.relid, i.names AS column_name,
     'two nodes can write rows that exclude each other, and the later row is quarantined' AS finding,
     CASE WHEN i.has_expression THEN i.name END AS detail,
-    'To prevent this, restrict writes to one node with a converge.only_at() trigger on every node.'
-        AS hint,
-    i.only_at AS command
+    concat('To prevent this, restrict writes to one node with a converge.only_at() trigger on '
+        || 'every node.',
+        E'\nIf all other nodes should refuse to write such a row, also in an INSERT:\n'
+            || i.only_at) AS hint,
+    NULL AS command
 FROM converge_internal.local_constraints i
 WHERE NOT i.indisunique;
 
