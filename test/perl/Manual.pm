@@ -1,4 +1,4 @@
-# Servers that are prepared as the README says: TLS, passwords, and roles that are no superusers.
+# Servers that are prepared as docs/start/setup.md says: TLS, passwords, and roles that are no superusers.
 package Manual;
 
 use strict;
@@ -10,36 +10,52 @@ use PostgreSQL::Test::Utils;
 sub blocks
 {
 	my ($page, $heading) = @_;
-	my ($text) = slurp_file("$ENV{TESTDIR}/$page") =~ /^## \Q$heading\E$(.*?)^## /ms or die "$page has no \"$heading\"";
+	my ($text) = slurp_file("$ENV{TESTDIR}/$page") =~ /^## \Q$heading\E$(.*?)(?=^## |\z)/ms or die "$page has no \"$heading\"";
 	return $text =~ /^```\w*\n(.*?)^```/gms;
 }
 
-# Only the addresses differ from the README: all servers listen on loopback.  Each has a home
-# folder of its own.
 sub new
 {
 	my ($class, @names) = @_;
-	my ($conf, $hba, $shell) = blocks('README.md', 'Use');
 	my $self = bless {}, $class;
-	$conf =~ s/^listen_addresses = '\*'/listen_addresses = '127.0.0.1'/m or die 'servers do not listen to others';
-	for my $name (@names)
-	{
-		my $server = $self->{$name} = PostgreSQL::Test::Cluster->new($name);
-		Initdb::init($server);
-		my $data = $server->data_dir;
-		unlink "$data/pg_hba.conf";
-		append_to_file("$data/pg_hba.conf", "local all all trust\n");
-		$server->start;
-
-		$server->append_conf('postgresql.conf', "fsync = on\n$conf");
-		$server->append_conf('pg_hba.conf', $hba);
-		local @ENV{qw(HOME PGDATA)} = (PostgreSQL::Test::Utils::tempdir(), $data);
-		delete local $ENV{PGPASSFILE};
-		my $failed = system 'sh', '-ec', "exec >>\"\$0\" 2>&1\n$shell", $server->logfile;
-		$server->_update_pid(-1);
-		die "the shell commands have failed on $name" if $failed;
-	}
+	$self->add($_) for @names;
 	return $self;
+}
+
+# Run shell commands as the system user of a server, who has a home folder of its own.
+sub shell
+{
+	my ($self, $name, $commands) = @_;
+	my $server = $self->{$name};
+	local @ENV{qw(HOME PGDATA)} = ($server->basedir, $server->data_dir);
+	delete local $ENV{PGPASSFILE};
+	my $failed = system 'sh', '-ec', "exec >>\"\$0\" 2>&1\n$commands", $server->logfile;
+	$server->_update_pid(-1);
+	die "the shell commands have failed on $name" if $failed;
+	return;
+}
+
+sub restart { my ($self, $name) = @_; return $self->shell($name, 'pg_ctl restart') }
+
+# Prepare one more server.  Only the addresses differ from the page: it listens on loopback.
+sub add
+{
+	my ($self, $name) = @_;
+	my ($conf, $hba, $shell, $role) = blocks('docs/start/setup.md', 'Preparing each server');
+	$conf =~ s/^listen_addresses = '\*'/listen_addresses = '127.0.0.1'/m
+	  or die 'servers do not listen to others';
+	my $server = $self->{$name} = PostgreSQL::Test::Cluster->new($name);
+	Initdb::init($server);
+	my $data = $server->data_dir;
+	unlink "$data/pg_hba.conf";
+	append_to_file("$data/pg_hba.conf", "local all all trust\n");
+	$server->start;
+
+	$server->append_conf('postgresql.conf', "fsync = on\n$conf");
+	$server->append_conf('pg_hba.conf', $hba);
+	$self->shell($name, $shell);
+	$server->safe_psql('postgres', $role);
+	return;
 }
 
 sub node { my ($self, $name) = @_; return Converge::Node->new($name, $self->{$name}, 'shop') }

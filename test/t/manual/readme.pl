@@ -1,57 +1,96 @@
-# The steps of the README work as they are typed.
+# The SQL of the README works as it is typed: on one server without preload, and between two.  Then
+# the two nodes are turned into a group, as docs/operations/manual_configuration.md says.
 use strict;
 use warnings;
 use Manual;
 use Test::More;
 
-my (undef, undef, undef, $roles, $create, $join, $sql, $counter) = Manual::blocks('README.md', 'Use');
 my $servers = Manual->new(qw(paris london));
-$servers->type($_, 'postgres', $roles) for qw(paris london);
-$servers->type('paris', 'shop', $create);
-$servers->type('london', 'shop', $join);
-
 my %node = map { $_ => $servers->node($_) } qw(paris london);
-my ($set_role) = $sql =~ /\A(SET ROLE \w+;).*\n/ or die 'the example does not begin with its role';
-sub statements { my ($block) = @_; return map { $set_role . s/--.*//r } grep { !/^SET ROLE/ } split /^/m, $block }
+my ($paris, $london) = @node{qw(paris london)};
 
-my ($cart, $insert, @selects) = statements($sql);
-$node{paris}->sql($_) for $cart, $insert;
-ok($node{london}->wait_for($selects[0], '1|tea'), 'a table and its row are on the other node');
-ok($node{paris}->wait_for($selects[1], qr/^OK +sync: [^\n]*$/), 'and there is nothing to be done');
-is($node{paris}->sql($selects[2]), '', 'nor a loss');
-ok($node{paris}->wait_for($selects[3], qr/^london\|f\|active.*\nparis\|t\|active/), 'both nodes are listed');
-
-my ($table, $strategy, $row, $one, $two, $sum) = statements($counter);
-$node{paris}->sql($_) for $table, $strategy, $row;
-$node{london}->wait_for($sum, '0');
-$node{paris}->pause('london');
-$node{london}->pause('paris');
-$node{paris}->sql($one);
-$node{london}->sql($two);
-$node{paris}->resume('london');
-$node{london}->resume('paris');
-ok($node{$_}->wait_for($sum, '3'), "the counter adds up in $_") for sort keys %node;
-
-# --- TLS ---------------------------------------------------------------------------------------
-ok($node{$_}->wait_for('SELECT DISTINCT usename, ssl FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE client_addr IS NOT NULL', 'replicator|t'),
-	"the other node is connected to $_ as its role, and with TLS")
-  for sort keys %node;
-
-# A server that does not know the password can only let everybody in, or ask for it.
-my $hba = $node{london}->server->data_dir . '/pg_hba.conf';
-for my $method (qw(trust password))
+sub restart_with
 {
-	unlink $hba;
-	$node{london}->server->append_conf('pg_hba.conf', "local all all trust\nhostssl shop replicator 127.0.0.1/32 $method");
-	$node{london}->server->reload;
-	$node{paris}->pause('london');
-	$node{paris}->resume('london');
-	my $refusal = $method eq 'trust' ? qr/server authenticated client without channel binding/ : qr/channel binding required but not supported/;
-	my $refused = Converge::wait_until("paris has tried \"$method\"", sub {
-		$node{london}->sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'replicator'");
-		return $node{paris}->sql('SELECT last_error FROM converge.stat_peers') =~ $refusal;
-	});
-	ok($refused, "a server that authenticates by \"$method\" is not taken for the peer");
+	my ($node, $conf) = @_;
+	$node->server->append_conf('postgresql.conf', $conf);
+	return $servers->restart($node->name);
 }
+
+# --- one server -----------------------------------------------------------------------------------
+my ($alone) = Manual::blocks('README.md', 'One server');
+restart_with($paris, "shared_preload_libraries = ''");
+$servers->type('paris', 'postgres', 'CREATE DATABASE laptop');
+is( $servers->type('paris', 'laptop', $alone),
+	join('', map { "$_\n" } $alone =~ /-- (t|\d+|\{.*\}): /g),
+	'one server gives the results that the README shows');
+$servers->type('paris', 'postgres', 'DROP DATABASE laptop');
+
+# --- two servers ----------------------------------------------------------------------------------
+my ($conf, $sql) = Manual::blocks('README.md', 'Two servers');
+for my $name (sort keys %node)
+{
+	$servers->type($name, 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop');
+	restart_with($node{$name},
+		"max_worker_processes = 8\n" . $servers->fill_in($conf =~ s/= 'paris' /= '$name' /r));
+}
+my @lines = split /^/m, $sql;
+my ($in_paris, $in_london, $sum, $check) = splice @lines, -4;
+for my $line (@lines)
+{
+	$_->sql($line) for $line =~ /on both/ ? ($paris, $london) : $paris;
+}
+$london->wait_for($sum, '0');
+$paris->pause('london');
+$london->pause('paris');
+$paris->sql($in_paris);
+$london->sql($in_london);
+$paris->resume('london');
+$london->resume('paris');
+my $all_is_well = qr/^OK +sync: [^\n]*$/;
+for my $node ($paris, $london)
+{
+	ok($node->wait_for($sum, '3'), 'the counter adds up in ' . $node->name);
+	ok($node->wait_for($check, $all_is_well), 'check() finds nothing in ' . $node->name);
+}
+
+# --- the two become a group -----------------------------------------------------------------------
+my ($on_each, $on_one) =
+  Manual::blocks('docs/operations/manual_configuration.md', 'Turning the nodes into a group');
+my $applied = 'SELECT n_tup_ins, n_tup_del FROM pg_stat_user_tables WHERE relname = \'page\'';
+$paris->sql('INSERT INTO page SELECT i, 0 FROM generate_series(2, 500) i');
+$london->wait_for($applied, '500|0');
+my $received = $london->counted('rows');
+$servers->type('paris',  'shop', $on_each);
+$servers->type('london', 'shop', $on_each =~ s/paris/london/gr =~ s/\(1, 16\)/(2, 16)/r);
+$servers->type('paris',  'shop', $on_one);
+ok($london->wait_for('SHOW converge.group_id', $paris->sql('SHOW converge.group_id')),
+	'the other node adopts the group id');
+is($london->sql('SELECT * FROM page WHERE id = 1'), '1|3', 'the column _converge is gone');
+cmp_ok($london->counted('rows') - $received, '<', 100, 'the rows are not sent again');
+
+$servers->add('oslo');
+$servers->type('oslo', 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
+$servers->type('oslo', 'shop', <<'SQL');
+CREATE EXTENSION pg_converge;
+SELECT converge.join_group('oslo', 'host=oslo.example dbname=shop user=replicator',
+	'host=london.example dbname=shop user=replicator', ddl => true);
+SQL
+my $oslo = $node{oslo} = $servers->node('oslo');
+$paris->sql('SET ROLE shop; CREATE TABLE visit (id serial PRIMARY KEY)');
+for my $name (sort keys %node)
+{
+	$node{$name}->wait_for("SELECT to_regclass('visit') IS NOT NULL");
+	$node{$name}->sql("SET ROLE shop; ALTER TABLE page ADD in_$name int;
+		INSERT INTO visit DEFAULT VALUES; UPDATE page SET hits = hits + 1 WHERE id = 1");
+}
+my $result = 'SELECT (SELECT count(*) FROM visit), hits, in_london, in_oslo, in_paris FROM page
+	WHERE id = 1';
+for my $name (sort keys %node)
+{
+	ok($node{$name}->wait_for($result, '3|6|||'), "$name has the writes and migrations of all");
+	ok($node{$name}->wait_for($check, $all_is_well), "check() finds nothing in $name of the group");
+}
+$oslo->sql('SELECT converge.leave_group()');
+ok($paris->wait_for('SELECT count(*) FROM converge.nodes', '2'), 'a node leaves the group');
 
 done_testing();

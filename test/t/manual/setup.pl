@@ -8,8 +8,6 @@ sub block { return Manual::blocks('docs/start/setup.md', $_[0]) }
 
 my $servers = Manual->new(qw(paris london oslo));
 my ($paris, $london, $oslo) = map { $servers->node($_) } qw(paris london oslo);
-my ($replicator) = (Manual::blocks('README.md', 'Use'))[3] =~ /^(CREATE ROLE replicator .*)/m;
-$servers->type($_, 'postgres', $replicator) for qw(paris london oslo);
 $servers->type('paris', 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
 $paris->sql("SET ROLE shop; CREATE TABLE cart (id serial PRIMARY KEY, item text); INSERT INTO cart (item) VALUES ('milk')");
 $servers->type('paris', 'shop', block('The first node'));
@@ -23,6 +21,34 @@ like($servers->type('london', 'postgres', block('Adding a node')), qr/^london\|t
 $london->sql("SET ROLE shop; INSERT INTO cart (item) VALUES ('tea')");
 ok($paris->wait_for("SELECT string_agg(item, ' ' ORDER BY item) FROM cart", 'milk tea'), 'its row reaches the first');
 
+# --- TLS ---------------------------------------------------------------------------------------
+ok($_->wait_for('SELECT DISTINCT usename, ssl FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE client_addr IS NOT NULL', 'replicator|t'),
+	'the other node is connected to ' . $_->name . ' as its role, and with TLS')
+  for $paris, $london;
+
+# A server that does not know the password can only let everybody in, or ask for it.
+my $hba = $london->server->data_dir . '/pg_hba.conf';
+my $rules = PostgreSQL::Test::Utils::slurp_file($hba);
+for my $method (qw(trust password))
+{
+	unlink $hba;
+	$london->server->append_conf('pg_hba.conf', "local all all trust\nhostssl shop replicator 127.0.0.1/32 $method");
+	$london->server->reload;
+	$paris->pause('london');
+	$paris->resume('london');
+	my $refusal = $method eq 'trust' ? qr/server authenticated client without channel binding/ : qr/channel binding required but not supported/;
+	my $refused = Converge::wait_until("paris has tried \"$method\"", sub {
+		$london->sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'replicator'");
+		return $paris->sql('SELECT last_error FROM converge.stat_peers') =~ $refusal;
+	});
+	ok($refused, "a server that authenticates by \"$method\" is not taken for the peer");
+}
+unlink $hba;
+$london->server->append_conf('pg_hba.conf', $rules);
+$london->server->reload;
+$paris->wait_synced;
+
+# --- more nodes, and fewer ------------------------------------------------------------
 $servers->type('oslo', 'postgres', block('A witness'));
 ok($_->wait_for('SELECT count(*) FILTER (WHERE voter), count(*) FILTER (WHERE witness) FROM converge.nodes', '3|1'),
 	$_->name . ' sees three voters, and a witness')

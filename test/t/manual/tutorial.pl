@@ -7,6 +7,7 @@
 # The page's blocks are tagged "console", which examples.pl passes over.
 use strict;
 use warnings;
+use Console;
 use Converge;
 use File::Basename;
 use File::Copy;
@@ -19,34 +20,6 @@ my $page = "$ENV{TESTDIR}/docs/start/tutorial.md";
 my $home = PostgreSQL::Test::Utils::tempdir();
 my %real_port = map { $_ => PostgreSQL::Test::Cluster::get_free_port() } 5441, 5442;
 my %page_port = reverse %real_port;
-
-# --- reading the page ------------------------------------------------------------------------------
-# A shell command goes on after a backslash or within double quotes, and SQL until its semicolon.
-sub is_complete
-{
-	my ($prompt, $command) = @_;
-	return $command !~ /\\\z/ && ($command =~ tr/"//) % 2 == 0 if $prompt eq '$';
-	return $command =~ /;\z|^\\/;
-}
-
-# Returns the commands of a block as hashes of prompt, command and output.
-sub steps_of
-{
-	my ($block) = @_;
-	my @steps;
-	for my $line (split /\n/, $block)
-	{
-		my $step = $steps[-1];
-		if ($step && !is_complete(@$step{qw(prompt command)})) { $step->{command} .= "\n$line" }
-		elsif ($line =~ /^(\$|\w+=>) (.*)/) { push @steps, { prompt => $1, command => $2, output => '' } }
-		elsif ($step) { $step->{output} .= "$line\n" }
-		else { die "a block begins without a prompt: $line\n" }
-	}
-	return @steps;
-}
-
-# Returns the output without the spaces at the ends of its lines, and the empty lines at its end.
-sub trimmed { my ($output) = @_; return $output =~ s/ +$//gmr =~ s/\n+\z//r }
 
 # --- terminals -------------------------------------------------------------------------------------
 # The open terminals, by their prompts.
@@ -125,38 +98,14 @@ END
 }
 
 # --- typing ----------------------------------------------------------------------------------------
-# Types the commands of a block, and returns the block with their real output.
-sub run_block
-{
-	my ($block) = @_;
-	my $real_block = '';
-	for my $step (steps_of($block))
-	{
-		my ($prompt, $command, $shown) = @$step{qw(prompt command output)};
-		wait_for_changes();
-		keep_logs();
-		my $output = type($prompt, $command);
-		my $name = "$prompt " . $command =~ s/\n.*//sr;
-		$ENV{REWRITE} ? pass($name) : is(trimmed($output), trimmed($shown), $name);
-		$real_block .= "$prompt $command\n" . $output =~ s/ +$//gmr;
-	}
-	return $real_block =~ s/\n+\z/\n/r;
-}
-
 my $text = slurp_file($page);
 my @foreign = grep { !/^(127\.0\.0\.1|544[12])$/ } $text =~ /(?:\b(?:host|port|PGHOST|PGPORT)=| -[hp] |'-p )([^\s']+)/g;
 die "the page names a server that this test does not start: @foreign\n" if @foreign;
 
 chdir $ENV{TESTDIR} or die "$ENV{TESTDIR}: $!";
 open_terminal('$', 'sh');
-$text =~ s/^```console\n\K(.*?)(?=^```)/run_block("$1")/gmse;
+Console::run_page($page, sub { wait_for_changes(); keep_logs(); return type(@_) });
 close_terminal('$');
 is_deeply([ keys %terminal, running_servers(), glob "$home/*" ], [], 'the tutorial leaves nothing behind');
-
-if ($ENV{REWRITE})
-{
-	unlink $page;
-	append_to_file($page, $text);
-}
 
 done_testing();
