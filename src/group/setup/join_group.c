@@ -36,10 +36,10 @@
  */
 #include "node/compat.h"
 
-#include "commands/dbcommands.h"
 #include "core/members/group_id.h"
 #include "group/members/membership_calls.h"
 #include "group/members/peer_list.h"
+#include "group/setup/newcomer.h"
 #include "group/setup/owner_code.h"
 #include "group/setup/setup.h"
 #include "group/setup/start_join.h"
@@ -76,275 +76,6 @@
 #define DUMP_TRIES			20
 #define SCHEMA_TRIES		5
 
-/* The state of a call of join_group(). */
-typedef struct Newcomer
-{
-	CvgNewNode	node;
-	bool		witness;
-	bool		is_copy;		/* the database is a physical copy of a member */
-	bool		resumed;		/* an earlier call has made it a witness, but not finished */
-	int			id_share;		/* that the user has chosen, or 0 */
-	CvgShareRange range;		/* that the user has set */
-	char	   *member;			/* name of the member that we join through */
-	char	   *member_conninfo;
-	char	   *answer;			/* the member's latest answer to "describe" */
-	char	   *group;			/* the description in that answer */
-	CvgDb	   *db;				/* NULL until the database is a node */
-} Newcomer;
-
-/* ----------------------------------------------------------------
- *		Checks
- * ----------------------------------------------------------------
- */
-
-/*
- * Send "describe" to the member, and set j->answer, j->member and j->group.  Raises an error if the
- * member cannot be reached, or its answer is incomplete.
- */
-static void
-ask_description(Newcomer *j)
-{
-	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
-
-	Assert(IsTransactionState());
-	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
-								   cvg_membership_request("describe", j->node.name, NULL), NULL);
-	j->member = cvg_json_get(j->answer, "name");
-	j->group = cvg_json_get(j->answer, "group");
-	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL ||
-		cvg_trusted_sql("SELECT WHERE jsonb_strip_nulls($1::jsonb) ?& '{tables, ddl, commands,"
-						" sequences, schema_version, knows_witnesses}'", "s", j->group) == 0)
-		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
-}
-
-/*
- * Ask the member to add this node to its peers, or with dry_run only whether it would.  Raises the
- * member's error if it refuses.
- */
-static void
-ask_admission(const Newcomer *j, bool dry_run)
-{
-	char		role[NAMEDATALEN];
-	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
-										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
-										  "'joining', $6, 'knows_ranges', true)",
-										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
-										  cvg_database_identity(), j->witness, dry_run,
-										  cvg_conninfo_inbound_role(j->node.conninfo, role),
-										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
-
-	Assert(j->member != NULL);
-	(void) cvg_membership_ask(j->member, j->member_conninfo,
-							  cvg_membership_request("admit", j->node.name, fields), NULL);
-}
-
-/* Return the qualified names of the group's tables that exist here, as rows of cvg_json_rows(). */
-static List *
-tables_here(const Newcomer *j)
-{
-	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> "
-						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
-}
-
-/*
- * Is the schema still to be loaded?  Not if one of the group's tables exists here or, for a group
- * without tables, if this database has any object of an application.
- */
-static bool
-needs_schema(const Newcomer *j)
-{
-	if (tables_here(j) != NIL)
-		return false;
-	return strcmp(cvg_json_get(j->group, "tables"), "[]") != 0 ||
-		cvg_trusted_sql("SELECT FROM (SELECT classid, objid FROM pg_depend"
-						"   WHERE refclassid = 'pg_namespace'::regclass AND objid >= 16384"
-						"     AND classid <> 'pg_extension'::regclass"
-						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
-						"     AND nspname !~ '^(pg_|converge(_internal)?$|public$)'"
-						"     AND oid NOT IN (SELECT extnamespace FROM pg_extension)"
-						"   EXCEPT SELECT classid, objid FROM pg_depend "
-						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
-}
-
-/*
- * Has an earlier call begun to join with a schema that the user had loaded, and has the user
- * dropped that schema since?
- */
-static bool
-schema_was_dropped(const Newcomer *j)
-{
-	return cvg_own_state() == CVG_NODE_JOINING && !j->is_copy && cvg_schema_drop_script() == NULL &&
-		needs_schema(j);
-}
-
-/*
- * Add an obstacle for each of the group's tables that has rows here.  The tables stay locked, so
- * that they are still empty when writes begin to be refused.
- */
-static void
-check_tables_empty(Newcomer *j)
-{
-	foreach_ptr(CvgTextColumn, row, tables_here(j))
-	{
-		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
-		if (cvg_owner_finds_rows(row[0]))
-			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
-						 row[0]);
-	}
-}
-
-/*
- * Add an obstacle if the lock table is too small for the group's tables.  They are all created in
- * one transaction, and replicated in another, which takes half as many locks.
- */
-static void
-check_lock_space(Newcomer *j)
-{
-	char	   *locks = cvg_json_get(j->group, "locks");
-
-	cvg_check_lock_space(&j->node, locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0);
-}
-
-/* Note an obstacle if this database has a range of sequence offsets that is not the group's. */
-static void
-check_range(Newcomer *j)
-{
-	CvgShareRange theirs = cvg_share_range_from_text(cvg_json_get(j->answer, "id_share_range"));
-
-	if (j->range.first != 0 && !cvg_share_range_equals(j->range, theirs))
-		cvg_obstacle(&j->node,
-					 "Setting converge.id_share_range is \"%s\" in this database, but \"%s\" on "
-					 "node \"%s\". Reset it to take the group's value.",
-					 cvg_share_range_to_text(j->range), cvg_share_range_to_text(theirs), j->member);
-}
-
-/*
- * Add an obstacle for each way in which this database does not fit the member's description: its
- * name, tables, locale, roles and extensions, among others.
- */
-static void
-check_requirements(Newcomer *j)
-{
-	char	   *state = cvg_json_get(j->group, "state");
-	char	   *twin = cvg_trusted_text("SELECT min(n) FROM (SELECT $1::jsonb ->> 'name' UNION"
-										"   SELECT key FROM jsonb_each($1::jsonb -> 'members')"
-										"   WHERE value = 'false') m (n)"
-										" WHERE lower(n) = lower($2) HAVING every(n <> $2)",
-										"ss", j->answer, j->node.name);
-
-	if (state == NULL || strcmp(state, "active") != 0)
-		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
-					 state != NULL ? state : "not active");
-	if (twin != NULL)
-		cvg_obstacle(&j->node, "Node name \"%s\" differs only in case from that of node \"%s\".",
-					 j->node.name, twin);
-	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
-		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
-	if (j->is_copy)
-		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
-	if (j->witness || j->is_copy || (cvg_own_state() == CVG_NODE_JOINING && !schema_was_dropped(j)))
-		return;
-	check_range(j);
-	check_lock_space(j);
-	check_tables_empty(j);
-	cvg_check_locale(&j->node, j->group, !needs_schema(j));
-	if (!needs_schema(j))
-	{
-		foreach_ptr(CvgTextColumn, row,
-					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
-								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
-			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
-						 row[0]);
-		return;
-	}
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT r, quote_ident(r)"
-							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
-							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
-							  j->group))
-	{
-		if (j->node.role == NULL || strcmp(row[0], j->node.role) != 0)
-			cvg_obstacle(
-				&j->node,
-				"Role \"%s\", which owns or has privileges on objects of the group, does not "
-				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
-				row[0], row[1], j->member);
-	}
-	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
-							  " WHERE e NOT IN (SELECT name FROM pg_available_extensions)"
-							  " ORDER BY 1", j->group))
-		cvg_obstacle(&j->node, "Extension \"%s\" is not installed on this server.", row[0]);
-}
-
-/*
- * Has this database, which has the requested name and state, already joined the member's group?  A
- * witness has its state from the start and becomes a voter last, so j->resumed is set if it has not
- * finished.
- */
-static bool
-has_joined(Newcomer *j)
-{
-	bool		knows_member;
-
-	ask_description(j);
-	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
-								   "s", j->member) > 0;
-	if (j->witness && knows_member)
-		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes"
-									 " WHERE is_local AND voter", "") == 0;
-	else if (j->witness)
-		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
-	return knows_member && !j->resumed;
-}
-
-/*
- * Check the arguments, this database and the member, and raise one error that lists all obstacles.
- * Returns false if the node has joined already.
- */
-static bool
-check_all(Newcomer *j)
-{
-	CvgNodeState state = cvg_own_state();
-	bool		same_name = strcmp(cvg_node_name, j->node.name) == 0;
-	const char *problem = cvg_address_problem(j->member_conninfo);
-	char		role[NAMEDATALEN];
-
-	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
-		problem = "is inbound. Join through a member that accepts connections.";
-	if (problem == NULL && (state == CVG_NODE_UNLISTED || j->is_copy) &&
-		cvg_try_address("member", j->member_conninfo).is_self)
-		problem = "leads to this database. Give the node's own address first, then a member's.";
-	if (problem != NULL)
-		cvg_obstacle(&j->node, "The member's address %s", problem);
-	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) &&
-		problem == NULL && has_joined(j))
-		return false;
-	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
-		cvg_obstacle(&j->node,
-					 "This database has already started to join as node \"%s\". Use that name, or "
-					 "start again with a new database.",
-					 cvg_node_name);
-	else if (state != CVG_NODE_JOINING && !j->is_copy && !j->resumed &&
-			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
-		cvg_obstacle(
-			&j->node,
-			"This database is or was node \"%s\" of a group. A node must join with a new database.",
-			cvg_node_name);
-	else if (cvg_node_name[0] != '\0' && !same_name && !j->is_copy)
-		cvg_obstacle(&j->node,
-					 "This database already has the node name \"%s\". Use that name, or reset "
-					 "converge.node_name.",
-					 cvg_node_name);
-	if (problem == NULL && cvg_node_name_problem(j->node.name) == NULL)
-	{
-		ask_description(j);
-		check_requirements(j);
-	}
-	cvg_refuse_if_obstacles(&j->node, "join the group");
-	return true;
-}
-
 /* ----------------------------------------------------------------
  *		Becoming a node
  * ----------------------------------------------------------------
@@ -355,7 +86,7 @@ check_all(Newcomer *j)
  * new node ourselves, whatever the member sends.
  */
 static void
-take_settings(const Newcomer *j)
+take_settings(const CvgNewcomer *j)
 {
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
@@ -374,7 +105,7 @@ static const char stored_settings_query[] =
  * dump.
  */
 static void
-load_dump(Newcomer *j, const char *script, const char *group)
+load_dump(CvgNewcomer *j, const char *script, const char *group)
 {
 	char	   *before = cvg_trusted_text(stored_settings_query, "");
 
@@ -393,7 +124,7 @@ load_dump(Newcomer *j, const char *script, const char *group)
  * If it keeps changing by replicated commands, a list of those that the dump includes will do.
  */
 static void
-copy_schema(Newcomer *j, bool has_changed)
+copy_schema(CvgNewcomer *j, bool has_changed)
 {
 	bool		can_follow = cvg_json_get(j->answer, "lists_commands") != NULL &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0;
@@ -416,7 +147,7 @@ copy_schema(Newcomer *j, bool has_changed)
 		error = cvg_attempt(cvg_dump_schema, &dump);
 		MemoryContextSwitchTo(caller);
 		cvg_rethrow_if_canceled(error);
-		ask_description(j);
+		cvg_newcomer_ask_description(j);
 		was_quiet = strcmp(version, cvg_json_get(j->group, "schema_version")) == 0;
 
 		/* pg_dump also fails if an object is dropped while it runs */
@@ -454,7 +185,7 @@ keep_ddl_local(void)
 
 /* Do step 2: load the schema, store the name and settings, and record the node's state. */
 static void
-become_node(Newcomer *j)
+become_node(CvgNewcomer *j)
 {
 	char	   *group_id;
 
@@ -462,11 +193,11 @@ become_node(Newcomer *j)
 	cvg_step_begin();
 	if (cvg_own_state() != CVG_NODE_JOINING && j->is_copy)
 		cvg_copy_leave_original();
-	else if (cvg_own_state() != CVG_NODE_JOINING ? !j->witness : schema_was_dropped(j))
+	else if (cvg_own_state() != CVG_NODE_JOINING ? !j->witness : cvg_newcomer_dropped_schema(j))
 	{
-		check_tables_empty(j);
+		cvg_newcomer_check_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
-		if (needs_schema(j))
+		if (cvg_newcomer_needs_schema(j))
 			copy_schema(j, false);
 		else
 			cvg_load_schema(j->member, NULL, j->group);
@@ -489,7 +220,7 @@ become_node(Newcomer *j)
  * it takes only links that work.
  */
 static bool
-should_link(const Newcomer *j, const char *name, const char *location)
+should_link(const CvgNewcomer *j, const char *name, const char *location)
 {
 	char		role[NAMEDATALEN];
 	CvgContact	contact = {pstrdup(name), cvg_conninfo_combine(location, j->member_conninfo)};
@@ -501,7 +232,7 @@ should_link(const Newcomer *j, const char *name, const char *location)
 
 /* Return the contacts to link to: the member, our own peers, and some of the member's peers. */
 static List *
-known_nodes(const Newcomer *j)
+known_nodes(const CvgNewcomer *j)
 {
 	List	   *contacts = cvg_contacts_add(NIL, j->member, j->member_conninfo);
 
@@ -528,7 +259,7 @@ known_nodes(const Newcomer *j)
  * later peers.
  */
 static void
-store_peers(const Newcomer *j, List *contacts)
+store_peers(const CvgNewcomer *j, List *contacts)
 {
 	contacts = lcons(linitial(cvg_contacts_add(NIL, j->member, j->member_conninfo)),
 					 list_copy(contacts));
@@ -546,7 +277,7 @@ store_peers(const Newcomer *j, List *contacts)
  * An outdated schema is loaded again first, unless it keeps changing and no copy has failed.
  */
 static void
-start_copy(Newcomer *j, bool has_failed)
+start_copy(CvgNewcomer *j, bool has_failed)
 {
 	Assert(!IsTransactionOrTransactionBlock());
 	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
@@ -568,13 +299,13 @@ start_copy(Newcomer *j, bool has_failed)
  * restored from a backup, and may have got them back from its peers by now.
  */
 static bool
-schema_has_changed(Newcomer *j)
+schema_has_changed(CvgNewcomer *j)
 {
 	bool		changed;
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_step_begin();
-	ask_description(j);
+	cvg_newcomer_ask_description(j);
 	changed = cvg_schema_is_outdated(j->group) || cvg_join_get(j->db).schema_ahead;
 	cvg_step_commit();
 	return changed;
@@ -592,7 +323,7 @@ warn_of_failed_commands(void)
 
 /* Do step 4: copy the rows and catch up, or resume where an earlier call has stopped. */
 static void
-copy_rows(Newcomer *j, List *contacts)
+copy_rows(CvgNewcomer *j, List *contacts)
 {
 	bool		copied;
 
@@ -633,7 +364,7 @@ copy_rows(Newcomer *j, List *contacts)
  * any succeeds.
  */
 static void
-refresh_views(const Newcomer *j)
+refresh_views(const CvgNewcomer *j)
 {
 	List	   *views = cvg_json_rows("SELECT c.oid::regclass, NULL FROM pg_class c"
 									  " WHERE c.relkind = 'm' AND c.oid IN (SELECT to_regclass(v)"
@@ -676,7 +407,7 @@ refresh_views(const Newcomer *j)
  * of a table: no node may write under the old key meanwhile.
  */
 static void
-become_active(const Newcomer *j)
+become_active(const CvgNewcomer *j)
 {
 	Assert(!IsTransactionOrTransactionBlock());
 	for (bool told = false;; told = true)
@@ -756,7 +487,7 @@ links_are_tried(CvgDb *db, List *contacts)
  * after their handshake with it.
  */
 static void
-await_links(const Newcomer *j, List *contacts)
+await_links(const CvgNewcomer *j, List *contacts)
 {
 	Assert(!IsTransactionOrTransactionBlock());
 	for (int waited = 0; waited < LINKS_MS && !links_are_tried(j->db, contacts); waited += LOOK_MS)
@@ -765,7 +496,7 @@ await_links(const Newcomer *j, List *contacts)
 
 /* Send our state and address to the members, and warn of each that will not connect to us. */
 static void
-tell_members(Newcomer *j, List *contacts)
+tell_members(CvgNewcomer *j, List *contacts)
 {
 	char	   *request = cvg_gossip_request(j->db);
 
@@ -793,7 +524,7 @@ tell_members(Newcomer *j, List *contacts)
 
 /* Warn of what will not work here: properties that were not copied, DDL, and unique ids. */
 static void
-warn_of_limits(const Newcomer *j)
+warn_of_limits(const CvgNewcomer *j)
 {
 	if (j->witness)
 		return;
@@ -821,12 +552,12 @@ warn_of_limits(const Newcomer *j)
  * other.
  */
 static void
-finish(Newcomer *j)
+finish(CvgNewcomer *j)
 {
 	List	   *contacts;
 
 	cvg_step_begin();
-	ask_description(j);
+	cvg_newcomer_ask_description(j);
 	contacts = known_nodes(j);
 	store_peers(j, contacts);
 	cvg_step_commit();
@@ -850,7 +581,7 @@ finish(Newcomer *j)
 
 /* Handle a call on a node that has joined.  It can still give the consent to DDL that it forgot. */
 static void
-join_again(const Newcomer *j)
+join_again(const CvgNewcomer *j)
 {
 	bool		consents = j->node.ddl && !j->witness &&
 		cvg_trusted_sql("SELECT FROM converge_internal.group_settings() WHERE is_default"
@@ -870,7 +601,7 @@ join_again(const Newcomer *j)
 void
 cvg_join_group(const char *args)
 {
-	Newcomer	j = {0};
+	CvgNewcomer	j = {0};
 	List	   *contacts;
 	char	   *id_share;
 	bool		is_new;
@@ -887,7 +618,7 @@ cvg_join_group(const char *args)
 	j.is_copy = !j.witness && cvg_joins_as_copy(j.node.name);
 	if (cvg_own_state() == CVG_NODE_UNLISTED && !j.is_copy && cvg_group_id[0] != '\0')
 		cvg_new_node_set("converge.group_id", "");	/* it has come with a dump */
-	is_new = check_all(&j);
+	is_new = cvg_newcomer_check(&j);
 	if (is_new)
 		(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", j.node.role);
 	else
@@ -896,7 +627,7 @@ cvg_join_group(const char *args)
 	if (!is_new)
 		return;
 	cvg_step_begin();
-	ask_admission(&j, true);
+	cvg_newcomer_ask_admission(&j, true);
 	if (!j.witness && !j.is_copy && cvg_own_state() != CVG_NODE_JOINING)
 		cvg_copy_properties(&j.node, j.member, j.group);
 	cvg_step_commit();
@@ -906,8 +637,8 @@ cvg_join_group(const char *args)
 	cvg_step_begin();
 	j.db = cvg_db();
 	cvg_await_members(j.db);
-	ask_admission(&j, false);
-	ask_description(&j);
+	cvg_newcomer_ask_admission(&j, false);
+	cvg_newcomer_ask_description(&j);
 	contacts = known_nodes(&j);
 	if (!j.witness)
 		cvg_take_id_share(j.db, contacts, j.id_share);

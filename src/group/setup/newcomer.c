@@ -1,0 +1,246 @@
+/*-------------------------------------------------------------------------
+ *
+ * newcomer.c
+ *	  Asking a member about its group, and checking that this database can join it.
+ *
+ * This is the first step of join_group.c.  Nothing here changes the database.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "group/members/membership_calls.h"
+#include "group/members/peer_list.h"
+#include "group/setup/newcomer.h"
+#include "group/setup/owner_code.h"
+#include "node/catalog/dumped_schema.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/guc.h"
+#include "node/peer/conninfo.h"
+
+void
+cvg_newcomer_ask_description(CvgNewcomer *j)
+{
+	char	   *shown = j->member != NULL ? j->member : cvg_conninfo_location(j->member_conninfo);
+
+	Assert(IsTransactionState());
+	j->answer = cvg_membership_ask(shown != NULL ? shown : "member", j->member_conninfo,
+								   cvg_membership_request("describe", j->node.name, NULL), NULL);
+	j->member = cvg_json_get(j->answer, "name");
+	j->group = cvg_json_get(j->answer, "group");
+	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL ||
+		cvg_trusted_sql("SELECT WHERE jsonb_strip_nulls($1::jsonb) ?& '{tables, ddl, commands,"
+						" sequences, schema_version, knows_witnesses}'", "s", j->group) == 0)
+		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
+}
+
+void
+cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run)
+{
+	char		role[NAMEDATALEN];
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
+										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
+										  "'joining', $6, 'knows_ranges', true)",
+										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
+										  cvg_database_identity(), j->witness, dry_run,
+										  cvg_conninfo_inbound_role(j->node.conninfo, role),
+										  j->resumed || cvg_own_state() == CVG_NODE_JOINING);
+
+	Assert(j->member != NULL);
+	(void) cvg_membership_ask(j->member, j->member_conninfo,
+							  cvg_membership_request("admit", j->node.name, fields), NULL);
+}
+
+/* Return the qualified names of the group's tables that exist here, as rows of cvg_json_rows(). */
+static List *
+tables_here(const CvgNewcomer *j)
+{
+	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> "
+						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
+}
+
+bool
+cvg_newcomer_needs_schema(const CvgNewcomer *j)
+{
+	if (tables_here(j) != NIL)
+		return false;
+	return strcmp(cvg_json_get(j->group, "tables"), "[]") != 0 ||
+		cvg_trusted_sql("SELECT FROM (SELECT classid, objid FROM pg_depend"
+						"   WHERE refclassid = 'pg_namespace'::regclass AND objid >= 16384"
+						"     AND classid <> 'pg_extension'::regclass"
+						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
+						"     AND nspname !~ '^(pg_|converge(_internal)?$|public$)'"
+						"     AND oid NOT IN (SELECT extnamespace FROM pg_extension)"
+						"   EXCEPT SELECT classid, objid FROM pg_depend "
+						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
+}
+
+bool
+cvg_newcomer_dropped_schema(const CvgNewcomer *j)
+{
+	return cvg_own_state() == CVG_NODE_JOINING && !j->is_copy && cvg_schema_drop_script() == NULL &&
+		cvg_newcomer_needs_schema(j);
+}
+
+void
+cvg_newcomer_check_empty(CvgNewcomer *j)
+{
+	foreach_ptr(CvgTextColumn, row, tables_here(j))
+	{
+		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
+		if (cvg_owner_finds_rows(row[0]))
+			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
+						 row[0]);
+	}
+}
+
+/*
+ * Add an obstacle if the lock table is too small for the group's tables.  They are all created in
+ * one transaction, and replicated in another, which takes half as many locks.
+ */
+static void
+check_lock_space(CvgNewcomer *j)
+{
+	char	   *locks = cvg_json_get(j->group, "locks");
+
+	cvg_check_lock_space(&j->node,
+						 locks != NULL ? atoi(locks) / (cvg_newcomer_needs_schema(j) ? 1 : 2) : 0);
+}
+
+/* Note an obstacle if this database has a range of sequence offsets that is not the group's. */
+static void
+check_range(CvgNewcomer *j)
+{
+	CvgShareRange theirs = cvg_share_range_from_text(cvg_json_get(j->answer, "id_share_range"));
+
+	if (j->range.first != 0 && !cvg_share_range_equals(j->range, theirs))
+		cvg_obstacle(&j->node,
+					 "Setting converge.id_share_range is \"%s\" in this database, but \"%s\" on "
+					 "node \"%s\". Reset it to take the group's value.",
+					 cvg_share_range_to_text(j->range), cvg_share_range_to_text(theirs), j->member);
+}
+
+/*
+ * Add an obstacle for each way in which this database does not fit the member's description: its
+ * name, tables, locale, roles and extensions, among others.
+ */
+static void
+check_requirements(CvgNewcomer *j)
+{
+	char	   *state = cvg_json_get(j->group, "state");
+	char	   *twin = cvg_trusted_text("SELECT min(n) FROM (SELECT $1::jsonb ->> 'name' UNION"
+										"   SELECT key FROM jsonb_each($1::jsonb -> 'members')"
+										"   WHERE value = 'false') m (n)"
+										" WHERE lower(n) = lower($2) HAVING every(n <> $2)",
+										"ss", j->answer, j->node.name);
+
+	if (state == NULL || strcmp(state, "active") != 0)
+		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
+					 state != NULL ? state : "not active");
+	if (twin != NULL)
+		cvg_obstacle(&j->node, "Node name \"%s\" differs only in case from that of node \"%s\".",
+					 j->node.name, twin);
+	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
+		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
+	if (j->is_copy)
+		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
+	if (j->witness || j->is_copy ||
+		(cvg_own_state() == CVG_NODE_JOINING && !cvg_newcomer_dropped_schema(j)))
+		return;
+	check_range(j);
+	check_lock_space(j);
+	cvg_newcomer_check_empty(j);
+	cvg_check_locale(&j->node, j->group, !cvg_newcomer_needs_schema(j));
+	if (!cvg_newcomer_needs_schema(j))
+	{
+		foreach_ptr(CvgTextColumn, row,
+					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
+								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
+			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
+						 row[0]);
+		return;
+	}
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT r, quote_ident(r)"
+							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
+							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
+							  j->group))
+	{
+		if (j->node.role == NULL || strcmp(row[0], j->node.role) != 0)
+			cvg_obstacle(
+				&j->node,
+				"Role \"%s\", which owns or has privileges on objects of the group, does not "
+				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
+				row[0], row[1], j->member);
+	}
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
+							  " WHERE e NOT IN (SELECT name FROM pg_available_extensions)"
+							  " ORDER BY 1", j->group))
+		cvg_obstacle(&j->node, "Extension \"%s\" is not installed on this server.", row[0]);
+}
+
+/*
+ * Has this database, which has the requested name and state, already joined the member's group?  A
+ * witness has its state from the start and becomes a voter last, so j->resumed is set if it has not
+ * finished.
+ */
+static bool
+has_joined(CvgNewcomer *j)
+{
+	bool		knows_member;
+
+	cvg_newcomer_ask_description(j);
+	knows_member = cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1",
+								   "s", j->member) > 0;
+	if (j->witness && knows_member)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes"
+									 " WHERE is_local AND voter", "") == 0;
+	else if (j->witness)
+		j->resumed = cvg_trusted_sql("SELECT FROM converge.nodes WHERE NOT is_local", "") == 0;
+	return knows_member && !j->resumed;
+}
+
+bool
+cvg_newcomer_check(CvgNewcomer *j)
+{
+	CvgNodeState state = cvg_own_state();
+	bool		same_name = strcmp(cvg_node_name, j->node.name) == 0;
+	const char *problem = cvg_address_problem(j->member_conninfo);
+	char		role[NAMEDATALEN];
+
+	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
+		problem = "is inbound. Join through a member that accepts connections.";
+	if (problem == NULL && (state == CVG_NODE_UNLISTED || j->is_copy) &&
+		cvg_try_address("member", j->member_conninfo).is_self)
+		problem = "leads to this database. Give the node's own address first, then a member's.";
+	if (problem != NULL)
+		cvg_obstacle(&j->node, "The member's address %s", problem);
+	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) &&
+		problem == NULL && has_joined(j))
+		return false;
+	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
+		cvg_obstacle(&j->node,
+					 "This database has already started to join as node \"%s\". Use that name, or "
+					 "start again with a new database.",
+					 cvg_node_name);
+	else if (state != CVG_NODE_JOINING && !j->is_copy && !j->resumed &&
+			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
+		cvg_obstacle(
+			&j->node,
+			"This database is or was node \"%s\" of a group. A node must join with a new database.",
+			cvg_node_name);
+	else if (cvg_node_name[0] != '\0' && !same_name && !j->is_copy)
+		cvg_obstacle(&j->node,
+					 "This database already has the node name \"%s\". Use that name, or reset "
+					 "converge.node_name.",
+					 cvg_node_name);
+	if (problem == NULL && cvg_node_name_problem(j->node.name) == NULL)
+	{
+		cvg_newcomer_ask_description(j);
+		check_requirements(j);
+	}
+	cvg_refuse_if_obstacles(&j->node, "join the group");
+	return true;
+}
