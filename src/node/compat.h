@@ -124,6 +124,18 @@ cvg_find_option(const char *name)
 #endif
 }
 
+/* 16: get_guc_variables() also counts the settings. */
+static inline struct config_generic **
+cvg_all_options(int *n)
+{
+#if PG_VERSION_NUM >= 160000
+	return get_guc_variables(n);
+#else
+	*n = GetNumConfigOptions();
+	return get_guc_variables();
+#endif
+}
+
 /* 18: a NOT NULL constraint can be NOT VALID. */
 #if PG_VERSION_NUM >= 180000
 #define cvg_not_null_is_valid(desc, i)		(TupleDescCompactAttr(desc, i)->attnullability != ATTNULLABLE_INVALID)

@@ -255,7 +255,7 @@ copy_parts(CvgResync *rs, CvgCopyingRow *copying, CvgSlice beside, bool invalid)
 	cvg_sql_begin();
 	cvg_join_set_counts(rs->db, count_loaded_rows() + rs->row.rows_merged,
 						cvg_join_get(rs->db).bytes);
-	cvg_analyze_filled_tables();
+	cvg_finish_filled_tables();
 	cvg_joining_copied(rs->row.peer_replica_id, start.last_seq);
 	commit_step(rs);
 }

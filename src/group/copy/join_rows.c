@@ -58,6 +58,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/stamps.h"
 #include "replication/apply/apply.h"
+#include "replication/apply/apply_int.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/strategies.h"
 #include "storage/table/relrow.h"
@@ -316,7 +317,8 @@ cvg_reading_commit(CvgJoinReader *t)
 
 	take_progress(t);
 	take_extras(t);
-	cvg_analyze_filled_tables();
+	cvg_apply_close_tables(cvg_apply_state());
+	cvg_finish_filled_tables();
 	caller = cvg_trusted_begin();
 	cvg_joining_copied(t->rs->replica_id, t->start.last_seq);
 	cvg_trusted_end(&caller);

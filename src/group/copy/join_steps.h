@@ -159,7 +159,10 @@ extern void cvg_load_end(CvgLoad *load);
  */
 extern void cvg_load_finish_step(CvgCopiedTable *table);
 
-/* Analyze the tables of cvg_join_filled_tables() that have no statistics. */
-extern void cvg_analyze_filled_tables(void);
+/*
+ * Do for the tables of cvg_join_filled_tables() what was left out if they got their rows one by
+ * one: analyze them, and build again the indexes that may depend on the rows they were built with.
+ */
+extern void cvg_finish_filled_tables(void);
 
 #endif							/* CVG_COPY_JOIN_STEPS_H */

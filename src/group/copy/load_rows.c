@@ -50,6 +50,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "storage/table/user_tables.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
@@ -180,11 +181,40 @@ analyze(Oid relid)
 						error->message)));
 }
 
-void
-cvg_analyze_filled_tables(void)
+/*
+ * Build the indexes of a table or partition again whose access method is not the server's own.
+ * Such a method may take its structure from the rows that it is built with, as one does that
+ * searches for nearest neighbors, and then gives poor answers if the table was empty.
+ */
+static void
+rebuild_other_indexes(Oid relid)
 {
+	Relation	rel = table_open(relid, AccessShareLock);
+	List	   *indexes = rel->rd_rel->relkind == RELKIND_RELATION ? indexes_of(rel, true) : NIL;
+
+	table_close(rel, NoLock);
+	foreach_oid(index, indexes)
+	{
+		if (GetSysCacheOid1(RELOID, Anum_pg_class_relam, ObjectIdGetDatum(index)) >=
+			FirstNormalObjectId)
+			build_index(relid, index);
+	}
+}
+
+void
+cvg_finish_filled_tables(void)
+{
+	List	   *loaded = NIL;
+
+	foreach_ptr(CvgCopiedTable, table, cvg_copying_exists() ? cvg_copied_tables(false) : NIL)
+	{
+		if (!table->spooled)
+			loaded = lappend_oid(loaded, table->relid);
+	}
 	foreach_oid(relid, cvg_join_filled_tables())
 	{
+		foreach_oid(member, list_difference_oid(cvg_table_tree(relid, NoLock), loaded))
+			rebuild_other_indexes(member);
 		if (cvg_trusted_sql("SELECT FROM pg_statistic WHERE starelid = $1", "o", relid) == 0)
 			analyze(relid);
 	}

@@ -44,10 +44,12 @@
 #include "node/peer/worker_main.h"
 #include "node/shmem/manager_state.h"
 #include "replication/apply/apply.h"
+#include "schema/notes/record.h"
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
+#include "schema/run/session_settings.h"
 #include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/table/owner_calls.h"
@@ -274,6 +276,7 @@ adopt_settings(void)
 	Assert(IsTransactionState());
 	cvg_command_settings(settings, CVG_NEW_TABLE_UNSAID);
 	AtEOXact_GUC(false, nest);
+	cvg_settings_adopt(cvg_step_details(NULL, command.id).settings, GUC_ACTION_SET);
 	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
 	{
 		char	   *value = strchr(settings[i], '=');

@@ -73,7 +73,7 @@ find_commands(const char *condition, const char *arg)
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 row = 0; row < n; row++)
 	{
-		CvgCommand *command = palloc(sizeof(CvgCommand));
+		CvgCommand *command = palloc0_object(CvgCommand);
 
 		command->id = cvg_sql_text(row, 1);
 		command->text = cvg_sql_text(row, 2);

@@ -40,6 +40,8 @@ typedef struct CvgCommand
 	const char *text;
 	const char *role;			/* that has issued it */
 	char	   *settings[CVG_COMMAND_SETTINGS]; /* name=value, or empty */
+	List	   *changed;		/* further settings, which are not in its row but in the record of
+								 * its migration (schema/run/session_settings.h) */
 } CvgCommand;
 
 /* Insert a command into converge.commands.  The table is replicated, so this sends the command. */

@@ -124,6 +124,18 @@ cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 }
 
 void
+cvg_history_replace_default(Oid rootid, const CvgPastColumn *column)
+{
+	cvg_foreach_row(rows, CVG_T_COLUMN_HISTORY, rootid, RowExclusiveLock)
+	{
+		if (DatumGetInt16(cvg_rows_get(&rows, COLUMN_ATTNUM)) == column->attnum &&
+			DatumGetInt64(cvg_rows_get(&rows, COLUMN_SINCE)) == column->since)
+			cvg_rows_set(&rows, COLUMN_DERIVED, CStringGetTextDatum(column->derived));
+	}
+	CommandCounterIncrement();
+}
+
+void
 cvg_history_complete_column(Oid rootid, const CvgPastColumn *column)
 {
 	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;

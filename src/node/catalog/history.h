@@ -96,6 +96,9 @@ extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
  */
 extern void cvg_history_complete_column(Oid rootid, const CvgPastColumn *column);
 
+/* Store another "derived" in a column's record, which is identified by attnum and since. */
+extern void cvg_history_replace_default(Oid rootid, const CvgPastColumn *column);
+
 /*
  * A row of converge.former_columns.  A column was dropped, and a new one has taken its name; the
  * row names a replica id that may still write to the old column (upgrade/legacy/readded_columns.c).

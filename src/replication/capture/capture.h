@@ -105,7 +105,16 @@ extern void cvg_capture_left_over(Oid relid, CvgSlice state);
 /* Write a row anew as it is.  over: its state at a peer, or empty.  False if there is no such row. */
 extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 
+struct CvgRestamp;
+
 /* Write one column of all rows anew as it is.  The caller's lock keeps writers out. */
 extern void cvg_write_column_anew(Oid rootid, AttrNumber attnum);
+
+/*
+ * Do the same in one table or partition, through the caller's restamp, for the rows for which
+ * "wanted" returns true.  NULL means all.
+ */
+extern void cvg_write_column_where(Relation leaf, struct CvgRestamp *restamp, const char *column,
+								   bool (*wanted) (CvgRel *, TupleTableSlot *, void *), void *arg);
 
 #endif							/* CVG_CAPTURE_CAPTURE_H */

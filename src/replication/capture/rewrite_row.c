@@ -162,6 +162,8 @@ typedef struct ColumnWriter
 	CvgWriter	writer;
 	CvgRestamp *restamp;
 	const char *column;
+	CvgRowFn	wanted;			/* chooses the rows; NULL for all */
+	void	   *arg;
 } ColumnWriter;
 
 /*
@@ -173,9 +175,20 @@ write_column(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	const ColumnWriter *w = arg;
 
-	if (cvg_rel_state(rel, slot).len > 0)
+	if (cvg_rel_state(rel, slot).len > 0 && (w->wanted == NULL || w->wanted(rel, slot, w->arg)))
 		write_anew(&w->writer, w->restamp, slot, cvg_slice(NULL, 0), w->column);
 	return true;
+}
+
+void
+cvg_write_column_where(Relation leaf, CvgRestamp *restamp, const char *column, CvgRowFn wanted,
+					   void *arg)
+{
+	CvgRel	   *rel = cvg_rel(leaf);
+	ColumnWriter w = {{cvg_db(), leaf, rel}, restamp, column, wanted, arg};
+
+	(void) cvg_xactlog_stamp(cvg_db());
+	(void) cvg_rel_each_row(rel, leaf, write_column, &w);
 }
 
 /*
@@ -188,14 +201,11 @@ cvg_write_column_anew(Oid rootid, AttrNumber attnum)
 	const char *column = get_attname(rootid, attnum, true);
 	List	   *tree = column != NULL ? cvg_table_tree(rootid, NoLock) : NIL;
 
-	(void) cvg_xactlog_stamp(cvg_db());
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
-		CvgRel	   *rel = cvg_rel(leaf);
-		ColumnWriter w = {{cvg_db(), leaf, rel}, cvg_restamp_begin(leaf, rel->state_attnum, false),
-		column};
+		CvgRestamp *restamp = cvg_restamp_begin(leaf, cvg_rel(leaf)->state_attnum, false);
 
-		(void) cvg_rel_each_row(rel, leaf, write_column, &w);
-		cvg_restamp_end(w.restamp);
+		cvg_write_column_where(leaf, restamp, column, NULL, NULL);
+		cvg_restamp_end(restamp);
 	}
 }

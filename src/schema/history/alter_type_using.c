@@ -368,19 +368,18 @@ is_unsafe_function(Oid function, void *context)
 		func_volatile(function) == PROVOLATILE_VOLATILE;
 }
 
-/* Does an expression call a function for which is_unsafe_function() holds?  A tree walker. */
-static bool
-calls_unsafe_function(Node *node, void *context)
+bool
+cvg_calls_unsafe_function(Node *node, void *context)
 {
 	return node != NULL &&
 		(check_functions_in_node(node, is_unsafe_function, NULL) ||
-		 expression_tree_walker(node, calls_unsafe_function, context));
+		 expression_tree_walker(node, cvg_calls_unsafe_function, context));
 }
 
 char *
 cvg_using_of_peer(const char *text)
 {
-	return pstrdup(calls_unsafe_function(parse_using(text), NULL) ? "?" : text);
+	return pstrdup(cvg_calls_unsafe_function(parse_using(text), NULL) ? "?" : text);
 }
 
 /* Return a copy of an expression with "value" in place of each $1.  A tree mutator. */

@@ -36,6 +36,12 @@ extern void cvg_using_examine(Oid relid, const AlterTableCmd *cmd);
 extern char *cvg_using_text(Oid relid, AttrNumber attnum, bool *anew);
 
 /*
+ * Does an expression call a function that is volatile or not built in, which a peer must not make
+ * us call?  This is an expression tree walker; context is not used.
+ */
+extern bool cvg_calls_unsafe_function(Node *node, void *context);
+
+/*
  * Return a copy of a conversion that a peer has recorded, if it is safe to run here.  If it calls a
  * function that is volatile or not built in, return a placeholder that cvg_using_apply() rejects.
  */

@@ -29,11 +29,12 @@
  * rows or columns share a dot, every update has a larger dot, and the rights of a bounded counter
  * are with one node.  To every version of the extension, the results are ordinary values.
  *
- * Defaults such as now() and gen_random_uuid().  Existing rows get what they would have got if the
- * column had existed when they were inserted: now() is the time of the row's birth, and random
- * values are a hash of the birth, the key and the column's name, which all nodes know.  Such a
- * "derived" default is stored as SQL in converge.column_history, because a migration may drop the
- * default again at once.
+ * Defaults such as random() and gen_random_uuid().  Random values are a hash of the row's birth,
+ * its key and the column's name, which all nodes know.  Such a "derived" default is stored as SQL
+ * in converge.column_history, because a migration may drop the default again at once.  The time and
+ * the like have normally become constants before we see the default (sent_defaults.c).  They have
+ * not if each node runs the command by itself, or if an older release takes part.  Then the only
+ * time that all nodes know is that of the row's birth, and dates are in UTC.
  *
  * When a row arrives from a node without the column, its value is computed in the same way, and
  * that node will compute the same value when it adds the column.  That is why the computation uses
@@ -53,14 +54,17 @@
 #include "catalog/heap.h"
 #include "catalog/indexing.h"
 #include "catalog/pg_class.h"
+#include "catalog/pg_language.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
 #include "core/row/rowstate.h"
 #include "executor/executor.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/try_catch.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
@@ -100,6 +104,7 @@ typedef struct CvgDerived
 	CvgSlice	name;			/* of the column; it goes into the hashes */
 	ParamListInfo params;		/* one for each call whose result differs between nodes */
 	bool		timed[MAX_PARAMETERS]; /* that parameter is a UUID of version 7, rather than 4 */
+	bool		any_uuid_function;	/* see generates_uuid() */
 	ExprContext *econtext;
 	ExprState  *expr;			/* the default, with parameters in place of those calls */
 } CvgDerived;
@@ -151,6 +156,23 @@ add_parameter(CvgDerived *derived, Oid type)
 }
 
 /*
+ * Does a call return a new UUID each time?  Generators come from many extensions.  But functions
+ * are volatile unless they say otherwise, so one of the application may return anything.  Releases
+ * before 0.7.0 took those for generators too, and their commands and histories still do.
+ */
+static bool
+generates_uuid(const FuncExpr *call, const CvgDerived *derived)
+{
+	Oid			language;
+
+	if (call->funcresulttype != UUIDOID || call->args != NIL ||
+		func_volatile(call->funcid) != PROVOLATILE_VOLATILE)
+		return false;
+	language = GetSysCacheOid1(PROCOID, Anum_pg_proc_prolang, ObjectIdGetDatum(call->funcid));
+	return derived->any_uuid_function || language == ClanguageId || language == INTERNALlanguageId;
+}
+
+/*
  * Return a copy of a default in which calls that return the current time, a random number or a new
  * UUID are replaced with parameters.  A tree mutator; arg is the CvgDerived.
  */
@@ -170,10 +192,9 @@ replace_unstable_calls(Node *node, void *arg)
 			call->funcid == F_STATEMENT_TIMESTAMP || call->funcid == F_CLOCK_TIMESTAMP ||
 			call->funcid == F_RANDOM)
 			fresh = add_parameter(derived, call->funcresulttype);
-		else if (call->funcresulttype == UUIDOID && call->args == NIL &&
-				 func_volatile(call->funcid) == PROVOLATILE_VOLATILE)
+		else if (generates_uuid(call, derived))
 		{
-			/* UUID generators come from many extensions, so only the name shows the version */
+			/* only the name shows the version */
 			fresh = add_parameter(derived, UUIDOID);
 			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid),
 																	'7') != NULL;
@@ -190,24 +211,56 @@ replace_unstable_calls(Node *node, void *arg)
 	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_unstable_calls, derived);
 }
 
-/*
- * Prepare the SQL text of a default for derived_value(), in the current memory context.  name and
- * codec are those of the column.  If the default would still produce different values on each node,
- * raise an error, or return NULL if missing_ok.
- */
+/* Return a CvgDerived that has no parameters yet. */
 static CvgDerived *
-derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool missing_ok)
+derived_new(CvgSlice name, bool any_uuid_function)
 {
 	CvgDerived *derived = palloc0(sizeof(CvgDerived));
+
+	derived->name = name;
+	derived->any_uuid_function = any_uuid_function;
+	derived->params = makeParamList(MAX_PARAMETERS);
+	derived->params->numParams = 0;
+	return derived;
+}
+
+/* Set the text that *arg points to to NULL if it calls an unsafe function.  A CvgAttemptFn. */
+static void
+forget_if_unsafe(void *arg)
+{
+	const char **text = arg;
+	int			nest = cvg_codec_enter();
+	Node	   *expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(*text), InvalidOid,
+								   -1, NULL, '\0');
+
+	expr = replace_unstable_calls(expr, derived_new(cvg_slice_cstring(""), true));
+	if (cvg_calls_unsafe_function(expr, NULL))
+		*text = NULL;
+	cvg_codec_leave(nest);
+}
+
+bool
+cvg_derived_is_safe(const char *text)
+{
+	ErrorData  *error = cvg_attempt(forget_if_unsafe, &text);
+
+	cvg_rethrow_if_canceled(error);
+	return error == NULL && text != NULL;
+}
+
+/*
+ * Prepare the SQL text of a default for derived_value(), in the current memory context.  codec is
+ * that of the column.  If the default would still produce different values on each node, raise an
+ * error, or return NULL if missing_ok.
+ */
+static CvgDerived *
+derived_prepare(CvgDerived *derived, const char *text, const CvgCodec *codec, bool missing_ok)
+{
 	int			nest = cvg_codec_enter();
 	Node	   *expr;
 
-	derived->name = name;
-	derived->params = makeParamList(MAX_PARAMETERS);
-	derived->params->numParams = 0;
-
 	/*
-	 * In a history that came from a peer, the text is the column's current default (history.c),
+	 * In a history that came from a peer, the text may be the column's current default (history.c),
 	 * which may not fit the type that the column had at first.  So the cast is allowed to fail.
 	 */
 	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), InvalidOid, -1, NULL,
@@ -223,7 +276,7 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 					 errmsg("default of column \"%.*s\" would give existing rows different values "
 							"on each node",
-							CVG_SLICE_ARGS(name)),
+							CVG_SLICE_ARGS(derived->name)),
 					 errdetail("The default expression is %s.", text),
 					 errhint("Add the column without a default on every node, "
 							 "fill it with an UPDATE on one node, and then set the default.")));
@@ -365,7 +418,8 @@ cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *fi
 	/* the value is null if the record has no fill */
 	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};
 	if (first->derived != NULL)
-		fill->derived = derived_prepare(first->derived, first->name, codec, true);
+		fill->derived = derived_prepare(derived_new(first->name, true), first->derived, codec,
+										true);
 	return first->derived == NULL || fill->derived != NULL;
 }
 
@@ -519,7 +573,11 @@ give_values_in_relation(Oid relid, const char *column, const char *text)
 	if (rewrite.column >= 0 && text != NULL &&
 		!cvg_rel_each_row(rel, relation, stop_at_first_row, NULL))
 	{
-		rewrite.derived = derived_prepare(text, cvg_slice_cstring(column),
+		/* this is how another node's command runs (schema/run/run_command.c) */
+		bool		is_received = cvg_is_suspended(CVG_DDL_SENDING) &&
+			InSecurityRestrictedOperation();
+
+		rewrite.derived = derived_prepare(derived_new(cvg_slice_cstring(column), is_received), text,
 										  &rel->columns[rewrite.column].codec, false);
 		ereport(NOTICE,
 				(errmsg("existing rows of table \"%s\" get values for column \"%s\" that are "

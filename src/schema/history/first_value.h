@@ -20,6 +20,9 @@
  */
 extern char *cvg_derived_text(Relation rel, AttrNumber attnum);
 
+/* May we evaluate a derived default that a peer has recorded?  Not if it runs users' code. */
+extern bool cvg_derived_is_safe(const char *text);
+
 /*
  * Return the value to store in column i of a row, given the result of the column's default and the
  * row's state.  A CRDT value is rebuilt so that it is the same on every node.  Other values are

@@ -221,6 +221,12 @@ cvg_history_encode(Oid relid)
 	return cvg_buf_slice(&out);
 }
 
+void
+cvg_history_label(Oid relid)
+{
+	cvg_dump_label_history(RelationRelationId, relid, cvg_history_encode(relid));
+}
+
 /* A decoded history. */
 typedef struct History
 {
@@ -324,8 +330,8 @@ encoded_table_number(Oid relid, CvgSlice bytes)
  * Store the encoded history of the table from which ours was copied, as the history of ours.
  * Columns are matched by their latest names.  Returns false if the bytes are damaged.
  *
- * If of_peer is set, the history is not trusted: its conversions and fills are checked, and its
- * defaults are replaced with those of our own table.
+ * If of_peer is set, the history is not trusted: its conversions and fills are checked, and
+ * defaults that run users' code are replaced with those of our own table.
  */
 static bool
 store_history(Relation root, CvgSlice bytes, bool of_peer)
@@ -356,7 +362,7 @@ store_history(Relation root, CvgSlice bytes, bool of_peer)
 			continue;			/* the dump was changed: the column is still to come */
 		if (of_peer && column->derived != NULL && !is_first)
 			column->derived = cvg_using_of_peer(column->derived);
-		else if (of_peer && column->derived != NULL)
+		else if (of_peer && column->derived != NULL && !cvg_derived_is_safe(column->derived))
 			column->derived = exists ? cvg_derived_text(root, column->attnum) : NULL;
 		if (of_peer && !is_valid_fill(root, column))
 			return false;
@@ -422,7 +428,7 @@ cvg_dropped_arrived(const CvgNote *note)
 	root = table_open(relid, ShareRowExclusiveLock);
 	AtEOXact_GUC(true, nest);
 	if (avoid_retired_numbers(root))
-		cvg_dump_label_history(RelationRelationId, relid, cvg_history_encode(relid));
+		cvg_history_label(relid);
 	table_close(root, NoLock);
 	return NULL;
 }
@@ -465,7 +471,7 @@ cvg_history_note(Relation root)
 	(void) cvg_history_columns(rel->rootid, &n);
 	if ((npast > 0 && (n > npast || renamed)) ||
 		(renamed && cvg_history_table_number(rel->rootid) > 1))
-		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_encode(rel->rootid));
+		cvg_history_label(rel->rootid);
 
 	/* the rows' metadata must not confuse a column with an earlier one of the same name */
 	cvg_states_follow(root, rel, name.since);

@@ -32,10 +32,13 @@ extern const char *cvg_dropped_arrived(const CvgNote *note);
 /* Return a table's history in encoded form, for a dump or for another node. */
 extern CvgSlice cvg_history_encode(Oid relid);
 
+/* Store a table's history in its security label, for dumps. */
+extern void cvg_history_label(Oid relid);
+
 /*
  * Replace the history of a newly replicated table with the encoded history of the peer whose rows
- * it copies, unless a dump has brought a history.  Defaults are taken from our own table, never
- * from the peer.  Returns false if the bytes are damaged.
+ * it copies, unless a dump has brought a history.  Defaults that run users' code are taken from our
+ * own table, never from the peer.  Returns false if the bytes are damaged.
  */
 extern bool cvg_history_adopt_encoded(Oid relid, CvgSlice bytes);
 

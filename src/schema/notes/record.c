@@ -12,10 +12,11 @@
  *   part of one, such as a column.
  * - A "note" is a message between nodes that is sent as a replicated row (note_kinds.h).
  *
- * The JSON object has the members "steps", each with its "touches" and "names"; "base" and "seen",
- * two vector clocks that say which migrations and which writes its node had; "absent", "inserted"
- * and "supersedes".  These are the fields of CvgRecord and CvgMigration.  A vector clock maps each
- * replica id, the name that marks a node's writes, to a timestamp.
+ * The JSON object has the members "steps", each with its "touches", "names", "settings" and
+ * "defaults"; "base" and "seen", two vector clocks that say which migrations and which writes its
+ * node had; "absent", "inserted" and "supersedes".  These are the fields of CvgRecord and
+ * CvgMigration.  A vector clock maps each replica id, the name that marks a node's writes, to a
+ * timestamp.
  *
  * It also has "keys", an array of strings by which the index on converge.notes finds the record.  A
  * key is the id of one of its commands, or "c" and a hash for something that it changes, or "u" and
@@ -140,15 +141,46 @@ put_names(StringInfo json, List *names)
 	appendStringInfoChar(json, ']');
 }
 
-/* Append the JSON object for a step, with its touches and its names (CvgChosenName *). */
+/* Append the member "settings" for a list of Strings, unless that is empty. */
 static void
-put_step(StringInfo json, const CvgStep *step, List *names)
+put_settings(StringInfo json, List *settings)
+{
+	foreach_node(String, setting, settings)
+	{
+		appendStringInfoString(json, setting == linitial(settings) ? ", \"settings\": [" : ", ");
+		escape_json(json, strVal(setting));
+	}
+	appendStringInfoString(json, settings != NIL ? "]" : "");
+}
+
+/* Append the member "defaults" for a list of CvgSentDefault, unless that is empty. */
+static void
+put_defaults(StringInfo json, List *defaults)
+{
+	foreach_ptr(CvgSentDefault, sent, defaults)
+	{
+		appendStringInfo(json, "%s{\"number\": %d",
+						 sent == linitial(defaults) ? ", \"defaults\": [" : ", ", sent->number);
+		put_string(json, "schema", sent->schema);
+		put_string(json, "table", sent->table);
+		put_string(json, "column", sent->column);
+		put_string(json, "text", sent->text);
+		appendStringInfoChar(json, '}');
+	}
+	appendStringInfoString(json, defaults != NIL ? "]" : "");
+}
+
+/* Append the JSON object for a step, with its touches and its details. */
+static void
+put_step(StringInfo json, const CvgStep *step, const CvgStepDetails *details)
 {
 	appendStringInfo(json, "{\"digest\": \"%s\", \"identity\": \"%s\"", hex(step->digest),
 					 hex(step->identity));
 	put_string(json, "command", step->command);
 	put_string(json, "text", step->text);
-	put_names(json, names);
+	put_names(json, details->names);
+	put_settings(json, details->settings);
+	put_defaults(json, details->defaults);
 	appendStringInfoString(json, ", \"touches\": [");
 	for (const CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
 	{
@@ -213,7 +245,7 @@ cvg_record_write(const CvgRecord *record)
 	for (int i = 0; i < migration->nsteps; i++)
 	{
 		appendStringInfoString(&json, i > 0 ? ", " : "");
-		put_step(&json, &migration->steps[i], record->names[i]);
+		put_step(&json, &migration->steps[i], &record->details[i]);
 		cvg_step_keys(&migration->steps[i], add_own_key, &keys);
 		*CVG_PUSH(keys.texts, keys.n, keys.size) = pstrdup(migration->steps[i].command);
 	}
@@ -285,6 +317,27 @@ get_names(JsonbContainer *step)
 	return names;
 }
 
+/* Return the member "defaults" of a step's JSON object, as a list of CvgSentDefault. */
+static List *
+get_defaults(JsonbContainer *step)
+{
+	List	   *defaults = NIL;
+
+	foreach_ptr(JsonbContainer, facts, cvg_facts_objects(step, "defaults"))
+	{
+		CvgSentDefault *sent = palloc_object(CvgSentDefault);
+
+		*sent = (CvgSentDefault) {
+			cvg_facts_string(facts, "schema"), cvg_facts_string(facts, "table"),
+			(int) cvg_facts_integer(facts, "number"), cvg_facts_string(facts, "column"),
+			cvg_facts_string(facts, "text")
+		};
+		if (sent->text[0] != '\0')
+			defaults = lappend(defaults, sent);
+	}
+	return defaults;
+}
+
 /* Read the member "inserted" of a record, as a list of CvgInsertedRows. */
 static List *
 get_inserted(JsonbContainer *record)
@@ -327,25 +380,29 @@ cvg_record_decode(const CvgNoteRow *row)
 	migration->base = cvg_facts_stamps(&row->facts->root, "base");
 	migration->supersedes = cvg_facts_boolean(&row->facts->root, "supersedes");
 	migration->steps = palloc0_array(CvgStep, list_length(steps));
-	record->names = palloc_array(List *, list_length(steps));
+	record->details = palloc_array(CvgStepDetails, list_length(steps));
 	foreach_ptr(JsonbContainer, step, steps)
 	{
-		record->names[migration->nsteps] = get_names(step);
+		record->details[migration->nsteps] = (CvgStepDetails) {
+			get_names(step), cvg_facts_strings(step, "settings"), get_defaults(step)
+		};
 		migration->steps[migration->nsteps].migration = migration;
 		get_step(step, &migration->steps[migration->nsteps++]);
 	}
 	return record;
 }
 
-List *
-cvg_record_names(const CvgRecord *record, const char *command_id)
+CvgStepDetails
+cvg_step_details(const CvgRecord *record, const char *command_id)
 {
-	for (int i = 0; i < record->migration.nsteps; i++)
+	if (record == NULL)
+		record = cvg_record_of_command(command_id);
+	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
 	{
 		if (strcmp(record->migration.steps[i].command, command_id) == 0)
-			return record->names[i];
+			return record->details[i];
 	}
-	return NIL;
+	return (CvgStepDetails) {NIL};
 }
 
 /* Return the stored records that have any of these keys, except the record with the id "except". */

@@ -25,6 +25,24 @@ typedef struct CvgChosenName
 	const char *name;
 } CvgChosenName;
 
+/* What the existing rows of a table get in a new column (schema/history/sent_defaults.c). */
+typedef struct CvgSentDefault
+{
+	const char *schema;
+	const char *table;
+	int			number;			/* of the table (core/schema/tables.h) */
+	const char *column;
+	const char *text;			/* an SQL expression; mostly a constant */
+} CvgSentDefault;
+
+/* What other nodes need besides a command's row, in order to get the same result. */
+typedef struct CvgStepDetails
+{
+	List	   *names;			/* of CvgChosenName */
+	List	   *settings;		/* see schema/run/session_settings.h */
+	List	   *defaults;		/* of CvgSentDefault */
+} CvgStepDetails;
+
 /* The record of a migration. */
 typedef struct CvgRecord
 {
@@ -32,7 +50,7 @@ typedef struct CvgRecord
 	const char *id;				/* of the note */
 	CvgSlice	seen;			/* a clock of the writes that its node had when it began */
 	List	   *absent;			/* names (String) of the nodes that it did not wait for */
-	List	  **names;			/* for each step, a list of CvgChosenName */
+	CvgStepDetails *details;	/* for each step */
 	List	   *inserted;		/* CvgInsertedRows *: what it has inserted into which tables */
 } CvgRecord;
 
@@ -45,8 +63,11 @@ extern void cvg_record_write(const CvgRecord *record);
  */
 extern CvgRecord *cvg_record_decode(const CvgNoteRow *row);
 
-/* Return the names (CvgChosenName *) that a record has for one of its commands. */
-extern List *cvg_record_names(const CvgRecord *record, const char *command_id);
+/*
+ * Return the details of a command from a record, or if that is NULL from the stored one.  They are
+ * empty if it does not list the command.
+ */
+extern CvgStepDetails cvg_step_details(const CvgRecord *record, const char *command_id);
 
 /* Return the stored record that lists the command with this id, or NULL. */
 extern CvgRecord *cvg_record_of_command(const char *id);

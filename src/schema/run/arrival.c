@@ -36,6 +36,7 @@
 #include "schema/run/late_rows.h"
 #include "schema/run/run_command.h"
 #include "schema/run/run_step.h"
+#include "schema/run/twin_defaults.h"
 #include "upgrade/legacy/overtaken_commands.h"
 #include "utils/memutils.h"
 
@@ -142,7 +143,8 @@ try_command(const CvgCommand *command, const CvgArrivedStep *arrived, const CvgR
 	/* rows that the issuing node had not seen may be the cause; if so, retry without them */
 	if (error != NULL && cvg_command_is_accepted(command))
 	{
-		int			nest = cvg_command_enter(command);
+		List	   *settings = cvg_step_details(record, command->id).settings;
+		int			nest = cvg_command_enter(cvg_command_with(command, settings));
 
 		cvg_command_discard_deferred(ndeferred);
 		error = cvg_run_without_late_rows(cvg_command_parse(command->text)->stmt, record, error,
@@ -195,6 +197,7 @@ cvg_command_arrived(const CvgCommand *command)
 	arrived = cvg_ruling_on(command->id);
 	if (arrived != NULL && arrived->ruling.is_twin)
 	{
+		cvg_twin_defaults_merge(arrived);
 		cvg_command_record(command, NULL);
 		return false;
 	}

@@ -440,7 +440,7 @@ adopt_names(const char *command_id, const CvgRecord *record, List *created)
 		record = cvg_record_of_command(command_id);
 	if (all == NIL || record == NULL)
 		return;
-	names = list_copy(cvg_record_names(record, command_id));
+	names = list_copy(cvg_step_details(record, command_id).names);
 	foreach_ptr(NamedObject, named, all)
 	{
 		if (pop_recorded_name(&names, named, true) == NULL)

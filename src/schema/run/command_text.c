@@ -3,10 +3,11 @@
  * command_text.c
  *	  Parsing and hashing the text of a replicated DDL command, and the settings that it depends on.
  *
- * A command carries some settings of the session that issued it, so that its names and constants
- * mean the same on every node.  Only the settings listed below are accepted.  It also carries the
- * time of its transaction, which is what 'now' and 'today' mean.  The issuing node fills in
- * CvgCommand.settings (schema/send), and the other nodes adopt them (run_command.c).
+ * A command's row carries the settings that decide what its names and constants mean, even if they
+ * are the server's defaults, and the time of its transaction, which is what 'now' and 'today' mean.
+ * The issuing node fills in CvgCommand.settings (schema/send), and the other nodes adopt them
+ * (run_command.c).  Releases before 0.7.0 read only these, by their places.  All other settings are
+ * left to session_settings.c, so the list below does not grow.
  *
  * The functions are declared and described in run_command.h.
  *
@@ -23,6 +24,7 @@
 #include "node/catalog/sql.h"
 #include "parser/scanner.h"
 #include "schema/run/run_command.h"
+#include "schema/run/session_settings.h"
 #include "tcop/tcopprot.h"
 #include "types/crdt_type.h"
 #include "utils/builtins.h"
@@ -309,13 +311,25 @@ set_option(const char *name, const char *value)
 							 false);
 }
 
+CvgCommand *
+cvg_command_with(const CvgCommand *command, List *settings)
+{
+	CvgCommand *copy = palloc_object(CvgCommand);
+
+	*copy = *command;
+	copy->changed = settings;
+	return copy;
+}
+
 int
 cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
 	bool		legacy = strcmp(command->settings[LITERALS_PLACE], LITERALS_NAME "=off") != 0;
 
-	/* adopt only the settings that we know, whatever else a peer may send */
+	cvg_settings_adopt(command->changed, GUC_ACTION_SAVE);
+
+	/* each place has its own setting, whatever else a peer may put there */
 	for (int i = 0; i < lengthof(setting_names); i++)
 	{
 		size_t		len = strlen(setting_names[i]);

@@ -38,6 +38,7 @@
 #include "node/guc.h"
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
+#include "schema/history/sent_defaults.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -122,12 +123,8 @@ execute_text(const char *text)
 	SPI_finish();
 }
 
-/*
- * Execute a command without sending it, or the DDL nested in it, to other nodes.  "changed" says
- * that the parse tree was edited, and so has to be run in place of the text.
- */
-static void
-execute_command(const char *text, RawStmt *raw, bool changed)
+void
+cvg_command_execute(const char *text, RawStmt *raw, bool changed)
 {
 	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_DDL_SENDING);
@@ -138,12 +135,6 @@ execute_command(const char *text, RawStmt *raw, bool changed)
 			execute_text(text);
 	}
 	CVG_END_SCOPE();
-}
-
-void
-cvg_command_execute(const char *text, RawStmt *raw)
-{
-	execute_command(text, raw, false);
 }
 
 /* ----------------------------------------------------------------
@@ -316,6 +307,7 @@ typedef struct ParsedCommand
 	const CvgCommand *command;
 	RawStmt    *raw;
 	bool		changed;		/* raw was edited, and no longer matches the text */
+	List	   *defaults;		/* CvgSentDefault *, for the columns that it adds */
 } ParsedCommand;
 
 /* Execute a ParsedCommand, while now() returns the time that cvg_command_time() chooses. */
@@ -328,7 +320,11 @@ execute_at_its_time(void *arg)
 
 	PG_TRY();
 	{
-		execute_command(parsed->command->text, parsed->raw, parsed->changed);
+		List	   *substituted = cvg_defaults_substitute(parsed->raw->stmt, parsed->defaults);
+
+		cvg_command_execute(parsed->command->text, parsed->raw,
+							parsed->changed || substituted != NIL);
+		cvg_defaults_restore(substituted);
 	}
 	PG_FINALLY();
 	{
@@ -338,9 +334,11 @@ execute_at_its_time(void *arg)
 }
 
 void
-cvg_command_run_recorded(const CvgCommand *command, const CvgRecord *record, int accept,
+cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int accept,
 						 CvgEditFn edit, void *arg)
 {
+	CvgStepDetails details = cvg_step_details(record, row->id);
+	const CvgCommand *command = cvg_command_with(row, details.settings);
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
 	CvgAsOwner	outer = cvg_as_owner_begin(cvg_command_role(command, raw->stmt, accept));
@@ -355,7 +353,7 @@ cvg_command_run_recorded(const CvgCommand *command, const CvgRecord *record, int
 
 		/* afterwards, generated names such as those of indexes are made equal to the issuer's */
 		cvg_run_with_names(command->id, record, raw->stmt, execute_at_its_time,
-						   &(ParsedCommand) {command, raw, changed});
+						   &(ParsedCommand) {command, raw, changed, details.defaults});
 	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);

@@ -55,6 +55,9 @@ extern RawStmt *cvg_command_parse(const char *text);
  */
 extern uint64 cvg_command_digest(const char *text);
 
+/* Return a copy of a command that has the further settings from its migration's record. */
+extern CvgCommand *cvg_command_with(const CvgCommand *command, List *settings);
+
 /*
  * Adopt the settings of the session that issued the command.  Undo with AtEOXact_GUC(false,
  * result).
@@ -79,9 +82,10 @@ extern bool cvg_command_is_concurrent(Node *stmt);
 
 /*
  * Run a command as the current role, in this transaction, without sending it or what it runs in
- * turn.  raw is the parsed text.  CONCURRENTLY is ignored.
+ * turn.  raw is the parsed text; "changed" says that it was edited, and so has to be run in place
+ * of the text.  CONCURRENTLY is ignored.
  */
-extern void cvg_command_execute(const char *text, RawStmt *raw);
+extern void cvg_command_execute(const char *text, RawStmt *raw, bool changed);
 
 /*
  * Run another node's command with the privileges that it may have here.  accept is a value of

@@ -21,6 +21,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/versions.h"
 #include "schema/ddl/ddl.h"
+#include "schema/history/sent_defaults.h"
 #include "schema/send/fixed_text.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
@@ -73,6 +74,26 @@ cvg_command_before_trigger(void)
 }
 
 /*
+ * Execute a command, by the rest of the utility hook if u is given, and otherwise from raw and its
+ * text.  The columns that it adds get the defaults that are sent with it.
+ */
+static void
+execute(const CvgOutgoing *c, CvgUtility *u, RawStmt *raw, const char *text)
+{
+	List	   *substituted;
+
+	if (u != NULL && c->details.defaults != NIL)
+		u->statement = copyObject(u->statement);	/* the tree may be cached */
+	substituted = cvg_defaults_substitute(u != NULL ? u->statement->utilityStmt : raw->stmt,
+										  c->details.defaults);
+	if (u != NULL)
+		cvg_utility_go_on(u);
+	else
+		cvg_command_execute(text, raw, substituted != NIL);
+	cvg_defaults_restore(substituted);
+}
+
+/*
  * Run a command through all its stages.  It is executed by the rest of the utility hook if u is
  * given, and otherwise from raw.  The memory of c must outlive the command.
  */
@@ -94,16 +115,15 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	if (cvg_outgoing_examine(c))
 		cvg_keys_foresee(c->stmt);
 	cvg_outgoing_begin(c);
+	if (c->id != NULL)
+		c->details.defaults = cvg_defaults_compute(c->stmt);
 	MemoryContextSwitchTo(old);
 
 	cvg_outgoing = c;
 	outer_effects = cvg_effects_record(&c->effects);
 	PG_TRY();
 	{
-		if (u != NULL)
-			cvg_utility_go_on(u);
-		else
-			cvg_command_execute(text, raw);
+		execute(c, u, raw, text);
 		/* EXPLAIN ANALYZE fires no event trigger for the table that it creates */
 		if (explained && cvg_copies_rows(c->stmt))
 			follow_new_tables(c);

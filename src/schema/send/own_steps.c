@@ -36,6 +36,7 @@
 #include "node/shmem/node_clocks.h"
 #include "schema/notes/indexed_records.h"
 #include "schema/run/run_command.h"
+#include "schema/run/session_settings.h"
 #include "schema/send/own_steps.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
@@ -50,7 +51,7 @@
 typedef struct OwnStep
 {
 	CvgStep		step;
-	List	   *names;			/* of CvgChosenName */
+	CvgStepDetails details;
 	SubTransactionId subxact;	/* the subtransaction that has sent it */
 } OwnStep;
 
@@ -90,6 +91,7 @@ cvg_step_sent(const char *id, const char *text)
 	if (steps == NIL)
 		seen_at_first = cvg_visible_clock(cvg_db());
 	own->step = (CvgStep) {.command = pstrdup(id),.text = pstrdup(line),.digest = digest};
+	own->details.settings = cvg_changed_settings(false);
 	own->subxact = GetCurrentSubTransactionId();
 	steps = lappend(steps, own);
 	MemoryContextSwitchTo(old);
@@ -108,12 +110,21 @@ find_step(const char *id)
 }
 
 void
-cvg_step_named(const char *id, List *names)
+cvg_step_add_details(const char *id, const CvgStepDetails *details)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	OwnStep    *own = find_step(id);
+	CvgStepDetails *own = &find_step(id)->details;
 
-	foreach_ptr(CvgChosenName, chosen, names)
+	own->settings = list_concat(own->settings, copyObject(details->settings));
+	foreach_ptr(CvgSentDefault, sent, details->defaults)
+	{
+		CvgSentDefault *copy = palloc_object(CvgSentDefault);
+
+		*copy = (CvgSentDefault) {pstrdup(sent->schema), pstrdup(sent->table), sent->number,
+								  pstrdup(sent->column), pstrdup(sent->text)};
+		own->defaults = lappend(own->defaults, copy);
+	}
+	foreach_ptr(CvgChosenName, chosen, details->names)
 	{
 		CvgChosenName *copy = palloc_object(CvgChosenName);
 
@@ -155,10 +166,10 @@ write_record(void)
 	migration->origin = cvg_slice_cstring(cvg_db()->replica_id);
 	migration->stamp = PG_INT64_MAX;	/* not assigned yet; it will be the latest */
 	migration->steps = palloc_array(CvgStep, list_length(steps));
-	record.names = palloc_array(List *, list_length(steps));
+	record.details = palloc_array(CvgStepDetails, list_length(steps));
 	foreach_ptr(OwnStep, own, steps)
 	{
-		record.names[migration->nsteps] = own->names;
+		record.details[migration->nsteps] = own->details;
 		own->step.migration = migration;
 		migration->steps[migration->nsteps++] = own->step;
 	}

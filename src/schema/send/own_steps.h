@@ -10,13 +10,15 @@
 
 #include "node/compat.h"
 
+#include "schema/notes/record.h"
+
 /* Add a command that was sent under this id to the transaction's steps. */
 extern void cvg_step_sent(const char *id, const char *text);
 
 /* Set the touches (CvgTouch *) of the step that was added with this id.  The list is copied. */
 extern void cvg_step_touched(const char *id, List *touches);
 
-/* Add to a step the names (CvgChosenName *) that the server has generated for its objects. */
-extern void cvg_step_named(const char *id, List *names);
+/* Add details to a step, besides the server's settings, which it has.  They are copied. */
+extern void cvg_step_add_details(const char *id, const CvgStepDetails *details);
 
 #endif							/* CVG_SCHEMA_SEND_OWN_STEPS_H */

@@ -48,6 +48,7 @@
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
+#include "schema/run/session_settings.h"
 #include "schema/send/admin_commands.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/own_steps.h"
@@ -256,6 +257,8 @@ cvg_outgoing_examine(CvgOutgoing *c)
 		c->why_local = cvg_send_admin_command(c->stmt, c->text);
 	if (c->why_local != NULL)
 		return false;
+	if (cvg_evaluates_expressions(c->stmt))
+		c->details.settings = cvg_changed_settings(true);
 	c->as_owner = cvg_command_runs_as_owner(c->stmt);
 	c->barred = cvg_command_is_barred(c->stmt);
 	c->gives_table = OidIsValid(cvg_command_new_owner(c->stmt));
@@ -549,7 +552,8 @@ cvg_outgoing_finish(CvgOutgoing *c)
 		c->touches = cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects);
 		cvg_migration_touched(c->touches);
 		cvg_step_touched(c->id, c->touches);
-		cvg_step_named(c->id, cvg_names_chosen(c->effects.created));
+		c->details.names = cvg_names_chosen(c->effects.created);
+		cvg_step_add_details(c->id, &c->details);
 	}
 	else if (c->barred && c->why_local[0] != '\0')
 		cvg_admin_made_locally(c->effects.created);

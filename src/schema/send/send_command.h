@@ -8,6 +8,7 @@
 #ifndef CVG_SCHEMA_SEND_SEND_COMMAND_H
 #define CVG_SCHEMA_SEND_SEND_COMMAND_H
 
+#include "schema/notes/record.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
 
@@ -29,6 +30,7 @@ typedef struct CvgOutgoing
 	List	   *sources;		/* see cvg_statement_sources() */
 	CvgEffects	effects;		/* what it has created, altered and dropped so far */
 	List	   *touches;		/* CvgTouch *, for the record of its migration */
+	CvgStepDetails details;		/* likewise; of the settings only the custom ones */
 	uint64		definitions;	/* cvg_history_changes() before it ran */
 	bool		decided;		/* has the decision by its effects been made? */
 	const char *id;				/* set once it is sent */

@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * sent_defaults.h
+ *	  Computing the default of a new column once, for the existing rows of all nodes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_HISTORY_SENT_DEFAULTS_H
+#define CVG_HISTORY_SENT_DEFAULTS_H
+
+#include "node/compat.h"
+
+#include "schema/notes/record.h"
+
+/* The first release that reads CvgSentDefault. */
+#define CVG_RELEASE_SENT_DEFAULTS	CVG_RELEASE(0, 7, 0)
+
+/*
+ * Compute the defaults (CvgSentDefault *) to send with a statement that is about to run in this
+ * session.  Returns NIL unless it adds columns to replicated tables whose defaults need that.
+ */
+extern List *cvg_defaults_compute(Node *stmt);
+
+/*
+ * Edit a statement so that it adds its columns with these defaults (CvgSentDefault *).  Returns
+ * what to pass to cvg_defaults_restore() when it has run; NIL if it was not edited.
+ */
+extern List *cvg_defaults_substitute(Node *stmt, List *defaults);
+
+/* Give the new columns the defaults that the user has written. */
+extern void cvg_defaults_restore(List *substituted);
+
+#endif							/* CVG_HISTORY_SENT_DEFAULTS_H */
