@@ -40,6 +40,7 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/removed_partitions.h"
+#include "schema/replicate/clock_columns.h"
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
@@ -401,6 +402,8 @@ CVG_FUNCTION(ddl_end)
 		cvg_stores_follow();
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
+	foreach_ptr(CvgNewColumn, column, wanted)
+		cvg_merge_new_clocks(column->relid, column->name);
 	cvg_first_values_give(cvg_number_new_keys(wanted));
 	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_uses_numbers() ? NIL : wanted)
 	{

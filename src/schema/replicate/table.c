@@ -27,6 +27,7 @@
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/replicated_again.h"
+#include "schema/replicate/clock_columns.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/run_command.h"
@@ -157,9 +158,9 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 					RelationGetRelationName(rel))));
 }
 
-/* Record that a table, whose rows have states, is replicated. */
+/* Record that a table, whose rows have states, is replicated.  had_states: it came with them. */
 static void
-register_table(Oid relid, const CvgRegistration *reg)
+register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 {
 	Relation	rel;
 	int64		missed;
@@ -170,6 +171,11 @@ register_table(Oid relid, const CvgRegistration *reg)
 		cvg_groups_update(rel, reg->key_index);
 	cvg_invalidate_tree(relid);
 	cvg_strategies_revive(rel);
+
+	/* a table made with LIKE is new in spite of its states; a join gets the group's strategies */
+	if ((!had_states || rel->rd_createSubid != InvalidSubTransactionId) &&
+		!cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP))
+		cvg_merge_new_clocks(relid, NULL);
 
 	/*
 	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
@@ -190,11 +196,12 @@ static void
 enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
 {
 	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
+	bool		had_states = cvg_has_states(relid);
 
 	cvg_give_states(relid, tree, place);
 	if (!OidIsValid(reg->key_index))
 		reg->key_index = cvg_ensure_birth_index(relid);
-	register_table(relid, reg);
+	register_table(relid, reg, had_states);
 	cvg_past_take(pasts, relid);
 
 	if (peer != NULL)
@@ -241,7 +248,7 @@ run_registration(void *arg)
 {
 	Enrolment  *e = arg;
 
-	register_table(linitial_oid(e->tree), e->reg);
+	register_table(linitial_oid(e->tree), e->reg, false);
 }
 
 void

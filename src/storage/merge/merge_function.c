@@ -43,6 +43,20 @@ find_function(Oid table, const char *name, int nargs, const Oid *args)
 	return oid;
 }
 
+Oid
+cvg_find_merge_function(Oid table, const char *name, Oid *type)
+{
+	Oid			base = getBaseType(*type);
+	Oid			oid = find_function(table, name, 2, (Oid[]) {*type, *type});
+
+	if (OidIsValid(oid) || base == *type)
+		return oid;
+	oid = find_function(table, name, 2, (Oid[]) {base, base});
+	if (OidIsValid(oid))
+		*type = base;
+	return oid;
+}
+
 char *
 cvg_function_name(Oid function)
 {
@@ -111,8 +125,7 @@ cvg_row_function(CvgRel *rel, const char *name)
 Oid
 cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 {
-	Oid			args[2] = {type, type};
-	Oid			oid = find_function(rel->rootid, name, 2, args);
+	Oid			oid = cvg_find_merge_function(rel->rootid, name, &type);
 	bool		by_row = rel->desc->granularity == CVG_GRANULARITY_ROW;
 
 	if (!OidIsValid(oid) && OidIsValid(find_row_function(rel->rootid, name)))
@@ -137,11 +150,12 @@ cvg_future_merge_function(Relation table, const char *name, Oid type)
 {
 	Oid			relid = RelationGetRelid(table);
 	Oid			owner = table->rd_rel->relowner;
-	Oid			args[2] = {type, type};
+	Oid			function;
 
 	if (type == table->rd_rel->reltype)
 		return check_function(relid, owner, find_row_function(relid, name), type, name, ", jsonb");
-	return check_function(relid, owner, find_function(relid, name, 2, args), type, name, "");
+	function = cvg_find_merge_function(relid, name, &type);
+	return check_function(relid, owner, function, type, name, "");
 }
 
 int

@@ -34,6 +34,12 @@
 #include "storage/table/relinfo.h"
 
 /*
+ * Return the OID of the function name(*type, *type) for a column of the table, or InvalidOid.  For
+ * a domain, the function of its base type will do, and *type is then set to that.
+ */
+extern Oid	cvg_find_merge_function(Oid table, const char *name, Oid *type);
+
+/*
  * Return the OID of the function name(type, type) that returns type.  Raises an ERROR if there is
  * none, it is not immutable, or the table's owner may not execute it.
  */
