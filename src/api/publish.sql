@@ -27,3 +27,8 @@ CREATE FUNCTION converge.publish(publication name) RETURNS int4
 COMMENT ON FUNCTION converge.publish(name) IS
     'create or update a publication of the replicated tables, without pg_converge''s own columns; '
     'returns the number of tables';
+
+CREATE FUNCTION converge.publish(publication name, tables regclass[]) RETURNS int4
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'publish';
+COMMENT ON FUNCTION converge.publish(name, regclass[]) IS
+    'create or update a publication of these replicated tables; returns their number';

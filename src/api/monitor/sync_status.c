@@ -37,6 +37,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/join_state.h"
@@ -47,6 +48,7 @@
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
+#include "parser/parse_func.h"
 #include "replication/session/read_wait.h"
 #include "storage/condition_variable.h"
 #include "storage/log/identity.h"
@@ -400,6 +402,25 @@ keeps_up(CvgDb *db, int64 max_lag)
 	return alone || heard;
 }
 
+/*
+ * Does a subscribed copy of a shared table still lack its rows?  One that merely falls behind does
+ * not count, or the failure of a publisher would make all its subscribers unready.
+ */
+static bool
+lacks_shared_rows(void)
+{
+	Oid			guard = LookupFuncName(cvg_name_list("converge.refuse_copy_write"), 0, NULL, true);
+
+	/* the first query is much cheaper, and finds nothing in most databases */
+	return OidIsValid(guard) &&
+		cvg_trusted_sql("SELECT FROM pg_depend WHERE refclassid = 'pg_proc'::regclass"
+						" AND refobjid = $1 LIMIT 1", "o", guard) > 0 &&
+		cvg_trusted_sql("SELECT FROM converge.subscribed_copies c WHERE NOT EXISTS ("
+						"SELECT FROM pg_subscription_rel r WHERE r.srsubstate IN ('r', 's') AND"
+						" (r.srrelid = c.\"table\" OR"
+						" r.srrelid IN (SELECT pg_partition_ancestors(c.\"table\"))))", "") > 0;
+}
+
 /* converge.ready(max_lag): should a load balancer send clients to this node? */
 CVG_FUNCTION(ready)
 {
@@ -423,5 +444,5 @@ CVG_FUNCTION(ready)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
 	LWLockRelease(&db->lock);
-	PG_RETURN_BOOL(ready);
+	PG_RETURN_BOOL(ready && !lacks_shared_rows());
 }

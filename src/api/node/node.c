@@ -15,6 +15,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/members.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
@@ -30,6 +31,7 @@
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
 
@@ -334,6 +336,37 @@ CVG_FUNCTION(check_schema)
  */
 
 /*
+ * Return the OIDs of the tables that a call of converge.publish() is about.  Unless it names them, that is
+ * all but those which describe this database: a subscriber has migrations and a shard map of its own.
+ */
+static List *
+tables_to_publish(FunctionCallInfo fcinfo)
+{
+	List	   *tables = NIL;
+	uint64		n;
+
+	if (PG_NARGS() == 1)
+		n = cvg_sql("SELECT relid::int8 FROM converge_internal.publishable WHERE name <> 'converge_shards.maps'", "");
+	else
+		n = cvg_sql("SELECT t::int8, t IN (SELECT relid FROM converge_internal.publishable), t::regclass::text"
+					" FROM unnest($1::regclass[]::oid[]) t WHERE t IS NOT NULL", "s",
+					OidOutputFunctionCall(F_ARRAY_OUT, PG_GETARG_DATUM(1)));
+	for (uint64 i = 0; i < n; i++)
+	{
+		Oid			relid = (Oid) cvg_sql_int64(i, 1);
+
+		if (PG_NARGS() > 1 && !cvg_sql_bool(i, 2))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("cannot publish %s", cvg_sql_text(i, 3)),
+					 errdetail("It is not a replicated table, or it is a partition.")));
+		if (PG_NARGS() > 1 || !cvg_is_migration_table(relid))
+			tables = lappend_oid(tables, relid);
+	}
+	return tables;
+}
+
+/*
  * Publish the replicated tables for those who follow this node.  FOR ALL TABLES would include the change
  * log, and the state of every row.
  */
@@ -346,7 +379,8 @@ CVG_FUNCTION(publish)
 	int64		n;
 
 	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg('ONLY ' || name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
-				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge_internal.publishable", "");
+				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge_internal.publishable"
+				   " WHERE relid = ANY ($1)", "O", tables_to_publish(fcinfo));
 	MemoryContextSwitchTo(caller.mcxt);
 	n = cvg_sql_int64(0, 1);
 	tables = cvg_sql_text(0, 2);

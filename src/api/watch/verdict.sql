@@ -11,7 +11,7 @@ COMMENT ON FUNCTION converge.sync_verdict(interval) IS
     'for the commits before the call';
 
 CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
-    LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'ready';
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ready';
 COMMENT ON FUNCTION converge.ready(interval) IS
     'whether this node is connected, lags by at most max_lag, and is in service; for load '
     'balancers';

@@ -76,6 +76,11 @@ sub refuses_ok
 
 # --- the recipe ---
 type($publish, undef, $common_eu);
+app($common_eu, 'CREATE TABLE schema_migrations (version text PRIMARY KEY)');
+is($common_eu->sql(q{BEGIN; SELECT converge.publish('everything'); ROLLBACK}),
+	1, 'publish() leaves out the table of a migration tool');
+$common_eu->fails_ok(q{SELECT converge.publish('shared', '{pg_class}')},
+	'55000', qr/cannot publish pg_class/, 'only replicated tables can be named');
 app($common_eu, q{INSERT INTO product VALUES (1, 'bread')});
 for my $pair ([ $paris, $common_eu ], [ $boston, $common_us ])
 {
@@ -92,7 +97,9 @@ $g->join('lyon', 'paris', 'ddl => true');
 refuses_ok($lyon, 'so does that of a new node, which has no subscription');
 is($lyon->sql($findings), 'rows_orphaned subscription_missing', 'check() says so');
 ok($paris->wait_for($findings, 'peer_subscription_failed'), 'also on its peer');
+is($lyon->sql('SELECT converge.ready()'), 'f', 'a node without its shared rows is not ready');
 type($subscribe, $lyon, $common_eu);
+ok($lyon->wait_for('SELECT converge.ready()'), 'a node is ready when it has its shared rows');
 ok($lyon->wait_for($findings, 'none'), 'until it has subscribed');
 
 # --- an order that arrives before its product ---
@@ -114,7 +121,7 @@ ok($_->wait_for('SELECT sum(price) FROM product', '15'), $_->name . ' goes on af
 
 # a superuser makes the copy, of a partitioned table, while the region has two nodes
 app($common_eu, 'CREATE TABLE rate (id int PRIMARY KEY); INSERT INTO rate VALUES (1)');
-$common_eu->sql(q{SELECT converge.publish('shared')});
+$common_eu->sql(q{SELECT converge.publish('shared', '{product,rate}')});
 app($paris, 'CREATE TABLE rate (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE rate_1 PARTITION OF rate FOR VALUES IN (1)');
 $paris->fails_ok(q{SELECT converge.make_subscribed_copy('rate_1')}, '42809', qr/is a partition/, 'a partition alone is no copy');
 $paris->fails_ok(q{SET ROLE replicator; SELECT converge.make_subscribed_copy('rate')}, '42501', qr/must be owner/, 'it takes the owner');
