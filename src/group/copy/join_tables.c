@@ -342,7 +342,7 @@ cvg_join_forget_outdated_histories(List *tables)
 
 		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL) &&
 			cvg_dump_read_history(RelationRelationId, relid, &dumped) &&
-			!cvg_slice_eq(dumped, t->history))
+			!cvg_histories_agree(dumped, t->history))
 			cvg_dump_forget_history(RelationRelationId, relid);
 	}
 }

@@ -195,6 +195,16 @@ cvg_dump_read_label(Oid relid, AttrNumber attnum, CvgSlice *strategy, CvgSlice *
 	return label != NULL && parse_label(label, strategy, set_by, set_at);
 }
 
+char *
+cvg_dump_label_strategy(const char *label)
+{
+	CvgSlice	strategy;
+	CvgSlice	set_by;
+	CvgStamp	set_at;
+
+	return parse_label(label, &strategy, &set_by, &set_at) ? cvg_slice_string(strategy) : NULL;
+}
+
 void
 cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes)
 {

@@ -38,4 +38,10 @@ extern void cvg_dump_forget_history(Oid catalog, Oid object);
  */
 extern bool cvg_dump_read_history(Oid catalog, Oid object, CvgSlice *bytes);
 
+/*
+ * Return the strategy in the text of a column's label, or NULL if the text is no such label of
+ * ours.
+ */
+extern char *cvg_dump_label_strategy(const char *label);
+
 #endif							/* CVG_CATALOG_DUMP_H */

@@ -39,13 +39,16 @@
 #include "node/catalog/history.h"
 #include "node/catalog/sql.h"
 #include "node/catalog/try_catch.h"
+#include "node/catalog/versions.h"
 #include "parser/scansup.h"
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/dependents.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
 #include "storage/lock.h"
+#include "storage/log/attach.h"
 #include "storage/log/identity.h"
 #include "utils/acl.h"
 #include "utils/array.h"
@@ -415,6 +418,17 @@ replicate_new_table(void *arg)
 		cvg_replicate_finish_new(*(Oid *) arg);
 }
 
+/*
+ * Is a table whose CREATE TABLE comes from a dump new on all nodes?  Releases before 0.7.0 leave
+ * such a table local, so we do not replicate it while one of them is a member.
+ */
+static bool
+is_new_everywhere(void)
+{
+	return cvg_command_is_foreign() ||
+		(cvg_command_is_sent() && cvg_all_run(cvg_db(), CVG_RELEASE(0, 7, 0), NULL));
+}
+
 /* Is a dump bringing back a table that was replicated, on this node alone? */
 static bool
 is_being_restored(Oid relid)
@@ -471,7 +485,7 @@ cvg_schema_table_made(Oid relid, bool dumped)
 			warn_of_schema(relid);
 		return;
 	}
-	if ((cvg_has_state_column(relid) && dumped) || is_being_restored(relid))
+	if ((cvg_has_state_column(relid) && dumped && !is_new_everywhere()) || is_being_restored(relid))
 	{
 		/* its rows, key and triggers are still to come */
 		ereport(NOTICE,

@@ -14,18 +14,29 @@
  * node of its insert.  If the other table lacks the column _converge, we skip the CREATE INDEX
  * instead of letting it fail.
  *
+ * The schema dump of a node has our triggers, birth indexes and security labels.  Loaded into a
+ * group, as the model of a new tenant for example, it creates tables that are replicated at once,
+ * and so have their own.  We skip those of the dump, but set the strategies that its labels name.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
+#include "catalog/pg_type.h"
+#include "node/backend/scope.h"
+#include "node/catalog/commands.h"
+#include "node/catalog/dump.h"
 #include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/sql.h"
 #include "nodes/makefuncs.h"
 #include "parser/analyze.h"
+#include "parser/parse_type.h"
+#include "schema/replicate/own_triggers.h"
 #include "steps.h"
 #include "storage/table/states.h"
+#include "storage/table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -129,7 +140,19 @@ redirect_lock(CvgUtility *u, LockStmt *stmt)
 	name->relname = view_of(name->relname);
 }
 
-/* Does the statement create our birth index on a table that lacks the column _converge? */
+/* Is the named relation a replicated table, or a partition of one? */
+static bool
+is_replicated(const RangeVar *name)
+{
+	Oid			relid = RangeVarGetRelid(name, NoLock, true);
+
+	return OidIsValid(relid) && cvg_extension_exists() && OidIsValid(cvg_registered_root(relid));
+}
+
+/*
+ * Does the statement create our birth index on a table that lacks the column _converge, or that is
+ * replicated, and so has the index if it needs it?
+ */
 static bool
 is_stray_birth_index(const IndexStmt *stmt)
 {
@@ -143,12 +166,59 @@ is_stray_birth_index(const IndexStmt *stmt)
 		!equal(((FuncCall *) expr)->args, list_make1(column)))
 		return false;
 	relid = RangeVarGetRelid(stmt->relation, NoLock, true);
-	return OidIsValid(relid) && get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber;
+	return OidIsValid(relid) &&
+		(get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber ||
+		 (is_replicated(stmt->relation) && !cvg_is_suspended(CVG_DDL_TRACKING)));
+}
+
+/* Does the statement create one of our triggers on a table that has it already? */
+static bool
+is_second_trigger(const CreateTrigStmt *stmt)
+{
+	foreach_ptr(char, name, stmt->replace ? NIL : CVG_OWN_TRIGGERS)
+	{
+		if (strcmp(stmt->trigname, name) == 0)
+			return is_replicated(stmt->relation) &&
+				OidIsValid(get_trigger_oid(RangeVarGetRelid(stmt->relation, NoLock, false), name,
+										   true));
+	}
+	return false;
 }
 
 /*
- * Run a statement, redirected to our views if it needs that; skip a stray birth index.  A utility
- * hook step.
+ * If a dump sets a label of ours on an object that is on all nodes, return true, and do what is to
+ * be done instead.  The history in a label is that of another table or type.
+ */
+static bool
+takes_dumped_label(const SecLabelStmt *stmt)
+{
+	List	   *names = (List *) stmt->object;
+	RangeVar   *table;
+	const char *strategy;
+
+	if (stmt->provider == NULL || strcmp(stmt->provider, "pg_converge") != 0 ||
+		stmt->label == NULL || !cvg_has_dump_settings() || !cvg_extension_exists())
+		return false;
+	if (stmt->objtype == OBJECT_TYPE)
+		return cvg_common_object_exists(TypeRelationId,
+										LookupTypeNameOid(NULL, (TypeName *) stmt->object, true));
+	if (stmt->objtype == OBJECT_TABLE)
+		return is_replicated(makeRangeVarFromNameList(names));
+	if (stmt->objtype != OBJECT_COLUMN || list_length(names) < 2)
+		return false;
+	table = makeRangeVarFromNameList(list_truncate(list_copy(names), list_length(names) - 1));
+	if (!is_replicated(table) || (strategy = cvg_dump_label_strategy(stmt->label)) == NULL)
+		return false;
+	SPI_connect();
+	(void) cvg_sql("SELECT converge.set_strategy($1::pg_catalog.regclass, $2::pg_catalog.name, $3)",
+				   "oss", RangeVarGetRelid(table, NoLock, false), strVal(llast(names)), strategy);
+	SPI_finish();
+	return true;
+}
+
+/*
+ * Run a statement, redirected to our views if it needs that; skip one that would repeat an object
+ * of ours.  A utility hook step.
  */
 void
 cvg_tools_utility(CvgUtility *u)
@@ -170,6 +240,9 @@ cvg_tools_utility(CvgUtility *u)
 						((IndexStmt *) stmt)->relation->relname, CVG_STATE_COLUMN)));
 		return;
 	}
+	else if ((IsA(stmt, CreateTrigStmt) && is_second_trigger((CreateTrigStmt *) stmt)) ||
+			 (IsA(stmt, SecLabelStmt) && takes_dumped_label((SecLabelStmt *) stmt)))
+		return;
 
 	/* pg_dump forbids views, lest a user swap one in for a table; this statement reads only ours */
 	if (u->statement->utilityStmt != stmt &&

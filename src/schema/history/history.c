@@ -30,8 +30,9 @@
  * rewrites the table.  If each row got its own value, "derived" stores the default (first_value.c).
  * In the later records of a column, "derived" stores how its type was changed (alter_type_using.c).
  *
- * A dump carries the history in a security label of the table.  When it is restored, columns that
- * were already dropped get attribute numbers that no real column can have.
+ * A dump carries the history in a security label of the table.  The label has only the order of the
+ * records, and not their times, so that the dumps of equal nodes are equal.  When it is restored,
+ * columns that were already dropped get attribute numbers that no real column can have.
  *
  *-------------------------------------------------------------------------
  */
@@ -179,36 +180,45 @@ record_dropped_columns(Relation root, CvgStamp since, const CvgPastColumn *past,
  * ----------------------------------------------------------------
  */
 
-CvgSlice
-cvg_history_encode(Oid relid)
+/* A decoded history. */
+typedef struct History
 {
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-	CvgPastName *names;
-	int			nnames = cvg_history_names(relid, &names);
+	bool		ok;				/* if false, this is only the part before the damage */
+	int			nnames;
+	CvgPastName *names;			/* the names that the table has had */
+	int			ncolumns;
+	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
+	CvgSlice   *latest;			/* for each record, the column's latest name */
+} History;
+
+/* Encode a history.  Its field "latest" is not used. */
+static CvgSlice
+encode_history(const History *h)
+{
+	const CvgPastColumn *past = h->columns;
 	bool		counted = false;
 	CvgBuf		out = cvg_new_buf();
 
-	for (int i = 0; i < nnames; i++)
+	for (const CvgPastName *name = h->names; name < h->names + h->nnames; name++)
 	{
-		bool		numbered = abs(names[i].number) > 1;
+		bool		numbered = abs(name->number) > 1;
 
 		cvg_put_varint(&out, numbered ? 3 : 1);
-		cvg_put_slice(&out, names[i].schema);
-		cvg_put_slice(&out, names[i].table);
-		cvg_put_u64(&out, names[i].since);
+		cvg_put_slice(&out, name->schema);
+		cvg_put_slice(&out, name->table);
+		cvg_put_u64(&out, name->since);
 		if (numbered)
-			cvg_put_varint(&out, (uint64) abs(names[i].number));
+			cvg_put_varint(&out, (uint64) abs(name->number));
 	}
-	for (int i = 0; i < npast; i++)
+	for (int i = 0; i < h->ncolumns; i++)
 		counted |= past[i].number > 1;
 	cvg_put_varint(&out, counted ? 2 : 0);
-	for (int i = 0; i < npast; i++)
+	for (int i = 0; i < h->ncolumns; i++)
 	{
 		const char *derived = past[i].derived != NULL ? past[i].derived : "";
 
 		cvg_put_varint(&out, past[i].attnum);
-		cvg_put_slice(&out, cvg_past_last(past, npast, past[i].attnum)->name);
+		cvg_put_slice(&out, cvg_past_last(past, h->ncolumns, past[i].attnum)->name);
 		cvg_put_slice(&out, past[i].name);
 		cvg_put_slice(&out, past[i].type_name);
 		cvg_put_u32(&out, past[i].unit);
@@ -221,22 +231,15 @@ cvg_history_encode(Oid relid)
 	return cvg_buf_slice(&out);
 }
 
-void
-cvg_history_label(Oid relid)
+CvgSlice
+cvg_history_encode(Oid relid)
 {
-	cvg_dump_label_history(RelationRelationId, relid, cvg_history_encode(relid));
-}
+	History		h = {true};
 
-/* A decoded history. */
-typedef struct History
-{
-	bool		ok;				/* if false, this is only the part before the damage */
-	int			nnames;
-	CvgPastName *names;			/* the names that the table has had */
-	int			ncolumns;
-	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
-	CvgSlice   *latest;			/* for each record, the column's latest name */
-} History;
+	h.columns = cvg_history_columns(relid, &h.ncolumns);
+	h.nnames = cvg_history_names(relid, &h.names);
+	return encode_history(&h);
+}
 
 /* Decode the output of cvg_history_encode().  Damaged bytes raise no error, but clear "ok". */
 static History
@@ -280,6 +283,94 @@ decode_history(CvgSlice bytes)
 	}
 	h.ok = cvg_reader_ok(&r);
 	return h;
+}
+
+/* qsort() comparator: order the records of names by time. */
+static int
+compare_names(const void *a, const void *b)
+{
+	CvgStamp	first = ((const CvgPastName *) a)->since;
+	CvgStamp	second = ((const CvgPastName *) b)->since;
+
+	return (first > second) - (first < second);
+}
+
+/* qsort() comparator: order the records of columns by time, and then by name. */
+static int
+compare_columns(const void *a, const void *b)
+{
+	const CvgPastColumn *first = a;
+	const CvgPastColumn *second = b;
+
+	if (first->since != second->since)
+		return first->since > second->since ? 1 : -1;
+	return !cvg_slice_eq(first->name, second->name) ? cvg_slice_cmp(first->name, second->name) :
+		first->attnum - second->attnum;
+}
+
+/*
+ * Return an encoded history without what is each node's own: its times and attribute numbers are
+ * replaced with 1, 2, 3 and so on.
+ */
+static CvgSlice
+without_times(CvgSlice bytes)
+{
+	History		h = decode_history(bytes);
+	List	   *attnums = NIL;
+	CvgStamp	last = 0;
+	int			rank = 0;
+
+	if (h.nnames > 1)
+		qsort(h.names, h.nnames, sizeof(CvgPastName), compare_names);
+	if (h.ncolumns > 1)
+		qsort(h.columns, h.ncolumns, sizeof(CvgPastColumn), compare_columns);
+	for (int i = 0; i < h.nnames; i++)
+		h.names[i].since = i + 1;
+	for (CvgPastColumn *column = h.columns; column < h.columns + h.ncolumns; column++)
+	{
+		int			place = 0;
+
+		rank += column == h.columns || column->since != last;
+		last = column->since;
+		attnums = list_append_unique_int(attnums, column->attnum);
+		while (list_nth_int(attnums, place) != column->attnum)
+			place++;
+		column->since = rank;
+		column->attnum = (int16) (place + 1);
+	}
+	return encode_history(&h);
+}
+
+bool
+cvg_histories_agree(CvgSlice a, CvgSlice b)
+{
+	return cvg_slice_eq(without_times(a), without_times(b));
+}
+
+void
+cvg_history_label(Oid relid)
+{
+	CvgSlice	bytes = cvg_history_encode(relid);
+
+	/* where names have no numbers, it takes the times to tell their holders apart */
+	cvg_dump_label_history(RelationRelationId, relid,
+						   cvg_history_uses_numbers() ? without_times(bytes) : bytes);
+}
+
+/* Does a table's history say more than its present definition?  Only then do dumps need it. */
+static bool
+has_past(Oid relid)
+{
+	CvgPastName *names;
+	int			npast;
+	const CvgPastColumn *past = cvg_history_columns(relid, &npast);
+
+	for (int i = 1; i < npast; i++)
+	{
+		if (past[i].since != past[0].since)
+			return true;
+	}
+	return cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1;
 }
 
 /*
@@ -440,7 +531,6 @@ cvg_history_note(Relation root)
 	CvgPastColumn *past;
 	CvgRel	   *rel = cvg_history_has_columns() ? cvg_rel(root) : NULL;
 	int			npast;
-	int			n;
 	bool		renamed;
 
 	Assert(CheckRelationLockedByMe(root, AccessShareLock, true));
@@ -467,10 +557,7 @@ cvg_history_note(Relation root)
 	record_columns(root, rel, name.since, past, npast);
 	record_dropped_columns(root, name.since, past, npast);
 
-	/* dumps need the history only if it says more than the table's present definition does */
-	(void) cvg_history_columns(rel->rootid, &n);
-	if ((npast > 0 && (n > npast || renamed)) ||
-		(renamed && cvg_history_table_number(rel->rootid) > 1))
+	if (has_past(rel->rootid))
 		cvg_history_label(rel->rootid);
 
 	/* the rows' metadata must not confuse a column with an earlier one of the same name */
@@ -485,14 +572,16 @@ cvg_history_adopt_encoded(Oid relid, CvgSlice bytes)
 	CvgSlice	label;
 	Relation	root;
 	CvgAsOwner	outer;
+	bool		is_dumped = cvg_dump_read_history(RelationRelationId, relid, &label);
 	bool		ok;
 
-	if (cvg_dump_read_history(RelationRelationId, relid, &label))
+	/* if the peer agrees with the dump, all that it adds are the times */
+	if (is_dumped && !cvg_histories_agree(label, bytes))
 		return true;
 	cvg_history_forget(relid);
 	root = table_open(relid, NoLock);
 	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
-	ok = store_history(root, bytes, true);
+	ok = store_history(root, bytes, !is_dumped);
 	cvg_as_owner_end(&outer);
 	if (ok)
 	{

@@ -35,10 +35,13 @@ extern CvgSlice cvg_history_encode(Oid relid);
 /* Store a table's history in its security label, for dumps. */
 extern void cvg_history_label(Oid relid);
 
+/* Do two encoded histories say the same, apart from what is each node's own? */
+extern bool cvg_histories_agree(CvgSlice a, CvgSlice b);
+
 /*
  * Replace the history of a newly replicated table with the encoded history of the peer whose rows
- * it copies, unless a dump has brought a history.  Defaults that run users' code are taken from our
- * own table, never from the peer.  Returns false if the bytes are damaged.
+ * it copies, unless a dump has brought another one.  Defaults that run users' code are taken from
+ * our own table, never from the peer.  Returns false if the bytes are damaged.
  */
 extern bool cvg_history_adopt_encoded(Oid relid, CvgSlice bytes);
 
