@@ -357,6 +357,7 @@ CVG_FUNCTION(ddl_end)
 	{
 		Oid			partition = cvg_partition_named(cmd);
 
+		cvg_warn_of_replica_trigger(RangeVarGetRelid(altered->relation, NoLock, true), cmd);
 		if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_EnableAlwaysTrig ||
 			cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
 			triggers_enabled(RangeVarGetRelid(altered->relation, NoLock, true));

@@ -34,6 +34,7 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/comparisons.h"
+#include "node/catalog/internal_schema.h"
 #include "node/catalog/meta.h"
 #include "parser/parser.h"
 #include "schema/replicate/own_triggers.h"
@@ -332,4 +333,27 @@ cvg_spare_own_triggers(CvgUtility *u)
 	stmt = (AlterTableStmt *) u->statement->utilityStmt;
 	stmt->cmds = add_restoring_commands(rel, stmt->cmds);
 	relation_close(rel, NoLock);
+}
+
+void
+cvg_warn_of_replica_trigger(Oid relid, const AlterTableCmd *cmd)
+{
+	Relation	rel;
+	const Trigger *trigger;
+
+	if ((cmd->subtype != AT_EnableAlwaysTrig && cmd->subtype != AT_EnableReplicaTrig) ||
+		!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)))
+		return;
+	rel = table_open(relid, AccessShareLock);
+	trigger = cvg_find_trigger(rel->trigdesc, cmd->name);
+	if (trigger != NULL && TRIGGER_FOR_ROW(trigger->tgtype) &&
+		!cvg_is_own_schema(get_func_namespace(trigger->tgfoid)))
+		ereport(WARNING,
+				(errmsg("trigger \"%s\" now fires for rows that other nodes write to table \"%s\"",
+						cmd->name, RelationGetRelationName(rel)),
+				 errdetail("If it writes to a replicated table, replication to this node stops at "
+						   "the next such row."),
+				 errhint("Such a trigger needs only ENABLE TRIGGER, since the rows that it writes "
+						 "are replicated.")));
+	table_close(rel, NoLock);
 }

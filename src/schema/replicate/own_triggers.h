@@ -55,4 +55,7 @@ extern void cvg_key_columns_changed(Oid relid);
  */
 extern void cvg_spare_own_triggers(CvgUtility *u);
 
+/* Warn if a subcommand has made a user's trigger on a replicated table fire for replicated rows. */
+extern void cvg_warn_of_replica_trigger(Oid relid, const AlterTableCmd *cmd);
+
 #endif							/* CVG_REPLICATE_OWN_TRIGGERS_H */

@@ -4,10 +4,11 @@
  *	  Queuing received commands for a background worker, and waiting for the queued ones.
  *
  * A replicated DDL command normally runs in the transaction that applies it.  That is wrong for
- * commands that are meant to take long and to block nobody: CREATE INDEX, DROP INDEX and DETACH
- * PARTITION with CONCURRENTLY, which cannot run in a transaction, and VALIDATE CONSTRAINT.  No row
- * depends on them, so apply_command.c only has them added to converge.pending_commands.  A worker
- * (group/worker/command_runner.c) runs these "pending" commands in that order.
+ * commands that are meant to take long and to block no writer: CREATE INDEX, DROP INDEX and DETACH
+ * PARTITION with CONCURRENTLY, which cannot run in a transaction, VALIDATE CONSTRAINT, and REFRESH
+ * MATERIALIZED VIEW.  No row depends on them, so apply_command.c only has them added to
+ * converge.pending_commands.  A worker (group/worker/command_runner.c) runs these "pending"
+ * commands in that order.
  *
  * A later command may need the result of a pending one, or remove what it needs.  So the later
  * command waits, and with it replication from its node, unless it is plainly unrelated: it affects
@@ -104,7 +105,7 @@ static bool
 belongs_in_background(Node *stmt)
 {
 	return cvg_command_is_concurrent(stmt) || cvg_concurrent_detach(stmt) != NULL ||
-		only_validates(stmt);
+		only_validates(stmt) || IsA(stmt, RefreshMatViewStmt);
 }
 
 /*
@@ -118,6 +119,8 @@ find_relations(CvgPendingCommand *pending, Node *stmt)
 
 	if (IsA(stmt, DropStmt))
 		named = makeRangeVarFromNameList(linitial(((DropStmt *) stmt)->objects));
+	else if (IsA(stmt, RefreshMatViewStmt))
+		named = ((RefreshMatViewStmt *) stmt)->relation;
 	else
 		named = IsA(stmt, IndexStmt) ? ((IndexStmt *) stmt)->relation :
 			((AlterTableStmt *) stmt)->relation;
@@ -387,6 +390,23 @@ is_contested(const CvgCommand *command)
 	return arrived != NULL && (arrived->ruling.is_twin || arrived->ruling.has_rivals);
 }
 
+/*
+ * Does a command belong to a migration that changes definitions?  Its later steps may change what a
+ * materialized view shows, without naming the view.
+ */
+static bool
+comes_with_definitions(const CvgCommand *command)
+{
+	const CvgArrivedStep *arrived = cvg_ruling_on(command->id);
+
+	for (int i = 0; arrived != NULL && i < arrived->record->migration.nsteps; i++)
+	{
+		if (arrived->record->migration.steps[i].ntouches > 0)
+			return true;
+	}
+	return arrived == NULL;
+}
+
 bool
 cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 {
@@ -409,12 +429,13 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing)
 
 	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
 	if (!belongs_in_background(a.stmt) || is_contested(command) ||
-		(resyncing && cvg_concurrent_detach(a.stmt) != NULL))
+		(resyncing && cvg_concurrent_detach(a.stmt) != NULL) ||
+		(IsA(a.stmt, RefreshMatViewStmt) && (resyncing || comes_with_definitions(command))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;
 	}
-	a.pending.concurrent = !only_validates(a.stmt);
+	a.pending.concurrent = !only_validates(a.stmt) && !IsA(a.stmt, RefreshMatViewStmt);
 	a.pending.detaches = cvg_concurrent_detach(a.stmt) != NULL;
 
 	/* up to this timestamp all nodes have our writes; after a DETACH, later ones are sent again */
