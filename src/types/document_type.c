@@ -28,6 +28,7 @@
 
 #include "core/crdt/document_open.h"
 #include "types/crdt_type.h"
+#include "types/mangled.h"
 
 /* A document of up to this many bytes is small. */
 #define SMALL_DOCUMENT	1024
@@ -223,7 +224,14 @@ edit(FunctionCallInfo fcinfo, Edit kind, int32 position, int32 len, CvgSlice new
 }
 
 CVG_EXPRESSION(document_insert, edit(fcinfo, EDIT_INSERT, PG_GETARG_INT32(1), 0, text_arg(fcinfo, 2)));
-CVG_EXPRESSION(document_edit, edit(fcinfo, EDIT_REPLACE, 0, 0, text_arg(fcinfo, 1)));
+
+CVG_FUNCTION(document_edit)
+{
+	CvgSlice	new = text_arg(fcinfo, 1);
+
+	(void) cvg_check_text(new, NULL);
+	return edit(fcinfo, EDIT_REPLACE, 0, 0, new);
+}
 
 CVG_FUNCTION(document_delete)
 {
@@ -246,6 +254,7 @@ CVG_FUNCTION(document_from_text)
 
 	if (cvg_crdt_parse(&cvg_document_ops, given, &buf, NULL) == CVG_OK)
 		return cvg_varlena_finish(&buf);
+	(void) cvg_check_text(given, NULL);
 	return cvg_crdt_plain(cvg_crdt_result(cvg_document_new(given, &dots, &buf), cvg_document_ops.bottom, &buf));
 }
 

@@ -27,6 +27,7 @@
 #include "core/crdt/document.h"
 #include "core/crdt/extremum.h"
 #include "types/crdt_type.h"
+#include "types/mangled.h"
 #include "types/plain_input.h"
 
 /* Return the plain type of a CRDT type.  For an extremum that is numeric. */
@@ -96,6 +97,18 @@ describe_restriction(const CvgCrdtOps *ops)
 	return "The value must be an object.";
 }
 
+/* Check that a datum of the plain type "type" has no history in it (mangled.h). */
+static bool
+check_content(const CvgCrdtOps *ops, Oid type, Datum plain, Node *escontext)
+{
+	if (type == TEXTARRAYOID)
+		return cvg_check_elements(ops, cvg_array_elements(DatumGetArrayTypeP(plain), NULL),
+								  escontext);
+	if (type == TEXTOID)
+		return cvg_check_text(cvg_datum_slice(plain), escontext);
+	return type != JSONBOID || cvg_check_json(ops, DatumGetJsonbP(plain), escontext);
+}
+
 /*
  * Return a datum of the plain type "type" as a value of the CRDT type, flagged as plain.  If the
  * CRDT cannot hold it, raise an error, or save it in escontext and return 0.  "text" is the input,
@@ -109,7 +122,8 @@ convert(const CvgCrdtOps *ops, Oid type, Datum plain, const char *text, CvgDotSu
 	CvgError	err = {build_value(ops, type, plain, dots, &buf), 0};
 
 	if (err.status == CVG_OK)
-		return cvg_crdt_plain(cvg_varlena_finish(&buf));
+		return check_content(ops, type, plain, escontext) ?
+			cvg_crdt_plain(cvg_varlena_finish(&buf)) : (Datum) 0;
 	if (err.status == CVG_E_MALFORMED)
 		cvg_report_invalid_value(cvg_crdt_type_name(ops->bottom), text, describe_restriction(ops),
 								 escontext);

@@ -10,6 +10,7 @@
 
 #include "core/crdt/register.h"
 #include "types/crdt_type.h"
+#include "types/mangled.h"
 
 CVG_CRDT_TYPE(lwwreg);
 CVG_CRDT_TYPE(mvreg);
@@ -23,6 +24,7 @@ register_set(CvgSlice reg, Jsonb *json)
 {
 	CvgBuf		buf = cvg_new_varlena();
 
+	(void) cvg_check_json(cvg_crdt_ops_of(reg), json, NULL);
 	return cvg_crdt_result(cvg_register_set(reg, cvg_draw_dots(reg, 1), cvg_jsonb_text(json), &buf), reg, &buf);
 }
 

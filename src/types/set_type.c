@@ -13,6 +13,7 @@
 #include "catalog/pg_type.h"
 
 #include "types/crdt_type.h"
+#include "types/mangled.h"
 
 CVG_CRDT_TYPE(gset);
 CVG_CRDT_TYPE(twopset);
@@ -56,8 +57,16 @@ CVG_EXPRESSION(set_remove, set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {P
 CVG_EXPRESSION(set_remove_array, set_update_array(PG_GETARG_CVG_SLICE(0), PG_GETARG_ARRAYTYPE_P(1), true));
 CVG_EXPRESSION(set_reset, cvg_crdt_reset_arg(fcinfo));
 
+/* The plain value with the elements of an array. */
+static Datum
+set_from_array(const CvgCrdtOps *ops, ArrayType *array)
+{
+	(void) cvg_check_elements(ops, cvg_array_elements(array, NULL), NULL);
+	return cvg_crdt_plain(set_update_array(ops->bottom, array, false));
+}
+
 #define FROM_ARRAY(type) \
-	CVG_EXPRESSION(type##_from_array, cvg_crdt_plain(set_update_array(cvg_##type##_ops.bottom, PG_GETARG_ARRAYTYPE_P(0), false)))
+	CVG_EXPRESSION(type##_from_array, set_from_array(&cvg_##type##_ops, PG_GETARG_ARRAYTYPE_P(0)))
 
 FROM_ARRAY(gset);
 FROM_ARRAY(twopset);
