@@ -17,12 +17,11 @@
  */
 #include "node/compat.h"
 
+#include "api/monitor/hint_parts.h"
 #include "api/monitor/wrap.h"
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/sql.h"
-#include "node/catalog/try_catch.h"
-#include "parser/parser.h"
 #include "utils/builtins.h"
 #include "utils/formatting.h"
 
@@ -45,83 +44,6 @@ enum
 static const char findings_query[] =
 "SELECT code, level, subject, finding, what_to_do, command FROM converge_internal.diagnose()";
 
-/* Raise an error unless the text is syntactically valid SQL. */
-static void
-parse_sql(void *text)
-{
-	(void) raw_parser(text, RAW_PARSE_DEFAULT);
-}
-
-/* Does the text consist of statements that are free of syntax errors? */
-static bool
-is_sql(char *text)
-{
-	ErrorData  *error = cvg_attempt(parse_sql, text);
-
-	cvg_rethrow_if_canceled(error);
-	return error == NULL;
-}
-
-/*
- * Return the length of the SQL that begins at "start", or 0 if there is none.  It must begin with a
- * word in capitals, and end with a semicolon at the end of a line.
- */
-static size_t
-sql_length(const char *start)
-{
-	size_t		capitals = strspn(start, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-
-	if (capitals < 2 || (start[capitals] != ' ' && start[capitals] != ';'))
-		return 0;
-	for (const char *end = strchr(start, ';'); end != NULL; end = strchr(end + 1, ';'))
-	{
-		if ((end[1] == '\0' || end[1] == '\n') && is_sql(pnstrdup(start, end + 1 - start)))
-			return end + 1 - start;
-	}
-	return 0;
-}
-
-/* Return a hint from what_to_do without the "-- " marks that make each of its lines a comment. */
-static char *
-uncommented(const char *text)
-{
-	static const char mark[] = "-- ";
-	StringInfoData hint;
-
-	initStringInfo(&hint);
-	for (const char *p = text; *p != '\0'; p++)
-	{
-		appendStringInfoChar(&hint, *p);
-		if ((p == text || *p == '\n' || *p == '\r') && strncmp(p + 1, mark, strlen(mark)) == 0)
-			p += strlen(mark);
-	}
-	return hint.data;
-}
-
-/* Return the wrapped lines of a hint, in which sentences and SQL commands may alternate. */
-static List *
-wrap_hint(const char *hint, int width)
-{
-	List	   *lines = NIL;
-	const char *prose = hint;	/* where the text begins that is not wrapped yet */
-	const char *p = hint;
-
-	while (*p != '\0')
-	{
-		size_t		length = p == hint || p[-1] == ' ' || p[-1] == '\n' ? sql_length(p) : 0;
-
-		if (length == 0)
-		{
-			p++;
-			continue;
-		}
-		lines = list_concat(lines, cvg_wrap_prose(pnstrdup(prose, p - prose), PROSE_INDENT, width));
-		lines = list_concat(lines, cvg_wrap_sql(pnstrdup(p, length), SQL_INDENT, width));
-		prose = p += length;
-	}
-	return list_concat(lines, cvg_wrap_prose(prose, PROSE_INDENT, width));
-}
-
 /* Return the lines for one row of the result of findings_query. */
 static List *
 wrap_finding(uint64 row, int width)
@@ -139,16 +61,10 @@ wrap_finding(uint64 row, int width)
 	/* the level takes the place of the first indent */
 	linitial(lines) = psprintf("%-*s%s", PROSE_INDENT, asc_toupper(level, strlen(level)),
 							   (char *) linitial(lines) + PROSE_INDENT);
-	if (hint == NULL)
-		return lines;
-
-	/* what_to_do is the command, if there is one, followed by the hint as a comment */
-	if (command != NULL && strncmp(hint, command, strlen(command)) == 0 && is_sql(command))
-	{
-		lines = list_concat(lines, cvg_wrap_sql(command, SQL_INDENT, width));
-		hint += strlen(command);
-	}
-	return list_concat(lines, wrap_hint(uncommented(hint), width));
+	foreach_ptr(CvgHintPart, part, cvg_hint_parts(hint, command))
+		lines = list_concat(lines, part->is_sql ? cvg_wrap_sql(part->text, SQL_INDENT, width) :
+							cvg_wrap_prose(part->text, PROSE_INDENT, width));
+	return lines;
 }
 
 /*

@@ -3,10 +3,10 @@
  * report.c
  *	  converge.report(): the state of the group, as one HTML page with charts.
  *
- * It shows the caller what our views would, in the order of troubleshooting: overall state, lag,
- * replication times, conflicts.  Each put_*() function appends one part of the page.  The page has
- * no scripts and loads nothing.  Charts are inline SVG, WIDTH units wide to fit a phone, and scale
- * with the page.
+ * It shows the caller what our views would, in the order of troubleshooting.  The first screen has
+ * the verdict, the nodes and a line for each finding; lag, replication times and conflicts follow.
+ * Each put_*() function appends one part of the page.  The page has no scripts and loads nothing.
+ * Charts are inline SVG, WIDTH units wide to fit a phone, and scale with the page.
  *
  * All query results go through put_row(), which escapes them.  The SQL function sets its own
  * search_path, so the queries need not qualify the server's functions.
@@ -29,6 +29,7 @@
 
 #include <math.h>
 
+#include "api/monitor/hint_parts.h"
 #include "mb/pg_wchar.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/replicated.h"
@@ -59,18 +60,26 @@ static const char page_head[] =
 	"var(--paper); color: var(--ink);\n"
 	"  font: 1rem/1.5 Seravek, 'Gill Sans Nova', Ubuntu, Calibri, 'DejaVu Sans', sans-serif; "
 	"overflow-wrap: anywhere; }\n"
-	"h1 { font-size: clamp(1.5rem, 5vw, 2.3rem); line-height: 1.2; letter-spacing: -.02em; margin: "
-	".2rem 0 .6rem; max-width: 32ch; text-wrap: balance; }\n"
+	"h1 { font-size: clamp(1.2rem, 4vw, 1.7rem); line-height: 1.25; letter-spacing: -.01em; "
+	"margin: .2rem 0 0; text-wrap: balance; }\n"
 	"h1::first-letter { text-transform: uppercase; }\n"
 	"h2 { font-size: 1.2rem; margin: 0 0 .7rem; }\n"
 	"p { margin: .4rem 0; }\n"
-	".advice { white-space: pre-wrap; }\n"
 	".quiet, th { color: var(--muted); }\n"
-	"main { display: grid; gap: 2.6rem 3.5rem; margin-top: 2.4rem; grid-template-columns: "
+	"main { display: grid; gap: 2.6rem 3.5rem; margin-top: 1.8rem; grid-template-columns: "
 	"repeat(auto-fit, minmax(min(100%, 21rem), 1fr)); }\n"
-	"dl { margin: 1.2rem 0 0; max-width: 48rem; }\n"
-	"dt { border-top: 1px solid var(--line); padding-top: .6rem; font-weight: 600; }\n"
-	"dd { margin: 0 0 .6rem; }\n"
+	".glance { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 1.6rem 2rem; }\n"
+	".glance > * { flex: 1 1 19rem; min-width: 0; }\n"
+	".glance > .findings { flex: 20 1 30rem; font-size: .93rem; }\n"
+	"details { border-top: 1px solid var(--line); }\n"
+	"details.echo { margin-left: 1.4rem; color: var(--muted); }\n"
+	"summary { padding: .35rem 0; cursor: pointer; }\n"
+	"summary b { font-weight: 600; }\n"
+	"@media (min-width: 40rem) { details:not([open]) summary { white-space: nowrap; "
+	"overflow: hidden; text-overflow: ellipsis; } }\n"
+	"details p, pre { margin: 0 0 .6rem 1.1rem; }\n"
+	"pre { white-space: pre-wrap; padding: .4rem .6rem; border-left: 3px solid var(--line); "
+	"font-size: .85rem; color: var(--ink); user-select: all; }\n"
 	".fail, .warn { color: var(--bad); }\n"
 	".ok { color: var(--good); }\n"
 	"svg { display: block; width: 100%; max-width: 30rem; height: auto; font-size: 13px; fill: "
@@ -152,23 +161,67 @@ begin_section(StringInfo out, const char *title, int height)
 
 /* ---- Overall state ---- */
 
-/* Make the worst finding (problem) of check() the headline, and list the others below it. */
+/* Columns of findings_query. */
+enum
+{
+	FINDING_LEVEL = 1,
+	FINDING_SUBJECT,
+	FINDING_TEXT,
+	FINDING_HEADLINE,
+	FINDING_CODE,
+	FINDING_WHAT_TO_DO,
+	FINDING_COMMAND,
+	FINDING_CLASS
+};
+
+/*
+ * Selects the findings of check(), each followed by its *echoes*: findings that have no other cause
+ * than that one, and need no repair of their own.  Orphans are an echo if their parent table has
+ * quarantined rows, and no choice is offered for missing parents.
+ */
+static const char findings_query[] =
+	"WITH f AS MATERIALIZED (SELECT *, row_number() OVER () AS place FROM converge.diagnostics)"
+	" SELECT level, subject, finding, concat(NULLIF(subject, 'sync') || ': ', finding), code,"
+	"  what_to_do, command, CASE WHEN cause IS NOT NULL THEN 'echo' END"
+	" FROM f e, LATERAL (SELECT min(c.place) AS cause FROM f c"
+	"  WHERE CASE WHEN (e.code, c.code) = ('rows_orphaned', 'rows_quarantined')"
+	"    THEN right(e.finding, length(c.subject) + 1) = ' ' || c.subject"
+	"     AND strpos(e.what_to_do, 'Choose:') = 0"
+	"   WHEN (e.code, c.code) IN (('link_failed', 'node_unreachable'),"
+	"     ('log_expires', 'node_unreachable'), ('apply_failed', 'entry_stuck'))"
+	"    THEN strpos(c.finding, '\"' || split_part(e.subject, ' ', 2) || '\"') > 0 END) c"
+	" ORDER BY min(place) OVER (PARTITION BY COALESCE(cause, place)), cause IS NOT NULL, place";
+
+/* Append a finding as one line, which unfolds to its explanation and its commands. */
 static void
+put_finding(StringInfo out, uint64 row)
+{
+	List	   *parts = cvg_hint_parts(cvg_sql_text(row, FINDING_WHAT_TO_DO),
+									   cvg_sql_text(row, FINDING_COMMAND));
+
+	put_row(out, row, "<details class=\"$8\"><summary><b class=\"$1\">$1</b> <b>$2</b>: $3"
+			"</summary>\n");
+	foreach_ptr(CvgHintPart, part, parts)
+		appendStringInfo(out, part->is_sql ? "<pre><code>%s</code></pre>\n" : "<p>%s</p>\n",
+						 escape_html(part->text));
+	put_row(out, row, "<p class=\"quiet\">Code: $5</p></details>\n");
+}
+
+/* Append the worst finding of check() as the headline, and return the section with all of them. */
+static char *
 put_verdict(StringInfo out)
 {
-	uint64		n = cvg_sql("SELECT level, subject, finding, what_to_do,"
-							" concat(NULLIF(subject, 'sync') || ': ', finding)"
-							" FROM converge.check()", "");
+	uint64		n = cvg_sql(findings_query, "");
+	StringInfoData list;
 
+	initStringInfo(&list);
+	appendStringInfoString(&list, "<section class=\"findings\">\n<h2>Findings</h2>\n");
 	if (n > 0)
-		put_row(out, 0, "<h1 class=\"$1\">$5</h1>\n<p class=\"advice\">$4</p>\n");
-	if (n < 2)
-		return;
-	appendStringInfoString(out, "<dl>\n");
-	for (uint64 i = 1; i < n; i++)
-		put_row(out, i, "<dt class=\"$1\">$2</dt><dd>$3<br>"
-				"<span class=\"quiet advice\">$4</span></dd>\n");
-	appendStringInfoString(out, "</dl>\n");
+		put_row(out, 0, "<h1 class=\"$1\">$4</h1>\n");
+	for (uint64 i = 0; i < n; i++)
+		put_finding(&list, i);
+	appendStringInfoString(&list, "</section>\n");
+	return list.data;
 }
 
 /* ---- Links of this node ---- */
@@ -606,6 +659,7 @@ CVG_FUNCTION(report)
 {
 	StringInfoData out;
 	char	   *node;
+	char	   *findings;
 
 	initStringInfo(&out);
 	appendStringInfoString(&out, page_head);
@@ -615,9 +669,10 @@ CVG_FUNCTION(report)
 	node = cvg_sql_text(0, 1);
 	put_row(&out, 0,
 			"<title>$1, $2</title>\n<body>\n<p class=\"quiet\">Node $1, database $3, $2</p>\n");
-	put_verdict(&out);
-	appendStringInfoString(&out, "<main>\n");
+	findings = put_verdict(&out);
+	appendStringInfoString(&out, "<main>\n<div class=\"glance\">\n");
 	put_links(&out, node);
+	appendStringInfo(&out, "%s</div>\n", findings);
 	put_lag_matrix(&out);
 	put_convergence(&out);
 	put_conflicts(&out);

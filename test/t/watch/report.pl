@@ -48,10 +48,25 @@ $server->safe_psql('alone', "CREATE EXTENSION pg_converge");
 my ($rc, $out, $err) = $server->psql('alone', 'SELECT converge.report()');
 like($err, qr/converge\.node_name is not set/, 'a database without a node name has none');
 
+# --- after a network partition, with findings and their echoes ------------------------------------
+$g->all('CREATE TABLE customer (id serial PRIMARY KEY, email text UNIQUE);
+	CREATE TABLE address (id serial PRIMARY KEY, customer int REFERENCES customer)');
+$g->replicate('customer', 'address');
+$g->pause;
+$_->sql(q{INSERT INTO customer (email) VALUES ('eve'); INSERT INTO address (customer) VALUES (lastval())})
+  for $g->nodes;
+$g->resume;
+$g->wait_converged;
+my $troubled = $paris->sql('SELECT converge.report()');
+like($troubled, qr{customer</b>: 2 rows are quarantined((?!<details).)*<details class="echo">[^\n]*address}s,
+	'orphans of a quarantined parent are listed under it');
+like($troubled, qr{<pre><code>SELECT converge\.unite\([^<]*;</code></pre>}, 'commands are code');
+unlike($troubled, qr/(^|>)-- /m, 'sentences are no SQL comments');
+
 SKIP:
 {
-	skip 'there is no Chromium', 5 unless Browser::program();
-	my $seen = Browser::run($report =~ s{</body>\n</html>\n$}{}r, <<'JS', { reports => [ $report, $away ] });
+	skip 'there is no Chromium', 7 unless Browser::program();
+	my $seen = Browser::run($report =~ s{</body>\n</html>\n$}{}r, <<'JS', { reports => [ $report, $away, $troubled ] });
 const { title, body: { textContent: text } } = document;
 const phones = question.reports.map(report => {
 	const phone = document.createElement('iframe');
@@ -60,10 +75,17 @@ const phones = question.reports.map(report => {
 	document.body.append(phone);
 	return phone;
 });
+const laptop = document.createElement('iframe');
+laptop.style = 'width: 1280px; height: 720px';
+laptop.srcdoc = question.reports[2];
+document.body.append(laptop);
 window.onload = () => {
+	const boxes = what => [...laptop.contentDocument.querySelectorAll(what)].map(e => e.getBoundingClientRect());
 	const pages = phones.map(phone => phone.contentDocument);
 	answer({
 		title, text,
+		glance: Math.max(...boxes('h1, .glance svg, details').map(box => box.bottom)),
+		line: Math.max(...boxes('details').map(box => box.height)),
 		wider: Math.max(...pages.map(page => page.documentElement.scrollWidth)) - 360,
 		outside: pages.flatMap(page => [...page.querySelectorAll('section > svg > *')]).filter(part => {
 			const { x, y, width, height } = part.getBBox(), all = part.parentNode.viewBox.baseVal;
@@ -75,6 +97,8 @@ JS
 	like($seen->{title}, qr/^\w+, \d{4}-/, 'a table name is no script');
 	my $shown = $name =~ s/"/""/gr;
 	like($seen->{text}, qr/\Q$shown\E.*Conflicts.*\Q$shown\E/s, 'it reads as it is, with findings and with conflicts');
+	cmp_ok($seen->{glance}, '<=', 720, 'the verdict, the nodes and all findings are on the first screen');
+	cmp_ok($seen->{line}, '<', 40, 'each finding is one line');
 	cmp_ok($seen->{wider}, '<=', 0, 'the page fits a phone');
 	like($seen->{text}, qr/public\."Carts & <co>"1/, 'and who answers for the keys of a store');
 	is_deeply($seen->{outside}, [], 'no picture is cut off');
