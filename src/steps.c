@@ -128,6 +128,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_resync_utility,					/* adapts commands that a resync runs before its rows */
 	cvg_ids_utility,					/* follows commands that move a sequence */
 	cvg_keys_utility,					/* follows commands that change a key */
+	cvg_bounds_utility,					/* recomputes counters whose bounds change */
 	cvg_protect_utility,					/* refuses what would put the log out of order */
 	cvg_copy_utility,					/* leaves the column _converge out of COPY */
 	cvg_uncaptured_utility,				/* warns of writes that will not be replicated */

@@ -104,6 +104,7 @@ extern void cvg_fit_tables_utility(CvgUtility *u);
 extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_ids_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
+extern void cvg_bounds_utility(CvgUtility *u);
 extern void cvg_protect_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_uncaptured_utility(CvgUtility *u);

@@ -21,7 +21,12 @@ extern void cvg_offer_for_quarantined(CvgOffer *offer, void *arg);
 extern void cvg_offer_for_losses(CvgOffer *offer, void *arg);
 extern void cvg_offer_for_orphans(CvgOffer *offer, void *arg);
 
-/* number_choices.c: for the finding number_lost */
+/* column_choices.c: for the finding number_lost, and for the columns of data_lost */
 extern void cvg_offer_for_numbers(CvgOffer *offer, void *arg);
+extern void cvg_offer_for_other_numbers(CvgOffer *offer, void *arg);
+extern void cvg_offer_for_collections(CvgOffer *offer, void *arg);
+
+/* revived_choices.c: for the finding data_lost */
+extern void cvg_offer_for_revived(CvgOffer *offer, void *arg);
 
 #endif							/* CVG_MEND_CHOICES_H */

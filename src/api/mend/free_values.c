@@ -184,6 +184,15 @@ is_generated_key(Oid relid, const CvgUniqueIndex *index, AttrNumber attnum)
 						 relid, psprintf("%d", attnum)) != NIL;
 }
 
+/* Is a column part of a foreign key, or named like one?  Then we suggest no other value. */
+static bool
+may_be_reference(Relation relation, AttrNumber attnum)
+{
+	return cvg_column_is_reference(relation, attnum) ||
+		cvg_trusted_sql("SELECT WHERE $1 ~* '(^|_)(u|g|uu|gu)?id$' OR $1 ~ '[a-z](Id|ID|Uuid)$'",
+						"s", get_attname(RelationGetRelid(relation), attnum, false)) > 0;
+}
+
 /*
  * Give a column another value, or mark it for a suffix.  Returns false if we cannot suggest a
  * value.  With "only_known", accept only a generated key, or a number whose source is known.
@@ -197,7 +206,7 @@ change_column(RowSearch *a, const CvgBlocker *blocker, AttrNumber attnum, bool o
 	/* a null makes converge.restore() use the column's default */
 	if (only_known && is_generated_key(a->row->relid, blocker->index, attnum))
 		a->changed->values[attnum] = NULL;
-	else if (cvg_column_role(a->search->relation, attnum) == CVG_ROLE_REFERENCE)
+	else if (may_be_reference(a->search->relation, attnum))
 		return false;
 	else if (!only_known &&
 			 TypeCategory(getBaseType(get_atttype(a->row->relid, attnum))) == TYPCATEGORY_STRING)

@@ -5,7 +5,7 @@
  *
  * A *choice* is one way to resolve a conflict: a command, and a sentence that says when it is
  * right.  A *finding* is one kind of problem that check() reports.  choices.c starts the
- * collection, and row_choices.c and number_choices.c add to it.
+ * collection, and the files *_choices.c add to it.
  *
  *-------------------------------------------------------------------------
  */

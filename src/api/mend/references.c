@@ -14,7 +14,7 @@
  * A referring row may have a *twin*: a row that has the unique value which it is about to get.  For
  * example, if user 7 is merged into user 3 and both have the role "member", then (7, member) has
  * the twin (3, member).  The references to the row are redirected to its twin, recursively, and the
- * row is deleted.  If the two differ, check() reports that as a loss.
+ * row is deleted, and its values are merged into the twin (duplicate_values.c).
  *
  * No reference may be left behind.  So we refuse the work if a referring row could be out of reach:
  * hidden by row-level security, quarantined, newer than the transaction's snapshot, or kept from
@@ -33,12 +33,11 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "api/mend/duplicate_values.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
-#include "node/catalog/losses.h"
 #include "node/catalog/own_statements.h"
 #include "node/catalog/sql.h"
-#include "storage/table/column_roles.h"
 #include "storage/table/foreign_keys.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
@@ -394,22 +393,6 @@ check_none_left(const Move *move)
  * ----------------------------------------------------------------
  */
 
-int64
-cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept, bool acknowledged)
-{
-	Bitmapset  *key = cvg_identifying_columns(removed->relid);
-
-	return cvg_loss_record(&(CvgLoss) {
-		.relid = removed->relid,
-		.kind = CVG_LOSS_UNITED,
-		.key = key != NULL ? cvg_row_jsonb(removed, key) : (Datum) 0,
-		.lost = cvg_row_jsonb(removed, NULL),
-		.kept = cvg_row_jsonb(kept, NULL),
-		.texts = cvg_texts_to_array(removed),
-		.acknowledged = acknowledged
-	});
-}
-
 /*
  * Is a row already being merged into its twin, further up in the recursion?  Rows can refer to each
  * other in a cycle.
@@ -427,24 +410,6 @@ is_being_united(const RedirectState *work, const CvgRowTexts *row)
 			return true;
 	}
 	return false;
-}
-
-/*
- * Does a row have a value that its twin lacks, so that check() should report its removal?  The
- * columns of the index and of the key do not count, nor bookkeeping columns such as updated_at.
- */
-static bool
-differs_from_twin(const CvgUniqueIndex *index, const CvgRowTexts *row, const CvgRowTexts *twin)
-{
-	Relation	rel = table_open(row->relid, AccessShareLock);
-	Bitmapset  *ignored = bms_union(index->columns, cvg_identifying_columns(row->relid));
-	bool		differs = false;
-
-	for (int i = 1; i <= row->natts && !differs; i++)
-		differs = row->values[i] != NULL && !cvg_texts_agree(row, twin, i) &&
-			!bms_is_member(i, ignored) && cvg_column_role(rel, i) != CVG_ROLE_BOOKKEEPING;
-	table_close(rel, NoLock);
-	return differs;
 }
 
 /*
@@ -469,7 +434,7 @@ unite_twin(RedirectState *work, const CvgUniqueIndex *index, CvgRowTexts *row,
 						 " WHERE %s) w WHERE " CVG_SAME_ROW, rows, cvg_row_constant(row), rows,
 						 cvg_same_value_sql(index, 0)), "") == 0)
 		return;
-	loss_id = cvg_record_united(row, twin, !differs_from_twin(index, row, twin));
+	loss_id = cvg_merge_duplicate(work->mend, &(CvgDuplicate) {row, twin, index});
 	work->mend->step++;
 	cvg_mend_add_change(work->mend,
 						(CvgMendChange) {CVG_MEND_DELETE, row, twin, .loss_id = loss_id});

@@ -36,11 +36,4 @@ typedef struct CvgRedirect
  */
 extern int64 cvg_redirect(CvgMend *mend, const CvgRedirect *redirect);
 
-/*
- * Record in converge.losses that a row was removed in favor of another, and return the id of the
- * loss.  converge.check() reports it unless "acknowledged" is set.
- */
-extern int64 cvg_record_united(const CvgRowTexts *removed, const CvgRowTexts *kept,
-							   bool acknowledged);
-
 #endif							/* CVG_MEND_REFERENCES_H */

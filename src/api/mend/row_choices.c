@@ -144,6 +144,46 @@ offer_other_values(CvgOffer *offer, const Candidate *c, List *blockers, const ch
 }
 
 /*
+ * Selects the changes with which to restore a row of table $1 that has the key $2, as JSON, and
+ * whether they are the values that it had here before it was quarantined.  They are for the columns
+ * that its error names, or else for all in which it differs from that version.
+ */
+static const char valid_values_query[] =
+"WITH q AS (SELECT * FROM converge.quarantined_rows"
+"     WHERE \"table\" = $1 AND COALESCE(key, \"row\") = $2::jsonb LIMIT 1),"
+"   met AS (SELECT id, decision, local_row FROM converge.conflicts c"
+"     WHERE c.table = $1::regclass::text AND key = $2::jsonb),"
+"   earlier AS (SELECT local_row FROM met"
+"     WHERE id > ALL (SELECT id FROM met WHERE decision <> 'set_aside') ORDER BY id LIMIT 1),"
+"   columns AS (SELECT c.name, q.row -> c.name AS now, (TABLE earlier) -> c.name AS was,"
+"       c.attnotnull AND q.row ->> c.name IS NULL"
+"         OR starts_with(q.detail, format('column \"%s\":', c.name))"
+"         OR EXISTS (SELECT FROM pg_constraint k WHERE k.conrelid = $1"
+"           AND k.conname = q.detail::name AND c.attnum = ANY (k.conkey)) AS is_named"
+"     FROM q, converge_internal.judged_columns c WHERE c.relid = $1)"
+" SELECT COALESCE(jsonb_object_agg(name, COALESCE(was, now)), '{}'), bool_or(was <> now)"
+" FROM columns WHERE CASE WHEN true IN (SELECT is_named FROM columns) THEN is_named"
+"   ELSE was <> now END";
+
+/* Offer to restore a quarantined row with other values in some columns. */
+static void
+offer_valid_values(CvgOffer *offer, const Candidate *c)
+{
+	CvgTextRow *found = linitial(cvg_catalog_rows(valid_values_query,
+												  RelationGetRelid(offer->relation), c->key));
+
+	cvg_offer(offer, (CvgChoice) {
+		c->key, "restore",
+		psprintf("If row %s is needed, bring it back with valid values%s:", c->key,
+				 found[1] != NULL && found[1][0] == 't' ?
+				 ", such as those that it had on this node before" :
+				 ", which you have to put into the last argument"),
+		psprintf("SELECT converge.restore(%s, %s, %s);", offer->table, quote_literal_cstr(c->key),
+				 quote_literal_cstr(found[0]))
+	});
+}
+
+/*
  * Offer to merge a quarantined row into its blocker with converge.unite(), and to keep both rows
  * with converge.restore().  arg is the Candidate.
  */
@@ -169,6 +209,17 @@ offer_for_duplicate(CvgOffer *offer, void *arg)
 		});
 	offer_other_values(offer, c, blockers,
 					   psprintf("If row %s describes something else and is needed too", c->key));
+}
+
+/* Offer to restore a quarantined row, unless that was just offered.  arg is the Candidate. */
+static void
+offer_way_back(CvgOffer *offer, void *arg)
+{
+	const Candidate *c = arg;
+	const CvgChoice *last = offer->choices != NIL ? llast(offer->choices) : NULL;
+
+	if (last == NULL || last->code != offer->code || strcmp(last->name, "restore") != 0)
+		offer_valid_values(offer, c);
 }
 
 /* Offer to restore a row that a conflict has replaced or deleted.  arg is the Candidate. */
@@ -241,6 +292,7 @@ cvg_offer_for_quarantined(CvgOffer *offer, void *arg)
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
 	{
 		cvg_try_offer(offer, offer_for_duplicate, c);
+		cvg_try_offer(offer, offer_way_back, c);
 		cvg_offer(offer, (CvgChoice) {
 			c->key, "discard",
 			psprintf("If nobody needs row %s, remove it permanently. No copy is kept in "
@@ -298,9 +350,10 @@ lost_candidates(const CvgOffer *offer)
 }
 
 /*
- * Offer the choices for the finding data_lost: restore each lost row, or acknowledge the losses.
- * Acknowledging changes no data, but it ends the other choices for the table's losses.  So it
- * counts as proven only if there are no others.
+ * Offer the choices for the finding data_lost: restore each lost row, give a column a strategy, or
+ * acknowledge the losses.  Acknowledging changes no data, but it ends the other choices for the
+ * table's losses.  So it counts as proven only if there is no row to restore and no number to
+ * correct.
  */
 void
 cvg_offer_for_losses(CvgOffer *offer, void *arg)
@@ -309,6 +362,8 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	char	   *last = cvg_trusted_text("SELECT max(id) FROM converge.losses"
 										" WHERE \"table\" = $1 AND NOT acknowledged", "o", relid);
 	List	   *candidates = NIL;
+	int			nchoices = list_length(offer->choices);
+	bool		is_proven;
 
 	if (last == NULL)
 		return;
@@ -318,12 +373,16 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 		candidates = lost_candidates(offer);
 	foreach_ptr(Candidate, c, wanted_candidates(offer, candidates))
 		cvg_try_offer(offer, offer_for_lost_row, c);
+	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
+	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);
+	is_proven = candidates == NIL && list_length(offer->choices) == nchoices &&
+		cvg_would_offer(offer, cvg_offer_for_numbers) == NIL;
+	cvg_try_offer(offer, cvg_offer_for_collections, NULL);
 	cvg_offer(offer, (CvgChoice) {
 		NULL, "acknowledge",
 		"If the table is right as it is now, mark its losses as reviewed, which ends this warning. "
 		"The second argument is the id of the latest loss:",
-		psprintf("SELECT * FROM converge.acknowledge(%s, %s);", offer->table, last),
-		candidates == NIL && cvg_would_offer(offer, cvg_offer_for_numbers) == NIL
+		psprintf("SELECT * FROM converge.acknowledge(%s, %s);", offer->table, last), is_proven
 	});
 }
 
@@ -335,7 +394,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 /*
  * Offer the choices for the finding rows_orphaned: for each violated foreign key, restore the
  * parents or delete the orphans.  Both commands leave out the rows whose parent is only
- * quarantined.
+ * quarantined, and are not offered if there are no others.
  */
 void
 cvg_offer_for_orphans(CvgOffer *offer, void *arg)
@@ -350,6 +409,9 @@ cvg_offer_for_orphans(CvgOffer *offer, void *arg)
 
 		/* a subject comes from check(), which has already found that key violated */
 		if (offer->subject != NULL ? strcmp(offer->subject, key->name) != 0 : !cvg_has_orphans(key))
+			continue;
+		if (cvg_shelf_maybe_quarantined(parent, NULL) &&
+			cvg_sql(psprintf("%s LIMIT 1", missing), "") == 0)
 			continue;
 		if (cvg_registration_find(parent, NULL))
 			cvg_offer(offer, (CvgChoice) {

@@ -6,8 +6,9 @@
  * If two nodes insert different rows with the same unique value, the later row is quarantined: it
  * is kept aside, and the other stays visible.  unite() is for when both describe the same thing.
  * All rows that refer to the quarantined row are updated to refer to the visible row
- * (references.c), and the quarantined row is discarded.  Its values stay on record as a *loss*
- * (converge.losses), and all other changes are stored with that record, for undo_unite.c.
+ * (references.c), its values are merged into that row (duplicate_values.c), and it is discarded.
+ * It stays on record as a *loss* (converge.losses), and all other changes are stored with that
+ * record, for undo_unite.c.
  *
  * A *mend* is one call of unite(), with the list of its changes; those of one statement have the
  * same *step* number.  The *blockers* of a row are the visible rows with the same value in a unique
@@ -18,38 +19,56 @@
  */
 #include "node/compat.h"
 
+#include "api/mend/duplicate_values.h"
 #include "api/mend/named_keys.h"
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
+#include "core/row/rowstate.h"
 #include "node/catalog/losses.h"
 #include "storage/quarantine/discard.h"
 #include "storage/table/key_names.h"
 #include "utils/rel.h"
 
 /*
- * Discard a quarantined row, and return the redirection from it to the visible row that it
- * conflicts with.  Returns NULL, and discards nothing, if a visible row has the same key: the two
- * are about to be merged anyway.  ERROR unless it conflicts with exactly one row.
+ * Return the values with which a row was merged before, or NULL.  A write that was still on its way
+ * brings a discarded row back into the quarantine, and its counts must not be added twice.
  */
-static CvgRedirect *
+static CvgRowTexts *
+merged_before(Oid relid, const CvgQuarantinedRow *quarantined)
+{
+	Datum		texts = cvg_united_before(relid, cvg_json_text(quarantined->key),
+										  cvg_rowstate_born_at(quarantined->shelved.state));
+
+	return texts != (Datum) 0 ? cvg_texts_from_array(relid, texts) : NULL;
+}
+
+/*
+ * Discard a quarantined row, and return it with the visible row that it conflicts with.  Returns
+ * NULL, and discards nothing, if a visible row has the same key: the two are about to be merged
+ * anyway.  ERROR unless it conflicts with exactly one row.
+ */
+static CvgDuplicate *
 discard_duplicate(const CvgQuarantinedRow *quarantined, List *indexes)
 {
 	CvgRowTexts *row = cvg_quarantined_texts(quarantined);
 	List	   *blockers = cvg_find_blockers(row, indexes);
-	CvgRedirect *redirect = palloc_object(CvgRedirect);
+	CvgDuplicate *duplicate = palloc_object(CvgDuplicate);
 
 	if (cvg_is_superseded(row, blockers))
 		return NULL;
-	*redirect = (CvgRedirect) {row, cvg_sole_blocker(blockers)};
-	if (redirect->to == NULL)
+	*duplicate = (CvgDuplicate) {row, cvg_sole_blocker(blockers)};
+	if (duplicate->kept == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("quarantined row does not conflict with exactly one row of table \"%s\"",
 						RelationGetRelationName(quarantined->relation)),
 				 errhint("Use converge.restore() to bring it back with another value, or "
 						 "converge.discard() to remove it.")));
+	duplicate->index = ((CvgBlocker *) linitial(blockers))->index;
+	duplicate->earlier = merged_before(row->relid, quarantined);
+	duplicate->born_at = cvg_rowstate_born_at(quarantined->shelved.state);
 	cvg_discard(quarantined);
-	return redirect;
+	return duplicate;
 }
 
 /*
@@ -95,19 +114,20 @@ store_changes(const CvgMend *mend, int first, int64 loss_id)
 }
 
 /*
- * Redirect the references to a discarded row, record the loss and all changes, and return the
- * number of references.
+ * Redirect the references to a discarded row, merge its values, record the loss and all changes,
+ * and return the number of references.
  */
 static int64
-unite_row(CvgMend *mend, const CvgRedirect *redirect)
+unite_row(CvgMend *mend, const CvgDuplicate *duplicate)
 {
 	int			first = list_length(mend->changes);
-	int64		references = cvg_redirect(mend, redirect);
-	int64		loss_id = cvg_record_united(redirect->from, redirect->to, true);
+	int64		references = cvg_redirect(mend,
+										  &(CvgRedirect) {duplicate->removed, duplicate->kept});
+	int64		loss_id = cvg_merge_duplicate(mend, duplicate);
 
 	mend->step++;
-	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_DISCARD, redirect->from, redirect->to,
-											   .loss_id = loss_id});
+	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_DISCARD, duplicate->removed,
+											   duplicate->kept, .loss_id = loss_id});
 	store_changes(mend, first, loss_id);
 	return references;
 }
@@ -120,7 +140,7 @@ static Datum
 unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 {
 	List	   *indexes = cvg_unique_indexes(RelationGetRelid(relation));
-	List	   *redirects = NIL;
+	List	   *duplicates = NIL;
 	int64		references = 0;
 
 	cvg_check_key_names(relation, PG_GETARG_JSONB_P(1));
@@ -130,11 +150,11 @@ unite_rows(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 
 	/* all are discarded first, since one of them may refer to another */
 	foreach_ptr(CvgQuarantinedRow, row, cvg_quarantined_rows_lock(relation, PG_GETARG_DATUM(1)))
-		redirects = lappend(redirects, discard_duplicate(row, indexes));
-	foreach_ptr(CvgRedirect, redirect, redirects)
+		duplicates = lappend(duplicates, discard_duplicate(row, indexes));
+	foreach_ptr(CvgDuplicate, duplicate, duplicates)
 	{
-		if (redirect != NULL)
-			references += unite_row(mend, redirect);
+		if (duplicate != NULL)
+			references += unite_row(mend, duplicate);
 	}
 	return Int64GetDatum(references);
 }

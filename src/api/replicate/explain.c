@@ -24,6 +24,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "storage/log/attach.h"
+#include "storage/merge/counter.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
 #include "storage/table/key_names.h"
@@ -288,7 +289,9 @@ explain_column(const FoundRow *row, int column)
 	StringInfoData list;
 
 	if (cvg_rowstate_cell(row->state, unit, &view) && (view.nmarks > 0 || view.by_path))
-		return psprintf("%s merged path by path: %s written by %s%s", shown, view.by_path ? "first" : "last as a whole",
+		return psprintf("%s merged %s: %s written by %s%s", shown,
+						col->codec.base == JSONBOID ? "path by path" : "element by element",
+						view.by_path ? "first" : "last as a whole",
 						dot_text(cvg_rowstate_unit_dot(row->state, unit)),
 						view.nmarks > 0 ? psprintf(", with parts updated by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
 	if (view.npairs < 2 && !view.counted)
@@ -301,9 +304,12 @@ explain_column(const FoundRow *row, int column)
 		{
 			if (view.amounts[i].len > 0)
 				appendStringInfo(&list, "%s%s (%s)", list.len > 0 ? ", " : "", cvg_slice_string(view.replicas[i]),
-								 cvg_strategy_share_text(col->codec.base, &view, i));
+								 cvg_counter_share_text(col->codec.base, &view, i));
 		}
-		return psprintf("contributions from %s; the result is %s, the sum", list.data, shown);
+		return psprintf("contributions from %s; the result is %s, %s", list.data, shown,
+						row->nulls[col->attnum - 1] ? "which overrides them" :
+						cvg_counter_excess(row->rel, column, &view) != (Datum) 0 ?
+						"the nearest to their sum that the column allows" : "the sum");
 	}
 	for (int i = 0; i < view.npairs; i++)
 	{

@@ -12,6 +12,7 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
+#include "api/replicate/strategy_risks.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
 #include "node/catalog/dump.h"
@@ -106,6 +107,9 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 				 errdetail("The table is replicated by row, or the columns share a check "
 						   "constraint, a foreign key, or the partition key."),
 				 errhint("Available strategies: lww, siblings.")));
+	if (info != NULL)
+		cvg_strategy_check_nodes(s->kind, function);
+	cvg_strategy_warn(rel, column, s->kind);
 	return OidIsValid(function) ? psprintf(FUNCTION_PREFIX "%s", cvg_function_name(function)) : strategy;
 }
 
@@ -184,6 +188,9 @@ CVG_FUNCTION(set_table_strategy)
 		Oid			function = cvg_rel(rel) != NULL ? cvg_row_function(cvg_rel(rel), name) :
 			cvg_future_merge_function(rel, name, rel->rd_rel->reltype);
 
+		if (cvg_rel(rel) != NULL)
+			cvg_strategy_check_nodes(CVG_STRATEGY_ROW_FUNCTION, function);
+		cvg_strategy_warn(rel, NULL, CVG_STRATEGY_ROW_FUNCTION);
 		strategy = psprintf("row_" FUNCTION_PREFIX "%s", cvg_function_name(function));
 	}
 	else if (strcmp(strategy, "siblings") != 0 && strcmp(strategy, "lww") != 0)

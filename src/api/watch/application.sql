@@ -228,7 +228,8 @@ CREATE VIEW converge_internal.column_writes AS
     FROM converge_internal.judged_columns c
         LEFT JOIN updated u ON u.relid = c.relid AND u.attnum = c.attnum
         LEFT JOIN converge_internal.conflicted_columns o ON o.relid = c.relid AND o.name = c.name
-    WHERE (u.how IS NOT NULL OR o.conflicts > 0) AND NOT c.in_key AND NOT c.tied
+    WHERE (u.how IS NOT NULL OR o.conflicts > 0 OR c.typcategory = 'A' OR c.typname = 'jsonb')
+        AND NOT c.in_key AND NOT c.tied
         AND c.typnamespace::regnamespace::text <> 'converge'
         AND c.relid NOT IN (SELECT n.relid FROM converge_internal.number_tables n)
         AND NOT EXISTS (SELECT FROM converge.strategies s
@@ -248,8 +249,8 @@ CREATE VIEW converge_internal.column_meanings AS
             WHEN c.typcategory = 'N' AND c.how && '{+,-}' THEN 'counter'
             WHEN c.how && '{greatest}' THEN 'max'
             WHEN c.how && '{least}' THEN 'min'
-            WHEN c.typcategory = 'A' AND c.how && '{||,array_append,array_prepend,array_cat}'
-                THEN CASE WHEN c.how && '{array_remove}' THEN 'list' ELSE 'union' END
+            WHEN c.typcategory = 'A' AND (c.conflicts > 0
+                OR c.how && '{||,array_append,array_prepend,array_cat,array_remove}') THEN 'set'
             WHEN c.typname = 'jsonb' AND (c.how && '{||,jsonb_set,jsonb_insert}' OR c.conflicts > 0)
                 THEN CASE WHEN c.had_arrays OR c.value_default ~ '^''\[' OR EXISTS (
                         SELECT FROM pg_stats t

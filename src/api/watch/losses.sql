@@ -17,35 +17,52 @@ COMMENT ON FUNCTION converge.acknowledge(regclass, int8) IS
 -- from detoasting large values.
 CREATE VIEW converge_internal.number_losses AS
     SELECT l.* FROM converge.loss_log l
-    WHERE CASE WHEN pg_column_size(l.lost) + pg_column_size(l.kept) < 200
+    WHERE CASE WHEN l.kind <> 'out_of_range'
+            AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge_internal.number_losses IS
     'internal: the losses in which two numbers have met';
 
--- The numeric columns with losses that may need a strategy: apply has guessed one, or the column is
--- no id or reference and was seen to be counted up, here or on a peer.  "strategy" is a guess, and
--- only says which choice comes first.  "is_open" says that a loss is not acknowledged.
+-- This only puts the likely choice first.  What is recorded and reported does not depend on names.
+CREATE FUNCTION converge_internal.names_next_number(relid oid, column_name text) RETURNS boolean
+    LANGUAGE sql STABLE STRICT PARALLEL SAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT bool_or(lower(regexp_replace(name, '([a-z])([A-Z])', '\1_\2', 'g'))
+        ~ '(^|_)((next|last|max|latest)_?(no|nr|num|number|index|seq)|next_?(id|val|value))$')
+    FROM (SELECT $2 UNION ALL SELECT relname::text FROM pg_class WHERE oid = $1) n (name)
+    $$;
+COMMENT ON FUNCTION converge_internal.names_next_number(oid, text) IS
+    'internal: is a column, or its table, named like one that gives out numbers?';
+
+-- The numeric columns with losses that may need a strategy, which are all but references and unique
+-- ones.  "strategy" is a guess, and only says which choice comes first.  "is_open" says that a loss
+-- is not acknowledged, and "rises" that the column was seen to be counted up, here or on a peer.  A
+-- column "seems_to_count" if it rises, or if two nodes have written the same number.
 CREATE VIEW converge_internal.raised_numbers AS
     WITH columns AS (
-        SELECT l.relid, l.column_name, max(l.strategy) AS strategy,
-            bool_or(NOT l.acknowledged) AS is_open
+        SELECT l.relid, l.column_name, bool_or(NOT l.acknowledged) AS is_open,
+            bool_or(l.kind = 'number_reused') AS was_reused,
+            bool_or(l.kind <> 'overwritten') AS has_coincided
         FROM converge_internal.number_losses l
         GROUP BY l.relid, l.column_name)
-    SELECT c.relid, c.column_name, COALESCE(c.strategy, 'counter') AS strategy, c.is_open,
-        c.strategy IS NOT DISTINCT FROM 'max' AS gives_numbers,
+    SELECT c.relid, c.column_name, CASE WHEN g.gives_numbers THEN 'max' ELSE 'counter' END
+            AS strategy, c.is_open, g.gives_numbers,
         EXISTS (SELECT FROM converge.strategies s
-            WHERE s."table" = c.relid AND s.column_name = a.attname) AS has_strategy
+            WHERE s."table" = c.relid AND s.column_name = a.attname) AS has_strategy,
+        g.rises, g.rises OR c.has_coincided AS seems_to_count
     FROM columns c
         JOIN converge_internal.replicated_names r USING (relid)
         JOIN pg_attribute a ON a.attrelid = c.relid AND a.attname = c.column_name::name
-    WHERE c.strategy IS NOT NULL
-        OR c.column_name !~ '(^|_)u?id$|Id$'
-            AND NOT EXISTS (SELECT FROM pg_constraint k WHERE k.conrelid = c.relid
-                AND k.contype IN ('f', 'u', 'x') AND a.attnum = ANY (k.conkey))
-            AND ((c.relid, c.column_name) IN (SELECT n.relid, n.name
+        JOIN pg_type t ON t.oid = a.atttypid AND t.typcategory = 'N',
+        LATERAL (SELECT c.was_reused OR converge_internal.names_next_number(c.relid, c.column_name)
+                AS gives_numbers,
+            (c.relid, c.column_name) IN (SELECT n.relid, n.name
                 FROM converge_internal.rising_numbers n)
                 OR EXISTS (SELECT FROM converge.peer_facts f
-                    WHERE f.about -> 'rising' ? (r.name || '.' || quote_ident(c.column_name))));
+                    WHERE f.about -> 'rising' ? (r.name || '.' || quote_ident(c.column_name)))
+                AS rises) g
+    WHERE NOT EXISTS (SELECT FROM pg_constraint k WHERE k.conrelid = c.relid
+        AND k.contype IN ('f', 'u', 'x') AND a.attnum = ANY (k.conkey));
 COMMENT ON VIEW converge_internal.raised_numbers IS
     'internal: columns that may need "max" or "counter"';
 
@@ -87,7 +104,8 @@ CREATE VIEW converge_internal.number_sources AS
         l.numbered_relid, l.numbered_key, GREATEST(l.lost, l.kept)::numeric AS highest
     FROM converge_internal.number_losses l
         JOIN pg_attribute a ON a.attrelid = l.relid AND a.attname = l.column_name::name
-    WHERE l.strategy = 'max' AND l.key IS NOT NULL;
+    WHERE l.key IS NOT NULL
+        AND (l.strategy = 'max' OR converge_internal.names_next_number(l.relid, l.column_name));
 COMMENT ON VIEW converge_internal.number_sources IS
     'internal: rows that hold the next number of something';
 
@@ -131,8 +149,9 @@ COMMENT ON VIEW converge_internal.numbering_columns IS
 
 -- "updates" has the lines of the choices for a number whose conflicts nobody has acknowledged.
 CREATE VIEW converge_internal.conflicted_columns AS
-    SELECT l.relid, l.name, l.conflicts, l.had_arrays, n.strategy, n.gives_numbers,
-        CASE WHEN n.is_open
+    SELECT l.relid, l.name, l.conflicts, l.had_arrays,
+        CASE WHEN n.seems_to_count THEN n.strategy END AS strategy, n.gives_numbers,
+        CASE WHEN n.is_open AND n.seems_to_count
             THEN (converge_internal.printed_choices(l.relid, 'number_lost', l.name)).lines
             END AS updates
     FROM (SELECT "table"::oid AS relid, column_name AS name, count(*) AS conflicts,

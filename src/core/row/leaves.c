@@ -240,6 +240,15 @@ mark_dot(const Marks *marks, CvgSlice path, CvgMarkKind kind)
 	return found != NULL ? found->dot : CVG_NO_DOT;
 }
 
+CvgDot
+cvg_leaf_written(const CvgLeafSide *side, CvgSlice path, bool present)
+{
+	CvgDot		dot = side->nmarks == 0 ? CVG_NO_DOT :
+		mark_dot(&(Marks) {side->nmarks, side->marks}, path, CVG_MARK_VALUE);
+
+	return dot.stamp == 0 && present ? side->unit : dot;
+}
+
 /* Is what was written there with this dot hidden by later writes? */
 static bool
 is_hidden(const Merger *m, CvgSlice path, CvgDot dot)

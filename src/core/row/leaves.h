@@ -110,6 +110,12 @@ typedef struct CvgLeafSide
 	CvgLeaf    *leaves;			/* in order */
 } CvgLeafSide;
 
+/*
+ * Return the dot with which a side has written a value, or has removed it if it is not "present".
+ * That is the null dot if the side is not known to have had it.
+ */
+extern CvgDot cvg_leaf_written(const CvgLeafSide *side, CvgSlice path, bool present);
+
 /* Merge two versions.  Leaves and marks are palloc'ed. */
 extern void cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out);
 

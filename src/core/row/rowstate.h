@@ -179,6 +179,7 @@ typedef struct CvgCellView
 	CvgSlice   *replicas;
 	CvgSlice   *amounts;		/* empty: none */
 	CvgSlice   *floors;			/* to be taken away from it; empty: none */
+	int			latest_share;	/* of the last contribution that still counts, or -1 */
 	int			nmarks;			/* of paths of a document, with dots of their own */
 	CvgDot		latest_mark;	/* the largest of these */
 	bool		by_path;		/* the row's birth wrote it by its paths */
@@ -189,6 +190,12 @@ extern bool cvg_rowstate_cell(CvgSlice state, uint32 unit, CvgCellView *view);
 
 /* The cells of several units at once, palloc'ed; NULL if none has a cell. */
 extern CvgCellView *cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits);
+
+/* Describe the writes to a document, without its leaves.  The marks are palloc'ed. */
+extern CvgLeafSide cvg_rowstate_document(CvgSlice state, uint32 unit);
+
+/* Has "state" seen all that "other" records about a unit, including counts and paths? */
+extern bool cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit);
 
 extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);

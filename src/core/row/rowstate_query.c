@@ -263,6 +263,7 @@ view_shares(const CvgRowParts *parts, const CvgCell *cell, CvgCellView *view)
 {
 	view->counted = cell->nshares > 0;
 	view->nshares = cell->nshares;
+	view->latest_share = -1;
 	view->replicas = palloc(sizeof(CvgSlice) * (cell->nshares + 1));
 	view->amounts = palloc(sizeof(CvgSlice) * (cell->nshares + 1));
 	view->floors = palloc0(sizeof(CvgSlice) * (cell->nshares + 1));
@@ -273,9 +274,15 @@ view_shares(const CvgRowParts *parts, const CvgCell *cell, CvgCellView *view)
 		view->replicas[i] = share->id;
 		view->amounts[i] = share->amount;
 		if (cvg_row_is_over(parts, (CvgDot) {share->id, share->last}))
+		{
 			view->floors[i] = share->amount;
-		else if (share->last != 0 && share->fc >= share->start)
+			continue;
+		}
+		if (share->last != 0 && share->fc >= share->start)
 			view->floors[i] = share->floor;
+		if (share->last > share->fc &&
+			(view->latest_share < 0 || share->last > cell->shares[view->latest_share].last))
+			view->latest_share = i;
 	}
 }
 
@@ -324,6 +331,42 @@ cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits)
 		view_cell(&parts, units[i], &views[i]);
 	cvg_row_free(&parts);
 	return views;
+}
+
+CvgLeafSide
+cvg_rowstate_document(CvgSlice state, uint32 unit)
+{
+	CvgRowParts parts;
+	CvgCell		cell;
+	CvgLeafSide side;
+
+	(void) cvg_row_load(state, &parts);
+	cvg_row_open_cell(&parts, unit, &cell);
+	side = (CvgLeafSide) {cvg_row_unit_dot(&parts, unit), cvg_row_whole_dot(&parts, unit, &cell),
+						  cell.nmarks, cell.marks};
+	cell.marks = NULL;
+	cvg_cell_free(&cell);
+	cvg_row_free(&parts);
+	return side;
+}
+
+bool
+cvg_rowstate_knows_unit(CvgSlice state, CvgSlice other, uint32 unit)
+{
+	CvgRowParts clock;
+	CvgRowParts parts;
+	CvgCell		cell;
+	bool		knows;
+
+	cvg_row_load_clock(state, &clock);
+	(void) cvg_row_load(other, &parts);
+	cvg_row_open_cell(&parts, unit, &cell);
+	knows = cvg_row_covers(&clock, cvg_row_unit_dot(&parts, unit)) &&
+		cvg_row_covers_cell(&clock, &cell);
+	cvg_cell_free(&cell);
+	cvg_row_free(&parts);
+	cvg_row_free(&clock);
+	return knows;
 }
 
 CvgOrder

@@ -33,6 +33,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_OVERWRITTEN] = "overwritten",
 	[CVG_LOSS_MISCOUNTED] = "miscounted",
 	[CVG_LOSS_NUMBER_REUSED] = "number_reused",
+	[CVG_LOSS_OUT_OF_RANGE] = "out_of_range",
 	[CVG_LOSS_REPLACED] = "replaced",
 	[CVG_LOSS_DELETED] = "deleted",
 	[CVG_LOSS_REVIVED] = "revived",
@@ -133,6 +134,71 @@ void
 cvg_loss_retract(int64 id)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.loss_log WHERE id = $1", "l", id);
+}
+
+/* Return the CvgRecordedDeletes for table $1 that a condition, perhaps with a LIMIT, selects. */
+static List *
+recorded_deletes(const char *where, Oid relid)
+{
+	List	   *deletes = NIL;
+	CvgTrusted	caller;
+	uint64		n;
+
+	if (!cvg_losses_exist())
+		return NIL;
+	caller = cvg_trusted_begin();
+	n = cvg_sql(psprintf("SELECT COALESCE(lost_by, ''), key, texts,"
+						 "   (extract(epoch FROM written_at - '2000-01-01 00:00+00') * 1e6)::int8"
+						 " FROM converge.loss_log WHERE %s", where), "o", relid);
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		CvgRecordedDelete *recorded = palloc_object(CvgRecordedDelete);
+		bool		isnull;
+		Datum		texts = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 3, &isnull);
+
+		*recorded = (CvgRecordedDelete) {
+			{cvg_slice_cstring(cvg_sql_text(i, 1)), cvg_sql_int64(i, 4)}, cvg_sql_text(i, 2),
+			isnull ? (Datum) 0 : PointerGetDatum(PG_DETOAST_DATUM_COPY(texts))
+		};
+		deletes = lappend(deletes, recorded);
+	}
+	cvg_trusted_end(&caller);
+	return deletes;
+}
+
+List *
+cvg_revived_rows(Oid relid, bool of_ancestors)
+{
+	const char *tables = !of_ancestors ? "SELECT $1" :
+		"WITH RECURSIVE up (relid) AS ("
+		"   SELECT confrelid FROM pg_constraint WHERE conrelid = $1 AND contype = 'f'"
+		"   UNION SELECT confrelid FROM pg_constraint JOIN up ON conrelid = relid"
+		"     WHERE contype = 'f') TABLE up";
+
+	/* EXISTS saves the scan for a table without ancestors */
+	return recorded_deletes(psprintf("EXISTS (%s) AND id IN (SELECT max(id) FROM converge.loss_log"
+									 "   WHERE kind = 'revived' AND NOT acknowledged"
+									 "   AND relid IN (%s) GROUP BY relid, key)"
+									 " ORDER BY id DESC LIMIT 100", tables, tables), relid);
+}
+
+List *
+cvg_expired_children(Oid relid)
+{
+	return recorded_deletes("relid = $1 AND kind = 'deleted' AND acknowledged AND clock IS NULL"
+							" AND lost_by IS NOT NULL", relid);
+}
+
+Datum
+cvg_united_before(Oid relid, const char *key, CvgStamp born_at)
+{
+	List	   *found = recorded_deletes(psprintf("relid = $1 AND kind = 'united' AND stamp_here = "
+												  INT64_FORMAT " AND COALESCE(key = %s, true)"
+												  " ORDER BY id DESC LIMIT 1", (int64) born_at,
+												  quote_literal_cstr(key)), relid);
+
+	return found != NIL ? ((CvgRecordedDelete *) linitial(found))->texts : (Datum) 0;
 }
 
 /* Return the OID of converge.united_changes, which is invalid before ALTER EXTENSION UPDATE. */

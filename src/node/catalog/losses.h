@@ -43,6 +43,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_OVERWRITTEN,		/* a value, to a concurrent write */
 	CVG_LOSS_MISCOUNTED,		/* two changes have led to the same number, and count as one */
 	CVG_LOSS_NUMBER_REUSED,		/* two nodes have generated the same number from this column */
+	CVG_LOSS_OUT_OF_RANGE,		/* the sum of a counter, which shows the nearest valid value */
 	CVG_LOSS_REPLACED,			/* a new row, to another new row with the same key */
 	CVG_LOSS_DELETED,			/* a write, to a concurrent delete; or the parent of an orphan */
 	CVG_LOSS_REVIVED,			/* a delete, to a concurrent write */
@@ -74,7 +75,7 @@ typedef struct CvgLoss
 	/* for losses in numeric columns */
 	bool		was_here;		/* the lost value was here when the other one arrived */
 	CvgStamp	stamp_here;		/* timestamp of the value that was here */
-	const char *strategy;		/* the strategy that the column probably needs: max or counter */
+	const char *strategy;		/* "max" if the column was seen to give out numbers */
 	bool		was_raised;		/* both nodes have probably added to a counter */
 	Oid			numbered_relid; /* the table in which two rows got a reused number, if known */
 	Datum		numbered_key;	/* jsonb: the key of one of those rows */
@@ -91,6 +92,27 @@ extern bool cvg_loss_is_recorded(const CvgLoss *loss);
 
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
+
+/* A delete that is on record. */
+typedef struct CvgRecordedDelete
+{
+	CvgDot		dot;
+	char	   *key;			/* JSON; NULL if the table has none */
+	Datum		texts;			/* the row, or 0; see cvg_texts_to_array() */
+} CvgRecordedDelete;
+
+/*
+ * Return the CvgRecordedDeletes of up to 100 rows that have come back, and that nobody has
+ * acknowledged.  They are of this table, or with "of_ancestors" of those to which it refers,
+ * directly or not.
+ */
+extern List *cvg_revived_rows(Oid relid, bool of_ancestors);
+
+/* Return the CvgRecordedDeletes of a table that were kept as possible children of such rows. */
+extern List *cvg_expired_children(Oid relid);
+
+/* Return the texts with which converge.unite() has last removed the row with this birth, or 0. */
+extern Datum cvg_united_before(Oid relid, const char *key, CvgStamp born_at);
 
 /* A row that converge.unite() has updated or removed. */
 typedef struct CvgUnitedChange

@@ -36,7 +36,7 @@ COMMENT ON COLUMN converge.loss_log.was_here IS
 COMMENT ON COLUMN converge.loss_log.stamp_here IS
     'timestamp of the local value; several writes of a peer can conflict with the same local value';
 COMMENT ON COLUMN converge.loss_log.strategy IS
-    'strategy that a numeric column probably needs: max or counter';
+    'max if the column was seen to give out numbers';
 COMMENT ON COLUMN converge.loss_log.was_raised IS
     'whether both nodes have probably added to a counter';
 COMMENT ON COLUMN converge.loss_log.numbered_relid IS
@@ -84,8 +84,8 @@ COMMENT ON VIEW converge.losses IS
     'values and rows that conflicts have probably lost in tables that you own, unless row-level '
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
-    'overwritten, miscounted, number_reused, replaced, deleted, revived, doubled, united, '
-    'column_dropped, or table_dropped';
+    'overwritten, miscounted, number_reused, out_of_range, replaced, deleted, revived, doubled, '
+    'united, column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';

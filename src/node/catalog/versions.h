@@ -72,6 +72,12 @@
 /* The first release that reads [] for an mvreg as a JSON array (types/crdt_io.c). */
 #define CVG_RELEASE_PLAIN_LITERALS	CVG_RELEASE(0, 6, 0)
 
+/* The first release whose counters keep NULL and show their bounds (storage/merge/counter.c). */
+#define CVG_RELEASE_COUNTERS	CVG_RELEASE(0, 7, 0)
+
+/* The first release with the strategy "set". */
+#define CVG_RELEASE_SETS		CVG_RELEASE(0, 7, 0)
+
 /*
  * Do this node and every member run at least this release?  If not, "laggard" (CVG_NAME_LEN bytes,
  * or NULL) is set to the name of a node whose release is older or unknown.  Removed members do not

@@ -62,6 +62,7 @@ log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 		in_remote[att] = true;
 	}
 	cvg_values_put_input(rel, &w->inputs[w->ninputs - 1], slot, in_remote);
+	cvg_values_put_counts(w, slot, in_remote);
 
 	/*
 	 * The origin is that of the entry being applied.  But a row that only moves into the quarantine

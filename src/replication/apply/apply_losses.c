@@ -3,13 +3,12 @@
  * apply_losses.c
  *	  Deciding whether a conflict has cost a user data, and recording that as a *loss*.
  *
- * Most conflicts lose nothing: the writes were to different columns or had the same value, the
- * column has a strategy, or it only tells when the row was last seen.  For the others we record a
- * loss (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
- * states say exactly which writes were concurrent.  Whether a value matters is a guess, from the
- * *role* that its column seems to have (storage/table/column_roles.h): BOOKKEEPING, such as
- * updated_at; a REFERENCE to another row; a NEXT_NUMBER to give out; a TALLY, which counts things;
- * or an AMOUNT, such as a balance.
+ * Most conflicts lose nothing: the writes were to different columns, a strategy has kept both, or
+ * the values only tell the time of their writes.  For the others we record a loss
+ * (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
+ * states say exactly which writes were concurrent.  Types, constraints and values decide the rest
+ * (storage/table/column_roles.h), and names never do.  Equal values are no loss unless they are
+ * quantities: two nodes that each take one from 10 both write 9.
  *
  * apply_conflict.c calls cvg_losses_of_conflict() for each conflict.  Some losses show only in two
  * changes of one transaction together.  So changes leave *traces*, and apply_row.c calls
@@ -47,7 +46,10 @@
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
 #include "replication/apply/apply_values.h"
+#include "storage/merge/counter.h"
+#include "storage/merge/lost_writes.h"
 #include "storage/table/column_roles.h"
+#include "storage/table/rowjson.h"
 #include "storage/table/row_texts.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
@@ -175,43 +177,57 @@ birth_of(const RowVersion *side)
 	return side->state.len > 0 ? cvg_rowstate_birth(side->state) : (CvgDot) {0};
 }
 
-/*
- * Do conflicts in this column count as losses?  Not if it belongs to no unit, as key columns do.
- * Nor if it has a strategy, even "lww": whoever set that has said what is to become of its
- * conflicts.
- */
+/* Is a column a number that nodes may add to, as opposed to one that identifies something? */
 static bool
-is_watched(const ConflictContext *j, int column)
+is_quantity(const ConflictContext *j, int column)
 {
-	return j->rel->columns[column].unit >= 0 && j->rel->columns[column].strategy == NULL;
-}
+	Form_pg_attribute att = attribute(j, column);
 
-/* Return what a column seems to be used for. */
-static CvgColumnRole
-role_of(const ConflictContext *j, int column)
-{
-	return cvg_column_role(j->relation, j->rel->columns[column].attnum);
+	return cvg_type_is_quantity(att->atttypid) &&
+		!cvg_column_is_reference(j->relation, att->attnum) &&
+		!cvg_column_is_unique(j->relation, att->attnum);
 }
 
 /*
- * Return the values of a row as texts: those of the local version, those of the change, or with
- * both flags the change written over the local version.
+ * Return a new slot with the values of the local version, those of the change, or with both flags
+ * the change written over the local version.  include[attnum - 1] is set for those that are known.
  */
+static TupleTableSlot *
+slot_of(RowWork *w, bool here, bool there, bool **include)
+{
+	TupleDesc	desc = RelationGetDescr(w->target->rel);
+	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
+
+	*include = palloc0(sizeof(bool) * desc->natts);
+	if (here && w->at.place == CVG_ROW_LIVE)
+	{
+		slot_getallattrs(w->target->found);
+		memcpy(slot->tts_values, w->target->found->tts_values, sizeof(Datum) * desc->natts);
+		memcpy(slot->tts_isnull, w->target->found->tts_isnull, sizeof(bool) * desc->natts);
+		memset(*include, true, sizeof(bool) * desc->natts);
+	}
+	else if (here && w->local.map != NULL)
+		cvg_values_put_input(w->target->info, &w->local, slot, *include);
+	if (there)
+	{
+		bool	   *written = palloc0(sizeof(bool) * desc->natts);
+
+		cvg_values_put_input(w->target->info, &w->inputs[w->ninputs - 1], slot, written);
+		cvg_values_put_counts(w, slot, written);
+		for (int i = 0; i < desc->natts; i++)
+			(*include)[i] |= written[i];
+	}
+	return slot;
+}
+
+/* Return the values that slot_of() finds, as texts. */
 static CvgRowTexts *
 texts_of(RowWork *w, bool here, bool there)
 {
 	CvgRowTexts *row = cvg_texts_new(w->rel->rootid);
-	TupleDesc	desc = RelationGetDescr(w->target->rel);
-	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
-	bool	   *include = palloc0(sizeof(bool) * desc->natts);
+	bool	   *include;
+	TupleTableSlot *slot = slot_of(w, here, there, &include);
 
-	Assert(w->target != NULL);
-	if (here && w->at.place == CVG_ROW_LIVE)
-		cvg_texts_set_slot(row, w->target->found, NULL);
-	else if (here && w->local.map != NULL)
-		cvg_values_put_input(w->target->info, &w->local, slot, include);
-	if (there)
-		cvg_values_put_input(w->target->info, &w->inputs[w->ninputs - 1], slot, include);
 	cvg_texts_set_slot(row, slot, include);
 	ExecDropSingleTupleTableSlot(slot);
 	return row;
@@ -341,28 +357,42 @@ trace_number(CvgApply *ap, const CvgLoss *loss, const char *value, bool was_draw
 }
 
 /*
- * Leave a trace of each integer that the row, which is being quarantined, has in a unique index.
- * References to other rows are left out.
+ * Leave a trace of the integer that the row, which is being quarantined, has in each unique index.
+ * That is the last one that refers to no other row, since the earlier columns usually group it, as
+ * in (customer, invoice_number).
  */
 static void
 trace_taken_numbers(const ConflictContext *j)
 {
 	CvgTarget  *target = j->w->target;
-	Bitmapset  *unique = NULL;
+	Bitmapset  *numbers = NULL;
 
 	for (int i = 0; i < target->nrivals; i++)
-		unique = bms_add_members(unique, target->rivals[i].attrs);
+	{
+		const IndexInfo *index = target->rivals[i].info;
+
+		for (int k = index->ii_NumIndexKeyAttrs - 1; k >= 0; k--)
+		{
+			AttrNumber	attnum = index->ii_IndexAttrNumbers[k];
+
+			if (attnum <= 0 || cvg_column_is_reference(j->relation, attnum) ||
+				!cvg_type_is_integer(get_atttype(RelationGetRelid(j->relation), attnum)))
+				continue;
+			numbers = bms_add_member(numbers, attnum);
+			break;
+		}
+	}
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
-		if (bms_is_member(attribute(j, i)->attnum - FirstLowInvalidHeapAttributeNumber, unique) &&
-			cvg_type_is_integer(attribute(j, i)->atttypid) && role_of(j, i) != CVG_ROLE_REFERENCE)
+		if (bms_is_member(attribute(j, i)->attnum, numbers))
 			trace_number(j->w->ap, &j->loss, value_of(j, &j->there, i).written.value, false);
 	}
 }
 
 /*
- * Do two rows have the same values in all columns that are known of "a", apart from bookkeeping
- * columns?  Key columns count only if with_key.  False if no column agrees.
+ * Do two rows have the same values in all columns that are known of "a"?  Timestamps do not count,
+ * nor other values of the new row "b" that tell the time of its insert.  Key columns count only if
+ * with_key.  False if no column agrees.
  */
 static bool
 is_same_content(RowWork *w, const CvgRowTexts *a, const CvgRowTexts *b, bool with_key)
@@ -371,13 +401,15 @@ is_same_content(RowWork *w, const CvgRowTexts *a, const CvgRowTexts *b, bool wit
 
 	for (int i = 0; i < w->rel->desc->ncolumns; i++)
 	{
-		AttrNumber	attnum = w->rel->columns[i].attnum;
+		const CvgRelColumn *col = &w->rel->columns[i];
+		CvgTimedValue new = {b->values[col->attnum], cvg_rowstate_born_at(w->change->state)};
 
-		if (!a->known[attnum] || (!with_key && w->rel->columns[i].unit < 0))
+		if (!a->known[col->attnum] || (!with_key && col->unit < 0))
 			continue;
-		if (cvg_texts_agree(a, b, attnum))
+		if (cvg_texts_agree(a, b, col->attnum))
 			any = true;
-		else if (cvg_column_role(w->map->store->rel, attnum) != CVG_ROLE_BOOKKEEPING)
+		else if (col->codec.base != TIMESTAMPOID && col->codec.base != TIMESTAMPTZOID &&
+				 !cvg_values_follow_clock(col->codec.base, new, (CvgTimedValue) {0}))
 			return false;
 	}
 	return any;
@@ -452,18 +484,15 @@ was_raised(const ConflictContext *j, const ColumnValue *here, const ColumnValue 
 }
 
 /*
- * Is it a loss that both nodes have written this same number?  It is for a count, an amount or a
- * next number, since two changes then count as one.  It is not if both have reset it to 0.  If both
- * have inserted the row, only a count of 1 is a loss.
+ * Is it a loss that both nodes have written this same value?  It is for a quantity, since two
+ * changes may then count as one, unless both have run the same migration.  If both have inserted
+ * the row, only a count of 1 is a loss.
  */
 static bool
-same_number_is_loss(CvgColumnRole role, const char *value, bool inserted)
+same_value_is_loss(const ConflictContext *j, int column, const char *value, bool inserted)
 {
-	if (value == NULL || strtod(value, NULL) == 0)
-		return false;
-	if (inserted)
-		return role == CVG_ROLE_TALLY && strcmp(value, "1") == 0;
-	return role == CVG_ROLE_TALLY || role == CVG_ROLE_AMOUNT || role == CVG_ROLE_NEXT_NUMBER;
+	return value != NULL && is_quantity(j, column) && !j->w->ap->twin_entry &&
+		(!inserted || strcmp(value, "1") == 0);
 }
 
 /*
@@ -487,52 +516,154 @@ loss_of_value(const ConflictContext *j, int column, const ColumnValue *here,
 	return loss;
 }
 
+/* Leave a trace of an integer that both nodes have written to a column. */
+static void
+trace_drawn_number(const ConflictContext *j, int column, const ColumnValue *here,
+				   const ColumnValue *there)
+{
+	uint32		unit = j->rel->units[j->rel->columns[column].unit];
+	CvgLoss		loss;
+
+	if (!cvg_type_is_integer(attribute(j, column)->atttypid) || !is_quantity(j, column) ||
+		(j->here.state.len > 0 && cvg_rowstate_knows_unit(j->there.state, j->here.state, unit)))
+		return;
+	loss = loss_of_value(j, column, here, there);
+	trace_number(j->w->ap, &loss, there->written.value, true);
+}
+
 /*
- * Record the loss, if any, from two writes to one column.  Returns true if an ordinary value was
- * overwritten, as opposed to a count or number.
+ * Record the loss, if any, from two writes to a column without a strategy.  Returns true if a value
+ * was overwritten.
  *
- * "inserted" says that both nodes have inserted the row.  Then only counts and numbers are recorded
- * here, and the caller records the row as a whole.
+ * "inserted" says that both nodes have inserted the row.  Then only quantities are recorded here,
+ * and the caller records the row as a whole.
+ */
+static bool
+judge_plain_column(const ConflictContext *j, int column, const ColumnValue *here,
+				   const ColumnValue *there, bool inserted)
+{
+	Oid			type = attribute(j, column)->atttypid;
+	CvgLoss		loss = loss_of_value(j, column, here, there);
+	bool		differ;
+
+	if (has_seen(&j->there, here->dot) || has_seen(&j->here, there->dot))
+		return false;
+	differ = !DatumGetBool(DirectFunctionCall2(jsonb_eq, here->json, there->json));
+	if ((!differ && !same_value_is_loss(j, column, here->written.value, inserted)) ||
+		cvg_values_follow_clock(type, here->written, there->written))
+		return false;
+	loss.kind = differ ? CVG_LOSS_OVERWRITTEN : CVG_LOSS_MISCOUNTED;
+	loss.was_raised = cvg_type_is_integer(type) && was_raised(j, here, there);
+	if (!inserted || is_quantity(j, column))
+		(void) cvg_loss_record(&loss);
+	return differ;
+}
+
+/* Return a value of a column as jsonb. */
+static Datum
+json_of(const ConflictContext *j, int column, NullableDatum value)
+{
+	AttrNumber	attnum = attribute(j, column)->attnum;
+	bool	   *include;
+	TupleTableSlot *slot = slot_of(j->w, false, false, &include);
+	RowVersion	row = {0};
+
+	slot->tts_values[attnum - 1] = value.value;
+	slot->tts_isnull[attnum - 1] = value.isnull;
+	include[attnum - 1] = true;
+	row.row = cvg_conflict_row(j->relation, slot, include);
+	ExecDropSingleTupleTableSlot(slot);
+	return value_of(j, &row, column).json;
+}
+
+/* Return a column in the local version of the row, or in the change. */
+static CvgColumnVersion
+version_of(const ConflictContext *j, int column, bool here)
+{
+	CvgColumnVersion version = {here ? j->here.state : j->there.state};
+	bool	   *include;
+	TupleTableSlot *slot = slot_of(j->w, here, !here, &include);
+
+	version.value.value = slot_getattr(slot, attribute(j, column)->attnum, &version.value.isnull);
+	ExecDropSingleTupleTableSlot(slot);
+	return version;
+}
+
+/* Record it if the counts of both sides together are more than the column can show. */
+static void
+judge_sum(const ConflictContext *j, int column, const CvgColumnVersion *merged)
+{
+	CvgLoss		loss = j->loss;
+	CvgCellView view;
+
+	if (!cvg_is_countable(j->rel->columns[column].codec.base) ||
+		!cvg_rowstate_cell(merged->state, j->rel->units[j->rel->columns[column].unit], &view) ||
+		(loss.lost = cvg_counter_excess(j->w->rel, column, &view)) == (Datum) 0)
+		return;
+	loss.kind = CVG_LOSS_OUT_OF_RANGE;
+	loss.column = NameStr(attribute(j, column)->attname);
+	loss.lost = JsonbPGetDatum(JsonbValueToJsonb(
+		&(JsonbValue) {.type = jbvNumeric, .val.numeric = DatumGetNumeric(loss.lost)}));
+	loss.kept = json_of(j, column, merged->value);
+	loss.lost_write = cvg_rowstate_last_dot(j->there.state);
+	(void) cvg_loss_record(&loss);
+}
+
+/* Record what the merge of a column with a strategy other than "lww" has not kept of each side. */
+static void
+judge_merged_column(const ConflictContext *j, int column)
+{
+	RowWork    *w = j->w;
+	int			unit = j->rel->columns[column].unit;
+	CvgColumnVersion sides[2];
+	CvgColumnVersion merged;
+
+	if (j->here.state.len == 0 || w->incomplete || cvg_invalid_of(w->invalid, column) != NULL ||
+		cvg_rowstate_knows_unit(j->there.state, j->here.state, j->rel->units[unit]) ||
+		cvg_rowstate_knows_unit(j->here.state, j->there.state, j->rel->units[unit]))
+		return;
+	sides[0] = version_of(j, column, true);
+	sides[1] = version_of(j, column, false);
+	merged = (CvgColumnVersion) {w->state, sides[w->source[unit] != FROM_LOCAL].value};
+	if (w->shown != NULL && w->shown[column].set)
+		merged.value = (NullableDatum) {w->shown[column].value, w->shown[column].isnull};
+	judge_sum(j, column, &merged);
+	for (int i = 0; i < lengthof(sides); i++)
+	{
+		CvgLoss		loss = j->loss;
+		CvgWriteFate fate = cvg_write_fate(w->rel, column, &sides[i], &sides[1 - i], &merged,
+										   &loss.lost_write);
+
+		if (fate == CVG_WRITE_KEPT)
+			continue;
+		loss.kind = fate == CVG_WRITE_COINCIDES ? CVG_LOSS_MISCOUNTED : CVG_LOSS_OVERWRITTEN;
+		loss.column = NameStr(attribute(j, column)->attname);
+		loss.was_here = i == 0;
+		loss.lost = json_of(j, column, sides[i].value);
+		loss.kept = json_of(j, column, merged.value);
+		(void) cvg_loss_record(&loss);
+	}
+}
+
+/*
+ * Record the losses from two writes to one column.  Returns true if a value without a strategy was
+ * overwritten.  Whoever has set the strategy "lww" has accepted that.
  */
 static bool
 judge_column(const ConflictContext *j, int column, bool inserted)
 {
-	ColumnValue		there = value_of(j, &j->there, column);
-	ColumnValue		here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
-	Oid			type = attribute(j, column)->atttypid;
-	CvgColumnRole role;
-	CvgLoss		loss;
-	bool		concurrent;
-	bool		differ;
+	const CvgStrategy *strategy = cvg_unit_strategy(j->rel, j->rel->columns[column].unit);
+	ColumnValue there = value_of(j, &j->there, column);
+	ColumnValue here = there.json != (Datum) 0 ? value_of(j, &j->here, column) : there;
 
-	if (here.json == (Datum) 0 || (role = role_of(j, column)) == CVG_ROLE_BOOKKEEPING)
+	if (here.json == (Datum) 0)
 		return false;
-	loss = loss_of_value(j, column, &here, &there);
-	concurrent = !has_seen(&j->there, here.dot) && !has_seen(&j->here, there.dot);
-
-	/* under a strategy, the dot of the unit does not tell whether the writes were concurrent */
-	if (cvg_type_is_integer(type) && role != CVG_ROLE_REFERENCE && role != CVG_ROLE_TALLY &&
-		(concurrent || !is_watched(j, column)))
-		trace_number(j->w->ap, &loss, there.written.value, true);
-	if (!is_watched(j, column) || !concurrent)
-		return false;
-	differ = !DatumGetBool(DirectFunctionCall2(jsonb_eq, here.json, there.json));
-
-	/* different values are no loss if they merely tell the time of their writes */
-	if (differ ? cvg_values_follow_clock(type, here.written, there.written) :
-		!same_number_is_loss(role, here.written.value, inserted))
-		return false;
-
-	/* loss.strategy is the strategy that would have avoided the loss */
-	loss.kind = differ ? CVG_LOSS_OVERWRITTEN :
-		role == CVG_ROLE_NEXT_NUMBER ? CVG_LOSS_NUMBER_REUSED : CVG_LOSS_MISCOUNTED;
-	loss.strategy = role == CVG_ROLE_NEXT_NUMBER ? "max" :
-		role == CVG_ROLE_TALLY || role == CVG_ROLE_AMOUNT ? "counter" : NULL;
-	loss.was_raised = cvg_type_is_integer(type) && role != CVG_ROLE_AMOUNT &&
-		was_raised(j, &here, &there);
-	if (!inserted || loss.strategy != NULL)
-		(void) cvg_loss_record(&loss);
-	return differ && loss.strategy == NULL;
+	trace_drawn_number(j, column, &here, &there);
+	if (strategy == NULL)
+		return judge_plain_column(j, column, &here, &there, inserted);
+	if (strategy->kind != CVG_STRATEGY_LWW)
+		judge_merged_column(j, column);
+	return false;
 }
 
 /*
@@ -570,7 +701,8 @@ judge_writes(const ConflictContext *j)
 
 /*
  * Has the writer inserted the row or changed its data, without the deleter having seen that?
- * Bookkeeping columns and timestamps of the write itself do not count.
+ * Timestamps of the write itself do not count.  The row's state does not say whether a column of a
+ * CRDT type was written, so we assume it.
  */
 static bool
 has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVersion *deleter)
@@ -579,11 +711,15 @@ has_unseen_data(const ConflictContext *j, const RowVersion *writer, const RowVer
 		return true;
 	for (int i = 0; i < j->rel->desc->ncolumns; i++)
 	{
-		ColumnValue		value = value_of(j, writer, i);
+		const CvgRelColumn *col = &j->rel->columns[i];
+		ColumnValue value = value_of(j, writer, i);
 
-		if (j->rel->columns[i].unit >= 0 && value.json != (Datum) 0 &&
-			!has_seen(deleter, value.dot) && role_of(j, i) != CVG_ROLE_BOOKKEEPING &&
-			!cvg_values_follow_clock(attribute(j, i)->atttypid, value.written, (CvgTimedValue) {0}))
+		if (value.json == (Datum) 0)
+			continue;
+		if (col->crdt != NULL ||
+			(col->unit >= 0 &&
+			 !cvg_rowstate_knows_unit(deleter->state, writer->state, j->rel->units[col->unit]) &&
+			 !cvg_values_follow_clock(col->codec.base, value.written, (CvgTimedValue) {0})))
 			return true;
 	}
 	return false;

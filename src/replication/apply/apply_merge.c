@@ -19,6 +19,7 @@
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/apply_values.h"
+#include "storage/merge/paths.h"
 #include "storage/merge/unit_value.h"
 
 /* Read the image of a shelved row, and note the units whose values it lacks. */
@@ -322,31 +323,19 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 	return source >= FROM_LOCAL && value_in_columns(w, cvg_values_input(w, source), unit, out);
 }
 
-/* The column of a unit that consists of one jsonb column; -1 for other units. */
-static int
-document_column(CvgRel *rel, int unit)
-{
-	int			first = rel->first_member[unit];
-
-	/* groups move as a whole */
-	if (rel->first_member[unit + 1] != first + 1 || rel->columns[rel->members[first]].codec.base != JSONBOID)
-		return -1;
-	return rel->members[first];
-}
-
 /* CvgRowMerge.leaves */
 static bool
 unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 {
 	RowWork    *w = arg;
-	int			column = document_column(w->rel, unit);
+	int			column = cvg_paths_column(w->rel, unit);
 	CvgSlice	value;
 	NullableDatum json;
 
 	if (column < 0 || !unit_value(w, side, unit, &value))
 		return false;
 	json.value = cvg_unit_column(w->rel, column, value, &json.isnull);
-	cvg_json_leaves(json, out);
+	(void) cvg_paths_split(&w->rel->columns[column], json, out);
 	return true;
 }
 
@@ -354,13 +343,27 @@ unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 static void
 keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 {
-	NullableDatum json = cvg_json_document(leaves);
+	CvgRelColumn *col = &w->rel->columns[cvg_paths_column(w->rel, unit)];
+	NullableDatum json = cvg_paths_join(col, leaves);
 	CvgBuf		out = cvg_new_buf();
 
-	cvg_codec_put(&w->rel->columns[document_column(w->rel, unit)].codec, json.value, json.isnull, &out);
+	cvg_codec_put(&col->codec, json.value, json.isnull, &out);
 	w->source[unit] = FROM_STATE;
 	w->kept[unit] = cvg_buf_slice(&out);
 	w->paths_merged = true;
+}
+
+/*
+ * Return where a document that was merged by its paths comes from.  If one side has added nothing
+ * to the other's cell, the other's value stays as it is; storage/merge/paths.c says why.
+ */
+static CvgSide
+side_of_document(RowWork *w, int unit, CvgSlice before, CvgSlice input)
+{
+	if (before.len > 0 && cvg_rowstate_same_write(w->state, before, w->rel->units[unit]))
+		return CVG_SIDE_A;
+	return cvg_rowstate_same_write(w->state, input, w->rel->units[unit]) ? CVG_SIDE_B :
+		CVG_SIDE_DOCUMENT;
 }
 
 /* Whose value of each unit is current after an input was merged? */
@@ -371,6 +374,8 @@ note_sources(RowWork *w, int number, CvgSlice before, const CvgRowMerge *merge)
 
 	for (int i = 0; i < w->rel->nunits; i++)
 	{
+		if (w->sides[i] == CVG_SIDE_DOCUMENT)
+			w->sides[i] = side_of_document(w, i, before, in->state);
 		switch (w->sides[i])
 		{
 			case CVG_SIDE_A:

@@ -462,3 +462,24 @@ cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool
 		include[rel->columns[at].attnum - 1] = true;
 	}
 }
+
+void
+cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include)
+{
+	CvgRel	   *rel = w->target->info;
+	CvgFold		fold = {.rel = rel,.state = w->change->state};
+
+	for (int i = 0; rel->has_strategies && i < rel->desc->ncolumns; i++)
+	{
+		const CvgRelColumn *col = &rel->columns[i];
+		int			at = col->attnum - 1;
+
+		if (include[at] || col->strategy == NULL || col->strategy->kind != CVG_STRATEGY_COUNTER ||
+			!cvg_strategy_folds(&fold, i) ||
+			(w->at.found.state.len > 0 &&
+			 cvg_rowstate_knows_unit(w->at.found.state, fold.state, rel->units[col->unit])))
+			continue;
+		slot->tts_values[at] = cvg_strategy_fold(&fold, i, &slot->tts_isnull[at]);
+		include[at] = true;
+	}
+}

@@ -125,6 +125,9 @@ extern Datum cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *
 /* Put the valid values of an input into a slot, and mark them in "include". */
 extern void cvg_values_put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool *include);
 
+/* Put in the same way the counters to which the change has added.  They are only in its state. */
+extern void cvg_values_put_counts(RowWork *w, TupleTableSlot *slot, bool *include);
+
 extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);
 
 /* Record what a conflict has lost, and afterwards take note of any change; apply_losses.c. */

@@ -177,6 +177,7 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 			   CvgReplaced *replaced)
 {
 	int			nestlevel = cvg_rel_codec_enter(w->rel);
+	int			nreplaced = replaced->n;
 	CvgRecorded rec;
 	CvgSlice	state;
 
@@ -188,6 +189,12 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	write->ncells = rec.ncells;
 	state = write_state(w, write, old);
 	cvg_strategy_show_counts(w->rel, state, shown, replaced);
+	if (replaced->n > nreplaced && cvg_strategy_amend(w->rel, state, oldslot, newslot, &rec))
+	{
+		replaced->n = nreplaced;
+		state = write_state(w, write, old);
+		cvg_strategy_show_counts(w->rel, state, shown, replaced);
+	}
 	cvg_codec_leave(nestlevel);
 	return state;
 }
@@ -375,7 +382,7 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 /*
  * Does a change carry column i?  An insert (take_unit is NULL) has all columns that are not
  * generated.  An update has those of the units that it wrote, as take_unit says.  It has CRDT
- * columns and those with the strategy jsonb_merge if they differ from oldslot's.
+ * columns and those that are merged by paths if they differ from oldslot's.
  */
 static bool
 change_has_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
@@ -387,9 +394,7 @@ change_has_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *olds
 		return false;
 	if (take_unit == NULL)
 		return true;
-	if (oldslot != NULL &&
-		(col->crdt != NULL ||
-		 (col->strategy != NULL && col->strategy->kind == CVG_STRATEGY_JSONB_MERGE)))
+	if (oldslot != NULL && (col->crdt != NULL || cvg_strategy_marks_paths(col->strategy)))
 		return !cvg_slot_same(slot, oldslot, col->attnum);
 	return col->unit >= 0 ? take_unit[col->unit] : col->crdt != NULL;
 }

@@ -72,6 +72,7 @@ static struct
 	bool		defined;		/* no definition has changed since the pass began */
 	bool		by_column;		/* all nodes ran a release with the present rule for which row keeps
 								 * a unique value (core/row/claims.h) */
+	bool		bounded;		/* no node was too old to show a counter at its bound */
 }			sweep;
 
 /*
@@ -174,7 +175,7 @@ sweep_table(Oid relid)
 /*
  * Prepare a pass and return true, if one is due.  The pass covers both shelves after DDL or an
  * error, and periodically unless the server is idle.  It covers only quarantined rows after local
- * writes, in the other periodic passes, and when the rule for unique values changes.
+ * writes, in the other periodic passes, and when the rule for unique values or counters changes.
  */
 static bool
 begin_sweep(void)
@@ -182,6 +183,7 @@ begin_sweep(void)
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
 	bool		by_column = cvg_all_run(cvg_db(), CVG_RELEASE_CLAIMS, NULL);
+	bool		bounded = !cvg_member_is_known_to_predate(cvg_db(), CVG_RELEASE_COUNTERS);
 	uint64		activity = cvg_activity_version();
 	bool		periodic = cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 	bool		both = !sweep.defined || sweep.failed || (periodic && activity != sweep.activity);
@@ -191,11 +193,13 @@ begin_sweep(void)
 		cvg_watch_relcache(table_changed);
 	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
 		CacheRegisterSyscacheCallback(caches[i], object_changed, (Datum) 0);
-	if (!both && !periodic && sweep.written == written && sweep.by_column == by_column)
+	if (!both && !periodic && sweep.written == written && sweep.by_column == by_column &&
+		sweep.bounded == bounded)
 		return false;
 	sweep.shelf = both ? CVG_TOMBSTONES : CVG_QUARANTINE;
 	sweep.defined = true;
 	sweep.by_column = by_column;
+	sweep.bounded = bounded;
 	sweep.failed = false;
 	sweep.relid = InvalidOid;
 	sweep.written = written;

@@ -10,9 +10,7 @@
  */
 #include "node/compat.h"
 
-#include "core/log/entry.h"
-#include "storage/merge/unit_value.h"
-#include "storage/table/relrow.h"
+#include "storage/merge/json_paths.h"
 #include "utils/fmgrprotos.h"
 #include "utils/json.h"
 
@@ -20,13 +18,6 @@
  *		From a document to its leaves
  * ----------------------------------------------------------------
  */
-
-/*
- * A write counts as one of the whole document if it is an update of more than
- * MAX_PATHS paths, or could leave more than MAX_MARKS marks in the row.
- */
-#define MAX_PATHS	100
-#define MAX_MARKS	1000
 
 typedef struct Leaves
 {
@@ -89,57 +80,6 @@ cvg_json_leaves(NullableDatum doc, CvgLeaves *out)
 		qsort(leaves.leaves, leaves.n, sizeof(CvgLeaf), cvg_leaf_cmp);
 	*out = (CvgLeaves) {.n = leaves.n,.leaves = leaves.leaves};
 	return object;
-}
-
-/* The column's document in the image of a deleted row; false if it is not there. */
-static bool
-read_from_image(CvgRel *rel, int column, CvgSlice bytes, NullableDatum *out)
-{
-	const CvgValue *value;
-	CvgImage	image;
-
-	if (bytes.len == 0 || cvg_image_decode(bytes, &image, NULL) != CVG_OK)
-		return false;
-	value = cvg_earlier_value(rel, column, &image);
-	/* one that is kept as text never was a document: see invalid_value.h */
-	if (value == NULL || value->kind == CVG_VALUE_TEXT)
-		return false;
-	out->value = cvg_codec_get_base(&rel->columns[column].codec, *value, &out->isnull);
-	return true;
-}
-
-bool
-cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
-				TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out)
-{
-	AttrNumber	attnum = rel->columns[column].attnum;
-	bool		insert = oldslot == NULL;
-	bool		fresh = insert && old_state.len == 0;
-	NullableDatum old = {0};
-	NullableDatum new;
-	CvgLeaves	a = {0};
-	CvgLeaves	b;
-	CvgMark    *marks;
-	int			n;
-
-	if (!insert)
-		old.value = slot_getattr(oldslot, attnum, &old.isnull);
-	else if (!fresh && !read_from_image(rel, column, image, &old))
-		return false;
-	new.value = slot_getattr(newslot, attnum, &new.isnull);
-
-	/* from NULL, an object is written path by path, as from an empty one */
-	if ((!fresh && !cvg_json_leaves(old, &a) && !old.isnull) || !cvg_json_leaves(new, &b))
-		return false;
-	marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, insert, &out->nmarks);
-	if (marks == NULL || out->nmarks > (insert ? MAX_MARKS : MAX_PATHS))
-		return false;
-	out->marks = marks;
-	n = view->nmarks + out->nmarks;
-	if (n > MAX_MARKS || view->multi || view->counted)
-		n = cvg_rowstate_mark_count(old_state, out->unit, out->marks, out->nmarks);
-	out->paths = n >= 0 && n <= MAX_MARKS;
-	return out->paths;
 }
 
 /* ----------------------------------------------------------------

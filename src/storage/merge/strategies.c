@@ -91,7 +91,7 @@ cvg_strategy_unknown(const char *text)
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("unrecognized strategy \"%s\"", text),
-			 errhint("Available strategies: lww, counter, max, min, union, jsonb_merge, siblings, function:schema.name.")));
+			 errhint("Available strategies: lww, counter, max, min, set, union, jsonb_merge, siblings, function:schema.name.")));
 }
 
 CvgStrategy *
@@ -109,8 +109,8 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 				 errmsg("strategy \"%s\" cannot be used for column \"%s\" of type %s",
 						text, column, format_type_be(type)),
 				 errhint("Strategy counter requires smallint, integer, bigint, numeric, or "
-						 "double precision; union requires an array; jsonb_merge requires "
-						 "jsonb.")));
+						 "double precision; set and union require an array; jsonb_merge "
+						 "requires jsonb.")));
 	if ((s->kind == CVG_STRATEGY_MAX || s->kind == CVG_STRATEGY_MIN) &&
 		!OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc))
 		ereport(ERROR,
@@ -318,15 +318,20 @@ fold_row(void *arg)
 	for (int i = 0; i < info->desc->ncolumns; i++)
 	{
 		CvgRelColumn *col = &info->columns[i];
+		bool		was_null;
 		bool		isnull;
 		Datum		value;
+		Datum		was;
 
 		if (!cvg_strategy_folds(&fold, i))
 			continue;
 		rows->column = i;
 		value = cvg_strategy_fold(&fold, i, &isnull);
 		value = cvg_invalid_fit(NULL, info, i, value, &isnull);
-		cvg_replaced_add(&rows->replaced, col->attnum, value, isnull);
+		was = slot_getattr(rows->slot, col->attnum, &was_null);
+		if (was_null != isnull ||
+			(!isnull && !cvg_datum_same(was, value, col->codec.typbyval, col->codec.typlen)))
+			cvg_replaced_add(&rows->replaced, col->attnum, value, isnull);
 	}
 }
 
@@ -425,6 +430,16 @@ fold_tree(List *tree, bool adopted)
 		table_close(rel, NoLock);
 	}
 	PopActiveSnapshot();
+}
+
+void
+cvg_strategies_refold(Oid relid)
+{
+	List	   *tree = cvg_table_tree(relid, ShareRowExclusiveLock);
+
+	invalidate(tree);
+	fold_tree(tree, true);
+	CommandCounterIncrement();
 }
 
 /* ----------------------------------------------------------------

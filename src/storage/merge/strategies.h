@@ -55,6 +55,9 @@ extern bool cvg_type_is_readable(Oid from, Oid to);
  */
 extern void cvg_strategies_follow(Relation root);
 
+/* Recompute what the rows of a replicated table show, after DDL has changed the result. */
+extern void cvg_strategies_refold(Oid relid);
+
 /* Restore the strategies that a table had when it was last replicated, where they still fit. */
 extern void cvg_strategies_revive(Relation root);
 

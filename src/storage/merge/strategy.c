@@ -3,201 +3,38 @@
  * strategy.c
  *	  Recording writes, and computing what a column shows, by its strategy.
  *
- * A contribution to a counter is the difference between the value assigned and
- * the value that the row showed.  Amounts are int8 for the integer types, and
- * otherwise numeric or float8 in send format.  They are summed in the order of
- * replica ids, so that float8 rounds alike everywhere.  A sum beyond the
- * column's type is not lost, but shows as the nearest value of the type.  After
- * each local write the column is set to what the state says, as on other nodes.
+ * counter.c has the rules for counts.  After each local write, a column that counts is set to what
+ * the state says, as on other nodes.
  *
  * Folds go in dot order.  max and min use the type's default order, text by its
- * bytes, and both ignore NULL.  union takes each element once.
+ * bytes, and both ignore NULL.  union takes each element once, and so does set in a row
+ * that has kept values under an earlier strategy.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
-#include <math.h>
-
 #include "catalog/pg_collation.h"
 #include "miscadmin.h"
-#include "node/backend/errors.h"
-#include "node/backend/varlena.h"
+#include "storage/merge/counter.h"
 #include "storage/merge/merge_function.h"
+#include "storage/merge/paths.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
 #include "storage/table/invalid_value.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
-#include "storage/table/typeform.h"
 #include "utils/array.h"
 #include "utils/datum.h"
-#include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"
-#include "utils/numeric.h"
 #include "utils/typcache.h"
 
 static const CvgCellView no_cell = {0};
 
 /* ----------------------------------------------------------------
- *		Amounts
- * ----------------------------------------------------------------
- */
-
-static Oid
-amount_type(Oid column_type)
-{
-	return column_type == NUMERICOID || column_type == FLOAT8OID ? column_type : INT8OID;
-}
-
-/* A column's value as an amount. */
-static Datum
-to_amount(Oid type, Datum value, bool isnull)
-{
-	switch (type)
-	{
-		case INT2OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt16(value));
-		case INT4OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt32(value));
-		case INT8OID:
-			return Int64GetDatum(isnull ? 0 : DatumGetInt64(value));
-		case FLOAT8OID:
-			return Float8GetDatum(isnull ? 0 : DatumGetFloat8(value));
-		default:
-			return isnull ? NumericGetDatum(int64_to_numeric(0)) : value;
-	}
-}
-
-static CvgSlice
-amount_bytes(Oid type, Datum amount)
-{
-	CvgBuf		out;
-
-	if (amount_type(type) != INT8OID)
-		return cvg_datum_slice(DirectFunctionCall1(type == FLOAT8OID ? float8send : numeric_send, amount));
-	cvg_buf_init(&out);
-	cvg_put_signed(&out, DatumGetInt64(amount));
-	return cvg_buf_slice(&out);
-}
-
-static Datum
-bytes_amount(Oid type, CvgSlice bytes)
-{
-	StringInfoData buf;
-
-	if (bytes.len == 0)
-		return to_amount(type, (Datum) 0, true);
-	if (amount_type(type) == INT8OID)
-	{
-		CvgReader	r = cvg_reader(bytes);
-		int64		n;
-
-		n = cvg_get_signed(&r);
-		if (cvg_reader_finish(&r, NULL) != CVG_OK)
-			ereport(ERROR,
-					(errcode(ERRCODE_DATA_CORRUPTED),
-					 errmsg("counter amount in a row state is damaged")));
-		return Int64GetDatum(n);
-	}
-	initStringInfo(&buf);
-	appendBinaryStringInfo(&buf, (const char *) bytes.data, (int) bytes.len);
-	if (type == FLOAT8OID)
-		return DirectFunctionCall1(float8recv, PointerGetDatum(&buf));
-	return DirectFunctionCall3(numeric_recv, PointerGetDatum(&buf),
-							   ObjectIdGetDatum(InvalidOid), Int32GetDatum(-1));
-}
-
-/* a + b, or a - b */
-static Datum
-add_amounts(Oid type, Datum a, Datum b, bool subtract)
-{
-	if (type == FLOAT8OID)
-		return Float8GetDatum(subtract ? DatumGetFloat8(a) - DatumGetFloat8(b) : DatumGetFloat8(a) + DatumGetFloat8(b));
-	if (type == NUMERICOID)
-		return DirectFunctionCall2(subtract ? numeric_sub : numeric_add, a, b);
-	return DirectFunctionCall2(subtract ? int8mi : int8pl, a, b);
-}
-
-/* Infinity and NaN could never be subtracted again. */
-static void
-check_amount(Oid type, Datum amount, CvgSlice column)
-{
-	if ((type == FLOAT8OID && !isfinite(DatumGetFloat8(amount))) ||
-		(type == NUMERICOID && (numeric_is_nan(DatumGetNumeric(amount)) ||
-								numeric_is_inf(DatumGetNumeric(amount)))))
-		ereport(ERROR,
-				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
-				 errmsg("counter column \"%.*s\" cannot be infinity or NaN", CVG_SLICE_ARGS(column))));
-}
-
-/* Base and all contributions. */
-static Datum
-count_value(Oid type, const CvgCellView *view, Datum base)
-{
-	int128		sum = amount_type(type) == INT8OID ? DatumGetInt64(base) : 0;
-
-	for (int i = 0; i < view->nshares; i++)
-	{
-		Datum		amount = bytes_amount(type, view->amounts[i]);
-		Datum		floor = bytes_amount(type, view->floors[i]);
-
-		if (amount_type(type) == INT8OID)
-			sum += (int128) DatumGetInt64(amount) - DatumGetInt64(floor);
-		else if (view->amounts[i].len > 0)
-			base = add_amounts(type, base, add_amounts(type, amount, floor, true), false);
-	}
-	return amount_type(type) == INT8OID ? cvg_nearest_int(type, sum) : base;
-}
-
-char *
-cvg_strategy_share_text(Oid type, const CvgCellView *view, int share)
-{
-	Datum		amount = add_amounts(type, bytes_amount(type, view->amounts[share]),
-									 bytes_amount(type, view->floors[share]), true);
-
-	return OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput, amount);
-}
-
-/* ----------------------------------------------------------------
  *		Recording
  * ----------------------------------------------------------------
  */
-
-static CvgSlice
-own_total(const CvgCellView *view, CvgSlice self)
-{
-	for (int i = 0; i < view->nshares; i++)
-	{
-		if (cvg_slice_eq(view->replicas[i], self))
-			return view->amounts[i];
-	}
-	return cvg_slice(NULL, 0);
-}
-
-static void
-record_count(CvgRel *rel, int column, const CvgCellView *view, CvgSlice self,
-			 TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out)
-{
-	CvgRelColumn *col = &rel->columns[column];
-	Oid			type = col->codec.base;
-	bool		isnull;
-	Datum		value = slot_getattr(newslot, col->attnum, &isnull);
-	Datum		amount = to_amount(type, value, isnull);
-
-	check_amount(type, amount, rel->desc->columns[column].name);
-	out->count = true;
-	if (oldslot != NULL)
-	{
-		value = slot_getattr(oldslot, col->attnum, &isnull);
-		amount = add_amounts(type, amount, to_amount(type, value, isnull), true);
-		if (!view->counted)
-			out->value = cvg_unit_value(rel, col->unit, oldslot);
-	}
-	amount = add_amounts(type, bytes_amount(type, own_total(view, self)), amount, false);
-	check_amount(type, amount, rel->desc->columns[column].name);
-	out->amount = amount_bytes(type, amount);
-}
 
 /* The column of a unit whose strategy was set last, or -1. */
 static int
@@ -249,20 +86,26 @@ int
 cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 {
 	bool		every = cvg_rewriting.mode == CVG_REWRITE_ALL;
-	int			only = every && cvg_rewriting.column != NULL ?
+	bool		resolves = cvg_rewriting.mode == CVG_REWRITE_RESOLVE;
+	int			only = !resolves && cvg_rewriting.column != NULL ?
 		cvg_descriptor_column(rel->desc, cvg_slice_cstring(cvg_rewriting.column)) : -1;
 	CvgCellView *views;
 	uint32	   *all;
 	int			at = 0;
 	int			n = 0;
 
-	if (cvg_rewriting.rootid != rel->rootid || (!every && cvg_rewriting.mode != CVG_REWRITE_RESOLVE))
+	if (cvg_rewriting.rootid != rel->rootid)
 		return nunits;
 	all = palloc(sizeof(uint32) * Max(rel->nunits, 1));
 	views = every ? NULL : cvg_rowstate_cells(state, rel->units, rel->nunits);
 	for (int u = 0; u < rel->nunits; u++)
 	{
-		if ((every && (only < 0 || rel->columns[only].unit == u)) || contains(units, nunits, &at, rel->units[u]) || (views != NULL && views[u].npairs > 1))
+		bool		named = only < 0 || rel->columns[only].unit == u;
+
+		/* a counter that shows 0 may have another sum, which a reset takes back */
+		if (contains(units, nunits, &at, rel->units[u]) ||
+			(every ? named :
+			 views != NULL && (resolves ? views[u].npairs > 1 : named && views[u].counted)))
 			all[n++] = rel->units[u];
 	}
 	memcpy(units, all, sizeof(uint32) * n);
@@ -277,14 +120,16 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 	CvgCellView *views = cvg_rowstate_cells(old_state, rel->units, rel->nunits);
 	int			at = 0;
 
-	out->cells = palloc0(sizeof(CvgCellWrite) * Max(rel->nunits, 1));
+	out->cells = palloc0(sizeof(CvgCellWrite) * (2 * rel->nunits + 1));
 	out->units = palloc(sizeof(uint32) * Max(rel->nunits, 1));
 	out->ncells = out->nunits = 0;
+	out->before = views;
 	for (int u = 0; u < rel->nunits; u++)
 	{
 		CvgCellWrite *cell = &out->cells[out->ncells];
 		const CvgCellView *view = views != NULL ? &views[u] : &no_cell;
 		const CvgStrategy *s;
+		bool		whole = true;
 		int			column;
 
 		if (oldslot != NULL && !contains(units, nunits, &at, rel->units[u]))
@@ -293,20 +138,48 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 		s = column < 0 ? NULL : rel->columns[column].strategy;
 		cell->unit = rel->units[u];
 		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
-			record_count(rel, column, view, self, oldslot, newslot, cell);
-		else if (s == NULL || s->kind != CVG_STRATEGY_JSONB_MERGE ||
-				 !cvg_json_record(rel, column, view, old_state, image, oldslot, newslot, cell))
 		{
-			/* a write of the whole value */
-			out->units[out->nunits++] = rel->units[u];
-			if (!view->there && !cvg_strategy_keeps_values(s))
-				continue;
+			CvgCounterWrite write = {rel, column, view, self, oldslot, newslot};
+
+			out->ncells += cvg_counter_record(&write, cell, &whole);
+		}
+		else if (cvg_strategy_marks_paths(s) &&
+				 cvg_paths_record(rel, column, view, old_state, image, oldslot, newslot, cell))
+		{
+			whole = false;
+			out->ncells++;
+		}
+		else if (view->there || cvg_strategy_keeps_values(s))
+		{
 			cell->multi = cvg_strategy_keeps_values(s);
 			if (view->counted)
-				cell->value = cvg_unit_value(rel, u, newslot);
+				cell->value = cvg_counter_base(rel, u, newslot);
+			out->ncells++;
 		}
-		out->ncells++;
+		if (whole)
+			out->units[out->nunits++] = rel->units[u];
 	}
+}
+
+bool
+cvg_strategy_amend(CvgRel *rel, CvgSlice state, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+				   CvgRecorded *rec)
+{
+	CvgCellView *after = cvg_rowstate_cells(state, rel->units, rel->nunits);
+	bool		amended = false;
+	int			u = 0;
+
+	for (CvgCellWrite *cell = rec->cells; cell < rec->cells + rec->ncells; cell++)
+	{
+		CvgCounterWrite write = {rel, .oldslot = oldslot, .newslot = newslot};
+
+		while (rel->units[u] != cell->unit)
+			u++;
+		write.column = strategy_column(rel, u);
+		write.view = rec->before != NULL ? &rec->before[u] : &no_cell;
+		amended |= cell->count && cvg_counter_amend(&write, &after[u], cell);
+	}
+	return amended;
 }
 
 /* The cell of a column's unit; all of them are looked up for the first column. */
@@ -340,12 +213,15 @@ cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot, C
 			continue;
 		was = slot_getattr(newslot, col->attnum, &was_null);
 		shows = cvg_strategy_fold(&fold, i, &isnull);
-		if (was_null != isnull ||
-			(!isnull && !datum_image_eq(was, shows, col->codec.typbyval, col->codec.typlen)))
-		{
-			shows = cvg_invalid_fit(NULL, rel, i, shows, &isnull);
-			cvg_replaced_add(replaced, col->attnum, shows, isnull);
-		}
+		if (was_null == isnull &&
+			(isnull || datum_image_eq(was, shows, col->codec.typbyval, col->codec.typlen)))
+			continue;
+
+		/* a value beyond a bound stays, so that the constraint refuses it */
+		if (!was_null && cvg_is_countable(col->codec.base) && cvg_counter_refuses(rel, i, was))
+			continue;
+		shows = cvg_invalid_fit(NULL, rel, i, shows, &isnull);
+		cvg_replaced_add(replaced, col->attnum, shows, isnull);
 	}
 }
 
@@ -473,23 +349,31 @@ call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int 
 	return result;
 }
 
-static NullableDatum
-fold_values(CvgRel *rel, int column, const CvgCellView *view)
+NullableDatum
+cvg_strategy_combine(CvgRel *rel, int column, const NullableDatum *v, int n)
 {
 	const CvgRelColumn *col = &rel->columns[column];
 	CvgStrategyKind kind = col->strategy != NULL ? col->strategy->kind : CVG_STRATEGY_LWW;
-	int			n;
-	const NullableDatum *v = column_values(rel, column, view, &n);
 
 	if (n == 0)
 		return (NullableDatum) {.isnull = true};
-	if (kind == CVG_STRATEGY_UNION)
+	if (kind == CVG_STRATEGY_UNION || kind == CVG_STRATEGY_SET)
 		return array_union(col, v, n);
 	if (kind == CVG_STRATEGY_FUNCTION)
 		return call_function(rel, col, v, n);
 	if (kind == CVG_STRATEGY_MAX || kind == CVG_STRATEGY_MIN)
 		return largest(col, v, n, kind == CVG_STRATEGY_MIN);
 	return v[n - 1];			/* the last write */
+}
+
+/* Merge the values that a cell keeps for a column. */
+static NullableDatum
+fold_values(CvgRel *rel, int column, const CvgCellView *view)
+{
+	int			n;
+	const NullableDatum *v = column_values(rel, column, view, &n);
+
+	return cvg_strategy_combine(rel, column, v, n);
 }
 
 /* One column of a row that is merged by a function, which is called for the first column only. */
@@ -534,6 +418,8 @@ cvg_strategy_fold(CvgFold *fold, int column, bool *isnull)
 	NullableDatum v = s != NULL && s->kind == CVG_STRATEGY_ROW_FUNCTION && view->npairs > 1 ?
 		row_function_column(fold, s->function, view, column) : fold_values(rel, column, view);
 
-	*isnull = v.isnull && !counts;
-	return counts ? count_value(col->codec.base, view, to_amount(col->codec.base, v.value, v.isnull)) : v.value;
+	if (counts)
+		v = cvg_counter_fold(rel, column, view, v);
+	*isnull = v.isnull;
+	return v.value;
 }

@@ -40,6 +40,7 @@ typedef struct CvgRecorded
 	int			ncells;
 	uint32	   *units;
 	int			nunits;
+	const CvgCellView *before;	/* by unit; NULL if the row had no cells */
 } CvgRecorded;
 
 extern void cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image,
@@ -47,6 +48,13 @@ extern void cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image,
 								TupleTableSlot *newslot, const uint32 *units, int nunits, CvgRecorded *out);
 extern void cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot,
 									 struct CvgReplaced *replaced);
+
+/*
+ * Call this if a counter would show another value than was assigned.  Returns true if it has
+ * changed "rec" so that rounding no longer causes that; "state" must then be computed again.
+ */
+extern bool cvg_strategy_amend(CvgRel *rel, CvgSlice state, TupleTableSlot *oldslot,
+							   TupleTableSlot *newslot, CvgRecorded *rec);
 
 /*
  * Set while one of our functions runs an UPDATE with a special meaning.  reset()
@@ -100,10 +108,10 @@ extern bool cvg_strategy_folds(CvgFold *fold, int column);
  */
 extern Datum cvg_strategy_fold(CvgFold *fold, int column, bool *isnull);
 
+/* Merge n values of a column, the earliest first, as a strategy that keeps values does. */
+extern NullableDatum cvg_strategy_combine(CvgRel *rel, int column, const NullableDatum *v, int n);
+
 /* ERROR if a value that is kept for the column can no longer be read as its type. */
 extern void cvg_strategy_read_kept(CvgFold *fold, int column);
-
-/* What one replica has contributed to a count, as text. */
-extern char *cvg_strategy_share_text(Oid type, const CvgCellView *view, int share);
 
 #endif							/* CVG_MERGE_STRATEGY_H */

@@ -4,8 +4,7 @@
  *	  Encoding and decoding the column values that are kept in a row's state.
  *
  * To merge concurrent writes to a column with a strategy, a node keeps the written values in the
- * row's state.  strategy.c and merge_function.c convert them with these functions.  The header also
- * declares json_paths.c, which implements the strategy "jsonb_merge".
+ * row's state.  strategy.c and merge_function.c convert them with these functions.
  *
  * Terms:
  * - row state: the metadata that records which writes a row contains.
@@ -14,7 +13,6 @@
  * - image: all values of a row, in bytes that every node can read.
  * - change: the insert, update or delete of one row, as it is logged and sent to other nodes.
  * - cell: the values of one unit in a row state, each with the write that it came from.
- * - leaf: a value in a JSON document that is merged as a whole, with its path.
  * - codec: converts a column's values to and from the bytes that are sent between nodes.
  * - CvgRel: a backend's cached data on a replicated table.  The columns of unit u are its members[]
  *   from first_member[u] up to first_member[u + 1].
@@ -65,22 +63,5 @@ extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnu
 
 /* Return a sum as a Datum of an integer type, clamped to that type's range. */
 extern Datum cvg_nearest_int(Oid type, int128 sum);
-
-/* ---- json_paths.c ---- */
-
-/*
- * Record in *out which paths of a jsonb column an update has changed, or an insert if oldslot is
- * NULL.  The other arguments are as for cvg_strategy_record().  Returns false if the write has to
- * count as one of the whole document.
- */
-extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state,
-							CvgSlice image, TupleTableSlot *oldslot, TupleTableSlot *newslot,
-							CvgCellWrite *out);
-
-/* Split a document into its leaves, sorted.  Returns false if the document is not an object. */
-extern bool cvg_json_leaves(NullableDatum doc, CvgLeaves *out);
-
-/* Return the document that consists of these leaves. */
-extern NullableDatum cvg_json_document(const CvgLeaves *leaves);
 
 #endif							/* CVG_MERGE_UNIT_VALUE_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * column_roles.c
- *	  Guessing what a column is for, from its name and its values.
+ *	  What the type, constraints and values of a column say about its conflicts.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,65 +10,21 @@
 #include <math.h>
 
 #include "access/sysattr.h"
-#include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "storage/table/column_roles.h"
 #include "utils/builtins.h"
 #include "utils/date.h"
+#include "utils/datetime.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
 /* ----------------------------------------------------------------
- *		Names
+ *		Types and constraints
  * ----------------------------------------------------------------
  */
 
-/* Regular expressions for the names of each role, in snake case. */
-static const char bookkeeping[] =
-"^(date_?)?(created|inserted|added|joined|updated|modified|changed|touched)"
-"(_?(at|on|by|by_id|date|time|timestamp|unix|ts))?$"
-"|^(creation|create|update|modify|modification)_?(date|time)$|^[acm]time$"
-"|last_?(seen|login|sign_?in|activ|access|used|visit|modif|updat|ip$)|^current_sign_in"
-"|heartbeat|^(lock|row)_?version$|^opt_?lock$";
-
-static const char reference[] = "(^|_)(u|g|uu|gu)?id$";
-
-static const char next_number[] =
-"(^|_)((next|last|max|latest)_?(no|nr|num|number|index|seq)|next_?(id|val|value))$";
-
-static const char tally[] =
-"(^|_)(count|counter|views|likes|hits|visits|votes|stars|clicks|downloads)$|^num_|_count_";
-
-static const char amount[] = "(^|_)(stock|balance|points)$";
-
-/* Return a palloc'ed copy of a name in snake case: "lastSeen" becomes "last_seen". */
-static char *
-in_snake_case(const char *name)
-{
-	StringInfoData out;
-
-	initStringInfo(&out);
-	for (const char *c = name; *c != '\0'; c++)
-	{
-		if (c > name && *c >= 'A' && *c <= 'Z' && c[-1] >= 'a' && c[-1] <= 'z')
-			appendStringInfoChar(&out, '_');
-		appendStringInfoChar(&out, (char) pg_ascii_tolower(*c));
-	}
-	return out.data;
-}
-
-/* Does a name match a regular expression? */
-static bool
-matches(const char *name, const char *pattern)
-{
-	return DatumGetBool(DirectFunctionCall2Coll(textregexeq, C_COLLATION_OID,
-												CStringGetTextDatum(name),
-												CStringGetTextDatum(pattern)));
-}
-
-/* Is a column part of a foreign key? */
-static bool
-is_in_foreign_key(Relation rel, AttrNumber attnum)
+bool
+cvg_column_is_reference(Relation rel, AttrNumber attnum)
 {
 	foreach_node(ForeignKeyCacheInfo, key, RelationGetFKeyList(rel))
 	{
@@ -81,9 +37,8 @@ is_in_foreign_key(Relation rel, AttrNumber attnum)
 	return false;
 }
 
-/* Is a column part of a unique index?  Then it identifies rows, whatever its name suggests. */
-static bool
-is_unique(Relation rel, AttrNumber attnum)
+bool
+cvg_column_is_unique(Relation rel, AttrNumber attnum)
 {
 	return bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
 						 RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_KEY));
@@ -96,32 +51,12 @@ cvg_type_is_integer(Oid type)
 	return type == INT2OID || type == INT4OID || type == INT8OID;
 }
 
-CvgColumnRole
-cvg_column_role(Relation rel, AttrNumber attnum)
+bool
+cvg_type_is_quantity(Oid type)
 {
-	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
-	const char *name = in_snake_case(NameStr(att->attname));
-	const char *table = in_snake_case(RelationGetRelationName(rel));
-	Oid			type = getBaseType(att->atttypid);
-	bool		is_integer = cvg_type_is_integer(type);
-
-	if (matches(name, bookkeeping) && !is_unique(rel, attnum))
-		return CVG_ROLE_BOOKKEEPING;
-	if (is_in_foreign_key(rel, attnum))
-		return CVG_ROLE_REFERENCE;
-
-	/* the order matters: "next_id" matches both this pattern and that of a reference */
-	if (is_integer && matches(name, next_number))
-		return CVG_ROLE_NEXT_NUMBER;
-	if (matches(name, reference))
-		return CVG_ROLE_REFERENCE;
-	if (is_integer && matches(table, next_number))
-		return CVG_ROLE_NEXT_NUMBER;
-	if (is_integer && matches(name, tally))
-		return CVG_ROLE_TALLY;
-	if ((is_integer || type == NUMERICOID || type == FLOAT8OID) && matches(name, amount))
-		return CVG_ROLE_AMOUNT;
-	return CVG_ROLE_DATA;
+	type = getBaseType(type);
+	return cvg_type_is_integer(type) || type == NUMERICOID || type == FLOAT4OID ||
+		type == FLOAT8OID || type == MONEYOID;
 }
 
 /* ----------------------------------------------------------------
@@ -156,6 +91,31 @@ number_ahead(const char *value, TimestampTz at)
 	return NAN;
 }
 
+/*
+ * Return by how many seconds a text that begins like 2026-03-01T12:00:00 is ahead of "at", or NaN
+ * for any other text.  Its time zone is ignored.
+ */
+static double
+text_ahead(const char *value, TimestampTz at)
+{
+	static const char form[] = "0000-00-00T00:00:00";
+	int			fields[6] = {0};
+	int			n = 0;
+
+	for (int i = 0; form[i] != '\0'; i++)
+	{
+		if (form[i] == '0' && value[i] >= '0' && value[i] <= '9')
+			fields[n] = 10 * fields[n] + value[i] - '0';
+		else if (form[i] != '0' && (value[i] == form[i] || (form[i] == 'T' && value[i] == ' ')))
+			n++;
+		else
+			return NAN;
+	}
+	return (double) (date2j(fields[0], fields[1], fields[2]) - POSTGRES_EPOCH_JDATE) *
+		SECS_PER_DAY + fields[3] * SECS_PER_HOUR + fields[4] * SECS_PER_MINUTE + fields[5] -
+		(double) at / USECS_PER_SEC;
+}
+
 /* Return by how many seconds a value is ahead of the time of its write, or NaN if it is no time. */
 static double
 seconds_ahead(Oid type, CvgTimedValue written)
@@ -173,7 +133,7 @@ seconds_ahead(Oid type, CvgTimedValue written)
 			SECS_PER_DAY;
 	}
 	if (type != TIMESTAMPOID && type != TIMESTAMPTZOID)
-		return NAN;
+		return text_ahead(written.value, written.at);
 	value = DirectFunctionCall3(type == TIMESTAMPOID ? timestamp_in : timestamptz_in,
 								CStringGetDatum(written.value), ObjectIdGetDatum(InvalidOid),
 								Int32GetDatum(-1));

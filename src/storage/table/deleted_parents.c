@@ -13,6 +13,9 @@
  * of the deletes took one for each row.  A large table without an index on the foreign key is not
  * searched, since that would keep the manager from its other tasks.
  *
+ * The children of a row that has come back after a delete are kept in the same way, for
+ * api/mend/revived_choices.c.  After a long network partition their tombstones expire at once.
+ *
  * deleted_parents.h defines the terms that are used here.
  *
  *-------------------------------------------------------------------------
@@ -47,12 +50,18 @@ static const char unindexed_query[] =
 "     WHERE i.indrelid = t.oid AND i.indisvalid AND i.indpred IS NULL AND a.attname = $2)"
 "   AND pg_relation_size(t.oid) > 16 * 1024 * 1024";
 
+/* A table's possible children of revived rows are not recorded beyond this number. */
+#define MAX_CHILDREN	10000
+
 /* The expiring tombstones of one table. */
 typedef struct ExpiringTable
 {
 	Oid			relid;
-	List	   *foreign_keys;	/* if there are none, no tombstone is noted */
+	List	   *foreign_keys;	/* those that refer to it */
 	List	   *tombstones;		/* of CvgShelved, with only key and image */
+	List	   *revived;		/* CvgRecordedDeletes of its ancestors */
+	int			room;			/* for more children */
+	List	   *children;		/* of CvgShelved, with key, state and image */
 } ExpiringTable;
 
 /* The search for the orphans of one foreign key. */
@@ -130,6 +139,29 @@ column_array(CvgRel *rel, AttrNumber attnum, List *tombstones)
  * ----------------------------------------------------------------
  */
 
+/* May the row with this state have been deleted together with a revived row? */
+static bool
+may_be_child(const ExpiringTable *table, CvgSlice state)
+{
+	foreach_ptr(CvgRecordedDelete, undone,
+				list_length(table->children) < table->room ? table->revived : NIL)
+	{
+		if (cvg_deleted_together(undone->dot, cvg_rowstate_last_dot(state)))
+			return true;
+	}
+	return false;
+}
+
+/* Add a tombstone to the lists of its table. */
+static void
+add_tombstone(ExpiringTable *table, CvgShelved *tombstone, bool is_child)
+{
+	if (table->foreign_keys != NIL)
+		table->tombstones = lappend(table->tombstones, tombstone);
+	if (is_child)
+		table->children = lappend(table->children, tombstone);
+}
+
 /* Return the ExpiringTable for a table, and create it if there is none yet. */
 static ExpiringTable *
 expiring_table(CvgExpiringTombstones *expiring, Oid relid)
@@ -141,6 +173,9 @@ expiring_table(CvgExpiringTombstones *expiring, Oid relid)
 		return table;
 	table = palloc_object(ExpiringTable);
 	*table = (ExpiringTable) {relid, cvg_losses_exist() ? cvg_foreign_keys_to(relid) : NIL};
+	table->revived = cvg_revived_rows(relid, true);
+	if (table->revived != NIL)
+		table->room = MAX_CHILDREN - list_length(cvg_expired_children(relid));
 	expiring->tables = lappend(expiring->tables, table);
 	return table;
 }
@@ -158,27 +193,31 @@ cvg_expiring_add_single(CvgExpiringTombstones *expiring, const CvgTombstone *tom
 	ExpiringTable *table = expiring_table(expiring, tombstone->relid);
 	CvgShelfKey key = {tombstone->relid, tombstone->keyhash, is_any_key};
 	ItemPointerData tid = tombstone->tid;
+	bool		is_child = may_be_child(table, tombstone->state);
 	CvgShelved *copy;
 
-	if (table->foreign_keys == NIL)
+	if (table->foreign_keys == NIL && !is_child)
 		return;
 	copy = palloc_object(CvgShelved);
 	if (cvg_tombstone_at(&tid, &key, copy))
-		table->tombstones = lappend(table->tombstones, copy);
+		add_tombstone(table, copy, is_child);
 }
 
 void
 cvg_expiring_add_packed(CvgExpiringTombstones *expiring, const CvgKeyedRow *tombstone)
 {
 	ExpiringTable *table = expiring_table(expiring, tombstone->relid);
+	bool		is_child = may_be_child(table, cvg_keyed_state(tombstone));
 	CvgShelved *copy;
 
-	if (table->foreign_keys == NIL)
+	if (table->foreign_keys == NIL && !is_child)
 		return;
 	copy = palloc_object(CvgShelved);
 	*copy = (CvgShelved) {.key = cvg_slice_copy(cvg_keyed_key(tombstone)),
 						  .image = cvg_slice_copy(cvg_keyed_image(tombstone))};
-	table->tombstones = lappend(table->tombstones, copy);
+	if (is_child)
+		copy->state = cvg_slice_copy(cvg_keyed_state(tombstone));
+	add_tombstone(table, copy, is_child);
 }
 
 /* Can the referring table of a foreign key be searched quickly, because it is small or indexed? */
@@ -234,20 +273,49 @@ find_referenced(CvgRel *rel, const CvgForeignKey *key, List *tombstones)
 }
 
 /*
- * Record a deleted row as a loss, unless it is on record already.  It is acknowledged from the
- * start, so that nobody has to act on it, because converge.check() reports the orphans instead.
+ * Return the loss of a deleted row, whose field "lost" is 0 if the values are not known.  It is
+ * acknowledged from the start, so that nobody has to act on it, because converge.check() reports
+ * the orphans or the revived row instead.
  */
-static void
-record_parent(Relation relation, const CvgShelved *tombstone)
+static CvgLoss
+loss_of(Relation relation, const CvgShelved *tombstone)
 {
 	CvgRel	   *rel = cvg_rel(relation);
 	CvgLoss		loss = {.relid = rel->rootid, .kind = CVG_LOSS_DELETED, .acknowledged = true};
 
 	loss.key = cvg_key_json(relation, rel, tombstone->key);
 	loss.lost = cvg_image_json(relation, rel, tombstone->image, descriptor_of(tombstone->image));
-	loss.texts = cvg_texts_to_array(row_of(relation, tombstone));
+	if (loss.lost != (Datum) 0)
+		loss.texts = cvg_texts_to_array(row_of(relation, tombstone));
+	return loss;
+}
+
+/* Record a deleted parent as a loss, unless it is on record already. */
+static void
+record_parent(Relation relation, const CvgShelved *tombstone)
+{
+	CvgLoss		loss = loss_of(relation, tombstone);
+
 	if (loss.lost != (Datum) 0 && !cvg_loss_is_recorded(&loss))
 		(void) cvg_loss_record(&loss);
+}
+
+/* Record the possible children of revived rows, with their deletes.  "arg" is an OrphanSearch. */
+static void
+keep_children(void *arg)
+{
+	const ExpiringTable *table = ((const OrphanSearch *) arg)->table;
+	Relation	relation = relation_open(table->relid, AccessShareLock);
+
+	foreach_ptr(CvgShelved, tombstone, cvg_rel(relation) != NULL ? table->children : NIL)
+	{
+		CvgLoss		loss = loss_of(relation, tombstone);
+
+		loss.lost_write = cvg_rowstate_last_dot(tombstone->state);
+		if (loss.lost != (Datum) 0)
+			(void) cvg_loss_record(&loss);
+	}
+	relation_close(relation, NoLock);
 }
 
 /* Record the deleted parents of one foreign key as losses.  "arg" is an OrphanSearch. */
@@ -275,25 +343,31 @@ keep_parents_of_key(void *arg)
 }
 
 /*
- * Record the deleted parents of one table, for each foreign key in a subtransaction.  A lock
- * timeout or an interrupt is rethrown, so that the tombstones stay.  Other errors are only logged.
+ * Run a search in a subtransaction.  A lock timeout or an interrupt is rethrown, so that the
+ * tombstones stay.  Other errors are only logged.
  */
+static void
+try_to_keep(CvgAttemptFn keep, OrphanSearch search)
+{
+	ErrorData  *error = cvg_attempt(keep, &search);
+
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+		ReThrowError(error);
+	if (error != NULL)
+		ereport(LOG,
+				(errcode(error->sqlerrcode),
+				 errmsg("could not look for rows that refer to deleted rows: %s", error->message)));
+}
+
+/* Record the deleted children and parents of one table. */
 static void
 keep_parents_of_table(const ExpiringTable *table)
 {
+	if (table->children != NIL)
+		try_to_keep(keep_children, (OrphanSearch) {table});
 	foreach_ptr(CvgForeignKey, key, table->tombstones != NIL ? table->foreign_keys : NIL)
-	{
-		ErrorData  *error = cvg_attempt(keep_parents_of_key, &(OrphanSearch) {table, key});
-
-		cvg_rethrow_if_canceled(error);
-		if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
-			ReThrowError(error);
-		if (error != NULL)
-			ereport(LOG,
-					(errcode(error->sqlerrcode),
-					 errmsg("could not look for rows that refer to deleted rows: %s",
-							error->message)));
-	}
+		try_to_keep(keep_parents_of_key, (OrphanSearch) {table, key});
 }
 
 void
@@ -389,6 +463,40 @@ find_by_scan(Relation relation, const CvgRowTexts *wanted, const Bitmapset *colu
 	cvg_shelf_end(&scan);
 	MemoryContextDelete(per_row);
 	return found;
+}
+
+void
+cvg_each_deleted_row(Relation relation, const CvgDeletedSearch *search)
+{
+	MemoryContext per_row = AllocSetContextCreate(CurrentMemoryContext, "pg_converge deleted row",
+												  ALLOCSET_DEFAULT_SIZES);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgShelfScan scan;
+
+	cvg_shelf_begin(&scan, CVG_TOMBSTONES, RelationGetRelid(relation), PG_INT64_MIN, PG_INT64_MAX,
+					snapshot);
+	for (int64 n = 0; n < search->limit && cvg_shelf_next(&scan); n++)
+	{
+		MemoryContext outer = MemoryContextSwitchTo(per_row);
+		CvgShelved	tombstone;
+		CvgRowTexts *row = NULL;
+		CvgDot		deleted;
+		bool		is_wanted;
+
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &tombstone);
+		deleted = cvg_rowstate_last_dot(tombstone.state);
+		is_wanted = search->matches(search->arg, deleted, NULL) &&
+			(row = row_of(relation, &tombstone)) != NULL &&
+			search->matches(search->arg, deleted, row);
+		MemoryContextSwitchTo(outer);
+		if (is_wanted)
+			search->take(search->arg, deleted, row_of(relation, &tombstone));
+		MemoryContextReset(per_row);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	MemoryContextDelete(per_row);
 }
 
 /* Does a foreign key refer to exactly these columns of a table? */

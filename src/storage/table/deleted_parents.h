@@ -53,4 +53,25 @@ extern void cvg_expiring_keep_parents(const CvgExpiringTombstones *expiring);
  */
 extern CvgRowTexts *cvg_deleted_row(Relation relation, const CvgRowTexts *wanted);
 
+/* Has one node made two deletes at about the same time, so that they may belong together? */
+static inline bool
+cvg_deleted_together(CvgDot a, CvgDot b)
+{
+	return cvg_slice_eq(a.replica, b.replica) &&
+		Max(a.stamp, b.stamp) - Min(a.stamp, b.stamp) < 10 * USECS_PER_MINUTE;
+}
+
+/* A search of a table's tombstones. */
+typedef struct CvgDeletedSearch
+{
+	/* is first asked about the delete alone, with no row, and then about the row's values */
+	bool		(*matches) (void *arg, CvgDot deleted, const CvgRowTexts *row);
+	void		(*take) (void *arg, CvgDot deleted, CvgRowTexts *row);
+	void	   *arg;
+	int64		limit;			/* of the tombstones that are looked at */
+} CvgDeletedSearch;
+
+/* Pass each deleted row of a replicated table that matches to search->take(). */
+extern void cvg_each_deleted_row(Relation relation, const CvgDeletedSearch *search);
+
 #endif							/* CVG_TABLE_DELETED_PARENTS_H */

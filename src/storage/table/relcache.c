@@ -684,7 +684,8 @@ static const char *const strategy_names[] = {
 	[CVG_STRATEGY_JSONB_MERGE] = "jsonb_merge",
 	[CVG_STRATEGY_FUNCTION] = "function:",
 	[CVG_STRATEGY_ROW_FUNCTION] = "row_function:",
-	[CVG_STRATEGY_SIBLINGS] = "siblings"
+	[CVG_STRATEGY_SIBLINGS] = "siblings",
+	[CVG_STRATEGY_SET] = "set"
 };
 
 /*
@@ -729,7 +730,8 @@ cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
 	(void) parse_strategy(memcpy(name, text.data, text.len), s);
 	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
 		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
-		(s->kind == CVG_STRATEGY_UNION && !OidIsValid(get_element_type(type))))
+		((s->kind == CVG_STRATEGY_UNION || s->kind == CVG_STRATEGY_SET) &&
+		 !OidIsValid(get_element_type(type))))
 		s->kind = CVG_STRATEGY_LWW;
 	return s;
 }

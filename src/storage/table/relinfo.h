@@ -23,7 +23,8 @@ typedef enum CvgStrategyKind
 	CVG_STRATEGY_JSONB_MERGE,
 	CVG_STRATEGY_FUNCTION,
 	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: storage/merge/merge_function.c */
-	CVG_STRATEGY_SIBLINGS
+	CVG_STRATEGY_SIBLINGS,
+	CVG_STRATEGY_SET
 } CvgStrategyKind;
 
 typedef struct CvgStrategy
@@ -32,11 +33,18 @@ typedef struct CvgStrategy
 	const char *function;		/* its name, as given */
 } CvgStrategy;
 
+/* Does a strategy record which parts of a value a write has changed (core/row/leaves.h)? */
+static inline bool
+cvg_strategy_marks_paths(const CvgStrategy *s)
+{
+	return s != NULL && (s->kind == CVG_STRATEGY_JSONB_MERGE || s->kind == CVG_STRATEGY_SET);
+}
+
 static inline bool
 cvg_strategy_keeps_values(const CvgStrategy *s)
 {
 	return s != NULL && s->kind != CVG_STRATEGY_LWW && s->kind != CVG_STRATEGY_COUNTER &&
-		s->kind != CVG_STRATEGY_JSONB_MERGE;
+		!cvg_strategy_marks_paths(s);
 }
 
 typedef struct CvgRelColumn
@@ -47,6 +55,7 @@ typedef struct CvgRelColumn
 	CvgCodec	codec;
 	const struct CvgStrategy *strategy; /* NULL: none was ever set */
 	const struct CvgCrdtOps *crdt;	/* merged by its type, belongs to no unit; or NULL */
+	const struct CvgBounds *bounds; /* private to storage/merge/counter.c */
 } CvgRelColumn;
 
 /*

@@ -154,7 +154,8 @@ sub test_gitea
 	# issues and users with one number or name are different things, and of the numbers only one is no count
 	follow_check_ok($g, sub {
 		my ($choice) = @_;
-		return { rows_quarantined => 'restore', data_lost => 'acknowledge' }->{ $choice->{code} } // ($choice->{subject} eq 'max_index' ? 'max' : 'counter');
+		return { rows_quarantined => 'restore', data_lost => 'acknowledge' }->{ $choice->{code} }
+		  // ($choice->{subject} eq 'max_index' ? 'max' : $choice->{subject} =~ /stars/ ? 'increment' : 'counter');
 	});
 	for my $i (0, 1)
 	{

@@ -23,11 +23,12 @@ CREATE TABLE r (id int PRIMARY KEY, v text,
 	lw converge.lwwreg, mv converge.mvreg, mx converge.maxreg, mn converge.minreg,
 	os converge.orset, rs converge.rwset, gs converge.gset, ts converge.twopset,
 	om converge.ormap, ca converge.cart, dc converge.document,
-	n int NOT NULL DEFAULT 0, q numeric, hi int, lo int, un text[], fn text, sb text, js jsonb DEFAULT '{}');
+	n int NOT NULL DEFAULT 0, q numeric, hi int, lo int, un text[], fn text, sb text, js jsonb DEFAULT '{}',
+	st text[] DEFAULT '{c,a}', fl float8, bd int DEFAULT 40 CHECK (bd BETWEEN 0 AND 60));
 SQL
 $g->replicate('r');
 my %strategy = (n => 'counter', q => 'counter', hi => 'max', lo => 'min', un => 'union', fn => 'function:public.joined',
-	sb => 'siblings', js => 'jsonb_merge');
+	sb => 'siblings', js => 'jsonb_merge', st => 'set', fl => 'counter', bd => 'counter');
 $nodes[0]->sql("SELECT converge.set_strategy('r', '$_', '$strategy{$_}')") for sort keys %strategy;
 $_->wait_for("SELECT count(*) FROM converge.column_strategies WHERE relid = 'r'::regclass", scalar keys %strategy)
   for @nodes;
@@ -53,7 +54,11 @@ my @assign = (
 	sub { pick("ca = add(ca, 's" . int(rand(4)) . "', 2)", "ca = remove(ca, 's" . int(rand(4)) . "')") },
 	sub { pick("dc = edit(dc, coalesce(dc::text, '') || ' w" . num() . "')", "dc = edit(dc, 'start ' || dc::text)") },
 	sub { pick('n = n + ' . num(), 'n = n - ' . num(), 'n = ' . num()) },
-	sub { 'q = q + 0.' . num() },
+	sub { pick('q = q + 0.' . num(), 'q = ' . num(), 'q = NULL') },
+	sub { pick('fl = coalesce(fl, 0) + 0.' . num(), 'fl = 0.' . num(), 'fl = NULL') },
+	sub { 'bd = ' . num() },
+	sub { pick("st = '{" . pick('a' .. 'e') . "}' || st", "st = '{e,c,a,c}'", 'st = NULL') },
+	sub { pick(map { ("st = array_remove(st, '$_')", "st = st || '{$_}'") } 'a' .. 'e') },
 	sub { 'hi = ' . num() . ', lo = ' . num() },
 	sub { "un = ARRAY['u" . num() . "', 'u" . num() . "']" },
 	sub { "fn = 'f" . num() . "'" },

@@ -63,7 +63,8 @@ $g->converged_ok('and goes on', 't');
 $a->fails_ok("UPDATE t SET f = 'Infinity'", '22003', qr/cannot be infinity/, 'infinity is refused');
 $b->sql('UPDATE t SET n = NULL');
 $g->converged_ok('NULL in a counter', 't');
-reads('SELECT n FROM t', '0', 'is 0');
+reads('SELECT n IS NULL FROM t', 't', 'NULL in a counter stays');
+$b->sql('UPDATE t SET n = 0');
 concurrently("INSERT INTO t VALUES (2, 10, 1, 1, 1, 1, 'a', '{q}', 'y', 's')", "INSERT INTO t VALUES (2, 20, 1, 1, 1, 9, 'b', '{p}', 'yy', 't')",
 	'one key inserted twice');
 reads('SELECT n, s, d, f, hi, lo, u, x FROM t WHERE id = 2', '30|2|2|2|9|a|{q,p}|yy', 'counters add up, values are folded');
@@ -383,7 +384,13 @@ reads('SELECT x FROM t WHERE id = 1', 'pq', 'called in the order of the writes')
 my $both = 'CREATE FUNCTION joined(text, text) RETURNS text IMMUTABLE LANGUAGE sql AS $$ SELECT $1 || $2 || $1 $$';
 concurrently("UPDATE t SET x = 'r' WHERE id = 1", "UPDATE t SET x = 's' WHERE id = 1", 'two values are kept');
 $a->sql($both);
-strategy('x', 'function:public.joined');
+my $set_joined = "SELECT converge.set_strategy('t', 'x', 'function:public.joined')";
+$a->fails_ok($set_joined, '42883', qr/joined\(text,text\) does not exist on node "b"/,
+	'a function that a reachable node lacks is refused');
+$b->server->stop;
+like(($a->try($set_joined))[2], qr/WARNING:  could not ask node "b" whether it has merge function/,
+	'set_strategy() warns of a node that cannot be asked for the function');
+$b->start;
 is($a->sql('SELECT x FROM t WHERE id = 1'), 'rsr', 'a function merges them');
 ok($b->wait_for(q{SELECT reason || ' ' || detail FROM converge.quarantine WHERE relid = 't'::regclass}, qr/value column "x": function public.joined.* does not exist/),
 	'where it is missing, the row is quarantined');

@@ -56,6 +56,7 @@ CREATE TABLE cart (id serial PRIMARY KEY, item text);
 CREATE TABLE t (id int PRIMARY KEY);
 
 -- strategies.md
+CREATE TABLE product (id int PRIMARY KEY, tags text[]);
 CREATE TABLE stock (id int PRIMARY KEY, quantity int);
 CREATE TABLE doc (id int PRIMARY KEY, j jsonb);
 SELECT converge.set_strategy('doc', 'j', 'jsonb_merge');

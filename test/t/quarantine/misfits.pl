@@ -34,12 +34,11 @@ $b->sql("UPDATE t SET v = 'abd' WHERE id = 1; UPDATE t SET p = p - 2 WHERE id = 
 $g->heal('a', 'b');
 for my $node ($g->nodes)
 {
-	quarantined_ok($node, join("\n", 'value column "n": numeric field overflow',
-		'value column "p": value for domain public.qty violates check constraint "qty_check"',
-		'value column "v": value too long for type character varying(5)'), 'rows are quarantined whose columns cannot have the result');
-	is($node->sql('SELECT id, f FROM t'), '4|1.67', 'one that can be rounded is, on ' . $node->name);
+	quarantined_ok($node, 'value column "v": value too long for type character varying(5)',
+		'a row is quarantined whose column cannot have the result');
+	ok($node->wait_for('SELECT id, p, n, f FROM t ORDER BY 1', "2|1|50.00|1.00\n3|3|99.99|1.00\n4|3|50.00|1.67"),
+		'counters show their bounds, and other results are rounded, on ' . $node->name);
 }
-$a->fails_ok('INSERT INTO t (id) VALUES (5)', '23514', qr/value for domain qty violates/, 'a counter without a value is 0, which the domain refuses');
 $a->sql("INSERT INTO t VALUES (5, 'new', 1, 1, 1)");
 $g->converged_ok('the streams go on', 't');
 

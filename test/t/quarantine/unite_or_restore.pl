@@ -93,7 +93,8 @@ is($p->sql("$all ORDER BY 1, 2") . $g->node('a')->sql("SELECT $left, count(*) FR
 is(after("SELECT converge.unite('account', '$cy', '{visit.who}')", "SELECT $left, count(*), count(DISTINCT account), (SELECT count(*) FROM badge NATURAL JOIN member) FROM member"),
 	'0|3|1|4', 'unite() merges equal children too, and the children of those follow');
 is($q->sql('SELECT count(*) FROM note JOIN account a ON a.id = ALL (ARRAY["from", "to", cc])'), '2', 'a row may refer to it several times');
-is($p->sql(q{SELECT "table", acknowledged FROM converge.losses WHERE kind = 'united' ORDER BY id}), "member|t\naccount|t", 'what was removed is on record');
+is($p->sql(q{SELECT "table", acknowledged FROM converge.losses WHERE kind = 'united' ORDER BY id}), "member|t\naccount|f",
+	'what was removed is on record, and is reported if it has a value that is gone');
 
 # --- undoing ---------------------------------------------------------------------------------------------
 $p->fails_ok("SELECT converge.undo_unite($_->[0])", $_->[1], $_->[2], "undo_unite() refuses $_->[0]")
@@ -123,7 +124,7 @@ is(after(offered('account', 'restore'), "SELECT $left, count(*) FROM account JOI
 
 apart(sign_up('Ed', 'x', 'guest', 2), sign_up('ed', 'x', 'captain', 3));
 is(after(q{SELECT converge.unite('account', '{}', '{visit.who}')}, "SELECT $left, count(*) FROM visit JOIN account ON id = who WHERE name = 'Ed'"), '0|2', 'rows whose children differ can be united');
-is($p->sql(q{SELECT "table", lost ->> 'rank' FROM converge.losses WHERE NOT acknowledged}), 'member|captain', 'then the child is reported');
+is($p->sql(q{SELECT "table", lost ->> 'rank' FROM converge.losses WHERE NOT acknowledged}), "account|\nmember|captain", 'then the child is reported too');
 $p->sql(printed('data_lost'));
 
 apart("INSERT INTO repository (name) VALUES ('tools'); INSERT INTO star (repo_id) VALUES (lastval())");
@@ -141,7 +142,8 @@ is($g->node('a')->sql($digest), $g->node('b')->sql($digest), 'on both nodes, wit
 
 # --- values that do not fit ---------------------------------------------------------------------------------
 apart(map { "INSERT INTO report (year, total) VALUES (2026, $_); INSERT INTO coupon (code, worth) VALUES ('SALE', $_)" } 1, 2);
-is(names_offered('coupon'), 'unite discard', 'a text does not outgrow its column');
+like(offered('coupon', 'restore'), qr/'\{"code": "SALE"\}'\);$/,
+	'a text does not outgrow its column, and is left to the user');
 $p->fails_ok(qq{SELECT converge.restore('coupon', $_->[0])}, $_->[1], $_->[2], "restore() refuses $_->[0]")
   for [ q{'{}'}, '23505', qr/coupon_code_key/ ], [ q{'{}', '{"code": "SUMMER"}'}, '22001', qr/too long/ ],
   [ q{'{}', '{"Code": "x"}'}, '42703', qr/"Code" of relation "coupon"/ ], [ q{'{}', '[1]'}, '22023', qr/JSON object/ ],
@@ -224,6 +226,7 @@ is($p->sql(q{SELECT key ->> 'id' FROM converge.losses WHERE "table" = 'person'::
 is(after(offered('payment', 'restore'), 'SELECT count(*) FROM payment JOIN person p ON p.id = person WHERE p.id >= 100'), '4', 'they are brought back from there');
 is(after(offered('mention', 'delete'), 'SELECT id FROM mention WHERE id >= 20'), '20', 'or the orphans are deleted');
 
+$p->sql('SELECT FROM converge.acknowledge()');
 $g->node('a')->set('converge.conflict_retention', 0);
 ok($g->node('a')->happens('SELECT count(*) FROM converge.united_changes', '0'), 'what unite() has stored expires with its loss');
 

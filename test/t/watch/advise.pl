@@ -49,15 +49,15 @@ my @columns = (
 	[ 'replies', 'int DEFAULT 0', '$ = COALESCE($, 0) + 1', 'counter' ],
 	[ 'balance', 'numeric(10,2)', '$ = ("thing".$ - 5)', 'counter' ],
 	[ 'seats', 'int DEFAULT 9 CHECK (seats >= 0)', '$ = $ - 1', 'bcounter' ],
-	[ 'failed_logins', 'int DEFAULT 0', [ '$ = $ + 1', '$ = 0' ], 'set' ],
+	[ 'failed_logins', 'int DEFAULT 0', [ '$ = $ + 1', '$ = 0' ], 'assigned' ],
 	[ 'place', 'int DEFAULT 1', [ '$ = $ + 1', 'place > 2' ], '' ],
 	[ 'best', 'int', '$ = greatest($, 7)', 'max' ],
 	[ 'cheapest', 'numeric', '$ = least($, 7)', 'min' ],
-	[ 'polygon', 'int[]', q{$ = '{1,2}'}, '' ],
-	[ 'tags', 'text[]', q{$ = array_append($, 'x')}, 'union' ],
+	[ 'polygon', 'int[]', q{$ = '{1,2}'}, 'remark' ],
+	[ 'tags', 'text[]', q{$ = array_append($, 'x')}, 'set' ],
 	[ 'turns', "jsonb DEFAULT '[]'", q{$ = $ || '["x"]'}, 'own' ],
 	[ 'settings', "jsonb DEFAULT '{}'", q{$ = jsonb_set($, '{a}', '1')}, 'jsonb_merge' ],
-	[ 'payload', 'jsonb', q{$ = '{"a": 1}'}, '' ],
+	[ 'payload', 'jsonb', q{$ = '{"a": 1}'}, 'remark' ],
 	[ 'log', 'text', q{$ = concat($, 'more')}, 'own' ]);
 $g->all('CREATE TABLE thing (id bigint PRIMARY KEY, ' . join(', ', map { "$_->[0] $_->[1]" } @columns) . ')');
 for my $column (@columns)
@@ -68,7 +68,8 @@ for my $column (@columns)
 	$a->sql("UPDATE thing SET $_ WHERE $where") for map { s/\$/$name/gr } @how;
 }
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
-	CASE WHEN suggestion LIKE '%also assigns values to the column directly%' THEN 'set' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
+	CASE WHEN suggestion LIKE '%also assigns values to the column directly%' THEN 'assigned'
+	WHEN suggestion ~ 'Strategy (set|jsonb_merge) merges' THEN 'remark' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
 	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'type converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
 is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
@@ -225,7 +226,7 @@ sub apart
 }
 apart(a => "UPDATE $table SET name = 'a', weight = 1, views = 1", b => "UPDATE $table SET name = 'b', weight = 2, views = 2");
 is($a->sql("SELECT column_name, substring(suggestion, 'the strategy .(\\w+)') FROM converge.advise('$table') WHERE finding ~ ': 1 conflict so far\$' ORDER BY 1"),
-	"name|siblings\nviews|counter\nweight|siblings", 'columns that two nodes have written');
+	"name|siblings\nviews|\nweight|", 'columns that two nodes have written');
 $a->sql($_) for commands($table, qr/'siblings'|'counter'/);
 is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name IN ('name', 'weight')"), '0', 'and now keep both values');
 

@@ -61,14 +61,15 @@ sub follow_ok
 
 # --- conflicts that lose nothing ---------------------------------------------------------------------------
 my $busy = <<'SQL';
-UPDATE person SET "lastSeen" = now() - random() * interval '9 days', ping = now() AT TIME ZONE 'Asia/Tokyo',
-	ping_ms = 1000 * extract(epoch FROM clock_timestamp()), expires = now() + '30 days', status = 'active', login_count = 0 WHERE id = 1;
+UPDATE person SET "lastSeen" = now() - random() * interval '1 min', ping = now() AT TIME ZONE 'Asia/Tokyo',
+	ping_ms = 1000 * extract(epoch FROM clock_timestamp()), expires = now() + '30 days',
+	status = to_json(clock_timestamp()) #>> '{}', city = 'Bonn' WHERE id = 1;
 BEGIN; DELETE FROM session; INSERT INTO session (token) VALUES (random()); COMMIT;
 BEGIN; DELETE FROM tag; INSERT INTO tag VALUES (1, 'red'); COMMIT;
 INSERT INTO setting VALUES ('theme', 'dark', 10);
 SQL
 apart("$busy UPDATE person SET name = 'Ann' WHERE id = 1; UPDATE person SET \"lastSeen\" = now() WHERE id = 4",
-	"$busy UPDATE person SET city = 'Oslo' WHERE id = 1; DELETE FROM person WHERE id = 4");
+	"$busy UPDATE person SET login_count = 0 WHERE id = 1; DELETE FROM person WHERE id = 4");
 cmp_ok($p->sql('SELECT count(*) FROM converge.conflicts'), '>=', 6, 'a busy group has conflicts');
 is($_->sql($open), '', 'times, equal values and different columns are no loss on ' . $_->name) for $p, $q;
 
@@ -134,7 +135,9 @@ for my $node ($p, $q)
 	ok($node->happens("SELECT count(*) FROM converge.diagnostics WHERE code = 'number_lost'", '3'), 'numbers are reported on ' . $node->name);
 	is(join("\n", map { Choices::commands($node, 'post', @$_) } [qw(counter likes)], [qw(max stage)], [qw(counter stock)]), $mend, 'with their choices');
 }
-is(join(' ', map { $_->{choice} } Choices::offered($p, 'post')), 'counter max lww ' x 3 . 'acknowledge', 'each has all of them, whatever its name');
+is(join(' ', map { $_->{choice} } Choices::offered($p, 'post')),
+	'counter max lww ' x 2 . 'counter increment max lww counter max lww acknowledge',
+	'each number has all strategies, and a correction is apart if nobody has seen it rise');
 like((Choices::commands($p, 'post', 'counter', 'stage'))[0], qr/SET stage = 4 WHERE/, 'a count is corrected under any name');
 $p->sql(found($p, 'command', '_lost'));
 is($p->sql('SELECT count(*) FROM converge.strategies WHERE "table"::text = $$post$$') . found($p, 'count(*) OVER ()', 'number_lost'), "03\n3\n3",
@@ -146,6 +149,7 @@ $_->sql($mend) for $p, $q, $p;
 $g->resume;
 $g->wait_converged;
 is($q->sql('SELECT likes, stage, price FROM post ORDER BY id'), "14|3|5\n12|0|7", 'they can be run on both nodes, and again; a price is left alone');
+Choices::take($p, 'post', 'acknowledge');
 follow_ok('numbers');
 
 # Neither name says that project.n numbers the tickets.

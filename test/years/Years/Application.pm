@@ -28,6 +28,7 @@ CREATE TABLE line (id bigint PRIMARY KEY, token text NOT NULL, order_id int REFE
 CREATE TABLE item (id bigserial PRIMARY KEY, token text NOT NULL, price int, spare text) $SLOW_VACUUM;
 CREATE TABLE audit (token text NOT NULL);
 CREATE TABLE tally (id int PRIMARY KEY, by_type converge.pncounter, by_strategy bigint);
+CREATE TABLE shelf (id int PRIMARY KEY, stock int CHECK (stock >= 0), tags text[]);
 CREATE TABLE month (number int PRIMARY KEY);
 CREATE TABLE event (month int, token text, PRIMARY KEY (month, token)) PARTITION BY LIST (month);
 CREATE TABLE event_0 PARTITION OF event FOR VALUES IN (0);
@@ -37,7 +38,9 @@ CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 INSERT INTO month VALUES (0);
 INSERT INTO rate VALUES (1, 1, 'n/a'), (2, 2, '7');
 SQL
-our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter'); INSERT INTO tally VALUES (1, 0, 0)};
+our $IN_THE_GROUP = q{SELECT converge.set_strategy('tally', 'by_strategy', 'counter'); INSERT INTO tally VALUES (1, 0, 0);
+	SELECT converge.set_strategy('shelf', 'stock', 'counter'), converge.set_strategy('shelf', 'tags', 'set');
+	INSERT INTO shelf VALUES (1, 3, '{}')};
 
 # What was written to items while a migration went on without the node: the tokens of quarantined
 # rows, and the prices that were kept of a dropped column or lost to the UPDATE of a twin.  A price is
@@ -76,6 +79,10 @@ my %TRANSACTIONS = (
 	book => { uses => ['seat'], parts => [
 		q{WITH taken AS (INSERT INTO seat VALUES ('row ' || # / 40, @) ON CONFLICT DO NOTHING RETURNING name)
 		INSERT INTO mark VALUES (@, (TABLE taken))} ] },
+
+	# and take the last items from a shelf, whose tags they change
+	pick => { uses => ['shelf'], parts => [ q{INSERT INTO mark VALUES (@);
+		UPDATE shelf SET stock = CASE WHEN stock >= 2 THEN stock - 2 ELSE stock + 3 END, tags = @::text || tags[:3]} ] },
 	stock => { uses => ['item'], parts => [$STOCK] },
 	reprice => { uses => ['item'], parts => [$REPRICE] },
 	import => { uses => ['item'], parts => [ q{INSERT INTO mark VALUES (@);
@@ -102,7 +109,7 @@ $TRANSACTIONS{cancel_as_replica} = { %{ $TRANSACTIONS{cancel} }, effect => 'canc
 
 # What each session chooses from.
 my %SESSIONS = (
-	shop => [qw(order order order order_as_replica cancel cancel_as_replica sign_up book)],
+	shop => [qw(order order order order_as_replica cancel cancel_as_replica sign_up book pick)],
 	warehouse => [qw(stock stock_as_replica reprice reprice_as_replica read_and_stock read_and_reprice)]);
 
 sub new { my ($class) = @_; return bless { ledger => [] }, $class }

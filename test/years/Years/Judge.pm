@@ -15,6 +15,7 @@ use Years::Errors;
 my $DECISION = <<'SQL';
 CASE WHEN code = 'link_paused' THEN command
 	WHEN code = 'data_lost' AND to_regclass(substring(subject, '^table (\S+)$')) IS NULL THEN command
+	WHEN code = 'number_lost' THEN format('SELECT FROM converge.acknowledge(%L);', substring(subject, '^table (.*)'))
 	WHEN code IN ('rows_quarantined', 'data_lost') THEN (
 		SELECT coalesce(string_agg(c.command, ' ') FILTER (WHERE c.choice <> 'acknowledge'), min(c.command))
 		FROM converge.choices(substring(d.subject, '^table (.*)')::regclass) c

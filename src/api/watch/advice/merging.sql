@@ -10,18 +10,20 @@ SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     concat(CASE WHEN c.meaning = 'counter' AND '=' = ANY (c.how)
             THEN 'The application also assigns values to the column directly; make it a counter '
                 || 'only if no two nodes do that at the same time. ' END,
-        format('The column probably needs the strategy "%s", but that depends on what it is used '
-            || 'for. ', c.meaning),
+        CASE WHEN c.meaning = 'siblings' AND c.typcategory = 'N'
+            THEN 'The right strategy depends on what the column is used for. '
+            ELSE format('The column probably needs the strategy "%s", but that depends on what it '
+                || 'is used for. ', c.meaning) END,
         'See docs/applications/strategies.md, and choose with converge.set_strategy()',
         CASE WHEN NOT c.replicated THEN ' once the table is replicated' END, '.',
         COALESCE(c.updates, (
             SELECT string_agg(format(E'\nIf %s:\nSELECT converge.set_strategy(%L, %L, %L);',
                 o.premise, c."table", c.name, o.strategy), ''
-                ORDER BY o.strategy <> c.meaning, o.place)
+                ORDER BY o.strategy <> c.meaning OR c.meaning = 'siblings', o.place)
             FROM (VALUES (1, 'counter', 'concurrent changes should add up'),
                 (2, 'max', 'the column issues numbers, or the highest value should win'),
                 (3, 'min', 'the lowest value should win'),
-                (4, 'union', 'the elements that both nodes add should stay'),
+                (4, 'set', 'the array is a set, whose additions and removals should all count'),
                 (5, 'jsonb_merge', 'changes to different keys should both stay'),
                 (6, 'siblings', 'both values should be kept until somebody decides'),
                 (7, 'lww', 'the later write should simply win')) o (place, strategy, premise)
@@ -36,17 +38,37 @@ FROM converge_internal.column_meanings c JOIN (VALUES
     ('counter', 'column looks like a counter, and one of two concurrent changes is lost'),
     ('max', 'column looks like a maximum, and a larger value is lost to a later write'),
     ('min', 'column looks like a minimum, and a smaller value is lost to a later write'),
-    ('union', 'array is appended to, and one of two concurrent additions is lost'),
+    ('set', 'array is changed in parts, and one of two concurrent changes is lost'),
     ('jsonb_merge', 'document is changed in parts, and one of two concurrent changes is lost'),
     ('siblings', 'column was written by two nodes at once, and the earlier value is lost')
     ) s (meaning, finding) ON s.meaning = c.meaning;
+
+-- An ORM writes whole values, so its statements do not show that it changes only a part of them.
+-- code: whole_value
+SELECT 4 AS severity, c.relid, c.name AS column_name,
+    format('%s is merged as one value, so one of two concurrent changes is lost', o.what)
+        AS finding,
+    NULL AS detail,
+    concat(format('Strategy %s merges its %s one by one; see docs/applications/strategies.md.',
+            o.strategy, o.parts),
+        CASE WHEN c.replicated THEN format(E'\nIf its %1$s are independent of each other:\n'
+                || E'SELECT converge.set_strategy(%2$L, %3$L, %4$L);\n'
+                || E'If the later write should simply win:\n'
+                || 'SELECT converge.set_strategy(%2$L, %3$L, ''lww'');',
+            o.parts, c."table", c.name, o.strategy) END) AS hint,
+    format('SELECT %s FROM %s LIMIT 10;', c.quoted, c."table") AS command
+FROM converge_internal.column_meanings c
+    JOIN (VALUES (true, 'array', 'elements', 'set'), (false, 'document', 'keys', 'jsonb_merge'))
+        o (is_array, what, parts, strategy) ON o.is_array = (c.typcategory = 'A')
+WHERE c.meaning IS NULL AND NOT c.is_grouped AND (c.typcategory = 'A' OR c.typname = 'jsonb');
 
 -- code: bounded_counter
 SELECT c.severity, c.relid, c.name AS column_name,
     'column is counted down to a limit, and two nodes can both take the last unit' AS finding,
     c.detail,
     concat('The type converge.bcounter enforces such a limit across all nodes: see '
-            || 'docs/applications/types.md.',
+            || 'docs/applications/types.md. With the strategy counter, the column stops at its '
+            || 'limit, and converge.check() reports what was taken beyond it.',
         CASE WHEN NOT c.has_dependents AND current_setting('converge.node_name', true) <> '' THEN
             format(E'\nIf the limit must hold, change the type on every node:\nALTER TABLE %s '
                     || '%sALTER COLUMN %3$s TYPE converge.bcounter USING %3$s::converge.bcounter;',

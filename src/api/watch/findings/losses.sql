@@ -4,13 +4,19 @@
 
 -- One row for each table.  l counts its unacknowledged losses by kind, k has the description and
 -- the remedy of each kind, and p has the table's proven command and its other choices.  OFFSET 0
--- has p computed once for each table.
+-- has p computed once for each table.  A column is left out while the next finding is about it, and
+-- for good once its strategy is "lww".
 -- code: data_lost
 SELECT 'warn' AS level,
     format('table %s', COALESCE(string_agg(l.dropped, ', '), l.relid::regclass::text)) AS subject,
     format('conflicts have probably lost data: %s', string_agg(concat(
             converge_internal.counted(l.rows, 'row', 'rows'), ' ', COALESCE(k.text, l.kind),
-            ' (' || converge_internal.some_of(l.columns) || ')'), ', ' ORDER BY l.kind)) AS finding,
+            ' (' || converge_internal.some_of(l.columns) || ')',
+            CASE l.kind WHEN 'revived' THEN ' (perhaps without the rows of ' || (
+                SELECT converge_internal.some_of(array_agg(DISTINCT f.conrelid::regclass::text))
+                FROM pg_constraint f
+                WHERE f.confrelid = l.relid AND f.contype = 'f' AND f.conparentid = 0)
+                || ' that referred to it)' END), ', ' ORDER BY l.kind)) AS finding,
     CASE WHEN p.proven ~ '^SELECT converge.restore'
             THEN 'The sequences of two nodes have generated the same keys. This command inserts '
                 || 'the replaced rows again, with new keys.'
@@ -18,7 +24,7 @@ SELECT 'warn' AS level,
             THEN concat_ws(' ', 'This command lists the losses and marks them as reviewed, which '
                     || 'ends the warning. Its second argument is the id of the latest loss, so any '
                     || 'newer loss will still be reported. The losses remain in converge.losses.',
-                string_agg(DISTINCT k.remedy, ' '))
+                string_agg(DISTINCT k.remedy, ' '), 'To avoid such losses, choose:' || p.lines)
         ELSE concat_ws(' ', 'This query shows what was lost, and what was kept in its place.',
             string_agg(DISTINCT k.remedy, ' '),
             COALESCE('If this table also has a finding about a number that may be wrong, resolve '
@@ -33,7 +39,13 @@ SELECT 'warn' AS level,
 FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lost)) AS rows,
             array_agg(DISTINCT quote_ident(column_name)) FILTER (WHERE column_name IS NOT NULL)
                 AS columns, string_agg(DISTINCT dropped_table, ', ') AS dropped
-        FROM converge.loss_log WHERE NOT acknowledged GROUP BY relid, kind) l
+        FROM converge.loss_log
+        WHERE NOT acknowledged AND (column_name IS NULL OR (relid, column_name) NOT IN (
+            SELECT relid, column_name FROM converge_internal.raised_numbers
+            WHERE seems_to_count AND NOT has_strategy
+            UNION ALL
+            SELECT "table", column_name FROM converge.strategies WHERE strategy = 'lww'))
+        GROUP BY relid, kind) l
     LEFT JOIN (VALUES
         ('overwritten', 'with an overwritten value',
             'To get an overwritten value back, write it again with UPDATE.'),
@@ -41,6 +53,9 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             'Correct a wrong count with UPDATE.'),
         ('number_reused', 'from which two nodes took the same number',
             'If two rows now have the same number, give one of them a new number.'),
+        ('out_of_range', 'with a sum beyond the limit of its column',
+            'Such a column shows its limit, but later changes still count from the sum. '
+                || 'converge.reset() starts it over at zero.'),
         ('replaced', 'replaced by another insert of the same key',
             'converge.restore() inserts a lost row again.'),
         ('deleted', 'deleted while being written',
@@ -68,6 +83,7 @@ SELECT 'warn' AS level,
     format('column %I was changed on two nodes, and may now be wrong', n.column_name) AS finding,
     'This query shows the lost and the kept values. The right repair depends on what the column is '
         || 'used for.'
+        || ' converge.acknowledge() ends this warning until the next conflict.'
         || COALESCE(' Choose:' || p.lines,
             ' The table''s owner can correct the values, and choose with converge.set_strategy() '
                 || 'whether concurrent changes add up, the highest value wins, or the later write '
@@ -75,6 +91,7 @@ SELECT 'warn' AS level,
     format('SELECT key, lost, kept FROM converge.losses WHERE "table" = %L::regclass '
         || 'AND column_name = %L AND NOT acknowledged;', converge_internal.qualified(n.relid),
         n.column_name) AS command
-FROM (SELECT * FROM converge_internal.raised_numbers WHERE is_open OFFSET 0) n,
+FROM (SELECT * FROM converge_internal.raised_numbers
+        WHERE is_open AND seems_to_count OFFSET 0) n,
     converge_internal.printed_choices(n.relid, 'number_lost', n.column_name) p
 WHERE NOT n.has_strategy OR p.lines IS NOT NULL;

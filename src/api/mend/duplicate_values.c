@@ -1,0 +1,294 @@
+/*-------------------------------------------------------------------------
+ *
+ * duplicate_values.c
+ *	  Merging the values of a duplicate row into the row that stays.
+ *
+ * The two rows are treated much like two inserts of one key: counts add up, and sets are joined.
+ * But they share no history, so an ordinary UPDATE of the kept row does it.  Where no strategy or
+ * type says how to merge a column, the kept row keeps its value.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/mend/duplicate_values.h"
+#include "core/crdt/crdt.h"
+#include "node/catalog/losses.h"
+#include "node/catalog/sql.h"
+#include "storage/merge/json_paths.h"
+#include "storage/merge/strategy.h"
+#include "storage/table/invalid_value.h"
+#include "storage/table/typeform.h"
+#include "storage/table/user_tables.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
+
+/* The merge of one duplicate. */
+typedef struct RowMerge
+{
+	CvgMend    *mend;
+	const CvgDuplicate *duplicate;
+	Relation	relation;
+	CvgRel	   *rel;			/* NULL if the table is not replicated */
+	const CvgRowTexts *kept;	/* as it is now, and locked */
+	CvgRowTexts *plain;			/* values without history, by which the UPDATE can be undone */
+	char	  **values;			/* the expressions of the UPDATE, by attribute number */
+	Bitmapset  *changed;
+	bool		is_lossy;		/* some value of the removed row is not in the result */
+} RowMerge;
+
+/* Have the UPDATE set a column to an expression. */
+static void
+assign(RowMerge *m, AttrNumber attnum, char *expression)
+{
+	m->values[attnum] = expression;
+	m->changed = bms_add_member(m->changed, attnum);
+}
+
+/* Return the value of a column in a row as a Datum of its base type. */
+static NullableDatum
+datum_of(const CvgRelColumn *col, const CvgRowTexts *row)
+{
+	char	   *text = row->values[col->attnum];
+	Oid			input;
+	Oid			parameter;
+
+	getTypeInputInfo(col->codec.base, &input, &parameter);
+	return (NullableDatum) {OidInputFunctionCall(input, text, parameter, -1), text == NULL};
+}
+
+/* Have the UPDATE set a column to a value, unless the kept row has that already. */
+static void
+assign_datum(RowMerge *m, const CvgRelColumn *col, NullableDatum value)
+{
+	CvgRowTexts *row = cvg_texts_copy(m->kept);
+
+	cvg_texts_set(row, get_attname(row->relid, col->attnum, false), col->codec.base, value.value,
+				  value.isnull);
+	if (!cvg_texts_agree(row, m->kept, col->attnum))
+		assign(m, col->attnum, cvg_value_constant(row, col->attnum));
+}
+
+/*
+ * Return an expression for what the removed row adds to a count.  "reader" is a function that turns
+ * the column into a number, or empty.
+ */
+static char *
+count_to_add(const RowMerge *m, AttrNumber attnum, const char *reader)
+{
+	const CvgRowTexts *earlier = m->duplicate->earlier;
+	char	   *count = psprintf("%s(%s)", reader,
+								 cvg_value_constant(m->duplicate->removed, attnum));
+
+	return earlier == NULL || earlier->values[attnum] == NULL ? count :
+		psprintf("(%s OPERATOR(pg_catalog.-) %s(%s))", count, reader,
+				 cvg_value_constant(earlier, attnum));
+}
+
+/* Is one path equal to another, or above it? */
+static bool
+is_prefix(CvgSlice prefix, CvgSlice path)
+{
+	return prefix.len <= path.len && memcmp(prefix.data, path.data, prefix.len) == 0;
+}
+
+/* Add to the kept document the values of the removed one at paths where it has nothing. */
+static void
+merge_documents(RowMerge *m, const CvgRelColumn *col)
+{
+	CvgLeaves	kept;
+	CvgLeaves	removed;
+	CvgLeaves	all;
+	int			next = 0;		/* the first kept leaf that is not before the removed one */
+
+	if (!cvg_json_leaves(datum_of(col, m->kept), &kept) ||
+		!cvg_json_leaves(datum_of(col, m->duplicate->removed), &removed))
+	{
+		m->is_lossy = true;
+		return;
+	}
+	all = (CvgLeaves) {0, palloc(sizeof(CvgLeaf) * (kept.n + removed.n + 1))};
+	for (int i = 0; i < removed.n; i++)
+	{
+		const CvgLeaf *leaf = &removed.leaves[i];
+
+		while (next < kept.n && cvg_leaf_cmp(&kept.leaves[next], leaf) < 0)
+			all.leaves[all.n++] = kept.leaves[next++];
+		if (next < kept.n && is_prefix(leaf->path, kept.leaves[next].path))
+			m->is_lossy |= !leaf->empty && (cvg_leaf_cmp(leaf, &kept.leaves[next]) != 0 ||
+											!cvg_slice_eq(leaf->value, kept.leaves[next].value));
+		else if (next > 0 && is_prefix(kept.leaves[next - 1].path, leaf->path))
+			m->is_lossy = true;
+		else
+			all.leaves[all.n++] = *leaf;
+	}
+	while (next < kept.n)
+		all.leaves[all.n++] = kept.leaves[next++];
+	assign_datum(m, col, cvg_json_document(&all));
+}
+
+/* Merge a column by its strategy.  The removed row has a value in it. */
+static void
+merge_by_strategy(RowMerge *m, int column)
+{
+	const CvgRelColumn *col = &m->rel->columns[column];
+	const CvgRowTexts *removed = m->duplicate->removed;
+	CvgStrategyKind kind = cvg_unit_strategy(m->rel, col->unit)->kind;
+
+	if (kind == CVG_STRATEGY_COUNTER)
+		assign(m, col->attnum, psprintf("COALESCE(c.%s, '0') OPERATOR(pg_catalog.+) %s",
+										cvg_column_name(removed->relid, col->attnum),
+										count_to_add(m, col->attnum, "")));
+	else if (kind == CVG_STRATEGY_LWW || cvg_texts_agree(removed, m->kept, col->attnum))
+		return;
+	else if (kind == CVG_STRATEGY_SIBLINGS || kind == CVG_STRATEGY_ROW_FUNCTION)
+		m->is_lossy = true;
+	else if (kind == CVG_STRATEGY_JSONB_MERGE && m->kept->values[col->attnum] == NULL)
+		assign(m, col->attnum, cvg_value_constant(removed, col->attnum));
+	else if (kind == CVG_STRATEGY_JSONB_MERGE)
+		merge_documents(m, col);
+	else
+	{
+		NullableDatum both[2] = {datum_of(col, m->kept), datum_of(col, removed)};
+		CvgAsOwner	outer = cvg_as_owner_begin(m->rel->owner);
+		NullableDatum merged = cvg_strategy_combine(m->rel, column, both, lengthof(both));
+
+		cvg_as_owner_end(&outer);
+		assign_datum(m, col, merged);
+	}
+}
+
+/* Return the plain value of a CRDT column in a row as text; NULL for a null. */
+static char *
+plain_text(const CvgRowTexts *row, AttrNumber attnum)
+{
+	(void) cvg_sql(psprintf("SELECT converge.value(%s)", cvg_value_constant(row, attnum)), "");
+	return cvg_sql_text(0, 1);
+}
+
+/*
+ * Merge a column by its CRDT type.  The removed row has a value in it.  If one node has written
+ * both rows, merge() takes one write for the successor of the other.  So counts and elements are
+ * added instead, and the merge of a type that has several parts is reported.
+ */
+static void
+merge_by_type(RowMerge *m, const CvgRelColumn *col)
+{
+	const char *name = cvg_column_name(m->kept->relid, col->attnum);
+	char	   *removed = cvg_value_constant(m->duplicate->removed, col->attnum);
+	int			tag = col->crdt->tag;
+	bool		is_set = tag >= CVG_CRDT_GSET && tag <= CVG_CRDT_RWSET;
+	bool		has_parts = tag == CVG_CRDT_MVREG || tag == CVG_CRDT_ORMAP ||
+		tag == CVG_CRDT_CART || tag == CVG_CRDT_DOCUMENT;
+
+	if (m->kept->values[col->attnum] == NULL)
+		assign(m, col->attnum, removed);
+	else if (tag >= CVG_CRDT_GCOUNTER && tag <= CVG_CRDT_BCOUNTER)
+		assign(m, col->attnum, psprintf("c.%s OPERATOR(converge.+) %s", name,
+										count_to_add(m, col->attnum, "converge.value")));
+	else if (is_set)
+		assign(m, col->attnum, psprintf("c.%s OPERATOR(converge.+) converge.value(%s)", name,
+										removed));
+	else if ((tag != CVG_CRDT_ORMAP && tag != CVG_CRDT_DOCUMENT) ||
+			 strcmp(plain_text(m->kept, col->attnum),
+					plain_text(m->duplicate->removed, col->attnum)) != 0)
+	{
+		assign(m, col->attnum, psprintf("converge.merge(c.%s, %s)", name, removed));
+		m->is_lossy |= has_parts;
+	}
+	if (tag == CVG_CRDT_PNCOUNTER || tag == CVG_CRDT_ORSET || tag == CVG_CRDT_RWSET)
+		m->plain->values[col->attnum] = plain_text(m->kept, col->attnum);
+}
+
+/*
+ * Is a value a timestamp that has passed in some time zone?  Two rows that were made apart differ
+ * in those.
+ */
+static bool
+is_past_time(Oid type, char *value)
+{
+	return (type == TIMESTAMPOID || type == TIMESTAMPTZOID) &&
+		DatumGetTimestampTz(OidInputFunctionCall(F_TIMESTAMPTZ_IN, value, InvalidOid, -1)) <
+		GetCurrentTimestamp() + USECS_PER_DAY;
+}
+
+/* Decide what becomes of one column in which the removed row has a value. */
+static void
+merge_column(RowMerge *m, Form_pg_attribute att)
+{
+	const CvgRowTexts *removed = m->duplicate->removed;
+	int			column = m->rel == NULL ? -1 :
+		cvg_descriptor_column(m->rel->desc, cvg_slice_cstring(NameStr(att->attname)));
+	const CvgRelColumn *col = column >= 0 ? &m->rel->columns[column] : NULL;
+
+	if (col != NULL && col->crdt != NULL)
+		merge_by_type(m, col);
+	else if (col != NULL && col->unit >= 0 && cvg_unit_strategy(m->rel, col->unit) != NULL)
+		merge_by_strategy(m, column);
+	else if (!cvg_texts_agree(removed, m->kept, att->attnum))
+		m->is_lossy |= !is_past_time(getBaseType(att->atttypid), removed->values[att->attnum]);
+}
+
+/* Lock the kept row, and update it with the merged values.  arg is the RowMerge. */
+static void
+merge_values(void *arg)
+{
+	RowMerge   *m = arg;
+	const CvgDuplicate *duplicate = m->duplicate;
+	Oid			relid = duplicate->kept->relid;
+	Bitmapset  *ignored = bms_union(duplicate->index->columns, cvg_identifying_columns(relid));
+	char	   *found = psprintf("SELECT w.* FROM %s q, LATERAL (SELECT COALESCE(w.*) AS old_row,"
+								 " tableoid, ctid FROM %s w WHERE %s FOR NO KEY UPDATE) w",
+								 cvg_row_constant(duplicate->kept), cvg_own_rows(relid),
+								 cvg_same_value_sql(duplicate->index, 0));
+	int			nchanges = list_length(m->mend->changes);
+
+	m->is_lossy = cvg_sql(found, "") != 1;
+	if (m->is_lossy)
+		return;
+	m->kept = cvg_result_row(relid, SPI_tuptable, 0, 1);
+	m->plain = cvg_texts_copy(m->kept);
+	cvg_foreach_column(att, m->relation)
+	{
+		if (duplicate->removed->values[att->attnum] != NULL && !bms_is_member(att->attnum, ignored))
+			merge_column(m, att);
+	}
+	if (m->changed == NULL)
+		return;
+	cvg_mend_update(m->mend, list_make1(&((CvgUpdate) {relid, m->changed, m->values, found,
+													   "true"})));
+	if (list_length(m->mend->changes) == nchanges)
+		m->is_lossy = true;		/* a trigger has prevented it */
+	else
+		((CvgMendChange *) llast(m->mend->changes))->old_row = m->plain;
+}
+
+int64
+cvg_merge_duplicate(CvgMend *mend, const CvgDuplicate *duplicate)
+{
+	const CvgRowTexts *removed = duplicate->removed;
+	Bitmapset  *key = cvg_identifying_columns(removed->relid);
+	Relation	relation = table_open(removed->relid, RowExclusiveLock);
+	RowMerge	m = {mend, duplicate, relation, cvg_rel(relation),
+					 .values = palloc0(sizeof(char *) * (removed->natts + 1))};
+	const ErrorData *error = cvg_invalid_attempt(merge_values, &m);
+
+	if (error != NULL)
+		ereport(WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("could not merge the values of two rows of table \"%s\": %s",
+						RelationGetRelationName(relation), error->message),
+				 errdetail("The row that stays keeps its values."),
+				 errhint("The values of the removed row are in converge.losses.")));
+	table_close(relation, NoLock);
+	return cvg_loss_record(&(CvgLoss) {
+		.relid = removed->relid,
+		.kind = CVG_LOSS_UNITED,
+		.key = key != NULL ? cvg_row_jsonb(removed, key) : (Datum) 0,
+		.lost = cvg_row_jsonb(removed, NULL),
+		.kept = cvg_row_jsonb(duplicate->kept, NULL),
+		.texts = cvg_texts_to_array(removed),
+		.stamp_here = duplicate->born_at,
+		.acknowledged = error == NULL && !m.is_lossy
+	});
+}

@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * duplicate_values.h
+ *	  Merging the values of a duplicate row into the row that stays.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MEND_DUPLICATE_VALUES_H
+#define CVG_MEND_DUPLICATE_VALUES_H
+
+#include "node/compat.h"
+
+#include "api/mend/mend.h"
+#include "api/mend/row_sql.h"
+
+/* A row that converge.unite() removes, and the visible row with the same unique value. */
+typedef struct CvgDuplicate
+{
+	const CvgRowTexts *removed;
+	const CvgRowTexts *kept;
+	const CvgUniqueIndex *index;	/* in which they conflict */
+	const CvgRowTexts *earlier; /* a version of "removed" that was merged before, or NULL */
+	TimestampTz born_at;		/* when "removed" was inserted, or 0 */
+} CvgDuplicate;
+
+/*
+ * Merge each column of the removed row into the kept one by its strategy or CRDT type, and record
+ * the removed row in converge.losses.  converge.check() reports that if it has a value that the
+ * kept row still lacks.  Returns the id of the loss.
+ */
+extern int64 cvg_merge_duplicate(CvgMend *mend, const CvgDuplicate *duplicate);
+
+#endif							/* CVG_MEND_DUPLICATE_VALUES_H */

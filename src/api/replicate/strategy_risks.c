@@ -1,0 +1,121 @@
+/*-------------------------------------------------------------------------
+ *
+ * strategy_risks.c
+ *	  What set_strategy() checks so that a merge takes no row away unannounced.
+ *
+ * A row is quarantined if its merged value violates a constraint, or if its node lacks the function
+ * that merges it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "api/replicate/strategy_risks.h"
+#include "catalog/pg_proc.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/versions.h"
+#include "schema/send/command_objects.h"
+#include "storage/log/attach.h"
+#include "storage/merge/bounds.h"
+#include "storage/table/relcache.h"
+#include "utils/lsyscache.h"
+#include "utils/regproc.h"
+
+/*
+ * Selects the quoted names of the constraints and unique indexes of table $1 that depend on column
+ * $2, or on any if that is empty.  Those are the ones that cvg_column_bounds() does not read:
+ * indexes, the CHECKs of partitions, and those of generated columns.
+ */
+static const char constraints_query[] =
+"WITH tree AS (SELECT $1 AS relid UNION SELECT relid FROM pg_partition_tree($1)),"
+"   own AS (SELECT attrelid, attnum FROM pg_attribute"
+"     WHERE attrelid IN (TABLE tree) AND attnum > 0 AND $2 IN (attname::text, '')),"
+"   used AS (SELECT *, attrelid = $1 AND $2 <> '' AS is_read FROM own"
+"     UNION SELECT g.adrelid, g.adnum, false FROM pg_attrdef g"
+"       JOIN pg_depend d ON d.classid = 'pg_attrdef'::regclass AND d.objid = g.oid"
+"       JOIN own ON (d.refobjid, d.refobjsubid) = (attrelid, attnum) AND attnum <> g.adnum)"
+" SELECT string_agg(format('\"%s\"', name), ', ' ORDER BY name) FROM ("
+"   SELECT conname FROM pg_constraint JOIN used ON conrelid = attrelid AND attnum = ANY (conkey)"
+"     WHERE conislocal AND (contype IN ('u', 'x') OR contype = 'c' AND NOT is_read)"
+"   UNION SELECT c.relname FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid"
+"     JOIN pg_depend d ON d.classid = 'pg_class'::regclass AND d.objid = c.oid"
+"     JOIN used ON (d.refobjid, d.refobjsubid) = (attrelid, attnum)"
+"     WHERE i.indisunique AND NOT c.relispartition AND c.relname !~ '_converge') k (name)";
+
+void
+cvg_strategy_check_nodes(CvgStrategyKind kind, Oid function)
+{
+	ObjectAddress address = {ProcedureRelationId, function};
+	List	   *doubts;
+	const CvgSought *doubt;
+
+	if (kind == CVG_STRATEGY_SET)
+		cvg_require_release(cvg_db(), CVG_RELEASE_SETS, "strategy \"set\" cannot be used");
+	doubts = OidIsValid(function) ? cvg_objects_in_doubt(list_make1(&address), true) : NIL;
+	if (doubts == NIL)
+		return;
+	doubt = linitial(doubts);
+	if (doubt->missing_on != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_FUNCTION),
+				 errmsg("merge function %s does not exist on node \"%s\"",
+						format_procedure(function), doubt->missing_on),
+				 errdetail("That node would quarantine each row that has concurrent writes."),
+				 errhint("Create the function on that node too, or create it as the owner of the "
+						 "table, whose commands reach all nodes.")));
+	if (doubt->unknown_on == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_FUNCTION_DEFINITION),
+				 errmsg("merge function %s is temporary", format_procedure(function))));
+	ereport(WARNING,
+			(errmsg("could not ask node \"%s\" whether it has merge function %s", doubt->unknown_on,
+					format_procedure(function)),
+			 errdetail("A node that lacks it quarantines each row that has concurrent writes."),
+			 errhint("Make sure that the function exists on every node.")));
+}
+
+/* Warn that rows go on merging as a union, if a column's old strategy has kept values. */
+static void
+warn_of_kept_values(CvgRel *rel, const char *column)
+{
+	int			at = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
+
+	if (at >= 0 && cvg_strategy_keeps_values(rel->columns[at].strategy))
+		ereport(WARNING,
+				(errmsg("concurrent removals will not count in rows that were written under the "
+						"previous strategy of column \"%s\"", column),
+				 errdetail("These rows are merged as with \"union\", and their conflicts are "
+						   "reported."),
+				 errhint("To change that, copy the values to a new column with the strategy "
+						 "\"set\".")));
+}
+
+void
+cvg_strategy_warn(Relation rel, const char *column, CvgStrategyKind kind)
+{
+	Oid			relid = RelationGetRelid(rel);
+	const char *names;
+
+	/* these show one of the written values, which was valid */
+	if (kind == CVG_STRATEGY_LWW || kind == CVG_STRATEGY_SIBLINGS || kind == CVG_STRATEGY_MAX ||
+		kind == CVG_STRATEGY_MIN)
+		return;
+	if (kind == CVG_STRATEGY_SET)
+		warn_of_kept_values(cvg_rel(rel), column);
+	names = cvg_trusted_text(constraints_query, "os", relid, column != NULL ? column : "");
+	if (column != NULL)
+	{
+		CvgBounds	bounds = cvg_column_bounds(relid, get_attnum(relid, column));
+
+		foreach_ptr(char, name, kind == CVG_STRATEGY_COUNTER ? bounds.others : bounds.all)
+			names = names != NULL ? psprintf("%s, \"%s\"", names, name) : psprintf("\"%s\"", name);
+	}
+	if (names != NULL)
+		ereport(WARNING,
+				(errmsg("merged values can violate constraints of table \"%s\": %s",
+						RelationGetRelationName(rel), names),
+				 errdetail("Each write is checked alone. If the result of merging them is invalid, "
+						   "all nodes quarantine the row."),
+				 errhint("Such a row is reported by converge.check(), with a command that brings "
+						 "it back.")));
+}
