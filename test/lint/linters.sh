@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, actionlint, eslint and tsc.  What they
-# look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0 (released.txt)
-# are left alone.  Last line: "N passed, N failed".
+# test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, mypy, actionlint, eslint and tsc.  What
+# they look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0
+# (released.txt) are left alone.  Last line: "N passed, N failed".
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tools/lib.sh
@@ -81,6 +81,10 @@ check perlcritic "$(newer '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose
 	--include ProhibitUnusedVariables --include ProhibitUnreachableCode \
 	--include ProhibitConditionalDeclarations --exclude ProhibitSleepViaSelect
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning
+
+# The example is a package, so mypy gets its folder.  Debian has no type stubs for Django.
+check mypy examples/inventory mypy --strict --ignore-missing-imports --allow-subclassing-any \
+	--cache-dir=build/mypy --no-error-summary
 
 # Debian has no actionlint.
 command -v actionlint >/dev/null || ! cvg_conda "$PWD/build/actionlint" actionlint || PATH=$PATH:$PWD/build/actionlint/bin
