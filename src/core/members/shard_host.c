@@ -1,0 +1,77 @@
+/*-------------------------------------------------------------------------
+ *
+ * shard_host.c
+ *	  Which node of a shard takes the statements of all routers; see shard_host.h.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/members/shard_host.h"
+
+/*
+ * A node that is not ready may be too far behind to see that others wait for it.  So it draws again
+ * at this interval.
+ */
+#define UNREADY_REDRAW_US	INT64CONST(3000000)
+
+/*
+ * Is this ticket of node "self" lower than those of all other nodes that are not absent?  A void
+ * ticket counts too, because the next one of its node may still be lower than ours.
+ */
+static bool
+is_first_in_line(const CvgHostRow *rows, int n, int self, int64 ticket)
+{
+	for (int i = 0; i < n; i++)
+	{
+		if (i != self && rows[i].presence != CVG_HOST_ABSENT &&
+			(rows[i].ticket < ticket || (rows[i].ticket == ticket && i < self)))
+			return false;
+	}
+	return true;
+}
+
+/* Has the present ticket of a row won? */
+static bool
+has_won(const CvgHostRow *row)
+{
+	return row->ticket != 0 && row->won == row->ticket;
+}
+
+CvgHostStep
+cvg_host_step(const CvgHostRow *rows, int n, const CvgHostSelf *self)
+{
+	const CvgHostRow *own = &rows[self->index];
+	CvgHostStep step = {.row = *own};
+	const CvgHostRow *winner = own;
+	bool		is_outranked = false;
+	bool		yields;
+	int64		highest = 0;
+
+	Assert(self->index >= 0 && self->index < n);
+	for (int i = 0; i < n; i++)
+	{
+		if (rows[i].won > winner->won)
+			winner = &rows[i];
+		highest = Max(highest, rows[i].ticket);
+		is_outranked |= i != self->index && rows[i].presence != CVG_HOST_ABSENT &&
+			rows[i].rank > self->rank && !(has_won(own) && self->lingers);
+	}
+	yields = is_outranked || self->rank == 0;
+	step.row.rank = self->rank;
+	step.was_passed_over = own->ticket < winner->won;
+	if (own->ticket == 0 || self->has_restarted || step.was_passed_over ||
+		(yields && has_won(own)) ||
+		(is_outranked && is_first_in_line(rows, n, self->index, own->ticket)) ||
+		(is_outranked && !self->is_ready && self->now - own->ticket > UNREADY_REDRAW_US))
+	{
+		step.row.ticket = Max(self->now, highest + 1);
+		step.resigns = has_won(own);
+	}
+	if (!yields && is_first_in_line(rows, n, self->index, step.row.ticket))
+		step.row.won = step.row.ticket;
+	if (has_won(&step.row))
+		step.verdict = CVG_HOST_HERE;
+	else if (self->rank == 0 ||
+			 (winner != own && has_won(winner) && winner->presence == CVG_HOST_PRESENT))
+		step.verdict = CVG_HOST_ELSEWHERE;
+	return step;
+}
