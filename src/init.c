@@ -35,6 +35,7 @@
 #include "node/shmem/turn_state.h"
 #include "schema/ids/ids.h"
 #include "schema/replicate/replicate.h"
+#include "shards/worker.h"
 #include "steps.h"
 #include "storage/log/commit_wait.h"
 #include "storage/log/open_spills.h"
@@ -91,5 +92,6 @@ _PG_init(void)
 	cvg_ids_init();
 	cvg_note_handlers_init();
 	cvg_db_settings_init();
+	cvg_shards_init();
 	cvg_launcher_register();
 }

@@ -29,6 +29,8 @@
  */
 static const CvgFinishStep before_commit[] = {
 	cvg_router_before_commit,			/* warns if a write level came too late */
+	cvg_router_tables_before_commit,	/* makes the routers follow a migration */
+	cvg_shard_session_before_commit,	/* tells a router that connects if we are the host */
 	cvg_truncated_before_commit,		/* drops deletes of reinserted truncated rows */
 	cvg_runner_before_commit,			/* records the index that is built CONCURRENTLY */
 	cvg_partitions_before_commit,		/* refuses to lose rows of a default partition */
@@ -83,9 +85,12 @@ static const CvgEndStep at_end[] = {
 	cvg_relcache_at_end,
 	cvg_repack_at_end,
 	cvg_router_at_end,
+	cvg_router_scans_at_end,
+	cvg_router_tables_at_end,
 	cvg_runner_at_end,
 	cvg_scope_at_end,
 	cvg_shard_guard_at_end,
+	cvg_shard_session_at_end,
 	cvg_statement_claims_at_end,
 	cvg_states_at_end,
 	cvg_token_at_end,
@@ -106,6 +111,7 @@ static const CvgSubxactStep subxact[] = {
 	cvg_levels_subxact,
 	cvg_migration_subxact,
 	cvg_partitions_subxact,
+	cvg_router_scans_subxact,
 	cvg_shelves_subxact,
 	cvg_states_subxact,
 	cvg_turn_subxact,
@@ -120,6 +126,8 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_tools_utility,					/* adapts statements of pg_dump and other tools */
 	cvg_unknown_names_utility,			/* warns of node names that match no node */
 	cvg_repack_utility,					/* keeps the commands of pg_repack on this node */
+	cvg_shard_session_utility,			/* sets up the transactions of a router's session */
+	cvg_router_tables_utility,			/* notes that the routers may have to follow */
 	cvg_held_statements_utility,			/* waits for migrations of other nodes */
 	cvg_statement_claims_utility,		/* has other nodes hold what a migration locks */
 	cvg_maintenance_utility,			/* notices indexes that become valid */
@@ -133,7 +141,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_copy_utility,					/* leaves the column _converge out of COPY */
 	cvg_uncaptured_utility,				/* warns of writes that will not be replicated */
 	cvg_stop_workers_utility,				/* stops workers for DROP DATABASE and the like */
-	cvg_router_utility,					/* checks a COPY into a router or sharded table */
+	cvg_router_utility,					/* checks COPY, LOCK and TRUNCATE of routers */
 	cvg_statement_utility,				/* waits for the read consistency level */
 	cvg_dump_utility,					/* handles our security labels in dumps */
 	cvg_ids_copy_utility,				/* keeps ids that COPY generates in our offset */
@@ -159,6 +167,7 @@ static const CvgAnalysisStep examine_query[] = {
 
 /* Before a query is planned. */
 static const CvgPlannerStep before_planner[] = {
+	cvg_router_planner,					/* refuses clauses that a router cannot pass on */
 	cvg_ids_planner,					/* reroutes nextval() and setval() */
 	cvg_copied_values_planner,			/* marks CRDT values copied from another row */
 	NULL
@@ -178,6 +187,7 @@ static const CvgExecutorStep executor_start[] = {
 	cvg_group_executor_start,			/* picks up settings, first so that all see them */
 	cvg_statement_claims_executor_start,	/* claims the table of a migration tool */
 	cvg_router_executor_start,			/* checks the use of routers and sharded tables */
+	cvg_shard_session_executor_start,	/* keeps this node the host while a router writes */
 	cvg_stamp_executor_start,			/* makes the plan set row states and capture rows */
 	cvg_levels_executor_start,			/* waits for the read consistency level */
 	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
@@ -185,12 +195,14 @@ static const CvgExecutorStep executor_start[] = {
 };
 
 static const CvgExecutorStep executor_run[] = {
+	cvg_shard_session_executor_run,		/* uses the formats of a router's client */
 	cvg_guarded_executor_run,			/* says who has a value that is globally unique */
 	cvg_levels_executor_run,			/* keeps nested statements from waiting again */
 	NULL
 };
 
 static const CvgExecutorStep executor_finish[] = {
+	cvg_shard_session_executor_run,		/* uses the formats of a router's client */
 	cvg_stamp_executor_finish,			/* afterwards, ends the statement for row states */
 	cvg_levels_executor_run,			/* keeps triggers' statements from waiting again */
 	cvg_own_statements_executor_finish,	/* hides our bookkeeping from auto_explain */

@@ -25,6 +25,8 @@ extern void cvg_steps_install(bool preloaded);
 
 /* before a commit or PREPARE TRANSACTION */
 extern void cvg_router_before_commit(void);
+extern void cvg_router_tables_before_commit(void);
+extern void cvg_shard_session_before_commit(void);
 extern void cvg_runner_before_commit(void);
 extern void cvg_partitions_before_commit(void);
 extern void cvg_repack_before_commit(void);
@@ -64,6 +66,9 @@ extern void cvg_partitions_at_end(CvgXactEnd end);
 extern void cvg_relcache_at_end(CvgXactEnd end);
 extern void cvg_repack_at_end(CvgXactEnd end);
 extern void cvg_router_at_end(CvgXactEnd end);
+extern void cvg_router_scans_at_end(CvgXactEnd end);
+extern void cvg_router_tables_at_end(CvgXactEnd end);
+extern void cvg_shard_session_at_end(CvgXactEnd end);
 extern void cvg_runner_at_end(CvgXactEnd end);
 extern void cvg_scope_at_end(CvgXactEnd end);
 extern void cvg_shard_guard_at_end(CvgXactEnd end);
@@ -84,6 +89,8 @@ extern void cvg_migration_subxact(SubXactEvent event, SubTransactionId subid,
 								  SubTransactionId parent);
 extern void cvg_partitions_subxact(SubXactEvent event, SubTransactionId subid,
 								   SubTransactionId parent);
+extern void cvg_router_scans_subxact(SubXactEvent event, SubTransactionId subid,
+									 SubTransactionId parent);
 extern void cvg_shelves_subxact(SubXactEvent event, SubTransactionId subid,
 								SubTransactionId parent);
 extern void cvg_states_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent);
@@ -110,6 +117,8 @@ extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_uncaptured_utility(CvgUtility *u);
 extern void cvg_stop_workers_utility(CvgUtility *u);
 extern void cvg_router_utility(CvgUtility *u);
+extern void cvg_router_tables_utility(CvgUtility *u);
+extern void cvg_shard_session_utility(CvgUtility *u);
 extern void cvg_statement_utility(CvgUtility *u);
 extern void cvg_dump_utility(CvgUtility *u);
 extern void cvg_literals_utility(CvgUtility *u);
@@ -125,6 +134,7 @@ extern void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
 
 /* before a query is planned */
+extern Query *cvg_router_planner(Query *parse);
 extern Query *cvg_ids_planner(Query *parse);
 extern Query *cvg_copied_values_planner(Query *parse);
 
@@ -135,6 +145,8 @@ extern void cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel);
 extern void cvg_group_executor_start(CvgExecution *e);
 extern void cvg_statement_claims_executor_start(CvgExecution *e);
 extern void cvg_router_executor_start(CvgExecution *e);
+extern void cvg_shard_session_executor_start(CvgExecution *e);
+extern void cvg_shard_session_executor_run(CvgExecution *e);
 extern void cvg_stamp_executor_start(CvgExecution *e);
 extern void cvg_levels_executor_start(CvgExecution *e);
 extern void cvg_own_statements_executor_start(CvgExecution *e);

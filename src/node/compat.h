@@ -136,6 +136,20 @@ cvg_all_options(int *n)
 #endif
 }
 
+/*
+ * The role whose privileges count for a range table entry of a plan, or for a foreign scan of it;
+ * InvalidOid for the current user.  16: that is kept apart from the range table.
+ */
+#if PG_VERSION_NUM >= 160000
+#define cvg_entry_user(stmt, rte) \
+	((rte)->perminfoindex == 0 ? InvalidOid : \
+	 getRTEPermissionInfo((stmt)->permInfos, rte)->checkAsUser)
+#define cvg_scan_user(scan, rte)			((scan)->checkAsUser)
+#else
+#define cvg_entry_user(stmt, rte)			((rte)->checkAsUser)
+#define cvg_scan_user(scan, rte)			((rte)->checkAsUser)
+#endif
+
 /* 18: a NOT NULL constraint can be NOT VALID. */
 #if PG_VERSION_NUM >= 180000
 #define cvg_not_null_is_valid(desc, i)		(TupleDescCompactAttr(desc, i)->attnullability != ATTNULLABLE_INVALID)

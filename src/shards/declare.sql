@@ -22,6 +22,7 @@ BEGIN
             format('SELECT converge_internal.create_shard_triggers(%L, %L)', name, key), true)
         FROM unnest(converge_internal.shard_links(shards)) link;
     END LOOP;
+    PERFORM converge_internal.shard_advance_sequences(map, shards);
 END $$;
 COMMENT ON FUNCTION converge_internal.shard_guard_table(converge.shard_map, int4[], text, name) IS
     'internal: make a table a sharded one on all nodes of these shards';
@@ -64,6 +65,7 @@ BEGIN
     PERFORM converge_internal.shard_publish(map, map.step, COALESCE(own, shard), ARRAY(
         SELECT s FROM unnest(converge_internal.shard_numbers(map)) s
             WHERE converge_internal.shard_is_complete(s)));
+    PERFORM converge_internal.shard_note_places(map);
     PERFORM converge_internal.shard_disconnect();
 EXCEPTION WHEN OTHERS OR query_canceled THEN
     PERFORM converge_internal.shard_disconnect();

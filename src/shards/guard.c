@@ -27,6 +27,7 @@
 #include "node/catalog/sql.h"
 #include "replication/capture/capture.h"
 #include "shards/guard.h"
+#include "shards/keys.h"
 #include "shards/map.h"
 #include "steps.h"
 #include "storage/lmgr.h"
@@ -36,6 +37,7 @@
 #include "utils/fmgrprotos.h"
 #include "utils/guc.h"
 #include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
 
 /* The last field of a bucket's advisory lock.  SQL can take only locks that have 1 or 2 there. */
 #define BUCKET_LOCK_CLASS	0x6376
@@ -68,10 +70,11 @@ cvg_shard_guard_at_end(CvgXactEnd end)
 /*
  * Lock a bucket until the end of the transaction, and raise error 40001 unless this node may write
  * to it.  The error releases the lock, so a transaction that holds the lock already has passed the
- * test before.  It is not tested again, and may finish during a pause.
+ * test before.  It is not tested again, and may finish during a pause.  The rows of a disputed
+ * bucket can only be deleted, which is how a dispute is ended.
  */
 static void
-lock_bucket(int bucket)
+lock_bucket(int bucket, bool deletes)
 {
 	LOCKTAG		tag;
 	CvgShardMap map;
@@ -87,22 +90,30 @@ lock_bucket(int bucket)
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("bucket %d is being moved to another shard", bucket),
 				 errhint("Retry the transaction. If this lasts, see converge.check().")));
+	if (!deletes)
+		cvg_shard_require_undisputed(&map, bucket);
 	cvg_shard_require_owner(&map, bucket);
 }
 
 /*
- * converge.lock_shard_key(key): raise an error unless this shard owns a key, and keep the key's
- * bucket from moving until the transaction ends.
+ * converge.lock_shard_key([table,] key): raise an error unless this shard owns a key, and keep the
+ * key's bucket from moving until the transaction ends.
  */
 CVG_FUNCTION(lock_shard_key)
 {
-	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
-											  get_fn_expr_argtype(fcinfo->flinfo, 0));
+	int			bucket = cvg_shard_argument_bucket(fcinfo);
 	CvgShardMap map;
 
 	cvg_shard_map_await(bucket, !has_locks && !TransactionIdIsValid(GetTopTransactionIdIfAny()),
 						&map);
-	lock_bucket(bucket);
+	lock_bucket(bucket, false);
+
+	/* a snapshot from before the bucket came here would lack some of its rows */
+	if (IsolationUsesXactSnapshot())
+	{
+		cvg_shard_map_read(GetTransactionSnapshot(), &map);
+		cvg_shard_require_owner(&map, bucket);
+	}
 	PG_RETURN_VOID();
 }
 
@@ -126,25 +137,17 @@ CVG_FUNCTION(await_bucket_writers)
 static CvgSlice
 row_shard_key(Relation rel, TupleTableSlot *row, int *bucket)
 {
-	const Trigger *trigger = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_SHARD_KEY);
+	Form_pg_attribute column = cvg_shard_key_column(rel);
 	bool		isnull;
-	Datum		key;
-	Oid			type;
+	Datum		key = slot_getattr(row, column->attnum, &isnull);
 
-	if (trigger == NULL || trigger->tgnattr != 1)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no shard key", RelationGetRelationName(rel)),
-				 errhint("Call converge.shard_table() or converge.unshard_table().")));
-	key = slot_getattr(row, trigger->tgattr[0], &isnull);
 	if (isnull)
 		ereport(ERROR,
 				(errcode(ERRCODE_NOT_NULL_VIOLATION),
 				 errmsg("shard key of table \"%s\" must not be null",
 						RelationGetRelationName(rel))));
-	type = TupleDescAttr(rel->rd_att, trigger->tgattr[0] - 1)->atttypid;
-	*bucket = cvg_shard_key_bucket(key, type);
-	return cvg_shard_key_bytes(key, type);
+	*bucket = cvg_shard_key_bucket(key, column->atttypid);
+	return cvg_shard_key_bytes(key, column->atttypid);
 }
 
 /*
@@ -194,7 +197,7 @@ CVG_FUNCTION(guard_shard)
 				 errmsg("cannot change the shard key of a row of table \"%s\"",
 						RelationGetRelationName(event->tg_relation)),
 				 errhint("Insert a row with the new key, and delete the old one.")));
-	lock_bucket(bucket);
+	lock_bucket(bucket, TRIGGER_FIRED_BY_DELETE(event->tg_event));
 	return PointerGetDatum(NULL);
 }
 

@@ -10,9 +10,6 @@
 
 #include "node/compat.h"
 
-/* The trigger that makes a table a sharded one.  Its UPDATE OF clause names the shard key. */
-#define CVG_TRIGGER_SHARD_KEY	"!converge_shard_key"
-
 /* Has this transaction written to a sharded table of this node, or locked one of its keys? */
 extern bool cvg_shard_guard_has_locks(void);
 

@@ -22,6 +22,7 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
 #include "node/peer/conninfo.h"
+#include "replication/capture/capture.h"
 #include "shards/map.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -87,6 +88,20 @@ cvg_shard_key_bucket(Datum key, Oid type)
 	CvgSlice	bytes = cvg_shard_key_bytes(key, type);
 
 	return XXH3_64bits(bytes.data, bytes.len) % CVG_BUCKETS;
+}
+
+/* Return the shard key column of a table. */
+Form_pg_attribute
+cvg_shard_key_column(Relation rel)
+{
+	const Trigger *trigger = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_SHARD_KEY);
+
+	if (trigger == NULL || trigger->tgnattr != 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has no shard key", RelationGetRelationName(rel)),
+				 errhint("Call converge.shard_table() or converge.unshard_table().")));
+	return TupleDescAttr(rel->rd_att, trigger->tgattr[0] - 1);
 }
 
 /* converge.bucket_of(key): return the bucket of a key. */
@@ -223,6 +238,23 @@ map_numbers(Datum map, const char *name, int *n)
 	return (const int32 *) ARR_DATA_PTR(array);
 }
 
+/* Return the connection string of this node's shard, or NULL. */
+char *
+cvg_shard_map_conninfo(void)
+{
+	Datum		stored = newest_map(InvalidSnapshot);
+	Datum		conninfo;
+	int			shard;
+	bool		isnull;
+
+	if (stored == (Datum) 0)
+		return NULL;
+	shard = DatumGetInt32(map_field(stored, "this_shard"));
+	conninfo = array_get_element(map_field(stored, "conninfos"), 1, &shard, -1, -1, false,
+								 TYPALIGN_INT, &isnull);
+	return isnull ? NULL : TextDatumGetCString(conninfo);
+}
+
 /* Read the newest map that a snapshot shows; with InvalidSnapshot, the newest committed one. */
 void
 cvg_shard_map_read(Snapshot snapshot, CvgShardMap *map)
@@ -247,7 +279,8 @@ cvg_shard_map_read(Snapshot snapshot, CvgShardMap *map)
 		.this_shard = DatumGetInt32(map_field(stored, "this_shard")),
 		.names = map_field(stored, "names"),
 		.stored_at = DatumGetTimestampTz(map_field(stored, "stored_at")),
-		.paused = strcmp(step, "paused") == 0 || strcmp(step, "released") == 0
+		.paused = strcmp(step, "paused") == 0 || strcmp(step, "released") == 0,
+		.disputed = strcmp(step, "disputed") == 0
 	};
 	numbers = map_numbers(stored, "owners", &n);
 	if (n != CVG_BUCKETS)
@@ -289,6 +322,18 @@ cvg_shard_owner_name(const CvgShardMap *map, int bucket)
 	if (isnull)
 		report_damaged("maps");
 	return TextDatumGetCString(name);
+}
+
+/* Raise an error if the bucket is disputed. */
+void
+cvg_shard_require_undisputed(const CvgShardMap *map, int bucket)
+{
+	if (map->disputed && map->moving[bucket])
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("shards disagree on the owner of bucket %d", bucket),
+				 errdetail("This shard may have been restored from before a move."),
+				 errhint("See converge.check().")));
 }
 
 /* Raise error 40001 unless this node's group owns the bucket. */

@@ -21,6 +21,9 @@
 /* The schema with the tables of a shard; nodes.sql creates them. */
 #define CVG_SHARD_SCHEMA	"converge_shards"
 
+/* The trigger that makes a table a sharded one.  Its UPDATE OF clause names the shard key. */
+#define CVG_TRIGGER_SHARD_KEY	"!converge_shard_key"
+
 /* The number of buckets, which is also the modulus of a router's partitions.  It never changes. */
 #define CVG_BUCKETS			256
 #define CVG_ANY_BUCKET		(-1)
@@ -32,6 +35,8 @@ typedef struct CvgShardMap
 	Datum		names;			/* text[], in the memory context of the call that read the map */
 	TimestampTz stored_at;		/* when this version was stored */
 	bool		paused;			/* nobody may write to the moving buckets */
+	bool		disputed;		/* nothing moves, but a newer map gives the "moving" buckets to
+								 * another shard */
 	uint8		owner[CVG_BUCKETS]; /* the shard of each bucket */
 	bool		moving[CVG_BUCKETS];	/* is the bucket part of an unfinished move? */
 } CvgShardMap;
@@ -39,6 +44,12 @@ typedef struct CvgShardMap
 /* Return the canonical bytes of a key, and its bucket.  ERROR if the type cannot be a shard key. */
 extern CvgSlice cvg_shard_key_bytes(Datum key, Oid type);
 extern int	cvg_shard_key_bucket(Datum key, Oid type);
+
+/* Return the shard key column of a table; ERROR if it has none. */
+extern Form_pg_attribute cvg_shard_key_column(Relation rel);
+
+/* Return the connection string of this node's shard, or NULL if it is in none. */
+extern char *cvg_shard_map_conninfo(void);
 
 /*
  * Fill *map with the newest map that a snapshot shows; with InvalidSnapshot, the newest committed
@@ -55,6 +66,9 @@ extern void cvg_shard_map_await(int bucket, bool may_wait, CvgShardMap *map);
 
 /* Return the name of the shard that owns a bucket. */
 extern char *cvg_shard_owner_name(const CvgShardMap *map, int bucket);
+
+/* Raise an error if the bucket is disputed. */
+extern void cvg_shard_require_undisputed(const CvgShardMap *map, int bucket);
 
 /* Raise error 40001 unless this node's group owns the bucket. */
 extern void cvg_shard_require_owner(const CvgShardMap *map, int bucket);

@@ -5,7 +5,7 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- A shard's number is its position in "names", and stays when another shard is removed.  The fields
 -- from "step" on describe the move of buckets from shard "source" to shard "target"; README.md
--- explains the steps.
+-- explains the steps, and the step "disputed", which is no part of a move.
 CREATE TYPE converge.shard_map AS (
     version int8,
     stored_at timestamptz,
@@ -39,6 +39,21 @@ CREATE FUNCTION converge.lock_shard_key(key anycompatible) RETURNS void
 COMMENT ON FUNCTION converge.lock_shard_key(anycompatible) IS
     'fail unless this group owns a key, and keep the key from moving until the transaction ends';
 
+CREATE FUNCTION converge.bucket_of("table" regclass, key anycompatible) RETURNS int4
+    LANGUAGE C STABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'bucket_of_table_key';
+COMMENT ON FUNCTION converge.bucket_of(regclass, anycompatible) IS
+    'bucket of a key, which is first converted to the type of the table''s shard key';
+
+CREATE FUNCTION converge.shard_of("table" regclass, key anycompatible) RETURNS text
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'shard_of';
+COMMENT ON FUNCTION converge.shard_of(regclass, anycompatible) IS
+    'name of the shard that owns a key of a table';
+
+CREATE FUNCTION converge.lock_shard_key("table" regclass, key anycompatible) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'lock_shard_key';
+COMMENT ON FUNCTION converge.lock_shard_key(regclass, anycompatible) IS
+    'fail unless this group owns a key of a table, and keep it from moving during the transaction';
+
 CREATE FUNCTION converge_internal.ring_owner(key text, names text[]) RETURNS text
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'ring_owner';
 COMMENT ON FUNCTION converge_internal.ring_owner(text, text[]) IS
@@ -67,3 +82,47 @@ CREATE VIEW converge.shards AS
     WHERE s.name IS NOT NULL;
 COMMENT ON VIEW converge.shards IS 'the groups that are shards, and the buckets that each owns';
 GRANT SELECT ON converge.shards TO PUBLIC;
+-- SPLIT host.sql
+-- The host of a shard is the node that all routers use.  host.c chooses it.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- Each node writes only its own row.  core/members/shard_host.h explains ticket, won and rank.
+CREATE TABLE converge.shard_hosts (
+    node_name text PRIMARY KEY,
+    ticket int8,
+    won int8,
+    rank int4,
+    conninfo text,              -- of the shard, when the node was last reached through it
+    place int4,                 -- among the hosts of that string, from 1
+    _converge converge.row_state
+);
+COMMENT ON TABLE converge.shard_hosts IS 'state of the choice of the node that routers use';
+@replicated_table table=shard_hosts keys=1
+
+CREATE FUNCTION converge.is_shard_host() RETURNS bool
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_shard_host';
+COMMENT ON FUNCTION converge.is_shard_host() IS
+    'whether this is the node of its shard that all routers use';
+
+-- A node cannot tell which of the host names is its own, so those who connect to it say so.
+CREATE FUNCTION converge_internal.note_shard_place(conninfo text, place int4) RETURNS void
+    LANGUAGE plpgsql STRICT SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
+    AS $$
+DECLARE
+    node text := current_setting('converge.node_name');
+BEGIN
+    IF place BETWEEN 1 AND 255 AND converge.all_run('0.7.0')
+        AND EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = 'converge_shards'
+            AND pg_has_role(SESSION_USER, n.nspowner, 'USAGE'))
+        AND EXISTS (SELECT FROM converge.shards s
+            WHERE s.is_local AND s.conninfo = note_shard_place.conninfo)
+        AND NOT EXISTS (SELECT FROM converge.shard_hosts h WHERE h.node_name = node
+            AND h.conninfo = note_shard_place.conninfo AND h.place <= note_shard_place.place)
+    THEN
+        INSERT INTO converge.shard_hosts (node_name, conninfo, place) VALUES (node, conninfo, place)
+        ON CONFLICT (node_name) DO UPDATE SET conninfo = excluded.conninfo, place = excluded.place;
+    END IF;
+END $$;
+COMMENT ON FUNCTION converge_internal.note_shard_place(text, int4) IS
+    'internal: record which of the hosts of its shard this node is';

@@ -8,6 +8,23 @@
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
+CREATE FUNCTION converge_internal.shard_clashes(map converge.shard_map, OUT one text,
+    OUT other text, OUT by_encoding bool) RETURNS SETOF record
+    LANGUAGE sql SET search_path TO pg_catalog, pg_temp
+    AS $$
+    WITH shards AS MATERIALIZED (
+        SELECT map.names[s] AS name, f[1]::int4range AS shares, f[2] AS total, f[3] AS encoding
+        FROM unnest(converge_internal.shard_numbers(map)) s,
+            converge_internal.shard_query(converge_internal.shard_link(s),
+            'SELECT unnest(ARRAY[int4range(first_share, last_share + 1)::text, id_shares::text, '
+            'getdatabaseencoding()]) FROM converge.id_share_range()') f)
+    SELECT a.name, b.name, a.encoding <> b.encoding
+    FROM shards a JOIN shards b ON a.name < b.name
+    WHERE a.shares && b.shares OR a.total <> b.total OR a.encoding <> b.encoding
+    $$;
+COMMENT ON FUNCTION converge_internal.shard_clashes(converge.shard_map) IS
+    'internal: the pairs of shards that have different encodings, or can generate the same ids';
+
 CREATE FUNCTION converge_internal.check_shards_agree(map converge.shard_map) RETURNS void
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -16,15 +33,7 @@ DECLARE
 BEGIN
     PERFORM converge_internal.shard_require(map, s, false)
         FROM unnest(converge_internal.shard_numbers(map)) s;
-    WITH shards AS MATERIALIZED (
-        SELECT map.names[s] AS name, f[1]::int4range AS shares, f[2] AS total, f[3] AS encoding
-        FROM unnest(converge_internal.shard_numbers(map)) s,
-            converge_internal.shard_query(converge_internal.shard_link(s),
-            'SELECT unnest(ARRAY[int4range(first_share, last_share + 1)::text, id_shares::text, '
-            'getdatabaseencoding()]) FROM converge.id_share_range()') f)
-    SELECT a.name AS one, b.name AS other, a.encoding <> b.encoding AS by_encoding INTO pair
-    FROM shards a JOIN shards b ON a.name < b.name
-    WHERE a.shares && b.shares OR a.total <> b.total OR a.encoding <> b.encoding;
+    SELECT * INTO pair FROM converge_internal.shard_clashes(map);
     IF pair.by_encoding THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = format('shards "%s" and "%s" have different encodings', pair.one, pair.other);
@@ -127,6 +136,83 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_record_changes(text, bool) IS
     'internal: start or stop recording which moving rows change on a node';
 
+-- Runs on the remote node.  A table may have rows that violate a check which is NOT VALID, and
+-- these must move too.  So such a check is dropped around the command, in one transaction, which
+-- the other nodes of the group apply in the same order.
+CREATE FUNCTION converge_internal.write_past_checks(command text) RETURNS void
+    LANGUAGE plpgsql STRICT
+    AS $$
+DECLARE
+    failed record;
+    k record;
+BEGIN
+    BEGIN
+        PERFORM pg_catalog.set_config('session_replication_role', 'replica', true);
+        EXECUTE command;
+        PERFORM pg_catalog.set_config('session_replication_role', 'origin', true);
+        RETURN;
+    EXCEPTION WHEN check_violation THEN
+        SELECT '' AS schema, '' AS "table", '' AS type, '' AS name INTO failed;
+        GET STACKED DIAGNOSTICS failed.schema = SCHEMA_NAME, failed."table" = TABLE_NAME,
+            failed.type = PG_DATATYPE_NAME, failed.name = CONSTRAINT_NAME;
+        SELECT * INTO k
+        FROM converge_internal.unproven_check(failed.schema, failed."table", failed.type,
+            failed.name);
+        IF k.removal IS NULL THEN
+            RAISE;
+        END IF;
+    END;
+    EXECUTE k.removal;
+    PERFORM converge_internal.write_past_checks(command);
+    EXECUTE k.restoration;
+END $$;
+COMMENT ON FUNCTION converge_internal.write_past_checks(text) IS
+    'internal: write moving rows, even if they violate a check that is NOT VALID';
+
+CREATE FUNCTION converge_internal.unproven_check(schema text, "table" text, type text, name text,
+    OUT removal text, OUT restoration text)
+    LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    WITH violated AS (SELECT to_regclass(format('%I.%I', schema, "table")) AS relid)
+    SELECT format('ALTER %s DROP CONSTRAINT %I', o.owner, k.conname),
+        format(E'ALTER %1$s ADD CONSTRAINT %2$I %3$s' || CASE WHEN o.comment IS NULL THEN ''
+                ELSE E'\x3b COMMENT ON CONSTRAINT %2$I ON %4$s IS %5$L' END, o.owner, k.conname,
+            pg_get_constraintdef(k.oid), regexp_replace(o.owner, '^TABLE ', ''), o.comment)
+    FROM violated v, pg_constraint k,
+        LATERAL (SELECT CASE k.contypid WHEN 0 THEN 'TABLE ' || k.conrelid::regclass
+            ELSE 'DOMAIN ' || k.contypid::regtype END, obj_description(k.oid, 'pg_constraint'))
+            o (owner, comment)
+    WHERE k.conname = name AND k.contype = 'c' AND NOT k.convalidated AND k.coninhcount = 0
+        AND (k.conrelid = v.relid OR k.conrelid IN (SELECT pg_partition_ancestors(v.relid))
+            OR k.contypid = to_regtype(format('%I.%I', schema, type)))
+        -- other nodes that kept the check would quarantine the rows
+        AND (current_setting('converge.replicate_ddl')::bool OR NOT EXISTS (
+            SELECT FROM converge.nodes n WHERE NOT n.is_local AND n.state <> 'left'))
+    $$;
+COMMENT ON FUNCTION converge_internal.unproven_check(text, text, text, text) IS
+    'internal: the commands that drop and add a check that is NOT VALID; null for other checks';
+
+-- Checks, indexes and generated columns may call the application's functions, so the command runs
+-- with the search path and time zone of the owner's sessions.
+CREATE FUNCTION converge_internal.shard_write_rows(writer text, command text, everywhere bool)
+    RETURNS void
+    LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+DECLARE
+    settings text := 'SET LOCAL search_path TO DEFAULT; SET LOCAL TimeZone TO DEFAULT; ';
+BEGIN
+    PERFORM converge_internal.shard_write(writer,
+        settings || 'SET LOCAL session_replication_role = replica; ' || command, everywhere);
+EXCEPTION WHEN check_violation THEN
+    IF NOT converge_internal.shard_has_function(writer, 'write_past_checks') THEN
+        RAISE;
+    END IF;
+    PERFORM converge_internal.shard_write(writer,
+        settings || format('SELECT converge_internal.write_past_checks(%L)', command), everywhere);
+END $$;
+COMMENT ON FUNCTION converge_internal.shard_write_rows(text, text, bool) IS
+    'internal: commit a command that writes moving rows, past triggers and foreign keys';
+
 -- Reads the values of a query in batches, and runs a command for each batch.  "command" is a list
 -- of texts, and the batch is put between each two of them as an array literal.  A batch has up to
 -- 2,000 values, and about 4 MB if the values before it are any guide.
@@ -142,9 +228,8 @@ DECLARE
     total int8 := 0;
 BEGIN
     WHILE batch <> '{}' LOOP
-        PERFORM converge_internal.shard_write(writer,
-            'SET LOCAL session_replication_role = replica; '
-            || array_to_string(command, quote_literal(batch)), everywhere);
+        PERFORM converge_internal.shard_write_rows(writer,
+            array_to_string(command, quote_literal(batch)), everywhere);
         total := total + cardinality(batch);
         EXIT WHEN cardinality(batch) < size;
         size := LEAST(2000, 1 + 4e6 * size / octet_length(batch::text));
@@ -262,6 +347,7 @@ DECLARE
     writer text := converge_internal.shard_link(map.target);
     tables converge_internal.shard_layouts[] := converge_internal.shard_layouts_of(writer);
     problem text;
+    difference record;
 BEGIN
     PERFORM converge_internal.check_shards_agree(map),
         converge_internal.shard_require(map, map.source, true);
@@ -279,6 +365,18 @@ BEGIN
             HINT = 'The table must be sharded in both shards, with the same columns, types, and '
                 || 'keys.';
     END IF;
+    FOR difference IN SELECT * FROM converge_internal.shard_differences(
+        converge_internal.shard_definitions_of(converge_internal.shard_link(map.source)),
+        converge_internal.shard_definitions_of(writer))
+    LOOP
+        problem := format('table %s differs between shards "%s" and "%s" in its %s',
+            difference.name, map.names[map.source], map.names[map.target], difference.kinds);
+        IF NOT difference.are_minor THEN
+            RAISE invalid_table_definition USING MESSAGE = problem,
+                HINT = 'Run the same migrations, and set the same strategies, in all shards.';
+        END IF;
+        RAISE WARNING USING MESSAGE = problem;
+    END LOOP;
     -- every router must be able to reach the target
     SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
         unnest(converge_internal.shard_query(link,
@@ -291,12 +389,26 @@ BEGIN
                 map.names[map.target]),
             HINT = 'Call converge.create_router() on that node.';
     END IF;
+    SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
+        unnest(CASE WHEN converge_internal.shard_has_function(link, 'router_changes') THEN
+            converge_internal.shard_query(link, format(
+                'SELECT current_setting(''converge.node_name'') '
+                'FROM converge_internal.router_logins '
+                'HAVING bool_or(shard = %L) AND NOT bool_or(shard = %L)',
+                map.names[map.source], map.names[map.target])) END) node;
+    IF FOUND THEN
+        RAISE object_not_in_prerequisite_state USING
+            MESSAGE = format('the router of node "%s" has no login for shard "%s"', problem,
+                map.names[map.target]),
+            HINT = 'Create the user mapping that converge.check() shows on that node.';
+    END IF;
     -- the target must have no rows of these buckets yet
     PERFORM converge_internal.shard_query(writer,
         format('SELECT converge_internal.check_sharded_table("table", '
         'shard_key, %L) FROM converge.sharded_tables', map.moving));
     PERFORM converge_internal.shard_fingerprint(converge_internal.shard_link(map.source)),
         converge_internal.shard_fingerprint(writer);
+    PERFORM converge_internal.shard_advance_sequences(map, ARRAY[map.target]);
     RETURN tables;
 END $$;
 COMMENT ON FUNCTION converge_internal.check_shard_move(converge.shard_map) IS
@@ -408,7 +520,7 @@ BEGIN
             map.names[map.source], map.names[map.target]
             USING DETAIL = format('Shard "%s" owns the buckets, and the other still has copies.',
                 map.names[map.owners[map.moving[1] + 1]]),
-            HINT = 'Call converge.finish_move() when all their nodes answer.';
+            HINT = 'It is finished as soon as all their nodes answer.';
         RETURN map;
     END IF;
     PERFORM converge_internal.shard_record_changes(link, false),
@@ -486,7 +598,7 @@ EXCEPTION WHEN OTHERS OR query_canceled THEN
             PERFORM converge_internal.shard_finish(converge_internal.shard_begin());
         EXCEPTION WHEN OTHERS OR query_canceled THEN
             RAISE WARNING 'the move is not finished: %', SQLERRM
-                USING HINT = 'Call converge.finish_move().';
+                USING HINT = 'It is finished in the background; see converge.check().';
         END;
     END IF;
     PERFORM converge_internal.shard_disconnect();

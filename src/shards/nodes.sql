@@ -37,6 +37,15 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_query(text, text) IS
     'internal: run statements on a link, and return the one column of the last';
 
+CREATE FUNCTION converge_internal.shard_has_function(link text, name text) RETURNS bool
+    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT (converge_internal.shard_query(link,
+        format('SELECT to_regproc(%L) IS NOT NULL', 'converge_internal.' || name)))[1]::bool
+    $$;
+COMMENT ON FUNCTION converge_internal.shard_has_function(text, text) IS
+    'internal: whether the node of a link has an internal function';
+
 CREATE FUNCTION converge_internal.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
@@ -98,7 +107,8 @@ BEGIN
         'converge.max_staleness', -1, 'converge.max_lag', 0,
         'converge.consistency_timeout', timeout_ms, 'lock_timeout', timeout_ms,
         'enable_seqscan', 'off', 'enable_hashjoin', 'off', 'enable_mergejoin', 'off',
-        'jit', 'off')) s;
+        'jit', 'off', 'transaction_timeout', 0)) s
+    WHERE current_setting(s.key, true) IS NOT NULL;
     IF pg_is_in_recovery() THEN
         RETURN NULL;
     END IF;
@@ -122,7 +132,8 @@ COMMENT ON FUNCTION converge_internal.prepare_shard_session(int4, text, int4) IS
     'internal: set up the session of a link, and return the name of its node if that takes writes';
 
 -- The owner of the map can edit its connection strings, so links log in as that role and no other.
-CREATE FUNCTION converge_internal.shard_connect(shard int4, name text, conninfo text) RETURNS void
+CREATE FUNCTION converge_internal.shard_open(shard int4, name text, conninfo text, timeout_s int4,
+    OUT failed_host text, OUT reason text) RETURNS SETOF record
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -137,7 +148,6 @@ DECLARE
     host record;
     link text;
     node text;
-    reason text;
 BEGIN
     IF options ->> 'user' <> role THEN
         RAISE invalid_parameter_value USING MESSAGE = format(
@@ -153,7 +163,7 @@ BEGIN
             USING link, (SELECT string_agg(format('%s=''%s''', o.key,
                     regexp_replace(o.value, E'[''\\\\]', E'\\\\\\&', 'g')), ' ')
                 FROM jsonb_each_text(jsonb_strip_nulls(
-                    jsonb_build_object('connect_timeout', 5, 'tcp_user_timeout', 20000,
+                    jsonb_build_object('connect_timeout', timeout_s, 'tcp_user_timeout', 20000,
                         'keepalives_idle', 10, 'keepalives_interval', 2) || options
                     || jsonb_build_object('host', host.name, 'hostaddr', host.address,
                         'port', COALESCE(host.port, options ->> 'port'), 'user', role,
@@ -161,8 +171,8 @@ BEGIN
                         'application_name', 'pg_converge shards'))) o);
         EXCEPTION WHEN sqlclient_unable_to_establish_sqlconnection THEN
             GET STACKED DIAGNOSTICS reason = PG_EXCEPTION_DETAIL;
-            RAISE WARNING 'could not connect to host "%" of shard "%"', host.name, name
-                USING DETAIL = reason, ERRCODE = 'sqlclient_unable_to_establish_sqlconnection';
+            failed_host := host.name;
+            RETURN NEXT;
             CONTINUE;
         END;
         node := (converge_internal.shard_query(link,
@@ -176,8 +186,45 @@ BEGIN
         nodes := nodes || node;
     END LOOP;
 END $$;
+COMMENT ON FUNCTION converge_internal.shard_open(int4, text, text, int4) IS
+    'internal: open a link to each node of a shard that answers, and return the other hosts';
+
+CREATE FUNCTION converge_internal.shard_connect(shard int4, name text, conninfo text) RETURNS void
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+DECLARE
+    failure record;
+BEGIN
+    FOR failure IN SELECT * FROM converge_internal.shard_open(shard, name, conninfo, 5) LOOP
+        RAISE WARNING 'could not connect to host "%" of shard "%"', failure.failed_host, name
+            USING DETAIL = failure.reason, ERRCODE = 'sqlclient_unable_to_establish_sqlconnection';
+    END LOOP;
+END $$;
 COMMENT ON FUNCTION converge_internal.shard_connect(int4, text, text) IS
     'internal: open a link to each node of a shard that answers';
+
+CREATE FUNCTION converge_internal.shard_note_places(map converge.shard_map) RETURNS void
+    LANGUAGE sql SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT count(converge_internal.shard_query(link, format(
+        'SELECT converge_internal.note_shard_place(%L, %s)', map.conninfos[s],
+        split_part(link, ':', 3))))
+    FROM unnest(converge_internal.shard_numbers(map)) s,
+        unnest(converge_internal.shard_links(ARRAY[s])) link
+    WHERE converge_internal.shard_has_function(link, 'note_shard_place')
+    $$;
+COMMENT ON FUNCTION converge_internal.shard_note_places(converge.shard_map) IS
+    'internal: tell each linked node which of the hosts of its shard it is';
+
+-- A session that changes the shards holds an advisory lock on every node that it can reach.
+CREATE FUNCTION converge_internal.shards_are_changing() RETURNS bool
+    LANGUAGE sql SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT EXISTS (SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.database
+        WHERE l.locktype = 'advisory' AND l.classid = 1668704115 AND d.datname = current_database())
+    $$;
+COMMENT ON FUNCTION converge_internal.shards_are_changing() IS
+    'internal: whether a session has locked this node with converge_internal.shard_lock()';
 
 CREATE FUNCTION converge_internal.shard_members(shard int4, OUT node text, OUT is_linked bool)
     RETURNS SETOF record
@@ -249,7 +296,7 @@ BEGIN
     IF map.step <> 'idle' THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = 'an earlier move of buckets is not finished',
-            HINT = 'Call converge.finish_move() when all nodes of its two shards answer.';
+            HINT = 'It is finished as soon as all nodes of its two shards answer.';
     END IF;
 END $$;
 COMMENT ON FUNCTION converge_internal.shard_require_idle(converge.shard_map) IS
@@ -257,9 +304,8 @@ COMMENT ON FUNCTION converge_internal.shard_require_idle(converge.shard_map) IS
 
 -- Each call advances the version to the next million.  So its maps replace those that an
 -- interrupted call has left on a node that does not answer now.
-CREATE FUNCTION converge_internal.shard_begin(new_name text DEFAULT NULL, new_conninfo text
-    DEFAULT NULL)
-    RETURNS converge.shard_map
+CREATE FUNCTION converge_internal.shard_lock(new_name text DEFAULT NULL,
+    new_conninfo text DEFAULT NULL) RETURNS converge.shard_map
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$
 DECLARE
@@ -311,9 +357,23 @@ BEGIN
     map.version := (map.version / 1000000 + 1) * 1000000;
     RETURN map;
 END $$;
-COMMENT ON FUNCTION converge_internal.shard_begin(text, text) IS
+COMMENT ON FUNCTION converge_internal.shard_lock(text, text) IS
     'internal: link to all nodes that answer, lock them, and return the newest map, into which a '
     'shard can be entered';
+
+CREATE FUNCTION converge_internal.shard_begin(new_name text DEFAULT NULL, new_conninfo text
+    DEFAULT NULL)
+    RETURNS converge.shard_map
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+DECLARE
+    map converge.shard_map := converge_internal.shard_lock(new_name, new_conninfo);
+BEGIN
+    PERFORM converge_internal.shard_require_agreement(map);
+    RETURN map;
+END $$;
+COMMENT ON FUNCTION converge_internal.shard_begin(text, text) IS
+    'internal: converge_internal.shard_lock(), but fail if the owner of a bucket is disputed';
 
 CREATE FUNCTION converge_internal.shard_write(link text, command text, everywhere bool) RETURNS void
     LANGUAGE plpgsql STRICT SET search_path TO pg_catalog, pg_temp
@@ -416,3 +476,5 @@ COMMENT ON FUNCTION converge_internal.shard_publish(converge.shard_map, text, in
 REVOKE ALL ON FUNCTION converge_internal.shard_connect(int4, text, text),
     converge_internal.shard_begin(text, text)
     FROM PUBLIC;
+REVOKE ALL ON FUNCTION converge_internal.shard_open(int4, text, text, int4),
+    converge_internal.shard_lock(text, text) FROM PUBLIC;

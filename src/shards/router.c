@@ -17,6 +17,10 @@
  * tells its shard which buckets it wants.  The shard returns only their rows, and raises an error
  * unless it owns them all.
  *
+ * A statement does what it would do on one server, or is refused.  This file checks statements
+ * before they run, and router_scans.c while they run.  router_tables.c follows migrations, and
+ * session.c is the other end, in the shard.
+ *
  * The exported functions are steps of the planner, executor, utility and commit hooks (steps.c).
  *
  *-------------------------------------------------------------------------
@@ -26,23 +30,22 @@
 #include "access/parallel.h"
 #include "access/relation.h"
 #include "access/xact.h"
-#include "catalog/partition.h"
-#include "catalog/pg_opclass.h"
-#include "catalog/pg_partitioned_table.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
-#include "node/catalog/meta.h"
 #include "node/guc.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/pathnode.h"
 #include "parser/parse_func.h"
+#include "parser/parsetree.h"
 #include "partitioning/partbounds.h"
 #include "partitioning/partdesc.h"
 #include "shards/guard.h"
+#include "shards/keys.h"
 #include "shards/map.h"
+#include "shards/router.h"
 #include "steps.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -50,14 +53,12 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-/* How the names of the operator classes of routers begin. */
-#define OPCLASS_PREFIX	"shard_"
-
 /*
  * The shard of each bucket, by the map of this transaction if has_routed is set.  Otherwise it is
  * from the session's last transaction that used a router, or all zero.
  */
 static uint8 routed_owner[CVG_BUCKETS];
+static int	own_shard = 0;		/* that of this node, if has_routed is set */
 static bool has_routed = false;
 
 /* Has this transaction written or locked rows through a router? */
@@ -97,6 +98,7 @@ begin_routing(int bucket)
 	cvg_shard_map_await(bucket, may_wait_for_move(), &map);
 	have_moved = routed_owner[0] != 0 && memcmp(routed_owner, map.owner, CVG_BUCKETS) != 0;
 	memcpy(routed_owner, map.owner, CVG_BUCKETS);
+	own_shard = map.this_shard;
 	has_routed = true;
 	if (have_moved)
 		ResetPlanCache();
@@ -129,14 +131,13 @@ CVG_FUNCTION(route_key)
 }
 
 /*
- * converge.shard_of(key): return the name of the shard that owns a key.  The map is read once for
- * each query.
+ * converge.shard_of([table,] key): return the name of the shard that owns a key.  The map is read
+ * once for each query.
  */
 CVG_FUNCTION(shard_of)
 {
 	CvgShardMap *map = fcinfo->flinfo->fn_extra;
-	int			bucket = cvg_shard_key_bucket(PG_GETARG_DATUM(0),
-											  get_fn_expr_argtype(fcinfo->flinfo, 0));
+	int			bucket = cvg_shard_argument_bucket(fcinfo);
 
 	if (map == NULL)
 	{
@@ -147,6 +148,7 @@ CVG_FUNCTION(shard_of)
 		fcinfo->flinfo->fn_extra = map;
 		MemoryContextSwitchTo(old);
 	}
+	cvg_shard_require_undisputed(map, bucket);
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_shard_owner_name(map, bucket)));
 }
 
@@ -185,36 +187,12 @@ CVG_FUNCTION(require_buckets)
 	cvg_shard_map_read(GetActiveSnapshot(), &map);
 	for (int bucket = 0; bucket < CVG_BUCKETS; bucket++)
 	{
-		if (set_has_bucket(set, bucket))
-			cvg_shard_require_owner(&map, bucket);
+		if (!set_has_bucket(set, bucket))
+			continue;
+		cvg_shard_require_undisputed(&map, bucket);
+		cvg_shard_require_owner(&map, bucket);
 	}
 	PG_RETURN_BOOL(true);
-}
-
-/* Is a relation a router?  It need not be locked. */
-static bool
-is_router(Oid relid)
-{
-	HeapTuple	tuple = SearchSysCache1(PARTRELID, ObjectIdGetDatum(relid));
-	Form_pg_opclass opclass;
-	Datum		classes;
-	Oid			first_class;
-	bool		isnull;
-	bool		result;
-
-	if (!HeapTupleIsValid(tuple))
-		return false;
-	classes = SysCacheGetAttr(PARTRELID, tuple, Anum_pg_partitioned_table_partclass, &isnull);
-	first_class = ((oidvector *) DatumGetPointer(classes))->values[0];
-	ReleaseSysCache(tuple);
-	tuple = SearchSysCache1(CLAOID, ObjectIdGetDatum(first_class));
-	if (!HeapTupleIsValid(tuple))
-		return false;
-	opclass = (Form_pg_opclass) GETSTRUCT(tuple);
-	result = strncmp(NameStr(opclass->opcname), OPCLASS_PREFIX, strlen(OPCLASS_PREFIX)) == 0 &&
-		opclass->opcnamespace == get_namespace_oid(CVG_SCHEMA, true);
-	ReleaseSysCache(tuple);
-	return result;
 }
 
 /* Return the number of the shard that a partition of a router stands for: its remainder. */
@@ -317,7 +295,7 @@ cvg_router_plan_relation(PlannerInfo *root, RelOptInfo *rel)
 		return;
 	link = root->append_rel_array[rel->relid];
 	router = find_base_rel(root, link->parent_relid);
-	if (router->part_scheme == NULL || !is_router(link->parent_reloid) ||
+	if (router->part_scheme == NULL || !cvg_is_router(link->parent_reloid) ||
 		!IsA(linitial(router->partexprs[0]), Var))
 		return;
 	key = list_nth(link->translated_vars, linitial_node(Var, router->partexprs[0])->varattno - 1);
@@ -412,23 +390,53 @@ is_sharded(Oid relid)
 	return OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_SHARD_KEY, true));
 }
 
+/* Raise the error for a clause or command that a router cannot pass on to the shards. */
+pg_noreturn static void
+report_unsupported(const char *what, Oid router)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+			 errmsg("%s is not supported through router \"%s\"", what, get_rel_name(router)),
+			 CVG_HINT_DIRECT()));
+}
+
+/* Raise an error if a query has a clause that the planner would refuse for a router. */
+static void
+check_query(const Query *query)
+{
+	const RangeTblEntry *target;
+	Oid			router;
+
+	if (query->commandType != CMD_MERGE && query->onConflict == NULL)
+		return;
+	target = rt_fetch(query->resultRelation, query->rtable);
+	router = cvg_router_of(target->relid, target->relkind);
+	if (!OidIsValid(router))
+		return;
+	if (query->commandType == CMD_MERGE)
+		report_unsupported("MERGE", router);
+	if (query->onConflict->arbiterElems != NIL)
+		report_unsupported("ON CONFLICT with a conflict target", router);
+}
+
+/* Check a query and its WITH clause before they are planned. */
+Query *
+cvg_router_planner(Query *parse)
+{
+	check_query(parse);
+	foreach_node(CommonTableExpr, cte, parse->cteList)
+		check_query(castNode(Query, cte->ctequery));
+	return parse;
+}
+
 /*
- * Raise an error if a statement may not use a router, a partition of a router, or a sharded table
- * now; do nothing for other relations.  For a router, also read the transaction's map.  locks_rows
- * says that the statement writes or locks rows, and scans_partitions that its plan scans the
- * relation's partitions.
+ * Raise an error if a statement may not use a router now, and read the transaction's map.
+ * locks_rows says that the statement writes or locks rows, and scans_partitions that its plan scans
+ * the router's partitions.
  */
 static void
-check_relation(Oid relid, char relkind, bool locks_rows, bool scans_partitions)
+check_router(Oid relid, bool locks_rows, bool scans_partitions)
 {
-	if (relkind == RELKIND_FOREIGN_TABLE && get_rel_relispartition(relid))
-		relid = get_partition_parent(relid, true);
-	if (relkind == RELKIND_RELATION || !is_router(relid))
-	{
-		if (locks_rows && has_remote_locks && is_sharded(relid))
-			report_both_ways();
-		return;
-	}
 	check_levels(locks_rows);
 	if (locks_rows && cvg_shard_guard_has_locks())
 		report_both_ways();
@@ -440,35 +448,182 @@ check_relation(Oid relid, char relkind, bool locks_rows, bool scans_partitions)
 				 errmsg("buckets were moved since the statement was planned"),
 				 errhint("Retry the transaction.")));
 	check_partitions(relid);
+	if (cvg_router_get(relid).is_outdated)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("router \"%s\" has not yet followed a change of its table",
+						get_rel_name(relid)),
+				 errhint("Retry the transaction, or connect directly to the shard. If this lasts, "
+						 "see converge.check().")));
 	has_remote_locks |= locks_rows;
+}
+
+/* Raise an error if a statement may not use a table, which is not a router, now. */
+static void
+check_table(Oid relid, bool locks_rows)
+{
+	if (locks_rows && has_remote_locks && is_sharded(relid))
+		report_both_ways();
+}
+
+/* Raise an error if a partition of a router would not show what this transaction has written. */
+static void
+check_own_writes(Oid partition, Oid router)
+{
+	LOCKTAG		tag;
+
+	if (!cvg_shard_guard_has_locks() || partition_shard(partition) != own_shard)
+		return;
+	SET_LOCKTAG_RELATION(tag, MyDatabaseId, cvg_router_get(router).table);
+	if (cvg_lock_is_mine(&tag, RowExclusiveLock))
+		report_unsupported("reading a table that the transaction has written directly", router);
+}
+
+/* Raise an error unless a command can write through a router. */
+static void
+check_write(Oid relid, CmdType command)
+{
+	CvgRouter	router = cvg_router_get(relid);
+
+	if (router.is_partitioned)
+		report_unsupported("writing to a partitioned table", relid);
+	if (router.key_is_generated && command == CMD_INSERT)
+		report_unsupported("inserting a shard key that is GENERATED ALWAYS", relid);
+}
+
+/* Return the router that a plan writes to, or InvalidOid.  The plan may be NULL. */
+static Oid
+written_router(const PlannedStmt *stmt, const Plan *plan)
+{
+	const RangeTblEntry *rte;
+
+	if (plan == NULL || !IsA(plan, ModifyTable))
+		return InvalidOid;
+	rte = rt_fetch(((const ModifyTable *) plan)->nominalRelation, stmt->rtable);
+	return cvg_router_of(rte->relid, rte->relkind);
+}
+
+/* Raise an error if a statement is not to wait for rows that it locks through a router. */
+static void
+check_row_marks(const PlannedStmt *stmt)
+{
+	foreach_node(PlanRowMark, mark, stmt->rowMarks)
+	{
+		RangeTblEntry *rte = rt_fetch(mark->rti, stmt->rtable);
+		Oid			router = mark->waitPolicy == LockWaitBlock || rte->rtekind != RTE_RELATION ?
+			InvalidOid : cvg_router_of(rte->relid, rte->relkind);
+
+		if (OidIsValid(router))
+			report_unsupported(mark->waitPolicy == LockWaitSkip ? "SKIP LOCKED" : "NOWAIT", router);
+	}
+}
+
+/* Check the clauses of a statement that uses routers, start it, and have it watched. */
+static void
+start_routed(CvgExecution *e)
+{
+	const PlannedStmt *stmt = e->query->plannedstmt;
+	List	   *writes = NIL;
+
+	check_row_marks(stmt);
+	foreach_ptr(Plan, plan, lcons(stmt->planTree, list_copy(stmt->subplans)))
+	{
+		if (!OidIsValid(written_router(stmt, plan)))
+			continue;
+		check_write(written_router(stmt, plan), ((ModifyTable *) plan)->operation);
+		writes = lappend(writes, plan);
+	}
+	cvg_executor_go_on(e);
+	foreach_ptr(ModifyTable, write, writes)
+		cvg_router_add_writer(written_router(stmt, &write->plan),
+							  cvg_entry_user(stmt, rt_fetch(write->nominalRelation, stmt->rtable)),
+							  e->query->estate->es_query_cxt);
+	cvg_router_watch(e->query);
 }
 
 /* Check the routers and the sharded tables of a statement before it runs. */
 void
 cvg_router_executor_start(CvgExecution *e)
 {
+	const PlannedStmt *stmt = e->query->plannedstmt;
 	bool		runs = (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !IsParallelWorker();
+	bool		uses_router = false;
 
-	foreach_node(RangeTblEntry, rte, runs ? e->query->plannedstmt->rtable : NIL)
+	foreach_node(RangeTblEntry, rte, runs ? stmt->rtable : NIL)
 	{
-		if (rte->rtekind == RTE_RELATION)
-			check_relation(rte->relid, rte->relkind, rte->rellockmode > AccessShareLock, rte->inh);
+		Oid			router;
+
+		if (rte->rtekind != RTE_RELATION)
+			continue;
+		router = cvg_router_of(rte->relid, rte->relkind);
+		uses_router |= OidIsValid(router);
+		if (!OidIsValid(router))
+			check_table(rte->relid, rte->rellockmode > AccessShareLock);
+		else
+			check_router(router, rte->rellockmode > AccessShareLock, rte->inh);
+		if (OidIsValid(router) && router != rte->relid)
+			check_own_writes(rte->relid, router);
 	}
-	cvg_executor_go_on(e);
+	if (uses_router)
+		start_routed(e);
+	else
+		cvg_executor_go_on(e);
 }
 
-/* Check the target of COPY FROM, which does not start the executor. */
+/* Return the router that a name stands for, or InvalidOid.  It is not locked. */
+static Oid
+router_named(const RangeVar *name)
+{
+	Oid			relid = RangeVarGetRelid(name, NoLock, true);
+
+	return OidIsValid(relid) ? cvg_router_of(relid, get_rel_relkind(relid)) : InvalidOid;
+}
+
+/* Raise the error for a command if one of these names is that of a router. */
+static void
+refuse_routers(const char *command, List *names)
+{
+	foreach_node(RangeVar, name, names)
+	{
+		if (OidIsValid(router_named(name)))
+			report_unsupported(command, router_named(name));
+	}
+}
+
+/*
+ * Check the commands that do not start the executor.  LOCK would lock nothing in the shards; the
+ * modes that keep out no writer are allowed, since pg_dump takes one.
+ */
 void
 cvg_router_utility(CvgUtility *u)
 {
-	CopyStmt   *copy = (CopyStmt *) u->statement->utilityStmt;
+	Node	   *stmt = u->statement->utilityStmt;
+	CopyStmt   *copy = IsA(stmt, CopyStmt) ? (CopyStmt *) stmt : NULL;
+	MemoryContext mcxt = NULL;
 
-	if (IsA(copy, CopyStmt) && copy->is_from)
+	if (IsA(stmt, TruncateStmt))
+		refuse_routers("TRUNCATE", ((TruncateStmt *) stmt)->relations);
+	else if (IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode >= ShareLock)
+		refuse_routers("LOCK TABLE", ((LockStmt *) stmt)->relations);
+	else if (copy != NULL && !copy->is_from && copy->relation != NULL)
+		refuse_routers("COPY TO without a query", list_make1(copy->relation));
+	else if (copy != NULL && copy->is_from)
 	{
 		Oid			relid = RangeVarGetRelid(copy->relation, RowExclusiveLock, true);
+		Oid			router = router_named(copy->relation);
 
-		if (OidIsValid(relid))
-			check_relation(relid, get_rel_relkind(relid), true, false);
+		if (OidIsValid(router))
+		{
+			mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge routed COPY",
+										 ALLOCSET_SMALL_SIZES);
+			check_router(router, true, false);
+			check_write(router, CMD_INSERT);
+			cvg_router_add_writer(router, InvalidOid, mcxt);
+		}
+		else if (OidIsValid(relid))
+			check_table(relid, true);
 	}
 	cvg_utility_go_on(u);
+	if (mcxt != NULL)
+		MemoryContextDelete(mcxt);
 }

@@ -606,7 +606,15 @@ static Task tasks[] = {
 	{"remove row states of former tables", drop_row_states, 5000},
 	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
 	{"release unused leases", cvg_own_leases_tend, 5000},
+	{NULL},						/* see cvg_janitor_add() */
 };
+
+void
+cvg_janitor_add(const char *what, void (*run) (CvgDb *db))
+{
+	Assert(tasks[lengthof(tasks) - 1].run == NULL);
+	tasks[lengthof(tasks) - 1] = (Task) {what, run, 0};
+}
 
 /*
  * Run a task, turning an error into a log message and a later retry.  An

@@ -23,6 +23,12 @@
  */
 extern void cvg_janitor_run(CvgDb *db);
 
+/*
+ * Add the periodic task of a higher folder, to be run in each turn; there is room for one.  "what"
+ * completes the message "could not ...".  Call from _PG_init().
+ */
+extern void cvg_janitor_add(const char *what, void (*run) (CvgDb *db));
+
 /* Remove the history of old migrations that no member needs, if a round is due. */
 extern void cvg_forgetting_tend(CvgDb *db);
 

@@ -1,4 +1,5 @@
-# A move survives a crash of the source, of the target and of the mover, at each of its steps.
+# A move survives a crash of the source, of the target and of the mover, at each of its steps, and
+# is finished by itself.
 use strict;
 use warnings;
 use Converge;
@@ -44,6 +45,12 @@ sub move_until
 	return (\%side, $stop, $mover);
 }
 
+sub wait_idle
+{
+	$_->wait_for('SELECT step FROM converge_internal.current_shard_map()', 'idle') for $shards->nodes;
+	return;
+}
+
 # The session ends with its server.
 sub forget { my ($session) = @_; $session->{run}->kill_kill; return }
 
@@ -57,14 +64,15 @@ for my $case (
 {
 	my ($where, $step, $victim, $winner) = @$case;
 	my ($side, $stop, $mover) = move_until($where, $step);
+	my $waiting = $side->{$where}->sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'advisory'");
 	my $what = "$victim crashes before the $where has \"$step\"";
 	$side->{$victim}->server->stop('immediate');
 	if ($victim eq 'caller')
 	{
 		# its sessions must not go on for it
-		$side->{$where}->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge shards'", '0');
-		is($side->{$where}->sql("SELECT level FROM converge_internal.current_findings WHERE code = 'move_unfinished'"),
-			$step eq 'moved' ? 'fail' : 'warn', 'check() reports the move');
+		$side->{$where}->wait_for("SELECT count(*) FROM pg_stat_activity WHERE pid = $waiting", '0');
+		is($side->{$where}->sql("SELECT count(*) FROM converge.findings WHERE finding ~ '^move of'"),
+			1, 'check() reports the move');
 	}
 	$victim eq $where ? forget($stop) : $stop->quit;
 	$mover->();
@@ -76,7 +84,8 @@ for my $case (
 		$side->{$victim}->start;
 	}
 	$side->{$victim}->wait_ready;
-	is($denver->sql('SELECT converge.finish_move()') . $paris->sql("SELECT converge.shard_of($key)"), "t$side->{$winner}",
+	wait_idle();
+	is($paris->sql("SELECT converge.shard_of($key)"), $side->{$winner},
 		"$what: the buckets are in $side->{$winner}");
 	whole_ok('and no row is lost or doubled');
 }
@@ -93,6 +102,7 @@ is($paris->sql("SELECT converge.shard_of($other), count(*) FROM account WHERE id
 is($paris->sql('SELECT converge.finish_move()'), 'f', 'as long as the node is down');
 $denver->start;
 $denver->wait_ready;
+wait_idle();
 is($paris->sql('SELECT converge.finish_move()'), 't', 'and no longer');
 whole_ok('the ledger is whole');
 

@@ -12,7 +12,7 @@ my ($east, $west) = $shards->groups;
 my %merging = (pncounter => '5', bcounter => '5', gcounter => '5', maxreg => '5', lwwreg => '1', mvreg => '1', ewflag => 'true',
 	gset => '{a}', twopset => '{a,b}', orset => '{a}', rwset => '{a}', ormap => '{"a": 1}', cart => '{"a": 1}', document => 'Hello');
 my @types = sort keys %merging;
-$shards->migrate(<<"SQL");
+my $schema = <<"SQL";
 CREATE TABLE product (id int PRIMARY KEY);
 CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL DEFAULT 0, mail text UNIQUE, product_id int REFERENCES product);
 CREATE TABLE entry (id bigserial PRIMARY KEY, account_id int NOT NULL REFERENCES account ON DELETE CASCADE, amount int NOT NULL);
@@ -25,6 +25,7 @@ CREATE FUNCTION book() RETURNS trigger LANGUAGE plpgsql AS \$\$ BEGIN
 CREATE TRIGGER book AFTER INSERT OR DELETE ON entry FOR EACH ROW EXECUTE FUNCTION book();
 SELECT converge.set_strategy('account', 'balance', 'counter');
 SQL
+$shards->migrate($schema);
 $shards->declare(account => 'id', entry => 'account_id', event => 'account_id', merged => 'id');
 $paris->sql(q{INSERT INTO account (id) SELECT generate_series(1, 100); INSERT INTO entry (account_id, amount) SELECT id, 10 FROM account;
 	INSERT INTO merged (id) VALUES (1); INSERT INTO event VALUES (1, '2030-01-02', '{"a":  null}', 0.1::float8 + 0.2)});
@@ -182,7 +183,6 @@ refused_ok('42830', qr/could point to another shard/, 'a foreign key must move w
 $east->migrate('DROP TABLE note; ALTER TABLE account ADD extra int');
 refused_ok('42P16', qr/public.account differs/, 'tables must be alike');
 $west->migrate('ALTER TABLE account ADD extra int');
-$_->sql('SELECT converge.create_router()') for $shards->nodes;
 like(during_move($boston, 'east', sub { $denver->as_owner->sql("CREATE TABLE event_2 PARTITION OF event FOR VALUES FROM ('2040-01-01') TO (MAXVALUE)") }),
 	qr/55006: a sharded table was altered/, 'a new partition ends a move');
 is($paris->sql('SELECT converge.shard_of(1), (SELECT count(*) FROM event)'), 'west|0', 'and the move is undone');
@@ -213,8 +213,16 @@ my $add = "SELECT converge.add_shard('north', '" . $oslo->conninfo . "')";
 $oslo->sql("SELECT converge.set_id_share_range('8-12')");
 $paris->fails_ok($add, '55000', qr/"north" and "west" can generate the same ids/, 'ranges of sequence offsets must not overlap');
 $oslo->sql("SELECT converge.set_id_share_range('9-12')");
-$oslo->as_owner->sql('CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL, mail text, product_id int, extra int);
-	CREATE TABLE entry (amount int NOT NULL, account_id int NOT NULL, id bigint PRIMARY KEY)');
+my ($book) = $schema =~ /^(CREATE FUNCTION book.*)/ms;
+$oslo->as_owner->sql(<<"SQL");
+CREATE TABLE product (id int PRIMARY KEY);
+INSERT INTO product VALUES (7);
+CREATE TABLE account (extra int, id int PRIMARY KEY, balance bigint NOT NULL DEFAULT 0,
+	mail text UNIQUE, product_id int REFERENCES product);
+CREATE TABLE entry (amount int NOT NULL,
+	account_id int NOT NULL REFERENCES account ON DELETE CASCADE, id bigserial PRIMARY KEY);
+$book
+SQL
 $paris->fails_ok($add, '42P01', qr/does not exist/, 'a new group needs all sharded tables');
 $paris->sql("SELECT converge.unshard_table('event'), converge.unshard_table('merged'); $add");
 $oslo->sql("GRANT SET ON PARAMETER session_replication_role TO $Converge::owner");

@@ -28,8 +28,9 @@ sub demand_password
 demand_password($_) for $shards->nodes;
 
 # --- the recipe ------------------------------------------------------------------------------------
-my ($tables, $setup, $through_router, $directly, $move) = map { Manual::blocks('docs/applications/shards.md', $_) }
-  'Setting up', 'Using shards', 'Moving buckets';
+my ($tables, $setup, $directly, undef, $through_router, $move) =
+  map { Manual::blocks('docs/applications/shards.md', $_) } 'Setting up',
+  "Connecting to a tenant's shard", 'The router', 'Moving buckets';
 $shards->migrate($tables);
 $app->sql("INSERT INTO customer SELECT g, 'c' || g FROM generate_series(1, 200) g;
 	INSERT INTO purchase (customer_id, total) SELECT id, id FROM customer; SELECT setval('customer_id_seq', 1000)");
@@ -116,8 +117,7 @@ for my $i (0 .. $#types)
 		twice int GENERATED ALWAYS AS (id * 2) STORED); GRANT SELECT ON "Odd"."T%$i" TO reader});
 	$london->sql(qq{SELECT converge.shard_table('"Odd"."T%$i"', 'K''')});
 }
-is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), 'router_missing', 'check() misses the routers of new tables');
-$_->sql('SELECT converge.create_router()') for $shards->nodes;
+is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), '', 'new tables get their routers');
 for my $i (0 .. $#types)
 {
 	my $router = qq{"router_Odd"."T%$i"};
@@ -150,13 +150,11 @@ unlike($refusal . join('', map { slurp_file($_->server->logfile) } $shards->node
 # --- migrations --------------------------------------------------------------------------------------
 $shards->migrate('ALTER TABLE customer ADD city text DEFAULT \'Rome\'; DROP TABLE "Odd"."T%0"');
 $shards->migrate('DROP TABLE nullable');
-is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), 'router_outdated', 'check() sees a new column');
-$_->sql('SELECT converge.create_router()') for $shards->nodes;
+is($paris->sql("SELECT code FROM converge_internal.current_findings WHERE code ~ '^router'"), '', 'no router is outdated');
 is($app->sql("INSERT INTO router.customer (name) VALUES ('Bob') RETURNING city"), 'Rome', 'the router follows');
 $paris->sql("SELECT converge.unshard_table('purchase')");
 $shards->migrate('ALTER TABLE purchase ALTER customer_id TYPE int');
 $paris->sql("SELECT converge.shard_table('purchase', 'customer_id')");
-$_->sql('SELECT converge.create_router()') for $shards->nodes;
 is($app->sql("SELECT count(*) FROM router.purchase WHERE customer_id = $west"), 1, 'a shard key can get another type');
 $london->sql('ALTER TABLE purchase DISABLE TRIGGER USER');
 $london->sql($london->sql("SELECT command FROM converge_internal.current_findings WHERE code = 'shard_unguarded'"));

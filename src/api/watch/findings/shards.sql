@@ -1,7 +1,6 @@
--- Findings about shards: moves of buckets, triggers and routers.  ../check.sql lists the columns of
--- these queries.
+-- Findings about shards: moves of buckets, triggers, routers, and the other shards.  ../check.sql
+-- lists the columns of these queries.
 
--- The session that moves buckets holds an advisory lock on every node that it can reach.
 -- code: move_unfinished
 SELECT CASE WHEN r.is_running THEN 'ok'
         WHEN m.step IN ('paused', 'released') THEN 'fail' ELSE 'warn' END AS level,
@@ -11,13 +10,67 @@ SELECT CASE WHEN r.is_running THEN 'ok'
         WHEN m.step IN ('paused', 'released') THEN 'was interrupted, and their writers are refused'
         ELSE 'is not finished, so some of their rows are in both shards' END) AS finding,
     CASE WHEN NOT r.is_running
-        THEN 'Run this command when all nodes of both shards are up.' END AS hint,
+        THEN 'It is finished by itself when all nodes of both shards are up. If they are, this '
+            || 'command shows what keeps it from that.' END AS hint,
     CASE WHEN NOT r.is_running THEN 'SELECT converge.finish_move();' END AS command
 FROM converge_internal.current_shard_map() m,
-    LATERAL (SELECT EXISTS (SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.database
-        WHERE l.locktype = 'advisory' AND l.classid = 1668704115
-            AND d.datname = current_database()) AS is_running) r
-WHERE m.step <> 'idle';
+    LATERAL (SELECT converge_internal.shards_are_changing() AS is_running) r
+WHERE m.step NOT IN ('idle', 'disputed');
+
+-- code: shard_unreachable
+SELECT 'fail' AS level,
+    COALESCE('shard ' || p.shard, 'shards') AS subject,
+    concat(CASE WHEN p.shard IS NULL THEN 'could not compare the shards'
+        ELSE 'no node of the shard answers' END, ': ' || regexp_replace(p.detail, '\s+', ' ', 'g'))
+        AS finding,
+    'If its nodes are up, this node needs extension "dblink", and the password of the tables'' '
+        || 'owner in its password file.' AS hint,
+    NULL AS command
+FROM converge_internal.shard_survey('unreachable') p;
+
+-- code: shard_without_host
+SELECT 'fail' AS level,
+    format('shard %s', p.shard) AS subject,
+    'no node of the shard takes the statements of routers' AS finding,
+    'Run converge.check() on its nodes. One of them must have converge.ready on, be among the '
+        || 'shard''s hosts, and receive the changes of the others that are up.' AS hint,
+    NULL AS command
+FROM converge_internal.shard_survey('no host') p;
+
+-- code: buckets_disputed
+SELECT 'fail' AS level,
+    format('shard %s', p.shard) AS subject,
+    format('shard disagrees with the others on the owner of %s: %s',
+        converge_internal.counted(cardinality(p.object::text[]), 'bucket', 'buckets'),
+        converge_internal.some_of(p.object::text[])) AS finding,
+    'It may have been restored from before a move. See "Backup and restore" in '
+        || 'docs/applications/shards.md.' AS hint,
+    NULL AS command
+FROM converge_internal.shard_survey('disputed') p;
+
+-- code: shard_table_differs
+SELECT CASE WHEN p.is_minor THEN 'warn' ELSE 'fail' END AS level,
+    format('table %s', p.object) AS subject,
+    format('shard "%s" differs from this one in: %s', p.shard, p.detail) AS finding,
+    'Run the same migrations, and set the same strategies, in all shards.' AS hint,
+    NULL AS command
+FROM converge_internal.shard_survey('differs') p;
+
+-- code: shard_ids_collide
+SELECT 'fail' AS level,
+    format('shard %s', p.shard) AS subject,
+    format('sequence %s will generate ids that another shard has', p.object) AS finding,
+    'This command moves the sequences of all shards past those ids.' AS hint,
+    (SELECT format('SELECT converge.shard_table(%L, %L);', p.detail, s.shard_key)
+        FROM converge.sharded_tables s WHERE converge_internal.qualified(s."table") = p.detail)
+        AS command
+FROM converge_internal.shard_survey('ids') p
+UNION ALL
+SELECT 'fail', format('shard %s', p.shard),
+    format('shard "%s" can generate the same ids', p.object),
+    'All groups need the same number of sequence offsets, and ranges of them that do not overlap. '
+        || 'See converge.set_id_share_range().', NULL
+FROM converge_internal.shard_survey('ranges') p;
 
 -- code: shard_unguarded
 SELECT 'fail' AS level,
@@ -58,16 +111,17 @@ WHERE r.router IS NULL
 HAVING count(*) > 0;
 
 -- code: router_outdated
-SELECT 'warn' AS level,
+SELECT CASE WHEN bool_or(r.is_urgent) THEN 'fail' ELSE 'warn' END AS level,
     'router' AS subject,
-    format('columns, shards, or hosts have changed since %s was created', converge_internal.some_of(
-        array_agg(converge_internal.qualified(r.router) ORDER BY r.schema, r.relname))) AS finding,
-    NULL AS hint,
+    format('tables, shards, or hosts have changed since %s was updated', converge_internal.some_of(
+        array_agg(DISTINCT converge_internal.qualified(r.router)))) AS finding,
+    'If a view or a long transaction is in the way, this command says so or waits.' AS hint,
     'SELECT converge.create_router();' AS command
-FROM converge_internal.routers r
-WHERE r.router IS NOT NULL AND (r.router_columns <> r.table_columns
-    OR EXISTS (SELECT FROM converge_internal.router_servers s
-        WHERE s.shard <> ALL (r.shards) OR NOT s.present @> s.wanted))
+FROM (SELECT * FROM converge_internal.outdated_routers()
+    UNION ALL
+    SELECT r.router, false FROM converge_internal.routers r
+    WHERE r.router IS NOT NULL AND EXISTS (SELECT FROM converge_internal.router_servers s
+        WHERE s.shard <> ALL (r.shards) OR NOT s.present @> s.wanted - 'options')) r
 HAVING count(*) > 0;
 
 -- code: router_password_missing

@@ -1,0 +1,525 @@
+/*-------------------------------------------------------------------------
+ *
+ * router_tables.c
+ *	  Recognizing routers, and keeping each like its sharded table.
+ *
+ * A transaction that may have changed a sharded table updates the routers just before it commits,
+ * on the node of the migration and on those that apply it.  It waits only briefly for their locks:
+ * a statement that holds one may itself be waiting for the table, in its session on the shard, and
+ * no server could see that deadlock.  If the update fails, the migration commits all the same, the
+ * shard worker tries again (worker.c), and until then the router refuses statements.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "catalog/partition.h"
+#include "catalog/pg_opclass.h"
+#include "catalog/pg_partitioned_table.h"
+#include "catalog/pg_trigger.h"
+#include "commands/defrem.h"
+#include "commands/extension.h"
+#include "common/hashfn.h"
+#include "foreign/foreign.h"
+#include "node/backend/relcache_watch.h"
+#include "node/backend/scope.h"
+#include "node/catalog/internal_schema.h"
+#include "node/catalog/meta.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/sql.h"
+#include "node/catalog/try_catch.h"
+#include "node/shmem/join_state.h"
+#include "partitioning/partdesc.h"
+#include "replication/capture/capture.h"
+#include "shards/map.h"
+#include "shards/router.h"
+#include "steps.h"
+#include "storage/table/relinfo.h"
+#include "storage/table/user_tables.h"
+#include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+/* How the names of the operator classes of routers begin. */
+#define OPCLASS_PREFIX	"shard_"
+
+/* How long an update waits for a router, and a statement for its table. */
+#define LOCK_TIMEOUT		"200ms"
+#define TABLE_TIMEOUT_MS	10000
+
+#define NUM_MATCHES			509
+
+/* The shared state of one database.  It needs no lock. */
+typedef struct Routers
+{
+	volatile bool are_due;		/* the shard worker should update the routers */
+
+	/*
+	 * Comparing a router with its table takes many queries, which every new session would repeat.
+	 * So we keep hashes of the pairs of definitions that were found to match.
+	 */
+	volatile uint64 matches[NUM_MATCHES];
+} Routers;
+
+CvgDbArea	cvg_routers_area = {"pg_converge routers", sizeof(Routers)};
+
+/* Has this transaction run a command that may have changed a sharded table? */
+static bool may_have_migrated = false;
+
+/* Is update_routers() running? */
+static bool is_updating = false;
+
+bool
+cvg_is_router(Oid relid)
+{
+	HeapTuple	tuple = SearchSysCache1(PARTRELID, ObjectIdGetDatum(relid));
+	Form_pg_opclass opclass;
+	Datum		classes;
+	Oid			first_class;
+	bool		isnull;
+	bool		result;
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	classes = SysCacheGetAttr(PARTRELID, tuple, Anum_pg_partitioned_table_partclass, &isnull);
+	first_class = ((oidvector *) DatumGetPointer(classes))->values[0];
+	ReleaseSysCache(tuple);
+	tuple = SearchSysCache1(CLAOID, ObjectIdGetDatum(first_class));
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	opclass = (Form_pg_opclass) GETSTRUCT(tuple);
+	result = strncmp(NameStr(opclass->opcname), OPCLASS_PREFIX, strlen(OPCLASS_PREFIX)) == 0 &&
+		opclass->opcnamespace == get_namespace_oid(CVG_SCHEMA, true);
+	ReleaseSysCache(tuple);
+	return result;
+}
+
+Oid
+cvg_router_of(Oid relid, char relkind)
+{
+	if (relkind == RELKIND_FOREIGN_TABLE && get_rel_relispartition(relid))
+		relid = get_partition_parent(relid, true);
+	else if (relkind != RELKIND_PARTITIONED_TABLE)
+		return InvalidOid;
+	return cvg_is_router(relid) ? relid : InvalidOid;
+}
+
+/* Does the database have the SQL objects that this file needs? */
+static bool
+has_sql_objects(void)
+{
+	return cvg_internal_view_exists("router_session");
+}
+
+/* Return the shared state of this database, or NULL if it has none. */
+static Routers *
+shared_routers(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	return db != NULL ? cvg_db_area(&cvg_routers_area, db) : NULL;
+}
+
+/* Have the shard worker update the routers. */
+static void
+leave_to_worker(void)
+{
+	Routers    *routers = shared_routers();
+
+	if (routers != NULL)
+		routers->are_due = true;
+}
+
+bool
+cvg_routers_are_due(CvgDb *db)
+{
+	Routers    *routers = cvg_db_area(&cvg_routers_area, db);
+
+	if (!routers->are_due)
+		return false;
+	routers->are_due = false;
+	return true;
+}
+
+/* Return a hash that is extended by some bytes. */
+static uint64
+add_bytes(uint64 hash, const void *bytes, Size size)
+{
+	return hash_bytes_extended(bytes, (int) size, hash);
+}
+
+/* Return a hash that is extended by the privileges in a catalog row, which is then released. */
+static uint64
+add_privileges(uint64 hash, int cache, HeapTuple row, AttrNumber column)
+{
+	bool		isnull;
+	Datum		datum = SysCacheGetAttr(cache, row, column, &isnull);
+	Acl		   *acl = isnull ? NULL : DatumGetAclP(datum);
+
+	if (acl != NULL)
+		hash = add_bytes(hash, acl, VARSIZE(acl));
+	ReleaseSysCache(row);
+	return hash;
+}
+
+/* Return a hash that is extended by all that a router copies of a table. */
+static uint64
+add_definition(uint64 hash, Relation rel)
+{
+	Datum		relid = ObjectIdGetDatum(RelationGetRelid(rel));
+	TupleDesc	desc = RelationGetDescr(rel);
+	const Trigger *key = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_SHARD_KEY);
+	Oid			oids[] = {RelationGetRelid(rel), rel->rd_rel->relowner, key ? key->tgoid : 0};
+
+	hash = add_bytes(hash, oids, sizeof(oids));
+	hash = add_privileges(hash, RELOID, SearchSysCache1(RELOID, relid), Anum_pg_class_relacl);
+	for (int i = 0; i < desc->natts; i++)
+	{
+		hash = add_bytes(hash, TupleDescAttr(desc, i), ATTRIBUTE_FIXED_PART_SIZE);
+		hash = add_privileges(hash, ATTNUM, SearchSysCache2(ATTNUM, relid, Int16GetDatum(i + 1)),
+							  Anum_pg_attribute_attacl);
+	}
+	for (int i = 0; desc->constr != NULL && i < desc->constr->num_defval; i++)
+	{
+		const AttrDefault *value = &desc->constr->defval[i];
+
+		hash = add_bytes(hash, value->adbin, strlen(value->adbin));
+	}
+	return hash;
+}
+
+/* Does a router differ from its table, so that statements could give wrong results? */
+static bool
+is_outdated(Relation router, Relation table)
+{
+	Routers    *routers = shared_routers();
+	uint64		hash = add_definition(add_definition(0, router), table);
+	bool		result;
+
+	if (!has_sql_objects() || (routers != NULL && routers->matches[hash % NUM_MATCHES] == hash))
+		return false;
+	PushActiveSnapshot(GetLatestSnapshot());
+	result = cvg_trusted_sql("SELECT FROM converge_internal.routers r,"
+							 " converge_internal.router_changes(r) c"
+							 " WHERE r.router = $1 AND c.is_urgent", "o",
+							 RelationGetRelid(router)) > 0;
+	PopActiveSnapshot();
+	if (!result && routers != NULL)
+		routers->matches[hash % NUM_MATCHES] = hash;
+	return result;
+}
+
+/* Open this node's part of the table that a router stands for; NULL if there is none. */
+static Relation
+open_table_of(Relation router)
+{
+	PartitionDesc partitions = RelationGetPartitionDesc(router, true);
+	RangeVar   *name = makeNode(RangeVar);
+	Oid			relid;
+
+	if (partitions->nparts == 0 || get_rel_relkind(partitions->oids[0]) != RELKIND_FOREIGN_TABLE)
+		return NULL;
+	foreach_node(DefElem, option, GetForeignTable(partitions->oids[0])->options)
+	{
+		if (strcmp(option->defname, "schema_name") == 0)
+			name->schemaname = defGetString(option);
+		else if (strcmp(option->defname, "table_name") == 0)
+			name->relname = defGetString(option);
+	}
+	relid = name->schemaname == NULL || name->relname == NULL ? InvalidOid :
+		get_relname_relid(name->relname, get_namespace_oid(name->schemaname, true));
+	return OidIsValid(relid) ? try_relation_open(relid, AccessShareLock) : NULL;
+}
+
+/* Add what a trigger of its table means to the facts about a router. */
+static void
+note_trigger(CvgRouter *facts, const Trigger *trigger)
+{
+	Oid			function = trigger->tgfoid;
+
+	if (trigger->tgisinternal)
+		facts->has_side_effects |= RI_FKey_trigger_type(function) == RI_TRIGGER_PK &&
+			function != F_RI_FKEY_NOACTION_DEL && function != F_RI_FKEY_NOACTION_UPD &&
+			function != F_RI_FKEY_RESTRICT_DEL && function != F_RI_FKEY_RESTRICT_UPD;
+	else if (!cvg_is_own_schema(get_func_namespace(function)))
+	{
+		facts->has_side_effects = true;
+		facts->has_statement_triggers |= !TRIGGER_FOR_ROW(trigger->tgtype) &&
+			(trigger->tgtype & TRIGGER_TYPE_EVENT_MASK) != TRIGGER_TYPE_TRUNCATE;
+	}
+}
+
+/*
+ * Read the facts about a router from the catalogs.  The table is locked only meanwhile, and with a
+ * timeout, since a migration of it may be waiting for our own session in the shard.
+ */
+static CvgRouter
+read_facts(Oid relid)
+{
+	CvgRouter	facts = {relid, .is_outdated = true};
+	Relation	router = relation_open(relid, AccessShareLock);
+	Relation	table;
+	int			nestlevel = 0;
+
+	cvg_pin_setting(&nestlevel, LockTimeout > 0 && LockTimeout <= TABLE_TIMEOUT_MS, "lock_timeout",
+					CppAsString2(TABLE_TIMEOUT_MS));
+	table = open_table_of(router);
+	if (nestlevel != 0)
+		AtEOXact_GUC(true, nestlevel);
+	if (table != NULL)
+	{
+		facts.table = RelationGetRelid(table);
+		facts.is_outdated = is_outdated(router, table);
+		facts.has_row_security = table->rd_rel->relrowsecurity;
+		facts.is_partitioned = table->rd_rel->relkind == RELKIND_PARTITIONED_TABLE;
+		facts.key_is_generated = !facts.is_outdated &&
+			cvg_shard_key_column(table)->attidentity == ATTRIBUTE_IDENTITY_ALWAYS;
+		for (int i = 0; table->trigdesc != NULL && i < table->trigdesc->numtriggers; i++)
+			note_trigger(&facts, &table->trigdesc->triggers[i]);
+		relation_close(table, AccessShareLock);
+	}
+	relation_close(router, NoLock);
+	return facts;
+}
+
+/* The facts are cached until any relation changes.  That a router is outdated is never cached. */
+CvgRouter
+cvg_router_get(Oid relid)
+{
+	static List *known = NIL;
+	static uint64 known_version = 0;
+	uint64		version = cvg_relations_version();
+	CvgRouter	router;
+	MemoryContext old;
+
+	if (version != known_version)
+	{
+		list_free_deep(known);
+		known = NIL;
+		known_version = version;
+	}
+	foreach_ptr(CvgRouter, entry, known)
+	{
+		if (entry->relid == relid)
+			return *entry;
+	}
+	router = read_facts(relid);
+	if (router.is_outdated)
+	{
+		leave_to_worker();
+		return router;
+	}
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	known = lappend(known, memcpy(palloc_object(CvgRouter), &router, sizeof(router)));
+	MemoryContextSwitchTo(old);
+	return router;
+}
+
+/* ----------------------------------------------------------------
+ *		Updates
+ * ----------------------------------------------------------------
+ */
+
+/* A command from converge_internal.router_changes(). */
+typedef struct Change
+{
+	Oid			role;			/* who runs it; invalid for the superuser */
+	char	   *command;
+} Change;
+
+/*
+ * Run a list of changes.  Those with types or expressions of the table run as its owner, since they
+ * may call that role's functions.
+ */
+static void
+run_changes(void *changes)
+{
+	foreach_ptr(Change, change, (List *) changes)
+	{
+		CvgAsOwner	outer = cvg_as_owner_begin(OidIsValid(change->role) ? change->role :
+											   GetUserId());
+
+		cvg_run_command("%s", change->command);
+		cvg_as_owner_end(&outer);
+	}
+}
+
+/* Call fn(arg), and ignore its failure.  If it could not get a lock, the worker will try again. */
+static void
+try_step(CvgAttemptFn fn, void *arg)
+{
+	ErrorData  *error = cvg_attempt(fn, arg);
+
+	cvg_rethrow_if_canceled(error);
+	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+		leave_to_worker();
+}
+
+/*
+ * Create, update and drop routers.  Unless "must_succeed" is set, one that fails is left as it was,
+ * and the others are updated all the same.
+ */
+static void
+update_routers(bool must_succeed)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+	List	   *routers = NIL;	/* a list of Changes for each */
+
+	cvg_pin_setting(&caller.nest, false, "client_min_messages", "warning");
+	n = cvg_sql("SELECT true, NULL, c, NULL, NULL, NULL"
+				" FROM converge_internal.router_server_changes() c UNION ALL"
+				" SELECT c.n = 1, c.role::int8, c.command, r.schema, r.relname, c.n"
+				" FROM converge_internal.routers r, converge_internal.router_changes(r)"
+				" WITH ORDINALITY c (role, command, is_urgent, n)"
+				" ORDER BY 4 NULLS FIRST, 5, 6", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		Change	   *change = palloc_object(Change);
+
+		*change = (Change) {(Oid) cvg_sql_int64(i, 2), cvg_sql_text(i, 3)};
+		if (cvg_sql_bool(i, 1))
+			routers = lappend(routers, NIL);
+		llast(routers) = lappend(llast(routers), change);
+	}
+	for (int i = 0; i < list_length(routers); i++)
+	{
+		if (must_succeed)
+			run_changes(list_nth(routers, i));
+		else
+			try_step(run_changes, list_nth(routers, i));
+	}
+	cvg_trusted_end(&caller);
+}
+
+/* Call update_routers() with the latest snapshot, and so that its commands stay on this node. */
+static void
+update_locally(bool must_succeed)
+{
+	CvgScope	outer = cvg_scope_begin(CVG_DDL_TRACKING | CVG_DDL_SENDING | CVG_HOLDS, 0);
+
+	CommandCounterIncrement();
+	PushActiveSnapshot(GetLatestSnapshot());
+	is_updating = true;
+	PG_TRY();
+	{
+		update_routers(must_succeed);
+	}
+	PG_FINALLY();
+	{
+		is_updating = false;
+		cvg_scope_end(outer);
+	}
+	PG_END_TRY();
+	PopActiveSnapshot();
+}
+
+/* converge_internal.update_routers(): create, update and drop routers, or raise an error. */
+CVG_FUNCTION(update_routers_now)
+{
+	update_locally(true);
+	PG_RETURN_VOID();
+}
+
+/* A schema that is still being loaded, by a join or from a dump, is not yet tended. */
+bool
+cvg_shards_are_tended(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	return db != NULL && db->ready && has_sql_objects() && !cvg_has_dump_settings() &&
+		cvg_own_state() == CVG_NODE_ACTIVE && cvg_join_state(db) == CVG_JOIN_NONE &&
+		cvg_shard_map_conninfo() != NULL;
+}
+
+/* May this database be a node of a shard?  The answer is quick. */
+static bool
+is_in_shard(void)
+{
+	return cvg_db_peek() != NULL && OidIsValid(get_namespace_oid(CVG_SHARD_SCHEMA, true));
+}
+
+/* Update the routers as far as possible, if this node is to do so. */
+static void
+update_if_tended(void *arg)
+{
+	int			nestlevel = 0;
+
+	cvg_pin_setting(&nestlevel, false, "lock_timeout", LOCK_TIMEOUT);
+	if (cvg_shards_are_tended())
+		update_locally(false);
+	AtEOXact_GUC(true, nestlevel);
+}
+
+void
+cvg_routers_try_update(void)
+{
+	if (!creating_extension && is_in_shard())
+		try_step(update_if_tended, NULL);
+}
+
+/* May a command change a sharded table?  Applications often alter and drop temporary ones. */
+static bool
+may_migrate(Node *stmt)
+{
+	List	   *names = NIL;
+
+	if (IsA(stmt, AlterTableStmt))
+		names = list_make1(((AlterTableStmt *) stmt)->relation);
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_TABLE)
+	{
+		foreach_ptr(List, name, ((DropStmt *) stmt)->objects)
+			names = lappend(names, makeRangeVarFromNameList(name));
+	}
+	foreach_node(RangeVar, name, names)
+	{
+		Oid			relid = RangeVarGetRelid(name, NoLock, true);
+
+		if (OidIsValid(relid) && !isAnyTempNamespace(get_rel_namespace(relid)))
+			return true;
+	}
+	return names == NIL &&
+		(IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt) || IsA(stmt, DropStmt) ||
+		 IsA(stmt, GrantStmt) || IsA(stmt, CreateTrigStmt) || IsA(stmt, ReassignOwnedStmt) ||
+		 IsA(stmt, DropOwnedStmt));
+}
+
+/*
+ * Note a command that may change a sharded table.  Before a DROP of something that the routers may
+ * still depend on, such as the former type of a column, update them.
+ */
+void
+cvg_router_tables_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+
+	if (IsA(stmt, DropStmt) && may_have_migrated && !is_updating)
+	{
+		ObjectType	type = ((DropStmt *) stmt)->removeType;
+
+		if (type == OBJECT_TYPE || type == OBJECT_DOMAIN || type == OBJECT_FUNCTION ||
+			type == OBJECT_COLLATION || type == OBJECT_SCHEMA || type == OBJECT_EXTENSION)
+			cvg_routers_try_update();
+	}
+	if (!is_updating && !may_have_migrated && IsTransactionState() && is_in_shard())
+		may_have_migrated = may_migrate(stmt);
+	cvg_utility_go_on(u);
+}
+
+/* Update the routers if this transaction may have changed a sharded table. */
+void
+cvg_router_tables_before_commit(void)
+{
+	if (may_have_migrated)
+		cvg_routers_try_update();
+}
+
+/* Reset the state of this file at the end of a transaction. */
+void
+cvg_router_tables_at_end(CvgXactEnd end)
+{
+	may_have_migrated = false;
+}
