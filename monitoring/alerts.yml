@@ -14,7 +14,7 @@ groups:
           runbook: 'Check that the PostgreSQL server is running. If it is, the log of the exporter shows which query fails. Until this is fixed, no other alert can fire for this node.'
 
       - alert: ConvergeNodeSilent
-        expr: max by (member) (converge_member_available) == 0
+        expr: max by (member) (converge_member_available) == 0 unless min by (member) (converge_member_away) == 1
         for: 2m
         labels: {severity: page, code: node_unreachable}
         annotations:
@@ -22,7 +22,7 @@ groups:
           runbook: 'Start {{ $labels.member }} or fix its network; it then catches up automatically. If it is gone for good, call converge.forget_peer() with its name on any other node, so that the group stops keeping changes for it.'
 
       - alert: ConvergeLinkDown
-        expr: converge_link_up == 0
+        expr: converge_link_up == 0 unless on (node, peer) label_replace(converge_member_away == 1, "peer", "$1", "member", "(.*)")
         for: 5m
         labels: {severity: warn, code: link_failed}
         annotations:

@@ -36,12 +36,14 @@ converge_link:
 converge_member:
   query: |
     SELECT i.node_name AS node, h.node_name AS member, h.available::int AS available,
+      (h.node_name IN (SELECT node_name FROM converge.nodes_away()))::int AS away,
       h.kept_entries, h.bytes AS kept_bytes
     FROM converge.node_info() i, converge.hints h WHERE NOT h.forgotten
   metrics:
     - node: {usage: LABEL, description: Name of the reporting node}
     - member: {usage: LABEL, description: Name of another node of the group}
     - available: {usage: GAUGE, description: 1 if the member was in contact in the last few seconds}
+    - away: {usage: GAUGE, description: 1 if the member is offline within converge.max_absence}
     - kept_entries: {usage: GAUGE, description: Transactions retained for the member}
     - kept_bytes: {usage: GAUGE, description: Size of the change log retained for the member}
 

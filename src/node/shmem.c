@@ -47,6 +47,7 @@ init_db(CvgDb *db, int tranche)
 {
 	memset(db, 0, sizeof(CvgDb));
 	LWLockInitialize(&db->commit_lock, tranche);
+	LWLockInitialize(&db->report_lock, tranche);
 	LWLockInitialize(&db->lock, tranche);
 	ConditionVariableInit(&db->changed);
 	ConditionVariableInit(&db->hurry);
@@ -88,6 +89,7 @@ cvg_shmem_startup(void)
 
 		memset(cvg_shared, 0, offsetof(CvgShared, db));
 		LWLockInitialize(&cvg_shared->lock, tranche);
+		cvg_shared->started_at = GetCurrentTimestamp();
 		for (int i = 0; i < CVG_MAX_DATABASES; i++)
 		{
 			init_db(&cvg_shared->db[i], tranche);

@@ -16,6 +16,7 @@
  *	 lock         in shmem/: origin_slots, member_slots, peer_slots, join_state, own_past,
  *	              manager_state, report_requests, read_repairs; CvgFigures; and the areas that are
  *	              private to other modules, unless they say otherwise.
+ *	 report_lock  is apart from these.  It is held while this node makes a report, and takes the others.
  *	 neither      node/shmem/stamps.h, storage/quarantine/counter.c and storage/tombstone/deleters.c use atomics.  So do
  *	              the in-flight slots, which only their owners write, and what own_commits.h says of ended commits.
  *
@@ -88,6 +89,7 @@ typedef struct CvgDb
 {
 	LWLock		commit_lock CVG_NEW_CACHE_LINE;
 	LWLock		lock CVG_NEW_CACHE_LINE;
+	LWLock		report_lock CVG_NEW_CACHE_LINE;
 	Oid			dboid CVG_NEW_CACHE_LINE;	/* InvalidOid = free; under CvgShared.lock */
 
 	/*
@@ -224,6 +226,7 @@ typedef struct CvgStateWatch
 typedef struct CvgShared
 {
 	LWLock		lock;			/* dboid of all slots, launcher fields */
+	TimestampTz started_at;		/* when this memory was set up, at a start or after a crash */
 	pid_t		launcher_pid;
 	Latch	   *launcher_latch;
 	uint32		probe_requests; /* bumped to have all databases looked at */

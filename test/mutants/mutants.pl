@@ -536,6 +536,8 @@ my @mutants = (
 		'!is_member || horizon', 'horizon', 'key_barrier -s 3' ],
 	[ 'key-barriers-cross', 'two nodes change a key at once', 'src/core/schema/key_barrier.c',
 		'own == 0 || hold <= own', 'own == 0', 'key_barrier -s 2' ],
+	[ 'key-excuses-writer', 'a key changes without a silent member that has the table', 'src/core/schema/key_barrier.c',
+		' && heard_at < created_at', '', 'key_barrier -s 1' ],
 	[ 'turn-unheard', 'a node migrates before the others have heard its ticket', 'src/core/schema/turns.c',
 		'member->heard < migrator->ticket', 'false', 'turns -s 1' ],
 	[ 'turn-before-arrival', 'a node migrates before the last migration has arrived', 'src/core/schema/turns.c',

@@ -4,6 +4,9 @@
  * The model has what core/schema/key_barrier.h relies on: logs with dependencies, horizons, table
  * locks, and transactions that stay open, abort, or are lost with their node.  What must hold: no
  * node gets a change under another key than it has; and in the end all can write.
+ *
+ * Node 0 has created the table, and another may have been away since before.  That one alone may be
+ * excused, and then its writes may come late, as long as it has not applied the request.
  */
 #include "seeds.h"
 
@@ -24,12 +27,16 @@ typedef struct Entry
 	int			key;			/* the one that a write uses, or that a change replaces */
 	CvgStamp	barrier;		/* of the other kinds; unique in the group */
 	int			needs[NODES];	/* what its node had applied */
+	bool		may_be_late;
 } Entry;
 
 typedef struct Node
 {
 	bool		lost;			/* for good, and removed from the group */
 	bool		joining;
+	bool		away;			/* it has no links, and has never had the table */
+	bool		was_away;
+	CvgStamp	heard_at[NODES];
 	CvgStamp	join_holds[NODES];	/* the latest of each node; 0: none */
 	int			key;			/* counts the changes */
 	Entry		log[ENTRIES];
@@ -42,11 +49,14 @@ typedef struct Node
 	CvgStamp	barrier;		/* 0: there is none */
 	bool		requested;
 	CvgKeyAnswer answers[NODES];
+	bool		excused[NODES];
 	bool		changed;		/* it has locked the table, and changed the key */
 } Node;
 
 static Node nodes[NODES];
 static CvgStamp now;
+
+#define CREATED_AT	2
 
 static void
 commit(int n, Kind kind, CvgStamp barrier)
@@ -55,6 +65,7 @@ commit(int n, Kind kind, CvgStamp barrier)
 	Entry	   *entry = &node->log[node->applied[n]];
 
 	*entry = (Entry) {kind, node->key, barrier};
+	entry->may_be_late = kind == WRITE && node->was_away;
 	memcpy(entry->needs, node->applied, sizeof(entry->needs));
 	node->applied[n]++;
 }
@@ -105,6 +116,7 @@ all_hold(int n)
 	for (int m = 0; m < NODES; m++)
 	{
 		if (m != n && !nodes[m].lost && nodes[m].join_holds[n] != nodes[n].barrier &&
+			!nodes[n].excused[m] &&
 			!cvg_key_answer_allows(nodes[n].answers[m], true))
 			return false;
 	}
@@ -117,6 +129,7 @@ end_migration(Node *node)
 	node->barrier = 0;
 	node->requested = node->changed = false;
 	memset(node->answers, 0, sizeof(node->answers));
+	memset(node->excused, 0, sizeof(node->excused));
 }
 
 static void
@@ -139,7 +152,14 @@ step_migration(int n)
 		node->requested = true;
 	}
 	else if (!node->changed)
+	{
+		int			silent = below(NODES);	/* any member can seem unreachable */
+
+		if (node->answers[silent] == CVG_KEY_SILENT && below(8) == 0)
+			node->excused[silent] |=
+				cvg_key_member_is_excused(node->heard_at[silent], n == 0 ? CREATED_AT : 0);
 		node->changed = all_hold(n) && !node->writing && !is_held(node, node->barrier);
+	}
 	else
 	{
 		commit(n, CHANGE, node->barrier);
@@ -171,6 +191,9 @@ step_receiver(int n, int origin)
 	int			at = node->applied[origin];
 	const Entry *entry = &from->log[at];
 
+	if (node->away || from->away)
+		return false;
+	node->heard_at[origin] = now;
 	if (at == from->applied[origin])
 	{
 		if (!from->lost)
@@ -179,7 +202,8 @@ step_receiver(int n, int origin)
 	}
 	if (!is_ready(node, entry))
 		return false;
-	if ((entry->kind == WRITE || entry->kind == CHANGE) && entry->key != node->key)
+	if ((entry->kind == WRITE || entry->kind == CHANGE) && entry->key != node->key &&
+		!(entry->may_be_late && entry->key < node->key))
 		fail("node %d has key %d, and gets a change under key %d", n, node->key, entry->key);
 	node->applied[origin]++;
 	if (entry->kind == REQUEST)
@@ -220,7 +244,7 @@ settle(void)
 
 	for (int n = 0; n < NODES; n++)
 	{
-		nodes[n].writing = false;
+		nodes[n].writing = nodes[n].away = false;
 		end_migration(&nodes[n]);
 	}
 	while (moved && !has_failed())
@@ -238,8 +262,11 @@ void
 run_history(void)
 {
 	memset(nodes, 0, sizeof(nodes));
-	now = 0;
+	now = CREATED_AT + 1;
 	nodes[NODES - 1].joining = below(2) == 0;
+	nodes[1].away = nodes[1].was_away = below(3) == 0;
+	for (int i = 0; i < NODES * NODES; i++)
+		nodes[i / NODES].heard_at[i % NODES] = nodes[i % NODES].away ? CREATED_AT - 1 : now;
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 	{
 		int			n = below(NODES);
@@ -249,6 +276,8 @@ run_history(void)
 			continue;
 		if (below(300) == 0)
 			lose(n);
+		else if (nodes[n].away)
+			nodes[n].away = below(60) != 0;
 		else if (nodes[n].joining)
 		{
 			if (below(40) == 0)

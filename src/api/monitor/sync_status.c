@@ -40,6 +40,7 @@
 #include "node/catalog/sql.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/absence.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
@@ -80,7 +81,9 @@ typedef struct SyncQuestion
 typedef struct Verdict
 {
 	int			members;		/* their number */
-	CvgNames	unreachable;	/* no recent report */
+	CvgNames	silent;			/* no recent report; each is in one of the next two lists */
+	CvgNames	away;			/* within converge.max_absence */
+	CvgNames	unreachable;
 	CvgNames	stalled;		/* changes are missing on one side, without progress */
 	CvgNames	syncing;		/* there is progress, or the member has not answered yet */
 	int64		here;			/* at least so many transactions are missing on this node */
@@ -133,7 +136,11 @@ classify_members(CvgDb *db, const SyncQuestion *q, Verdict *v)
 
 		/* took_at: when it last applied more of ours; gave_at: when we last did so of its own */
 		if (!cvg_reported_lately(m->received_at))
-			cvg_names_add(&v->unreachable, m->node_name);
+		{
+			cvg_names_add(&v->silent, m->node_name);
+			cvg_names_add(cvg_member_away_until(db, m) != 0 ? &v->away : &v->unreachable,
+						  m->node_name);
+		}
 		else if ((gap.there > 0 &&
 				  cvg_has_passed(m->took_at, now, limit_ms + TRAVEL_MS(m->large_answer))) ||
 				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
@@ -288,6 +295,14 @@ describe_verdict(const Verdict *v)
 			psprintf("replication with %s lags: %s", list_nodes(&v->syncing), describe_lag(v)),
 			"If this lasts, see state and lag_entries in converge.stat_peers."
 		};
+	if (v->away.n > 0)
+		return (CvgSyncFinding) {
+			"node_away", "ok", "partitioned",
+			psprintf("%s %s away, within converge.max_absence%s", list_nodes(&v->away),
+					 v->away.n == 1 ? "is" : "are",
+					 v->away.n < v->members ? "; the others are in sync" : ""),
+			"See converge.nodes_away()."
+		};
 	return (CvgSyncFinding) {
 		"in_sync", "ok", "converged",
 		v->members == 1 ? "both nodes are in sync" :
@@ -332,9 +347,11 @@ check_sync(int64 patience_us, Verdict *v)
 		};
 	find_verdict(db, patience_us, v);
 	words = describe_verdict(v);
+	if (v->silent.n > 0)
+		words.state = "partitioned";
 
 	/* reports count transactions, and do not show that rows are still to be copied */
-	if (strcmp(words.code, "in_sync") == 0 &&
+	if (strcmp(words.level, "ok") == 0 &&
 		(cvg_own_state() == CVG_NODE_JOINING || cvg_join_state(db) != CVG_JOIN_NONE))
 		return (CvgSyncFinding) {
 			"join_unfinished", "fail", "syncing",
@@ -359,11 +376,38 @@ CVG_FUNCTION(sync_verdict)
 
 	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding),
 						  cvg_col_text(words.hint), cvg_col(Int32GetDatum(v->members)),
-						  cvg_col_names(&v->unreachable),
+						  cvg_col_names(&v->silent),
 						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
 						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->here)),
 						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->there)),
 						  cvg_col_time(v->heard_at));
+}
+
+/* converge.nodes_away(): list the members that are offline within converge.max_absence. */
+CVG_FUNCTION(nodes_away)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+
+	for (int i = 0; db != NULL && i < CVG_MAX_MEMBERS; i++)
+	{
+		const CvgMemberSlot *m;
+		char		name[CVG_NAME_LEN];
+		TimestampTz seen = 0;
+		TimestampTz until = 0;
+
+		LWLockAcquire(&db->lock, LW_SHARED);
+		m = &cvg_db_members(db)->slots[i];
+		strlcpy(name, m->node_name, sizeof(name));
+		if (cvg_member_counts(m))
+		{
+			seen = cvg_member_last_seen(db, m);
+			until = cvg_member_away_until(db, m);
+		}
+		LWLockRelease(&db->lock);
+		if (until != 0)
+			cvg_put_row(fcinfo, cvg_col_text(name), cvg_col_time(seen), cvg_col_time(until));
+	}
+	return (Datum) 0;
 }
 
 /* ----------------------------------------------------------------
@@ -375,7 +419,7 @@ CVG_FUNCTION(sync_verdict)
  * Is this node connected to its group, and at most max_lag microseconds behind each reachable
  * member?  A max_lag of -1 allows any lag.  Only the members' recent reports are used.  An
  * unreachable member does not count against this node, or one failure would make all nodes unready.
- * But a node that reaches no member is not ready, unless no other member has data.
+ * But a node that reaches no member is not ready, unless all others that have data may be away.
  */
 static bool
 keeps_up(CvgDb *db, int64 max_lag)
@@ -389,7 +433,7 @@ keeps_up(CvgDb *db, int64 max_lag)
 		int64		age;
 
 		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
-		if (!cvg_member_counts(m))
+		if (!cvg_member_counts(m) || cvg_member_away_until(db, m) != 0)
 			continue;
 		alone = false;
 		if (!cvg_reported_lately(m->received_at))

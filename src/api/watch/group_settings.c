@@ -17,6 +17,7 @@
 #include "node/backend/result_rows.h"
 #include "node/catalog/share_range.h"
 #include "node/catalog/sql.h"
+#include "node/shmem/absence.h"
 #include "parser/scansup.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
@@ -167,6 +168,23 @@ canonical_topology(const char *name, char *value)
 	return sorted_list(places);
 }
 
+/* Return converge.max_absence sorted, in lower case, and with the largest units. */
+static char *
+canonical_absence(const char *name, char *value)
+{
+	List	   *items = NIL;
+
+	foreach_ptr(CvgAllowance, item, cvg_allowances(value))
+	{
+		char	   *time = canonical_duration("converge.max_hint_age",	/* it has the same unit */
+											  psprintf("%d", item->seconds));
+
+		items = lappend(items, item->node == NULL ? time :
+						psprintf("%s=%s", lower_case(name, item->node), time));
+	}
+	return sorted_list(items);
+}
+
 /* The settings that concern the whole group. */
 static const struct
 {
@@ -182,6 +200,7 @@ static const struct
 	{"converge.default_state", lower_case, false, true},
 	{"converge.id_margin", lower_case, true, true},
 	{CVG_SHARE_RANGE_SETTING, canonical_share_range, true, true},
+	{"converge.max_absence", canonical_absence, true, true},
 	{"converge.max_clock_skew", canonical_duration, true, true},
 	{"converge.new_schemas", lower_case, true, true},
 	{"converge.notify_channels", canonical_channels, true, true},

@@ -10,6 +10,13 @@ COMMENT ON FUNCTION converge.sync_verdict(interval) IS
     'sync state of the group: converged, syncing, stalled, or partitioned; with "patience", waits '
     'for the commits before the call';
 
+CREATE FUNCTION converge.nodes_away(OUT node_name text, OUT last_seen timestamptz,
+    OUT due_at timestamptz)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 10 AS 'MODULE_PATHNAME', 'nodes_away';
+COMMENT ON FUNCTION converge.nodes_away() IS
+    'members that are offline, and have not exceeded converge.max_absence';
+
 CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ready';
 COMMENT ON FUNCTION converge.ready(interval) IS

@@ -16,6 +16,12 @@ cvg_key_answer_allows(CvgKeyAnswer answer, bool needs_table)
 }
 
 bool
+cvg_key_member_is_excused(CvgStamp heard_at, CvgStamp created_at)
+{
+	return created_at != 0 && heard_at < created_at;
+}
+
+bool
 cvg_key_hold_is_over(CvgStamp hold, CvgStamp horizon, bool is_member)
 {
 	return !is_member || horizon >= hold;

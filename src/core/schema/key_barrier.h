@@ -24,6 +24,12 @@
  * A member that is joining may be unable to read the log for hours.  It has written nothing, so it
  * is asked directly, and instead promises not to finish its join before the hold has ended.
  *
+ * A member that has been silent since before the table was created is *excused* by the node that
+ * created it, since a migration often adds a key in a later transaction than the table.  When that
+ * member returns, the request follows the table closely in the log.  Should it write in between, its
+ * rows are sent again under the new key (schema/history/former_key.c).  Only the creator excuses,
+ * so two nodes never go on without each other.
+ *
  * All else travels in the change log, so members need no direct link, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
  * model of this, and schema/turns/barrier.c the server's side.
@@ -54,6 +60,12 @@ typedef enum CvgKeyAnswer
  * may still lack the table: somebody will run the same DDL there, which creates it with this key.
  */
 extern bool cvg_key_answer_allows(CvgKeyAnswer answer, bool needs_table);
+
+/*
+ * May a barrier do without the answer of a member that cannot be reached?  heard_at is when we last
+ * had news of that member, and created_at when this node created the table, or 0 if it did not.
+ */
+extern bool cvg_key_member_is_excused(CvgStamp heard_at, CvgStamp created_at);
 
 /*
  * Has the hold with the timestamp "hold" ended, because its transaction will never change the key?

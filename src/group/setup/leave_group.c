@@ -8,6 +8,9 @@
  * full member.  Only when the others have everything does it record that it has left, and ask them
  * to forget it.  One member that does so is enough: gossip tells the rest.
  *
+ * A member that is offline is not waited for if another has everything and stays: that one passes
+ * it on.  A node that leaves says so before it asks the others, so two never rely on each other.
+ *
  * Entries of other origins keep arriving during that wait.  If their origin is lost, this node may
  * have the only copy.  So for a last wait the node is *closed*: its receivers are stopped, and what
  * it has no longer grows.  It still hears how far the members are, from their requests.
@@ -38,6 +41,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/guc.h"
+#include "node/shmem/latency_stats.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -92,16 +96,28 @@ has_writers(CvgDb *db)
 	return false;
 }
 
-/* Set "names" to the members that lack some of the entries up to this clock.  Takes CvgDb.lock. */
+/*
+ * Set "names" to the members that lack some of the entries up to this clock.  Those that are offline
+ * are left out if one of "staying" (String) has all.  Takes CvgDb.lock.
+ */
 static void
-list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
+list_lagging(CvgDb *db, CvgSlice entries, List *staying, StringInfo names)
 {
+	bool		is_kept = false;
+
 	resetStringInfo(names);
 	enlargeStringInfo(names, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 4));
 	LWLockAcquire(&db->lock, LW_SHARED);
+	foreach_node(String, name, staying)
+	{
+		const CvgMemberSlot *m = cvg_member_slot(db, cvg_slice_cstring(strVal(name)));
+
+		is_kept |= m != NULL && cvg_member_counts(m) && cvg_clock_is_there(db, m, entries);
+	}
 	cvg_foreach_member(m, db)
 	{
-		if (cvg_member_counts(m) && !cvg_clock_is_there(db, m, entries))
+		if (cvg_member_counts(m) && !cvg_clock_is_there(db, m, entries) &&
+			(!is_kept || cvg_reported_lately(m->received_at)))
 			appendStringInfo(names, "%s\"%s\"", names->len > 0 ? ", " : "", m->node_name);
 	}
 	LWLockRelease(&db->lock);
@@ -138,9 +154,12 @@ close_node(CvgDb *db)
 	}
 }
 
-/* Wait until every member has all that this node has now.  Returns false after limit_ms. */
+/*
+ * Wait until list_lagging() finds no member that lacks what this node has now.  Returns false after
+ * limit_ms.
+ */
 static bool
-await_copies(CvgDb *db, int64 limit_ms)
+await_copies(CvgDb *db, List *staying, int64 limit_ms)
 {
 	StringInfoData lagging;
 	CvgSlice	entries = cvg_progress_clock(db);
@@ -151,7 +170,7 @@ await_copies(CvgDb *db, int64 limit_ms)
 
 	/* have the members say at once how far they are */
 	(void) cvg_kick(db);
-	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
+	for (list_lagging(db, entries, staying, &lagging); lagging.len > 0; waited += LOOK_MS)
 	{
 		if (waited > limit_ms)
 			return false;
@@ -161,7 +180,7 @@ await_copies(CvgDb *db, int64 limit_ms)
 					 errhint("If a node is permanently lost, call converge.forget_peer() for it. "
 							 "Cancel this statement to stay in the group.")));
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
-		list_lagging(db, entries, &lagging);
+		list_lagging(db, entries, staying, &lagging);
 	}
 	return true;
 }
@@ -174,21 +193,21 @@ await_copies(CvgDb *db, int64 limit_ms)
  * links let us go in the end.
  */
 static void
-hand_over(CvgDb *db, List *contacts)
+hand_over(CvgDb *db, List *contacts, List *staying)
 {
 	Assert(!IsTransactionState());
 	await_writers(db);
 	for (int64 limit_ms = CLOSED_WAIT_MS;; limit_ms *= 2)
 	{
-		(void) await_copies(db, PG_INT64_MAX);
+		(void) await_copies(db, staying, PG_INT64_MAX);
 
 		/* a member may have set our last changes aside after an error, or be leaving, too */
 		cvg_step_begin();
-		cvg_check_may_leave(db, contacts);
+		staying = cvg_check_may_leave(db, contacts);
 		cvg_step_commit();
 
 		close_node(db);
-		if (await_copies(db, limit_ms))
+		if (await_copies(db, staying, limit_ms))
 			return;
 		set_closed(db, false);
 	}
@@ -235,11 +254,28 @@ warn_of_losses(CvgDb *db)
 				 errhint("Look at converge.losses before you drop this database.")));
 }
 
+/* Tell the caller that the node has left, and which members have yet to get its changes. */
+static void
+report_departure(CvgDb *db)
+{
+	StringInfoData offline;
+
+	initStringInfo(&offline);
+	list_lagging(db, cvg_progress_clock(db), NIL, &offline);
+	ereport(NOTICE,
+			(errmsg("node \"%s\" has left its group", db->node_name),
+			 errdetail("%s Its replicated tables can still be read.",
+					   offline.len == 0 ? "The other nodes have all of its changes." :
+					   psprintf("These offline nodes will get its changes from the others: %s.",
+								offline.data))));
+}
+
 void
 cvg_leave_group(const char *args)
 {
 	CvgDb	   *db;
 	List	   *contacts;
+	List	   *staying = NIL;
 	bool		has_left;
 
 	Assert(!IsTransactionOrTransactionBlock());
@@ -249,7 +285,7 @@ cvg_leave_group(const char *args)
 	contacts = cvg_contacts();
 	has_left = cvg_own_state() == CVG_NODE_LEFT;
 	if (!has_left)
-		cvg_check_may_leave(db, contacts);
+		staying = cvg_check_may_leave(db, contacts);
 	else if (contacts == NIL)
 		warn_of_losses(db);
 	cvg_step_commit();
@@ -263,7 +299,7 @@ cvg_leave_group(const char *args)
 	{
 		before_shmem_exit(cancel_leaving, (Datum) 0);
 		cvg_standing(db)->leaving = true;
-		hand_over(db, contacts);
+		hand_over(db, contacts, staying);
 
 		/* the flag stays set, for transactions that have read the node's state already */
 		cvg_step_begin();
@@ -281,10 +317,7 @@ cvg_leave_group(const char *args)
 	cvg_db_settings_announce();
 	warn_of_losses(db);
 	cvg_step_commit();
-	ereport(NOTICE,
-			(errmsg("node \"%s\" has left its group", db->node_name),
-			 errdetail("The other nodes have all of its changes. Its replicated tables can still "
-					   "be read.")));
+	report_departure(db);
 }
 
 /* converge.leave_group(): have the setup worker run cvg_leave_group(). */

@@ -30,6 +30,7 @@
 #include "node/catalog/roster.h"
 #include "node/catalog/sql.h"
 #include "node/shmem/member_slots.h"
+#include "utils/memutils.h"
 
 /* A link may be about to work, as after a restart or add_peer(). */
 #define LINK_TRIES		5
@@ -152,7 +153,29 @@ find_cut(CvgDb *db, List *reached, char **to, char **from)
 	return true;
 }
 
-void
+/* Return the names (String) of those among the nodes that are full members, and not leaving. */
+static List *
+staying(List *reached)
+{
+	List	   *names = NIL;
+
+	foreach_ptr(CvgContact, contact, reached)
+	{
+		if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1 AND NOT witness"
+							" AND state = 'active' AND ($2::jsonb -> 'roster' @> jsonb_build_array("
+							"  jsonb_build_object('node_name', $1, 'state', 'leaving'))) IS NOT TRUE",
+							"ss", contact->name, contact->answer) > 0)
+		{
+			MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+			names = lappend(names, makeString(pstrdup(contact->name)));
+			MemoryContextSwitchTo(old);
+		}
+	}
+	return names;
+}
+
+List *
 cvg_check_may_leave(CvgDb *db, List *contacts)
 {
 	char	   *to = NULL;
@@ -164,7 +187,7 @@ cvg_check_may_leave(CvgDb *db, List *contacts)
 
 		check_all_applied(db, reached);
 		if (!find_cut(db, reached, &to, &from))
-			return;
+			return staying(reached);
 		(void) cvg_wait_latch(LINK_PAUSE_MS, CVG_WAIT_SYNC);
 	}
 	ereport(ERROR,

@@ -223,9 +223,10 @@ extern List *cvg_contacts_reach(CvgDb *db, List *contacts);
 
 /*
  * Raise an error if the other nodes cannot do without this one.  Asks the contacts, and commits the
- * current step and begins another.
+ * current step and begins another.  Returns the names (String) of the nodes that have answered and
+ * stay in the group with their data, in TopMemoryContext.
  */
-extern void cvg_check_may_leave(CvgDb *db, List *contacts);
+extern List *cvg_check_may_leave(CvgDb *db, List *contacts);
 
 /* ---- id_share.c ---- */
 

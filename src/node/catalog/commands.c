@@ -37,9 +37,12 @@ settings_text(const CvgCommand *command)
 	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(settings)));
 }
 
+bool		cvg_command_was_written = false;
+
 void
 cvg_command_write(const CvgCommand *command)
 {
+	cvg_command_was_written = true;
 	(void) cvg_trusted_indexed_sql("INSERT INTO converge.commands (id, command, role, settings, "
 								   "issued_at) VALUES ($1, $2, $3, $4::text[], clock_timestamp())",
 								   "ssss", command->id, command->text, command->role,
@@ -166,6 +169,16 @@ cvg_latest_grant(void)
 	id = n > 0 ? cvg_sql_text(0, 1) : NULL;
 	cvg_trusted_end(&caller);
 	return id != NULL ? id : "";
+}
+
+bool
+cvg_commands_are_all_from(const char *node, TimestampTz since)
+{
+	return cvg_trusted_sql("SELECT FROM converge.command_results r JOIN converge.commands c"
+						   " USING (id) WHERE r.done_at >= $2"
+						   " AND NOT starts_with(c.command, '-- ')"
+						   " HAVING bool_and(substring(id FROM '^[^~:]*') = $1)",
+						   "st", node, since) > 0;
 }
 
 void

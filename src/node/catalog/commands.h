@@ -119,6 +119,12 @@ extern void cvg_commands_seen_until(const char *origin, CvgStamp stamp);
  */
 extern void cvg_command_results_trim(CvgStamp until);
 
+/* Has this backend written a command since its last commit of an entry?  That commit resets it. */
+extern bool cvg_command_was_written;
+
+/* Have commands been run here since this time, and has the node with this name issued them all? */
+extern bool cvg_commands_are_all_from(const char *node, TimestampTz since);
+
 /*
  * Does converge.common_objects exist?  Before ALTER EXTENSION UPDATE it does not; the functions
  * below then treat it as empty, and change nothing.  schema/send/command_objects.c uses them.

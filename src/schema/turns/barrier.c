@@ -79,7 +79,8 @@ typedef struct Barrier
 	bool		if_ready;		/* members without a possible key index need not stop */
 	bool		is_new;			/* this transaction has created the table; nobody is asked */
 	bool		complete;		/* all members have stopped their writers */
-	List	   *joining;		/* names (String) of joining members; they delay their joins */
+	List	   *excused;		/* names (String) of members that need not answer: those that delay
+								 * their joins, and those that cannot have the table */
 	List	   *replies;		/* CvgKeyReply *, one for each other member */
 	const char *failure;		/* why not all have answered, as a sentence; or NULL */
 	SubTransactionId released_in;	/* where the note that ends it was last written */
@@ -206,11 +207,11 @@ is_among(List *names, const char *name)
  */
 
 /*
- * Return a CvgKeyReply for each member, except those in "joining"; a missing answer is
+ * Return a CvgKeyReply for each member, except those in "excused"; a missing answer is
  * CVG_KEY_SILENT.  *in_touch is set to whether all members without an answer have reported lately.
  */
 static List *
-collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
+collect_replies(CvgDb *db, CvgStamp stamp, List *excused, bool *in_touch)
 {
 	List	   *arrived = cvg_key_replies(stamp);
 	List	   *replies = NIL;
@@ -230,7 +231,7 @@ collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
 		LWLockRelease(&db->lock);
 
 		/* a member counts if it has data; a witness just votes */
-		if (!counts || is_among(joining, name))
+		if (!counts || is_among(excused, name))
 			continue;
 		foreach_ptr(CvgKeyReply, answer, arrived)
 			reply = strcmp(answer->node, name) == 0 ? answer : reply;
@@ -278,9 +279,9 @@ is_unreachable(CvgDb *db, const CvgMemberSlot *member, bool or_paused)
 		 cvg_has_passed(member->received_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS));
 }
 
-/* Return the name of a member that is known to be unreachable and not in "joining", or NULL. */
+/* Return the name of a member that is known to be unreachable and not excused, or NULL. */
 static const char *
-find_unreachable(CvgDb *db, List *joining, bool or_paused)
+find_unreachable(CvgDb *db, List *excused, bool or_paused)
 {
 	char		name[CVG_NAME_LEN] = "";
 
@@ -288,25 +289,69 @@ find_unreachable(CvgDb *db, List *joining, bool or_paused)
 	cvg_foreach_member(m, db)
 	{
 		if (cvg_member_counts(m) && is_unreachable(db, m, or_paused) &&
-			!is_among(joining, m->node_name))
+			!is_among(excused, m->node_name))
 			strlcpy(name, m->node_name, sizeof(name));
 	}
 	LWLockRelease(&db->lock);
 	return name[0] != '\0' ? pstrdup(name) : NULL;
 }
 
-/* Is a member unreachable that is not merely joining, so that a barrier is sure to fail? */
-static bool
-is_sure_to_fail(CvgDb *db)
+/*
+ * Return when this node created a table for the whole group, or 0 if it did not.  We take it for
+ * ours if all commands since then have come from here.
+ */
+static TimestampTz
+created_here_at(CvgDb *db, Oid relid)
 {
-	List	   *joining = NIL;
+	TimestampTz since = cvg_registered_since(relid);
+
+	return cvg_common_object_exists(RelationRelationId, relid) &&
+		cvg_commands_are_all_from(db->node_name, since) ? since : 0;
+}
+
+/* Has a member been silent since before this node created the table? */
+static bool
+lacks_table(CvgDb *db, const char *name, Oid relid)
+{
+	CvgMemberSlot member;
+
+	return cvg_member_get(db, name, &member) &&
+		cvg_key_member_is_excused(Max(member.received_at, cvg_shared->started_at),
+								  created_here_at(db, relid));
+}
+
+/*
+ * Return the name of an unreachable member whose answer the barrier needs, or NULL.  Excuses those
+ * that cannot have the table.
+ */
+static const char *
+find_missing(CvgDb *db, Barrier *barrier, bool or_paused)
+{
 	const char *name;
 
-	while ((name = find_unreachable(db, joining, true)) != NULL)
+	while ((name = find_unreachable(db, barrier->excused, or_paused)) != NULL &&
+		   lacks_table(db, name, barrier->relid))
+	{
+		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+		barrier->excused = lappend(barrier->excused, makeString(pstrdup(name)));
+		MemoryContextSwitchTo(old);
+	}
+	return name;
+}
+
+/* Is a member missing that is not merely joining, so that a barrier is sure to fail? */
+static bool
+is_sure_to_fail(CvgDb *db, Oid relid)
+{
+	Barrier		trial = {relid};
+	const char *name;
+
+	while ((name = find_missing(db, &trial, true)) != NULL)
 	{
 		if (!cvg_roster_exists() || !is_joining(name))
 			return true;
-		joining = lappend(joining, makeString(pstrdup(name)));
+		trial.excused = lappend(trial.excused, makeString(pstrdup(name)));
 	}
 	return false;
 }
@@ -333,7 +378,7 @@ keep_waiting(const char *node, TimestampTz began, int limit_ms)
  * have given up.  Call in the memory context "scratch", which is reset for each poll.
  */
 static const char *
-await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
+await_replies(CvgDb *db, Barrier *barrier, bool patient, MemoryContext scratch)
 {
 	TimestampTz began = GetCurrentTimestamp();
 	TimestampTz unblocked_at = began;
@@ -344,10 +389,10 @@ await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scr
 	do
 	{
 		MemoryContextReset(scratch);
-		silent = find_silent(collect_replies(db, barrier->stamp, barrier->joining, &in_touch));
+		silent = find_silent(collect_replies(db, barrier->stamp, barrier->excused, &in_touch));
 		if (silent == NULL)
 			return NULL;
-		if ((lost = find_unreachable(db, barrier->joining, false)) != NULL)
+		if ((lost = find_missing(db, barrier, false)) != NULL)
 			return psprintf("Node \"%s\" is not reachable.", lost);
 		if (!cvg_apply_waits_for_us(db))
 			unblocked_at = GetCurrentTimestamp();
@@ -360,9 +405,9 @@ await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scr
 
 /* Send the request and wait.  Returns why not all members have answered, or NULL. */
 static const char *
-ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
+ask_members(CvgDb *db, Barrier *barrier, bool patient, MemoryContext scratch)
 {
-	const char *node = find_unreachable(db, barrier->joining, true);
+	const char *node = find_missing(db, barrier, true);
 	bool		in_touch;
 
 	if (node != NULL)
@@ -371,7 +416,7 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 	if (cvg_registered_since(barrier->relid) == GetCurrentTransactionStartTimestamp())
 		return "The table was not replicated before this transaction.";
 	if (unanswered != 0 &&
-		(node = find_silent(collect_replies(db, unanswered, barrier->joining, &in_touch))) != NULL)
+		(node = find_silent(collect_replies(db, unanswered, barrier->excused, &in_touch))) != NULL)
 	{
 		/* if the member is reachable, ask again next time: it may have joined after that request */
 		unanswered = in_touch && patient ? 0 : unanswered;
@@ -437,12 +482,12 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	Barrier    *barrier;
 	bool		in_touch;
 
-	b.joining = asks ? hold_joins(db, b.stamp) : NIL;
+	b.excused = asks ? hold_joins(db, b.stamp) : NIL;
 	MemoryContextSwitchTo(scratch);
 	failure = asks ? ask_members(db, &b, patient, scratch) : NULL;
 	MemoryContextSwitchTo(TopTransactionContext);
 	b.failure = failure != NULL ? pstrdup(failure) : NULL;
-	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.joining, &in_touch) : NIL;
+	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.excused, &in_touch) : NIL;
 	b.complete = failure == NULL;
 
 	/* it is complete only if every member replicates the table and has stopped its writers */
@@ -487,7 +532,8 @@ cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient)
 	if (barrier == NULL || (!barrier->complete && barrier->if_ready && !if_ready))
 	{
 		/* nobody is held for a barrier that is sure to fail */
-		int			mark = is_sure_to_fail(cvg_db()) ? INT_MAX : cvg_turn_hold_for_barrier(relid);
+		int			mark = is_sure_to_fail(cvg_db(), relid) ?
+			INT_MAX : cvg_turn_hold_for_barrier(relid);
 
 		await_other_barriers(relid);
 		barrier = raise_barrier(relid, if_ready, patient);

@@ -15,7 +15,7 @@ SELECT 'warn' AS level,
 FROM converge.stat_node n
 WHERE n.log_bytes > 0.8 * pg_size_bytes(current_setting('converge.max_log_size'));
 
--- The warning begins when half of converge.max_hint_age is over.
+-- The warning begins when half of converge.max_hint_age is over, unless the node is due back before.
 -- code: log_expires
 SELECT 'warn' AS level,
     format('node %s', h.node_name) AS subject,
@@ -26,7 +26,9 @@ SELECT 'warn' AS level,
     NULL AS command
 FROM converge.hints h
 WHERE NOT h.available AND h.kept_entries > 0
-    AND h.expires_at < now() + current_setting('converge.max_hint_age', true)::interval / 2;
+    AND h.expires_at < now() + current_setting('converge.max_hint_age', true)::interval / 2
+    AND NOT EXISTS (SELECT FROM converge.nodes_away() a
+        WHERE a.node_name = h.node_name AND a.due_at < h.expires_at);
 
 -- code: replica_ids_low
 SELECT 'warn' AS level,

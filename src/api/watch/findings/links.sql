@@ -9,7 +9,7 @@ SELECT 'fail' AS level,
         || 'See docs/operations/troubleshooting.md.' AS hint,
     NULL AS command
 FROM converge.stat_peers p
-WHERE p.state = 'failed';
+WHERE p.state = 'failed' AND p.name NOT IN (SELECT a.node_name FROM converge.nodes_away() a);
 
 -- code: apply_failed
 SELECT 'fail' AS level,
