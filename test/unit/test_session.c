@@ -33,6 +33,9 @@ comes_back(const char *text)
 		return false;
 	cvg_buf_init(&out);
 	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &out);
+	cvg_buf_reset(&seen);
+	cvg_token_parse_ddl(text, &seen);
+	cvg_token_print_ddl(cvg_buf_slice(&seen), &out);
 	same = cvg_slice_eq(cvg_buf_slice(&out), cvg_slice_cstring(text));
 	cvg_buf_free(&out);
 	return same;
@@ -48,6 +51,8 @@ test_token(void)
 	CHECK(comes_back(""));
 	CHECK(comes_back("1;{a:5};{a:5,b:9}"));
 	CHECK(comes_back("1;{};{b:9}"));
+	CHECK(comes_back("1;{a:5};{a:5,b:9};ddl{a:4}"));
+	CHECK(parse("1;{};{};ddl{a:x}", &at) != CVG_OK && at == 14);
 	CHECK(parse("  1;{ a : 5 };{}  ", &at) == CVG_OK &&
 		  cvg_vclock_get(cvg_buf_slice(&wrote), cvg_slice_cstring("a")) == 5);
 	CHECK(parse("2;{a:5};{}", &at) == CVG_E_VERSION && at == 0);

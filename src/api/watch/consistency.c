@@ -145,13 +145,13 @@ CVG_FUNCTION(nodes_with)
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	if (cvg_clock_is_here(db, clock))
+	if (cvg_token_is_at(db, NULL, clock))
 		cvg_names_add(&having, db->node_name);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
-		if (cvg_member_counts(m) && cvg_clock_is_there(db, m, clock))
+		if (cvg_member_counts(m) && cvg_token_is_at(db, m, clock))
 			cvg_names_add(&having, m->node_name);
 	}
 	LWLockRelease(&db->lock);

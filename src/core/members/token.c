@@ -9,6 +9,8 @@
  */
 #include "core/members/token.h"
 
+#define DDL_FIELD	";ddl"
+
 /*
  * Parse the part of a token between the offsets "from" and "to", and append it to "clock".  The
  * offset in *err refers to the whole token.
@@ -31,6 +33,8 @@ cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, CvgError *err)
 	size_t		start = strspn(text, " \t\r\n");
 	size_t		version = strspn(text + start, "0123456789");
 	size_t		middle;
+	size_t		end;
+	const char *third;
 	CvgStatus	status;
 
 	if (text[start] == '\0')
@@ -48,9 +52,36 @@ cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, CvgError *err)
 	if (text[middle] != ';')
 		return cvg_fail(err, CVG_E_SYNTAX, middle);
 	status = parse_clock(text, start, middle, wrote, err);
+	third = strstr(text + middle + 1, DDL_FIELD);
+	end = third != NULL ? (size_t) (third - text) : strlen(text);
 	if (status == CVG_OK)
-		status = parse_clock(text, middle + 1, strlen(text), seen, err);
+		status = parse_clock(text, middle + 1, end, seen, err);
+	if (status == CVG_OK && third != NULL)
+	{
+		CvgBuf		ddl = cvg_new_buf();
+
+		status = parse_clock(text, end + strlen(DDL_FIELD), strlen(text), &ddl, err);
+		cvg_buf_free(&ddl);
+	}
 	return status;
+}
+
+void
+cvg_token_parse_ddl(const char *text, CvgBuf *ddl)
+{
+	const char *third = strstr(text, DDL_FIELD);
+
+	if (third == NULL || cvg_vclock_parse(third + strlen(DDL_FIELD), ddl, NULL) != CVG_OK)
+		cvg_vclock_empty(ddl);
+}
+
+void
+cvg_token_print_ddl(CvgSlice ddl, CvgBuf *out)
+{
+	if (out->len == 0 || cvg_vclock_count(ddl) == 0)
+		return;
+	cvg_put_bytes(out, DDL_FIELD, strlen(DDL_FIELD));
+	cvg_vclock_print(ddl, out);
 }
 
 void

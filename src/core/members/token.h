@@ -12,6 +12,9 @@
  * log.  A node that has applied both clocks has everything that the session can know of, whichever
  * nodes the session has used.
  *
+ * A third clock, as in "1;{a:5};{a:5,b:9};ddl{a:4}", has those of these transactions that ran DDL, for
+ * as long as some node may lack them.  Releases before 0.7.0 do not read it.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_MEMBERS_TOKEN_H
@@ -34,6 +37,12 @@ typedef enum CvgGuarantee
  * session that has done nothing.  Returns CVG_E_VERSION for a token of a later release.
  */
 extern CvgStatus cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, CvgError *err);
+
+/* Append the third clock of a valid token to "ddl", or else the empty clock. */
+extern void cvg_token_parse_ddl(const char *text, CvgBuf *ddl);
+
+/* Append a third clock to the token in "out", unless either is empty. */
+extern void cvg_token_print_ddl(CvgSlice ddl, CvgBuf *out);
 
 /*
  * Append the token with these clocks to "out", without a NUL.  Appends nothing if both are empty.

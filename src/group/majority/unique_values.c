@@ -268,7 +268,7 @@ await_entries(Reservation *t)
 	{
 		const Rival *rival = &t->rivals[i];
 		CvgClockEntry entry = {cvg_slice_cstring(rival->bid.replica_id), rival->over_in};
-		CvgWants	wants = {CVG_LEVEL_ONE, {NULL, 0}, -1};
+		CvgWants	wants = {.level = CVG_LEVEL_ONE,.max_staleness_ms = -1,.exact = true};
 
 		if (rival->over_in <= 0 || cvg_bid_is_here(t->db, &rival->bid, rival->over_in))
 			continue;

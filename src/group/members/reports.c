@@ -56,6 +56,7 @@
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/renumbering.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/turn_state.h"
@@ -395,6 +396,8 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 				 errdetail("It has changes from another node that was removed.") :
 				 errdetail("It has changes from its former replica id \"%s\" that no other node has.", dead),
 				 errhint("To rejoin, use an empty database and a different converge.node_name.")));
+	if (cvg_vclock_get(progress, replica_id) > 0)
+		cvg_renumbering_note(db, past, replica_id, cvg_vclock_get(progress, replica_id));
 }
 
 /*
@@ -467,7 +470,13 @@ takes_from(const CvgPeerSlot *peers, const CvgMemberSlot *slot)
 	return false;
 }
 
-/* Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable. */
+/*
+ * Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable.
+ *
+ * Others keep the progress of the report with the highest number, and answers to their polls from
+ * any report.  So reports are made one at a time: else one with a lower number could be read later,
+ * and its answer would be taken together with older progress.
+ */
 static void
 own_report(CvgDb *db, CvgReport *report)
 {
@@ -477,6 +486,7 @@ own_report(CvgDb *db, CvgReport *report)
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
+	LWLockAcquire(&db->report_lock, LW_EXCLUSIVE);
 	report->generation = cvg_report_number(db);
 	own_echoes(db, report->generation, at, &echoes);
 	turn = cvg_turn_to_report(db);
@@ -490,6 +500,7 @@ own_report(CvgDb *db, CvgReport *report)
 	LWLockRelease(&db->lock);
 	report->horizon = join_echoes(&echoes, turn, cvg_horizon_clock(db, &report->last_seq));
 	report->progress = cvg_progress_clock(db);
+	LWLockRelease(&db->report_lock);
 
 	/* the clocks were read before the positions, which cover them */
 	lsn = cvg_committed_lsn(db);

@@ -136,3 +136,14 @@ cvg_origins_moved_to(CvgDb *db, CvgSlice replica_id, int64 seq, int32 *ids)
 	LWLockRelease(&db->lock);
 	return n;
 }
+
+void
+cvg_origin_note_ddl(CvgDb *db, int32 id, int64 seq)
+{
+	CvgOriginSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if ((slot = cvg_origin_slot(db, id)) != NULL)
+		slot->ddl_seq = Max(slot->ddl_seq, seq);
+	LWLockRelease(&db->lock);
+}

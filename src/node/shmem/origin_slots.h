@@ -49,6 +49,7 @@ typedef struct CvgOriginSlot
 	int64		floor;			/* entries <= floor are no longer in the log */
 	int64		moved_seq;		/* for a former replica id of this node: its entries up to this seq
 								 * were moved to a later id */
+	int64		ddl_seq;		/* no later entry has run DDL; may be ahead of seq */
 	uint64		seq_version;	/* cvg_progress_version() when seq or pending_seq last grew */
 	uint64		stable_version; /* cvg_stable_version() when its stable clock last grew */
 } CvgOriginSlot;
@@ -169,5 +170,8 @@ extern bool cvg_stable_raise(CvgDb *db, int slot, CvgStamp value);
  * 0 if the entry was not moved.  Takes CvgDb.lock.
  */
 extern int cvg_origins_moved_to(CvgDb *db, CvgSlice replica_id, int64 seq, int32 *ids);
+
+/* Note that this entry of an origin runs DDL.  Takes CvgDb.lock. */
+extern void cvg_origin_note_ddl(CvgDb *db, int32 id, int64 seq);
 
 #endif							/* CVG_SHMEM_ORIGIN_SLOTS_H */

@@ -49,6 +49,7 @@
 #include "node/catalog/origins.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/renumbering.h"
 #include "node/shmem/stamps.h"
 #include "port/pg_bswap.h"
 #include "replication/apply/apply_int.h"
@@ -311,6 +312,9 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	/* after a node has changed its replica id, an entry can arrive again under another number */
 	ap->known = is_own_moved_entry(ap->db, &ap->header) ||
 		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
+	cvg_renumbering_note(ap->db, ap->body.moved, ap->header.origin, ap->header.seq);
+	if (ap->has_commands)
+		cvg_origin_note_ddl(ap->db, ap->origin->id, ap->header.seq);
 	ap->changes_done = 0;
 	ap->parts_done = 0;
 	ap->parts_seal = 0;

@@ -39,16 +39,19 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "core/log/incarnation.h"
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
 #include "node/backend/lock_blockers.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
+#include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/peer_slots.h"
+#include "node/shmem/renumbering.h"
 #include "node/shmem/report_requests.h"
 #include "replication/session/read_wait.h"
 #include "storage/log/attach.h"
@@ -60,6 +63,9 @@
  * wait for a lock, or has got a member's report through other nodes.
  */
 #define LOOK_AGAIN_MS	20
+
+/* After waiting this long for a token, we ask whether any member has its entries at all. */
+#define DOUBT_MS		50
 
 /* The last applied seq of each origin, indexed like the origin slots. */
 typedef struct Applied
@@ -80,6 +86,8 @@ typedef struct Wait
 	bool		answered;		/* enough nodes have answered */
 	bool		level;			/* enough nodes are seen */
 	bool		clock;			/* we have the entries of wants.clock */
+	bool		lost;			/* we lack some, although all members are seen */
+	int			nodes;			/* that count, with this one */
 	int64		staleness_us;	/* of the stalest member; -1: unknown */
 } Wait;
 
@@ -124,6 +132,36 @@ applied_of(CvgSlice replica_id, void *arg)
 
 	Assert(LWLockHeldByMe(&applied->db->lock));
 	return slot != NULL ? applied->seq[cvg_origin_index(applied->db, slot)] : 0;
+}
+
+/* Like applied_of(), but an entry also counts if it is applied under a new number. */
+static int64
+covered_of(CvgSlice replica_id, void *arg)
+{
+	CvgDb	   *db = ((const Applied *) arg)->db;
+	const CvgRenumbering *moved = cvg_renumbering_of(db, replica_id);
+	const CvgMemberSlot *member;
+	int64		seq = applied_of(replica_id, arg);
+
+	if (moved == NULL || applied_of(cvg_slice_cstring(moved->heir), arg) < moved->heir_seq)
+		return seq;
+
+	/* a node may take an old id again, whose numbers then mean new entries */
+	member = cvg_member_slot(db, cvg_incarnation_node(replica_id));
+	return member != NULL && strcmp(member->replica_id, moved->former) == 0 ?
+		seq : Max(seq, moved->seq);
+}
+
+bool
+cvg_token_is_at(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock)
+{
+	Applied		applied = {db};
+
+	if (member == NULL)
+		read_applied(db, &applied, false);
+	else
+		memcpy(applied.seq, member->progress, sizeof(int64) * cvg_db_origins(db)->n);
+	return cvg_clock_is_applied(clock, covered_of, &applied);
 }
 
 bool
@@ -266,7 +304,15 @@ check_conditions(Wait *w)
 		w->answered = enough_nodes(w, has_answered);
 		w->level = enough_nodes(w, is_seen);
 	}
-	w->clock = cvg_clock_is_applied(w->wants.clock, applied_of, &w->applied);
+	w->clock = cvg_clock_is_applied(w->wants.clock, w->wants.exact ? applied_of : covered_of,
+									&w->applied);
+	w->lost = !w->clock && w->poll.kick != 0 && !w->fixed && !w->wants.exact;
+	w->nodes = 1;
+	cvg_foreach_member(m, w->db)
+	{
+		w->nodes += cvg_member_counts(m);
+		w->lost = w->lost && (!cvg_member_counts(m) || is_seen(w->db, m, w));
+	}
 	w->staleness_us = w->wants.max_staleness_ms < 0 ? 0 : worst_staleness(w);
 	LWLockRelease(&w->db->lock);
 	return w->level && w->clock && is_fresh(w);
@@ -371,7 +417,7 @@ list_missing_entries(Wait *w)
 		int64		here;
 
 		LWLockAcquire(&w->db->lock, LW_SHARED);
-		here = applied_of(entry.id, &w->applied);
+		here = covered_of(entry.id, &w->applied);
 		LWLockRelease(&w->db->lock);
 		if (here < entry.value)
 			appendStringInfo(&list,
@@ -421,6 +467,25 @@ report_unmet(Wait *w)
  * ----------------------------------------------------------------
  */
 
+/* Raise an ERROR, which is not 40001, if neither waiting nor a retry can help. */
+static void
+check_impossible(Wait *w)
+{
+	if (w->lost)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("session token names changes that no node has"),
+				 errdetail("Missing entries: %s.", list_missing_entries(w)),
+				 errhint("They were lost or renumbered in a failover or restore, or the token is "
+						 "from another group. Set converge.session_token to an empty string.")));
+	if (w->wants.owners == NULL && !cvg_level_possible(w->wants.level, w->nodes))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("not enough nodes for converge.read_consistency = '%s'",
+						cvg_level_name(w->wants.level)),
+				 errdetail_plural("There is %d node.", "There are %d nodes.", w->nodes, w->nodes)));
+}
+
 /*
  * Raise an ERROR if we lack entries and waiting cannot help: the snapshot is fixed, or apply waits
  * for a lock of ours.  Returns if we only wait for nodes to answer.
@@ -428,8 +493,13 @@ report_unmet(Wait *w)
 static void
 check_hopeless(Wait *w)
 {
+	check_impossible(w);
 	if (w->clock && (w->level || !w->answered))
 		return;
+
+	/* see to it that the retry, for which the error asks, finds the token's entries */
+	if (w->fixed && !w->clock)
+		cvg_wants_await(w->db, &(CvgWants) {CVG_LEVEL_ONE, w->wants.clock, -1}, InvalidSnapshot);
 	if (w->fixed)
 		report_unmet(w);
 	if (cvg_apply_waits_for_us(w->db))
@@ -438,6 +508,20 @@ check_hopeless(Wait *w)
 				 errmsg("changes that this statement must see are waiting for a lock held by its "
 						"own transaction"),
 				 errhint("Retry the transaction.")));
+}
+
+/*
+ * Sleep until something may have changed, but at most left_ms of a wait of limit_ms.  Polls the
+ * members if the wait is for a token, and has lasted a while.
+ */
+static void
+sleep_once(Wait *w, int64 left_ms, int64 limit_ms)
+{
+	if (!w->clock && !w->wants.exact && w->poll.kick == 0 &&
+		limit_ms - left_ms >= Min(DOUBT_MS, limit_ms / 2) && cvg_members_are_read(w->db))
+		w->poll = cvg_ask(w->db);
+	ConditionVariableTimedSleep(&w->db->changed, Min(left_ms, LOOK_AGAIN_MS),
+								cvg_wait_event(CVG_WAIT_STATEMENT));
 }
 
 /*
@@ -499,9 +583,22 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 		check_hopeless(w);
 		if (left <= 0)
 			report_unmet(w);
-		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS),
-									cvg_wait_event(CVG_WAIT_STATEMENT));
+		sleep_once(w, left, cvg_consistency_timeout_ms);
 	}
 	ConditionVariableCancelSleep();
 	pfree(w);
+}
+
+bool
+cvg_token_await(CvgDb *db, CvgSlice clock, int64 limit_ms)
+{
+	Wait		w = {db, {CVG_LEVEL_ONE, clock, -1}};
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), limit_ms);
+	int64		left;
+
+	while (!check_conditions(&w) && !w.lost && !cvg_apply_waits_for_us(db) &&
+		   (left = cvg_left_ms(deadline, GetCurrentTimestamp(), limit_ms)) > 0)
+		sleep_once(&w, left, limit_ms);
+	ConditionVariableCancelSleep();
+	return w.clock || w.lost;
 }

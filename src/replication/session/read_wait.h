@@ -29,15 +29,29 @@ typedef struct CvgWants
 	CvgSlice	clock;			/* entries up to these seqs */
 	int			max_staleness_ms;	/* how old our copy of any member's data may be; -1: no limit */
 	const CvgOwners *owners;	/* the nodes that count for the level; NULL: all */
+	bool		exact;			/* the clock is no session token, and its very seqs are wanted */
 } CvgWants;
 
 /*
  * Wait until this node has all that "wants" describes.  Raises ERROR 40001 after
  * converge.consistency_timeout, or at once if this transaction holds a lock that apply needs.
+ * Raises ERROR 55000 for what a retry cannot bring either.
  * "fixed" is a snapshot that the statement cannot replace, or InvalidSnapshot; it is an ERROR if
  * that snapshot shows too little.
  */
 extern void cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed);
+
+/*
+ * Wait up to limit_ms for the entries of a token's clock, and raise no error.  Returns false if a
+ * longer wait might bring them.
+ */
+extern bool cvg_token_await(CvgDb *db, CvgSlice clock, int64 limit_ms);
+
+/*
+ * Has a member or, if that is NULL, this node the entries of a token's clock, under their numbers or
+ * under new ones?  The caller holds CvgDb.lock.
+ */
+extern bool cvg_token_is_at(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock);
 
 /* Has this node applied all entries of a clock of seqs?  The caller holds CvgDb.lock. */
 extern bool cvg_clock_is_here(CvgDb *db, CvgSlice clock);
@@ -59,6 +73,17 @@ extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 
 /* Does a receiver wait, directly or not, for a lock that this process holds? */
 extern bool cvg_apply_waits_for_us(CvgDb *db);
+
+/* --- refreshed_views.c --- */
+
+/*
+ * Wait up to limit_ms until no refresh is queued for these materialized views, which the statement
+ * has locked, or with NIL for any.  Returns a view that has not been refreshed, or InvalidOid.
+ */
+extern Oid	cvg_refreshes_await(List *views, int64 limit_ms);
+
+/* Raise ERROR 40001 if a refresh of one of these relations is queued; with can_wait, stays so. */
+extern void cvg_refreshes_require(List *relations, bool can_wait);
 
 /* --- statement.c --- */
 
@@ -90,5 +115,8 @@ extern CvgSlice cvg_session_needs(bool reads, bool writes);
  * client when it ends.
  */
 extern void cvg_token_use(void);
+
+/* Return the clock of the token's entries that ran DDL and that some node may lack. */
+extern CvgSlice cvg_session_ddl(void);
 
 #endif							/* CVG_READ_WAIT_H */

@@ -15,9 +15,13 @@
  * already, and gets a new one after the wait.  COPY of a table, TRUNCATE and BEGIN do not reach the
  * executor, and wait in the utility hook.
  *
- * A statement waits if it uses a replicated table, or calls a user's function, which may read one.
- * The statements that it runs in turn, in functions and triggers, do not wait again, because they
- * would hold the outer statement's locks meanwhile.  Checks of foreign keys never wait.
+ * A statement waits if it uses a replicated table or a materialized view, or calls a user's
+ * function, which may read one.  The statements that it runs in turn, in functions and triggers, do
+ * not wait again, because they would hold the outer statement's locks meanwhile.  Checks of foreign
+ * keys never wait.
+ *
+ * A token may also cover a new table or column, and no hook runs before the server looks names up.
+ * So the statement that sets a token waits for the token's DDL, but never fails for it.
  *
  * Some snapshots cannot be renewed.  At REPEATABLE READ and SERIALIZABLE, BEGIN or a SET after it
  * waits before the snapshot is taken; later it is an error if the snapshot shows too little.  And a
@@ -145,8 +149,8 @@ is_own_function(CvgDb *db, uint32 hash)
 }
 
 /*
- * Is this relation a replicated table?  It is locked briefly, which a statement that reads the
- * table has done already.
+ * Is this relation a replicated table, or a materialized view, which other nodes may refresh?  It is
+ * locked briefly, which a statement that reads it has done already.
  */
 static bool
 is_replicated(Oid relid)
@@ -157,10 +161,11 @@ is_replicated(Oid relid)
 
 	if (rel == NULL)
 		return false;
-	replicated = rel->rd_rel->relhastriggers &&
-		(rel->rd_rel->relkind == RELKIND_RELATION ||
-		 rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE) &&
-		cvg_rel(rel) != NULL;
+	replicated = rel->rd_rel->relkind == RELKIND_MATVIEW ||
+		(rel->rd_rel->relhastriggers &&
+		 (rel->rd_rel->relkind == RELKIND_RELATION ||
+		  rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE) &&
+		 cvg_rel(rel) != NULL);
 	relation_close(rel, AccessShareLock);
 	return replicated;
 }
@@ -345,6 +350,42 @@ await_settings(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 }
 
 /*
+ * If a token has been set, wait until this node has the DDL that it covers.  All these waits for one token
+ * together last at most converge.consistency_timeout, which may be set after the token.
+ */
+static void
+await_new_token(void)
+{
+	static uint64 token = 0;	/* cvg_tokens_set at the last call */
+	static int64 waited_ms = PG_INT64_MAX;
+	TimestampTz start;
+	int64		left_ms;
+	bool		arrived;
+	CvgDb	   *db;
+
+	if (token != cvg_tokens_set)
+		waited_ms = 0;
+	token = cvg_tokens_set;
+	if (waited_ms >= cvg_consistency_timeout_ms || cvg_guarantees == 0)
+		return;
+	if (cvg_vclock_count(cvg_session_ddl()) == 0)
+		waited_ms = PG_INT64_MAX;
+	if (waited_ms == PG_INT64_MAX || (db = node_to_wait_on(false)) == NULL)
+		return;
+	start = GetCurrentTimestamp();
+	arrived = cvg_token_await(db, cvg_session_ddl(), cvg_consistency_timeout_ms - waited_ms);
+	waited_ms += TimestampDifferenceMilliseconds(start, GetCurrentTimestamp());
+	if (!arrived)
+		return;
+
+	/* this runs a query, which must neither come back here nor fix the transaction's snapshot */
+	left_ms = cvg_consistency_timeout_ms - waited_ms;
+	waited_ms = PG_INT64_MAX;
+	if (!IsolationUsesXactSnapshot() || FirstSnapshotSet)
+		(void) cvg_refreshes_await(NIL, left_ms);
+}
+
+/*
  * Wait before the executor starts a statement, if it has to, and give it a new snapshot if
  * possible.
  */
@@ -355,6 +396,7 @@ before_statement(QueryDesc *query)
 	bool		tables = reads_table(stmt);
 	bool		functions;
 	bool		writes;
+	bool		fixed;
 	CvgDb	   *db;
 
 	if ((!tables && stmt->invalItems == NIL) || has_waited(query->snapshot) ||
@@ -366,11 +408,12 @@ before_statement(QueryDesc *query)
 
 	/* a user's function may write */
 	writes = functions || stmt->commandType != CMD_SELECT || stmt->hasModifyingCTE;
-	if (IsolationUsesXactSnapshot() || snapshot_is_shared(query))
-		await_settings(db, true, writes, query->snapshot);
-	else
+	fixed = IsolationUsesXactSnapshot() || snapshot_is_shared(query);
+	await_settings(db, true, writes, fixed ? query->snapshot : InvalidSnapshot);
+	if (cvg_read_level > CVG_LEVEL_ONE || cvg_vclock_count(cvg_session_needs(true, false)) > 0)
+		cvg_refreshes_require(stmt->relationOids, !fixed);
+	if (!fixed)
 	{
-		await_settings(db, true, writes, InvalidSnapshot);
 		UnregisterSnapshot(query->snapshot);
 		renew_active_snapshot();
 		query->snapshot = RegisterSnapshot(GetActiveSnapshot());
@@ -406,7 +449,7 @@ enter_waited_statement(const QueryDesc *query)
 
 /*
  * Our step in ExecutorRun() and ExecutorFinish(), where triggers fire: keep the statements inside a
- * statement that has waited from waiting again.
+ * statement that has waited from waiting again.  Afterwards, wait for a token from set_config().
  */
 void
 cvg_levels_executor_run(CvgExecution *e)
@@ -416,6 +459,8 @@ cvg_levels_executor_run(CvgExecution *e)
 	cvg_executor_go_on(e);
 	if (entered)
 		waited_stmt_level = 0;
+	if (unlikely(cvg_guarantees != 0))
+		await_new_token();
 }
 
 /* ----------------------------------------------------------------
@@ -471,7 +516,8 @@ may_begin(const Node *stmt)
 
 /*
  * After BEGIN or SET, wait if the transaction is going to use a single snapshot and has not taken
- * it yet.  We do not know what it will do, so we assume that it reads and writes.
+ * it yet.  We do not know what it will do, so we assume that it reads and writes.  Otherwise wait
+ * for a new token.
  */
 static void
 after_begin(void)
@@ -481,6 +527,8 @@ after_begin(void)
 	if (IsTransactionBlock() && IsolationUsesXactSnapshot() && !FirstSnapshotSet &&
 		!has_waited(InvalidSnapshot) && (db = node_to_wait_on(false)) != NULL)
 		await_settings(db, true, true, InvalidSnapshot);
+	else
+		await_new_token();
 }
 
 /* Our step in ProcessUtility(): wait before COPY and TRUNCATE, and after BEGIN and SET. */

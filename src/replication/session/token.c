@@ -36,23 +36,31 @@
 #include "access/transam.h"
 #include "access/xact.h"
 #include "init.h"
+#include "miscadmin.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
+#include "node/shmem/renumbering.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
 #include "storage/log/commit_wait.h"
 #include "storage/procarray.h"
+
+/* The first release that reads the third clock of a token. */
+#define CVG_RELEASE_TOKEN_DDL	CVG_RELEASE(0, 7, 0)
 
 uint64		cvg_tokens_set = 0;
 
 static char *token_text = NULL;	/* the setting's variable, as the client set it */
 static CvgBuf wrote;
 static CvgBuf seen;
+static CvgBuf ddl;				/* those of their entries that ran DDL, which a node may lack */
 
 static bool using = false;		/* this transaction uses the token */
 static bool changing = false;	/* we are changing the setting ourselves */
 static bool moved = false;		/* the clocks may lack what was read or written here */
+static bool all_read_ddl = false;	/* all nodes run CVG_RELEASE_TOKEN_DDL */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 
 /*
@@ -143,14 +151,30 @@ merge_into_clock(CvgBuf *clock, CvgClockEntry *entries, int n)
 	cvg_buf_free(&all);
 }
 
+/* Empty "ddl" if every node has its entries, or some node could not read it in a token. */
+static void
+trim_ddl(CvgDb *db)
+{
+	bool		everywhere;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	everywhere = cvg_token_is_at(db, NULL, cvg_buf_slice(&ddl));
+	cvg_foreach_member(m, db)
+		everywhere &= !cvg_member_counts(m) || cvg_token_is_at(db, m, cvg_buf_slice(&ddl));
+	LWLockRelease(&db->lock);
+	if (everywhere || !all_read_ddl)
+		keep(&ddl, cvg_slice(NULL, 0));
+}
+
 /*
- * Add all entries that are visible on this node to "seen".  If the session has written since the
+ * Add all entries that are visible on this node to "seen" and "ddl".  If the session has written since the
  * token was set, add its last write to "wrote".
  */
 static void
 add_local_progress(CvgDb *db)
 {
 	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
+	CvgClockEntry *commands = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
 	char	   *names = palloc(CVG_MAX_ORIGINS * CVG_NAME_LEN);
 	int64		own = last_visible(db);
 	int			written = -1;
@@ -166,6 +190,7 @@ add_local_progress(CvgDb *db)
 		entries[i].id = cvg_slice_cstring(names + i * CVG_NAME_LEN);
 		entries[i].value = slot->id == db->origin ? own :
 													cvg_token_seen(slot->seq, slot->pending_seq);
+		commands[i].value = slot->ddl_seq;
 		if (slot->id == cvg_last_write.origin)
 			written = i;
 	}
@@ -177,7 +202,12 @@ add_local_progress(CvgDb *db)
 
 		merge_into_clock(&wrote, &last, 1);
 	}
+	for (int i = 0; i < n; i++)
+		commands[i] = (CvgClockEntry) {entries[i].id, Min(entries[i].value, commands[i].value)};
 	merge_into_clock(&seen, entries, n);
+	merge_into_clock(&ddl, commands, n);
+	trim_ddl(db);
+	pfree(commands);
 	pfree(names);
 	pfree(entries);
 }
@@ -222,6 +252,7 @@ assign_token(const char *newval, void *extra)
 	(void) cvg_token_parse(newval, &clocks[0], &clocks[1], NULL);
 	keep(&wrote, cvg_buf_slice(&clocks[0]));
 	keep(&seen, cvg_buf_slice(&clocks[1]));
+	cvg_token_parse_ddl(newval, reset_session_buf(&ddl));
 	cvg_buf_free(&clocks[0]);
 	cvg_buf_free(&clocks[1]);
 
@@ -242,6 +273,7 @@ show_token(void)
 		add_local_progress(db);
 	moved = false;
 	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), reset_session_buf(&text));
+	cvg_token_print_ddl(cvg_buf_slice(&ddl), &text);
 	cvg_put_u8(&text, '\0');
 	return (const char *) text.data;
 }
@@ -267,13 +299,17 @@ report_to_client(void)
 
 /*
  * Before a commit, have the token reported again, since a report within the transaction lacks its
- * own writes.  After a rollback the server reports the setting by itself.
+ * own writes.  After a rollback the server reports the setting by itself.  Any write counts, also
+ * one that no statement has waited for, such as DDL.
  */
 void
 cvg_token_before_commit(void)
 {
 	if (using)
 		report_to_client();
+	else if (cvg_guarantees != 0 && MyBackendType == B_BACKEND &&
+			 TransactionIdIsValid(GetTopTransactionIdIfAny()))
+		cvg_token_use();
 }
 
 /* At the end of a transaction that has used the token, note that the clocks have to be updated. */
@@ -288,8 +324,14 @@ cvg_token_at_end(CvgXactEnd end)
 void
 cvg_token_use(void)
 {
+	CvgDb	   *db;
+	char		laggard[CVG_NAME_LEN];
+
 	if (using || cvg_guarantees == 0)
 		return;
+	db = cvg_db_find(MyDatabaseId);
+	all_read_ddl = db != NULL && db->ready &&
+		cvg_known_nodes_run(db, CVG_RELEASE_TOKEN_DDL, laggard);
 	report_to_client();
 	using = moved = true;
 }
@@ -310,10 +352,18 @@ cvg_session_needs(bool reads, bool writes)
 	return cvg_buf_slice(&needs);
 }
 
-/* Define the setting converge.session_token.  Called when the library is loaded. */
+/* Return the clock of the token's entries that ran DDL and that some node may lack. */
+CvgSlice
+cvg_session_ddl(void)
+{
+	return cvg_buf_slice(&ddl);
+}
+
+/* Define converge.session_token and its shared state.  Called when the library is loaded. */
 void
 cvg_token_init(void)
 {
+	cvg_db_area_add(&cvg_renumbering_area);
 	DefineCustomStringVariable("converge.session_token",
 							   "Identifies the changes that this session has written or might have "
 							   "seen.",

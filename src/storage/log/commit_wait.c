@@ -28,8 +28,10 @@
 #include "core/base/backoff.h"
 #include "node/backend/errors.h"
 #include "node/backend/wait_event.h"
+#include "node/catalog/commands.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
 #include "port/pg_bitutils.h"
 #include "steps.h"
 #include "storage/condition_variable.h"
@@ -254,6 +256,9 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 {
 	CvgLevel	highest = pg_leftmost_one_pos32(put.more | 1 << CVG_LEVEL_ANY);
 
+	if (unlikely(cvg_command_was_written))
+		cvg_origin_note_ddl(db, origin, seq);
+	cvg_command_was_written = false;
 	memcpy(&last, &put, offsetof(Puts, puts) + put.n * sizeof(Put));
 	for (int i = 0; i < put.n; i++)
 	{

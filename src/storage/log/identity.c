@@ -307,6 +307,8 @@ publish(CvgDb *db, const Loaded *l)
 	if (!db->ready && !cvg_db_past(db)->renewing && db->dboid == MyDatabaseId)
 	{
 		publish_origins(db, l);
+		for (CvgOriginSlot *o = cvg_db_origins(db)->slots; o < cvg_db_origins(db)->slots + cvg_db_origins(db)->n; o++)
+			o->ddl_seq = o->id == l->node.origin ? l->last_seq : o->seq;
 		for (int i = 0; i < cvg_db_origins(db)->n; i++)
 			cvg_db_origins(db)->stable[i] = cvg_vclock_get(l->node.stable, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id));
 		strlcpy(db->replica_id, l->node.replica_id, CVG_NAME_LEN);

@@ -75,10 +75,8 @@ $g->converged_ok('the large transaction arrives', 'big', 't');
 is($b->sql('SELECT count(*) FROM big'), '5000', 'with all rows');
 
 # --- a session that knows the former numbers --------------------------------------------------
-my ($last) = $token =~ /^1;\{"?\Q$id\E"?:(\d+)\}/;
 is($a->sql($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big"), '5000', 'where they were written, its token goes on to count');
-$b->fails_ok($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big", '40001',
-	qr/not applied within 100 ms.*replica id "\Q$id\E" after \d+ up to $last\b/s, 'elsewhere nobody can tell, and it says of whom how much is lacking');
+is($b->sql($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big"), '5000', 'and so it does elsewhere');
 is($a->sql("SELECT string_agg(n, ',') FROM converge.nodes_with('$token') n"), 'a', 'and nodes_with() there names it alone');
 
 # --- when replica ids are few -------------------------------------------------------------------

@@ -1,0 +1,86 @@
+/*-------------------------------------------------------------------------
+ *
+ * refreshed_views.c
+ *	  Waiting until this node has repeated another node's REFRESH MATERIALIZED VIEW.
+ *
+ * Such a command is queued for a background worker, so its transaction counts as applied before the
+ * view has changed.  A session that waits for the transaction has to wait for the worker too.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/relation.h"
+#include "catalog/pg_class.h"
+#include "core/base/backoff.h"
+#include "node/backend/wait_event.h"
+#include "node/catalog/pending_commands.h"
+#include "node/guc.h"
+#include "replication/session/read_wait.h"
+#include "storage/lmgr.h"
+#include "utils/lsyscache.h"
+#include "utils/timestamp.h"
+
+#define LOOK_AGAIN_MS	20
+
+/*
+ * Return a materialized view for which a command is queued, or InvalidOid.  Unless "among" is NIL,
+ * only those relations count.
+ */
+static Oid
+find_pending(List *among)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_exists() ? cvg_pending_all() : NIL)
+	{
+		if (!pending->concurrent && get_rel_relkind(pending->relid) == RELKIND_MATVIEW &&
+			(among == NIL || list_member_oid(among, pending->relid)))
+			return pending->relid;
+	}
+	return InvalidOid;
+}
+
+/* Does somebody, probably the worker, wait for the lock that our statement has on a view? */
+static bool
+is_blocked_by_us(Oid view)
+{
+	Relation	rel = relation_open(view, NoLock);
+	bool		blocked = LockHasWaitersRelation(rel, AccessShareLock);
+
+	relation_close(rel, NoLock);
+	return blocked;
+}
+
+Oid
+cvg_refreshes_await(List *views, int64 limit_ms)
+{
+	TimestampTz began = GetCurrentTimestamp();
+	Oid			view;
+
+	while (OidIsValid(view = find_pending(views)) &&
+		   !cvg_has_passed(began, GetCurrentTimestamp(), limit_ms) &&
+		   (views == NIL || !is_blocked_by_us(view)))
+		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_STATEMENT);
+	return view;
+}
+
+void
+cvg_refreshes_require(List *relations, bool can_wait)
+{
+	List	   *views = NIL;
+	Oid			view;
+
+	foreach_oid(relid, relations)
+	{
+		if (get_rel_relkind(relid) == RELKIND_MATVIEW)
+			views = lappend_oid(views, relid);
+	}
+	if (views == NIL)
+		return;
+	view = can_wait ? cvg_refreshes_await(views, cvg_consistency_timeout_ms) : find_pending(views);
+	if (OidIsValid(view))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("materialized view \"%s\" has not been refreshed on this node yet",
+						get_rel_name(view)),
+				 errhint("Retry the transaction. See converge.pending_commands.")));
+}
