@@ -28,7 +28,6 @@
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/host_list.h"
-#include "node/shmem/absence.h"
 #include "utils/varlena.h"
 
 #define PEERS_EXAMPLE \
@@ -638,7 +637,6 @@ cvg_guc_init(void)
 							 NULL,
 							 &cvg_staleness_action, CVG_STALENESS_WAIT, actions, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
-	cvg_absence_define();
 	DefineCustomStringVariable("converge.topology",
 							   "Sets the locations of the nodes, as a list of node=datacenter "
 							   "or node=datacenter:rack.",

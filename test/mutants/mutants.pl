@@ -455,7 +455,7 @@ my @mutants = (
 
 	# --- leaving a group
 	[ 'leave-waits-once', 'a node leaves with what has arrived while it waited', 'src/group/setup/leave_group.c',
-		'if (await_copies(db, limit_ms))', 'if (limit_ms > 0)', 'group/leave_slowly' ],
+		'if (await_copies(db, staying, limit_ms))', 'if (limit_ms > 0)', 'group/leave_slowly' ],
 	[ 'leave-stays-open', 'a node goes on receiving during its last wait', 'src/group/setup/leave_group.c',
 		"\t\tclose_node(db);\n", "\t\t(void) close_node;\n", 'group/leave_slowly' ],
 

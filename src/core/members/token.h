@@ -12,8 +12,8 @@
  * log.  A node that has applied both clocks has everything that the session can know of, whichever
  * nodes the session has used.
  *
- * A third clock, as in "1;{a:5};{a:5,b:9};ddl{a:4}", has those of these transactions that ran DDL, for
- * as long as some node may lack them.  Releases before 0.7.0 do not read it.
+ * A third clock, as in "1;{a:5};{a:5,b:9};ddl{a:4}", has those of these transactions that ran DDL,
+ * for as long as some node may lack them.  Releases before 0.7.0 do not read it.
  *
  *-------------------------------------------------------------------------
  */

@@ -97,8 +97,8 @@ has_writers(CvgDb *db)
 }
 
 /*
- * Set "names" to the members that lack some of the entries up to this clock.  Those that are offline
- * are left out if one of "staying" (String) has all.  Takes CvgDb.lock.
+ * Set "names" to the members that lack some of the entries up to this clock.  Those that are
+ * offline are left out if one of "staying" (String) has all.  Takes CvgDb.lock.
  */
 static void
 list_lagging(CvgDb *db, CvgSlice entries, List *staying, StringInfo names)

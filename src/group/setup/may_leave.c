@@ -163,7 +163,8 @@ staying(List *reached)
 	{
 		if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name = $1 AND NOT witness"
 							" AND state = 'active' AND ($2::jsonb -> 'roster' @> jsonb_build_array("
-							"  jsonb_build_object('node_name', $1, 'state', 'leaving'))) IS NOT TRUE",
+							"  jsonb_build_object('node_name', $1, 'state', "
+							"'leaving'))) IS NOT TRUE",
 							"ss", contact->name, contact->answer) > 0)
 		{
 			MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);

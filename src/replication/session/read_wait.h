@@ -48,8 +48,8 @@ extern void cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed);
 extern bool cvg_token_await(CvgDb *db, CvgSlice clock, int64 limit_ms);
 
 /*
- * Has a member or, if that is NULL, this node the entries of a token's clock, under their numbers or
- * under new ones?  The caller holds CvgDb.lock.
+ * Has a member or, if that is NULL, this node the entries of a token's clock, under their numbers
+ * or under new ones?  The caller holds CvgDb.lock.
  */
 extern bool cvg_token_is_at(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock);
 

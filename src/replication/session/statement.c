@@ -149,8 +149,8 @@ is_own_function(CvgDb *db, uint32 hash)
 }
 
 /*
- * Is this relation a replicated table, or a materialized view, which other nodes may refresh?  It is
- * locked briefly, which a statement that reads it has done already.
+ * Is this relation a replicated table, or a materialized view, which other nodes may refresh?  It
+ * is locked briefly, which a statement that reads it has done already.
  */
 static bool
 is_replicated(Oid relid)
@@ -350,8 +350,8 @@ await_settings(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 }
 
 /*
- * If a token has been set, wait until this node has the DDL that it covers.  All these waits for one token
- * together last at most converge.consistency_timeout, which may be set after the token.
+ * If a token has been set, wait until this node has the DDL that it covers.  All these waits for
+ * one token together last at most converge.consistency_timeout, which may be set after the token.
  */
 static void
 await_new_token(void)

@@ -39,6 +39,7 @@
 #include "miscadmin.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/absence.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
 #include "node/shmem/renumbering.h"
@@ -167,8 +168,8 @@ trim_ddl(CvgDb *db)
 }
 
 /*
- * Add all entries that are visible on this node to "seen" and "ddl".  If the session has written since the
- * token was set, add its last write to "wrote".
+ * Add all entries that are visible on this node to "seen" and "ddl".  If the session has written
+ * since the token was set, add its last write to "wrote".
  */
 static void
 add_local_progress(CvgDb *db)
@@ -364,6 +365,7 @@ void
 cvg_token_init(void)
 {
 	cvg_db_area_add(&cvg_renumbering_area);
+	cvg_absence_define();
 	DefineCustomStringVariable("converge.session_token",
 							   "Identifies the changes that this session has written or might have "
 							   "seen.",

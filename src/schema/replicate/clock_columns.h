@@ -10,8 +10,6 @@
 
 #include "node/compat.h"
 
-#define CVG_SET_BY_TYPE "~type"
-
 /*
  * Have a new column of a table merge if it is a clock; with a NULL column, all of a new table.  The
  * caller has locked the table against writers.

@@ -36,9 +36,9 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/try_catch.h"
 #include "node/shmem/stamps.h"
-#include "parser/parse_func.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
+#include "storage/merge/merge_function.h"
 #include "storage/merge/strategies.h"
 #include "storage/merge/strategy.h"
 #include "storage/merge/unit_value.h"
@@ -126,7 +126,6 @@ fits_type(CvgRel *rel, CvgSlice text, Oid type)
 {
 	Oid			base = getBaseType(type);
 	CvgStrategy *s = cvg_strategy_known(text, base, CurrentMemoryContext);
-	Oid			args[2] = {type, type};
 	Oid			function;
 
 	switch (s->kind)
@@ -137,7 +136,7 @@ fits_type(CvgRel *rel, CvgSlice text, Oid type)
 		case CVG_STRATEGY_MIN:
 			return OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc);
 		case CVG_STRATEGY_FUNCTION:
-			function = LookupFuncName(cvg_name_list(s->function), 2, args, true);
+			function = cvg_find_merge_function(rel->rootid, s->function, &type);
 			return OidIsValid(function) && get_func_rettype(function) == type;
 		case CVG_STRATEGY_ROW_FUNCTION:
 			return rel->desc->granularity == CVG_GRANULARITY_ROW;
@@ -178,14 +177,16 @@ still_fits(CvgRel *rel, int column)
 
 /*
  * A command of another node is not refused for a strategy.  That node had replaced it, or has not
- * heard of it and will not adopt it.
+ * heard of it and will not adopt it.  Nor is any command refused for a strategy that nobody chose.
  */
 static bool
-gives_way(Oid relid, const char *column)
+gives_way(CvgRel *rel, int at, const char *column)
 {
+	Oid			relid = rel->relid;
 	List	   *tree;
 
-	if (!cvg_is_applying())
+	if (!cvg_is_applying() &&
+		!cvg_slice_eq(rel->desc->columns[at].set_by, cvg_slice_cstring(CVG_SET_BY_TYPE)))
 		return false;
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	cvg_strategies_delete(relid, column);
@@ -207,7 +208,7 @@ cvg_strategies_check_units(Relation root)
 			cvg_strategy_fits_unit(rel, i, rel->columns[i].strategy->kind))
 			continue;
 		name = get_attname(rel->relid, rel->columns[i].attnum, false);
-		if (gives_way(rel->relid, name))
+		if (gives_way(rel, i, name))
 			continue;
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -274,7 +275,7 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 	if (at < 0 || rel->columns[at].unit < 0 || !rel->has_strategies)
 		return;
 	if (rel->columns[at].strategy != NULL &&
-		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(relid, column))
+		!fits_type(rel, rel->desc->columns[at].strategy, type) && !gives_way(rel, at, column))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which cannot be used for type %s",

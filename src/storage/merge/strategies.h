@@ -23,6 +23,9 @@
 #include "storage/table/relcache.h"
 #include "storage/table/relinfo.h"
 
+/* Stands for the replica id in a strategy that a column has got because of its type. */
+#define CVG_SET_BY_TYPE "~type"
+
 /*
  * Return the strategy that "text" names, for a column of this type.  Raises an ERROR if it is
  * unknown or does not suit the type.  The function of a strategy is not looked up.

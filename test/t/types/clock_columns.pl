@@ -43,6 +43,16 @@ $one->sql(q{UPDATE made SET clock = '{a:1}'});
 $g->wait_converged('made');
 is($two->sql('SELECT clock FROM made'), '{a:1}', 'a later write replaces the clock');
 
+# --- nobody has chosen that strategy, so it is in the way of nothing ------------------------------
+$g->all(<<'SQL');
+ALTER TABLE added ADD n int;
+ALTER TABLE added ADD CHECK (clock IS NOT NULL OR n > 0);
+ALTER TABLE made ALTER clock TYPE text;
+SQL
+$g->converged_ok('a constraint on several columns, and a new type', qw(added made));
+my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
+is($_->sql($strategies), 0, 'take the strategy away on node ' . $_->name) for $g->nodes;
+
 # --- a column that does not merge, as those of earlier releases ----------------------------------
 my $advice = q{FROM converge.advise() WHERE finding LIKE 'vector clock is not merged%'};
 is($one->sql("SELECT count(*) $advice"), 0, 'advise() names no clock that has a strategy');

@@ -15,7 +15,8 @@ SELECT 'warn' AS level,
 FROM converge.stat_node n
 WHERE n.log_bytes > 0.8 * pg_size_bytes(current_setting('converge.max_log_size'));
 
--- The warning begins when half of converge.max_hint_age is over, unless the node is due back before.
+-- The warning begins when half of converge.max_hint_age is over, unless the node is due back
+-- before then.
 -- code: log_expires
 SELECT 'warn' AS level,
     format('node %s', h.node_name) AS subject,
