@@ -538,6 +538,8 @@ my @mutants = (
 		'own == 0 || hold <= own', 'own == 0', 'key_barrier -s 2' ],
 	[ 'key-excuses-writer', 'a key changes without a silent member that has the table', 'src/core/schema/key_barrier.c',
 		' && heard_at < created_at', '', 'key_barrier -s 1' ],
+	[ 'rename-twin-by-text', 'a rename is a twin whatever had the new name before', 'src/core/schema/migrations.c',
+		'CVG_RENAMES && tracks_names', 'CVG_RENAMES && !tracks_names', 'migrations -s 4913' ],
 	[ 'turn-unheard', 'a node migrates before the others have heard its ticket', 'src/core/schema/turns.c',
 		'member->heard < migrator->ticket', 'false', 'turns -s 1' ],
 	[ 'turn-before-arrival', 'a node migrates before the last migration has arrived', 'src/core/schema/turns.c',

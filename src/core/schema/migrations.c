@@ -473,7 +473,7 @@ sum_series(CvgKnown *known, uint64 key, uint64 series)
  * defined its thing, or set the same property.
  */
 static uint64
-number_touch(CvgKnown *known, CvgTouch *touch)
+number_touch(CvgKnown *known, CvgTouch *touch, bool tracks_names)
 {
 	uint64		sum;
 
@@ -486,6 +486,10 @@ number_touch(CvgKnown *known, CvgTouch *touch)
 					 cvg_definition_series(touch->object_id, touch->part_id));
 	if (touch->kind == CVG_SETS && !defines(touch))
 		sum += sum_series(known, touch->object_id, cvg_change_series(touch));
+
+	/* a rename after the name was used and freed is no twin of one that would clash with that use */
+	if (touch->kind == CVG_RENAMES && tracks_names)
+		sum += look_up_id(known, name_key(touch)) - name_key(touch);
 	return hash_number(sum, thing_id(touch));
 }
 
@@ -497,7 +501,7 @@ cvg_step_number(CvgKnown *known, CvgStep *step)
 	if (step->ntouches > 0)
 		sum = sum_series(known, step->digest, step->digest);
 	for (CvgTouch *touch = step->touches; touch < step->touches + step->ntouches; touch++)
-		sum += number_touch(known, touch);
+		sum += number_touch(known, touch, step->migration->tracks_names);
 	step->identity = hash_number(sum, step->digest);
 
 	/* what the step creates gets a new id, derived from the identity */

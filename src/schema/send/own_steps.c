@@ -181,6 +181,7 @@ write_record(void)
 
 	/* identities are computed in the newer way once all members run 0.6.0 */
 	migration->supersedes = cvg_all_run(cvg_db(), CVG_RELEASE_FORGETTING, NULL);
+	migration->tracks_names = cvg_all_run(cvg_db(), CVG_RELEASE(0, 7, 0), NULL);
 	known = index != NULL ? cvg_known_by_index(index) :
 		cvg_records_known(cvg_records_related(&record));
 	for (int i = 0; i < migration->nsteps; i++)
