@@ -372,20 +372,6 @@ cvg_set_updated_cols(EState *estate, Bitmapset *columns)
 #endif
 }
 
-static inline void
-cvg_check_insert_privileges(ParseState *pstate, ParseNamespaceItem *item, Bitmapset *columns)
-{
-#if PG_VERSION_NUM >= 160000
-	item->p_perminfo->requiredPerms = ACL_INSERT;
-	item->p_perminfo->insertedCols = columns;
-	(void) ExecCheckPermissions(pstate->p_rtable, list_make1(item->p_perminfo), true);
-#else
-	item->p_rte->requiredPerms = ACL_INSERT;
-	item->p_rte->insertedCols = columns;
-	(void) ExecCheckRTPerms(pstate->p_rtable, true);
-#endif
-}
-
 /*
  * Fire the BEFORE ROW triggers for an update of a locked row, or for its delete if slot is NULL; false if
  * one suppresses it.  16: more arguments for rechecks and for the result of locking.  18: one for MERGE.

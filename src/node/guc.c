@@ -43,6 +43,7 @@ bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
 bool		cvg_legacy_literals = false;
 bool		cvg_compression = true;
+bool		cvg_fast_capture = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 char	   *cvg_accept_peers = NULL;
@@ -458,6 +459,9 @@ static const struct
 	{"converge.accept_superuser_ddl", &accept_superuser_ddl, PGC_SUSET,
 		"Replicates the DDL of superusers, and runs that of other nodes as a superuser.",
 		"This gives the other nodes full control of this server."},
+	{"converge.fast_capture", &cvg_fast_capture, PGC_SUSET,
+		"Captures the rows of simple statements and of COPY without triggers.",
+		"If off, writes are slower, and depend less on the internals of the server."},
 	{"converge.always_capture", &cvg_always_capture, PGC_SUSET,
 		"Replicates what a session writes past the triggers of a table.",
 		"This concerns session_replication_role = replica and DISABLE TRIGGER ALL, but not "

@@ -20,6 +20,7 @@ extern bool cvg_ready;
 extern bool cvg_mark_origins;
 extern bool cvg_legacy_literals;
 extern bool cvg_compression;
+extern bool cvg_fast_capture;
 extern char *cvg_notify_channels;
 extern char *cvg_node_database;
 extern char *cvg_group_id;

@@ -190,8 +190,15 @@ typedef struct CvgStandIn
 {
 	dlist_node	link;
 	const void *node;
+	const EState *estate;
+	Relation	counted;		/* if the statement's row count is that of this table's rows */
+	uint64		rows;			/* how many it has captured, or stamped */
+	bool		may_repeat;		/* it may see rows that are not written in the end */
 	MemoryContextCallback forget;	/* unlinks the state when the query ends */
 } CvgStandIn;
+
+/* Raise an ERROR unless the query's stand-ins have seen every row that the server has counted. */
+extern void cvg_standins_check(const EState *estate);
 
 /*
  * Allocate and register a zeroed state of this size for a node of the executor.  It begins with a

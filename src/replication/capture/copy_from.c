@@ -13,8 +13,9 @@
  * We do this for an ordinary table whose only triggers for inserts are ours and the server's own
  * checks (foreign keys, deferrable constraints).  All else is left to the server, with the
  * triggers: anything that could notice that rows are inserted in batches, options that are not
- * known here, and commands that the server is going to refuse.  So is every COPY if another library
- * has a utility hook that is to be called after ours.
+ * known here, and read-only transactions.  So is every COPY if converge.fast_capture is off, or
+ * another library has a utility hook that is to be called after ours.  The server checks the
+ * statement in any case (storage/table/copy_checks.c).
  *
  * Each batch has a command id of its own, since a row whose key turns out to have been deleted
  * before is written once more, to continue from the deleted row's state (capture.c).  No user code
@@ -28,7 +29,6 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
-#include "catalog/pg_authid.h"
 #include "catalog/pg_trigger.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
@@ -37,6 +37,7 @@
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "node/backend/scope.h"
+#include "node/guc.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_node.h"
 #include "parser/parse_relation.h"
@@ -45,6 +46,7 @@
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/xactlog.h"
+#include "storage/table/copy_checks.h"
 #include "storage/table/relcache.h"
 #include "storage/table/states.h"
 #include "utils/backend_progress.h"
@@ -169,16 +171,13 @@ table_is_supported(Relation rel)
 }
 
 /*
- * Can we run this COPY, as far as the statement and the session tell?  Where it lacks a privilege
- * or the transaction is read-only, we let the server raise the error.
+ * Can we run this COPY, as far as the statement and the session tell?
  */
 static bool
 statement_is_supported(const CopyStmt *copy)
 {
-	return copy->is_from && copy->relation != NULL && copy->whereClause == NULL &&
-		!copy->is_program &&
-		(copy->filename == NULL || has_privs_of_role(GetUserId(), ROLE_PG_READ_SERVER_FILES)) &&
-		options_are_known(copy->options) &&
+	return cvg_fast_capture && copy->is_from && copy->relation != NULL &&
+		copy->whereClause == NULL && !copy->is_program && options_are_known(copy->options) &&
 		!XactReadOnly && !IsInParallelMode() && !cvg_is_applying();
 }
 
@@ -207,42 +206,33 @@ keep_checks(TriggerDesc *desc)
 	}
 }
 
-/*
- * Check the privilege to insert into the listed columns, with the errors that COPY raises.  Returns
- * those columns, offset by FirstLowInvalidHeapAttributeNumber.
- */
+/* Return the columns that a COPY lists, offset by FirstLowInvalidHeapAttributeNumber. */
 static Bitmapset *
-check_privileges(ParseState *pstate, Relation rel, List *attlist)
+listed_columns(Relation rel, List *attlist)
 {
-	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL,
-															 false, false);
 	Bitmapset  *columns = NULL;
 	ListCell   *lc;
 
 	foreach(lc, CopyGetAttnums(RelationGetDescr(rel), rel, attlist))
 		columns = bms_add_member(columns, lfirst_int(lc) - FirstLowInvalidHeapAttributeNumber);
-	cvg_check_insert_privileges(pstate, item, columns);
 	return columns;
 }
 
-/* Check privileges, open the input and the table's indexes, and return the state of the load. */
+/* Check the statement, open the input and the table's indexes, and return the state of the load. */
 static Load *
 begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 {
 	Load	   *load = palloc0(sizeof(Load));
-	ParseState *pstate = make_parsestate(NULL);
-	Bitmapset  *columns;
+	ParseState *pstate = cvg_copy_check(copy, query_string);
 
 	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
-	pstate->p_sourcetext = query_string;
-	columns = check_privileges(pstate, rel, copy->attlist);
 	load->rel = rel;
 	load->desc = CreateTupleDescCopyConstr(RelationGetDescr(rel));
 	load->info = cvg_rel(rel);
 	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist,
 								copy->options);
 	load->estate = cvg_create_estate(rel);
-	cvg_set_updated_cols(load->estate, columns);
+	cvg_set_updated_cols(load->estate, listed_columns(rel, copy->attlist));
 	load->rri = makeNode(ResultRelInfo);
 	InitResultRelInfo(load->rri, rel, 1, NULL, 0);
 	keep_checks(load->rri->ri_TrigDesc);

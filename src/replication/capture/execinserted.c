@@ -70,6 +70,7 @@ capture_inserted(WatchedInsert *watched)
 	if (!watched->captures || watched->captured == estate->es_processed)
 		return;
 	watched->captured = estate->es_processed;
+	watched->standin.rows++;
 
 	/* the executor inserts the plan's slot if that is of the table's kind, and otherwise a copy */
 	slot = watched->insert->mt_epqstate.origslot;
@@ -169,6 +170,7 @@ stand_in(ModifyTableState *mtstate, PlanState *node, ExecProcNodeMtd function, b
 	watched->proceed = node->ExecProcNodeReal;
 	watched->insert = mtstate;
 	watched->captures = captures;
+	watched->standin.counted = captures ? mtstate->resultRelInfo->ri_RelationDesc : NULL;
 	ExecSetExecProcNode(node, function);
 	return watched;
 }

@@ -36,6 +36,7 @@
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
 #include "executor/executor.h"
+#include "node/guc.h"
 #include "nodes/execnodes.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
@@ -68,6 +69,7 @@ evaluate_and_stamp(ExprState *state, ExprContext *econtext, bool *isnull)
 	slot->tts_flags &= ~TTS_FLAG_EMPTY;
 	slot->tts_nvalid = slot->tts_tupleDescriptor->natts;
 	cvg_stamp(p->rel, econtext->ecxt_scantuple, slot);
+	p->standin.rows++;
 	return result;
 }
 
@@ -116,6 +118,8 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	p = cvg_standin_make(estate, state, sizeof(StampedProjection));
 	p->evaluate = state->evalfunc;
 	p->rel = rri->ri_RelationDesc;
+	p->standin.counted = mtstate->canSetTag && mtstate->mt_nrels == 1 ? p->rel : NULL;
+	p->standin.may_repeat = true;
 	state->evalfunc = evaluate_and_stamp;
 	rri->ri_TrigDesc->trig_update_before_row = false;
 	MemoryContextSwitchTo(old);
@@ -146,6 +150,8 @@ take_over_node(PlanState *node)
 		ResultRelInfo *rri = &mtstate->resultRelInfo[i];
 
 		cvg_uncaptured_check(rri->ri_RelationDesc, rri->ri_TrigDesc);
+		if (!cvg_fast_capture)
+			continue;
 		if (mtstate->operation == CMD_UPDATE)
 			take_over(mtstate, rri, i);
 		else if (mtstate->operation == CMD_INSERT)
@@ -174,7 +180,7 @@ cvg_stamp_executor_start(CvgExecution *e)
 		take_over_node(node);
 }
 
-/* Tell the row states that a statement which writes has ended, with its triggers. */
+/* A statement which writes has ended, with its triggers: check its row count, and tell the row states. */
 void
 cvg_stamp_executor_finish(CvgExecution *e)
 {
@@ -183,6 +189,7 @@ cvg_stamp_executor_finish(CvgExecution *e)
 	cvg_executor_go_on(e);
 	if (queryDesc->operation == CMD_SELECT && !queryDesc->plannedstmt->hasModifyingCTE)
 		return;
+	cvg_standins_check(queryDesc->estate);
 	cvg_states_statement_ends(queryDesc->estate->es_output_cid);
 	if (queryDesc->operation == CMD_DELETE && !queryDesc->plannedstmt->hasModifyingCTE)
 		return;

@@ -89,6 +89,7 @@ capture_and_go_on(PlanState *node)
 		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(node->state));
 
 		watched->captured = node->state->es_processed;
+		watched->standin.rows++;
 		if (watched->updated != NULL)
 			cvg_capture(scan->ss_currentRelation, watched->updated->ri_oldTupleSlot,
 						watched->updated->ri_newTupleSlot);
@@ -155,6 +156,7 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 		 cvg_guards_of(rri->ri_RelationDesc) != NULL))
 		return;
 	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
+	watched->standin.counted = rri->ri_RelationDesc;
 	watched->next_row = scan->ExecProcNodeReal;
 	watched->updated = update ? rri : NULL;
 	ExecSetExecProcNode(scan, capture_and_go_on);

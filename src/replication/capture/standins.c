@@ -39,6 +39,7 @@ cvg_standin_make(EState *estate, const void *node, Size size)
 
 	Assert(size >= sizeof(CvgStandIn));
 	standin->node = node;
+	standin->estate = estate;
 	standin->forget.func = forget_standin;
 	standin->forget.arg = standin;
 	dlist_push_head(&standins, &standin->link);
@@ -65,6 +66,29 @@ cvg_standin_find(const void *node)
 	}
 	elog(ERROR, "unrecognized executor node");
 	return NULL;
+}
+
+/* Raise an ERROR if a stand-in has missed rows, so that they are not left out of the log. */
+void
+cvg_standins_check(const EState *estate)
+{
+	dlist_iter	iter;
+
+	dlist_foreach(iter, &standins)
+	{
+		const CvgStandIn *s = dlist_container(CvgStandIn, link, iter.cur);
+
+		if (s->estate == estate && s->counted != NULL &&
+			(s->may_repeat ? s->rows < estate->es_processed : s->rows != estate->es_processed))
+			ereport(ERROR,
+					(errcode(ERRCODE_INTERNAL_ERROR),
+					 errmsg("not all rows were captured for replication"),
+					 errdetail("The statement has written " UINT64_FORMAT " rows of table \"%s\", "
+							   "but " UINT64_FORMAT " were captured.", estate->es_processed,
+							   RelationGetRelationName(s->counted), s->rows),
+					 errhint("Set converge.fast_capture to off, and report this with your version "
+							 "of PostgreSQL.")));
+	}
 }
 
 /*

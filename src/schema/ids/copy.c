@@ -19,7 +19,6 @@
 
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/pg_authid.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
 #include "nodes/makefuncs.h"
@@ -34,8 +33,8 @@
 #include "steps.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/table/copy_checks.h"
 #include "storage/table/user_tables.h"
-#include "utils/rls.h"
 
 /* What the defaults that a COPY will evaluate do with shared sequences. */
 typedef struct CopyDefaults
@@ -92,27 +91,12 @@ examine_defaults(const CopyStmt *copy, Relation rel)
 	return defaults;
 }
 
-/*
- * Will the server refuse this COPY, for lack of access to files or because of row security?  Then
- * we must not run it ourselves.  Privileges on the table are checked by copy_rerouted().
- */
-static bool
-server_refuses(const CopyStmt *copy, Relation rel)
-{
-	Oid			needed = copy->is_program ? ROLE_PG_EXECUTE_SERVER_PROGRAM :
-											ROLE_PG_READ_SERVER_FILES;
-
-	return (copy->filename != NULL && !has_privs_of_role(GetUserId(), needed)) ||
-		check_enable_rls(RelationGetRelid(rel), InvalidOid, true) == RLS_ENABLED;
-}
-
 /* Return the WHERE clause of a COPY in the form that BeginCopyFrom() takes, or NULL. */
 static Node *
-row_filter(ParseState *pstate, ParseNamespaceItem *item, Node *clause)
+row_filter(ParseState *pstate, Node *clause)
 {
 	if (clause == NULL)
 		return NULL;
-	addNSItemToQuery(pstate, item, false, true, true);
 	clause = transformWhereClause(pstate, copyObject(clause), EXPR_KIND_COPY_WHERE, "WHERE");
 	assign_expr_collations(pstate, clause);
 	return (Node *) make_ands_implicit(expression_planner((Expr *) clause));
@@ -139,23 +123,14 @@ reroute_defaults(CopyFromState input, Relation rel)
 static void
 copy_rerouted(CvgUtility *u, const CopyStmt *copy, Relation rel)
 {
-	ParseState *pstate = make_parsestate(NULL);
-	ParseNamespaceItem *item;
-	Bitmapset  *columns = NULL;
+	ParseState *pstate = cvg_copy_check(copy, u->text);
+	Node	   *filter = row_filter(pstate, copy->whereClause);
 	CopyFromState input;
-	Node	   *filter;
-	ListCell   *lc;
 	uint64		rows;
 
 	Assert(copy->is_from);
 	Assert(CheckRelationLockedByMe(rel, RowExclusiveLock, false));
 
-	pstate->p_sourcetext = u->text;
-	item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL, false, false);
-	filter = row_filter(pstate, item, copy->whereClause);
-	foreach(lc, CopyGetAttnums(RelationGetDescr(rel), rel, copy->attlist))
-		columns = bms_add_member(columns, lfirst_int(lc) - FirstLowInvalidHeapAttributeNumber);
-	cvg_check_insert_privileges(pstate, item, columns);
 	input = BeginCopyFrom(pstate, rel, filter, copy->filename, copy->is_program, NULL,
 						  copy->attlist, copy->options);
 	reroute_defaults(input, rel);
@@ -224,8 +199,7 @@ cvg_ids_copy_utility(CvgUtility *u)
 		rel = table_openrv_extended(copy->relation, RowExclusiveLock, true);
 	if (rel != NULL)
 	{
-		if (!server_refuses(copy, rel))
-			defaults = examine_defaults(copy, rel);
+		defaults = examine_defaults(copy, rel);
 		if (defaults.reroute)
 			copy_rerouted(u, copy, rel);
 		table_close(rel, NoLock);

@@ -13,6 +13,14 @@ use PostgreSQL::Test::Utils;
 use Time::HiRes qw(time);
 use Worlds::Kinds;
 
+# FAST_CAPTURE=on or off holds for all nodes.  Otherwise every second one leaves all to triggers.
+sub fast_capture
+{
+	my ($name) = @_;
+	my $value = $ENV{FAST_CAPTURE} || (ord(substr $name, -1) % 2 ? 'on' : 'off');
+	return $name eq 'plain' ? '' : "converge.fast_capture = $value\n";
+}
+
 sub new
 {
 	my ($class, $patience) = @_;
@@ -31,7 +39,7 @@ sub start
 	{
 		my $conf = $name eq 'plain' ? "shared_preload_libraries = ''\n"
 		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\nconverge.pack_states_after = 0\n";
-		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
+		$self->{server}{$name} = Converge::new_server($name, conf => $conf . fast_capture($name) . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
 		$self->{server}{$name}->start;
 		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');
 		# the plain server has plain forms of the types that merge, and of the functions that give out ids
