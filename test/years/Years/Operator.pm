@@ -54,7 +54,7 @@ sub step
 	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
 	my $held = delete $self->{held};
 	@$site{qw(steps step_began)} = ($site->{steps} + 1, time);
-	my $why = (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
+	my $why = $action ne 'finish' && (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
 	$site->control("heal $held") if $held;
 	$site->let_time_pass if !$self->{overlaps};
 	return $why;
@@ -84,6 +84,14 @@ sub do_down
 	$self->take_stock($node);
 	$self->{troubled} = 1;
 	return $self->{site}->stop($node, $mode);
+}
+
+# Start one server, while other outages go on.
+sub do_up
+{
+	my ($self, $node) = @_;
+	$self->{site}->start($node);
+	return;
 }
 
 sub do_crash
@@ -337,6 +345,13 @@ sub do_leave
 	return $self->await_call($node);
 }
 
+# Possible once the node's join or leave has ended.
+sub do_finish
+{
+	my ($self, $node) = @_;
+	return $node->{owes} ? 'its call has not ended' : ();
+}
+
 sub do_forget
 {
 	my ($self, $node, $on) = @_;
@@ -378,6 +393,18 @@ sub do_migrate
 	});
 	$self->take_stock($_) for @nodes;
 	return (any { $_->{status} eq 'ok' } @tasks) ? '' : join '; ', map { "$_->{sqlstate} $_->{message}" } @tasks;
+}
+
+# A tool without transactions creates a table, fills it, and then adds its key.
+sub do_late_key
+{
+	my ($self, $node) = @_;
+	my ($site, $table) = ($self->{site}, "late_key$self->{site}{steps}");
+	return 'not at work' if !can_admit($node);
+	$site->sql($node, $_, user => 'app') for "CREATE TABLE $table (id int NOT NULL, clock converge.vclock)",
+	  "INSERT INTO $table VALUES (1, '{a:1}')", "ALTER TABLE $table ADD PRIMARY KEY (id)";
+	$site->value($node, qq{SELECT key FROM converge.tables WHERE "table" = '$table'::regclass}) or die "$table has got no key\n";
+	return;
 }
 
 sub has_tables { my ($node) = @_; return at_work($node) && $node->{kind} ne 'witness' }
