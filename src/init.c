@@ -20,6 +20,7 @@
 #include "node/guc.h"
 #include "node/peer/inbound.h"
 #include "node/shmem.h"
+#include "node/shmem/absence.h"
 #include "node/shmem/activity.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/manager_state.h"
@@ -29,6 +30,7 @@
 #include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/read_repairs.h"
+#include "node/shmem/renumbering.h"
 #include "node/shmem/report_requests.h"
 #include "node/shmem/stamps.h"
 #include "node/shmem/stuck_entry.h"
@@ -61,7 +63,7 @@ static CvgDbArea *const db_areas[] = {
 	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
 	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area,
-	&cvg_activity_area
+	&cvg_activity_area, &cvg_renumbering_area
 };
 
 void
@@ -70,6 +72,7 @@ _PG_init(void)
 	bool		whole = process_shared_preload_libraries_in_progress && !IsBinaryUpgrade;
 
 	cvg_token_init();
+	cvg_absence_define();
 	cvg_guc_init();
 	cvg_user_settings_init();
 	cvg_steps_install(whole);

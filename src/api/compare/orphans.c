@@ -27,6 +27,7 @@
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "storage/table/foreign_keys.h"
+#include "storage/table/guarantees.h"
 #include "storage/table/relinfo.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
@@ -38,25 +39,29 @@
 /*
  * Selects the fields of a CvgOrphanKey for each foreign key of table $1 and its partitions, or of
  * all tables if $1 is 0.  The server copies a key for each partition on either side, and we skip
- * the copies of keys that are in the result.  Temporal keys are left out: they use other operators.
+ * the copies of keys that are in the result.  The last pair of a temporal key is matched by
+ * overlap.
  */
 static const char keys_query[] =
 "WITH RECURSIVE tree (relid) AS (SELECT $1 UNION ALL SELECT i.inhrelid FROM tree"
 "     JOIN pg_inherits i ON i.inhparent = tree.relid"
 "     JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),"
-"   keys AS (SELECT * FROM pg_constraint"
-"     WHERE contype = 'f' AND ($1 = 0::oid OR conrelid IN (TABLE tree)))"
+"   keys AS (SELECT *, " CVG_SQL_IS_TEMPORAL("k") " AS temporal FROM pg_constraint k"
+"     WHERE contype = 'f' AND " CVG_SQL_IS_ENFORCED("k")
+"       AND ($1 = 0::oid OR conrelid IN (TABLE tree)))"
 " SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
 "   string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
-"   string_agg(format('p.%I OPERATOR(%I.=) c.%I', pa.attname, n.nspname, ca.attname), ' AND '"
-"     ORDER BY u.i),"
-"   string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i)"
+"   string_agg(format('p.%I OPERATOR(%I.%s) c.%I', pa.attname, n.nspname, o.oprname, ca.attname),"
+"     ' AND ' ORDER BY u.i),"
+"   string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i),"
+"   min(format('pg_catalog.range_agg(p.%I) OPERATOR(pg_catalog.@>) c.%I', pa.attname, ca.attname))"
+"     FILTER (WHERE k.temporal AND u.i = cardinality(k.conkey))"
 " FROM keys k CROSS JOIN unnest(k.conkey, k.confkey, k.conpfeqop) WITH ORDINALITY u (c, p, op, i)"
 "   JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
 "   JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
 "   JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
 " WHERE k.conparentid NOT IN (SELECT oid FROM keys)"
-" GROUP BY k.oid, k.conname, k.conrelid, k.confrelid HAVING bool_and(o.oprname = '=')"
+" GROUP BY k.oid, k.conname, k.conrelid, k.confrelid"
 " ORDER BY k.conname, k.conrelid";
 
 List *
@@ -73,7 +78,7 @@ cvg_orphan_keys(Oid relid)
 
 		*key = (CvgOrphanKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
 							   (Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
-							   cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
+							   cvg_sql_text(i, 5), cvg_sql_text(i, 6), cvg_sql_text(i, 7)};
 		result = lappend(result, key);
 	}
 	cvg_trusted_end(&caller);
@@ -84,8 +89,9 @@ cvg_orphan_keys(Oid relid)
 static char *
 orphan_clauses(const CvgOrphanKey *key)
 {
-	return psprintf("FROM %s c WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s)",
-					cvg_own_rows(key->table), key->given, cvg_own_rows(key->parent), key->matches);
+	return psprintf("FROM %s c WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s%s%s)",
+					cvg_own_rows(key->table), key->given, cvg_own_rows(key->parent), key->matches,
+					key->covers != NULL ? " HAVING " : "", key->covers != NULL ? key->covers : "");
 }
 
 /*

@@ -26,6 +26,7 @@ typedef struct CvgOrphanKey
 	char	   *given;			/* the condition that no referring column of c is null */
 	char	   *matches;		/* the condition that p is the parent of c */
 	char	   *parent_key;		/* the key that c refers to, as arguments of jsonb_build_object() */
+	char	   *covers;			/* of a temporal key: that all such p together cover c's period */
 } CvgOrphanKey;
 
 /* Return the CvgOrphanKeys of a table and its partitions; of all tables for InvalidOid. */

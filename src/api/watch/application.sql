@@ -59,6 +59,20 @@ CREATE VIEW converge_internal.seen_changes AS
         concat('^\(*(coalesce\()?(\w+\.)*', a[1], '\M') itself;
 COMMENT ON VIEW converge_internal.seen_changes IS 'internal: how the application changes columns';
 
+-- The columns that have no nulls, and the foreign keys that are enforced; see
+-- src/storage/table/guarantees.h.
+CREATE VIEW converge_internal.guaranteed_columns AS
+    SELECT a.attrelid, a.attnum, a.attgenerated FROM pg_attribute a
+    WHERE a.attnotnull AND NOT EXISTS (SELECT FROM pg_constraint k
+        WHERE k.conrelid = a.attrelid AND k.contype = 'n' AND k.conkey = ARRAY[a.attnum]
+            AND NOT k.convalidated);
+COMMENT ON VIEW converge_internal.guaranteed_columns IS 'internal: columns without nulls';
+
+CREATE VIEW converge_internal.guaranteed_keys AS
+    SELECT k.conrelid, k.conkey, k.confrelid, k.conparentid FROM pg_constraint k
+    WHERE k.contype = 'f' AND to_jsonb(k) -> 'conenforced' IS DISTINCT FROM 'false';
+COMMENT ON VIEW converge_internal.guaranteed_keys IS 'internal: foreign keys that are enforced';
+
 -- "key" is the index that replicate() has chosen, or would choose.
 CREATE VIEW converge_internal.judged_tables AS
     SELECT c.oid AS relid, c.relname, c.relnamespace, r."table" IS NOT NULL AS replicated,
@@ -66,8 +80,8 @@ CREATE VIEW converge_internal.judged_tables AS
             SELECT i.indexrelid FROM pg_index i
             WHERE i.indrelid = c.oid AND (i.indisprimary
                 OR i.indisunique AND i.indimmediate AND i.indisvalid AND i.indpred IS NULL
-                    AND i.indnkeyatts = (SELECT count(*) FROM pg_attribute a
-                        WHERE a.attrelid = c.oid AND a.attnotnull AND a.attgenerated = ''
+                    AND i.indnkeyatts = (SELECT count(*) FROM converge_internal.guaranteed_columns a
+                        WHERE a.attrelid = c.oid AND a.attgenerated = ''
                             AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])))
             ORDER BY i.indisprimary DESC, i.indisreplident DESC, i.indnkeyatts, i.indkey::int2[],
                 i.indexrelid

@@ -487,7 +487,9 @@ number_touch(CvgKnown *known, CvgTouch *touch, bool tracks_names)
 	if (touch->kind == CVG_SETS && !defines(touch))
 		sum += sum_series(known, touch->object_id, cvg_change_series(touch));
 
-	/* a rename after the name was used and freed is no twin of one that would clash with that use */
+	/*
+	 * a rename after the name was used and freed is no twin of one that would clash with that use
+	 */
 	if (touch->kind == CVG_RENAMES && tracks_names)
 		sum += look_up_id(known, name_key(touch)) - name_key(touch);
 	return hash_number(sum, thing_id(touch));

@@ -48,6 +48,7 @@
 #include "schema/replicate/replicate.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
+#include "storage/table/guarantees.h"
 #include "storage/table/states.h"
 #include "utils/inval.h"
 #include "utils/memutils.h"
@@ -103,8 +104,8 @@
 #define WANTED_TABLES \
 	"SELECT t.oid, NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = t.oid" \
 	"     AND (i.indisprimary OR i.indisunique AND i.indimmediate AND i.indpred IS NULL" \
-	"       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute" \
-	"         WHERE attrelid = t.oid AND attnotnull))) AS keyless" \
+	"       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute a" \
+	"         WHERE attrelid = t.oid AND " CVG_SQL_HAS_NO_NULLS("a") "))) AS keyless" \
 	" FROM (" TABLES " AND c.relpersistence = 'p') t" \
 	" WHERE excluded_by IS NULL AND t.oid NOT IN (" OF_EXTENSIONS ")"
 

@@ -18,8 +18,10 @@
 #include "node/backend/scope.h"
 #include "nodes/bitmapset.h"
 #include "replication/apply/rowstore.h"
+#include "rewrite/rewriteHandler.h"
 #include "storage/lmgr.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/table/guarantees.h"
 #include "utils/lsyscache.h"
 #include "utils/multirangetypes.h"
 #include "utils/rangetypes.h"
@@ -31,6 +33,16 @@ cvg_rowcheck_init(CvgTarget *target)
 	ResultRelInfo *rri = target->rri;
 	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
 
+	for (int i = 0; target->has_not_null && i < RelationGetNumberOfAttributes(target->rel); i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(target->rel), i);
+
+		if (!att->attnotnull || att->attgenerated != ATTRIBUTE_GENERATED_VIRTUAL)
+			continue;
+		if (target->virtuals == NULL)
+			target->virtuals = palloc0(sizeof(ExprState *) * RelationGetNumberOfAttributes(target->rel));
+		target->virtuals[i] = ExecPrepareExpr((Expr *) build_column_default(target->rel, i + 1), target->estate);
+	}
 	if (constr != NULL && constr->num_check > 0)
 		target->checks = palloc(sizeof(ExprState *) * constr->num_check);
 	for (int i = 0; target->checks != NULL && i < constr->num_check; i++)
@@ -71,10 +83,16 @@ failed_not_null(CvgTarget *target, TupleTableSlot *slot)
 	for (int i = 0; i < desc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(desc, i);
+		bool		isnull = slot->tts_isnull[i];
 
-		if (att->attnotnull && slot->tts_isnull[i] &&
-			att->attgenerated != ATTRIBUTE_GENERATED_VIRTUAL &&
-			(!cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) || cvg_not_null_is_valid(desc, i)))
+		/* a virtual column is null in every tuple */
+		if (target->virtuals != NULL && target->virtuals[i] != NULL)
+		{
+			GetPerTupleExprContext(target->estate)->ecxt_scantuple = slot;
+			(void) ExecEvalExprSwitchContext(target->virtuals[i], GetPerTupleExprContext(target->estate), &isnull);
+		}
+		if (att->attnotnull && isnull &&
+			(!cvg_is_suspended(CVG_UNPROVEN_CONSTRAINTS) || cvg_column_has_no_nulls(desc, i)))
 			return psprintf("%s_%s_not_null", RelationGetRelationName(target->rel),
 							NameStr(att->attname));
 	}

@@ -84,6 +84,7 @@ typedef struct CvgTarget
 	/* private to the row*.c files */
 	bool		has_generated;
 	bool		has_not_null;
+	ExprState **virtuals;		/* by attribute, of virtual NOT NULL columns; NULL if there are none */
 	int16		fires_before;	/* tgtype of all BEFORE row triggers of the user */
 	bool		fires_after;
 	bool		has_unique;

@@ -39,10 +39,8 @@
 #include "miscadmin.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
-#include "node/shmem/absence.h"
 #include "node/shmem/origin_slots.h"
 #include "node/shmem/own_commits.h"
-#include "node/shmem/renumbering.h"
 #include "replication/session/read_wait.h"
 #include "steps.h"
 #include "storage/log/commit_wait.h"
@@ -360,12 +358,10 @@ cvg_session_ddl(void)
 	return cvg_buf_slice(&ddl);
 }
 
-/* Define converge.session_token and its shared state.  Called when the library is loaded. */
+/* Define the setting converge.session_token.  Called when the library is loaded. */
 void
 cvg_token_init(void)
 {
-	cvg_db_area_add(&cvg_renumbering_area);
-	cvg_absence_define();
 	DefineCustomStringVariable("converge.session_token",
 							   "Identifies the changes that this session has written or might have "
 							   "seen.",

@@ -22,6 +22,7 @@
 #include "node/backend/errors.h"
 #include "replication/capture/capture.h"
 #include "storage/table/crdt_column.h"
+#include "storage/table/guarantees.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
@@ -302,6 +303,8 @@ find_key_fault(Relation rel, Relation index)
 		att = TupleDescAttr(RelationGetDescr(rel), form->indkey.values[i] - 1);
 		if (!att->attnotnull)
 			return psprintf("Column \"%s\" is nullable.", NameStr(att->attname));
+		if (!cvg_column_has_no_nulls(RelationGetDescr(rel), att->attnum - 1))
+			return psprintf("The not-null constraint of column \"%s\" is not validated.", NameStr(att->attname));
 		if (att->attgenerated)
 			return psprintf("Column \"%s\" is generated.", NameStr(att->attname));
 		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)

@@ -15,6 +15,10 @@
  * needs_fmgr_hook and fmgr_hook (steps.c).  A scope (node/backend/scope.h) around the call controls
  * whether the trigger's own DDL is sent.
  *
+ * A login trigger that writes to a replicated table would keep everybody out of a node that takes
+ * no writes, such as one that is joining.  There, that refusal is only a warning.  The trigger
+ * still runs, since it may be meant to turn logins away.
+ *
  * Terms:
  * - issued command: one that a user of this node runs, and that may be sent to the others.
  * - scope: a stretch of code in which some of our behaviors are suspended, or resumed.
@@ -30,14 +34,20 @@
 #include "catalog/pg_event_trigger.h"
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
+#include "miscadmin.h"
 #include "node/backend/scope.h"
 #include "node/backend/worker_xact.h"
+#include "node/catalog/roster.h"
+#include "node/catalog/try_catch.h"
+#include "node/shmem/join_state.h"
+#include "node/shmem/member_slots.h"
 #include "schema/run/run_command.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/table/user_tables.h"
+#include "tcop/tcopprot.h"
 #include "utils/fmgroids.h"
 
 /* A call of an event trigger's function that is in progress. */
@@ -59,6 +69,15 @@ is_unissued(void)
 	return cvg_is_suspended(CVG_DDL_TRACKING) ||
 		(cvg_is_suspended(CVG_DDL_SENDING) && !cvg_command_is_issued()) ||
 		cvg_is_worker();
+}
+
+/*
+ * Is this a session that has not sent a statement, so that only its login triggers can be running?
+ */
+static bool
+is_login(void)
+{
+	return debug_query_string == NULL && MyBackendType == B_BACKEND;
 }
 
 /*
@@ -89,14 +108,15 @@ is_users_trigger(Oid function, bool *always)
 
 /*
  * needs_fmgr_hook step: is this a user's event trigger function, called for a command that we may
- * send, or that no user of this node has issued?
+ * send, for one that no user of this node has issued, or for a login?
  */
 bool
 cvg_event_triggers_watches_function(Oid function)
 {
 	bool		always;
 
-	return (cvg_command_is_issued() || is_unissued()) && is_users_trigger(function, &always);
+	return (cvg_command_is_issued() || is_unissued() || is_login()) &&
+		is_users_trigger(function, &always);
 }
 
 /* Stand in for the function of an event trigger that must not fire. */
@@ -104,6 +124,42 @@ static Datum
 do_nothing(PG_FUNCTION_ARGS)
 {
 	PG_RETURN_NULL();
+}
+
+/* The function of the login trigger that is being called. */
+static PGFunction login_function;
+
+/* Call that function; arg is its FunctionCallInfo. */
+static void
+call_login_function(void *arg)
+{
+	(void) login_function(arg);
+}
+
+/* Stand in for the function of a login trigger on a node that takes no writes. */
+static Datum
+tolerate_refusal(PG_FUNCTION_ARGS)
+{
+	ErrorData  *error = cvg_attempt(call_login_function, fcinfo);
+
+	if (error != NULL && error->sqlerrcode != ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE)
+		ReThrowError(error);
+	if (error != NULL)
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("login trigger was rolled back: %s", error->message)));
+	PG_RETURN_NULL();
+}
+
+/* Is this database a node that is joining or leaving, or has left? */
+static bool
+takes_no_writes(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgNodeState state = cvg_extension_exists() ? cvg_own_state() : CVG_NODE_ACTIVE;
+
+	return state == CVG_NODE_JOINING || state == CVG_NODE_LEFT ||
+		(db != NULL && (cvg_join_state(db) != CVG_JOIN_NONE || cvg_standing(db)->leaving));
 }
 
 /*
@@ -161,6 +217,12 @@ cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datu
 	if (event == FHET_START && (cvg_command_is_issued() || is_unissued()) &&
 		is_users_trigger(flinfo->fn_oid, &always))
 		begin_call(flinfo, always);
+	else if (event == FHET_START && is_login() && is_users_trigger(flinfo->fn_oid, &always) &&
+			 takes_no_writes())
+	{
+		login_function = flinfo->fn_addr;
+		flinfo->fn_addr = tolerate_refusal;
+	}
 	else if (event != FHET_START && open_calls != NIL &&
 			 ((TriggerCall *) linitial(open_calls))->call == flinfo)
 		end_call();

@@ -13,7 +13,8 @@
  * Objects are named as for pg_get_object_address().  Instead of an object type, a request may have
  * one of the strings in abilities[], to ask whether the role may do something.  A name follows, and
  * the id of the latest replicated command that may have granted the privilege.  A peer that has yet
- * to run that command answers STATUS_UNKNOWN.
+ * to run that command answers STATUS_UNKNOWN.  With SERVER_NEED, the name is something that the
+ * command needs of PostgreSQL (older_servers.c).
  *
  * The answers are only advice.  A peer that is down, slow or of an older release gives none, and
  * DDL must not depend on its being up.  A peer that is known to be unreachable is not asked at all.
@@ -44,6 +45,7 @@
 #include "node/shmem/turn_state.h"
 #include "schema/replicate/replicate.h"
 #include "schema/run/rights.h"
+#include "schema/send/older_servers.h"
 #include "schema/send/peer_objects.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
@@ -54,6 +56,8 @@
 #define REQUEST_VERSION		1
 #define ANSWER_MS			5000
 #define REMEMBER_MS			30000
+#define SERVER_NEED			"need of the server"
+#define OLDEST_SERVER		15
 
 /* What the issuing role is on the answering node.  The values are sent. */
 typedef enum RoleStatus
@@ -146,6 +150,8 @@ find_object(CvgReader *request, Oid role)
 		name[i] = cvg_slice_string(cvg_get_slice(request, request->len));
 	if (!cvg_reader_ok(request))
 		return STATUS_UNKNOWN;
+	if (strcmp(name[0], SERVER_NEED) == 0)
+		return cvg_server_meets(name[1]) ? STATUS_FOUND : STATUS_MISSING;
 	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
 	{
 		if (strcmp(name[0], abilities[i].type) == 0)
@@ -223,6 +229,7 @@ typedef struct PeerAnswer
 	bool		answered;		/* if false, the next two fields are meaningless */
 	uint8		accept;			/* its converge.accept_ddl */
 	uint8		role;			/* a RoleStatus */
+	TimestampTz up_to_date_at;	/* when it did not say that its server is older than ours */
 } PeerAnswer;
 
 /* The last answer of each peer, by its position in cvg_peers_to_ask(). */
@@ -485,6 +492,55 @@ cvg_peers_objection(bool as_owner, const char **hint)
 		found = objection(answer, as_owner, hint);
 	}
 	return found;
+}
+
+/* Encode a request about these needs (char *) of the server. */
+static CvgSlice
+make_needs_request(List *needs)
+{
+	CvgSlice	head = make_request(NIL);
+	CvgBuf		request = cvg_new_buf();
+
+	cvg_put_bytes(&request, head.data, head.len);
+	foreach_ptr(char, need, needs)
+	{
+		cvg_put_slice(&request, cvg_slice_cstring(SERVER_NEED));
+		cvg_put_slice(&request, cvg_slice_cstring(need));
+		cvg_put_slice(&request, cvg_slice(NULL, 0));
+	}
+	return cvg_buf_slice(&request);
+}
+
+char *
+cvg_peers_too_old(const char *command)
+{
+	List	   *peers = PG_MAJORVERSION_NUM > OLDEST_SERVER ? cvg_peers_to_ask() : NIL;
+	List	   *needs = NIL;
+
+	for (int i = 0; i < list_length(peers); i++)
+	{
+		const CvgPeerSpec *peer = list_nth(peers, i);
+		PeerAnswer *answer = &answers[i];
+		CvgReader	reader;
+
+		if (is_recent(answer, peer) &&
+			!cvg_has_passed(answer->up_to_date_at, GetCurrentTimestamp(), REMEMBER_MS))
+			continue;
+		needs = needs != NIL ? needs : cvg_server_needs(command);
+		reader = ask_peer(peer, answer, make_needs_request(needs));
+		if (cvg_get_u8(&reader) != STATUS_MISSING || !cvg_reader_ok(&reader))
+		{
+			answer->up_to_date_at = GetCurrentTimestamp();
+			continue;
+		}
+		for (int k = 1; k < list_length(needs); k++)
+		{
+			if (cvg_get_u8(&reader) == STATUS_MISSING && cvg_reader_ok(&reader))
+				return psprintf("Node \"%s\" runs an older version of PostgreSQL, which %s.",
+								peer->name, cvg_describe_need(list_nth(needs, k)));
+		}
+	}
+	return NULL;
 }
 
 bool

@@ -49,6 +49,9 @@ extern CvgSought *cvg_peers_can(CvgAbility ability, const ObjectAddress *object)
  */
 extern char *cvg_peers_objection(bool as_owner, const char **hint);
 
+/* Return why a peer with an older PostgreSQL cannot run a command, as a sentence, or NULL. */
+extern char *cvg_peers_too_old(const char *command);
+
 /* Does this node share its data with any other, whether it connects to that node or not? */
 extern bool cvg_has_other_nodes(void);
 

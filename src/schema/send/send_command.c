@@ -72,7 +72,7 @@ CvgOutgoing *cvg_outgoing = NULL;
 
 /*
  * Return why some node will not run the command, and set c->hint; or return NULL.  If the command
- * would need a superuser there, this is usually an ERROR instead.
+ * would need a superuser there, or a later PostgreSQL, this is usually an ERROR instead.
  */
 static const char *
 find_objection(CvgOutgoing *c)
@@ -87,6 +87,8 @@ find_objection(CvgOutgoing *c)
 			cvg_refuse_command(CVG_NO_CONSENT, c->hint);
 		return CVG_NO_CONSENT;
 	}
+	if ((objection = cvg_peers_too_old(c->text)) != NULL)
+		cvg_refuse_command(objection, "Upgrade that node first.");
 	objection = cvg_peers_objection(c->as_owner, &c->hint);
 	if (objection != NULL && needs_consent && !c->is_explicit)
 		cvg_refuse_command(objection, c->hint);

@@ -17,6 +17,7 @@
 #include "optimizer/optimizer.h"
 #include "storage/merge/bounds.h"
 #include "storage/merge/unit_value.h"
+#include "storage/table/guarantees.h"
 #include "storage/table/relcache.h"
 #include "storage/table/typeform.h"
 #include "utils/builtins.h"
@@ -142,7 +143,6 @@ static void
 read_checks(BoundSearch *search, Oid relid, Oid domain)
 {
 	Relation	catalog = table_open(ConstraintRelationId, AccessShareLock);
-	AttrNumber	enforced = get_attnum(ConstraintRelationId, "conenforced"); /* PostgreSQL 18 */
 	ScanKeyData keys[2];
 	SysScanDesc scan;
 	HeapTuple	tuple;
@@ -160,8 +160,7 @@ read_checks(BoundSearch *search, Oid relid, Oid domain)
 		Node	   *condition;
 		bool		isnull;
 
-		if (check->contype != CONSTRAINT_CHECK ||
-			(enforced > 0 && !DatumGetBool(heap_getattr(tuple, enforced, desc, &isnull))))
+		if (check->contype != CONSTRAINT_CHECK || !cvg_constraint_is_enforced(catalog, tuple))
 			continue;
 		condition = stringToNode(TextDatumGetCString(heap_getattr(tuple, Anum_pg_constraint_conbin,
 																  desc, &isnull)));

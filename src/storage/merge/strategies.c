@@ -191,7 +191,10 @@ gives_way(CvgRel *rel, int at, const char *column)
 	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	cvg_strategies_delete(relid, column);
 	invalidate(tree);
-	fold_tree(tree, true);
+
+	/* the values that rows keep of a single column are not those of a larger unit */
+	if (cvg_strategy_fits_unit(cvg_rel_by_oid(relid), at, CVG_STRATEGY_FUNCTION))
+		fold_tree(tree, true);
 	return true;
 }
 

@@ -14,6 +14,7 @@
 #include "catalog/pg_operator.h"
 #include "node/catalog/sql.h"
 #include "storage/table/foreign_keys.h"
+#include "storage/table/guarantees.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
@@ -21,7 +22,8 @@
 
 /*
  * Returns a row for each column of each foreign key that refers to table $1.  The copies of a
- * constraint that partitions inherit are left out.
+ * constraint that partitions inherit are left out, and so are keys that do not tie a row to one
+ * parent.
  */
 static const char columns_query[] =
 "SELECT k.oid::int8, k.conrelid::int8, k.confrelid::int8, c.attname, p.attname, u.operator::int8"
@@ -31,6 +33,7 @@ static const char columns_query[] =
 "   JOIN pg_attribute c ON c.attrelid = k.conrelid AND c.attnum = u.referring"
 "   JOIN pg_attribute p ON p.attrelid = k.confrelid AND p.attnum = u.referred"
 " WHERE k.contype = 'f' AND k.conparentid = 0"
+"   AND " CVG_SQL_IS_ENFORCED("k") " AND NOT " CVG_SQL_IS_TEMPORAL("k")
 "   AND (k.confrelid = $1 OR pg_partition_root(k.confrelid) = $1)"
 " ORDER BY k.oid, u.place";
 

@@ -75,6 +75,7 @@ $g->converged_ok('the large transaction arrives', 'big', 't');
 is($b->sql('SELECT count(*) FROM big'), '5000', 'with all rows');
 
 # --- a session that knows the former numbers --------------------------------------------------
+my ($last) = $token =~ /^1;\{"?\Q$id\E"?:(\d+)\}/;
 is($a->sql($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big"), '5000', 'where they were written, its token goes on to count');
 is($b->sql($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big"), '5000', 'and so it does elsewhere');
 is($a->sql("SELECT string_agg(n, ',') FROM converge.nodes_with('$token') n"), 'a', 'and nodes_with() there names it alone');

@@ -49,6 +49,9 @@ ALTER TABLE added ADD n int;
 ALTER TABLE added ADD CHECK (clock IS NOT NULL OR n > 0);
 ALTER TABLE made ALTER clock TYPE text;
 SQL
+$g->pause;
+$_->sql(sprintf q{UPDATE added SET clock = '{%s:5}', n = 1}, $_->name) for $g->nodes;
+$g->resume;
 $g->converged_ok('a constraint on several columns, and a new type', qw(added made));
 my $strategies = q{SELECT count(*) FROM converge.strategies WHERE "table"::text IN ('added', 'made')};
 is($_->sql($strategies), 0, 'take the strategy away on node ' . $_->name) for $g->nodes;

@@ -58,7 +58,7 @@ SELECT 3 AS severity, j.relid,
         || '"Rows without a parent" in docs/operations/conflicts.md.' AS hint,
     NULL AS command
 FROM converge_internal.judged_tables j
-    JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0
+    JOIN converge_internal.guaranteed_keys k ON k.conrelid = j.relid AND k.conparentid = 0
     LEFT JOIN converge.tables parent ON parent."table" = k.confrelid
 WHERE parent.on_delete IS DISTINCT FROM 'update_wins';
 
