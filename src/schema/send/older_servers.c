@@ -21,9 +21,26 @@
 #include "parser/parser.h"
 #include "parser/scanner.h"
 #include "schema/send/older_servers.h"
+#include "utils/builtins.h"
+#include "utils/guc.h"
 
 /* The scanner's code for an identifier; see parser/scanner.h. */
 #define TOKEN_IDENT		258
+
+#define OLDEST_SERVER	15
+
+/* Return the major version of this server. */
+static int
+major_version(void)
+{
+	return pg_strtoint32(GetConfigOption("server_version_num", false, false)) / 10000;
+}
+
+bool
+cvg_server_can_be_newer(void)
+{
+	return major_version() > OLDEST_SERVER;
+}
 
 /* Raise an ERROR unless the text in arg can be parsed. */
 static void
@@ -42,7 +59,7 @@ cvg_server_meets(const char *need)
 	switch (need[0])
 	{
 		case 'v':
-			return PG_MAJORVERSION_NUM >= number;
+			return major_version() >= number;
 		case 's':
 			error = cvg_attempt_undone(parse_command, pstrdup(need + 1));
 			cvg_rethrow_if_canceled(error);
@@ -107,7 +124,7 @@ find_calls(const char *command)
 List *
 cvg_server_needs(const char *command)
 {
-	List	   *needs = list_make2(pstrdup("v" PG_MAJORVERSION), psprintf("s%s", command));
+	List	   *needs = list_make2(psprintf("v%d", major_version()), psprintf("s%s", command));
 
 	foreach_node(String, call, find_calls(command))
 	{

@@ -13,6 +13,9 @@
 
 #include "nodes/pg_list.h"
 
+/* Could a peer run an older major version than this server? */
+extern bool cvg_server_can_be_newer(void);
+
 /*
  * Return the needs (char *) of a command that has run here: first our major version, and then what
  * may do instead, namely its syntax and each built-in function that it calls.

@@ -57,7 +57,6 @@
 #define ANSWER_MS			5000
 #define REMEMBER_MS			30000
 #define SERVER_NEED			"need of the server"
-#define OLDEST_SERVER		15
 
 /* What the issuing role is on the answering node.  The values are sent. */
 typedef enum RoleStatus
@@ -514,7 +513,7 @@ make_needs_request(List *needs)
 char *
 cvg_peers_too_old(const char *command)
 {
-	List	   *peers = PG_MAJORVERSION_NUM > OLDEST_SERVER ? cvg_peers_to_ask() : NIL;
+	List	   *peers = cvg_server_can_be_newer() ? cvg_peers_to_ask() : NIL;
 	List	   *needs = NIL;
 
 	for (int i = 0; i < list_length(peers); i++)
