@@ -165,6 +165,12 @@ static const CvgAnalysisStep examine_query[] = {
 	NULL
 };
 
+/* Before the steps of before_planner[].  These leave the query as it is. */
+static const CvgPlanningStep planning[] = {
+	cvg_held_partitions_planning,		/* waits for the held partitions that it needs */
+	NULL
+};
+
 /* Before a query is planned. */
 static const CvgPlannerStep before_planner[] = {
 	cvg_router_planner,					/* refuses clauses that a router cannot pass on */
@@ -188,6 +194,7 @@ static const CvgExecutorStep executor_start[] = {
 	cvg_statement_claims_executor_start,	/* claims the table of a migration tool */
 	cvg_router_executor_start,			/* checks the use of routers and sharded tables */
 	cvg_shard_session_executor_start,	/* keeps this node the host while a router writes */
+	cvg_held_partitions_executor_start,	/* keeps rows from being routed to held partitions */
 	cvg_stamp_executor_start,			/* makes the plan set row states and capture rows */
 	cvg_levels_executor_start,			/* waits for the read consistency level */
 	cvg_own_statements_executor_start,	/* keeps bookkeeping out of the audit log */
@@ -232,6 +239,7 @@ static const needs_fmgr_hook_type watches_function[] = {
 	cvg_owner_watches_function,
 	cvg_event_triggers_watches_function,
 	cvg_ids_watches_function,			/* only keeps it from being inlined */
+	cvg_held_statements_watches_function,	/* the same, if it reads a held table */
 	NULL
 };
 
@@ -274,7 +282,7 @@ cvg_steps_install(bool preloaded)
 	};
 	static const CvgHookSteps hooks = {
 		replace_query, examine_query, before_planner, plan_relation, object_access,
-		watches_function, function_call, shmem_request, shmem_startup
+		watches_function, function_call, shmem_request, shmem_startup, planning
 	};
 
 	/* caches follow transactions even where nothing is replicated */

@@ -134,6 +134,7 @@ extern void cvg_own_statements_analyzed(ParseState *pstate, Query *query);
 extern void cvg_statement_claims_analyzed(ParseState *pstate, Query *query);
 
 /* before a query is planned */
+extern void cvg_held_partitions_planning(const CvgPlanning *planning);
 extern Query *cvg_router_planner(Query *parse);
 extern Query *cvg_ids_planner(Query *parse);
 extern Query *cvg_copied_values_planner(Query *parse);
@@ -147,6 +148,7 @@ extern void cvg_statement_claims_executor_start(CvgExecution *e);
 extern void cvg_router_executor_start(CvgExecution *e);
 extern void cvg_shard_session_executor_start(CvgExecution *e);
 extern void cvg_shard_session_executor_run(CvgExecution *e);
+extern void cvg_held_partitions_executor_start(CvgExecution *e);
 extern void cvg_stamp_executor_start(CvgExecution *e);
 extern void cvg_levels_executor_start(CvgExecution *e);
 extern void cvg_own_statements_executor_start(CvgExecution *e);
@@ -178,6 +180,7 @@ extern void cvg_owner_object_access(ObjectAccessType access, Oid classid, Oid ob
 extern bool cvg_owner_watches_function(Oid function);
 extern bool cvg_event_triggers_watches_function(Oid function);
 extern bool cvg_ids_watches_function(Oid function);
+extern bool cvg_held_statements_watches_function(Oid function);
 
 /* around the call of a watched function */
 extern void cvg_event_triggers_function_call(FmgrHookEventType event, FmgrInfo *flinfo,

@@ -24,7 +24,21 @@ ALTER TABLE item ADD a serial;
 
 -- form: ADD COLUMN with a default of the session
 -- given: item
-ALTER TABLE item ADD who text DEFAULT session_user;
+ALTER TABLE item ADD who text DEFAULT session_user, ADD tenant int DEFAULT current_setting('app.tenant')::int,
+    ADD words tsvector DEFAULT to_tsvector('die Häuser'), ADD fee money DEFAULT 2.5,
+    ADD starts timestamptz DEFAULT '2011-02-01 09:00'::timestamp, ADD said text DEFAULT concat(date '2011-02-01'),
+    ADD third float8 DEFAULT current_setting('app.tenant')::float8 / 3,
+    ADD back interval DEFAULT current_setting('app.tenant')::int * interval '-1 day +1 hour';
+
+-- form: ADD COLUMN with a default of the time
+-- given: item log event
+BEGIN;
+ALTER TABLE item ADD expires timestamptz NOT NULL DEFAULT now() + '30 days', ADD wall timestamp DEFAULT now();
+DELETE FROM item WHERE expires <> now() + '30 days' OR wall <> localtimestamp;
+ALTER TABLE log ADD made date DEFAULT current_date, ADD noted jsonb DEFAULT jsonb_build_object('a', 1);
+ALTER TABLE event ADD seen timestamptz DEFAULT current_timestamp;
+DELETE FROM event WHERE seen <> now();
+COMMIT;
 
 -- form: ADD COLUMN to a table without a key
 -- given: log

@@ -29,6 +29,9 @@ INSERT INTO event VALUES (1, '2001-05-05', 'fair');
 CREATE TABLE event_2002 (id int, day date, what text, PRIMARY KEY (id, day));
 INSERT INTO event_2002 VALUES (2, '2002-05-05', 'feast');
 
+-- fixture: event_2003
+CREATE TABLE event_2003 PARTITION OF event FOR VALUES FROM ('2003-01-01') TO ('2004-01-01');
+
 -- fixture: moment
 CREATE TABLE moment (id int, at timestamptz, PRIMARY KEY (id, at)) PARTITION BY RANGE (at);
 

@@ -47,6 +47,15 @@ ALTER TABLE event ATTACH PARTITION rest DEFAULT;
 -- elsewhere:
 UPDATE event SET what = 'over';
 
+-- form: work on one partition
+-- given: event event_2003
+ALTER TABLE event_2001 ADD CHECK (what <> '');
+CREATE INDEX ON event_2001 (what);
+
+-- form: ATTACH PARTITION beside other partitions
+-- given: event event_2002 event_2003
+ALTER TABLE event ATTACH PARTITION event_2002 FOR VALUES FROM ('2002-01-01') TO ('2003-01-01');
+
 -- form: DETACH PARTITION
 -- given: event
 ALTER TABLE event DETACH PARTITION event_2001;

@@ -52,6 +52,11 @@ REFRESH MATERIALIZED VIEW total;
 REFRESH MATERIALIZED VIEW a WITH DATA;
 REFRESH MATERIALIZED VIEW b WITH NO DATA;
 
+-- form: REFRESH with the settings of the session
+CREATE MATERIALIZED VIEW a AS SELECT current_setting('app.tenant', true) AS tenant, to_tsvector('die Häuser'),
+    current_setting('maintenance_work_mem') AS memory WITH NO DATA;
+REFRESH MATERIALIZED VIEW a;
+
 -- form: REFRESH CONCURRENTLY
 -- given: item total
 UPDATE item SET price = 8;

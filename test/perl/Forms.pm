@@ -72,6 +72,72 @@ sub exceptions
 	return %exception;
 }
 
+# By the name of a form: what it costs more than on a plain server, "writes" or "waits".
+sub costs
+{
+	my %costs;
+	for my $line (grep { !/^(?:#|$)/ } split /\n/, slurp_file("$folder/costs"))
+	{
+		my ($name, $cost) = split /\s*\|\s*/, $line;
+		$costs{$name}{$cost} = 1;
+	}
+	return %costs;
+}
+
+# By the name of a run: for each of its tables, by OID, the name and where its row versions are.
+sub row_versions
+{
+	my ($node) = @_;
+	my %tables;
+	for my $line (split /\n/, $node->sql(<<'SQL'))
+SELECT format($$SELECT %L, %s, %L, string_agg(%s || '/' || ctid || xmin, ' ') FROM ONLY %s$$,
+		relnamespace::regnamespace, oid, relname, relfilenode, oid::regclass)
+  FROM pg_class WHERE relkind = 'r' AND relnamespace::regnamespace::text ~ '^f\d' \gexec
+SQL
+	{
+		my ($schema, $oid, $name, $versions) = split /\|/, $line, -1;
+		$tables{$1}{$oid} = { name => $name, versions => $versions } if $schema =~ /^($run_name)/;
+	}
+	return \%tables;
+}
+
+# For each of a run's tables that still exists, by its name: how many of its row versions are gone.
+sub rows_written
+{
+	my ($before, $after) = @_;
+	my %written;
+	for my $oid (grep { $after->{$_} } keys %$before)
+	{
+		my %kept = map { $_ => 1 } split ' ', $after->{$oid}{versions};
+		$written{ $before->{$oid}{name} } = grep { !$kept{$_} } split ' ', $before->{$oid}{versions};
+	}
+	return %written;
+}
+
+# A temporary function that returns the tables of a run whose writers would have to wait now.  The
+# writers of a partition need its parent too.
+our $waiting_tables = <<'SQL';
+CREATE FUNCTION pg_temp.waiting(run text) RETURNS SETOF name LANGUAGE plpgsql SET lock_timeout = 1 AS $$
+DECLARE t oid; waits oid[] = '{}';
+BEGIN
+	FOR t IN SELECT oid FROM pg_class WHERE relkind IN ('r', 'p')
+		AND relnamespace::regnamespace::text IN (run, run || '_other')
+	LOOP
+		BEGIN
+			EXECUTE format('DELETE FROM ONLY %s WHERE false', t::regclass);
+			RAISE 'undo';
+		EXCEPTION
+			WHEN lock_not_available THEN waits = waits || t;
+			WHEN raise_exception THEN
+		END;
+	END LOOP;
+	RETURN QUERY WITH RECURSIVE tree (oid) AS (SELECT unnest(waits) UNION
+			SELECT c.oid FROM tree JOIN pg_inherits ON inhparent = tree.oid
+				JOIN pg_class c ON c.oid = inhrelid AND relispartition)
+		SELECT relname FROM tree JOIN pg_class USING (oid);
+END$$;
+SQL
+
 # The rows of a COPY in a dump, sorted and without row states.
 sub _rows
 {

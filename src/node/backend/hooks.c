@@ -44,12 +44,23 @@ post_parse_analyze(ParseState *pstate, Query *query, CVG_JUMBLE *jstate)
 		(*step) (pstate, query);
 }
 
+PlannedStmt *
+cvg_plan_copy(const CvgPlanning *planning)
+{
+	struct ExplainState *es pg_attribute_unused() = NULL;	/* for CVG_PLANNER_ARG */
+
+	return standard_planner(copyObject(planning->query), planning->text, planning->options,
+							planning->params CVG_PLANNER_ARG);
+}
+
 /* Let the steps of planner_hook rewrite a query, and then plan the result. */
 static PlannedStmt *
 plan_query(Query *query, const char *text, int options, ParamListInfo params CVG_PLANNER_PARAM)
 {
 	planner_hook_type next = next_planner != NULL ? next_planner : standard_planner;
 
+	for (const CvgPlanningStep *step = steps->planning; *step != NULL; step++)
+		(*step) (&(CvgPlanning) {query, text, options, params});
 	for (const CvgPlannerStep *step = steps->planner; *step != NULL; step++)
 		query = (*step) (query);
 	return next(query, text, options, params CVG_PLANNER_ARG);

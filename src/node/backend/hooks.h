@@ -20,6 +20,19 @@
 #include "nodes/pathnodes.h"
 #include "parser/parse_node.h"
 
+/* The arguments of a call of the planner. */
+typedef struct CvgPlanning
+{
+	Query	   *query;
+	const char *text;
+	int			options;
+	ParamListInfo params;
+} CvgPlanning;
+
+/* Plan a copy of the query with the server's own planner, without any hook. */
+extern PlannedStmt *cvg_plan_copy(const CvgPlanning *planning);
+
+typedef void (*CvgPlanningStep) (const CvgPlanning *planning);
 typedef void (*CvgAnalysisStep) (ParseState *pstate, Query *query);
 typedef Query *(*CvgPlannerStep) (Query *query);
 typedef void (*CvgRelationStep) (PlannerInfo *root, RelOptInfo *rel);
@@ -49,6 +62,9 @@ typedef struct CvgHookSteps
 
 	const CvgShmemStep *shmem_request;
 	const CvgShmemStep *shmem_startup;
+
+	/* Before the steps of "planner"; these only look. */
+	const CvgPlanningStep *planning;
 } CvgHookSteps;
 
 /* Install the hooks.  Call once, from _PG_init(). */

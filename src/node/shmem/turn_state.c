@@ -326,22 +326,25 @@ db_with_holds(void)
 }
 
 /*
- * Does a hold block this lock mode on this relation?  A hold for a migrator of this node stops
- * counting when that transaction ends, even before the manager removes the hold.
+ * Does a hold block this lock mode on this relation, or with "in_tree" on a partition of it?  A
+ * hold for a migrator of this node stops counting when that transaction ends, even before the
+ * manager removes the hold.
  */
 static bool
-keeps_out(const CvgTurnState *state, const CvgHold *hold, Oid relid, bool is_replicated,
-		  LOCKMODE mode)
+keeps_out(const CvgTurnState *state, const CvgHold *hold, Oid relid, bool in_tree,
+		  bool is_replicated, LOCKMODE mode)
 {
 	const CvgMigrator *own = &state->own.migrators[hold->claim.migrator];
 
-	return (OidIsValid(hold->relid) ? hold->relid == relid : is_replicated) &&
+	return (!OidIsValid(hold->relid) ? is_replicated :
+			(in_tree ? hold->rootid : hold->relid) == relid) &&
 		DoLockModesConflict(hold->claim.lock_mode, mode) &&
 		(hold->member != CVG_THIS_NODE || (own->id == hold->migrator && cvg_migrator_runs(own)));
 }
 
-CvgHoldStage
-cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold *hold)
+/* Do the work of cvg_hold_on(), or with "in_tree" of cvg_hold_of(). */
+static CvgHoldStage
+find_hold(Oid relid, bool in_tree, bool is_replicated, LOCKMODE mode, int64 except, CvgHold *hold)
 {
 	CvgDb	   *db = db_with_holds();
 	CvgHoldStage stage = CVG_NOT_HELD;
@@ -354,7 +357,7 @@ cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold 
 	for (const CvgHold *found = state->holds; found < state->holds + state->nholds; found++)
 	{
 		if (found->stage <= stage || found->migrator == except ||
-			!keeps_out(state, found, relid, is_replicated, mode))
+			!keeps_out(state, found, relid, in_tree, is_replicated, mode))
 			continue;
 		stage = found->stage;
 		if (hold != NULL)
@@ -364,13 +367,43 @@ cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold 
 	return stage;
 }
 
+CvgHoldStage
+cvg_hold_on(Oid relid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold *hold)
+{
+	return find_hold(relid, false, is_replicated, mode, except, hold);
+}
+
+CvgHoldStage
+cvg_hold_of(Oid rootid, bool is_replicated, LOCKMODE mode, int64 except, CvgHold *hold)
+{
+	return find_hold(rootid, true, is_replicated, mode, except, hold);
+}
+
+List *
+cvg_held_children(void)
+{
+	CvgDb	   *db = db_with_holds();
+	List	   *relids = NIL;
+
+	if (db == NULL)
+		return NIL;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < cvg_db_turn(db)->nholds; i++)
+	{
+		if (cvg_db_turn(db)->holds[i].is_child)
+			relids = list_append_unique_oid(relids, cvg_db_turn(db)->holds[i].relid);
+	}
+	LWLockRelease(&db->lock);
+	return relids;
+}
+
 bool
 cvg_was_held_at(Oid rootid, CvgStamp stamp)
 {
 	CvgHold		hold;
 	CvgMemberSlot member;
 
-	if (cvg_hold_of(rootid, true, RowExclusiveLock, 0, &hold) != CVG_HOLD_QUIET ||
+	if (cvg_hold_on(rootid, true, RowExclusiveLock, 0, &hold) != CVG_HOLD_QUIET ||
 		hold.member == CVG_THIS_NODE)
 		return false;
 	cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);

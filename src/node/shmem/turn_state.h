@@ -98,7 +98,9 @@ typedef struct CvgHold
 {
 	CvgTurnClaim claim;			/* the claim that asks for the hold, with its lock mode */
 	int64		migrator;		/* id of the migrator that has the claim */
-	Oid			relid;			/* never a partition; InvalidOid means all replicated tables */
+	Oid			relid;			/* with its partitions; InvalidOid means all replicated tables */
+	Oid			rootid;			/* the root of its partition tree, or else relid */
+	bool		is_child;		/* it is a partition, or inherits from a table */
 	uint8		member;			/* the slot of the migrator's node, or CVG_THIS_NODE */
 	uint8		stage;			/* a CvgHoldStage */
 	bool		is_whole;		/* the claim is from a whole turn, and its lock mode is a guess */
@@ -259,12 +261,20 @@ extern bool cvg_postpones_changes(const CvgDb *db);
 extern bool cvg_any_holds(bool writes);
 
 /*
- * Return the most advanced stage among the holds that conflict with a lock mode on a relation, or
- * CVG_NOT_HELD.  Holds of the migrator "except" are ignored.  The hold that was found is copied to
- * *hold, unless that is NULL.  is_replicated says whether the relation is a replicated table.
+ * Return the most advanced stage among the holds that conflict with a lock mode on this very
+ * relation, or CVG_NOT_HELD.  Holds of the migrator "except" are ignored.  The hold that was found
+ * is copied to *hold, unless that is NULL.  is_replicated says whether the relation is a replicated
+ * table.
  */
-extern CvgHoldStage cvg_hold_of(Oid relid, bool is_replicated, LOCKMODE mode, int64 except,
+extern CvgHoldStage cvg_hold_on(Oid relid, bool is_replicated, LOCKMODE mode, int64 except,
 								CvgHold *hold);
+
+/* Like cvg_hold_on(), but for a partitioned table the holds on its partitions count too. */
+extern CvgHoldStage cvg_hold_of(Oid rootid, bool is_replicated, LOCKMODE mode, int64 except,
+								CvgHold *hold);
+
+/* Return the OIDs of the partitions and inheritance children that have holds of their own. */
+extern List *cvg_held_children(void);
 
 /*
  * Are all writers of a table stopped by a hold for another node, which began before "stamp"?  That

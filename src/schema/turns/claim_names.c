@@ -144,12 +144,17 @@ cvg_relations_by_claim_name(void)
 	return relations;
 }
 
-Oid
-cvg_held_in_place_of(Oid relid)
+List *
+cvg_with_ancestors(Oid relid)
 {
 	char		kind = get_rel_relkind(relid);
-	List	   *ancestors = (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
-		get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL;
 
-	return ancestors != NIL ? llast_oid(ancestors) : relid;
+	return lcons_oid(relid, (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
+					 get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL);
+}
+
+Oid
+cvg_partition_root(Oid relid)
+{
+	return llast_oid(cvg_with_ancestors(relid));
 }

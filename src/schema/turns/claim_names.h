@@ -40,7 +40,10 @@ extern uint32 cvg_claim_name_of_relation(Oid relid);
 /* Return a table of CvgNamedRelation for all relations that can be held.  Reads all of pg_class. */
 extern HTAB *cvg_relations_by_claim_name(void);
 
-/* Return the relation that a hold for this one is put on: a partition's root, or else relid. */
-extern Oid	cvg_held_in_place_of(Oid relid);
+/* Return the OIDs of a relation and, if it is a partition, of its ancestors, the root last. */
+extern List *cvg_with_ancestors(Oid relid);
+
+/* Return the last of these. */
+extern Oid	cvg_partition_root(Oid relid);
 
 #endif							/* CVG_TURNS_CLAIM_NAMES_H */

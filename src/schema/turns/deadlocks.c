@@ -159,11 +159,25 @@ collect_turns(List *nodes, int *n)
 	return turns;
 }
 
+/* Does a session wait for a hold whose migration has committed, and is yet to be applied here? */
+static bool
+awaits_committed(CvgDb *db, const CvgWaiter *waiter)
+{
+	const CvgTurnState *state = cvg_db_turn_unlocked(db);
+
+	for (const CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
+	{
+		if (hold->migrator == waiter->migrator && hold->needed >= 0)
+			return OidIsValid(waiter->relid);
+	}
+	return false;
+}
+
 /*
  * Unblock a receiver that waits for a session which in turn waits for a migration.  If the receiver
  * waits for a row, receivers are told to postpone such changes.  If it waits for another lock, the
- * session is failed, provided that its hold is one that admits readers: the session may then have
- * got a lock that a single server would have refused it.
+ * session is failed, provided that its hold can only end by that receiver, or is one that admits
+ * readers: the session may then have got a lock that a single server would have refused it.
  */
 static void
 unblock_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)
@@ -184,7 +198,7 @@ unblock_receiver(CvgDb *db, pid_t pid, const CvgTurn *own, List *waiters)
 		if (OidIsValid(chain.waiter->relid) || !chain.is_direct)
 			cvg_db_turn_unlocked(db)->postpone_until = cvg_boot_clock() + POSTPONE_MS * 1000;
 	}
-	else if (chain.waiter->admits_readers)
+	else if (chain.waiter->admits_readers || awaits_committed(db, chain.waiter))
 		cvg_waiter_order(db, chain.waiter, CVG_WAITER_FAILS);
 }
 

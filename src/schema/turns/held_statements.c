@@ -14,6 +14,12 @@
  * that have written anything are admitted too.  While it is CLOSED, only those with a lock go on.
  * It is QUIET when they have all ended.
  *
+ * Whoever waits for a hold must not be in its way.  Two parts of the server lock a table before any
+ * hook: the triggers of foreign keys, whose lock we release for the wait, and the planner when it
+ * looks into an SQL function, which we keep it from.  A transaction that has got such a lock in
+ * any other way does not wait.  held_partitions.c deals with the partitions that a statement
+ * reaches through their parent.
+ *
  * The stored holds of a key barrier (core/schema/key_barrier.h) make writers wait in the same way.
  *
  * A write that has had no chance to wait, such as one by C code, fails when it is captured for the
@@ -31,6 +37,7 @@
 
 #include "access/parallel.h"
 #include "access/xact.h"
+#include "catalog/pg_language.h"
 #include "core/base/backoff.h"
 #include "node/backend/scope.h"
 #include "node/backend/wait_event.h"
@@ -40,6 +47,7 @@
 #include "node/catalog/try_catch.h"
 #include "node/shmem/migration_waiters.h"
 #include "node/shmem/turn_state.h"
+#include "nodes/nodeFuncs.h"
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "postmaster/bgworker.h"
@@ -49,6 +57,7 @@
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/lmgr.h"
+#include "storage/table/user_tables.h"
 #include "tcop/pquery.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -64,6 +73,7 @@ typedef struct BlockingHold
 {
 	CvgWaiter	waiter;			/* what to publish while we wait, for deadlocks.c */
 	CvgHoldStage stage;
+	CvgRelationLock lock;		/* our lock that it is against: on that relation or a partition */
 	char		node[CVG_NAME_LEN]; /* the migrating node, for messages */
 } BlockingHold;
 
@@ -76,12 +86,11 @@ static List *admitted = NIL;
  */
 
 /*
- * Are there holds that this process has to respect?  "writes" includes those of key barriers.  Our
- * own workers are exempt, since they do the work that a migration waits for.  So is
+ * Our own workers are exempt from holds, since they do the work that a migration waits for.  So is
  * converge.check(), which suspends CVG_HOLDS in order to report them.
  */
-static bool
-obeys_holds(bool writes)
+bool
+cvg_obeys_holds(bool writes)
 {
 	return unlikely(cvg_any_holds(writes)) && !cvg_is_applying() && !cvg_is_suspended(CVG_HOLDS) &&
 		!IsInParallelMode() && IsTransactionState() &&
@@ -100,22 +109,23 @@ is_replicated(Oid relid)
 }
 
 /*
- * Does another migrator's hold keep us from locking a relation in this mode?  If so, *blocking
- * describes the hold.  For a partition, pass its root.
+ * Does another migrator's hold on relid keep us from a lock on "locked", which is that relation or
+ * one of its partitions?  If so, *blocking describes the hold.
  */
 static bool
-is_held(Oid relid, LOCKMODE mode, BlockingHold *blocking)
+is_held(Oid relid, Oid locked, LOCKMODE mode, BlockingHold *blocking)
 {
 	CvgHold		hold;
 	CvgMemberSlot member;
 
 	if (!cvg_any_holds(false) || relid < FirstNormalObjectId || list_member_oid(admitted, relid))
 		return false;
-	blocking->stage = cvg_hold_of(relid, is_replicated(relid), mode, cvg_turn_migrator(), &hold);
+	blocking->stage = cvg_hold_on(relid, is_replicated(relid), mode, cvg_turn_migrator(), &hold);
 
 	/* migrators of nodes that were disconnected may hold one table; neither may stop the other */
-	if (blocking->stage == CVG_NOT_HELD || cvg_turn_holds(relid))
+	if (blocking->stage == CVG_NOT_HELD || cvg_turn_holds(locked))
 		return false;
+	blocking->lock = (CvgRelationLock) {locked, mode};
 
 	/* a hold of a 0.5.0 migration ("whole") only guesses its lock mode, and admits readers */
 	blocking->waiter = (CvgWaiter) {hold.migrator, hold.claim.ticket, relid, hold.is_whole};
@@ -126,19 +136,42 @@ is_held(Oid relid, LOCKMODE mode, BlockingHold *blocking)
 	return true;
 }
 
+List *
+cvg_held_partitions_of(Oid relid)
+{
+	List	   *held = NIL;
+
+	foreach_oid(child, get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ? cvg_held_children() :
+				NIL)
+	{
+		if (child != relid && list_member_oid(cvg_with_ancestors(child), relid))
+			held = lappend_oid(held, child);
+	}
+	return held;
+}
+
 /*
  * Does a hold, of a migrator or of a key barrier, keep us from taking this lock?  If so, *blocking
- * describes the hold.  The relation may be a partition.
+ * describes the hold.
  */
 static bool
 is_blocked(const CvgRelationLock *lock, BlockingHold *blocking)
 {
-	Oid			relid = cvg_held_in_place_of(lock->relid);
+	List	   *lineage = cvg_with_ancestors(lock->relid);
+	Oid			relid = llast_oid(lineage);
 	const char *node = NULL;
 	bool		any;
 
-	if (is_held(relid, lock->mode, blocking))
-		return true;
+	foreach_oid(table, lineage)
+	{
+		if (is_held(table, lock->relid, lock->mode, blocking))
+			return true;
+	}
+	foreach_oid(partition, lock->has_partitions ? cvg_held_partitions_of(lock->relid) : NIL)
+	{
+		if (is_held(partition, partition, lock->mode, blocking))
+			return true;
+	}
 	if (lock->mode == RowExclusiveLock && relid >= FirstNormalObjectId && cvg_any_holds(true))
 		node = cvg_key_holder(relid, &any);
 	if (node == NULL)
@@ -159,24 +192,35 @@ admit(Oid relid)
 }
 
 /*
- * Does this transaction have a lock on relid that the hold on "held" is waiting for?  "held" is the
- * relation itself, or its root if it is a partition.
+ * Return the stage of the hold on "held" with which a lock of this transaction on relid conflicts,
+ * or CVG_NOT_HELD.  "held" is the relation itself, or a table whose partition it is.  Of several
+ * holds, one that is not QUIET counts.
  */
-static bool
-is_awaited(Oid relid, Oid held)
+static CvgHoldStage
+stage_against_us(Oid relid, Oid held)
 {
+	CvgHoldStage found = CVG_NOT_HELD;
 	LOCKTAG		tag;
 
 	SET_LOCKTAG_RELATION(tag, MyDatabaseId, relid);
 	for (LOCKMODE mode = AccessShareLock; mode <= AccessExclusiveLock; mode++)
 	{
 		CvgHoldStage stage = !cvg_lock_is_mine(&tag, mode) ? CVG_NOT_HELD :
-			cvg_hold_of(held, is_replicated(held), mode, cvg_turn_migrator(), NULL);
+			cvg_hold_on(held, is_replicated(held), mode, cvg_turn_migrator(), NULL);
 
-		if (stage == CVG_HOLD_CLOSING || stage == CVG_HOLD_CLOSED)
-			return true;
+		if (stage != CVG_NOT_HELD && (found == CVG_NOT_HELD || stage < found))
+			found = stage;
 	}
-	return false;
+	return found;
+}
+
+/* Does this transaction have a lock on relid that the hold on "held" is waiting for? */
+static bool
+is_awaited(Oid relid, Oid held)
+{
+	CvgHoldStage stage = stage_against_us(relid, held);
+
+	return stage == CVG_HOLD_CLOSING || stage == CVG_HOLD_CLOSED;
 }
 
 /*
@@ -185,23 +229,36 @@ is_awaited(Oid relid, Oid held)
  * elsewhere, since the transactions that the hold waits for may need its rows.
  */
 static bool
-try_to_admit(const CvgRelationLock *lock, BlockingHold *blocking)
+try_to_admit(BlockingHold *blocking)
 {
 	Oid			held = blocking->waiter.relid;
-	bool		gets_in = is_awaited(lock->relid, held) || is_awaited(held, held);
+	CvgRelationLock lock = blocking->lock;
+	bool		gets_in = is_awaited(lock.relid, held) || is_awaited(held, held);
 
-	if (!gets_in && blocking->stage == CVG_HOLD_CLOSING && lock->mode <= RowExclusiveLock &&
+	if (!gets_in && blocking->stage == CVG_HOLD_CLOSING && lock.mode <= RowExclusiveLock &&
 		TransactionIdIsValid(GetTopTransactionIdIfAny()) &&
-		ConditionalLockRelationOid(lock->relid, lock->mode))
+		ConditionalLockRelationOid(lock.relid, lock.mode))
 	{
 		/* look again with the lock: if the stage has advanced, the hold may have missed us */
-		gets_in = !is_held(held, lock->mode, blocking) || blocking->stage == CVG_HOLD_CLOSING;
+		gets_in = !is_held(held, lock.relid, lock.mode, blocking) ||
+			blocking->stage == CVG_HOLD_CLOSING;
 		if (!gets_in)
-			UnlockRelationOid(lock->relid, lock->mode);
+			UnlockRelationOid(lock.relid, lock.mode);
 	}
 	if (gets_in)
 		admit(held);
 	return gets_in;
+}
+
+/*
+ * Have we locked a relation after the hold on it had become QUIET?  Its migration cannot be applied
+ * while we keep that lock.
+ */
+static bool
+is_in_the_way(const BlockingHold *blocking)
+{
+	return blocking->waiter.migrator != 0 &&
+		stage_against_us(blocking->lock.relid, blocking->waiter.relid) == CVG_HOLD_QUIET;
 }
 
 /*
@@ -213,8 +270,47 @@ find_blocking_hold(List *locks, bool may_get_in, BlockingHold *blocking)
 {
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
-		if (is_blocked(lock, blocking) &&
-			!(may_get_in && blocking->waiter.migrator != 0 && try_to_admit(lock, blocking)))
+		/* after we are admitted to one hold, there may be another on a partition */
+		while (is_blocked(lock, blocking))
+		{
+			if (!may_get_in || blocking->waiter.migrator == 0 || !try_to_admit(blocking))
+				return true;
+		}
+	}
+	return false;
+}
+
+/*
+ * Check a write to a table or partition against a hold on it.  The writer has its lock, so a hold
+ * that is not quiet yet waits for it.
+ */
+static void
+check_write(Oid relid)
+{
+	BlockingHold blocking;
+
+	if (!is_held(relid, relid, RowExclusiveLock, &blocking))
+		return;
+	if (blocking.stage == CVG_HOLD_CLOSING)
+		admit(relid);
+	else if (blocking.stage == CVG_HOLD_QUIET)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("cannot modify table \"%s\" while node \"%s\" is migrating it",
+						get_rel_name(relid), blocking.node),
+				 errhint("Retry the transaction.")));
+}
+
+/* Has this transaction locked a partition, or one below it, for writing? */
+static bool
+writes_to(Oid partition)
+{
+	foreach_oid(relid, cvg_table_tree(partition, NoLock))
+	{
+		LOCKTAG		tag;
+
+		SET_LOCKTAG_RELATION(tag, MyDatabaseId, relid);
+		if (cvg_lock_is_mine(&tag, RowExclusiveLock))
 			return true;
 	}
 	return false;
@@ -223,17 +319,12 @@ find_blocking_hold(List *locks, bool may_get_in, BlockingHold *blocking)
 bool
 cvg_holds_check(Oid rootid)
 {
-	BlockingHold blocking;
-
-	/* the writer has its lock, so a hold that is not quiet yet waits for it */
-	if (is_held(rootid, RowExclusiveLock, &blocking) && blocking.stage == CVG_HOLD_CLOSING)
-		admit(rootid);
-	else if (is_held(rootid, RowExclusiveLock, &blocking) && blocking.stage == CVG_HOLD_QUIET)
-		ereport(ERROR,
-				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("cannot modify table \"%s\" while node \"%s\" is migrating it",
-						get_rel_name(rootid), blocking.node),
-				 errhint("Retry the transaction.")));
+	check_write(rootid);
+	foreach_oid(partition, cvg_held_partitions_of(rootid))
+	{
+		if (writes_to(partition))
+			check_write(partition);
+	}
 	return cvg_key_holds_check(rootid) ||
 		cvg_hold_of(rootid, true, RowExclusiveLock, 0, NULL) != CVG_NOT_HELD;
 }
@@ -283,12 +374,11 @@ check_wait(CvgDb *db, const BlockingHold *blocking, TimestampTz began, bool nowa
 }
 
 /*
- * Wait until no hold keeps us from any of these locks (CvgRelationLock *).  Where we can, we
- * release our snapshot meanwhile: an index that is built CONCURRENTLY would wait for the snapshot,
- * and the migration may be waiting for that index.
+ * Where we can, we release our snapshot while we wait: an index that is built CONCURRENTLY would
+ * wait for the snapshot, and the migration may be waiting for that index.
  */
-static void
-await_holds(List *locks, bool nowait)
+bool
+cvg_await_holds(List *locks, int options)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	TimestampTz began = GetCurrentTimestamp();
@@ -296,14 +386,16 @@ await_holds(List *locks, bool nowait)
 											   ALLOCSET_SMALL_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
 	BlockingHold blocking;
+	bool		is_stopped;
 
 	Assert(IsTransactionState());
-	while (find_blocking_hold(locks, true, &blocking))
+	while ((is_stopped = find_blocking_hold(locks, true, &blocking)) && !is_in_the_way(&blocking))
 	{
-		bool		drops_snapshot = ActivePortal == NULL && MyBgworkerEntry == NULL &&
-			!IsSubTransaction() && ActiveSnapshotSet() && !IsolationUsesXactSnapshot();
+		bool		drops_snapshot = (options & CVG_HELD_RUNS) == 0 && ActivePortal == NULL &&
+			MyBgworkerEntry == NULL && !IsSubTransaction() && ActiveSnapshotSet() &&
+			!IsolationUsesXactSnapshot();
 
-		check_wait(db, &blocking, began, nowait);
+		check_wait(db, &blocking, began, (options & CVG_HELD_NOWAIT) != 0);
 		if (drops_snapshot)
 			PopActiveSnapshot();
 		InvalidateCatalogSnapshot();
@@ -316,6 +408,7 @@ await_holds(List *locks, bool nowait)
 	cvg_waiter_end();
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
+	return !is_stopped;
 }
 
 /* ----------------------------------------------------------------
@@ -441,6 +534,18 @@ find_analysis(Analysis *analysis)
 }
 
 /*
+ * Is this the query of a foreign key's trigger, and has the trigger got past a hold?  The trigger
+ * locks the other table before it prepares its one query, in the same mode, and keeps it open
+ * without reading it.  Call when the locks of the analysis have been released.
+ */
+static bool
+is_foreign_key_check(const Analysis *analysis, const BlockingHold *blocking)
+{
+	return InNoForceRLSOperation() && list_length(analysis->entries) == 1 &&
+		count_locks(linitial(analysis->entries)) == 1 && is_in_the_way(blocking);
+}
+
+/*
  * Hook after parse analysis: if the query needs a held relation, release its locks, wait, and
  * replace *query with a new analysis.  A query that we cannot analyze again does not wait.
  */
@@ -449,13 +554,16 @@ cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 {
 	List	   *locks;
 	BlockingHold blocking;
+	bool		has_waited = true;
 
-	if (!obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE) ||
+	if (!cvg_obeys_holds(query->resultRelation > 0 || query->hasModifyingCTE) ||
 		pstate->p_sourcetext == NULL)
 		return;
-	while (find_blocking_hold(locks = cvg_query_locks((Node *) query), false, &blocking))
+	while (has_waited &&
+		   find_blocking_hold(locks = cvg_query_locks((Node *) query), false, &blocking))
 	{
 		Analysis	analysis = {pstate, query};
+		const RangeTblEntry *checked;
 		int			i = 0;
 
 		if (!find_analysis(&analysis))
@@ -465,9 +573,47 @@ cvg_held_statements_analyzed(ParseState *pstate, Query *query)
 			for (int64 n = analysis.nlocks[i++]; n > 0; n--)
 				UnlockRelationOid(entry->relid, entry->rellockmode);
 		}
-		await_holds(locks, false);
+		checked = is_foreign_key_check(&analysis, &blocking) ? linitial(analysis.entries) : NULL;
+		if (checked != NULL)
+			UnlockRelationOid(checked->relid, checked->rellockmode);
+		has_waited = cvg_await_holds(locks, 0);
+		if (checked != NULL)
+			LockRelationOid(checked->relid, checked->rellockmode);
 		*query = *analyze_again(&analysis);
 	}
+}
+
+/* Does a raw query name a relation?  A tree walker. */
+static bool
+names_relation(Node *node, void *arg)
+{
+	return node != NULL &&
+		(IsA(node, RangeVar) || raw_expression_tree_walker(node, names_relation, arg));
+}
+
+/*
+ * While there are holds, keep the planner from trying to inline an SQL function that uses a table.
+ * It would analyze the body without our hook, give up, and keep the locks.  Functions that return
+ * sets do pass the hook.
+ */
+bool
+cvg_held_statements_watches_function(Oid function)
+{
+	HeapTuple	tuple;
+	Form_pg_proc form;
+	List	   *body = NIL;
+	Node	   *stmt;
+	bool		isnull;
+
+	if (function < FirstNormalObjectId || !cvg_obeys_holds(false) ||
+		!HeapTupleIsValid(tuple = SearchSysCacheCopy1(PROCOID, ObjectIdGetDatum(function))))
+		return false;
+	form = (Form_pg_proc) GETSTRUCT(tuple);
+	if (form->prolang == SQLlanguageId && !form->proretset)
+		body = raw_parser(TextDatumGetCString(SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_prosrc,
+															  &isnull)), RAW_PARSE_DEFAULT);
+	stmt = list_length(body) == 1 ? linitial_node(RawStmt, body)->stmt : NULL;
+	return stmt != NULL && (!IsA(stmt, SelectStmt) || names_relation(stmt, NULL));
 }
 
 /*
@@ -483,14 +629,14 @@ cvg_held_statements_object_access(ObjectAccessType access, Oid classid, Oid obji
 	bool		isnull;
 	Node	   *queries;
 
-	if (access != OAT_FUNCTION_EXECUTE || objid < FirstNormalObjectId || !obeys_holds(true) ||
+	if (access != OAT_FUNCTION_EXECUTE || objid < FirstNormalObjectId || !cvg_obeys_holds(true) ||
 		!HeapTupleIsValid(tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(objid))))
 		return;
 	body = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_prosqlbody, &isnull);
 	queries = isnull ? NULL : stringToNode(TextDatumGetCString(body));
 	ReleaseSysCache(tuple);
 	if (queries != NULL && ActivePortal != NULL)
-		await_holds(cvg_query_locks(queries), false);
+		(void) cvg_await_holds(cvg_query_locks(queries), 0);
 }
 
 /*
@@ -502,7 +648,7 @@ cvg_held_statements_utility(CvgUtility *u)
 	Node	   *stmt = u->statement->utilityStmt;
 
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND && !IsA(stmt, TransactionStmt) &&
-		obeys_holds(IsA(stmt, CopyStmt) || IsA(stmt, TruncateStmt)))
+		cvg_obeys_holds(IsA(stmt, CopyStmt) || IsA(stmt, TruncateStmt)))
 	{
 		List	   *locks = cvg_command_locks(stmt);
 
@@ -512,7 +658,8 @@ cvg_held_statements_utility(CvgUtility *u)
 			lock->mode = RowExclusiveLock;
 			locks = lappend(locks, lock);
 		}
-		await_holds(locks, IsA(stmt, LockStmt) && ((LockStmt *) stmt)->nowait);
+		(void) cvg_await_holds(locks, IsA(stmt, LockStmt) && ((LockStmt *) stmt)->nowait ?
+							   CVG_HELD_NOWAIT : 0);
 	}
 	cvg_utility_go_on(u);
 }

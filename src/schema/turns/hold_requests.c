@@ -54,16 +54,23 @@
 #include "schema/turns/hold_requests.h"
 #include "schema/turns/lockers.h"
 #include "storage/table/user_tables.h"
-#include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
+
+/*
+ * For so long a hold on a partition stays CLOSING at least.  Statements on the parent that have not
+ * seen the hold get to the partition in that time, if they are short (held_partitions.c).
+ */
+#define PARTITION_CLOSING_MS	100
 
 /* A local relation that has to be held for a claim. */
 typedef struct WantedRelation
 {
 	CvgTurnClaim claim;
-	Oid			relid;			/* never a partition; InvalidOid for all replicated tables */
+	Oid			relid;			/* InvalidOid for all replicated tables */
+	Oid			rootid;			/* this and the next are as in CvgHold */
+	bool		is_child;
 	List	   *tree;			/* OIDs of it and its partitions; NIL until needed */
 } WantedRelation;
 
@@ -145,30 +152,27 @@ request_of(int64 migrator)
  * ----------------------------------------------------------------
  */
 
-/*
- * Add a relation to those that the request has to hold.  Its inheritance parents are added too,
- * because a statement on a parent reaches the relation without naming it.
- */
+/* Add a relation to those that the request has to hold. */
 static void
 add_wanted(Request *request, const CvgTurnClaim *claim, Oid relid)
 {
-	MemoryContext old = MemoryContextSwitchTo(request->wanted_mcxt);
-	WantedRelation *wanted = palloc_object(WantedRelation);
-	Relation	inherits;
-	ScanKeyData key;
-	SysScanDesc scan;
-	HeapTuple	tuple;
+	WantedRelation *wanted = MemoryContextAlloc(request->wanted_mcxt, sizeof(WantedRelation));
+	MemoryContext old;
 
-	*wanted = (WantedRelation) {*claim, relid};
+	*wanted = (WantedRelation) {*claim, relid, cvg_partition_root(relid), has_superclass(relid)};
+	old = MemoryContextSwitchTo(request->wanted_mcxt);
 	request->wanted = lappend(request->wanted, wanted);
 	MemoryContextSwitchTo(old);
-	inherits = table_open(InheritsRelationId, AccessShareLock);
-	ScanKeyInit(&key, Anum_pg_inherits_inhrelid, BTEqualStrategyNumber, F_OIDEQ, relid);
-	scan = systable_beginscan(inherits, InheritsRelidSeqnoIndexId, true, NULL, 1, &key);
-	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
-		add_wanted(request, claim, ((Form_pg_inherits) GETSTRUCT(tuple))->inhparent);
-	systable_endscan(scan);
-	table_close(inherits, AccessShareLock);
+}
+
+/* Discard request->wanted, so that the claims are looked up again. */
+static void
+forget_wanted(Request *request)
+{
+	if (request->wanted_mcxt != NULL)
+		MemoryContextDelete(request->wanted_mcxt);
+	request->wanted_mcxt = NULL;
+	request->wanted = NIL;
 }
 
 /* Fill request->wanted with the local relations of the migrator's claims that need a hold. */
@@ -186,8 +190,7 @@ look_up_claims(Request *request, const CvgTurn *turn)
 
 		if (turn->migrators[claim->migrator].id == request->migrator &&
 			claim->lock_mode != NoLock && (found != NULL || claim->name == CVG_ALL_TABLES))
-			add_wanted(request, claim,
-					   found != NULL ? cvg_held_in_place_of(found->relid) : InvalidOid);
+			add_wanted(request, claim, found != NULL ? found->relid : InvalidOid);
 	}
 }
 
@@ -317,11 +320,11 @@ name_pending_command(const CvgHoldScene *scene, List *missing, CvgHoldAnswer *an
 	List	   *pending_roots = NIL;
 
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
-		pending_roots = lappend_oid(pending_roots, cvg_held_in_place_of(pending->relid));
+		pending_roots = lappend_oid(pending_roots, cvg_partition_root(pending->relid));
 	foreach_ptr(WantedRelation, wanted, missing)
 	{
 		if (!OidIsValid(wanted->relid) ? pending_roots != NIL :
-			list_member_oid(pending_roots, wanted->relid))
+			list_member_oid(pending_roots, wanted->rootid))
 			name_obstacle(answer, wanted->claim.name, scene->runner, scene->runner == 0 ? 0 :
 						  cvg_follow_waits(scene->runner, own, scene->waiters,
 										   answer->migrator).migrator);
@@ -337,8 +340,8 @@ has_postponed_changes(CvgDb *db, List *missing)
 {
 	foreach_ptr(WantedRelation, wanted, cvg_change_quarantine_any(db) ? missing : NIL)
 	{
-		if (get_rel_name(wanted->relid) != NULL &&
-			cvg_change_quarantine_has(cvg_qualified_name(wanted->relid),
+		if (get_rel_name(wanted->rootid) != NULL &&
+			cvg_change_quarantine_has(cvg_qualified_name(wanted->rootid),
 									  ERRCODE_LOCK_NOT_AVAILABLE))
 			return true;
 	}
@@ -440,7 +443,8 @@ put_holds(CvgDb *db, Request *request, const CvgNodeTurn *node, List *relations)
 	foreach_ptr(WantedRelation, wanted, relations)
 	{
 		state->holds[state->nholds] = (CvgHold) {
-			wanted->claim, request->migrator, wanted->relid, (uint8) node->slot, CVG_NOT_HELD,
+			wanted->claim, request->migrator, wanted->relid, wanted->rootid, wanted->is_child,
+			(uint8) node->slot, CVG_NOT_HELD,
 			node->slot != CVG_THIS_NODE && node->turn.is_whole, request->began, -1
 		};
 		state->nholds++;
@@ -501,6 +505,18 @@ advance_stage(CvgDb *db, Request *request, List *relations)
 		locker->is_awaited = true;
 }
 
+/* Is it too early for the holds on these relations (WantedRelation *) to become CLOSED? */
+static bool
+is_closing_too_soon(const Request *request, List *relations)
+{
+	foreach_ptr(WantedRelation, wanted, relations)
+	{
+		if (wanted->is_child)
+			return !cvg_has_passed(request->began, GetCurrentTimestamp(), PARTITION_CLOSING_MS);
+	}
+	return false;
+}
+
 /*
  * Advance the holds of the current attempt as far as their lockers allow.  Returns HELD if they are
  * all QUIET, DRAINING if lockers remain, and BUSY if time is up and the attempt was abandoned.
@@ -524,7 +540,8 @@ drain(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, List
 			if (locker->is_awaited || locker->spans_transactions)
 				has_victim |= judge_locker(scene, request, node, locker, answer);
 		}
-		if (answer->name != 0 || has_postponed_changes(scene->db, relations))
+		if (answer->name != 0 || has_postponed_changes(scene->db, relations) ||
+			is_closing_too_soon(request, relations))
 			break;
 		advance_stage(scene->db, request, relations);
 	}
@@ -597,6 +614,24 @@ has_lost_hold(CvgDb *db, const Request *request, List *relations)
 	return false;
 }
 
+/*
+ * Answer a migrator whose earlier entries are not applied here yet.  If a lock has stopped them for
+ * a while, it need not wait for us: we are as good as silent.  But it does wait if its own tables
+ * are in use, as it would on a single server.
+ */
+static CvgHoldState
+answer_from_behind(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node)
+{
+	TimestampTz since = cvg_entries_blocked_since(scene->db, node);
+
+	if (since == 0 || !cvg_has_passed(since, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS))
+		return CVG_HOLD_BEHIND;
+	look_up_claims(request, &node->turn);
+	look_for_lockers(scene->db, request, find_missing(scene->db, request, &node->turn));
+	forget_wanted(request);
+	return request->lockers == NIL ? CVG_HOLD_UNABLE : CVG_HOLD_BEHIND;
+}
+
 /* Bring the holds of a request one step closer to being in place, and return the answer's state. */
 static CvgHoldState
 serve(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, CvgHoldAnswer *answer)
@@ -612,7 +647,7 @@ serve(const CvgHoldScene *scene, Request *request, const CvgNodeTurn *node, CvgH
 
 	/* the claims may name tables that earlier entries of that node create */
 	if (node->applied < request->backlog)
-		return CVG_HOLD_BEHIND;
+		return answer_from_behind(scene, request, node);
 	if (request->wanted_mcxt == NULL)
 		look_up_claims(request, &node->turn);
 
@@ -649,10 +684,7 @@ cvg_serve_migrator(const CvgHoldScene *scene, const CvgNodeTurn *node, const Cvg
 	if (request->asked != migrator->asked)
 	{
 		abandon_attempt(scene->db, request);
-		if (request->wanted_mcxt != NULL)
-			MemoryContextDelete(request->wanted_mcxt);
-		request->wanted_mcxt = NULL;
-		request->wanted = NIL;
+		forget_wanted(request);
 		request->asked = migrator->asked;
 		request->backlog = PG_INT64_MAX;
 		request->has_failed = false;

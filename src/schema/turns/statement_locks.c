@@ -44,9 +44,8 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
-/* Append a copy of a lock to a list. */
-static List *
-add_lock(List *locks, CvgRelationLock lock)
+List *
+cvg_add_lock(List *locks, CvgRelationLock lock)
 {
 	return lappend(locks, memcpy(palloc_object(CvgRelationLock), &lock, sizeof(lock)));
 }
@@ -122,7 +121,8 @@ add_rewritten(List *locks, Oid relid, LOCKMODE mode)
 		others = lappend(lappend(others, copyObject(policy->qual)),
 						 copyObject(policy->with_check_qual));
 	relation_close(rel, AccessShareLock);
-	locks = add_query_locks(add_lock(locks, (CvgRelationLock) {relid, mode}), (Node *) view, mode);
+	locks = add_query_locks(cvg_add_lock(locks, (CvgRelationLock) {relid, mode}), (Node *) view,
+							mode);
 	return add_query_locks(locks, (Node *) others, NoLock);
 }
 
@@ -215,8 +215,15 @@ walk_dependents(DependencyWalk *walk, ObjectAddress object)
 		return;
 	relid = relation_of(&object);
 	if (OidIsValid(relid))
-		walk->locks = add_lock(walk->locks, (CvgRelationLock) {
+		walk->locks = cvg_add_lock(walk->locks, (CvgRelationLock) {
 			relid, walk->mode, relid == object.objectId || object.classId == ConstraintRelationId
+		});
+
+	/* dropping a partition locks its parent */
+	if (relid == object.objectId && object.objectSubId == 0 && get_rel_relkind(relid) != '\0' &&
+		get_rel_relispartition(relid))
+		walk->locks = cvg_add_lock(walk->locks, (CvgRelationLock) {
+			get_partition_parent(relid, true), walk->mode, true
 		});
 
 	/* dropping the rule of a view drops the view */
@@ -274,7 +281,7 @@ add_named(List *locks, const RangeVar *name, LOCKMODE mode, bool guards_rows)
 				name == NULL ? NIL :
 					OidIsValid(relid) && name->inh ? cvg_inheritance_tree(relid) :
 													 list_make1_oid(relid))
-		locks = add_lock(locks, (CvgRelationLock) {member, mode, guards_rows, name});
+		locks = cvg_add_lock(locks, (CvgRelationLock) {member, mode, guards_rows, name});
 	return locks;
 }
 
@@ -350,8 +357,9 @@ add_subcommand(List *locks, Oid relid, const AlterTableCmd *cmd)
 	if (cmd->subtype == AT_AttachPartition || cmd->subtype == AT_DetachPartition)
 	{
 		locks = add_named(locks, castNode(PartitionCmd, cmd->def)->name, AccessExclusiveLock, true);
-		return !OidIsValid(get_default_partition_oid(relid)) ? locks :
-			add_lock(locks, (CvgRelationLock) {relid, AccessExclusiveLock, true});
+		relid = get_default_partition_oid(relid);
+		return !OidIsValid(relid) ? locks :
+			cvg_add_lock(locks, (CvgRelationLock) {relid, AccessExclusiveLock, true});
 	}
 	if (cmd->subtype == AT_DropConstraint)
 		ObjectAddressSet(part, ConstraintRelationId,
@@ -409,7 +417,7 @@ drop_owned_locks(const DropOwnedStmt *stmt)
 		foreach_node(RoleSpec, role, stmt->roles)
 		{
 			if (role->roletype != ROLESPEC_PUBLIC && get_rolespec_oid(role, true) == owner)
-				locks = add_lock(locks, (CvgRelationLock) {relid, AccessExclusiveLock, true});
+				locks = cvg_add_lock(locks, (CvgRelationLock) {relid, AccessExclusiveLock, true});
 		}
 	}
 	return locks;
@@ -516,7 +524,10 @@ cvg_command_locks(Node *stmt)
 {
 	List	   *locks = plain_locks(stmt);
 
-	foreach_ptr(CvgRelationLock, lock, cvg_command_is_concurrent(stmt) ? locks : NIL)
-		lock->mode = ShareUpdateExclusiveLock;
+	foreach_ptr(CvgRelationLock, lock, locks)
+	{
+		lock->has_partitions = true;
+		lock->mode = cvg_command_is_concurrent(stmt) ? ShareUpdateExclusiveLock : lock->mode;
+	}
 	return locks;
 }

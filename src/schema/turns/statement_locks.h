@@ -21,7 +21,11 @@ typedef struct CvgRelationLock
 	LOCKMODE	mode;
 	bool		guards_rows;	/* the command reads the rows, or changes what they mean */
 	const RangeVar *name;		/* as the statement names it; otherwise NULL */
+	bool		has_partitions; /* all its partitions are locked too, or may be */
 } CvgRelationLock;
+
+/* Append a copy of a lock to a list. */
+extern List *cvg_add_lock(List *locks, CvgRelationLock lock);
 
 /* Return the entries (RangeTblEntry *) of all relations that a query or expression names. */
 extern List *cvg_query_relations(Node *query);

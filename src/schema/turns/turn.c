@@ -238,6 +238,31 @@ covers(const CvgTurnClaim *a, const CvgTurnClaim *b)
 		(b->lock_mode == NoLock || (a->lock_mode >= b->lock_mode && a->is_brief <= b->is_brief));
 }
 
+/* Does any claim of this transaction make this one unnecessary? */
+static bool
+is_covered(const CvgTurnClaim *claim)
+{
+	foreach_ptr(OwnClaim, own, mine.claims)
+	{
+		if (covers(&own->claim, claim))
+			return true;
+	}
+	return false;
+}
+
+/* Is a claim on a relation covered by one on the relation, or on a table whose partition it is? */
+static bool
+is_covered_for(Oid relid, CvgTurnClaim claim)
+{
+	foreach_oid(member, mine.claims != NIL ? cvg_with_ancestors(relid) : NIL)
+	{
+		claim.name = cvg_claim_name_of_relation(member);
+		if (is_covered(&claim))
+			return true;
+	}
+	return false;
+}
+
 /*
  * Add a claim to the private list, and return true.  Returns false if the transaction has no
  * migrator, has a claim that covers this one, or has reached MAX_OBJECTS.
@@ -248,13 +273,9 @@ add_claim(CvgTurnClaim claim)
 	MemoryContext old;
 	OwnClaim   *own;
 
-	if (mine.db == NULL || (claim.lock_mode == NoLock && mine.nobjects == MAX_OBJECTS))
+	if (mine.db == NULL || (claim.lock_mode == NoLock && mine.nobjects == MAX_OBJECTS) ||
+		is_covered(&claim))
 		return false;
-	foreach_ptr(OwnClaim, other, mine.claims)
-	{
-		if (covers(&other->claim, &claim))
-			return false;
-	}
 	old = MemoryContextSwitchTo(TopTransactionContext);
 	own = palloc_object(OwnClaim);
 	*own = (OwnClaim) {claim, GetCurrentSubTransactionId()};
@@ -273,28 +294,33 @@ cvg_turn_claim(uint32 name, CvgTurnClaimKind kind)
 bool
 cvg_turn_claim_lock(Oid relid, LOCKMODE mode, bool is_brief)
 {
-	uint32		name = mine.db != NULL ? cvg_claim_name_of_relation(cvg_held_in_place_of(relid)) :
-										 0;
+	CvgTurnClaim claim = {
+		.kind = mode == AccessExclusiveLock ? CVG_CLAIM_EXCLUSIVE : CVG_CLAIM_CHANGES,
+		.lock_mode = mode,.is_brief = is_brief
+	};
+	Oid			root;
 
 	Assert(mode >= ShareUpdateExclusiveLock);
-	return name != 0 && add_claim((CvgTurnClaim) {
-		.name = name,.kind = mode == AccessExclusiveLock ? CVG_CLAIM_EXCLUSIVE : CVG_CLAIM_CHANGES,
-		.lock_mode = mode,.is_brief = is_brief
-	});
+	if (mine.db == NULL || is_covered_for(relid, claim))
+		return false;
+
+	/* release 0.5.0 holds no single partitions, and neither do we if there are very many */
+	root = cvg_partition_root(relid);
+	claim.name = cvg_claim_name_of_relation(cvg_turn_is_whole() ||
+											list_length(mine.claims) > MAX_OBJECTS ? root : relid);
+	if (claim.name == 0 || !add_claim(claim))
+		return false;
+
+	/* migrations take turns in a partitioned table, whichever parts of it they lock */
+	if (cvg_claim_name_of_relation(root) != 0)
+		(void) cvg_turn_claim(cvg_claim_name_of_relation(root), CVG_CLAIM_CHANGES);
+	return true;
 }
 
 bool
-cvg_turn_holds(Oid rootid)
+cvg_turn_holds(Oid relid)
 {
-	CvgTurnClaim wanted = {.lock_mode = ShareLock,.is_brief = true};
-
-	wanted.name = mine.claims != NIL ? cvg_claim_name_of_relation(rootid) : 0;
-	foreach_ptr(OwnClaim, own, mine.claims)
-	{
-		if (covers(&own->claim, &wanted))
-			return true;
-	}
-	return false;
+	return is_covered_for(relid, (CvgTurnClaim) {.lock_mode = ShareLock,.is_brief = true});
 }
 
 /* Truncate the private list to its first n claims. */
@@ -449,6 +475,8 @@ cvg_turn_await(int options)
 	{
 		await.needs_holds |= is_pending(own) && own->claim.lock_mode != NoLock;
 		guards_rows |= is_pending(own) && own->claim.lock_mode >= ShareLock && !own->claim.is_brief;
+		await.stops_writers |= !is_pending(own) && own->claim.lock_mode >= ShareLock &&
+			!own->claim.is_brief;
 	}
 	await.guards_rows = guards_rows;
 	if (!cvg_await_nodes(&await))

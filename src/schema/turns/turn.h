@@ -42,8 +42,8 @@ extern bool cvg_turn_claim(uint32 name, CvgTurnClaimKind kind);
  */
 extern bool cvg_turn_claim_lock(Oid relid, LOCKMODE mode, bool is_brief);
 
-/* Has this transaction claimed a hold that stops the writers of a table? */
-extern bool cvg_turn_holds(Oid rootid);
+/* Has this transaction claimed a hold that stops the writers of a table or partition? */
+extern bool cvg_turn_holds(Oid relid);
 
 /*
  * Wait until all claims are granted.  A claimed relation should not be locked yet, since what the

@@ -95,6 +95,8 @@ typedef struct NodeWait
 	CvgTurnObstacle obstacle;
 	TimestampTz	since;			/* when "what" last changed */
 	int64		needed;			/* its seq that has to be applied here, once known */
+	int64		progress;		/* the sum of its "has" and "applied", to see that change */
+	TimestampTz progressed_at;	/* when that, or "what", last changed */
 	int			lag_ms;			/* how long it has kept this round waiting, other than for locks */
 	int			wasted_ms;		/* the sum of that for the rounds that failed because of it */
 	const char *why_absent;		/* set once it is passed over, such as "is not reachable" */
@@ -184,6 +186,17 @@ give_up_if_silent(const Wait *w, const CvgNodeTurn *member, CvgPassedOver *passe
 }
 
 /*
+ * Has a member's backlog not moved for so long that it counts as silent?  That applies only while
+ * the writers of all nodes are waiting for us.
+ */
+static bool
+has_stalled(const Wait *w, const NodeWait *a)
+{
+	return w->await->stops_writers &&
+		cvg_has_passed(a->progressed_at, GetCurrentTimestamp(), CVG_TURN_SILENCE_MS);
+}
+
+/*
  * Return true if we give up waiting for progress to get from "reached" to the entry "wanted":
  * either limit_ms is used up, or the entry *given_up_on from an earlier wait has still not been
  * reached.  Then *given_up_on is set to "wanted".
@@ -206,13 +219,17 @@ time_for_arrival(const Wait *w, const NodeWait *a, const CvgNodeTurn *member)
 		return ANSWER_MS;
 	if (a->what == CVG_TURN_MIGRATION)
 		return MIGRATION_MS;
+	if (has_stalled(w, a))
+		return 0;
 	return w->await->guards_rows ? BACKLOG_MS : ANSWER_MS;
 }
 
 /* Return how many milliseconds to wait for a member to apply our entries. */
 static int
-time_for_backlog(const Wait *w, const CvgNodeTurn *member, const CvgTurn *own)
+time_for_backlog(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, const CvgTurn *own)
 {
+	if (has_stalled(w, a))
+		return 0;
 	if (!w->await->guards_rows)
 		return ANSWER_MS;
 	return member->has < cvg_turn_last_migration(own) ? MIGRATION_MS : BACKLOG_MS;
@@ -233,7 +250,7 @@ why_absent(const Wait *w, const NodeWait *a, const CvgNodeTurn *member, const Cv
 				return "does not answer";
 			break;
 		case CVG_TURN_BACKLOG:
-			if (give_up_if_too_far(a, member->has, w->own_seq, time_for_backlog(w, member, own),
+			if (give_up_if_too_far(a, member->has, w->own_seq, time_for_backlog(w, a, member, own),
 								   &passed->own_seq))
 				return "is too far behind";
 			break;
@@ -316,6 +333,9 @@ look_at_node(Wait *w, const CvgNodeTurn *self, const CvgNodeTurn *node)
 		what = cvg_rows_wait(what, node->last_seq, node->applied, &a->needed);
 	if (what != a->what)
 		a->since = GetCurrentTimestamp();
+	if (what != a->what || node->has + node->applied != a->progress)
+		a->progressed_at = GetCurrentTimestamp();
+	a->progress = node->has + node->applied;
 	if (what != CVG_TURN_CLEAR && what == a->what && !is_about_locks(what))
 		a->lag_ms += (int) TimestampDifferenceMilliseconds(w->looked_at, GetCurrentTimestamp());
 	a->what = what;

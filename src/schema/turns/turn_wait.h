@@ -37,6 +37,7 @@ typedef struct CvgAwait
 	int			options;		/* CVG_AWAIT_... */
 	bool		needs_holds;	/* some pending claim has a hold */
 	bool		guards_rows;	/* concurrent writes of other nodes matter to the migration */
+	bool		stops_writers;	/* it has a hold already that stops the writers of a table */
 
 	/* the result */
 	List	   *absent;			/* the names (String) of the members that were passed over */
